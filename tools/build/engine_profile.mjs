@@ -8,7 +8,7 @@ import { cargoHome, output, root } from '../run/command.mjs';
 const simd = ['-Ctarget-feature=+simd128', '-Cno-vectorize-loops', '-Cno-vectorize-slp'];
 
 /**
- * These options are internal to LLVM, and another compiler may refuse them. So each stands here only if it saves 1 % of
+ * These options are internal to LLVM, and another compiler may reject them. So each stands here only if it saves 1 % of
  * the packed engine by itself.
  */
 const llvmOptions = [

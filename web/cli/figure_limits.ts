@@ -2,9 +2,9 @@
 
 import type { Engine } from '../src/engine/engine';
 import { figurePositions } from '../src/engine/figure_positions';
-import { refuseManyPartitions } from '../src/engine/reel_positions';
+import { rejectManyPartitions } from '../src/engine/reel_positions';
 
-/** Throws the element's error if it would refuse this figure. The story must have passed the engine's check. */
+/** Throws the element's error if it would reject this figure. The story must have passed the engine's check. */
 export function checkFigureLimits(engine: Engine, text: string): void {
   const kind = engine.storyOutline(text).figure;
   // The engine's check has played all runs of a sweep and of verbs, within their limits.
@@ -12,7 +12,7 @@ export function checkFigureLimits(engine: Engine, text: string): void {
   const session = engine.open(text);
   try {
     const timeline = session.timeline(0);
-    if (kind === 'verbs') refuseManyPartitions(timeline.partitions);
+    if (kind === 'verbs') rejectManyPartitions(timeline.partitions);
     else figurePositions(session, timeline);
   } finally {
     session.free();

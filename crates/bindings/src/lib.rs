@@ -90,7 +90,7 @@ pub fn other_configs() -> JsValue {
     to_js(&view::story::config::other_configs())
 }
 
-/// The remarks on a story without errors: settings that are not modelled, and flags that Kafka would refuse.
+/// The remarks on a story without errors: settings that are not modelled, and flags that Kafka would reject.
 #[wasm_bindgen(js_name = findRemarks, unchecked_return_type = "view.StoryError[]")]
 #[must_use]
 pub fn find_remarks(text: &str) -> JsValue {

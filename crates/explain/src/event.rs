@@ -23,7 +23,7 @@ pub struct LogLine {
     pub partition: Option<String>,
     /// The name of the `EventRule` that it follows.
     pub rule: &'static str,
-    /// It reports a refusal, which `Question::Refusal` explains.
+    /// It reports a rejection, which `Question::Refusal` explains.
     pub refused: bool,
 }
 

@@ -108,7 +108,7 @@ fn in_full(view: &SessionView, question: &Question, problems: &[Problem], chain:
         | Question::Latency { producer, n: Some(n) } => Some((&**producer, *n)),
         _ => None,
     };
-    // Refusals and latencies are explained by the state at their time, and an offset may hold another record by now.
+    // Rejections and latencies are explained by the state at their time, and an offset may hold another record by now.
     let is_past =
         matches!(question, Question::Refusal { .. } | Question::LastRefusal { .. } | Question::Latency { .. });
     let run = Some((&names, &history.world().cluster));

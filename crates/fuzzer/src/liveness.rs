@@ -90,7 +90,7 @@ pub(crate) fn repair(run: &mut FuzzRun) -> Result<(), StoryError> {
         // The same holds for the topics that were created automatically.
         run.wait_until(PREFERRED_LEADER_CHECK_MICROS, |_, world| liveness_failure(world).is_none());
     }
-    // A cancellation is refused while it would leave the ISR empty, so the cancellation above may have failed.
+    // A cancellation is rejected while it would leave the ISR empty, so the cancellation above may have failed.
     cancel_contradictory_moves(run);
     txn::await_timeouts(run);
     settle(run)

@@ -11,7 +11,7 @@ use replication::base::version::KafkaVersion;
 
 use crate::{Scope, is_unmodelled_topic_setting};
 
-/// Kafka's message if it refuses this value for a topic, a producer or a consumer. A client ignores an unknown name.
+/// Kafka's message if it rejects this value for a topic, a producer or a consumer. A client ignores an unknown name.
 pub fn check(scope: Scope, name: &str, value: &str) -> Result<(), String> {
     if scope == Scope::Topic && !is_unmodelled_topic_setting(name) {
         return validate_topic_config(KafkaVersion::default(), name, value);

@@ -96,8 +96,8 @@ impl<'a> Context<'a> {
 
     pub fn read_file(&self, path: &str) -> Outcome<&str> {
         self.file(path).ok_or_else(|| match self.mode {
-            Mode::Console => Failure::refusal(format!("There is no file {path} here. Create it with: edit {path}")),
-            _ => Failure::refusal(format!("There is no file {path}: a story has no files.")),
+            Mode::Console => Failure::rejection(format!("There is no file {path} here. Create it with: edit {path}")),
+            _ => Failure::rejection(format!("There is no file {path}: a story has no files.")),
         })
     }
 
@@ -143,16 +143,16 @@ impl<'a> Context<'a> {
     /// Runs story lines, and returns what the last one printed. Many lines are far cheaper in one call than one by one.
     pub fn act(&mut self, lines: &str) -> Outcome<String> {
         self.announce(Effect::Change(Some(lines.into())))?;
-        self.host.act(lines).map_err(Failure::refusal)
+        self.host.act(lines).map_err(Failure::rejection)
     }
 
     /// Runs the story line of an administrator's request, lets model (simulated) time pass until it is answered, and
-    /// returns the tool's output. The outer error is Highwater's refusal, and the inner one the tool's own failure.
+    /// returns the tool's output. The outer error is Highwater's rejection, and the inner one the tool's own failure.
     pub fn request(&mut self, line: &str) -> Outcome<Text> {
         self.act(&named_request(line))?;
         let answer = Tool::RequestOutput(REQUEST_NAME.into());
         if !self.wait_until(REQUEST_TIMEOUT, &mut |host| host.print(&answer).done)? {
-            return Err(Failure::refusal(
+            return Err(Failure::rejection(
                 "No answer after 90 s of model time; Kafka’s tool would time out. The request may still take effect.",
             ));
         }
@@ -175,13 +175,13 @@ impl<'a> Context<'a> {
             }
             // Between two polls the total time waited grows by half, plus 500 µs.
             waited = limit_micros.min((waited * 3).div_ceil(2) + 500);
-            self.host.run_to(start + waited).map_err(Failure::refusal)?;
+            self.host.run_to(start + waited).map_err(Failure::rejection)?;
         }
         Ok(true)
     }
 
     pub fn sleep(&mut self, micros: u64) -> Outcome {
-        self.host.run_to(self.cluster().now.0 + micros).map_err(Failure::refusal)
+        self.host.run_to(self.cluster().now.0 + micros).map_err(Failure::rejection)
     }
 
     /// Waits for a call's time-out. `sleep` returns at the last step before the time is over, and this at the first step
@@ -190,7 +190,7 @@ impl<'a> Context<'a> {
         let deadline = self.cluster().now.0 + micros;
         self.sleep(micros)?;
         match self.cluster().next_due_at() {
-            Some(next) if self.cluster().now.0 < deadline => self.host.run_to(next.0).map_err(Failure::refusal),
+            Some(next) if self.cluster().now.0 < deadline => self.host.run_to(next.0).map_err(Failure::rejection),
             _ => Ok(()),
         }
     }

@@ -1,5 +1,5 @@
 //! The ways in which a command fails: with a Java exception or a plain message, as Kafka's tool would, or with a
-//! refusal, which is Highwater's own and has no counterpart in Kafka.
+//! rejection, which is Highwater's own and has no counterpart in Kafka.
 
 use replication::base::error_code::ErrorCode;
 use scenario::tools::{Output, Stream};
@@ -37,22 +37,22 @@ impl Failure {
         Failure::from(format!("{message}\n"))
     }
 
-    /// A refusal by Highwater: a note, without any output from the tool.
-    pub fn refusal(note: impl Into<String>) -> Self {
+    /// A rejection by Highwater: a note, without any output from the tool.
+    pub fn rejection(note: impl Into<String>) -> Self {
         Failure::default().with_note(note.into())
     }
 
-    /// Refuses `what`, which Kafka can do and the model cannot.
+    /// Rejects `what`, which Kafka can do and the model cannot.
     pub fn not_modelled(what: &str) -> Self {
-        Failure::refusal(format!("Not modelled: {what}. Nothing was done.")).marked_not_modelled()
+        Failure::rejection(format!("Not modelled: {what}. Nothing was done.")).marked_not_modelled()
     }
 
     pub fn too_large(what: &str, limit: usize) -> Self {
-        Failure::refusal(format!("The console takes at most {limit} {what} at once."))
+        Failure::rejection(format!("The console takes at most {limit} {what} at once."))
     }
 
     pub fn usage(usage: &str) -> Self {
-        Failure::refusal(format!("This console understands: {usage}"))
+        Failure::rejection(format!("This console understands: {usage}"))
     }
 
     pub fn exception(class: &str, message: &str) -> Self {

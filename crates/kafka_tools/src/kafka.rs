@@ -94,7 +94,7 @@ pub fn execute(program: &str, args: &[String], context: &mut Context<'_>) -> Out
         Some(tool) => tool.execute(args, context),
         None => {
             let note = format!("{program} is not modelled. The console's help lists the tools that are.");
-            Err(Failure::refusal(note).marked_not_modelled())
+            Err(Failure::rejection(note).marked_not_modelled())
         }
     }
 }

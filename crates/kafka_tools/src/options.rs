@@ -171,7 +171,7 @@ impl KafkaTool {
         let (note, message) = (std::mem::take(&mut failure.0.note), failure.0.message.clone());
         match (self.report)(failure, while_parsing) {
             // The tool only logs the exception, and the console leaves that log out.
-            output if output.is_empty() => Failure::refusal(message),
+            output if output.is_empty() => Failure::rejection(message),
             output => Failure::from(output).with_note(note),
         }
     }

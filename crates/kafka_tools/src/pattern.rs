@@ -128,7 +128,7 @@ impl Fuel {
 }
 
 fn too_slow() -> Failure {
-    Failure::refusal("This regular expression takes too long. Use a simpler one.")
+    Failure::rejection("This regular expression takes too long. Use a simpler one.")
 }
 
 impl Pattern {

@@ -86,7 +86,7 @@ impl Properties {
         self.get(name).map_or(default, |value| value.trim().eq_ignore_ascii_case("true"))
     }
 
-    /// Fails with Kafka's ConfigException if it refuses one of the values.
+    /// Fails with Kafka's ConfigException if it rejects one of the values.
     pub fn check(&self, scope: Scope) -> Outcome {
         let checked = self.0.iter().try_for_each(|(name, value)| kafka_settings::check(scope, name, value));
         checked.map_err(|message| Failure::exception(CONFIG_EXCEPTION, &message))

@@ -64,20 +64,20 @@ impl Toolbox for KafkaTools {
 }
 
 fn parse_strictly(text: &str) -> Outcome<(CommandLine, &str)> {
-    let refusal = || Failure::refusal("a story line is one command, without pipes, redirections or bash -c");
+    let rejection = || Failure::rejection("a story line is one command, without pipes, redirections or bash -c");
     if text.ends_with('\\') {
-        return Err(Failure::refusal("a story line cannot be continued: write the command on one line"));
+        return Err(Failure::rejection("a story line cannot be continued: write the command on one line"));
     }
     let line = parse::first_line(text)?.complete()?;
-    let [command] = &line.commands[..] else { return Err(refusal()) };
+    let [command] = &line.commands[..] else { return Err(rejection()) };
     if !command.redirections.is_empty() || command.words.iter().any(|word| word.starts_with("<(")) {
-        return Err(refusal());
+        return Err(rejection());
     }
     let mut words = Vec::new();
     for word in &command.words {
         words.extend(expand::word(word, &Map::new())?);
     }
-    Ok((command_of(&words).ok_or_else(refusal)?, &text[..line.end_of_words]))
+    Ok((command_of(&words).ok_or_else(rejection)?, &text[..line.end_of_words]))
 }
 
 fn command_of(words: &[String]) -> Option<CommandLine> {

@@ -49,8 +49,8 @@ pub fn transcript(history: &mut History, to: Position) -> Vec<Printout> {
     printed
 }
 
-/// The controller's message, if it has refused the latest request.
-pub fn latest_refusal(history: &History) -> Option<String> {
+/// The controller's message, if it has rejected the latest request.
+pub fn latest_rejection(history: &History) -> Option<String> {
     let now = history.position();
     let (tag, _) = history.choices().iter().rfind(|(at, choice)| **at < now && asks_controller(&choice.act))?;
     let Answer::Response(response) = history.track().answer(*tag as u32, now)? else { return None };

@@ -77,7 +77,7 @@ impl Move {
         }
     }
 
-    /// What the tool prints if the broker refuses with this exception.
+    /// What the tool prints if the broker rejects with this exception.
     pub fn refused(&self, exception: &str) -> String {
         let text = format!("Failed to alter dir for {self}");
         format!(

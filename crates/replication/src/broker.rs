@@ -134,8 +134,8 @@ pub struct Broker {
     runs_cleaner: bool,
     pub dirs: directory_failure::DirectoryState,
     pending_topics: Vec<auto_creation::PendingTopic>,
-    /// The topics whose last automatic creation was refused.
-    refused_topics: Vec<Arc<str>>,
+    /// The topics whose last automatic creation was rejected.
+    rejected_topics: Vec<Arc<str>>,
     log_recovery: Option<storage::LogRecovery>,
     /// Requests forwarded to the single controller: the broker's correlation id, the client's connection, and the
     /// client's correlation id.
@@ -203,7 +203,7 @@ impl Broker {
             runs_cleaner: false,
             dirs: directory_failure::DirectoryState::default(),
             pending_topics: Vec::new(),
-            refused_topics: Vec::new(),
+            rejected_topics: Vec::new(),
             log_recovery: None,
             forwarded: Vec::new(),
             meters: metrics::Meters::default(),

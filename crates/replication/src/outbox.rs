@@ -33,7 +33,7 @@ pub enum Effect {
     Disconnect(Connection),
     /// A client reports the result of a call to its application.
     Complete(Completion),
-    /// Tells the user why something happened, was refused or has to wait. No process sees it.
+    /// Tells the user why something happened, was rejected or has to wait. No process sees it.
     Explain(Why),
     /// The process exits.
     Exit,

@@ -88,28 +88,28 @@ impl Attempt {
         Attempt { challenge, ..Attempt::default() }
     }
 
-    /// Counts a line as a move, or refuses it. Lines that do not act on the cluster are free.
+    /// Counts a line as a move, or rejects it. Lines that do not act on the cluster are free.
     pub(crate) fn admit(&mut self, line: &Line, position: Position) -> Result<(), StoryError> {
         if !line.group.acts() {
             return Ok(());
         }
-        let refuse = |why: String| Err(StoryError::new(Code::NotAllowed, line.at, &line.text, why));
+        let reject = |why: String| Err(StoryError::new(Code::NotAllowed, line.at, &line.text, why));
         let moves = &self.challenge.moves;
         if self.ending.is_some() {
-            return refuse("the ending has already been played; go back to try something else".into());
+            return reject("the ending has already been played; go back to try something else".into());
         }
         if matches!(line.command, Command::Finish) {
             if self.challenge.ending.is_empty() {
-                return refuse("it has no ending; let time run instead".into());
+                return reject("it has no ending; let time run instead".into());
             }
             self.ending = Some((position, None));
             return Ok(());
         }
         let Some(index) = moves.iter().position(|allowed| is_same_move(&allowed.line, line)) else {
-            return refuse(format!("its moves are {}", choices(moves.iter().map(|allowed| &allowed.line.text))));
+            return reject(format!("its moves are {}", choices(moves.iter().map(|allowed| &allowed.line.text))));
         };
         if self.is_used_up(index, Position::MAX) {
-            return refuse(format!("this move has reached its limit of {}", moves[index].limit.unwrap_or_default()));
+            return reject(format!("this move has reached its limit of {}", moves[index].limit.unwrap_or_default()));
         }
         self.made.push((position, index));
         Ok(())

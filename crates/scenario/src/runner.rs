@@ -78,7 +78,7 @@ pub struct ExecutedLine {
     pub is_user_action: bool,
     /// What it printed.
     pub printed: Option<String>,
-    /// The error that its tool has printed, if that has failed or refused the command.
+    /// The error that its tool has printed, if that has failed or rejected the command.
     pub tool_error: Option<String>,
 }
 

@@ -64,7 +64,7 @@ impl Story {
         errors
     }
 
-    /// One remark for each line that has settings which are not modelled, or a flag where Kafka refuses it. With an
+    /// One remark for each line that has settings which are not modelled, or a flag where Kafka rejects it. With an
     /// older version, also one for each part of Kafka that follows the newest version all the same.
     pub fn remarks(&self) -> Vec<StoryError> {
         let remarks = self.lines.iter().filter_map(|line| {

@@ -187,7 +187,7 @@ impl Sweep {
         let run = self.bars[self.next.0].variant.run(&self.cursor, time).map_err(|error| blame_size(error, self.at))?;
         self.runs += 1;
         self.work += limits::SWEEP_RUN_WORK - run.runner.budget.left().unwrap_or(0);
-        // The average so far foretells the whole, so that a sweep of long runs is refused at its first.
+        // The average so far foretells the whole, so that a sweep of long runs is rejected at its first.
         let planned_runs = self.runs.max(RUNS_PER_MOMENT * moment_count(&self.bars));
         if self.work / self.runs as u64 * planned_runs as u64 > limits::SWEEP_WORK {
             return Err(too_much_work(self.at));

@@ -24,7 +24,7 @@ pub trait Toolbox: Debug + Sync {
     /// without prompt and comment.
     fn parse<'a>(&self, line: &'a str) -> Option<Result<(CommandLine, &'a str), CommandError>>;
 
-    /// The first flag that is on the wrong side of the subcommand, and where it belongs. Kafka refuses such a command,
+    /// The first flag that is on the wrong side of the subcommand, and where it belongs. Kafka rejects such a command,
     /// and so does the console, but `run` takes it.
     fn misplaced_flag(&self, command: &CommandLine) -> Option<(String, String)>;
 
@@ -118,8 +118,8 @@ pub enum Effect {
     Query(Option<Tool>),
     /// It changes the cluster. Holds the story text that does the same, if there is one.
     Change(Option<String>),
-    /// It asks for a change that the cluster always refuses.
-    Refusal,
+    /// It asks for a change that the cluster always rejects.
+    Rejection,
     /// It starts a client with this story line, and closes it again. It creates `topic` if that does not exist.
     Client { start: String, topic: Option<String> },
 }

@@ -126,10 +126,10 @@ pub struct BatchTruth {
     pub attempts: u32,
     /// The broker that received the last attempt.
     pub sent_to: Option<BrokerId>,
-    /// With acks=0: the last broker that silently refused the batch.
+    /// With acks=0: the last broker that silently rejected the batch.
     pub rejected_by: Option<Rejection>,
     /// The error in the latest response that its producer got for it. `None` if that response had no error.
-    pub refusal: Option<Refusal>,
+    pub error_response: Option<ErrorResponse>,
     /// This batch came in a raw request and is a copy of an earlier one: it has the same sequence numbers, so the
     /// leader returned that batch's offset and wrote nothing.
     pub is_deduplicated_raw_batch: bool,
@@ -152,7 +152,7 @@ pub struct Rejection {
 
 /// A producer received an error for a batch.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Refusal {
+pub struct ErrorResponse {
     pub broker: BrokerId,
     pub error: ErrorCode,
     pub step: u64,
@@ -191,7 +191,7 @@ pub enum Outcome {
     },
     Failed(SendError),
     /// The error in the response to a raw request.
-    Refused(ErrorCode),
+    Rejected(ErrorCode),
     /// A raw request's connection was lost, or it expects no answer.
     Unknown,
 }

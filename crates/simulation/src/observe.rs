@@ -266,7 +266,7 @@ events! {
         }
     }
 
-    /// The controller refused the ISR that this leader proposed.
+    /// The controller rejected the ISR that this leader proposed.
     ProposalRefused { broker: BrokerId, partition: TopicPartition, error: ErrorCode } => {
         moment ProposalRefused("proposal-refused", 7) in partition;
         trace Always format!("{} refuses the isr that {broker} asks for of {}: {}", committer(cluster), partition.label(cluster), error.name());
@@ -572,7 +572,7 @@ events! {
         }
     }
 
-    /// A controller granted or refused a vote or a pre-vote.
+    /// A controller granted or rejected a vote or a pre-vote.
     VoteAnswered { voter: NodeId, candidate: NodeId, epoch: LeaderEpoch, pre_vote: bool, verdict: Arc<str> } => {
         moment VoteAnswered("vote-answered", 5, Arrival, Quorum);
         trace Always {
@@ -651,7 +651,7 @@ events! {
         }
     }
 
-    /// A request was refused with NOT_CONTROLLER for the first time.
+    /// A request was rejected with NOT_CONTROLLER for the first time.
     NotController { controller: NodeId, asker: NodeId } => {
         moment NotController("not-controller", 3);
         trace Always format!("{} gets NOT_CONTROLLER from {}", asker.label(cluster), controller.label(cluster));

@@ -171,7 +171,7 @@ fn result_name_and_offset(batch: &BatchTruth) -> Option<(&'static str, Option<i6
     let result = batch.result?;
     Some(match result.outcome {
         Outcome::Acknowledged { base_offset } => ("acknowledged", base_offset.map(|offset| offset.0)),
-        Outcome::Failed(SendError::Broker(error)) | Outcome::Refused(error) => (error.name(), None),
+        Outcome::Failed(SendError::Broker(error)) | Outcome::Rejected(error) => (error.name(), None),
         Outcome::Failed(SendError::Timeout { .. }) => ("timeout", None),
         Outcome::Failed(error) => (crate::names::send_error(error), None),
         Outcome::Unknown => ("unknown", None),

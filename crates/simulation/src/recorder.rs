@@ -37,7 +37,7 @@ use crate::ground_truth::causes::MetadataLoss;
 use crate::ground_truth::delivery::Reader;
 use crate::ground_truth::gaps::hides_epoch_start;
 use crate::ground_truth::{
-    Election, GroundTruth, Jump, Loss, LossCause, Outcome, ProcessEnd, Read, Refusal, Rejection,
+    Election, ErrorResponse, GroundTruth, Jump, Loss, LossCause, Outcome, ProcessEnd, Read, Rejection,
 };
 use crate::queries::{Replica, Role, accepts_requests, image_of, leading_of, proposes, replica_of};
 
@@ -472,7 +472,7 @@ impl Recorder<'_> {
         }
     }
 
-    /// Records a broker's responses, and the acks=0 batches that it silently refuses.
+    /// Records a broker's responses, and the acks=0 batches that it silently rejects.
     fn on_broker_effects(&mut self, broker: BrokerId, node: &Node, disk: &Disk, input: &Input<'_>, effects: &[Effect]) {
         for effect in effects {
             if let (Effect::Explain(Why::DuplicateBatch { partition, .. }), Input::Message(request)) = (effect, input)
@@ -500,7 +500,7 @@ impl Recorder<'_> {
                 let partition = process.produce_target(produce, position);
                 let index = self.notes.affected.binary_search(&partition);
                 let end = disk.log(partition).map_or(Offset::ZERO, Log::log_end_offset);
-                // The log did not grow, so the batch was refused.
+                // The log did not grow, so the batch was rejected.
                 if index.is_ok_and(|index| self.notes.before[index].log_end_offset == end)
                     && let Some(tracked) = self.truth.batch_mut(batch.records[0].id)
                 {
@@ -568,7 +568,7 @@ impl Recorder<'_> {
         }
     }
 
-    /// Records which batches a response refuses, before the producer handles it.
+    /// Records which batches a response rejects, before the producer handles it.
     fn on_produce_response(&mut self, when: &StepTime, producer: &Producer, envelope: &Envelope) {
         let Body::Response(Response::Produce(answer)) = &envelope.body else { return };
         let Some(broker) = envelope.connection.to.broker() else { return };
@@ -576,12 +576,13 @@ impl Recorder<'_> {
         let answered = producer.in_flight().filter(|(to, ..)| *to == broker).min_by_key(|(_, since, _)| *since);
         for batch in answered.into_iter().flat_map(|(.., batches)| batches) {
             let error = answer.partitions.iter().find(|it| it.partition == batch.partition).map(|it| it.error);
-            let refusal = error.filter(|it| it.is_error()).map(|error| Refusal { broker, error, step: when.step });
+            let error_response =
+                error.filter(|it| it.is_error()).map(|error| ErrorResponse { broker, error, step: when.step });
             // A first attempt that succeeds, which is the common case, has nothing to record or clear.
-            if (refusal.is_some() || batch.attempts > 0)
+            if (error_response.is_some() || batch.attempts > 0)
                 && let Some(tracked) = batch.records().first().and_then(|record| self.truth.batch_mut(record.id))
             {
-                tracked.refusal = refusal;
+                tracked.error_response = error_response;
             }
         }
     }
@@ -597,7 +598,7 @@ impl Recorder<'_> {
         for (partition, first) in firsts {
             let result = answer.partitions.iter().find(|p| p.partition == partition);
             let outcome = match result {
-                Some(result) if result.error.is_error() => Outcome::Refused(result.error),
+                Some(result) if result.error.is_error() => Outcome::Rejected(result.error),
                 Some(result) => Outcome::Acknowledged { base_offset: Some(result.base_offset) },
                 None => Outcome::Unknown,
             };

@@ -103,8 +103,8 @@ pub struct Track {
     violations: Vec<(Position, Violation)>,
     clients: ClientTrace,
     answers: Vec<RawResult>,
-    /// For each process, the positions after the steps in which a request of it was refused or a send failed.
-    refusals: Map<NodeId, Vec<u32>>,
+    /// For each process, the positions after the steps in which a request of it was rejected or a send failed.
+    rejections: Map<NodeId, Vec<u32>>,
 }
 
 /// The result of a raw request.
@@ -117,8 +117,8 @@ pub struct RawResult {
     pub answer: Answer,
 }
 
-/// Whose request the change refuses, or whose send it fails.
-pub fn refused_sender(change: &Change) -> Option<NodeId> {
+/// Whose request the change rejects, or whose send it fails.
+pub fn rejected_sender(change: &Change) -> Option<NodeId> {
     match change {
         Change::ProduceAnswered { client, error, .. } if error.is_error() => Some(NodeId::Client(*client)),
         Change::FetchAnswered { reader, error, .. } if error.is_error() => Some(*reader),
@@ -169,9 +169,9 @@ impl Track {
         known.filter(|answered| answered.position <= by).map(|answered| &answered.answer)
     }
 
-    /// The position of a process's last refusal or failed send, up to a position.
-    pub fn last_refusal(&self, sender: NodeId, by: Position) -> Option<Position> {
-        let positions = self.refusals.get(&sender)?;
+    /// The position of a process's last rejection or failed send, up to a position.
+    pub fn last_rejection(&self, sender: NodeId, by: Position) -> Option<Position> {
+        let positions = self.rejections.get(&sender)?;
         let count = positions.partition_point(|position| Position::from(*position) <= by);
         positions[..count].last().map(|position| Position::from(*position))
     }
@@ -183,8 +183,8 @@ impl Track {
         self.clients.record(step, changes);
         moments_of(observed).for_each(|(kind, partition)| self.add(step, kind, partition));
         for change in changes {
-            if let Some(sender) = refused_sender(change) {
-                let (positions, position) = (self.refusals.entry(sender).or_default(), step.number as u32);
+            if let Some(sender) = rejected_sender(change) {
+                let (positions, position) = (self.rejections.entry(sender).or_default(), step.number as u32);
                 positions.extend((positions.last() != Some(&position)).then_some(position));
             }
             match *change {
@@ -332,7 +332,7 @@ impl Track {
         self.violations.retain(|(at, _)| *at <= position);
         self.clients.truncate(position);
         self.answers.retain(|answered| answered.position <= position);
-        self.refusals.values_mut().for_each(|all| all.retain(|refused| Position::from(*refused) <= position));
+        self.rejections.values_mut().for_each(|all| all.retain(|refused| Position::from(*refused) <= position));
         for lane in self.lanes.values_mut() {
             lane.leaders.retain(|point| point.position <= position);
             lane.offsets.retain(|point| point.position <= position);

@@ -25,7 +25,7 @@ pub struct TxnDescription<'a> {
     /// Its partition of `__transaction_state`.
     pub state_partition: TopicPartition,
     pub metadata: &'a TxnMetadata,
-    /// A leader has refused one of its markers because of an outdated epoch, and this coordinator sends no more.
+    /// A leader has rejected one of its markers because of an outdated epoch, and this coordinator sends no more.
     pub markers_cancelled: bool,
 }
 

@@ -165,7 +165,7 @@ fn the_scoped_diff_equals_the_full_diff() {
         run_with_every_fault,
         divergent_run,
         lossy_run,
-        refused_run,
+        rejected_run,
         retried_batches_run,
         transactional_run,
         limited_run,
@@ -261,8 +261,8 @@ fn first_partition_and_leader(run: &Workload) -> (TopicPartition, NodeId) {
     (partition, NodeId::Broker(leader))
 }
 
-/// With one broker left of three, and min ISR 2, a raw produce with acks=all is refused.
-fn refused_run(config: WorkloadConfig) -> Workload {
+/// With one broker left of three, and min ISR 2, a raw produce with acks=all is rejected.
+fn rejected_run(config: WorkloadConfig) -> Workload {
     let mut run = Workload::start(config);
     run.produce_for(SECOND);
     for n in [2, 3] {
@@ -351,7 +351,7 @@ fn transactional_run(config: WorkloadConfig) -> Workload {
 #[test]
 fn invariants_hold_under_faults_and_their_situations_are_reached() {
     let mut exercised = ExercisedInvariants::default();
-    let kinds = [run_with_every_fault, divergent_run, lossy_run, refused_run, retried_batches_run];
+    let kinds = [run_with_every_fault, divergent_run, lossy_run, rejected_run, retried_batches_run];
     for run in kinds.iter().flat_map(|kind| (1..4).map(|seed| kind(with_seed(seed)))) {
         let seed = run.config.seed;
         let mut world = World::new(seed);

@@ -250,7 +250,7 @@ pub struct PartitionView {
     pub min_insync_replicas: i32,
     /// min.insync.replicas, capped at the number of replicas.
     pub effective_min_insync_replicas: i32,
-    /// acks=all is refused, and the high watermark cannot advance.
+    /// acks=all is rejected, and the high watermark cannot advance.
     pub under_min_isr: bool,
     /// A replica is outside the ISR, not counting those that a reassignment is adding.
     pub under_replicated: bool,
@@ -274,7 +274,7 @@ pub struct PartitionView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub stalled_since: Option<i64>,
-    /// The latest batch that a broker has refused, until a leader appends another one. A broker's
+    /// The latest batch that a broker has rejected, until a leader appends another one. A broker's
     /// NOT_LEADER_OR_FOLLOWER is also past once that broker leads.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]

@@ -132,7 +132,7 @@ pub enum Event {
         producer: String,
         epoch: Option<i32>,
     },
-    /// A broker refused a request.
+    /// A broker rejected a request.
     Refused {
         broker: i32,
         api: String,

@@ -98,7 +98,7 @@ pub fn find_errors(text: &str) -> Vec<StoryError> {
     Story::find_errors(text, TOOLS).iter().map(story_error).collect()
 }
 
-/// The remarks on a story without errors: settings that are not modelled, and flags that Kafka would refuse.
+/// The remarks on a story without errors: settings that are not modelled, and flags that Kafka would reject.
 pub fn find_remarks(text: &str) -> Vec<StoryError> {
     Story::parse(text, TOOLS).iter().flat_map(Story::remarks).map(|remark| story_error(&remark)).collect()
 }

@@ -89,12 +89,12 @@ pub enum Question {
         #[serde(deserialize_with = "saturating")]
         broker: i32,
     },
-    /// Why was a request refused in the step that led to this position?
+    /// Why was a request rejected in the step that led to this position?
     Refusal {
         #[serde(deserialize_with = "saturating")]
         position: u64,
     },
-    /// Why was the last request of this process refused?
+    /// Why was the last request of this process rejected?
     LastRefusal { node: String },
     /// Can the controller quorum decide, and if not, why?
     Quorum,

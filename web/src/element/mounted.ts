@@ -294,7 +294,7 @@ export class MountedPlayground implements MountedElement {
     const level = 'text' in opened ? await loadLevel(this.#words, this.#host.getAttribute('learn')) : null;
     if (loadNumber !== this.#latestLoad) return;
     const store = this.#ensureStore(engineHost);
-    if ('trouble' in opened) store.refuseLink(opened.trouble);
+    if ('trouble' in opened) store.rejectLink(opened.trouble);
     else {
       // The link may hold another story than the level that `learn` names.
       const isLevel = level !== null && 'text' in level && level.text === opened.text;

@@ -40,12 +40,12 @@ export function positionsToRecord(
   return [...positions].sort((a, b) => a - b);
 }
 
-function refuseAbove(limit: number, count: number, what: string): void {
+function rejectAbove(limit: number, count: number, what: string): void {
   if (count > limit) throw new RangeError(`a figure or a recording has at most ${limit} ${what}; this story has more`);
 }
 
-export const refuseManyPartitions = (partitions: readonly string[]): void =>
-  refuseAbove(RECORDING_LIMITS.partitions, partitions.length, 'partitions');
+export const rejectManyPartitions = (partitions: readonly string[]): void =>
+  rejectAbove(RECORDING_LIMITS.partitions, partitions.length, 'partitions');
 
 /** Like `positionsToRecord`, but throws if the run exceeds `RECORDING_LIMITS`. */
 export function positionsWithinLimits(
@@ -53,10 +53,10 @@ export function positionsWithinLimits(
   timeline: TimelinePart,
   samples = WAIT_SAMPLES,
 ): number[] {
-  refuseManyPartitions(timeline.partitions);
+  rejectManyPartitions(timeline.partitions);
   // Counting the positions of a very long run would take a while itself.
-  refuseAbove(RECORDING_LIMITS.positions, timeline.moments.length / 4, 'events');
+  rejectAbove(RECORDING_LIMITS.positions, timeline.moments.length / 4, 'events');
   const positions = positionsToRecord(frames, timeline, MARGINS, samples);
-  refuseAbove(RECORDING_LIMITS.positions, positions.length, 'steps near its events');
+  rejectAbove(RECORDING_LIMITS.positions, positions.length, 'steps near its events');
   return positions;
 }

@@ -1,5 +1,5 @@
 // Version 1 of the link format, which must stay readable: a small JSON object. Every key is validated before anything
-// runs. A wrong type, an oversized value or an unknown key is refused, and the error names the key.
+// runs. A wrong type, an oversized value or an unknown key is rejected, and the error names the key.
 
 import { EVENT_SPEEDS, type Pace, STEADY_RATES } from '../model/playback/pacing';
 import type { LinkContent } from '../model/saved/link_content';

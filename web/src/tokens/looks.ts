@@ -1,5 +1,5 @@
 // How the shapes of the stage look. The page turns these tables into CSS, and an exported picture into SVG attributes.
-// Blue is data, amber a fault or a record at risk, and red a loss or a refusal.
+// Blue is data, amber a fault or a record at risk, and red a loss or a rejection.
 
 /**
  * A colour is the name of a token, such as `ink`, or a mix such as `accent 14% card`. `data` is the colour of a

@@ -1,6 +1,6 @@
 // Tests branches, the alternative runs that arise when the user acts in the past: when they arise, their names,
 // switching between them, and that none is lost. The engine is a fake. Its default story, the_life_of_a_batch, begins
-// at `firstPosition`, and it refuses any story line that names the broker b9.
+// at `firstPosition`, and it rejects any story line that names the broker b9.
 
 import { describe, expect, it } from 'vitest';
 import type { Branch } from '../../src/model/run/branch';

@@ -75,7 +75,7 @@ describe('a story', () => {
     }
   });
 
-  it('says that a record is refused, and in the end that the producer gave up', async () => {
+  it('says that a record is rejected, and in the end that the producer gave up', async () => {
     const page = await embed(`${THREE}\nstop b2 b3\nrun 10s`);
     await sendRecord(page);
     await page.untilText('#headline', 'The write was rejected because too few replicas are in sync.');

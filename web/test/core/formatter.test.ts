@@ -12,7 +12,7 @@ it.each(examples as unknown as [string, Record<string, Arg>, string][])('%j with
   expect(createFormatter([sharedMessages, `example = ${pattern}`])({ id: 'example', args })).toBe(expected);
 });
 
-it('refuses a missing message or argument', () => {
+it('rejects a missing message or argument', () => {
   const format = createFormatter([sharedMessages, 'example = { $a }']);
   expect(() => format({ id: 'other' })).toThrow(/no message other/);
   expect(() => format({ id: 'example' })).toThrow(/\$a/);

@@ -60,7 +60,7 @@ describe('a retry loop', () => {
   const refused = (position: number, time: number) => moment(position, time, 'produce-refused', 7);
   const SECOND = 1_000_000;
 
-  it('is one group from the first refusal on', () => {
+  it('is one group from the first rejection on', () => {
     const tries = Array.from({ length: 30 }, (_, i) => [
       sent(4 + 2 * i, (i + 1) * SECOND),
       refused(5 + 2 * i, (i + 1) * SECOND + 3000),
@@ -68,7 +68,7 @@ describe('a retry loop', () => {
     const run = timeline([sent(1, 0), refused(2, 3000), ...tries.flat()]);
     expect(positionsAndCounts(run)).toEqual([
       [1, 1],
-      // The first refusal, and 30 retries of two moments each.
+      // The first rejection, and 30 retries of two moments each.
       [2, 61],
     ]);
     expect(groupMoments(run, run.end)[1]?.durationMicros).toBe(30 * SECOND);

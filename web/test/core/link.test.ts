@@ -1,5 +1,5 @@
 // A link is a URL fragment with compressed JSON: a story, the user's acts (`byHand`), a moment (`at`) and view options.
-// These tests check that any content is read back as it was written, and that an invalid link is refused with the
+// These tests check that any content is read back as it was written, and that an invalid link is rejected with the
 // faulty part named. `readLink` returns `{ linked }` with the content, or `{ trouble }` with the message for the user.
 
 import { describe, expect, it } from 'vitest';

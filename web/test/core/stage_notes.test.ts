@@ -94,7 +94,7 @@ describe('logs', () => {
     expect(textOf(row(`${LOST}; produce t d from=shop; run 3s`, 2))).toContain('c lost: offset 2 was reused');
   });
 
-  it('keep a refused record at its broker, with the whole error', () => {
+  it('keep a rejected record at its broker, with the whole error', () => {
     const refused = 'request produce b2 t-0 key=k; settle';
     expect(textOf(row(refused, 2))).toContain('k NOT_LEADER_OR_FOLLOWER ↩ rejected');
     // On a phone the error is on its sender's card, and at the broker too if the rows have the height.
@@ -240,7 +240,7 @@ describe("a story's layers", () => {
 });
 
 describe('messages', () => {
-  it('have their words at their sender, also where they refuse a whole request', () => {
+  it('have their words at their sender, also where they reject a whole request', () => {
     const answer = (lines: string) => {
       const drawn = staged(`${lines}; hold c1>b1; start b1; run 500ms`);
       const sprite = drawn.sprites.find(({ view }) => view.kind === 'registration-answer');

@@ -1,5 +1,5 @@
 // Tests what each intent (a request of the user) does to the store's state; `state.shownRun` is the part of the run on
-// screen. The engine is a fake that refuses any story line naming the broker b9. Its default story begins at
+// screen. The engine is a fake that rejects any story line naming the broker b9. Its default story begins at
 // `firstPosition` and has six steps, the last after a long wait. Steps 0, 2 (at 4 ms), 3 (at 5 ms, with the id
 // `pulled`) and 5 have captions.
 
@@ -290,7 +290,7 @@ describe('acting', () => {
     expect(store.state.draft.key).toBe('ord-8');
   });
 
-  it('keeps what was typed when the line is refused, and says why', () => {
+  it('keeps what was typed when the line is rejected, and says why', () => {
     const { store } = openStore();
     store.send({ kind: 'draft', change: { key: 'b9' } });
     store.send({ kind: 'produce' });

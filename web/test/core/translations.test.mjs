@@ -50,7 +50,7 @@ test('a translation that needs no variable is still a function', () => {
   assert.equal(compiled('unit = 副本', english).unit({ count: 2 }), '副本');
 });
 
-test('a broken label is refused by its id', () => {
+test('a broken label is rejected by its id', () => {
   assert.throws(() => compileLabels('a = fine\nb = { $x'), /cannot parse the message b/);
   assert.throws(() => compileLabels('a = one\na = two'), /two messages with the id a/);
   assert.throws(() => compileLabels('a = { BYTES($x) }'), /a calls BYTES/);

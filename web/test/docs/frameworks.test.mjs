@@ -51,7 +51,7 @@ const frameworks = {
 };
 
 for (const [name, [jsxImportSource, listening]] of Object.entries(frameworks)) {
-  test(`types for ${name} accept right attributes and refuse a wrong one`, () => {
+  test(`types for ${name} accept right attributes and reject a wrong one`, () => {
     // Two versions of Solid cannot share a folder.
     const folder = name === 'solid2' ? join(install('solid2'), 'project') : project;
     if (folder !== project)

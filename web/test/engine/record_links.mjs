@@ -126,7 +126,7 @@ for (const kind of Object.keys(SESSION_KINDS)) {
 for (const level of challenges()) {
   const attempt = await startChallenge(level);
   for (let tries = 0; tries < 3; tries++) {
-    // The engine refuses a move that is not possible now, which leaves the run as it is.
+    // The engine rejects a move that is not possible now, which leaves the run as it is.
     attempt.page.store.act(oneOf(attempt.challenge.moves).line);
     await attempt.page.wait(oneOf([100_000, 1_000_000, 10_000_000]));
   }

@@ -49,7 +49,7 @@ it('opens the rule behind an event, with its source and what goes wrong without 
     expect(page.text('.rule')).toContain(words);
 });
 
-it('answers why a produce was refused, down to a root cause', async () => {
+it('answers why a produce was rejected, down to a root cause', async () => {
   const page = await openDetails({ name: 'min_isr_refuses_before_the_append' }, { controls: 'full' });
   await goTo(page, 'NOT_ENOUGH_REPLICAS');
   expect(page.buttons('.log')).toContain('Why was this rejected?');

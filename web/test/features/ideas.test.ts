@@ -34,7 +34,7 @@ it.each(rows)('the page shows it: $idea', async ({ question, at, presses, words 
   expect([...shown, tab === 'metrics' && metricNames(page)].filter(Boolean).join(' ')).toContain(words);
 });
 
-it('the first story explains its refused fetches, and ends without any', async () => {
+it('the first story explains its rejected fetches, and ends without any', async () => {
   const page = await openPage(FIRST_STORY, { at: 'fenced' });
   expect(page.stageText()).toContain('FENCED_LEADER_EPOCH');
   expect(page.text('.caption')).toContain('FENCED_LEADER_EPOCH');

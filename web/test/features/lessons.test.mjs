@@ -24,7 +24,7 @@ test('a question comes with its answers and the place that proves the right one'
   );
 });
 
-test('a challenge refuses other moves, and its own solution wins', () => {
+test('a challenge rejects other moves, and its own solution wins', () => {
   const session = engine.open(challenge);
   const { position } = session.timeline(0).end;
   assert.deepEqual(session.judge(position).parts, ['open', 'open']);

@@ -58,7 +58,7 @@ it('draws a controller that is not running', () => {
 });
 
 describe('a storyboard', () => {
-  it('has one picture for each caption, and refuses more than twelve', () => {
+  it('has one picture for each caption, and rejects more than twelve', () => {
     const few = cameraOf(storyWithCaptions(3));
     const many = cameraOf(storyWithCaptions(13));
     const headlines = captureStoryboard(englishWords, few, wholeRun(few)).map(({ caption }) => caption?.headline);
@@ -92,7 +92,7 @@ describe('an animation', () => {
     expect(shots.some(({ note }) => note?.startsWith('skipped ahead'))).toBe(true);
   });
 
-  it('is refused if longer than a minute, unless it is played faster', () => {
+  it('is rejected if longer than a minute, unless it is played faster', () => {
     const camera = cameraOf(storyWithCaptions(30));
     const captureAtSpeed = (speed: number) => captureAnimation(englishWords, camera, wholeRun(camera), speed);
     expect(() => captureAtSpeed(1)).toThrow(/the limit is 60 s/);
@@ -147,7 +147,7 @@ describe('an animation', () => {
   });
 });
 
-it('doubles a PNG if that stays within 16 million pixels, and refuses one that exceeds them undoubled', () => {
+it('doubles a PNG if that stays within 16 million pixels, and rejects one that exceeds them undoubled', () => {
   const scale = (height: number) => pngScale(englishWords, { svg: '', width: 1000, height });
   expect([scale(4000), scale(4001), scale(16_000)]).toEqual([2, 1, 1]);
   expect(() => scale(16_001)).toThrow(/the limit is 16 million/);

@@ -53,7 +53,7 @@ it('aims at a topic and partition of the run on screen', async () => {
   expect(page.text('#produce-title')).toBe('Produce to orders.placed');
 });
 
-it('keeps a partition that is typed while the run plays, and refuses one that is no number', async () => {
+it('keeps a partition that is typed while the run plays, and rejects one that is no number', async () => {
   const page = await openForm();
   await runWith(page, 'topic orders partitions=20 replication-factor=3');
   await send(page);
@@ -82,7 +82,7 @@ it('counts keys on with their leading zeros', async () => {
   expect(page.buttons('.ledger')).toEqual(expect.arrayContaining(['order-008', 'order-009', 'order-010']));
 });
 
-it('sends long text whole or refuses it, and takes a header with a blank', async () => {
+it('sends long text whole or rejects it, and takes a header with a blank', async () => {
   const page = await openForm();
   const key = 'k'.repeat(300);
   const value = 'v'.repeat(1500);

@@ -11,7 +11,7 @@ import {
   SavedProgress,
 } from '../../src/features/course/progress';
 
-/** Progress in the levels "refused" and "gone", as version 1 stores it. Every later version has to read this text. */
+/** Progress in the levels "rejected" and "gone", as version 1 stores it. Every later version has to read this text. */
 const VERSION_1 =
   '{"version":1,"levels":{"refused":{"done":true,"solutions":[{"text":"stop b2\\nstop b3","moves":2}],"answers":{}},' +
   '"gone":{"done":false,"solutions":[],"answers":{"who":true}}}}';

@@ -111,7 +111,7 @@ test('a figure fits a phone in each language, and a finger drags along its bars'
   await page.close();
 });
 
-test('What if refuses an act with too many possible timings', async () => {
+test('What if rejects an act with too many possible timings', async () => {
   const story = 'cluster brokers=3\ntopic t assignment=1,2,3\nbegin\nrun 60s\ncrash b1';
   const { page } = await openEmbed(site, element('what-if="moment=1" controls="minimal"', story), wide);
   assert.match(

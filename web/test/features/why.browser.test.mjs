@@ -41,7 +41,7 @@ async function goTo(page, words) {
 /** Unfolds the chain below the cause and the fix. */
 const unfoldSteps = (why) => why.getByText('Step by step').click();
 
-test('by keyboard a term opens its meaning, a sentence its rule, and a refusal its answer', async () => {
+test('by keyboard a term opens its meaning, a sentence its rule, and a rejection its answer', async () => {
   await withBorrowedPage(site, laptop, `${site.address}?story=min_isr_refuses_before_the_append`, async (page) => {
     const term = page.locator('.caption .term').first();
     const word = await term.textContent();

@@ -27,7 +27,7 @@ test('every way to write a repository gives the same fields', () => {
   assert.equal(addressesOf(manifest('Owner/owner.github.io'))?.site, 'https://owner.github.io/');
 });
 
-test('what is no repository is refused', () => {
+test('what is no repository is rejected', () => {
   for (const typed of [
     'highwater',
     'https://github.com/Owner',

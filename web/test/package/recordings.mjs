@@ -184,7 +184,7 @@ test('in MkDocs, the address of a file beside the page is corrected by record an
   );
 });
 
-test('record names the line of a story that fails, refuses one that is too large, and writes the others', () => {
+test('record names the line of a story that fails, rejects one that is too large, and writes the others', () => {
   const large = 'cluster brokers=3\ntopic many partitions=41 replication-factor=1';
   const cwd = folderWith({ 'good.story': story, 'large.story': large, 'wrong.story': story.replace('hw=1', 'hw=2') });
   const { status, stdout } = command(cwd, 'record', '.');

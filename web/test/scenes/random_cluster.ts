@@ -2,7 +2,7 @@
 
 import { seeded } from '../engine/random.mjs';
 
-/** `story` sets the cluster up. The engine may refuse an act, such as the start of a running broker. */
+/** `story` sets the cluster up. The engine may reject an act, such as the start of a running broker. */
 export interface RandomCluster {
   story: string;
   acts: string[];

@@ -204,7 +204,7 @@ mod tests {
 
     /// Cargo runs tests in the crate's folder, from which the recordings cannot be found.
     #[test]
-    fn a_name_outside_a_checkout_is_refused_with_its_cause() {
+    fn a_name_outside_a_checkout_is_rejected_with_its_cause() {
         let LabError(message) = compare(&["the_life_of_a_batch".into()], false).unwrap_err();
         assert!(message.contains("the_life_of_a_batch") && message.contains("only in a checkout"), "{message}");
     }

@@ -49,7 +49,7 @@ fn five_stories_run_the_same_in_every_encoding() {
 
 #[cfg(unix)]
 #[test]
-fn windows_1252_is_read_with_a_notice_and_binary_is_refused() {
+fn windows_1252_is_read_with_a_notice_and_binary_is_rejected() {
     let (status, output) = highwater(&["run", "/dev/stdin"], b"cluster brokers=1\nsay a \x93Caf\xe9 open.\x94");
     assert!(status == Some(0) && output.contains("-- Café open.") && output.contains("Windows-1252"), "{output}");
     let (status, output) = highwater(&["run", "-"], b"PK\x03\x04\0\0");

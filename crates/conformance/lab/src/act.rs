@@ -236,7 +236,7 @@ pub enum Act {
 }
 
 /// A run of one of Kafka's tools. `Line` covers every tool that the story language has; the forms after it also take
-/// arguments that the language would refuse, such as a topic that does not exist.
+/// arguments that the language would reject, such as a topic that does not exist.
 #[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
 #[serde(tag = "tool", rename_all = "snake_case")]
 pub enum Tool {

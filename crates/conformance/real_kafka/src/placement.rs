@@ -1,7 +1,7 @@
 //! Topics whose replicas the controller is to place. Kafka does that at random, so no two runs could be compared. The lab
 //! therefore asks for the places that the engine chooses, which also keeps the story's `expect` lines meaningful.
 //!
-//! A request that the engine refuses stays as it is written, so that Kafka's refusal is compared.
+//! A request that the engine rejects stays as it is written, so that Kafka's rejection is compared.
 
 use std::sync::Arc;
 

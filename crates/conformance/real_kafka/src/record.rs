@@ -29,7 +29,7 @@ use crate::placement::assign_as_the_engine_does;
 use crate::recorder::Recorder;
 use crate::spec::{ClusterSpec, TRANSACTION_VERSION, changed_settings};
 use crate::support::{
-    commands, has_compaction, has_retention, is_steady_run, left_out, mistakes_in_comments, needs_java_host, refusals,
+    commands, has_compaction, has_retention, is_steady_run, left_out, mistakes_in_comments, needs_java_host, rejections,
 };
 
 /// The metadata version of a new cluster.
@@ -140,7 +140,7 @@ pub fn runnable_story(name: &str, text: &str) -> LabResult<Story> {
     }
     let mut story = Story::parse(text, TOOLS).context(name)?;
     assign_as_the_engine_does(&mut story);
-    let refused = refusals(&story);
+    let refused = rejections(&story);
     match refused.is_empty() {
         true => Ok(story),
         false => Err(LabError(format!(

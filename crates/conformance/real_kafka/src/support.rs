@@ -56,7 +56,7 @@ const MAX_STEADY_RECORDS: i64 = 10_000;
 const MAX_STEADY_WRITE_MICROS: u64 = 10 * 60 * 1_000_000;
 
 /// Why the lab cannot run this form of a command that it otherwise runs.
-fn refused_form(command: &Command) -> Option<&'static str> {
+fn rejected_form(command: &Command) -> Option<&'static str> {
     Some(match command {
         Command::Produce(produce)
             if produce.every.is_some_and(|every| !is_short_write(produce.records.count, every)) =>
@@ -80,7 +80,7 @@ fn refused_form(command: &Command) -> Option<&'static str> {
         Command::Split(sides) if sides.iter().flatten().any(|name| matches!(name, NodeName::Client(_))) => {
             "split with a client: the lab's clients reach brokers directly, not through its proxy"
         }
-        Command::Each(commands) => return commands.iter().find_map(refused_form),
+        Command::Each(commands) => return commands.iter().find_map(rejected_form),
         Command::Print(Tool::ConsoleProducer(_) | Tool::ConsoleConsumer { .. }) => {
             "print: the lab's clients are small ones of its own, not Kafka's console"
         }
@@ -94,7 +94,7 @@ fn refused_form(command: &Command) -> Option<&'static str> {
             "all=true: Kafka lists many settings that the engine does not model"
         }
         Command::HoldRequests(_) => "hold only=requests: the lab holds all that one process sends to another",
-        Command::Request { request, .. } => return refusal_of_request(request),
+        Command::Request { request, .. } => return rejection_of_request(request),
         Command::Cut(links)
         | Command::Heal(links)
         | Command::Hold(links)
@@ -120,7 +120,7 @@ fn is_default_quorum(quorum: &Setup) -> bool {
     (quorum.first_leader.0, quorum.first_epoch.0) == (1, 1) && quorum.voters.iter().zip(1..).all(|(id, n)| id.0 == n)
 }
 
-fn refusal_of_request(request: &RawRequest) -> Option<&'static str> {
+fn rejection_of_request(request: &RawRequest) -> Option<&'static str> {
     Some(match request {
         RawRequest::Produce { timestamp: Some(_), .. } => {
             "request produce timestamp=: the lab's records carry the real time"
@@ -233,7 +233,7 @@ pub(crate) fn commands(story: &Story) -> impl Iterator<Item = &Command> {
 }
 
 /// Why the lab cannot run this command with the kind of clients that the story gets: Java's or the lab's own.
-fn refused_for_clients(command: &Command, are_java_clients: bool) -> Option<&'static str> {
+fn rejected_for_clients(command: &Command, are_java_clients: bool) -> Option<&'static str> {
     let any_client = |names: &[NodeName]| names.iter().any(|name| matches!(name, NodeName::Client(_)));
     Some(match command {
         Command::Pause(names) | Command::Resume(names) if any_client(names) => "the lab does not pause clients",
@@ -251,7 +251,7 @@ fn refused_for_clients(command: &Command, are_java_clients: bool) -> Option<&'st
 
 /// Why the lab cannot run a `config process` line. `down` are the processes that the story has ended, and `log_dirs`
 /// the directories of its `cluster` line.
-fn refused_reconfiguration(command: &Command, down: &[&NodeName], log_dirs: &[&str]) -> Option<&'static str> {
+fn rejected_reconfiguration(command: &Command, down: &[&NodeName], log_dirs: &[&str]) -> Option<&'static str> {
     let Command::Configure { process, settings } = command else { return None };
     let needs_new_folder = |(name, value): &(String, String)| {
         name == "metadata.log.dir" || name == "log.dirs" && !value.split(',').all(|path| log_dirs.contains(&path))
@@ -268,7 +268,7 @@ fn refused_reconfiguration(command: &Command, down: &[&NodeName], log_dirs: &[&s
 }
 
 /// Why the lab cannot run this line on brokers older than 4.3.
-fn refused_for_version(line: &Line, version: KafkaVersion) -> Option<&'static str> {
+fn rejected_for_version(line: &Line, version: KafkaVersion) -> Option<&'static str> {
     Some(match &line.command {
         _ if version >= KafkaVersion::V4_3 => return None,
         Command::Cluster(cluster) if cluster.quorum.is_some() => "a quorum of controllers: it needs Kafka 4.3",
@@ -290,7 +290,7 @@ pub fn left_out(story: &Story) -> Vec<String> {
 }
 
 /// Every line of a story that the lab cannot do, with the reason.
-pub fn refusals(story: &Story) -> Vec<String> {
+pub fn rejections(story: &Story) -> Vec<String> {
     // The number of partitions of each topic that the lines so far have created with an assignment.
     let mut partitions: BTreeMap<&str, usize> = BTreeMap::new();
     let are_java_clients = has_java_clients(story);
@@ -326,15 +326,15 @@ pub fn refusals(story: &Story) -> Vec<String> {
                 "Kafka places __consumer_offsets and __transaction_state at random; create them first, with assignment="
             }),
         };
-        let refusal = match line.lab {
-            Lab::Refuses(why) => Some(why),
-            Lab::Runs | Lab::Skips => refused_form(&line.command)
+        let rejection = match line.lab {
+            Lab::Rejects(why) => Some(why),
+            Lab::Runs | Lab::Skips => rejected_form(&line.command)
                 .or(random_placement)
-                .or(refused_reconfiguration(&line.command, &down, &log_dirs))
-                .or(refused_for_version(line, story.declared.version))
-                .or(refused_for_clients(&line.command, are_java_clients)),
+                .or(rejected_reconfiguration(&line.command, &down, &log_dirs))
+                .or(rejected_for_version(line, story.declared.version))
+                .or(rejected_for_clients(&line.command, are_java_clients)),
         };
-        if let Some(why) = refusal {
+        if let Some(why) = rejection {
             refused.push(format!("line {}, {}: {why}", line.at.line, line.text));
         }
     }

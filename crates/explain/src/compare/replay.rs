@@ -238,8 +238,8 @@ impl<'a> Replay<'a> {
         }
     }
 
-    /// Notes the acts that were played but missed their point in the second run: a request that the controller refused,
-    /// a
+    /// Notes the acts that were played but missed their point in the second run: a request that the controller
+    /// rejected, a
     /// lost message that no longer causes a retry, or an act on a broker that is now
     /// without a copy.
     fn note_ineffective_acts(&mut self, first: &Runner) {
@@ -249,8 +249,8 @@ impl<'a> Replay<'a> {
         };
         for (executed_line, index) in std::mem::take(&mut self.played) {
             let line = &executed_line.line.text;
-            let error = refusal(&self.runner, &self.runner.executed[index]);
-            if let Some(error) = error.filter(|_| error != refusal(first, executed_line)) {
+            let error = rejection(&self.runner, &self.runner.executed[index]);
+            if let Some(error) = error.filter(|_| error != rejection(first, executed_line)) {
                 self.note(message!("compare-note-refused", line, error));
             }
             if let Command::Lose(LinksName::One(link)) = &executed_line.line.command
@@ -329,7 +329,7 @@ fn has_retried(run: &Runner, producer: &str) -> bool {
 }
 
 /// The error with which the controller answered an administrator's request.
-fn refusal(run: &Runner, executed_line: &ExecutedLine) -> Option<&'static str> {
+fn rejection(run: &Runner, executed_line: &ExecutedLine) -> Option<&'static str> {
     let Command::Admin(_) = executed_line.line.command else { return None };
     let tag = (executed_line.from.position..executed_line.to.position).rev().find_map(|position| {
         match run.history.act_at(position) {

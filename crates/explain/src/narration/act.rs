@@ -32,7 +32,7 @@ fn caption_of(headline: Message, text: Message) -> Caption {
     Caption::new(Rank::Act, headline, text, &[])
 }
 
-/// Describes the act, or the refusal of its request.
+/// Describes the act, or the rejection of its request.
 pub fn caption(situation: &Situation<'_>) -> Caption {
     if let Some(caption) = throttle_not_set(situation) {
         return caption;
@@ -43,7 +43,7 @@ pub fn caption(situation: &Situation<'_>) -> Caption {
         }
         _ => None,
     };
-    // A refusal of the act's request returns its own caption at once.
+    // A rejection of the act's request returns its own caption at once.
     let is_accepted = match answer {
         Some(Answer::Response(response)) if has_changed_a_move(response) => true,
         Some(Answer::Response(response)) => match response.errors().first() {
@@ -63,7 +63,7 @@ pub fn caption(situation: &Situation<'_>) -> Caption {
         Some(Answer::Disconnected | Answer::NotExpected) | None => false,
     };
     if let Some((outcome, printed)) = tool_error(situation) {
-        let mut caption = Caption::new(Rank::Refused, outcome, message!("narration-tool-printed", printed), &[]);
+        let mut caption = Caption::new(Rank::Rejected, outcome, message!("narration-tool-printed", printed), &[]);
         if printed.starts_with("Broker-level min.insync.replicas") {
             caption.text.push(message!("narration-min-isr-not-per-broker"));
         }
@@ -89,7 +89,7 @@ pub fn caption(situation: &Situation<'_>) -> Caption {
     caption
 }
 
-/// That the act's tool has refused the command or failed, and its error. `None` if it has not, or is still running.
+/// That the act's tool has rejected the command or failed, and its error. `None` if it has not, or is still running.
 pub fn tool_error<'a>(situation: &Situation<'a>) -> Option<(Message, &'a str)> {
     let act = situation.act;
     let printed = act.tool_error.as_deref().filter(|_| situation.board.position >= act.to.position)?;
@@ -138,7 +138,7 @@ fn throttle_not_set(situation: &Situation<'_>) -> Option<Caption> {
         }
     }
     let text = message!("narration-throttle-not-set-why", brokers = name::numbers(&unanswered));
-    (!unanswered.is_empty()).then(|| Caption::new(Rank::Refused, message!("narration-throttle-not-set"), text, &[]))
+    (!unanswered.is_empty()).then(|| Caption::new(Rank::Rejected, message!("narration-throttle-not-set"), text, &[]))
 }
 
 /// Whether the controller accepted at least one partition of a reassignment. It decides on each separately.
@@ -148,7 +148,7 @@ fn has_changed_a_move(response: &Response) -> bool {
 }
 
 fn refused(text: Message) -> Caption {
-    Caption::new(Rank::Refused, message!("narration-request-refused"), text, &[])
+    Caption::new(Rank::Rejected, message!("narration-request-refused"), text, &[])
 }
 
 /// The caption of an act on processes, such as a crash. `None` for other commands, as in `of_link` and `of_client`.

@@ -45,11 +45,12 @@ pub fn sentences(situation: &Situation<'_>) -> Vec<Message> {
 fn failures(situation: &Situation<'_>, group: &[&FailedSend]) -> Message {
     let (newest, oldest) = (group[0], group[group.len() - 1]);
     let [first, last] = [oldest, newest].map(|it| it.when.at.0 as i64 - situation.session.begin().time as i64);
-    let refusal = group.iter().find_map(|failed| failed.earlier_refusal()).map(|refusal| {
-        let is_alike =
-            |it: &&&FailedSend| it.refusal.is_some_and(|it| (it.broker, it.error) == (refusal.broker, refusal.error));
+    let rejection = group.iter().find_map(|failed| failed.earlier_rejection()).map(|rejection| {
+        let is_alike = |it: &&&FailedSend| {
+            it.error_response.is_some_and(|it| (it.broker, it.error) == (rejection.broker, rejection.error))
+        };
         let records: u32 = group.iter().filter(is_alike).map(|failed| failed.records).sum();
-        message!("narration-refused-before", broker = refusal.broker.0, records, error = refusal.error.name())
+        message!("narration-refused-before", broker = rejection.broker.0, records, error = rejection.error.name())
     });
     message!(
         "narration-change-send-failed",
@@ -61,7 +62,7 @@ fn failures(situation: &Situation<'_>, group: &[&FailedSend]) -> Message {
         is_at_once = first / 1000 == last / 1000,
         error = send_error(newest.error),
         setting = newest.setting,
-        refusal,
+        rejection,
     )
 }
 

@@ -53,8 +53,8 @@ pub enum Rank {
     Unnoticed,
     /// A partition of an internal topic has no leader.
     InternalLeaderless,
-    /// The act's request was refused.
-    Refused,
+    /// The act's request was rejected.
+    Rejected,
     /// A restarted broker is in the ISR again.
     BackInSync,
     /// A restarted broker is up again.

@@ -80,7 +80,7 @@ pub(super) fn sentence(situation: &Situation<'_>, change: &Consequence, partitio
     let names = Vec::from_iter(partitions.iter().take(MAX_NAMED_PARTITIONS).map(|id| situation.partition_name(*id)));
     let partitions = message!("narration-partitions", names, more = partitions.len() - names.len());
     let node = change.process.map(|id| name::node(situation.cluster(), id));
-    // The previous leader, or the broker that refused.
+    // The previous leader, or the broker that rejected.
     let other = change.other.map(|broker| broker.0);
     // Only some reasons set these: the lag limit in µs, and the first offset and number of removed records.
     let (mut limit, mut first, mut count) = (0, 0, 0);

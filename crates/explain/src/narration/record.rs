@@ -42,18 +42,18 @@ impl SentRecord {
 
     /// It has no result, its producer has sent it again, and no response to it has had an error.
     fn is_retried_without_answer(&self) -> bool {
-        self.batch.as_ref().is_some_and(|it| it.attempts > 1 && it.result.is_none() && it.refusal.is_none())
+        self.batch.as_ref().is_some_and(|it| it.attempts > 1 && it.result.is_none() && it.error_response.is_none())
     }
 
     fn was_recognised(&self, situation: &Situation<'_>) -> bool {
         self.batch.as_ref().is_some_and(|batch| situation.world().truth.causes.was_recognised(batch))
     }
 
-    /// A leader has refused it for lack of in-sync replicas, and still would.
-    fn is_refused(&self, situation: &Situation<'_>) -> bool {
+    /// A leader has rejected it for lack of in-sync replicas, and still would.
+    fn is_rejected(&self, situation: &Situation<'_>) -> bool {
         let Some(partition) = self.partition.as_ref().and_then(|name| situation.partition(name)) else { return false };
         let too_few = Reason::Error(ErrorCode::NotEnoughReplicas.name().into());
-        self.offset.is_none() && partition.under_min_isr && self.refusals(situation).contains(&&too_few)
+        self.offset.is_none() && partition.under_min_isr && self.rejections(situation).contains(&&too_few)
     }
 
     /// Whether a running broker leads its partition or, until it has one, any partition of its topic.
@@ -81,8 +81,8 @@ impl SentRecord {
         self.result().is_none() && conditions.any(|(path, it)| it.lose && path.to == NodeId::Client(self.id.producer))
     }
 
-    /// Why brokers have refused its producer's requests for its partition since the act.
-    fn refusals<'a>(&self, situation: &'a Situation<'_>) -> Vec<&'a Reason> {
+    /// Why brokers have rejected its producer's requests for its partition since the act.
+    fn rejections<'a>(&self, situation: &'a Situation<'_>) -> Vec<&'a Reason> {
         let of_this_record = (
             Kind::ProduceRefused,
             Some(NodeId::Client(self.id.producer)),
@@ -151,7 +151,7 @@ fn of_fate(
             caption_of(headline, text, &[])
         }
         (Fate::Committed, Some(ProducerResult::Acknowledged { .. }), _)
-            if record.is_resent && record.was_recognised(situation) && record.refusals(situation).is_empty() =>
+            if record.is_resent && record.was_recognised(situation) && record.rejections(situation).is_empty() =>
         {
             caption_of(message!("narration-written-once", name), message!("narration-written-once-why"), &[])
         }
@@ -184,7 +184,7 @@ fn of_fate(
             };
             caption_of(message!("narration-no-leader-for-record"), text, &[])
         }
-        (_, None, Some(partition)) if record.is_refused(situation) => {
+        (_, None, Some(partition)) if record.is_rejected(situation) => {
             let text = message!("narration-refused-why", needed = partition.effective_min_insync_replicas);
             caption_of(
                 message!("narration-refused", partition = situation.name_if_needed(&partition.name)),
@@ -213,8 +213,8 @@ fn unwritten(situation: &Situation<'_>, record: &SentRecord, leader: Option<i32>
     let is_late = sent_at.is_some_and(|at| situation.cluster().now.since(at).0 > LATE_AFTER_MICROS);
     let producer = NodeId::Client(record.id.producer);
     let transfer = leader.and_then(|leader| capacity::transfer(situation, producer, NodeId::Broker(BrokerId(leader))));
-    let refusal = record.batch.as_ref().and_then(|batch| batch.refusal).map(|refusal| refusal.error);
-    let text = match (obstacle, refusal, transfer) {
+    let rejection = record.batch.as_ref().and_then(|batch| batch.error_response).map(|rejection| rejection.error);
+    let text = match (obstacle, rejection, transfer) {
         (Some((broker, obstacle)), ..) => message!("narration-leader-obstacle", broker, obstacle),
         _ if record.loses_answer(situation) => message!("narration-answer-gets-lost"),
         (_, Some(error), _) if error.is_invalid_metadata() => message!("narration-turned-away"),

@@ -67,16 +67,16 @@ pub fn next(view: &SessionView, situation: &Situation<'_>, fix: Option<Suggestio
     let partition = unhealthy.or_else(sent_to).or_else(|| situation.user_partitions().next())?;
     let id = situation.partition_id(partition)?;
     let has_leader = situation.cluster().acting_leader(id).is_some();
-    let provoke_refusal = || {
-        let is_refused =
+    let provoke_rejection = || {
+        let is_rejected =
             |_: &World, step: &Step, _| step.explained.iter().any(|why| matches!(why, Why::NotEnoughReplicas { .. }));
         // In the tour, this follows the crash of both followers.
         let is_tour = matches!(situation.command(), Command::Crash(all) if all.len() > 1)
             && situation.problems.faults.all.iter().all(|fault| fault.since.0 == situation.act.from.time);
         let applies = is_tour && has_leader && partition.under_min_isr;
-        applies.then(|| suggest_send(view, message!("narration-try-send-all"), partition, "all", &is_refused))?
+        applies.then(|| suggest_send(view, message!("narration-try-send-all"), partition, "all", &is_rejected))?
     };
-    provoke_refusal()
+    provoke_rejection()
         .or(fix)
         .or_else(|| commit_transaction(situation, partition))
         .or_else(|| is_calm(situation).then(|| first(view).or_else(|| next_lesson(view, situation, partition, id)))?)

@@ -140,9 +140,9 @@ fn oldest_first(told: &[SentRecordView]) -> Vec<&SentRecordView> {
 
 fn sent_record(record: &SentRecordView) -> ListedRecord {
     let SentRecordView { result, attempts, mark, safety, .. } = *record;
-    // An earlier refusal is past once a log has the record.
-    let refusal = record.refusal.filter(|_| safety.is_none());
-    let is_refused = result == SendResult::Failed || refusal.is_some();
+    // An earlier rejection is past once a log has the record.
+    let rejection = record.refusal.filter(|_| safety.is_none());
+    let is_rejected = result == SendResult::Failed || rejection.is_some();
     let told = match result {
         SendResult::Written if attempts > 1 && mark.is_none() => label!("stage.writtenOnTry", attempts),
         _ => label!("stage.told", key = key_of(&result)),
@@ -163,7 +163,7 @@ fn sent_record(record: &SentRecordView) -> ListedRecord {
         }
     };
     let look = match (safety, mark) {
-        (None, _) if is_refused => Look::Refused,
+        (None, _) if is_rejected => Look::Refused,
         (None, _) => Look::Unsent,
         (_, Some(RecordMark::Duplicate | RecordMark::Reordered)) => Look::Anomalous,
         (_, None) if record.transaction == Some("aborted") => Look::Aborted,
@@ -172,7 +172,7 @@ fn sent_record(record: &SentRecordView) -> ListedRecord {
         (Some(Safety::Lost), _) => Look::Lost,
     };
     let result_look = match (result, mark) {
-        _ if is_refused || mark == Some(RecordMark::Lost) => Look::Loss,
+        _ if is_rejected || mark == Some(RecordMark::Lost) => Look::Loss,
         (SendResult::Retrying | SendResult::Unknown, _) | (_, Some(_)) => Look::Fault,
         _ => Look::Quiet,
     };
@@ -182,7 +182,7 @@ fn sent_record(record: &SentRecordView) -> ListedRecord {
         is_at_risk: record.is_at_risk && look != Look::Anomalous,
         epoch: record.epoch,
         result: Note::new(result_look, 0, wording),
-        error: record.error.clone().or(refusal.map(String::from)),
+        error: record.error.clone().or(rejection.map(String::from)),
         act: record.act,
         is_of_set_up: is_of_set_up(record),
         ..ListedRecord::default()

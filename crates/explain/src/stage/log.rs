@@ -1,4 +1,4 @@
-//! The state of each record in a replica's log, and the notes on records that are refused, lost or in danger.
+//! The state of each record in a replica's log, and the notes on records that are rejected, lost or in danger.
 
 use replication::base::id::{BrokerId, RecordId};
 use replication::base::offset::Offset;
@@ -154,7 +154,7 @@ fn outcome(look: Look, wording: Wording) -> Note {
 }
 
 pub(super) fn outcome_notes(replica: Replica<'_>) -> Vec<Note> {
-    let mut notes = Vec::from_iter(refusal_note(replica));
+    let mut notes = Vec::from_iter(rejection_note(replica));
     if let Some(keys) = replica.view.storage.as_ref().map(|it| &it.undeleted_keys).filter(|keys| !keys.is_empty()) {
         let chips = keys.iter().map(|key| Chip { name: key.clone(), look: Look::Anomalous, offset: None });
         notes.push(Note { chips: chips.collect(), is_large: true, ..outcome(Look::Fault, label!("layers.undeleted")) });
@@ -172,7 +172,7 @@ pub(super) fn outcome_notes(replica: Replica<'_>) -> Vec<Note> {
 }
 
 /// The record that has bounced off this broker. Its error is never shortened: it is whole or absent.
-fn refusal_note(Replica { partition, view, .. }: Replica<'_>) -> Option<Note> {
+fn rejection_note(Replica { partition, view, .. }: Replica<'_>) -> Option<Note> {
     let refused = partition.refused.as_ref().filter(|refused| refused.broker == view.broker)?;
     let (error, attempts) = (refused.error, refused.attempts);
     let tries = label!("stage.refusedTimes", attempts);

@@ -28,7 +28,7 @@ pub struct ReplicaNotes {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub fetch: Option<Fetch>,
-    /// What has gone wrong here: a refused, lost or duplicated record.
+    /// What has gone wrong here: a rejected, lost or duplicated record.
     pub outcomes: Vec<Note>,
     /// About the end of the log: records that will be truncated, or have no other copy.
     pub tail: Vec<Note>,

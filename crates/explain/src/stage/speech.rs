@@ -43,7 +43,7 @@ pub struct Speech {
     #[serde(skip_serializing_if = "is_default")]
     #[cfg_attr(test, ts(as = "Option<bool>", optional))]
     pub is_refusal: bool,
-    /// The note on a refused record has the same error, wherever the partition's logs are shown.
+    /// The note on a rejected record has the same error, wherever the partition's logs are shown.
     #[serde(skip_serializing_if = "is_default")]
     #[cfg_attr(test, ts(as = "Option<bool>", optional))]
     pub is_noted_at_log: bool,
@@ -112,7 +112,7 @@ fn field<'a>(message: &'a MessageView, name: &str) -> Option<&'a str> {
     message.fields.iter().find(|field| field.name == name).map(|field| field.value.as_str())
 }
 
-/// What a message says, and whether it refuses something.
+/// What a message says, and whether it rejects something.
 fn words(board: &Board, message: &MessageView) -> (Option<Wording>, bool) {
     let is_voter = |node: &String| board.quorum.iter().flat_map(|it| &it.members).any(|member| member.node == *node);
     let is_of_quorum = is_voter(&message.from) || is_voter(&message.to);

@@ -306,9 +306,9 @@ fn about_partition(board: &Board, name: &str, all: &mut Vec<Question>) {
     all.push(high_watermark(name));
     // Without a leader, the question about leadership comes before the one about the high watermark.
     all.insert(all.len() - usize::from(partition.leader.is_none()), leadership(name));
-    // A leader that refuses writes matters more than anything else.
-    let is_refusing = partition.under_min_isr && partition.leader.is_some();
-    all.insert(if is_refusing { 0 } else { all.len() }, Question::Writes { partition: name.into() });
+    // A leader that rejects writes matters more than anything else.
+    let is_rejecting = partition.under_min_isr && partition.leader.is_some();
+    all.insert(if is_rejecting { 0 } else { all.len() }, Question::Writes { partition: name.into() });
     all.extend(partition.assigned.iter().map(|broker| membership(name, *broker)));
     all.extend(about_throttles(board, partition, None));
     all.push(Question::Placement { partition: name.into(), broker: None });

@@ -287,7 +287,7 @@ finish
 }
 
 #[test]
-fn a_change_is_read_as_people_type_it_or_refused_with_its_reason() {
+fn a_change_is_read_as_people_type_it_or_rejected_with_its_reason() {
     let story = "cluster brokers=3\ntopic t assignment=1,2,3\nbegin\nproduce t D acks=1\nrun 1s";
     assert_eq!(report(&story.replace('\n', "\r\n"), " ACKS = -1 "), report(story, "acks=all"));
     assert_eq!(report(story, "replication-factor=2"), report(story, "copies=2"));
@@ -373,7 +373,7 @@ fn a_topic_is_not_internal_because_of_its_underscores() {
     assert!(changed.contains("topic __mine assignment=1,2,3 min.insync.replicas=2"), "{changed}");
 }
 
-/// The first record is refused and retried, and the second is written in between.
+/// The first record is rejected and retried, and the second is written in between.
 #[test]
 fn the_overtaken_record_is_named_and_not_the_one_that_overtook_it() {
     let story = "cluster brokers=2\ntopic t assignment=1,2 min.insync.replicas=2\n\

@@ -60,7 +60,7 @@ fn an_event_gives_its_numbers_and_its_consequence() {
 }
 
 #[test]
-fn a_refusal_explains_its_error_and_names_its_subjects() {
+fn a_rejection_explains_its_error_and_names_its_subjects() {
     let refused = |error: &str| Event::Refused {
         broker: 1,
         api: "Produce".into(),

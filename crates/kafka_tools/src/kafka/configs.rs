@@ -89,7 +89,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     context.finish(describe(context.cluster(), &entities, options.has("all"), &options.args.join(" ")))
 }
 
-/// The topics or brokers that the flags name. Kafka's other entity types are refused as not modelled.
+/// The topics or brokers that the flags name. Kafka's other entity types are rejected as not modelled.
 fn parse_entities(options: &Options<'_>) -> Outcome<Entities> {
     let shorthands = options.among(SHORTHANDS);
     let mut types: Vec<_> = options.all("entity-type").into_iter().map(String::from).collect();
@@ -161,7 +161,7 @@ fn alter(entities: &Entities, options: &Options<'_>, context: &mut Context<'_>) 
     };
     if settings.0.is_empty() {
         // All given settings were dropped as not modelled, and an earlier note has listed them.
-        return Err(Failure::refusal("No setting that the model has is left to change.").marked_not_modelled());
+        return Err(Failure::rejection("No setting that the model has is left to change.").marked_not_modelled());
     }
 
     let text = context.request(&format!("config {target}{}", settings.story_words()))?;
@@ -171,10 +171,10 @@ fn alter(entities: &Entities, options: &Options<'_>, context: &mut Context<'_>) 
     context.finish(text.map_err(with_arguments))
 }
 
-/// Fails as the tool does when the cluster refuses its request. That is the outcome of a valid command line, so a story
+/// Fails as the tool does when the cluster rejects its request. That is the outcome of a valid command line, so a story
 /// with it still runs.
 fn refused<T>(error: ErrorCode, message: &str, options: &Options<'_>, context: &mut Context<'_>) -> Outcome<T> {
-    context.announce(Effect::Refusal)?;
+    context.announce(Effect::Rejection)?;
     Err(Failure::from(failure_heading(options) + &execution_failure(error, message)))
 }
 

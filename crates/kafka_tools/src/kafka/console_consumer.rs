@@ -136,7 +136,7 @@ fn partitions_to_read(given: &ConsumerOptions<'_>, context: &mut Context<'_>) ->
         };
         match given.timeout {
             Some(_) => context.note(&missing),
-            None => return Err(Failure::refusal(format!("{missing} Waiting for one to appear is not modelled."))),
+            None => return Err(Failure::rejection(format!("{missing} Waiting for one to appear is not modelled."))),
         }
     }
     Ok(partitions)

@@ -76,7 +76,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
         );
     }
     if context.mode != Mode::Console {
-        return Err(Failure::refusal("This tool reads standard input, which a story does not have. Use produce."));
+        return Err(Failure::rejection("This tool reads standard input, which a story does not have. Use produce."));
     }
     let mut producer = Producer::start(topic, options, context)?;
     let Some(input) = context.stdin.take() else {

@@ -122,8 +122,8 @@ fn list(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
         })
         .collect();
     let cluster = context.cluster();
-    let refusal = groups::without_brokers(cluster).or_else(|| groups::unsupported_types(cluster, &types));
-    let output = refusal.unwrap_or_else(|| groups::list(cluster, &listed, state, protocol));
+    let rejection = groups::without_brokers(cluster).or_else(|| groups::unsupported_types(cluster, &types));
+    let output = rejection.unwrap_or_else(|| groups::list(cluster, &listed, state, protocol));
     context.finish(Ok(output))
 }
 
@@ -220,7 +220,7 @@ fn reset(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
             return Err(options.usage_error(message.trim_end()));
         }
         let (offsets, mut printed) = reset.plan(context.cluster());
-        // A reset that Kafka refuses changes nothing, so it stays out of the story.
+        // A reset that Kafka rejects changes nothing, so it stays out of the story.
         if execute && !offsets.is_empty() {
             printed = context.act(&story_line(&reset))?;
         }

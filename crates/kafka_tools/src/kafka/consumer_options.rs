@@ -82,7 +82,7 @@ impl<'a> ConsumerOptions<'a> {
 
 /// Turns an exception into a note. Any other failure is returned as it is.
 fn logged(failure: Failure) -> Failure {
-    if failure.0.class.is_empty() { failure } else { Failure::refusal(failure.0.message) }
+    if failure.0.class.is_empty() { failure } else { Failure::rejection(failure.0.message) }
 }
 
 /// Returns the value of `--partition`.
@@ -143,7 +143,7 @@ fn check_own_group(settings: &mut Properties) -> Outcome {
         // A value that only the model cannot take is reported by the story line.
         let _ = config.set(name, value);
     }
-    check_consumer(&config, &|name| settings.get(name).is_some()).map_err(|(_, message)| Failure::refusal(message))
+    check_consumer(&config, &|name| settings.get(name).is_some()).map_err(|(_, message)| Failure::rejection(message))
 }
 
 fn parse_start(options: &Options<'_>, settings: &Properties) -> Outcome<String> {

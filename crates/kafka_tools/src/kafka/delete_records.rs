@@ -50,12 +50,12 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     }
     context.announce(Effect::Change(None))?;
 
-    // Look up every leader before the first request, so that a refusal deletes nothing.
+    // Look up every leader before the first request, so that a rejection deletes nothing.
     let (cluster, mut lines) = (context.cluster(), Vec::new());
     for (name, offset) in &wanted {
         let registration = metadata::registration(cluster, name).ok_or_else(|| metadata::no_partition(name))?;
         let leader = cluster.metadata().and_then(|image| topics::leader(image, registration)).ok_or_else(|| {
-            Failure::refusal(format!("{name} has no leader. Kafka’s tool would time out. Nothing was deleted."))
+            Failure::rejection(format!("{name} has no leader. Kafka’s tool would time out. Nothing was deleted."))
         })?;
         let before = match *offset {
             ALL_COMMITTED => String::new(),
@@ -66,7 +66,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
         lines.push(format!("request delete-records {leader} {name}{before}"));
     }
     for (index, line) in lines.iter().enumerate() {
-        // The first `?` passes on Highwater's refusal, the second the tool's own failure.
+        // The first `?` passes on Highwater's rejection, the second the tool's own failure.
         let output = context.request(line)??;
         // Each request prints the heading; keep only the first.
         context.stdout(output.strip_prefix(HEADING).filter(|_| index > 0).unwrap_or(&output));

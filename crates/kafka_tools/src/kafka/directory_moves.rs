@@ -18,16 +18,16 @@ const PAUSE: u64 = 100_000;
 pub fn start(moves: &[Move], context: &mut Context<'_>) -> Outcome {
     let (mut pending, deadline) = (Vec::from_iter(moves), context.cluster().now.0 + TIMEOUT);
     loop {
-        // The requests go out together, so a refusal of one does not hold back the others.
-        let (mut started, mut refusal) = (String::new(), None);
+        // The requests go out together, so a rejection of one does not hold back the others.
+        let (mut started, mut rejection) = (String::new(), None);
         for one in std::mem::take(&mut pending) {
             match context.request(&format!("move-replica {} {} {}", one.broker, one.partition, quoted(&one.path)))? {
                 Ok(_) => started += &one.started(),
                 Err(text) if text == exception(ErrorCode::ReplicaNotAvailable) => pending.push(one),
-                Err(text) => _ = refusal.get_or_insert_with(|| one.refused(&text)),
+                Err(text) => _ = rejection.get_or_insert_with(|| one.refused(&text)),
             }
         }
-        context.finish(refusal.map_or(Ok(started), Err))?;
+        context.finish(rejection.map_or(Ok(started), Err))?;
         if pending.is_empty() {
             return Ok(());
         }

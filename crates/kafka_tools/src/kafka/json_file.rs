@@ -41,7 +41,7 @@ pub fn read(path: &str, format: &Format, context: &mut Context<'_>) -> Outcome<J
 /// Returns the failure for a missing file. In the console it also opens the editor with a draft of that file.
 fn offer_draft(path: &str, format: &Format, context: &mut Context<'_>) -> Failure {
     if context.mode != Mode::Console {
-        return Failure::refusal(format!("There is no file {path}. Write the JSON in its place, in single quotes."));
+        return Failure::rejection(format!("There is no file {path}. Write the JSON in its place, in single quotes."));
     }
     let partitions = metadata::partitions(context.cluster());
     let rows = partitions.iter().take(DRAFT_PARTITIONS).map(|(name, registration)| match format.list {
@@ -74,7 +74,7 @@ pub fn partition(item: &Json) -> Outcome<PartitionName> {
     Ok(PartitionName { topic: item.field("topic")?.string()?.into(), partition: item.field("partition")?.int()? })
 }
 
-/// The refusal of a file that lists no partition or topic.
+/// The rejection of a file that lists no partition or topic.
 pub fn empty() -> Failure {
-    Failure::refusal("The file names nothing to work on.")
+    Failure::rejection("The file names nothing to work on.")
 }

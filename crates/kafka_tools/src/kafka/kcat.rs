@@ -54,7 +54,7 @@ pub fn separate_flags(args: &[String]) -> Vec<String> {
     separate
 }
 
-/// Refuses every mode but `-L` and help, and JSON output (`-J`). This runs before the flags are parsed, because `TOOL`
+/// Rejects every mode but `-L` and help, and JSON output (`-J`). This runs before the flags are parsed, because `TOOL`
 /// does not list kcat's dozens of flags for producing and consuming.
 pub fn check_mode(args: &[String]) -> Outcome {
     let has = |flag: &str| args.iter().any(|arg| arg == flag);

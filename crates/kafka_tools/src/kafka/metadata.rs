@@ -36,7 +36,7 @@ pub fn image(cluster: &Cluster) -> Outcome<&MetadataImage> {
 }
 
 pub fn no_partition(name: &PartitionName) -> Failure {
-    Failure::refusal(format!("There is no partition {name}. Nothing was done."))
+    Failure::rejection(format!("There is no partition {name}. Nothing was done."))
 }
 
 /// A regular expression for whole names, in which a comma separates alternatives. Source: TopicFilter.
@@ -77,12 +77,12 @@ pub fn auto_create(topic: &str, context: &mut Context<'_>) -> Outcome {
     }
     context.require_broker()?;
     if context.cluster().brokers().all(|(_, slot)| slot.config.broker().auto_create_topics == Some(false)) {
-        return Err(Failure::refusal(format!(
+        return Err(Failure::rejection(format!(
             "There is no topic {topic}, and auto.create.topics.enable is false, so Kafka’s client would wait for it."
         )));
     }
     context.request(&format!("topic {}", quoted(topic)))??;
-    wait_for_last_change(context.host).map_err(Failure::refusal)?;
+    wait_for_last_change(context.host).map_err(Failure::rejection)?;
     context.note(&format!("Topic {topic} was created with the defaults, as auto.create.topics.enable does."));
     Ok(())
 }

@@ -64,7 +64,7 @@ fn add(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let properties = Properties::parse(context.file(path).unwrap_or_default())?;
     let id = properties.get("node.id").and_then(|id| id.parse().ok()).or(super::server::id_in_file_name(path));
     let id = id.ok_or_else(|| {
-        Failure::refusal("Say which controller: put node.id=N into that file, or name it like c4.properties.")
+        Failure::rejection("Say which controller: put node.id=N into that file, or name it like c4.properties.")
     })?;
     context.finish_with_request(&format!("add-voter {}", controller(id, context)))
 }
@@ -80,7 +80,7 @@ fn remove(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     context.host.print(&Tool::DescribeQuorum(Report::Status)).text()?;
     if !raft::is_voter(context.cluster(), id, directory) {
         let note = "No voter has this id and directory id. describe --replication lists both. Nothing was done.";
-        return Err(Failure::refusal(note));
+        return Err(Failure::rejection(note));
     }
     context.finish_with_request(&line)
 }

@@ -34,7 +34,7 @@ const FLAGS: [(&str, &str, Type); 12] = [
     ("max-block-ms", "max.block.ms", Type::Long),
 ];
 
-/// The given settings that are modelled. Fails as the tool does if the producer refuses any of the given ones.
+/// The given settings that are modelled. Fails as the tool does if the producer rejects any of the given ones.
 pub fn parse(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Properties> {
     let mut settings = Properties::of("command", options, context)?;
     if settings.remove("compression.type") {

@@ -201,7 +201,7 @@ fn read_plan(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<PlanFi
         }
         // The name goes unquoted into a line of the story (the run's script), so it must not hold blanks or quotes.
         if !name.topic.chars().all(is_name_char) {
-            return Err(Failure::refusal(format!("No topic can be named {}. Nothing was done.", name.topic)));
+            return Err(Failure::rejection(format!("No topic can be named {}. Nothing was done.", name.topic)));
         }
         plan.push((name, brokers));
     }
@@ -263,10 +263,10 @@ fn execute(plan: &Plan, moves: &[Move], options: &Options<'_>, context: &mut Con
             &format!("Unable to find partition: {missing}"),
         ));
     }
-    // If the tool would refuse the plan without sending it, fail before a story line is added. That line would take no
+    // If the tool would reject the plan without sending it, fail before a story line is added. That line would take no
     // step of the simulation, so there would be nothing to undo.
-    if let Some(refusal) = reassignment::refused(cluster, reassignment::targets(plan), additional) {
-        return Err(refusal.into());
+    if let Some(rejection) = reassignment::refused(cluster, reassignment::targets(plan), additional) {
+        return Err(rejection.into());
     }
     // Without a controller the tool times out before it gets to the throttle.
     if rate.or(directory_rate).is_none() || !forwarding::reaches_controller(cluster, None) {

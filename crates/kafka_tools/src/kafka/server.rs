@@ -83,8 +83,8 @@ fn choose_broker(action: &str, id: Option<i32>, context: &Context<'_>) -> Outcom
         (None, [only]) => return Ok(*only),
         // A command line that is only being checked has no real cluster, so the hint can only give an example.
         (None, _) if context.mode == Mode::Check => format!("{action} b1"),
-        (None, []) => return Err(Failure::refusal(format!("There is no broker to {action}."))),
+        (None, []) => return Err(Failure::rejection(format!("There is no broker to {action}."))),
         (None, several) => several.iter().map(|broker| format!("{action} {broker}")).join(", "),
     };
-    Err(Failure::refusal(format!("This script acts on the machine it runs on. Say which broker: {choices}.")))
+    Err(Failure::rejection(format!("This script acts on the machine it runs on. Say which broker: {choices}.")))
 }

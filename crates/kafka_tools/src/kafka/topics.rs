@@ -260,8 +260,8 @@ fn alter_or_delete(filter: &TopicFilter, options: &Options<'_>, context: &mut Co
         // The line's own output is that of a command which lists the existing partitions as they are. The typed list may
         // pass the tool's checks where that one does not.
         let text = context.request(&line(&topic, context)?)?.map_err(|failure| {
-            let refusal = count.and(context.host.history()).and_then(|history| admin::latest_refusal(history));
-            refusal.map_or(failure, |message| admin::topic_failure(&message))
+            let rejection = count.and(context.host.history()).and_then(|history| admin::latest_rejection(history));
+            rejection.map_or(failure, |message| admin::topic_failure(&message))
         });
         result = result.and(text);
     }

@@ -90,7 +90,7 @@ impl Execution<'_> {
             let (mut printed, earlier_jobs) = (Output::default(), self.jobs.len());
             let waited = if index > 0 && !is_piped_into { wait_for_last_change(self.host) } else { Ok(()) };
             let outcome = waited
-                .map_err(Failure::refusal)
+                .map_err(Failure::rejection)
                 .and_then(|()| self.redirect(command, &mut environment, &mut sinks))
                 .and_then(|()| self.run_command(&command.words, environment, &mut printed));
             end(&mut printed, outcome);
@@ -240,7 +240,7 @@ impl Execution<'_> {
         outcome
     }
 
-    /// Runs what is neither a builtin nor a tool: `help` or a story line. Refuses anything else. Returns what it
+    /// Runs what is neither a builtin nor a tool: `help` or a story line. Rejects anything else. Returns what it
     /// prints, and adds any remark to `output`.
     fn run_other(
         &mut self,
@@ -268,11 +268,11 @@ impl Execution<'_> {
             let start: String = args.iter().take(2).map(|arg| format!(" {arg}")).collect();
             let note =
                 format!("{name}{start} is not modelled. Brokers go down and up by stop b1, crash b1 and start b1.");
-            return Err(Failure::refusal(note));
+            return Err(Failure::rejection(note));
         }
         names.extend(TOOLS.iter().map(|tool| tool.name));
         let guess = nearest(name, &names).map_or(String::new(), |near| format!(" Did you mean {near}?"));
-        Err(Failure::refusal(format!("{program}: command not found. Type help for what runs here.{guess}")))
+        Err(Failure::rejection(format!("{program}: command not found. Type help for what runs here.{guess}")))
     }
 
     fn run_story_line(&mut self, line: String, is_last: bool) -> Outcome<String> {
@@ -283,7 +283,7 @@ impl Execution<'_> {
             self.deferred = Some(Deferred::Line(line));
             return Ok(String::new());
         }
-        self.host.act(&line).map_err(Failure::refusal)
+        self.host.act(&line).map_err(Failure::rejection)
     }
 }
 
@@ -316,7 +316,7 @@ fn append(files: &mut Files, path: &str, text: &str) -> Outcome {
         return Ok(());
     }
     if files.values().map(String::len).sum::<usize>() + text.len() > MAX_BYTES {
-        return Err(Failure::refusal(format!("The console's files hold at most {MAX_BYTES} bytes together.")));
+        return Err(Failure::rejection(format!("The console's files hold at most {MAX_BYTES} bytes together.")));
     }
     if files.len() >= MAX_NAMES && !files.contains_key(base_name(path)) {
         return Err(Failure::too_large("files", MAX_NAMES));

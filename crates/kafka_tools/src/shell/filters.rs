@@ -79,7 +79,7 @@ pub fn grep(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
     let syntaxes = [('F', Syntax::Fixed), ('E', Syntax::Extended), ('P', Syntax::Java)];
     let syntax = syntaxes.iter().find(|(flag, _)| args.has(*flag)).map_or(Syntax::Basic, |(_, syntax)| *syntax);
     let mut pattern = Pattern::new(source, syntax, args.has('i')).map_err(|error| match error {
-        PatternError::Invalid => Failure::refusal(format!("This is not a valid regular expression: {source}")),
+        PatternError::Invalid => Failure::rejection(format!("This is not a valid regular expression: {source}")),
         PatternError::NotModelled(what) => Failure::not_modelled(what),
     })?;
     if args.has('w') {

@@ -44,7 +44,7 @@ impl<'a> Parsed<'a> {
     pub fn complete(self) -> Outcome<Line<'a>> {
         match self {
             Parsed::Complete(line) => Ok(line),
-            Parsed::Incomplete(reason) => Err(Failure::refusal(reason)),
+            Parsed::Incomplete(reason) => Err(Failure::rejection(reason)),
         }
     }
 }
@@ -90,7 +90,7 @@ pub fn first_line(text: &str) -> Outcome<Parsed<'_>> {
     let keyword = first_words.find(|word| is_listed("for while until if case", word));
     if let Some(syntax) = keyword.or((!unread.is_empty()).then_some(&unread)) {
         let note = format!("This console has no loops, subshells or command substitution: {syntax}");
-        return Err(Failure::refusal(note).marked_not_modelled());
+        return Err(Failure::rejection(note).marked_not_modelled());
     }
     if let Some(connector) = dangling_connector {
         return Ok(Parsed::Incomplete(missing_word(connector)));
@@ -111,7 +111,7 @@ fn read_documents(mut line: Line<'_>) -> Outcome<Parsed<'_>> {
     for command in &mut line.commands {
         for &(operator, target) in &command.redirections {
             if target.is_empty() {
-                return Err(Failure::refusal(missing_word(operator)));
+                return Err(Failure::rejection(missing_word(operator)));
             }
             if !matches!(operator, "<<" | "<<-") {
                 continue;

@@ -48,7 +48,7 @@ fn a_numbered_series_is_one_story_line_and_every_record_is_piped() {
 }
 
 #[test]
-fn a_refusal_below_min_isr_is_reported_after_three_retries() {
+fn a_rejection_below_min_isr_is_reported_after_three_retries() {
     let output =
         Terminal::open(STORY).enter("stop b2 b3; sleep 10; echo x | kafka-console-producer --topic orders").output;
     assert_eq!(output.matches("attempts left). Error: NOT_ENOUGH_REPLICAS").count(), 3);

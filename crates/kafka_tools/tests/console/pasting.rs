@@ -1,4 +1,4 @@
-//! Commands as people paste them, and commands that are refused.
+//! Commands as people paste them, and commands that are rejected.
 
 use kafka_tools::complete::complete;
 
@@ -103,7 +103,7 @@ fn copied_output_is_skipped_and_a_producer_gets_its_lines() {
 }
 
 #[test]
-fn a_refusal_gives_its_reason_and_changes_nothing() {
+fn a_rejection_gives_its_reason_and_changes_nothing() {
     let mut terminal = Terminal::open(STORY);
     for (text, reason) in [
         ("kafka-topics --list --topic \"orders", "A quote is not closed: \"orders"),

@@ -81,7 +81,7 @@ fn throttles_and_retention_print_what_the_real_tools_printed() {
 }
 
 #[test]
-fn the_tools_accept_and_refuse_what_the_real_ones_did() {
+fn the_tools_accept_and_reject_what_the_real_ones_did() {
     replay(include_str!("kafka_checks_session.txt"), 140);
 }
 
@@ -91,7 +91,7 @@ fn an_operators_commands_print_what_the_real_tools_printed() {
 }
 
 #[test]
-fn the_console_clients_accept_and_refuse_what_the_real_ones_did() {
+fn the_console_clients_accept_and_reject_what_the_real_ones_did() {
     replay(include_str!("kafka_clients_session.txt"), 100);
 }
 

@@ -35,8 +35,8 @@ fn only_a_static_setting_cannot_be_updated_dynamically() {
     let mut terminal = Terminal::open(STORY);
     let mut alter =
         |setting: &str| terminal.enter(&format!("kafka-configs --alter --broker-defaults --add-config {setting}"));
-    let refusal = "Cannot update these configs dynamically: [log.retention.hours]";
-    assert_contains(&alter("log.retention.hours=1").output, refusal);
+    let rejection = "Cannot update these configs dynamically: [log.retention.hours]";
+    assert_contains(&alter("log.retention.hours=1").output, rejection);
     assert_contains(&alter("num.io.threads=4").notes, "without effect here: num.io.threads.");
 }
 

@@ -102,7 +102,7 @@ impl Terminal {
 
     /// Calls the shell, carries out the sleeps and story lines that it defers to the page, and collects all output.
     fn call(&mut self, work: impl FnOnce(&mut Shell, &mut dyn ConsoleHost) -> Reply) -> Printed {
-        let (mut reply, mut all, mut refusal) = (self.with_host(work), Output::default(), String::new());
+        let (mut reply, mut all, mut rejection) = (self.with_host(work), Output::default(), String::new());
         loop {
             for entry in reply.entries {
                 all.chunks.extend(entry.output.chunks);
@@ -113,11 +113,15 @@ impl Terminal {
                 None => break,
                 Some(Deferred::Sleep(micros)) => self.go_ahead(self.session.history().world().cluster.now.0 + micros),
                 Some(Deferred::Line(line)) => {
-                    refusal.extend(self.session.act(self.position(), &line).err().map(|error| error.message()));
+                    rejection.extend(self.session.act(self.position(), &line).err().map(|error| error.message()));
                 }
             }
             reply = self.with_host(|shell, host| shell.resume(host, &reply.rest));
         }
-        Printed { output: all.printed(), failed: all.status != 0 || !refusal.is_empty(), notes: all.notes() + &refusal }
+        Printed {
+            output: all.printed(),
+            failed: all.status != 0 || !rejection.is_empty(),
+            notes: all.notes() + &rejection,
+        }
     }
 }

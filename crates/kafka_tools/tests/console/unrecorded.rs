@@ -58,8 +58,8 @@ fn list_endpoints_has_fenced_brokers_only_on_request() {
 fn older_brokers_cannot_list_the_fenced_ones() {
     for (kafka, version) in [("3.6", 0), ("3.9", 1)] {
         let mut terminal = Terminal::open(&format!("cluster brokers=1 kafka={kafka}\nbegin"));
-        let refusal = format!("Attempted to write a non-default includeFencedBrokers at version {version}\n");
-        assert_eq!(terminal.enter("kafka-cluster.sh list-endpoints --include-fenced-brokers"), ok(&refusal));
+        let rejection = format!("Attempted to write a non-default includeFencedBrokers at version {version}\n");
+        assert_eq!(terminal.enter("kafka-cluster.sh list-endpoints --include-fenced-brokers"), ok(&rejection));
     }
 }
 

@@ -173,7 +173,7 @@ pub enum Symptom {
     /// Its topic was created, but no leader has been chosen yet.
     NeverLed,
     /// It answers acks=all with NOT_ENOUGH_REPLICAS.
-    Refusing,
+    Rejecting,
     UnderReplicated,
 }
 
@@ -215,7 +215,7 @@ pub enum Source {
     Broker,
 }
 
-/// Since 3.7, a `min.insync.replicas` above the number of replicas counts as that number. Before, it refused acks=all.
+/// Since 3.7, a `min.insync.replicas` above the number of replicas counts as that number. Before, it rejected acks=all.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Version {
     #[default]

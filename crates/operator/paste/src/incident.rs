@@ -24,7 +24,7 @@ pub struct Incident {
     pub cause: Option<String>,
 }
 
-/// One refusal is a race that the leader gets over, so `read/failure.rs` reports this only for the second.
+/// One rejection is a race that the leader gets over, so `read/failure.rs` reports this only for the second.
 /// Source: Partition.updateIsr in 1.1.
 pub(crate) static STALE_LEADER: Kind = Kind {
     phrases: &[&["Cached zkVersion"]],

@@ -43,7 +43,7 @@ struct Resolver<'a> {
     ids: BTreeSet<i32>,
     /// Brokers about whose state the text or a choice says something.
     known_brokers: BTreeSet<i32>,
-    /// The topics added so far, to refuse a second one of the same name.
+    /// The topics added so far, to reject a second one of the same name.
     topic_names: BTreeSet<String>,
     /// Brokers that must exist although the text does not name them.
     placeholder_brokers: Vec<i32>,
@@ -57,7 +57,7 @@ pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
     let mut settings = facts.settings.clone();
     // These only shape the example topics, which are made up for a text that lists no partitions.
     settings.retain(|name, _| name != "default.replication.factor" && name != "num.partitions");
-    let refused = facts.symptoms.iter().filter(|(_, symptom)| *symptom == Symptom::Refusing);
+    let refused = facts.symptoms.iter().filter(|(_, symptom)| *symptom == Symptom::Rejecting);
     let throttled = facts.brokers.iter().filter(|(_, broker)| !broker.throttles.is_empty());
     let is_old = facts.tools.are_before_4_2 || facts.uses_zookeeper || facts.version == Version::Before3_7;
     let layout = Layout {

@@ -144,8 +144,8 @@ pub enum LossOutcome {
     Searching { faults: usize, done: usize, total: usize },
     /// `case` is an index into the report's cases.
     Lost { case: usize, faults: Vec<InjectedFault>, story: String },
-    /// Both lists are indexes into the report's cases. They are reported because settings that refuse a record trivially
-    /// never lose it.
+    /// Both lists are indexes into the report's cases. They are reported because settings that reject a record
+    /// trivially never lose it.
     NotFound { never_acknowledged: Vec<usize>, refusing_with_one_down: Vec<usize> },
 }
 
@@ -318,8 +318,8 @@ impl LossSearch {
     fn not_found(&self) -> LossOutcome {
         let (accepting, never_acknowledged): (Vec<usize>, _) =
             (0..self.starts.len()).partition(|case| self.acknowledged.contains(case));
-        let refusing = accepting.into_iter().filter(|case| !self.starts[*case].accepts_writes_with_one_down());
-        LossOutcome::NotFound { never_acknowledged, refusing_with_one_down: refusing.collect() }
+        let rejecting = accepting.into_iter().filter(|case| !self.starts[*case].accepts_writes_with_one_down());
+        LossOutcome::NotFound { never_acknowledged, refusing_with_one_down: rejecting.collect() }
     }
 }
 

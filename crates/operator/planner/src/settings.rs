@@ -98,7 +98,7 @@ pub(crate) fn producer_settings(layout: &Layout) -> Settings {
     if layout.uses_librdkafka() {
         settings.insert(CLIENT_SETTING.into(), layout.library().name.into());
     }
-    // Java's producer is idempotent by default, and librdkafka's is not. Both refuse idempotence with weaker acks.
+    // Java's producer is idempotent by default, and librdkafka's is not. Both reject idempotence with weaker acks.
     let is_default = (idempotence == "true") != layout.uses_librdkafka();
     if acks == "all" && !is_default && layout.origin(Fact::Idempotence) != Some(Origin::Unknown) {
         settings.insert(IDEMPOTENCE.into(), idempotence.into());

@@ -811,7 +811,7 @@ mod tests {
     }
 
     #[test]
-    fn a_value_out_of_bounds_or_an_unknown_name_is_refused() {
+    fn a_value_out_of_bounds_or_an_unknown_name_is_rejected() {
         let mut config = TopicConfig::default();
         assert_eq!(config.set("min.insync.replicas", "0"), Err(ConfigError::NotOfKind { kind: COUNT }));
         assert!(matches!(config.set("min.insync", "1"), Err(ConfigError::UnknownName { .. })));

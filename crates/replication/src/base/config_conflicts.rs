@@ -1,4 +1,4 @@
-//! Combinations of group settings that Kafka refuses, with Kafka's error messages.
+//! Combinations of group settings that Kafka rejects, with Kafka's error messages.
 
 use super::config::{BrokerConfig, ConsumerConfig, GroupProtocol};
 

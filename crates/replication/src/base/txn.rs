@@ -115,6 +115,6 @@ pub enum TxnEvent {
     MarkersResumed { transactional_id: Arc<str>, producer: ProducerIdAndEpoch, state: TxnState },
     /// A leader appended a marker that a coordinator sent.
     MarkerWritten { partition: TopicPartition, offset: Offset, committed: bool },
-    /// A leader refused a write because it could not confirm that the partition is in the transaction.
+    /// A leader rejected a write because it could not confirm that the partition is in the transaction.
     NotVerified { transactional_id: Arc<str>, partition: TopicPartition, error: ErrorCode },
 }

@@ -98,7 +98,7 @@ impl KafkaVersion {
         self >= V4_3
     }
 
-    /// Whether a broker that refuses a Produce or Fetch names the current leader. Source: KIP-951.
+    /// Whether a broker that rejects a Produce or Fetch names the current leader. Source: KIP-951.
     pub fn gives_leader_hints(self) -> bool {
         self >= V3_9
     }
@@ -126,7 +126,7 @@ impl KafkaVersion {
     }
 
     /// Whether a reassignment can be told to keep the replication factor. Source: KIP-860.
-    pub fn can_refuse_replication_factor_change(self) -> bool {
+    pub fn can_reject_replication_factor_change(self) -> bool {
         self >= V4_3
     }
 
@@ -194,12 +194,12 @@ impl KafkaVersion {
         self == V3_6
     }
 
-    /// Whether a refusal of UnregisterBroker has a message. Source: ControllerApis.handleUnregisterBroker.
+    /// Whether a rejection of UnregisterBroker has a message. Source: ControllerApis.handleUnregisterBroker.
     pub fn explains_unregister_errors(self) -> bool {
         self >= V4_3
     }
 
-    /// Whether creating `__cluster_metadata` is refused as prohibited, and not as unauthorized.
+    /// Whether creating `__cluster_metadata` is rejected as prohibited, and not as unauthorized.
     /// Source: ControllerApis.createTopics.
     pub fn explains_reserved_topic(self) -> bool {
         self >= V3_9

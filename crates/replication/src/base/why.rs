@@ -1,4 +1,4 @@
-//! Named reasons: why something happened, was refused, or has to wait.
+//! Named reasons: why something happened, was rejected, or has to wait.
 //!
 //! A decision that a user may ask about is a pure function that returns a `Why`. The handler calls it to act, and the
 //! page's *Why* panel calls it later on the same state. A `Why` holds only facts; `crates/explain` turns them into
@@ -41,7 +41,7 @@ pub enum Why {
         partition: TopicPartition,
         high_watermark: Offset,
     },
-    /// An acks=all produce was refused before anything was written. Source: Partition.appendRecordsToLeader.
+    /// An acks=all produce was rejected before anything was written. Source: Partition.appendRecordsToLeader.
     NotEnoughReplicas {
         partition: TopicPartition,
         isr: Vec<BrokerId>,
@@ -54,8 +54,8 @@ pub enum Why {
         leader: Option<BrokerId>,
         leader_epoch: LeaderEpoch,
     },
-    /// A request was refused, and the error code says all there is to say.
-    Refused {
+    /// A request was rejected, and the error code says all there is to say.
+    Rejected {
         partition: TopicPartition,
         error: ErrorCode,
     },
@@ -70,7 +70,7 @@ pub enum Why {
         base_offset: Offset,
     },
     /// A batch or marker conflicts with the leader's producer state, and was not appended. Source: ProducerAppendInfo.
-    ProducerRefused {
+    ProducerRejected {
         partition: TopicPartition,
         producer: ProducerIdAndEpoch,
         /// -1 for a marker.
@@ -114,8 +114,9 @@ pub enum Why {
         /// The other replicas in the order of the assignment, which is the order of preference.
         others: Vec<(BrokerId, NotElected)>,
     },
-    /// The controller refused an ISR that a leader proposed. Source: ReplicationControlManager.validateAlterPartitionData.
-    IsrProposalRefused {
+    /// The controller rejected an ISR that a leader proposed. Source:
+    /// ReplicationControlManager.validateAlterPartitionData.
+    IsrProposalRejected {
         partition: TopicPartition,
         leader: BrokerId,
         error: ErrorCode,
@@ -338,7 +339,7 @@ pub enum Why {
         topic: Arc<str>,
         client: NodeId,
     },
-    /// The controller has refused that request. Of a series of refusals, only the first is reported.
+    /// The controller has rejected that request. Of a series of rejections, only the first is reported.
     AutoCreationRefused {
         topic: Arc<str>,
         client: NodeId,

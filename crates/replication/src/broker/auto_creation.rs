@@ -92,15 +92,15 @@ impl Broker {
         }
     }
 
-    /// After a refusal, the client's next request for metadata tries again.
+    /// After a rejection, the client's next request for metadata tries again.
     pub(super) fn handle_created_topics(&mut self, context: &mut Context<'_>, response: &CreateTopicsResponse) {
         for created in &response.topics {
             for PendingTopic { name, client, .. } in self.pending_topics.extract_if(.., |it| it.name == created.name) {
                 if !created.error.is_error() {
-                    self.refused_topics.retain(|refused| *refused != name);
+                    self.rejected_topics.retain(|refused| *refused != name);
                     context.out.explain(Why::TopicAutoCreated { topic: name, client });
-                } else if created.error != ErrorCode::TopicAlreadyExists && !self.refused_topics.contains(&name) {
-                    self.refused_topics.push(name.clone());
+                } else if created.error != ErrorCode::TopicAlreadyExists && !self.rejected_topics.contains(&name) {
+                    self.rejected_topics.push(name.clone());
                     context.out.explain(Why::AutoCreationRefused { topic: name, client, error: created.error });
                 }
             }

@@ -43,7 +43,7 @@ pub(super) enum Move {
     Copying,
     /// The future log has reached the end of the current one once, so the controller is told of its directory.
     CaughtUp,
-    /// A directory has failed, or the future log has refused an append. Only a restart resumes the move.
+    /// A directory has failed, or the future log has rejected an append. Only a restart resumes the move.
     Interrupted,
 }
 

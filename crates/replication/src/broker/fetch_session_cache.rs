@@ -170,7 +170,7 @@ impl FetchSessionCache {
         self.unprivileged.iter().copied().filter(|id| self.sessions[id].is_idle(partition)).collect()
     }
 
-    /// Finds a slot in the next shard, or `None` if the session is refused. `slots` is the size of the whole cache. A
+    /// Finds a slot in the next shard, or `None` if the session is rejected. `slots` is the size of the whole cache. A
     /// full shard evicts a session that was unused for two minutes, or else its lowest-ranked one if the new session
     /// outranks it. Sessions younger than two minutes are not evicted, except that a follower may evict a consumer.
     /// Source: FetchSessionCacheShard.maybeCreateSession, tryEvict, touch.

@@ -492,11 +492,11 @@ fn process_partition(
         return PartitionOutcome::Diverging(end);
     }
     let id = fetched.partition;
-    let is_refused = |partition: &Arc<Partition>| partition.exceeds_segment(&fetched.records, &context.config.rules);
+    let is_rejected = |partition: &Arc<Partition>| partition.exceeds_segment(&fetched.records, &context.config.rules);
     let dir = context.disk.dir_of(id);
     let directory = dir.id;
     // When the disk fills up in the middle of a write, recovery keeps the batches that were written completely.
-    let fitting_batches = match dir.may_refuse() && !partitions.get(&id).is_some_and(is_refused) {
+    let fitting_batches = match dir.may_reject() && !partitions.get(&id).is_some_and(is_rejected) {
         true => context.count_fitting(id, directory, &mut fetched.records.iter().map(|batch| batch.size)),
         false => fetched.records.len(),
     };

@@ -21,7 +21,7 @@ use crate::partition::append::AppendInfo;
 
 impl Broker {
     /// `unverified` are the partitions that the coordinator has not confirmed as part of the producer's transaction.
-    /// They are refused with the given errors.
+    /// They are rejected with the given errors.
     pub(super) fn handle_produce(
         &mut self,
         context: &mut Context<'_>,
@@ -72,7 +72,7 @@ impl Broker {
         }
     }
 
-    /// Appends one batch as leader. Reports a duplicate or the partition's refusal as a `Why`, a reason that the page
+    /// Appends one batch as leader. Reports a duplicate or the partition's rejection as a `Why`, a reason that the page
     /// can explain.
     pub(super) fn append(
         &mut self,
@@ -87,13 +87,13 @@ impl Broker {
             return Err(ErrorCode::InvalidRequiredAcks);
         }
         let replica = self.hosted(partition)?;
-        // A batch that is refused, or is a duplicate, needs no space.
+        // A batch that is rejected, or is a duplicate, needs no space.
         let would_be_written = |log: &Log| {
             replica.may_append(batch, origin, acks).is_ok()
                 && log.producers.validate(batch, origin, &context.config.rules) == Validation::Valid
         };
         let dir = context.disk.dir_of(partition);
-        if dir.may_refuse()
+        if dir.may_reject()
             && context.disk.log(partition).is_some_and(would_be_written)
             && context.count_fitting(partition, dir.id, &mut [batch.size].into_iter()) == 0
         {
@@ -120,8 +120,8 @@ impl Broker {
         appended.map_err(|why| match why {
             Why::NotLeader { .. } => ErrorCode::NotLeaderOrFollower,
             Why::NotEnoughReplicas { .. } => ErrorCode::NotEnoughReplicas,
-            Why::ProducerRefused { because, .. } => because.error(),
-            Why::Refused { error, .. } => error,
+            Why::ProducerRejected { because, .. } => because.error(),
+            Why::Rejected { error, .. } => error,
             _ => ErrorCode::UnknownServerError,
         })
     }
@@ -159,11 +159,11 @@ impl Broker {
         ParkedProducePartition { required_offset, pending, answer }
     }
 
-    /// The log start offset is returned if the log itself refused the batch, so that a producer can see whether its
+    /// The log start offset is returned if the log itself rejected the batch, so that a producer can see whether its
     /// earlier records were deleted.
     /// Source: ReplicaManager.appendToLocalLog, processFailedRecord.
     fn log_start_after_failure(&self, context: &Context<'_>, partition: TopicPartition, error: ErrorCode) -> Offset {
-        let was_refused_by_log = matches!(
+        let was_rejected_by_log = matches!(
             error,
             ErrorCode::NotEnoughReplicas
                 | ErrorCode::InvalidRecord
@@ -173,7 +173,7 @@ impl Broker {
                 | ErrorCode::TransactionCoordinatorFenced
         );
         match context.disk.log(partition) {
-            Some(log) if was_refused_by_log => log.log_start_offset(),
+            Some(log) if was_rejected_by_log => log.log_start_offset(),
             _ => Offset::UNKNOWN,
         }
     }

@@ -52,13 +52,13 @@ fn apply_proposal(
     batch: &mut Batch,
 ) -> AlteredPartition {
     let id = proposal.partition;
-    let mut refuse = |error: ErrorCode, because: ProposalFault| {
-        batch.reasons.push(Why::IsrProposalRefused { partition: id, leader: sender, error, because });
+    let mut reject = |error: ErrorCode, because: ProposalFault| {
+        batch.reasons.push(Why::IsrProposalRejected { partition: id, leader: sender, error, because });
         refused(proposal, error)
     };
     let current = match validate(image, rules, sender, proposal) {
         Ok(current) => current,
-        Err((error, fault)) => return refuse(error, fault),
+        Err((error, fault)) => return reject(error, fault),
     };
     let acceptable = AcceptableLeaders { brokers: &image.brokers, arriving: None, leaving: None };
     let election = election_allowed(image, rules, id.topic);
@@ -74,7 +74,7 @@ fn apply_proposal(
             let merged = current.merge(change);
             match change.leader {
                 Some(leader) if leader != Some(sender) => {
-                    refuse(ErrorCode::NewLeaderElected, ProposalFault::NewLeader(leader))
+                    reject(ErrorCode::NewLeaderElected, ProposalFault::NewLeader(leader))
                 }
                 _ => success_response(proposal, &merged),
             }
@@ -276,7 +276,7 @@ mod tests {
             let answer = harness.propose(sender, proposal.clone());
             assert_eq!(answer.error, expected, "{id} {proposal:?}");
             assert_eq!(harness.end(), end, "{id}");
-            assert!(matches!(harness.reasons()[..], [Why::IsrProposalRefused { .. }]), "{id}");
+            assert!(matches!(harness.reasons()[..], [Why::IsrProposalRejected { .. }]), "{id}");
         }
     }
 

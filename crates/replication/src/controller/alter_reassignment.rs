@@ -40,7 +40,7 @@ impl Controller {
         for wanted in &request.partitions {
             let allow_factor_change = request.allow_replication_factor_change;
             let target = wanted.replicas.as_deref();
-            let result = match allow_factor_change || context.config.version.can_refuse_replication_factor_change() {
+            let result = match allow_factor_change || context.config.version.can_reject_replication_factor_change() {
                 true => alter(&self.image, context.rules, &wanted.partition, target, allow_factor_change),
                 false => Err((ErrorCode::UnsupportedVersion, OPTION_NOT_SUPPORTED.into())),
             };

@@ -431,7 +431,7 @@ mod tests {
     }
 
     #[test]
-    fn a_heartbeat_of_an_old_incarnation_is_refused() {
+    fn a_heartbeat_of_an_old_incarnation_is_rejected() {
         let mut harness = ControllerHarness::new(&[]);
         harness.join(&[1]);
         let old = harness.epoch(1);

@@ -101,7 +101,7 @@ mod tests {
     }
 
     #[track_caller]
-    fn assert_refused(count: i32, assignments: Option<&[&[i32]]>, expected: &str) {
+    fn assert_rejected(count: i32, assignments: Option<&[&[i32]]>, expected: &str) {
         let mut harness = cluster();
         let end = harness.end();
         assert_eq!(harness.create_partitions("foo", count, assignments), expected);
@@ -131,9 +131,9 @@ mod tests {
     }
 
     #[test]
-    fn a_number_that_is_no_increase_is_refused() {
-        assert_refused(2, None, "INVALID_PARTITIONS Topic already has 2 partition(s).");
-        assert_refused(
+    fn a_number_that_is_no_increase_is_rejected() {
+        assert_rejected(2, None, "INVALID_PARTITIONS Topic already has 2 partition(s).");
+        assert_rejected(
             1,
             None,
             "INVALID_PARTITIONS The topic foo currently has 2 partition(s); 1 would not be an increase.",
@@ -142,19 +142,19 @@ mod tests {
 
     #[test]
     fn assignments_must_be_as_many_as_partitions_are_added_and_as_long_as_the_others() {
-        assert_refused(
+        assert_rejected(
             4,
             Some(&[&[0, 1]]),
             "INVALID_REPLICA_ASSIGNMENT Attempted to add 2 additional partition(s), but only 1 assignment(s) were \
              specified.",
         );
-        assert_refused(
+        assert_rejected(
             3,
             Some(&[&[0, 1, 2]]),
             "INVALID_REPLICA_ASSIGNMENT The manual partition assignment includes a partition with 3 replica(s), but this \
              is not consistent with previous partitions, which have 2 replica(s).",
         );
-        assert_refused(
+        assert_rejected(
             3,
             Some(&[&[0, 7]]),
             "INVALID_REPLICA_ASSIGNMENT The manual partition assignment includes broker 7, but no such broker is \

@@ -1,6 +1,6 @@
 //! A controller as a member of a quorum: standby, or active.
 //!
-//! A standby applies committed records and refuses requests. The leader becomes active once the first record of its
+//! A standby applies committed records and rejects requests. The leader becomes active once the first record of its
 //! epoch is committed, for only then is it sure to have applied everything before. It applies what it writes at once,
 //! so that the next decision builds on it, but holds back every answer until all that it has applied is committed. When
 //! it stops leading, it fails those answers and goes back to the committed state.
@@ -10,7 +10,7 @@
 //!
 //! Source: QuorumController (claim, renounce, ControllerWriteEvent), OffsetControlManager.
 
-mod refusal;
+mod rejection;
 
 use std::sync::Arc;
 
@@ -116,7 +116,7 @@ impl Controller {
                 self.serve(envelope, context);
                 self.member().serves_unclean_election = false;
             }
-            _ => refusal::not_controller(envelope, context.out),
+            _ => rejection::not_controller(envelope, context.out),
         }
     }
 
@@ -174,11 +174,11 @@ impl Controller {
         }
     }
 
-    /// Stops being active: refuses the waiting answers, stops the periodic work and discards the applied state. The
+    /// Stops being active: rejects the waiting answers, stops the periodic work and discards the applied state. The
     /// caller then replays the committed records.
     fn renounce(&mut self, context: &mut ControllerContext<'_>) {
         for answer in std::mem::take(&mut self.member().deferred) {
-            refusal::not_controller(&answer.request, context.out);
+            rejection::not_controller(&answer.request, context.out);
         }
         for timer in [
             Timer::FenceStaleBroker,

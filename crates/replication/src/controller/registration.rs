@@ -68,10 +68,10 @@ impl Controller {
         let is_alive = self.sessions.has_valid_session(request.broker, known.broker_epoch, context.at, session)
             && !(known.fenced && context.config.version.ties_session_to_fencing());
         // A story can switch this safety rule off, to show what it prevents.
-        let is_refused =
+        let is_rejected =
             is_alive && known.incarnation != request.incarnation && context.rules.on(Rule::OldSessionEndsFirst);
         let last_contact = self.sessions.last_contact(request.broker, known.broker_epoch)?;
-        is_refused.then_some(last_contact + session)
+        is_rejected.then_some(last_contact + session)
     }
 }
 
@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clean_stop_with_a_quick_restart_is_refused_as_well() {
+    fn a_clean_stop_with_a_quick_restart_is_rejected_as_well() {
         let mut harness = ControllerHarness::new(&[]);
         harness.join(&[1]);
         assert!(harness.heartbeat(1, Wants { fence: false, shut_down: true }).should_shut_down);

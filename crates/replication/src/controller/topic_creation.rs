@@ -298,7 +298,13 @@ mod tests {
     }
 
     #[track_caller]
-    fn assert_refused(harness: &mut ControllerHarness, name: &str, placement: Placement, error: ErrorCode, text: &str) {
+    fn assert_rejected(
+        harness: &mut ControllerHarness,
+        name: &str,
+        placement: Placement,
+        error: ErrorCode,
+        text: &str,
+    ) {
         let end = harness.end();
         assert_eq!(harness.create_as(name, placement, &[]), (error, Some(text.into())));
         assert_eq!(harness.end(), end);
@@ -310,17 +316,17 @@ mod tests {
         let text = "Unable to replicate the partition 3 time(s): All brokers are currently fenced, or have all their log \
                     directories cordoned.";
         // As Kafka's testCreateTopics.
-        assert_refused(&mut harness, "foo", automatic(-1, -1), ErrorCode::InvalidReplicationFactor, text);
+        assert_rejected(&mut harness, "foo", automatic(-1, -1), ErrorCode::InvalidReplicationFactor, text);
         // A shutting-down broker is hidden from the placer.
         harness.join(&[0]);
         harness.register(1, None);
         harness.create("other", &[&[0]], &[]);
         harness.heartbeat(0, Wants { fence: false, shut_down: true });
-        assert_refused(&mut harness, "foo", automatic(-1, -1), ErrorCode::InvalidReplicationFactor, text);
+        assert_rejected(&mut harness, "foo", automatic(-1, -1), ErrorCode::InvalidReplicationFactor, text);
     }
 
     #[test]
-    fn a_placement_without_an_active_broker_is_refused() {
+    fn a_placement_without_an_active_broker_is_rejected() {
         // After a restart of the controller, the registration says "controlled shutdown", but the heartbeat state,
         // by which brokers are hidden from the placer, does not.
         let mut harness = ControllerHarness::new(&[]);
@@ -332,7 +338,7 @@ mod tests {
         harness.restart_controller();
         let text = "Unable to replicate the partition 3 time(s): All brokers are currently fenced or in controlled \
                     shutdown.";
-        assert_refused(&mut harness, "foo", automatic(1, 3), ErrorCode::InvalidReplicationFactor, text);
+        assert_rejected(&mut harness, "foo", automatic(1, 3), ErrorCode::InvalidReplicationFactor, text);
     }
 
     #[test]
@@ -372,7 +378,7 @@ mod tests {
         ];
         for (assignment, text) in cases {
             let placement = Placement::Assignment(assignment.iter().map(|replicas| ids(replicas)).collect());
-            assert_refused(&mut harness, "foo", placement, ErrorCode::InvalidReplicaAssignment, text);
+            assert_rejected(&mut harness, "foo", placement, ErrorCode::InvalidReplicaAssignment, text);
         }
     }
 
@@ -405,7 +411,7 @@ mod tests {
             ),
         ];
         for (name, placement, error, text) in cases {
-            assert_refused(&mut harness, name, placement, error, text);
+            assert_rejected(&mut harness, name, placement, error, text);
         }
     }
 

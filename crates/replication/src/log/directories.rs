@@ -80,7 +80,7 @@ impl LogDirs {
 
 impl LogDir {
     /// Whether a write can fail, so that its size has to be checked.
-    pub fn may_refuse(&self) -> bool {
+    pub fn may_reject(&self) -> bool {
         self.is_broken || self.capacity.is_some()
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! A producer that retries cannot know whether the first copy was stored, so it gives its records sequence numbers. If
 //! they match one of its last five batches, the leader returns that batch's offsets. A gap in the sequence, or an old
-//! epoch, is refused. Followers derive the same state from the batches they copy, so a new leader can continue the
+//! epoch, is rejected. Followers derive the same state from the batches they copy, so a new leader can continue the
 //! checks.
 //!
 //! A transaction's first batch is verified at its coordinator before these checks (`txn_verification.rs`).

@@ -58,7 +58,7 @@ pub enum Validation {
     Valid,
     /// The batch is already in the log, at these offsets.
     Duplicate(BatchMetadata),
-    Refused(ProducerFault),
+    Rejected(ProducerFault),
 }
 
 /// A value for `expired_until` that is below every timestamp, so that no producer expires.
@@ -106,7 +106,7 @@ impl ProducerStateManager {
                 }
             }
         };
-        result.map_or_else(Validation::Refused, |()| Validation::Valid)
+        result.map_or_else(Validation::Rejected, |()| Validation::Valid)
     }
 
     /// Updates the state from an appended batch, without validation. Returns the transaction it completed.

@@ -48,7 +48,7 @@ fn append_as_follower(log: &mut Log, batch: RecordBatch) {
 /// Validates and appends as a leader does. Returns the batch's offset, or that of its first copy.
 fn append_with_origin(log: &mut Log, batch: RecordBatch, origin: AppendOrigin) -> Result<i64, ErrorCode> {
     match log.producers.validate(&batch, origin, &Rules::default()) {
-        Validation::Refused(fault) => Err(fault.error()),
+        Validation::Rejected(fault) => Err(fault.error()),
         Validation::Duplicate(original) => Ok(original.base_offset.0),
         Validation::Valid => {
             let base_offset = log.log_end_offset().0;
@@ -322,7 +322,7 @@ fn a_follower_appends_a_duplicate_without_validation() {
 
 /// As Kafka's UnifiedLogTest.testNonSequentialAppend.
 #[test]
-fn a_gap_is_refused() {
+fn a_gap_is_rejected() {
     let mut log = Log::default();
     append_all(&mut log, [numbered(Sent { producer_id: 1, epoch: 0, sequence: 0, records: 1 })]);
     assert_eq!(append(&mut log, numbered(Sent { producer_id: 1, epoch: 0, sequence: 2, records: 1 })), OUT_OF_ORDER);
@@ -330,7 +330,7 @@ fn a_gap_is_refused() {
 
 /// As Kafka's UnifiedLogTest.testOldProducerEpoch.
 #[test]
-fn an_old_epoch_is_refused() {
+fn an_old_epoch_is_rejected() {
     let mut log = Log::default();
     append_all(&mut log, [numbered(Sent { producer_id: 1, epoch: 1, sequence: 0, records: 1 })]);
     assert_eq!(append(&mut log, numbered(Sent { producer_id: 1, epoch: 0, sequence: 1, records: 1 })), OLD_EPOCH);
@@ -401,7 +401,7 @@ fn a_marker_of_a_new_epoch_makes_sequences_begin_again() {
 }
 
 #[test]
-fn a_batch_outside_the_open_transaction_is_refused() {
+fn a_batch_outside_the_open_transaction_is_rejected() {
     let mut log = Log::default();
     append_all(&mut log, [transactional(Sent { producer_id: 1, epoch: 0, sequence: 0, records: 1 })]);
     assert_eq!(
@@ -443,7 +443,7 @@ fn a_producer_with_an_open_transaction_is_not_forgotten() {
 }
 
 #[test]
-fn a_marker_with_an_old_coordinator_epoch_is_refused() {
+fn a_marker_with_an_old_coordinator_epoch_is_rejected() {
     let mut log = Log::default();
     for coordinator_epoch in [1, 1, 2] {
         append_with_origin(

@@ -42,14 +42,14 @@ impl ProducerStateManager {
         *entry
     }
 
-    /// Refuses a write that would open a transaction, unless it carries the guard of the producer's verification.
+    /// Rejects a write that would open a transaction, unless it carries the guard of the producer's verification.
     /// Source: UnifiedLog.batchMissingRequiredVerification.
     pub fn check_guard(&self, producer: ProducerIdAndEpoch, guard: Option<u64>) -> Result<(), ErrorCode> {
         let is_valid = self.verifications.get(&producer.id).is_some_and(|entry| Some(entry.guard) == guard);
         if self.needs_verification(producer)? && !is_valid { Err(ErrorCode::InvalidTxnState) } else { Ok(()) }
     }
 
-    /// Refuses a batch that would overtake an earlier one while the producer is being verified.
+    /// Rejects a batch that would overtake an earlier one while the producer is being verified.
     /// Source: ProducerAppendInfo.checkSequence.
     pub fn check_first_sequence(&self, producer_id: i64, sequence: i32) -> Result<(), ErrorCode> {
         let Some(entry) = self.verifications.get(&producer_id) else { return Ok(()) };

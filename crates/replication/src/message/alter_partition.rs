@@ -24,7 +24,7 @@ pub struct ProposedIsr {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct AlterPartitionResponse {
-    /// An error here refuses the whole request.
+    /// An error here rejects the whole request.
     pub error: ErrorCode,
     pub partitions: Vec<AlteredPartition>,
 }

@@ -46,7 +46,7 @@ impl Partition {
         let duplicate = match log.producers.validate(batch, origin, &context.config.rules) {
             Validation::Valid => None,
             Validation::Duplicate(original) => Some(original),
-            Validation::Refused(because) => return Err(self.producer_refused(batch, because)),
+            Validation::Rejected(because) => return Err(self.producer_rejected(batch, because)),
         };
         let base_offset = duplicate.map_or(log.log_end_offset(), |original| original.base_offset);
         if duplicate.is_none() {
@@ -62,12 +62,12 @@ impl Partition {
         })
     }
 
-    fn producer_refused(&self, batch: &RecordBatch, because: ProducerFault) -> Why {
+    fn producer_rejected(&self, batch: &RecordBatch, because: ProducerFault) -> Why {
         match batch.producer {
             Some(producer) => {
-                Why::ProducerRefused { partition: self.id, producer, base_sequence: batch.base_sequence, because }
+                Why::ProducerRejected { partition: self.id, producer, base_sequence: batch.base_sequence, because }
             }
-            None => Why::Refused { partition: self.id, error: because.error() },
+            None => Why::Rejected { partition: self.id, error: because.error() },
         }
     }
 
@@ -108,7 +108,7 @@ impl Partition {
         } else {
             return Ok(());
         };
-        Err(Why::Refused { partition, error })
+        Err(Why::Rejected { partition, error })
     }
 
     /// The fetched batches that a follower appends: those before the first of a later epoch than it knows, which might
@@ -120,7 +120,7 @@ impl Partition {
         &batches[..batches.iter().position(is_unknown).unwrap_or(batches.len())]
     }
 
-    /// Whether a follower refuses these batches for their size. They are one append, which has to fit into a segment.
+    /// Whether a follower rejects these batches for their size. They are one append, which has to fit into a segment.
     pub fn exceeds_segment(&self, batches: &[Arc<RecordBatch>], rules: &Rules) -> bool {
         total_size(self.of_known_epochs(batches, rules)) > self.topic_config.segment_bytes as u64
     }
@@ -128,7 +128,7 @@ impl Partition {
     /// Appends fetched batches unchanged. It fails without appending if a batch is corrupt, if the batches overlap the
     /// log, or if together they are larger than a segment.
     ///
-    /// Differs: before it refuses the size, Kafka notes the leader epochs of all batches; here only that of the first.
+    /// Differs: before it rejects the size, Kafka notes the leader epochs of all batches; here only that of the first.
     /// Source: Partition.appendRecordsToFollowerOrFutureReplica, UnifiedLog.append.
     pub fn append_as_follower(
         &mut self,

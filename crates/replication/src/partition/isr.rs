@@ -263,7 +263,7 @@ impl Partition {
                 leader.isr_state.back_to_committed();
                 ProposalOutcome::BackToCommitted
             }
-            // Not Kafka: with this rule off, the leader takes a refusal for success.
+            // Not Kafka: with this rule off, the leader takes a rejection for success.
             InvalidUpdateVersion if !context.config.rules.on(Rule::RefusedProposalStaysPending) => {
                 let isr = sent.new_isr.iter().map(|(broker, _)| *broker).collect();
                 leader.isr_state = IsrState::Committed { isr };

@@ -57,7 +57,7 @@ impl Replica {
         }
     }
 
-    /// Records a fetch, or refuses it if it comes from an earlier incarnation of the broker. `registered` is the
+    /// Records a fetch, or rejects it if it comes from an earlier incarnation of the broker. `registered` is the
     /// broker's epoch in the leader's metadata, if it is not fenced.
     /// Source: Replica.updateFetchStateOrThrow; KIP-903.
     pub fn update_fetch_state(
@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn a_fetch_with_an_old_broker_epoch_is_refused() {
+    fn a_fetch_with_an_old_broker_epoch_is_rejected() {
         let mut replica = Replica::new(BrokerId(2));
         fetch(&mut replica, ms(10), 5, 10);
         let before = replica.clone();

@@ -79,12 +79,12 @@ impl Group {
 /// What the lab, which runs stories on a real Kafka cluster, does with a command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Lab {
-    /// It runs the command, though it may refuse particular arguments.
+    /// It runs the command, though it may reject particular arguments.
     Runs,
     /// It runs the story without the line, and says so in its recorded output.
     Skips,
-    /// It refuses the story, for this reason.
-    Refuses(&'static str),
+    /// It rejects the story, for this reason.
+    Rejects(&'static str),
 }
 
 /// The seed that the `cluster` line among these gives a run, or 1 if there is no such line.

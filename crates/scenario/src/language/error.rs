@@ -62,13 +62,13 @@ codes! {
     KeyTwice = "key-twice" "{} is given twice",
     BadValue = "bad-value" "cannot read {}",
     OutOfBounds = "out-of-bounds" "{} is out of bounds",
-    /// One of Kafka's tools would refuse these arguments on any cluster.
+    /// One of Kafka's tools would reject these arguments on any cluster.
     ToolArguments = "tool-arguments" "cannot run {}",
     /// Kafka can do this, and the model cannot.
     NotModelled = "not-modelled" "the model cannot run {}",
     /// A remark and no mistake: the line has settings of Kafka that the model lacks.
     SettingIgnored = "setting-ignored" "not modelled: {}",
-    /// A remark too: the line plays, but Kafka's tool refuses a flag on that side of its subcommand.
+    /// A remark too: the line plays, but Kafka's tool rejects a flag on that side of its subcommand.
     MisplacedFlag = "misplaced-flag" "Kafka would refuse {} here",
     /// A remark too: the cluster is an older Kafka, and this part of it was not compared with that version.
     NotCompared = "not-compared" "this follows the rules of Kafka 4.3: {}",

@@ -114,7 +114,7 @@ fn write_command(out: &mut String, spec: &Spec) {
     let _ = match spec.lab {
         Lab::Runs => Ok(()),
         Lab::Skips => writeln!(notes, "- Skipped on a real cluster."),
-        Lab::Refuses(why) => writeln!(notes, "- Not supported on a real cluster: {why}."),
+        Lab::Rejects(why) => writeln!(notes, "- Not supported on a real cluster: {why}."),
     };
     if !notes.is_empty() {
         let _ = write!(out, "\n{notes}");

@@ -59,13 +59,13 @@ fn build(tool: CommandLine, text: &str, at: SourceLocation, declared: &mut Decla
         }
         Effect::Query(Some(query)) => (Group::Checking, Lab::Runs, Command::Print(query)),
         // Before `begin`, a change that fails would fail the story.
-        Effect::Refusal if has_begun => (Group::Administration, Lab::Runs, Command::KafkaTool),
-        Effect::Query(None) | Effect::Refusal => (Group::Checking, Lab::Runs, Command::KafkaTool),
+        Effect::Rejection if has_begun => (Group::Administration, Lab::Runs, Command::KafkaTool),
+        Effect::Query(None) | Effect::Rejection => (Group::Checking, Lab::Runs, Command::KafkaTool),
         Effect::Change(Some(equivalent)) => parse(&equivalent).map(|line| (line.group, line.lab, line.command))?,
         Effect::Change(None) => (Group::Administration, Lab::Runs, Command::KafkaTool),
         // A console client. `start` is the story line that starts it.
         Effect::Client { start, topic } => {
-            let lab = Lab::Refuses("the lab uses its own minimal clients instead of Kafka's console clients");
+            let lab = Lab::Rejects("the lab uses its own minimal clients instead of Kafka's console clients");
             let command = parse(&start)?.command;
             // The console client creates its topic if that is missing, so later lines may name it.
             if let Some((topic, cluster)) = topic.zip(declared.cluster.as_ref())

@@ -34,7 +34,7 @@ pub(super) fn is_used_by(args: &Args<'_>, words: &[Token]) -> bool {
     }
 }
 
-/// Refuses a setting that only librdkafka has on the line of a Java producer.
+/// Rejects a setting that only librdkafka has on the line of a Java producer.
 pub(super) fn check_java_setting(spec: &Spec, key: &str, at: SourceLocation) -> Result<(), StoryError> {
     if is_own_name(key) && configures_producer(spec) && !kafka_settings::exists(key) {
         let expected = "the Java producer has no such setting; it requires a producer with client=librdkafka";

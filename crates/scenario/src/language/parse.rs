@@ -38,8 +38,8 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -
     if declared.cluster.is_none() && spec.name != "cluster" && spec.name != "trace all" {
         return Err(StoryError::no_cluster(at, spec.name));
     }
-    // A controller request with `as=` may name things that do not exist; see `refusable`.
-    let may_be_refused = matches!(spec.group, Group::SetUp | Group::Administration)
+    // A controller request with `as=` may name things that do not exist; see `rejectable`.
+    let may_be_rejected = matches!(spec.group, Group::SetUp | Group::Administration)
         && arguments.iter().any(|word| word.key.as_deref() == Some("as"));
     // `given` lines describe an existing cluster, and only `restore` may end them.
     if !declared.given.is_empty() && !spec.name.starts_with("given ") && spec.name != "restore" {
@@ -72,7 +72,7 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -
             extra: Vec::new(),
             ignored: Vec::new(),
             declared,
-            may_be_refused,
+            may_be_rejected,
             names_rack,
         };
         read_arguments(&mut args, number, list).map_err(|error| match suggest_second_word(&words) {
@@ -83,7 +83,7 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -
             _ => error,
         })?;
         // A `config` line whose settings are all left out has nothing to do, unless it must get an answer.
-        if !(spec.name.starts_with("config ") && args.extra.is_empty() && !args.ignored.is_empty()) || may_be_refused {
+        if !(spec.name.starts_with("config ") && args.extra.is_empty() && !args.ignored.is_empty()) || may_be_rejected {
             commands.push((spec.build)(&mut args)?);
         }
         ignored = args.ignored;
@@ -99,7 +99,7 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -
         _ if does_nothing => Group::Checking,
         group => group,
     };
-    let lab = if ignored.is_empty() { spec.lab } else { Lab::Refuses("it has a setting that is not modelled") };
+    let lab = if ignored.is_empty() { spec.lab } else { Lab::Rejects("it has a setting that is not modelled") };
     let end = words.last().map_or(1, |word| word.end);
     let typed: String = text.chars().take(end as usize - 1).skip(first.column as usize - 1).collect();
     // Traces and the page show the line. It keeps its layout unless something in it was corrected.
@@ -130,7 +130,7 @@ pub(super) fn condition(
         extra: Vec::new(),
         ignored: Vec::new(),
         declared,
-        may_be_refused: false,
+        may_be_rejected: false,
         names_rack: false,
     };
     read_arguments(&mut args, number, &words)?;
@@ -266,7 +266,7 @@ fn read_extra(
     // controller.
     let known = match spec.extra {
         Extra::Facts | Extra::Plan => true,
-        Extra::Settings(_) if args.may_be_refused => true,
+        Extra::Settings(_) if args.may_be_rejected => true,
         Extra::Settings(_) | Extra::Nothing => kafka_settings::works_on(spec, key),
     };
     if !known {

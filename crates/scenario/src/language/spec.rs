@@ -12,7 +12,7 @@ use super::condition::Condition;
 use super::declared::Declarations;
 use super::error::{SourceLocation, StoryError};
 use super::menu::Menu;
-use super::refusable;
+use super::rejectable;
 use super::value::{Kind, LinksName, NodeName, PartitionName, Value};
 
 /// The definition of one argument.
@@ -84,7 +84,7 @@ pub struct Spec {
     /// A line that uses it. The manual shows it and a test parses it.
     pub example: &'static str,
     pub menu: Menu,
-    /// Whether the lab, which runs stories on a real Kafka, runs, skips or refuses the command.
+    /// Whether the lab, which runs stories on a real Kafka, runs, skips or rejects the command.
     pub lab: Lab,
     /// Turns the parsed arguments into a command, and declares the names that the line introduces.
     pub build: fn(&mut Args<'_>) -> BuildResult,
@@ -122,7 +122,7 @@ pub struct Args<'a> {
     /// The names that the story has introduced so far.
     pub declared: &'a mut Declarations,
     /// It is a controller request with `as=`: the controller judges its names and settings.
-    pub may_be_refused: bool,
+    pub may_be_rejected: bool,
     /// The line names a rack, which has been replaced with its brokers.
     pub names_rack: bool,
 }
@@ -130,8 +130,8 @@ pub struct Args<'a> {
 impl Args<'_> {
     /// Reads one argument of this line.
     pub fn read(&self, kind: Kind, text: &str, at: SourceLocation) -> Result<Value, StoryError> {
-        match self.may_be_refused {
-            true => refusable::read(kind, text, at, self.declared),
+        match self.may_be_rejected {
+            true => rejectable::read(kind, text, at, self.declared),
             false => kind.read(text, at, self.declared),
         }
     }

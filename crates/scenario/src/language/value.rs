@@ -518,7 +518,7 @@ pub fn duration(text: &str) -> Option<u64> {
     let mut micros = u64::try_from(parse_unsigned(units)?).ok()?.checked_mul(unit)?;
     let mut scale = unit;
     for digit in fraction.bytes() {
-        // A digit that is finer than one microsecond is refused.
+        // A digit that is finer than one microsecond is rejected.
         if !scale.is_multiple_of(10) {
             return None;
         }

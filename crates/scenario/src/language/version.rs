@@ -1,4 +1,4 @@
-//! Refuses what the cluster's version of Kafka does not have, and remarks on what the model has only for the newest.
+//! Rejects what the cluster's version of Kafka does not have, and remarks on what the model has only for the newest.
 
 use std::sync::Arc;
 

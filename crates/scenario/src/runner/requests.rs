@@ -44,7 +44,7 @@ impl Runner {
         if let (Some(rate), Request::AlterPartitionReassignments(plan)) = (admin.throttle, request) {
             return self.reassign_with_throttle(admin, plan, rate, at);
         }
-        if let Some(printout) = self.refused_by_tool(admin) {
+        if let Some(printout) = self.rejected_by_tool(admin) {
             if name.is_none() {
                 let reason = printout.output.lines().next().unwrap_or_default();
                 return Err(self.cannot_run(at, reason));
@@ -57,7 +57,7 @@ impl Runner {
             return Ok(());
         }
         self.wait(WaitTarget::Answer { tag, api: request.api().name() }, SET_UP_TIMEOUT, at)?;
-        match self.history.track().answer(tag, self.history.position()).and_then(refusal) {
+        match self.history.track().answer(tag, self.history.position()).and_then(rejection) {
             Some(reason) if name.is_none() => Err(self.cannot_run(at, reason)),
             _ if matches!(request, Request::CreateTopics(_)) => self.queue_wait(WaitTarget::Settled, SET_UP_TIMEOUT),
             _ => Ok(()),
@@ -65,7 +65,7 @@ impl Runner {
     }
 
     /// What kafka-reassign-partitions prints if it rejects a plan itself, without asking the controller.
-    fn refused_by_tool(&self, admin: &AdminRequest) -> Option<Printout> {
+    fn rejected_by_tool(&self, admin: &AdminRequest) -> Option<Printout> {
         let Request::AlterPartitionReassignments(plan) = &admin.request else { return None };
         let cluster = &self.history.world().cluster;
         // An unnamed request comes from an Admin client, which unlike the tool accepts a target broker that is down.
@@ -142,7 +142,7 @@ impl Runner {
 }
 
 /// The error in a controller's answer, with Kafka's message.
-fn refusal(answer: &Answer) -> Option<String> {
+fn rejection(answer: &Answer) -> Option<String> {
     let Answer::Response(response) = answer else {
         return Some("the connection was lost".into());
     };

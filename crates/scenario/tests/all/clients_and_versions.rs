@@ -1,4 +1,4 @@
-//! `client=librdkafka` and `kafka=`: the names, defaults and refusals of a story's lines. What these producers and
+//! `client=librdkafka` and `kafka=`: the names, defaults and rejections of a story's lines. What these producers and
 //! brokers do is compared with recordings, in the crate `lab`.
 
 use kafka_tools::TOOLS;
@@ -12,7 +12,7 @@ fn producer(settings: &str) -> ProducerConfig {
     story.declared.producer("p", story.lines[0].at).unwrap().clone()
 }
 
-fn refusal(text: &str) -> String {
+fn rejection(text: &str) -> String {
     Story::parse(text, TOOLS).expect_err(text).expected.clone()
 }
 
@@ -44,7 +44,7 @@ fn the_explicit_settings_of_a_producer_give_that_producer_again() {
 
 /// The messages in backticks are those of librdkafka 2.16.
 #[test]
-fn librdkafka_refuses_what_the_real_one_refuses() {
+fn librdkafka_rejects_what_the_real_one_rejects() {
     for (settings, expected) in [
         ("enable.idempotence=true acks=1", "`acks` must be set to `all` when `enable.idempotence` is true"),
         ("enable.idempotence=true retries=0", "`retries` must be set >= 1 when `enable.idempotence` is true"),
@@ -59,14 +59,14 @@ fn librdkafka_refuses_what_the_real_one_refuses() {
         ("max.request.size=5000", "librdkafka calls it message.max.bytes"),
         ("transactional.id=a", "librdkafka's transactions are not modelled"),
     ] {
-        assert_eq!(refusal(&format!("cluster brokers=1\nproducer p client=librdkafka {settings}")), expected);
+        assert_eq!(rejection(&format!("cluster brokers=1\nproducer p client=librdkafka {settings}")), expected);
     }
-    assert!(refusal("cluster brokers=1\nproducer p message.timeout.ms=5").contains("client=librdkafka"));
-    assert!(refusal("cluster brokers=1\nproducer p\nconfig producer p client=librdkafka").contains("cannot change"));
+    assert!(rejection("cluster brokers=1\nproducer p message.timeout.ms=5").contains("client=librdkafka"));
+    assert!(rejection("cluster brokers=1\nproducer p\nconfig producer p client=librdkafka").contains("cannot change"));
 }
 
 #[test]
-fn what_a_version_lacks_is_refused_by_name() {
+fn what_a_version_lacks_is_rejected_by_name() {
     for (rest, expected) in [
         ("3.9 eligible.leader.replicas.version=1", "Kafka 3.9 has no eligible leader replicas"),
         ("3.9 transaction.version=2", "Kafka 3.9 has no transaction.version above 0"),
@@ -78,7 +78,7 @@ fn what_a_version_lacks_is_refused_by_name() {
         ("3.9\nconfig process c1 kafka=4.3", "all processes run one version, which the `cluster` line chooses"),
         ("3.7", "expected one of 3.6, 3.9, 4.3, 4.4"),
     ] {
-        assert_eq!(refusal(&format!("cluster brokers=3 kafka={rest}")), expected);
+        assert_eq!(rejection(&format!("cluster brokers=3 kafka={rest}")), expected);
     }
 }
 

@@ -52,7 +52,7 @@ fn an_error_quotes_its_line() {
 }
 
 #[test]
-fn a_refused_request_quotes_its_line() {
+fn a_rejected_request_quotes_its_line() {
     let message = run(&story("create-partitions t 1")).unwrap_err().message();
     assert!(message.starts_with("cannot run `create-partitions t 1`: INVALID_PARTITIONS"), "{message}");
 }

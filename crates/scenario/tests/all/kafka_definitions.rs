@@ -64,7 +64,7 @@ impl Definition {
     }
 }
 
-/// Sets a value on a default configuration, and returns it as the engine prints it. `None` if it is refused.
+/// Sets a value on a default configuration, and returns it as the engine prints it. `None` if it is rejected.
 type Printer = fn(&str, &str) -> Option<String>;
 
 macro_rules! settings_of {

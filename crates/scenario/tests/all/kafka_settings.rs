@@ -79,7 +79,7 @@ fn each_setting_is_accepted_by_the_line_that_starts_its_owner() {
     ] {
         // Racks are given with `racks=`.
         for name in scope.names().filter(|name| *name != "broker.rack") {
-            // A setting that works may refuse this value, but not its name.
+            // A setting that works may reject this value, but not its name.
             let code = parse(&format!("{start} {name}=1")).err().map(|error| error.code);
             assert_ne!(code, Some(Code::UnknownKey), "{start} {name}");
         }
@@ -157,7 +157,7 @@ fn defaults_for_topics_are_converted() {
     }
 }
 
-/// Kafka 4.3.1 refuses the first of these commands, and so does the console (`kafka_checks_session.txt`).
+/// Kafka 4.3.1 rejects the first of these commands, and so does the console (`kafka_checks_session.txt`).
 #[test]
 fn a_story_with_a_flag_on_the_wrong_side_of_a_subcommand_plays_with_a_remark() {
     let wrong = "kafka-metadata-quorum describe --status --bootstrap-server localhost:9092";

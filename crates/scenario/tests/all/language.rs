@@ -222,7 +222,7 @@ fn commands_parse_with_their_optional_arguments() {
 
 /// Source: ProducerConfig.postProcessAndValidateIdempotenceConfigs, TransactionManager.ensureTransactional.
 #[test]
-fn a_transactional_producer_is_refused_in_kafkas_words() {
+fn a_transactional_producer_is_rejected_in_kafkas_words() {
     let needs_idempotence = "Cannot set a transactional.id without also enabling idempotence.";
     for (lines, words) in [
         ("producer p transactional.id=x acks=1", needs_idempotence),

@@ -54,7 +54,7 @@ fn a_failing_action_ends_the_run() {
 }
 
 #[test]
-fn a_story_without_a_cluster_and_a_run_beyond_the_work_limit_are_refused() {
+fn a_story_without_a_cluster_and_a_run_beyond_the_work_limit_are_rejected() {
     let code = |text, work_limit| {
         playable_part(text, OpenOptions { work_limit, ..OpenOptions::default() }, TOOLS).unwrap_err().code
     };

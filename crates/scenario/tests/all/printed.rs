@@ -352,7 +352,7 @@ expect printed "None of the specified partition reassignments are active." "None
 }
 
 #[test]
-fn a_refused_reassignment_says_why_for_each_partition() {
+fn a_rejected_reassignment_says_why_for_each_partition() {
     check(
         r#"cluster brokers=3
 topic foo assignment=1,2
@@ -552,7 +552,7 @@ expect printed "v1" "Processed a total of 1 messages""#,
 
 /// The corrupt batch takes no offset, so the next one is appended at 0.
 #[test]
-fn a_corrupt_batch_is_refused() {
+fn a_corrupt_batch_is_rejected() {
     check(
         "cluster brokers=1
 topic t assignment=1

@@ -88,7 +88,7 @@ fn what_was_done_last_can_be_undone() {
 }
 
 #[test]
-fn what_is_refused_changes_nothing() {
+fn what_is_rejected_changes_nothing() {
     let mut session = Session::open(STORY, TOOLS).unwrap();
     let (end, text) = (session.end(), session.text());
     let refused = [

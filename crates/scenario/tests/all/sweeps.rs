@@ -128,7 +128,7 @@ fn a_client_may_be_called_outcomes() {
 }
 
 #[test]
-fn too_many_runs_are_refused_before_the_first() {
+fn too_many_runs_are_rejected_before_the_first() {
     let error = Sweep::start(&story(&format!("{SET_UP}sweep Crash over=30min at=0s\ncrash b1"))).unwrap_err();
     assert_eq!((error.code, error.line), (Code::SweepTooLarge, 5));
     assert!(error.message().contains("more than 2000 runs"), "{error}");
@@ -142,7 +142,7 @@ fn only_a_sweep_that_is_too_large_fails_before_its_story() {
 }
 
 #[test]
-fn long_runs_are_refused_at_the_first() {
+fn long_runs_are_rejected_at_the_first() {
     let text = format!("{SET_UP}sweep Crash over=20s\ncrash b1\nrun 10min");
     let mut sweep = Sweep::start(&story(&text)).unwrap().unwrap();
     assert_eq!(sweep.advance(&mut |_, _| {}).unwrap_err().code, Code::SweepTooLarge);

@@ -23,7 +23,7 @@ fn runs(lines: &str) -> Vec<String> {
     all.map(|run| format!("{:?} {:?} {:?}", run.combination, run.presses, when_now(&run.session))).collect()
 }
 
-fn refusal(lines: &str) -> String {
+fn rejection(lines: &str) -> String {
     check(&story(lines)).unwrap_err().message()
 }
 
@@ -44,20 +44,20 @@ fn a_verb_is_off_at_its_limit_without_its_condition_and_where_it_cannot_apply() 
 }
 
 #[test]
-fn settings_that_kafka_refuses_together_are_left_out() {
+fn settings_that_kafka_rejects_together_are_left_out() {
     // ProducerConfig: idempotence needs acks=all.
     let lines = "producer q acks=all enable.idempotence=true\noption Acks all acks=all\noption Acks one acks=1";
     assert_eq!(runs(lines), ["[0] [] None"]);
-    assert!(refusal(lines).contains("no reader can ever reach this line"));
+    assert!(rejection(lines).contains("no reader can ever reach this line"));
 }
 
 #[test]
 fn check_names_what_a_figure_lacks() {
-    assert!(refusal(&format!("{COPIES}{DISK}when \"p lost=1\" Lost.")).contains("holds after: two, Disk"));
-    assert!(refusal("option Retries none retries=0").contains("no line of the story sets it"));
-    assert!(refusal("option Copies two assignment=1,2").contains("as written must match"));
+    assert!(rejection(&format!("{COPIES}{DISK}when \"p lost=1\" Lost.")).contains("holds after: two, Disk"));
+    assert!(rejection("option Retries none retries=0").contains("no line of the story sets it"));
+    assert!(rejection("option Copies two assignment=1,2").contains("as written must match"));
     let many = "verb A \"run 1ms\" limit=8\nverb B \"run 1ms\" limit=8\nwhen \"p lost=0\" Fine.";
-    assert!(refusal(many).ends_with("need more than 200 runs; lower limit=, or put several verbs in one group="));
+    assert!(rejection(many).ends_with("need more than 200 runs; lower limit=, or put several verbs in one group="));
 }
 
 #[test]
@@ -73,5 +73,5 @@ fn the_shortest_attack_on_a_design_is_a_story_that_shows_the_failure() {
     assert_eq!(Vec::from_iter(session.captions().iter().map(|it| &it.headline)), ["Disk", "Lost."]);
 
     check(&story(&design(2))).unwrap();
-    assert!(refusal(&design(1)).contains("no design within the budget survives"));
+    assert!(rejection(&design(1)).contains("no design within the budget survives"));
 }

@@ -64,8 +64,8 @@ pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
         (&Why::FollowerRestarted { partition, from, to }, NodeId::Broker(broker)) => {
             Some(Change::FollowerRestarted { broker, partition, from, to })
         }
-        // NEW_LEADER_ELECTED is no refusal: the proposal was accepted, and moved the leadership.
-        (Why::IsrProposalRefused { partition, leader, error, .. }, _) if *error != ErrorCode::NewLeaderElected => {
+        // NEW_LEADER_ELECTED is no rejection: the proposal was accepted, and moved the leadership.
+        (Why::IsrProposalRejected { partition, leader, error, .. }, _) if *error != ErrorCode::NewLeaderElected => {
             Some(Change::ProposalRefused { broker: *leader, partition: *partition, error: *error })
         }
         (Why::EpochBumped { producer, .. }, NodeId::Client(client)) => {

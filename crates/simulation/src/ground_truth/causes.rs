@@ -16,7 +16,7 @@ use replication::base::time::SimTime;
 use replication::base::why::Why;
 use replication::message::application::{Completion, SendError, SendOutcome};
 
-use super::{BatchTruth, GroundTruth, Refusal};
+use super::{BatchTruth, ErrorResponse, GroundTruth};
 use crate::cluster::StepTime;
 use crate::event::Step;
 
@@ -52,7 +52,7 @@ pub struct FailedSend {
     /// The setting whose limit it had reached, if that is why it failed.
     pub setting: Option<&'static str>,
     /// The error in the last response that the producer got for it.
-    pub refusal: Option<Refusal>,
+    pub error_response: Option<ErrorResponse>,
     pub when: StepTime,
 }
 
@@ -64,9 +64,9 @@ pub struct MetadataLoss {
 }
 
 impl FailedSend {
-    /// The last refusal, unless it is the error that the application got.
-    pub fn earlier_refusal(&self) -> Option<Refusal> {
-        self.refusal.filter(|refusal| self.error != SendError::Broker(refusal.error))
+    /// The last rejection, unless it is the error that the application got.
+    pub fn earlier_rejection(&self) -> Option<ErrorResponse> {
+        self.error_response.filter(|error_response| self.error != SendError::Broker(error_response.error))
     }
 }
 
@@ -138,7 +138,7 @@ impl GroundTruth {
                     partition: *partition,
                     error: *error,
                     setting,
-                    refusal: self.record(first).and_then(|(_, batch)| batch?.refusal),
+                    error_response: self.record(first).and_then(|(_, batch)| batch?.error_response),
                     when: StepTime { step: step.number, at: step.at },
                 });
             }

@@ -77,7 +77,7 @@ impl Row for BatchTruth {
             sent_to: Some(broker),
             // The common case has no rejection and no duplicate, so these need no columns.
             rejected_by: None,
-            refusal: None,
+            error_response: None,
             is_deduplicated_raw_batch: false,
             repeated_appends: Vec::new(),
             result: Some(FinalResult { outcome, at: after(result), step: result_step }),

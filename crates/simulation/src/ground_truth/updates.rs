@@ -59,7 +59,7 @@ impl Sender {
             attempts: 0,
             sent_to: None,
             rejected_by: None,
-            refusal: None,
+            error_response: None,
             is_deduplicated_raw_batch: false,
             result: None,
             append: None,

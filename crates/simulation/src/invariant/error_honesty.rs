@@ -1,4 +1,4 @@
-//! Invariant I-22 (docs/reference/invariants.md): a batch that was refused with an error that means "nothing was
+//! Invariant I-22 (docs/reference/invariants.md): a batch that was rejected with an error that means "nothing was
 //! written" is in no log.
 //!
 //! Only batches with a single attempt are checked, because an earlier attempt may have been appended.
@@ -17,14 +17,14 @@ pub const INVARIANT: Invariant = Invariant {
     check: Check::WholeLog(check),
     exercised_when: "a batch was refused before the append",
     is_exercised: |world, partition| {
-        Report::default().sent_to(world, partition).iter().any(|batch| refused_before_append(batch))
+        Report::default().sent_to(world, partition).iter().any(|batch| rejected_before_append(batch))
     },
 };
 
 /// Whether the batch's only attempt got an error that means "nothing was written".
-fn refused_before_append(batch: &BatchTruth) -> bool {
+fn rejected_before_append(batch: &BatchTruth) -> bool {
     let Some(result) = batch.result else { return false };
-    let Outcome::Refused(error) = result.outcome else {
+    let Outcome::Rejected(error) = result.outcome else {
         return false;
     };
     let means_nothing_written = matches!(
@@ -35,7 +35,7 @@ fn refused_before_append(batch: &BatchTruth) -> bool {
 }
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
-    for batch in report.sent_to(world, partition).iter().filter(|batch| refused_before_append(batch)) {
+    for batch in report.sent_to(world, partition).iter().filter(|batch| rejected_before_append(batch)) {
         if let Some(append) = batch.append {
             report.violation(&[append.broker], &[("record", i64::from(batch.first.n))]);
         }

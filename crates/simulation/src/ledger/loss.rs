@@ -333,7 +333,7 @@ impl LossFacts<'_> {
         brokers.iter().copied().collect()
     }
 
-    /// With min.insync.replicas one above the ISR size, the Produce would have been refused.
+    /// With min.insync.replicas one above the ISR size, the Produce would have been rejected.
     fn higher_min_isr(&self) -> Option<Vec<Setting>> {
         // A leader that is cut off counts itself, although the controller's ISR may be empty by then.
         let in_sync =

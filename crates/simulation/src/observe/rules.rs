@@ -52,7 +52,7 @@ event_rules! {
     EPOCH_FENCES "epoch-fences" "Partition.checkCurrentLeaderEpoch; KIP-320"
         - FetchFencedByLeaderEpoch;
     PRODUCE_GIVES_UP "produce-gives-up" "DelayedProduce.onExpiration";
-    REFUSED "refused" "ReplicaManager.appendToLocalLog, ReplicaManager.readFromLog";
+    REJECTED "refused" "ReplicaManager.appendToLocalLog, ReplicaManager.readFromLog";
     ONE_AT_A_TIME "one-at-a-time" "RequestChannel, SocketServer.Processor";
     READS_COMMITTED "reads-committed" "ReplicaManager.readFromLog, FetchIsolation.of"
         - ConsumersReadCommitted;
@@ -68,7 +68,7 @@ pub(super) fn of_error(error: ErrorCode) -> &'static EventRule {
         ErrorCode::RequestTimedOut => &PRODUCE_GIVES_UP,
         ErrorCode::OutOfOrderSequenceNumber => &NEXT_IN_SEQUENCE,
         ErrorCode::InvalidProducerEpoch => &LATEST_PRODUCER_EPOCH,
-        _ => &REFUSED,
+        _ => &REJECTED,
     }
 }
 
@@ -90,6 +90,6 @@ pub(super) fn of_completion(cluster: &Cluster, client: ClientId, completion: &Co
             error => of_error(error),
         },
         // A story's single request that got no response.
-        Completion::Answered { .. } => &REFUSED,
+        Completion::Answered { .. } => &REJECTED,
     }
 }

@@ -1,4 +1,4 @@
-//! Client activity for the time line: one mark for each request sent, refused, acknowledged, failed or read.
+//! Client activity for the time line: one mark for each request sent, rejected, acknowledged, failed or read.
 //!
 //! A long run has too many to keep or draw. Each mark is then merged with the next one of the same activity and
 //! partition, whatever other marks lie between them.
@@ -51,7 +51,8 @@ pub struct ClientMark {
     pub activity: ClientActivity,
     /// `None` for records that failed before they were assigned a partition.
     pub partition: Option<TopicPartition>,
-    /// The number of records, or 0 if it is not counted: for a refusal, a failed read and the answer to a raw request.
+    /// The number of records, or 0 if it is not counted: for a rejection, a failed read and the answer to a raw
+    /// request.
     pub records: u64,
     /// The number of marks merged into this one.
     pub count: u32,
@@ -126,7 +127,7 @@ impl ClientTrace {
         }
     }
 
-    /// Records an accepted raw Produce. A refused one is recorded when the broker refuses it.
+    /// Records an accepted raw Produce. A rejected one is recorded when the broker rejects it.
     fn record_raw_answer(&mut self, step: &Step, answer: &Answer) {
         let Answer::Response(response) = answer else { return };
         let Response::Produce(produced) = &**response else {

@@ -156,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn an_invalid_count_is_left_for_the_parser_to_refuse() {
+    fn an_invalid_count_is_left_for_the_parser_to_reject() {
         check(["k1", "v", "many", "", ""], r#"produce t key="k{n}" first=1 value=v count=many acks=1"#);
     }
 }

@@ -3,14 +3,14 @@
 
 use replication::base::error_code::ErrorCode;
 use replication::base::id::TopicPartition;
-use simulation::ground_truth::{BatchTruth, Outcome, Refusal, appends};
+use simulation::ground_truth::{BatchTruth, ErrorResponse, Outcome, appends};
 use simulation::ledger::{Fate, Ledger};
 use simulation::world::World;
 
 use crate::board::{RefusalView, ReplicaRole, ReplicaView, Safety};
 use crate::record::name::Names;
 
-/// A refusal is looked for among this many of each client's newest batches.
+/// A rejection is looked for among this many of each client's newest batches.
 const RECENT_BATCHES: usize = 8;
 
 /// See `PartitionView::committed`.
@@ -34,16 +34,16 @@ pub fn safety(ledger: &Ledger<'_>, batch: &BatchTruth) -> Option<Safety> {
 }
 
 /// The error in the latest response for a batch, of a producer or of a raw request.
-pub fn refusal(batch: &BatchTruth) -> Option<Refusal> {
+pub fn rejection(batch: &BatchTruth) -> Option<ErrorResponse> {
     match batch.result.map(|result| (result.outcome, result.step)) {
-        Some((Outcome::Refused(error), step)) => Some(Refusal { broker: batch.sent_to?, error, step }),
+        Some((Outcome::Rejected(error), step)) => Some(ErrorResponse { broker: batch.sent_to?, error, step }),
         Some((Outcome::Acknowledged { .. }, _)) => None,
-        _ => batch.refusal,
+        _ => batch.error_response,
     }
 }
 
 /// See `PartitionView::refused`.
-pub fn latest_refusal(
+pub fn latest_rejection(
     world: &World,
     names: &Names<'_>,
     partition: TopicPartition,
@@ -55,14 +55,14 @@ pub fn latest_refusal(
     });
     let batches = Vec::from_iter(recent.filter(|batch| batch.partition == Some(partition)));
     let last_append = batches.iter().flat_map(|batch| appends(batch)).map(|append| append.step).max();
-    let refused = batches.iter().filter(|batch| batch.append.is_none()).filter_map(|it| Some((it, refusal(it)?)));
-    let (batch, refusal) = refused.max_by_key(|(_, refusal)| refusal.step)?;
-    let leads = replicas.iter().any(|it| it.broker == refusal.broker.0 && it.role == ReplicaRole::Leader);
-    let is_past = last_append >= Some(refusal.step) || (refusal.error == ErrorCode::NotLeaderOrFollower && leads);
+    let refused = batches.iter().filter(|batch| batch.append.is_none()).filter_map(|it| Some((it, rejection(it)?)));
+    let (batch, rejection) = refused.max_by_key(|(_, rejection)| rejection.step)?;
+    let leads = replicas.iter().any(|it| it.broker == rejection.broker.0 && it.role == ReplicaRole::Leader);
+    let is_past = last_append >= Some(rejection.step) || (rejection.error == ErrorCode::NotLeaderOrFollower && leads);
     (!is_past).then(|| RefusalView {
-        broker: refusal.broker.0,
+        broker: rejection.broker.0,
         name: names.of(batch.first),
-        error: refusal.error.name(),
+        error: rejection.error.name(),
         attempts: batch.attempts,
     })
 }

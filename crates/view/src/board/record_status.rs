@@ -101,7 +101,7 @@ pub fn annotate(board: &mut Board, history: &History, clock: Clock, brief_produc
                 record.is_at_risk = Some(record.offset) >= safe_below && reader.is_at_risk(record.id);
             }
         }
-        partition.refused = outcome::latest_refusal(world, &reader.names, id, &partition.replicas);
+        partition.refused = outcome::latest_rejection(world, &reader.names, id, &partition.replicas);
         let lost = lost_records(&world.truth, &lost, id);
         let view =
             |(record, offset, _): &LostRecord| LostRecordView { name: reader.names.of(*record), offset: offset.0 };
@@ -282,13 +282,13 @@ impl<'a> StatusReader<'a> {
                 },
                 error: match outcome {
                     Some(Outcome::Failed(error)) => Some(send_error(error).into()),
-                    Some(Outcome::Refused(error)) => Some(error.name().into()),
+                    Some(Outcome::Rejected(error)) => Some(error.name().into()),
                     _ => None,
                 },
                 result: match outcome {
                     Some(Outcome::Acknowledged { base_offset: Some(_) }) => SendResult::Written,
                     Some(Outcome::Acknowledged { base_offset: None }) => SendResult::Sent,
-                    Some(Outcome::Failed(_) | Outcome::Refused(_)) => SendResult::Failed,
+                    Some(Outcome::Failed(_) | Outcome::Rejected(_)) => SendResult::Failed,
                     Some(Outcome::Unknown) => SendResult::Unknown,
                     None if self.world.cluster.node(NodeId::Client(producer)).is_none() => SendResult::Unknown,
                     None if batch.is_some_and(|batch| self.is_retried(batch)) => SendResult::Retrying,
@@ -303,7 +303,7 @@ impl<'a> StatusReader<'a> {
                     .and_then(|batch| batch.partition)
                     .map(|partition| name::partition(self.world.cluster.metadata(), partition)),
                 sent_to: batch.and_then(|batch| batch.sent_to).map(|broker| broker.0),
-                refusal: batch.and_then(outcome::refusal).map(|refusal| refusal.error.name()),
+                refusal: batch.and_then(outcome::rejection).map(|rejection| rejection.error.name()),
             })
         };
         sort_by_key(&mut numbers, |n| *n);

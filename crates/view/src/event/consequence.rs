@@ -1,5 +1,5 @@
 //! Finds the consequences of an act (something done to the cluster) for the sentences that narrate it: elections, ISR
-//! changes, refusals and truncations, each with its reason.
+//! changes, rejections and truncations, each with its reason.
 //!
 //! A position is a number of steps. The history's track, its index of notable steps (*moments*) and of each partition's
 //! leaders (*lanes*), says when these changes happened. Only those steps are replayed, and the results are cached.
@@ -25,8 +25,8 @@ use crate::internal;
 use crate::ledger::misplaced::{Misplaced, misplaced, oldest_appended_since};
 
 /// These limits keep the cost of one position independent of the length of the run. Of each sort of step (elections,
-/// ISR changes, deletions, transactions, rebalances, refusals), only the first and the newest are read. Of the moments since the
-/// act, only `MOMENTS_PER_END` at either end are looked at.
+/// ISR changes, deletions, transactions, rebalances, rejections), only the first and the newest are read. Of the
+/// moments since the act, only `MOMENTS_PER_END` at either end are looked at.
 const FIRST_STEPS: usize = 32;
 const NEWEST_STEPS: usize = 128;
 const MOMENTS_PER_END: usize = 5000;
@@ -42,7 +42,7 @@ pub struct Consequence {
     pub partition: Option<TopicPartition>,
     /// The affected process.
     pub process: Option<NodeId>,
-    /// The previous leader, or the broker that refused.
+    /// The previous leader, or the broker that rejected.
     pub other: Option<BrokerId>,
     pub reason: Reason,
 }

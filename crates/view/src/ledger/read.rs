@@ -169,7 +169,9 @@ impl<'a> LedgerReader<'a> {
             transaction: entry.transaction.map(|outcome| outcome.name().into()),
             failure: batch.and_then(|batch| world.truth.causes.failure_of(batch)).map(|failed| LedgerFailure {
                 setting: failed.setting.map(String::from),
-                refusal: failed.earlier_refusal().map(|refusal| (refusal.broker.0, refusal.error.name().into())),
+                refusal: failed
+                    .earlier_rejection()
+                    .map(|rejection| (rejection.broker.0, rejection.error.name().into())),
             }),
             places: batch.map_or_else(Vec::new, |batch| self.places(batch, index_in_batch)),
             copies: match (batch, partition) {
@@ -211,7 +213,7 @@ impl<'a> LedgerReader<'a> {
             }
             Outcome::Acknowledged { base_offset: None } => ProducerResult::Unasked { at, after },
             Outcome::Failed(SendError::Timeout { ever_sent }) => ProducerResult::TimedOut { ever_sent, at, after },
-            Outcome::Failed(SendError::Broker(error)) | Outcome::Refused(error) => {
+            Outcome::Failed(SendError::Broker(error)) | Outcome::Rejected(error) => {
                 ProducerResult::Failed { error: error.name().into(), at, after }
             }
             Outcome::Failed(error) => {

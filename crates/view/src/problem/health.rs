@@ -129,7 +129,7 @@ pub fn why_not_fetching<'a>(
     gravest(own.chain(faults.between(cluster, node, NodeId::Broker(leader), Purpose::Fetch)).collect())
 }
 
-/// Source: the controller refuses a topic with more replicas than there are brokers (StripedReplicaPlacer.place).
+/// Source: the controller rejects a topic with more replicas than there are brokers (StripedReplicaPlacer.place).
 fn missing_internal_topic(cluster: &Cluster, kind: CoordinatorType) -> Option<Problem> {
     let image = cluster.metadata().filter(|image| !image.topic_ids.contains_key(kind.topic()))?;
     let (config, brokers) = (cluster.brokers().next()?.1.config.broker(), image.brokers.len());

@@ -145,7 +145,7 @@ fn pending(world: &World, producer: &Producer) -> Map<Option<TopicPartition>, Pe
         }
         pending.records += batch.records().len() as u32;
         if batch.attempts > 0 {
-            pending.errors.extend(world.truth.record(first).and_then(|(_, truth)| Some(truth?.refusal?.error)));
+            pending.errors.extend(world.truth.record(first).and_then(|(_, truth)| Some(truth?.error_response?.error)));
         }
     }
     all

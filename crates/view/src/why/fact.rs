@@ -367,7 +367,7 @@ facts! {
             resets: bool,
         } => { say "why-position-unsettled"; }
 
-        // Requests that wait or were refused.
+        // Requests that wait or were rejected.
         ProduceWaits { partition: String, required_offset: i64, high_watermark: i64, ends_in: i64 } => {
             say "why-produce-waits";
         }
@@ -403,7 +403,7 @@ facts! {
             /// The leader according to that broker's metadata.
             leader: Option<i32>,
             epoch: i32,
-            /// It was the leader, but refused the request anyway.
+            /// It was the leader, but rejected the request anyway.
             leads: bool,
         } => { say "why-does-not-lead"; }
         /// The request had leader epoch `epoch`, but the broker's own leader epoch was `brokers`.
@@ -501,7 +501,7 @@ facts! {
         ProcessHalted { node: String, halted: String, why: String } => {
             say "why-process-halted" if node == halted, "why-process-halted-with";
         }
-        /// The facts that follow describe the state at the time of the refusal or failure.
+        /// The facts that follow describe the state at the time of the rejection or failure.
         StateThen { ago: i64 } => { say "why-state-then"; }
         /// The sender's request or connection times out in `ends_in`.
         GivesUp { node: String, setting: String, ends_in: i64 } => { say "why-gives-up"; }
@@ -574,7 +574,7 @@ facts! {
         /// `poll()` threw; the application has to say where to go on.
         ReadFailed { consumer: String, partition: String } => { say "why-read-failed"; }
         NoneRefused { node: String } => { say "why-none-refused"; }
-        /// After a refusal the client refreshes its metadata. `leader` is the one in the controller's metadata.
+        /// After a rejection the client refreshes its metadata. `leader` is the one in the controller's metadata.
         AsksForMetadata { node: String, leader: Option<i32> } => { say "why-asks-for-metadata"; }
     }
 }
@@ -598,7 +598,7 @@ pub struct ReplicaPosition {
     pub log_end_offset: i64,
 }
 
-/// Why a leader refused a producer's batch or marker. `known` is the epoch in the leader's producer state.
+/// Why a leader rejected a producer's batch or marker. `known` is the epoch in the leader's producer state.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
 pub enum ProducerFaultView {

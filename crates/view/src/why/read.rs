@@ -2,8 +2,8 @@
 //!
 //! The first facts come from the same functions by which brokers, controller and clients decide. The simulation's state
 //! (a message in flight, a cut link, a dead process, a timer) continues the chain to what will change the situation.
-//! Elections, refusals, retries, latencies, placements and deletions by retention are looked up in past steps, and the
-//! rates of a backlog come from a `Forecast`, a trial run ahead. Everything else is read from the current state.
+//! Elections, rejections, retries, latencies, placements and deletions by retention are looked up in past steps, and
+//! the rates of a backlog come from a `Forecast`, a trial run ahead. Everything else is read from the current state.
 
 mod broker;
 mod capacity;
@@ -20,7 +20,7 @@ mod placement;
 mod producer;
 mod raft;
 mod record;
-mod refusal;
+mod rejection;
 mod request;
 mod retry;
 mod storage;
@@ -96,7 +96,7 @@ pub fn why(history: &mut History, cache: &mut LookupCache, question: &Question) 
 pub fn has_no_event(history: &History, question: &Question) -> bool {
     let world = history.world();
     match question {
-        Question::LastRefusal { node } => refusal::last_position(history, node).is_none(),
+        Question::LastRefusal { node } => rejection::last_position(history, node).is_none(),
         Question::Delivery { .. } | Question::GroupDelivery { .. } => {
             !world.truth.deliveries.irregular.iter().any(|one| is_delivery_asked(&world.cluster, question, one))
         }
@@ -128,8 +128,8 @@ pub struct LookupCache {
     pub(crate) forecast: ForecastCache,
     /// How leaders were elected, by partition and step.
     elections: Map<(TopicPartition, Position), Option<ElectionReason>>,
-    /// The last refusal that was explained.
-    refusal: Option<(refusal::Key, Option<refusal::Refusal>)>,
+    /// The last rejection that was explained.
+    rejection: Option<(rejection::Key, Option<rejection::Rejection>)>,
     /// What a record waited for when its producer gave up on it.
     last_wait: Option<(RecordId, Option<(Chain, SimTime)>)>,
     /// The attempt that failed, by the record, its last append and whether its order was asked about.
@@ -140,8 +140,8 @@ pub struct LookupCache {
 
 fn answer(history: &mut History, cache: &mut LookupCache, question: &Question) -> Option<Chain> {
     match question {
-        Question::Refusal { position } => refusal::refusal(history, cache, *position, None),
-        Question::LastRefusal { node } => refusal::last_refusal(history, cache, node),
+        Question::Refusal { position } => rejection::rejection(history, cache, *position, None),
+        Question::LastRefusal { node } => rejection::last_rejection(history, cache, node),
         Question::Acknowledgement { producer, n } => failure::result(history, cache, producer, *n),
         Question::Loss { producer, n } => record::loss(history, producer, *n),
         Question::Leadership { partition } => election::leadership(history, cache, partition),

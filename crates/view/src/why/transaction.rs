@@ -36,7 +36,7 @@ facts! {
         NoInternalTopic { topic: String, setting: String, replication_factor: i32, brokers: u32 } => { say "why-txn-no-internal-topic"; }
         /// The broker holds a request until the coordinator confirms the transaction.
         AwaitsVerification { broker: i32, transactional_id: String } => { say "why-txn-awaits-verification"; }
-        /// The leader refused a Produce, because the coordinator did not confirm the transaction.
+        /// The leader rejected a Produce, because the coordinator did not confirm the transaction.
         NotVerified { error: String } => { say "why-txn-not-verified"; }
         /// The coordinator's write of `state` to `__transaction_state` is not committed yet.
         StateNotReplicated { coordinator: i32, state: String, partition: String } => {

@@ -1,5 +1,5 @@
-//! The facts about duplicates, order, latency and refused writes with which the page answers a user's "why?". Times are
-//! durations in µs, and "it" is the record that the question is about.
+//! The facts about duplicates, order, latency and rejected writes with which the page answers a user's "why?". Times
+//! are durations in µs, and "it" is the record that the question is about.
 
 use super::define::facts;
 use super::wording::Value;

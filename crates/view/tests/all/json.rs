@@ -53,7 +53,7 @@ fn floats_tuple_structs_and_variants_with_data() {
 
 #[test]
 #[should_panic(expected = "does not support")]
-fn a_key_that_is_no_string_is_refused() {
+fn a_key_that_is_no_string_is_rejected() {
     view::json::to_string(&BTreeMap::from([(1, 2)]));
 }
 

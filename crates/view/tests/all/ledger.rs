@@ -182,7 +182,7 @@ fn a_deposed_leader_loses_acknowledged_and_timed_out_records() {
 }
 
 #[test]
-fn a_refused_record_is_not_stored_and_nothing_is_lost() {
+fn a_rejected_record_is_not_stored_and_nothing_is_lost() {
     let end = at_end(&mut shipped("min_isr_refuses_before_the_append"));
     let row = of_key(&end, "k2");
     assert!(matches!(&row.told, ProducerResult::Failed { error, .. } if error == "NOT_ENOUGH_REPLICAS"));

@@ -1,4 +1,4 @@
-//! What the stage draws largest: the committed offset, the tally and a refused record. Also its layers.
+//! What the stage draws largest: the committed offset, the tally and a rejected record. Also its layers.
 
 use view::board::viewport::Viewport;
 use view::board::{Board, Tally};
@@ -33,14 +33,14 @@ fn an_acks_1_record_is_at_risk_until_it_is_lost_and_committed_records_stay_safe_
 }
 
 #[test]
-fn a_refused_record_stays_between_its_tries_and_goes_once_it_is_appended() {
+fn a_rejected_record_stays_between_its_tries_and_goes_once_it_is_appended() {
     let refused = "producer shop\nproduce orders a from=shop\nsettle\nstop b2 b3\nrun 10s\n\
                    produce orders b from=shop\nrun 5s\n";
     let board = after(refused);
-    let refusal = board.partitions[0].refused.as_ref().unwrap();
-    assert_eq!((refusal.broker, refusal.name.as_str(), refusal.error), (1, "b", "NOT_ENOUGH_REPLICAS"));
+    let rejection = board.partitions[0].refused.as_ref().unwrap();
+    assert_eq!((rejection.broker, rejection.name.as_str(), rejection.error), (1, "b", "NOT_ENOUGH_REPLICAS"));
     // retry.backoff.ms is 100 ms and doubles up to 1 s, each with a jitter of 20 %.
-    assert!((7..=10).contains(&refusal.attempts), "{refusal:?}");
+    assert!((7..=10).contains(&rejection.attempts), "{rejection:?}");
     assert_eq!(released_counts(&board), Some(Tally { safe: 1, ..Tally::default() }));
 
     let board = after(&format!("{refused}start b2\nrun until shop acknowledged=2 max=30s"));
@@ -49,10 +49,10 @@ fn a_refused_record_stays_between_its_tries_and_goes_once_it_is_appended() {
 }
 
 #[test]
-fn a_refusal_for_not_leading_goes_once_that_broker_leads() {
+fn a_rejection_for_not_leading_goes_once_that_broker_leads() {
     let refused = "settle\nrequest produce b2 orders-0 value=a acks=1\nrun until answer error=NOT_LEADER_OR_FOLLOWER\n";
-    let refusal = after(refused).partitions[0].refused.clone().unwrap();
-    assert_eq!((refusal.broker, refusal.error), (2, "NOT_LEADER_OR_FOLLOWER"));
+    let rejection = after(refused).partitions[0].refused.clone().unwrap();
+    assert_eq!((rejection.broker, rejection.error), (2, "NOT_LEADER_OR_FOLLOWER"));
 
     let board = after(&format!("{refused}stop b1\nrun until b2.orders-0 role=leader"));
     assert_eq!(board.partitions[0].refused, None);

@@ -34,7 +34,7 @@ fn a_duplicate_is_reported_with_its_sequence_and_original_offset() {
 }
 
 #[test]
-fn an_out_of_order_refusal_gives_the_expected_sequence() {
+fn an_out_of_order_rejection_gives_the_expected_sequence() {
     let (mut session, events) = events_of_story("a_gap_in_the_sequence_is_refused");
     let refused = events.iter().find(
         |logged| matches!(&logged.event, Event::Refused { error, .. } if error == "OUT_OF_ORDER_SEQUENCE_NUMBER"),

@@ -99,7 +99,7 @@ fn only_the_record_that_was_overtaken_is_reordered() {
 }
 
 #[test]
-fn a_refused_record_is_retrying_from_its_refusal_on_and_its_attempts_are_counted() {
+fn a_rejected_record_is_retrying_from_its_rejection_on_and_its_attempts_are_counted() {
     let last = |lines: &str| {
         let told = after(lines).producers[1].told.clone().unwrap().pop().unwrap();
         (told.result, told.attempts)
@@ -108,7 +108,7 @@ fn a_refused_record_is_retrying_from_its_refusal_on_and_its_attempts_are_counted
     let held = "producer till\nproduce orders a from=till\nsettle\nstop b2 b3\nsettle\nhold till>b1\n\
                 produce orders b from=till\nrun 20ms\n";
     assert_eq!(last(held), (SendResult::Waiting, 1));
-    // The refusal is back after a millisecond, and the retry waits for about retry.backoff.ms, 100 ms.
+    // The rejection is back after a millisecond, and the retry waits for about retry.backoff.ms, 100 ms.
     assert_eq!(last(&format!("{held}step till>b1\nrun 20ms")), (SendResult::Retrying, 1));
     let written =
         format!("{held}step till>b1\nstart b2\nrun until b1.orders-0 isr=1,2 max=20s\nrelease till>b1\nsettle");
@@ -124,7 +124,7 @@ fn retention_loses_nothing() {
 
 #[test]
 fn a_raw_clients_failure_is_outdated_once_a_later_record_is_written() {
-    // Broker 2 is a follower, and refuses the request.
+    // Broker 2 is a follower, and rejects the request.
     let refused = "request produce b2 orders-0 value=raw acks=1\nrun 100ms\n";
     let (sent, written) = ("produce orders k from=shop\n", "produce orders k from=shop\nrun 1s\n");
     let is_outdated = |lines: &[&str]| {

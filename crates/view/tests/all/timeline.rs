@@ -66,7 +66,7 @@ fn a_scheduled_event_names_its_timer_and_its_process() {
 fn a_clients_retry_is_not_routine() {
     let mut session = open("crash b2\ncrash b3\nrun 40s\nproduce t k from=p\nrun 20ms\n");
     let end = session.timeline(0).end;
-    // The ISR has one member and min.insync.replicas is 2, so the broker refuses. The producer backs off for 100 ms,
+    // The ISR has one member and min.insync.replicas is 2, so the broker rejects. The producer backs off for 100 ms,
     // give or take 20 %.
     let retry = next(&mut session, end.position, "retry-backoff");
     assert_eq!((retry.node.as_str(), retry.partition.as_deref(), retry.routine), ("p", Some("t-0"), false));
@@ -114,7 +114,7 @@ fn client_marks_are_at_the_times_of_the_results() {
     let [acknowledged_mark] = &marks(&mut session, "acknowledged")[..] else { panic!("expected one mark") };
     assert_eq!((acknowledged_mark.count, acknowledged_mark.records), (1, 3));
     assert!(acknowledged_mark.time > sent.time && acknowledged_mark.position > sent.position);
-    // retries=3: four attempts, each refused with NOT_ENOUGH_REPLICAS; then the call fails.
+    // retries=3: four attempts, each rejected with NOT_ENOUGH_REPLICAS; then the call fails.
     let refused = marks(&mut session, "refused");
     assert_eq!(refused.len(), 4, "{refused:?}");
     let [failed] = &marks(&mut session, "failed")[..] else { panic!("expected one mark") };

@@ -117,14 +117,14 @@ fn a_frozen_high_watermark_has_a_branch_for_each_replica_outside_the_isr() {
     }
 }
 
-/// The question is asked later, but the answer gives the ISR at the time of the refusal.
+/// The question is asked later, but the answer gives the ISR at the time of the rejection.
 #[test]
-fn a_not_enough_replicas_refusal_names_the_isr_of_that_time() {
+fn a_not_enough_replicas_rejection_names_the_isr_of_that_time() {
     let mut session = open("min_isr_refuses_before_the_append");
     let board = at_caption(&mut session, "back");
     let chain = session.why(&Question::LastRefusal { node: "careful".into() });
     let facts = facts_of(&chain);
-    // What the producer was told last: with retries=0 the refusal is the failure.
+    // What the producer was told last: with retries=0 the rejection is the failure.
     assert!(
         facts.iter().any(|fact| matches!(fact, Fact::ToldFailed { error, .. } if error == "NOT_ENOUGH_REPLICAS")),
         "{facts:?}"
@@ -148,7 +148,7 @@ fn a_not_enough_replicas_refusal_names_the_isr_of_that_time() {
 
 /// A follower takes no writes.
 #[test]
-fn a_produce_to_a_follower_is_refused_because_another_leads() {
+fn a_produce_to_a_follower_is_rejected_because_another_leads() {
     let mut session = open("produce_to_a_follower_finds_the_leader");
     let board = at_caption(&mut session, "refused");
     let events = session.latest_events(board.position, 10_000);
@@ -331,7 +331,7 @@ fn with_the_controller_down_leadership_is_traced_to_the_controller() {
 
 /// KIP-320: FENCED_LEADER_EPOCH means that the request's epoch is older than the broker's, UNKNOWN_LEADER_EPOCH newer.
 #[test]
-fn a_fetch_refused_for_its_epoch_names_the_epoch_that_it_carried() {
+fn a_fetch_rejected_for_its_epoch_names_the_epoch_that_it_carried() {
     let mut fenced = 0;
     for story in ["the_life_of_a_batch", "every_replica_down_then_back"] {
         let mut session = open(story);

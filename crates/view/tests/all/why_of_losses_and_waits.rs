@@ -255,7 +255,7 @@ fn all_facts(chain: Vec<view::why::Cause>) -> Vec<Fact> {
 
 /// The partition epoch moves on while the proposal is held. Source: ReplicationControlManager.validateAlterPartitionData.
 #[test]
-fn a_refused_proposal_is_named_with_its_error_and_waits_for_metadata() {
+fn a_rejected_proposal_is_named_with_its_error_and_waits_for_metadata() {
     let mut session = at_end(
         "stop b3\nrun 12s\nbegin\nhold b1>c1:alter-partition\nstart b3\nrun 3s\nhold c1>b1:metadata\n\
          reassign t-0 replicas=1,3,2\nrun 100ms\nrelease b1>c1:alter-partition\nrun 100ms\n",

@@ -53,7 +53,7 @@ export class MomentView {
       else this.#continueLater(this.#sweep.progress());
     } catch (error) {
       if (!isStoryError(error)) throw error;
-      this.#refuse(error);
+      this.#reject(error);
     }
   }
 
@@ -69,7 +69,7 @@ export class MomentView {
     return { ...source, boardAt, isFreePlay: true };
   }
 
-  #refuse({ code, reason }: StoryError): void {
+  #reject({ code, reason }: StoryError): void {
     const labels = compareLabels(this.store.words);
     const message = code === 'sweep-too-large' ? labels.tooManyMoments : labels.cannotMove({ reason });
     render(html`<p class="trouble" role="alert">${message}</p>`, this.container);

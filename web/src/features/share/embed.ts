@@ -60,7 +60,7 @@ export function embedCode(words: Words, format: EmbedFormat, embed: Embed): stri
     const attributes = `${attribute('at', at)}${attribute('what-if', whatIf)}${options} markdown="1"`;
     return script + element(attributes, `\n${codeFence(story)}\n${image && `\n${image}\n`}`);
   }
-  // The width is an attribute, because a strict content security policy refuses inline style.
+  // The width is an attribute, because a strict content security policy rejects inline style.
   const svg = escapeTemplate(picture).replace(/ width="[\d.]+" height="[\d.]+" role/, ' width="100%" role');
   const paragraph = `<p>${escapeText(description)} <a href="${pageLink()}">${shareLabels(words).playIt}</a></p>`;
   const source = `<pre class="language-highwater">\n${escapeTemplate(story.trim().replace(/[&<>]/g, entity))}\n</pre>`;

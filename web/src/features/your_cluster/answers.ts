@@ -81,7 +81,7 @@ function clusterSummary(
   const labels = yourClusterLabels(words);
   const { overview, input, setup, play, question } = analysis;
   const { undoStack, hasReplaced, pendingInput } = model.state;
-  // The list shows a choice while it is tried, and goes back if the planner refuses it.
+  // The list shows a choice while it is tried, and goes back if the planner rejects it.
   const { kafka = overview.kafka } = pendingInput?.choices ?? {};
   const minIsrButton = (value: number) =>
     button(String(value), () => model.changeChoices(() => ({ minIsr: value })), {

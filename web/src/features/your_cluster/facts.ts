@@ -27,7 +27,7 @@ const isHint = ({ origin, line }: Basis) => origin === 'assumed' && line !== nul
 export function factTable(words: Words, model: ClusterModel, analysis: Analysis): TemplateResult | typeof nothing {
   const labels = yourClusterLabels(words);
   const { answer, overview, input } = analysis;
-  // A list shows a choice while it is tried, and goes back if the planner refuses it.
+  // A list shows a choice while it is tried, and goes back if the planner rejects it.
   const chosen = chosenFacts((model.state.pendingInput ?? input).choices);
   const valueList = (basis: Basis, options: string[]) => {
     const { fact, value, origin } = basis;

@@ -1,5 +1,5 @@
-// Words and ranks the moments that the engine names for the time line: acts, new leaders, changes of the ISR, refusals
-// and truncations.
+// Words and ranks the moments that the engine names for the time line: acts, new leaders, changes of the ISR,
+// rejections and truncations.
 
 import { captionStop } from '../../engine/timeline';
 import type { ActView, ClientMark, NamedSend, PartitionMoment, Place } from '../../engine/view';
@@ -13,7 +13,7 @@ import type { ShownRun } from '../store/state';
 export interface NamedMoment extends Place {
   /** Empty for a plain dot, such as a story's step. */
   name: string;
-  /** `data` is a record, `fault` something done to the cluster, and `loss` a loss or a refusal. */
+  /** `data` is a record, `fault` something done to the cluster, and `loss` a loss or a rejection. */
   tone: 'plain' | 'data' | 'fault' | 'loss';
   /** Where names compete for space, the highest rank stays. */
   rank: number;
@@ -31,7 +31,7 @@ const named = ({ position, time }: Place, name: string, tone: NamedMoment['tone'
   rank: RANKS[rank],
 });
 
-/** In the order of the run. Leaders, ISRs and refusals are those of the partition in view. */
+/** In the order of the run. Leaders, ISRs and rejections are those of the partition in view. */
 export function namedMoments(
   words: Words,
   run: Pick<ShownRun, 'timeline' | 'board' | 'lanes' | 'laneRows'>,

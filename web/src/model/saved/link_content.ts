@@ -44,6 +44,6 @@ export interface OpenedLink {
   noticeForMove: (time: number) => ProblemText;
   /** The notice for a run that ends early, because one of its lines no longer holds. */
   noticeForFailedLine: (line: FailedLine) => ProblemText;
-  /** The message for a story that the engine refuses, or that needs more work than a link may take. */
+  /** The message for a story that the engine rejects, or that needs more work than a link may take. */
   noticeForError: (error: StoryError) => ProblemText;
 }

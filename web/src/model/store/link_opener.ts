@@ -23,7 +23,7 @@ export class LinkOpener extends StorePart {
     const playAnyway = () => this.open(host, link, beforeShow, true);
     this.presenter.afterHandover = null;
     this.sliceRunner.openStored(host, [link.text, userActsText, at.time, maxWorkUnits, isShipped], (opened) => {
-      if ('error' in opened) return this.refuse(link.noticeForError(opened.error), playAnyway);
+      if ('error' in opened) return this.reject(link.noticeForError(opened.error), playAnyway);
       beforeShow();
       const place = placeOfLink(opened.run, link.content);
       this.#show(opened.run, link, place);
@@ -81,7 +81,7 @@ export class LinkOpener extends StorePart {
   /**
    * Reports a bad link, above the current run if there is one. `playAnyway` opens a link that exceeded the work limit.
    */
-  refuse(text: ProblemText, playAnyway?: () => void): void {
+  reject(text: ProblemText, playAnyway?: () => void): void {
     const retry = text.recovery === 'play-anyway' ? playAnyway : undefined;
     if (this.presenter.run === null) {
       this.presenter.set(hostLists(this.presenter.words, this.presenter.host));

@@ -186,9 +186,9 @@ export class Store {
     return this.#presenter.batch(() => this.#links.openOnReel(host.reel, link, () => this.#startStoryOn(host)));
   }
 
-  refuseLink(text: ProblemText): void {
+  rejectLink(text: ProblemText): void {
     if (this.state.queuedActCount === 0) this.#presenter.set({ isWaitingForDownload: false });
-    this.#withPanicRecovery(() => this.#links.refuse(text));
+    this.#withPanicRecovery(() => this.#links.reject(text));
   }
 
   /** Shows the loading notice, unless the engine has taken over already. */

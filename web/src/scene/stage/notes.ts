@@ -127,7 +127,7 @@ const GAUGE = { padding: 0.4, margin: 0.15, maxWidth: 24 };
 const BADGE_PADDING = 0.9;
 const LARGE_TEXT = 1.15;
 const MAX_CHIP_LINES = 2;
-const REFUSAL_TILT_DEGREES = -10;
+const REJECTION_TILT_DEGREES = -10;
 
 /** A note whose look has a fill is a state, and is set in a box. */
 export const isBadge = ({ look = 'quiet' }: Note): boolean => 'fill' in boxLooks[look];
@@ -466,7 +466,7 @@ function setChips({ chips = [], earlier = 0 }: Note, line: Rect, maxLines: numbe
     chips.map(({ name, look, epoch = null }): Shape => {
       const text = shorten(printable(name), fitsIn(maxWidth - padding, type, true, fontSize));
       const rect = { ...line, width: Math.max(line.height, measure(text, fontSize, true) + padding) };
-      const rotation = look === 'refused' && line.height > CHIP.minTiltedSize * small ? REFUSAL_TILT_DEGREES : 0;
+      const rotation = look === 'refused' && line.height > CHIP.minTiltedSize * small ? REJECTION_TILT_DEGREES : 0;
       const attributes = { 'data-name': name };
       return { ...chip('chip', rect, look, text, fontSize), epoch, rotation, attributes };
     });

@@ -1,4 +1,4 @@
-// The notes beside a log: first the outcomes, such as a refused or a lost record, then what is about to happen, and
+// The notes beside a log: first the outcomes, such as a rejected or a lost record, then what is about to happen, and
 // last what the replica waits for.
 
 import type * as engine from '../../engine/explain';

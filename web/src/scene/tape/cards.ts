@@ -22,9 +22,9 @@ import { eachRun } from './strip';
 function errorNotes({ board }: Frame, { nodes }: Card, isFirst: boolean): Note[] {
   const isStalled = (name: string) => board.partitions.some((it) => it.name === name && it.stalledSince !== undefined);
   const tapes = isFirst ? (board.tapes?.partitions ?? []) : [];
-  const refusals = tapes.flatMap(({ partition, refusal }) => (isStalled(partition) && refusal) || []);
+  const rejections = tapes.flatMap(({ partition, refusal }) => (isStalled(partition) && refusal) || []);
   const told = board.producers.flatMap(({ node, told = [] }) => (nodes.includes(node) ? told : []));
-  const errors = new Set([...refusals, ...told.flatMap(({ error }) => error ?? [])]);
+  const errors = new Set([...rejections, ...told.flatMap(({ error }) => error ?? [])]);
   return notesOf([...errors], {
     part: 'result',
     look: 'loss',

@@ -91,7 +91,7 @@ impl Comparer {
                 self.exclude(Exclusion::OrderOfDirectoryReport);
                 (records, our_records) = (with_reports_first(&records), with_reports_first(&our_records));
             }
-            // A report raises the partition epoch, so a proposal that it overtakes is refused, and made again.
+            // A report raises the partition epoch, so a proposal that it overtakes is rejected, and made again.
             if proposals != our_proposals {
                 self.exclude(Exclusion::OrderOfDirectoryReport);
                 (proposals, our_proposals) =

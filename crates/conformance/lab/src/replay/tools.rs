@@ -73,7 +73,7 @@ impl Replay {
     fn run_admin_tool(&mut self, request: &Request, additional: bool) -> Option<Printout> {
         let before = self.cluster().clone();
         if let Request::AlterPartitionReassignments(plan) = request {
-            // The tool checks a plan itself, and may refuse it without sending a request.
+            // The tool checks a plan itself, and may reject it without sending a request.
             let targets = plan.partitions.iter().flat_map(|partition| partition.replicas.iter().flatten());
             if let Some(output) = reassignment::refused(&before, targets.copied(), additional) {
                 let command = admin::command(request, &[], additional && reassignment::any_in_progress(&before))?;

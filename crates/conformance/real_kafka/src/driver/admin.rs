@@ -37,8 +37,8 @@ impl Driver<'_> {
             self.act(Act::Tool(LabTool::Line { line: line.into(), changes: true })).await?;
             return self.snapshot_if_stable().await;
         };
-        // Two more cases need the tool. Without --additional, it is the tool that refuses a second reassignment. Without
-        // a majority of controllers, only the tool waits for as long as a broker tries to forward the request.
+        // Two more cases need the tool. Without --additional, it is the tool that rejects a second reassignment.
+        // Without a majority of controllers, only the tool waits for as long as a broker tries to forward the request.
         if is_printed || !admin.additional || !self.cluster.has_majority() {
             self.act(Act::Tool(LabTool::Ask { act: Box::new(act.clone()) })).await?;
         } else {

@@ -2,4 +2,4 @@
 
 mod expectations;
 mod processes;
-mod refusals;
+mod rejections;

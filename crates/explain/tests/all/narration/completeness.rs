@@ -169,9 +169,9 @@ fn producer_truths(view: &SessionView, act: u64) -> BTreeMap<ClientId, ProducerT
                 let partition = name::partition(world.cluster.metadata(), batch.partition.unwrap());
                 truth.lost.insert(batch.first, (partition, batch.records.into()));
             }
-            if let Some(refusal) = batch.refusal.filter(|refusal| refusal.step > act) {
-                truth.errors.insert(refusal.error.name());
-                truth.open_errors.extend(batch.result.is_none().then_some(refusal.error.name()));
+            if let Some(rejection) = batch.error_response.filter(|rejection| rejection.step > act) {
+                truth.errors.insert(rejection.error.name());
+                truth.open_errors.extend(batch.result.is_none().then_some(rejection.error.name()));
             }
         }
         for record in sender.records.iter() {

@@ -34,7 +34,7 @@ pub fn wrong_figures(view: &mut SessionView, count: &mut usize) -> Vec<String> {
     let board = view.board(position, &Viewport { records: 2, routine_messages: false, ..Viewport::default() });
     let mut questions = Vec::new();
     for suggested in selections(&board).iter().flat_map(|selection| questions_about(&board, selection)) {
-        // A refusal is explained by an earlier state.
+        // A rejection is explained by an earlier state.
         if !matches!(suggested.question, Question::LastRefusal { .. }) && !questions.contains(&suggested.question) {
             questions.push(suggested.question);
         }

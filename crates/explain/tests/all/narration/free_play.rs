@@ -12,7 +12,7 @@ const CRASHED_LEADER: &str = "You crashed the leader. No new leader has been ele
     have stopped, and the controller is waiting for its session to expire. The wait is fast-forwarded.";
 
 #[test]
-fn the_suggestions_lead_through_a_failover_a_loss_and_a_refusal() {
+fn the_suggestions_lead_through_a_failover_a_loss_and_a_rejection() {
     let mut user = User::new();
     assert_eq!(narrate(&mut user.view, Audience::Page), None);
     user.acts("produce orders value=v", 3).assert_captions(&[
@@ -56,7 +56,7 @@ fn the_suggestions_lead_through_a_failover_a_loss_and_a_refusal() {
     assert_eq!(user.suggestion().action, Action::Cluster { index: 1 });
 }
 
-/// A new producer fetches metadata before its first record, so no former leader refuses that.
+/// A new producer fetches metadata before its first record, so no former leader rejects that.
 #[test]
 fn after_a_failover_a_record_with_other_acks_goes_straight_to_the_new_leader() {
     for acks in ["0", "1"] {

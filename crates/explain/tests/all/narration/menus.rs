@@ -62,7 +62,7 @@ const FREQUENT: [&str; 12] = [
 const FOLLOW_UPS: [(&str, &str); 5] =
     [("capacity ", "produce"), ("bandwidth ", "reassign"), ("hold ", "step"), ("pause ", "resume"), (" rate=", "rate")];
 
-/// A command's name and a line. The engine may still refuse the line.
+/// A command's name and a line. The engine may still reject the line.
 pub fn random_act(
     dice: &mut Dice,
     offered: &[CommandListing],

@@ -29,7 +29,7 @@ pub struct Fact {
     pub kind: &'static str,
     pub node: Option<String>,
     pub partition: Option<String>,
-    /// The previous leader, or the broker that refused.
+    /// The previous leader, or the broker that rejected.
     pub other: Option<i32>,
     /// Every reason that the narration could truthfully give, or the name of the error. Empty if it gives none.
     pub reasons: Vec<String>,
@@ -183,7 +183,7 @@ impl Oracle {
         }
     }
 
-    /// Adds the facts that are taken from the step's own list of changes, such as refusals and deletions.
+    /// Adds the facts that are taken from the step's own list of changes, such as rejections and deletions.
     fn add_reported_facts(&mut self, observed: &ObservedStep, after: &Cluster) {
         for why in &observed.step.explained {
             if let Why::Raft(RaftEvent::Halted { node, because }) = why {

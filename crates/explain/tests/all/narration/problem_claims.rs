@@ -93,7 +93,7 @@ impl Checker<'_> {
             // Records that were rejected count at once.
             "problem-stalled" => {
                 let mut batches = self.world.truth.senders.values().flat_map(|sender| sender.batches.iter());
-                waits(2_000_000) || batches.any(|batch| batch.result.is_none() && batch.refusal.is_some())
+                waits(2_000_000) || batches.any(|batch| batch.result.is_none() && batch.error_response.is_some())
             }
             "why-process-halted" | "why-process-halted-with" => {
                 let node = self.process(&word(message, "node")?)?;

@@ -1,5 +1,5 @@
 //! Recognises the lines that report a failure. A failure counts at any log level and after any prompt: Kafka logs a
-//! refused request as INFO, and kcat begins its errors with `%`.
+//! rejected request as INFO, and kcat begins its errors with `%`.
 
 use super::unread::{after_prompt, excerpt, has_word, log_level, words};
 use super::{Reader, log, values};

@@ -49,7 +49,7 @@ impl Reader {
                 Self::partition_sentence,
                 Self::shutdown,
                 Self::fencing,
-                Self::producer_refused,
+                Self::producer_rejected,
             ]
             .iter()
             .any(|read| read(self, text).is_some());
@@ -109,11 +109,11 @@ impl Reader {
             row.set(field.key, field.value);
         }
         read_isr_change(text, &mut row);
-        let refused_below = read_refusal(text, &mut row);
-        if refused_below.is_some() {
-            self.facts.report(topic, partition, Symptom::Refusing);
+        let rejected_below = read_rejection(text, &mut row);
+        if rejected_below.is_some() {
+            self.facts.report(topic, partition, Symptom::Rejecting);
         }
-        let min_isr = refused_below
+        let min_isr = rejected_below
             .or_else(|| settings::pairs(text).into_iter().find_map(|(name, value)| (name == MIN_ISR).then_some(value)));
         if row == Row::default() {
             return None;
@@ -129,12 +129,12 @@ impl Reader {
     }
 
     /// A producer's log names the partition, but neither its ISR nor the minimum. Source: Sender.completeBatch.
-    fn producer_refused(&mut self, text: &str) -> Option<()> {
+    fn producer_rejected(&mut self, text: &str) -> Option<()> {
         if !text.contains("NOT_ENOUGH_REPLICAS") && !text.contains("fewer in-sync replicas than required") {
             return None;
         }
         match named_partition(text) {
-            Some((topic, partition)) => self.facts.report(topic, partition, Symptom::Refusing),
+            Some((topic, partition)) => self.facts.report(topic, partition, Symptom::Rejecting),
             None => self.error(text),
         }
         Some(())
@@ -248,7 +248,7 @@ fn read_isr_change(text: &str, row: &mut Row) {
 
 /// NOT_ENOUGH_REPLICAS in the wordings of all versions. Puts the ISR or its size into `row`, and returns
 /// `min.insync.replicas`.
-fn read_refusal(text: &str, row: &mut Row) -> Option<String> {
+fn read_rejection(text: &str, row: &mut Row) -> Option<String> {
     let min_isr = capture(regex!(r"(?:requirement\s*of|required\s*minimum)\s*\[?(\d+)"), text)?;
     // `Set(2)` lists the members, while `ISR : 2` and `is [2]` count them.
     row.isr = capture(regex!(r"(?:current\s*ISR|are\s*:)\s*(\w*[(\[].*)"), text).and_then(values::ids);

@@ -121,7 +121,7 @@ impl Reader {
             }
             ("atminisr", _) => self.at_or_under_min_isr.push(((topic.into(), number), Filter::AtMinIsr)),
             ("underminisr", _) => {
-                self.facts.report(topic, number, Symptom::Refusing);
+                self.facts.report(topic, number, Symptom::Rejecting);
                 self.at_or_under_min_isr.push(((topic.into(), number), Filter::UnderMinIsr));
             }
             _ => {}

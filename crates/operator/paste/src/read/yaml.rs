@@ -1,7 +1,7 @@
 //! Builds a tree with line numbers from the events of the YAML parser. JSON is read as YAML, of which it is a subset.
 //!
 //! An alias shares the node that it names. Each node knows how deep and how large it would be if written out, so a
-//! document is refused before anything walks through its expansion.
+//! document is rejected before anything walks through its expansion.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

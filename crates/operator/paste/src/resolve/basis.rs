@@ -275,7 +275,7 @@ impl Resolver<'_> {
         }
     }
 
-    /// Quotes the lines that leave a fact unknown, and those with a value that Kafka would refuse.
+    /// Quotes the lines that leave a fact unknown, and those with a value that Kafka would reject.
     fn quote_unsettled(&mut self) {
         for fact in Fact::CHOOSABLE {
             let is_unknown = self.layout.origin(fact).is_none_or(|origin| origin == Origin::Unknown);

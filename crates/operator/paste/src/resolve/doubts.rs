@@ -92,7 +92,7 @@ impl Resolver<'_> {
                     Conflict,
                     name,
                     match symptom {
-                        Symptom::Refusing => "reported as rejecting writes, but listed with enough in-sync replicas.",
+                        Symptom::Rejecting => "reported as rejecting writes, but listed with enough in-sync replicas.",
                         Symptom::UnderReplicated => {
                             "reported as under-replicated, but listed with all replicas in sync."
                         }
@@ -167,7 +167,7 @@ impl Resolver<'_> {
 fn can_have(topic: &Topic, partition: &Partition, symptom: Symptom) -> bool {
     partition.leader.is_none()
         || match symptom {
-            Symptom::Refusing => partition.isr.len() < topic.min_isr,
+            Symptom::Rejecting => partition.isr.len() < topic.min_isr,
             Symptom::UnderReplicated => partition.isr.len() < partition.replicas.len(),
             Symptom::Leaderless | Symptom::NeverLed => false,
         }

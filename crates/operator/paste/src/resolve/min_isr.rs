@@ -41,10 +41,10 @@ impl Resolver<'_> {
         // An ELR only has members while the ISR is below the minimum.
         let below_min_isr =
             partitions.iter().filter(|partition| !partition.elr.is_empty() && partition.leader.is_some());
-        // A leader is in its own ISR, so it refuses nothing at a minimum of 1.
-        let was_refused = !self.layout.refused.is_empty()
+        // A leader is in its own ISR, so it rejects nothing at a minimum of 1.
+        let was_rejected = !self.layout.refused.is_empty()
             && partitions.iter().any(|partition| self.layout.refused.contains(&format!("{name}-{}", partition.number)));
-        let at_least = topic.min_isr_at_least.max(if was_refused { 2 } else { 1 });
+        let at_least = topic.min_isr_at_least.max(if was_rejected { 2 } else { 1 });
         let lower_bound = below_min_isr.map(|partition| partition.isr.len() + 1).fold(at_least, usize::max);
         let chosen = self.chosen.get(&Fact::MinIsr).and_then(|value| value.parse().ok());
         // kafka-topics prints every setting that is not Kafka's default, whether it is the topic's or the broker's.

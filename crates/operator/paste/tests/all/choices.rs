@@ -21,7 +21,7 @@ fn a_cluster_built_by_hand_spreads_copies_over_racks() {
 }
 
 #[test]
-fn a_cluster_at_each_limit_is_accepted_and_a_larger_one_is_refused() {
+fn a_cluster_at_each_limit_is_accepted_and_a_larger_one_is_rejected() {
     // `name` is the length to which the topics' names are padded.
     struct Size {
         partitions: usize,

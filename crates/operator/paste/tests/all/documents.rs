@@ -1,4 +1,4 @@
-//! Configuration files in YAML and JSON: what is read from each kind, and which are refused.
+//! Configuration files in YAML and JSON: what is read from each kind, and which are rejected.
 
 use paste::basis::Fact::{Copies, MinIsr, OffsetsCopies, Storage};
 
@@ -109,7 +109,7 @@ fn a_template_in_place_of_a_value_is_not_taken_for_kafkas_default() {
 }
 
 #[test]
-fn deep_nesting_and_expanding_aliases_are_refused() {
+fn deep_nesting_and_expanding_aliases_are_rejected() {
     let indented = String::from_iter((0..300).map(|depth| format!("{}a:\n", " ".repeat(depth))));
     let chained = String::from_iter((1..100).map(|n| format!("a{n}: &a{n} [*a{}]\n", n - 1)));
     let nested = [

@@ -49,7 +49,7 @@ fn one_partition_in_many_notations() {
 }
 
 #[test]
-fn a_set_in_a_refusal_lists_members_and_a_bare_number_counts_them() {
+fn a_set_in_a_rejection_lists_members_and_a_bare_number_counts_them() {
     // The topic is `a-1`. Brokers that the line does not name are made up, until there is a replica to spare.
     let set = "The size of the current ISR Set(2) is insufficient to satisfy the min.isr requirement of 2 for partition a-1-0";
     assert_eq!(partitions(&layout(set)), ["a-1-0 2 2,3,4 2 -"]);
@@ -120,7 +120,7 @@ fn consumer_groups_are_recognised_and_other_lines_reported() {
 }
 
 #[test]
-fn a_refusal_in_a_producers_log_is_explained_and_invents_no_partition() {
+fn a_rejection_in_a_producers_log_is_explained_and_invents_no_partition() {
     let read = layout("WARN Got error produce response on topic-partition t-4, retrying. Error: NOT_ENOUGH_REPLICAS");
     assert!(read.topics.is_empty() && notes(&read).contains("t-4: rejected a producer's write"));
 }

@@ -143,7 +143,7 @@ impl Action {
         }
     }
 
-    /// Carries the action out on `cluster`. Fails if a tool would refuse the command or time out, or if a wait would
+    /// Carries the action out on `cluster`. Fails if a tool would reject the command or time out, or if a wait would
     /// never end.
     pub(super) fn execute(&self, cluster: &mut Cluster, layout: &Layout) -> Result<(), String> {
         for id in self.nodes() {
@@ -199,8 +199,8 @@ impl Action {
                 apply_to_partitions(cluster, &partitions, &Event::Elect(ElectionType::Preferred))
             }
             Action::Reassign { moves, additional } => {
-                if let Some(refusal) = cluster.refuses_another_reassignment().filter(|_| !additional) {
-                    return Err(refusal);
+                if let Some(rejection) = cluster.rejects_another_reassignment().filter(|_| !additional) {
+                    return Err(rejection);
                 }
                 moves.iter().try_for_each(|planned| {
                     let has_observers = !cluster.partition(planned.partition).state.observers.is_empty();

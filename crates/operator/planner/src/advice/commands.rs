@@ -142,7 +142,7 @@ impl Planner {
         )
     }
 
-    /// Deletes only settings that the paste shows, because older versions of the tool refuse any other.
+    /// Deletes only settings that the paste shows, because older versions of the tool reject any other.
     fn remove_throttle(&self, brokers: &[i32]) -> Option<String> {
         let delete =
             |entity: String, names: String| self.tool("configs", &format!("--alter {entity} --delete-config {names}"));

@@ -15,7 +15,7 @@ use crate::model::sample::StopKind;
 #[derive(Debug)]
 pub(crate) struct ExecutedStep {
     pub action: Action,
-    /// The harm that the action does, such as lost records or refused writes.
+    /// The harm that the action does, such as lost records or rejected writes.
     pub impact: Impact,
     /// The broker that the action starts, if it is unfenced afterwards. That needs an active controller.
     pub joined: Option<i32>,

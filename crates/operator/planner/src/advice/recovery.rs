@@ -242,7 +242,7 @@ impl Plan<'_> {
     /// Starts the moves, without waiting for their end.
     pub fn begin_moves(&mut self, moves: Vec<Move>) -> Result<(), String> {
         // A move that runs in the paste may still run when the command is typed, even if the plan has waited for it.
-        let additional = self.layout.has_running_moves || self.cluster().refuses_another_reassignment().is_some();
+        let additional = self.layout.has_running_moves || self.cluster().rejects_another_reassignment().is_some();
         self.run(Action::Reassign { moves, additional }).map(drop)
     }
 

@@ -1,4 +1,4 @@
-//! The health question: which partitions are offline, refuse writes or are under-replicated, and how to repair them.
+//! The health question: which partitions are offline, reject writes or are under-replicated, and how to repair them.
 //!
 //! Partitions are indexes. The paste is the text that the user pasted, a `Draft` is the answer for one of the clusters
 //! that it could describe, and the scenes show that answer in the playground.
@@ -30,7 +30,7 @@ impl Planner {
             ),
             (
                 Tone::Bad,
-                self.select_undeleted(cluster, &|state| state.refuses),
+                self.select_undeleted(cluster, &|state| state.rejects),
                 "Rejecting acks=all",
                 ["is rejecting writes", "are rejecting writes"],
                 "can't accept writes with acks=all (NOT_ENOUGH_REPLICAS)",
@@ -58,8 +58,8 @@ impl Planner {
             }
             None => answer.conclude(Tone::Good, "Yes.", "Every partition has a leader, and none is under-replicated."),
         }
-        let [(_, leaderless, ..), (_, refusing, ..), _] = &problems;
-        self.describe_coordinators(leaderless, refusing).into_iter().for_each(|text| answer.add_sentence(text));
+        let [(_, leaderless, ..), (_, rejecting, ..), _] = &problems;
+        self.describe_coordinators(leaderless, rejecting).into_iter().for_each(|text| answer.add_sentence(text));
         self.judge_min_isr_above_copies(&mut answer, cluster);
         self.judge_unlisted_partitions(&mut answer);
         let voters_down = cluster.voters_down();
@@ -109,7 +109,9 @@ impl Planner {
             let (tone, label, [one, many]) = match symptom {
                 Symptom::Leaderless => (Tone::Bad, "No leader", ["is offline", "are offline"]),
                 Symptom::NeverLed => (Tone::Bad, "No leader yet", ["has no leader yet", "have no leader yet"]),
-                Symptom::Refusing => (Tone::Bad, "Rejecting acks=all", ["is rejecting writes", "are rejecting writes"]),
+                Symptom::Rejecting => {
+                    (Tone::Bad, "Rejecting acks=all", ["is rejecting writes", "are rejecting writes"])
+                }
                 Symptom::UnderReplicated => {
                     (Tone::Warning, "Under-replicated", ["is under-replicated", "are under-replicated"])
                 }
@@ -179,7 +181,7 @@ impl Planner {
     fn add_other_explanations(&self, answer: &mut Answer, cluster: &Cluster, partitions: &[usize]) {
         let (pasted, state) = (self.pasted(partitions[0]), cluster.partition(partitions[0]).state);
         let is_made_up = |id: &i32| self.layout.broker(*id).is_some_and(|broker| broker.made_up);
-        if state.refuses && pasted.replicas.iter().any(is_made_up) && self.layout.version != Version::Since3_7 {
+        if state.rejects && pasted.replicas.iter().any(is_made_up) && self.layout.version != Version::Since3_7 {
             answer.add_sentence(
                 "Alternatively, if the cluster is older than Kafka 3.7, the topic may have fewer replicas than its \
                  min.insync.replicas.",
@@ -199,7 +201,7 @@ impl Planner {
 
     /// Corrects the answer if `min.insync.replicas` exceeds a partition's replicas and the cluster may be older than
     /// 3.7. Since then Kafka caps the setting at the number of replicas (Partition.effectiveMinIsr).
-    /// Before 3.7, such a partition refused every acks=all write.
+    /// Before 3.7, such a partition rejected every acks=all write.
     fn judge_min_isr_above_copies(&self, answer: &mut Answer, cluster: &Cluster) {
         let mut above_replica_count =
             self.select_undeleted(cluster, &|state| state.settings.min_isr > state.replicas.len());
@@ -208,15 +210,15 @@ impl Planner {
         if above_replica_count.is_empty() || self.layout.version == Version::Since3_7 {
             return;
         }
-        let was_refused = above_replica_count.iter().any(|index| self.layout.refused.contains(&self.name(*index)));
+        let was_rejected = above_replica_count.iter().any(|index| self.layout.refused.contains(&self.name(*index)));
         let reason = format!(
             "min.insync.replicas is higher than the number of replicas of {}. Before Kafka 3.7, this causes every \
              acks=all write to be rejected",
             self.list(&above_replica_count)
         );
         let is_3_6 = self.layout.older_kafka == Some(KafkaVersion::V3_6.name());
-        if self.layout.version == Version::Before3_7 || was_refused || is_3_6 {
-            let evidence = match (was_refused, is_3_6) {
+        if self.layout.version == Version::Before3_7 || was_rejected || is_3_6 {
+            let evidence = match (was_rejected, is_3_6) {
                 (true, _) => "a producer's write was rejected",
                 (false, true) => "this cluster runs 3.6",
                 (false, false) => "the input comes from such a version",

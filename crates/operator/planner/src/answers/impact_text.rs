@@ -18,7 +18,7 @@ impl Planner {
         let kinds = [
             (&impact.lost, "may lose records"),
             (&impact.leaderless, "would be offline"),
-            (&impact.refusing, "would reject writes"),
+            (&impact.rejecting, "would reject writes"),
         ];
         let worst = kinds.into_iter().find(|(partitions, _)| !partitions.is_empty());
         let of_partitions = worst.map(|(partitions, harm)| match self.layout.describes {
@@ -45,7 +45,7 @@ impl Planner {
         let kinds = [
             (&impact.lost, "may lose acknowledged records"),
             (&impact.leaderless, "would have no leader, so reads and writes would fail"),
-            (&impact.refusing, "would reject new writes with acks=all"),
+            (&impact.rejecting, "would reject new writes with acks=all"),
         ];
         let present = kinds.into_iter().filter(|(partitions, _)| !partitions.is_empty());
         let sentences = present.enumerate().map(|(at, (partitions, harm))| match self.layout.describes {
@@ -53,7 +53,7 @@ impl Planner {
             _ if at == 0 => format!("With {}, a partition {harm}.", self.describe_settings(partitions[0])),
             _ => format!("It {harm}."),
         });
-        let sentences = sentences.chain(self.describe_coordinators(&impact.leaderless, &impact.refusing));
+        let sentences = sentences.chain(self.describe_coordinators(&impact.leaderless, &impact.rejecting));
         Vec::from_iter(impact.loses_quorum.then(|| quorum.to_string()).into_iter().chain(sentences)).join(" ")
     }
 
@@ -68,10 +68,10 @@ impl Planner {
         }
     }
 
-    /// What it means for clients if partitions of the coordinators' topics have no leader, or refuse writes. The leader
+    /// What it means for clients if partitions of the coordinators' topics have no leader, or reject writes. The leader
     /// of such a partition is the coordinator of the groups or transactional ids that hash to it.
     /// Source: KafkaApis.getCoordinator.
-    pub(super) fn describe_coordinators(&self, leaderless: &[usize], refusing: &[usize]) -> Vec<String> {
+    pub(super) fn describe_coordinators(&self, leaderless: &[usize], rejecting: &[usize]) -> Vec<String> {
         let cases = [
             (
                 leaderless,
@@ -81,7 +81,7 @@ impl Planner {
                 "have no coordinator, so their consumers can't join or commit",
             ),
             (
-                refusing,
+                rejecting,
                 OFFSETS_TOPIC,
                 "too few in-sync replicas",
                 "groups",
@@ -89,7 +89,7 @@ impl Planner {
             ),
             (leaderless, TRANSACTION_STATE_TOPIC, "no leader", "transactional ids", "can't begin or end a transaction"),
             (
-                refusing,
+                rejecting,
                 TRANSACTION_STATE_TOPIC,
                 "too few in-sync replicas",
                 "transactional ids",
@@ -108,7 +108,7 @@ impl Planner {
     pub(super) fn add_findings(&self, answer: &mut Answer, impact: &Impact) {
         answer.add_finding(Tone::Bad, "May lose acknowledged records", self.names(&impact.lost));
         answer.add_finding(Tone::Bad, "No leader", self.names(&impact.leaderless));
-        answer.add_finding(Tone::Warning, "Rejecting acks=all", self.names(&impact.refusing));
+        answer.add_finding(Tone::Warning, "Rejecting acks=all", self.names(&impact.rejecting));
         answer.add_finding(Tone::Warning, "Only one replica in sync", self.names(&impact.single_copy));
         // `moved` has each partition whose leader changes, with its new leader.
         let leaders = std::collections::BTreeSet::from_iter(impact.moved.iter().map(|(_, leader)| *leader));

@@ -76,7 +76,7 @@ impl Planner {
         }?;
         // `plan` holds the steps advised to the user. It is not the pasted reassignment plan.
         let mut plan = Plan::new(&self.layout, cluster);
-        // The tool needs a controller, and refuses a plan that names a broker that is down.
+        // The tool needs a controller, and rejects a plan that names a broker that is down.
         // `blockers` maps each node that the moves wait for to the partitions that wait for it.
         let mut blockers = LaggingReplicas::default();
         for planned in &not_started {
@@ -87,7 +87,7 @@ impl Planner {
         if !cluster.has_controller() {
             blockers = blockers.with_voters(cluster);
         }
-        let is_refused = !blockers.0.is_empty();
+        let is_rejected = !blockers.0.is_empty();
         // The advised steps up to the point where all moves have begun, from which they could be cancelled.
         let mut started = None;
         let finished = (|| {
@@ -103,12 +103,12 @@ impl Planner {
         waiting.sort_unstable();
         waiting.dedup();
         let down = Vec::from_iter(blockers.nodes().into_iter().filter(|id| !cluster.runs(*id)));
-        if let Err(refusal) = &finished {
-            let refusal = refusal.lines().next().unwrap_or_default();
+        if let Err(rejection) = &finished {
+            let rejection = rejection.lines().next().unwrap_or_default();
             answer.conclude(
                 Tone::Bad,
                 "No.",
-                format!("It fails even with all brokers running and caught up. {refusal}"),
+                format!("It fails even with all brokers running and caught up. {rejection}"),
             );
         } else if blockers.0.is_empty() {
             answer.conclude(Tone::Good, "Yes.", "Every new replica has a running broker and a leader to copy from.");
@@ -123,7 +123,7 @@ impl Planner {
                     reason,
                 ),
             }
-            if is_refused {
+            if is_rejected {
                 answer.add_sentence("Until then, the tool rejects the plan.");
             }
         }

@@ -217,7 +217,7 @@ impl Planner {
             let (old, new) = (cluster.partition(index).state, after.partition(index).state);
             let (tone, label) = match new.leader {
                 None => (Tone::Bad, "Still no leader"),
-                Some(_) if new.refuses => (Tone::Warning, "Still rejecting acks=all"),
+                Some(_) if new.rejects => (Tone::Warning, "Still rejecting acks=all"),
                 Some(_) if old.is_writable() => (Tone::Good, "One more replica in sync"),
                 Some(_) => (Tone::Good, "Writable again"),
             };

@@ -204,7 +204,7 @@ impl Planner {
                 [sources, destinations].map(|ids| Vec::from_iter(ids.into_iter().map(BrokerId)));
             scope.add_move(self.topic_of(index).name.clone(), self.pasted(index).number, &sources, &destinations);
         }
-        // The tool refuses the plan unless all its target brokers run.
+        // The tool rejects the plan unless all its target brokers run.
         let targets = Move::brokers(moves);
         let (reachable, down): (Vec<i32>, Vec<i32>) =
             scope.brokers.iter().map(|id| id.0).partition(|id| targets.contains(id) || self.is_reachable(cluster, *id));

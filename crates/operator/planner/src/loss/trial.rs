@@ -34,7 +34,7 @@ pub(super) const KEY: &str = "paid";
 
 /// While waiting, the cluster is inspected at this interval.
 const POLL_INTERVAL: Micros = Micros(250_000);
-/// A send that is not acknowledged this long after `linger.ms` counts as refused.
+/// A send that is not acknowledged this long after `linger.ms` counts as rejected.
 pub(super) const SEND_TIMEOUT: Micros = Micros(5_000_000);
 /// By then a producer with the default `delivery.timeout.ms` of Java has succeeded or given up.
 const RETRY_TIMEOUT: Micros = Micros(125_000_000);

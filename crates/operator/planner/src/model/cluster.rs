@@ -350,9 +350,9 @@ impl Cluster {
     }
 
     /// The error of `kafka-reassign-partitions --execute` without `--additional`, if a reassignment is running.
-    pub fn refuses_another_reassignment(&self) -> Option<String> {
+    pub fn rejects_another_reassignment(&self) -> Option<String> {
         let moving = *self.select(&State::is_moving).first()?;
-        self.samples.refuses_another_reassignment(self.current[moving])
+        self.samples.rejects_another_reassignment(self.current[moving])
     }
 
     pub fn reassign(&mut self, partition: usize, target: &[i32]) -> Result<(), String> {

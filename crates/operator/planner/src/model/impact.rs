@@ -10,8 +10,8 @@ pub(crate) struct Impact {
     /// Acknowledged records are missing from the new leader, or from every disk.
     pub lost: Vec<usize>,
     pub leaderless: Vec<usize>,
-    /// The leader refuses acks=all. Includes partitions that refused before and now have even fewer replicas in sync.
-    pub refusing: Vec<usize>,
+    /// The leader rejects acks=all. Includes partitions that rejected before and now have even fewer replicas in sync.
+    pub rejecting: Vec<usize>,
     /// The partition still takes writes, but its ISR has shrunk to one replica.
     pub single_copy: Vec<usize>,
     /// Partitions whose leader has changed, each with its new leader.
@@ -44,11 +44,11 @@ impl Impact {
                 impact.lost.push(index);
             }
             let lost_old_leader = old.leader().is_some() && old.leader() != new.leader();
-            if new.state.refuses
+            if new.state.rejects
                 && (old.state.is_writable() || isr_has_shrunk || lost_old_leader)
                 && old.leader().is_some()
             {
-                impact.refusing.push(index);
+                impact.rejecting.push(index);
             }
             if new.state.is_writable() && isr_has_shrunk && new.state.isr.len() == 1 {
                 impact.single_copy.push(index);
@@ -64,14 +64,14 @@ impl Impact {
 
     /// The partitions that stop taking acks=all writes.
     pub fn interrupted(&self) -> Vec<usize> {
-        let mut all = [&self.leaderless[..], &self.refusing].concat();
+        let mut all = [&self.leaderless[..], &self.rejecting].concat();
         all.sort_unstable();
         all
     }
 
     /// The partitions that are interrupted or lose records.
     pub fn harmed(&self) -> Vec<usize> {
-        let mut all = [&self.lost[..], &self.leaderless, &self.refusing].concat();
+        let mut all = [&self.lost[..], &self.leaderless, &self.rejecting].concat();
         all.sort_unstable();
         all.dedup();
         all
@@ -81,11 +81,11 @@ impl Impact {
         self.tone() == Tone::Good
     }
 
-    /// `Bad` if records, a leader or the quorum are lost; `Warning` if acks=all is only refused; otherwise `Good`.
+    /// `Bad` if records, a leader or the quorum are lost; `Warning` if acks=all is only rejected; otherwise `Good`.
     pub fn tone(&self) -> Tone {
         if self.loses_quorum || !self.lost.is_empty() || !self.leaderless.is_empty() {
             Tone::Bad
-        } else if self.refusing.is_empty() {
+        } else if self.rejecting.is_empty() {
             Tone::Good
         } else {
             Tone::Warning
@@ -94,7 +94,7 @@ impl Impact {
 
     /// A sort key that orders impacts from harmless to severe.
     pub fn severity(&self) -> (usize, bool, usize, usize) {
-        (self.lost.len(), self.loses_quorum, self.leaderless.len(), self.refusing.len())
+        (self.lost.len(), self.loses_quorum, self.leaderless.len(), self.rejecting.len())
     }
 
     /// Whether `other` includes all of this impact's lost and interrupted partitions, and its loss of the quorum.

@@ -45,7 +45,7 @@ impl Partition<'_> {
 impl State {
     /// Whether it has a leader that accepts acks=all.
     pub fn is_writable(&self) -> bool {
-        self.leader.is_some() && !self.refuses
+        self.leader.is_some() && !self.rejects
     }
 
     pub fn is_moving(&self) -> bool {

@@ -110,7 +110,7 @@ pub(crate) struct State {
     pub removing: Vec<Slot>,
     pub observers: Vec<Slot>,
     /// The leader answers acks=all with NOT_ENOUGH_REPLICAS.
-    pub refuses: bool,
+    pub rejects: bool,
     /// The end of the leader's log or, without a leader, of the longest log on any disk.
     pub end: i64,
     /// How the broker of each slot was stopped; `None` while it runs.
@@ -221,7 +221,7 @@ impl Samples {
         engine.operate(Operation::AddBroker { id: BrokerId(slot), config: self.broker.clone() });
     }
 
-    /// The sample after the event. Fails if Kafka refuses it.
+    /// The sample after the event. Fails if Kafka rejects it.
     pub fn after(&self, id: SampleId, event: Event) -> Result<SampleId, String> {
         let cache = &mut *self.cache.borrow_mut();
         let key = (id, event);
@@ -240,7 +240,7 @@ impl Samples {
     }
 
     /// The check that `kafka-reassign-partitions --execute` makes without `--additional`.
-    pub fn refuses_another_reassignment(&self, id: SampleId) -> Option<String> {
+    pub fn rejects_another_reassignment(&self, id: SampleId) -> Option<String> {
         refused(self.cache.borrow().samples[id as usize].engine.cluster(), [], false)
     }
 
@@ -293,8 +293,8 @@ impl Samples {
                 }
                 engine.settle()?;
                 let target = Vec::from_iter(target.iter().copied().map(BrokerId));
-                if let Some(refusal) = refused(engine.cluster(), target.clone(), true) {
-                    return Err(refusal);
+                if let Some(rejection) = refused(engine.cluster(), target.clone(), true) {
+                    return Err(rejection);
                 }
                 engine.request(reassign(Some(target)))?;
             }
@@ -349,7 +349,7 @@ fn settle_and_read_state(engine: &mut EngineRun, known: State) -> Result<Rc<Stat
         removing: sorted(&registration.removing_replicas),
         last_known_elr: sorted(&registration.last_known_elr),
         in_lost_directory: sorted(&registration.in_lost_directory),
-        refuses: leader.and_then(|id| cluster.leading(id, partition())).is_some_and(|leading| leading.under_min_isr),
+        rejects: leader.and_then(|id| cluster.leading(id, partition())).is_some_and(|leading| leading.under_min_isr),
         end: leader.as_ref().map(end_on).or(registration.replicas.iter().map(end_on).max()).unwrap_or(0),
         disks: brokers.map(|id| (end_on(&id), image.brokers.get(&id).is_some())).collect(),
         has_controller: cluster.controller_is_up(),

@@ -221,7 +221,7 @@ fn no_row_and_no_cell_is_dropped() {
 
 /// Before 3.7, Partition.appendRecordsToLeader compared the ISR with the setting itself.
 #[test]
-fn a_minimum_above_the_copies_refused_every_write_in_old_versions() {
+fn a_minimum_above_the_copies_rejected_every_write_in_old_versions() {
     assert_verdict(&ask("18-minimum-above-copies", Question::Health), Harmful, "No: 1 partition is rejecting writes.");
     let new_version = planner(
         "Topic: t PartitionCount: 1 Configs: min.insync.replicas=2\nTopic: t Partition: 0 Leader: 1 Replicas: 1 Isr: 1 Elr:",
@@ -299,7 +299,7 @@ fn groups_keep_their_idle_members_and_their_names() {
     );
 }
 
-/// ReassignPartitionsCommand.executeAssignment refuses without --additional while any reassignment runs.
+/// ReassignPartitionsCommand.executeAssignment rejects without --additional while any reassignment runs.
 #[test]
 fn advice_respects_a_running_move() {
     let cluster = pasted("27-a-move-is-running");

@@ -33,7 +33,7 @@ fn a_safe_restart_names_the_new_leader() {
     assert_eq!(partitions_labelled(&answer, "Led by broker 3 instead"), ["orders-0"]);
 }
 
-/// Partition.appendRecordsToLeader refuses below min.insync.replicas.
+/// Partition.appendRecordsToLeader rejects below min.insync.replicas.
 #[test]
 fn a_restart_waits_for_the_late_replica() {
     let answer = what_if(&planner(CLUSTER), 2, Fault::Stop);
@@ -245,9 +245,9 @@ fn a_replica_outside_the_isr_is_not_blamed_for_an_election_that_is_overdue() {
     assert_mentions(&ask(&text, Question::Health), "read or written, because an in-sync replica was not elected");
 }
 
-/// ReassignPartitionsCommand.parseExecuteAssignmentArgs refuses the whole plan.
+/// ReassignPartitionsCommand.parseExecuteAssignmentArgs rejects the whole plan.
 #[test]
-fn a_plan_with_a_broker_or_partition_twice_or_without_replicas_is_refused() {
+fn a_plan_with_a_broker_or_partition_twice_or_without_replicas_is_rejected() {
     // The third of these texts closes its JSON entry and opens a second one for the same partition.
     for replicas in ["4,4,1", "", r#"1,2,3]},{"topic":"orders","partition":0,"replicas":[1,2,4"#] {
         let answer = ask(&with_plan(0, replicas), Question::Reassignment);

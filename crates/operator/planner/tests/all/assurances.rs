@@ -158,10 +158,10 @@ fn a_failed_log_directory_counts_wherever_it_is() {
 
 #[test]
 fn copies_that_a_log_does_not_count_are_assumed() {
-    let refusal = "NotEnoughReplicasException: The size of the current ISR Set(2) is insufficient to satisfy the \
+    let rejection = "NotEnoughReplicasException: The size of the current ISR Set(2) is insufficient to satisfy the \
                    min.isr requirement of 2 for partition orders-0";
     let report: Value =
-        serde_json::from_str(&with_options(refusal, json!({"health": true, "json": true})).stdout).unwrap();
+        serde_json::from_str(&with_options(rejection, json!({"health": true, "json": true})).stdout).unwrap();
     let copies = &report["answers"][0]["facts"][0];
     assert_eq!((&copies["fact"], &copies["origin"]), (&json!("copies"), &json!("assumed")));
 }

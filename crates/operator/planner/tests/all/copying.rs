@@ -227,7 +227,7 @@ fn the_unknown_throttle_of_a_running_move_is_left_alone_and_asked_for() {
 }
 
 #[test]
-fn a_rate_that_cannot_be_read_is_refused_with_its_name() {
+fn a_rate_that_cannot_be_read_is_rejected_with_its_name() {
     for (choices, expected) in [
         (rates("fast", "", ""), "The bandwidth \"fast\" is not valid"),
         (rates("", "", "0"), "The throttle \"0\" is not valid"),

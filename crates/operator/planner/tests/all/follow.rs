@@ -103,7 +103,7 @@ impl Operator {
         observed.collect()
     }
 
-    /// Fails if a command is refused, a wait does not end, or a step does harm that it has not announced.
+    /// Fails if a command is rejected, a wait does not end, or a step does harm that it has not announced.
     pub fn follow(&mut self, planner: &Planner, answer: &Answer) -> Result<(), String> {
         let names = Vec::from_iter(planner.layout().partitions().map(|(name, _)| name));
         for step in answer.single_steps() {

@@ -118,7 +118,7 @@ fn fewest(set_up: &str, faults: usize, allow: &[FaultKind]) -> Option<usize> {
     fewest_for(set_up, request(LossSource::SetUp, faults, allow))
 }
 
-fn refusal(text: &str, source: LossSource) -> String {
+fn rejection(text: &str, source: LossSource) -> String {
     LossSearch::new(text, request(source, 3, &FaultKind::ALL)).unwrap_err()
 }
 
@@ -193,9 +193,9 @@ fn min_isr_2_survives_one_damaged_disk_and_one_broker_down() {
     let level = LossRequest { disk_faults: Some(1), ..request(LossSource::SetUp, 3, &[Isolate, LoseDisk]) };
     assert_eq!(fewest_for(&format!("{THREE_COPIES} min.insync.replicas=1"), level.clone()), Some(3));
     // The report's lists hold indexes of cases (a partition with a producer). There is only case 0.
-    for (min_isr, refusing) in [(2, vec![]), (3, vec![0])] {
+    for (min_isr, rejecting) in [(2, vec![]), (3, vec![0])] {
         let outcome = search(&format!("{THREE_COPIES} min.insync.replicas={min_isr}"), level.clone()).outcome;
-        assert_eq!(outcome, LossOutcome::NotFound { never_acknowledged: vec![], refusing_with_one_down: refusing });
+        assert_eq!(outcome, LossOutcome::NotFound { never_acknowledged: vec![], refusing_with_one_down: rejecting });
     }
     let outcome = search(&format!("{THREE_COPIES} max.message.bytes=1"), request(LossSource::SetUp, 0, &[])).outcome;
     assert_eq!(outcome, LossOutcome::NotFound { never_acknowledged: vec![0], refusing_with_one_down: vec![] });
@@ -282,11 +282,11 @@ fn a_setting_that_is_not_understood_makes_the_search_inconclusive() {
     }
     let harmless = report("ACKS=all\nlinger.ms=5\n$ cat producer.properties");
     assert_eq!((harmless.is_inconclusive, harmless.warnings), (false, Vec::new()));
-    assert!(refusal("ack=1", LossSource::Paste).contains("did you mean acks?"));
+    assert!(rejection("ack=1", LossSource::Paste).contains("did you mean acks?"));
 }
 
 #[test]
-fn what_cannot_be_searched_is_refused_with_its_cause() {
+fn what_cannot_be_searched_is_rejected_with_its_cause() {
     for (text, source, expected) in [
         (
             "cluster brokers=7\ntopic t replication-factor=7",
@@ -303,7 +303,7 @@ fn what_cannot_be_searched_is_refused_with_its_cause() {
         ),
         ("hello", LossSource::Paste, "No setting"),
     ] {
-        let message = refusal(text, source);
+        let message = rejection(text, source);
         assert!(message.contains(expected), "{text}: {message}");
     }
 }

@@ -178,9 +178,9 @@ fn the_commands_remove_a_throttle_that_the_tool_has_left() {
     assert!(!collect(&mut operator).contains("throttled.replicas"));
 }
 
-/// Partition.appendRecordsToLeader: a leader that is alone in its ISR refuses only if the minimum is above 1.
+/// Partition.appendRecordsToLeader: a leader that is alone in its ISR rejects only if the minimum is above 1.
 #[test]
-fn a_refusal_proves_a_minimum_of_two() {
+fn a_rejection_proves_a_minimum_of_two() {
     let text = input("10-refusal-ignored");
     plan(&text, "health").exits(1).says(&["No: 1 partition is rejecting writes."]);
     plan(&(healthy() + text.lines().last().unwrap()), "health")

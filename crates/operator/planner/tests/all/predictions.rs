@@ -110,14 +110,14 @@ fn outages_turn_out_as_predicted() {
 /// The recording is of a real Kafka on which kafka-topics described the topic, broker 2 was stopped, and a record was
 /// sent to every partition. Each line is a JSON object. In that of an action, "do" names the action.
 #[test]
-fn on_a_real_cluster_the_same_partitions_refuse_writes() {
+fn on_a_real_cluster_the_same_partitions_reject_writes() {
     let recording = include_str!(
         "../../../../conformance/lab/recordings/a_planned_restart_makes_the_foretold_partitions_refuse.jsonl"
     );
     let entries: Vec<serde_json::Value> = recording.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
     let pasted = entries.iter().find(|entry| entry["do"] == "describe").unwrap()["result"].as_str().unwrap();
-    let refused_writes = entries.iter().filter(|entry| entry["result"]["error"] == "NOT_ENOUGH_REPLICAS");
-    let refused = Vec::from_iter(refused_writes.filter_map(|entry| entry["partition"].as_str()));
+    let rejected_writes = entries.iter().filter(|entry| entry["result"]["error"] == "NOT_ENOUGH_REPLICAS");
+    let refused = Vec::from_iter(rejected_writes.filter_map(|entry| entry["partition"].as_str()));
     assert_eq!(refused.len(), 2);
     assert_eq!(partitions_labelled(&what_if(&planner(pasted), 2, Fault::Stop), "Rejecting acks=all"), refused);
 }

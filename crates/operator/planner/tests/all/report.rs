@@ -75,7 +75,7 @@ fn an_answer_has_all_of_its_commands_or_no_steps() {
 fn the_answers_follow_the_chosen_version_and_client_and_say_so() {
     let text = "Topic: t PartitionCount: 1 Configs: min.insync.replicas=3
 Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2";
-    // Only 3.6 refuses acks=all if the minimum exceeds the number of copies. Source: Partition.effectiveMinIsr.
+    // Only 3.6 rejects acks=all if the minimum exceeds the number of copies. Source: Partition.effectiveMinIsr.
     assert_eq!(["3.6", "3.9", "3.7"].map(|kafka| run(json!({"health": true, "kafka": kafka}), text).status), [1, 0, 2]);
     let all = run(json!({"kafka": "3.9", "client": "librdkafka"}), text).stdout;
     for sentence in ["runs Kafka 3.9", "uses librdkafka, as you chose", "not idempotent by default"] {

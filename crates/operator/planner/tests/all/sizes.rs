@@ -42,12 +42,12 @@ fn the_story_has_an_excerpt_with_the_affected_partitions() {
 }
 
 #[test]
-fn too_many_kinds_of_partition_are_refused_before_any_is_run() {
+fn too_many_kinds_of_partition_are_rejected_before_any_is_run() {
     let row = |n: i32| {
         // The bits of an odd number choose the ISR, so each row has a different one that includes the leader.
         let isr = commas((0..12).filter(|bit| (2 * n + 1) >> bit & 1 == 1));
         format!("Topic: t Partition: {n} Leader: 0 Replicas: {} Isr: {isr}\n", commas(0..12))
     };
-    let refusal = Planner::new(&String::from_iter((0..2_001).map(row)), &Default::default()).unwrap_err();
-    assert!(refusal.contains("2001 kinds of partition"), "{refusal}");
+    let rejection = Planner::new(&String::from_iter((0..2_001).map(row)), &Default::default()).unwrap_err();
+    assert!(rejection.contains("2001 kinds of partition"), "{rejection}");
 }

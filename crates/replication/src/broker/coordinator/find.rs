@@ -28,7 +28,7 @@ impl Broker {
     }
 
     /// Asks the controller to create the topic, unless an earlier request still awaits its answer. If the controller
-    /// refuses, as it does with too few brokers, the next FindCoordinator tries again.
+    /// rejects, as it does with too few brokers, the next FindCoordinator tries again.
     pub(in crate::broker) fn create_internal_topic(&mut self, context: &mut Context<'_>, kind: CoordinatorType) {
         let (at, config) = (context.at, context.config.broker());
         let creating = &mut self.active_coordinators(context).creating;

@@ -272,7 +272,7 @@ impl ClassicGroup {
     }
 
     /// The heartbeat's response is how members learn of a rebalance. `Ok` has the code for an accepted heartbeat, and
-    /// `Err` the reason for refusing one.
+    /// `Err` the reason for rejecting one.
     pub(super) fn heartbeat(
         &self,
         context: &mut GroupContext<'_>,

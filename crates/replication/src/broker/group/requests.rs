@@ -1,6 +1,6 @@
 //! What each request does to a group.
 //!
-//! A refusal is answered at once. Any other answer waits until the high watermark has passed all that the coordinator
+//! A rejection is answered at once. Any other answer waits until the high watermark has passed all that the coordinator
 //! has written, even if the request wrote nothing: so while `__consumer_offsets` is stuck, heartbeats fail too.
 //!
 //! Source: GroupCoordinatorService, GroupCoordinatorShard, OffsetMetadataManager.
@@ -47,7 +47,7 @@ pub(super) fn error_response(api: Api, error: ErrorCode) -> Response {
     }
 }
 
-/// The id of the topic for which an offset is committed, or why that partition is refused.
+/// The id of the topic for which an offset is committed, or why that partition is rejected.
 fn check_topic_id(
     image: &MetadataImage,
     name: &NamedPartition,
@@ -200,7 +200,7 @@ impl Group {
                     name.clone(),
                     CommittedOffset { topic_id: (!is_transactional).then_some(id), ..*committed },
                 )),
-                Err(refusal) => error = refusal,
+                Err(rejection) => error = rejection,
             }
         }
         if accepted.is_empty() && error.is_error() {
@@ -231,7 +231,7 @@ impl Group {
         Ok(OffsetCommitResponse { error })
     }
 
-    /// Handles OffsetFetch. It is refused while an open transaction has an offset for one of the partitions.
+    /// Handles OffsetFetch. It is rejected while an open transaction has an offset for one of the partitions.
     fn fetch_offsets(&self, image: &MetadataImage, request: &OffsetFetchRequest) -> Response {
         let partitions = &request.partitions;
         if self.pending.values().any(|pending| partitions.iter().any(|name| pending.contains_key(name))) {

@@ -45,8 +45,8 @@ struct Queued {
     in_flight_on: Option<Connection>,
     /// When the attempt in flight times out, or the next may begin.
     due: SimTime,
-    /// It has been answered with `NOT_CONTROLLER` before. Only the first refusal is shown to the user.
-    was_refused: bool,
+    /// It has been answered with `NOT_CONTROLLER` before. Only the first rejection is shown to the user.
+    was_rejected: bool,
 }
 
 impl Queued {
@@ -86,7 +86,7 @@ impl ControllerChannel {
             deadline,
             in_flight_on: None,
             due,
-            was_refused: false,
+            was_rejected: false,
         });
         self.poll(context);
     }
@@ -130,7 +130,7 @@ impl ControllerChannel {
     ) -> bool {
         if response.errors().iter().any(|(error, _)| *error == ErrorCode::NotController) {
             self.queue[index].retry_later(context.at);
-            if !std::mem::replace(&mut self.queue[index].was_refused, true) {
+            if !std::mem::replace(&mut self.queue[index].was_rejected, true) {
                 context
                     .out
                     .explain(Why::Raft(RaftEvent::NotController { controller: connection.to, asker: connection.from }));

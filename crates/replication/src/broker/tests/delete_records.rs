@@ -68,7 +68,7 @@ fn a_dead_replica_is_not_waited_for_and_a_slow_one_until_the_time_is_over() {
 }
 
 #[test]
-fn a_deposed_leader_refuses_new_requests_and_lets_parked_ones_expire() {
+fn a_deposed_leader_rejects_new_requests_and_lets_parked_ones_expire() {
     let mut harness = leader(25);
     let (number, _) = harness.request(request(10));
     harness.partition(State { replicas: &[1, 2], isr: &[1, 2], leader: Some(2), leader_epoch: 6, partition_epoch: 2 });

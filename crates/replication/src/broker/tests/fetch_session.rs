@@ -105,7 +105,7 @@ fn an_unnamed_partition_counts_as_fetched_and_its_records_complete_the_request()
 }
 
 #[test]
-fn a_wrong_epoch_is_refused_and_forgetting_the_last_partition_closes_the_session() {
+fn a_wrong_epoch_is_rejected_and_forgetting_the_last_partition_closes_the_session() {
     let mut harness = leader();
     let session = open_session(&mut harness, follower(2).at_offset(3));
     let mut send = |epoch, fetch| {
@@ -131,7 +131,7 @@ fn a_full_cache_gives_up_a_session_only_after_two_unused_minutes() {
 }
 
 #[test]
-fn a_follower_names_only_what_changed_and_starts_over_at_once_when_its_session_is_refused() {
+fn a_follower_names_only_what_changed_and_starts_over_at_once_when_its_session_is_rejected() {
     for (error, next_session_id) in [(ErrorCode::FetchSessionIdNotFound, 0), (ErrorCode::InvalidFetchSessionEpoch, 7)] {
         let mut harness = BrokerHarness::with_log(Default::default());
         harness.partition(State {

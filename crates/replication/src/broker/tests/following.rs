@@ -143,7 +143,7 @@ fn a_replica_the_leader_does_not_know_yet_tries_again() {
 }
 
 #[test]
-fn a_refused_fetch_leaves_no_trace_at_the_leader() {
+fn a_rejected_fetch_leaves_no_trace_at_the_leader() {
     let mut harness = BrokerHarness::leader(Leading { leader_epoch: 5, isr: &[1, 2], settings: &[] });
     harness.fetch(follower(2).at_offset(0).epoch(5));
     assert_eq!(harness.fetch(follower(2).at_offset(4).epoch(4)).error, ErrorCode::FencedLeaderEpoch);
@@ -515,7 +515,7 @@ fn a_corrupt_batch_is_not_written_and_fetched_again_later() {
 
 #[test]
 fn a_batch_below_the_log_start_is_taken_only_by_an_empty_log_that_it_straddles() {
-    // Appends a batch as a follower. Gives the log's start and end afterwards, or `None` if it is refused.
+    // Appends a batch as a follower. Gives the log's start and end afterwards, or `None` if it is rejected.
     let append = |log: Log, base, records| {
         let mut harness = following(0, log);
         let outcome = {

@@ -208,7 +208,7 @@ fn a_fetch_that_moves_the_high_watermark_and_returns_records_carries_the_old_one
 }
 
 #[test]
-fn invalid_acks_are_refused_and_nothing_is_appended() {
+fn invalid_acks_are_rejected_and_nothing_is_appended() {
     let mut harness = leader_of_three();
     let (_, answer) = harness.produce(Produce { partition: 0, records: 1, acks: Acks::Invalid(3) });
     let answer = answer.expect("an answer");
@@ -261,7 +261,7 @@ fn losing_leadership_answers_parked_fetches() {
 
 /// Observed on 4.3.1.
 #[test]
-fn below_min_isr_acks_all_is_refused_before_the_append_and_acks_1_is_not() {
+fn below_min_isr_acks_all_is_rejected_before_the_append_and_acks_1_is_not() {
     let mut harness = BrokerHarness::new(&[]);
     harness.topic_config("min.insync.replicas", "2");
     harness.partition(State { replicas: &[1, 2, 3], isr: &[1], leader: Some(1), leader_epoch: 0, partition_epoch: 2 });
@@ -438,7 +438,7 @@ fn acks_0_gets_no_response_and_an_error_closes_the_connection() {
 
 /// Observed on 4.3.1.
 #[test]
-fn a_follower_refuses_a_produce_and_names_the_leader() {
+fn a_follower_rejects_a_produce_and_names_the_leader() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(State { replicas: &[1, 2], isr: &[1, 2], leader: Some(2), leader_epoch: 0, partition_epoch: 0 });
     let answer = harness.produce(Produce { partition: 0, records: 1, acks: Acks::Leader }).1.expect("an answer");

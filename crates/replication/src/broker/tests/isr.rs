@@ -143,7 +143,7 @@ fn a_follower_that_fetches_with_another_broker_epoch_is_not_proposed() {
 }
 
 #[test]
-fn a_fetch_with_an_old_broker_epoch_is_refused_and_leaves_no_trace() {
+fn a_fetch_with_an_old_broker_epoch_is_rejected_and_leaves_no_trace() {
     let mut harness = leader_alone_in_isr();
     harness.fetch(follower(2).at_offset(3));
     let answer = harness.fetch(follower(2).at_offset(10).broker_epoch(101));
@@ -204,7 +204,7 @@ fn ambiguous_errors_keep_the_proposal_pending() {
 }
 
 #[test]
-fn a_refused_shrink_stays_pending() {
+fn a_rejected_shrink_stays_pending() {
     let mut harness = shrinking();
     harness.alter_partition(IsrAnswer { error: ErrorCode::InvalidUpdateVersion, partition_epoch: 1 });
     assert!(matches!(harness.led().isr_state, IsrState::PendingShrink { .. }));
@@ -288,7 +288,7 @@ fn partitions_in_flight(harness: &BrokerHarness) -> Vec<i32> {
     request.partitions.iter().map(|proposal| proposal.partition.partition).collect()
 }
 
-/// Answers the AlterPartition request for this one partition, with a refusal.
+/// Answers the AlterPartition request for this one partition, with a rejection.
 fn answer_only(harness: &mut BrokerHarness, partition: i32) {
     let response = Response::AlterPartition(AlterPartitionResponse {
         error: ErrorCode::None,
@@ -323,7 +323,7 @@ fn queued_proposals_share_the_next_request() {
 }
 
 #[test]
-fn a_refused_request_is_sent_again_after_50_ms() {
+fn a_rejected_request_is_sent_again_after_50_ms() {
     for error in [ErrorCode::StaleBrokerEpoch, ErrorCode::UnknownServerError, ErrorCode::UnsupportedVersion] {
         let mut harness = expanding();
         harness.alter_partition_failed(error);

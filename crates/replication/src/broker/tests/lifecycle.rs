@@ -57,24 +57,24 @@ fn a_broker_registers_catches_up_and_asks_to_be_unfenced() {
 }
 
 #[test]
-fn a_refused_registration_is_tried_again_after_the_heartbeat_interval_and_given_up_after_a_minute() {
+fn a_rejected_registration_is_tried_again_after_the_heartbeat_interval_and_given_up_after_a_minute() {
     let mut harness = BrokerHarness::starting(Disk::default(), &[]);
-    let refusal = || {
+    let rejection = || {
         Response::BrokerRegistration(BrokerRegistrationResponse {
             error: ErrorCode::DuplicateBrokerRegistration,
             broker_epoch: BrokerEpoch(-1),
         })
     };
-    // These 29 refusals and the one after the loop, 2 s each, fill the minute.
+    // These 29 rejections and the one after the loop, 2 s each, fill the minute.
     for _ in 0..29 {
         let before = last_request(&harness).0;
-        harness.answer(BrokerHarness::controller(Purpose::Heartbeat), refusal());
+        harness.answer(BrokerHarness::controller(Purpose::Heartbeat), rejection());
         harness.run(1_999);
         assert_eq!(last_request(&harness).0, before);
         harness.run(1);
         assert_ne!(last_request(&harness).0, before);
     }
-    harness.answer(BrokerHarness::controller(Purpose::Heartbeat), refusal());
+    harness.answer(BrokerHarness::controller(Purpose::Heartbeat), rejection());
     harness.run(2_000);
     assert_eq!(harness.broker.lifecycle.state, BrokerState::ShuttingDown);
 }

@@ -48,7 +48,7 @@ fn only_the_leader_of_a_partition_reports_its_isr() {
     assert_eq!(counts(&harness), [0, 2, 0, 0, 0]);
 }
 
-/// A change of the ISR counts when the controller's answer confirms it, and a refusal counts as failed.
+/// A change of the ISR counts when the controller's answer confirms it, and a rejection counts as failed.
 #[test]
 fn isr_changes_are_counted_when_they_are_confirmed() {
     let meters = |harness: &BrokerHarness| {

@@ -73,7 +73,7 @@ fn a_duplicate_with_acks_all_waits_until_the_original_is_committed() {
 
 /// Min ISR is checked before the sequence.
 #[test]
-fn a_duplicate_is_refused_below_min_isr() {
+fn a_duplicate_is_rejected_below_min_isr() {
     let mut harness = leader(&[]);
     harness.append_batch(numbered(Sent { producer_id: 7, epoch: 0, sequence: 0, records: 1 }));
     harness.topic_config("min.insync.replicas", "2");
@@ -94,7 +94,7 @@ fn a_sequence_error_includes_the_log_start_offset() {
     let answer = answer.expect("a refusal at once");
     assert_eq!(answer.error, ErrorCode::OutOfOrderSequenceNumber);
     assert_eq!((answer.base_offset, answer.log_start_offset), (Offset::UNKNOWN, Offset(0)));
-    let refused = Why::ProducerRefused {
+    let refused = Why::ProducerRejected {
         partition: id(0),
         producer: PRODUCER,
         base_sequence: 13,
@@ -158,7 +158,7 @@ fn a_producer_is_forgotten_when_its_newest_record_is_old_enough() {
 
 /// No client may send a transaction marker, or a batch with a producer id but no sequence number.
 #[test]
-fn a_marker_from_a_client_and_a_producer_without_sequences_are_refused() {
+fn a_marker_from_a_client_and_a_producer_without_sequences_are_rejected() {
     let mut harness = leader(&[]);
     harness.end_transaction(Marker {
         producer_id: 7,

@@ -163,7 +163,7 @@ fn a_follower_knows_the_last_stable_offset_by_what_it_copied() {
 
 /// Markers are written with acks=all.
 #[test]
-fn a_marker_is_refused_below_min_isr_and_by_a_follower() {
+fn a_marker_is_rejected_below_min_isr_and_by_a_follower() {
     let mut harness = leader();
     harness.topic_config("min.insync.replicas", "2");
     harness.partition(State { replicas: &[1, 2], isr: &[1], leader: Some(1), leader_epoch: 0, partition_epoch: 1 });

@@ -38,7 +38,7 @@ impl SentMarkers {
     }
 }
 
-/// Whether commit or abort is decided, no state record waits for replication, and no leader has refused a marker for
+/// Whether commit or abort is decided, no state record waits for replication, and no leader has rejected a marker for
 /// good.
 fn is_sending_markers(entry: &TxnEntry) -> bool {
     entry.metadata.prepared().is_some() && !entry.is_writing && !entry.markers_cancelled

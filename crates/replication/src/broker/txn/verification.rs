@@ -47,7 +47,7 @@ struct Part {
     ///
     /// - `Ok(Some(_))`: the guard, a token that must still be valid at the append (see `log/txn_verification.rs`).
     /// - `Ok(None)`: the transaction is already open there and needs no verification. Also the initial value.
-    /// - `Err`: why the partition is refused.
+    /// - `Err`: why the partition is rejected.
     guard: Result<Option<u64>, ErrorCode>,
 }
 
@@ -131,7 +131,7 @@ impl Broker {
         let partitions: Vec<_> = held.parts_to_verify().map(|part| part.partition).collect();
         let state_partition = self.coordinator_partition(context, CoordinatorType::Transaction, &held.transactional_id);
         let coordinator = state_partition.and_then(|id| self.metadata.image.partitions.get(&id)?.leader);
-        // Either there is nothing to ask, or nobody to ask; in the second case the partitions in question are refused.
+        // Either there is nothing to ask, or nobody to ask; in the second case the partitions in question are rejected.
         let Some(coordinator) = coordinator.filter(|_| !partitions.is_empty()) else {
             held.parts_to_verify().for_each(|part| part.guard = Err(ErrorCode::CoordinatorNotAvailable));
             return self.write_verified(context, held);
@@ -182,7 +182,7 @@ impl Broker {
         Some((key, unverified.remove(&key)?))
     }
 
-    /// Writes or refuses the held request, or schedules another try.
+    /// Writes or rejects the held request, or schedules another try.
     pub(in crate::broker) fn handle_verification_response(
         &mut self,
         context: &mut Context<'_>,
@@ -223,7 +223,7 @@ impl Broker {
         }
     }
 
-    /// The connection to `coordinator` closed or timed out. Refuses the partitions that still awaited its answer.
+    /// The connection to `coordinator` closed or timed out. Rejects the partitions that still awaited its answer.
     pub(super) fn verifications_lost(&mut self, context: &mut Context<'_>, coordinator: BrokerId) {
         while let Some((_, mut held)) = self.take_unverified(context, &|(to, _)| to == coordinator) {
             held.parts_to_verify().for_each(|part| part.guard = Err(ErrorCode::NetworkException));
@@ -231,7 +231,7 @@ impl Broker {
         }
     }
 
-    /// Carries the request out for the partitions that passed, and refuses it for the others.
+    /// Carries the request out for the partitions that passed, and rejects it for the others.
     fn write_verified(&mut self, context: &mut Context<'_>, held: UnverifiedRequest) {
         let mut refused = Vec::new();
         for part in &held.parts {

@@ -65,7 +65,7 @@ pub struct GroupClient {
     /// The generation in the classic protocol; the member epoch in the consumer protocol (KIP-848).
     pub generation: i32,
     /// What `groupMetadata()` returns: the id and generation of the latest membership, even if that has ended. A
-    /// producer sends them with its offsets, so the coordinator can refuse a member that it has replaced (KIP-447).
+    /// producer sends them with its offsets, so the coordinator can reject a member that it has replaced (KIP-447).
     metadata: Option<(MemberId, i32)>,
     /// False between a story's `stop-polling` and `resume-polling`.
     pub polling: bool,

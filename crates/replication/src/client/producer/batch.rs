@@ -97,7 +97,7 @@ impl ProducerBatch {
         }
     }
 
-    /// Makes the batch refuse further records. Source: ProducerBatch.closeForRecordAppends.
+    /// Makes the batch reject further records. Source: ProducerBatch.closeForRecordAppends.
     pub fn close(&mut self) {
         if let Records::Open(records) = &mut self.records {
             self.records = Records::Closed(std::mem::take(records).into());

@@ -11,7 +11,7 @@ use std::fmt;
 use crate::base::config::{Acks, ProducerConfig};
 use crate::base::time::Millis;
 
-/// Why the Java producer would refuse its settings with a `ConfigException`.
+/// Why the Java producer would reject its settings with a `ConfigException`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ConfigException {
     /// `enable.idempotence=true` is set explicitly, with acks other than all.
@@ -26,7 +26,7 @@ pub enum ConfigException {
     DeliveryTimeoutTooShort,
     TransactionsNeedIdempotence,
     EmptyTransactionalId,
-    /// librdkafka's refusal of a setting.
+    /// librdkafka's rejection of a setting.
     Librdkafka {
         setting: &'static str,
         message: &'static str,
@@ -122,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn conflicting_settings_disable_idempotence_or_are_refused() {
+    fn conflicting_settings_disable_idempotence_or_are_rejected() {
         let too_many_in_flight = ConfigException::IdempotenceNeedsFewInFlight { max_in_flight: 6 };
         let on = ("enable.idempotence", "true");
         let off = ("enable.idempotence", "false");
@@ -156,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn a_short_delivery_timeout_is_refused_if_explicit_and_raised_if_default() {
+    fn a_short_delivery_timeout_is_rejected_if_explicit_and_raised_if_default() {
         // By default `linger.ms` is 5 and `request.timeout.ms` is 30,000.
         assert_eq!(settled(&[("request.timeout.ms", "200000")]).unwrap().delivery_timeout, Millis(200_005));
         assert_eq!(settled(&[("delivery.timeout.ms", "30004")]), Err(ConfigException::DeliveryTimeoutTooShort));

@@ -105,7 +105,7 @@ fn answer_nth(harness: &mut ProducerHarness, n: usize, Answer { error, base_offs
     harness.answer(&request, response);
 }
 
-fn refuse(harness: &mut ProducerHarness, error: ErrorCode) {
+fn reject(harness: &mut ProducerHarness, error: ErrorCode) {
     answer_nth(harness, 0, Answer { error, base_offset: -1, log_start_offset: -1 });
 }
 
@@ -226,10 +226,10 @@ fn failed_batches_are_retried_one_at_a_time_in_order() {
     for value in ["a", "b", "c"] {
         send(&mut harness, 0, value);
     }
-    refuse(&mut harness, ErrorCode::LeaderNotAvailable);
+    reject(&mut harness, ErrorCode::LeaderNotAvailable);
     send(&mut harness, 0, "d");
-    refuse(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
-    refuse(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
+    reject(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
+    reject(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
     for (offset, value) in [(0, "a"), (1, "b")] {
         harness.advance(240);
         assert_eq!(
@@ -261,7 +261,7 @@ fn answers_out_of_order_put_the_batches_back_in_order() {
         1,
         Answer { error: ErrorCode::OutOfOrderSequenceNumber, base_offset: -1, log_start_offset: -1 },
     );
-    refuse(&mut harness, ErrorCode::NotLeaderOrFollower);
+    reject(&mut harness, ErrorCode::NotLeaderOrFollower);
     let queue = harness.client.accumulator().queues()[&partition(0)].batches.iter();
     let queued: Vec<_> = queue.filter_map(|batch| Some(batch.producer_state()?.base_sequence)).collect();
     assert_eq!(queued, [0, 1]);
@@ -282,7 +282,7 @@ fn a_duplicate_sequence_is_a_success_without_an_offset() {
     send(&mut harness, 0, "a");
     send(&mut harness, 0, "b");
     answer_nth(&mut harness, 1, Answer { error: ErrorCode::None, base_offset: 1000, log_start_offset: 0 });
-    refuse(&mut harness, ErrorCode::DuplicateSequenceNumber);
+    reject(&mut harness, ErrorCode::DuplicateSequenceNumber);
     let without_offset = SendOutcome::Acknowledged { base_offset: None };
     assert_eq!(outcomes(&mut harness), [acknowledged(1000), without_offset]);
     assert_eq!(sequences(&harness, 0), (2, Some(1)));
@@ -296,7 +296,7 @@ fn a_gap_before_the_next_batch_begins_a_new_epoch() {
     accept(&mut harness, 500);
     send(&mut harness, 0, "c");
     assert_eq!(in_flight(&harness), [numbered(Batch { partition: 0, values: "c", epoch: 0, sequence: 2 })]);
-    refuse(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
+    reject(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
     assert_eq!(epoch(&harness), 1);
     assert_eq!(sequences(&harness, 0), (1, None));
     let bumped =
@@ -316,7 +316,7 @@ fn an_idle_partition_keeps_its_epoch_until_its_next_batch() {
     harness.send(0, &["a", "b"]);
     accept(&mut harness, 500);
     send(&mut harness, 0, "c");
-    refuse(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
+    reject(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
     assert_eq!(epoch(&harness), 1);
     assert_eq!(sequences(&harness, 1), (1, Some(0)));
     assert_eq!(numbering(&harness, 1).producer.map(|on| on.epoch), Some(0));
@@ -329,11 +329,11 @@ fn after_a_failed_batch_the_rest_get_new_sequences() {
     let mut harness = producer_with_id(0, &[], &[(1, 0)]);
     send(&mut harness, 0, "a");
     send(&mut harness, 0, "b");
-    refuse(&mut harness, ErrorCode::MessageTooLarge);
+    reject(&mut harness, ErrorCode::MessageTooLarge);
     let too_large = failed(SendError::Broker(ErrorCode::MessageTooLarge), 0);
     assert_eq!(outcomes(&mut harness), [too_large]);
     assert_eq!(epoch(&harness), 1);
-    refuse(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
+    reject(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
     harness.advance(120);
     assert_eq!(in_flight(&harness), [numbered(Batch { partition: 0, values: "b", epoch: 1, sequence: 0 })]);
     accept(&mut harness, 0);
@@ -367,7 +367,7 @@ fn with_an_unresolved_sequence() -> ProducerHarness {
     send(&mut harness, 0, "a");
     harness.advance(1_000);
     send(&mut harness, 0, "b");
-    refuse(&mut harness, ErrorCode::RequestTimedOut);
+    reject(&mut harness, ErrorCode::RequestTimedOut);
     harness.advance(600);
     let timeout = failed(SendError::Timeout { ever_sent: true }, 1_500);
     assert_eq!(outcomes(&mut harness), [timeout]);
@@ -390,7 +390,7 @@ fn a_later_success_resolves_an_expired_batch() {
 #[test]
 fn a_gap_after_an_expired_batch_bumps_the_epoch() {
     let mut harness = with_an_unresolved_sequence();
-    refuse(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
+    reject(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
     assert_eq!(epoch(&harness), 1);
     let numbering = numbering(&harness, 0);
     assert_eq!((numbering.unresolved, numbering.next_sequence), (None, 1));
@@ -402,7 +402,7 @@ fn a_gap_after_an_expired_batch_bumps_the_epoch() {
 fn an_unresolved_sequence_with_nothing_in_flight_bumps_the_epoch() {
     let mut harness = producer_with_id(0, &EXPIRES_IN_THE_QUEUE, &[(1, 0)]);
     send(&mut harness, 0, "a");
-    refuse(&mut harness, ErrorCode::RequestTimedOut);
+    reject(&mut harness, ErrorCode::RequestTimedOut);
     harness.advance(1_500);
     assert_eq!(manager(&harness).producer(), Some(ProducerIdAndEpoch { id: ID, epoch: 1 }));
     assert_eq!(numbering(&harness, 0).unresolved, None);
@@ -431,7 +431,7 @@ fn a_producer_the_broker_does_not_know_begins_a_new_epoch() {
 fn an_unknown_producer_without_a_log_start_is_tried_again_as_it_is() {
     let mut harness = producer_with_id(0, &[], &[(1, 0)]);
     send(&mut harness, 0, "a");
-    refuse(&mut harness, ErrorCode::UnknownProducerId);
+    reject(&mut harness, ErrorCode::UnknownProducerId);
     harness.advance(120);
     assert_eq!(in_flight(&harness), [numbered(Batch { partition: 0, values: "a", epoch: 0, sequence: 0 })]);
 }
@@ -441,11 +441,11 @@ fn when_epochs_are_used_up_a_new_id_is_asked_for() {
     let mut harness = producer_with_id(i16::MAX, &[], &[(1, 0), (1, 0)]);
     send(&mut harness, 0, "a");
     send(&mut harness, 1, "x");
-    refuse(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
+    reject(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
     let no_id = Why::EpochBumped { producer: None, partitions: vec![partition(0)] };
     assert!(harness.explained.contains(&no_id));
     // The other partition's batch is retried as usual, and keeps its epoch and sequence.
-    refuse(&mut harness, ErrorCode::NotLeaderOrFollower);
+    reject(&mut harness, ErrorCode::NotLeaderOrFollower);
     give_id(&mut harness, Given { producer_id: ID + 1, epoch: 0 });
     harness.advance(120);
     let again = [
@@ -481,14 +481,14 @@ fn another_partition_keeps_the_old_epoch_while_it_has_batches_in_flight() {
             numbered(Batch { partition: 1, values: "y", epoch: 1, sequence: 1 })
         ]
     );
-    refuse(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
+    reject(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
     assert_eq!(epoch(&harness), 2);
     assert_eq!(sequences(&harness, 0), (2, None));
     assert_eq!(sequences(&harness, 1), (2, Some(0)));
     send(&mut harness, 1, "z");
     assert_eq!(wait_reason(&harness, 1), Some(BatchWaits::EarlierEpochInFlight));
-    refuse(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
-    refuse(&mut harness, ErrorCode::NotLeaderOrFollower);
+    reject(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
+    reject(&mut harness, ErrorCode::NotLeaderOrFollower);
     harness.advance(120);
     assert_eq!(
         in_flight(&harness),
@@ -536,7 +536,7 @@ fn three_of_which_expire(expiring: [bool; 3]) -> ProducerHarness {
         }
         send(&mut harness, 0, value);
     }
-    // Takes the requests from the back: each is either refused, or moved to the front to stay unanswered.
+    // Takes the requests from the back: each is either rejected, or moved to the front to stay unanswered.
     for expires in expiring.into_iter().rev() {
         if expires {
             let n = harness.requests.len() - 1;
@@ -586,7 +586,7 @@ fn the_parts_of_a_batch_keep_its_sequences() {
     };
     // Room for one record: 61 bytes of header and 22 of record.
     config.batch_size = 83;
-    refuse(&mut harness, ErrorCode::MessageTooLarge);
+    reject(&mut harness, ErrorCode::MessageTooLarge);
     assert_eq!(in_flight(&harness), [numbered(Batch { partition: 0, values: "a", epoch: 0, sequence: 0 })]);
     assert_eq!(numbering(&harness, 0).next_sequence, 2);
     accept(&mut harness, 0);
@@ -602,8 +602,8 @@ fn a_batch_that_waits_for_its_turn_holds_up_its_broker() {
     for value in ["a", "b"] {
         send(&mut harness, 0, value);
     }
-    refuse(&mut harness, ErrorCode::NotEnoughReplicas);
-    refuse(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
+    reject(&mut harness, ErrorCode::NotEnoughReplicas);
+    reject(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
     harness.advance(120);
     assert_eq!(in_flight(&harness), [numbered(Batch { partition: 0, values: "a", epoch: 0, sequence: 0 })]);
     send(&mut harness, 1, "x");
@@ -624,7 +624,7 @@ fn a_batch_that_waits_for_its_turn_holds_up_its_broker() {
 fn an_old_epoch_fails_its_batch_and_begins_a_new_one() {
     let mut harness = producer_with_id(0, &[], &[(1, 0)]);
     send(&mut harness, 0, "a");
-    refuse(&mut harness, ErrorCode::InvalidProducerEpoch);
+    reject(&mut harness, ErrorCode::InvalidProducerEpoch);
     let refused = failed(SendError::Broker(ErrorCode::InvalidProducerEpoch), 0);
     assert_eq!(outcomes(&mut harness), [refused]);
     send(&mut harness, 0, "b");
@@ -636,9 +636,9 @@ fn an_old_epoch_fails_its_batch_and_begins_a_new_one() {
 fn a_batch_that_ran_out_of_retries_changes_no_epoch() {
     let mut harness = producer_with_id(0, &[("retries", "1")], &[(1, 0)]);
     send(&mut harness, 0, "a");
-    refuse(&mut harness, ErrorCode::NotEnoughReplicas);
+    reject(&mut harness, ErrorCode::NotEnoughReplicas);
     harness.advance(120);
-    refuse(&mut harness, ErrorCode::NotEnoughReplicas);
+    reject(&mut harness, ErrorCode::NotEnoughReplicas);
     assert_eq!(outcomes(&mut harness).len(), 1);
     send(&mut harness, 0, "b");
     assert_eq!(in_flight(&harness), [numbered(Batch { partition: 0, values: "b", epoch: 0, sequence: 1 })]);
@@ -650,7 +650,7 @@ fn after_a_fatal_error_everything_fails() {
     send(&mut harness, 0, "a");
     send(&mut harness, 0, "b");
     send(&mut harness, 1, "x");
-    refuse(&mut harness, ErrorCode::ProducerFenced);
+    reject(&mut harness, ErrorCode::ProducerFenced);
     send(&mut harness, 0, "c");
     let fenced = || failed(SendError::Broker(ErrorCode::ProducerFenced), 0);
     assert_eq!(outcomes(&mut harness), [fenced(), fenced(), fenced(), fenced()]);

@@ -201,8 +201,8 @@ impl Producer {
             explain_giving_up(batch, config.delivery_timeout_setting(), out);
             report(batch, failed(SendError::Timeout { ever_sent }, at), out);
             if let Some(transactions) = transactions {
-                let was_refused = false;
-                transactions.failed(batch, None, was_refused);
+                let was_rejected = false;
+                transactions.failed(batch, None, was_rejected);
                 if batch.attempts > 0 {
                     transactions.mark_unresolved(batch);
                 }
@@ -387,9 +387,9 @@ impl Producer {
             BatchAction::Retry { bump_epoch: false } => {}
             BatchAction::Fail(_) => {
                 // A batch that has used up its retries may have been stored by an earlier attempt.
-                let was_refused = !retries_used_up(batch, config);
-                transactions.failed(batch, Some(answer.error), was_refused);
-                if was_refused && self.txn.is_some() {
+                let was_rejected = !retries_used_up(batch, config);
+                transactions.failed(batch, Some(answer.error), was_rejected);
+                if was_rejected && self.txn.is_some() {
                     let renumbered = transactions.close_gap(batch);
                     self.renumber(renumbered);
                 }

@@ -383,7 +383,7 @@ fn a_record_larger_than_a_request_fails_before_it_is_sent() {
 }
 
 /// With a hint to a newer epoch the batch follows it at once, and metadata is asked for all the same; the
-/// second refusal names no newer leader, so the batch backs off.
+/// second rejection names no newer leader, so the batch backs off.
 #[test]
 fn a_new_leader_skips_the_back_off() {
     let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 100)]);
@@ -423,7 +423,7 @@ fn metadata_with_a_new_epoch_ends_the_back_off() {
 
 /// Without a higher leader epoch the back-off applies, and a metadata update is requested.
 #[test]
-fn a_refusal_without_a_new_leader_backs_off_and_asks_for_metadata() {
+fn a_rejection_without_a_new_leader_backs_off_and_asks_for_metadata() {
     let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 100)]);
     harness.send(0, &["a"]);
     harness.cluster = None;

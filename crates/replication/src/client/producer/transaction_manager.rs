@@ -1,7 +1,7 @@
 //! Sequence numbers and epochs of an idempotent producer.
 //!
 //! A batch gets its sequence when it is first drained (taken from its queue to be sent) and keeps it through retries,
-//! so a leader can recognise a duplicate and refuse a gap. Up to five may be in flight; after a failure they are resent
+//! so a leader can recognise a duplicate and reject a gap. Up to five may be in flight; after a failure they are resent
 //! one at a time, in order. When the producer cannot know whether a batch was stored, it bumps its epoch and *rewrites*
 //! the partition's unfinished batches with sequences from 0. That risks a duplicate rather than a loss.
 //!
@@ -252,10 +252,10 @@ impl TransactionManager {
         self.remove_in_flight(batch);
     }
 
-    /// Records a failed batch; `error` is `None` if it expired. `was_refused` means that the broker rejected it, which
+    /// Records a failed batch; `error` is `None` if it expired. `was_rejected` means that the broker rejected it, which
     /// leaves a gap in the sequences; a batch that ran out of retries or time may have been stored.
     /// Source: TransactionManager.handleFailedBatch.
-    pub(super) fn failed(&mut self, batch: &ProducerBatch, error: Option<ErrorCode>, was_refused: bool) {
+    pub(super) fn failed(&mut self, batch: &ProducerBatch, error: Option<ErrorCode>, was_rejected: bool) {
         self.remove_in_flight(batch);
         if self.is_transactional {
             self.failure = Some(error.unwrap_or(ErrorCode::RequestTimedOut));
@@ -267,7 +267,7 @@ impl TransactionManager {
             // The broker knows nothing of the producer: it will take a batch that begins at 0.
             self.partitions.remove(&batch.partition);
             self.unresolved.remove(&batch.partition);
-        } else if was_refused || error == Some(ErrorCode::OutOfOrderSequenceNumber) {
+        } else if was_rejected || error == Some(ErrorCode::OutOfOrderSequenceNumber) {
             self.request_epoch_bump(batch.partition);
         }
     }
@@ -355,7 +355,7 @@ impl TransactionManager {
         *self = TransactionManager { id: IdState::Known(producer), ..TransactionManager::new(true) };
     }
 
-    /// The batches after a refused one take over its sequences. Returns each one's `number` and new state.
+    /// The batches after a rejected one take over its sequences. Returns each one's `number` and new state.
     /// Source: TxnPartitionEntry.adjustSequencesDueToFailedBatch.
     pub(super) fn close_gap(&mut self, refused: &ProducerBatch) -> Vec<(u64, ProducerState)> {
         let Some(gap) = refused.producer_state() else { return Vec::new() };

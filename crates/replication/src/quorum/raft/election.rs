@@ -246,7 +246,7 @@ impl RaftClient {
     /// Source: canGrantVote of each state.
     fn verdict(&self, request: &VoteRequest, context: &RaftContext<'_>) -> Verdict {
         let Election { leader, voted_for, .. } = context.stored().election;
-        // A follower that has fetched from its leader knows it to be alive, and refuses even a pre-vote. One that has
+        // A follower that has fetched from its leader knows it to be alive, and rejects even a pre-vote. One that has
         // only heard of a leader grants pre-votes: otherwise two followers of a dead leader could refuse each other for
         // ever.
         let has_leader = match self.role {

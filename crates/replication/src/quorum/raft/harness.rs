@@ -28,7 +28,7 @@ pub fn voter(id: i32) -> Voter {
 }
 
 pub const GRANTED: bool = true;
-pub const REFUSED: bool = false;
+pub const REJECTED: bool = false;
 
 pub struct End {
     pub epoch: i32,

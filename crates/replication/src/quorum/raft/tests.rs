@@ -6,7 +6,7 @@
 //! the fetch time-out 2,000, and a leader resigns after 3,000 without fetches from a majority.
 
 use super::RaftClient;
-use super::harness::{Elected, End, GRANTED, Leading, REFUSED, RaftHarness, Starting, Vote, election, end, voter};
+use super::harness::{Elected, End, GRANTED, Leading, REJECTED, RaftHarness, Starting, Vote, election, end, voter};
 use crate::base::epoch::LeaderEpoch;
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{ControllerId, DirectoryId};
@@ -106,7 +106,7 @@ fn a_restarted_candidate_asks_again_and_wins_with_one_vote() {
     harness.answer_vote(2, GRANTED);
     assert_eq!(harness.state(), ("leader", 2));
     assert_eq!(*harness.stored().log.records(0, 1)[0], MetadataRecord::LeaderChange { leader: ControllerId(1) });
-    harness.answer_vote(3, REFUSED);
+    harness.answer_vote(3, REJECTED);
     harness.acknowledge_epoch(2);
     harness.acknowledge_epoch(3);
     assert!(
@@ -159,8 +159,9 @@ fn a_vote_is_stored_and_given_once_in_an_epoch() {
 #[test]
 fn a_follower_grants_only_pre_votes_and_only_until_it_has_fetched() {
     let mut harness = follower();
-    let refusal = harness.vote(Vote { from: 3, epoch: 5, log_end: end(End { epoch: 3, offset: 3 }), pre_vote: false });
-    assert_eq!((refusal.granted, refusal.status.leader), (false, Some(ControllerId(2))));
+    let rejection =
+        harness.vote(Vote { from: 3, epoch: 5, log_end: end(End { epoch: 3, offset: 3 }), pre_vote: false });
+    assert_eq!((rejection.granted, rejection.status.leader), (false, Some(ControllerId(2))));
     assert_eq!(
         harness
             .vote(Vote { from: 3, epoch: 4, log_end: end(End { epoch: 3, offset: 3 }), pre_vote: true })
@@ -190,14 +191,14 @@ fn a_follower_grants_only_pre_votes_and_only_until_it_has_fetched() {
 }
 
 #[test]
-fn a_refused_prospective_without_a_leader_tries_again_after_an_election_timeout() {
+fn a_rejected_prospective_without_a_leader_tries_again_after_an_election_timeout() {
     let mut harness = RaftHarness::start(Starting {
         voters: &[1, 2],
         election: election(Elected { epoch: 5, leader: None, voted_for: None }),
         log_epochs: &[],
     });
     harness.wait(1_500);
-    harness.answer_vote(2, REFUSED);
+    harness.answer_vote(2, REJECTED);
     harness.wait(999);
     assert_eq!(harness.state(), ("unattached", 5));
     harness.wait(1);
@@ -215,7 +216,7 @@ fn a_failed_prospective_goes_back_to_its_leader_or_on_to_a_newer_one() {
     };
     assert_eq!(after(|harness| harness.wait(900)), election(Elected { epoch: 5, leader: Some(2), voted_for: None }));
     assert_eq!(
-        after(|harness| (2..=3).for_each(|id| harness.answer_vote(id, REFUSED))),
+        after(|harness| (2..=3).for_each(|id| harness.answer_vote(id, REJECTED))),
         election(Elected { epoch: 5, leader: Some(2), voted_for: None })
     );
     const NEWER: RaftStatus =
@@ -235,13 +236,13 @@ fn a_late_pre_vote_does_not_count_as_a_vote() {
 }
 
 #[test]
-fn a_refused_candidate_waits_out_its_election_timeout() {
+fn a_rejected_candidate_waits_out_its_election_timeout() {
     let mut harness = RaftHarness::start(Starting {
         voters: &[1, 2],
         election: election(Elected { epoch: 2, leader: None, voted_for: Some(1) }),
         log_epochs: &[],
     });
-    harness.answer_vote(2, REFUSED);
+    harness.answer_vote(2, REJECTED);
     harness.wait(999);
     assert_eq!(harness.state(), ("candidate", 2));
     harness.wait(1);

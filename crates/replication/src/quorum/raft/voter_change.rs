@@ -43,9 +43,9 @@ impl RaftClient {
         adds: bool,
         context: &mut RaftContext<'_>,
     ) -> Option<Response> {
-        let refusal = self.refusal_of_voter_change(&voter, adds, context);
+        let rejection = self.rejection_of_voter_change(&voter, adds, context);
         let Role::Leader(leader) = &mut self.role else { return Some(response(adds, ErrorCode::NotController, None)) };
-        if let Some((error, message)) = refusal {
+        if let Some((error, message)) = rejection {
             return Some(response(adds, error, Some(message)));
         }
         let Envelope { connection, correlation, .. } = *envelope;
@@ -60,7 +60,7 @@ impl RaftClient {
     }
 
     /// The error and Kafka's message, if the leader cannot make this change now.
-    fn refusal_of_voter_change(
+    fn rejection_of_voter_change(
         &self,
         voter: &Voter,
         adds: bool,

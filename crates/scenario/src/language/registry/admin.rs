@@ -43,7 +43,7 @@ const ELECT_EACH: Spec = Spec {
     positional: &[ELECTION, repeated("partition", Kind::Partition, "")],
     example: "elect each preferred orders-0 orders-1",
     menu: Menu::NONE,
-    lab: Lab::Refuses("the lab doesn't write the JSON file of partitions, so use one elect line per partition"),
+    lab: Lab::Rejects("the lab doesn't write the JSON file of partitions, so use one elect line per partition"),
     ..ELECT
 };
 

@@ -14,7 +14,7 @@ use crate::language::menu::{FormField, field};
 use crate::language::spec::{Arg, Args, BuildResult, count, optional, repeated, required};
 use crate::language::value::{Kind, NodeName, PartitionName, Value, print_duration};
 
-/// `as=`: the name under which later lines find a request's answer. The story goes on if such a request is refused.
+/// `as=`: the name under which later lines find a request's answer. The story goes on if such a request is rejected.
 pub const ANSWER_NAME: Arg = optional("as", Kind::Name, "argument-as");
 /// One or more brokers or controllers.
 pub const SERVERS: &[Arg] = &[repeated("process", Kind::Server, "")];
@@ -37,7 +37,7 @@ pub fn apply_settings(
     args: &Args<'_>,
     set: &mut dyn FnMut(&str, &str) -> Result<(), ConfigError>,
 ) -> Result<(), StoryError> {
-    if args.may_be_refused {
+    if args.may_be_rejected {
         return Ok(());
     }
     for (name, text, key_at, text_at) in &args.extra {
@@ -108,7 +108,7 @@ pub fn resolve_producer(
     Ok(Box::new(config))
 }
 
-/// The error for settings that Kafka refuses in combination. It points at the offending setting, if the line has it.
+/// The error for settings that Kafka rejects in combination. It points at the offending setting, if the line has it.
 pub fn conflict(args: &Args<'_>, (name, message): Conflict) -> StoryError {
     StoryError::new(Code::ConfigConflict, args.extra_at(name).unwrap_or(args.at), name, message)
 }

@@ -33,7 +33,7 @@ const BANDWIDTH: Spec = Spec {
     menu: Menu::of(&[MenuTarget::Broker, MenuTarget::Rack])
         .form(&[field("rate", "10MB/s", &["1MB/s", "10MB/s", "100MB/s", "off"])])
         .rare(),
-    lab: Lab::Refuses("the lab can't limit network or disk bandwidth"),
+    lab: Lab::Rejects("the lab can't limit network or disk bandwidth"),
     build: bandwidth,
 };
 

@@ -190,7 +190,7 @@ const FINISH: Spec = Spec {
     group: Group::Finishing,
     positional: &[],
     example: "finish",
-    lab: Lab::Refuses("the lab does not play challenges"),
+    lab: Lab::Rejects("the lab does not play challenges"),
     build: |args| count_challenge_parts(args, NO_MOVE_OR_GOAL).map(|()| Command::Finish),
     ..HINT
 };

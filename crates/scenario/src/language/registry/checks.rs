@@ -84,6 +84,6 @@ const TRACE_ALL: Spec = Spec {
     extra: Extra::Nothing,
     example: "trace all",
     menu: Menu::NONE,
-    lab: Lab::Refuses("real processes don't report individual steps"),
+    lab: Lab::Rejects("real processes don't report individual steps"),
     build: |_| Ok(Command::TraceAll),
 };

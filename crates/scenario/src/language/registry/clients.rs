@@ -180,7 +180,7 @@ fn make_endless(args: &mut Args<'_>, records: &mut Records, every: Option<u64>) 
         let expected = "expected a smaller number";
         return Err(StoryError::new(Code::OutOfBounds, args.at, records.first.to_string(), expected));
     }
-    // Limits that are lower than that of a run, such as a challenge's, still refuse it.
+    // Limits that are lower than that of a run, such as a challenge's, still reject it.
     args.declared.records = args.declared.records.max(limits::RECORDS_AT_ONCE as u64);
     Ok(())
 }
@@ -196,7 +196,7 @@ const RATE: Spec = Spec {
     extra: Extra::Nothing,
     example: "rate shop 50",
     menu: Menu::of(&[MenuTarget::Producer]).form(&[field("per-second", "10", &["0", "1", "10", "100"])]),
-    lab: Lab::Refuses("the lab's producer keeps a constant rate until it has sent count= records"),
+    lab: Lab::Rejects("the lab's producer keeps a constant rate until it has sent count= records"),
     build: rate,
 };
 

@@ -130,7 +130,7 @@ const ADD_BROKER: Spec = Spec {
     extra: Extra::Nothing,
     example: "add-broker b4 rack=a",
     menu: Menu::of(&[MenuTarget::Cluster]),
-    lab: Lab::Refuses("the lab sets up all its brokers at the start"),
+    lab: Lab::Rejects("the lab sets up all its brokers at the start"),
     build: add_broker,
 };
 

@@ -93,7 +93,7 @@ const SLOW: Spec = Spec {
     extra: Extra::Nothing,
     example: "slow b2>b1 by=5ms",
     menu: Menu::of(&[MenuTarget::Connection]).form(&[DELAY_FIELD]),
-    lab: Lab::Refuses("the lab can only hold or deliver a message, and it doesn't compare real timings"),
+    lab: Lab::Rejects("the lab can only hold or deliver a message, and it doesn't compare real timings"),
     build: |args| Ok(Command::Slow { links: args.required_links("connection"), by: run_duration(args, "by")? }),
 };
 

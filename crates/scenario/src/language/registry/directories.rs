@@ -57,7 +57,7 @@ const MOVE_REPLICA: Spec = Spec {
     extra: Extra::Nothing,
     example: "move-replica b1 orders-0 /tmp/kafka-logs",
     menu: Menu::NONE,
-    lab: Lab::Refuses("use kafka-reassign-partitions with a plan that has log_dirs instead"),
+    lab: Lab::Rejects("use kafka-reassign-partitions with a plan that has log_dirs instead"),
     build: |args| {
         version::require_directories(args)?;
         let path = args.required_text("dir");

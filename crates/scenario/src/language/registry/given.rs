@@ -18,8 +18,8 @@ use crate::language::value::{Kind, Value, check_new_topic};
 
 pub static COMMANDS: &[Spec] = &[GIVEN_TOPIC, GIVEN_PARTITION, RESTORE, HOLD_REPLICA, RELEASE_REPLICA];
 
-const LAB_CANNOT_RESTORE: Lab = Lab::Refuses("you can't set leaders and ISRs directly on a real controller");
-const LAB_CANNOT_HOLD: Lab = Lab::Refuses("the lab can hold connections, but not individual replicas");
+const LAB_CANNOT_RESTORE: Lab = Lab::Rejects("you can't set leaders and ISRs directly on a real controller");
+const LAB_CANNOT_HOLD: Lab = Lab::Rejects("the lab can hold connections, but not individual replicas");
 
 const GIVEN_TOPIC: Spec = Spec {
     name: "given topic",

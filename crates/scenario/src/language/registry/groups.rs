@@ -79,7 +79,7 @@ const GIVEN_OFFSETS: Spec = Spec {
     extra: Extra::Nothing,
     example: "given offsets billing orders-0@2",
     menu: Menu::NONE,
-    lab: Lab::Refuses("the lab commits offsets only through a consumer or `groups reset-offsets`"),
+    lab: Lab::Rejects("the lab commits offsets only through a consumer or `groups reset-offsets`"),
     build: given_offsets,
 };
 

@@ -133,7 +133,7 @@ const POWER_LOSS: Spec = Spec {
     extra: Extra::Nothing,
     example: "power-loss b1 b2",
     menu: Menu::of(&[MenuTarget::Broker, MenuTarget::Rack, MenuTarget::Controller]).when(&[When::Up, When::HasDisk]),
-    lab: Lab::Refuses("the lab can kill a process, but it can't discard the page cache"),
+    lab: Lab::Rejects("the lab can kill a process, but it can't discard the page cache"),
     build: |args| Ok(Command::PowerLoss(nodes(args, "process"))),
 };
 
@@ -157,7 +157,7 @@ const SLOW_DISK: Spec = Spec {
     extra: Extra::Nothing,
     example: "slow-disk b3 by=20ms",
     menu: Menu::of(&[MenuTarget::Broker, MenuTarget::Controller]).when(&[When::HasDisk]).form(&[DELAY_FIELD]),
-    lab: Lab::Refuses("the lab has no way to slow down a disk"),
+    lab: Lab::Rejects("the lab has no way to slow down a disk"),
     build: |args| Ok(Command::SlowDisk { brokers: nodes(args, "process"), per_append: run_duration(args, "by")? }),
 };
 
@@ -169,7 +169,7 @@ const RETENTION: Spec = Spec {
     extra: Extra::Nothing,
     example: "retention b1 orders-0 below=2",
     menu: Menu::of(&[MenuTarget::Partition]).form(&[prefilled("below", Prefill::HighWatermark)]).rare(),
-    lab: Lab::Refuses("Kafka's retention deletes by age and size, not up to a given offset"),
+    lab: Lab::Rejects("Kafka's retention deletes by age and size, not up to a given offset"),
     build: retention,
 };
 

@@ -143,16 +143,16 @@ fn add_controller(args: &mut Args<'_>) -> BuildResult {
     // With combined roles, brokers and controllers share one range of ids.
     let taken_ids = || quorum.controllers.iter().chain(brokers.iter().filter(|_| quorum.combined));
     let (id, at) = requested_id.unwrap_or((taken_ids().max().map_or(1, |highest| highest.saturating_add(1)), at));
-    let refusal = |code, expected: &str| Err(StoryError::new(code, at, format!("c{id}"), expected));
+    let rejection = |code, expected: &str| Err(StoryError::new(code, at, format!("c{id}"), expected));
     if !quorum.dynamic {
         let cause = "the voters are static; add kraft.version=1 to the cluster line";
         return Err(StoryError::new(Code::NotPossible, at, format!("add c{id}"), cause));
     }
     if taken_ids().any(|other| *other == id) {
-        return refusal(Code::NameTaken, "another node has this id");
+        return rejection(Code::NameTaken, "another node has this id");
     }
     if quorum.controllers.len() as i64 >= limits::CONTROLLERS {
-        return refusal(Code::OutOfBounds, &format!("a cluster has at most {} controllers", limits::CONTROLLERS));
+        return rejection(Code::OutOfBounds, &format!("a cluster has at most {} controllers", limits::CONTROLLERS));
     }
     quorum.controllers.push(id);
     Ok(Command::Quorum(QuorumCommand::AddController { id: ControllerId(id), config: Box::new(quorum.config.clone()) }))

@@ -103,7 +103,7 @@ const REQUEST_WRITE_TXN_MARKERS: Spec = Spec {
     extra: Extra::Nothing,
     example: "request write-txn-markers b1 orders-0 producer-id=7 result=commit",
     menu: Menu::NONE,
-    lab: Lab::Refuses("brokers accept markers only from a transaction coordinator"),
+    lab: Lab::Rejects("brokers accept markers only from a transaction coordinator"),
     build: request_write_txn_markers,
 };
 

@@ -121,11 +121,11 @@ const CONFIG_PRODUCER: Spec = Spec {
     extra: Extra::Settings(&[ProducerConfig::SETTINGS]),
     example: "config producer shop linger.ms=0",
     menu: Menu::of(&[MenuTarget::Producer]),
-    lab: Lab::Refuses("a real client reads its settings only at startup"),
+    lab: Lab::Rejects("a real client reads its settings only at startup"),
     build: config_producer,
 };
 
-/// Refuses changes to the transaction settings, and to idempotence, whose sequence numbers count from the producer's
+/// Rejects changes to the transaction settings, and to idempotence, whose sequence numbers count from the producer's
 /// start.
 fn config_producer(args: &mut Args<'_>) -> BuildResult {
     let name = args.required_text("producer");
@@ -174,7 +174,7 @@ const CONFIG_CONSUMER: Spec = Spec {
     extra: Extra::Settings(&[ConsumerConfig::SETTINGS]),
     example: "config consumer reporting client.rack=b",
     menu: Menu::of(&[MenuTarget::Consumer]),
-    lab: Lab::Refuses("a real client reads its settings only at startup"),
+    lab: Lab::Rejects("a real client reads its settings only at startup"),
     build: config_consumer,
 };
 
@@ -241,7 +241,7 @@ fn given_settings(args: &Args<'_>) -> Result<Vec<(String, String)>, StoryError> 
 /// Asks the controller to change the line's settings on `resource`. An empty value deletes the setting, and a blank
 /// sets it to the empty text.
 fn alter_configs(args: &mut Args<'_>, resource: ConfigResource) -> BuildResult {
-    if !args.may_be_refused {
+    if !args.may_be_rejected {
         version::check_settings(args, args.declared.version)?;
     }
     // This only checks each value.

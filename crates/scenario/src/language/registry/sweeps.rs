@@ -30,7 +30,7 @@ const SWEEP: Spec = Spec {
     extra: Extra::Nothing,
     example: "sweep \"The leader dies\" over=700ms",
     menu: Menu::NONE,
-    lab: Lab::Refuses("simulated times have no equivalent in real processes"),
+    lab: Lab::Rejects("simulated times have no equivalent in real processes"),
     build: sweep,
 };
 

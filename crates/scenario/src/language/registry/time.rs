@@ -28,7 +28,7 @@ const RUN_TO: Spec = Spec {
     extra: Extra::Nothing,
     example: "run to 3.2s steps=2",
     menu: Menu::NONE,
-    lab: Lab::Refuses("simulated times have no equivalent in real processes"),
+    lab: Lab::Rejects("simulated times have no equivalent in real processes"),
     build: run_to,
 };
 

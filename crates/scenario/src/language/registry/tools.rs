@@ -197,7 +197,7 @@ const REASSIGN_VERIFY: Spec = Spec {
 
 fn reassign_verify(args: &mut Args<'_>) -> BuildResult {
     // The tool reports on partitions and brokers that do not exist, too. This flag makes `plan` accept them.
-    args.may_be_refused = true;
+    args.may_be_rejected = true;
     let preserve_throttles = args.flag("preserve-throttles");
     let partition = args.partition("partition");
     let mut plan = if partition.is_some() && args.extra.is_empty() { Vec::new() } else { plan(args)? };

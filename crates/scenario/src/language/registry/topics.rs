@@ -64,11 +64,11 @@ fn topic(args: &mut Args<'_>) -> BuildResult {
             Placement::Assignment(assigned_brokers(&assignment))
         }
         _ => {
-            // More replicas than brokers is a mistake in the story, unless the line has `as=` (`may_be_refused`).
-            // Then the request is sent anyway, so that the story can show the controller's refusal.
+            // More replicas than brokers is a mistake in the story, unless the line has `as=` (`may_be_rejected`).
+            // Then the request is sent anyway, so that the story can show the controller's rejection.
             let factor = match replication_factor {
                 Some((Value::Number(factor), at))
-                    if !args.may_be_refused && factor as usize > args.declared.brokers().len() =>
+                    if !args.may_be_rejected && factor as usize > args.declared.brokers().len() =>
                 {
                     let expected = format!("there are {} brokers", args.declared.brokers().len());
                     return Err(StoryError::new(Code::OutOfBounds, at, factor.to_string(), expected));
@@ -123,7 +123,8 @@ fn create_partitions(args: &mut Args<'_>) -> BuildResult {
     ask_controller(args, Request::CreatePartitions(request))
 }
 
-/// Lets later lines name `count` partitions of the topic. It never lowers the number, since the request may be refused.
+/// Lets later lines name `count` partitions of the topic. It never lowers the number, since the request may be
+/// rejected.
 fn declare_partitions(args: &mut Args<'_>, topic: &str, count: i32) -> Result<(), StoryError> {
     let known = args.declared.topics.get(topic).copied().unwrap_or(0);
     check_partition_limit(args, count.saturating_sub(known).max(0))?;

@@ -29,7 +29,8 @@ pub(super) fn pending(world: &World, logs: &Map<TopicPartition, LeaderLog<'_>>) 
         }
         let pending = all.entry(batch.partition).or_default();
         pending.records += batch.records().len() as i64;
-        pending.refusal = pending.refusal.or(truth.and_then(|it| it.refusal).map(|refusal| refusal.error.name()));
+        pending.refusal =
+            pending.refusal.or(truth.and_then(|it| it.error_response).map(|rejection| rejection.error.name()));
     }
     all
 }

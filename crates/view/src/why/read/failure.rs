@@ -1,4 +1,4 @@
-//! Explains why a send failed: the limit that its producer reached, the refusal that came before, and what the record
+//! Explains why a send failed: the limit that its producer reached, the rejection that came before, and what the record
 //! waited for in the end. Where the record is now is a question about the present, because a request that was under way
 //! can be written after the failure.
 
@@ -26,8 +26,11 @@ pub(super) fn result(history: &mut History, cache: &mut LookupCache, producer: &
     if let Some(setting) = failed.setting {
         cause.extend(fact(WriteFact::GaveUp { producer: producer.into(), setting: setting.into() }));
     }
-    if let Some(refusal) = failed.earlier_refusal() {
-        cause.extend(fact(WriteFact::RefusedBefore { broker: refusal.broker.0, error: refusal.error.name().into() }));
+    if let Some(rejection) = failed.earlier_rejection() {
+        cause.extend(fact(WriteFact::RefusedBefore {
+            broker: rejection.broker.0,
+            error: rejection.error.name().into(),
+        }));
     }
     if cache.last_wait.as_ref().is_none_or(|(known, _)| *known != failed.first) {
         cache.last_wait = Some((failed.first, last_wait(history, &failed)));
@@ -39,16 +42,16 @@ pub(super) fn result(history: &mut History, cache: &mut LookupCache, producer: &
     Some(branch(chain, vec![location, cause]))
 }
 
-/// What kept a record from being written before the step in which its producer gave up: a leader that refuses writes,
+/// What kept a record from being written before the step in which its producer gave up: a leader that rejects writes,
 /// or else whatever it waited for. The time is that of the previous step, from which the chain's waits count.
 fn last_wait(history: &mut History, failed: &FailedSend) -> Option<(Chain, SimTime)> {
     let world = history.world_at(failed.setting.map(|_| failed.when.step - 1)?);
     let context = WhyContext::of(&world, world.cluster.metadata()?);
-    // A batch can also expire behind the one that the leader keeps refusing, without a refusal of its own.
+    // A batch can also expire behind the one that the leader keeps rejecting, without a rejection of its own.
     let waits_for_all = ledger::acks(&world, failed.first.producer, None) == Some(Acks::All);
     let writes = failed.partition.filter(|_| waits_for_all).and_then(|id| context.writes(id));
     let is_refusal = |cause: &Cause| matches!(cause.fact, Fact::Write { fact: WriteFact::WritesRefused { .. } });
-    let refusal = writes.filter(|chain| chain.first().is_some_and(is_refusal));
-    let wait = refusal.or_else(|| context.pending_result(failed.first))?;
+    let rejection = writes.filter(|chain| chain.first().is_some_and(is_refusal));
+    let wait = rejection.or_else(|| context.pending_result(failed.first))?;
     (!wait.is_empty()).then_some((wait, world.cluster.now))
 }

@@ -181,7 +181,7 @@ impl<'a> WhyContext<'a> {
         if self.image.is_active(replica) { self.metadata(leader) } else { self.session(replica) }
     }
 
-    /// The leader's pending ISR proposal, which is either unanswered or was refused.
+    /// The leader's pending ISR proposal, which is either unanswered or was rejected.
     pub(super) fn proposal(&self, id: TopicPartition, leader: BrokerId) -> Chain {
         let Some((broker, _)) = self.broker(leader) else { return Chain::new() };
         let queued = broker.alter_partition.queued.contains_key(&id);
@@ -202,7 +202,7 @@ impl<'a> WhyContext<'a> {
         chain.extend(match (self.unanswered(connection), retries) {
             (Some(correlation), _) if queued => self.request(connection, correlation),
             (_, Some(retries)) if queued => retries,
-            // The proposal was refused, so the leader waits for newer metadata.
+            // The proposal was rejected, so the leader waits for newer metadata.
             _ => self.metadata(leader),
         });
         chain

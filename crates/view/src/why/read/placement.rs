@@ -43,7 +43,7 @@ pub(super) fn placement(history: &mut History, partition: &str, broker: Option<i
     Some(branch(one(head).then(one(fact(origin))), branches))
 }
 
-/// Who chose the brokers that a partition has, or is moving to: the latest request that fits them and was not refused.
+/// Who chose the brokers that a partition has, or is moving to: the latest request that fits them and was not rejected.
 fn origin(history: &mut History, id: TopicPartition) -> Option<PlacementFact> {
     let (cluster, now) = (&history.world().cluster, history.position());
     let (record, topic) = (cluster.registration(id)?, cluster.metadata()?.topic_name(id.topic)?);
@@ -61,21 +61,21 @@ fn origin(history: &mut History, id: TopicPartition) -> Option<PlacementFact> {
             continue;
         };
         let answer = history.track().answer(*tag, now);
-        let is_refused = matches!(answer, Some(Answer::Response(response)) if response.first_error().is_error());
+        let is_rejected = matches!(answer, Some(Answer::Response(response)) if response.first_error().is_error());
         match &**request {
             // The controller decides on each partition of a plan separately, so an error may be about another one.
             Request::AlterPartitionReassignments(plan) => {
                 let mut own = plan.partitions.iter().filter(|it| it.partition.partition == id.partition);
                 let is_named = own.any(|it| it.partition.topic == *topic && it.replicas.as_ref().is_some_and(fits));
-                if is_named && (!is_refused || plan.partitions.len() > 1) {
+                if is_named && (!is_rejected || plan.partitions.len() > 1) {
                     reassigned_at = Some(*position);
                     break;
                 }
             }
-            Request::CreatePartitions(more) if more.topic == *topic && more.count > id.partition && !is_refused => {
+            Request::CreatePartitions(more) if more.topic == *topic && more.count > id.partition && !is_rejected => {
                 added = Some(if more.assignments.is_some() { PlacementFact::AssignedByHand } else { by_controller() });
             }
-            Request::CreateTopics(create) if !is_refused => {
+            Request::CreateTopics(create) if !is_rejected => {
                 let Some(created) = create.topics.iter().find(|it| it.name == *topic) else { continue };
                 let (count, origin) = match &created.placement {
                     Placement::Assignment(all) => (all.len() as i32, PlacementFact::AssignedByHand),

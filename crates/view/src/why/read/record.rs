@@ -132,7 +132,7 @@ impl<'a> WhyContext<'a> {
                 }));
             }
             Outcome::Failed(error) => (simulation::names::send_error(error), error.may_have_been_sent()),
-            Outcome::Refused(code) => (code.name(), true),
+            Outcome::Rejected(code) => (code.name(), true),
             Outcome::Unknown => ("disconnected", true),
         };
         let failed = Fact::ToldFailed { producer, error: error.into(), ever_sent, after };

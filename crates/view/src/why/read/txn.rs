@@ -31,7 +31,7 @@ fn fact_then(first: TxnFact, rest: Chain) -> Chain {
     fact(first).then(rest)
 }
 
-/// The fact that the leader refused a Produce to partition `id` because the coordinator did not confirm its
+/// The fact that the leader rejected a Produce to partition `id` because the coordinator did not confirm its
 /// transaction, if `event` says so.
 pub(super) fn not_verified(event: &TxnEvent, id: TopicPartition) -> Option<Chain> {
     match event {
@@ -163,7 +163,7 @@ impl WhyContext<'_> {
             return Some(fact_then(TxnFact::CallBlocks { producer, method: call.method().into(), ends_in }, rest));
         }
         let is_fatal = matches!(session.state, SessionState::FatalError(_));
-        // Even an abort is refused until a call that timed out has been repeated.
+        // Even an abort is rejected until a call that timed out has been repeated.
         if let Some(code) = session.state.error().and_then(TxnError::cause)
             && (is_fatal || session.to_repeat().is_none())
         {

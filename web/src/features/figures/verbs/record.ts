@@ -3,7 +3,7 @@
 import type { Engine, Session, Walk } from '../../../engine/engine';
 import { figureViewport } from '../../../engine/figure_positions';
 import type { RecordedRun, RecordedVerbs, Shot } from '../../../engine/recorded_figures';
-import { refuseManyPartitions } from '../../../engine/reel_positions';
+import { rejectManyPartitions } from '../../../engine/reel_positions';
 import { mergeTimeline, type Timeline } from '../../../engine/timeline';
 import type { VerbOutline, VerbRun } from '../../../engine/view';
 import { groupMoments } from '../../../model/playback/grouping';
@@ -25,7 +25,7 @@ function* recordWalk(engine: Engine, text: string, outline: VerbOutline, walk: W
   const asWritten = engine.open(text);
   const { partitions, partitionIds, internalPartitions, clients, captions, acts } = asWritten.timeline(0);
   asWritten.free();
-  refuseManyPartitions(partitions);
+  rejectManyPartitions(partitions);
   const kinds = engine.momentKinds();
   const runs: RecordedRun[] = [];
   for (let run = walk.advance(); run !== null; run = walk.advance()) {

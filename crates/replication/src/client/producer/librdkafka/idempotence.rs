@@ -2,7 +2,7 @@
 //!
 //! Every record uses up a sequence number, even one that expires before it is sent. After a gap the producer waits until
 //! no request of any partition is in flight, raises its epoch, and numbers each partition's remaining batches from 0.
-//! Unlike Java's producer, it does so only if the gap is its own. If a leader refuses the batch that directly follows
+//! Unlike Java's producer, it does so only if the gap is its own. If a leader rejects the batch that directly follows
 //! the last acknowledged one, the cluster has lost records, and the producer sends nothing ever again.
 //!
 //! Source: rdkafka_idempotence.c, rd_kafka_handle_idempotent_Produce_error, rd_kafka_toppar_producer_serve.

@@ -57,7 +57,7 @@ impl Producer {
             if let Some(idempotence) = &mut self.librdkafka.idempotence {
                 idempotence.skip(&batch);
                 // A partition without a leader belongs to a thread that does not ask for a new epoch. Its gap shows
-                // when the next leader refuses a batch. Source: rd_kafka_broker_toppars_timeout_scan.
+                // when the next leader rejects a batch. Source: rd_kafka_broker_toppars_timeout_scan.
                 if self.client.metadata.snapshot().leader(batch.partition).is_some() {
                     idempotence.request_epoch_bump(batch.partition);
                 }

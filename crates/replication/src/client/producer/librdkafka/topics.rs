@@ -2,7 +2,7 @@
 //!
 //! A new topic may not have reached the broker that is asked. So librdkafka believes that a topic is missing only when
 //! its own view of the topic has not changed for `topic.metadata.propagation.max.ms`. It then fails the topic's records,
-//! and refuses new ones for about a second, until its cached answer has expired and the next wait begins.
+//! and rejects new ones for about a second, until its cached answer has expired and the next wait begins.
 //!
 //! Until then it keeps the topic's leaders and their epochs, even if the topic is created again. It ignores a new leader
 //! whose epoch is lower, and its records for that partition time out.

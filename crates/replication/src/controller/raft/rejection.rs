@@ -15,7 +15,7 @@ use crate::message::reassignment::AlterPartitionReassignmentsResponse;
 use crate::message::{Body, Envelope, Request, Response};
 use crate::outbox::Outbox;
 
-/// Refuses a request that only the active controller may serve.
+/// Rejects a request that only the active controller may serve.
 pub(super) fn not_controller(envelope: &Envelope, out: &mut Outbox) {
     let Envelope { connection, correlation, body: Body::Request(request) } = envelope else { return };
     let error = ErrorCode::NotController;

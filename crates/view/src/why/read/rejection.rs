@@ -1,5 +1,5 @@
-//! Explains why a request was refused. The step of the refusal is replayed, so the answer describes the state at that
-//! time. The answer is a chain: a list of facts in which each explains the one before it.
+//! Explains why a request was rejected. The step of the rejection is replayed, so the answer describes the state at
+//! that time. The answer is a chain: a list of facts in which each explains the one before it.
 //! A position is a number of simulation steps.
 
 use replication::base::error_code::ErrorCode;
@@ -15,7 +15,7 @@ use simulation::cluster::Cluster;
 use simulation::history::{History, ObservedStep, Position};
 use simulation::network::{Content, Packet};
 use simulation::observe::Change;
-use simulation::track::refused_sender;
+use simulation::track::rejected_sender;
 
 use super::{Chain, ChainExt, LookupCache, WhyContext, branch, failure, one};
 use crate::name::{self, numbers};
@@ -23,34 +23,34 @@ use crate::process::hosted_partition;
 use crate::why::write::WriteFact;
 use crate::why::{Cause, Fact, ProducerFaultView};
 
-/// The position of a refusal, and the process that was asked about.
+/// The position of a rejection, and the process that was asked about.
 pub(super) type Key = (Position, Option<String>);
 
-/// What a step has refused.
+/// What a step has rejected.
 #[derive(Clone, Debug)]
-pub(super) enum Refusal {
+pub(super) enum Rejection {
     /// A request, with its explanation and the time of the step.
     Request(Chain, SimTime),
     /// A producer has failed a batch, which begins with this record.
     Send(RecordId),
 }
 
-/// The position of the last refusal of the process named `node`.
+/// The position of the last rejection of the process named `node`.
 pub(super) fn last_position(history: &History, node: &str) -> Option<Position> {
-    history.track().last_refusal(process(&history.world().cluster, node)?, history.position())
+    history.track().last_rejection(process(&history.world().cluster, node)?, history.position())
 }
 
 fn process(cluster: &Cluster, node: &str) -> Option<NodeId> {
     cluster.slots.keys().copied().find(|id| name::node(cluster, *id) == node)
 }
 
-/// Explains the newest refusal of the process named `node`, or says that there was none.
-pub(super) fn last_refusal(history: &mut History, cache: &mut LookupCache, node: &str) -> Option<Chain> {
+/// Explains the newest rejection of the process named `node`, or says that there was none.
+pub(super) fn last_rejection(history: &mut History, cache: &mut LookupCache, node: &str) -> Option<Chain> {
     let sender = process(&history.world().cluster, node)?;
     let Some(position) = last_position(history, node) else {
         return Some(one(Fact::NoneRefused { node: node.into() }));
     };
-    let mut chain = refusal(history, cache, position, Some(node))?;
+    let mut chain = rejection(history, cache, position, Some(node))?;
     let failed =
         history.world().truth.causes.failed_sends.iter().filter(|it| Some(it.first.producer) == sender.client());
     if let records @ 2.. = failed.map(|it| it.records).sum()
@@ -61,20 +61,20 @@ pub(super) fn last_refusal(history: &mut History, cache: &mut LookupCache, node:
     Some(chain)
 }
 
-/// Explains the refusal in the step that led to `position`. With `node`, only a request of that process counts.
-pub(super) fn refusal(
+/// Explains the rejection in the step that led to `position`. With `node`, only a request of that process counts.
+pub(super) fn rejection(
     history: &mut History,
     cache: &mut LookupCache,
     position: Position,
     node: Option<&str>,
 ) -> Option<Chain> {
     let key = (position, node.map(String::from));
-    if cache.refusal.as_ref().is_none_or(|(known, _)| *known != key) {
-        cache.refusal = Some((key, refusal_at(history, position, node)));
+    if cache.rejection.as_ref().is_none_or(|(known, _)| *known != key) {
+        cache.rejection = Some((key, rejection_at(history, position, node)));
     }
     let cluster = &history.world().cluster;
-    match cache.refusal.as_ref()?.1.clone()? {
-        Refusal::Send(record) => {
+    match cache.rejection.as_ref()?.1.clone()? {
+        Rejection::Send(record) => {
             let producer = name::node(cluster, NodeId::Client(record.producer));
             // The page can ask about a line of the event log after going back before it.
             let current = history.position();
@@ -83,7 +83,7 @@ pub(super) fn refusal(
             history.seek(current);
             chain
         }
-        Refusal::Request(mut chain, at) => {
+        Rejection::Request(mut chain, at) => {
             if chain.len() > 1 && cluster.now > at {
                 chain.insert(1, Fact::StateThen { ago: cluster.now.since(at).0 as i64 }.into());
             }
@@ -92,21 +92,21 @@ pub(super) fn refusal(
     }
 }
 
-fn refusal_at(history: &mut History, position: Position, node: Option<&str>) -> Option<Refusal> {
+fn rejection_at(history: &mut History, position: Position, node: Option<&str>) -> Option<Rejection> {
     let (observed, world) = history.step_at(position)?;
     let context = WhyContext::of(&world, world.cluster.metadata()?);
     let of_node = |change: &&Change| {
-        refused_sender(change).is_some_and(|sender| node.is_none_or(|node| context.node_name(sender) == node))
+        rejected_sender(change).is_some_and(|sender| node.is_none_or(|node| context.node_name(sender) == node))
     };
     let change = observed.changes.iter().find(of_node)?;
     if let Change::Completed { completion: Completion::Sent { records, .. }, .. } = change {
-        return records.first().copied().map(Refusal::Send);
+        return records.first().copied().map(Rejection::Send);
     }
     let sent_epoch = epoch_in_fetch(&history.world_at(position - 1).cluster, change);
-    Some(Refusal::Request(context.refused(&observed, change, sent_epoch)?, observed.step.at))
+    Some(Rejection::Request(context.refused(&observed, change, sent_epoch)?, observed.step.at))
 }
 
-/// The leader epoch in the Fetch that `change` refuses. It is read from the request, in the state before the refusal,
+/// The leader epoch in the Fetch that `change` rejects. It is read from the request, in the state before the rejection,
 /// because the sender's own epoch may have risen since it sent it.
 fn epoch_in_fetch(before: &Cluster, change: &Change) -> Option<i32> {
     let Change::FetchAnswered { broker, reader, partition, .. } = change else { return None };
@@ -140,14 +140,14 @@ fn fault_view(fault: ProducerFault) -> ProducerFaultView {
 }
 
 impl WhyContext<'_> {
-    /// The refusal that `change` reports, followed by the cause of its error. `sent_epoch` is the leader epoch in a
-    /// refused Fetch.
+    /// The rejection that `change` reports, followed by the cause of its error. `sent_epoch` is the leader epoch in a
+    /// rejected Fetch.
     fn refused(&self, observed: &ObservedStep, change: &Change, sent_epoch: Option<i32>) -> Option<Chain> {
-        let from = refused_sender(change)?;
+        let from = rejected_sender(change)?;
         match change {
             Change::ProduceAnswered { broker, partition, base_offset, error, .. } => {
-                let mut chain = one(self.refusal_of("Produce", from, *broker, *partition, *error));
-                // The leader may have refused because the coordinator did not confirm the batch's transaction.
+                let mut chain = one(self.rejection_of("Produce", from, *broker, *partition, *error));
+                // The leader may have rejected because the coordinator did not confirm the batch's transaction.
                 let unverified = observed.step.explained.iter().find_map(|why| match why {
                     Why::Txn(event) if !error.is_invalid_metadata() => super::txn::not_verified(event, *partition),
                     _ => None,
@@ -166,7 +166,7 @@ impl WhyContext<'_> {
                 Some(chain)
             }
             Change::FetchAnswered { broker, partition, error, .. } => {
-                let head = one(self.refusal_of("Fetch", from, *broker, *partition, *error));
+                let head = one(self.rejection_of("Fetch", from, *broker, *partition, *error));
                 Some(head.then(self.cause_of_error(*error, from, *broker, *partition, sent_epoch)))
             }
             Change::ProposalRefused { broker, partition, error } => {
@@ -181,7 +181,7 @@ impl WhyContext<'_> {
         }
     }
 
-    fn refusal_of(&self, api: &str, from: NodeId, broker: BrokerId, id: TopicPartition, error: ErrorCode) -> Fact {
+    fn rejection_of(&self, api: &str, from: NodeId, broker: BrokerId, id: TopicPartition, error: ErrorCode) -> Fact {
         Fact::Refused {
             broker: broker.0,
             api: api.to_string(),
@@ -213,7 +213,7 @@ impl WhyContext<'_> {
 
     fn producer_fault(&self, observed: &ObservedStep, id: TopicPartition) -> Chain {
         let recorded = observed.step.explained.iter().find_map(|why| match why {
-            Why::ProducerRefused { partition, producer, base_sequence, because } if *partition == id => {
+            Why::ProducerRejected { partition, producer, base_sequence, because } if *partition == id => {
                 Some((producer, *base_sequence, *because))
             }
             _ => None,
@@ -236,7 +236,7 @@ impl WhyContext<'_> {
         head.then(self.high_watermark_of(id, broker, Some(offset)))
     }
 
-    /// Why `broker` answered `from` with this error. `sent` is the leader epoch in a refused Fetch.
+    /// Why `broker` answered `from` with this error. `sent` is the leader epoch in a rejected Fetch.
     fn cause_of_error(
         &self,
         error: ErrorCode,
@@ -265,9 +265,9 @@ impl WhyContext<'_> {
         head.then(self.who_is_outdated(from, broker, id))
     }
 
-    /// Explains a refusal for a wrong leader epoch, and who has to catch up. `sent` is the epoch in the request.
+    /// Explains a rejection for a wrong leader epoch, and who has to catch up. `sent` is the epoch in the request.
     fn epochs_differ(&self, from: NodeId, broker: BrokerId, id: TopicPartition, sent: Option<i32>) -> Chain {
-        // The refusing broker's leader epoch.
+        // The rejecting broker's leader epoch.
         let brokers = self.leader_epoch_on(broker, id);
         let caught_up = from.broker().is_some_and(|follower| self.leader_epoch_on(follower, id) == brokers);
         let chain = sent.map_or_else(Chain::new, |epoch| {
@@ -277,7 +277,7 @@ impl WhyContext<'_> {
         if caught_up { chain } else { chain.then(self.who_is_outdated(from, broker, id)) }
     }
 
-    /// Explains who has to catch up after `broker` has refused `from`: a client, or else the broker with the older
+    /// Explains who has to catch up after `broker` has rejected `from`: a client, or else the broker with the older
     /// leader epoch.
     fn who_is_outdated(&self, from: NodeId, broker: BrokerId, id: TopicPartition) -> Chain {
         let Some(follower) = from.broker() else {

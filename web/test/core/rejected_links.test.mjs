@@ -32,7 +32,7 @@ test('a link that cannot be read says why, and leads to the first story', async 
     const opened = await share.openLink(share.words, link, engine);
     assert.ok('trouble' in opened, link);
     const page = new Page();
-    page.store.refuseLink(opened.trouble);
+    page.store.rejectLink(opened.trouble);
     const { title, text, recovery } = noticeOf(page);
     assert.match(`${title} ${text}`, words);
     assert.equal(recovery, 'first-story');

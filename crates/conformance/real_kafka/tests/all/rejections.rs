@@ -6,7 +6,7 @@ use std::path::Path;
 
 use kafka_tools::TOOLS;
 use real_kafka::record::runnable_story;
-use real_kafka::support::{left_out, refusals};
+use real_kafka::support::{left_out, rejections};
 use scenario::language::command::Lab;
 use scenario::language::registry::find;
 use scenario::story::Story;
@@ -25,15 +25,15 @@ fn stories() -> Vec<Story> {
 #[test]
 fn the_reference_and_the_lab_agree_on_supported_commands() {
     // By command: whether the reference says that the lab runs it, how many of its lines the lab runs, and
-    // how many it refuses or skips.
+    // how many it rejects or skips.
     let mut found: BTreeMap<&str, (bool, u32, u32)> = BTreeMap::new();
     for story in stories() {
-        let (refused, left_out) = (refusals(&story), left_out(&story));
+        let (refused, left_out) = (rejections(&story), left_out(&story));
         for line in story.lines.iter().filter(|line| line.tool.is_none()) {
             let mut words = line.text.split_whitespace();
             let spec = find(words.next().unwrap_or_default(), words.next()).expect("a command of the language");
-            let is_refused = refused.iter().any(|refusal| refusal.contains(&format!(", {}: ", line.text)));
-            let is_not_done = is_refused || left_out.contains(&line.text);
+            let is_rejected = refused.iter().any(|rejection| rejection.contains(&format!(", {}: ", line.text)));
+            let is_not_done = is_rejected || left_out.contains(&line.text);
             let (_, done, not_done) = found.entry(spec.name).or_insert((spec.lab == Lab::Runs, 0, 0));
             *(if is_not_done { not_done } else { done }) += 1;
         }
@@ -45,7 +45,7 @@ fn the_reference_and_the_lab_agree_on_supported_commands() {
     assert!(wrong.is_empty(), "(documented, done, not done): {wrong:?}");
 }
 
-/// All refusals come before any process starts, each with its reason.
+/// All rejections come before any process starts, each with its reason.
 #[test]
 fn everything_the_lab_cannot_do_is_reported_at_once() {
     let text = "# Much that a real cluster cannot do.\n\
@@ -114,7 +114,7 @@ fn every_mistake_is_reported_with_its_line() {
 
 #[test]
 fn a_group_needs_a_placed_offsets_topic_and_a_quorum_begins_with_c1() {
-    let refused = |text: &str| refusals(&Story::parse(text, TOOLS).expect("a story without mistakes")).join("\n");
+    let refused = |text: &str| rejections(&Story::parse(text, TOOLS).expect("a story without mistakes")).join("\n");
     let (cluster, member) = ("cluster brokers=1 offsets.topic.num.partitions=1", "consumer a group.id=g\ncrash a");
     assert!(refused(&format!("{cluster}\n{member}")).contains("create them first, with assignment="));
     assert_eq!(refused(&format!("{cluster}\ntopic __consumer_offsets assignment=1\n{member}")), "");
@@ -122,7 +122,7 @@ fn a_group_needs_a_placed_offsets_topic_and_a_quorum_begins_with_c1() {
 }
 
 #[test]
-fn what_would_take_too_long_or_cannot_be_limited_is_refused() {
+fn what_would_take_too_long_or_cannot_be_limited_is_rejected() {
     let cases = [
         ("produce t k count=5000 rate=5", "give it a count="),
         ("produce t k count=300 size=1MB", "at most 200 MB"),
@@ -132,7 +132,7 @@ fn what_would_take_too_long_or_cannot_be_limited_is_refused() {
     ];
     for (line, reason) in cases {
         let story = Story::parse(&format!("cluster brokers=2\ntopic t assignment=1,2\nproducer app\n{line}"), TOOLS);
-        let refused = refusals(&story.expect("a story without mistakes"));
+        let refused = rejections(&story.expect("a story without mistakes"));
         assert!(refused.len() == 1 && refused[0].contains(reason), "{line}: {refused:?}");
     }
 }
