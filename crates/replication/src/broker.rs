@@ -420,7 +420,7 @@ impl Broker {
         }
     }
 
-    /// A request to the controller has had no answer for too long.
+    /// A request to the controller has had no response for too long.
     fn request_timed_out(&mut self, context: &mut Context<'_>, correlation: CorrelationId) {
         let purpose = if self.lifecycle.awaits(correlation) {
             Purpose::Heartbeat

@@ -1,7 +1,7 @@
 //! The active controller. It manages broker registrations and sessions, leaders and ISRs, topics and settings.
 //!
 //! It turns requests and timers into records of the metadata log, applies them at once to its image (the cluster state
-//! that the log describes), and answers. Decisions are pure functions of the image; this file writes their records and
+//! that the log describes), and responds. Decisions are pure functions of the image; this file writes their records and
 //! routes requests. Brokers fetch the log asynchronously (`metadata_fetch.rs`), so their images lag behind this one.
 //!
 //! Simplified: the single controller that a story has by default commits what it writes at once, and is active as soon
@@ -250,7 +250,7 @@ impl Controller {
             }
         };
         if self.quorum.is_some() {
-            return self.answer_when_committed(envelope, response, context);
+            return self.respond_when_committed(envelope, response, context);
         }
         context.out.reply(envelope.connection, envelope.correlation, response);
     }

@@ -38,7 +38,7 @@ macro_rules! apis {
         #[derive(Clone, PartialEq, Eq, Hash, Debug)]
         pub enum Request { $($api($request)),* }
 
-        /// The answer of any API.
+        /// The response of any API.
         #[derive(Clone, PartialEq, Eq, Hash, Debug)]
         pub enum Response { $($api($response)),* }
 
@@ -109,7 +109,7 @@ apis! {
 }
 
 impl Request {
-    /// An administrator's request that only the active controller can answer. Source: ApiKeys.forwardable.
+    /// An administrator's request that only the active controller can handle. Source: ApiKeys.forwardable.
     pub fn is_forwarded(&self) -> bool {
         matches!(
             self,
@@ -134,7 +134,7 @@ pub enum Body {
 }
 
 impl Api {
-    /// Whether a group coordinator answers it.
+    /// Whether a group coordinator handles it.
     pub fn is_for_groups(self) -> bool {
         matches!(
             self,

@@ -243,7 +243,7 @@ fn replica_fact(cluster: &Cluster, broker: BrokerId, partition: TopicPartition, 
         }
         "alter-partition-error" => {
             let Node::Broker(process) = cluster.node(NodeId::Broker(broker))? else { return None };
-            Some(FactValue::text(process.alter_partition.last_answer.get(&partition)?.name()))
+            Some(FactValue::text(process.alter_partition.last_response.get(&partition)?.name()))
         }
         "leader-knows" => {
             let (leader, _) = cluster.acting_leader(partition)?;

@@ -176,13 +176,13 @@ impl Value for ThrottledReplicas {
 /// What a producer waits for before it calls a record acknowledged.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Acks {
-    /// 0: nothing; the broker does not answer.
+    /// 0: nothing; the broker does not respond.
     None,
     /// 1: the leader's own append.
     Leader,
     /// all, -1: the high watermark has passed the record.
     All,
-    /// Any other number; a broker answers `INVALID_REQUIRED_ACKS`. Only a raw request can carry it.
+    /// Any other number; a broker responds with `INVALID_REQUIRED_ACKS`. Only a raw request can carry it.
     Invalid(i16),
 }
 

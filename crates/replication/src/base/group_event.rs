@@ -28,7 +28,7 @@ pub enum GroupEvent {
         partition: TopicPartition,
         offset: Offset,
     },
-    /// The coordinator answers a commit with success.
+    /// The coordinator responds to a commit with success.
     CommitAcknowledged(WrittenCommit),
     /// A consumer's assignment changed. `lost` means that the group had already removed the member
     /// (`onPartitionsLost`).

@@ -60,7 +60,7 @@ pub enum RaftTimer {
     Channel,
 }
 
-/// The answer to a Vote, with the reason for a rejection.
+/// The response to a Vote, with the reason for a rejection.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Verdict {
     Granted,

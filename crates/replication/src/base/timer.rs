@@ -1,5 +1,5 @@
 //! Names of the timers a process can have running. A process has at most one of each name. A setting in a comment gives
-//! the timer's length, and a *parked* request is one that waits in a broker for its answer.
+//! the timer's length, and a *parked* request is one that waits in a broker for its response.
 
 use crate::base::id::{BrokerId, CorrelationId, TopicPartition};
 use crate::base::raft::RaftTimer;
@@ -36,8 +36,8 @@ pub enum Timer {
     HighWatermarkCheckpoint,
     /// `log.flush.offset.checkpoint.interval.ms`.
     RecoveryPointCheckpoint,
-    // A broker or client waiting for an answer.
-    /// The answer to this request has not come in time.
+    // A broker or client waiting for a response.
+    /// The response to this request has not come in time.
     RequestTimeout(CorrelationId),
     /// The metadata log is fetched again after a lost connection.
     MetadataFetchRetry,

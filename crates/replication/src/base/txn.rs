@@ -78,7 +78,7 @@ pub enum TxnTimer {
     AbortTimedOut,
     /// A coordinator retries the markers and completions that failed.
     MarkerRetry,
-    /// WriteTxnMarkers to this broker has had no answer for `request.timeout.ms`.
+    /// WriteTxnMarkers to this broker has had no response for `request.timeout.ms`.
     MarkerTimeout(BrokerId),
     /// The time-out or the back-off of a leader's check with the coordinator that a partition is in a transaction.
     /// The number identifies the check.

@@ -119,7 +119,7 @@ impl KafkaVersion {
         }
     }
 
-    /// Whether its brokers answer DescribeTopicPartitions, the only request that tells a tool about the ELR.
+    /// Whether its brokers support DescribeTopicPartitions, the only request that tells a tool about the ELR.
     /// Source: KIP-966.
     pub fn describes_elr(self) -> bool {
         self >= V3_9
@@ -162,8 +162,8 @@ impl KafkaVersion {
         self < V4_3
     }
 
-    /// Whether a Fetch beyond what its reader may see is answered at once. Source: DelayedFetch.tryComplete.
-    pub fn answers_fetch_beyond_end(self) -> bool {
+    /// Whether a Fetch beyond what its reader may see gets its response at once. Source: DelayedFetch.tryComplete.
+    pub fn responds_to_fetch_beyond_end(self) -> bool {
         self >= V3_9
     }
 
@@ -238,7 +238,7 @@ impl KafkaVersion {
         (self < V4_3).then_some(14)
     }
 
-    /// How long a broker waits for the answer to a registration or a heartbeat, and the setting that says so.
+    /// How long a broker waits for the response to a registration or a heartbeat, and the setting that says so.
     /// Source: BrokerServer.startup, which gives the heartbeat channel this time-out; observed on 4.3.1.
     pub fn heartbeat_timeout(self, config: &BrokerConfig) -> (Millis, &'static str) {
         match self {

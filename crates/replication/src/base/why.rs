@@ -59,7 +59,7 @@ pub enum Why {
         partition: TopicPartition,
         error: ErrorCode,
     },
-    /// The batch is a duplicate. The leader answers with the offsets of the first copy, and appends nothing.
+    /// The batch is a duplicate. The leader responds with the offsets of the first copy, and appends nothing.
     /// Source: UnifiedLog.analyzeAndValidateProducerState; KIP-98.
     DuplicateBatch {
         partition: TopicPartition,
@@ -214,7 +214,7 @@ pub enum Why {
         partition: i32,
         because: NotRead,
     },
-    /// An answer's entry for a partition is older than what the client knows, and is ignored.
+    /// A response's entry for a partition is older than what the client knows, and is ignored.
     /// Source: Metadata.updateLatestMetadata.
     MetadataIsOlder {
         partition: TopicPartition,

@@ -100,7 +100,7 @@ impl Broker {
             Body::Response(Response::RaftFetch(fetched)) => {
                 return self.affected_by_records(&self.unapplied_records(disk, fetched), affected);
             }
-            // Unless the broker is running, the answer may open or close the logs.
+            // Unless the broker is running, the response may open or close the logs.
             Body::Response(Response::BrokerHeartbeat(_)) => return self.lifecycle.state == BrokerState::Running,
             Body::Request(
                 Request::JoinGroup(_)

@@ -26,8 +26,8 @@ const RETRY_BACKOFF: Millis = Millis(50);
 pub struct AlterPartitionQueue {
     /// Proposals without a response, whether or not they were sent.
     pub queued: Map<TopicPartition, ProposedIsr>,
-    /// The error code of the last answer for each partition. It only serves to explain why a leader waits.
-    pub last_answer: Map<TopicPartition, ErrorCode>,
+    /// The error code of the last response for each partition. It only serves to explain why a leader waits.
+    pub last_response: Map<TopicPartition, ErrorCode>,
     in_flight: Option<InFlight>,
 }
 
@@ -159,18 +159,23 @@ impl Broker {
             return context.out.set_timer(Timer::AlterPartitionRetry, RETRY_BACKOFF);
         }
         for proposal in &in_flight.request.partitions {
-            // What the answer leaves out stays queued and goes out again.
+            // What the response leaves out stays queued and goes out again.
             if let Some(result) = result_for(proposal.partition) {
                 self.alter_partition.queued.remove(&proposal.partition);
-                self.alter_partition.last_answer.insert(proposal.partition, result.error);
-                self.proposal_answered(context, proposal, result);
+                self.alter_partition.last_response.insert(proposal.partition, result.error);
+                self.handle_proposal_response(context, proposal, result);
             }
         }
         self.propagate_isr_changes(context);
     }
 
-    /// Applies the controller's answer to one proposal, and counts the outcome in the metrics.
-    fn proposal_answered(&mut self, context: &mut Context<'_>, proposal: &ProposedIsr, result: &AlteredPartition) {
+    /// Applies the controller's response to one proposal, and counts the outcome in the metrics.
+    fn handle_proposal_response(
+        &mut self,
+        context: &mut Context<'_>,
+        proposal: &ProposedIsr,
+        result: &AlteredPartition,
+    ) {
         let id = proposal.partition;
         let partition_ctx = partition_context(&self.metadata, &self.lifecycle, context.at, context.config);
         let (Some(partition), Some(log)) = (self.partitions.get_mut(&id), context.disk.log(id)) else {
@@ -191,7 +196,7 @@ impl Broker {
             ProposalOutcome::Resubmit(proposal) => {
                 self.alter_partition.queued.insert(id, proposal);
             }
-            // Newer metadata arrived before the answer, so the answer counts neither as a change nor as a failure.
+            // Newer metadata arrived before the response, so the response counts neither as a change nor as a failure.
             ProposalOutcome::Ignored => return,
             ProposalOutcome::BackToCommitted | ProposalOutcome::StaysPending => {}
         }

@@ -1,7 +1,7 @@
 //! With `auto.create.topics.enable=true`, a client that asks for the metadata of a missing topic brings it into being.
 //!
-//! The broker answers that the topic is unknown, and asks the controller to create it. The client finds it when it asks
-//! again. The broker keeps trying for a minute, even if the client has gone.
+//! The broker responds that the topic is unknown, and asks the controller to create it. The client finds it when it
+//! asks again. The broker keeps trying for a minute, even if the client has gone.
 //!
 //! Differs: Kafka's default is true. Here a story has to set it.
 //!
@@ -22,7 +22,7 @@ use crate::message::admin::{CreatableTopic, CreateTopicsRequest, CreateTopicsRes
 use crate::message::metadata::MetadataRequest;
 use crate::message::{Purpose, Request};
 
-/// A topic for which the controller has not answered yet.
+/// A topic for which the controller has not responded yet.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct PendingTopic {
     name: Arc<str>,

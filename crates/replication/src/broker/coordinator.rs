@@ -40,7 +40,7 @@ pub struct Coordinators {
     /// Writes that wait for the high watermark, oldest first.
     pub writes: Map<WriteId, PendingWrite>,
     next_write: u64,
-    /// Internal topics that the controller was asked to create, and until when its answer is awaited.
+    /// Internal topics that the controller was asked to create, and until when its response is awaited.
     creating: Map<CoordinatorType, SimTime>,
 }
 

@@ -1,7 +1,7 @@
 //! The purgatory: acks=all Produces that wait for the high watermark, and Fetches that wait for records.
 //!
 //! Such a waiting request is called *parked*. Nothing is pushed to it. When a partition changes, the requests that
-//! watch it are checked in arrival order and answered from the current state. Otherwise they time out.
+//! watch it are checked in arrival order and completed from the current state. Otherwise they time out.
 //!
 //! Source: DelayedOperationPurgatory, DelayedProduce, DelayedFetch.
 
@@ -49,9 +49,9 @@ pub struct ParkedProduce {
 pub struct ParkedProducePartition {
     /// What the high watermark has to reach.
     pub required_offset: Offset,
-    /// The partition still waits. Meanwhile `answer` holds the response for a time-out.
+    /// The partition still waits. Meanwhile `response` holds the response for a time-out.
     pub pending: bool,
-    pub answer: ProducedPartition,
+    pub response: ProducedPartition,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -73,7 +73,7 @@ pub trait Parked {
 
 impl Parked for ParkedProduce {
     fn watched(&self) -> impl Iterator<Item = TopicPartition> {
-        self.partitions.iter().map(|partition| partition.answer.partition)
+        self.partitions.iter().map(|partition| partition.response.partition)
     }
     fn requester_mut(&mut self) -> &mut Requester {
         &mut self.requester
@@ -171,15 +171,15 @@ impl<T: Parked> Purgatory<T> {
 }
 
 impl Reply {
-    /// Builds the response from the partitions' results. Markers of the same producer are answered together.
+    /// Builds the response from the partitions' results. Markers of the same producer share one entry.
     pub(super) fn response(self, partitions: Vec<ProducedPartition>) -> Response {
         let producer_ids = match self {
             Reply::Produce => return Response::Produce(ProduceResponse { partitions }),
             Reply::WriteTxnMarkers(producer_ids) => producer_ids,
         };
         let mut markers: Vec<WrittenTxnMarker> = Vec::new();
-        for (producer_id, answer) in producer_ids.into_iter().zip(partitions) {
-            let result = (answer.partition, answer.error);
+        for (producer_id, response) in producer_ids.into_iter().zip(partitions) {
+            let result = (response.partition, response.error);
             match markers.iter_mut().find(|marker| marker.producer_id == producer_id) {
                 Some(marker) => marker.partitions.push(result),
                 None => markers.push(WrittenTxnMarker { producer_id, partitions: vec![result] }),
@@ -263,12 +263,12 @@ impl Broker {
         };
         let mut done = true;
         for waiting in produce.partitions.iter_mut().filter(|waiting| waiting.pending) {
-            match self.replication_result(waiting.answer.partition, waiting.required_offset) {
+            match self.replication_result(waiting.response.partition, waiting.required_offset) {
                 Some(error) => {
                     waiting.pending = false;
-                    waiting.answer.error = error;
-                    waiting.answer.current_leader =
-                        self.current_leader(context.config, waiting.answer.partition, error);
+                    waiting.response.error = error;
+                    waiting.response.current_leader =
+                        self.current_leader(context.config, waiting.response.partition, error);
                 }
                 None => done = false,
             }
@@ -300,11 +300,11 @@ impl Broker {
     fn complete_produce(&mut self, context: &mut Context<'_>, key: u64) {
         let Some(produce) = self.produces.take(key) else { return };
         context.out.cancel_timer(Timer::DelayedProduce(CorrelationKey(key)));
-        let partitions = produce.partitions.into_iter().map(|waiting| waiting.answer).collect();
-        produce.requester.answer(context, produce.reply.response(partitions));
+        let partitions = produce.partitions.into_iter().map(|waiting| waiting.response).collect();
+        produce.requester.respond(context, produce.reply.response(partitions));
     }
 
-    /// On time-out, pending partitions are answered with REQUEST_TIMED_OUT.
+    /// On time-out, pending partitions get REQUEST_TIMED_OUT.
     /// Source: DelayedProduce.onExpiration.
     pub(super) fn expire_produce(&mut self, context: &mut Context<'_>, key: u64) {
         if let Some(produce) = self.produces.get(key) {
@@ -349,7 +349,7 @@ impl Broker {
         }
     }
 
-    /// Whether a parked fetch has a reason to be answered before its time. Source: DelayedFetch.tryComplete.
+    /// Whether a parked fetch has a reason to get its response before its time. Source: DelayedFetch.tryComplete.
     fn is_satisfied(&self, context: &Context<'_>, request: &FetchRequest) -> bool {
         let mut bytes = 0;
         for requested in &request.partitions {
@@ -377,10 +377,10 @@ impl Broker {
         if partition.has_diverged(log, requested, rules) {
             return None;
         }
-        // A fetch beyond the end is answered at once, unless it counts from the start of the batch at the end.
+        // A fetch beyond the end gets its response at once, unless it counts from the start of the batch at the end.
         // Source: observed on 4.3.1 and 3.9.1; LogOffsetMetadata.
         if requested.fetch_offset > end
-            && rules.version.answers_fetch_beyond_end()
+            && rules.version.responds_to_fetch_beyond_end()
             && !(rules.version.counts_fetch_from_batch_start()
                 && log.batch_at(requested.fetch_offset).is_some_and(|batch| batch.base_offset <= end))
         {
@@ -403,16 +403,16 @@ impl Broker {
         Some(log.readable_bytes(requested.fetch_offset, end, enough))
     }
 
-    /// Reads once more, without effect on the partitions, and answers. Source: DelayedFetch.onComplete.
+    /// Reads once more, without effect on the partitions, and responds. Source: DelayedFetch.onComplete.
     fn complete_fetch(&mut self, context: &mut Context<'_>, key: u64) {
         let Some(fetch) = self.fetches.take(key) else { return };
         let response = self.read_again(context, fetch.request, &fetch.unknown);
-        fetch.requester.answer(context, Response::Fetch(response));
+        fetch.requester.respond(context, Response::Fetch(response));
     }
 }
 
 impl Requester {
-    pub(super) fn answer(self, context: &mut Context<'_>, response: Response) {
+    pub(super) fn respond(self, context: &mut Context<'_>, response: Response) {
         if !self.lost {
             context.out.reply(self.connection, self.correlation, response);
         }

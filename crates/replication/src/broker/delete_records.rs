@@ -34,14 +34,14 @@ pub struct ParkedDelete {
 pub struct ParkedDeletePartition {
     /// What the low watermark has to reach.
     pub required_offset: Offset,
-    /// The partition still waits. Meanwhile `answer` holds the response for a time-out.
+    /// The partition still waits. Meanwhile `response` holds the response for a time-out.
     pub pending: bool,
-    pub answer: DeletedRecords,
+    pub response: DeletedRecords,
 }
 
 impl Parked for ParkedDelete {
     fn watched(&self) -> impl Iterator<Item = TopicPartition> {
-        self.partitions.iter().map(|partition| partition.answer.partition)
+        self.partitions.iter().map(|partition| partition.response.partition)
     }
     fn requester_mut(&mut self) -> &mut Requester {
         &mut self.requester
@@ -68,7 +68,7 @@ impl Broker {
             partitions.push(ParkedDeletePartition {
                 required_offset,
                 pending: error == ErrorCode::RequestTimedOut,
-                answer: DeletedRecords { partition: *id, error, low_watermark },
+                response: DeletedRecords { partition: *id, error, low_watermark },
             });
         }
         let until = context.at + Micros((request.timeout.0.max(0) as u64) * 1_000);
@@ -154,10 +154,10 @@ impl Broker {
         }
     }
 
-    /// One partition of a parked request, with its final answer if that is known now. One that still waits keeps the
+    /// One partition of a parked request, with its final response if that is known now. One that still waits keeps the
     /// low watermark it was parked with. Source: DelayedDeleteRecords.tryComplete.
     fn try_complete_delete(&self, context: &Context<'_>, waiting: ParkedDeletePartition) -> ParkedDeletePartition {
-        let partition = waiting.answer.partition;
+        let partition = waiting.response.partition;
         let (error, low_watermark) = match self.low_watermark(context, partition) {
             _ if !waiting.pending => return waiting,
             Some(low) if low < waiting.required_offset => return waiting,
@@ -165,16 +165,20 @@ impl Broker {
             None if self.partitions.contains_key(&partition) => (ErrorCode::NotLeaderOrFollower, Offset::UNKNOWN),
             None => (ErrorCode::UnknownTopicOrPartition, Offset::UNKNOWN),
         };
-        ParkedDeletePartition { pending: false, answer: DeletedRecords { partition, error, low_watermark }, ..waiting }
+        ParkedDeletePartition {
+            pending: false,
+            response: DeletedRecords { partition, error, low_watermark },
+            ..waiting
+        }
     }
 
-    /// Answers a parked request. On time-out, pending partitions are answered with REQUEST_TIMED_OUT.
+    /// Responds to a parked request. On time-out, pending partitions get REQUEST_TIMED_OUT.
     /// Source: DelayedDeleteRecords.onComplete.
     pub(super) fn complete_delete(&mut self, context: &mut Context<'_>, key: u64) {
         let Some(delete) = self.deletes.take(key) else { return };
         context.out.cancel_timer(Timer::DelayedDeleteRecords(CorrelationKey(key)));
-        let partitions = delete.partitions.into_iter().map(|waiting| waiting.answer).collect();
-        delete.requester.answer(context, Response::DeleteRecords(DeleteRecordsResponse { partitions }));
+        let partitions = delete.partitions.into_iter().map(|waiting| waiting.response).collect();
+        delete.requester.respond(context, Response::DeleteRecords(DeleteRecordsResponse { partitions }));
     }
 
     /// Deletes the committed records below an offset. Source: UnifiedLog.deleteOldSegments.

@@ -183,7 +183,7 @@ impl Broker {
             return self.halt(context);
         }
         self.interrupt_moves(context.disk);
-        // Requests that wait on these replicas are not answered before they time out.
+        // Requests that wait on these replicas get no response before they time out.
         for id in replicas {
             self.wake(id);
             self.remove_fetcher(id);
@@ -193,7 +193,7 @@ impl Broker {
         }
     }
 
-    /// The controller has answered a heartbeat without an error.
+    /// The controller has responded to a heartbeat without an error.
     pub(super) fn acknowledge_directory_failures(&mut self, context: &mut Context<'_>) {
         let dirs = &mut self.dirs;
         if dirs.acknowledged < dirs.reported && dirs.reported as usize == dirs.offline.len() {

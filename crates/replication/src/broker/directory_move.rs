@@ -4,7 +4,7 @@
 //! has caught up, and swaps the two when the controller has recorded it. Leader and ISR do not change. The new log knows
 //! only the producers and leader epochs of the records that it has copied.
 //!
-//! Simplified: the swap waits for the metadata instead of the controller's answer. A move that a restart interrupts
+//! Simplified: the swap waits for the metadata instead of the controller's response. A move that a restart interrupts
 //! goes on, where Kafka promotes a future log that the controller has recorded even if it is shorter. If the log was
 //! compacted meanwhile, the move begins again, where Kafka keeps the records that it had copied.
 //!

@@ -60,7 +60,7 @@ impl Broker {
             partitions.push(self.fetched(context, requested, read));
         }
         if respond_now || bytes >= i64::from(request.effective_min_bytes()) {
-            let response = Response::Fetch(self.answer_fetch(context, request, partitions, &unknown));
+            let response = Response::Fetch(self.respond_to_fetch(context, request, partitions, &unknown));
             return context.out.reply(connection, correlation, response);
         }
         let parked = ParkedFetch {
@@ -85,7 +85,7 @@ impl Broker {
     }
 
     /// Builds the response, including the errors of the `unknown` partitions, and counts it against the leader quota.
-    fn answer_fetch(
+    fn respond_to_fetch(
         &mut self,
         context: &Context<'_>,
         mut request: FetchRequest,
@@ -212,7 +212,7 @@ impl Broker {
             self.fetched(context, requested, read)
         };
         let partitions = request.partitions.iter().map(read).collect();
-        self.answer_fetch(context, request, partitions, unknown)
+        self.respond_to_fetch(context, request, partitions, unknown)
     }
 
     /// Turns the result of a read into that partition's entry in the response.

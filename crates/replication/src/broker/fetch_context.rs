@@ -83,11 +83,11 @@ impl Broker {
         &mut self,
         context: &Context<'_>,
         request: &FetchRequest,
-        answer: &[FetchedPartition],
+        response: &[FetchedPartition],
     ) -> Option<SessionId> {
         let mut session = FetchSession::new(matches!(request.reader, Reader::Replica { .. }), context.at);
         session.update(&request.partitions, &[]);
-        for fetched in answer {
+        for fetched in response {
             session.update_response_data(fetched);
         }
         let slot = self.fetch_sessions.find_slot(&session, context.config.broker().fetch_session_cache_slots)?;

@@ -24,7 +24,7 @@ use crate::message::fetch_session::{FetchRequestData, FetchSessionHandler};
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Fetcher {
     pub partitions: Map<TopicPartition, FetchState>,
-    /// The request in flight. Nothing else is sent until it is answered.
+    /// The request in flight. Nothing else is sent until it gets its response.
     pub in_flight: Option<InFlightRequest>,
     pub session: FetchSessionHandler,
     /// Partitions whose offset the leader does not have; it will be asked where its log begins and ends.
@@ -38,7 +38,7 @@ pub struct Fetcher {
     last_order: u64,
     /// Set while the thread sleeps because no partition was ready. Only a new partition wakes it earlier.
     pub sleeps_until: Option<SimTime>,
-    /// Whether the timer for an overdue answer is running.
+    /// Whether the timer for an overdue response is running.
     pub(super) timeout_timer: bool,
 }
 

@@ -294,7 +294,7 @@ impl Broker {
         self.run_fetcher(context, source);
     }
 
-    /// Truncates after a response with a diverging epoch, which is `leader`. The rest of that partition's answer is
+    /// Truncates after a response with a diverging epoch, which is `leader`. The rest of that partition's response is
     /// ignored.
     /// Source: AbstractFetcherThread.truncateOnFetchResponse.
     fn truncate_on_fetch_response(
@@ -401,26 +401,26 @@ impl Broker {
             return;
         };
         let is_current = fetcher.state(id).is_some_and(|state| state.current_leader_epoch == leader_epoch);
-        let answer = response.partitions.first();
+        let result = response.partitions.first();
         let local_end = context.disk.log(id).map(Log::log_end_offset);
-        // The answer is ignored if the leader epoch has changed since the request.
-        if let (true, Some(answer), Some(local_end)) = (is_current, answer, local_end) {
-            match (answer.error, in_flight.kind) {
-                (ErrorCode::None, RequestKind::LeaderEnd { .. }) if answer.offset < local_end => {
+        // The response is ignored if the leader epoch has changed since the request.
+        if let (true, Some(result), Some(local_end)) = (is_current, result, local_end) {
+            match (result.error, in_flight.kind) {
+                (ErrorCode::None, RequestKind::LeaderEnd { .. }) if result.offset < local_end => {
                     let rules = &context.config.rules;
                     let expired_until = context.producers_expired_until();
                     self.truncate(context, id, |partition, log| {
-                        partition.truncate_to(log, answer.offset, expired_until, rules)
+                        partition.truncate_to(log, result.offset, expired_until, rules)
                     });
                     let lag = 0;
                     self.resume_in_range(context, source, id, lag);
                 }
                 (ErrorCode::None, RequestKind::LeaderEnd { .. }) => {
-                    let kind = RequestKind::LeaderStart { partition: id, leader_epoch, leader_end: answer.offset };
+                    let kind = RequestKind::LeaderStart { partition: id, leader_epoch, leader_end: result.offset };
                     return self.request_leader_offset(context, source, kind, OffsetSpec::Earliest);
                 }
                 (ErrorCode::None, RequestKind::LeaderStart { leader_end, .. }) => {
-                    if answer.offset > local_end {
+                    if result.offset > local_end {
                         if self
                             .partitions
                             .get(&id)
@@ -429,14 +429,14 @@ impl Broker {
                             context.out.explain(Why::FollowerRestarted {
                                 partition: id,
                                 from: local_end,
-                                to: answer.offset,
+                                to: result.offset,
                             });
                         }
                         self.truncate(context, id, |partition, log| {
-                            partition.truncate_fully_and_start_at(log, answer.offset);
+                            partition.truncate_fully_and_start_at(log, result.offset);
                         });
                     }
-                    let lag = leader_end.0 - answer.offset.max(local_end).0;
+                    let lag = leader_end.0 - result.offset.max(local_end).0;
                     self.resume_in_range(context, source, id, lag);
                 }
                 (ErrorCode::FencedLeaderEpoch, _) => {

@@ -1,5 +1,5 @@
 //! The group coordinator. This file connects groups to their partition of `__consumer_offsets`: it loads them, appends
-//! what an operation wrote, and answers when the high watermark has passed it.
+//! what an operation wrote, and responds when the high watermark has passed it.
 //!
 //! The append does not check min ISR. Below min ISR the records are written, the high watermark stands still, and each
 //! request fails after `offsets.commit.timeout.ms`. Those records take effect all the same once the ISR has grown.
@@ -95,7 +95,7 @@ impl Broker {
             _ => return,
         };
         match self.coordinator_for(context, CoordinatorType::Group, name) {
-            Err(error) => from.answer(context, error_response(request.api(), error)),
+            Err(error) => from.respond(context, error_response(request.api(), error)),
             Ok(id) => self.operate_on_group(context, id, name, producer, &|group, context| {
                 if let Err(error) = group.handle(context, from, request) {
                     context.reply(from, error_response(request.api(), error));
@@ -243,10 +243,10 @@ impl Broker {
         };
         match waiting.deferred {
             Deferred::Reply(to, response) if error.is_error() => {
-                to.answer(context, error_response(response.api(), error))
+                to.respond(context, error_response(response.api(), error))
             }
             Deferred::Reply(to, response) => {
-                to.answer(context, response);
+                to.respond(context, response);
                 if let Some(commit) = waiting.commit {
                     context.out.explain(Why::Group(waiting.group, Box::new(GroupEvent::CommitAcknowledged(commit))));
                 }

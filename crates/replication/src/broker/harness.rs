@@ -147,7 +147,7 @@ pub struct BrokerHarness {
     next_correlation: u64,
 }
 
-pub struct HeartbeatAnswer {
+pub struct HeartbeatReply {
     pub is_caught_up: bool,
     pub is_fenced: bool,
     pub should_shut_down: bool,
@@ -165,7 +165,7 @@ pub struct Produce {
     pub acks: Acks,
 }
 
-pub struct IsrAnswer {
+pub struct IsrResponse {
     pub error: ErrorCode,
     pub partition_epoch: i32,
 }
@@ -219,9 +219,9 @@ impl BrokerHarness {
             })
         }));
         harness.metadata(records);
-        // The controller first answers "caught up but fenced", then "unfenced".
-        harness.heartbeat(HeartbeatAnswer { is_caught_up: true, is_fenced: true, should_shut_down: false });
-        harness.heartbeat(HeartbeatAnswer { is_caught_up: true, is_fenced: false, should_shut_down: false });
+        // The controller first responds "caught up but fenced", then "unfenced".
+        harness.heartbeat(HeartbeatReply { is_caught_up: true, is_fenced: true, should_shut_down: false });
+        harness.heartbeat(HeartbeatReply { is_caught_up: true, is_fenced: false, should_shut_down: false });
         harness.disk = disk;
         harness
     }
@@ -312,8 +312,8 @@ impl BrokerHarness {
         (NodeId::Controller(ControllerId(100)), purpose)
     }
 
-    /// Answers the last request over one of the broker's own connections.
-    pub fn answer(&mut self, (to, purpose): (NodeId, Purpose), response: Response) {
+    /// Responds to the last request over one of the broker's own connections.
+    pub fn respond(&mut self, (to, purpose): (NodeId, Purpose), response: Response) {
         let (correlation, _) = self.last_requests[&(to, purpose)].clone();
         let connection = Connection { from: NodeId::Broker(BrokerId(LOCAL)), to, purpose };
         let envelope = Envelope { connection, correlation, body: Body::Response(response) };
@@ -325,18 +325,18 @@ impl BrokerHarness {
             error: ErrorCode::None,
             broker_epoch: BrokerEpoch(epoch),
         });
-        self.answer(BrokerHarness::controller(Purpose::Heartbeat), response);
+        self.respond(BrokerHarness::controller(Purpose::Heartbeat), response);
     }
 
-    /// Answers the broker's last heartbeat.
-    pub fn heartbeat(&mut self, HeartbeatAnswer { is_caught_up, is_fenced, should_shut_down }: HeartbeatAnswer) {
+    /// Responds to the broker's last heartbeat.
+    pub fn heartbeat(&mut self, HeartbeatReply { is_caught_up, is_fenced, should_shut_down }: HeartbeatReply) {
         let response = Response::BrokerHeartbeat(BrokerHeartbeatResponse {
             error: ErrorCode::None,
             is_caught_up,
             is_fenced,
             should_shut_down,
         });
-        self.answer(BrokerHarness::controller(Purpose::Heartbeat), response);
+        self.respond(BrokerHarness::controller(Purpose::Heartbeat), response);
     }
 
     pub fn metadata(&mut self, records: Vec<MetadataRecord>) {
@@ -348,7 +348,7 @@ impl BrokerHarness {
             high_watermark: base_offset + records.len() as i64,
             records,
         });
-        self.answer(BrokerHarness::controller(Purpose::Metadata), response);
+        self.respond(BrokerHarness::controller(Purpose::Metadata), response);
     }
 
     /// Publishes the metadata of partition 0.
@@ -380,11 +380,11 @@ impl BrokerHarness {
 
     pub fn alter_partition_failed(&mut self, error: ErrorCode) {
         let response = Response::AlterPartition(AlterPartitionResponse { error, partitions: Vec::new() });
-        self.answer(BrokerHarness::controller(Purpose::AlterPartition), response);
+        self.respond(BrokerHarness::controller(Purpose::AlterPartition), response);
     }
 
-    /// Answers the proposal for partition 0 with an error, or with what was proposed and this partition epoch.
-    pub fn alter_partition(&mut self, IsrAnswer { error, partition_epoch }: IsrAnswer) {
+    /// Responds to the proposal for partition 0 with an error, or with what was proposed and this partition epoch.
+    pub fn alter_partition(&mut self, IsrResponse { error, partition_epoch }: IsrResponse) {
         let key = BrokerHarness::controller(Purpose::AlterPartition);
         let Request::AlterPartition(request) = &self.last_requests[&key].1 else { panic!("no AlterPartition") };
         let proposal = &request.partitions[0];
@@ -400,7 +400,7 @@ impl BrokerHarness {
                 leader_recovery_state: LeaderRecoveryState::Recovered,
             }],
         });
-        self.answer(key, response);
+        self.respond(key, response);
     }
 
     // As a client or another broker.
@@ -409,7 +409,7 @@ impl BrokerHarness {
         Connection { from, to: NodeId::Broker(BrokerId(LOCAL)), purpose }
     }
 
-    /// Sends a request over a client's connection, and returns its number and the answer, if there is one at once.
+    /// Sends a request over a client's connection, and returns its number and the response, if there is one at once.
     pub fn request(&mut self, request: Request) -> (u64, Option<Response>) {
         self.next_correlation += 1;
         let number = self.next_correlation;
@@ -419,11 +419,11 @@ impl BrokerHarness {
             body: Body::Request(request),
         };
         self.input(Input::Message(&envelope));
-        (number, self.answer_to(number))
+        (number, self.response_to(number))
     }
 
-    /// The answer to a request that was parked, once it has come.
-    pub fn answer_to(&mut self, number: u64) -> Option<Response> {
+    /// The response to a request that was parked, once it has come.
+    pub fn response_to(&mut self, number: u64) -> Option<Response> {
         let place = self.responses.iter().position(|(correlation, _)| correlation.0 == number)?;
         Some(self.responses.remove(place).1)
     }
@@ -439,26 +439,26 @@ impl BrokerHarness {
         batch: RecordBatch,
         acks: Acks,
     ) -> (u64, Option<ProducedPartition>) {
-        let (number, answer) = self.request(Request::Produce(ProduceRequest {
+        let (number, response) = self.request(Request::Produce(ProduceRequest {
             topic_names: Vec::new(),
             transactional_id: None,
             acks,
             timeout: Millis(30_000),
             batches: vec![(id(partition), batch)],
         }));
-        (number, answer.map(produced))
+        (number, response.map(produced))
     }
 
     /// The response to the parked Produce with this request number, once it has come.
     pub fn produced(&mut self, number: u64) -> Option<ProducedPartition> {
-        self.answer_to(number).map(produced)
+        self.response_to(number).map(produced)
     }
 
-    /// Sends a batch with acks=1, and returns the error code and the base offset of the answer.
+    /// Sends a batch with acks=1, and returns the error code and the base offset of the response.
     pub fn append_batch(&mut self, batch: RecordBatch) -> (ErrorCode, i64) {
-        let (_, answer) = self.produce_batch(0, batch, Acks::Leader);
-        let answer = answer.expect("an answer at once");
-        (answer.error, answer.base_offset.0)
+        let (_, response) = self.produce_batch(0, batch, Acks::Leader);
+        let response = response.expect("a response at once");
+        (response.error, response.base_offset.0)
     }
 
     /// Writes a marker as a transaction coordinator does. Returns the request number, for which `ended` gives the
@@ -471,14 +471,14 @@ impl BrokerHarness {
             partitions: vec![id(0)],
         };
         let request = WriteTxnMarkersRequest { markers: vec![marker] };
-        let (number, answer) = self.request(Request::WriteTxnMarkers(request));
-        self.responses.extend(answer.map(|answer| (CorrelationId(number), answer)));
+        let (number, response) = self.request(Request::WriteTxnMarkers(request));
+        self.responses.extend(response.map(|response| (CorrelationId(number), response)));
         number
     }
 
     /// The error code for a marker, once its response has come.
     pub fn ended(&mut self, number: u64) -> Option<ErrorCode> {
-        match self.answer_to(number)? {
+        match self.response_to(number)? {
             Response::WriteTxnMarkers(response) => Some(response.markers[0].partitions[0].1),
             other => panic!("{other:?}"),
         }
@@ -486,13 +486,13 @@ impl BrokerHarness {
 
     /// Appends one batch of this many records to partition 0, with acks=1.
     pub fn append(&mut self, records: u32) {
-        let (_, answer) = self.produce(Produce { partition: 0, records, acks: Acks::Leader });
-        assert_eq!(answer.map(|a| a.error), Some(ErrorCode::None));
+        let (_, response) = self.produce(Produce { partition: 0, records, acks: Acks::Leader });
+        assert_eq!(response.map(|a| a.error), Some(ErrorCode::None));
     }
 
     pub fn fetch_all(&mut self, fetch: Fetch) -> (u64, Option<Vec<FetchedPartition>>) {
-        let (number, answer) = self.send_fetch(fetch);
-        (number, answer.map(fetched))
+        let (number, response) = self.send_fetch(fetch);
+        (number, response.map(fetched))
     }
 
     pub fn send_fetch(&mut self, fetch: Fetch) -> (u64, Option<Response>) {
@@ -515,25 +515,25 @@ impl BrokerHarness {
         }))
     }
 
-    /// Sends a Fetch that must be answered at once, and returns its first partition.
+    /// Sends a Fetch that must get its response at once, and returns its first partition.
     pub fn fetch(&mut self, fetch: Fetch) -> FetchedPartition {
-        self.fetch_all(fetch).1.expect("an answer at once").remove(0)
+        self.fetch_all(fetch).1.expect("a response at once").remove(0)
     }
 
     /// Sends a Fetch that must be parked, and returns its request number for `fetched`.
     pub fn park(&mut self, fetch: Fetch) -> u64 {
-        let (number, answer) = self.fetch_all(fetch);
-        assert_eq!(answer, None, "the fetch is parked");
+        let (number, response) = self.fetch_all(fetch);
+        assert_eq!(response, None, "the fetch is parked");
         number
     }
 
     /// The first partition of the response to a parked Fetch, once it has come.
     pub fn fetched(&mut self, number: u64) -> Option<FetchedPartition> {
-        self.answer_to(number).map(|response| fetched(response).remove(0))
+        self.response_to(number).map(|response| fetched(response).remove(0))
     }
 
     pub fn list_offset(&mut self, reader: Reader, spec: OffsetSpec, epoch: Option<i32>) -> (ErrorCode, i64) {
-        let (_, answer) = self.request(Request::ListOffsets(ListOffsetsRequest {
+        let (_, result) = self.request(Request::ListOffsets(ListOffsetsRequest {
             reader,
             partitions: vec![ListOffsetsPartition {
                 partition: id(0),
@@ -541,7 +541,7 @@ impl BrokerHarness {
                 spec,
             }],
         }));
-        let Some(Response::ListOffsets(response)) = answer else { panic!("no answer") };
+        let Some(Response::ListOffsets(response)) = result else { panic!("no response") };
         (response.partitions[0].error, response.partitions[0].offset.0)
     }
 
@@ -564,16 +564,16 @@ impl BrokerHarness {
         })
     }
 
-    pub fn answer_fetch(&mut self, source: i32, answer: FetchedPartition) {
-        self.answer_fetch_with(source, FetchResponse::sessionless(vec![answer]));
+    pub fn respond_to_fetch(&mut self, source: i32, response: FetchedPartition) {
+        self.respond_to_fetch_with(source, FetchResponse::sessionless(vec![response]));
     }
 
-    pub fn answer_fetch_with(&mut self, source: i32, response: FetchResponse) {
-        self.answer((NodeId::Broker(BrokerId(source)), Purpose::Fetch), Response::Fetch(response));
+    pub fn respond_to_fetch_with(&mut self, source: i32, response: FetchResponse) {
+        self.respond((NodeId::Broker(BrokerId(source)), Purpose::Fetch), Response::Fetch(response));
     }
 
-    /// Answers the last ListOffsets sent to this source.
-    pub fn answer_offset(&mut self, source: i32, error: ErrorCode, offset: i64) {
+    /// Responds to the last ListOffsets sent to this source.
+    pub fn respond_to_list_offsets(&mut self, source: i32, error: ErrorCode, offset: i64) {
         let response = Response::ListOffsets(ListOffsetsResponse {
             partitions: vec![ListedOffset {
                 partition: id(0),
@@ -584,7 +584,7 @@ impl BrokerHarness {
                 current_leader: None,
             }],
         });
-        self.answer((NodeId::Broker(BrokerId(source)), Purpose::Fetch), response);
+        self.respond((NodeId::Broker(BrokerId(source)), Purpose::Fetch), response);
     }
 
     // What the broker holds.
@@ -725,8 +725,8 @@ pub struct Fetched {
     pub batches: Vec<Arc<RecordBatch>>,
 }
 
-/// An answer to a follower's fetch.
-pub fn answer(Fetched { high_watermark, batches: records }: Fetched) -> FetchedPartition {
+/// A response to a follower's fetch.
+pub fn fetched_partition(Fetched { high_watermark, batches: records }: Fetched) -> FetchedPartition {
     FetchedPartition {
         partition: id(0),
         error: ErrorCode::None,

@@ -42,7 +42,7 @@ impl Broker {
         })
     }
 
-    /// Marks the partitions that have become idle. Called when an incremental request has been answered.
+    /// Marks the partitions that have become idle. Called when an incremental request has got its response.
     pub(super) fn mark_idle_partitions(&mut self, context: &Context<'_>, request: &FetchRequest) {
         match request.reader {
             Reader::Replica { broker, .. } => self.mark_idle_for_follower(context, request, broker),
@@ -108,7 +108,7 @@ impl Broker {
             && !partition.has_diverged(log, requested, &Rules::default());
         // `sent` is an ISR change that the leader has proposed and that is still pending.
         let is_in_sync = leader.isr_state.isr().contains(&follower) && leader.isr_state.sent().is_none();
-        // Check what was sent: an immediate answer carries the high watermark from before the fetch moved it.
+        // Check what was sent: an immediate response carries the high watermark from before the fetch moved it.
         let knows_offsets = session.partitions.get(&requested.partition)?.last_sent
             == Some((partition.high_watermark, log.log_start_offset()));
         Some(last_fetch_counted && next_fetch_counts && is_in_sync && knows_offsets)

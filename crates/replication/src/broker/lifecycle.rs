@@ -30,11 +30,11 @@ const FIRST_SHUTDOWN_HEARTBEAT: Millis = Millis(50);
 const CONTROLLED_SHUTDOWN_TIMEOUT: Millis = Millis(300_000);
 /// A broker that lost its connection to the controller tries again after this. Source: NodeToControllerRequestThread.
 pub const RECONNECT: Millis = Millis(100);
-/// `controller.socket.timeout.ms`: the longest wait for any answer of the controller.
+/// `controller.socket.timeout.ms`: the longest wait for any response of the controller.
 pub(super) const SOCKET_TIMEOUT: Millis = Millis(30_000);
 pub(super) const SOCKET_TIMEOUT_SETTING: &str = "controller.socket.timeout.ms";
 
-/// How long a broker waits for the answer to a heartbeat or a registration, and the setting that says so.
+/// How long a broker waits for the response to a heartbeat or a registration, and the setting that says so.
 pub(super) fn heartbeat_timeout(config: &NodeConfig) -> (Millis, &'static str) {
     config.rules.version.heartbeat_timeout(config.broker()).min((SOCKET_TIMEOUT, SOCKET_TIMEOUT_SETTING))
 }
@@ -61,7 +61,7 @@ pub struct Lifecycle {
     /// A shutdown has begun, so replicas that leave the ISR stop fetching.
     pub in_controlled_shutdown: bool,
     in_flight: Option<InFlight>,
-    /// The next request goes out as soon as the one in flight is answered.
+    /// The next request goes out as soon as the one in flight gets its response.
     send_next_immediately: bool,
     got_controlled_shutdown_response: bool,
     /// How many requests have failed since the last one that succeeded.

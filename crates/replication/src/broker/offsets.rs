@@ -1,4 +1,4 @@
-//! Handles ListOffsets and OffsetForLeaderEpoch. Both are always answered at once.
+//! Handles ListOffsets and OffsetForLeaderEpoch. Both always get their responses at once.
 //!
 //! Source: KafkaApis.handleListOffsetRequest, handleOffsetForLeaderEpochRequest.
 
@@ -55,8 +55,8 @@ impl Broker {
         context: &Context<'_>,
         request: &OffsetForLeaderEpochRequest,
     ) -> OffsetForLeaderEpochResponse {
-        let answer = |question| self.end_offset_for_epoch(context, question);
-        OffsetForLeaderEpochResponse { partitions: request.partitions.iter().map(answer).collect() }
+        let end_offset = |question| self.end_offset_for_epoch(context, question);
+        OffsetForLeaderEpochResponse { partitions: request.partitions.iter().map(end_offset).collect() }
     }
 
     fn end_offset_for_epoch(

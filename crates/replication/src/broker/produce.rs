@@ -1,5 +1,5 @@
-//! Handles Produce. Each partition is validated and appended separately; then the request is answered, or parked to
-//! wait for the high watermark. With acks=0 there is no response, and an error closes the connection.
+//! Handles Produce. Each partition is validated and appended separately; then the request gets its response, or is
+//! parked to wait for the high watermark. With acks=0 there is no response, and an error closes the connection.
 //!
 //! Source: KafkaApis.handleProduceRequest, ReplicaManager.handleProduceAppend, appendRecords.
 
@@ -46,7 +46,7 @@ impl Broker {
             }
             partitions.push(self.produced(context, partition, result));
         }
-        self.answer_produce(context, requester, request, partitions, !appends.is_empty());
+        self.respond_to_produce(context, requester, request, partitions, !appends.is_empty());
         self.complete_after_appends(context, appends);
     }
 
@@ -126,7 +126,7 @@ impl Broker {
         })
     }
 
-    /// Turns the result of an append into that partition's answer. A successful append is marked as pending
+    /// Turns the result of an append into that partition's response. A successful append is marked as pending
     /// replication.
     pub(super) fn produced(
         &self,
@@ -134,29 +134,29 @@ impl Broker {
         partition: TopicPartition,
         result: Result<AppendInfo, ErrorCode>,
     ) -> ParkedProducePartition {
-        let (required_offset, pending, answer) = match result {
+        let (required_offset, pending, response) = match result {
             Ok(appended) => {
-                let answer = ProducedPartition {
+                let response = ProducedPartition {
                     partition,
                     error: ErrorCode::None,
                     base_offset: appended.base_offset,
                     log_start_offset: appended.log_start_offset,
                     current_leader: None,
                 };
-                (appended.required_offset, true, answer)
+                (appended.required_offset, true, response)
             }
             Err(error) => {
-                let answer = ProducedPartition {
+                let response = ProducedPartition {
                     partition,
                     error,
                     base_offset: Offset::UNKNOWN,
                     log_start_offset: self.log_start_after_failure(context, partition, error),
                     current_leader: self.current_leader(context.config, partition, error),
                 };
-                (Offset::UNKNOWN, false, answer)
+                (Offset::UNKNOWN, false, response)
             }
         };
-        ParkedProducePartition { required_offset, pending, answer }
+        ParkedProducePartition { required_offset, pending, response }
     }
 
     /// The log start offset is returned if the log itself rejected the batch, so that a producer can see whether its
@@ -178,7 +178,7 @@ impl Broker {
         }
     }
 
-    fn answer_produce(
+    fn respond_to_produce(
         &mut self,
         context: &mut Context<'_>,
         requester: Requester,
@@ -188,14 +188,14 @@ impl Broker {
     ) {
         match request.acks {
             Acks::None => {
-                if partitions.iter().any(|partition| partition.answer.error.is_error()) {
+                if partitions.iter().any(|partition| partition.response.error.is_error()) {
                     context.out.disconnect(requester.connection);
                 }
             }
             Acks::All if any_appended => {
                 for waiting in partitions.iter_mut().filter(|waiting| waiting.pending) {
-                    // The answer for a time-out. It is overwritten if the wait ends earlier.
-                    waiting.answer.error = ErrorCode::RequestTimedOut;
+                    // The response for a time-out. It is overwritten if the wait ends earlier.
+                    waiting.response.error = ErrorCode::RequestTimedOut;
                 }
                 let until = context.at + request.timeout;
                 let since = context.at;
@@ -205,9 +205,9 @@ impl Broker {
                 );
             }
             Acks::All | Acks::Leader | Acks::Invalid(_) => {
-                let partitions = partitions.into_iter().map(|partition| partition.answer).collect();
+                let partitions = partitions.into_iter().map(|partition| partition.response).collect();
                 let response = Response::Produce(ProduceResponse { partitions });
-                requester.answer(context, response);
+                requester.respond(context, response);
             }
         }
     }

@@ -1,8 +1,8 @@
 //! InitProducerId: hands out producer ids from the block that the controller gave to this broker.
 //!
-//! Without a block the answer is `COORDINATOR_LOAD_IN_PROGRESS`, which a producer retries, and the controller is asked for one;
-//! so the first producer that asks a broker waits a little longer than the others. When 90 % of a block is used up the
-//! next one is asked for.
+//! Without a block the response is `COORDINATOR_LOAD_IN_PROGRESS`, which a producer retries, and the controller is
+//! asked for one; so the first producer that asks a broker waits a little longer than the others. When 90 % of a block
+//! is used up the next one is asked for.
 //!
 //! Differs: a request for a block whose connection is lost counts as failed, where Kafka sends it again by itself; the next
 //! producer that asks finds out.

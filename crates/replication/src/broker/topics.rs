@@ -1,4 +1,4 @@
-//! Answers Metadata requests from this broker's own copy of the cluster metadata (its image), which may be stale.
+//! Responds to Metadata requests from this broker's own copy of the cluster metadata (its image), which may be stale.
 //!
 //! A partition whose leader is fenced in the image is reported without a leader.
 //!

@@ -47,11 +47,11 @@ impl Broker {
                         );
                     }
                 }
-                // The partition's answer, which is `pending` while it waits for replication.
+                // The partition's response, which is `pending` while it waits for replication.
                 let mut waiting = self.produced(context, *partition, result);
                 // This error stands unless the marker is replicated in time.
                 if waiting.pending {
-                    waiting.answer.error = ErrorCode::RequestTimedOut;
+                    waiting.response.error = ErrorCode::RequestTimedOut;
                 }
                 producer_ids.push(marker.producer.id);
                 partitions.push(waiting);
@@ -60,8 +60,8 @@ impl Broker {
         let requester = Requester { connection, correlation, lost: false };
         let reply = Reply::WriteTxnMarkers(producer_ids);
         if appends.is_empty() {
-            let answers = partitions.into_iter().map(|waiting| waiting.answer).collect();
-            return context.out.reply(connection, correlation, reply.response(answers));
+            let responses = partitions.into_iter().map(|waiting| waiting.response).collect();
+            return context.out.reply(connection, correlation, reply.response(responses));
         }
         self.park_produce(
             context,

@@ -95,7 +95,7 @@ impl Broker {
             (Some(to), Purpose::TxnVerification) => self.verifications_lost(context, to),
             _ => {
                 let txn = self.txn_mut();
-                // Requests that came over this connection can no longer be answered.
+                // Requests that came over this connection can no longer get a response.
                 let writing =
                     txn.writes.values_mut().filter_map(|write| write.asked.as_mut().map(|(requester, _)| requester));
                 for requester in writing.chain(txn.unverified.values_mut().map(|held| &mut held.requester)) {

@@ -1,7 +1,7 @@
 //! Read-only queries for the page's *Why* panel, which explains the current state. They call the same functions that
 //! make the decisions.
 //!
-//! A parked request is one that the broker holds until it can be answered; `key` is its key among the parked requests.
+//! A parked request is one that the broker holds until it can respond; `key` is its key among the parked requests.
 
 use super::Broker;
 use super::lifecycle::{SOCKET_TIMEOUT_SETTING, heartbeat_timeout};
@@ -74,9 +74,9 @@ impl Broker {
         };
         let mut reasons = Vec::new();
         for waiting in produce.partitions.iter().filter(|waiting| waiting.pending) {
-            let Some(partition) = self.partitions.get(&waiting.answer.partition) else { continue };
+            let Some(partition) = self.partitions.get(&waiting.response.partition) else { continue };
             reasons.push(Why::ProduceWaits {
-                partition: waiting.answer.partition,
+                partition: waiting.response.partition,
                 acks: Acks::All,
                 required_offset: waiting.required_offset,
                 high_watermark: partition.high_watermark,

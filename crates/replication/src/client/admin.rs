@@ -2,9 +2,10 @@
 //! metadata.
 //!
 //! An admin call is InitProducerId, or a request that brokers forward to the controller, such as CreateTopics. After a
-//! lost connection, or no answer within `request.timeout.ms`, it is sent again until `default.api.timeout.ms` is over.
+//! lost connection, or no response within `request.timeout.ms`, it is sent again until `default.api.timeout.ms` is
+//! over.
 //!
-//! Any other request that a story addresses to one process is raw. It shows exactly what that process answers, so it
+//! Any other request that a story addresses to one process is raw. It shows exactly that process's response, so it
 //! is never repeated: in both cases it ends with `Answer::Disconnected`.
 //!
 //! Source: NetworkClient.handleTimedOutRequests, KafkaAdminClient.Call.fail.
@@ -45,7 +46,7 @@ impl Call {
     }
 }
 
-/// A request that has not been answered yet.
+/// A request that has no response yet.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct OpenRequest {
     pub to: NodeId,
@@ -78,7 +79,7 @@ impl Admin {
         Admin { id, bootstrap, next_correlation: 0, open: Map::new(), calls: Map::new() }
     }
 
-    /// Requests whose answer has not come, in the order sent.
+    /// Requests whose response has not come, in the order sent.
     pub fn open_requests(&self) -> impl Iterator<Item = &OpenRequest> {
         self.open.values()
     }

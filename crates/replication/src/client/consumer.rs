@@ -8,7 +8,7 @@
 //! With a `group.id`, its group gives it partitions and keeps its offsets (`group/`). Without one it saves positions in
 //! its own memory, and they end with the process.
 //!
-//! Simplified: `max.poll.records` is not modelled: an answer is handed over whole.
+//! Simplified: `max.poll.records` is not modelled: a response is handed over whole.
 //!
 //! Source: AbstractFetch, FetchCollector, OffsetFetcher, SubscriptionState; KIP-320, KIP-392.
 
@@ -106,10 +106,10 @@ impl Consumer {
         let (was_steady, mut got_fetch_response) = (std::mem::take(&mut self.is_steady), false);
         match input {
             Input::Message(envelope) => {
-                if let Some(answered) = self.client.receive(envelope, at, &settings, out) {
-                    self.handle_answer(&answered.kind, envelope, at, config, out);
+                if let Some(completed) = self.client.receive(envelope, at, &settings, out) {
+                    self.handle_response(&completed.kind, envelope, at, config, out);
                     if let (SentRequest::Fetch(sent), Body::Response(Response::Fetch(response)), Some(node)) =
-                        (answered.kind, &envelope.body, envelope.connection.to.broker())
+                        (completed.kind, &envelope.body, envelope.connection.to.broker())
                     {
                         if was_steady && self.stays_steady(response, at) {
                             return self.fetch_again(node, sent, response, at, config, out);
@@ -213,7 +213,7 @@ impl Consumer {
         }
     }
 
-    fn handle_answer(
+    fn handle_response(
         &mut self,
         sent: &SentRequest,
         envelope: &Envelope,
@@ -327,8 +327,8 @@ impl Consumer {
         })
     }
 
-    /// High watermark (last stable offset with read_committed) of the last Fetch answer, less the position; negative
-    /// after a truncation, none before the first answer. Source: SubscriptionState.partitionLag.
+    /// High watermark (last stable offset with read_committed) of the last Fetch response, less the position; negative
+    /// after a truncation, none before the first response. Source: SubscriptionState.partitionLag.
     pub fn records_lag(&self, name: &NamedPartition, isolation: Isolation) -> Option<i64> {
         let partition = self.assigned.get(name)?;
         let end = match isolation {
@@ -338,7 +338,7 @@ impl Consumer {
         Some(end?.0 - partition.position()?.offset.0)
     }
 
-    /// Position less log start offset of the last Fetch answer. Source: SubscriptionState.partitionLead.
+    /// Position less log start offset of the last Fetch response. Source: SubscriptionState.partitionLead.
     pub fn records_lead(&self, name: &NamedPartition) -> Option<i64> {
         let partition = self.assigned.get(name)?;
         Some(partition.position()?.offset.0 - partition.log_start_offset?.0)

@@ -1,4 +1,4 @@
-//! A test harness for clients. A scripted cluster answers ApiVersions and Metadata, the test answers everything else,
+//! A test harness for clients. A scripted cluster responds to ApiVersions and Metadata, the test to everything else,
 //! and timers take their longest delay.
 
 use crate::base::config::{ConsumerConfig, NodeConfig, ProcessConfig, ProducerConfig};
@@ -44,11 +44,11 @@ pub struct ClientHarness<C> {
     pub client: C,
     pub config: NodeConfig,
     pub at: SimTime,
-    /// What brokers answer to Metadata; `None` leaves such requests open.
+    /// The brokers' response to Metadata; `None` leaves such requests open.
     pub cluster: Option<MetadataResponse>,
     /// Brokers that accept connections.
     pub reachable: Vec<i32>,
-    /// Requests that wait for the test's answer, oldest first.
+    /// Requests that wait for the test's response, oldest first.
     pub requests: Vec<Envelope>,
     pub metadata_requests: u32,
     /// The `transaction.version` that brokers report in ApiVersions.
@@ -134,7 +134,7 @@ impl<C: Client> ClientHarness<C> {
         self.apply_effects(out);
     }
 
-    /// Carries out what the client asked for. Requests are delivered last, since an answer calls the client again.
+    /// Carries out what the client asked for. Requests are delivered last, since a response calls the client again.
     fn apply_effects(&mut self, out: Outbox) {
         let mut sent = Vec::new();
         for effect in out.into_effects() {
@@ -162,7 +162,7 @@ impl<C: Client> ClientHarness<C> {
         let broker = envelope.connection.to.broker().unwrap();
         match &envelope.body {
             Body::Request(Request::ApiVersions(_)) if self.reachable.contains(&broker.0) => {
-                self.answer(
+                self.respond(
                     &envelope,
                     Response::ApiVersions(ApiVersionsResponse { transaction_version: self.transaction_version }),
                 );
@@ -171,7 +171,7 @@ impl<C: Client> ClientHarness<C> {
             Body::Request(Request::Metadata(_)) => {
                 self.metadata_requests += 1;
                 match self.cluster.clone() {
-                    Some(cluster) => self.answer(&envelope, Response::Metadata(cluster)),
+                    Some(cluster) => self.respond(&envelope, Response::Metadata(cluster)),
                     None => self.requests.push(envelope),
                 }
             }
@@ -179,7 +179,7 @@ impl<C: Client> ClientHarness<C> {
         }
     }
 
-    pub fn answer(&mut self, request: &Envelope, response: Response) {
+    pub fn respond(&mut self, request: &Envelope, response: Response) {
         let envelope = Envelope { body: Body::Response(response), ..request.clone() };
         self.input(Input::Message(&envelope));
     }
@@ -201,7 +201,7 @@ impl<C: Client> ClientHarness<C> {
         self.at = end;
     }
 
-    /// The oldest request that waits for an answer.
+    /// The oldest request that waits for a response.
     pub fn next_request(&mut self) -> Option<Envelope> {
         (!self.requests.is_empty()).then(|| self.requests.remove(0))
     }

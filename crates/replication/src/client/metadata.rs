@@ -6,7 +6,7 @@
 //! `retry.backoff.ms` apart, and that back-off grows while responses fail or contain nothing new.
 //!
 //! Differs: a bootstrap broker is known by its own id from the start (Kafka numbers them -1, -2, … until the first
-//! answer and opens separate connections to them). A leader hint names a broker without its address, so it is always
+//! response and opens separate connections to them). A leader hint names a broker without its address, so it is always
 //! reachable.
 //!
 //! Source: Metadata, MetadataSnapshot, ProducerMetadata; KIP-320, KIP-951, KIP-1102.
@@ -56,7 +56,7 @@ impl LeaderAndEpoch {
 /// A topic that the client wants to know about.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct TrackedTopic {
-    /// No answer has mentioned it yet.
+    /// No response has mentioned it yet.
     is_new: bool,
     last_used: SimTime,
 }
@@ -84,15 +84,15 @@ pub struct UpdateInFlight {
 pub struct Metadata {
     bootstrap: Vec<BrokerId>,
     snapshot: Arc<Snapshot>,
-    /// The newest leader epoch seen of each partition, from any source; survives answers without the partition.
+    /// The newest leader epoch seen of each partition, from any source; survives responses without the partition.
     last_seen_leader_epoch: Arc<Map<TopicPartition, LeaderEpoch>>,
-    /// Topic-level errors of the last answer that mentioned the topic.
+    /// Topic-level errors of the last response that mentioned the topic.
     errors: Map<Arc<str>, ErrorCode>,
     /// The topics of interest: those that metadata requests ask about.
     interest: Map<Arc<str>, TrackedTopic>,
-    /// A producer asks for new topics alone and merges the answer; a consumer always asks for everything.
+    /// A producer asks for new topics alone and merges the response; a consumer always asks for everything.
     asks_for_new_topics_alone: bool,
-    /// When the last answer or failure came; `None` when a request may be sent at once.
+    /// When the last response or failure came; `None` when a request may be sent at once.
     last_refresh: Option<SimTime>,
     /// Failures in a row.
     attempts: u32,
@@ -101,7 +101,7 @@ pub struct Metadata {
     need_full_update: bool,
     /// Metadata is wanted for the new topics.
     need_partial_update: bool,
-    /// Rises with every accepted answer and every rebootstrap.
+    /// Rises with every accepted response and every rebootstrap.
     update_version: u32,
     /// Rises whenever an update is requested for a new topic.
     request_version: u32,
@@ -698,7 +698,7 @@ mod tests {
     }
 
     #[test]
-    fn an_answer_without_brokers_counts_as_a_failure() {
+    fn a_response_without_brokers_counts_as_a_failure() {
         let mut metadata = metadata_for_t();
         let mut response = cluster(&[(1, 0)]);
         response.brokers.clear();

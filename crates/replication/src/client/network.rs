@@ -1,14 +1,14 @@
 //! A client's connections: one per broker, opened when first needed, with its unanswered requests in order.
 //! "The application" here is the producer or consumer that owns the connections.
 //!
-//! A connection is ready once ApiVersions is answered; until then other requests stay with the caller. A request that
-//! times out closes its connection, and all requests on it fail, oldest first. After a disconnect the client waits
+//! A connection is ready once ApiVersions gets its response; until then other requests stay with the caller. A request
+//! that times out closes its connection, and all requests on it fail, oldest first. After a disconnect the client waits
 //! `reconnect.backoff.ms`, which grows with each failure, and refreshes its metadata. Metadata requests go first, to
 //! the least loaded broker.
 //!
 //! Differs: where Kafka scans brokers from a random start, the lowest id wins among equals, because a run must be
-//! repeatable. TCP's own handshake is no message: a connection counts as accepted when ApiVersions is answered, or lies
-//! in the socket of a paused broker. Idle connections are not closed.
+//! repeatable. TCP's own handshake is no message: a connection counts as accepted when ApiVersions gets its response,
+//! or lies in the socket of a paused broker. Idle connections are not closed.
 //!
 //! Source: NetworkClient, ClusterConnectionStates, InFlightRequests; KIP-899, KIP-1102.
 
@@ -66,7 +66,7 @@ pub struct BrokerConnection<A> {
     failed_connects: u32,
     /// When it was last opened or lost.
     last_attempt: SimTime,
-    /// In the order sent; answers come in the same order.
+    /// In the order sent; responses come in the same order.
     pub in_flight: Vec<InFlightRequest<A>>,
 }
 
@@ -80,7 +80,7 @@ pub struct NetworkClient<A> {
     awaits_metadata: bool,
 }
 
-/// The application's request that a response answers.
+/// The application's request that a response belongs to.
 #[derive(Debug)]
 pub struct CompletedRequest<A> {
     pub broker: BrokerId,
@@ -92,11 +92,11 @@ pub struct CompletedRequest<A> {
 pub struct LostRequests<A> {
     pub broker: BrokerId,
     pub requests: Vec<(CorrelationId, A)>,
-    /// Closed by this client because an answer did not come in time.
+    /// Closed by this client because a response did not come in time.
     pub timed_out: bool,
 }
 
-/// The best choice for a request that any broker can answer: a ready broker, else waiting for a connection that is
+/// The best choice for a request that any broker can handle: a ready broker, else waiting for a connection that is
 /// being opened, else a broker to connect to.
 enum LeastLoaded {
     Ready(BrokerId),
@@ -225,8 +225,8 @@ impl<A> NetworkClient<A> {
         self.transmit(broker, request, RequestKind::Application(kind), at, timeout, out);
     }
 
-    /// Sends a request that is not answered (acks=0): it is complete when it has left.
-    pub fn send_unanswered(&mut self, broker: BrokerId, request: Request, out: &mut Outbox) {
+    /// Sends a request that gets no response (acks=0): it is complete when it has left.
+    pub fn send_without_response(&mut self, broker: BrokerId, request: Request, out: &mut Outbox) {
         let correlation = self.next_correlation();
         let Connection { from, to, purpose } = connection_to(self.id, broker);
         out.send(from, to, purpose, correlation, request);
@@ -449,7 +449,7 @@ impl<A> NetworkClient<A> {
         }
     }
 
-    /// An answer did not come in time: the connection is closed. Source: NetworkClient.handleTimedOutRequests.
+    /// A response did not come in time: the connection is closed. Source: NetworkClient.handleTimedOutRequests.
     fn request_timed_out(
         &mut self,
         correlation: CorrelationId,
@@ -600,21 +600,26 @@ mod tests {
         Some(Delay::Between(Micros(least_ms * 1_000), Micros(most_ms * 1_000)))
     }
 
-    fn answer(client: &mut NetworkClient<&'static str>, request: &Envelope, response: Response, at: SimTime) -> Outbox {
+    fn respond(
+        client: &mut NetworkClient<&'static str>,
+        request: &Envelope,
+        response: Response,
+        at: SimTime,
+    ) -> Outbox {
         let mut out = Outbox::default();
         let body = Body::Response(response);
         client.receive(&Envelope { body, ..request.clone() }, at, &settings(), &mut out);
         out
     }
 
-    /// A client whose connection to broker 1 is ready and whose metadata request is answered.
+    /// A client whose connection to broker 1 is ready and whose metadata request has completed.
     fn connected() -> NetworkClient<&'static str> {
         let mut client = client(&[1]);
         for response in [Response::ApiVersions(ApiVersionsResponse::default()), Response::Metadata(cluster(&[]))] {
             let mut out = Outbox::default();
             client.maybe_update_metadata(SimTime::ZERO, &settings(), &mut out);
             let request = sends(out).remove(0);
-            answer(&mut client, &request, response, SimTime::ZERO);
+            respond(&mut client, &request, response, SimTime::ZERO);
         }
         client
     }
@@ -693,7 +698,7 @@ mod tests {
             body: Body::Request(Request::ApiVersions(ApiVersionsRequest {})),
         };
         let response = Response::ApiVersions(ApiVersionsResponse::default());
-        answer(&mut client, &request, response, SimTime::ZERO);
+        respond(&mut client, &request, response, SimTime::ZERO);
         let mut out = Outbox::default();
         client.disconnected(to(1), SimTime::ZERO, &settings(), &mut out);
         assert_eq!(timer(out, Timer::Reconnect(B1)), between(40, 60));

@@ -125,13 +125,13 @@ pub enum RecordState {
         /// Times its batch was put back after a failure.
         attempts: u32,
     },
-    /// Sent and not answered.
+    /// Sent, without a response yet.
     InFlight {
         partition: TopicPartition,
         to: BrokerId,
         since: SimTime,
         attempts: u32,
-        /// Its failure was reported already; the answer changes nothing.
+        /// Its failure was reported already; the response changes nothing.
         is_expired: bool,
     },
 }
@@ -183,13 +183,13 @@ impl Producer {
             Input::Message(envelope) => {
                 let metadata_version = self.client.metadata.update_version();
                 let was_bootstrapping = self.client.metadata.snapshot().is_bootstrap;
-                if let Some(answered) = self.client.receive(envelope, at, &settings, out) {
-                    match answered.kind {
+                if let Some(completed) = self.client.receive(envelope, at, &settings, out) {
+                    match completed.kind {
                         SentRequest::Produce(batches) => {
                             self.handle_produce_response(batches, envelope, at, config, out)
                         }
                         SentRequest::InitProducerId => self.handle_init_producer_id_response(envelope, config, out),
-                        SentRequest::Txn => self.handle_txn_answer(Some(&envelope.body), config, out),
+                        SentRequest::Txn => self.handle_txn_response(Some(&envelope.body), config, out),
                     }
                 } else {
                     // The network client has handled the message itself, so the metadata may have changed.
@@ -306,7 +306,7 @@ impl Producer {
         }
     }
 
-    /// Asks for the topic when the wait begins, and again after every answer that did not have it.
+    /// Asks for the topic when the wait begins, and again after every response that did not have it.
     fn wait_for_metadata(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) {
         let Some(call) = self.calls.front() else { return };
         let version = self.client.metadata.update_version();
@@ -423,7 +423,7 @@ impl Producer {
         &self.accumulator
     }
 
-    /// Batches sent and not answered: the leader asked, since when, and the batches of the request.
+    /// Batches sent without a response yet: the leader asked, since when, and the batches of the request.
     pub fn in_flight(&self) -> impl Iterator<Item = (BrokerId, SimTime, &Vec<ProducerBatch>)> {
         self.client.in_flight().filter_map(|(broker, since, sent)| match sent {
             SentRequest::Produce(batches) => Some((broker, since, batches)),

@@ -68,7 +68,7 @@ fn apply_proposal(
     builder.removed = left_out.map(|member| (*member, Departure::Lagged)).collect();
     builder.target_leader_recovery_state = proposal.leader_recovery_state;
     let built = builder.build();
-    let answer = match &built.change {
+    let response = match &built.change {
         None => success_response(proposal, current),
         Some(change) => {
             let merged = current.merge(change);
@@ -84,7 +84,7 @@ fn apply_proposal(
         batch.reasons.push(Why::Admitted { partition: id, broker: *member });
     }
     batch.change(id, built);
-    answer
+    response
 }
 
 /// The checks of one proposal, in Kafka's order. Source: ReplicationControlManager.validateAlterPartitionData.
@@ -273,8 +273,8 @@ mod tests {
         ];
         for (id, sender, proposal, expected) in cases {
             let end = harness.end();
-            let answer = harness.propose(sender, proposal.clone());
-            assert_eq!(answer.error, expected, "{id} {proposal:?}");
+            let response = harness.propose(sender, proposal.clone());
+            assert_eq!(response.error, expected, "{id} {proposal:?}");
             assert_eq!(harness.end(), end, "{id}");
             assert!(matches!(harness.reasons()[..], [Why::IsrProposalRejected { .. }]), "{id}");
         }
@@ -313,8 +313,8 @@ mod tests {
         let all = harness.proposal("foo-0", &[1, 2, 3, 4]);
         assert_eq!(harness.propose(1, all.clone()).error, ErrorCode::IneligibleReplica);
         harness.unfence(3);
-        let answer = harness.propose(1, all);
-        let epochs = (answer.error, answer.leader_epoch, answer.partition_epoch);
+        let response = harness.propose(1, all);
+        let epochs = (response.error, response.leader_epoch, response.partition_epoch);
         assert_eq!(epochs, (ErrorCode::None, LeaderEpoch(0), PartitionEpoch(2)));
         assert_eq!(harness.partition("foo-0"), "R[1,2,3,4] I[1,2,3,4] L1 le0 pe2");
         // Broker 4 restarts between the leader's fetches and the proposal.
@@ -361,8 +361,8 @@ mod tests {
     fn an_unchanged_isr_is_answered_without_a_record() {
         let mut harness = led_by_0();
         let end = harness.end();
-        let answer = harness.propose(0, harness.proposal("foo-0", &[0, 1, 2]));
-        assert_eq!((answer.error, answer.partition_epoch), (ErrorCode::None, PartitionEpoch(0)));
+        let response = harness.propose(0, harness.proposal("foo-0", &[0, 1, 2]));
+        assert_eq!((response.error, response.partition_epoch), (ErrorCode::None, PartitionEpoch(0)));
         assert_eq!(harness.end(), end);
     }
 
@@ -381,8 +381,8 @@ mod tests {
         };
         harness.write(vec![MetadataRecord::PartitionChange { partition: id, change: started }]);
         let end = harness.end();
-        let answer = harness.propose(1, harness.proposal("t-0", &[1, 2, 3, 4]));
-        assert_eq!(answer.error, ErrorCode::NewLeaderElected);
+        let response = harness.propose(1, harness.proposal("t-0", &[1, 2, 3, 4]));
+        assert_eq!(response.error, ErrorCode::NewLeaderElected);
         let record = "t-0 {isr [2,3,4] leader [4] replicas [4,2,3] removing [] adding []}";
         assert_eq!(harness.records_from(end), [record]);
         assert_eq!(harness.partition("t-0"), "R[4,2,3] I[2,3,4] L4 le1 pe2");

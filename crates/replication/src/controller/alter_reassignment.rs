@@ -187,19 +187,19 @@ mod tests {
     #[test]
     fn a_reassignment_sets_adding_and_removing_and_a_reorder_completes_at_once() {
         let mut harness = cluster(&[0, 1, 2, 3], &[&[1, 2, 3], &[3, 2, 1]]);
-        let answers = [
+        let responses = [
             harness.reassign("foo-0", Some(&[3, 2, 1])),
             harness.reassign("foo-1", Some(&[0, 2, 1])),
             harness.reassign("foo-2", Some(&[0, 2, 1])),
         ];
         let unknown = "UNKNOWN_TOPIC_OR_PARTITION Unable to find partition foo:2.";
-        assert_eq!(answers, ["NONE", "NONE", unknown]);
+        assert_eq!(responses, ["NONE", "NONE", unknown]);
         assert_eq!(harness.partition("foo-0"), "R[3,2,1] I[1,2,3] L1 le0 pe1");
         assert_eq!(harness.partition("foo-1"), "R[0,2,1,3] I[3,2,1] L3 rm[3] ad[0] le0 pe1");
         assert_eq!(harness.reassignments(), ["foo-1 [0,2,1,3] adding [0] removing [3]"]);
         let end = harness.end();
-        let answers = ["foo-0", "foo-1"].map(|name| harness.reassign(name, None));
-        assert_eq!(answers, ["NO_REASSIGNMENT_IN_PROGRESS", "NONE"]);
+        let responses = ["foo-0", "foo-1"].map(|name| harness.reassign(name, None));
+        assert_eq!(responses, ["NO_REASSIGNMENT_IN_PROGRESS", "NONE"]);
         let record = "foo-1 {leader [3] replicas [2,1,3] removing [] adding []}";
         assert_eq!(harness.records_from(end), [record]);
         let missing = "UNKNOWN_TOPIC_OR_PARTITION Unable to find a topic named bar.";
@@ -210,8 +210,8 @@ mod tests {
     fn a_removed_leader_gets_new_leader_elected_when_its_expansion_completes_the_move() {
         let mut harness = cluster(&[0, 1, 2, 3], &[&[1, 2, 3], &[3, 2, 1]]);
         harness.reassign("foo-1", Some(&[0, 2, 1]));
-        let answer = harness.propose(3, harness.proposal("foo-1", &[3, 0, 2, 1]));
-        assert_eq!(answer.error, ErrorCode::NewLeaderElected);
+        let response = harness.propose(3, harness.proposal("foo-1", &[3, 0, 2, 1]));
+        assert_eq!(response.error, ErrorCode::NewLeaderElected);
         assert_eq!(harness.partition("foo-1"), "R[0,2,1] I[0,2,1] L0 le1 pe2");
         assert_eq!(harness.reassignments(), [""; 0]);
     }

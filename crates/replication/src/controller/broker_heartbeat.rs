@@ -375,8 +375,8 @@ mod tests {
         harness.join(&[0, 1, 2]);
         harness.create("foo", &[&[0, 1, 2]], &[]);
         let (end, last) = (harness.end(), harness.controller.image().end_offset - 1);
-        let answer = harness.heartbeat(0, Wants { fence: false, shut_down: true });
-        assert_eq!((answer.is_fenced, answer.should_shut_down), (false, false));
+        let response = harness.heartbeat(0, Wants { fence: false, shut_down: true });
+        assert_eq!((response.is_fenced, response.should_shut_down), (false, false));
         let records = ["b0 in_controlled_shutdown:true", "foo-0 {isr [1,2] leader [1]}"];
         assert_eq!(harness.records_from(end), records);
         // The offset of the second of those records.
@@ -399,8 +399,8 @@ mod tests {
         assert_eq!(offset(&harness), Some(shutdown_offset), "it is set only once");
         harness.heartbeat_at(2, shutdown_offset, Wants { fence: false, shut_down: false });
         let end = harness.end();
-        let answer = harness.heartbeat(0, Wants { fence: false, shut_down: true });
-        assert_eq!((answer.is_fenced, answer.should_shut_down), (true, true));
+        let response = harness.heartbeat(0, Wants { fence: false, shut_down: true });
+        assert_eq!((response.is_fenced, response.should_shut_down), (true, true));
         assert_eq!(harness.records_from(end), ["b0 fenced:true"]);
         assert_eq!(offset(&harness), None);
     }
@@ -420,10 +420,10 @@ mod tests {
         let mut harness = ControllerHarness::new(&[]);
         harness.register(1, None);
         let registered_at = harness.controller.image().end_offset - 1;
-        let answer = harness.heartbeat_at(1, registered_at - 1, Wants { fence: false, shut_down: false });
-        assert_eq!((answer.is_caught_up, answer.is_fenced), (false, true));
-        let answer = harness.heartbeat_at(1, registered_at, Wants { fence: true, shut_down: false });
-        assert_eq!((answer.is_caught_up, answer.is_fenced), (true, true));
+        let response = harness.heartbeat_at(1, registered_at - 1, Wants { fence: false, shut_down: false });
+        assert_eq!((response.is_caught_up, response.is_fenced), (false, true));
+        let response = harness.heartbeat_at(1, registered_at, Wants { fence: true, shut_down: false });
+        assert_eq!((response.is_caught_up, response.is_fenced), (true, true));
         let end = harness.end();
         assert!(!harness.heartbeat_at(1, registered_at, Wants { fence: false, shut_down: false }).is_fenced);
         assert_eq!(harness.records_from(end), ["b1 fenced:false"]);

@@ -246,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn a_preferred_election_answers_for_each_partition() {
+    fn a_preferred_election_responds_for_each_partition() {
         let mut harness = ControllerHarness::without_elr();
         harness.join(&[0, 1, 2, 3, 4]);
         // Before `foo` exists, broker 0 is fenced, and broker 1 enters controlled shutdown because it leads `other`.

@@ -118,7 +118,7 @@ impl ControllerHarness {
 
     fn ask(&mut self, request: Request) -> Response {
         self.send(ControllerHarness::connection(1, Purpose::Client), request);
-        self.responses().into_iter().next().expect("an answer")
+        self.responses().into_iter().next().expect("a response")
     }
 
     /// The reasons that the controller gave for its decisions during the last input.
@@ -318,8 +318,8 @@ impl ControllerHarness {
     /// The leader proposes this ISR, and it is accepted.
     pub fn alter(&mut self, name: &str, isr: &[i32]) {
         let leader = self.controller.image().partitions[&self.partition_id(name)].leader.expect("a leader");
-        let answer = self.propose(leader.0, self.proposal(name, isr));
-        assert_eq!(answer.error, ErrorCode::None);
+        let response = self.propose(leader.0, self.proposal(name, isr));
+        assert_eq!(response.error, ErrorCode::None);
     }
 
     // Acting as an admin client.
@@ -349,7 +349,8 @@ impl ControllerHarness {
         }
     }
 
-    /// Elects in partitions named like `t-0`, or in all. Returns a line with the error name for each one answered.
+    /// Elects in partitions named like `t-0`, or in all. Returns a line with the error name for each one in the
+    /// response.
     pub fn elect(&mut self, election: ElectionType, names: Option<&[&str]>) -> Vec<String> {
         let partitions = names.map(|names| names.iter().map(|name| named(name)).collect());
         let request = ElectLeadersRequest { election, partitions };

@@ -1,4 +1,5 @@
-//! Brokers pull the metadata log: a fetch is answered at once when there are records, else parked until there are.
+//! Brokers pull the metadata log: the response is immediate if there are records, and otherwise the fetch is parked
+//! until there are.
 //!
 //! In Kafka this is the raft Fetch of an observer. With one controller everything written is committed, so a fetch sees
 //! the whole log and its end as the high watermark.
@@ -32,21 +33,21 @@ impl Controller {
     ) {
         let fetch = ParkedMetadataFetch { connection, correlation, fetch_offset: request.fetch_offset.max(0) };
         if fetch.fetch_offset < self.image.end_offset {
-            answer(&fetch, context);
+            respond(&fetch, context);
             return;
         }
         self.parked_fetches.insert(request.broker, fetch);
         context.out.set_timer(Timer::DelayedMetadataFetch(request.broker), request.max_wait);
     }
 
-    /// Answers every parked fetch for which there is now a record.
+    /// Responds to every parked fetch for which there is now a record.
     pub(super) fn complete_metadata_fetches(&mut self, context: &mut ControllerContext<'_>) {
         let end_offset = self.image.end_offset;
         self.parked_fetches.retain(|broker, fetch| {
             let keeps_waiting = fetch.fetch_offset >= end_offset;
             if !keeps_waiting {
                 context.out.cancel_timer(Timer::DelayedMetadataFetch(*broker));
-                answer(fetch, context);
+                respond(fetch, context);
             }
             keeps_waiting
         });
@@ -54,7 +55,7 @@ impl Controller {
 
     pub(super) fn expire_metadata_fetch(&mut self, broker: BrokerId, context: &mut ControllerContext<'_>) {
         if let Some(fetch) = self.parked_fetches.remove(&broker) {
-            answer(&fetch, context);
+            respond(&fetch, context);
         }
     }
 
@@ -75,7 +76,7 @@ impl Controller {
     }
 }
 
-fn answer(fetch: &ParkedMetadataFetch, context: &mut ControllerContext<'_>) {
+fn respond(fetch: &ParkedMetadataFetch, context: &mut ControllerContext<'_>) {
     let response = Response::MetadataFetch(records_from(context.disk, fetch.fetch_offset));
     context.out.reply(fetch.connection, fetch.correlation, response);
 }
@@ -105,22 +106,22 @@ mod tests {
         harness.send(ControllerHarness::connection(broker, Purpose::Metadata), Request::MetadataFetch(request));
     }
 
-    /// Base offset, number of records and high watermark of each answer. A fresh cluster's log has three records.
-    fn answers(harness: &ControllerHarness) -> Vec<(i64, usize, i64)> {
-        let answer = |response| match response {
+    /// Base offset, number of records and high watermark of each response. A fresh cluster's log has three records.
+    fn responses(harness: &ControllerHarness) -> Vec<(i64, usize, i64)> {
+        let summarise = |response| match response {
             Response::MetadataFetch(r) => Some((r.base_offset, r.records.len(), r.high_watermark)),
             _ => None,
         };
-        harness.responses().into_iter().filter_map(answer).collect()
+        harness.responses().into_iter().filter_map(summarise).collect()
     }
 
     #[test]
     fn available_records_are_returned_at_once() {
         let mut harness = ControllerHarness::new(&[]);
         fetch(&mut harness, 1, 0);
-        assert_eq!(answers(&harness), [(0, 3, 3)]);
+        assert_eq!(responses(&harness), [(0, 3, 3)]);
         fetch(&mut harness, 1, 2);
-        assert_eq!(answers(&harness), [(2, 1, 3)]);
+        assert_eq!(responses(&harness), [(2, 1, 3)]);
     }
 
     #[test]
@@ -128,12 +129,12 @@ mod tests {
         let mut harness = ControllerHarness::new(&[]);
         fetch(&mut harness, 1, 3);
         fetch(&mut harness, 2, 3);
-        assert_eq!(answers(&harness), []);
+        assert_eq!(responses(&harness), []);
         assert_eq!(harness.timer_set(Timer::DelayedMetadataFetch(BrokerId(2))), Some(500));
         harness.fire(Timer::DelayedMetadataFetch(BrokerId(2)));
-        assert_eq!(answers(&harness), [(3, 0, 3)]);
+        assert_eq!(responses(&harness), [(3, 0, 3)]);
         harness.register(3, None);
-        assert_eq!(answers(&harness), [(3, 1, 4)]);
+        assert_eq!(responses(&harness), [(3, 1, 4)]);
         assert_eq!(harness.controller.parked_fetches().count(), 0);
     }
 
@@ -143,6 +144,6 @@ mod tests {
         fetch(&mut harness, 1, 3);
         harness.input(Input::Disconnected(ControllerHarness::connection(1, Purpose::Metadata)));
         harness.register(3, None);
-        assert_eq!(answers(&harness), []);
+        assert_eq!(responses(&harness), []);
     }
 }

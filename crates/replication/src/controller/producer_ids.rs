@@ -46,8 +46,8 @@ mod tests {
         harness.join(&[1, 2]);
         let next_block = |harness: &mut ControllerHarness, broker: i32| {
             let epoch = harness.epoch(broker);
-            let answer = harness.allocate_producer_ids(broker, epoch);
-            answer.block.map(|block| (block.first_producer_id, block.size))
+            let response = harness.allocate_producer_ids(broker, epoch);
+            response.block.map(|block| (block.first_producer_id, block.size))
         };
         assert_eq!(next_block(&mut harness, 2), Some((0, 1_000)));
         assert_eq!(next_block(&mut harness, 1), Some((1_000, 1_000)));
@@ -61,8 +61,8 @@ mod tests {
         harness.join(&[1]);
         let stale = BrokerEpoch(harness.epoch(1).0 - 1);
         for (broker, epoch) in [(1, stale), (9, harness.epoch(1))] {
-            let answer = harness.allocate_producer_ids(broker, epoch);
-            assert_eq!((answer.error, answer.block), (ErrorCode::StaleBrokerEpoch, None));
+            let response = harness.allocate_producer_ids(broker, epoch);
+            assert_eq!((response.error, response.block), (ErrorCode::StaleBrokerEpoch, None));
         }
         assert_eq!(harness.controller.image().next_producer_id, 0);
     }

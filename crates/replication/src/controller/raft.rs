@@ -2,8 +2,8 @@
 //!
 //! A standby applies committed records and rejects requests. The leader becomes active once the first record of its
 //! epoch is committed, for only then is it sure to have applied everything before. It applies what it writes at once,
-//! so that the next decision builds on it, but holds back every answer until all that it has applied is committed. When
-//! it stops leading, it fails those answers and goes back to the committed state.
+//! so that the next decision builds on it, but holds back every response until all that it has applied is committed.
+//! When it stops leading, it fails those responses and goes back to the committed state.
 //!
 //! Simplified: a leader that resigns stops being active at once; in Kafka with its next write, at most half a second
 //! later.
@@ -31,8 +31,8 @@ use crate::quorum::raft::{RaftClient, RaftContext};
 pub struct Member {
     pub client: RaftClient,
     pub is_active: bool,
-    /// Answers that wait for a commit, oldest first.
-    pub deferred: Vec<Arc<DeferredAnswer>>,
+    /// Responses that wait for a commit, oldest first.
+    pub deferred: Vec<Arc<DeferredResponse>>,
     /// Whether the request being served asks for an unclean election.
     serves_unclean_election: bool,
     /// On a combined node (a broker and a controller in one process): the broker's waiting fetch, with its offset.
@@ -42,8 +42,8 @@ pub struct Member {
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct DeferredAnswer {
-    /// The answer is sent once the high watermark reaches this offset.
+pub struct DeferredResponse {
+    /// The response is sent once the high watermark reaches this offset.
     pub offset: i64,
     pub request: Envelope,
     response: Response,
@@ -120,8 +120,8 @@ impl Controller {
         }
     }
 
-    /// Even an answer that wrote nothing waits, because it may rest on records that are not committed.
-    pub(super) fn answer_when_committed(
+    /// Even a response that wrote nothing waits, because it may rest on records that are not committed.
+    pub(super) fn respond_when_committed(
         &mut self,
         request: &Envelope,
         response: Response,
@@ -132,7 +132,7 @@ impl Controller {
         if offset <= member.client.high_watermark || !member.is_active {
             return context.out.reply(request.connection, request.correlation, response);
         }
-        member.deferred.push(Arc::new(DeferredAnswer { offset, request: request.clone(), response }));
+        member.deferred.push(Arc::new(DeferredResponse { offset, request: request.clone(), response }));
     }
 
     /// Applies the records at once, and hands them to the raft client to be replicated.
@@ -151,9 +151,9 @@ impl Controller {
     fn follow_quorum(&mut self, context: &mut ControllerContext<'_>) {
         let id = self.id;
         let member = self.member();
-        let committed = member.deferred.partition_point(|answer| answer.offset <= member.client.high_watermark);
-        for answer in member.deferred.drain(..committed) {
-            context.out.reply(answer.request.connection, answer.request.correlation, answer.response.clone());
+        let committed = member.deferred.partition_point(|deferred| deferred.offset <= member.client.high_watermark);
+        for deferred in member.deferred.drain(..committed) {
+            context.out.reply(deferred.request.connection, deferred.request.correlation, deferred.response.clone());
         }
         let is_active = member.client.as_leader().is_some_and(|leader| leader.high_watermark.is_some());
         let was_active = std::mem::replace(&mut member.is_active, is_active);
@@ -174,11 +174,11 @@ impl Controller {
         }
     }
 
-    /// Stops being active: rejects the waiting answers, stops the periodic work and discards the applied state. The
+    /// Stops being active: rejects the waiting responses, stops the periodic work and discards the applied state. The
     /// caller then replays the committed records.
     fn renounce(&mut self, context: &mut ControllerContext<'_>) {
-        for answer in std::mem::take(&mut self.member().deferred) {
-            rejection::not_controller(&answer.request, context.out);
+        for deferred in std::mem::take(&mut self.member().deferred) {
+            rejection::not_controller(&deferred.request, context.out);
         }
         for timer in [
             Timer::FenceStaleBroker,
@@ -193,8 +193,8 @@ impl Controller {
 }
 
 impl Member {
-    /// Answers the fetch of a combined node's broker once there are new records or a new leader. In Kafka that broker
-    /// listens to the shared raft client; the fetch stands for that listener, and never times out.
+    /// Responds to the fetch of a combined node's broker once there are new records or a new leader. In Kafka that
+    /// broker listens to the shared raft client; the fetch stands for that listener, and never times out.
     fn feed_local_broker(&mut self, context: &mut RaftContext<'_>) {
         let (high_watermark, leader) = (self.client.applicable_end(context), context.stored().election.leader);
         let has_update = |(_, _, offset): &mut (_, _, i64)| *offset < high_watermark || self.told_leader != leader;

@@ -56,7 +56,7 @@ impl Controller {
             } else {
                 self.create_topic(next_topic, topic, context.config)
             };
-            created.push(answer(topic, next_topic, result.as_ref().err()));
+            created.push(topic_result(topic, next_topic, result.as_ref().err()));
             if let Ok(of_topic) = result {
                 records.extend(of_topic);
                 next_topic = TopicId(next_topic.0 + 1);
@@ -193,7 +193,7 @@ fn total_partitions(request: &CreateTopicsRequest, config: &ControllerConfig) ->
     request.topics.iter().map(of_topic).sum()
 }
 
-fn answer(topic: &CreatableTopic, id: TopicId, error: Option<&ApiError>) -> CreatedTopic {
+fn topic_result(topic: &CreatableTopic, id: TopicId, error: Option<&ApiError>) -> CreatedTopic {
     CreatedTopic {
         name: topic.name.clone(),
         error: error.map_or(ErrorCode::None, |(code, _)| *code),

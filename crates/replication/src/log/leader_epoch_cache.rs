@@ -15,7 +15,7 @@ pub struct EpochEntry {
     pub start_offset: Offset,
 }
 
-/// Where an epoch ends, as a leader answers it.
+/// Where an epoch ends, as a leader reports it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct EpochEndOffset {
     pub epoch: LeaderEpoch,
@@ -113,7 +113,7 @@ mod tests {
         cache
     }
 
-    /// `entries` are (epoch, start offset), and `expected` is the answer's (epoch, end offset).
+    /// `entries` are (epoch, start offset), and `expected` is the response's (epoch, end offset).
     fn check_end(entries: &[(i32, i64)], log_end: i64, requested: i32, expected: Option<(i32, i64)>) {
         let found = cache(entries).end_offset_for(LeaderEpoch(requested), Offset(log_end));
         assert_eq!(found.map(|e| (e.epoch.0, e.end_offset.0)), expected, "epoch {requested} in {entries:?}");

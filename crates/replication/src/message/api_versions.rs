@@ -1,7 +1,7 @@
 //! ApiVersions: a client's first request on a new connection. The response makes the connection ready.
 //!
 //! Until then nothing else is sent over it, so records for a broker that cannot be reached stay with the producer.
-//! Simplified: there is one version of everything, so the answer lists no APIs. TCP's own round trip is not counted.
+//! Simplified: there is one version of everything, so the response lists no APIs. TCP's own round trip is not counted.
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct ApiVersionsRequest {}

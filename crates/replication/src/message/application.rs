@@ -21,7 +21,7 @@ pub enum Command {
     Assign { topic: Arc<str>, partition: i32, from: StartPosition },
     /// To a consumer: save a position in its own store; `None` saves where it is now.
     Save { topic: Arc<str>, partition: i32, offset: Option<Offset> },
-    /// To an admin client: one request to one node, one answer. `tag` comes back with the answer.
+    /// To an admin client: one request to one node, one response. `tag` comes back with the response.
     Request { to: NodeId, request: Box<Request>, tag: u32 },
     /// To a producer with a `transactional.id`.
     Txn(TxnCall),
@@ -126,7 +126,7 @@ pub enum ReadError {
         /// The offset at which the logs diverge, if the leader knows it.
         divergent_offset: Option<Offset>,
     },
-    /// Any other answer that is not tried again.
+    /// Any other response that is not tried again.
     Broker(ErrorCode),
 }
 
@@ -149,7 +149,7 @@ pub enum SendError {
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum LibrdkafkaError {
-    /// `message.timeout.ms` is over, or the last attempt got no answer in time.
+    /// `message.timeout.ms` is over, or the last attempt got no response in time.
     TimedOut,
     /// The connection was lost during the last attempt.
     Transport,
@@ -205,8 +205,8 @@ impl SendError {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Answer {
     Response(Box<Response>),
-    /// A produce with acks=0 was sent: brokers do not answer it.
+    /// A produce with acks=0 was sent: brokers do not respond to it.
     NotExpected,
-    /// The connection was lost, or no answer came in time.
+    /// The connection was lost, or no response came in time.
     Disconnected,
 }

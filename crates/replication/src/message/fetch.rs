@@ -1,6 +1,6 @@
 //! Fetch: followers and consumers pull records.
 //!
-//! Within a fetch session (`fetch_session.rs`), request and answer name only the partitions that have changed.
+//! Within a fetch session (`fetch_session.rs`), request and response name only the partitions that have changed.
 
 use std::sync::Arc;
 

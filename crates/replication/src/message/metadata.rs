@@ -1,4 +1,4 @@
-//! Metadata: which broker leads what, as the answering broker's metadata image has it.
+//! Metadata: which broker leads what, as the responding broker's metadata image has it.
 
 use std::sync::Arc;
 

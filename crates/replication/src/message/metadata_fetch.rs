@@ -24,6 +24,6 @@ pub struct MetadataFetchResponse {
     pub records: Vec<Arc<MetadataRecord>>,
     /// Committed records end here, exclusive.
     pub high_watermark: i64,
-    /// The leader of the quorum, told only to a broker that runs in one process with the answering controller.
+    /// The leader of the quorum, told only to a broker that runs in one process with the responding controller.
     pub leader: Option<ControllerId>,
 }

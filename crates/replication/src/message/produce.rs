@@ -37,6 +37,6 @@ pub struct ProducedPartition {
     pub base_offset: Offset,
     /// -1 if nothing was appended.
     pub log_start_offset: Offset,
-    /// With `NOT_LEADER_OR_FOLLOWER`, who leads as far as the answering broker knows (KIP-951).
+    /// With `NOT_LEADER_OR_FOLLOWER`, who leads as far as the responding broker knows (KIP-951).
     pub current_leader: Option<CurrentLeader>,
 }

@@ -56,7 +56,7 @@ pub struct RaftFetchRequest {
     pub directory: DirectoryId,
     /// The fetch offset and the last fetched epoch.
     pub log_end: LogEnd,
-    /// The high watermark that the sender knows; a leader that knows a higher one answers at once (KIP-1166).
+    /// The high watermark that the sender knows; a leader that knows a higher one responses at once (KIP-1166).
     pub high_watermark: i64,
 }
 
@@ -70,7 +70,7 @@ pub struct RaftFetchResponse {
     pub batches: Vec<Arc<RaftBatch>>,
 }
 
-/// The answer to AddRaftVoter and RemoveRaftVoter, whose request is the voter.
+/// The response to AddRaftVoter and RemoveRaftVoter, whose request is the voter.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct VoterChangeResponse {
     pub error: ErrorCode,

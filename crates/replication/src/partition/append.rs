@@ -1,7 +1,7 @@
 //! Appending: what a leader checks before it writes a producer's batch, and how a follower copies what it fetched.
 //!
 //! A leader gives the batch its offset and stamps its own epoch on it; a follower changes nothing. A batch that an
-//! idempotent producer sent before is not written again: it is answered as if it had been.
+//! idempotent producer sent before is not written again: the response is the same as if it had been.
 //!
 //! Source: Partition.appendRecordsToLeader, appendRecordsToFollowerOrFutureReplica; UnifiedLog.append.
 

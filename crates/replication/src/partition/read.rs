@@ -243,9 +243,9 @@ impl Partition {
         Ok(end_of_epoch(log, requested, rules))
     }
 
-    /// Answers ListOffsets; `Ok(None)` means that no record is that new. A new leader refuses to give consumers the
+    /// Responds to ListOffsets; `Ok(None)` means that no record is that new. A new leader refuses to give consumers the
     /// latest offset until its high watermark reaches the start of its epoch, because it could be lower than an earlier
-    /// answer (KIP-207).
+    /// response (KIP-207).
     /// Source: Partition.fetchOffsetForTimestamp.
     pub fn find_offset(
         &self,

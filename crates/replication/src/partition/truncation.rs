@@ -13,7 +13,7 @@ use crate::base::rule::{Rule, Rules};
 use crate::log::leader_epoch_cache::EpochEndOffset;
 use crate::log::log::Log;
 
-/// Where to cut after the leader has answered with a diverging epoch.
+/// Where to cut after the leader has responded with a diverging epoch.
 /// Source: AbstractFetcherThread.getOffsetTruncationState.
 pub fn truncation_target(log: &Log, leader: EpochEndOffset) -> Offset {
     let log_end_offset = log.log_end_offset();

@@ -6,7 +6,7 @@
 //! | file | job |
 //! | --- | --- |
 //! | `election.rs` | roles, their time-outs, pre-votes and votes |
-//! | `leader.rs` | appends, answers to Fetch, the high watermark, check-quorum |
+//! | `leader.rs` | appends, responses to Fetch, the high watermark, check-quorum |
 //! | `follower.rs` | finding the leader, copying, truncating |
 //! | `voter_change.rs` | AddRaftVoter and RemoveRaftVoter |
 //! | `peers.rs` | one request at a time to each peer, time-outs and back-off |
@@ -79,7 +79,7 @@ pub enum Role {
     Resigned {
         /// The other voters, the most up to date first; empty after a restart.
         successors: Vec<Voter>,
-        /// Those that have not answered EndQuorumEpoch yet.
+        /// Those that have not responded to EndQuorumEpoch yet.
         voters_to_notify: Vec<Voter>,
     },
 }
@@ -222,7 +222,7 @@ impl RaftClient {
                 (Body::Response(response), NodeId::Controller(peer))
                     if envelope.connection.purpose == Purpose::Metadata =>
                 {
-                    if self.peers.answered(peer, envelope.correlation, context) {
+                    if self.peers.handle_response(peer, envelope.correlation, context) {
                         self.handle_response(peer, response, context);
                     }
                 }
@@ -278,7 +278,7 @@ impl RaftClient {
             Response::BeginQuorumEpoch(status) | Response::EndQuorumEpoch(status) => status,
             Response::RaftFetch(fetched) => return self.handle_fetch_response(fetched, context),
             // The only other request is ApiVersions, which a leader sends to a voter that it is adding.
-            _ => return self.new_voter_answered(peer, true, context),
+            _ => return self.handle_new_voter_response(peer, true, context),
         };
         self.learn(status.epoch, status.leader, context);
         match (response, &mut self.role) {
@@ -294,7 +294,7 @@ impl RaftClient {
     fn request_failed(&mut self, peer: ControllerId, context: &mut RaftContext<'_>) {
         match self.role {
             Role::Unattached | Role::Follower { .. } => self.search.failed(peer, context),
-            _ => self.new_voter_answered(peer, false, context),
+            _ => self.handle_new_voter_response(peer, false, context),
         }
     }
 

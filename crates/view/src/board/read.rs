@@ -534,7 +534,7 @@ impl BoardReader<'_> {
             let Some(broker) = as_broker(slot) else { continue };
             for (key, produce) in broker.produces.iter() {
                 let waiting = produce.partitions.iter().filter(|waiting| waiting.pending);
-                let waiting = waiting.filter(|waiting| self.visible.has(waiting.answer.partition));
+                let waiting = waiting.filter(|waiting| self.visible.has(waiting.response.partition));
                 views.push(ParkedView {
                     key: format!("{id}:produce:{key}"),
                     kind: ParkedKind::Produce,
@@ -544,7 +544,7 @@ impl BoardReader<'_> {
                     until: self.clock.time(produce.until),
                     parts: waiting
                         .map(|waiting| ParkedPartView {
-                            partition: name::partition(self.image, waiting.answer.partition),
+                            partition: name::partition(self.image, waiting.response.partition),
                             offset: waiting.required_offset.0,
                             abandoned: None,
                         })

@@ -27,7 +27,7 @@ impl Broker {
         FindCoordinatorResponse { error, coordinator }
     }
 
-    /// Asks the controller to create the topic, unless an earlier request still awaits its answer. If the controller
+    /// Asks the controller to create the topic, unless an earlier request still awaits its response. If the controller
     /// rejects, as it does with too few brokers, the next FindCoordinator tries again.
     pub(in crate::broker) fn create_internal_topic(&mut self, context: &mut Context<'_>, kind: CoordinatorType) {
         let (at, config) = (context.at, context.config.broker());

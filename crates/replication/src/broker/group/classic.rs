@@ -97,7 +97,7 @@ impl ClassicGroup {
             let is_changed =
                 std::mem::replace(&mut member.subscription, request.subscription.clone()) != request.subscription;
             if self.state != GroupState::PreparingRebalance {
-                // A member that only missed its answer gets it again. In a stable group a rejoin always
+                // A member that only missed its response gets it again. In a stable group a rejoin always
                 // starts a rebalance, because a member that has held partitions sends different metadata than before.
                 if self.state == GroupState::CompletingRebalance && !is_changed {
                     context.reply(from, self.join_response(id));
@@ -179,7 +179,7 @@ impl ClassicGroup {
         self.state = GroupState::CompletingRebalance;
         self.unsynced = self.members.keys().copied().collect();
         context.schedule(Deadline::Sync, self.rebalance_timeout());
-        self.answer_parked(context, &Self::join_response);
+        self.respond_to_parked(context, &Self::join_response);
     }
 
     /// Handles SyncGroup. Members are parked until the assignment that the leader sends is replicated.
@@ -254,10 +254,10 @@ impl ClassicGroup {
         }
         self.members = self.members_with(assignments);
         self.state = GroupState::Stable;
-        self.answer_parked(context, &Self::sync_response);
+        self.respond_to_parked(context, &Self::sync_response);
     }
 
-    fn answer_parked(&mut self, context: &mut GroupContext<'_>, response: &dyn Fn(&Self, MemberId) -> Response) {
+    fn respond_to_parked(&mut self, context: &mut GroupContext<'_>, response: &dyn Fn(&Self, MemberId) -> Response) {
         for (id, requester) in std::mem::take(&mut self.parked) {
             context.reply(requester, response(self, id));
             self.renew_session(context, id);
@@ -265,7 +265,7 @@ impl ClassicGroup {
     }
 
     pub(super) fn fail_parked(&mut self, context: &mut GroupContext<'_>, error: ErrorCode) {
-        self.answer_parked(context, &|group, id| match group.state {
+        self.respond_to_parked(context, &|group, id| match group.state {
             GroupState::PreparingRebalance => join_error(error, Some(id)),
             _ => sync_error(error),
         });
@@ -318,7 +318,7 @@ impl ClassicGroup {
 
     pub(super) fn expire(&mut self, context: &mut GroupContext<'_>, deadline: Deadline) {
         match (deadline, self.initial_delay) {
-            // A member cannot send heartbeats while its request is parked. The answer renews its session.
+            // A member cannot send heartbeats while its request is parked. The response renews its session.
             (Deadline::Session(id), _) if !self.parked.contains_key(&id) => {
                 self.leave(context, id, RebalanceCause::SessionExpired);
             }

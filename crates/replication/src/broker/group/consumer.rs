@@ -135,9 +135,9 @@ impl ConsumerGroup {
         }
         let current = &self.members.get(&request.member).ok_or(ErrorCode::UnknownMemberId)?.current;
         // The previous epoch is accepted too, since the response with the current one may have been lost.
-        let missed_an_answer =
+        let missed_a_response =
             epoch == current.previous_epoch && request.owned.iter().all(|owned| current.assigned.contains_key(owned));
-        if epoch == current.epoch || missed_an_answer { Ok(()) } else { Err(ErrorCode::FencedMemberEpoch) }
+        if epoch == current.epoch || missed_a_response { Ok(()) } else { Err(ErrorCode::FencedMemberEpoch) }
     }
 
     /// Adds or updates a member, and moves it one step towards its target.

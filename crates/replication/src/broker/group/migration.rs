@@ -4,7 +4,7 @@
 //! serves each classic member separately: a heartbeat tells it to rejoin, JoinGroup moves it towards its target, and
 //! SyncGroup hands it its partitions. When only classic members are left, the group is converted back.
 //!
-//! Simplified: a classic member's time-outs start when its request is handled, not when the answer is released.
+//! Simplified: a classic member's time-outs start when its request is handled, not when the response is released.
 //!
 //! Source: GroupMetadataManager.convertToConsumerGroup, convertToClassicGroup, classicGroupJoinToConsumerGroup,
 //! classicGroupSyncToConsumerGroup, classicGroupHeartbeatToConsumerGroup.

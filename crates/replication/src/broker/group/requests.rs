@@ -1,7 +1,8 @@
 //! What each request does to a group.
 //!
-//! A rejection is answered at once. Any other answer waits until the high watermark has passed all that the coordinator
-//! has written, even if the request wrote nothing: so while `__consumer_offsets` is stuck, heartbeats fail too.
+//! A rejection gets its response at once. Any other response waits until the high watermark has passed all that the
+//! coordinator has written, even if the request wrote nothing: so while `__consumer_offsets` is stuck, heartbeats fail
+//! too.
 //!
 //! Source: GroupCoordinatorService, GroupCoordinatorShard, OffsetMetadataManager.
 
@@ -26,7 +27,7 @@ pub(super) fn error_response(api: Api, error: ErrorCode) -> Response {
     match api {
         Api::JoinGroup => join_error(error, None),
         Api::SyncGroup => sync_error(error),
-        // Answer with success: the member's session restarts when loading ends, so it need not react.
+        // Respond with success: the member's session restarts when loading ends, so it need not react.
         Api::Heartbeat if error == ErrorCode::CoordinatorLoadInProgress => Response::Heartbeat(ErrorCode::None),
         Api::Heartbeat => Response::Heartbeat(error),
         Api::LeaveGroup => Response::LeaveGroup(error),
@@ -62,7 +63,7 @@ fn check_topic_id(
 }
 
 impl Group {
-    /// Applies a request to the group. The caller answers an `Err` at once.
+    /// Applies a request to the group. The caller responds to an `Err` at once.
     pub(super) fn handle(
         &mut self,
         context: &mut GroupContext<'_>,

@@ -45,7 +45,7 @@ struct Queued {
     in_flight_on: Option<Connection>,
     /// When the attempt in flight times out, or the next may begin.
     due: SimTime,
-    /// It has been answered with `NOT_CONTROLLER` before. Only the first rejection is shown to the user.
+    /// It has received `NOT_CONTROLLER` before. Only the first rejection is shown to the user.
     was_rejected: bool,
 }
 

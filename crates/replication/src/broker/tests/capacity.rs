@@ -50,12 +50,14 @@ fn follower_of_2() -> BrokerHarness {
     harness
 }
 
-/// Answers the follower's fetch with this many batches.
+/// Responds to the follower's fetch with this many batches.
 fn copy(harness: &mut BrokerHarness, batches: i64, high_watermark: i64) {
     let (end, at) = (harness.log_end_offset(), harness.at);
     let stored = |n| RecordBatch { base_offset: Offset(end + n), leader_epoch: LeaderEpoch(0), ..sized(500_000, at) };
-    harness
-        .answer_fetch(2, answer(Fetched { high_watermark, batches: (0..batches).map(stored).map(Arc::new).collect() }));
+    harness.respond_to_fetch(
+        2,
+        fetched_partition(Fetched { high_watermark, batches: (0..batches).map(stored).map(Arc::new).collect() }),
+    );
 }
 
 fn set_rate(harness: &mut BrokerHarness, resource: ConfigResource, name: &str, rate: Option<&str>) {
@@ -223,7 +225,7 @@ fn a_leader_halts_at_the_append_that_does_not_fit() {
     harness.disk.dirs.all[0].capacity = Some(2 * BATCH_BYTES);
     write(&mut harness, 2);
     let (_, refused) = harness.produce_batch(0, sized(2_000_000, harness.at), Acks::Leader);
-    assert_eq!(refused.map(|answer| answer.error), Some(ErrorCode::MessageTooLarge));
+    assert_eq!(refused.map(|response| response.error), Some(ErrorCode::MessageTooLarge));
     assert!(!harness.effects.contains(&Effect::Halt), "a refused batch never reaches the disk");
     assert_eq!(harness.append_batch(sized(1, harness.at)).0, ErrorCode::KafkaStorageError);
     assert_eq!(harness.effects.last(), Some(&Effect::Halt));
@@ -245,7 +247,7 @@ fn restart(disk: Disk) -> BrokerHarness {
     harness.register(101);
     harness.metadata(vec![MetadataRecord::Topic { topic: TOPIC, name: "t".into() }]);
     harness.partition(State { replicas: &[1], isr: &[1], leader: None, leader_epoch: 1, partition_epoch: 1 });
-    harness.heartbeat(HeartbeatAnswer { is_caught_up: true, is_fenced: true, should_shut_down: false });
+    harness.heartbeat(HeartbeatReply { is_caught_up: true, is_fenced: true, should_shut_down: false });
     harness
 }
 

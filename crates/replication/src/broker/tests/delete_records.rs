@@ -35,23 +35,23 @@ fn leader(high_watermark: i64) -> BrokerHarness {
 #[test]
 fn nothing_above_the_high_watermark_is_deleted() {
     let mut harness = leader(25);
-    let (_, answer) = harness.request(request(26));
-    assert_eq!(error_and_low_watermark(answer), Some((ErrorCode::OffsetOutOfRange, -1)));
+    let (_, response) = harness.request(request(26));
+    assert_eq!(error_and_low_watermark(response), Some((ErrorCode::OffsetOutOfRange, -1)));
     assert_eq!(harness.log().log_start_offset(), Offset(0));
 }
 
 #[test]
-fn the_leader_deletes_at_once_and_answers_when_every_live_replica_has_followed() {
+fn the_leader_deletes_at_once_and_responds_when_every_live_replica_has_followed() {
     let mut harness = leader(25);
     // -1 deletes up to the high watermark.
-    let (number, answer) = harness.request(request(-1));
-    assert_eq!((error_and_low_watermark(answer), harness.log().log_start_offset()), (None, Offset(25)));
+    let (number, response) = harness.request(request(-1));
+    assert_eq!((error_and_low_watermark(response), harness.log().log_start_offset()), (None, Offset(25)));
     harness.fetch(follower(2).at_offset(25));
-    assert_eq!(error_and_low_watermark(harness.answer_to(number)), None, "it has told log start 0");
+    assert_eq!(error_and_low_watermark(harness.response_to(number)), None, "it has told log start 0");
     let mut raised = follower(2).at_offset(25);
     raised.log_start = 25;
     harness.fetch(raised);
-    assert_eq!(error_and_low_watermark(harness.answer_to(number)), Some((ErrorCode::None, 25)));
+    assert_eq!(error_and_low_watermark(harness.response_to(number)), Some((ErrorCode::None, 25)));
 }
 
 #[test]
@@ -59,12 +59,12 @@ fn a_dead_replica_is_not_waited_for_and_a_slow_one_until_the_time_is_over() {
     let mut slow = leader(25);
     let (number, _) = slow.request(request(10));
     slow.run(5_001);
-    assert_eq!(error_and_low_watermark(slow.answer_to(number)), Some((ErrorCode::RequestTimedOut, 0)));
+    assert_eq!(error_and_low_watermark(slow.response_to(number)), Some((ErrorCode::RequestTimedOut, 0)));
 
     let mut dead = leader(25);
     dead.metadata(vec![registered(Registered { broker: 2, epoch: 102, fenced: true, in_controlled_shutdown: false })]);
-    let (_, answer) = dead.request(request(10));
-    assert_eq!(error_and_low_watermark(answer), Some((ErrorCode::None, 10)));
+    let (_, response) = dead.request(request(10));
+    assert_eq!(error_and_low_watermark(response), Some((ErrorCode::None, 10)));
 }
 
 #[test]
@@ -72,23 +72,26 @@ fn a_deposed_leader_rejects_new_requests_and_lets_parked_ones_expire() {
     let mut harness = leader(25);
     let (number, _) = harness.request(request(10));
     harness.partition(State { replicas: &[1, 2], isr: &[1, 2], leader: Some(2), leader_epoch: 6, partition_epoch: 2 });
-    assert_eq!(error_and_low_watermark(harness.answer_to(number)), None);
+    assert_eq!(error_and_low_watermark(harness.response_to(number)), None);
     harness.run(5_000);
     assert_eq!(
-        error_and_low_watermark(harness.answer_to(number)).map(|(error, _)| error),
+        error_and_low_watermark(harness.response_to(number)).map(|(error, _)| error),
         Some(ErrorCode::RequestTimedOut)
     );
-    let (_, answer) = harness.request(request(10));
-    assert_eq!(error_and_low_watermark(answer), Some((ErrorCode::NotLeaderOrFollower, -1)));
+    let (_, response) = harness.request(request(10));
+    assert_eq!(error_and_low_watermark(response), Some((ErrorCode::NotLeaderOrFollower, -1)));
 }
 
 #[test]
 fn a_follower_takes_over_the_log_start_of_its_leader() {
     let mut harness = BrokerHarness::with_log(log(LogShape { epoch_starts: &[(0, 0)], end_offset: 10 }));
     harness.partition(State { replicas: &[1, 2], isr: &[1, 2], leader: Some(2), leader_epoch: 0, partition_epoch: 0 });
-    harness.answer_fetch(
+    harness.respond_to_fetch(
         2,
-        FetchedPartition { log_start_offset: Offset(4), ..answer(Fetched { high_watermark: 10, batches: Vec::new() }) },
+        FetchedPartition {
+            log_start_offset: Offset(4),
+            ..fetched_partition(Fetched { high_watermark: 10, batches: Vec::new() })
+        },
     );
     assert_eq!((harness.log().log_start_offset(), harness.epochs()), (Offset(4), vec![(0, 4)]));
 }

@@ -28,8 +28,8 @@ fn leader() -> BrokerHarness {
 
 /// Sends a fetch in a session, and updates the session's id and epoch as a follower would.
 fn exchange(harness: &mut BrokerHarness, session: &mut FetchMetadata, fetch: Fetch) -> FetchResponse {
-    let (_, answer) = harness.send_fetch(Fetch { session: *session, epoch: Some(2), ..fetch });
-    let Some(Response::Fetch(response)) = answer else { panic!("no answer") };
+    let (_, result) = harness.send_fetch(Fetch { session: *session, epoch: Some(2), ..fetch });
+    let Some(Response::Fetch(response)) = result else { panic!("no response") };
     *session = FetchMetadata { id: response.session_id, epoch: session.epoch + 1 };
     response
 }
@@ -40,7 +40,7 @@ fn open_session(harness: &mut BrokerHarness, fetch: Fetch) -> FetchMetadata {
     session
 }
 
-/// The high watermark in the answer; `None` if the partition is omitted.
+/// The high watermark in the response; `None` if the partition is omitted.
 fn reported_high_watermark(harness: &mut BrokerHarness, session: &mut FetchMetadata, fetch: Fetch) -> Option<Offset> {
     let response = exchange(harness, session, fetch);
     assert_eq!(response.error, ErrorCode::None);
@@ -141,20 +141,20 @@ fn a_follower_names_only_what_changed_and_starts_over_at_once_when_its_session_i
             leader_epoch: 0,
             partition_epoch: 0,
         });
-        // Answers the Fetch, and returns the next one's session id, session epoch and number of partitions.
+        // Responds to the Fetch, and returns the next one's session id, session epoch and number of partitions.
         let mut next_after = |error, partitions| {
-            harness.answer_fetch_with(2, FetchResponse { error, session_id: SessionId(7), partitions });
+            harness.respond_to_fetch_with(2, FetchResponse { error, session_id: SessionId(7), partitions });
             let request = harness.last_fetch_to(2).expect("a Fetch");
             (request.session.id.0, request.session.epoch, request.partitions.len())
         };
         assert_eq!(
-            next_after(ErrorCode::None, vec![answer(Fetched { high_watermark: 0, batches: Vec::new() })]),
+            next_after(ErrorCode::None, vec![fetched_partition(Fetched { high_watermark: 0, batches: Vec::new() })]),
             (7, 1, 0)
         );
         assert_eq!(
             next_after(
                 ErrorCode::None,
-                vec![answer(Fetched {
+                vec![fetched_partition(Fetched {
                     high_watermark: 0,
                     batches: vec![batch(Stored { base_offset: 0, records: 1, leader_epoch: 0 })]
                 })]

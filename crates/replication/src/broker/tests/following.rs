@@ -43,12 +43,12 @@ fn diverging_epoch_for(
     harness: &mut BrokerHarness,
     FetchAt { last_fetched_epoch: last_epoch, offset }: FetchAt,
 ) -> Result<Option<(i32, i64)>, ErrorCode> {
-    let answer = harness.fetch(follower(2).at_offset(offset).epoch(10).last_epoch(last_epoch));
-    if answer.error.is_error() {
-        return Err(answer.error);
+    let response = harness.fetch(follower(2).at_offset(offset).epoch(10).last_epoch(last_epoch));
+    if response.error.is_error() {
+        return Err(response.error);
     }
-    let diverging = answer.diverging_epoch.map(|end| (end.epoch.0, end.end_offset.0));
-    assert!(diverging.is_none() || answer.records.is_empty());
+    let diverging = response.diverging_epoch.map(|end| (end.epoch.0, end.end_offset.0));
+    assert!(diverging.is_none() || response.records.is_empty());
     Ok(diverging)
 }
 
@@ -174,7 +174,7 @@ fn following(epoch: i32, log: Log) -> BrokerHarness {
 }
 
 fn refused(error: ErrorCode) -> FetchedPartition {
-    FetchedPartition { error, ..answer(Fetched { high_watermark: -1, batches: Vec::new() }) }
+    FetchedPartition { error, ..fetched_partition(Fetched { high_watermark: -1, batches: Vec::new() }) }
 }
 
 struct Diverging {
@@ -187,12 +187,12 @@ struct Diverging {
 fn diverging(Diverging { epoch, end_offset: end, high_watermark }: Diverging) -> FetchedPartition {
     FetchedPartition {
         diverging_epoch: Some(EpochEndOffset { epoch: LeaderEpoch(epoch), end_offset: Offset(end) }),
-        ..answer(Fetched { high_watermark, batches: Vec::new() })
+        ..fetched_partition(Fetched { high_watermark, batches: Vec::new() })
     }
 }
 
-/// Answers the follower's fetches from this leader's log until the follower has caught up. Returns how many
-/// answers that took.
+/// Responds to the follower's fetches from this leader's log until the follower has caught up. Returns how many
+/// responses that took.
 fn follow_to_the_end(harness: &mut BrokerHarness, leader: &Log, high_watermark: i64) -> u32 {
     for rounds in 0..20 {
         let Asked { offset, last_fetched_epoch: last_epoch, .. } = harness.asked_of(2).expect("a fetch");
@@ -201,14 +201,14 @@ fn follow_to_the_end(harness: &mut BrokerHarness, leader: &Log, high_watermark: 
         });
         let divergence = end.filter(|end| Some(end.epoch.0) < last_epoch || end.end_offset.0 < offset);
         if offset == leader.log_end_offset().0 && divergence.is_none() {
-            harness.answer_fetch(2, answer(Fetched { high_watermark, batches: Vec::new() }));
+            harness.respond_to_fetch(2, fetched_partition(Fetched { high_watermark, batches: Vec::new() }));
             return rounds;
         }
-        harness.answer_fetch(
+        harness.respond_to_fetch(
             2,
             match divergence {
                 Some(end) => diverging(Diverging { epoch: end.epoch.0, end_offset: end.end_offset.0, high_watermark }),
-                None => answer(Fetched {
+                None => fetched_partition(Fetched {
                     high_watermark,
                     batches: leader.read(Offset(offset), leader.log_end_offset(), 1 << 20, true).0,
                 }),
@@ -226,9 +226,9 @@ fn same_records(a: &Log, b: &Log) -> bool {
 fn a_follower_copies_what_it_fetched_and_takes_the_high_watermark() {
     let mut harness = following(0, Log::default());
     assert_eq!(harness.asked_of(2), Some(Asked { offset: 0, leader_epoch: 0, last_fetched_epoch: None }));
-    harness.answer_fetch(
+    harness.respond_to_fetch(
         2,
-        answer(Fetched {
+        fetched_partition(Fetched {
             high_watermark: 2,
             batches: vec![batch(Stored { base_offset: 0, records: 2, leader_epoch: 0 })],
         }),
@@ -244,7 +244,7 @@ fn a_follower_copies_what_it_fetched_and_takes_the_high_watermark() {
 fn the_high_watermark_of_a_follower_is_bounded_by_its_end_and_may_go_back() {
     let mut harness = following(0, log(LogShape { epoch_starts: &[(0, 0)], end_offset: 100 }));
     for (of_leader, expected) in [(99, 99), (99, 99), (100, 100), (101, 100), (40, 40)] {
-        harness.answer_fetch(2, answer(Fetched { high_watermark: of_leader, batches: Vec::new() }));
+        harness.respond_to_fetch(2, fetched_partition(Fetched { high_watermark: of_leader, batches: Vec::new() }));
         assert_eq!(harness.high_watermark(), expected);
     }
 }
@@ -252,17 +252,17 @@ fn the_high_watermark_of_a_follower_is_bounded_by_its_end_and_may_go_back() {
 #[test]
 fn a_high_watermark_is_brought_within_the_log() {
     let mut harness = following(0, Log::default());
-    harness.answer_fetch(
+    harness.respond_to_fetch(
         2,
-        answer(Fetched {
+        fetched_partition(Fetched {
             high_watermark: 0,
             batches: vec![batch(Stored { base_offset: 0, records: 3, leader_epoch: 0 })],
         }),
     );
     assert_eq!((harness.log_end_offset(), harness.high_watermark()), (3, 0));
-    harness.answer_fetch(2, answer(Fetched { high_watermark: 1, batches: Vec::new() }));
+    harness.respond_to_fetch(2, fetched_partition(Fetched { high_watermark: 1, batches: Vec::new() }));
     assert_eq!(harness.high_watermark(), 1);
-    harness.answer_fetch(2, answer(Fetched { high_watermark: 5, batches: Vec::new() }));
+    harness.respond_to_fetch(2, fetched_partition(Fetched { high_watermark: 5, batches: Vec::new() }));
     assert_eq!(harness.high_watermark(), 3);
 }
 
@@ -285,7 +285,7 @@ fn a_truncation_lowers_the_high_watermark_to_the_end_and_no_further() {
 #[test]
 fn a_fenced_fetch_stops_replication_until_a_new_epoch() {
     let mut harness = following(0, Log::default());
-    harness.answer_fetch(2, refused(ErrorCode::FencedLeaderEpoch));
+    harness.respond_to_fetch(2, refused(ErrorCode::FencedLeaderEpoch));
     assert!(harness.broker.failed_partitions.contains(&id(0)));
     harness.run(10_000);
     assert!(harness.broker.fetchers[&BrokerId(2)].state(id(0)).is_none());
@@ -304,15 +304,15 @@ fn other_errors_are_tried_again_after_the_back_off() {
     for error in [ErrorCode::UnknownLeaderEpoch, ErrorCode::NotLeaderOrFollower, ErrorCode::UnknownTopicId] {
         let mut harness = following(1, Log::default());
         let first = number_of_last_fetch(&harness);
-        harness.answer_fetch(2, refused(error));
+        harness.respond_to_fetch(2, refused(error));
         harness.run(999);
         assert_eq!(number_of_last_fetch(&harness), first);
         harness.run(1);
         assert_ne!(number_of_last_fetch(&harness), first);
         assert_eq!(harness.asked_of(2), Some(Asked { offset: 0, leader_epoch: 1, last_fetched_epoch: None }));
-        harness.answer_fetch(
+        harness.respond_to_fetch(
             2,
-            answer(Fetched {
+            fetched_partition(Fetched {
                 high_watermark: 1,
                 batches: vec![batch(Stored { base_offset: 0, records: 1, leader_epoch: 1 })],
             }),
@@ -325,7 +325,7 @@ fn other_errors_are_tried_again_after_the_back_off() {
 fn a_divergent_tail_is_cut_before_anything_is_appended() {
     let leader = log(LogShape { epoch_starts: &[(0, 0), (2, 1), (5, 2)], end_offset: 3 });
     let mut harness = following(5, log(LogShape { epoch_starts: &[(0, 0), (2, 1), (4, 2)], end_offset: 3 }));
-    harness.answer_fetch(2, diverging(Diverging { epoch: 2, end_offset: 2, high_watermark: 2 }));
+    harness.respond_to_fetch(2, diverging(Diverging { epoch: 2, end_offset: 2, high_watermark: 2 }));
     assert_eq!(
         (harness.log_end_offset(), harness.asked_of(2)),
         (2, Some(Asked { offset: 2, leader_epoch: 5, last_fetched_epoch: Some(2) }))
@@ -341,7 +341,7 @@ fn truncation_goes_back_epoch_by_epoch() {
     let mut harness = following(5, log(LogShape { epoch_starts: &[(0, 0), (2, 1), (4, 2)], end_offset: 3 }));
     let mut ends = Vec::new();
     for (epoch, end) in [(3, 2), (1, 1), (0, 0)] {
-        harness.answer_fetch(2, diverging(Diverging { epoch, end_offset: end, high_watermark: 2 }));
+        harness.respond_to_fetch(2, diverging(Diverging { epoch, end_offset: end, high_watermark: 2 }));
         ends.push(harness.log_end_offset());
     }
     assert_eq!(
@@ -354,12 +354,12 @@ fn truncation_goes_back_epoch_by_epoch() {
 }
 
 #[test]
-fn nothing_else_is_taken_from_a_diverging_answer() {
+fn nothing_else_is_taken_from_a_diverging_response() {
     let leader = log(LogShape { epoch_starts: &[(0, 0), (2, 2), (5, 3)], end_offset: 5 });
     let mut harness = following(5, log(LogShape { epoch_starts: &[(0, 0), (2, 2), (4, 3)], end_offset: 6 }));
-    harness.answer_fetch(2, answer(Fetched { high_watermark: 1, batches: Vec::new() }));
+    harness.respond_to_fetch(2, fetched_partition(Fetched { high_watermark: 1, batches: Vec::new() }));
     assert_eq!(harness.high_watermark(), 1);
-    harness.answer_fetch(2, diverging(Diverging { epoch: 2, end_offset: 3, high_watermark: 4 }));
+    harness.respond_to_fetch(2, diverging(Diverging { epoch: 2, end_offset: 3, high_watermark: 4 }));
     assert_eq!((harness.log_end_offset(), harness.high_watermark()), (3, 1));
     assert_eq!(follow_to_the_end(&mut harness, &leader, 4), 1);
     assert_eq!((harness.log_end_offset(), harness.high_watermark()), (5, 4));
@@ -368,10 +368,10 @@ fn nothing_else_is_taken_from_a_diverging_answer() {
 #[test]
 fn truncation_touches_the_high_watermark_only_if_it_would_lie_behind_the_end() {
     let mut harness = following(6, log(LogShape { epoch_starts: &[(4, 0), (5, 149)], end_offset: 150 }));
-    harness.answer_fetch(2, answer(Fetched { high_watermark: 130, batches: Vec::new() }));
-    harness.answer_fetch(2, diverging(Diverging { epoch: 4, end_offset: 140, high_watermark: 160 }));
+    harness.respond_to_fetch(2, fetched_partition(Fetched { high_watermark: 130, batches: Vec::new() }));
+    harness.respond_to_fetch(2, diverging(Diverging { epoch: 4, end_offset: 140, high_watermark: 160 }));
     assert_eq!((harness.log_end_offset(), harness.high_watermark()), (140, 130));
-    harness.answer_fetch(2, diverging(Diverging { epoch: 4, end_offset: 120, high_watermark: 160 }));
+    harness.respond_to_fetch(2, diverging(Diverging { epoch: 4, end_offset: 120, high_watermark: 160 }));
     assert_eq!((harness.log_end_offset(), harness.high_watermark()), (120, 120));
 }
 
@@ -382,7 +382,7 @@ fn an_epoch_the_follower_does_not_know_takes_it_back_to_the_end_of_the_one_befor
     let mut targets = Vec::new();
     // The local log has epoch 4, but no epoch 3.
     for (epoch, end) in [(4, 140), (3, 130)] {
-        harness.answer_fetch(2, diverging(Diverging { epoch, end_offset: end, high_watermark: 0 }));
+        harness.respond_to_fetch(2, diverging(Diverging { epoch, end_offset: end, high_watermark: 0 }));
         targets.push(harness.log_end_offset());
     }
     assert_eq!(targets, [140, 129]);
@@ -409,8 +409,8 @@ fn a_log_without_epochs_is_truncated_to_its_high_watermark() {
 #[test]
 fn a_follower_ahead_of_its_leader_truncates_to_the_leaders_end() {
     let mut harness = following(1, log(LogShape { epoch_starts: &[(0, 0)], end_offset: 3 }));
-    harness.answer_fetch(2, refused(ErrorCode::OffsetOutOfRange));
-    harness.answer_offset(2, ErrorCode::None, 0);
+    harness.respond_to_fetch(2, refused(ErrorCode::OffsetOutOfRange));
+    harness.respond_to_list_offsets(2, ErrorCode::None, 0);
     assert_eq!((harness.log_end_offset(), harness.log().log_start_offset().0, harness.high_watermark()), (0, 0, 0));
     assert_eq!(harness.asked_of(2), Some(Asked { offset: 0, leader_epoch: 1, last_fetched_epoch: None }));
 }
@@ -418,26 +418,26 @@ fn a_follower_ahead_of_its_leader_truncates_to_the_leaders_end() {
 #[test]
 fn a_follower_behind_the_leaders_log_start_restarts_there() {
     let mut harness = following(1, log(LogShape { epoch_starts: &[(0, 0)], end_offset: 1 }));
-    harness.answer_fetch(2, refused(ErrorCode::OffsetOutOfRange));
-    harness.answer_offset(2, ErrorCode::None, 3);
-    harness.answer_offset(2, ErrorCode::None, 2);
+    harness.respond_to_fetch(2, refused(ErrorCode::OffsetOutOfRange));
+    harness.respond_to_list_offsets(2, ErrorCode::None, 3);
+    harness.respond_to_list_offsets(2, ErrorCode::None, 2);
     assert_eq!((harness.log_end_offset(), harness.log().log_start_offset().0), (2, 2));
     assert_eq!(harness.asked_of(2), Some(Asked { offset: 2, leader_epoch: 1, last_fetched_epoch: None }));
-    let mut rest = answer(Fetched {
+    let mut rest = fetched_partition(Fetched {
         high_watermark: 3,
         batches: vec![batch(Stored { base_offset: 2, records: 1, leader_epoch: 0 })],
     });
     rest.log_start_offset = Offset(2);
-    harness.answer_fetch(2, rest);
+    harness.respond_to_fetch(2, rest);
     assert_eq!((harness.log_end_offset(), harness.high_watermark()), (3, 3));
 }
 
 #[test]
 fn fenced_while_asking_for_the_leaders_offsets_stops_replication() {
     let mut harness = following(1, log(LogShape { epoch_starts: &[(0, 0)], end_offset: 1 }));
-    harness.answer_fetch(2, refused(ErrorCode::OffsetOutOfRange));
-    harness.answer_offset(2, ErrorCode::None, 3);
-    harness.answer_offset(2, ErrorCode::FencedLeaderEpoch, -1);
+    harness.respond_to_fetch(2, refused(ErrorCode::OffsetOutOfRange));
+    harness.respond_to_list_offsets(2, ErrorCode::None, 3);
+    harness.respond_to_list_offsets(2, ErrorCode::FencedLeaderEpoch, -1);
     assert!(harness.broker.failed_partitions.contains(&id(0)));
     assert_eq!(harness.log_end_offset(), 1);
 }
@@ -445,9 +445,9 @@ fn fenced_while_asking_for_the_leaders_offsets_stops_replication() {
 #[test]
 fn batches_of_a_later_epoch_than_the_followers_are_not_appended() {
     let mut harness = following(4, Log::default());
-    harness.answer_fetch(
+    harness.respond_to_fetch(
         2,
-        answer(Fetched {
+        fetched_partition(Fetched {
             high_watermark: 3,
             batches: vec![
                 batch(Stored { base_offset: 0, records: 1, leader_epoch: 3 }),
@@ -461,12 +461,12 @@ fn batches_of_a_later_epoch_than_the_followers_are_not_appended() {
 }
 
 #[test]
-fn an_answer_from_before_a_new_epoch_is_ignored() {
+fn a_response_from_before_a_new_epoch_is_ignored() {
     let mut harness = following(0, Log::default());
     harness.partition(State { replicas: &[1, 2], isr: &[1, 2], leader: Some(2), leader_epoch: 1, partition_epoch: 2 });
-    harness.answer_fetch(
+    harness.respond_to_fetch(
         2,
-        answer(Fetched {
+        fetched_partition(Fetched {
             high_watermark: 1,
             batches: vec![batch(Stored { base_offset: 0, records: 1, leader_epoch: 0 })],
         }),
@@ -484,9 +484,9 @@ fn a_corrupt_batch_is_not_written_and_fetched_again_later() {
         is_corrupt: true,
         ..(*batch(Stored { base_offset: 4, records: 1, leader_epoch: 1 })).clone()
     });
-    harness.answer_fetch(
+    harness.respond_to_fetch(
         2,
-        answer(Fetched {
+        fetched_partition(Fetched {
             high_watermark: 5,
             batches: vec![batch(Stored { base_offset: 3, records: 1, leader_epoch: 1 }), corrupt],
         }),
@@ -500,9 +500,9 @@ fn a_corrupt_batch_is_not_written_and_fetched_again_later() {
     harness.run(1_000);
     assert!(!is_delayed(&harness));
     assert_eq!(harness.asked_of(2), Some(Asked { offset: 3, leader_epoch: 1, last_fetched_epoch: Some(0) }));
-    harness.answer_fetch(
+    harness.respond_to_fetch(
         2,
-        answer(Fetched {
+        fetched_partition(Fetched {
             high_watermark: 5,
             batches: vec![
                 batch(Stored { base_offset: 3, records: 1, leader_epoch: 1 }),
@@ -556,12 +556,12 @@ fn an_old_leader_cuts_its_divergent_tail_and_takes_the_new_one() {
         (harness.asked_of(2), harness.high_watermark()),
         (Some(Asked { offset: 5, leader_epoch: 1, last_fetched_epoch: Some(0) }), 2)
     );
-    harness.answer_fetch(2, diverging(Diverging { epoch: 0, end_offset: 2, high_watermark: 6 }));
+    harness.respond_to_fetch(2, diverging(Diverging { epoch: 0, end_offset: 2, high_watermark: 6 }));
     assert_eq!((harness.log_end_offset(), harness.high_watermark()), (2, 2));
     assert_eq!(harness.asked_of(2), Some(Asked { offset: 2, leader_epoch: 1, last_fetched_epoch: Some(0) }));
-    harness.answer_fetch(
+    harness.respond_to_fetch(
         2,
-        answer(Fetched {
+        fetched_partition(Fetched {
             high_watermark: 6,
             batches: vec![
                 batch(Stored { base_offset: 2, records: 1, leader_epoch: 1 }),
@@ -581,7 +581,7 @@ fn the_first_diverging_response_removes_an_epoch_without_records() {
     assert_eq!(harness.epochs(), [(6, 3), (7, 10)]);
     harness.partition(State { replicas: &[1, 2], isr: &[1, 2], leader: Some(2), leader_epoch: 8, partition_epoch: 2 });
     assert_eq!(harness.asked_of(2), Some(Asked { offset: 10, leader_epoch: 8, last_fetched_epoch: Some(7) }));
-    harness.answer_fetch(2, diverging(Diverging { epoch: 6, end_offset: 10, high_watermark: 10 }));
+    harness.respond_to_fetch(2, diverging(Diverging { epoch: 6, end_offset: 10, high_watermark: 10 }));
     assert_eq!((harness.epochs(), harness.log_end_offset()), (vec![(6, 3)], 10));
     assert_eq!(harness.asked_of(2), Some(Asked { offset: 10, leader_epoch: 8, last_fetched_epoch: Some(6) }));
 }
@@ -606,7 +606,7 @@ fn a_lost_connection_delays_every_partition_of_the_fetcher() {
 fn an_unanswered_fetch_times_out() {
     let mut harness = following(0, Log::default());
     harness.run(20_000);
-    harness.answer_fetch(2, answer(Fetched { high_watermark: 0, batches: Vec::new() }));
+    harness.respond_to_fetch(2, fetched_partition(Fetched { high_watermark: 0, batches: Vec::new() }));
     let second = number_of_last_fetch(&harness);
     harness.run(29_999);
     assert!(!harness.disconnected());
@@ -637,9 +637,9 @@ fn one_fetch_covers_all_partitions_of_a_source_in_turn() {
         Vec::from_iter(by_turn.into_values())
     };
     assert_eq!(asked(&harness), [0, 1, 2]);
-    harness.answer_fetch(
+    harness.respond_to_fetch(
         2,
-        answer(Fetched {
+        fetched_partition(Fetched {
             high_watermark: 0,
             batches: vec![batch(Stored { base_offset: 0, records: 1, leader_epoch: 0 })],
         }),

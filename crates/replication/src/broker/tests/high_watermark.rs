@@ -25,7 +25,7 @@ fn an_unconfirmed_shrink_does_not_move_the_high_watermark() {
     assert_eq!(harness.proposed_isr(), Some(vec![1, 2]));
     assert_eq!((harness.isr(), harness.maximal_isr()), (vec![1, 2, 3], vec![1, 2, 3]));
     assert_eq!(harness.high_watermark(), 0);
-    harness.alter_partition(IsrAnswer { error: ErrorCode::None, partition_epoch: 2 });
+    harness.alter_partition(IsrResponse { error: ErrorCode::None, partition_epoch: 2 });
     assert_eq!((harness.isr(), harness.maximal_isr()), (vec![1, 2], vec![1, 2]));
     assert_eq!(harness.high_watermark(), 10);
 }
@@ -49,7 +49,7 @@ fn a_pending_expansion_does_not_satisfy_min_isr() {
     harness.fetch(follower(3).at_offset(10));
     assert_eq!((harness.high_watermark(), harness.maximal_isr()), (0, vec![1, 2, 3]));
     assert!(harness.proposed().is_some());
-    harness.alter_partition(IsrAnswer { error: ErrorCode::None, partition_epoch: 2 });
+    harness.alter_partition(IsrResponse { error: ErrorCode::None, partition_epoch: 2 });
     assert_eq!(harness.high_watermark(), 10);
     assert!(!harness.replica().is_under_min_isr(harness.led()));
 }
@@ -129,7 +129,7 @@ fn a_record_written_below_min_isr_is_stored_and_stays_invisible() {
         in_controlled_shutdown: false,
     })]);
     harness.fetch(follower(3).at_offset(2));
-    harness.alter_partition(IsrAnswer { error: ErrorCode::None, partition_epoch: 3 });
+    harness.alter_partition(IsrResponse { error: ErrorCode::None, partition_epoch: 3 });
     assert_eq!(latest(&mut harness), (ErrorCode::None, 2));
     assert_eq!(harness.fetch(consumer(1)).records.len(), 1);
 }
@@ -157,16 +157,16 @@ fn partitions_of_one_fetch_succeed_or_fail_separately() {
         harness.produce(Produce { partition, records: 1, acks: Acks::Leader });
     }
     let fetch = follower(2).at_offset(1).epoch(0).partitions(&[(0, 1), (1, 1)]).waits(1);
-    let answers = harness.fetch_all(fetch).1.expect("an answer at once");
-    assert_eq!((answers[0].error, answers[0].high_watermark), (ErrorCode::None, Offset(0)));
-    assert_eq!(answers[0].records.len(), 1);
+    let responses = harness.fetch_all(fetch).1.expect("a response at once");
+    assert_eq!((responses[0].error, responses[0].high_watermark), (ErrorCode::None, Offset(0)));
+    assert_eq!(responses[0].records.len(), 1);
     assert_eq!(harness.high_watermark(), 1);
-    assert_eq!(answers[1].error, ErrorCode::UnknownLeaderEpoch);
+    assert_eq!(responses[1].error, ErrorCode::UnknownLeaderEpoch);
     assert_eq!(harness.broker.partitions[&id(1)].high_watermark, Offset(0));
 }
 
 #[test]
-fn an_immediate_answer_carries_the_old_high_watermark_and_a_parked_one_the_new() {
+fn an_immediate_response_carries_the_old_high_watermark_and_a_parked_one_the_new() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(State { replicas: &[1, 2], isr: &[1, 2], leader: Some(1), leader_epoch: 0, partition_epoch: 0 });
     let (produce, none) = harness.produce(Produce { partition: 0, records: 2, acks: Acks::All });
@@ -179,19 +179,19 @@ fn an_immediate_answer_carries_the_old_high_watermark_and_a_parked_one_the_new()
     harness.run(999);
     assert_eq!(harness.fetched(parked), None);
     harness.run(1);
-    assert_eq!(harness.fetched(parked).map(|answer| answer.high_watermark), Some(Offset(2)));
+    assert_eq!(harness.fetched(parked).map(|response| response.high_watermark), Some(Offset(2)));
 }
 
-/// Observed on 4.3.1: the empty fetch that moves the high watermark is parked, and its answer carries the new one.
+/// Observed on 4.3.1: the empty fetch that moves the high watermark is parked, and its response carries the new one.
 #[test]
-fn a_followers_own_fetch_learns_the_high_watermark_it_moved_by_its_parked_answer() {
+fn a_followers_own_fetch_learns_the_high_watermark_it_moved_by_its_parked_response() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(State { replicas: &[1, 2], isr: &[1, 2], leader: Some(1), leader_epoch: 0, partition_epoch: 0 });
     harness.append(2);
     let parked = harness.park(follower(2).at_offset(2).waits(1));
     assert_eq!(harness.high_watermark(), 2);
     harness.run(500);
-    assert_eq!(harness.fetched(parked).map(|answer| answer.high_watermark), Some(Offset(2)));
+    assert_eq!(harness.fetched(parked).map(|response| response.high_watermark), Some(Offset(2)));
 }
 
 /// Recording an_answer_with_records_has_the_high_watermark_of_before: the leader has LEO 3 and HW 1, the follower
@@ -202,30 +202,30 @@ fn a_fetch_that_moves_the_high_watermark_and_returns_records_carries_the_old_one
     harness.partition(State { replicas: &[1, 2], isr: &[1, 2], leader: Some(1), leader_epoch: 0, partition_epoch: 0 });
     (0..3).for_each(|_| harness.append(1));
     harness.fetch(follower(2).at_offset(1));
-    let answer = harness.fetch(follower(2).at_offset(2).waits(1));
-    assert_eq!((answer.high_watermark, answer.records.len()), (Offset(1), 1));
+    let response = harness.fetch(follower(2).at_offset(2).waits(1));
+    assert_eq!((response.high_watermark, response.records.len()), (Offset(1), 1));
     assert_eq!(harness.high_watermark(), 2);
 }
 
 #[test]
 fn invalid_acks_are_rejected_and_nothing_is_appended() {
     let mut harness = leader_of_three();
-    let (_, answer) = harness.produce(Produce { partition: 0, records: 1, acks: Acks::Invalid(3) });
-    let answer = answer.expect("an answer");
-    assert_eq!(answer.error, ErrorCode::InvalidRequiredAcks);
-    assert_eq!((answer.base_offset, answer.log_start_offset), (Offset(-1), Offset(-1)));
+    let (_, response) = harness.produce(Produce { partition: 0, records: 1, acks: Acks::Invalid(3) });
+    let response = response.expect("a response");
+    assert_eq!(response.error, ErrorCode::InvalidRequiredAcks);
+    assert_eq!((response.base_offset, response.log_start_offset), (Offset(-1), Offset(-1)));
     assert_eq!(harness.log_end_offset(), 10);
 }
 
 #[test]
-fn losing_leadership_answers_parked_produces() {
+fn losing_leadership_responds_to_parked_produces() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(State { replicas: &[1, 2], isr: &[1, 2], leader: Some(1), leader_epoch: 0, partition_epoch: 0 });
     let (produce, _) = harness.produce(Produce { partition: 0, records: 3, acks: Acks::All });
     harness.partition(State { replicas: &[1, 2], isr: &[1, 2], leader: Some(2), leader_epoch: 1, partition_epoch: 1 });
-    let answer = harness.produced(produce).expect("an answer");
-    assert_eq!((answer.error, answer.base_offset), (ErrorCode::NotLeaderOrFollower, Offset(0)));
-    let hint = answer.current_leader.expect("a hint");
+    let response = harness.produced(produce).expect("a response");
+    assert_eq!((response.error, response.base_offset), (ErrorCode::NotLeaderOrFollower, Offset(0)));
+    let hint = response.current_leader.expect("a hint");
     assert_eq!((hint.leader.map(|b| b.0), hint.leader_epoch.0), (Some(2), 1));
     assert!(harness.replica().as_leader().is_none());
     assert_eq!(harness.replica().leader_epoch.0, 1);
@@ -233,7 +233,7 @@ fn losing_leadership_answers_parked_produces() {
 }
 
 #[test]
-fn losing_leadership_answers_parked_fetches() {
+fn losing_leadership_responds_to_parked_fetches() {
     for (epoch, error) in [(None, ErrorCode::NotLeaderOrFollower), (Some(0), ErrorCode::FencedLeaderEpoch)] {
         let mut harness = BrokerHarness::new(&[]);
         harness.partition(State {
@@ -253,9 +253,9 @@ fn losing_leadership_answers_parked_fetches() {
             leader_epoch: 1,
             partition_epoch: 1,
         });
-        let answer = harness.fetched(parked).expect("an answer");
-        assert_eq!((answer.error, answer.high_watermark), (error, Offset(-1)));
-        assert_eq!(answer.current_leader.and_then(|hint| hint.leader).map(|b| b.0), Some(2));
+        let response = harness.fetched(parked).expect("a response");
+        assert_eq!((response.error, response.high_watermark), (error, Offset(-1)));
+        assert_eq!(response.current_leader.and_then(|hint| hint.leader).map(|b| b.0), Some(2));
     }
 }
 
@@ -265,8 +265,8 @@ fn below_min_isr_acks_all_is_rejected_before_the_append_and_acks_1_is_not() {
     let mut harness = BrokerHarness::new(&[]);
     harness.topic_config("min.insync.replicas", "2");
     harness.partition(State { replicas: &[1, 2, 3], isr: &[1], leader: Some(1), leader_epoch: 0, partition_epoch: 2 });
-    let (_, answer) = harness.produce(Produce { partition: 0, records: 1, acks: Acks::All });
-    assert_eq!(answer.map(|a| (a.error, a.base_offset)), Some((ErrorCode::NotEnoughReplicas, Offset(-1))));
+    let (_, response) = harness.produce(Produce { partition: 0, records: 1, acks: Acks::All });
+    assert_eq!(response.map(|a| (a.error, a.base_offset)), Some((ErrorCode::NotEnoughReplicas, Offset(-1))));
     assert_eq!(harness.log_end_offset(), 0);
     harness.append(1);
     assert_eq!((harness.log_end_offset(), harness.high_watermark()), (1, 0));
@@ -295,8 +295,8 @@ fn appended_then_stuck_below_min_isr_times_out_with_its_offset_and_commits_later
     harness.run(29_999);
     assert_eq!(harness.produced(produce), None);
     harness.run(1);
-    let answer = harness.produced(produce).expect("an answer");
-    assert_eq!((answer.error, answer.base_offset), (ErrorCode::RequestTimedOut, Offset(1)));
+    let response = harness.produced(produce).expect("a response");
+    assert_eq!((response.error, response.base_offset), (ErrorCode::RequestTimedOut, Offset(1)));
     assert_eq!((harness.log_end_offset(), harness.high_watermark()), (2, 0));
     harness.metadata(vec![registered(Registered {
         broker: 2,
@@ -305,7 +305,7 @@ fn appended_then_stuck_below_min_isr_times_out_with_its_offset_and_commits_later
         in_controlled_shutdown: false,
     })]);
     harness.fetch(follower(2).at_offset(2));
-    harness.alter_partition(IsrAnswer { error: ErrorCode::None, partition_epoch: 2 });
+    harness.alter_partition(IsrResponse { error: ErrorCode::None, partition_epoch: 2 });
     assert_eq!(harness.high_watermark(), 2);
 }
 
@@ -318,7 +318,7 @@ fn a_parked_produce_completes_when_the_isr_is_back_at_min_isr() {
     harness.partition(State { replicas: &[1, 2], isr: &[1], leader: Some(1), leader_epoch: 0, partition_epoch: 1 });
     harness.fetch(follower(2).at_offset(1));
     assert_eq!(harness.produced(produce), None);
-    harness.alter_partition(IsrAnswer { error: ErrorCode::None, partition_epoch: 2 });
+    harness.alter_partition(IsrResponse { error: ErrorCode::None, partition_epoch: 2 });
     assert_eq!(harness.produced(produce).map(|a| a.error), Some(ErrorCode::None));
 }
 
@@ -332,9 +332,9 @@ fn consumers_read_below_the_high_watermark_and_followers_everything() {
         harness.fetch(follower(2).at_offset(follower_at));
         assert_eq!(harness.high_watermark(), high_watermark);
         for offset in 0..=5 {
-            let answer = harness.fetch(consumer(offset));
-            assert_eq!(answer.error, ErrorCode::None);
-            assert_eq!(answer.records.is_empty(), offset >= high_watermark, "at {offset} with HW {high_watermark}");
+            let response = harness.fetch(consumer(offset));
+            assert_eq!(response.error, ErrorCode::None);
+            assert_eq!(response.records.is_empty(), offset >= high_watermark, "at {offset} with HW {high_watermark}");
         }
         assert_eq!(harness.fetch(consumer(6)).error, ErrorCode::OffsetOutOfRange);
         assert_eq!(harness.fetch(consumer(6)).high_watermark, Offset(-1));
@@ -441,9 +441,9 @@ fn acks_0_gets_no_response_and_an_error_closes_the_connection() {
 fn a_follower_rejects_a_produce_and_names_the_leader() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(State { replicas: &[1, 2], isr: &[1, 2], leader: Some(2), leader_epoch: 0, partition_epoch: 0 });
-    let answer = harness.produce(Produce { partition: 0, records: 1, acks: Acks::Leader }).1.expect("an answer");
-    assert_eq!((answer.error, answer.base_offset), (ErrorCode::NotLeaderOrFollower, Offset(-1)));
-    let hint = answer.current_leader.expect("a hint");
+    let response = harness.produce(Produce { partition: 0, records: 1, acks: Acks::Leader }).1.expect("a response");
+    assert_eq!((response.error, response.base_offset), (ErrorCode::NotLeaderOrFollower, Offset(-1)));
+    let hint = response.current_leader.expect("a hint");
     assert_eq!((hint.leader.map(|b| b.0), hint.leader_epoch.0), (Some(2), 0));
     assert_eq!(
         harness.produce(Produce { partition: 9, records: 1, acks: Acks::Leader }).1.map(|a| a.error),
@@ -457,8 +457,8 @@ fn the_produce_is_parked_before_its_records_release_the_followers_fetches() {
     harness.partition(State { replicas: &[1, 2], isr: &[1, 2], leader: Some(1), leader_epoch: 0, partition_epoch: 0 });
     let parked = harness.park(follower(2).at_offset(0).epoch(0).waits(1));
     let (produce, _) = harness.produce(Produce { partition: 0, records: 1, acks: Acks::All });
-    let answer = harness.fetched(parked).expect("an answer");
-    assert_eq!((answer.records.len(), answer.high_watermark), (1, Offset(0)));
+    let response = harness.fetched(parked).expect("a response");
+    assert_eq!((response.records.len(), response.high_watermark), (1, Offset(0)));
     assert_eq!(harness.produced(produce), None);
     assert_eq!(harness.broker.produces.iter().count(), 1);
 }
@@ -468,8 +468,8 @@ fn the_produce_is_parked_before_its_records_release_the_followers_fetches() {
 fn with_replication_factor_one_a_record_is_committed_by_its_append() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(State { replicas: &[1], isr: &[1], leader: Some(1), leader_epoch: 0, partition_epoch: 0 });
-    let (_, answer) = harness.produce(Produce { partition: 0, records: 2, acks: Acks::All });
-    assert_eq!(answer.map(|a| (a.error, a.base_offset)), Some((ErrorCode::None, Offset(0))));
+    let (_, response) = harness.produce(Produce { partition: 0, records: 2, acks: Acks::All });
+    assert_eq!(response.map(|a| (a.error, a.base_offset)), Some((ErrorCode::None, Offset(0))));
     assert_eq!(harness.high_watermark(), 2);
     assert_eq!(harness.list_offset(Reader::Debugging, OffsetSpec::Latest, None), (ErrorCode::None, 2));
 }

@@ -49,7 +49,7 @@ fn a_follower_joins_once_it_has_reached_the_high_watermark() {
     assert_eq!(harness.proposed_isr(), Some(vec![1, 2]));
     assert_eq!((harness.isr(), harness.maximal_isr()), (vec![1], vec![1, 2]));
     assert_eq!(harness.remote(2), Remote { log_end_offset: 10, last_caught_up: Some(500) });
-    harness.alter_partition(IsrAnswer { error: ErrorCode::None, partition_epoch: 2 });
+    harness.alter_partition(IsrResponse { error: ErrorCode::None, partition_epoch: 2 });
     assert_eq!((harness.isr(), is_pending(&harness)), (vec![1, 2], false));
     assert_eq!(harness.replica().partition_epoch.0, 2);
 }
@@ -108,7 +108,7 @@ fn a_fenced_or_stopping_follower_is_not_proposed() {
         })]);
         harness.fetch(follower(2).at_offset(10));
         assert_eq!(harness.maximal_isr(), [1, 2]);
-        harness.alter_partition(IsrAnswer { error: ErrorCode::IneligibleReplica, partition_epoch: 1 });
+        harness.alter_partition(IsrResponse { error: ErrorCode::IneligibleReplica, partition_epoch: 1 });
         assert_eq!((harness.maximal_isr(), is_pending(&harness), harness.proposed()), (vec![1], false, None));
         harness.metadata(vec![registered(Registered { broker: 2, epoch: 102, fenced, in_controlled_shutdown })]);
         harness.fetch(follower(2).at_offset(10));
@@ -120,7 +120,7 @@ fn a_fenced_or_stopping_follower_is_not_proposed() {
             in_controlled_shutdown: false,
         })]);
         harness.fetch(follower(2).at_offset(10));
-        harness.alter_partition(IsrAnswer { error: ErrorCode::None, partition_epoch: 2 });
+        harness.alter_partition(IsrResponse { error: ErrorCode::None, partition_epoch: 2 });
         assert_eq!(harness.isr(), [1, 2]);
     }
 }
@@ -146,8 +146,8 @@ fn a_follower_that_fetches_with_another_broker_epoch_is_not_proposed() {
 fn a_fetch_with_an_old_broker_epoch_is_rejected_and_leaves_no_trace() {
     let mut harness = leader_alone_in_isr();
     harness.fetch(follower(2).at_offset(3));
-    let answer = harness.fetch(follower(2).at_offset(10).broker_epoch(101));
-    assert_eq!(answer.error, ErrorCode::NotLeaderOrFollower);
+    let response = harness.fetch(follower(2).at_offset(10).broker_epoch(101));
+    assert_eq!(response.error, ErrorCode::NotLeaderOrFollower);
     assert_eq!((harness.remote(2), harness.proposed()), (Remote { log_end_offset: 3, last_caught_up: None }, None));
 }
 
@@ -196,7 +196,7 @@ fn ambiguous_errors_keep_the_proposal_pending() {
         ErrorCode::FencedLeaderEpoch,
     ] {
         let mut harness = expanding();
-        harness.alter_partition(IsrAnswer { error, partition_epoch: 1 });
+        harness.alter_partition(IsrResponse { error, partition_epoch: 1 });
         assert_eq!((harness.isr(), harness.maximal_isr()), (vec![1], vec![1, 2]), "{error:?}");
         assert!(is_pending(&harness));
         assert_eq!(harness.proposed(), None, "nothing is sent again");
@@ -206,7 +206,7 @@ fn ambiguous_errors_keep_the_proposal_pending() {
 #[test]
 fn a_rejected_shrink_stays_pending() {
     let mut harness = shrinking();
-    harness.alter_partition(IsrAnswer { error: ErrorCode::InvalidUpdateVersion, partition_epoch: 1 });
+    harness.alter_partition(IsrResponse { error: ErrorCode::InvalidUpdateVersion, partition_epoch: 1 });
     assert!(matches!(harness.led().isr_state, IsrState::PendingShrink { .. }));
     assert_eq!((harness.isr(), harness.high_watermark(), harness.proposed()), (vec![1, 2], 0, None));
 }
@@ -215,9 +215,9 @@ fn a_rejected_shrink_stays_pending() {
 fn any_other_error_sends_the_same_proposal_again() {
     for error in [ErrorCode::UnknownServerError, ErrorCode::RequestTimedOut] {
         let mut harness = shrinking();
-        harness.alter_partition(IsrAnswer { error, partition_epoch: 1 });
+        harness.alter_partition(IsrResponse { error, partition_epoch: 1 });
         assert_eq!((harness.proposed_isr(), harness.high_watermark()), (Some(vec![1]), 0));
-        harness.alter_partition(IsrAnswer { error: ErrorCode::None, partition_epoch: 2 });
+        harness.alter_partition(IsrResponse { error: ErrorCode::None, partition_epoch: 2 });
         assert_eq!((harness.isr(), harness.high_watermark(), harness.proposed()), (vec![1], 10, None));
     }
 }
@@ -233,8 +233,8 @@ fn a_retried_expansion_is_sent_exactly_twice() {
         partition_epoch: 1,
     });
     harness.fetch(follower(4).at_offset(10));
-    harness.alter_partition(IsrAnswer { error: ErrorCode::UnknownServerError, partition_epoch: 1 });
-    harness.alter_partition(IsrAnswer { error: ErrorCode::None, partition_epoch: 2 });
+    harness.alter_partition(IsrResponse { error: ErrorCode::UnknownServerError, partition_epoch: 1 });
+    harness.alter_partition(IsrResponse { error: ErrorCode::None, partition_epoch: 2 });
     assert_eq!((harness.isr(), harness.proposed()), (vec![1, 2, 3, 4], None));
     assert_eq!(harness.replica().partition_epoch.0, 2);
 }
@@ -264,16 +264,16 @@ fn metadata_overtakes_a_proposal() {
     harness.wait(30_001);
     harness.shrink_check();
     assert!(!is_pending(&harness), "not attempted: the earlier one is not answered");
-    harness.alter_partition(IsrAnswer { error: ErrorCode::None, partition_epoch: 2 });
+    harness.alter_partition(IsrResponse { error: ErrorCode::None, partition_epoch: 2 });
     assert_eq!((harness.isr(), is_pending(&harness)), (vec![1, 2], false));
     harness.shrink_check();
     assert!(is_pending(&harness));
 }
 
 #[test]
-fn an_answer_of_another_leader_epoch_or_an_older_partition_epoch_is_not_taken() {
+fn a_response_of_another_leader_epoch_or_an_older_partition_epoch_is_not_taken() {
     let mut harness = expanding();
-    harness.alter_partition(IsrAnswer { error: ErrorCode::None, partition_epoch: 0 });
+    harness.alter_partition(IsrResponse { error: ErrorCode::None, partition_epoch: 0 });
     assert!(is_pending(&harness));
     assert_eq!(harness.isr(), [1]);
 }
@@ -288,8 +288,8 @@ fn partitions_in_flight(harness: &BrokerHarness) -> Vec<i32> {
     request.partitions.iter().map(|proposal| proposal.partition.partition).collect()
 }
 
-/// Answers the AlterPartition request for this one partition, with a rejection.
-fn answer_only(harness: &mut BrokerHarness, partition: i32) {
+/// Responds to the AlterPartition request for this one partition, with a rejection.
+fn respond_only(harness: &mut BrokerHarness, partition: i32) {
     let response = Response::AlterPartition(AlterPartitionResponse {
         error: ErrorCode::None,
         partitions: vec![AlteredPartition {
@@ -302,7 +302,7 @@ fn answer_only(harness: &mut BrokerHarness, partition: i32) {
             leader_recovery_state: crate::log::metadata_record::LeaderRecoveryState::Recovered,
         }],
     });
-    harness.answer(BrokerHarness::controller(Purpose::AlterPartition), response);
+    harness.respond(BrokerHarness::controller(Purpose::AlterPartition), response);
 }
 
 #[test]
@@ -316,9 +316,9 @@ fn queued_proposals_share_the_next_request() {
     }
     harness.fetch_all(follower(2).at_offset(0).partitions(&[(0, 0), (1, 0), (2, 0)]));
     assert_eq!(partitions_in_flight(&harness), [0]);
-    answer_only(&mut harness, 0);
+    respond_only(&mut harness, 0);
     assert_eq!(partitions_in_flight(&harness), [1, 2]);
-    answer_only(&mut harness, 2);
+    respond_only(&mut harness, 2);
     assert_eq!(partitions_in_flight(&harness), [1], "left out of the answer, sent again");
 }
 

@@ -39,15 +39,15 @@ fn a_broker_registers_catches_up_and_asks_to_be_unfenced() {
     );
     harness.register(7);
     assert_eq!((last_heartbeat(&harness).want_fence, last_heartbeat(&harness).current_metadata_offset), (true, -1));
-    harness.heartbeat(HeartbeatAnswer { is_caught_up: false, is_fenced: true, should_shut_down: false });
+    harness.heartbeat(HeartbeatReply { is_caught_up: false, is_fenced: true, should_shut_down: false });
     assert_eq!(harness.broker.lifecycle.state, BrokerState::Starting);
     harness.metadata(vec![registered(Registered { broker: 1, epoch: 7, fenced: true, in_controlled_shutdown: false })]);
     harness.run(10);
     assert_eq!((last_heartbeat(&harness).want_fence, last_heartbeat(&harness).current_metadata_offset), (true, 0));
-    harness.heartbeat(HeartbeatAnswer { is_caught_up: true, is_fenced: true, should_shut_down: false });
+    harness.heartbeat(HeartbeatReply { is_caught_up: true, is_fenced: true, should_shut_down: false });
     assert_eq!(harness.broker.lifecycle.state, BrokerState::Recovery);
     assert!(!last_heartbeat(&harness).want_fence, "at once");
-    harness.heartbeat(HeartbeatAnswer { is_caught_up: true, is_fenced: false, should_shut_down: false });
+    harness.heartbeat(HeartbeatReply { is_caught_up: true, is_fenced: false, should_shut_down: false });
     assert_eq!(harness.broker.lifecycle.state, BrokerState::Running);
     let before = last_request(&harness).0;
     harness.run(1_999);
@@ -68,13 +68,13 @@ fn a_rejected_registration_is_tried_again_after_the_heartbeat_interval_and_given
     // These 29 rejections and the one after the loop, 2 s each, fill the minute.
     for _ in 0..29 {
         let before = last_request(&harness).0;
-        harness.answer(BrokerHarness::controller(Purpose::Heartbeat), rejection());
+        harness.respond(BrokerHarness::controller(Purpose::Heartbeat), rejection());
         harness.run(1_999);
         assert_eq!(last_request(&harness).0, before);
         harness.run(1);
         assert_ne!(last_request(&harness).0, before);
     }
-    harness.answer(BrokerHarness::controller(Purpose::Heartbeat), rejection());
+    harness.respond(BrokerHarness::controller(Purpose::Heartbeat), rejection());
     harness.run(2_000);
     assert_eq!(harness.broker.lifecycle.state, BrokerState::ShuttingDown);
 }
@@ -101,15 +101,15 @@ fn metadata_is_not_published_before_the_broker_has_caught_up() {
         })
     };
     let metadata = BrokerHarness::controller(Purpose::Metadata);
-    harness.answer(metadata, fetch_response(0, topic));
-    harness.answer(
+    harness.respond(metadata, fetch_response(0, topic));
+    harness.respond(
         metadata,
         fetch_response(
             1,
             registration(0, State { replicas: &[1], isr: &[1], leader: Some(1), leader_epoch: 0, partition_epoch: 0 }),
         ),
     );
-    harness.answer(
+    harness.respond(
         metadata,
         fetch_response(
             2,
@@ -117,12 +117,12 @@ fn metadata_is_not_published_before_the_broker_has_caught_up() {
         ),
     );
     assert!(harness.broker.partitions.is_empty());
-    harness.heartbeat(HeartbeatAnswer { is_caught_up: true, is_fenced: true, should_shut_down: false });
+    harness.heartbeat(HeartbeatReply { is_caught_up: true, is_fenced: true, should_shut_down: false });
     assert_eq!(harness.replica().leader_epoch.0, 1);
 }
 
 #[test]
-fn without_an_answer_the_request_is_repeated() {
+fn without_a_response_the_request_is_repeated() {
     let mut harness = BrokerHarness::new(&[]);
     harness.run(2_000);
     let first = last_request(&harness).0;
@@ -147,15 +147,15 @@ fn a_stopping_broker_waits_for_approval_and_writes_its_checkpoints() {
     harness.append(1);
     harness.fetch(follower(2).at_offset(1));
     harness.run(2_000);
-    harness.heartbeat(HeartbeatAnswer { is_caught_up: true, is_fenced: false, should_shut_down: false });
+    harness.heartbeat(HeartbeatReply { is_caught_up: true, is_fenced: false, should_shut_down: false });
     harness.input(Input::Stop);
     assert_eq!(harness.broker.lifecycle.state, BrokerState::PendingControlledShutdown);
     assert!(last_heartbeat(&harness).want_shut_down, "at once");
-    harness.heartbeat(HeartbeatAnswer { is_caught_up: true, is_fenced: false, should_shut_down: false });
+    harness.heartbeat(HeartbeatReply { is_caught_up: true, is_fenced: false, should_shut_down: false });
     let before = last_request(&harness).0;
     harness.run(50);
     assert_ne!(last_request(&harness).0, before, "first after 50 ms");
-    harness.heartbeat(HeartbeatAnswer { is_caught_up: true, is_fenced: false, should_shut_down: true });
+    harness.heartbeat(HeartbeatReply { is_caught_up: true, is_fenced: false, should_shut_down: true });
     assert!(has_exited(&harness));
     assert_eq!(harness.disk.clean_shutdown, Some(BrokerEpoch(101)));
     assert_eq!(harness.disk.high_watermark_checkpoint[&id(0)], Offset(1));
@@ -196,7 +196,7 @@ fn the_clean_shutdown_marker_is_deleted_at_start() {
     );
     harness.register(7);
     harness.metadata(Vec::new());
-    harness.heartbeat(HeartbeatAnswer { is_caught_up: true, is_fenced: true, should_shut_down: false });
+    harness.heartbeat(HeartbeatReply { is_caught_up: true, is_fenced: true, should_shut_down: false });
     assert_eq!(harness.disk.clean_shutdown, None);
 }
 
@@ -218,7 +218,7 @@ fn a_restarted_broker_has_its_log_without_an_empty_epoch_and_its_checkpointed_hi
         registration(0, State { replicas: &[1, 2], isr: &[2], leader: Some(2), leader_epoch: 2, partition_epoch: 2 }),
     ]);
     restarted.register(103);
-    restarted.heartbeat(HeartbeatAnswer { is_caught_up: true, is_fenced: true, should_shut_down: false });
+    restarted.heartbeat(HeartbeatReply { is_caught_up: true, is_fenced: true, should_shut_down: false });
     assert_eq!((restarted.log_end_offset(), restarted.high_watermark()), (2, 1));
     assert_eq!(restarted.epochs(), [(0, 0)]);
     assert_eq!(restarted.asked_of(2), Some(Asked { offset: 2, leader_epoch: 2, last_fetched_epoch: Some(0) }));
@@ -232,6 +232,6 @@ fn unassigned_logs_are_set_aside_at_start() {
     harness.metadata(vec![MetadataRecord::Topic { topic: TOPIC, name: "t".into() }]);
     assert!(!harness.disk.logs.is_empty(), "not before it is registered");
     harness.register(7);
-    harness.heartbeat(HeartbeatAnswer { is_caught_up: true, is_fenced: true, should_shut_down: false });
+    harness.heartbeat(HeartbeatReply { is_caught_up: true, is_fenced: true, should_shut_down: false });
     assert!(harness.disk.logs.is_empty());
 }

@@ -48,7 +48,7 @@ fn only_the_leader_of_a_partition_reports_its_isr() {
     assert_eq!(counts(&harness), [0, 2, 0, 0, 0]);
 }
 
-/// A change of the ISR counts when the controller's answer confirms it, and a rejection counts as failed.
+/// A change of the ISR counts when the controller's response confirms it, and a rejection counts as failed.
 #[test]
 fn isr_changes_are_counted_when_they_are_confirmed() {
     let meters = |harness: &BrokerHarness| {
@@ -60,14 +60,15 @@ fn isr_changes_are_counted_when_they_are_confirmed() {
     harness.shrink_check();
     assert_eq!(harness.proposed_isr(), Some(vec![1]));
     assert_eq!(meters(&harness), [0, 0, 0]);
-    harness.alter_partition(IsrAnswer { error: ErrorCode::None, partition_epoch: 2 });
+    harness.alter_partition(IsrResponse { error: ErrorCode::None, partition_epoch: 2 });
     assert_eq!(meters(&harness), [1, 0, 0]);
     harness.fetch(follower(2).at_offset(11));
-    harness.alter_partition(IsrAnswer { error: ErrorCode::InvalidUpdateVersion, partition_epoch: 2 });
+    harness.alter_partition(IsrResponse { error: ErrorCode::InvalidUpdateVersion, partition_epoch: 2 });
     assert_eq!(meters(&harness), [1, 0, 1]);
 }
 
-/// MaxLag counts from the leader's high watermark in the last answer, so it may be 0 while records are not copied yet.
+/// MaxLag counts from the leader's high watermark in the last response, so it may be 0 while records are not copied
+/// yet.
 #[test]
 fn the_lag_of_a_follower_is_measured_against_the_high_watermark() {
     let mut harness = BrokerHarness::new(&[]);
@@ -78,15 +79,15 @@ fn the_lag_of_a_follower_is_measured_against_the_high_watermark() {
         leader_epoch: 0,
         partition_epoch: 0,
     });
-    harness.answer_fetch(
+    harness.respond_to_fetch(
         2,
-        answer(Fetched {
+        fetched_partition(Fetched {
             high_watermark: 5,
             batches: vec![batch(Stored { base_offset: 0, records: 2, leader_epoch: 0 })],
         }),
     );
     assert_eq!(metric(&harness, "MaxLag"), 3);
-    harness.answer_fetch(2, answer(Fetched { high_watermark: 2, batches: Vec::new() }));
+    harness.respond_to_fetch(2, fetched_partition(Fetched { high_watermark: 2, batches: Vec::new() }));
     assert_eq!(metric(&harness, "MaxLag"), 0);
 }
 

@@ -27,8 +27,8 @@ fn in_rack(broker: i32, rack: &str) -> MetadataRecord {
 fn redirect_for(harness: &mut BrokerHarness, rack: &str, min_bytes: i32) -> (Option<i32>, usize) {
     let mut fetch = consumer(1).waits(min_bytes);
     fetch.reader = Reader::Consumer { isolation: Isolation::ReadUncommitted, rack: Some(Arc::from(rack)) };
-    let answer = harness.fetch(fetch);
-    (answer.preferred_read_replica.map(|broker| broker.0), answer.records.len())
+    let response = harness.fetch(fetch);
+    (response.preferred_read_replica.map(|broker| broker.0), response.records.len())
 }
 
 /// A leader with four records. Follower 2 is in rack a at offset 2; followers 3 and 4 are in rack b at offsets 3 and 4.

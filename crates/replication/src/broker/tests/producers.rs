@@ -61,13 +61,13 @@ fn a_duplicate_with_acks_all_waits_until_the_original_is_committed() {
     let (first, _) =
         harness.produce_batch(0, numbered(Sent { producer_id: 7, epoch: 0, sequence: 0, records: 2 }), Acks::All);
     harness.append(4);
-    let (copy, answer) =
+    let (copy, response) =
         harness.produce_batch(0, numbered(Sent { producer_id: 7, epoch: 0, sequence: 0, records: 2 }), Acks::All);
-    assert_eq!(answer, None);
+    assert_eq!(response, None);
     harness.fetch(follower(2).at_offset(2));
     for number in [first, copy] {
-        let answer = harness.produced(number).expect("both are answered together");
-        assert_eq!((answer.error, answer.base_offset), (ErrorCode::None, Offset(0)));
+        let response = harness.produced(number).expect("both are answered together");
+        assert_eq!((response.error, response.base_offset), (ErrorCode::None, Offset(0)));
     }
 }
 
@@ -78,9 +78,9 @@ fn a_duplicate_is_rejected_below_min_isr() {
     harness.append_batch(numbered(Sent { producer_id: 7, epoch: 0, sequence: 0, records: 1 }));
     harness.topic_config("min.insync.replicas", "2");
     harness.partition(State { replicas: &[1, 2], isr: &[1], leader: Some(1), leader_epoch: 0, partition_epoch: 1 });
-    let (_, answer) =
+    let (_, response) =
         harness.produce_batch(0, numbered(Sent { producer_id: 7, epoch: 0, sequence: 0, records: 1 }), Acks::All);
-    assert_eq!(answer.map(|answer| answer.error), Some(ErrorCode::NotEnoughReplicas));
+    assert_eq!(response.map(|response| response.error), Some(ErrorCode::NotEnoughReplicas));
 }
 
 #[test]
@@ -89,11 +89,11 @@ fn a_sequence_error_includes_the_log_start_offset() {
     for sequence in 0..3 {
         harness.append_batch(numbered(Sent { producer_id: 7, epoch: 0, sequence, records: 1 }));
     }
-    let (_, answer) =
+    let (_, response) =
         harness.produce_batch(0, numbered(Sent { producer_id: 7, epoch: 0, sequence: 13, records: 1 }), Acks::Leader);
-    let answer = answer.expect("a refusal at once");
-    assert_eq!(answer.error, ErrorCode::OutOfOrderSequenceNumber);
-    assert_eq!((answer.base_offset, answer.log_start_offset), (Offset::UNKNOWN, Offset(0)));
+    let response = response.expect("a refusal at once");
+    assert_eq!(response.error, ErrorCode::OutOfOrderSequenceNumber);
+    assert_eq!((response.base_offset, response.log_start_offset), (Offset::UNKNOWN, Offset(0)));
     let refused = Why::ProducerRejected {
         partition: id(0),
         producer: PRODUCER,
@@ -120,7 +120,7 @@ fn a_new_leader_recognises_duplicates_of_replicated_batches() {
         copied(0, numbered(Sent { producer_id: 7, epoch: 0, sequence: 0, records: 1 })),
         copied(1, numbered(Sent { producer_id: 7, epoch: 0, sequence: 1, records: 1 })),
     ];
-    harness.answer_fetch(2, answer(Fetched { high_watermark: 1, batches: records }));
+    harness.respond_to_fetch(2, fetched_partition(Fetched { high_watermark: 1, batches: records }));
     harness.partition(State { replicas: &[1, 2], isr: &[1, 2], leader: Some(1), leader_epoch: 1, partition_epoch: 1 });
     assert_eq!(
         harness.append_batch(numbered(Sent { producer_id: 7, epoch: 0, sequence: 1, records: 1 })),
@@ -175,8 +175,8 @@ fn a_marker_from_a_client_and_a_producer_without_sequences_are_rejected() {
 }
 
 fn init_producer_id(harness: &mut BrokerHarness) -> (ErrorCode, Option<ProducerIdAndEpoch>) {
-    let (_, answer) = harness.request(Request::InitProducerId(InitProducerIdRequest { transaction: None }));
-    match answer {
+    let (_, result) = harness.request(Request::InitProducerId(InitProducerIdRequest { transaction: None }));
+    match result {
         Some(Response::InitProducerId(response)) => (response.error, response.producer),
         other => panic!("{other:?}"),
     }
@@ -186,7 +186,7 @@ fn give_block(harness: &mut BrokerHarness, first_producer_id: i64) {
     let block = ProducerIdsBlock { first_producer_id, size: 1_000 };
     let response =
         Response::AllocateProducerIds(AllocateProducerIdsResponse { error: ErrorCode::None, block: Some(block) });
-    harness.answer(BrokerHarness::controller(Purpose::Forwarding), response);
+    harness.respond(BrokerHarness::controller(Purpose::Forwarding), response);
 }
 
 /// 1 if the broker has requested a block of ids since the last call, otherwise 0.

@@ -93,15 +93,15 @@ fn a_consumers_fetch_parked_at_a_follower_is_answered_when_replication_moves_its
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(State { replicas: &[1, 2], isr: &[1, 2], leader: Some(2), leader_epoch: 0, partition_epoch: 0 });
     let parked = harness.park(consumer(0).waits(1));
-    harness.answer_fetch(
+    harness.respond_to_fetch(
         2,
-        answer(Fetched {
+        fetched_partition(Fetched {
             high_watermark: 0,
             batches: vec![batch(Stored { base_offset: 0, records: 1, leader_epoch: 0 })],
         }),
     );
     assert_eq!(harness.fetched(parked), None);
-    harness.answer_fetch(2, answer(Fetched { high_watermark: 1, batches: Vec::new() }));
+    harness.respond_to_fetch(2, fetched_partition(Fetched { high_watermark: 1, batches: Vec::new() }));
     assert_eq!(harness.fetched(parked).map(|a| a.records.len()), Some(1));
 }
 
@@ -119,8 +119,8 @@ fn a_consumer_beyond_the_high_watermark_is_answered_at_once_and_empty() {
         harness.append(records);
     }
     for offset in [2, 3] {
-        let answer = harness.fetch(consumer(offset).waits(1));
-        assert_eq!((answer.error, answer.records.len(), answer.high_watermark), (ErrorCode::None, 0, Offset(0)));
+        let response = harness.fetch(consumer(offset).waits(1));
+        assert_eq!((response.error, response.records.len(), response.high_watermark), (ErrorCode::None, 0, Offset(0)));
     }
     // Within the batch that begins at the high watermark it waits, as at the high watermark itself.
     for offset in [0, 1] {
@@ -174,7 +174,7 @@ fn no_response_is_sent_on_a_lost_connection() {
 
 /// This behaviour was observed on real Kafka 4.3.1.
 #[test]
-fn only_the_leader_answers_offset_for_leader_epoch() {
+fn only_the_leader_responds_to_offset_for_leader_epoch() {
     let ask = |leader, epoch| {
         let mut harness = BrokerHarness::with_log(log(LogShape { epoch_starts: &[(0, 0), (2, 3)], end_offset: 5 }));
         harness.partition(State {
@@ -184,16 +184,16 @@ fn only_the_leader_answers_offset_for_leader_epoch() {
             leader_epoch: 4,
             partition_epoch: 1,
         });
-        let (_, answer) = harness.request(Request::OffsetForLeaderEpoch(OffsetForLeaderEpochRequest {
+        let (_, response) = harness.request(Request::OffsetForLeaderEpoch(OffsetForLeaderEpochRequest {
             partitions: vec![OffsetForLeaderPartition {
                 partition: id(0),
                 current_leader_epoch: None,
                 leader_epoch: LeaderEpoch(epoch),
             }],
         }));
-        let Some(Response::OffsetForLeaderEpoch(answer)) = answer else { panic!("no answer") };
-        let answer = &answer.partitions[0];
-        (answer.error, answer.leader_epoch.0, answer.end_offset.0)
+        let Some(Response::OffsetForLeaderEpoch(response)) = response else { panic!("no response") };
+        let response = &response.partitions[0];
+        (response.error, response.leader_epoch.0, response.end_offset.0)
     };
     // `ask(leader, requested epoch)` gives the error, the epoch found and its end offset.
     assert_eq!(ask(1, 0), (ErrorCode::None, 0, 3));
@@ -214,15 +214,15 @@ fn metadata_shows_no_leader_that_is_fenced() {
     })]);
     // Topic "t" is the harness's topic; "u" does not exist.
     let names = ["t", "u"].map(Into::into).to_vec();
-    let (_, answer) =
+    let (_, response) =
         harness.request(Request::Metadata(MetadataRequest { topics: Some(names), allow_auto_topic_creation: false }));
-    let Some(Response::Metadata(answer)) = answer else { panic!("no answer") };
-    assert_eq!(answer.brokers.iter().map(|b| b.0).collect::<Vec<_>>(), [1, 3, 4]);
-    let partition = &answer.topics[0].partitions[0];
+    let Some(Response::Metadata(response)) = response else { panic!("no response") };
+    assert_eq!(response.brokers.iter().map(|b| b.0).collect::<Vec<_>>(), [1, 3, 4]);
+    let partition = &response.topics[0].partitions[0];
     assert_eq!((partition.error, partition.leader), (ErrorCode::LeaderNotAvailable, None));
     assert_eq!(partition.leader_epoch, LeaderEpoch(3));
     assert_eq!(partition.offline_replicas.iter().map(|b| b.0).collect::<Vec<_>>(), [2]);
-    assert_eq!(answer.topics[1].error, ErrorCode::UnknownTopicOrPartition);
+    assert_eq!(response.topics[1].error, ErrorCode::UnknownTopicOrPartition);
 }
 
 #[test]
@@ -236,7 +236,7 @@ fn the_first_batch_is_returned_even_above_the_size_limits() {
     for n in 0..2 {
         harness.produce(Produce { partition: n, records: 3, acks: Acks::Leader });
     }
-    let (_, answer) = harness.request(Request::Fetch(crate::message::fetch::FetchRequest {
+    let (_, response) = harness.request(Request::Fetch(crate::message::fetch::FetchRequest {
         reader: consumer(0).reader,
         max_wait: crate::base::time::Millis(0),
         min_bytes: 1,
@@ -254,6 +254,6 @@ fn the_first_batch_is_returned_even_above_the_size_limits() {
             })
             .collect(),
     }));
-    let Some(Response::Fetch(answer)) = answer else { panic!("no answer") };
-    assert_eq!(answer.partitions.iter().map(|p| p.records.len()).collect::<Vec<_>>(), [1, 0]);
+    let Some(Response::Fetch(response)) = response else { panic!("no response") };
+    assert_eq!(response.partitions.iter().map(|p| p.records.len()).collect::<Vec<_>>(), [1, 0]);
 }

@@ -59,9 +59,9 @@ fn fetching_restarts_only_with_a_new_leader_epoch() {
         leader_epoch: 0,
         partition_epoch: 0,
     });
-    harness.answer_fetch(
+    harness.respond_to_fetch(
         2,
-        answer(Fetched {
+        fetched_partition(Fetched {
             high_watermark: 0,
             batches: vec![batch(Stored { base_offset: 0, records: 2, leader_epoch: 0 })],
         }),
@@ -188,9 +188,9 @@ fn a_new_leader_with_an_older_high_watermark_hides_its_end_until_its_followers_h
         leader_epoch: 0,
         partition_epoch: 0,
     });
-    harness.answer_fetch(
+    harness.respond_to_fetch(
         2,
-        answer(Fetched {
+        fetched_partition(Fetched {
             high_watermark: 1,
             batches: vec![batch(Stored { base_offset: 0, records: 3, leader_epoch: 0 })],
         }),
@@ -210,7 +210,7 @@ fn a_new_leader_with_an_older_high_watermark_hides_its_end_until_its_followers_h
     assert_eq!(harness.high_watermark(), 3);
     assert_eq!(harness.list_offset(consumer(0).reader, latest, None), (ErrorCode::None, 3));
     harness.run(500);
-    assert_eq!(harness.fetched(parked).map(|answer| answer.high_watermark), Some(Offset(3)));
+    assert_eq!(harness.fetched(parked).map(|response| response.high_watermark), Some(Offset(3)));
 }
 
 #[test]
@@ -220,7 +220,7 @@ fn removing_a_partition_completes_its_parked_requests_and_deletes_its_log() {
     let (produce, _) = harness.produce(Produce { partition: 0, records: 1, acks: crate::base::config::Acks::All });
     let fetch = harness.park(follower(2).at_offset(0).epoch(0).waits(1 << 30));
     harness.partition(State { replicas: &[2], isr: &[2], leader: Some(2), leader_epoch: 1, partition_epoch: 1 });
-    let produced = harness.produced(produce).expect("an answer");
+    let produced = harness.produced(produce).expect("a response");
     assert_eq!((produced.error, produced.base_offset), (ErrorCode::NotLeaderOrFollower, Offset(0)));
     assert_eq!(harness.fetched(fetch).map(|a| a.error), Some(ErrorCode::NotLeaderOrFollower));
     assert!(harness.disk.log(id(0)).is_none());

@@ -38,7 +38,7 @@ fn leader(isr: &'static [i32]) -> impl Fn() -> BrokerHarness {
 fn follower_of_2() -> BrokerHarness {
     let mut harness = BrokerHarness::with_log(log(LogShape { epoch_starts: &[(4, 0)], end_offset: 10 }));
     harness.partition(State { replicas: &[1, 2], isr: &[1, 2], leader: Some(2), leader_epoch: 5, partition_epoch: 1 });
-    harness.answer_fetch(2, answer(Fetched { high_watermark: 3, batches: Vec::new() }));
+    harness.respond_to_fetch(2, fetched_partition(Fetched { high_watermark: 3, batches: Vec::new() }));
     harness
 }
 
@@ -176,9 +176,9 @@ fn answer_is_for_present_epoch() {
             leader_epoch: 6,
             partition_epoch: 2,
         });
-        harness.answer_fetch(
+        harness.respond_to_fetch(
             2,
-            answer(Fetched {
+            fetched_partition(Fetched {
                 high_watermark: 3,
                 batches: vec![batch(Stored { base_offset: 10, records: 1, leader_epoch: 5 })],
             }),
@@ -189,16 +189,16 @@ fn answer_is_for_present_epoch() {
 
 #[test]
 fn answer_is_for_present_offset() {
-    // The log is cut to 4 while a request for offset 10 is under way. Without the rule its answer is appended.
+    // The log is cut to 4 while a request for offset 10 is under way. Without the rule its response is appended.
     assert_on_and_off(Rule::AnswerIsForPresentOffset, (4, 0), (11, 1), follower_of_2, |harness| {
-        harness.answer_fetch(2, answer(Fetched { high_watermark: 3, batches: Vec::new() }));
+        harness.respond_to_fetch(2, fetched_partition(Fetched { high_watermark: 3, batches: Vec::new() }));
         let log = harness.disk.log_mut(id(0)).expect("a log");
         log.truncate_to(Offset(4), NOTHING_EXPIRES);
         let fetcher = harness.broker.fetchers.get_mut(&BrokerId(2)).expect("a fetcher");
         fetcher.state_mut(id(0)).expect("a fetch state").fetch_offset = crate::base::offset::Offset(4);
-        harness.answer_fetch(
+        harness.respond_to_fetch(
             2,
-            answer(Fetched {
+            fetched_partition(Fetched {
                 high_watermark: 3,
                 batches: vec![batch(Stored { base_offset: 10, records: 1, leader_epoch: 5 })],
             }),
@@ -211,9 +211,9 @@ fn answer_is_for_present_offset() {
 #[test]
 fn records_of_known_epochs() {
     assert_on_and_off(Rule::RecordsOfKnownEpochs, 10, 11, follower_of_2, |harness| {
-        harness.answer_fetch(
+        harness.respond_to_fetch(
             2,
-            answer(Fetched {
+            fetched_partition(Fetched {
                 high_watermark: 3,
                 batches: vec![batch(Stored { base_offset: 10, records: 1, leader_epoch: 6 })],
             }),
@@ -258,12 +258,12 @@ fn truncation_forgets_empty_epochs() {
     };
     let (with, without) = (vec![(4, 0)], vec![(4, 0), (5, 10)]);
     assert_on_and_off(Rule::TruncationForgetsEmptyEpochs, with, without, make_harness, |harness| {
-        let mut diverging = answer(Fetched { high_watermark: 3, batches: Vec::new() });
+        let mut diverging = fetched_partition(Fetched { high_watermark: 3, batches: Vec::new() });
         diverging.diverging_epoch = Some(crate::log::leader_epoch_cache::EpochEndOffset {
             epoch: crate::base::epoch::LeaderEpoch(4),
             end_offset: crate::base::offset::Offset(10),
         });
-        harness.answer_fetch(2, diverging);
+        harness.respond_to_fetch(2, diverging);
         harness.epochs()
     });
 }
@@ -276,7 +276,7 @@ fn refused_proposal_stays_pending() {
         harness.fetch(follower(2).at_offset(10));
         harness.wait(30_001);
         harness.shrink_check();
-        harness.alter_partition(IsrAnswer { error: ErrorCode::InvalidUpdateVersion, partition_epoch: 1 });
+        harness.alter_partition(IsrResponse { error: ErrorCode::InvalidUpdateVersion, partition_epoch: 1 });
         (harness.isr(), harness.high_watermark())
     });
 }

@@ -104,7 +104,7 @@ fn only_read_committed_fetches_list_aborted_transactions() {
     assert_eq!((read.records.len(), read.aborted_transactions), (0, vec![]));
 }
 
-/// The fetch is not answered when the marker is written, but when the high watermark passes the marker.
+/// The response doesn't come when the marker is written, but when the high watermark passes the marker.
 #[test]
 fn a_parked_read_committed_fetch_is_answered_when_the_transaction_is_over() {
     let mut harness = leader();
@@ -154,9 +154,9 @@ fn a_follower_knows_the_last_stable_offset_by_what_it_copied() {
     leader_harness.append_batch(transactional(Sent { producer_id: 1, epoch: 0, sequence: 0, records: 2 }));
     leader_harness.end_transaction(Marker { producer_id: 1, epoch: 0, result: Abort });
     let batches: Vec<_> = leader_harness.log().batches().cloned().collect();
-    harness.answer_fetch(2, answer(Fetched { high_watermark: 2, batches }));
+    harness.respond_to_fetch(2, fetched_partition(Fetched { high_watermark: 2, batches }));
     assert_eq!((harness.high_watermark(), last_stable_offset(&harness)), (2, 0));
-    harness.answer_fetch(2, answer(Fetched { high_watermark: 3, batches: Vec::new() }));
+    harness.respond_to_fetch(2, fetched_partition(Fetched { high_watermark: 3, batches: Vec::new() }));
     assert_eq!(last_stable_offset(&harness), 3);
     assert_eq!(harness.log().aborted.aborted().len(), 1);
 }
@@ -172,6 +172,6 @@ fn a_marker_is_rejected_below_min_isr_and_by_a_follower() {
     harness.partition(State { replicas: &[1, 2], isr: &[1, 2], leader: Some(2), leader_epoch: 1, partition_epoch: 2 });
     let refused = harness.end_transaction(Marker { producer_id: 1, epoch: 0, result: Commit });
     assert_eq!(harness.ended(refused), Some(ErrorCode::NotLeaderOrFollower));
-    let (_, answer) = harness.produce(Produce { partition: 0, records: 1, acks: Acks::Leader });
-    assert_eq!(answer.map(|answer| answer.error), Some(ErrorCode::NotLeaderOrFollower));
+    let (_, response) = harness.produce(Produce { partition: 0, records: 1, acks: Acks::Leader });
+    assert_eq!(response.map(|response| response.error), Some(ErrorCode::NotLeaderOrFollower));
 }

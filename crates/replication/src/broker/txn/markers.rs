@@ -1,5 +1,5 @@
 //! The second phase of a commit or abort: the coordinator has each partition's leader write a marker, however long that
-//! takes, and then records that the transaction is complete. The producer had its answer before this began.
+//! takes, and then records that the transaction is complete. The producer had its response before this began.
 //!
 //! A `Key` names a `transactional.id` and its partition of `__transaction_state`. During this phase the transaction's
 //! `metadata.partitions` are those that still lack their marker.
@@ -138,8 +138,8 @@ impl Broker {
         let (mut has_failed, mut has_thrown) = (false, false);
         for (key, marker) in txn.sent_markers.remove(&leader).map_or(Vec::new(), |sent| sent.markers) {
             let Some(entry) = txn.entries.get_mut(&key).filter(|entry| is_sending_markers(entry)) else { continue };
-            let answers = response.markers.iter().filter(|written| written.producer_id == marker.producer.id);
-            for (partition, error) in answers.flat_map(|written| &written.partitions) {
+            let responses = response.markers.iter().filter(|written| written.producer_id == marker.producer.id);
+            for (partition, error) in responses.flat_map(|written| &written.partitions) {
                 match error {
                     ErrorCode::None => entry.metadata.partitions.retain(|other| other != partition),
                     ErrorCode::InvalidProducerEpoch | ErrorCode::TransactionCoordinatorFenced => {

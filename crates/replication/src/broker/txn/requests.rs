@@ -1,5 +1,5 @@
 //! Handles the requests to a transaction coordinator, and aborts transactions that time out. `transition.rs` decides
-//! which record to write, and a request is answered when that record is replicated.
+//! which record to write, and a request gets its response when that record is replicated.
 //!
 //! Source: TransactionCoordinator, KafkaApis.handleAddPartitionsToTxnRequest.
 
@@ -80,7 +80,7 @@ impl Broker {
             }
             Request::AddPartitionsToTxn(add) if add.verify_only => {
                 let response = self.verify_partitions(context, add);
-                return requester.answer(context, response);
+                return requester.respond(context, response);
             }
             Request::AddPartitionsToTxn(add) => {
                 let decided = self.decide_add(context, &add.transactional_id, add.producer, &add.partitions);
@@ -112,8 +112,8 @@ impl Broker {
                 self.write_txn_state(context, Write { key, metadata, cause, asked: Some((requester, asked)) });
             }
             // The request succeeds without a new record.
-            Ok((key, None)) => requester.answer(context, asked.response(self.txn_entry(&key))),
-            Err(error) => requester.answer(context, asked.response(Err(error))),
+            Ok((key, None)) => requester.respond(context, asked.response(self.txn_entry(&key))),
+            Err(error) => requester.respond(context, asked.response(Err(error))),
         }
     }
 
@@ -176,7 +176,7 @@ impl Broker {
         self.decide(context, id, &|entry, inputs| entry.add(producer, partitions, inputs.at))
     }
 
-    /// Answers a leader that only asks whether the partitions are already in the transaction.
+    /// Responds to a leader that only asks whether the partitions are already in the transaction.
     fn verify_partitions(&mut self, context: &mut Context<'_>, request: &AddPartitionsToTxnRequest) -> Response {
         let entry = self.txn_key(context, &request.transactional_id).and_then(|key| self.txn_entry(&key));
         let error = |partition| entry.and_then(|entry| entry.verify(request.producer, partition)).err();

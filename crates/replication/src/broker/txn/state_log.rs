@@ -38,7 +38,7 @@ pub struct Write {
     pub key: Key,
     pub metadata: TxnMetadata,
     pub cause: TxnCause,
-    /// The request to answer once the record is replicated; `None` if the coordinator acts by itself.
+    /// The request to respond to once the record is replicated; `None` if the coordinator acts by itself.
     pub asked: Option<(Requester, RequestKind)>,
 }
 
@@ -71,7 +71,7 @@ impl Broker {
         }
     }
 
-    /// Applies the change, answers its request, and goes on to the markers if commit or abort is decided. After a
+    /// Applies the change, responds to its request, and goes on to the markers if commit or abort is decided. After a
     /// failure the memory keeps the old state, although the record may be in the log and count for the next
     /// coordinator.
     fn finish_txn_write(&mut self, context: &mut Context<'_>, write: Write, error: ErrorCode) {
@@ -90,7 +90,7 @@ impl Broker {
             _ => Err(ErrorCode::CoordinatorNotAvailable),
         };
         if let Some((requester, asked)) = asked {
-            requester.answer(context, asked.response(result));
+            requester.respond(context, asked.response(result));
         }
         match (entry.metadata.prepared(), error) {
             (Some(_), ErrorCode::None) => self.continue_markers(context, &[key]),

@@ -1,4 +1,4 @@
-//! The coordinator's decisions about one `transactional.id`: which record to write next, or which error to answer.
+//! The coordinator's decisions about one `transactional.id`: which record to write next, or which error to return.
 //!
 //! A record takes effect only when it is replicated, and there is one such write at a time. From a Prepare record on
 //! the result cannot change. Under `transaction.version` 2 that record also bumps the epoch, so a late request of one
@@ -89,7 +89,7 @@ impl TxnEntry {
         }
         let mut next = TxnMetadata { timeout, started: None, ..self.next(TxnState::Empty) };
         if let Some(stale) = current.filter(|current| !is_new && current.epoch != stored_producer.epoch) {
-            // The answer to the last epoch bump was lost: the producer gets the same epoch again.
+            // The response to the last epoch bump was lost: the producer gets the same epoch again.
             require(Some(stale.epoch) == next.last_epoch, ErrorCode::ProducerFenced)?;
             return Ok(Some(next));
         }

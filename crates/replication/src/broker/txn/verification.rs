@@ -97,7 +97,7 @@ impl Broker {
                     Ok(partition) => {
                         (offsets.transactional_id.clone(), offsets.producer, vec![part(partition, NO_SEQUENCE)])
                     }
-                    Err(error) => return requester.answer(context, offset_commit_error(error)),
+                    Err(error) => return requester.respond(context, offset_commit_error(error)),
                 }
             }
             _ => return,
@@ -120,7 +120,7 @@ impl Broker {
         }
     }
 
-    /// Sends AddPartitionsToTxn for the partitions that need verification, and holds the request until the answer
+    /// Sends AddPartitionsToTxn for the partitions that need verification, and holds the request until the response
     /// comes.
     fn ask_txn_coordinator(&mut self, context: &mut Context<'_>, mut held: UnverifiedRequest) {
         // Correlation ids are never used twice, so one serves as the guard and as the timer's key.
@@ -223,7 +223,7 @@ impl Broker {
         }
     }
 
-    /// The connection to `coordinator` closed or timed out. Rejects the partitions that still awaited its answer.
+    /// The connection to `coordinator` closed or timed out. Rejects the partitions that still awaited its response.
     pub(super) fn verifications_lost(&mut self, context: &mut Context<'_>, coordinator: BrokerId) {
         while let Some((_, mut held)) = self.take_unverified(context, &|(to, _)| to == coordinator) {
             held.parts_to_verify().for_each(|part| part.guard = Err(ErrorCode::NetworkException));
@@ -246,7 +246,7 @@ impl Broker {
                 refused.iter_mut().for_each(|(_, error)| *error = produce_error(*error, self.bumps_epochs()));
                 self.handle_produce(context, held.requester, produce, &refused);
             }
-            (_, Some((_, error))) => held.requester.answer(context, offset_commit_error(*error)),
+            (_, Some((_, error))) => held.requester.respond(context, offset_commit_error(*error)),
             (Request::TxnOffsetCommit(offsets), None) => self.commit_txn_offsets(context, held.requester, offsets),
             _ => {}
         }

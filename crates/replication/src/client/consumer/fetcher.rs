@@ -29,7 +29,7 @@ use crate::message::fetch::{FetchPartition, FetchRequest, FetchResponse, Fetched
 use crate::message::fetch_session::{FetchRequestData, FetchSessionHandler};
 use crate::outbox::Outbox;
 
-/// What a consumer does about a partition's error in a Fetch answer.
+/// What a consumer does about a partition's error in a Fetch response.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum FetchErrorAction {
     /// The metadata may be stale: refresh it, return to the leader and fetch again.
@@ -165,7 +165,7 @@ impl Consumer {
             let Some(partition) = self.assigned.get_mut(&entry.name) else {
                 continue;
             };
-            // A position that moved, or is not usable now, makes the answer stale.
+            // A position that moved, or is not usable now, makes the response stale.
             let position = match partition.state {
                 FetchState::Fetching(position) if position.offset == entry.requested && !partition.is_paused => {
                     position

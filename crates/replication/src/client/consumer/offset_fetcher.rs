@@ -144,12 +144,12 @@ impl Consumer {
         out: &mut Outbox,
     ) {
         for entry in sent {
-            let answer = response.partitions.iter().find(|answer| answer.partition == entry.id);
-            let Some(answer) = answer.filter(|answer| answer.error == ErrorCode::None) else {
+            let result = response.partitions.iter().find(|result| result.partition == entry.id);
+            let Some(result) = result.filter(|result| result.error == ErrorCode::None) else {
                 self.retry_later(&entry.name, entry.id, at, config, out);
                 continue;
             };
-            self.client.metadata.update_last_seen_epoch_if_newer(entry.id, answer.leader_epoch);
+            self.client.metadata.update_last_seen_epoch_if_newer(entry.id, result.leader_epoch);
             let current_leader = self.client.metadata.current_leader(entry.id);
             let Some(partition) = self.assigned.get_mut(&entry.name) else {
                 continue;
@@ -157,7 +157,7 @@ impl Consumer {
             if partition.state != FetchState::AwaitReset(entry.requested) {
                 continue;
             }
-            if answer.offset == Offset::UNKNOWN {
+            if result.offset == Offset::UNKNOWN {
                 // A reset by duration found no record recent enough. That is not an error, so the request is repeated
                 // only after its timeout.
                 // Source: OffsetFetcher.resetPositionsAsync (setNextAllowedRetry).
@@ -165,11 +165,11 @@ impl Consumer {
                 out.set_timer(Timer::RetryBackoff(entry.id), config.request_timeout);
             } else {
                 if let Some(from) = partition.reset_from.take() {
-                    out.explain(Why::PositionReset { partition: entry.id, from, to: answer.offset });
+                    out.explain(Why::PositionReset { partition: entry.id, from, to: result.offset });
                 } else if entry.requested == ResetStrategy::Latest {
-                    out.explain(Why::StartsAtEnd { partition: entry.id, offset: answer.offset });
+                    out.explain(Why::StartsAtEnd { partition: entry.id, offset: result.offset });
                 }
-                partition.seek_unvalidated(FetchPosition { offset: answer.offset, offset_epoch: None, current_leader });
+                partition.seek_unvalidated(FetchPosition { offset: result.offset, offset_epoch: None, current_leader });
             }
         }
     }
@@ -184,8 +184,8 @@ impl Consumer {
         out: &mut Outbox,
     ) {
         for entry in sent {
-            let answer = response.partitions.iter().find(|answer| answer.partition == entry.id);
-            let Some(answer) = answer.filter(|answer| answer.error == ErrorCode::None) else {
+            let result = response.partitions.iter().find(|result| result.partition == entry.id);
+            let Some(result) = result.filter(|result| result.error == ErrorCode::None) else {
                 self.retry_later(&entry.name, entry.id, at, config, out);
                 continue;
             };
@@ -198,7 +198,7 @@ impl Consumer {
             }
             partition.offset_request = OffsetRequestState::NotSent;
             let position = entry.requested;
-            match validate(position, answer.leader_epoch, answer.end_offset, config.auto_offset_reset) {
+            match validate(position, result.leader_epoch, result.end_offset, config.auto_offset_reset) {
                 Validation::Valid => partition.state = FetchState::Fetching(position),
                 Validation::Reset(strategy) => {
                     out.explain(Why::PositionOutOfRange { partition: entry.id, position: position.offset });

@@ -1,9 +1,9 @@
 //! An optimisation: the consumer fetches again without scanning all assigned partitions.
 //!
 //! Kafka's consumer builds every Fetch from its whole assignment. While it is *steady*, every partition is in an
-//! unanswered Fetch, and an answer without errors can only move positions (the next offsets to read). The next Fetch to
-//! that broker is then the previous one with the new positions, so only the partitions in the answer are looked at. Any
-//! other input ends the steady state.
+//! unanswered Fetch, and a response without errors can only move positions (the next offsets to read). The next Fetch
+//! to that broker is then the previous one with the new positions, so only the partitions in the response are looked
+//! at. Any other input ends the steady state.
 
 use super::fetcher::{fetch_partition, fetch_request};
 use super::subscription::{FetchState, RequestedPartition};
@@ -71,7 +71,8 @@ impl Consumer {
         self.client.maybe_update_metadata(at, settings, out);
         self.is_steady = self.client.ready(node, at, settings, out).is_ok();
         if self.is_steady {
-            // The answered partitions at their new positions, keyed by index in `sent` to keep the assignment's order.
+            // The partitions in the response, at their new positions, keyed by index in `sent` to keep the assignment's
+            // order.
             let mut moved = Map::new();
             for fetched in &response.partitions {
                 if let Some(index) = sent.iter().position(|entry| entry.id == fetched.partition)

@@ -108,7 +108,7 @@ pub struct AssignedPartition {
     pub preferred_read_replica: Option<PreferredReadReplica>,
 }
 
-/// What the leader's OffsetForLeaderEpoch answer means for the position.
+/// What the leader's OffsetForLeaderEpoch response means for the position.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Validation {
     /// The leader's log has the position.
@@ -205,18 +205,18 @@ pub fn reset_strategy(policy: AutoOffsetReset) -> Option<ResetStrategy> {
 /// compared. Source: SubscriptionState.maybeCompleteValidation; KIP-320.
 pub fn validate(
     position: FetchPosition,
-    answer_epoch: LeaderEpoch,
+    respond_with_epoch: LeaderEpoch,
     end_offset: Offset,
     policy: AutoOffsetReset,
 ) -> Validation {
-    let is_epoch_unknown = answer_epoch < LeaderEpoch::ZERO || end_offset < Offset::ZERO;
+    let is_epoch_unknown = respond_with_epoch < LeaderEpoch::ZERO || end_offset < Offset::ZERO;
     let truncation =
         |divergent_offset| Validation::Failed(ReadError::LogTruncation { position: position.offset, divergent_offset });
     match reset_strategy(policy) {
         Some(strategy) if is_epoch_unknown => Validation::Reset(strategy),
         None if is_epoch_unknown => truncation(None),
         _ if end_offset >= position.offset => Validation::Valid,
-        Some(_) => Validation::Truncated { to: end_offset, epoch: answer_epoch },
+        Some(_) => Validation::Truncated { to: end_offset, epoch: respond_with_epoch },
         None => truncation(Some(end_offset)),
     }
 }

@@ -45,7 +45,7 @@ fn from_offset(offset: i64) -> StartPosition {
 /// A Fetch: the broker, and for each partition its index, the fetch offset and the known leader epoch.
 type FetchSummary = (i32, Vec<(i32, i64, Option<i32>)>);
 
-/// The Fetch requests that wait for an answer, oldest first.
+/// The Fetch requests that wait for a response, oldest first.
 fn fetches(harness: &ConsumerHarness) -> Vec<FetchSummary> {
     let fetch = |request: &Envelope| match &request.body {
         Body::Request(Request::Fetch(fetch)) => (
@@ -69,7 +69,7 @@ fn fetched_broker(harness: &ConsumerHarness) -> i32 {
     fetches(harness)[0].0
 }
 
-/// The answer for partition `index`, without records or an error.
+/// The response for partition `index`, without records or an error.
 fn empty(index: i32) -> FetchedPartition {
     FetchedPartition {
         partition: partition(index),
@@ -99,9 +99,9 @@ fn batch(Stored { base_offset, records, leader_epoch: epoch }: Stored) -> Arc<Re
     })
 }
 
-fn answer_fetch(harness: &mut ConsumerHarness, partitions: Vec<FetchedPartition>) {
+fn respond_to_fetch(harness: &mut ConsumerHarness, partitions: Vec<FetchedPartition>) {
     let request = harness.next_request().expect("a Fetch in flight");
-    harness.answer(&request, Response::Fetch(FetchResponse::sessionless(partitions)));
+    harness.respond(&request, Response::Fetch(FetchResponse::sessionless(partitions)));
 }
 
 struct Listed {
@@ -110,7 +110,7 @@ struct Listed {
     leader_epoch: i32,
 }
 
-fn answer_list_offsets(harness: &mut ConsumerHarness, Listed { error, offset, leader_epoch: epoch }: Listed) {
+fn respond_to_list_offsets(harness: &mut ConsumerHarness, Listed { error, offset, leader_epoch: epoch }: Listed) {
     let request = harness.next_request().expect("ListOffsets in flight");
     let listed = ListedOffset {
         partition: partition(0),
@@ -121,7 +121,7 @@ fn answer_list_offsets(harness: &mut ConsumerHarness, Listed { error, offset, le
         current_leader: None,
     };
     let response = ListOffsetsResponse { partitions: vec![listed] };
-    harness.answer(&request, Response::ListOffsets(response));
+    harness.respond(&request, Response::ListOffsets(response));
 }
 
 struct EpochEnd {
@@ -129,16 +129,16 @@ struct EpochEnd {
     end_offset: i64,
 }
 
-fn answer_validation(harness: &mut ConsumerHarness, EpochEnd { epoch, end_offset }: EpochEnd) {
+fn respond_to_validation(harness: &mut ConsumerHarness, EpochEnd { epoch, end_offset }: EpochEnd) {
     let request = harness.next_request().expect("OffsetForLeaderEpoch in flight");
-    let answer = EpochEndOffsetResult {
+    let result = EpochEndOffsetResult {
         partition: partition(0),
         error: ErrorCode::None,
         leader_epoch: LeaderEpoch(epoch),
         end_offset: Offset(end_offset),
     };
-    let response = OffsetForLeaderEpochResponse { partitions: vec![answer] };
-    harness.answer(&request, Response::OffsetForLeaderEpoch(response));
+    let response = OffsetForLeaderEpochResponse { partitions: vec![result] };
+    harness.respond(&request, Response::OffsetForLeaderEpoch(response));
 }
 
 /// The partition's next offset to read, and the epoch of the batch that was read last.
@@ -156,7 +156,7 @@ fn is_fetching(harness: &ConsumerHarness) -> bool {
 fn reading_moves_the_position_and_its_epoch() {
     let mut harness = consumer_reading(&[], from_offset(0), &[(1, 99)]);
     assert_eq!(fetches(&harness), [(1, vec![(0, 0, Some(99))])]);
-    answer_fetch(
+    respond_to_fetch(
         &mut harness,
         vec![FetchedPartition {
             records: vec![batch(Stored { base_offset: 0, records: 3, leader_epoch: 1 })],
@@ -182,7 +182,7 @@ fn reading_moves_the_position_and_its_epoch() {
 #[test]
 fn a_position_inside_a_batch_reads_from_there() {
     let mut harness = consumer_reading(&[], from_offset(1), &[(1, 0)]);
-    answer_fetch(
+    respond_to_fetch(
         &mut harness,
         vec![FetchedPartition {
             records: vec![batch(Stored { base_offset: 0, records: 3, leader_epoch: 0 })],
@@ -206,7 +206,7 @@ fn one_fetch_per_broker_carries_all_its_partitions() {
         harness.client.why_not_read(&name(2), harness.at, &ConsumerConfig::default()),
         Some(NotRead::FetchInFlight { broker: BrokerId(1), since })
     );
-    answer_fetch(&mut harness, vec![empty(0)]);
+    respond_to_fetch(&mut harness, vec![empty(0)]);
     assert_eq!(fetches(&harness), [(2, vec![(1, 0, Some(0))]), (1, vec![(0, 0, Some(0)), (2, 7, Some(0))])]);
 }
 
@@ -216,13 +216,13 @@ fn lag_is_the_high_watermark_or_last_stable_offset_less_the_position() {
     let mut harness = consumer_reading(&[], from_offset(0), &[(1, 0)]);
     let lag = |harness: &ConsumerHarness, isolation| harness.client.records_lag(&name(0), isolation);
     assert_eq!(lag(&harness, Isolation::ReadUncommitted), None);
-    answer_fetch(
+    respond_to_fetch(
         &mut harness,
         vec![FetchedPartition { high_watermark: Offset(100), last_stable_offset: Offset(50), ..empty(0) }],
     );
     assert_eq!(lag(&harness, Isolation::ReadUncommitted), Some(100));
     assert_eq!(lag(&harness, Isolation::ReadCommitted), Some(50));
-    answer_fetch(
+    respond_to_fetch(
         &mut harness,
         vec![FetchedPartition {
             records: vec![batch(Stored { base_offset: 0, records: 3, leader_epoch: 0 })],
@@ -244,14 +244,14 @@ fn a_reset_repeats_list_offsets_until_it_succeeds() {
     let mut asked_at = Vec::new();
     for error in [ErrorCode::OffsetNotAvailable, ErrorCode::LeaderNotAvailable] {
         asked_at.push(harness.at.as_millis());
-        answer_list_offsets(&mut harness, Listed { error, offset: -1, leader_epoch: -1 });
+        respond_to_list_offsets(&mut harness, Listed { error, offset: -1, leader_epoch: -1 });
         assert_eq!(position(&harness, 0), None);
         harness.advance(99);
         assert_eq!(harness.requests.len(), 0);
         harness.advance(1);
     }
     assert_eq!(asked_at, [0, 100]);
-    answer_list_offsets(&mut harness, Listed { error: ErrorCode::None, offset: 5, leader_epoch: 0 });
+    respond_to_list_offsets(&mut harness, Listed { error: ErrorCode::None, offset: 5, leader_epoch: 0 });
     assert_eq!(position(&harness, 0), Some((5, None)));
     assert_eq!(fetches(&harness), [(1, vec![(0, 5, Some(0))])]);
 }
@@ -275,9 +275,9 @@ fn earliest_and_latest_ask_the_leader_with_its_epoch() {
 
 /// After a response with a newer leader epoch, the consumer knows no leader until its metadata has that epoch.
 #[test]
-fn a_newer_epoch_in_an_answer_makes_the_consumer_wait_for_metadata() {
+fn a_newer_epoch_in_a_response_makes_the_consumer_wait_for_metadata() {
     let mut harness = consumer_reading(&[], StartPosition::Earliest, &[(1, 3)]);
-    answer_list_offsets(&mut harness, Listed { error: ErrorCode::None, offset: 0, leader_epoch: 4 });
+    respond_to_list_offsets(&mut harness, Listed { error: ErrorCode::None, offset: 0, leader_epoch: 4 });
     harness.advance(1_000);
     assert_eq!(fetches(&harness), []);
     let not_read = harness.client.why_not_read(&name(0), harness.at, &ConsumerConfig::default());
@@ -301,10 +301,13 @@ fn errors_of_a_wrong_leader_refresh_metadata() {
         ErrorCode::InconsistentTopicId,
     ] {
         let mut harness = consumer_reading(&[("client.rack", "r")], from_offset(0), &[(1, 3)]);
-        answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(3)), ..empty(0) }]);
+        respond_to_fetch(
+            &mut harness,
+            vec![FetchedPartition { preferred_read_replica: Some(BrokerId(3)), ..empty(0) }],
+        );
         assert_eq!(fetched_broker(&harness), 3);
         let asked = harness.metadata_requests;
-        answer_fetch(&mut harness, vec![refused(0, error)]);
+        respond_to_fetch(&mut harness, vec![refused(0, error)]);
         assert_eq!(fetched_broker(&harness), 1, "{error:?} goes back to the leader");
         // The longest back-off before a metadata request: 100 ms and 20 % jitter.
         harness.advance(120);
@@ -316,8 +319,8 @@ fn errors_of_a_wrong_leader_refresh_metadata() {
 #[test]
 fn out_of_range_at_a_preferred_replica_goes_back_to_the_leader() {
     let mut harness = consumer_reading(&[], from_offset(9), &[(1, 0)]);
-    answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
-    answer_fetch(&mut harness, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
+    respond_to_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
+    respond_to_fetch(&mut harness, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
     assert_eq!(position(&harness, 0), Some((9, None)));
     assert_eq!(fetches(&harness), [(1, vec![(0, 9, Some(0))])]);
 }
@@ -327,7 +330,7 @@ fn out_of_range_at_a_preferred_replica_goes_back_to_the_leader() {
 fn out_of_range_at_the_leader_resets_as_configured() {
     for (policy, spec) in [("latest", ResetStrategy::Latest), ("earliest", ResetStrategy::Earliest)] {
         let mut harness = consumer_reading(&[("auto.offset.reset", policy)], from_offset(9), &[(1, 0)]);
-        answer_fetch(&mut harness, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
+        respond_to_fetch(&mut harness, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
         assert_eq!(harness.client.assigned()[&name(0)].state, FetchState::AwaitReset(spec));
         assert_eq!(harness.explained, [Why::PositionOutOfRange { partition: partition(0), position: Offset(9) }]);
     }
@@ -337,7 +340,7 @@ fn out_of_range_at_the_leader_resets_as_configured() {
 #[test]
 fn without_a_reset_policy_poll_throws() {
     let mut harness = consumer_reading(&[("auto.offset.reset", "none")], from_offset(9), &[(1, 0)]);
-    answer_fetch(&mut harness, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
+    respond_to_fetch(&mut harness, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
     let error = ReadError::OffsetOutOfRange { position: Offset(9) };
     assert_eq!(harness.completed, [Completion::ReadFailed { partition: partition(0), error }]);
     harness.advance(10_000);
@@ -351,13 +354,13 @@ fn without_a_reset_policy_poll_throws() {
 fn transient_errors_are_retried_and_others_fail_the_partition() {
     for error in [ErrorCode::UnknownLeaderEpoch, ErrorCode::UnknownServerError] {
         let mut harness = consumer_reading(&[], from_offset(0), &[(1, 3)]);
-        answer_fetch(&mut harness, vec![refused(0, error)]);
+        respond_to_fetch(&mut harness, vec![refused(0, error)]);
         assert_eq!(fetches(&harness), [(1, vec![(0, 0, Some(3))])], "{error:?}");
         assert!(!harness.client.client().metadata.update_requested());
     }
     for error in [ErrorCode::CorruptMessage, ErrorCode::InvalidRequest] {
         let mut harness = consumer_reading(&[], from_offset(0), &[(1, 3)]);
-        answer_fetch(&mut harness, vec![refused(0, error)]);
+        respond_to_fetch(&mut harness, vec![refused(0, error)]);
         let error = ReadError::Broker(error);
         assert_eq!(harness.completed, [Completion::ReadFailed { partition: partition(0), error }]);
     }
@@ -367,9 +370,9 @@ fn transient_errors_are_retried_and_others_fail_the_partition() {
 #[test]
 fn a_preferred_replica_must_be_known() {
     let mut harness = consumer_reading(&[], from_offset(0), &[(1, 0)]);
-    answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
+    respond_to_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
     assert_eq!(fetched_broker(&harness), 2);
-    answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(9)), ..empty(0) }]);
+    respond_to_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(9)), ..empty(0) }]);
     assert_eq!(fetched_broker(&harness), 1);
     assert!(harness.client.client().metadata.update_requested());
 }
@@ -378,7 +381,7 @@ fn a_preferred_replica_must_be_known() {
 #[test]
 fn a_lost_fetch_clears_the_preferred_replica() {
     let mut harness = consumer_reading(&[], from_offset(0), &[(1, 0)]);
-    answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
+    respond_to_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
     harness.disconnect(2);
     assert_eq!(harness.client.assigned()[&name(0)].preferred_read_replica, None);
     harness.advance(200);
@@ -389,7 +392,7 @@ fn a_lost_fetch_clears_the_preferred_replica() {
 fn after_leader_change(settings: &[(&str, &str)]) -> ConsumerHarness {
     let mut harness = consumer_reading(settings, from_offset(9), &[(1, 5)]);
     harness.cluster = Some(cluster(&[(2, 6)]));
-    answer_fetch(
+    respond_to_fetch(
         &mut harness,
         vec![FetchedPartition {
             records: vec![batch(Stored { base_offset: 9, records: 1, leader_epoch: 5 })],
@@ -397,7 +400,7 @@ fn after_leader_change(settings: &[(&str, &str)]) -> ConsumerHarness {
         }],
     );
     harness.completed.clear();
-    answer_fetch(&mut harness, vec![refused(0, ErrorCode::NotLeaderOrFollower)]);
+    respond_to_fetch(&mut harness, vec![refused(0, ErrorCode::NotLeaderOrFollower)]);
     harness.requests.clear();
     harness.advance(1_000);
     harness
@@ -413,7 +416,7 @@ fn the_position_is_validated_with_a_new_leader() {
     let asked = &request.partitions[0];
     assert_eq!((asked.leader_epoch, asked.current_leader_epoch), (LeaderEpoch(5), Some(LeaderEpoch(6))));
     assert!(!is_fetching(&harness));
-    answer_validation(&mut harness, EpochEnd { epoch: 5, end_offset: 15 });
+    respond_to_validation(&mut harness, EpochEnd { epoch: 5, end_offset: 15 });
     assert_eq!(position(&harness, 0), Some((10, Some(5))));
     assert_eq!(fetches(&harness), [(2, vec![(0, 10, Some(6))])]);
 }
@@ -422,7 +425,7 @@ fn the_position_is_validated_with_a_new_leader() {
 #[test]
 fn a_truncated_position_goes_back_silently() {
     let mut harness = after_leader_change(&[]);
-    answer_validation(&mut harness, EpochEnd { epoch: 7, end_offset: 5 });
+    respond_to_validation(&mut harness, EpochEnd { epoch: 7, end_offset: 5 });
     assert_eq!(position(&harness, 0), Some((5, Some(7))));
     assert!(is_fetching(&harness));
     assert_eq!(harness.completed, []);
@@ -442,23 +445,23 @@ fn a_truncated_position_goes_back_silently() {
 fn truncation_without_a_policy_throws_and_an_unknown_epoch_resets() {
     for (epoch, end, divergent_offset) in [(7, 5, Some(Offset(5))), (-1, -1, None)] {
         let mut harness = after_leader_change(&[("auto.offset.reset", "none")]);
-        answer_validation(&mut harness, EpochEnd { epoch, end_offset: end });
+        respond_to_validation(&mut harness, EpochEnd { epoch, end_offset: end });
         let error = ReadError::LogTruncation { position: Offset(10), divergent_offset };
         assert_eq!(harness.completed, [Completion::ReadFailed { partition: partition(0), error }]);
         assert_eq!(position(&harness, 0), Some((10, Some(5))));
     }
     let mut harness = after_leader_change(&[("auto.offset.reset", "earliest")]);
-    answer_validation(&mut harness, EpochEnd { epoch: -1, end_offset: -1 });
+    respond_to_validation(&mut harness, EpochEnd { epoch: -1, end_offset: -1 });
     assert_eq!(harness.client.assigned()[&name(0)].state, FetchState::AwaitReset(ResetStrategy::Earliest));
 }
 
 /// The application seeks while the validation is in flight.
 #[test]
-fn an_answer_about_another_position_is_ignored() {
+fn a_response_about_another_position_is_ignored() {
     let mut harness = after_leader_change(&[]);
     harness.input(Input::Command(&Command::Save { topic: "t".into(), partition: 0, offset: None }));
     assign(&mut harness, 0, from_offset(20));
-    answer_validation(&mut harness, EpochEnd { epoch: 5, end_offset: 5 });
+    respond_to_validation(&mut harness, EpochEnd { epoch: 5, end_offset: 5 });
     assert_eq!(position(&harness, 0), Some((20, None)));
     // What was saved has an epoch, so going back there is checked.
     assign(&mut harness, 0, StartPosition::Saved);
@@ -468,17 +471,17 @@ fn an_answer_about_another_position_is_ignored() {
 
 /// The leader changes again while the validation is in flight.
 #[test]
-fn an_answer_in_an_older_leader_epoch_is_ignored() {
+fn a_response_in_an_older_leader_epoch_is_ignored() {
     let mut harness = after_leader_change(&[]);
     let request = harness.next_request().unwrap();
     harness.cluster = Some(cluster(&[(3, 7)]));
     harness.input(Input::Timer(Timer::MetadataMaxAge));
     harness.advance(2_000);
     harness.requests.insert(0, request);
-    answer_validation(&mut harness, EpochEnd { epoch: 5, end_offset: 3 });
+    respond_to_validation(&mut harness, EpochEnd { epoch: 5, end_offset: 3 });
     assert!(!is_fetching(&harness));
     assert_eq!(harness.requests[0].connection.to.broker(), Some(BrokerId(3)));
-    answer_validation(&mut harness, EpochEnd { epoch: 5, end_offset: 12 });
+    respond_to_validation(&mut harness, EpochEnd { epoch: 5, end_offset: 12 });
     assert_eq!(position(&harness, 0), Some((10, Some(5))));
     assert!(is_fetching(&harness));
 }
@@ -488,7 +491,7 @@ fn an_answer_in_an_older_leader_epoch_is_ignored() {
 fn a_position_from_seek_is_not_validated_with_a_new_leader() {
     let mut harness = consumer_reading(&[], from_offset(9), &[(1, 5)]);
     harness.cluster = Some(cluster(&[(2, 6)]));
-    answer_fetch(&mut harness, vec![refused(0, ErrorCode::NotLeaderOrFollower)]);
+    respond_to_fetch(&mut harness, vec![refused(0, ErrorCode::NotLeaderOrFollower)]);
     harness.requests.clear();
     harness.advance(1_000);
     assert_eq!(fetches(&harness), [(2, vec![(0, 9, Some(6))])]);
@@ -498,11 +501,11 @@ fn a_position_from_seek_is_not_validated_with_a_new_leader() {
 #[test]
 fn a_leader_hint_redirects_the_partition_it_names() {
     let mut harness = consumer_reading(&[], from_offset(0), &[(1, 5), (1, 5)]);
-    answer_fetch(&mut harness, vec![empty(0)]);
+    respond_to_fetch(&mut harness, vec![empty(0)]);
     assign(&mut harness, 1, from_offset(0));
-    answer_fetch(&mut harness, vec![empty(0)]);
+    respond_to_fetch(&mut harness, vec![empty(0)]);
     let hint = CurrentLeader { leader: Some(BrokerId(3)), leader_epoch: LeaderEpoch(105) };
-    answer_fetch(
+    respond_to_fetch(
         &mut harness,
         vec![
             FetchedPartition { current_leader: Some(hint), ..refused(0, ErrorCode::NotLeaderOrFollower) },
@@ -570,7 +573,7 @@ fn markers_and_aborted_records_are_skipped() {
     ] {
         let mut harness = consumer_reading(&[("isolation.level", isolation)], from_offset(from), &[(1, 1)]);
         let is_read_committed = isolation == "read_committed";
-        answer_fetch(
+        respond_to_fetch(
             &mut harness,
             vec![FetchedPartition {
                 high_watermark: Offset(9),

@@ -46,7 +46,7 @@ fn give_id(harness: &mut ProducerHarness, Given { producer_id: id, epoch }: Give
     let request = harness.next_request().expect("an InitProducerId");
     assert!(matches!(request.body, Body::Request(Request::InitProducerId(_))), "{request:?}");
     let response = InitProducerIdResponse { error: ErrorCode::None, producer: Some(ProducerIdAndEpoch { id, epoch }) };
-    harness.answer(&request, Response::InitProducerId(response));
+    harness.respond(&request, Response::InitProducerId(response));
 }
 
 /// Sends one record in a batch of its own.
@@ -85,32 +85,36 @@ fn in_flight(harness: &ProducerHarness) -> Vec<Numbered> {
     harness.requests.iter().flat_map(batches).collect()
 }
 
-struct Answer {
+struct PartitionResponse {
     error: ErrorCode,
     base_offset: i64,
     log_start_offset: i64,
 }
 
-/// Answers the n-th of the requests in flight, the same for each of its partitions.
-fn answer_nth(harness: &mut ProducerHarness, n: usize, Answer { error, base_offset, log_start_offset }: Answer) {
+/// Responds to the n-th of the requests in flight, the same for each of its partitions.
+fn respond_to_nth(
+    harness: &mut ProducerHarness,
+    n: usize,
+    PartitionResponse { error, base_offset, log_start_offset }: PartitionResponse,
+) {
     let request = harness.requests.remove(n);
-    let answers = batches(&request).into_iter().map(|(index, ..)| ProducedPartition {
+    let responses = batches(&request).into_iter().map(|(index, ..)| ProducedPartition {
         partition: partition(index),
         error,
         base_offset: Offset(base_offset),
         log_start_offset: Offset(log_start_offset),
         current_leader: None,
     });
-    let response = Response::Produce(ProduceResponse { partitions: answers.collect() });
-    harness.answer(&request, response);
+    let response = Response::Produce(ProduceResponse { partitions: responses.collect() });
+    harness.respond(&request, response);
 }
 
 fn reject(harness: &mut ProducerHarness, error: ErrorCode) {
-    answer_nth(harness, 0, Answer { error, base_offset: -1, log_start_offset: -1 });
+    respond_to_nth(harness, 0, PartitionResponse { error, base_offset: -1, log_start_offset: -1 });
 }
 
 fn accept(harness: &mut ProducerHarness, base_offset: i64) {
-    answer_nth(harness, 0, Answer { error: ErrorCode::None, base_offset, log_start_offset: 0 });
+    respond_to_nth(harness, 0, PartitionResponse { error: ErrorCode::None, base_offset, log_start_offset: 0 });
 }
 
 fn outcomes(harness: &mut ProducerHarness) -> Vec<SendOutcome> {
@@ -165,7 +169,7 @@ fn an_id_is_asked_for_at_the_start_and_nothing_is_sent_before() {
     assert_eq!(harness.requests.len(), 1);
     let request = harness.next_request().expect("an InitProducerId");
     let loading = InitProducerIdResponse { error: ErrorCode::CoordinatorLoadInProgress, producer: None };
-    harness.answer(&request, Response::InitProducerId(loading));
+    harness.respond(&request, Response::InitProducerId(loading));
     assert_eq!(manager(&harness).id, IdState::BackingOff);
     harness.advance(99);
     assert_eq!(harness.requests.len(), 0);
@@ -252,14 +256,14 @@ fn failed_batches_are_retried_one_at_a_time_in_order() {
 }
 
 #[test]
-fn answers_out_of_order_put_the_batches_back_in_order() {
+fn responses_out_of_order_put_the_batches_back_in_order() {
     let mut harness = producer_with_id(0, &[], &[(1, 0)]);
     send(&mut harness, 0, "a");
     send(&mut harness, 0, "b");
-    answer_nth(
+    respond_to_nth(
         &mut harness,
         1,
-        Answer { error: ErrorCode::OutOfOrderSequenceNumber, base_offset: -1, log_start_offset: -1 },
+        PartitionResponse { error: ErrorCode::OutOfOrderSequenceNumber, base_offset: -1, log_start_offset: -1 },
     );
     reject(&mut harness, ErrorCode::NotLeaderOrFollower);
     let queue = harness.client.accumulator().queues()[&partition(0)].batches.iter();
@@ -281,7 +285,11 @@ fn a_duplicate_sequence_is_a_success_without_an_offset() {
     let mut harness = producer_with_id(0, &[], &[(1, 0)]);
     send(&mut harness, 0, "a");
     send(&mut harness, 0, "b");
-    answer_nth(&mut harness, 1, Answer { error: ErrorCode::None, base_offset: 1000, log_start_offset: 0 });
+    respond_to_nth(
+        &mut harness,
+        1,
+        PartitionResponse { error: ErrorCode::None, base_offset: 1000, log_start_offset: 0 },
+    );
     reject(&mut harness, ErrorCode::DuplicateSequenceNumber);
     let without_offset = SendOutcome::Acknowledged { base_offset: None };
     assert_eq!(outcomes(&mut harness), [acknowledged(1000), without_offset]);
@@ -415,10 +423,10 @@ fn a_producer_the_broker_does_not_know_begins_a_new_epoch() {
     send(&mut harness, 0, "a");
     accept(&mut harness, 1000);
     harness.send(0, &["b", "c"]);
-    answer_nth(
+    respond_to_nth(
         &mut harness,
         0,
-        Answer { error: ErrorCode::UnknownProducerId, base_offset: -1, log_start_offset: 1010 },
+        PartitionResponse { error: ErrorCode::UnknownProducerId, base_offset: -1, log_start_offset: 1010 },
     );
     assert_eq!(epoch(&harness), 1);
     harness.advance(120);
@@ -472,7 +480,7 @@ fn another_partition_keeps_the_old_epoch_while_it_has_batches_in_flight() {
     }
     // In flight: a, b, c to broker 1 and x, y to broker 2.
     accept(&mut harness, 0);
-    answer_nth(&mut harness, 2, Answer { error: ErrorCode::None, base_offset: 0, log_start_offset: 0 });
+    respond_to_nth(&mut harness, 2, PartitionResponse { error: ErrorCode::None, base_offset: 0, log_start_offset: 0 });
     assert_eq!(
         in_flight(&harness),
         [
@@ -497,7 +505,7 @@ fn another_partition_keeps_the_old_epoch_while_it_has_batches_in_flight() {
             numbered(Batch { partition: 1, values: "y", epoch: 1, sequence: 1 })
         ]
     );
-    answer_nth(&mut harness, 1, Answer { error: ErrorCode::None, base_offset: 1, log_start_offset: 0 });
+    respond_to_nth(&mut harness, 1, PartitionResponse { error: ErrorCode::None, base_offset: 1, log_start_offset: 0 });
     assert_eq!(
         in_flight(&harness),
         [
@@ -540,10 +548,10 @@ fn three_of_which_expire(expiring: [bool; 3]) -> ProducerHarness {
     for expires in expiring.into_iter().rev() {
         if expires {
             let n = harness.requests.len() - 1;
-            answer_nth(
+            respond_to_nth(
                 &mut harness,
                 n,
-                Answer { error: ErrorCode::RequestTimedOut, base_offset: -1, log_start_offset: -1 },
+                PartitionResponse { error: ErrorCode::RequestTimedOut, base_offset: -1, log_start_offset: -1 },
             );
         } else {
             let last = harness.requests.pop().expect("in flight");

@@ -5,7 +5,7 @@
 //! Without an id Java's loop does nothing else, so nothing is sent and nothing expires. librdkafka shares only the
 //! request for the id.
 //!
-//! Differs: Kafka's thread sleeps through `retry.backoff.ms` before it asks for an id again, and takes no answer
+//! Differs: Kafka's thread sleeps through `retry.backoff.ms` before it asks for an id again, and takes no response
 //! meanwhile.
 //!
 //! Source: Sender.runOnce, maybeSendAndPollTransactionalRequest; TransactionManager.InitProducerIdHandler.

@@ -1,4 +1,4 @@
-//! The sender's loop, and what becomes of batches whose request is answered or lost.
+//! The sender's loop, and what becomes of batches whose request gets a response or is lost.
 //!
 //! One pass finds the brokers (nodes) with ready batches, requests metadata for unknown leaders, takes batches from
 //! their queues (drains), expires and sends, in that order. A batch that is drained in the pass in which it expires is
@@ -42,7 +42,7 @@ pub enum BatchAction {
 
 /// A partition's entry in a Produce response, or a substitute if there was no response.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Answer {
+pub struct PartitionResponse {
     pub error: ErrorCode,
     pub base_offset: Offset,
     pub log_start_offset: Offset,
@@ -65,22 +65,22 @@ impl RequestInfo {
     }
 }
 
-impl Answer {
+impl PartitionResponse {
     fn without_offsets(error: ErrorCode) -> Self {
-        Answer { error, base_offset: Offset::UNKNOWN, log_start_offset: Offset::UNKNOWN }
+        PartitionResponse { error, base_offset: Offset::UNKNOWN, log_start_offset: Offset::UNKNOWN }
     }
 }
 
-/// Decides what an answer means for its batch. `DUPLICATE_SEQUENCE_NUMBER` counts as success, at an offset that is not
+/// Decides what a response means for its batch. `DUPLICATE_SEQUENCE_NUMBER` counts as success, at an offset that is not
 /// known. Source: Sender.completeBatch, canRetry.
 pub fn batch_action(
     batch: &ProducerBatch,
-    answer: Answer,
+    response: PartitionResponse,
     at: SimTime,
     config: &ProducerConfig,
     transactions: Option<&TransactionManager>,
 ) -> BatchAction {
-    let error = answer.error;
+    let error = response.error;
     if batch.is_done {
         return BatchAction::AlreadyDone;
     }
@@ -93,7 +93,7 @@ pub fn batch_action(
     let is_late = batch.has_reached_delivery_timeout(config.delivery_timeout, at);
     let retry = match transactions {
         _ if is_late || retries_used_up(batch, config) => Retry::No,
-        Some(transactions) => transactions.can_retry(batch, error, answer.log_start_offset),
+        Some(transactions) => transactions.can_retry(batch, error, response.log_start_offset),
         None if error.is_retriable() => Retry::Yes,
         None => Retry::No,
     };
@@ -248,10 +248,10 @@ impl Producer {
             return;
         }
         // With acks=0 a batch is complete once it is sent.
-        self.client.send_unanswered(node, request, out);
+        self.client.send_without_response(node, request, out);
         for batch in batches {
             let unused_request_info = RequestInfo { correlation: CorrelationId(0), disconnected_from: None };
-            let done = Answer::without_offsets(ErrorCode::None);
+            let done = PartitionResponse::without_offsets(ErrorCode::None);
             self.complete_batch(batch, done, unused_request_info, at, config, out);
         }
     }
@@ -265,31 +265,31 @@ impl Producer {
         config: &ProducerConfig,
         out: &mut Outbox,
     ) {
-        let answers: &[ProducedPartition] = match &envelope.body {
+        let responses: &[ProducedPartition] = match &envelope.body {
             Body::Response(Response::Produce(response)) => &response.partitions,
             _ => &[],
         };
         for (index, batch) in batches.into_iter().enumerate() {
-            // A broker that took the topic by its name may answer with an id that this producer has not seen.
-            let by_position = || answers.get(index).filter(|it| !self.topic_names.contains_key(&it.partition.topic));
-            let answer = answers.iter().find(|it| self.have_same_name(it.partition, batch.partition));
-            let answer = answer.or_else(by_position);
+            // A broker that took the topic by its name may respond with an id that this producer has not seen.
+            let by_position = || responses.get(index).filter(|it| !self.topic_names.contains_key(&it.partition.topic));
+            let result = responses.iter().find(|it| self.have_same_name(it.partition, batch.partition));
+            let result = result.or_else(by_position);
             // A partition that is missing from the response counts as a server error.
-            let answer = match answer {
-                None => Answer::without_offsets(ErrorCode::UnknownServerError),
-                Some(answer) => Answer {
-                    error: answer.error,
-                    base_offset: answer.base_offset,
-                    log_start_offset: answer.log_start_offset,
+            let result = match result {
+                None => PartitionResponse::without_offsets(ErrorCode::UnknownServerError),
+                Some(result) => PartitionResponse {
+                    error: result.error,
+                    base_offset: result.base_offset,
+                    log_start_offset: result.log_start_offset,
                 },
             };
             let request_info = RequestInfo { correlation: envelope.correlation, disconnected_from: None };
-            self.complete_batch(batch, answer, request_info, at, config, out);
+            self.complete_batch(batch, result, request_info, at, config, out);
         }
-        for answer in answers {
-            let is_wrong_leader = matches!(answer.error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch);
-            if let (true, Some(hint)) = (is_wrong_leader, answer.current_leader) {
-                self.client.metadata.apply_leader_hint(answer.partition, hint);
+        for result in responses {
+            let is_wrong_leader = matches!(result.error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch);
+            if let (true, Some(hint)) = (is_wrong_leader, result.current_leader) {
+                self.client.metadata.apply_leader_hint(result.partition, hint);
             }
         }
     }
@@ -310,10 +310,17 @@ impl Producer {
             let request_info = RequestInfo { correlation, disconnected_from: Some(lost.broker) };
             match sent {
                 SentRequest::InitProducerId => self.producer_id_failed(config, out),
-                SentRequest::Txn => self.handle_txn_answer(None, config, out),
+                SentRequest::Txn => self.handle_txn_response(None, config, out),
                 SentRequest::Produce(batches) => {
                     for batch in batches {
-                        self.complete_batch(batch, Answer::without_offsets(error), request_info, at, config, out);
+                        self.complete_batch(
+                            batch,
+                            PartitionResponse::without_offsets(error),
+                            request_info,
+                            at,
+                            config,
+                            out,
+                        );
                     }
                 }
             }
@@ -324,18 +331,18 @@ impl Producer {
     fn complete_batch(
         &mut self,
         batch: ProducerBatch,
-        answer: Answer,
+        response: PartitionResponse,
         request_info: RequestInfo,
         at: SimTime,
         config: &ProducerConfig,
         out: &mut Outbox,
     ) {
         if config.is_librdkafka() {
-            return self.handle_produce_result(batch, answer, request_info, at, config, out);
+            return self.handle_produce_result(batch, response, request_info, at, config, out);
         }
-        let (partition, error) = (batch.partition, answer.error);
-        let action = batch_action(&batch, answer, at, config, self.transactions.as_ref());
-        self.update_sequences(&batch, action, answer, config);
+        let (partition, error) = (batch.partition, response.error);
+        let action = batch_action(&batch, response, at, config, self.transactions.as_ref());
+        self.update_sequences(&batch, action, response, config);
         match action {
             BatchAction::AlreadyDone => {}
             BatchAction::Split => {
@@ -347,7 +354,7 @@ impl Producer {
                 self.accumulator.split_and_reenqueue(&batch, config, self.transactions.as_mut());
             }
             BatchAction::Succeed => {
-                let base_offset = Some(answer.base_offset).filter(|offset| *offset >= Offset::ZERO);
+                let base_offset = Some(response.base_offset).filter(|offset| *offset >= Offset::ZERO);
                 report(&batch, SendOutcome::Acknowledged { base_offset }, out);
             }
             BatchAction::Retry { .. } => {
@@ -372,23 +379,23 @@ impl Producer {
         &mut self,
         batch: &ProducerBatch,
         action: BatchAction,
-        answer: Answer,
+        response: PartitionResponse,
         config: &ProducerConfig,
     ) {
         let Some(transactions) = &mut self.transactions else {
             return;
         };
-        let is_stored = matches!(answer.error, ErrorCode::None | ErrorCode::DuplicateSequenceNumber);
+        let is_stored = matches!(response.error, ErrorCode::None | ErrorCode::DuplicateSequenceNumber);
         match action {
             BatchAction::AlreadyDone if !is_stored => {}
-            BatchAction::AlreadyDone | BatchAction::Succeed => transactions.completed(batch, answer.base_offset),
+            BatchAction::AlreadyDone | BatchAction::Succeed => transactions.completed(batch, response.base_offset),
             BatchAction::Split => transactions.remove_in_flight(batch),
             BatchAction::Retry { bump_epoch: true } => transactions.request_epoch_bump(batch.partition),
             BatchAction::Retry { bump_epoch: false } => {}
             BatchAction::Fail(_) => {
                 // A batch that has used up its retries may have been stored by an earlier attempt.
                 let was_rejected = !retries_used_up(batch, config);
-                transactions.failed(batch, Some(answer.error), was_rejected);
+                transactions.failed(batch, Some(response.error), was_rejected);
                 if was_rejected && self.txn.is_some() {
                     let renumbered = transactions.close_gap(batch);
                     self.renumber(renumbered);

@@ -54,8 +54,8 @@ fn batch(partition: i32, values: &str, attempt: u32) -> (i32, String, u32) {
     (partition, values.to_string(), attempt)
 }
 
-/// Answers the oldest request, the same for each of its partitions. `hint` is the new leader and its epoch.
-fn answer(harness: &mut ProducerHarness, error: ErrorCode, base_offset: i64, hint: Option<(i32, i32)>) {
+/// Responds to the oldest request, the same for each of its partitions. `hint` is the new leader and its epoch.
+fn respond(harness: &mut ProducerHarness, error: ErrorCode, base_offset: i64, hint: Option<(i32, i32)>) {
     let request = harness.next_request().expect("a request in flight");
     let Body::Request(Request::Produce(produce)) = &request.body else {
         panic!("{request:?}");
@@ -69,7 +69,7 @@ fn answer(harness: &mut ProducerHarness, error: ErrorCode, base_offset: i64, hin
             .map(|(leader, epoch)| CurrentLeader { leader: Some(BrokerId(leader)), leader_epoch: LeaderEpoch(epoch) }),
     });
     let response = Response::Produce(ProduceResponse { partitions: partitions.collect() });
-    harness.answer(&request, response);
+    harness.respond(&request, response);
 }
 
 /// Takes the outcomes reported so far, in order.
@@ -97,7 +97,7 @@ fn records_of_one_call_travel_in_one_batch_after_linger_and_are_acknowledged_tog
     assert_eq!(in_flight(&harness), []);
     harness.advance(1);
     assert_eq!(in_flight(&harness), [(1, vec![batch(0, "a b c", 0)])]);
-    answer(&mut harness, ErrorCode::None, 7, None);
+    respond(&mut harness, ErrorCode::None, 7, None);
     assert_eq!(outcomes(&mut harness), [acknowledged(7)]);
     assert!(!harness.client.has_undone_batches());
     // Only the timer for the metadata's age is still running.
@@ -219,7 +219,7 @@ fn with_one_in_flight_a_partition_is_muted_until_its_batch_completes() {
         harness.client.why_batch_waits(partition(0), harness.at, config(&harness)),
         Some(Why::BatchWaits { partition: partition(0), because: BatchWaits::Muted })
     );
-    answer(&mut harness, ErrorCode::None, 0, None);
+    respond(&mut harness, ErrorCode::None, 0, None);
     assert_eq!(in_flight(&harness), [(2, vec![batch(0, "b", 0)])]);
 }
 
@@ -229,7 +229,7 @@ fn retries_wait_longer_each_time() {
     let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 0)]);
     harness.send(0, &["a"]);
     for (attempts, wait) in [(1, 120), (2, 240), (3, 480), (4, 960), (5, 1_000), (6, 1_000)] {
-        answer(&mut harness, ErrorCode::NotEnoughReplicas, -1, None);
+        respond(&mut harness, ErrorCode::NotEnoughReplicas, -1, None);
         harness.advance(wait - 1);
         assert_eq!(in_flight(&harness), [], "attempt {attempts}");
         harness.advance(1);
@@ -243,7 +243,7 @@ fn retries_wait_longer_each_time() {
 fn a_partition_that_backs_off_does_not_hold_others_back() {
     let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 0), (1, 0)]);
     harness.send(0, &["a"]);
-    answer(&mut harness, ErrorCode::NotEnoughReplicas, -1, None);
+    respond(&mut harness, ErrorCode::NotEnoughReplicas, -1, None);
     harness.send(1, &["b"]);
     assert_eq!(in_flight(&harness), [(1, vec![batch(1, "b", 0)])]);
     harness.advance(120);
@@ -258,7 +258,7 @@ fn a_lost_request_is_sent_again_as_often_as_retries_says() {
     harness.disconnect(1);
     harness.advance(1_000);
     assert_eq!(in_flight(&harness), [(1, vec![batch(0, "a", 1)])]);
-    answer(&mut harness, ErrorCode::None, 0, None);
+    respond(&mut harness, ErrorCode::None, 0, None);
     assert_eq!(outcomes(&mut harness), [acknowledged(0)]);
 
     harness.send(0, &["b"]);
@@ -279,7 +279,7 @@ fn an_error_that_is_not_retriable_fails_at_once_and_no_sequence_was_sent() {
         panic!();
     };
     assert_eq!((produce.batches[0].1.producer, produce.batches[0].1.base_sequence), (None, -1));
-    answer(&mut harness, ErrorCode::InvalidRecord, -1, None);
+    respond(&mut harness, ErrorCode::InvalidRecord, -1, None);
     assert_eq!(outcomes(&mut harness), [failed(SendError::Broker(ErrorCode::InvalidRecord), 0)]);
 }
 
@@ -288,13 +288,13 @@ const SHORT_DELIVERY: &[(&str, &str)] =
 
 /// A response that arrives at exactly 1500 ms is too late: the record has timed out, and is not retried.
 #[test]
-fn expiry_comes_before_an_answer_of_the_same_moment() {
+fn expiry_comes_before_a_response_of_the_same_moment() {
     for error in [ErrorCode::None, ErrorCode::NotLeaderOrFollower] {
         let mut harness = producer_with_topic(SHORT_DELIVERY, &[(1, 0)]);
         harness.send(0, &["a"]);
-        // The answer is handled before the timers of that moment.
+        // The response is handled before the timers of that moment.
         harness.at = SimTime(1_500_000);
-        answer(&mut harness, error, 0, None);
+        respond(&mut harness, error, 0, None);
         assert_eq!(outcomes(&mut harness), [failed(SendError::Timeout { ever_sent: true }, 1_500)]);
         harness.advance(10_000);
         assert_eq!(in_flight(&harness), []);
@@ -307,7 +307,7 @@ fn an_expired_batch_is_not_split() {
     let mut harness = producer_with_topic(SHORT_DELIVERY, &[(1, 0)]);
     harness.send(0, &["a", "b"]);
     harness.at = SimTime(1_500_000);
-    answer(&mut harness, ErrorCode::MessageTooLarge, -1, None);
+    respond(&mut harness, ErrorCode::MessageTooLarge, -1, None);
     assert_eq!(outcomes(&mut harness), [failed(SendError::Timeout { ever_sent: true }, 1_500)]);
     assert_eq!(in_flight(&harness), []);
 }
@@ -330,7 +330,7 @@ fn a_queued_batch_expires_too() {
 
 /// The second batch is sent only after the response to the first has arrived.
 #[test]
-fn an_expired_batch_mutes_its_partition_until_its_answer_comes() {
+fn an_expired_batch_mutes_its_partition_until_its_response_comes() {
     let mut harness = producer_with_topic(&[], &[(1, 0)]);
     for (name, value) in SHORT_DELIVERY.iter().chain(&[("max.in.flight.requests.per.connection", "1")]) {
         let ProcessConfig::Producer(config) = &mut harness.config.process else { panic!() };
@@ -344,7 +344,7 @@ fn an_expired_batch_mutes_its_partition_until_its_answer_comes() {
     harness.advance(750);
     assert_eq!(outcomes(&mut harness), [failed(SendError::Timeout { ever_sent: true }, 1_500)]);
     assert_eq!(in_flight(&harness), [(1, vec![batch(0, "a", 0)])]);
-    answer(&mut harness, ErrorCode::None, 0, None);
+    respond(&mut harness, ErrorCode::None, 0, None);
     assert_eq!(outcomes(&mut harness), []);
     assert_eq!(in_flight(&harness), [(1, vec![batch(0, "b", 0)])]);
 }
@@ -357,10 +357,10 @@ fn a_batch_too_large_for_the_broker_is_sent_in_parts() {
     let ProcessConfig::Producer(config) = &mut harness.config.process else { panic!() };
     // Room for one record: 61 bytes of header and 22 of record.
     config.batch_size = 83;
-    answer(&mut harness, ErrorCode::MessageTooLarge, -1, None);
+    respond(&mut harness, ErrorCode::MessageTooLarge, -1, None);
     assert_eq!(in_flight(&harness), [(1, vec![batch(0, "a", 0)]), (1, vec![batch(0, "b", 0)])]);
-    answer(&mut harness, ErrorCode::None, 0, None);
-    answer(&mut harness, ErrorCode::None, 1, None);
+    respond(&mut harness, ErrorCode::None, 0, None);
+    respond(&mut harness, ErrorCode::None, 1, None);
     assert_eq!(outcomes(&mut harness), [acknowledged(0), acknowledged(1)]);
 }
 
@@ -368,7 +368,7 @@ fn a_batch_too_large_for_the_broker_is_sent_in_parts() {
 fn a_single_record_too_large_for_the_broker_fails() {
     let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 0)]);
     harness.send(0, &["a"]);
-    answer(&mut harness, ErrorCode::MessageTooLarge, -1, None);
+    respond(&mut harness, ErrorCode::MessageTooLarge, -1, None);
     assert_eq!(outcomes(&mut harness), [failed(SendError::Broker(ErrorCode::MessageTooLarge), 0)]);
 }
 
@@ -391,16 +391,16 @@ fn a_new_leader_skips_the_back_off() {
     harness.cluster = Some(cluster(&[(2, 101)]));
     let asked = harness.metadata_requests;
     harness.advance(1);
-    answer(&mut harness, ErrorCode::NotLeaderOrFollower, -1, Some((2, 101)));
+    respond(&mut harness, ErrorCode::NotLeaderOrFollower, -1, Some((2, 101)));
     assert_eq!(in_flight(&harness), [(2, vec![batch(0, "a", 1)])]);
-    answer(&mut harness, ErrorCode::NotLeaderOrFollower, -1, Some((2, 101)));
+    respond(&mut harness, ErrorCode::NotLeaderOrFollower, -1, Some((2, 101)));
     assert_eq!(in_flight(&harness), []);
     harness.advance(239);
     assert_eq!(harness.metadata_requests, asked + 1);
     assert_eq!(in_flight(&harness), []);
     harness.advance(1);
     assert_eq!(in_flight(&harness), [(2, vec![batch(0, "a", 2)])]);
-    answer(&mut harness, ErrorCode::None, 999, None);
+    respond(&mut harness, ErrorCode::None, 999, None);
     assert_eq!(outcomes(&mut harness), [acknowledged(999)]);
 }
 
@@ -409,10 +409,10 @@ fn a_new_leader_skips_the_back_off() {
 fn metadata_with_a_new_epoch_ends_the_back_off() {
     let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 100)]);
     harness.send(0, &["a"]);
-    answer(&mut harness, ErrorCode::NotLeaderOrFollower, -1, None);
+    respond(&mut harness, ErrorCode::NotLeaderOrFollower, -1, None);
     harness.advance(120);
     harness.cluster = Some(cluster(&[(2, 101)]));
-    answer(&mut harness, ErrorCode::NotLeaderOrFollower, -1, None);
+    respond(&mut harness, ErrorCode::NotLeaderOrFollower, -1, None);
     // The back-off would last until 360 ms, metadata may be asked for at 240 ms.
     harness.advance(119);
     assert_eq!(in_flight(&harness), []);
@@ -427,7 +427,7 @@ fn a_rejection_without_a_new_leader_backs_off_and_asks_for_metadata() {
     let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 100)]);
     harness.send(0, &["a"]);
     harness.cluster = None;
-    answer(&mut harness, ErrorCode::NotLeaderOrFollower, -1, None);
+    respond(&mut harness, ErrorCode::NotLeaderOrFollower, -1, None);
     assert!(harness.client.client().metadata.update_requested());
     assert_eq!(harness.client.client().metadata.snapshot().leader(partition(0)), Some(BrokerId(1)));
     assert!(harness.timers.contains_key(&Timer::RetryBackoff(partition(0))));
@@ -440,7 +440,7 @@ fn a_rejection_without_a_new_leader_backs_off_and_asks_for_metadata() {
     );
 }
 
-/// An answer that does not come closes the connection and loses the others with it, oldest first;
+/// A response that does not come closes the connection and loses the others with it, oldest first;
 /// without idempotence they come back in reverse order.
 #[test]
 fn a_timeout_closes_the_connection_and_reverses_the_queue() {
@@ -509,7 +509,7 @@ fn no_more_requests_are_in_flight_than_allowed() {
             because: BatchWaits::NodeNotReady { leader: BrokerId(1), because: NodeNotReady::InFlightLimit }
         })
     );
-    answer(&mut harness, ErrorCode::None, 0, None);
+    respond(&mut harness, ErrorCode::None, 0, None);
     assert_eq!(harness.requests.len(), 2);
 }
 
@@ -539,7 +539,7 @@ fn close_flushes_lingering_batches_and_exits_after_the_response() {
     harness.input(Input::Stop);
     assert_eq!(in_flight(&harness), [(1, vec![batch(0, "a", 0)])]);
     assert!(!harness.exited);
-    answer(&mut harness, ErrorCode::None, 0, None);
+    respond(&mut harness, ErrorCode::None, 0, None);
     assert!(harness.exited);
 }
 
@@ -575,7 +575,7 @@ fn each_produce_error_is_retried_or_fails_as_in_kafka() {
         let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 0)]);
         harness.send(0, &["a"]);
         harness.cluster = None;
-        answer(&mut harness, error, -1, None);
+        respond(&mut harness, error, -1, None);
         assert_eq!(harness.client.has_undone_batches(), retries, "{error:?}");
         assert_eq!(harness.client.client().metadata.update_requested(), refreshes, "{error:?}");
         let expected = match retries {
@@ -591,6 +591,6 @@ fn each_produce_error_is_retried_or_fails_as_in_kafka() {
 fn a_duplicate_sequence_is_a_success_without_an_offset() {
     let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 0)]);
     harness.send(0, &["a"]);
-    answer(&mut harness, ErrorCode::DuplicateSequenceNumber, -1, None);
+    respond(&mut harness, ErrorCode::DuplicateSequenceNumber, -1, None);
     assert_eq!(outcomes(&mut harness), [SendOutcome::Acknowledged { base_offset: None }]);
 }

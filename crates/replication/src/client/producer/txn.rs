@@ -1,7 +1,7 @@
 //! A producer with a `transactional.id`.
 //!
 //! The application's thread makes its calls in order (`calls.rs`); all but `beginTransaction()` block until the sender
-//! has had an answer from a coordinator (`requests.rs`), or for `max.block.ms`. After a record has failed, the
+//! has had a response from a coordinator (`requests.rs`), or for `max.block.ms`. After a record has failed, the
 //! transaction can only be aborted. A fenced producer can only be closed.
 //!
 //! Simplified: the application calls `initTransactions()` when it starts, and goes on with its next call after an
@@ -101,7 +101,7 @@ pub struct TxnSession {
     /// `send()`s that the application has asked for so far.
     sends: u64,
     awaited: Option<PendingCall>,
-    /// Requests to make, one at a time. The first stays here until it is answered.
+    /// Requests to make, one at a time. The first stays here until it gets its response.
     pending: Vec<TxnRequest>,
     /// A request to a coordinator, or to find one, is unanswered.
     is_in_flight: bool,

@@ -28,7 +28,7 @@ use crate::outbox::Delay;
 /// Without this spread they would time out in the same instant here, and split the vote every time.
 const FETCH_TIMEOUT_SPREAD: Micros = Micros(10_000);
 
-/// The answers of one round. Source: EpochElection.
+/// The responses of one round. Source: EpochElection.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Votes {
     pub granted: Set<ControllerId>,

@@ -23,7 +23,7 @@ pub(super) struct LeaderSearch {
     /// Fetches in a row that found no leader.
     misses: u32,
     is_paused: bool,
-    /// The known leader did not answer, so the next Fetch asks another controller.
+    /// The known leader did not respond, so the next Fetch asks another controller.
     doubts_leader: bool,
     last_asked: Option<ControllerId>,
 }

@@ -55,7 +55,7 @@ pub struct RaftHarness {
     now: SimTime,
     /// When each running timer fires. A random time-out takes its least value.
     timers: Map<Timer, SimTime>,
-    /// Requests that the test has not answered, and responses that it has not read.
+    /// Requests that the test has not responded to, and responses that it has not read.
     sent: Vec<Envelope>,
 }
 
@@ -107,7 +107,7 @@ impl RaftHarness {
             election: election(Elected { epoch: 7, leader: None, voted_for: Some(1) }),
             log_epochs: epochs,
         });
-        voters[1..].iter().for_each(|id| harness.answer_vote(*id, GRANTED));
+        voters[1..].iter().for_each(|id| harness.respond_to_vote(*id, GRANTED));
         voters[1..].iter().for_each(|id| harness.acknowledge_epoch(*id));
         harness
     }
@@ -205,7 +205,7 @@ impl RaftHarness {
         let request =
             VoteRequest { epoch: LeaderEpoch(epoch), candidate: voter(from), voter: voter(1), log_end, pre_vote };
         let Some(Response::Vote(response)) = self.ask(from, Request::Vote(Box::new(request))) else {
-            panic!("no answer")
+            panic!("no response")
         };
         response
     }
@@ -229,8 +229,8 @@ impl RaftHarness {
         self.high_watermark()
     }
 
-    /// This peer answers c1's oldest request to it. `response` is given a status with c1's own epoch and leader.
-    pub fn answer(&mut self, from: i32, response: impl FnOnce(RaftStatus) -> Response) {
+    /// This peer responds to c1's oldest request to it. `response` is given a status with c1's own epoch and leader.
+    pub fn respond(&mut self, from: i32, response: impl FnOnce(RaftStatus) -> Response) {
         let asked =
             self.sent.remove(self.sent.iter().position(|sent| sent.connection.to == node(from)).expect("it was asked"));
         let Election { epoch, leader, .. } = self.stored().election;
@@ -238,18 +238,18 @@ impl RaftHarness {
         self.input(Input::Message(&Envelope { body, ..asked }));
     }
 
-    pub fn answer_vote(&mut self, from: i32, granted: bool) {
+    pub fn respond_to_vote(&mut self, from: i32, granted: bool) {
         assert!(matches!(self.request_to(from), Some(Request::Vote(_))));
-        self.answer(from, |status| Response::Vote(VoteResponse { status, granted }));
+        self.respond(from, |status| Response::Vote(VoteResponse { status, granted }));
     }
 
     pub fn acknowledge_epoch(&mut self, from: i32) {
         assert!(matches!(self.request_to(from), Some(Request::BeginQuorumEpoch(_))));
-        self.answer(from, Response::BeginQuorumEpoch);
+        self.respond(from, Response::BeginQuorumEpoch);
     }
 
-    pub fn answer_fetch(&mut self, from: i32, diverging: Option<LogEnd>) {
-        self.answer(from, |status| {
+    pub fn respond_to_fetch(&mut self, from: i32, diverging: Option<LogEnd>) {
+        self.respond(from, |status| {
             Response::RaftFetch(Box::new(RaftFetchResponse {
                 status,
                 high_watermark: None,

@@ -135,13 +135,13 @@ impl Leader {
     fn complete_parked_fetches(&mut self, context: &mut RaftContext<'_>) {
         for (node, fetch) in std::mem::take(&mut self.parked) {
             self.note_fetch(node, &fetch.request, context);
-            fetch.answer(self.read(&fetch.request, context), context);
+            fetch.respond(self.read(&fetch.request, context), context);
         }
     }
 }
 
 impl ParkedFetch {
-    fn answer(&self, response: RaftFetchResponse, context: &mut RaftContext<'_>) {
+    fn respond(&self, response: RaftFetchResponse, context: &mut RaftContext<'_>) {
         context.cancel_timer(RaftTimer::ParkedFetch(self.connection.from));
         context.out.reply(self.connection, self.correlation, Response::RaftFetch(Box::new(response)));
     }
@@ -173,7 +173,7 @@ impl RaftClient {
         self.end_voter_change(ErrorCode::NotLeaderOrFollower, None, context);
         let Role::Leader(leader) = &self.role else { return };
         for fetch in leader.parked.values() {
-            fetch.answer(empty_response(ErrorCode::NotLeaderOrFollower, context), context);
+            fetch.respond(empty_response(ErrorCode::NotLeaderOrFollower, context), context);
         }
         context.cancel_timer(RaftTimer::BeginQuorumEpoch);
         context.cancel_timer(RaftTimer::Linger);
@@ -210,7 +210,8 @@ impl RaftClient {
         leader.lingering.push(Arc::new(RaftBatch { base_offset, epoch, records, origin }));
     }
 
-    /// Writes the lingering batches to the log, answers parked fetches, and advances the high watermark if possible.
+    /// Writes the lingering batches to the log, responds to parked fetches, and advances the high watermark if
+    /// possible.
     pub(super) fn flush(&mut self, context: &mut RaftContext<'_>) {
         let Role::Leader(leader) = &mut self.role else { return };
         context.cancel_timer(RaftTimer::Linger);
@@ -242,17 +243,21 @@ impl RaftClient {
         request: &RaftFetchRequest,
         context: &mut RaftContext<'_>,
     ) -> Option<Response> {
-        let answer = |response| Some(Response::RaftFetch(Box::new(response)));
+        let respond = |response| Some(Response::RaftFetch(Box::new(response)));
         let leader = match (request.epoch.cmp(&context.stored().election.epoch), &mut self.role) {
             (Ordering::Equal, Role::Leader(leader)) => leader,
-            (Ordering::Equal, _) => return answer(empty_response(ErrorCode::NotLeaderOrFollower, context)),
-            (Ordering::Less, _) => return answer(empty_response(ErrorCode::FencedLeaderEpoch, context)),
-            (Ordering::Greater, _) => return answer(empty_response(ErrorCode::UnknownLeaderEpoch, context)),
+            (Ordering::Equal, _) => return respond(empty_response(ErrorCode::NotLeaderOrFollower, context)),
+            (Ordering::Less, _) => return respond(empty_response(ErrorCode::FencedLeaderEpoch, context)),
+            (Ordering::Greater, _) => return respond(empty_response(ErrorCode::UnknownLeaderEpoch, context)),
         };
         let epoch_end = context.stored().log.end_of_epoch(request.log_end.epoch);
         if epoch_end.epoch != request.log_end.epoch || epoch_end.offset < request.log_end.offset {
             let (diverging, high_watermark) = (Some(epoch_end), leader.high_watermark);
-            return answer(RaftFetchResponse { diverging, high_watermark, ..empty_response(ErrorCode::None, context) });
+            return respond(RaftFetchResponse {
+                diverging,
+                high_watermark,
+                ..empty_response(ErrorCode::None, context)
+            });
         }
         let Envelope { connection, correlation, .. } = *envelope;
         // A Fetch that is still parked came over a connection that is gone.
@@ -267,14 +272,14 @@ impl RaftClient {
             return None;
         }
         self.maybe_commit(context);
-        answer(response)
+        respond(response)
     }
 
     pub(super) fn expire_fetch(&mut self, node: NodeId, context: &mut RaftContext<'_>) {
         if let Role::Leader(leader) = &mut self.role
             && let Some(fetch) = leader.parked.remove(&node)
         {
-            fetch.answer(leader.read(&fetch.request, context), context);
+            fetch.respond(leader.read(&fetch.request, context), context);
         }
     }
 }

@@ -23,7 +23,7 @@ pub(super) struct Peers {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 struct Peer {
     state: State,
-    /// Failures since its last answer.
+    /// Failures since its last response.
     failures: u32,
 }
 
@@ -32,7 +32,7 @@ struct Peer {
 enum State {
     #[default]
     Ready,
-    /// A request is in flight. After a change of role its answer is not wanted, but it still occupies the connection.
+    /// A request is in flight. After a change of role its response is not wanted, but it still occupies the connection.
     Awaiting {
         correlation: CorrelationId,
         is_wanted: bool,
@@ -67,11 +67,16 @@ impl Peers {
         true
     }
 
-    /// Returns whether the answer is wanted.
-    pub fn answered(&mut self, id: ControllerId, answer: CorrelationId, context: &mut RaftContext<'_>) -> bool {
+    /// Frees the connection if this response is the awaited one. Returns false if the caller should ignore it.
+    pub fn handle_response(
+        &mut self,
+        id: ControllerId,
+        correlation: CorrelationId,
+        context: &mut RaftContext<'_>,
+    ) -> bool {
         let peer = self.peers.entry(id).or_default();
         match peer.state {
-            State::Awaiting { correlation, is_wanted } if correlation == answer => {
+            State::Awaiting { correlation: awaited, is_wanted } if awaited == correlation => {
                 *peer = Peer::default();
                 context.cancel_timer(RaftTimer::Peer(id));
                 is_wanted

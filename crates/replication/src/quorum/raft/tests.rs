@@ -103,10 +103,10 @@ fn a_restarted_candidate_asks_again_and_wins_with_one_vote() {
         log_epochs: &[],
     });
     assert_eq!(harness.state(), ("candidate", 2));
-    harness.answer_vote(2, GRANTED);
+    harness.respond_to_vote(2, GRANTED);
     assert_eq!(harness.state(), ("leader", 2));
     assert_eq!(*harness.stored().log.records(0, 1)[0], MetadataRecord::LeaderChange { leader: ControllerId(1) });
-    harness.answer_vote(3, REJECTED);
+    harness.respond_to_vote(3, REJECTED);
     harness.acknowledge_epoch(2);
     harness.acknowledge_epoch(3);
     assert!(
@@ -179,7 +179,7 @@ fn a_follower_grants_only_pre_votes_and_only_until_it_has_fetched() {
         logs.map(|log| harness.vote(Vote { from: 3, epoch: 5, log_end: log, pre_vote: true }).granted),
         [false, false, true, true]
     );
-    harness.answer_fetch(2, None);
+    harness.respond_to_fetch(2, None);
     assert!(
         !harness.vote(Vote { from: 3, epoch: 5, log_end: end(End { epoch: 3, offset: 3 }), pre_vote: true }).granted
     );
@@ -198,7 +198,7 @@ fn a_rejected_prospective_without_a_leader_tries_again_after_an_election_timeout
         log_epochs: &[],
     });
     harness.wait(1_500);
-    harness.answer_vote(2, REJECTED);
+    harness.respond_to_vote(2, REJECTED);
     harness.wait(999);
     assert_eq!(harness.state(), ("unattached", 5));
     harness.wait(1);
@@ -216,13 +216,13 @@ fn a_failed_prospective_goes_back_to_its_leader_or_on_to_a_newer_one() {
     };
     assert_eq!(after(|harness| harness.wait(900)), election(Elected { epoch: 5, leader: Some(2), voted_for: None }));
     assert_eq!(
-        after(|harness| (2..=3).for_each(|id| harness.answer_vote(id, REJECTED))),
+        after(|harness| (2..=3).for_each(|id| harness.respond_to_vote(id, REJECTED))),
         election(Elected { epoch: 5, leader: Some(2), voted_for: None })
     );
     const NEWER: RaftStatus =
         RaftStatus { error: ErrorCode::FencedLeaderEpoch, epoch: LeaderEpoch(6), leader: Some(ControllerId(3)) };
     assert_eq!(
-        after(|harness| harness.answer(3, |_| Response::Vote(VoteResponse { status: NEWER, granted: false }))),
+        after(|harness| harness.respond(3, |_| Response::Vote(VoteResponse { status: NEWER, granted: false }))),
         election(Elected { epoch: 6, leader: Some(3), voted_for: None })
     );
 }
@@ -231,7 +231,7 @@ fn a_failed_prospective_goes_back_to_its_leader_or_on_to_a_newer_one() {
 fn a_late_pre_vote_does_not_count_as_a_vote() {
     let mut harness = follower();
     harness.wait(2_100);
-    (2..=3).for_each(|id| harness.answer_vote(id, GRANTED));
+    (2..=3).for_each(|id| harness.respond_to_vote(id, GRANTED));
     assert_eq!(harness.state(), ("candidate", 6));
 }
 
@@ -242,7 +242,7 @@ fn a_rejected_candidate_waits_out_its_election_timeout() {
         election: election(Elected { epoch: 2, leader: None, voted_for: Some(1) }),
         log_epochs: &[],
     });
-    harness.answer_vote(2, REJECTED);
+    harness.respond_to_vote(2, REJECTED);
     harness.wait(999);
     assert_eq!(harness.state(), ("candidate", 2));
     harness.wait(1);
@@ -314,7 +314,7 @@ fn a_follower_truncates_where_the_leader_reports_divergence() {
         Some(end(End { epoch: 1, offset: 3 }))
     );
     let mut harness = follower();
-    harness.answer_fetch(2, Some(end(End { epoch: 3, offset: 2 })));
+    harness.respond_to_fetch(2, Some(end(End { epoch: 3, offset: 2 })));
     assert!(
         matches!(harness.request_to(2), Some(Request::RaftFetch(fetch)) if fetch.log_end == end(End { epoch: 3, offset: 2 }))
     );

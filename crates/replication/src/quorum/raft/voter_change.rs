@@ -21,7 +21,7 @@ pub(super) struct VoterChange {
     correlation: CorrelationId,
     voter: Voter,
     adds: bool,
-    /// Whether the Voters record is written. Before that, the leader waits for a new voter to answer ApiVersions.
+    /// Whether the Voters record is written. Before that, the leader waits for a new voter to respond to ApiVersions.
     is_written: bool,
 }
 
@@ -35,7 +35,7 @@ fn print_voter(voter: &Voter) -> String {
 }
 
 impl RaftClient {
-    /// `None` if the answer waits for the change to be committed.
+    /// `None` if the response waits for the change to be committed.
     pub(super) fn handle_voter_change(
         &mut self,
         envelope: &Envelope,
@@ -101,7 +101,12 @@ impl RaftClient {
     }
 
     /// Continues adding a voter after its ApiVersions request: it must be reachable and have caught up.
-    pub(super) fn new_voter_answered(&mut self, peer: ControllerId, is_reached: bool, context: &mut RaftContext<'_>) {
+    pub(super) fn handle_new_voter_response(
+        &mut self,
+        peer: ControllerId,
+        is_reached: bool,
+        context: &mut RaftContext<'_>,
+    ) {
         let Some(leader) = self.as_leader() else { return };
         let Some(change) = leader.voter_change.filter(|change| change.voter.id == peer && !change.is_written) else {
             return;
@@ -138,7 +143,7 @@ impl RaftClient {
         self.flush(context);
     }
 
-    /// Answers the change once its Voters record is committed.
+    /// Responds to the change once its Voters record is committed.
     /// A leader that removes itself leads on, without counting itself, until the change is committed.
     pub(super) fn maybe_complete_voter_change(&mut self, context: &mut RaftContext<'_>) {
         let is_written =

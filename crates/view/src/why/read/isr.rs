@@ -185,7 +185,7 @@ impl<'a> WhyContext<'a> {
     pub(super) fn proposal(&self, id: TopicPartition, leader: BrokerId) -> Chain {
         let Some((broker, _)) = self.broker(leader) else { return Chain::new() };
         let queued = broker.alter_partition.queued.contains_key(&id);
-        let refused = broker.alter_partition.last_answer.get(&id).filter(|error| !queued && error.is_error());
+        let refused = broker.alter_partition.last_response.get(&id).filter(|error| !queued && error.is_error());
         let refused = refused.map(|error| error.name().to_string());
         let mut chain = one(Fact::ProposalPending { partition: self.partition_name(id), leader: leader.0, refused });
         if let Some(no_controller) =

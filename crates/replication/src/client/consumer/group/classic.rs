@@ -15,7 +15,7 @@ use crate::message::{Api, Request, Response};
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct ClassicState {
     pub needs_rejoin: bool,
-    /// When the coordinator was found or last answered; the session time-out counts from here.
+    /// When the coordinator was found or last responded; the session time-out counts from here.
     pub last_heard: SimTime,
     /// Each member's subscription. Empty unless this member is the group's leader.
     members: Map<MemberId, Topics>,
@@ -54,7 +54,7 @@ impl Member<'_> {
         }
     }
 
-    /// The time at which the member gives up on a coordinator that does not answer heartbeats.
+    /// The time at which the member gives up on a coordinator that does not respond to heartbeats.
     pub(super) fn coordinator_silent_at(&self) -> Option<SimTime> {
         let is_watched = self.is_classic()
             && self.group.coordinator.is_some()

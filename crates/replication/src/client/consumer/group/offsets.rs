@@ -243,7 +243,7 @@ impl Member<'_> {
     }
 
     fn remove_commit(&mut self, index: usize) -> Commit {
-        // Removing the first commit raises the count, so that a late answer to it is ignored.
+        // Removing the first commit raises the count, so that a late response to it is ignored.
         self.group.commit_count += u32::from(index == 0);
         self.group.commits.remove(index)
     }

@@ -1,4 +1,4 @@
-//! What librdkafka does with a batch whose request is answered or lost.
+//! What librdkafka does with a batch whose request gets a response or is lost.
 //!
 //! It has its own list of errors that are retried, and never splits a batch. Brokers of the modelled versions send
 //! neither `UNKNOWN_PRODUCER_ID` nor `DUPLICATE_SEQUENCE_NUMBER` to it, so its handling of those is left out.
@@ -11,7 +11,9 @@ use crate::base::offset::Offset;
 use crate::base::time::SimTime;
 use crate::client::producer::Producer;
 use crate::client::producer::batch::ProducerBatch;
-use crate::client::producer::sender::{Answer, RequestInfo, explain_giving_up, failed, report, retries_used_up};
+use crate::client::producer::sender::{
+    PartitionResponse, RequestInfo, explain_giving_up, failed, report, retries_used_up,
+};
 use crate::message::application::{LibrdkafkaError, SendError, SendOutcome};
 use crate::outbox::Outbox;
 
@@ -45,7 +47,7 @@ fn action_for(error: ErrorCode) -> Action {
     }
 }
 
-/// The error that the application gets. `was_lost` tells that the connection ended without an answer.
+/// The error that the application gets. `was_lost` tells that the connection ended without a response.
 fn send_error(error: ErrorCode, was_lost: bool) -> SendError {
     let error = match error {
         ErrorCode::RequestTimedOut if was_lost => LibrdkafkaError::TimedOut,
@@ -65,15 +67,15 @@ impl Producer {
     pub(in crate::client::producer) fn handle_produce_result(
         &mut self,
         mut batch: ProducerBatch,
-        answer: Answer,
+        response: PartitionResponse,
         request_info: RequestInfo,
         at: SimTime,
         config: &ProducerConfig,
         out: &mut Outbox,
     ) {
-        let (error, was_lost) = (answer.error, request_info.disconnected_from.is_some());
+        let (error, was_lost) = (response.error, request_info.disconnected_from.is_some());
         if error == ErrorCode::None {
-            return self.acknowledge(&batch, answer.base_offset, out);
+            return self.acknowledge(&batch, response.base_offset, out);
         }
         // While a connection has `max.in.flight` requests, the next one already waits in its buffer. Only idempotence
         // takes that back, so otherwise it overtakes the retry, even with a limit of 1. Source: rd_kafka_send.
@@ -134,7 +136,7 @@ impl Producer {
         report(batch, SendOutcome::Acknowledged { base_offset }, out);
     }
 
-    /// Fails the queued records. Those in flight still get their answers, and expire if those ask for a retry.
+    /// Fails the queued records. Those in flight still get their responses, and expire if those ask for a retry.
     /// Source: rd_kafka_set_fatal_error0.
     fn raise_fatal_error(&mut self, at: SimTime, out: &mut Outbox) {
         let Some(idempotence) = self.librdkafka.idempotence.as_mut().filter(|state| !state.has_failed()) else {

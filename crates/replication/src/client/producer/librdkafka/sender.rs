@@ -132,7 +132,7 @@ impl Producer {
     }
 }
 
-/// How long the client waits for the answer to a batch before it closes the connection, and the setting that says so.
+/// How long the client waits for the response to a batch before it closes the connection, and the setting that says so.
 /// `request.timeout.ms` only tells the broker how long to wait. Source: rd_kafka_buf_calc_timeout.
 fn request_timeout(batch: &ProducerBatch, at: SimTime, config: &ProducerConfig) -> (Millis, &'static str) {
     let Micros(left) = (batch.created + config.delivery_timeout).since(at);

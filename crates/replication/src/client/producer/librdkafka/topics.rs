@@ -2,7 +2,7 @@
 //!
 //! A new topic may not have reached the broker that is asked. So librdkafka believes that a topic is missing only when
 //! its own view of the topic has not changed for `topic.metadata.propagation.max.ms`. It then fails the topic's records,
-//! and rejects new ones for about a second, until its cached answer has expired and the next wait begins.
+//! and rejects new ones for about a second, until its cached response has expired and the next wait begins.
 //!
 //! Until then it keeps the topic's leaders and their epochs, even if the topic is created again. It ignores a new leader
 //! whose epoch is lower, and its records for that partition time out.
@@ -50,7 +50,7 @@ impl TopicState {
         }
     }
 
-    /// Takes in a broker's answer on whether the topic exists.
+    /// Takes in a broker's response on whether the topic exists.
     fn learn(&mut self, exists: bool, at: SimTime) {
         self.scan(at);
         let existence = match self.existence {
@@ -182,7 +182,7 @@ impl Producer {
     }
 }
 
-/// The id of a topic, if the last answer about it said that it exists.
+/// The id of a topic, if the last response about it said that it exists.
 fn existing_topic(metadata: &Metadata, name: &str) -> Option<TopicId> {
     metadata.snapshot().topics.get(name).copied().filter(|_| metadata.topic_error(name).is_none())
 }

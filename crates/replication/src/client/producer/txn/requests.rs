@@ -214,16 +214,16 @@ impl Producer {
         true
     }
 
-    /// `answer` is `None` if the connection was lost.
-    pub(in crate::client::producer) fn handle_txn_answer(
+    /// `response` is `None` if the connection was lost.
+    pub(in crate::client::producer) fn handle_txn_response(
         &mut self,
-        answer: Option<&Body>,
+        result: Option<&Body>,
         config: &ProducerConfig,
         out: &mut Outbox,
     ) {
         let (Some(txn), Some(sequences)) = (&mut self.txn, &mut self.transactions) else { return };
         txn.is_in_flight = false;
-        let Some(Body::Response(response)) = answer else { return txn.retry(ErrorCode::NetworkException, config, out) };
+        let Some(Body::Response(response)) = result else { return txn.retry(ErrorCode::NetworkException, config, out) };
         let next_producer = match (response.first_error(), response) {
             (code, _) if code.is_retriable() => return txn.retry(code, config, out),
             (code, _) if code.is_error() => return txn.fail(code),

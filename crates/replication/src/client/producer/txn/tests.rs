@@ -37,8 +37,8 @@ impl Script {
             producer: FIRST_EPOCH_PRODUCER,
         };
         (script.harness.cluster, script.harness.transaction_version) = (Some(cluster(&[(leader, 0)])), version);
-        script.answer(Api::FindCoordinator, OK);
-        script.answer(Api::InitProducerId, OK);
+        script.respond(Api::FindCoordinator, OK);
+        script.respond(Api::InitProducerId, OK);
         script.producer = SECOND_EPOCH_PRODUCER;
         script.call(TxnCall::Begin);
         script.harness.send(0, &["a"]);
@@ -59,9 +59,9 @@ impl Script {
         self.harness.requests.iter().map(|request| request.body.api()).collect()
     }
 
-    /// Answers the oldest request, which must be of this API.
+    /// Responds to the oldest request, which must be of this API.
     #[track_caller]
-    fn answer(&mut self, api: Api, error: ErrorCode) {
+    fn respond(&mut self, api: Api, error: ErrorCode) {
         assert_eq!(self.pending_apis().first(), Some(&api));
         let (producer, partition, zero) = (Some(self.producer), partition(0), Offset::ZERO);
         let response = match api {
@@ -87,7 +87,7 @@ impl Script {
             }),
         };
         let request = self.harness.requests.remove(0);
-        self.harness.answer(&request, response);
+        self.harness.respond(&request, response);
     }
 
     /// The producer id, epoch and first sequence of the first batch in the oldest unanswered request.
@@ -106,7 +106,7 @@ impl Script {
     #[track_caller]
     fn abort_succeeds(&mut self) {
         self.call(TxnCall::Abort);
-        self.answer(Api::EndTxn, OK);
+        self.respond(Api::EndTxn, OK);
         assert_eq!((self.session().state, self.session().last_thrown), (SessionState::Ready, None));
     }
 }
@@ -118,9 +118,9 @@ fn under_version_2_the_next_transaction_uses_the_id_and_epoch_from_end_txn() {
         assert!(script.session().partitions.contains(&partition(0)));
         script.call(TxnCall::Commit);
         assert_eq!(script.pending_apis(), [Api::Produce], "EndTxn waits for the batch");
-        script.answer(Api::Produce, OK);
+        script.respond(Api::Produce, OK);
         script.producer = next;
-        script.answer(Api::EndTxn, OK);
+        script.respond(Api::EndTxn, OK);
         assert_eq!(script.pending_apis(), []);
         script.call(TxnCall::Begin);
         script.harness.send(0, &["b"]);
@@ -131,19 +131,19 @@ fn under_version_2_the_next_transaction_uses_the_id_and_epoch_from_end_txn() {
 #[test]
 fn under_version_1_an_abort_after_a_failed_record_asks_for_a_new_epoch() {
     let mut script = Script::sending(1, 1, &[]);
-    script.answer(Api::AddPartitionsToTxn, OK);
-    script.answer(Api::Produce, InvalidProducerEpoch);
+    script.respond(Api::AddPartitionsToTxn, OK);
+    script.respond(Api::Produce, InvalidProducerEpoch);
     assert_eq!(script.session().state.name(), "abortable-error");
     script.call(TxnCall::Abort);
-    script.answer(Api::EndTxn, OK);
-    script.answer(Api::InitProducerId, OK);
+    script.respond(Api::EndTxn, OK);
+    script.respond(Api::InitProducerId, OK);
     assert_eq!((script.session().state, script.session().is_busy()), (SessionState::Ready, false));
 }
 
 #[test]
 fn a_fenced_producer_stays_fenced() {
     let mut script = Script::sending(1, 1, &[]);
-    script.answer(Api::AddPartitionsToTxn, ProducerFenced);
+    script.respond(Api::AddPartitionsToTxn, ProducerFenced);
     assert_eq!(script.last_failure(), Some(SendError::Broker(ProducerFenced)));
     for call in [TxnCall::Begin, TxnCall::Commit, TxnCall::Abort] {
         assert_eq!(script.call(call), Some(TxnError::Broker(ProducerFenced)));
@@ -153,7 +153,7 @@ fn a_fenced_producer_stays_fenced() {
 #[test]
 fn the_first_partition_is_added_again_after_20_ms() {
     let mut script = Script::sending(1, 1, &[]);
-    script.answer(Api::AddPartitionsToTxn, ConcurrentTransactions);
+    script.respond(Api::AddPartitionsToTxn, ConcurrentTransactions);
     script.harness.advance(19);
     assert_eq!(script.pending_apis(), []);
     script.harness.advance(1);
@@ -181,19 +181,19 @@ fn an_unresolved_sequence_is_not_fatal() {
     // `a` expires at 1,500 ms while it waits for its retry, and `b` is still in flight then.
     script.harness.advance(1_450);
     script.harness.send(0, &["b"]);
-    script.answer(Api::Produce, NotEnoughReplicas);
+    script.respond(Api::Produce, NotEnoughReplicas);
     script.harness.advance(50);
     assert_eq!(script.session().state, ABORTABLE);
-    script.answer(Api::Produce, OutOfOrderSequenceNumber);
+    script.respond(Api::Produce, OutOfOrderSequenceNumber);
     script.abort_succeeds();
 }
 
 #[test]
 fn after_the_last_retry_only_an_abort_is_allowed() {
     let mut script = Script::sending(2, 1, &[("retries", "1")]);
-    script.answer(Api::Produce, NotEnoughReplicas);
+    script.respond(Api::Produce, NotEnoughReplicas);
     script.harness.advance(200);
-    script.answer(Api::Produce, NotEnoughReplicas);
+    script.respond(Api::Produce, NotEnoughReplicas);
     assert_eq!(script.last_failure(), Some(SendError::Broker(NotEnoughReplicas)));
     script.harness.send(0, &["b"]);
     assert_eq!(script.last_failure(), Some(SendError::Broker(TransactionAbortable)));
@@ -204,35 +204,35 @@ fn after_the_last_retry_only_an_abort_is_allowed() {
 fn invalid_txn_state_from_a_leader_is_abortable_and_the_next_batch_closes_the_gap() {
     let mut script = Script::sending(2, 1, &[]);
     script.harness.send(0, &["b"]);
-    script.answer(Api::Produce, InvalidTxnState);
+    script.respond(Api::Produce, InvalidTxnState);
     assert_eq!((script.session().state, script.last_failure()), (ABORTABLE, Some(SendError::Broker(InvalidTxnState))));
-    script.answer(Api::Produce, OutOfOrderSequenceNumber);
+    script.respond(Api::Produce, OutOfOrderSequenceNumber);
     script.harness.advance(200);
     assert_eq!(script.numbering_in_flight(), (Some(FIRST_EPOCH_PRODUCER), 0));
-    script.answer(Api::Produce, OK);
+    script.respond(Api::Produce, OK);
     script.abort_succeeds();
 }
 
 #[test]
 fn an_abortable_error_is_fatal_during_an_abort() {
     let mut script = Script::sending(2, 1, &[]);
-    script.answer(Api::Produce, OK);
+    script.respond(Api::Produce, OK);
     script.call(TxnCall::Commit);
-    script.answer(Api::EndTxn, TransactionAbortable);
+    script.respond(Api::EndTxn, TransactionAbortable);
     assert_eq!(script.session().state, ABORTABLE);
     script.call(TxnCall::Abort);
-    script.answer(Api::EndTxn, TransactionAbortable);
+    script.respond(Api::EndTxn, TransactionAbortable);
     assert_eq!(script.session().state, SessionState::FatalError(TxnError::Wrapped(TransactionAbortable)));
 }
 
 #[test]
 fn a_commit_that_timed_out_must_be_called_again() {
     let mut script = Script::sending(2, 1, &[("max.block.ms", "1000")]);
-    script.answer(Api::Produce, OK);
+    script.respond(Api::Produce, OK);
     script.call(TxnCall::Commit);
     script.harness.advance(1_000);
     assert_eq!(script.session().last_thrown, Some(TxnError::Timeout));
-    script.answer(Api::EndTxn, OK);
+    script.respond(Api::EndTxn, OK);
     assert_eq!([TxnCall::Begin, TxnCall::Abort].map(|call| script.call(call)), [Some(TxnError::IllegalState); 2]);
     script.harness.send(0, &["b"]);
     assert_eq!(script.last_failure(), Some(SendError::NotInTransaction));

@@ -300,10 +300,9 @@ pub fn holds(snapshot: Snapshot<'_>, fact: &Fact) -> Option<bool> {
                     acting_leader.high_watermark() == *high_watermark
                         && parked.any(|(_, produce)| {
                             snapshot.is_due_in(produce.until, *ends_in)
-                                && produce
-                                    .partitions
-                                    .iter()
-                                    .any(|one| one.answer.partition == id && one.required_offset.0 == *required_offset)
+                                && produce.partitions.iter().any(|one| {
+                                    one.response.partition == id && one.required_offset.0 == *required_offset
+                                })
                         })
                 })
         }
