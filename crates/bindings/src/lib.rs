@@ -1,8 +1,7 @@
 //! WebAssembly exports of the engine. The planner and the search for a lost record are separate wasm files, built from
 //! `planner_bindings` and `loss_bindings`.
 //!
-//! Results are plain objects, with 64-bit integers as numbers. An error in a story (a scenario as text) is thrown as a
-//! plain `StoryError`.
+//! Results are plain objects, with 64-bit integers as numbers. An error in a story is thrown as a plain `StoryError`.
 //!
 //! Each `JsValue` in an export's signature names its TypeScript type, with `unchecked_return_type` or
 //! `unchecked_param_type`. Those types are generated from the Rust types of `view` and `explain`.

@@ -2,8 +2,8 @@
 //!
 //! A fuzz run lasts ten minutes of simulated time by default. Its cluster, clients and faults are drawn from a seed.
 //! Invariants are checked after every step (a delivered message, fired timer or fault). At the end all faults are
-//! healed, and the cluster must recover. A run acts only through the commands of a *story*, a scenario as text, so
-//! every failure comes with a story file that reproduces it.
+//! healed, and the cluster must recover. A run acts only through the commands of a story, so every failure comes with a
+//! story file that reproduces it.
 //!
 //! Uniformly random faults miss the interesting bugs, which need few records, metadata that reaches one broker late,
 //! and elections close together. So a run consists of *fault plans*, short sequences of that kind, and each seed

@@ -1,5 +1,5 @@
-//! Completion of the word before the cursor: tools, flags, topics, brokers, settings, files and story commands.
-//! A story is a scenario as text, and the console's prompt takes its commands too.
+//! Completion of the word before the cursor: tools, flags, topics, brokers, settings, files and story commands. The
+//! console's prompt takes the commands of stories too.
 
 use kafka_settings::choices;
 use replication::base::config::{broker_setting_name, dynamic_broker_settings, has_cluster_default};

@@ -115,7 +115,7 @@ impl Properties {
         Properties(known)
     }
 
-    /// The settings as ` name=value` words, to append to a command of a story (a scenario as text).
+    /// The settings as ` name=value` words, to append to a command of a story.
     pub fn story_words(&self) -> String {
         self.0.iter().map(|(name, value)| format!(" {name}={}", quoted(value))).collect()
     }

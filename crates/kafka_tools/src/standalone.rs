@@ -1,5 +1,5 @@
-//! Parses, checks and runs one Kafka command without the shell. This serves the lines of a story (a scenario as text),
-//! and the commands that the planner advises for a pasted cluster.
+//! Parses, checks and runs one Kafka command without the shell. This serves the lines of a story, and the commands that
+//! the planner advises for a pasted cluster.
 
 use printed::{Printout, Tool};
 use replication::base::map::Map;

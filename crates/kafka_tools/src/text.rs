@@ -42,7 +42,7 @@ pub fn split_while(text: &str, passes: fn(char) -> bool) -> (&str, &str) {
     text.split_at(text.find(|c| !passes(c)).unwrap_or(text.len()))
 }
 
-/// A value as one word of a command in a story (a scenario as text), in double quotes only if it needs them.
+/// A value as one word of a command in a story, in double quotes only if it needs them.
 pub fn quoted(text: &str) -> String {
     if !text.is_empty() && text.chars().all(|c| is_name_char(c) || ":/+,>".contains(c)) {
         return text.into();

@@ -60,7 +60,7 @@ impl fmt::Display for PartitionName {
 /// What a tool prints: `Ok` if it exits with status 0, `Err` if it fails.
 pub type Text = Result<String, String>;
 
-/// What a line of a story (a scenario as text) asks to be printed.
+/// What a line of a story asks to be printed.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Tool {
     Describe(topics::DescribeOptions),

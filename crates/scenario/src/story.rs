@@ -12,7 +12,8 @@ use crate::language::token::is_blank;
 use crate::language::{limits, line, version};
 use crate::tools::Tools;
 
-/// A parsed story. Its expectations are checked only when it runs.
+/// A *story* is a scenario written as text: a cluster, actions, captions and expectations (see docs/stories.md). Its
+/// `begin` line ends the set-up. This is its parsed form, whose expectations are checked only when it runs.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Story {
     /// Shared with the runs of the story and their clones.

@@ -1,9 +1,9 @@
 //! The board: a snapshot of the cluster after some number of steps, from which the page draws its stage, the picture of
 //! logs with brokers as rows.
 //!
-//! These are plain data types that are serialised to JSON; `read` fills them in. Times are in µs since the
-//! `begin` line of the story (the scenario as text), which ends its set-up. A partition is *open* if the page shows its
-//! records. An *act* is something done to the cluster by the story or the user.
+//! These are plain data types that are serialised to JSON; `read` fills them in. Times are in µs since the `begin` line
+//! of the story, which ends its set-up. A partition is *open* if the page shows its records. An *act* is something done
+//! to the cluster by the story or the user.
 
 pub mod ack_time;
 pub mod backlog;

@@ -1,7 +1,7 @@
 //! The ledger, which says what has become of each record that was passed to `send()`, and at what cost in latency and
 //! bytes. It describes one position of a run, that is, a number of steps. `read` fills in these types.
 //!
-//! Times are in µs since the `begin` line of the story (the scenario as text), which ends its set-up.
+//! Times are in µs since the `begin` line of the story, which ends its set-up.
 
 pub mod misplaced;
 pub mod read;

@@ -2,8 +2,8 @@
 //! after some number of steps), events, the time line, the ledger (what became of each record), and answers to "why?".
 //!
 //! Nothing here changes a run. The data holds facts and names, but no coordinates and no wording (see `explain` for
-//! that). Times are µs since the `begin` line of the story (the scenario as text), which ends its set-up. Partitions
-//! are named like `orders-0`, brokers like `b1`, controllers like `c1`, and clients by their own names.
+//! that). Times are µs since the `begin` line of the story, which ends its set-up. Partitions are named like
+//! `orders-0`, brokers like `b1`, controllers like `c1`, and clients by their own names.
 //!
 //! Each subject defines its types, and its module `read` builds them. `session` is the entry point.
 //!

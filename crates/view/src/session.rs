@@ -1,8 +1,8 @@
 //! `SessionView`, the entry point for the page and the command line: it opens a story, moves through the run, applies
 //! the user's acts, and returns the board, events, explanations and time line.
 //!
-//! A story is a scenario as text, whose `begin` line ends its set-up. An act is something done to the cluster. A
-//! position is the number of steps so far, a moment is a step worth showing, and the board is the cluster's snapshot.
+//! A story's `begin` line ends its set-up. An act is something done to the cluster. A position is the number of steps
+//! so far, a moment is a step worth showing, and the board is the cluster's snapshot.
 
 pub mod console;
 pub mod lesson;

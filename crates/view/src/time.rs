@@ -1,4 +1,4 @@
-//! Converts the engine's times to the page's: µs since the `begin` line that ends the set-up of a story (a scenario).
+//! Converts the engine's times to the page's: µs since the `begin` line that ends the set-up of a story.
 
 use replication::base::time::{Micros, SimTime};
 

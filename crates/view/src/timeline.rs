@@ -1,7 +1,7 @@
 //! The types of the time line, which the page also uses to pace playback. `read` fills them in.
 //!
-//! A story is a scenario as text, and an act is something done to the cluster. A position is a number of steps, a
-//! moment is a step worth showing, and a lane is one partition's row. Times are in µs since the story's `begin`.
+//! An act is something done to the cluster. A position is a number of steps, a moment is a step worth showing, and a
+//! lane is one partition's row. Times are in µs since the story's `begin`.
 
 pub mod act;
 pub mod client;

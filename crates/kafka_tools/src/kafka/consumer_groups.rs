@@ -91,7 +91,7 @@ fn named_groups(action: &str, options: &Options<'_>) -> Outcome<Vec<String>> {
 
 /// Announces the command's effect (see `Context::announce`), and returns the groups to work on: those named, or else
 /// all. If no broker runs, it prints the tool's time-out and returns none. `effect` gets the group's name if exactly
-/// one is named, because the equivalent command in a story (a scenario as text) names at most one.
+/// one is named, because the equivalent command in a story names at most one.
 fn announce(
     groups: Vec<String>,
     effect: &dyn Fn(Option<&str>) -> Effect,

@@ -50,7 +50,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     let rules = parse_rules(options)?;
     let time = parse_time(options.get("time").unwrap_or("latest"))?;
     let (topic, exclude_internal) = (options.get("topic"), options.has("exclude-internal-topics"));
-    // The command that does this in a story (a scenario as text) takes a topic's name, not a pattern or partitions.
+    // The command that does this in a story takes a topic's name, not a pattern or partitions.
     let has_story_equivalent = options.among("partitions topic-partitions").is_empty()
         && topic.is_none_or(|name| context.host.partition_count(name) > 0);
     let wanted = OffsetsQuery { topic: topic.map(String::from), partition: None, time, exclude_internal };

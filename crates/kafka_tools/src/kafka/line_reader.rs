@@ -1,5 +1,5 @@
-//! Turns the console producer's input into the arguments of `produce` lines, which send records in a story (a scenario
-//! as text). Such a line can send many records, and replaces `{n}` by a number that counts up.
+//! Turns the console producer's input into the arguments of `produce` lines, which send records in a story. Such a line
+//! can send many records, and replaces `{n}` by a number that counts up.
 //!
 //! Source: LineMessageReader.
 

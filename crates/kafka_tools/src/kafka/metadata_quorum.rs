@@ -85,8 +85,8 @@ fn remove(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     context.finish_with_request(&line)
 }
 
-/// The name, such as `c1`, that a story (a scenario as text) has for the controller with this node id. Tools print
-/// controller ids with `CONTROLLER_ID_OFFSET` added when they clash with broker ids; this takes it off again.
+/// The name, such as `c1`, that a story has for the controller with this node id. Tools print controller ids with
+/// `CONTROLLER_ID_OFFSET` added when they clash with broker ids; this takes it off again.
 fn controller(id: i32, context: &Context<'_>) -> String {
     let has_offset = id > CONTROLLER_ID_OFFSET && !context.host.has_controller(id);
     format!("c{}", if has_offset { id - CONTROLLER_ID_OFFSET } else { id })

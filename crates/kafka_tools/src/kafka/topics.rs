@@ -141,7 +141,7 @@ fn describe(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'
     let filters: Vec<_> =
         DescribeFilter::ALL.iter().filter(|(name, _)| options.has(name)).map(|(_, only)| *only).collect();
     let (topic, id, address) = (options.get("topic"), options.get("topic-id"), options.get("bootstrap-server"));
-    // The command that does this in a story (a scenario as text) takes one filter at most, and no pattern or topic id.
+    // The command that does this in a story takes one filter at most, and no pattern or topic id.
     let has_story_equivalent =
         filters.len() <= 1 && id.is_none() && topic.is_none_or(|name| context.host.partition_count(name) > 0);
     let described = DescribeOptions {

@@ -193,7 +193,7 @@ pub struct Listing {
     pub has_named_topics: bool,
     /// A command had a filter such as `--under-replicated-partitions`.
     pub is_filtered: bool,
-    /// The text is a story (a scenario of the playground), which defines its whole cluster.
+    /// The text is a story, which defines its whole cluster.
     pub is_story: bool,
     /// The story says that it has only a part of a larger cluster.
     pub is_excerpt: bool,

@@ -1,6 +1,5 @@
 //! The size limits of a paste, which is the text about a cluster that the user pastes. Each constant is a maximum. A
-//! story (a scenario of the playground) has tighter limits, so a story made from a large paste has only a part of its
-//! cluster.
+//! story has tighter limits, so a story made from a large paste has only a part of its cluster.
 
 pub const TEXT_BYTES: usize = 64 * 1024 * 1024;
 pub const BROKERS: usize = 256;

@@ -1,7 +1,6 @@
 //! The questions that can be asked about a cluster, and the structure of an answer.
 //!
-//! The paste is the text about the cluster that the user pasted. A story is a scenario that the playground can play,
-//! and its `begin` line ends the set-up.
+//! The paste is the text about the cluster that the user pasted. A story's `begin` line ends its set-up.
 
 use std::fmt;
 

@@ -67,8 +67,7 @@ struct InterpretedCluster {
     cluster: Cluster,
 }
 
-/// The story (a scenario for the playground) that sets up the cluster of a pasted text, with what was read and guessed
-/// as comments.
+/// The story that sets up the cluster of a pasted text, with what was read and guessed as comments.
 pub fn import(text: &str) -> Result<String, String> {
     let layout = read_layout(text, &Choices::default())?;
     if layout.topics.is_empty() && layout.brokers.iter().all(|broker| broker.made_up) {

@@ -1,5 +1,5 @@
-//! Checks a story (a scenario as text) for a documentation build: its expectations, its questions, challenge or sweep,
-//! and every invariant after every step.
+//! Checks a story for a documentation build: its expectations, its questions, challenge or sweep, and every invariant
+//! after every step.
 
 use kafka_tools::TOOLS;
 use scenario::checking::{lesson, unexpected, violation_at_step};

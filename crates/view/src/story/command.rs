@@ -1,7 +1,7 @@
 //! Lists the commands of the story language, with their arguments and settings, for the editor and for programs.
 //!
-//! A story is a scenario as text. Everything comes from the language's registry, its table of commands, so a new
-//! command needs no change here. The fields that serde renames keep the names that they were released with.
+//! Everything comes from the language's registry, its table of commands, so a new command needs no change here. The
+//! fields that serde renames keep the names that they were released with.
 
 use replication::base::config::Setting;
 use scenario::language::command::Group;

@@ -1,5 +1,5 @@
-//! Lists Kafka's safety rules that a story (a scenario as text) can switch off, to show what they prevent. The list
-//! comes from the registry in `replication::base::rule`.
+//! Lists Kafka's safety rules that a story can switch off, to show what they prevent. The list comes from the registry
+//! in `replication::base::rule`.
 
 use replication::base::rule::Rule;
 use serde::Serialize;

@@ -1,5 +1,5 @@
-//! Describes a story line for the page: its command's name, the processes that it names, and a short label.
-//! A story is a scenario as text, and an act is one of its lines that does something to the cluster.
+//! Describes a story line for the page: its command's name, the processes that it names, and a short label. An act is a
+//! line of a story that does something to the cluster.
 
 use replication::base::config::ConfigResource;
 use replication::message;

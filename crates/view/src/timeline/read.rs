@@ -1,7 +1,7 @@
 //! Builds the time line from the history's track (its summary of the run) and the story's captions and acts.
 //!
-//! A story is a scenario as text, an act is something done to the cluster, and a position is a number of steps.
-//! A moment is a step worth showing, and a finding is a violated invariant.
+//! An act is something done to the cluster, and a position is a number of steps. A moment is a step worth showing, and
+//! a finding is a violated invariant.
 
 use replication::base::id::TopicPartition;
 use replication::base::set::Set;

@@ -1,5 +1,5 @@
 //! The board, which is the snapshot of the cluster that the page draws: pagination of large clusters, and the state of
-//! brokers, replicas and consumers. Each test plays a story, a scenario as text (see docs/stories.md). Times are in µs.
+//! brokers, replicas and consumers. Each test plays a story. Times are in µs.
 
 use scenario::catalog;
 use view::board::viewport::Viewport;

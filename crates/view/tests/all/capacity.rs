@@ -1,7 +1,7 @@
 //! Bandwidth, backlogs, full disks, recovery and retention on the board and in the answers of "why?".
 //!
-//! Each test plays a story, a scenario as text (see docs/stories.md); the board is the cluster's snapshot at one time.
-//! The expected figures follow from the story's amounts. Each predicted time is compared with the rest of the run.
+//! Each test plays a story; the board is the cluster's snapshot at one time. The expected figures follow from the
+//! story's amounts. Each predicted time is compared with the rest of the run.
 
 use view::board::viewport::Viewport;
 use view::board::{BacklogView, Board, Bottleneck, BottleneckKind, MessageKind, Outlook};

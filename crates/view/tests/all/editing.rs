@@ -1,5 +1,5 @@
-//! Completion, renaming and the other edits of a story, a scenario as text (see docs/stories.md).
-//! Renaming replaces the names that were pasted from a real cluster with neutral ones.
+//! Completion, renaming and the other edits of a story. Renaming replaces the names that were pasted from a real
+//! cluster with neutral ones.
 
 use view::story::editing::{complete, has_pasted_names, summary, with_controllers, with_replaced_names};
 

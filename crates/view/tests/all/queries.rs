@@ -1,8 +1,8 @@
 //! Queries on a session: "why?", tool output and events, also after an act has changed the run.
 //!
-//! A session is an open story (a scenario as text), and an act is something done to its cluster. A position is a number
-//! of steps, and `session.board` seeks to one and returns the cluster's snapshot there. `session.timeline(0)` describes
-//! the whole run, from position 0 on.
+//! A session is an open story, and an act is something done to its cluster. A position is a number of steps, and
+//! `session.board` seeks to one and returns the cluster's snapshot there. `session.timeline(0)` describes the whole
+//! run, from position 0 on.
 
 use scenario::catalog;
 use simulation::observe::field::{Fields, Value};

@@ -1,5 +1,5 @@
-//! Names of records, and their marks (such as lost or duplicated) at producers, at consumers and in logs.
-//! Each test plays a story, a scenario as text (see docs/stories.md), and reads the board, the cluster's snapshot.
+//! Names of records, and their marks (such as lost or duplicated) at producers, at consumers and in logs. Each test
+//! plays a story, and reads the board, the cluster's snapshot.
 
 use scenario::catalog;
 use view::board::viewport::Viewport;

@@ -1,8 +1,7 @@
 //! Answers to "why?" in shipped stories. Their numbers follow from Kafka's rules, and the rest of each run must confirm
 //! their predictions.
 //!
-//! A story is a scenario as text, and an answer is a chain of facts in which each explains the one before it.
-//! Times are in µs.
+//! An answer is a chain of facts in which each explains the one before it. Times are in µs.
 
 use replication::base::why::NotElected;
 use scenario::catalog;

@@ -1,4 +1,4 @@
-//! Answers to "why?" about consumer groups lead to the cause that the story (a scenario as text) has set up.
+//! Answers to "why?" about consumer groups lead to the cause that the story has set up.
 
 use view::board::viewport::Viewport;
 use view::session::SessionView;

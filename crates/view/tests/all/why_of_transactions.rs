@@ -1,5 +1,5 @@
-//! Answers to "why?" and the ledger (what became of each record) in stories with transactions.
-//! A story is a scenario as text; see docs/stories.md. In one, `hold` keeps a connection's messages back.
+//! Answers to "why?" and the ledger (what became of each record) in stories with transactions. In a story, `hold` keeps
+//! a connection's messages back.
 
 use kafka_tools::TOOLS;
 use view::board::viewport::Viewport;

@@ -6,9 +6,7 @@ import type { ActView, Place } from '../../engine/view';
 import { changedStoryTitle } from '../../text/page';
 import type { Words } from '../../text/words';
 
-/**
- * A *story* is a scenario as text: a cluster, acts, captions and expectations. This describes one, without its text.
- */
+/** Describes a story, without its text. */
 export interface StoryMetadata {
   /** The name of a shipped story; null for any other. */
   name: string | null;

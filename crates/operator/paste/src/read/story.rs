@@ -1,6 +1,6 @@
-//! Reads the story (a scenario as text) that Highwater generates from a pasted cluster, so that a saved or shared one
-//! can be pasted again. Its lines look like `cluster ids=1,2,3 racks=a,b,c`,
-//! `given partition t-0 leader=1 replicas=1,2 isr=1` and `restore down=2`.
+//! Reads the story that Highwater generates from a pasted cluster, so that a saved or shared one can be pasted again.
+//! Its lines look like `cluster ids=1,2,3 racks=a,b,c`, `given partition t-0 leader=1 replicas=1,2 isr=1` and `restore
+//! down=2`.
 
 use super::{Reader, settings, values};
 use crate::basis::Fact;

@@ -14,7 +14,7 @@ const MAX_QUOTED_CHARACTERS: usize = 120;
 impl Reader {
     /// Files a line that no reader has understood.
     pub(super) fn unread_line(&mut self, text: &str) {
-        // The paste may be a story (a scenario of the playground), whose commands name leaders and replicas too.
+        // The paste may be a story, whose commands name leaders and replicas too.
         if self.facts.listing.is_story && !text.contains(':') {
             self.not_understood(self.line, text);
         } else if is_banner(text) {

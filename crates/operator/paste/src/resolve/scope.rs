@@ -17,8 +17,8 @@ impl Resolver<'_> {
             layout.gaps.insert(Gap::Filtered);
         }
         layout.scope = match () {
-            // The text may be a story (a scenario of the playground), which defines its whole cluster unless it calls
-            // itself an excerpt. Without any `forms` of input, the user has built the cluster by hand.
+            // The text may be a story, which defines its whole cluster unless it calls itself an excerpt. Without any
+            // `forms` of input, the user has built the cluster by hand.
             () if listing.is_excerpt => Scope::SomePartitions,
             () if facts.forms.is_empty() || listing.is_story => Scope::AllTopics,
             () if !has_all_partition_counts => Scope::SomePartitions,

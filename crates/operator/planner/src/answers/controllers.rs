@@ -28,7 +28,7 @@ impl Planner {
                     .into(),
             );
         }
-        // The scenes make up the story (an animated scenario) that shows this answer in the playground.
+        // The scenes make up the story that shows this answer in the playground.
         let mut scenes = vec![Scene::Question];
         let crashes = cluster.crashes_until_no_majority()?;
         for crash in 1..=crashes {

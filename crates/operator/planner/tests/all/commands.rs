@@ -27,7 +27,7 @@ fn the_tools_accept_the_arguments_of_every_command() {
     // Rows of kafka-consumer-groups. The numbers are committed offset, log end offset and lag.
     let lags = ["8 9 1", "8 - -", "144 200 56"].map(|numbers| format!("g t 0 {numbers} m /10.0.0.1 c\n"));
     let hanging_transaction = format!("{}Topic Partition ProducerId StartOffset\nt 0 7 144", lags[2]);
-    // Each command line, with the story (a script for the simulator) that builds a cluster for which it was advised.
+    // Each command line, with the story that builds a cluster for which it was advised.
     let mut lines = BTreeMap::new();
     for text in [texts_in("advice"), lags.into(), vec![hanging_transaction, "g t 0 5 9 4 - - -".into()]].concat() {
         let pasted = planner(&text);

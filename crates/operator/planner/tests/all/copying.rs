@@ -1,8 +1,8 @@
 //! Tests the durations and throttles that the planner gives for copying replicas.
 //!
-//! A *story* is a script for the simulator. Most tests give the planner what Kafka's tools print about a running story,
-//! follow its advice in that story, and compare the time taken with the prediction. Unlike the planner's own estimate,
-//! the story is not scaled down: it has all its brokers, partitions and records, and a producer that keeps writing.
+//! Most tests give the planner what Kafka's tools print about a running story, follow its advice in that story, and
+//! compare the time taken with the prediction. Unlike the planner's own estimate, the story is not scaled down: it has
+//! all its brokers, partitions and records, and a producer that keeps writing.
 
 use paste::choices::Choices;
 use planner::Planner;

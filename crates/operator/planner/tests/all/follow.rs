@@ -1,7 +1,7 @@
 //! Follows the planner's advice as an operator would, on the whole cluster in one run of the engine, with its real
 //! quorum and with every invariant checked. The planner itself only runs one partition at a time.
 //!
-//! The run is driven by lines of a *story*, a script for the engine (docs/stories.md).
+//! The run is driven by lines of a story.
 
 use std::collections::BTreeMap;
 

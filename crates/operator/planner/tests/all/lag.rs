@@ -57,7 +57,7 @@ fn the_played_story_shows_the_lag_that_the_answer_describes() {
         (described("5 9 4"), "lag=2"),
         ("foo t 0 5 9 4 - - -".into(), "lag=2 owner=none"),
     ] {
-        // `play` is a script for the simulator. An expectation is put before each of two captions (its `say` lines).
+        // An expectation is put before each of two captions (its `say` lines).
         let play = answer(&text).play;
         assert!(play.contains("say answer"), "{text}");
         let checked = play.replace("say answer", &format!("expect foo.t-0 {expected}\nsay answer"));

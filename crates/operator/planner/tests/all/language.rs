@@ -1,6 +1,6 @@
 //! Tests the story commands that exist to rebuild a real cluster: `given`, `restore`, `hold-replica`, `add-broker`, and
-//! arbitrary broker ids. `highwater import` generates them; here they are written directly. A story is a scenario as
-//! text (docs/stories.md), and `run` fails unless all its `expect` lines hold.
+//! arbitrary broker ids. `highwater import` generates them; here they are written directly. `run` fails unless all of a
+//! story's `expect` lines hold.
 
 use kafka_tools::TOOLS;
 use scenario::story::Story;

@@ -1,5 +1,5 @@
-//! Tests the search for the fewest faults that lose an acknowledged record. It reports what it finds as a *story*, a
-//! script for the simulator. A *set-up* is the part of a story that builds the cluster.
+//! Tests the search for the fewest faults that lose an acknowledged record. It reports what it finds as a story. A
+//! *set-up* is the part of a story that builds the cluster.
 //!
 //! The numbers of faults follow from Kafka's contract: acks=1 promises one copy, and with acks=all a record is lost
 //! only if every replica fails, and a disk or an unclean election does the rest (KIP-966).

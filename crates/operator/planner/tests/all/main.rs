@@ -1,7 +1,6 @@
 //! The planner's integration tests, and the helpers that they share.
 //!
-//! The planner reads a *paste*, the output of Kafka's tools on a cluster, and answers questions about that cluster. A
-//! *story* is a script for the simulator (docs/stories.md).
+//! The planner reads a *paste*, the output of Kafka's tools on a cluster, and answers questions about that cluster.
 
 mod advice;
 mod answers;

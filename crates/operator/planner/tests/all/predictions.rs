@@ -1,8 +1,8 @@
 //! Checks the planner's predictions of what happens when a broker or a rack fails.
 //!
 //! The planner reads a *paste*, the output of Kafka's tools on a cluster, and gives an `Answer`. The answer has
-//! *findings*, labelled lists of partitions such as "No leader", and a *story*, a script that acts the failure out in
-//! the simulator (docs/stories.md). The tests compare the findings with a run of that story, and with a real Kafka.
+//! *findings*, labelled lists of partitions such as "No leader", and a story that acts the failure out in the simulator
+//! (docs/stories.md). The tests compare the findings with a run of that story, and with a real Kafka.
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,5 @@
-//! Tests `planner::import`, which turns pasted output of Kafka's tools into a story (a script for the simulator). The
-//! story must run, and its command `describe` must then print what was pasted.
+//! Tests `planner::import`, which turns pasted output of Kafka's tools into a story. The story must run, and its
+//! command `describe` must then print what was pasted.
 
 use paste::choices::{CaughtUp, Choices};
 use planner::Planner;

@@ -1,5 +1,5 @@
-//! Tests pasted clusters that are too large for a story (a script for the simulator). An answer's story, its `setup`
-//! followed by its `play`, then has only an excerpt of the cluster.
+//! Tests pasted clusters that are too large for a story. An answer's story, its `setup` followed by its `play`, then
+//! has only an excerpt of the cluster.
 
 use paste::words::commas;
 use planner::Planner;

@@ -1,5 +1,5 @@
-//! Lines of a story (a scenario that the playground plays) that reproduce a cause of consumer lag on the pasted
-//! cluster. A paste has no records, so the story gives each partition a few.
+//! Lines of a story that reproduce a cause of consumer lag on the pasted cluster. A paste has no records, so the story
+//! gives each partition a few.
 
 use paste::group::PartitionName;
 
