@@ -29,12 +29,6 @@ impl Cluster {
         self.sent.get(&client).copied().unwrap_or(0)
     }
 
-    /// How many records the client's feeds still have to send.
-    pub fn to_be_sent_by(&self, client: ClientId) -> u64 {
-        let own_feeds = self.feeds.values().filter(|active| active.client == client);
-        own_feeds.map(|active| active.feed.left).sum()
-    }
-
     /// Starts a feed and sends its first record at once.
     pub(crate) fn begin_feed<W: Observer>(
         &mut self,
