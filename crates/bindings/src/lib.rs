@@ -136,7 +136,7 @@ pub fn without_expectations(text: &str) -> String {
     session::without_expectations(text)
 }
 
-/// Every kind of moment (a step worth showing). The time line refers to a kind by its index in this list.
+/// Every kind of moment (a step worth showing). The timeline refers to a kind by its index in this list.
 #[wasm_bindgen(js_name = momentKinds, unchecked_return_type = "view.MomentKindView[]")]
 #[must_use]
 pub fn moment_kinds() -> JsValue {
@@ -211,13 +211,13 @@ impl Session {
         format!("{:016x}", self.at(position).outcome_digest())
     }
 
-    /// The time line from the position `from` on.
+    /// The timeline from the position `from` on.
     #[wasm_bindgen(unchecked_return_type = "view.TimelinePart")]
     pub fn timeline(&mut self, from: f64) -> JsValue {
         to_js(&self.view.timeline(to_u64(from)))
     }
 
-    /// The time line's lanes (one row per partition), divided into columns. `edges` are the columns' boundaries,
+    /// The timeline's lanes (one row per partition), divided into columns. `edges` are the columns' boundaries,
     /// flattened: time, position, time, position, … `full` and `others` are partitions' indexes: the former get offsets
     /// and client results, the latter only leader and ISR. Clients' sends, results and reads within `per_mark` columns
     /// are merged into one mark.

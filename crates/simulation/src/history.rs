@@ -5,7 +5,7 @@
 //! the later steps. A clone keeps them, and shares all unchanged state with the original.
 //!
 //! A *default step* runs the next scheduled event (`StepInput::Due`) with the seed's random numbers. The *track* is the
-//! index of the run for the time line.
+//! index of the run for the timeline.
 
 mod checkpoints;
 mod sends;

@@ -34,7 +34,7 @@ pub mod settle;
 pub mod txn;
 pub mod world;
 
-// 3. The history: a whole run, which can be rewound, with its time line and the ledger of what became of every record.
+// 3. The history: a whole run, which can be rewound, with its timeline and the ledger of what became of every record.
 pub mod history;
 pub mod ledger;
 pub mod track;

@@ -4,7 +4,7 @@
 //! An entry gives the event's fields, and then these clauses, which have the fields and `cluster` (the state after the
 //! step) in scope. A moment's weight is its importance, from 1 to 10.
 //!
-//! - `moment Kind("name", weight) in partition if condition;` puts it on the time line. The first that applies counts;
+//! - `moment Kind("name", weight) in partition if condition;` puts it on the timeline. The first that applies counts;
 //!   without the brackets it reuses another entry's kind. Only steps with a moment appear in the page's log and in `run`.
 //!   Any number of `Cue`s may follow the weight. They tell playback how to pace and group moments of this kind.
 //!   Its label is in `messages/en/page/moment.ftl`.

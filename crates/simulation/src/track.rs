@@ -1,4 +1,4 @@
-//! The index of a run for the time line and for playback: its moments, and each partition's leaders and offsets.
+//! The index of a run for the timeline and for playback: its moments, and each partition's leaders and offsets.
 //!
 //! It is recorded when a step is first run, and only read after that. A moment is a notable step, whose kind has a
 //! weight (its importance, 1 to 10). A *lane* is the history of one partition: it keeps every change of leader and ISR,
@@ -35,7 +35,7 @@ pub struct ObservedStep {
 }
 
 impl ObservedStep {
-    /// Whether the step has a mark on the time line.
+    /// Whether the step has a mark on the timeline.
     pub fn is_moment(&self) -> bool {
         moments_of(self).next().is_some()
     }

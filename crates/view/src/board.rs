@@ -114,7 +114,7 @@ pub struct Board {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub sending_ended_at: Option<u64>,
-    /// What the time line can say of recent sends. Empty unless the viewport asks for records.
+    /// What the timeline can say of recent sends. Empty unless the viewport asks for records.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(test, ts(as = "Option<Vec<NamedSend>>", optional))]
     pub sends: Vec<NamedSend>,

@@ -1,4 +1,4 @@
-//! The events of a run, for the event log, the time line and the pacing of playback. `read` builds them.
+//! The events of a run, for the event log, the timeline and the pacing of playback. `read` builds them.
 //!
 //! A position is a number of simulation steps, and times are in µs. A story line is a command of the scenario language.
 

@@ -23,7 +23,7 @@ pub fn replication_factor(kind: CoordinatorType, config: &BrokerConfig) -> (&'st
 }
 
 /// Maps between a partition's two indexes: that in the track, the history's summary of all partitions, and that of its
-/// lane (its row) in the page's time line, which omits the unused partitions.
+/// lane (its row) in the page's timeline, which omits the unused partitions.
 #[derive(Clone, Debug, Default)]
 pub struct LaneIndexes {
     /// The track indexes of the omitted partitions, ascending.

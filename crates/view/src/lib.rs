@@ -1,5 +1,5 @@
 //! Turns a run into plain data for the page and the command line: the board (the cluster at one position, that is,
-//! after some number of steps), events, the time line, the ledger (what became of each record), and answers to "why?".
+//! after some number of steps), events, the timeline, the ledger (what became of each record), and answers to "why?".
 //!
 //! Nothing here changes a run. The data holds facts and names, but no coordinates and no wording (see `explain` for
 //! that). Times are µs since the `begin` line of the story, which ends its set-up. Partitions are named like

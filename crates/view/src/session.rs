@@ -1,5 +1,5 @@
 //! `SessionView`, the entry point for the page and the command line: it opens a story, moves through the run, applies
-//! the user's acts, and returns the board, events, explanations and time line.
+//! the user's acts, and returns the board, events, explanations and timeline.
 //!
 //! A story's `begin` line ends its set-up. An act is something done to the cluster. A position is the number of steps
 //! so far, a moment is a step worth showing, and the board is the cluster's snapshot.
@@ -88,7 +88,7 @@ pub struct SessionView {
     remedies: Remedies,
     consequences: consequence::Reader,
     tool_printer: ToolPrinter,
-    /// The partition indexes of the last time line that was requested, and the names that go with them.
+    /// The partition indexes of the last timeline that was requested, and the names that go with them.
     indexes: LaneIndexes,
     lane_names: Vec<String>,
 }
@@ -162,14 +162,14 @@ impl SessionView {
         Some(partition_for_key(key.as_bytes(), partitions.count() as i32))
     }
 
-    /// The time line from a position on.
+    /// The timeline from a position on.
     pub fn timeline(&mut self, from: u64) -> TimelinePart {
         let part = timeline(&mut self.session, from, self.clock, &mut self.indexes, &mut self.problems.long_waits);
         self.lane_names.clone_from(&part.partitions);
         part
     }
 
-    /// The lanes of partitions, given by their indexes in the time line; see `timeline::lane::read::lanes`.
+    /// The lanes of partitions, given by their indexes in the timeline; see `timeline::lane::read::lanes`.
     pub fn lanes(&self, columns: &Columns, full: &[u32], others: &[u32]) -> Lanes {
         let in_track = |indexes: &[u32]| Vec::from_iter(indexes.iter().map(|index| self.indexes.in_track(*index)));
         let mut all = lanes(self.session.history().track(), columns, &in_track(full), &in_track(others), self.clock);

@@ -1,4 +1,4 @@
-//! The types of the time line, which the page also uses to pace playback. `read` fills them in.
+//! The types of the timeline, which the page also uses to pace playback. `read` fills them in.
 //!
 //! An act is something done to the cluster. A position is a number of steps, a moment is a step worth showing, and a
 //! lane is one partition's row. Times are in µs since the story's `begin`.
@@ -18,7 +18,7 @@ use serde::Serialize;
 
 use crate::timeline::subjects::Subjects;
 
-/// The time line from some position on. The page already has the earlier part.
+/// The timeline from some position on. The page already has the earlier part.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -191,7 +191,7 @@ pub struct ActView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub printed: Option<String>,
-    /// Absent if the time line leaves it out.
+    /// Absent if the timeline leaves it out.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub moment: Option<named::ActMoment>,

@@ -101,7 +101,7 @@ sections =
     .rack = Rack { $name }
 quorumSection = Quorum
 
-## The Help dialog. The overview is the grid of all partitions, and a lane is one row of the expanded time line.
+## The Help dialog. The overview is the grid of all partitions, and a lane is one row of the expanded timeline.
 
 title = Help
 description = This is a simulated Apache Kafka cluster. You can play it, step back, produce your own records, and ask

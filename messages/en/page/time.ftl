@@ -1,4 +1,4 @@
-### The time bar, playback and the time line.
+### The time bar, playback and the timeline.
 
 ## The time bar.
 
@@ -35,7 +35,7 @@ writesInSecond = { $count ->
 }
 lanes = Lanes
 
-# The names of moments on the time line. They have little space. `name` is that of a record.
+# The names of moments on the timeline. They have little space. `name` is that of a record.
 sent = { $name ->
     [none] sent
    *[other] { $name } sent
@@ -91,7 +91,7 @@ processActs =
     .roll = restart { $processes }
     .power-loss = cut power to { $processes }
     .lose-disk = wipe the disk of { $processes }
-# The same as names of moments on the time line.
+# The same as names of moments on the timeline.
 processMoments =
     .add-broker = { $processes } added
     .crash = { $processes } crashed
@@ -106,7 +106,7 @@ processMoments =
 processCount = { $count } processes
 controllers = controllers { AND($ids) }
 
-## The expanded time line. A lane is one of its rows, a band a stretch of a lane with one leader or ISR, and a mark
+## The expanded timeline. A lane is one of its rows, a band a stretch of a lane with one leader or ISR, and a mark
 ## one event on a lane.
 
 isr = ISR

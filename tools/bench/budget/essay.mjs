@@ -1,5 +1,5 @@
 // @ts-check
-// The essay: how soon its text and first picture show on the slow line, and what dragging all its figures costs.
+// The essay: how soon its text and first picture show on a slow connection, and what dragging all its figures costs.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';

@@ -87,7 +87,7 @@ id: string,
  */
 key: string, 
 /**
- * Empty for a caption of the story, which the time line has under `id`.
+ * Empty for a caption of the story, which the timeline has under `id`.
  */
 headline: Array<Sentence>, text: Array<Sentence>, };
 

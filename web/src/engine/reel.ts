@@ -39,7 +39,7 @@ export interface Recording {
   text: string;
   kinds: MomentKindView[];
   timeline: TimelinePart;
-  /** The full history of each partition, as the time line draws it. */
+  /** The full history of each partition, as the timeline draws it. */
   lanes: Lanes;
   /** The events of all recorded positions. */
   happened: TimedEvent[];

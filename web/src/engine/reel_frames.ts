@@ -49,7 +49,7 @@ export class ReelFrames implements Frames {
   }
 
   /**
-   * A lane is one partition's history on the time line. Shipped stories are short, so no changes are merged to save
+   * A lane is one partition's history on the timeline. Shipped stories are short, so no changes are merged to save
    * space.
    */
   lanes(_edges: Float64Array, _columnsPerMark: number, detailed: Uint32Array, others: Uint32Array): Lanes {

@@ -1,4 +1,4 @@
-// The page's copy of a run's time line. A long run has tens of thousands of moments, so the engine sends only the new
+// The page's copy of a run's timeline. A long run has tens of thousands of moments, so the engine sends only the new
 // part, with moments as plain numbers.
 
 import type { Caption, MomentKindView, Place, TimelinePart } from './view';

@@ -62,7 +62,7 @@ sending?: SendingView,
  */
 sendingEndedAt?: number, 
 /**
- * What the time line can say of recent sends. Empty unless the viewport asks for records.
+ * What the timeline can say of recent sends. Empty unless the viewport asks for records.
  */
 sends?: Array<NamedSend>, 
 /**
@@ -1518,7 +1518,7 @@ export type ActMoment = { "kind": "send" } | { "kind": "steady", acks: string, }
 
 export type NamedSend = { 
 /**
- * That of its act on the time line.
+ * That of its act on the timeline.
  */
 position: number, 
 /**
@@ -1570,7 +1570,7 @@ export type Period = { from: number, to: number, };
 
 export type SteadyStart = { 
 /**
- * That of the act on the time line.
+ * That of the act on the timeline.
  */
 position: number, acks: string, };
 
@@ -1618,7 +1618,7 @@ export type Lanes = { lanes: Array<Lane>,
  */
 clients: Array<ClientMark>, 
 /**
- * The moments of those partitions that the time line names.
+ * The moments of those partitions that the timeline names.
  */
 moments: Array<PartitionMoment>, };
 
@@ -1729,7 +1729,7 @@ isIncidental?: boolean,
  */
 printed?: string, 
 /**
- * Absent if the time line leaves it out.
+ * Absent if the timeline leaves it out.
  */
 moment?: ActMoment, };
 

@@ -1,4 +1,4 @@
-// What the time line shows of a run, as one rail or as lanes. An x is a share of the width, from 0 to 1.
+// What the timeline shows of a run, as one rail or as lanes. An x is a share of the width, from 0 to 1.
 
 import type { Lane, PartitionId, Place } from '../engine/view';
 import { wallMsAt } from '../model/playback/schedule';

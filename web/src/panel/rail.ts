@@ -1,4 +1,4 @@
-// The collapsed time line: one rail with a dot for each notable moment, and a name above those that have space for one.
+// The collapsed timeline: one rail with a dot for each notable moment, and a name above those that have space for one.
 // A wait that playback shortens is dotted. An x is a share of the rail's width, from 0 to 1.
 
 import { guard } from 'lit/directives/guard.js';

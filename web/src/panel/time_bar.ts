@@ -1,5 +1,5 @@
-// The time bar: playback buttons, the time line, and the button of the Inspect dock. While the dock is open, the bar
-// is expanded: it also has single steps, every pace and the clock, and offers the time line as several rows (lanes).
+// The time bar: playback buttons, the timeline, and the button of the Inspect dock. While the dock is open, the bar
+// is expanded: it also has single steps, every pace and the clock, and offers the timeline as several rows (lanes).
 // Its keys work while it has the focus. In the style sheet, a narrow window hides what is `roomy`.
 
 import { guard } from 'lit/directives/guard.js';
@@ -142,7 +142,7 @@ function paceSelector(words: Words, pace: Pace, send: Send, { isShort = false } 
     </select></label>`;
 }
 
-/** The note below the time line: a shortened wait, a burst of similar events, or the number of the story's step. */
+/** The note below the timeline: a shortened wait, a burst of similar events, or the number of the story's step. */
 function playbackNote({ words, skipNotice, playing, shownRun, pace }: StateWithRun): string {
   const labels = timeLabels(words);
   if (skipNotice?.waitMicros != null)

@@ -1,4 +1,4 @@
-// The interactive time line. Collapsed, it is one rail with named moments (`rail.ts`).
+// The interactive timeline. Collapsed, it is one rail with named moments (`rail.ts`).
 // Expanded, it is the rows (lanes) of `features/inspect/lanes.ts`, with marks for events and bands for periods with one
 // leader and ISR. The schedule maps the run to playback time (`wallMs`). A press seeks to the nearest dot or mark, or
 // else to the pointer, and dragging scrubs. The overlay `.over` spans the time axis, and holds the playhead, a readout

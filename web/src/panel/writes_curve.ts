@@ -1,4 +1,4 @@
-// The curve above the time line's rail: how many writes were answered in each second of steady sending. An outage is a
+// The curve above the timeline's rail: how many writes were answered in each second of steady sending. An outage is a
 // dent, which is labelled with the longest wait in it. An x is a share of the rail's width, from 0 to 1.
 
 import { html, type TemplateResult } from 'lit/html.js';

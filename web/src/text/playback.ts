@@ -22,7 +22,7 @@ export function describeProcessAct(
   return labelFor(timeLabels(words).processActs({ processes: processNames(words, processes) }), command) ?? null;
 }
 
-/** The same act as a moment of the time line, such as "broker 1 crashed". */
+/** The same act as a moment of the timeline, such as "broker 1 crashed". */
 export function describeProcessMoment(
   words: Words,
   { command, processes }: Pick<ActView, 'command' | 'processes'>,

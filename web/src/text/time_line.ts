@@ -1,4 +1,4 @@
-// Chooses the texts of the expanded time line. A lane is one of its rows, a band a stretch of a lane with one leader or
+// Chooses the texts of the expanded timeline. A lane is one of its rows, a band a stretch of a lane with one leader or
 // ISR, and a mark one event on a lane. Times are in µs.
 
 import type { ActView, Band, LaneOffsets } from '../engine/view';

@@ -1,4 +1,4 @@
-// The frame around the stage: its few controls, the Inspect dock, and the named time line.
+// The frame around the stage: its few controls, the Inspect dock, and the named timeline.
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
@@ -107,7 +107,7 @@ test('a suggestion moves the choice of acks', () =>
     assert.ok(!(await names(page).allTextContents()).includes('rejected'), 'a retry at the new leader is no failure');
   }));
 
-test('a suggested loss is named on the time line, and shows no internal name', () =>
+test('a suggested loss is named on the timeline, and shows no internal name', () =>
   inFreePlay(async (page) => {
     await control(page, 'Send a record').click();
     for (const what of ['crash the leader', 'start broker 1 again', 'crash the leader now']) {

@@ -46,7 +46,7 @@ function reelWithout(omittedPosition: number | null): Reel {
     });
   }
   const allEvents = session.latestEvents(timeline.end.position, 1000);
-  // The time line's row for every partition, in full detail.
+  // The timeline's row for every partition, in full detail.
   const lanes = session.lanes(new Float64Array(), 1, Uint32Array.from(timeline.partitions.keys()), new Uint32Array());
   const kinds = engine.momentKinds();
   const text = session.text();

@@ -1,4 +1,4 @@
-// Names within the page's sentences, and on the time line.
+// Names within the page's sentences, and on the timeline.
 
 import { describe, expect, it } from 'vitest';
 import { placeNames } from '../../src/panel/rail';
@@ -46,7 +46,7 @@ describe("a client's name", () => {
   });
 });
 
-describe('the names on the time line', () => {
+describe('the names on the timeline', () => {
   const shifts = (...xs: number[]) => {
     const moments = xs.map((x) => ({ name: 'crash broker 1', x }));
     const placed = placeNames(moments, 60);

@@ -1,4 +1,4 @@
-// While the time line is dragged, or plays at a steady pace, the caption is not read for every position.
+// While the timeline is dragged, or plays at a steady pace, the caption is not read for every position.
 
 import { expect, it, vi } from 'vitest';
 import { type Engine, hostWithoutRestart } from '../../src/engine/engine';

@@ -1,5 +1,5 @@
-// A lane is a partition's row on the time line. Each of its bands is an interval with one leader, or with none (null).
-// Lanes refer to partitions by their index in the time line's list of names.
+// A lane is a partition's row on the timeline. Each of its bands is an interval with one leader, or with none (null).
+// Lanes refer to partitions by their index in the timeline's list of names.
 
 import { expect, test } from 'vitest';
 import { joinRecreatedTopic, laneRowsOf } from '../../src/model/run/lanes';

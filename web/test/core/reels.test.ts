@@ -128,7 +128,7 @@ function withFormattedMessages(explanation: unknown): unknown {
   return JSON.parse(JSON.stringify(explanation, (_, value) => (typeof value?.id === 'string' ? format(value) : value)));
 }
 
-/** The time line's row (lane) of every partition, in full detail. */
+/** The timeline's row (lane) of every partition, in full detail. */
 function allLanes(session: Pick<Session, 'lanes'>, { partitions }: TimelinePart): Lanes {
   return session.lanes(new Float64Array(), 1, Uint32Array.from(partitions.keys()), new Uint32Array());
 }

@@ -1,4 +1,4 @@
-// The lanes of the time line, by pointer, by keyboard alone and by touch. time_bar.test.ts has what they show.
+// The lanes of the timeline, by pointer, by keyboard alone and by touch. time_bar.test.ts has what they show.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';

@@ -74,7 +74,7 @@ it('stops where nothing happens for six minutes, says what is scheduled next, an
   const there = page.seconds;
   expect(Math.abs(there - stood - 60 * Number(minutes) - Number(seconds))).toBeLessThanOrEqual(1);
   expect(page.all('.stopped')).toEqual([]);
-  // The wait is on the time line now, and one can go back through it.
+  // The wait is on the timeline now, and one can go back through it.
   await page.send({ kind: 'start' });
   expect(page.seconds).toBeLessThan(1);
   await page.send({ kind: 'end' });

@@ -1,4 +1,4 @@
-// Tests how the page joins the parts of a time line that the engine sends, and which lanes (rows of partitions) it
+// Tests how the page joins the parts of a timeline that the engine sends, and which lanes (rows of partitions) it
 // draws. `mergeTimeline(known, part, from, kinds)` keeps the moments, captions and acts before the position `from`, and
 // takes the rest from the new part. The fixtures `caption` and `userAct` take a position and a time.
 
@@ -35,7 +35,7 @@ function part(moments: number[], overrides: Partial<TimelinePart> = {}): Timelin
   };
 }
 
-describe('a time line', () => {
+describe('a timeline', () => {
   it('unpacks the numbers of a moment into names', () => {
     expect(mergeTimeline(null, part([3, 100, 0, 1, 5, 200, 1, -1]), 0, kinds).moments).toEqual([
       { position: 3, time: 100, kind: 'appended', weight: 6, cues: [], partition: 't-1' },
@@ -76,12 +76,12 @@ describe('a time line', () => {
     expect(merged.captions.map(({ position }) => position)).toEqual([2]);
     expect(merged.acts.map(({ position }) => position)).toEqual([4, 5]);
     expect(merged.partitions).toHaveLength(3);
-    // Merging does not change the old time line.
+    // Merging does not change the old timeline.
     expect(known.moments).toHaveLength(3);
   });
 });
 
-describe('the rows of the time line', () => {
+describe('the rows of the timeline', () => {
   const names = ['t-10', 't-2', 'a-0', 't-0', 'with-dash-1', 't-1'];
 
   it('are the open partition, and the others sorted by topic and number', () => {

@@ -70,7 +70,7 @@ for (const cluster of ['1 log', '3 logs'])
       }),
     ));
 
-test('a phone keeps the tally and the Why link in three racks, and has Undo and a time line for a finger', () =>
+test('a phone keeps the tally and the Why link in three racks, and has Undo and a timeline for a finger', () =>
   atHome(phone, async (page) => {
     const why = page.locator('.st-client[data-kind=producer] .st-why');
     await failOver(page, '3 racks', async (when) => {

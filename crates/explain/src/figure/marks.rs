@@ -39,7 +39,7 @@ pub struct FigureMark {
     pub id: String,
     /// Stays the same when the run goes on or branches later, even if the mark moves.
     pub key: String,
-    /// Empty for a caption of the story, which the time line has under `id`.
+    /// Empty for a caption of the story, which the timeline has under `id`.
     pub headline: Vec<Message>,
     pub text: Vec<Message>,
 }

@@ -120,7 +120,7 @@ pub fn list(situation: &Situation<'_>) -> Vec<Message> {
     all
 }
 
-/// In µs, rounded to seconds like the labels on the time line.
+/// In µs, rounded to seconds like the labels on the timeline.
 pub fn longest_wait(periods: &[WaitPeriod]) -> Option<u64> {
     periods.iter().map(|period| in_seconds(period.longest.0)).max()
 }

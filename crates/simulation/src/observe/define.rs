@@ -35,7 +35,7 @@ macro_rules! events {
 
         #[allow(unused_variables, reason = "every clause has all fields of its event in scope")]
         impl Change {
-            /// Its kind of moment and the partition it concerns, if it belongs on the time line.
+            /// Its kind of moment and the partition it concerns, if it belongs on the timeline.
             pub fn moment(&self) -> Option<(MomentKind, Option<TopicPartition>)> {
                 match self {
                     $(Change::$event { $($field),* } => {

@@ -1,4 +1,4 @@
-//! Client activity for the time line: one mark for each request sent, rejected, acknowledged, failed or read.
+//! Client activity for the timeline: one mark for each request sent, rejected, acknowledged, failed or read.
 //!
 //! A long run has too many to keep or draw. Each mark is then merged with the next one of the same activity and
 //! partition, whatever other marks lie between them.

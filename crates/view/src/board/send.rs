@@ -1,4 +1,4 @@
-//! What the time line can say of a send: the name of its record, and whether that is lost.
+//! What the timeline can say of a send: the name of its record, and whether that is lost.
 
 use serde::Serialize;
 
@@ -9,7 +9,7 @@ use super::{ProducerView, RecordMark};
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct NamedSend {
-    /// That of its act on the time line.
+    /// That of its act on the timeline.
     pub position: u64,
     /// The name of its only record, or of the first that is lost.
     pub name: String,
@@ -28,7 +28,7 @@ pub(crate) fn named_sends(producers: &[ProducerView]) -> Vec<NamedSend> {
             let mut own = records[index..].iter().filter(|record| record.act == first.act);
             let lost = own.clone().find(|record| record.mark == Some(RecordMark::Lost));
             let named = lost.or(own.nth(1).is_none().then_some(first));
-            // A record names the position before its act's step, and the time line the one after it.
+            // A record names the position before its act's step, and the timeline the one after it.
             all.extend(named.map(|it| NamedSend {
                 position: it.act + 1,
                 name: it.name.clone(),

@@ -1,4 +1,4 @@
-//! The lanes of the time line, reduced to screen resolution. A lane is one partition's row in it.
+//! The lanes of the timeline, reduced to screen resolution. A lane is one partition's row in it.
 //!
 //! The caller gives the position (the number of steps) at which each pixel column starts. Changes within a column are
 //! merged, so the result's size depends on the screen and not on the length of the run.
@@ -7,7 +7,7 @@ pub mod read;
 
 use serde::Serialize;
 
-/// The pixel columns of the time line.
+/// The pixel columns of the timeline.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Columns {
     /// Time and position of each column edge, ascending. Edges repeat where playback stands still.
@@ -24,7 +24,7 @@ pub struct Lanes {
     pub lanes: Vec<Lane>,
     /// Only for the partitions that were requested in full.
     pub clients: Vec<ClientMark>,
-    /// The moments of those partitions that the time line names.
+    /// The moments of those partitions that the timeline names.
     pub moments: Vec<PartitionMoment>,
 }
 

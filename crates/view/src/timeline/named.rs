@@ -1,4 +1,4 @@
-//! The moments that the time line names: acts, elections, changes of the ISR, and writes that failed.
+//! The moments that the timeline names: acts, elections, changes of the ISR, and writes that failed.
 //! The page only words and places them.
 
 use scenario::language::command::Command;
@@ -10,7 +10,7 @@ use crate::timeline::act;
 use crate::timeline::lane::{Band, Lanes, PartitionChange, PartitionMoment};
 use crate::timeline::steady::SteadySending;
 
-/// What an act means on the time line.
+/// What an act means on the timeline.
 #[derive(Serialize, Clone, PartialEq, Eq, Debug)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -46,7 +46,7 @@ pub(super) fn of_act(session: &Session, act: &ExecutedLine, steady: Option<&Stea
     }
 }
 
-/// The moments of the lanes with the indexes `full`. `names` are those of the time line's partitions: a topic that was
+/// The moments of the lanes with the indexes `full`. `names` are those of the timeline's partitions: a topic that was
 /// deleted and created again continues the lane of the same name.
 pub(crate) fn of_lanes(lanes: &Lanes, full: &[u32], names: &[String]) -> Vec<PartitionMoment> {
     let own = Vec::from_iter(lanes.lanes.iter().filter(|lane| full.contains(&lane.partition)));

@@ -1,4 +1,4 @@
-//! Builds the time line from the history's track (its summary of the run) and the story's captions and acts.
+//! Builds the timeline from the history's track (its summary of the run) and the story's captions and acts.
 //!
 //! An act is something done to the cluster, and a position is a number of steps. A moment is a step worth showing, and
 //! a finding is a violated invariant.
@@ -36,7 +36,7 @@ pub fn moment_kinds() -> Vec<MomentKindView> {
         .collect()
 }
 
-/// The time line from a position, or from the story's `begin` if that is later, to the end of the run so far.
+/// The timeline from a position, or from the story's `begin` if that is later, to the end of the run so far.
 /// It also sets `indexes` to the numbering of partitions that the result uses.
 pub(crate) fn timeline(
     session: &mut Session,

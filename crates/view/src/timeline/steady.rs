@@ -1,4 +1,4 @@
-//! What the time line shows of steady sending: when it was on, how many writes were answered in each second, and when
+//! What the timeline shows of steady sending: when it was on, how many writes were answered in each second, and when
 //! writes had to wait. Times are in µs since the story's `begin`.
 
 use replication::base::map::Map;
@@ -56,7 +56,7 @@ pub struct Period {
 #[derive(Serialize, Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SteadyStart {
-    /// That of the act on the time line.
+    /// That of the act on the timeline.
     pub position: u64,
     pub acks: String,
 }

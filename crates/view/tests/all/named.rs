@@ -1,4 +1,4 @@
-//! What the engine names for the page: clients, partitions, the time line's moments, and the work that a link may cause.
+//! What the engine names for the page: clients, partitions, the timeline's moments, and the work that a link may cause.
 
 use scenario::free_play::CLUSTERS;
 use view::board::viewport::Viewport;

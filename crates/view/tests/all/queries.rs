@@ -69,7 +69,7 @@ fn an_act_changes_only_its_own_clone_of_the_session() {
 }
 
 /// This story switches a safety rule off, so two logs come to differ although their epochs agree. That violates invariant
-/// I-07 (docs/reference/invariants.md). The time line and the event log call a violation a "finding".
+/// I-07 (docs/reference/invariants.md). The timeline and the event log call a violation a "finding".
 #[test]
 fn a_violation_is_an_event_and_disappears_when_the_run_is_changed() {
     let mut session = open("without_the_epoch_in_the_answer_a_fork_stays_in_the_logs");

@@ -1,8 +1,8 @@
-//! The time line: parts of it, lanes, client marks, violations, extending a run, and scheduled events.
+//! The timeline: parts of it, lanes, client marks, violations, extending a run, and scheduled events.
 //!
 //! A lane is one partition's row, and its bands are the periods with the same leader and ISR. A client mark shows an
 //! activity such as sending, which its `sign` names. A position is a number of steps, and times are in µs. The
-//! time line calls the violation of an invariant a "finding".
+//! timeline calls the violation of an invariant a "finding".
 
 use scenario::catalog;
 use view::board::viewport::Viewport;

@@ -39,7 +39,7 @@ export class Comparison {
   /** The run as it was, and the changed one. */
   readonly runs: readonly [Run, Run];
   readonly schedule: PlaybackSchedule;
-  /** The model time (µs) at which the shared time line ends. */
+  /** The model time (µs) at which the shared timeline ends. */
   readonly end: number;
   /** Where *Back* and *Next* stop. */
   readonly #stopTimes: readonly number[];

@@ -1,4 +1,4 @@
-// What the button *Inspect* opens: the dock, and the lanes of the expanded time line.
+// What the button *Inspect* opens: the dock, and the lanes of the expanded timeline.
 
 import type { Store } from '../../model/store/store';
 import type { InspectPanels } from '../../panel/on_demand';

@@ -1,4 +1,4 @@
-// The lanes of the expanded time line. A lane is one horizontal row. The open partition, which the user is looking at,
+// The lanes of the expanded timeline. A lane is one horizontal row. The open partition, which the user is looking at,
 // has lanes for its leader, ISR, offsets and clients; every other partition has one thin lane. A band is a stretch
 // during which the leader or the ISR stays the same. A `LaneMark` is the symbol of one event. The x axis is playback
 // time, so a wait that playback shortens is short here too. An x is a share of the width, from 0 to 1.

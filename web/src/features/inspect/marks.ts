@@ -1,4 +1,4 @@
-// The marks on a lane (a row) of the time line: symbols for client events, acts, invariant violations, and points where
+// The marks on a lane (a row) of the timeline: symbols for client events, acts, invariant violations, and points where
 // the run branches. A row of marks is one tab stop, and the arrow keys move within it.
 
 import { nothing, type SVGTemplateResult, svg } from 'lit/html.js';

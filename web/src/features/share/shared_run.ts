@@ -53,7 +53,7 @@ export class SharedRun implements Subject {
     const starts = [...timeline.captions, ...timeline.acts.filter(({ byHand }) => byHand)];
     const earlierStarts = starts.filter((start) => start.position < position && start.time < board.time);
     const captionStart = Math.max(begin, ...earlierStarts.map((start) => start.time));
-    // A comparison has a time line of its own. Any other run ends where the time bar does.
+    // A comparison has a timeline of its own. Any other run ends where the time bar does.
     this.times = comparison
       ? { begin: 0, end: comparison.compared.end, now: comparison.time, captionStart: 0 }
       : { begin, end: Math.max(onScreen.end.time, now), now, captionStart };

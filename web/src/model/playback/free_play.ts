@@ -113,7 +113,7 @@ export const hasSeveralRecordsUnderWay = (board: Board): boolean =>
 
 /** While only idle fetches travel: about 20 frames a second. */
 const DELAY_WITH_FETCHES_MS = 48;
-/** While only the time line's knob moves: about 12 frames a second. */
+/** While only the timeline's knob moves: about 12 frames a second. */
 const DELAY_WITHOUT_FETCHES_MS = 80;
 /** After so long without input or news, idle traffic gets about 3 frames a second. */
 const LEFT_ALONE = { afterMs: 20_000, delayMs: 300 };

@@ -36,7 +36,7 @@ const GROUP_SPAN_MICROS = 1000;
 /** Attempts up to this far apart are one retry loop. A client backs off for up to 1.2 s. */
 const MAX_RETRY_GAP_MICROS = 2_000_000;
 
-/** The last result for each time line. It is cached because a long run takes tens of milliseconds to group. */
+/** The last result for each timeline. It is cached because a long run takes tens of milliseconds to group. */
 const cache = new WeakMap<Timeline, { key: string; groups: readonly MomentGroup[] }>();
 
 /** The groups of moments up to `end`, and the stops of all captions, in the order of the run. */

@@ -1,4 +1,4 @@
-// Words and ranks the moments that the engine names for the time line: acts, new leaders, changes of the ISR,
+// Words and ranks the moments that the engine names for the timeline: acts, new leaders, changes of the ISR,
 // rejections and truncations.
 
 import { captionStop } from '../../engine/timeline';
@@ -49,7 +49,7 @@ export function namedMoments(
   return all.filter(({ position }) => position >= timeline.begin.position).sort((a, b) => a.position - b.position);
 }
 
-/** Two faults at one instant have one place on the time line, so they share a name. Otherwise one would be left out. */
+/** Two faults at one instant have one place on the timeline, so they share a name. Otherwise one would be left out. */
 function withFaultsJoined(moments: readonly NamedMoment[]): NamedMoment[] {
   const isPair = (one?: NamedMoment, other?: NamedMoment) =>
     one?.tone === 'fault' && other?.tone === 'fault' && one.time === other.time;

@@ -28,7 +28,7 @@ export interface PlaybackPlan {
   lesson: 'challenge' | 'design' | 'ask' | null;
 }
 
-/** The engine's time line does not tell, because a `design` line is no part of the run. */
+/** The engine's timeline does not tell, because a `design` line is no part of the run. */
 export const isDesignChallenge = (story: string): boolean => /^[ \t]*design[ \t]/im.test(story);
 
 /**

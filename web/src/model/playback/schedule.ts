@@ -1,5 +1,5 @@
 // A schedule maps wall time (ms on screen) to places in the run and back, as a chain of linear segments. Playback moves
-// along it in either direction, and the time line is drawn along it.
+// along it in either direction, and the timeline is drawn along it.
 
 import { firstIndexWhere, lastWhere } from '../../engine/sorted';
 import type { Place } from '../../engine/view';
@@ -108,5 +108,5 @@ function isAfter(a: Place, b: Place): boolean {
   return a.time > b.time || (a.time === b.time && a.position > b.position);
 }
 
-/** Two runs number their steps differently, so a time line that they share uses the time as the position too. */
+/** Two runs number their steps differently, so a timeline that they share uses the time as the position too. */
 export const placeAtTime = (time: number): Place => ({ position: time, time });

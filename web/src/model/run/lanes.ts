@@ -1,4 +1,4 @@
-// Reads the lanes of the time line from the engine. A lane is one partition's history: its leader and ISR, and for the
+// Reads the lanes of the timeline from the engine. A lane is one partition's history: its leader and ISR, and for the
 // open partition (the one that the user is looking at) also its offsets and the events of its clients.
 
 import type { Lanes } from '../../engine/view';
@@ -6,7 +6,7 @@ import { type PlaybackSchedule, pointAt } from '../playback/schedule';
 import type { Partitions } from '../subjects/partition_name';
 import type { ReadableRun } from './readable_run';
 
-/** The time line is divided into this many columns. Changes within one column are merged. */
+/** The timeline is divided into this many columns. Changes within one column are merged. */
 const COLUMNS = 640;
 /** Symbols for client events within this many columns are merged. */
 const COLUMNS_PER_SYMBOL = 4;

@@ -25,12 +25,12 @@ const PASSING_NARRATION_MS = 500;
 
 type Shown = Pick<ShownRun, 'timeline' | 'groups' | 'board' | 'position' | 'time' | 'wallMs'>;
 
-/** What moves the run: playback at one of the two paces, or a drag on the time line. */
+/** What moves the run: playback at one of the two paces, or a drag on the timeline. */
 export type Movement = Pace['kind'] | 'drag';
 
 /** A narration is read again when this changes. Null if it is read at every position. */
 function narrationKey({ timeline, groups, board, position, time, wallMs }: Shown, movement: Movement): string | null {
-  // That of steady sending is about the cluster, which changes at the time line's moments.
+  // That of steady sending is about the cluster, which changes at the timeline's moments.
   if (isSendingSteadily(board))
     return `${countUpTo(timeline.moments, position)} ${Math.floor(time / STEADY_NARRATION_MICROS)}`;
   // Event pace waits for each caption to be read.
@@ -53,7 +53,7 @@ export function captionOf(words: Words, { headline, text, subjects }: Narration)
 
 /**
  * Suggestions are costly, as the engine tries each on a copy of the run. So one is cached until another moment has
- * passed. A time line is replaced whenever the run grows, but its acts stay the same objects until they are undone.
+ * passed. A timeline is replaced whenever the run grows, but its acts stay the same objects until they are undone.
  */
 const cache = new WeakMap<object, { momentCount: number; second: number; suggestion: Suggestion | null }>();
 

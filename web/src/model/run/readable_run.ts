@@ -13,7 +13,7 @@ export type SavedRun = { byHand: string; played: number };
 
 export abstract class ReadableRun {
   #timeline: Timeline | null = null;
-  /** The position from which the cached time line is out of date. Infinity if it is current. */
+  /** The position from which the cached timeline is out of date. Infinity if it is current. */
   #timelineStaleFrom = 0;
   #board: { board: Board; viewport: Viewport } | null = null;
 
@@ -61,12 +61,12 @@ export abstract class ReadableRun {
   /** Releases its memory in the engine, if it has any. */
   free(): void {}
 
-  /** The cached time line up to the position `from`, followed by that of `frames`. */
+  /** The cached timeline up to the position `from`, followed by that of `frames`. */
   protected timelineWith(frames: Frames, from: number): Timeline {
     return mergeTimeline(this.#timeline, frames.timeline(from), from, this.momentKinds);
   }
 
-  /** Spares a copy of a run from reading the whole time line again. */
+  /** Spares a copy of a run from reading the whole timeline again. */
   protected shareTimelineOf(original: ReadableRun): void {
     this.#timeline = original.timeline;
     this.#timelineStaleFrom = Number.POSITIVE_INFINITY;

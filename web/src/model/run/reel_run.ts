@@ -31,7 +31,7 @@ export class ReelRun extends ReadableRun {
     return lastUserAct(this.timeline);
   }
 
-  /** The range comes from the time line, so its ends may lie in a wait that the reel has left out. */
+  /** The range comes from the timeline, so its ends may lie in a wait that the reel has left out. */
   override positionAtTimeWithin(time: number, minPosition: number, maxPosition: number): number {
     return this.frames.recordedPositionUpTo(super.positionAtTimeWithin(time, minPosition, maxPosition));
   }

@@ -86,9 +86,9 @@ export type Intent =
   | { kind: 'show-logs'; partition: string }
   /** Puts this partition in focus. */
   | { kind: 'open-partition'; partition: string | null }
-  /** Scrolls the time line's list of partitions, so that row `first` is at the top. */
+  /** Scrolls the timeline's list of partitions, so that row `first` is at the top. */
   | { kind: 'lane-rows'; first: number }
-  /** `details` is the Inspect dock, and `lanes` the expanded time line. */
+  /** `details` is the Inspect dock, and `lanes` the expanded timeline. */
   | { kind: 'details' | 'lanes'; open: boolean }
   /**
    * `overview` is the picture of the whole cluster; `internals` keeps the stage's layer of offsets, metadata and single

@@ -1,5 +1,5 @@
 // Holds the page's state and the run on screen. For each position shown, it reads from the run what the panels need:
-// the board, the caption and the time line's lanes (one partition's history each). All changes of the state go through
+// the board, the caption and the timeline's lanes (one partition's history each). All changes of the state go through
 // here. `host` provides the engine or, until that has loaded, a reel.
 
 import type { EngineHost } from '../../engine/engine';
@@ -40,7 +40,7 @@ export class Presenter {
   /** The last position of this run that was ever shown. */
   furthestPosition = 0;
   #furthestPlace: Place = { position: 0, time: 0 };
-  /** The last place that the user went to. It stays on the time line even if nothing happens there. */
+  /** The last place that the user went to. It stays on the timeline even if nothing happens there. */
   visitedPlace: Place | null = null;
   /**
    * Work that a reel could not do at a position. The engine does it when it replaces the reel, unless the user has

@@ -42,7 +42,7 @@ export interface ShownRun extends PlaybackPlan {
   /** The playback time (ms on screen since the start) of this position, and of the furthest one that has been shown. */
   wallMs: number;
   furthestWallMs: number;
-  /** The partitions that the time line shows, and their lanes (a lane is one partition's history). */
+  /** The partitions that the timeline shows, and their lanes (a lane is one partition's history). */
   laneRows: LaneRows;
   lanes: Lanes;
   /** A story's caption has an `id`, and is in English. Show it with `words.caption`. */
@@ -120,7 +120,7 @@ export class State {
   userQuestion: Question | null = null;
   /** The partition that the user chose to look at. */
   openPartition: string | null = null;
-  /** How far the time line's list of partitions is scrolled, in rows. */
+  /** How far the timeline's list of partitions is scrolled, in rows. */
   firstLane = 0;
   /** Whether the time bar is expanded to show its lanes, and whether the Inspect dock is open. */
   lanesOpen = false;

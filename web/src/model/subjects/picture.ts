@@ -20,7 +20,7 @@ export type Picture = 'cluster' | 'tape' | 'partition';
 
 function isLarge({ timeline, board }: ShownRun): boolean {
   const { partitions } = timeline;
-  // The time line knows the partitions that a story creates later, so the picture does not change midway.
+  // The timeline knows the partitions that a story creates later, so the picture does not change midway.
   const userPartitions = new Set(userPartitionsOf(timeline));
   const hasManyPartitions = userPartitions.size > MAX_STAGE_PARTITIONS || partitions.length > MAX_ALL_PARTITIONS;
   return hasManyPartitions || board.brokers.length > MAX_STAGE_BROKERS;

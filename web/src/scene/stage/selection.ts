@@ -21,7 +21,7 @@ function byRack(a: BrokerView, b: BrokerView): number {
 }
 
 /**
- * The names of all partitions, internal ones last. The board of a large cluster lacks some, so the time line supplies
+ * The names of all partitions, internal ones last. The board of a large cluster lacks some, so the timeline supplies
  * them. Topics are in the order in which the run first has them, so that one that is created again keeps its place.
  */
 export function allPartitions({ board, timeline, picture }: Frame): readonly string[] {

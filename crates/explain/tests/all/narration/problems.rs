@@ -39,7 +39,7 @@ impl User {
         english(&[&answer.summary[..1], &fix(&mut self.view, question).unwrap().sentences].concat())
     }
 
-    /// The commands of the acts that the time line shows.
+    /// The commands of the acts that the timeline shows.
     fn shown_acts(&mut self) -> Vec<String> {
         let acts = self.view.timeline(0).acts.into_iter();
         acts.filter(|act| act.is_incidental.is_none()).map(|act| act.command).collect()

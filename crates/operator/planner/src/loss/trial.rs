@@ -253,7 +253,7 @@ impl Trial {
     }
 
     pub fn is_acknowledged(&self) -> bool {
-        // A `Track` is the index of a run for the time line. Trials record none, so the ledger gets an empty one.
+        // A `Track` is the index of a run for the timeline. Trials record none, so the ledger gets an empty one.
         self.batch().is_some_and(|batch| Ledger::new(&self.world, &Track::default()).is_acknowledged(&batch))
     }
 

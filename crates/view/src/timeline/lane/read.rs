@@ -1,4 +1,4 @@
-//! Builds the lanes of the time line from the history's track, merging points that fall into the same pixel column.
+//! Builds the lanes of the timeline from the history's track, merging points that fall into the same pixel column.
 //! A lane is one partition's row. Its bands are the periods with the same leader and ISR. A client mark shows an
 //! activity such as sending or being acknowledged. The track is the history's summary of the run.
 

@@ -62,7 +62,7 @@ export class VerbControls {
     this.#goTo(this.#run);
   }
 
-  /** It has no single time line. */
+  /** It has no single timeline. */
   seek(): void {}
 
   destroy(): void {

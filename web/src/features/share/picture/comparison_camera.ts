@@ -1,5 +1,5 @@
 // Captures the two runs of *What if …?* side by side for export. They number their steps differently, so on their
-// shared time line the time (µs) serves as the position. A side is one run, a pane is its picture, and a shot is both
+// shared timeline the time (µs) serves as the position. A side is one run, a pane is its picture, and a shot is both
 // panes at one time.
 
 import type { WhatIfReport } from '../../../engine/explain';
