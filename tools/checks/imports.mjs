@@ -28,6 +28,7 @@ const simulation = order(
     'track < {history ledger} < workload',
   ].join(' < '),
 );
+const scene = order('parts < {stage tape overview}');
 const web = order(
   [
     '{engine tokens} < text < model < scene < render < panel < link',
@@ -56,6 +57,7 @@ report([
   ...insideCrate(replication, rustImports('replication')),
   ...insideCrate(simulation, simulationImports),
   ...insideWeb(),
+  ...insideScene(),
   ...fromCoreToFeatures(),
   ...fromWebToTools(),
   ...cycles(webImports),
@@ -121,6 +123,15 @@ function insideWeb() {
     const problem = to.startsWith('web/engine/')
       ? layer !== 'engine' && `${layer} must not use the glue; web/src/engine does`
       : violation(web, layer, layerOf(to));
+    return problem ? [`${at}: ${problem}`] : [];
+  });
+}
+
+/** The three pictures share code only through `parts`. */
+function insideScene() {
+  const folderOf = (file) => file.match(/^web\/src\/scene\/(\w+)\//)?.[1];
+  return webImports.flatMap(({ from, to, at }) => {
+    const problem = folderOf(from) && folderOf(to) && violation(scene, folderOf(from), folderOf(to));
     return problem ? [`${at}: ${problem}`] : [];
   });
 }

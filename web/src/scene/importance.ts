@@ -6,7 +6,7 @@ import type { ProblemView } from '../engine/view';
 import { partitionId } from '../model/subjects/partition_name';
 import type { BoxLook } from '../tokens/looks';
 import type { Frame } from './frame';
-import { isHighlighted, recordsInCaption } from './stage/subjects';
+import { isHighlighted, recordsInCaption } from './parts/subjects';
 
 /**
  * An importance is the sum of those that apply. A problem adds between `trouble` and twice that, by its rank, so that

@@ -5,7 +5,7 @@ import { FREE_PLAY_PRODUCERS } from '../model/playback/free_play';
 import { boardLabels } from '../text/labels/board';
 import type { Words } from '../text/words';
 import type { Frame } from './frame';
-import { describedReplica, worded } from './stage/described';
+import { describedReplica, worded } from './parts/described';
 
 export const isSendButtonProducer = (node: string): boolean => FREE_PLAY_PRODUCERS.includes(node);
 

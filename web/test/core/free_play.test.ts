@@ -11,7 +11,7 @@ import type { Intent } from '../../src/model/store/intent';
 import type { ShownRun } from '../../src/model/store/state';
 import { Store } from '../../src/model/store/store';
 import { frameOf } from '../../src/scene/frame';
-import { stagePlan } from '../../src/scene/stage/scene';
+import { stagePlan } from '../../src/scene/parts/make_plan';
 import { englishWords } from '../../src/text/words';
 // @ts-expect-error: a script without types.
 import { seeded } from '../engine/random.mjs';

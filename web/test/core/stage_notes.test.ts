@@ -4,8 +4,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Frame } from '../../src/scene/frame';
 import { middle, overlaps, right } from '../../src/scene/geometry';
+import { movingShapes } from '../../src/scene/parts/sprites';
 import { allShapes, type Shape } from '../../src/scene/shape';
-import { movingShapes } from '../../src/scene/stage/messages';
 import { desktop, phone, played, sceneOf } from '../fixtures/played';
 import { cardOf, partsOf, rowOf, textOf } from '../fixtures/shapes';
 

@@ -2,8 +2,8 @@
 
 import type { LedgerRow } from '../../src/engine/view';
 import { bottom, middle, type Rect } from '../../src/scene/geometry';
+import { priceOf } from '../../src/scene/parts/price';
 import { allShapes, type Shape } from '../../src/scene/shape';
-import { priceOf } from '../../src/scene/stage/price';
 import type { Picture } from './picture';
 
 const partsOf = (shapes: readonly Shape[], part: string) => allShapes(shapes).filter((shape) => shape.part === part);

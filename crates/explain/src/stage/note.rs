@@ -57,7 +57,7 @@ pub enum Look {
 }
 
 /// Something that only the page knows: what the reader has switched on, and what the caption is about.
-/// `web/src/scene/stage/subjects.ts` has the test of each.
+/// `web/src/scene/parts/subjects.ts` has the test of each.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS))]

@@ -14,8 +14,8 @@ import type { AnyRun } from '../../model/run/reel_run';
 import { figureFrame } from '../../scene/figure_frame';
 import type { Frame } from '../../scene/frame';
 import { clamp, sum } from '../../scene/geometry';
-import { isAboutRecords } from '../../scene/stage/speech';
-import { isLayerDrawn } from '../../scene/stage/subjects';
+import { isAboutRecords } from '../../scene/parts/speech';
+import { isLayerDrawn } from '../../scene/parts/subjects';
 import type { Words } from '../../text/words';
 
 /** From the value `start` to `end`, one board is shown while the time runs from the frame's to `endTime`. */

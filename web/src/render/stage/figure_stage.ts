@@ -2,11 +2,12 @@
 // figure, so that the text below does not move while the reader drags.
 
 import { atWidth, type Frame, isSamePicture } from '../../scene/frame';
-import { type Composer, logsComposer } from '../../scene/stage/composer';
-import { describeStage } from '../../scene/stage/description';
-import { figureFontSize, type StageSize } from '../../scene/stage/layout';
-import type { Extension } from '../../scene/stage/plan';
-import { type StageScene, shapesInMotion, stagePlan } from '../../scene/stage/scene';
+import { type Composer, type StageScene, shapesInMotion } from '../../scene/parts/composer';
+import { describeStage } from '../../scene/parts/description';
+import { figureFontSize, type StageSize } from '../../scene/parts/layout';
+import { stagePlan } from '../../scene/parts/make_plan';
+import type { Extension } from '../../scene/parts/plan';
+import { logsComposer } from '../../scene/stage/scene';
 import { adoptStyle, createElement } from '../nodes';
 import { measureIn, watchSize } from './measure';
 import { looksStyle, painterOf } from './painter';

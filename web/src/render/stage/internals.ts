@@ -3,8 +3,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { type Frame, isSelected } from '../../scene/frame';
+import type { StageScene } from '../../scene/parts/composer';
 import * as internals from '../../scene/stage/internals';
-import type { StageScene } from '../../scene/stage/scene';
 import { layersLabels } from '../../text/labels/layers';
 import { recycled } from './recycled';
 

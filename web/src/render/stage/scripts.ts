@@ -2,7 +2,7 @@
 
 import { needsExtension } from '../../model/subjects/picture';
 import type { Frame } from '../../scene/frame';
-import { needsResources } from '../../scene/stage/subjects';
+import { needsResources } from '../../scene/parts/subjects';
 
 export const STAGE_SCRIPTS = [
   {
@@ -10,7 +10,7 @@ export const STAGE_SCRIPTS = [
     isNeeded: (frame: Frame) => needsExtension(frame.board),
     load: () => import('../../scene/stage/extended/extension'),
   },
-  { name: 'resources', isNeeded: needsResources, load: () => import('../../scene/stage/resources') },
+  { name: 'resources', isNeeded: needsResources, load: () => import('../../scene/parts/resources') },
   {
     name: 'overview',
     isNeeded: ({ picture }: Frame) => picture === 'cluster',

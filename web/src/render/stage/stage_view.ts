@@ -9,10 +9,10 @@
 
 import { render } from 'lit/html.js';
 import { atWidth, type Frame, isSamePicture } from '../../scene/frame';
-import { type Composer, fittingScene, logsComposer } from '../../scene/stage/composer';
-import type { StageSize } from '../../scene/stage/layout';
-import type { Extension, StagePlan } from '../../scene/stage/plan';
-import { type StageScene, shapesInMotion } from '../../scene/stage/scene';
+import { type Composer, fittingScene, type StageScene, shapesInMotion } from '../../scene/parts/composer';
+import type { StageSize } from '../../scene/parts/layout';
+import type { Extension, StagePlan } from '../../scene/parts/plan';
+import { logsComposer } from '../../scene/stage/scene';
 import type { Words } from '../../text/words';
 import { handleInput, type PictureIntents } from '../input';
 import { isInteractive } from '../interaction';

@@ -3,10 +3,10 @@
 
 import type { Viewport } from '../../engine/viewport';
 import { type Frame, viewportOf } from '../../scene/frame';
+import { isBriefProducer } from '../../scene/parts/clients';
+import type { Grid } from '../../scene/parts/plan';
+import { letteredPartitions } from '../../scene/parts/selection';
 import { isSendButtonProducer } from '../../scene/replica';
-import { isBriefProducer } from '../../scene/stage/clients';
-import type { Grid } from '../../scene/stage/plan';
-import { letteredPartitions } from '../../scene/stage/selection';
 
 /** The records of a log are requested in steps, so that a small resize needs no new board. Narrow logs show few. */
 const RECORDS_STEP = { ofOneLog: 8, ofSeveral: 4 };

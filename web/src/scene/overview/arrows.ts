@@ -3,13 +3,13 @@
 import type { BrokerView, PartitionView } from '../../engine/view';
 import type { Rect } from '../geometry';
 import { endpointsOf, fetchFault, messagesInMotion } from '../message';
+import type { StageWithArrows } from '../parts/arrow_paths';
+import { arrowPaths } from '../parts/arrow_paths';
+import { describedReplica } from '../parts/described';
+import { isAboutRecords, isRoutine } from '../parts/speech';
+import { type Sprite, spriteOf } from '../parts/sprites';
 import { type Route, roundedRoute, svgPath, trimRoute } from '../route';
 import type { Path } from '../shape';
-import { arrowPaths } from '../stage/arrows';
-import { describedReplica } from '../stage/described';
-import { type Sprite, spriteOf } from '../stage/messages';
-import type { StageWithArrows } from '../stage/rows';
-import { isAboutRecords, isRoutine } from '../stage/speech';
 import type { Placement } from './placement';
 import { clientRoute, fetchRoute } from './routes';
 

@@ -8,26 +8,18 @@ import { overviewLabels } from '../../text/labels/overview';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { bottom, inflate, middle, type Rect, right, sum } from '../geometry';
+import { commandButtons, selectableBroker } from '../parts/broker_rows';
+import { describedBroker, shownNotes } from '../parts/described';
+import { diskShape, disksOf, insideDisk, isOnDisk } from '../parts/disks';
+import { buttonHeight } from '../parts/layout';
+import { flow, type Note } from '../parts/notes';
+import type { StagePlan } from '../parts/plan';
+import { SYMBOLS, type Tile } from '../parts/replica_summary';
+import { isHighlighted } from '../parts/subjects';
 import { MIN_TARGET, type Shape } from '../shape';
-import { describedBroker, shownNotes } from '../stage/described';
-import { diskShape, disksOf, insideDisk, isOnDisk } from '../stage/disks';
-import { buttonHeight } from '../stage/layout';
-import { flow, type Note } from '../stage/notes';
-import type { StagePlan } from '../stage/plan';
-import { commandButtons, selectableBroker } from '../stage/rows';
-import { isHighlighted } from '../stage/subjects';
 import type { Type } from '../typesetting';
 import type { PlacedBroker } from './placement';
-import {
-  focusRing,
-  moreShape,
-  SYMBOLS,
-  slotsIn,
-  type Tile,
-  type TileFormat,
-  tileShapes,
-  tilesByImportance,
-} from './tiles';
+import { focusRing, moreShape, slotsIn, type TileFormat, tileShapes, tilesByImportance } from './tiles';
 
 const PADDING = { roomy: 0.7, tight: 0.25 };
 const MIN_ROOMY = { width: 9, height: 5.5 };

@@ -6,11 +6,11 @@ import { overviewLabels } from '../../text/labels/overview';
 import type { Frame } from '../frame';
 import { clamp, type Rect, right, sum } from '../geometry';
 import { byImportance, importanceOfPartition } from '../importance';
+import { flow } from '../parts/notes';
+import { opening, SYMBOLS } from '../parts/replica_summary';
+import { healthOf, isStalled, summaryNotes, troubleLabel } from '../parts/summary';
 import { button, chip, FOCUSABLE, type Shape } from '../shape';
-import { flow } from '../stage/notes';
 import { fitsIn, shorten, type Type } from '../typesetting';
-import { healthOf, isStalled, summaryNotes, troubleLabel } from './summary';
-import { opening, SYMBOLS } from './tiles';
 
 /** In px. */
 export const STRIP_HEIGHT = 44;

@@ -3,21 +3,16 @@
 // red. Constants are in em.
 
 import type { PartitionView, ReplicaView } from '../../engine/view';
-import { boardLabels } from '../../text/labels/board';
 import { overviewLabels } from '../../text/labels/overview';
 import type { Words } from '../../text/words';
 import type { BoxLook } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { bottom, inflate, type Rect, right } from '../geometry';
 import { byImportance, importanceOfPartition } from '../importance';
-import { chip, FOCUSABLE, type Interaction, MIN_TARGET, type Shape } from '../shape';
+import { abbreviationsOf, describeTile, opening, SYMBOLS, type Tile } from '../parts/replica_summary';
+import { healthOf, isStalled } from '../parts/summary';
+import { chip, FOCUSABLE, MIN_TARGET, type Shape } from '../shape';
 import type { Type } from '../typesetting';
-import { healthOf, isStalled, troubleLabel } from './summary';
-
-export interface Tile {
-  partition: PartitionView;
-  replica: ReplicaView;
-}
 
 /** All tiles of a picture have one format. A large one has its symbol on a line of its own, and a bare one none. */
 export interface TileFormat {
@@ -28,32 +23,10 @@ export interface TileFormat {
   label(partition: PartitionView): string;
 }
 
-export const SYMBOLS = {
-  leader: '★',
-  believes: '☆',
-  eligible: '◇',
-  trouble: '!',
-  noLeader: '✕',
-  diverges: '≠',
-  stalled: '‖',
-};
 const LARGE = { sizes: [3.6, 3], aspect: 1.1, gap: 0.45 };
 const SMALL = { heights: [2.6, 2.2, 1.5], tightHeight: 2.2, gap: 0.3, padding: 0.5 };
 /** The dot on a tile's corner. */
 const MARK = { size: 0.6, overhang: 0.25 };
-
-export const opening = (partition: string): Interaction => ({ intent: { kind: 'show-logs', partition } });
-
-/** The shortest beginnings that tell the topics apart. Topics whose names begin alike get letters instead. */
-export function abbreviationsOf(topics: readonly string[]): Map<string, string> {
-  const beginnings = (length: number) => topics.map((topic) => topic.replace(/^_+/, '').slice(0, length));
-  const distinct = [1, 2, 3].map(beginnings).find((all) => new Set(all).size === topics.length);
-  const letters = (index: number): string =>
-    (index < 26 ? '' : letters(Math.floor(index / 26) - 1)) + String.fromCharCode(65 + (index % 26));
-  // After a digit, the partition's number would be misread.
-  const usable = distinct?.some((beginning) => /\d$|^$/.test(beginning)) ? undefined : distinct;
-  return new Map(topics.map((topic, index) => [topic, usable?.[index] ?? letters(index)]));
-}
 
 /** From the best to the smallest. `abbreviations` is set if the format's labels have them. */
 export function tileFormats(partitions: readonly PartitionView[], mostReplicas: number, { em, small, measure }: Type) {
@@ -131,16 +104,6 @@ function appearanceOf({ partition, replica }: Tile): { look: BoxLook; symbol: st
   if (divergesAt !== null) return { look: 'diverging', symbol: SYMBOLS.diverges };
   if (isOutOfSync(replica)) return { look: 'diverging', symbol: eligible };
   return { look: 'follower', symbol: named ? SYMBOLS.believes : '' };
-}
-
-export function describeTile(words: Words, { partition, replica }: Tile): string {
-  const labels = boardLabels(words);
-  const { broker, behind, membership, logEndOffset: end, preferred, inElr, standing } = replica;
-  // `role` is only the broker's own view; `standing` also tells a stale leader from the real one.
-  const role = labels.tileRole[standing === 'believes-to-lead' ? 'believes' : replica.role];
-  const marks = [role, preferred && labels.preferred, labels.membership[membership], inElr && labels.inElr];
-  const facts = { partition: partition.name, broker, marks: marks.filter((mark) => mark !== false), end, behind };
-  return [labels.tileDescription(facts), troubleLabel(words, partition)].filter(Boolean).join('; ');
 }
 
 export function tileShapes(words: Words, tile: Tile, rect: Rect, format: TileFormat, type: Type): Shape[] {

@@ -1,36 +1,22 @@
 // Each follower has an empty slot for its next record, and from there an arrow to its leader. The arrow stays while
-// the fetch travels, waits and is answered, so a still picture shows who fetches from whom.
+// the fetch travels, waits and returns, so a still picture shows who fetches from whom.
 
-import type { Fetch } from '../../engine/explain';
-import type { BrokerView, LinkState } from '../../engine/view';
 import { boardLabels } from '../../text/labels/board';
 import { stageLabels } from '../../text/labels/stage';
 import { processName } from '../../text/process_name';
 import type { Words } from '../../text/words';
-import type { PathLook } from '../../tokens/looks';
 import { bottom, middle, type Point, type Rect, right } from '../geometry';
 import { fetchFault } from '../message';
-import { pointAlong, type Route, roundedRoute, routeVia, svgPath } from '../route';
-import { FOCUSABLE, type Interaction, type Path, type Shape } from '../shape';
-import { arrowHead, circle, linkSymbol } from '../symbols';
+import { type Arrow, arrowPaths, connectionInteraction, connectionName, RADIUS } from '../parts/arrow_paths';
+import type { Panel } from '../parts/plan';
+import { isCaptionAbout, isLayerDrawn } from '../parts/subjects';
+import { roundedRoute, routeVia, svgPath } from '../route';
+import { FOCUSABLE, type Path, type Shape } from '../shape';
 import { cellRect, foldAt, isInSight, truncatedRecords } from './grid';
 import { cornersOf } from './log';
-import type { Panel, StagePlan } from './plan';
-import { isCaptionAbout, isLayerDrawn } from './subjects';
 
-/** In em. */
-const RADIUS = { corner: 0.6, fault: 0.62 };
 /** As a share of a corridor's width: a message that rises straight stops this far from the leader's log. */
 const STOP_SHORT = 0.42;
-
-export interface Arrow extends Fetch {
-  follower: Panel;
-  leader: Panel;
-  fault: LinkState | null;
-  /** The line that is drawn, and the way of messages, which begins inside the slot. */
-  line: Route;
-  route: Route;
-}
 
 /** The empty place after a log, and after the records that it has just truncated. */
 export function slotOf({ plan, partition, replica, grid, row }: Panel): Rect {
@@ -93,53 +79,8 @@ export function routesBetween(follower: Panel, leader: Panel): Pick<Arrow, 'line
   };
 }
 
-/** A press on an arrow offers to slow, cut or heal its connection. Outside free play that is the connection's menu. */
-export function connectionInteraction(
-  { frame, hasButtons }: StagePlan,
-  follower: BrokerView,
-  leader: BrokerView,
-): Interaction {
-  const labels = stageLabels(frame.words);
-  const entity = { kind: 'connection', from: follower.node, to: leader.node } as const;
-  const lines = frame.board.freePlay?.links.find((link) => link.follower === follower.id && link.leader === leader.id);
-  if (lines === undefined || !hasButtons) return { entity };
-  const fault = fetchFault(frame, follower, leader);
-  const verbs = (['heal', 'slow', 'cut'] as const).filter((verb) =>
-    verb === 'heal' ? fault !== null : fault !== verb && fault !== 'cut',
-  );
-  const actions = verbs.map((verb) => ({
-    label: labels.linkVerbs[verb],
-    intent: { kind: 'act', line: lines[verb] } as const,
-  }));
-  const more = { label: labels.moreActions, menu: entity };
-  return { entity, popover: { label: connectionName(frame.words, follower, leader), actions: [...actions, more] } };
-}
-
 const interactionOf = ({ follower, leader }: Arrow) =>
   connectionInteraction(follower.plan, follower.broker, leader.broker);
-
-function connectionName(words: Words, follower: BrokerView, leader: BrokerView): string {
-  const labels = boardLabels(words);
-  return labels.connection({ one: labels.broker(follower), other: labels.broker(leader) });
-}
-
-const SOLID_LOOKS: Partial<Record<PathLook, PathLook>> = { restingWire: 'wire', restingFetchWire: 'fetchWire' };
-
-/** The paths of a line with its head, and the symbol of a fault on it at a share of its length. */
-export function arrowPaths(line: Route, look: PathLook, em: number, fault: LinkState | null = null, at = 0.5): Path[] {
-  const headLook = SOLID_LOOKS[look] ?? look;
-  const symbol = pointAlong(line, at);
-  const paths: Path[] = [
-    { d: svgPath(line), look: fault === null ? look : 'faultyWire' },
-    { d: arrowHead(pointAlong(line, 1), em), look: fault !== null || look === 'faultyWire' ? 'faultStroke' : headLook },
-  ];
-  if (fault === null) return paths;
-  return [
-    ...paths,
-    { d: circle(symbol, RADIUS.fault * em), look: 'faultDisc' },
-    { d: linkSymbol(fault, symbol, em), look: 'faultStroke' },
-  ];
-}
 
 export function fetchPaths(arrow: Arrow): Path[] {
   const { follower, line, phase, fault } = arrow;

@@ -5,9 +5,9 @@ import type { RecordView } from '../../engine/view';
 import { stageLabels } from '../../text/labels/stage';
 import type { BoxLook } from '../../tokens/looks';
 import type { Frame } from '../frame';
-import { worded } from './described';
-import type { StagePlan } from './plan';
-import { isCaptionAbout, isLayerDrawn, showsRisk } from './subjects';
+import { worded } from '../parts/described';
+import type { StagePlan } from '../parts/plan';
+import { isCaptionAbout, isLayerDrawn, showsRisk } from '../parts/subjects';
 
 /** In em. A cell is at most `max` high, and shrinks to `shrunk` of that before old records leave the picture. */
 export const CELL = {

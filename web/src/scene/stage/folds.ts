@@ -3,15 +3,9 @@
 
 import type { CompactionView } from '../../engine/view';
 import { type Rect, sum } from '../geometry';
+import type { Span } from '../parts/plan';
 import { chip, type Shape } from '../shape';
 import type { Type } from '../typesetting';
-
-/** The offsets from `from` up to, but not including, `to`. Unless it is a fold, it is one offset. */
-export interface Span {
-  from: number;
-  to: number;
-  isFold: boolean;
-}
 
 export interface LogToFold {
   start: number;

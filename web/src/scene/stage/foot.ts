@@ -9,18 +9,17 @@ import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { clamp, type Rect, right } from '../geometry';
 import { IMPORTANCE, importanceOfProcess, isInTrouble, mostImportant } from '../importance';
+import { describedPartition, shownNotes, worded } from '../parts/described';
+import { waterLineCount } from '../parts/layout';
+import type { Grid, Mark, StageLayout, StagePlan } from '../parts/plan';
+import { drawsLags, isCaptionAbout, isHighlighted, isLayerDrawn, markedConsumers } from '../parts/subjects';
 import { profileOf } from '../profile';
 import { brokerStateLabel, consumerPositionsOn } from '../replica';
 import { button, FOCUSABLE, glow, type Shape } from '../shape';
 import { fitsIn } from '../typesetting';
-import { describedPartition, shownNotes, worded } from './described';
 import { foldAt, stepAt } from './grid';
-import { drawsLags, replicationLagMarks, withConsumerLag, withLagIfSubject } from './lags';
-import { waterLineCount } from './layout';
-import type { Grid, Mark, StageLayout, StagePlan } from './plan';
-import { isCaptionAbout, isHighlighted, isLayerDrawn } from './subjects';
+import { replicationLagMarks, withConsumerLag, withLagIfSubject } from './lags';
 
-const FREE_PLAY_CONSUMER = 'consumer';
 const PIN = '▲';
 /** In em: at the ends of a column's line, between two of its parts, and beside the high watermark. */
 const GAP = { start: 0.2, end: 0.3, parts: 0.4, water: 0.55 };
@@ -42,12 +41,6 @@ interface Place {
 }
 
 type WidthOf = (text: string) => number;
-
-/** The consumers whose positions are marked. That of free play follows the high watermark, and has only its card. */
-export function markedConsumers(frame: Frame): string[] {
-  const nodes = isLayerDrawn(frame, 'consumer') ? frame.board.consumers.map(({ node }) => node) : [];
-  return frame.isFreePlay ? nodes.filter((node) => node !== FREE_PLAY_CONSUMER) : nodes;
-}
 
 /** Those of groups and transactions. They have no words until the script with their labels has loaded. */
 function describedMarks({ frame, labelFiles: files }: StagePlan, { name }: PartitionView): Mark[] {

@@ -12,14 +12,14 @@ import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { clamp, type Rect } from '../geometry';
 import { byImportance, IMPORTANCE, importanceOfRecord } from '../importance';
+import { describedReplica } from '../parts/described';
+import { COLUMN_WIDTH } from '../parts/layout';
+import type { Grid, StageLayout, StagePlan } from '../parts/plan';
+import { extentOf } from '../parts/selection';
+import { isAnyCaptionAbout, isLayerRequested } from '../parts/subjects';
 import { printable } from '../typesetting';
 import { CELL, CELL_GAP, CELL_PADDING_PX, halvesOf, recordLabel, recordLook } from './cell';
-import { describedReplica } from './described';
 import { foldedSpans, foldLabel, isRemoved } from './folds';
-import { COLUMN_WIDTH } from './layout';
-import type { Grid, StageLayout, StagePlan } from './plan';
-import { extentOf } from './selection';
-import { isAnyCaptionAbout, isLayerRequested } from './subjects';
 import { type Columns, tightColumns } from './tight_cells';
 
 /** In em: the width kept for the notes beside a log, which is at most `maxShare` of its column. */

@@ -8,9 +8,9 @@ import { layersLabels } from '../../text/labels/layers';
 import { processName } from '../../text/process_name';
 import type { Words } from '../../text/words';
 import { describeMessage, faultyLinks } from '../message';
-import { describedBroker, shownNotes, stageOf, worded } from './described';
-import type { Extension } from './plan';
-import type { StageScene } from './scene';
+import type { StageScene } from '../parts/composer';
+import { describedBroker, shownNotes, stageOf, worded } from '../parts/described';
+import type { Extension } from '../parts/plan';
 
 /** A line in the list below the stage. Clicking it selects the item that it describes, if there is one. */
 export interface ListEntry {

@@ -4,15 +4,10 @@
 import type { PartitionNotes } from '../../engine/explain';
 import { stageLabels } from '../../text/labels/stage';
 import type { Frame } from '../frame';
+import { describedPartition } from '../parts/described';
+import type { Mark } from '../parts/plan';
+import { isCaptionAbout } from '../parts/subjects';
 import { profileOf } from '../profile';
-import { describedPartition } from './described';
-import type { Mark } from './plan';
-import { isAnyCaptionAbout, isCaptionAbout } from './subjects';
-
-export const drawsLags = (frame: Frame): boolean =>
-  profileOf(frame).spellsOut &&
-  frame.board.layers?.includes('consumer') === true &&
-  isAnyCaptionAbout(frame, 'followers');
 
 /** Turns the mark of a consumer's position into that of its lag. */
 export function withConsumerLag({ words }: Frame, { lags }: PartitionNotes, node: string, mark: Mark): Mark {

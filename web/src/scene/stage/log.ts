@@ -7,14 +7,14 @@ import { stageLabels } from '../../text/labels/stage';
 import { type BoxLook, LINE_HEIGHT } from '../../tokens/looks';
 import { isSelected } from '../frame';
 import { bottom, inflate, type Rect } from '../geometry';
+import { isNoteShown } from '../parts/described';
+import type { Panel } from '../parts/plan';
+import { isLayerDrawn } from '../parts/subjects';
 import { chip, FOCUSABLE, type Shape } from '../shape';
 import { type Fits, fitsIn, printable, shorten, type Type } from '../typesetting';
 import { CELL_PADDING_PX, halvesOf, recordLabel, recordLook } from './cell';
-import { isNoteShown } from './described';
 import { foldShape, isRemoved } from './folds';
 import { cellRect, isInSight, truncatedRecords } from './grid';
-import type { Panel } from './plan';
-import { isLayerDrawn } from './subjects';
 
 /** The font size in a cell as a share of its height. */
 const FONT_SHARE = 0.44;

@@ -2,82 +2,24 @@
 // stage, the gutters beside the rows and the gaps between them. Records in flight are half-size chips, and other
 // messages are small discs. A position is a function of the time alone, so seeking is exact.
 
-import type { MessagePartView, MessageView } from '../../engine/view';
-import { type Frame, isSelected, TOOLTIP_FIELDS } from '../frame';
-import { bottom, middle, overlaps, type Point, type Rect, rectAround, right } from '../geometry';
-import { describeMessage, endpointsOf, type Flight, glyphOf, isResponse, positionAt } from '../message';
+import type { MessageView } from '../../engine/view';
+import { bottom, middle, type Point, type Rect, right } from '../geometry';
+import { endpointsOf, isResponse } from '../message';
+import type { StageWithArrows } from '../parts/arrow_paths';
+import type { Panel } from '../parts/plan';
+import { isAboutRecords, isRoutine } from '../parts/speech';
+import { anchorOf, INSET, type Sprite, spriteOf } from '../parts/sprites';
+import { isLayerDrawn } from '../parts/subjects';
 import { profileOf } from '../profile';
 import { CORNER_RADIUS, roundedRoute, routeVia, svgPath, trimRoute } from '../route';
-import { chip, FOCUSABLE, type Path, type Shape } from '../shape';
-import { type Glyph, glyphPaths, glyphRadius } from '../symbols';
-import { fitsIn, printable, shorten } from '../typesetting';
+import type { Path } from '../shape';
 import { routesBetween, slotOf } from './arrows';
 import { cellRect } from './grid';
-import { CHIP_HEIGHT } from './layout';
-import type { Panel } from './plan';
-import type { StageWithArrows } from './rows';
-import { isAboutRecords, isRoutine, speechOfMessage } from './speech';
-import { isLayerDrawn } from './subjects';
 
-/** In em: from a card's corner to its messages, and from the middle of a gutter towards a row. */
-const INSET = { card: 1.3, row: 0.4 };
 /** In em: a trail ends this far before its route does. */
 const TRAIL_GAP = 0.2;
 /** The share of its way at which a held response waits. */
 const HELD_RESPONSE_PROGRESS = 0.85;
-
-export interface Sprite extends Flight {
-  /** Its rectangle has only its size. */
-  shape: Shape;
-  /** Null if it is a chip. */
-  glyph: Glyph | null;
-  em: number;
-  /** Its route is drawn, because it follows no arrow. */
-  hasTrail: boolean;
-}
-
-function chipText({ records, names = [] }: MessagePartView, { layout }: StageWithArrows): string {
-  if (records > 1) return [`×${records}`].find(fitsIn(layout.corridor - 1, layout, true)) ?? '…';
-  const fits = fitsIn(layout.corridor - 5, layout, true);
-  const name = printable(names[0] ?? '');
-  const ending = name.match(/\d{1,2}$/)?.[0] ?? '';
-  if (name === '') return '•';
-  return fits(name) || ending === '' ? shorten(name, fits) : ending;
-}
-
-export function spriteOf(
-  stage: StageWithArrows,
-  view: MessageView,
-  part: MessagePartView | null,
-  flight: Pick<Flight, 'route' | 'restingProgress'>,
-  hasTrail: boolean,
-): Sprite {
-  const { plan, layout } = stage;
-  const { frame } = plan;
-  const { em, small, measure, corridor } = layout;
-  const entity = { kind: 'message', key: view.key } as const;
-  const description = describeMessage(frame.words, view, part);
-  const fields = view.fields.slice(0, TOOLTIP_FIELDS).map(({ name, value }) => `${name} ${value}`);
-  const isRefusal = part ? part.error !== null : (speechOfMessage(frame, view)?.isRefusal ?? false);
-  const hasRecords = !isRefusal && part !== null && part.records > 0 && /^produce$|fetch-answer/.test(view.kind);
-  const glyph = hasRecords ? null : glyphOf(view, part, isRefusal);
-  const text = hasRecords ? chipText(part, stage) : '';
-  const attributes = {
-    ...FOCUSABLE,
-    'aria-label': `${description} ${text}`.trim(),
-    'data-glyph': glyph ?? 'records',
-    'data-name': hasRecords && part.records === 1 && text === part.names?.[0] && text,
-    'data-selected': isSelected(frame, entity),
-  };
-  const interaction = { entity, tooltip: [description, ...fields].join('\n') };
-  const side = glyph === null ? CHIP_HEIGHT * em : 2 * glyphRadius(glyph, em);
-  const width = glyph === null ? Math.min(corridor - 1, Math.max(side, measure(text, small, true) + 8)) : side;
-  const rect = { x: 0, y: 0, width, height: side };
-  const look = view.kind === 'consumer-fetch-answer' ? 'committed' : 'uncommitted';
-  const records = { ...chip('mover', rect, look, text, small), epoch: part?.leaderEpoch ?? null };
-  const shape = { ...(glyph === null ? records : { part: 'mover', rect }), attributes, interaction };
-  return { ...flight, view, boardTime: frame.board.time, shape, glyph, em, hasTrail };
-}
 
 const panelOf = ({ panels }: StageWithArrows, node: string, partition: string) =>
   panels.find(({ broker, grid }) => broker.node === node && grid.partition.name === partition && grid.trunkX !== null);
@@ -105,22 +47,6 @@ function fetchSprites(stage: StageWithArrows, message: MessageView): Sprite[] {
     return spriteOf(stage, message, part, routesBetween(from, to), true);
   });
   return [...withoutArrow, ...onArrows];
-}
-
-/** Where a card's messages begin: in the gutter beside it, or in the corridor above all cards. */
-export function anchorOf({ cards, layout, plan }: StageWithArrows, node: string): Point | null {
-  const { format, body, foot, corridor, em, rows } = layout;
-  const card = cards.find(({ nodes }) => nodes.includes(node));
-  if (card === undefined) return null;
-  const { rect } = card;
-  const member = card.members.find((candidate) => candidate.node === node);
-  // No corridor leads to the cards above the brokers.
-  if (format !== 'wide') return rect.y < body.y ? null : { x: middle(rect).x, y: bottom(foot) + corridor / 2 };
-  const row = rows[plan.brokers.findIndex(({ id }) => id === card.broker)] ?? rect;
-  const y = member
-    ? middle(member.rect).y
-    : Math.max(rect.y + INSET.card * em, Math.min(middle(row).y, bottom(rect) - INSET.card * em));
-  return { x: rect.x < body.x ? right(rect) + corridor / 2 : rect.x - corridor / 2, y };
 }
 
 function gutterX({ layout: { body, cardAreas } }: StageWithArrows, isLeft: boolean): number | null {
@@ -223,19 +149,4 @@ export function trailPaths(stage: StageWithArrows, sprites: readonly Sprite[]): 
     const pieces = [trimRoute(route, 0, TRAIL_GAP * em), ...[view.from, view.to].flatMap(toCard)];
     return { d: pieces.map(svgPath).join(''), look: 'trail' as const };
   });
-}
-
-/** The messages at a time. Where two meet, the one that matters less is left out while they pass. */
-export function movingShapes(sprites: readonly Sprite[], { time, reducedMotion }: Frame): Shape[] {
-  const shapes: Shape[] = [];
-  for (const sprite of sprites) {
-    const { shape, glyph, em } = sprite;
-    const { width, height } = shape.rect;
-    const position = positionAt(sprite, time, reducedMotion);
-    const rect = rectAround(position, width, height);
-    if (shapes.some((other) => overlaps(other.rect, rect))) continue;
-    const paths = glyph && glyphPaths(glyph, { x: width / 2, y: height / 2 }, Math.round(position.angle), em);
-    shapes.push({ ...shape, rect, ...(paths && { paths }) });
-  }
-  return shapes;
 }

@@ -2,13 +2,13 @@
 
 import { LINE_HEIGHT } from '../../tokens/looks';
 import { bottom, overlaps, type Rect, right } from '../geometry';
+import { counterOf, type Flow, flow, type Note, PRIORITY, withCount } from '../parts/notes';
+import type { Grid, Panel, StageLayout } from '../parts/plan';
 import { profileOf } from '../profile';
 import type { Shape } from '../shape';
 import { circle } from '../symbols';
 import { printable } from '../typesetting';
 import { COLUMN_PADDING } from './grid';
-import { counterOf, type Flow, flow, type Note, PRIORITY, withCount } from './notes';
-import type { Grid, Panel, StageLayout } from './plan';
 
 /** In px. */
 const DOTS = { width: 18, height: 6 };

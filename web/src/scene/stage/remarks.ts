@@ -3,14 +3,15 @@
 
 import type * as engine from '../../engine/explain';
 import { stageLabels } from '../../text/labels/stage';
+import type { Arrow } from '../parts/arrow_paths';
+import { describedBroker, shownNotes } from '../parts/described';
+import { type Note, notesOf, PRIORITY } from '../parts/notes';
+import type { Panel } from '../parts/plan';
+import { isCaptionAbout, isLayerDrawn } from '../parts/subjects';
 import { profileOf } from '../profile';
 import { FOCUSABLE } from '../shape';
-import { type Arrow, parkedAt } from './arrows';
-import { describedBroker, shownNotes } from './described';
+import { parkedAt } from './arrows';
 import { isInSight, truncatedRecords } from './grid';
-import { type Note, notesOf, PRIORITY } from './notes';
-import type { Panel } from './plan';
-import { isCaptionAbout, isLayerDrawn } from './subjects';
 
 const FAULT = { look: 'fault', priority: PRIORITY.important, startsLine: true } as const;
 

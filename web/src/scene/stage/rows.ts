@@ -1,39 +1,25 @@
 // Draws the brokers. Each is a row with a header for its name and buttons, and a panel for each partition. For screen
 // readers the rows form a table, in which each panel has a full description.
 
-import type { BrokerView, Control, ReplicaView } from '../../engine/view';
-import { movesNaming } from '../../model/subjects/moves';
-import { labelFor } from '../../text/label_file';
+import type { BrokerView } from '../../engine/view';
 import { boardLabels } from '../../text/labels/board';
 import { stageLabels } from '../../text/labels/stage';
 import type { Words } from '../../text/words';
-import { type BoxLook, LINE_HEIGHT } from '../../tokens/looks';
-import { type Frame, isSelected } from '../frame';
-import { bottom, inflate, type Rect, right } from '../geometry';
+import { isSelected } from '../frame';
+import { inflate, type Rect } from '../geometry';
+import type { StageWithArrows } from '../parts/arrow_paths';
+import { brokerHeader, outlineLook } from '../parts/broker_rows';
+import { describedBroker, describedPartition, shownNotes } from '../parts/described';
+import { flow, type Note, notesOf } from '../parts/notes';
+import type { Grid, Panel, PlacedStage, StageLayout } from '../parts/plan';
+import { replicaStress } from '../parts/stress';
+import { isLayerDrawn, isShown } from '../parts/subjects';
 import { describeReplica } from '../replica';
-import { button, FOCUSABLE, glow, layer, type Shape } from '../shape';
-import { fitsIn, shorten, type Type, wrap } from '../typesetting';
-import type { Arrow } from './arrows';
-import { describedBroker, describedPartition, shownNotes } from './described';
-import { buttonHeight } from './layout';
+import type { Shape } from '../shape';
 import { logDecorations, recordShapes } from './log';
-import { flow, type Note, notesOf } from './notes';
 import { isWorthMoving, panelTexts, textBox } from './panel_texts';
-import type { Grid, Panel, PlacedStage, StageLayout } from './plan';
 import { outcomeNotes, roleNotes, statusNotes } from './remarks';
-import { replicaStress } from './stress';
-import { isHighlighted, isLayerDrawn, isShown } from './subjects';
 
-/** The stage with its fetch arrows. */
-export interface StageWithArrows extends PlacedStage {
-  arrows: readonly Arrow[];
-}
-
-/** In em. */
-const BUTTONS = { gap: 0.4, narrowGap: 0.2, verb: 5, more: 2.75, narrowMore: 1.72 };
-/** `gap` is between the texts and the buttons. */
-const HEADER = { padding: 1, narrowPadding: 0.4, end: 0.15, gap: 0.3 };
-const NAME_SIZE = 1.12;
 const DELETED_INSET_PX = 3;
 
 /** The part of a row that is in one column, above the disks. */
@@ -54,12 +40,6 @@ export function rowCards({ plan, layout, panels }: StageWithArrows, areDown: boo
   });
 }
 
-/** A leader is outlined, in amber if too few are in sync. The line is dashed while it and the controller disagree. */
-export function outlineLook({ standing, named }: ReplicaView, isShort: boolean): BoxLook | null {
-  if (standing === 'leads') return isShort ? 'shortOfReplicas' : 'leader';
-  return standing === 'believes-to-lead' || named ? 'doubtful' : null;
-}
-
 /** The outline of a leader or of an eligible leader replica, and the tint of one that runs but is not in the ISR. */
 function standingShapes({ plan: { frame }, layout, broker, partition, replica, row, grid }: Panel): Shape[] {
   const isr = isLayerDrawn(frame, 'isr') ? describedPartition(frame, partition.name)?.isr : undefined;
@@ -73,119 +53,6 @@ function standingShapes({ plan: { frame }, layout, broker, partition, replica, r
     shapes.push({ part: 'offline', rect, look: 'downCard', corners: 'card' });
   const look = outlineLook(replica, isr?.isFault ?? false) ?? (mayLead ? 'mayLead' : null);
   return look === null ? shapes : [...shapes, { part: 'outline', rect, look, corners: 'card' }];
-}
-
-/** A button for each of a process's commands, such as Crash. A label that doesn't fit is wrapped, or else shortened. */
-export function commandButtons(
-  words: Words,
-  controls: readonly Control[],
-  node: string,
-  area: Rect,
-  type: Type,
-  mayWrap = true,
-): Shape[] {
-  const labels = stageLabels(words);
-  const width = area.width / controls.length;
-  return controls.map(({ command, line }, index) => {
-    const verb = labelFor(labels.verbs, command) ?? command;
-    const lines = mayWrap ? wrap(verb, fitsIn(width - 6, type, true)) : [verb];
-    const fits = fitsIn(width - 2, type, true);
-    const short = lines.every(fits) ? null : shorten(labelFor(labels.shortVerbs, command) ?? verb, fits);
-    const text = short ?? lines.join('\n');
-    // Users of voice control say the text that they see.
-    const label = labels.verbOn({ verb, node });
-    const attributes = {
-      'aria-label': short && !label.includes(short) ? `${short}, ${label}` : label,
-      'data-verb': command,
-    };
-    const rect = { ...area, x: area.x + index * width, width };
-    return button('verb', rect, text, type.small, { attributes, interaction: { intent: { kind: 'act', line } } });
-  });
-}
-
-/** What makes a broker's name select the broker, and open its menu. `label` is for screen readers. */
-export function selectableBroker(frame: Frame, { id }: BrokerView, label: string, hasTooltip = false) {
-  const entity = { kind: 'broker', id } as const;
-  const attributes = {
-    ...FOCUSABLE,
-    'aria-label': label,
-    'aria-haspopup': frame.canAct && 'dialog',
-    'data-selected': isSelected(frame, entity),
-  };
-  return { attributes, interaction: { entity, ...(hasTooltip && { tooltip: label }) } };
-}
-
-/** Opens the broker's menu. */
-export function othersButton(words: Words, { id, node }: BrokerView, rect: Rect, { small }: Type): Shape {
-  const title = stageLabels(words).others({ node });
-  return button('others', rect, '…', small, {
-    attributes: { 'aria-label': title, title, 'aria-haspopup': 'dialog' },
-    interaction: { entity: { kind: 'broker', id } },
-  });
-}
-
-function brokerButtons(words: Words, broker: BrokerView, area: Rect, layout: StageLayout): Shape[] {
-  const { em, format } = layout;
-  const { node, state, controls } = broker;
-  // The button that starts or resumes a broker needs the whole width.
-  if (state === 'down' || state === 'paused') return commandButtons(words, controls, node, area, layout);
-  const moreWidth = (format === 'narrow' ? BUTTONS.narrowMore : BUTTONS.more) * em;
-  const gap = (format === 'narrow' ? BUTTONS.narrowGap : BUTTONS.gap) * em;
-  const more = othersButton(words, broker, { ...area, x: right(area) - moreWidth, width: moreWidth }, layout);
-  return [...commandButtons(words, controls, node, { ...area, width: area.width - moreWidth - gap }, layout), more];
-}
-
-/** The name, the notes that fit below it, and the buttons. The other notes are returned. */
-export function brokerHeader(
-  broker: BrokerView,
-  row: Rect,
-  notes: Note[],
-  { plan, layout }: Pick<PlacedStage, 'plan' | 'layout'>,
-) {
-  const { frame, hasButtons } = plan;
-  const { words } = frame;
-  const { em, small, measure, format, headerWidth, hasButtonsBeside, rowPadding } = layout;
-  const padding = (format === 'narrow' ? HEADER.narrowPadding : HEADER.padding) * em;
-  const area = {
-    ...row,
-    width: headerWidth + padding - HEADER.end * em,
-    height: row.height - (layout.diskHeight ?? 0),
-  };
-  const inner = inflate(area, -padding, -rowPadding);
-  const buttonsWidth = Math.min(inner.width, (BUTTONS.verb + BUTTONS.more) * em);
-  const below = hasButtons && !hasButtonsBeside ? buttonHeight(em) + HEADER.gap * em : 0;
-  const textWidth = inner.width - (hasButtons && hasButtonsBeside ? buttonsWidth + HEADER.gap * em : 0);
-  const text = boardLabels(words).broker(broker);
-  const sizes = format === 'narrow' ? [em, small] : [NAME_SIZE * em, em, small];
-  const fontSize = sizes.find((size) => measure(text, size, true) < textWidth) ?? small;
-  const wrapped = wrap(text, fitsIn(textWidth, layout, true, fontSize));
-  // A long id stands alone if the row is too low for two lines.
-  const lines = wrapped.length * LINE_HEIGHT * fontSize > inner.height - below ? wrapped.slice(-1) : wrapped;
-  const nameHeight = lines.length * LINE_HEIGHT * fontSize;
-  const box = { x: inner.x, y: 0, width: textWidth, height: inner.height - nameHeight - below };
-  const { shapes, height, omitted } = flow(notes, box, layout);
-  const y = inner.y + (box.height - height) / 2;
-  for (const { rect } of shapes) rect.y += y + nameHeight;
-
-  const width = Math.max(...lines.map((line) => measure(line, fontSize, true))) + 1;
-  const name: Shape = {
-    part: 'who',
-    rect: { x: inner.x, y, width, height: nameHeight },
-    look: broker.state === 'down' ? 'faded' : 'strong',
-    text: lines.join('\n'),
-    fontSize,
-    ...selectableBroker(frame, broker, text),
-  };
-  const buttonsAt = hasButtonsBeside
-    ? { x: right(inner) - buttonsWidth, y: row.y + (area.height - buttonHeight(em)) / 2 }
-    : { x: inner.x, y: bottom(inner) - buttonHeight(em) };
-  const buttonArea = { ...buttonsAt, width: buttonsWidth, height: buttonHeight(em) };
-  const hasActs = frame.moves === undefined || movesNaming(frame.moves, broker.node).length > 0;
-  const buttons = hasButtons && hasActs ? brokerButtons(words, broker, buttonArea, layout) : [];
-  const children = [...(isHighlighted(frame, broker.node) ? [glow(name.rect, 4)] : []), name, ...shapes, ...buttons];
-  const attributes = { role: 'rowheader', 'aria-selected': name.attributes?.['data-selected'] && 'true' };
-  const shape: Shape = { part: 'broker', rect: { ...row, width: headerWidth }, children, attributes };
-  return { shape, name, omitted };
 }
 
 function panelShape(panel: Panel, role: Note[], notes: Note[]): Shape {
@@ -236,14 +103,6 @@ function emptyCell(
   const { x = row.x + layout.headerWidth, width = row.width - layout.headerWidth } = grid ?? {};
   const attributes = { role: 'gridcell', 'data-partition': deleted?.partition.name };
   return { part: 'empty', rect: { ...row, x, width }, children, attributes };
-}
-
-/** The table for screen readers: the columns' headings after the corner above the brokers' names, and then the rows. */
-export function tableShape(words: Words, layout: StageLayout, headings: Shape[], rows: Shape[]): Shape {
-  const attributes = { role: 'gridcell', 'aria-label': boardLabels(words).brokers };
-  const corner: Shape = { part: 'corner', rect: { ...layout.heading, width: layout.headerWidth }, attributes };
-  const firstRow = layer(layout, [corner, ...headings], { role: 'row' });
-  return layer(layout, [firstRow, ...rows], { role: 'grid', 'aria-label': stageLabels(words).stage });
 }
 
 export function rowShapes(stage: StageWithArrows): Shape[] {

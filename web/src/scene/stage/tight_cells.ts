@@ -3,11 +3,11 @@
 import type { PartitionView } from '../../engine/view';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import { byImportance } from '../importance';
+import { describedReplica } from '../parts/described';
+import type { StagePlan } from '../parts/plan';
 import { printable, type Type } from '../typesetting';
 import { CELL, CELL_GAP, CELL_PADDING_PX, halvesOf, recordLabel } from './cell';
-import { describedReplica } from './described';
 import type { foldedSpans, LogToFold } from './folds';
-import type { StagePlan } from './plan';
 
 /** One way to lay out a log. A step is a cell's width with its gap. */
 export interface Columns {

@@ -4,12 +4,12 @@
 import { stageLabels } from '../../text/labels/stage';
 import { type BoxLook, LINE_HEIGHT } from '../../tokens/looks';
 import { bottom, type Rect } from '../geometry';
+import { describedPartition } from '../parts/described';
+import { HEADING_LINE } from '../parts/layout';
+import type { Grid, PlacedStage, StageLayout, StagePlan } from '../parts/plan';
+import { isLayerDrawn } from '../parts/subjects';
 import type { Shape } from '../shape';
-import { describedPartition } from './described';
 import { stepAt } from './grid';
-import { HEADING_LINE } from './layout';
-import type { Grid, PlacedStage, StageLayout, StagePlan } from './plan';
-import { isLayerDrawn } from './subjects';
 
 const LINE_PX = 3;
 /** In em: how far the word "offset" may reach beyond its column, beside others and alone. */

@@ -2,10 +2,10 @@
 
 import type { Frame } from '../frame';
 import { middle, type Rect } from '../geometry';
+import { connectionInteraction } from '../parts/arrow_paths';
+import type { StagePlan } from '../parts/plan';
 import { pointAlong, routeVia, svgPath } from '../route';
 import type { Path, Shape } from '../shape';
-import { connectionInteraction } from '../stage/arrows';
-import type { StagePlan } from '../stage/plan';
 import { arrowHead, circle, linkSymbol } from '../symbols';
 import type { TapeLayout } from './layout';
 import { responsesUnderWay } from './motion';

@@ -3,10 +3,10 @@
 
 import { layersLabels } from '../../text/labels/layers';
 import { stageLabels } from '../../text/labels/stage';
+import { splitDivider } from '../parts/dividers';
+import { cornerLinkRect, settingsLink, takeOverButton, topicSettings } from '../parts/heading_controls';
+import type { StagePlan } from '../parts/plan';
 import { button, type Popover, type Shape } from '../shape';
-import { splitDivider } from '../stage/dividers';
-import { cornerLinkRect, settingsLink, takeOverButton, topicSettings } from '../stage/heading';
-import type { StagePlan } from '../stage/plan';
 import { fitsIn, shorten } from '../typesetting';
 import type { TapeLayout } from './layout';
 

@@ -8,8 +8,7 @@ import { LINE_HEIGHT } from '../../tokens/looks';
 import { hasRoomForLogs } from '../frame';
 import { bottom, clamp, type Rect, right } from '../geometry';
 import { mostImportant } from '../importance';
-import { profileOf } from '../profile';
-import { CARD_SIZE, controllerLast } from '../stage/card_places';
+import { CARD_SIZE, controllerLast } from '../parts/card_places';
 import {
   buttonHeight,
   CARD_GAP,
@@ -23,9 +22,10 @@ import {
   senderWidth,
   smallFontSize,
   stageLayout,
-} from '../stage/layout';
-import type { Card, PlacedStage, StageLayout, StagePlan } from '../stage/plan';
-import { racksOnStage } from '../stage/subjects';
+} from '../parts/layout';
+import type { Card, PlacedStage, StageLayout, StagePlan } from '../parts/plan';
+import { racksOnStage } from '../parts/subjects';
+import { profileOf } from '../profile';
 import type { Type } from '../typesetting';
 
 /**

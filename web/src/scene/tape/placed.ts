@@ -4,8 +4,8 @@ import type { Isr } from '../../engine/explain';
 import type { BrokerView, LinkState, PartitionView, ReplicaView, Tape, TapeReplica } from '../../engine/view';
 import type { Rect } from '../geometry';
 import { faultyLinks, linkState } from '../message';
-import { stageOf } from '../stage/described';
-import type { StagePlan } from '../stage/plan';
+import { stageOf } from '../parts/described';
+import type { StagePlan } from '../parts/plan';
 import { type RowLabel, rowLabels } from './labels';
 import type { Column, TapeLayout } from './layout';
 

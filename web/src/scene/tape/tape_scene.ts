@@ -3,18 +3,19 @@
 // row shows what the producer has been told.
 
 import { bottom, middle, type Rect, right } from '../geometry';
+import { arrowPaths } from '../parts/arrow_paths';
+import { tableShape } from '../parts/broker_rows';
+import { formOf, type PlacedCard, placeCards } from '../parts/card_places';
+import { cardLayer } from '../parts/cards';
+import type { Composer } from '../parts/composer';
+import { NO_LOGS, type StageScene } from '../parts/composer';
+import { growthButtons } from '../parts/growth';
+import type { StageSize } from '../parts/layout';
+import { stagePlan } from '../parts/make_plan';
+import { withoutMembers } from '../parts/members';
+import type { Card, PlacedStage, StagePlan } from '../parts/plan';
 import { CORNER_RADIUS, routeVia } from '../route';
 import { layer, lineLayer, type Path, type Shape } from '../shape';
-import { arrowPaths } from '../stage/arrows';
-import { formOf, type PlacedCard, placeCards } from '../stage/card_places';
-import { cardLayer } from '../stage/cards';
-import type { Composer } from '../stage/composer';
-import { growthButtons } from '../stage/growth';
-import type { StageSize } from '../stage/layout';
-import { withoutMembers } from '../stage/members';
-import type { Card, PlacedStage, StagePlan } from '../stage/plan';
-import { tableShape } from '../stage/rows';
-import { NO_LOGS, type StageScene, stagePlan } from '../stage/scene';
 import { arrowTargets } from './arrows';
 import { brokerRows, producerRow, rackShapes, splitShapes } from './brokers';
 import { tapeCards } from './cards';

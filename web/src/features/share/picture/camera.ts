@@ -14,7 +14,7 @@ import { Presenter } from '../../../model/store/presenter';
 import { initialState, type ShownRun, type State } from '../../../model/store/state';
 import { pictureOf } from '../../../model/subjects/picture';
 import { type Frame, frameOf, viewportOf } from '../../../scene/frame';
-import { letteredPartitions } from '../../../scene/stage/selection';
+import { letteredPartitions } from '../../../scene/parts/selection';
 import type { Shot } from './picture';
 
 export type Interval = Record<'from' | 'to', Place>;

@@ -3,7 +3,7 @@
 // `accent 16% paper`.
 
 import { inflate, type Point, type Rect, sum } from '../../../scene/geometry';
-import { MIN_FONT_SIZE } from '../../../scene/stage/layout';
+import { MIN_FONT_SIZE } from '../../../scene/parts/layout';
 import { cornerRadii, DASHES, LINE_HEIGHT } from '../../../tokens/looks';
 import { cssColour } from '../../../tokens/tokens';
 import { type Attributes, element, type Markup } from './markup';

@@ -9,13 +9,13 @@ import { stageLabels } from '../../../text/labels/stage';
 import { processName } from '../../../text/process_name';
 import { isSelected } from '../../frame';
 import { importanceOfProcess } from '../../importance';
+import { readNotes } from '../../parts/clients';
+import { describedClient, describedPartition, shownNotes, stageOf } from '../../parts/described';
+import { type Note, whyNote } from '../../parts/notes';
+import type { Card, Extension, Member, StagePlan } from '../../parts/plan';
+import { isHighlighted, isLayerDrawn } from '../../parts/subjects';
 import { FOCUSABLE, type Shape } from '../../shape';
-import { readNotes } from '../clients';
-import { describedClient, describedPartition, shownNotes, stageOf } from '../described';
 import { isInSight } from '../grid';
-import { type Note, whyNote } from '../notes';
-import type { Card, Extension, Member, StagePlan } from '../plan';
-import { isHighlighted, isLayerDrawn } from '../subjects';
 
 /** Above every record that a member has read. */
 const MEMBER_PRIORITY = 7;

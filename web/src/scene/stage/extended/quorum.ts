@@ -11,18 +11,18 @@ import { type BoxLook, LINE_HEIGHT } from '../../../tokens/looks';
 import { type Frame, isSelected } from '../../frame';
 import { bottom, clamp, inflate, middle, type Rect, right } from '../../geometry';
 import { linkState } from '../../message';
+import { arrowPaths } from '../../parts/arrow_paths';
+import { commandButtons } from '../../parts/broker_rows';
+import { stageOf, worded } from '../../parts/described';
+import { buttonHeight, HEADING_LINE } from '../../parts/layout';
+import { flow, type Note, notesOf, PRIORITY, whyNote } from '../../parts/notes';
+import type { Card, Extension, PlacedStage, StageLayout } from '../../parts/plan';
+import { isAnyCaptionAbout, isHighlighted, isLayerDrawn } from '../../parts/subjects';
 import { profileOf } from '../../profile';
 import { CORNER_RADIUS, type Route, routeVia } from '../../route';
 import { chip, FOCUSABLE, glow, layer, lineLayer, type Path, type Shape } from '../../shape';
 import { fitsIn, shorten } from '../../typesetting';
-import { arrowPaths } from '../arrows';
-import { stageOf, worded } from '../described';
 import { foldLabel, foldShape } from '../folds';
-import { buttonHeight, HEADING_LINE } from '../layout';
-import { flow, type Note, notesOf, PRIORITY, whyNote } from '../notes';
-import type { Card, Extension, PlacedStage, StageLayout } from '../plan';
-import { commandButtons } from '../rows';
-import { isAnyCaptionAbout, isHighlighted, isLayerDrawn } from '../subjects';
 
 /** In em. */
 const CELL = { minWidth: 4, maxWidth: 6.4, height: 3.2, foldPadding: 0.5 };

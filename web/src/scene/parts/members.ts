@@ -8,7 +8,7 @@ import { allot, byImportance, IMPORTANCE } from '../importance';
 import { CORNER_RADIUS, routeVia } from '../route';
 import type { Path, Shape } from '../shape';
 import { shorten } from '../typesetting';
-import { arrowPaths } from './arrows';
+import { arrowPaths } from './arrow_paths';
 import { flow, moreNote, type Note, notesOf, PRIORITY } from './notes';
 import type { Card, Member, PlacedStage, StageLayout } from './plan';
 

@@ -93,3 +93,15 @@ export function needsResources(frame: Frame): boolean {
   const hasStorage = partitions.some(({ replicas }) => replicas.some(({ storage }) => storage));
   return hasLimit || hasStorage || frame.board.splits !== undefined || racksOnStage(frame).length > 0;
 }
+
+const FREE_PLAY_CONSUMER = 'consumer';
+/** The consumers whose positions are marked. That of free play follows the high watermark, and has only its card. */
+export function markedConsumers(frame: Frame): string[] {
+  const nodes = isLayerDrawn(frame, 'consumer') ? frame.board.consumers.map(({ node }) => node) : [];
+  return frame.isFreePlay ? nodes.filter((node) => node !== FREE_PLAY_CONSUMER) : nodes;
+}
+
+export const drawsLags = (frame: Frame): boolean =>
+  profileOf(frame).spellsOut &&
+  frame.board.layers?.includes('consumer') === true &&
+  isAnyCaptionAbout(frame, 'followers');

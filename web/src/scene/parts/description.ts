@@ -2,7 +2,7 @@
 
 import { boardLabels } from '../../text/labels/board';
 import { allShapes } from '../shape';
-import type { StageScene } from './scene';
+import type { StageScene } from './composer';
 
 /** The brokers' states, and what the page tells screen readers about the ISR, the logs, racks and gauges. */
 export function describeStage({ plan, shapes }: StageScene): string[] {

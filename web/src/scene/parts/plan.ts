@@ -16,7 +16,6 @@ import type { Rect } from '../geometry';
 import type { Route } from '../route';
 import type { Popover, Shape } from '../shape';
 import type { Type } from '../typesetting';
-import type { Span } from './folds';
 import type { Note } from './notes';
 import type { Tally } from './tally';
 
@@ -251,4 +250,11 @@ export interface Extension {
   route?(requester: string, responder: string, stage: PlacedStage): Route | undefined;
   /** `behind` is drawn before the rows, and `above` after them. */
   draw?(stage: PlacedStage): { behind?: Shape[]; above: Shape[] };
+}
+
+/** The offsets from `from` up to, but not including, `to`. Unless it is a fold, it is one offset. */
+export interface Span {
+  from: number;
+  to: number;
+  isFold: boolean;
 }

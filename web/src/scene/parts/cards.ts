@@ -8,7 +8,8 @@ import { faultyLinks, linkState } from '../message';
 import { CORNER_RADIUS, routeVia } from '../route';
 import { button, FOCUSABLE, layer, MIN_TARGET, type Path, type Shape } from '../shape';
 import { fitsIn, shorten } from '../typesetting';
-import { arrowPaths } from './arrows';
+import type { StageWithArrows } from './arrow_paths';
+import { arrowPaths } from './arrow_paths';
 import {
   CARD_SIZE,
   divideCard,
@@ -19,13 +20,12 @@ import {
   tallyPlaces,
   titleHeightOf,
 } from './card_places';
-import { isrShape } from './heading';
+import { isrShape } from './heading_controls';
 import { BUTTON_GAP, buttonHeight } from './layout';
 import { memberShape } from './members';
-import { anchorOf } from './messages';
 import { flow, inFull, moreNote, type Note } from './notes';
 import type { Card, PlacedStage, StageLayout, StagePlan } from './plan';
-import type { StageWithArrows } from './rows';
+import { anchorOf } from './sprites';
 import { isShown } from './subjects';
 import { otherCountNotes, outcomeNotes, tallyShape } from './tally';
 

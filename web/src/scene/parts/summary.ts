@@ -6,7 +6,7 @@ import { boardLabels } from '../../text/labels/board';
 import { overviewLabels } from '../../text/labels/overview';
 import type { Words } from '../../text/words';
 import type { BoxLook } from '../../tokens/looks';
-import { type Note, notesOf, PRIORITY } from '../stage/notes';
+import { type Note, notesOf, PRIORITY } from './notes';
 
 /** The worst first. */
 const TROUBLES = ['noLeader', 'underMinIsr', 'underReplicated'] as const;

@@ -1,0 +1,150 @@
+// What a broker's row has in every picture: its outline, its name and its buttons. For screen readers, the rows form a
+// table.
+
+import type { BrokerView, Control, ReplicaView } from '../../engine/view';
+import { movesNaming } from '../../model/subjects/moves';
+import { labelFor } from '../../text/label_file';
+import { boardLabels } from '../../text/labels/board';
+import { stageLabels } from '../../text/labels/stage';
+import type { Words } from '../../text/words';
+import { type BoxLook, LINE_HEIGHT } from '../../tokens/looks';
+import { type Frame, isSelected } from '../frame';
+import { bottom, inflate, type Rect, right } from '../geometry';
+import { button, FOCUSABLE, glow, layer, type Shape } from '../shape';
+import { fitsIn, shorten, type Type, wrap } from '../typesetting';
+import { buttonHeight } from './layout';
+import { flow, type Note } from './notes';
+import type { PlacedStage, StageLayout } from './plan';
+import { isHighlighted } from './subjects';
+
+/** In em. */
+const BUTTONS = { gap: 0.4, narrowGap: 0.2, verb: 5, more: 2.75, narrowMore: 1.72 };
+/** `gap` is between the texts and the buttons. */
+const HEADER = { padding: 1, narrowPadding: 0.4, end: 0.15, gap: 0.3 };
+const NAME_SIZE = 1.12;
+/** A leader is outlined, in amber if too few are in sync. The line is dashed while it and the controller disagree. */
+export function outlineLook({ standing, named }: ReplicaView, isShort: boolean): BoxLook | null {
+  if (standing === 'leads') return isShort ? 'shortOfReplicas' : 'leader';
+  return standing === 'believes-to-lead' || named ? 'doubtful' : null;
+}
+
+/** A button for each of a process's commands, such as Crash. A label that doesn't fit is wrapped, or else shortened. */
+export function commandButtons(
+  words: Words,
+  controls: readonly Control[],
+  node: string,
+  area: Rect,
+  type: Type,
+  mayWrap = true,
+): Shape[] {
+  const labels = stageLabels(words);
+  const width = area.width / controls.length;
+  return controls.map(({ command, line }, index) => {
+    const verb = labelFor(labels.verbs, command) ?? command;
+    const lines = mayWrap ? wrap(verb, fitsIn(width - 6, type, true)) : [verb];
+    const fits = fitsIn(width - 2, type, true);
+    const short = lines.every(fits) ? null : shorten(labelFor(labels.shortVerbs, command) ?? verb, fits);
+    const text = short ?? lines.join('\n');
+    // Users of voice control say the text that they see.
+    const label = labels.verbOn({ verb, node });
+    const attributes = {
+      'aria-label': short && !label.includes(short) ? `${short}, ${label}` : label,
+      'data-verb': command,
+    };
+    const rect = { ...area, x: area.x + index * width, width };
+    return button('verb', rect, text, type.small, { attributes, interaction: { intent: { kind: 'act', line } } });
+  });
+}
+
+/** What makes a broker's name select the broker, and open its menu. `label` is for screen readers. */
+export function selectableBroker(frame: Frame, { id }: BrokerView, label: string, hasTooltip = false) {
+  const entity = { kind: 'broker', id } as const;
+  const attributes = {
+    ...FOCUSABLE,
+    'aria-label': label,
+    'aria-haspopup': frame.canAct && 'dialog',
+    'data-selected': isSelected(frame, entity),
+  };
+  return { attributes, interaction: { entity, ...(hasTooltip && { tooltip: label }) } };
+}
+
+/** Opens the broker's menu. */
+export function othersButton(words: Words, { id, node }: BrokerView, rect: Rect, { small }: Type): Shape {
+  const title = stageLabels(words).others({ node });
+  return button('others', rect, '…', small, {
+    attributes: { 'aria-label': title, title, 'aria-haspopup': 'dialog' },
+    interaction: { entity: { kind: 'broker', id } },
+  });
+}
+
+function brokerButtons(words: Words, broker: BrokerView, area: Rect, layout: StageLayout): Shape[] {
+  const { em, format } = layout;
+  const { node, state, controls } = broker;
+  // The button that starts or resumes a broker needs the whole width.
+  if (state === 'down' || state === 'paused') return commandButtons(words, controls, node, area, layout);
+  const moreWidth = (format === 'narrow' ? BUTTONS.narrowMore : BUTTONS.more) * em;
+  const gap = (format === 'narrow' ? BUTTONS.narrowGap : BUTTONS.gap) * em;
+  const more = othersButton(words, broker, { ...area, x: right(area) - moreWidth, width: moreWidth }, layout);
+  return [...commandButtons(words, controls, node, { ...area, width: area.width - moreWidth - gap }, layout), more];
+}
+
+/** The name, the notes that fit below it, and the buttons. The other notes are returned. */
+export function brokerHeader(
+  broker: BrokerView,
+  row: Rect,
+  notes: Note[],
+  { plan, layout }: Pick<PlacedStage, 'plan' | 'layout'>,
+) {
+  const { frame, hasButtons } = plan;
+  const { words } = frame;
+  const { em, small, measure, format, headerWidth, hasButtonsBeside, rowPadding } = layout;
+  const padding = (format === 'narrow' ? HEADER.narrowPadding : HEADER.padding) * em;
+  const area = {
+    ...row,
+    width: headerWidth + padding - HEADER.end * em,
+    height: row.height - (layout.diskHeight ?? 0),
+  };
+  const inner = inflate(area, -padding, -rowPadding);
+  const buttonsWidth = Math.min(inner.width, (BUTTONS.verb + BUTTONS.more) * em);
+  const below = hasButtons && !hasButtonsBeside ? buttonHeight(em) + HEADER.gap * em : 0;
+  const textWidth = inner.width - (hasButtons && hasButtonsBeside ? buttonsWidth + HEADER.gap * em : 0);
+  const text = boardLabels(words).broker(broker);
+  const sizes = format === 'narrow' ? [em, small] : [NAME_SIZE * em, em, small];
+  const fontSize = sizes.find((size) => measure(text, size, true) < textWidth) ?? small;
+  const wrapped = wrap(text, fitsIn(textWidth, layout, true, fontSize));
+  // A long id stands alone if the row is too low for two lines.
+  const lines = wrapped.length * LINE_HEIGHT * fontSize > inner.height - below ? wrapped.slice(-1) : wrapped;
+  const nameHeight = lines.length * LINE_HEIGHT * fontSize;
+  const box = { x: inner.x, y: 0, width: textWidth, height: inner.height - nameHeight - below };
+  const { shapes, height, omitted } = flow(notes, box, layout);
+  const y = inner.y + (box.height - height) / 2;
+  for (const { rect } of shapes) rect.y += y + nameHeight;
+
+  const width = Math.max(...lines.map((line) => measure(line, fontSize, true))) + 1;
+  const name: Shape = {
+    part: 'who',
+    rect: { x: inner.x, y, width, height: nameHeight },
+    look: broker.state === 'down' ? 'faded' : 'strong',
+    text: lines.join('\n'),
+    fontSize,
+    ...selectableBroker(frame, broker, text),
+  };
+  const buttonsAt = hasButtonsBeside
+    ? { x: right(inner) - buttonsWidth, y: row.y + (area.height - buttonHeight(em)) / 2 }
+    : { x: inner.x, y: bottom(inner) - buttonHeight(em) };
+  const buttonArea = { ...buttonsAt, width: buttonsWidth, height: buttonHeight(em) };
+  const hasActs = frame.moves === undefined || movesNaming(frame.moves, broker.node).length > 0;
+  const buttons = hasButtons && hasActs ? brokerButtons(words, broker, buttonArea, layout) : [];
+  const children = [...(isHighlighted(frame, broker.node) ? [glow(name.rect, 4)] : []), name, ...shapes, ...buttons];
+  const attributes = { role: 'rowheader', 'aria-selected': name.attributes?.['data-selected'] && 'true' };
+  const shape: Shape = { part: 'broker', rect: { ...row, width: headerWidth }, children, attributes };
+  return { shape, name, omitted };
+}
+
+/** The table for screen readers: the columns' headings after the corner above the brokers' names, and then the rows. */
+export function tableShape(words: Words, layout: StageLayout, headings: Shape[], rows: Shape[]): Shape {
+  const attributes = { role: 'gridcell', 'aria-label': boardLabels(words).brokers };
+  const corner: Shape = { part: 'corner', rect: { ...layout.heading, width: layout.headerWidth }, attributes };
+  const firstRow = layer(layout, [corner, ...headings], { role: 'row' });
+  return layer(layout, [firstRow, ...rows], { role: 'grid', 'aria-label': stageLabels(words).stage });
+}

@@ -1,0 +1,46 @@
+// A composer turns a frame into a scene. Each picture has one: lettered logs in `stage`, `tape` and `overview`.
+
+import type { Frame } from '../frame';
+import type { Rect } from '../geometry';
+import { messageTime } from '../message';
+import type { Shape } from '../shape';
+import type { StageWithArrows } from './arrow_paths';
+import type { heightsFor, StageSize } from './layout';
+import type { shorterPlans, stagePlan } from './make_plan';
+import type { StagePlan } from './plan';
+import { movingShapes, type Sprite } from './sprites';
+
+export interface StageScene extends StageWithArrows {
+  /** All that stands still between two positions of the run. */
+  shapes: Shape[];
+  sprites: Sprite[];
+  /** What else moves between two positions. */
+  moving?(frame: Frame): Shape[];
+  /** The place of the send button with its choice of acks, which only the page draws. */
+  form: { rect: Rect; partition: string } | null;
+}
+
+/** The parts of a scene that only lettered logs have. */
+export const NO_LOGS = { grids: [], panels: [], arrows: [], freeStretches: [] };
+
+/** All that moves, at the time of a frame that has the scene's board. */
+export function shapesInMotion(
+  { plan, sprites, moving }: StageScene,
+  { time, animates, playback } = plan.frame,
+): Shape[] {
+  const frame = { ...plan.frame, time, animates, playback };
+  return [...(moving?.(frame) ?? []), ...movingShapes(sprites, { ...frame, time: messageTime(frame) })];
+}
+
+export interface Composer {
+  plan: typeof stagePlan;
+  shorterPlans?: typeof shorterPlans;
+  heights: typeof heightsFor;
+  scene(size: StageSize, plan: StagePlan): StageScene;
+}
+
+/** The scene of the first plan that fits a stage of this size, or else of the last. */
+export function fittingScene({ heights, scene }: Composer, plans: readonly StagePlan[], size: StageSize): StageScene {
+  const fitting = plans.slice(0, -1).find((plan) => heights(size, plan).minimum <= size.height);
+  return scene(size, fitting ?? (plans.at(-1) as StagePlan));
+}

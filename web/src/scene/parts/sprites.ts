@@ -1,0 +1,98 @@
+// A sprite is a message in flight, with its route. Its place on that route depends only on the time.
+
+import type { MessagePartView, MessageView } from '../../engine/view';
+import { type Frame, isSelected, TOOLTIP_FIELDS } from '../frame';
+import { bottom, middle, overlaps, type Point, rectAround, right } from '../geometry';
+import { describeMessage, type Flight, glyphOf, positionAt } from '../message';
+import { chip, FOCUSABLE, type Shape } from '../shape';
+import { type Glyph, glyphPaths, glyphRadius } from '../symbols';
+import { fitsIn, printable, shorten } from '../typesetting';
+import type { StageWithArrows } from './arrow_paths';
+import { CHIP_HEIGHT } from './layout';
+import { speechOfMessage } from './speech';
+
+/** In em: from a card's corner to its messages, and from the middle of a gutter towards a row. */
+export const INSET = { card: 1.3, row: 0.4 };
+export interface Sprite extends Flight {
+  /** Its rectangle has only its size. */
+  shape: Shape;
+  /** Null if it is a chip. */
+  glyph: Glyph | null;
+  em: number;
+  /** Its route is drawn, because it follows no arrow. */
+  hasTrail: boolean;
+}
+
+function chipText({ records, names = [] }: MessagePartView, { layout }: StageWithArrows): string {
+  if (records > 1) return [`×${records}`].find(fitsIn(layout.corridor - 1, layout, true)) ?? '…';
+  const fits = fitsIn(layout.corridor - 5, layout, true);
+  const name = printable(names[0] ?? '');
+  const ending = name.match(/\d{1,2}$/)?.[0] ?? '';
+  if (name === '') return '•';
+  return fits(name) || ending === '' ? shorten(name, fits) : ending;
+}
+
+export function spriteOf(
+  stage: StageWithArrows,
+  view: MessageView,
+  part: MessagePartView | null,
+  flight: Pick<Flight, 'route' | 'restingProgress'>,
+  hasTrail: boolean,
+): Sprite {
+  const { plan, layout } = stage;
+  const { frame } = plan;
+  const { em, small, measure, corridor } = layout;
+  const entity = { kind: 'message', key: view.key } as const;
+  const description = describeMessage(frame.words, view, part);
+  const fields = view.fields.slice(0, TOOLTIP_FIELDS).map(({ name, value }) => `${name} ${value}`);
+  const isRefusal = part ? part.error !== null : (speechOfMessage(frame, view)?.isRefusal ?? false);
+  const hasRecords = !isRefusal && part !== null && part.records > 0 && /^produce$|fetch-answer/.test(view.kind);
+  const glyph = hasRecords ? null : glyphOf(view, part, isRefusal);
+  const text = hasRecords ? chipText(part, stage) : '';
+  const attributes = {
+    ...FOCUSABLE,
+    'aria-label': `${description} ${text}`.trim(),
+    'data-glyph': glyph ?? 'records',
+    'data-name': hasRecords && part.records === 1 && text === part.names?.[0] && text,
+    'data-selected': isSelected(frame, entity),
+  };
+  const interaction = { entity, tooltip: [description, ...fields].join('\n') };
+  const side = glyph === null ? CHIP_HEIGHT * em : 2 * glyphRadius(glyph, em);
+  const width = glyph === null ? Math.min(corridor - 1, Math.max(side, measure(text, small, true) + 8)) : side;
+  const rect = { x: 0, y: 0, width, height: side };
+  const look = view.kind === 'consumer-fetch-answer' ? 'committed' : 'uncommitted';
+  const records = { ...chip('mover', rect, look, text, small), epoch: part?.leaderEpoch ?? null };
+  const shape = { ...(glyph === null ? records : { part: 'mover', rect }), attributes, interaction };
+  return { ...flight, view, boardTime: frame.board.time, shape, glyph, em, hasTrail };
+}
+
+/** Where a card's messages begin: in the gutter beside it, or in the corridor above all cards. */
+export function anchorOf({ cards, layout, plan }: StageWithArrows, node: string): Point | null {
+  const { format, body, foot, corridor, em, rows } = layout;
+  const card = cards.find(({ nodes }) => nodes.includes(node));
+  if (card === undefined) return null;
+  const { rect } = card;
+  const member = card.members.find((candidate) => candidate.node === node);
+  // No corridor leads to the cards above the brokers.
+  if (format !== 'wide') return rect.y < body.y ? null : { x: middle(rect).x, y: bottom(foot) + corridor / 2 };
+  const row = rows[plan.brokers.findIndex(({ id }) => id === card.broker)] ?? rect;
+  const y = member
+    ? middle(member.rect).y
+    : Math.max(rect.y + INSET.card * em, Math.min(middle(row).y, bottom(rect) - INSET.card * em));
+  return { x: rect.x < body.x ? right(rect) + corridor / 2 : rect.x - corridor / 2, y };
+}
+
+/** The messages at a time. Where two meet, the one that matters less is left out while they pass. */
+export function movingShapes(sprites: readonly Sprite[], { time, reducedMotion }: Frame): Shape[] {
+  const shapes: Shape[] = [];
+  for (const sprite of sprites) {
+    const { shape, glyph, em } = sprite;
+    const { width, height } = shape.rect;
+    const position = positionAt(sprite, time, reducedMotion);
+    const rect = rectAround(position, width, height);
+    if (shapes.some((other) => overlaps(other.rect, rect))) continue;
+    const paths = glyph && glyphPaths(glyph, { x: width / 2, y: height / 2 }, Math.round(position.angle), em);
+    shapes.push({ ...shape, rect, ...(paths && { paths }) });
+  }
+  return shapes;
+}
