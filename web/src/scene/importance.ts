@@ -6,7 +6,7 @@ import type { ProblemView } from '../engine/view';
 import { partitionId } from '../model/subjects/partition_name';
 import type { BoxLook } from '../tokens/looks';
 import type { Frame } from './frame';
-import { isHighlighted, recordsInCaption } from './parts/subjects';
+import { captionHighlights, recordsInCaption } from './parts/subjects';
 
 /**
  * An importance is the sum of those that apply. A problem adds between `trouble` and twice that, by its rank, so that
@@ -41,7 +41,7 @@ export const isInTrouble = (frame: Frame, node: string): boolean => troublesOf(f
 
 /** Of a broker, a controller or a client. `isAmiss`: the picture shows trouble that the list need not have. */
 export const importanceOfProcess = (frame: Frame, node: string, isAmiss = false): number =>
-  weigh(isHighlighted(frame, node), troublesOf(frame).processes.get(node) ?? Number(isAmiss) * IMPORTANCE.trouble);
+  weigh(captionHighlights(frame, node), troublesOf(frame).processes.get(node) ?? Number(isAmiss) * IMPORTANCE.trouble);
 
 export function importanceOfPartition(frame: Frame, name: string): number {
   const { openPartition, focus, caption, timeline } = frame;

@@ -4,7 +4,7 @@
 export type Measure = (text: string, fontSize: number, isBold?: boolean) => number;
 
 /** The font sizes in px: `em` for names and as the unit of lengths, `small` for all other text. */
-export interface Type {
+export interface Typography {
   em: number;
   small: number;
   measure: Measure;
@@ -12,7 +12,7 @@ export interface Type {
 
 export type Fits = (line: string) => boolean;
 
-export function fitsIn(width: number, { measure, small }: Type, isBold = false, fontSize = small): Fits {
+export function fitsIn(width: number, { measure, small }: Typography, isBold = false, fontSize = small): Fits {
   return (line) => measure(line, fontSize, isBold) <= width;
 }
 

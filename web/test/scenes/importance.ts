@@ -51,9 +51,10 @@ function cards(picture: Picture, shapes: readonly Shape[]): string[] {
   const competing = plan.cards.filter((card) => !card.isVoter && !(card === first && isFixed));
   return [true, false].flatMap((isProducer) => {
     const ofKind = competing.filter(({ kind }) => (kind === 'producer') === isProducer);
-    const ranked = ofKind.map(({ title, nodes, isLit, kind }) => ({
+    const ranked = ofKind.map(({ title, nodes, isHighlighted, kind }) => ({
       name: title,
-      rank: isLit || kind === 'metrics' ? NAMED : Math.max(0, ...nodes.map((node) => processRank(picture, node))),
+      rank:
+        isHighlighted || kind === 'metrics' ? NAMED : Math.max(0, ...nodes.map((node) => processRank(picture, node))),
       isShown: drawn.includes(title),
     }));
     return outranked('the card', ranked);

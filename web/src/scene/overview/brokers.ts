@@ -15,9 +15,9 @@ import { buttonHeight } from '../parts/layout';
 import { flow, type Note } from '../parts/notes';
 import type { StagePlan } from '../parts/plan';
 import { SYMBOLS, type Tile } from '../parts/replica_summary';
-import { isHighlighted } from '../parts/subjects';
+import { captionHighlights } from '../parts/subjects';
 import { MIN_TARGET, type Shape } from '../shape';
-import type { Type } from '../typesetting';
+import type { Typography } from '../typesetting';
 import type { PlacedBroker } from './placement';
 import { focusRing, moreShape, slotsIn, type TileFormat, tileShapes, tilesByImportance } from './tiles';
 
@@ -41,7 +41,7 @@ const MIN_HEIGHT_FOR_ROUND_CORNERS = 4;
 const ONE_LINE_HEADER = 1.5;
 
 /** The parts of a card. Only one with trouble to tell of keeps a line for that. */
-function divideCard({ broker, rect }: PlacedBroker, plan: StagePlan, { em, small }: Type) {
+function divideCard({ broker, rect }: PlacedBroker, plan: StagePlan, { em, small }: Typography) {
   const { hasButtons, frame } = plan;
   const isRoomy = rect.width >= MIN_ROOMY.width * em && rect.height >= MIN_ROOMY.height * em;
   const padding = (isRoomy ? PADDING.roomy : PADDING.tight) * em;
@@ -81,7 +81,11 @@ interface Shelf extends Pick<BrokerContent, 'tiles' | 'replicaCount'> {
 }
 
 /** A shelf for each disk, side by side or else one above the other. A card without room for that has a single one. */
-export function shelvesOf({ broker, rect, tiles, replicaCount }: BrokerContent, plan: StagePlan, type: Type): Shelf[] {
+export function shelvesOf(
+  { broker, rect, tiles, replicaCount }: BrokerContent,
+  plan: StagePlan,
+  type: Typography,
+): Shelf[] {
   const { em, small } = type;
   const { tiles: area } = divideCard({ broker, rect }, plan, type);
   const disks = disksOf(plan.frame, broker);
@@ -152,7 +156,7 @@ export function brokerShapes(
   format: TileFormat,
   focus: string | undefined,
   plan: StagePlan,
-  type: Type,
+  type: Typography,
 ) {
   const { frame } = plan;
   const { words } = frame;
@@ -199,8 +203,8 @@ export function brokerShapes(
 
   const focusTile = shelves.flatMap(({ placed }) => placed).find(({ tile }) => tile.partition.name === focus)?.rect;
   const holdsFocus = content.tiles.some(({ partition }) => partition.name === focus);
-  const isLit = isHighlighted(frame, broker.node) || (holdsFocus && focusTile === undefined);
-  const runningLook = isLit ? 'litCard' : 'card';
+  const isHighlighted = captionHighlights(frame, broker.node) || (holdsFocus && focusTile === undefined);
+  const runningLook = isHighlighted ? 'litCard' : 'card';
   const corners = rect.height > MIN_HEIGHT_FOR_ROUND_CORNERS * em ? 'card' : 'chip';
   const children: Shape[] = [
     { part: 'card', rect, look: isDown ? 'downCard' : runningLook, corners },

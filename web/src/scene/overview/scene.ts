@@ -21,7 +21,7 @@ import { flow, type Note, notesOf, PRIORITY } from '../parts/notes';
 import type { Card, StageLayout, StagePlan } from '../parts/plan';
 import { SYMBOLS, type Tile } from '../parts/replica_summary';
 import { brokersInOrder } from '../parts/selection';
-import { speechOf } from '../parts/speech';
+import { messageNotesOf } from '../parts/speech';
 import { isPaginated, summaryNotes } from '../parts/summary';
 import { button, layer, lineLayer, MIN_TARGET, type Shape } from '../shape';
 import { fitsIn, shorten } from '../typesetting';
@@ -190,9 +190,9 @@ function overviewScene(size: StageSize, plan: StagePlan): StageScene {
     ),
   ];
 
-  const speech = speechOf(plan);
+  const speech = messageNotesOf(plan);
   const cards = placeCards(plan, layout, speech);
-  const stage = { plan, layout, ...cards, ...NO_LOGS, speechOf: speech };
+  const stage = { plan, layout, ...cards, ...NO_LOGS, messageNotesOf: speech };
   const { paths, sprites } = focusArrows(stage, focus, drawn, placement);
   const shapes = [
     cardLayer(stage),

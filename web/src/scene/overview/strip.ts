@@ -10,7 +10,7 @@ import { flow } from '../parts/notes';
 import { opening, SYMBOLS } from '../parts/replica_summary';
 import { healthOf, isStalled, summaryNotes, troubleLabel } from '../parts/summary';
 import { button, chip, FOCUSABLE, type Shape } from '../shape';
-import { fitsIn, shorten, type Type } from '../typesetting';
+import { fitsIn, shorten, type Typography } from '../typesetting';
 
 /** In px. */
 export const STRIP_HEIGHT = 44;
@@ -33,7 +33,7 @@ const CHIP_SYMBOLS = { healthy: '', underReplicated: SYMBOLS.trouble, underMinIs
  * As many partitions as fit, by their importance and then by their nearness to the open one, and the number of the
  * others.
  */
-function chipShapes(frame: Frame, open: readonly string[], area: Rect, type: Type): Shape[] {
+function chipShapes(frame: Frame, open: readonly string[], area: Rect, type: Typography): Shape[] {
   const { words, board } = frame;
   const { em, small, measure } = type;
   const all = board.partitions.toSorted((a, b) => Number(a.isInternal ?? false) - Number(b.isInternal ?? false));
@@ -80,7 +80,7 @@ function chipShapes(frame: Frame, open: readonly string[], area: Rect, type: Typ
 }
 
 /** `open` names the partitions whose logs are shown. An export has no buttons, and so leaves no room for one. */
-export function stripShapes(frame: Frame, open: readonly string[], width: number, type: Type, hasButton = true) {
+export function stripShapes(frame: Frame, open: readonly string[], width: number, type: Typography, hasButton = true) {
   const { words, board } = frame;
   const { em, small, measure } = type;
   const text = overviewLabels(words).wholeCluster;

@@ -12,7 +12,7 @@ import { byImportance, importanceOfPartition } from '../importance';
 import { abbreviationsOf, describeTile, opening, SYMBOLS, type Tile } from '../parts/replica_summary';
 import { healthOf, isStalled } from '../parts/summary';
 import { chip, FOCUSABLE, MIN_TARGET, type Shape } from '../shape';
-import type { Type } from '../typesetting';
+import type { Typography } from '../typesetting';
 
 /** All tiles of a picture have one format. A large one has its symbol on a line of its own, and a bare one none. */
 export interface TileFormat {
@@ -29,7 +29,11 @@ const SMALL = { heights: [2.6, 2.2, 1.5], tightHeight: 2.2, gap: 0.3, padding: 0
 const MARK = { size: 0.6, overhang: 0.25 };
 
 /** From the best to the smallest. `abbreviations` is set if the format's labels have them. */
-export function tileFormats(partitions: readonly PartitionView[], mostReplicas: number, { em, small, measure }: Type) {
+export function tileFormats(
+  partitions: readonly PartitionView[],
+  mostReplicas: number,
+  { em, small, measure }: Typography,
+) {
   const topics = [...new Set(partitions.map(({ topic }) => topic))];
   const abbreviations = abbreviationsOf(topics);
   const namings: { label: TileFormat['label']; abbreviations?: Map<string, string> }[] =
@@ -106,7 +110,7 @@ function appearanceOf({ partition, replica }: Tile): { look: BoxLook; symbol: st
   return { look: 'follower', symbol: named ? SYMBOLS.believes : '' };
 }
 
-export function tileShapes(words: Words, tile: Tile, rect: Rect, format: TileFormat, type: Type): Shape[] {
+export function tileShapes(words: Words, tile: Tile, rect: Rect, format: TileFormat, type: Typography): Shape[] {
   const { partition, replica } = tile;
   const { name } = partition;
   const { em, small } = type;
@@ -138,7 +142,7 @@ export function focusRing(tile: Rect): Shape {
 }
 
 /** Counts the tiles that are left out. A press opens the first of them, unless all are on other pages. */
-export function moreShape(words: Words, count: number, first: string | undefined, rect: Rect, type: Type): Shape {
+export function moreShape(words: Words, count: number, first: string | undefined, rect: Rect, type: Typography): Shape {
   const text = `+${count}`;
   const title = overviewLabels(words).morePartitions({ count });
   const attributes = { title, 'data-omitted': count };

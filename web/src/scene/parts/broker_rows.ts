@@ -11,11 +11,11 @@ import { type BoxLook, LINE_HEIGHT } from '../../tokens/looks';
 import { type Frame, isSelected } from '../frame';
 import { bottom, inflate, type Rect, right } from '../geometry';
 import { button, FOCUSABLE, glow, layer, type Shape } from '../shape';
-import { fitsIn, shorten, type Type, wrap } from '../typesetting';
+import { fitsIn, shorten, type Typography, wrap } from '../typesetting';
 import { buttonHeight } from './layout';
 import { flow, type Note } from './notes';
 import type { PlacedStage, StageLayout } from './plan';
-import { isHighlighted } from './subjects';
+import { captionHighlights } from './subjects';
 
 /** In em. */
 const BUTTONS = { gap: 0.4, narrowGap: 0.2, verb: 5, more: 2.75, narrowMore: 1.72 };
@@ -34,7 +34,7 @@ export function commandButtons(
   controls: readonly Control[],
   node: string,
   area: Rect,
-  type: Type,
+  type: Typography,
   mayWrap = true,
 ): Shape[] {
   const labels = stageLabels(words);
@@ -69,7 +69,7 @@ export function selectableBroker(frame: Frame, { id }: BrokerView, label: string
 }
 
 /** Opens the broker's menu. */
-export function othersButton(words: Words, { id, node }: BrokerView, rect: Rect, { small }: Type): Shape {
+export function othersButton(words: Words, { id, node }: BrokerView, rect: Rect, { small }: Typography): Shape {
   const title = stageLabels(words).others({ node });
   return button('others', rect, '…', small, {
     attributes: { 'aria-label': title, title, 'aria-haspopup': 'dialog' },
@@ -135,7 +135,12 @@ export function brokerHeader(
   const buttonArea = { ...buttonsAt, width: buttonsWidth, height: buttonHeight(em) };
   const hasActs = frame.moves === undefined || movesNaming(frame.moves, broker.node).length > 0;
   const buttons = hasButtons && hasActs ? brokerButtons(words, broker, buttonArea, layout) : [];
-  const children = [...(isHighlighted(frame, broker.node) ? [glow(name.rect, 4)] : []), name, ...shapes, ...buttons];
+  const children = [
+    ...(captionHighlights(frame, broker.node) ? [glow(name.rect, 4)] : []),
+    name,
+    ...shapes,
+    ...buttons,
+  ];
   const attributes = { role: 'rowheader', 'aria-selected': name.attributes?.['data-selected'] && 'true' };
   const shape: Shape = { part: 'broker', rect: { ...row, width: headerWidth }, children, attributes };
   return { shape, name, omitted };

@@ -193,10 +193,10 @@ function withMembers(card: CardWithRect, { frame: { words } }: StagePlan, layout
 }
 
 /** Adds a note to a card for each message that its process has sent, such as "→ broker 1: registered". */
-function withSpeech(card: Card, speechOf: PlacedStage['speechOf']): Card {
+function withSpeech(card: Card, messageNotesOf: PlacedStage['messageNotesOf']): Card {
   if (card.members === undefined)
-    return { ...card, notes: [...card.notes, ...card.nodes.flatMap((node) => speechOf(node))] };
-  const members = card.members.map((member) => ({ ...member, read: [...member.read, ...speechOf(member.node)] }));
+    return { ...card, notes: [...card.notes, ...card.nodes.flatMap((node) => messageNotesOf(node))] };
+  const members = card.members.map((member) => ({ ...member, read: [...member.read, ...messageNotesOf(member.node)] }));
   return { ...card, members };
 }
 
@@ -214,17 +214,18 @@ function withTitleThatFits(card: Card, { width }: Rect, layout: StageLayout): Ca
 
 /** If there is no margin for a consumer's arrow, and the caption is about it, a note names the broker it reads. */
 function withSource(card: Card, { frame }: StagePlan, { body, columns }: StageLayout): Card {
-  const { kind, isLit, broker, notes } = card;
-  if (kind !== 'consumer' || !isLit || typeof broker !== 'number' || body.x > 0 || columns.length < 2) return card;
+  const { kind, isHighlighted, broker, notes } = card;
+  if (kind !== 'consumer' || !isHighlighted || typeof broker !== 'number' || body.x > 0 || columns.length < 2)
+    return card;
   const text = stageLabels(frame.words).readsFrom({ broker });
   if (notes.some(({ wordings }) => wordings.includes(text))) return card;
   return { ...card, notes: [{ wordings: [text], look: 'strong', priority: PRIORITY.important }, ...notes] };
 }
 
-export function placeCards(plan: StagePlan, layout: StageLayout, speechOf: PlacedStage['speechOf']) {
+export function placeCards(plan: StagePlan, layout: StageLayout, messageNotesOf: PlacedStage['messageNotesOf']) {
   const areas = layout.cardAreas.map(({ cards, rect }) => {
     const speaking = cards.map((card) =>
-      withTitleThatFits(withSpeech(withSource(card, plan, layout), speechOf), rect, layout),
+      withTitleThatFits(withSpeech(withSource(card, plan, layout), messageNotesOf), rect, layout),
     );
     const { placed, omitted } =
       layout.format === 'wide'

@@ -152,7 +152,7 @@ function cardShape(card: PlacedCard, { frame }: StagePlan, stageLayout: StageLay
   const { area, buttons } = content;
   const notesEnd = area.y + content.height;
 
-  const usualLook = card.isLit ? 'litCard' : 'card';
+  const usualLook = card.isHighlighted ? 'litCard' : 'card';
   const children: Shape[] = [
     { part: 'card', rect, look: card.isDown ? 'downCard' : usualLook, corners: 'card' },
     ...content.shapes,

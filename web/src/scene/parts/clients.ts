@@ -17,7 +17,7 @@ import { type Note, notesOf, PRIORITY, whyNote } from './notes';
 import type { Card, StagePartition } from './plan';
 import { inBoardOrder, offersSteadySending, sendPartition, sendsByKey, userPartitions } from './selection';
 import { withStressedResult } from './stress';
-import { isAnyCaptionAbout, isCaptionAbout, isHighlighted, isLayerDrawn, showsRisk } from './subjects';
+import { captionHighlights, isAnyCaptionAbout, isCaptionAbout, isLayerDrawn, showsRisk } from './subjects';
 import { otherCountNotes } from './tally';
 
 const isTroubled = ({ result: { look = 'quiet' } }: ListedRecord) => look !== 'quiet';
@@ -126,7 +126,7 @@ function destination(frame: Frame, node: string, partitions: readonly PartitionV
 const MANY_PRODUCERS = 8;
 
 export const isBriefProducer = (frame: Frame, node: string): boolean =>
-  frame.board.producers.length > MANY_PRODUCERS && !isHighlighted(frame, node);
+  frame.board.producers.length > MANY_PRODUCERS && !captionHighlights(frame, node);
 
 function producerCard(frame: Frame, { node, state }: ProducerView, partitions: readonly PartitionView[]): Card {
   const isBrief = isBriefProducer(frame, node);
@@ -362,8 +362,8 @@ export function clientCards(frame: Frame, columns: readonly StagePartition[], ha
     const isClient = kind === 'producer' || kind === 'consumer';
     const isSubject =
       isClient && isCaptionAbout(frame, kind) && cards.filter((other) => other.kind === kind).length === 1;
-    const isLit = isSubject || nodes.some((node) => isHighlighted(frame, node));
-    const notes = isLit ? withStressedResult(frame, card.notes) : card.notes;
-    return { ...card, notes, isLit: isLit && !frame.isFreePlay };
+    const isHighlighted = isSubject || nodes.some((node) => captionHighlights(frame, node));
+    const notes = isHighlighted ? withStressedResult(frame, card.notes) : card.notes;
+    return { ...card, notes, isHighlighted: isHighlighted && !frame.isFreePlay };
   });
 }

@@ -8,7 +8,7 @@ import type { Frame } from '../frame';
 import { bottom, inflate, type Rect } from '../geometry';
 import { IMPORTANCE, importanceOfPartition, mostImportant } from '../importance';
 import type { Shape } from '../shape';
-import { fitsIn, shorten, type Type } from '../typesetting';
+import { fitsIn, shorten, type Typography } from '../typesetting';
 import { describedBroker, shownNotes } from './described';
 import { interactive } from './gauges';
 import { fillShapes, flow, moreNote, type Note, PRIORITY } from './notes';
@@ -24,7 +24,8 @@ export const isOnDisk = ({ storage }: ReplicaView, { path }: DiskNotes): boolean
   path === null || path === (storage?.failedDir ?? storage?.dir);
 
 /** The part of a disk's box that its label and its replicas may fill. */
-export const insideDisk = (rect: Rect, { em }: Type): Rect => inflate(rect, -BOX.padding * em, -BOX.paddingY * em);
+export const insideDisk = (rect: Rect, { em }: Typography): Rect =>
+  inflate(rect, -BOX.padding * em, -BOX.paddingY * em);
 
 /** The box with its label, which `notes` follow within `textBox`. */
 export function diskShape(
@@ -34,7 +35,7 @@ export function diskShape(
   rect: Rect,
   textBox: Rect,
   notes: Note[],
-  type: Type,
+  type: Typography,
 ): Shape {
   const { path, fill, hasFailed } = disk;
   const fits = fitsIn(textBox.width - 1, type, true);

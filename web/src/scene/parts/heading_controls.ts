@@ -8,7 +8,7 @@ import type { Frame } from '../frame';
 import { type Rect, right } from '../geometry';
 import { profileOf } from '../profile';
 import { button, chip, glow, MIN_TARGET, type Shape } from '../shape';
-import { fitsIn, shorten, type Type, wrap } from '../typesetting';
+import { fitsIn, shorten, type Typography, wrap } from '../typesetting';
 import { describedPartition, shownNotes, worded } from './described';
 import { growthActions, growthButtons } from './growth';
 import { HEADING_LINE } from './layout';
@@ -31,7 +31,7 @@ export function isrShape(
   partition: PartitionView,
   line: Rect,
   frame: Frame,
-  type: Type,
+  type: Typography,
   titles: readonly string[] = stageLabels(frame.words).inSync,
   isr = describedPartition(frame, partition.name)?.isr,
 ): Shape {

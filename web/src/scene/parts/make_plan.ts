@@ -24,12 +24,12 @@ export function shorterPlans(frame: Frame, whole: StagePlan): StagePlan[] {
 }
 
 /** A card is as important as the most important of its processes. That with the send button is always kept. */
-function importanceOfCard(frame: Frame, { kind, nodes, notes, members = [], isLit, sendsTo }: Card): number {
+function importanceOfCard(frame: Frame, { kind, nodes, notes, members = [], isHighlighted, sendsTo }: Card): number {
   const hasError = notes.some(({ isError }) => isError);
   return Math.max(
     sendsTo === undefined ? IMPORTANCE.rest : IMPORTANCE.picked,
     // The metrics are those that a caption names.
-    isLit || kind === 'metrics' ? IMPORTANCE.named : IMPORTANCE.rest,
+    isHighlighted || kind === 'metrics' ? IMPORTANCE.named : IMPORTANCE.rest,
     ...nodes.map((node) => importanceOfProcess(frame, node, hasError)),
     ...members.map(({ importance }) => importance),
   );

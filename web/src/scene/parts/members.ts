@@ -92,10 +92,10 @@ export function withoutMembers(words: Words, { members, buttons: _, ...card }: C
 }
 
 export function memberShape(words: Words, member: PlacedMember, layout: StageLayout): Shape {
-  const { node, rect, notes, read, isLit, isUnwell } = member;
+  const { node, rect, notes, read, isHighlighted, isUnwell } = member;
   const inner = inflate(rect, -PADDING.x * layout.em, -PADDING.y * layout.em);
   const { shapes } = flow([...notes, ...read], inner, layout, { ...FLOW, countsIn: words });
-  const usualLook = isLit ? 'litCard' : 'card';
+  const usualLook = isHighlighted ? 'litCard' : 'card';
   const card: Shape = { part: 'card', rect, look: isUnwell ? 'downCard' : usualLook, corners: 'chip' };
   const attributes = { 'data-kind': 'consumer', 'data-client': node };
   return { part: 'member-card', key: node, rect, children: [card, ...shapes], attributes };

@@ -12,7 +12,7 @@ import { type BoxLook, boxLooks, LINE_HEIGHT, type Look } from '../../tokens/loo
 import { bottom, inflate, type Rect, right, sum } from '../geometry';
 import { IMPORTANCE } from '../importance';
 import { chip, FOCUSABLE, type Shape } from '../shape';
-import { fitsIn, printable, shorten, type Type, wrap } from '../typesetting';
+import { fitsIn, printable, shorten, type Typography, wrap } from '../typesetting';
 
 export interface Chip {
   name: string;
@@ -228,7 +228,7 @@ const lossOf = ({ omitted }: Flow) =>
  *
  * The first note is returned in `omitted`.
  */
-export function flow(notes: readonly Note[], box: Rect, type: Type, options: FlowOptions = {}): Flow {
+export function flow(notes: readonly Note[], box: Rect, type: Typography, options: FlowOptions = {}): Flow {
   const { countsIn } = options;
   const setterWith = (change: (note: Note) => Note) => (some: readonly Note[]) =>
     fitNotes(some, some.map(change).map(variantsOf), box, type, options);
@@ -246,7 +246,13 @@ export function flow(notes: readonly Note[], box: Rect, type: Type, options: Flo
 }
 
 /** Chooses a variant of each note, or none, so that together they fit the box. */
-function fitNotes(notes: readonly Note[], variants: Variant[][], box: Rect, type: Type, options: FlowOptions): Flow {
+function fitNotes(
+  notes: readonly Note[],
+  variants: Variant[][],
+  box: Rect,
+  type: Typography,
+  options: FlowOptions,
+): Flow {
   const set = (chosen: readonly (Variant | undefined)[]) => typeset(chosen, box, type, options);
   let chosen = variants.map((list): Variant | undefined => list[0]);
   let result = set(chosen);
@@ -309,7 +315,7 @@ const hasChips = ({ chips = [] }: Note) => chips.length > 0;
 const isSimple = ({ note, isLarge }: Variant) => !isLarge && note.bar === undefined;
 
 /** Null if a word is wider than the box. */
-function blockOf(variant: Variant, box: Rect, chipSize: number, type: Type): Block | null {
+function blockOf(variant: Variant, box: Rect, chipSize: number, type: Typography): Block | null {
   const shapes = (isGauge(variant.note) ? setGauge : setNote)(variant, { ...box, y: 0 }, chipSize, type);
   if (shapes === null) return null;
   const last = shapes.at(-1);
@@ -321,13 +327,20 @@ function blockOf(variant: Variant, box: Rect, chipSize: number, type: Type): Blo
   };
 }
 
-function blockOnNewLine(variant: Variant, box: Rect, chipSize: number, type: Type): Block | null {
+function blockOnNewLine(variant: Variant, box: Rect, chipSize: number, type: Typography): Block | null {
   if (!variant.blocks.has(null)) variant.blocks.set(null, blockOf(variant, box, chipSize, type));
   return variant.blocks.get(null) ?? null;
 }
 
 /** A note may follow another on its line only if nothing of it has to be shortened or left out for that. */
-function blockAfter(before: Note, end: Rect, variant: Variant, box: Rect, chipSize: number, type: Type): Block | null {
+function blockAfter(
+  before: Note,
+  end: Rect,
+  variant: Variant,
+  box: Rect,
+  chipSize: number,
+  type: Typography,
+): Block | null {
   const { note, text, blocks } = variant;
   const separator = hasChips(note) || isBadge(before) || isBadge(note) || note.part === 'why' ? '' : '· ';
   const x = right(end) + (separator === '' ? GAP.note : GAP.dot) * type.small;
@@ -342,7 +355,7 @@ function blockAfter(before: Note, end: Rect, variant: Variant, box: Rect, chipSi
 }
 
 /** The blocks with their tops. Null if they do not fit into the box. */
-function typeset(variants: readonly (Variant | undefined)[], box: Rect, type: Type, options: FlowOptions) {
+function typeset(variants: readonly (Variant | undefined)[], box: Rect, type: Typography, options: FlowOptions) {
   const { chipSize = CHIP.size, isDense } = options;
   const { small } = type;
   const placed: { block: Pick<Block, 'shapes'>; y: number }[] = [];
@@ -381,7 +394,12 @@ function typeset(variants: readonly (Variant | undefined)[], box: Rect, type: Ty
 }
 
 /** One note's chips and text, from the top left corner of `box`. Null if a word is wider than that. */
-function setNote({ note, text, isLarge, chipLines }: Variant, box: Rect, chipSize: number, type: Type): Shape[] | null {
+function setNote(
+  { note, text, isLarge, chipLines }: Variant,
+  box: Rect,
+  chipSize: number,
+  type: Typography,
+): Shape[] | null {
   const { small, measure } = type;
   const { look = 'quiet', part = 'note', attributes = {}, interaction } = note;
   const { bold: isBold } = boxLooks[look] as Look;
@@ -417,7 +435,7 @@ function setNote({ note, text, isLarge, chipLines }: Variant, box: Rect, chipSiz
 }
 
 /** The text inside its bar. All gauges of a box are equally wide, so that two can share a scale. */
-function setGauge(variant: Variant, box: Rect, chipSize: number, type: Type): Shape[] | null {
+function setGauge(variant: Variant, box: Rect, chipSize: number, type: Typography): Shape[] | null {
   const margin = GAUGE.margin * type.small;
   const outer = { ...box, y: box.y + margin, width: Math.min(box.width, GAUGE.maxWidth * type.small) };
   const texts = setNote(variant, inflate(outer, -GAUGE.padding * type.small, -margin), chipSize, type);
@@ -452,7 +470,7 @@ function barShapes(parts: NonNullable<Note['bar']>, track: Rect): Shape[] {
 }
 
 /** The chips that fit into so many lines, of which `line` is the first. A number stands for the others. */
-function setChips({ chips = [], earlier = 0 }: Note, line: Rect, maxLines: number, type: Type): Shape[] {
+function setChips({ chips = [], earlier = 0 }: Note, line: Rect, maxLines: number, type: Typography): Shape[] {
   if (chips.length === 0) return [];
   const { small, measure } = type;
   const fontSize = Math.max(small, CHIP_FONT_SHARE * line.height);

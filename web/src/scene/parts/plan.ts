@@ -15,7 +15,7 @@ import type { Frame } from '../frame';
 import type { Rect } from '../geometry';
 import type { Route } from '../route';
 import type { Popover, Shape } from '../shape';
-import type { Type } from '../typesetting';
+import type { Typography } from '../typesetting';
 import type { Note } from './notes';
 import type { Tally } from './tally';
 
@@ -34,7 +34,7 @@ export interface Card {
   /** The broker at the other end of the card's arrow. */
   broker?: number | null;
   /** Whether the caption mentions the card. */
-  isLit?: boolean;
+  isHighlighted?: boolean;
   isDown?: boolean;
   /** See importance.ts. The plan sets it once all cards are there. */
   importance?: number;
@@ -69,7 +69,7 @@ export interface Member {
   read: Note[];
   /** The brokers from which it fetches the partitions on the stage. */
   sources: number[];
-  isLit: boolean;
+  isHighlighted: boolean;
   isUnwell: boolean;
 }
 
@@ -80,7 +80,7 @@ export interface Mark {
   /** A bar runs from `offset` to here, such as over the offsets of a lag. */
   end?: number;
   /** Whether the caption mentions this mark. */
-  isLit?: boolean;
+  isHighlighted?: boolean;
   /** The importance of the consumer that this mark belongs to. */
   importance?: number;
   wordings: readonly string[];
@@ -137,7 +137,7 @@ export type Format = 'wide' | 'medium' | 'narrow';
  * +--------------+   foot                                      +--------------+
  * ```
  */
-export interface StageLayout extends Type {
+export interface StageLayout extends Typography {
   format: Format;
   width: number;
   height: number;
@@ -237,7 +237,7 @@ export interface PlacedStage {
   /** The stretches of the rows' width that no arrow or message crosses. */
   freeStretches: readonly Pick<Rect, 'x' | 'width'>[];
   /** A note for each message that a process has sent. A broker has each note in the panel of its partition. */
-  speechOf(node: string, partition?: string, isMain?: boolean): Note[];
+  messageNotesOf(node: string, partition?: string, isMain?: boolean): Note[];
 }
 
 export interface Extension {

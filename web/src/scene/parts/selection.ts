@@ -9,7 +9,7 @@ import { clamp } from '../geometry';
 import { byImportance, IMPORTANCE, importanceOfPartition, importanceOfProcess, mostImportant } from '../importance';
 import { stageOf } from './described';
 import type { StagePartition } from './plan';
-import { isHighlighted, isLayerDrawn } from './subjects';
+import { captionHighlights, isLayerDrawn } from './subjects';
 
 /** The brokers, sorted by rack and id. Brokers without a rack come last. */
 export const brokersInOrder = ({ brokers }: Board): BrokerView[] => brokers.toSorted(byRack);
@@ -136,7 +136,7 @@ export function brokersOnStage(frame: Frame, partitions: readonly PartitionView[
     return mostImportant(all, MAX_STAGE_BROKERS, ({ node }) => importanceOfProcess(frame, node));
   const ids = partitions[0].assigned;
   const isPicked = frame.picture !== undefined && frame.openPartition !== null;
-  return all.filter(({ id, node }) => ids.includes(id) || (!isPicked && isHighlighted(frame, node)));
+  return all.filter(({ id, node }) => ids.includes(id) || (!isPicked && captionHighlights(frame, node)));
 }
 
 /** Those that hold one of the partitions, or that have at least this importance. Without a replica to show, all. */

@@ -35,7 +35,7 @@ export function isRoutine(message: MessageView, { frame }: StagePlan): boolean {
   return idle || isMetadata || isChatter;
 }
 
-export function speechOf(plan: StagePlan): PlacedStage['speechOf'] {
+export function messageNotesOf(plan: StagePlan): PlacedStage['messageNotesOf'] {
   const { frame } = plan;
   const { words } = frame;
   const labels = stageLabels(words);

@@ -7,7 +7,7 @@ import { profileOf } from '../profile';
 import { badgeLookOf, isBadge, type Note, PRIORITY } from './notes';
 import type { Panel } from './plan';
 import { isWanted } from './selection';
-import { isHighlighted } from './subjects';
+import { captionHighlights } from './subjects';
 
 /** The index of the caption for which playback has stopped, or -1. */
 export const stopIndex = ({ timeline, caption, board }: Frame): number =>
@@ -22,7 +22,7 @@ const withStressOn = (chosen: Note | undefined) => (note: Note) =>
 
 /** Those of the brokers that the caption names, or of all if it names none. */
 function isSubject({ plan: { frame, brokers }, broker, partition, grid }: Panel): boolean {
-  const isNamed = isHighlighted(frame, broker.node) || !brokers.some(({ node }) => isHighlighted(frame, node));
+  const isNamed = captionHighlights(frame, broker.node) || !brokers.some(({ node }) => captionHighlights(frame, node));
   return isNamed && (grid.isMain || isWanted(frame, partition.name));
 }
 

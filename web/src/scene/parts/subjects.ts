@@ -39,7 +39,7 @@ export const isLayerRequested = (frame: Frame, layer: LayerName & SignName): boo
   frame.board.layers?.includes(layer) || (isCaptionAbout(frame, layer) && isLayerDrawn(frame, 'all'));
 
 /** Whether the caption mentions a process, given by its node name such as `b1`. */
-export const isHighlighted = ({ caption, focus }: Frame, node: string): boolean =>
+export const captionHighlights = ({ caption, focus }: Frame, node: string): boolean =>
   focus.includes(node) || (caption?.subjects.processes.includes(node) ?? false);
 
 const DETAILS: Record<Detail, (frame: Frame) => boolean> = {

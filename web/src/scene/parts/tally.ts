@@ -8,7 +8,7 @@ import { LINE_HEIGHT } from '../../tokens/looks';
 import { bottom, clamp, middle, type Rect, sum } from '../geometry';
 import { markPath } from '../marks';
 import type { Shape } from '../shape';
-import { fitsIn, numerals, shorten, type Type } from '../typesetting';
+import { fitsIn, numerals, shorten, type Typography } from '../typesetting';
 import { flow, type Note, notesOf, PRIORITY } from './notes';
 
 export interface Tally extends RunTally {
@@ -80,14 +80,14 @@ export function outcomeNotes(words: Words, tally: Tally): Note[] {
 export const tallyHeight = ({ isShared }: Tally, lines = 1): number =>
   lines * SIZE.height + Number(isShared) * LINE_HEIGHT;
 
-const swatchRoom = ({ em }: Type) => (SWATCH.width + SWATCH.gap) * em;
+const swatchRoom = ({ em }: Typography) => (SWATCH.width + SWATCH.gap) * em;
 
 /**
  * The widths of the entries, which don't depend on the numbers, so that nothing moves. Spare width goes to those with
  * short names. A card that is too narrow for the marks has only the numbers and the names. On two lines, each entry has
  * half of the width.
  */
-function divideTally(words: Words, width: number, lines: number, type: Type) {
+function divideTally(words: Words, width: number, lines: number, type: Typography) {
   const names = STATES.map((name) => type.measure(stageLabels(words).tally[name], type.small) + ENTRY_GAP_PX);
   const needs = lines === 1 ? names : names.map(() => Math.max(...names));
   const total = lines * width;
@@ -102,7 +102,7 @@ function divideTally(words: Words, width: number, lines: number, type: Type) {
 }
 
 /** Whether `tallyShape` can write every name and number in full. */
-export function fitsTally(words: Words, { states }: Tally, width: number, lines: number, type: Type): boolean {
+export function fitsTally(words: Words, { states }: Tally, width: number, lines: number, type: Typography): boolean {
   const { indent, spare, widths } = divideTally(words, width, lines, type);
   return (
     spare >= 0 &&
@@ -117,7 +117,7 @@ function entryShape(
   count: number,
   rect: Rect,
   indent: number,
-  type: Type,
+  type: Typography,
 ): Shape {
   const { em, small, measure } = type;
   const line = LINE_HEIGHT * small;
@@ -142,7 +142,13 @@ function entryShape(
 }
 
 /** The four states side by side, on one line or two, from the top of `area`. */
-export function tallyShape(words: Words, tally: Tally, area: Omit<Rect, 'height'>, lines: number, type: Type): Shape {
+export function tallyShape(
+  words: Words,
+  tally: Tally,
+  area: Omit<Rect, 'height'>,
+  lines: number,
+  type: Typography,
+): Shape {
   const width = Math.min(area.width, SIZE.maxWidth * type.em);
   const rect = { ...area, width, height: tallyHeight(tally, lines) * type.em };
   const height = SIZE.height * type.em;

@@ -5,7 +5,7 @@ import type { CompactionView } from '../../engine/view';
 import { type Rect, sum } from '../geometry';
 import type { Span } from '../parts/plan';
 import { chip, type Shape } from '../shape';
-import type { Type } from '../typesetting';
+import type { Typography } from '../typesetting';
 
 export interface LogToFold {
   start: number;
@@ -34,7 +34,7 @@ const TAIL_SHARE = 0.4;
 /** A bare number would read as an offset. Cards count their earlier records in the same way. */
 export const foldLabel = (count: number): string => `+${count}`;
 
-export function foldShape(count: number, rect: Rect, { small }: Type, title?: string): Shape {
+export function foldShape(count: number, rect: Rect, { small }: Typography, title?: string): Shape {
   return { ...chip('fold', rect, 'fold', foldLabel(count), small), attributes: { title, 'data-omitted': count } };
 }
 

@@ -12,7 +12,7 @@ import { IMPORTANCE, importanceOfProcess, isInTrouble, mostImportant } from '../
 import { describedPartition, shownNotes, worded } from '../parts/described';
 import { waterLineCount } from '../parts/layout';
 import type { Grid, Mark, StageLayout, StagePlan } from '../parts/plan';
-import { drawsLags, isCaptionAbout, isHighlighted, isLayerDrawn, markedConsumers } from '../parts/subjects';
+import { captionHighlights, drawsLags, isCaptionAbout, isLayerDrawn, markedConsumers } from '../parts/subjects';
 import { profileOf } from '../profile';
 import { brokerStateLabel, consumerPositionsOn } from '../replica';
 import { button, FOCUSABLE, glow, type Shape } from '../shape';
@@ -60,10 +60,10 @@ function positionMarks({ frame }: StagePlan, partition: PartitionView): Mark[] {
     .filter(({ node }) => marked.includes(node))
     .map(({ node, position: offset }): Mark => {
       const wordings = stageLabels(words).position({ node: processName(words, node), offset });
-      const isLit = isHighlighted(frame, node);
+      const isHighlighted = captionHighlights(frame, node);
       const importance = importanceOfProcess(frame, node);
       const question = { kind: 'consumer', node } as const;
-      const mark: Mark = { kind: 'position', offset, wordings, isLit, importance, question };
+      const mark: Mark = { kind: 'position', offset, wordings, isHighlighted, importance, question };
       if (withLags === undefined) return withLagIfSubject(frame, partition.name, node, mark);
       return withConsumerLag(frame, withLags, node, mark);
     });
@@ -140,12 +140,12 @@ function firstThatFits(places: readonly Place[], { rect }: FootLine, widthOf: Wi
 /** All partitions have the same wording: the longest that fits every column. */
 function waterLabelShapes(frame: Frame, lines: readonly FootLine[]): Shape[] {
   if (!isLayerDrawn(frame, 'high-watermark')) return [];
-  const isLit = isCaptionAbout(frame, 'high-watermark');
+  const isHighlighted = isCaptionAbout(frame, 'high-watermark');
   const placesByWording = lines.flatMap((line) => {
     const { grid, layout } = line;
     const water = describedPartition(frame, grid.partition.name)?.water;
     if (!water) return [];
-    const widthOf = (text: string) => layout.measure(text, layout.small, isLit) + 1;
+    const widthOf = (text: string) => layout.measure(text, layout.small, isHighlighted) + 1;
     const x = grid.xOf(water.offset);
     const onTheLeft = (text: string) => ({ text, x: x - GAP.water * layout.em - widthOf(text) });
     const onTheRight = (text: string) => ({ text, x: x + GAP.water * layout.em });
@@ -168,9 +168,9 @@ function waterLabelShapes(frame: Frame, lines: readonly FootLine[]): Shape[] {
     const place = places.at(common);
     if (place === undefined) return [];
     const { text, rect, layout } = place;
-    const look = isLit ? 'strongAccent' : 'accent';
+    const look = isHighlighted ? 'strongAccent' : 'accent';
     const label: Shape = { part: 'water-label', text, rect, look, fontSize: layout.small };
-    return isLit ? [glow(rect, 4), label] : [label];
+    return isHighlighted ? [glow(rect, 4), label] : [label];
   });
 }
 
@@ -178,7 +178,7 @@ function waterLabelShapes(frame: Frame, lines: readonly FootLine[]): Shape[] {
 function markShapes(words: Words, mark: Mark, line: FootLine): Shape[] {
   const { grid, layout } = line;
   const { y, height } = line.rect;
-  const look = mark.isLit ? 'strong' : MARK_LOOKS[mark.kind];
+  const look = mark.isHighlighted ? 'strong' : MARK_LOOKS[mark.kind];
   const isBold = look === 'fault' || look === 'strong';
   const widthOf = (text: string) => layout.measure(text, layout.small, isBold) + 1;
   const x = grid.xOf(mark.offset);

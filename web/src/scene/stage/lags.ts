@@ -14,13 +14,14 @@ export function withConsumerLag({ words }: Frame, { lags }: PartitionNotes, node
   const found = lags?.find(({ consumer }) => consumer === node);
   if (found === undefined) return mark;
   const wordings = stageLabels(words).consumerLag({ lag: found.records });
-  return { ...mark, end: found.from + found.records, isLit: false, wordings };
+  return { ...mark, end: found.from + found.records, isHighlighted: false, wordings };
 }
 
 /** The page adds the lag to the mark of a consumer that the caption is about. A group has a mark for its own. */
 export function withLagIfSubject(frame: Frame, partition: string, node: string, mark: Mark): Mark {
   const { words, board, isFreePlay } = frame;
-  const isSubject = !isFreePlay && (mark.isLit || isCaptionAbout(frame, 'consumer')) && board.groups === undefined;
+  const isSubject =
+    !isFreePlay && (mark.isHighlighted || isCaptionAbout(frame, 'consumer')) && board.groups === undefined;
   const readsAll = board.consumers.some((it) => it.node === node && it.isolation !== 'read_committed');
   const lag = describedPartition(frame, partition)?.lags?.find(({ consumer }) => consumer === node);
   if (!profileOf(frame).hasDetail || !isSubject || !readsAll || !lag?.records) return mark;

@@ -11,7 +11,7 @@ import { isNoteShown } from '../parts/described';
 import type { Panel } from '../parts/plan';
 import { isLayerDrawn } from '../parts/subjects';
 import { chip, FOCUSABLE, type Shape } from '../shape';
-import { type Fits, fitsIn, printable, shorten, type Type } from '../typesetting';
+import { type Fits, fitsIn, printable, shorten, type Typography } from '../typesetting';
 import { CELL_PADDING_PX, halvesOf, recordLabel, recordLook } from './cell';
 import { foldShape, isRemoved } from './folds';
 import { cellRect, isInSight, truncatedRecords } from './grid';
@@ -38,7 +38,7 @@ function endsOf([first = '', second = '']: readonly string[], fits: Fits): strin
 }
 
 /** A record's name in the largest type that fits its cell, above its label if it has one. */
-function cellText(name: string, labels: readonly string[], cell: Rect, type: Type) {
+function cellText(name: string, labels: readonly string[], cell: Rect, type: Typography) {
   const { small, measure } = type;
   const width = cell.width - CELL_PADDING_PX;
   const fits = fitsIn(width, type, true);
@@ -82,7 +82,7 @@ export function recordShapes(panel: Panel): Shape[] {
   });
 }
 
-export const cornersOf = ({ width }: Rect, { em }: Type): 'chip' | 'cell' =>
+export const cornersOf = ({ width }: Rect, { em }: Typography): 'chip' | 'cell' =>
   width < MIN_WIDTH_FOR_ROUND_CORNERS * em ? 'chip' : 'cell';
 
 /** The worst first. None is bold, because a fold's width is that of its count in regular type. */

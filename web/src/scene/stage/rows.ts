@@ -106,7 +106,7 @@ function emptyCell(
 }
 
 export function rowShapes(stage: StageWithArrows): Shape[] {
-  const { plan, layout, grids, panels, arrows, speechOf } = stage;
+  const { plan, layout, grids, panels, arrows, messageNotesOf } = stage;
   const { frame, extensions } = plan;
   return plan.brokers.map((broker, index): Shape => {
     const row = layout.rows[index] as Rect;
@@ -121,7 +121,7 @@ export function rowShapes(stage: StageWithArrows): Shape[] {
       const ofBroker = [
         ...(isMain ? shownNotes(frame, described?.status) : []),
         ...extensions.flatMap((extension) => extension.notes?.(subject, plan) ?? []),
-        ...speechOf(broker.node, grid?.partition.name, isMain),
+        ...messageNotesOf(broker.node, grid?.partition.name, isMain),
       ];
       if (panel === undefined) return { grid, panel, role: [], notes: ofBroker };
       const arrow = arrows.find(({ follower }) => follower === panel);

@@ -12,7 +12,7 @@ import { heightsFor, stageLayout } from '../parts/layout';
 import { shorterPlans, stagePlan } from '../parts/make_plan';
 import { memberPaths } from '../parts/members';
 import type { Grid, Panel, StageLayout, StagePlan } from '../parts/plan';
-import { speechOf } from '../parts/speech';
+import { messageNotesOf } from '../parts/speech';
 import { layer, lineLayer } from '../shape';
 import { arrowsOf, fetchPaths, slotShapes } from './arrows';
 import { footShapes } from './foot';
@@ -46,10 +46,19 @@ export function stageScene(plan: StagePlan, layout: StageLayout): StageScene {
       return [{ plan, layout, broker, partition, replica, described, grid, row: layout.rows[index] as Rect }];
     }),
   );
-  const speech = speechOf(plan);
+  const speech = messageNotesOf(plan);
   const cards = placeCards(plan, layout, speech);
   const freeStretches = freeStretchesOf(grids, layout);
-  const stage = { plan, layout, ...cards, grids, panels, arrows: arrowsOf(panels), freeStretches, speechOf: speech };
+  const stage = {
+    plan,
+    layout,
+    ...cards,
+    grids,
+    panels,
+    arrows: arrowsOf(panels),
+    freeStretches,
+    messageNotesOf: speech,
+  };
   const sprites = spritesOf(stage);
   const added = plan.extensions.flatMap((extension) => extension.draw?.(stage) ?? []);
   const hasIsrOnCard = layout.format === 'wide' && stage.cards.some(({ isrOf }) => isrOf);

@@ -5,7 +5,7 @@ import { LINE_HEIGHT } from '../../tokens/looks';
 import { byImportance } from '../importance';
 import { describedReplica } from '../parts/described';
 import type { StagePlan } from '../parts/plan';
-import { printable, type Type } from '../typesetting';
+import { printable, type Typography } from '../typesetting';
 import { CELL, CELL_GAP, CELL_PADDING_PX, halvesOf, recordLabel } from './cell';
 import type { foldedSpans, LogToFold } from './folds';
 
@@ -41,7 +41,13 @@ const ENDING = /\d{1,4}$|\d\D{1,4}$|.{1,3}$/u;
  * The least steps for a crowded log: with whole names, and with only their ends. A record that is not `needed` may
  * lose its label, and all but the last word or letter of its name.
  */
-function tightSteps(needed: readonly number[], partition: PartitionView, plan: StagePlan, type: Type, side: number) {
+function tightSteps(
+  needed: readonly number[],
+  partition: PartitionView,
+  plan: StagePlan,
+  type: Typography,
+  side: number,
+) {
   const { em, small, measure } = type;
   const widthOf = (text = '') => measure(text, small, true);
   const widths = { whole: 0, ends: 0 };
@@ -66,7 +72,7 @@ function tightSteps(needed: readonly number[], partition: PartitionView, plan: S
 }
 
 /** The columns that show the most of the log: `roomy`, or narrower ones. */
-export function tightColumns(roomy: Columns, crowded: CrowdedLog, plan: StagePlan, type: Type): Columns {
+export function tightColumns(roomy: Columns, crowded: CrowdedLog, plan: StagePlan, type: Typography): Columns {
   const { partition, log, length, logWidth, foldsWidth, slots, side, columnsAt } = crowded;
   const needed = [...log.wanted, ...(log.compaction?.survivors ?? [])];
   const least = tightSteps(needed, partition, plan, type, side);

@@ -16,7 +16,7 @@ import { buttonHeight } from '../parts/layout';
 import { flow } from '../parts/notes';
 import type { StagePlan } from '../parts/plan';
 import { describeTile, opening, SYMBOLS } from '../parts/replica_summary';
-import { isHighlighted, racksOnStage } from '../parts/subjects';
+import { captionHighlights, racksOnStage } from '../parts/subjects';
 import { FOCUSABLE, glow, MIN_TARGET, type Shape } from '../shape';
 import { fitsIn, shorten } from '../typesetting';
 import { NAME_SIZE, type TapeLayout } from './layout';
@@ -94,9 +94,9 @@ function headerShape(plan: StagePlan, broker: BrokerView, row: Rect, layout: Tap
       : { rect: { x: inner.x, y, width: measure(fullName, fontSize, true) + 1, height: nameHeight }, text: fullName }),
     ...selectableBroker(frame, broker, description, isUnsaid),
   };
-  const isLit = isHighlighted(frame, broker.node) && header !== 'id';
+  const isHighlighted = captionHighlights(frame, broker.node) && header !== 'id';
   const children = [
-    ...(isLit ? [glow(name.rect, 3)] : []),
+    ...(isHighlighted ? [glow(name.rect, 3)] : []),
     name,
     ...shapes,
     ...buttonsOf(plan, broker, buttonArea, layout),

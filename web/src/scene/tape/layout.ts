@@ -26,7 +26,7 @@ import {
 import type { Card, PlacedStage, StageLayout, StagePlan } from '../parts/plan';
 import { racksOnStage } from '../parts/subjects';
 import { profileOf } from '../profile';
-import type { Type } from '../typesetting';
+import type { Typography } from '../typesetting';
 
 /**
  * The places within one partition's column, in px.
@@ -258,7 +258,7 @@ export function tapeHeights({ width, fontSize }: Pick<StageSize, 'width' | 'font
 }
 
 /** The most generous header that fits the rows' height and leaves the columns enough width. */
-function headerOf({ frame, brokers, partitions, hasButtons }: StagePlan, row: Omit<Rect, 'x' | 'y'>, type: Type) {
+function headerOf({ frame, brokers, partitions, hasButtons }: StagePlan, row: Omit<Rect, 'x' | 'y'>, type: Typography) {
   const { em, small, measure } = type;
   const { words } = frame;
   const widest = (texts: readonly string[], size: number) => Math.max(...texts.map((it) => measure(it, size, true)));

@@ -4,7 +4,7 @@ import type { LogEnd, TapeRun } from '../../engine/view';
 import { clamp, middle, type Rect } from '../geometry';
 import { type MarkLook, markPath } from '../marks';
 import type { Path, Shape } from '../shape';
-import { numerals, type Type } from '../typesetting';
+import { numerals, type Typography } from '../typesetting';
 import type { Column } from './layout';
 
 /** A row at one instant. `line` is the offset at the column's line, which is not a whole number while marks glide. */
@@ -75,7 +75,7 @@ export function addMarks(paths: Path[], strip: Strip, fall = 0): void {
 }
 
 /** The box at the end of a row that overflows, and the offset of the first record that it counts. */
-function overflowBox(strip: Strip, { small, measure }: Type) {
+function overflowBox(strip: Strip, { small, measure }: Typography) {
   const { column, line, to, band } = strip;
   const room = column.end - column.line;
   const padding = (column.isNarrow ? BOX.tightPadding : BOX.padding) * small;
@@ -109,7 +109,7 @@ function overflowBox(strip: Strip, { small, measure }: Type) {
 }
 
 /** Adds the row's marks to `paths`. Returns where they end, and with `isCounted` the box for those that don't fit. */
-export function drawStrip(paths: Path[], strip: Strip, isCounted: boolean, type: Type) {
+export function drawStrip(paths: Path[], strip: Strip, isCounted: boolean, type: Typography) {
   const { column, to } = strip;
   const box = isCounted && to > Math.floor(offsetAt(strip, column.end)) ? overflowBox(strip, type) : undefined;
   addMarks(paths, { ...strip, to: box?.first ?? to });

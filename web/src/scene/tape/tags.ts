@@ -5,7 +5,7 @@ import type { Words } from '../../text/words';
 import { type BoxLook, boxLooks, type Look } from '../../tokens/looks';
 import type { Point } from '../geometry';
 import type { Shape } from '../shape';
-import { numerals, type Type } from '../typesetting';
+import { numerals, type Typography } from '../typesetting';
 
 const TAG = { height: 1.35, padding: 0.7, tightPadding: 0.15 };
 
@@ -15,10 +15,10 @@ export const lostWordings = (words: Words, count: number): string[] => [
   '✕',
 ];
 
-export const tagHeight = ({ small }: Type): number => TAG.height * small;
+export const tagHeight = ({ small }: Typography): number => TAG.height * small;
 
 /** The least width of a bold tag. */
-export const tagWidth = (text: string, { small, measure }: Type): number =>
+export const tagWidth = (text: string, { small, measure }: Typography): number =>
   measure(text, small, true) + TAG.tightPadding * small;
 
 /** The first wording that fits `maxWidth`, with its left edge and its middle at `at`. */
@@ -28,7 +28,7 @@ export function tagShape(
   wordings: readonly string[],
   at: Point,
   maxWidth: number,
-  { small, measure }: Type,
+  { small, measure }: Typography,
 ): Shape | undefined {
   const widthOf = (text: string) => measure(text, small, (boxLooks[look] as Look).bold);
   const text = wordings.find((wording) => widthOf(wording) + TAG.tightPadding * small <= maxWidth);

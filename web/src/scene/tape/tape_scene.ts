@@ -69,7 +69,7 @@ function tapeScene(size: StageSize, plan: StagePlan): StageScene {
   const layout = tapeLayout(size, plan);
   const { told, rows, em } = layout;
   const tapes = placeTapes(plan, layout);
-  const stage = { plan, layout, ...placeAllCards(plan, layout), ...NO_LOGS, speechOf: silence };
+  const stage = { plan, layout, ...placeAllCards(plan, layout), ...NO_LOGS, messageNotesOf: silence };
   const corners = layout.format === 'narrow' || (rows[0]?.height ?? 0) < 4 * em ? 'cell' : 'card';
   const rowCards = brokers.map(({ id, state }, index): Shape => {
     return { part: 'card', key: id, rect: rows[index] as Rect, look: state === 'down' ? 'downCard' : 'card', corners };

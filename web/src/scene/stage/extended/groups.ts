@@ -13,7 +13,7 @@ import { readNotes } from '../../parts/clients';
 import { describedClient, describedPartition, shownNotes, stageOf } from '../../parts/described';
 import { type Note, whyNote } from '../../parts/notes';
 import type { Card, Extension, Member, StagePlan } from '../../parts/plan';
-import { isHighlighted, isLayerDrawn } from '../../parts/subjects';
+import { captionHighlights, isLayerDrawn } from '../../parts/subjects';
 import { FOCUSABLE, type Shape } from '../../shape';
 import { isInSight } from '../grid';
 
@@ -24,11 +24,11 @@ const files = { layers: layersLabels };
 
 function memberOf({ frame, partitions }: StagePlan, { node, notes, isUnwell }: MemberNotes): Member {
   const entity = { kind: 'consumer', node } as const;
-  const isLit = isHighlighted(frame, node);
+  const isHighlighted = captionHighlights(frame, node);
   const name: Note = {
     part: 'member',
     wordings: [processName(frame.words, node)],
-    look: isLit ? 'strongAccent' : 'strong',
+    look: isHighlighted ? 'strongAccent' : 'strong',
     priority: MEMBER_PRIORITY,
     attributes: { ...FOCUSABLE, 'data-selected': isSelected(frame, entity) },
     interaction: { entity },
@@ -40,7 +40,7 @@ function memberOf({ frame, partitions }: StagePlan, { node, notes, isUnwell }: M
   const brief = [name, ...state.slice(0, Number(isUnwell))];
   const importance = importanceOfProcess(frame, node, isUnwell);
   const read = readNotes(frame, node, partitions);
-  return { node, importance, brief, notes: [name, ...state], read, sources, isLit, isUnwell };
+  return { node, importance, brief, notes: [name, ...state], read, sources, isHighlighted, isUnwell };
 }
 
 function groupCard(plan: StagePlan, { name, lag, notes, members }: GroupCard): Card {

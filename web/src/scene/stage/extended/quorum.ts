@@ -17,7 +17,7 @@ import { stageOf, worded } from '../../parts/described';
 import { buttonHeight, HEADING_LINE } from '../../parts/layout';
 import { flow, type Note, notesOf, PRIORITY, whyNote } from '../../parts/notes';
 import type { Card, Extension, PlacedStage, StageLayout } from '../../parts/plan';
-import { isAnyCaptionAbout, isHighlighted, isLayerDrawn } from '../../parts/subjects';
+import { captionHighlights, isAnyCaptionAbout, isLayerDrawn } from '../../parts/subjects';
 import { profileOf } from '../../profile';
 import { CORNER_RADIUS, type Route, routeVia } from '../../route';
 import { chip, FOCUSABLE, glow, layer, lineLayer, type Path, type Shape } from '../../shape';
@@ -228,7 +228,7 @@ function voterShape(stage: PlacedStage, { rect: place, nodes, notes: speech }: P
   if (state !== 'down' && (state === 'paused' || described?.roleLook === 'fault'))
     children.push({ part: 'out-of-sync', rect, look: 'outOfSyncTint', corners: 'card' });
   if (isWorking) children.push({ part: 'outline', rect, look: 'leader', corners: 'card' });
-  if (isHighlighted(frame, node)) children.push(glow(nameRect, 3));
+  if (captionHighlights(frame, node)) children.push(glow(nameRect, 3));
   const cells = logShapes(frame, member, log, layout);
   children.push(...texts, { part: 'layer', rect, children: cells, attributes: { 'aria-hidden': 'true' } });
   if (buttonWidth > 0) children.push(...commandButtons(words, controller.controls, node, buttonArea, layout));
