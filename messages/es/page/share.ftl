@@ -86,6 +86,7 @@ otherOrigin = Una página de otro sitio solo puede cargarlos si este servidor lo
     ese permiso.
 # en: 01be5a5e
 onlyLocal = Esta dirección solo funciona en tu equipo. Tus lectores necesitan una de tu sitio, como /highwater/.
+# en: 2ae1124b
 noHost = La dirección no incluye el servidor, así que solo funciona en un sitio que sirva estos archivos. Para una
     wiki externa, escribe la URL completa en la configuración de tu sitio, aquí abajo.
 # en: 8962ff2f
