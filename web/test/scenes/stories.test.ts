@@ -38,6 +38,8 @@ it.each(groups.flatMap(({ stories }) => stories.map(({ name }) => name)))(
       const looks = pictures.filter(({ frame }) => frame.words.code === 'en').map(looksOf);
       for (const [i, picture] of pictures.entries()) {
         const found = [...illegibleParts(picture), ...missingSubjects(picture, subjects), ...misplacedRoom(picture)];
+        if (/\bthe bar\b/i.test(`${text}`) && !JSON.stringify(picture.shapes).includes('"part":"bar"'))
+          found.push('the bar that the caption mentions is missing');
         if (i < looksBefore.length && looks[i] === looksBefore[i]) found.push('the same picture as before');
         faults.push(...found.map((fault) => `${id}, ${nameOf(picture)}: ${fault}`));
       }

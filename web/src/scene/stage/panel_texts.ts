@@ -42,7 +42,9 @@ function stackedNotes({ plan, grid, row, layout }: Panel, role: Note[], notes: r
   const line = LINE_HEIGHT * layout.small;
   const above = { ...box, y: Math.max(box.y, row.y + grid.cellTop - line - GAP.role * layout.em), height: line };
   const y = row.y + grid.cellTop + grid.cellHeight + grid.bandHeight + 4;
-  const below = { ...box, y, height: bottom(box) + 2 - y };
+  // The thin bar under a countdown may reach into the row's padding.
+  const overhang = notes.some(({ bar }) => bar) ? Math.max(2, layout.rowPadding - 1) : 2;
+  const below = { ...box, y, height: bottom(box) + overhang - y };
   // A figure's rows are so short that a countdown would never fit with its bar.
   const sameLine = ({ bar, ...note }: Note): Note => ({
     ...note,
