@@ -67,7 +67,7 @@ partition: string | null,
  */
 rule: string, 
 /**
- * It reports a refusal, which `Question::Refusal` explains.
+ * It reports a rejection, which `Question::Refusal` explains.
  */
 refused: boolean, };
 
@@ -607,7 +607,7 @@ role: Array<Note>,
  */
 spokenRole: Arg, fetch?: Fetch, 
 /**
- * What has gone wrong here: a refused, lost or duplicated record.
+ * What has gone wrong here: a rejected, lost or duplicated record.
  */
 outcomes: Array<Note>, 
 /**
@@ -759,7 +759,7 @@ says?: Arg,
  */
 isRefusal?: boolean, 
 /**
- * The note on a refused record has the same error, wherever the partition's logs are shown.
+ * The note on a rejected record has the same error, wherever the partition's logs are shown.
  */
 isNotedAtLog?: boolean, wait?: Wait, };
 

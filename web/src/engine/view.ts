@@ -517,7 +517,7 @@ minInsyncReplicas: number,
  */
 effectiveMinInsyncReplicas: number, 
 /**
- * acks=all is refused, and the high watermark cannot advance.
+ * acks=all is rejected, and the high watermark cannot advance.
  */
 underMinIsr: boolean, 
 /**
@@ -547,7 +547,7 @@ committed?: number,
  */
 stalledSince?: number, 
 /**
- * The latest batch that a broker has refused, until a leader appends another one. A broker's
+ * The latest batch that a broker has rejected, until a leader appends another one. A broker's
  * NOT_LEADER_OR_FOLLOWER is also past once that broker leads.
  */
 refused?: RefusalView, 

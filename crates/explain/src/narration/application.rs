@@ -62,7 +62,7 @@ fn failures(situation: &Situation<'_>, group: &[&FailedSend]) -> Message {
         is_at_once = first / 1000 == last / 1000,
         error = send_error(newest.error),
         setting = newest.setting,
-        rejection,
+        refusal = rejection,
     )
 }
 
