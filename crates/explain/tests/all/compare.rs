@@ -86,7 +86,8 @@ produce t D from=app\nrun 1s\ncrash b1\nrelease all\nrun 15s";
     assert!((1_005_000..1_007_000).contains(&report.difference_time.unwrap()));
     let [at_once, later] = fact(&report, "First difference");
     assert!(
-        at_once.contains("once the leader had written it") && later.contains("s later: app got an acknowledgement"),
+        at_once.contains("once the leader had written it")
+            && later.contains("s later: Client app got an acknowledgement"),
         "{later}"
     );
     let [short, long] = fact(&report, "Slowest send");
