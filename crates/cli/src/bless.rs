@@ -44,6 +44,7 @@ fn invariants_page() -> String {
 `highwater check` and `highwater fuzz` test these properties. Most are checked after every step. Those that need to read whole logs are
 checked at the end of a run, and `fuzz` also checks them every 1,000 steps. [Losses that Kafka permits](kafka-gaps.md), such as those caused by
 an unclean election, are not violations. A story that switches off a rule lists the violations it expects by number: `expect finding I-10 I-12`.
+ISR stands for the in-sync replicas, and ELR for the eligible leader replicas.
 
 | number | what must hold | source |
 | --- | --- | --- |
