@@ -62,6 +62,8 @@ export class StageView {
   readonly #intents: PictureIntents;
   readonly #stopWatching = watchSize([this.#root, this.#fontSizeProbe], (hasNewFont) => this.#resize(hasNewFont));
   #availableSize: StageSize | null = null;
+  /** The size was measured since the last frame. If it changes back before the next, the observer won't report that. */
+  #isSizeUnobserved = false;
   #frame: Frame | null = null;
   #scene: StageScene | null = null;
   /** The last requested viewport (the part of the board that the engine sends), as JSON. */
@@ -187,7 +189,13 @@ export class StageView {
     style?.setProperty('--stage-natural-height', `${natural}`);
     style?.setProperty('--stage-preferred-height', `${preferred}`);
     // Measuring forces a layout, but without it the rows would flicker as the page grows. A hidden stage has no width.
-    if (isResized && this.#root.clientWidth > 0) this.#availableSize = null;
+    if ((isResized || this.#isSizeUnobserved) && this.#root.clientWidth > 0) this.#availableSize = null;
+    if (isResized && !this.#isSizeUnobserved) {
+      this.#isSizeUnobserved = true;
+      requestAnimationFrame(() => {
+        this.#isSizeUnobserved = false;
+      });
+    }
     this.#availableSize ??= this.#measure();
     return fittingScene(composer, [plan, ...shorter], this.#availableSize);
   }
