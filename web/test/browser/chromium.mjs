@@ -88,7 +88,7 @@ export async function setViewport(page, viewport) {
 /** @param {Browser} browser @param {string} address @param {boolean} hasTouch */
 async function warmContext(browser, address, hasTouch) {
   // Most pages have this size, and need not be resized.
-  const viewport = hasTouch ? { width: 390, height: 664 } : { width: 1280, height: 800 };
+  const viewport = hasTouch ? { width: 390, height: 664 } : { width: 1366, height: 650 };
   const context = await browser.newContext({ hasTouch, viewport });
   const idle = await context.newPage();
   await idle.route('**/idle.html', (route) => route.fulfill({ contentType: 'text/html', body: '<!doctype html>' }));

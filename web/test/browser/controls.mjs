@@ -6,10 +6,9 @@ import { of, waitForEngine, withBorrowedPage } from './site.mjs';
 
 /** @import { Locator, Page } from 'playwright-core' */
 
-export const desktop = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce', driven: true };
 /** What the browser leaves the page on a screen of 1366 × 768, and on an iPhone 14. */
-export const laptop = { ...desktop, viewport: { width: 1366, height: 650 } };
-export const phone = { ...desktop, viewport: { width: 390, height: 664 }, hasTouch: true };
+export const laptop = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce', driven: true };
+export const phone = { ...laptop, viewport: { width: 390, height: 664 }, hasTouch: true };
 
 /**
  * @param {Page | Locator} within

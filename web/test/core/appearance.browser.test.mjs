@@ -16,7 +16,7 @@ let opened;
 
 before(async () => {
   site = await openSite();
-  opened = await openPage(site, { viewport: { width: 1280, height: 800 }, driven: true });
+  opened = await openPage(site, { viewport: { width: 1366, height: 650 }, driven: true });
   await opened.page.goto(site.firstStory);
   await waitForEngine(opened.page);
   await provideChecks(opened.page);
@@ -31,7 +31,7 @@ after(async () => {
  * @param {{ width?: number, height?: number, text?: string } &
  *   Parameters<import('playwright-core').Page['emulateMedia']>[0]} options
  */
-async function surround({ width = 1280, height = 800, text = '100%', ...media }) {
+async function surround({ width = 1366, height = 650, text = '100%', ...media }) {
   const { page } = opened;
   await setViewport(page, { width, height });
   await page.emulateMedia({ media: 'screen', forcedColors: 'none', colorScheme: 'light', ...media });

@@ -135,7 +135,7 @@ test('an embed opens in full at its moment, where Share gives a frame and rememb
     await full.getByRole('button', { name: 'Share' }).first().click();
     await full.getByRole('button', { name: 'iframe', exact: true }).click();
     await full.locator('.share-preview').waitFor();
-    await full.getByText('Set up your site').click();
+    await full.getByText('Set up your site (once)').click();
   };
   const folder = full.getByLabel('Where does your site serve the files?');
   await shareAsFrame();

@@ -8,9 +8,9 @@ import { gunzipSync } from 'node:zlib';
 import {
   broker,
   control,
-  desktop,
   editor,
   entry,
+  laptop,
   openDetails,
   openTool,
   sendFromForm,
@@ -30,7 +30,7 @@ const element = '<highwater-playground></highwater-playground>';
 const help = (page) => page.getByRole('dialog', { name: 'Help' });
 
 test('keys that the element uses do not reach the page, and all others do', async () => {
-  const { page } = await openEmbed(site, element, desktop);
+  const { page } = await openEmbed(site, element, laptop);
   await waitForEngine(page);
   await page.evaluate(() => {
     globalThis.heard = [];
@@ -53,7 +53,7 @@ test('keys that the element uses do not reach the page, and all others do', asyn
 });
 
 test('Help that is asked for before its script is there opens when that arrives', async () => {
-  const { page, problems } = await openPage(site, desktop);
+  const { page, problems } = await openPage(site, laptop);
   const held = new Promise((hold) => page.route('**/*.panels.js', hold));
   await page.goto(site.firstStory);
   await control(page, 'Help').click();
@@ -101,7 +101,7 @@ test('every part of version 0.1.0 can still be styled', async () => {
   const body =
     `<style>${rules} { outline-offset: 7px }</style>` +
     '<highwater-playground story="without_emptying_the_elr_a_stale_replica_leads" at="full"></highwater-playground>';
-  const { page } = await openEmbed(site, body, desktop);
+  const { page } = await openEmbed(site, body, laptop);
   const styled = async (...parts) => {
     for (const part of parts) {
       const offset = page.locator(`[part~=${part}]`).evaluate((one) => getComputedStyle(one).outlineOffset);

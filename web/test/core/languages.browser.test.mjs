@@ -9,7 +9,7 @@ import { course, stories } from '../../../tools/translations/english.mjs';
 import { fluentEntries } from '../../../tools/translations/fluent.mjs';
 import { entriesOf, languages, messages, readJson } from '../../../tools/translations/languages.mjs';
 import { setViewport } from '../browser/chromium.mjs';
-import { desktop } from '../browser/controls.mjs';
+import { laptop } from '../browser/controls.mjs';
 import { find, illegibleTexts, openStory, provideChecks } from '../browser/legibility.mjs';
 import { of, openEmbed, openPage, openSite, shown, waitForEngine } from '../browser/site.mjs';
 import { collisionsOn } from '../browser/visibility.mjs';
@@ -129,9 +129,9 @@ async function playLevel({ name, text, nextLevel }) {
 /** A story's topics, clients and keys, without the words of its commands and captions. */
 const namesIn = (text) => `admin ${text.replace(/^(say|#|expect).*|^\S+|".*"/gm, '')}`;
 
-/** Every step of the stories and of the course's first chapter, on a desktop and on a phone, by its name. */
+/** Every step of the stories and of the course's first chapter, on a laptop and on a phone, by its name. */
 async function stepsIn(code) {
-  const { page, problems } = await openPage(site, desktop);
+  const { page, problems } = await openPage(site, laptop);
   await page.goto(`${site.firstStory}&lang=${code}`);
   await waitForEngine(page);
   await provideChecks(page);
@@ -139,7 +139,7 @@ async function stepsIn(code) {
   const steps = new Map();
   const nextLevel =
     readFileSync(`messages/${code}/page/page.ftl`, 'utf8').match(/^nextLevel = (.*)/m)?.[1] ?? 'Next level';
-  for (const viewport of [desktop.viewport, { width: 390, height: 664 }]) {
+  for (const viewport of [laptop.viewport, { width: 390, height: 664 }]) {
     await setViewport(page, viewport);
     for (const name of storyNames) {
       const text = storyText(name);
@@ -187,7 +187,7 @@ test('in each language, stories and chapter 1 have no English and nothing clippe
 const languageOf = (page, nth = 0) => page.locator('.playground').nth(nth).getAttribute('lang');
 
 test("the browser's language is offered once; the choice and the work are kept; no other language loads", async () => {
-  const { page } = await openPage(site, { ...desktop, locale: 'es-MX' });
+  const { page } = await openPage(site, { ...laptop, locale: 'es-MX' });
   let scripts = [];
   page.on('request', (request) => scripts.push(...(request.url().match(/(?<=playground\.)\w+(?=\.js$)/) ?? [])));
   await page.goto(site.address);

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { playFor } from '../browser/clock.mjs';
-import { broker, control, crashBroker, desktop, slider, withDetails } from '../browser/controls.mjs';
+import { broker, control, crashBroker, laptop, slider, withDetails } from '../browser/controls.mjs';
 import { of, openEmbed, openPage, openSite, shown, waitForEngine } from '../browser/site.mjs';
 import { hostWithoutRestart, loadShare } from '../engine/share.mjs';
 import { startEngine } from '../engine/shipped.mjs';
@@ -26,7 +26,7 @@ after(async () => {
 
 /** A page opened at a fragment. */
 async function withLink(fragment, work) {
-  const { page, problems } = await openPage(site, desktop);
+  const { page, problems } = await openPage(site, laptop);
   await page.goto(site.address + fragment);
   await work(page);
   // A story that is not there has no reel either.
@@ -99,7 +99,7 @@ test('a link opens with what mail and chat programs do to it', async () => {
 });
 
 test("a link into a shipped story opens although the server lacks the stories' reels", async () => {
-  const { page } = await openPage(site, desktop);
+  const { page } = await openPage(site, laptop);
   await page.route('**/stories/*', (route) => route.fulfill({ status: 404 }));
   for (const [i, { link, position }] of [byAbout('at a caption'), byAbout('several acts')].entries()) {
     // A new query loads the page afresh. With only a new fragment the engine would be there already.
@@ -132,7 +132,7 @@ test('a run that takes long is played when one has agreed to it', async () => {
 });
 
 test('Try again opens the link that could not be opened, although the address has moved on', async () => {
-  const { page } = await openPage(site, desktop);
+  const { page } = await openPage(site, laptop);
   await page.route('**/*.open.js', (route) => route.fulfill({ status: 503 }));
   await page.goto(site.address);
   await waitForEngine(page);
@@ -153,7 +153,7 @@ test('Try again opens the link that could not be opened, although the address ha
 });
 
 test('the address is a link to what is on screen once that rests, and loads again as it was', async () => {
-  await withDetails(site, desktop, async (page) => {
+  await withDetails(site, laptop, async (page) => {
     const entries = await page.evaluate(() => history.length);
     await crashBroker(page, 2);
     await playFor(page, 1000);

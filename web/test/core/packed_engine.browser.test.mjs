@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
-import { control, desktop } from '../browser/controls.mjs';
+import { control, laptop } from '../browser/controls.mjs';
 import { of, openEmbed, openPage, openSite, waitForEngine } from '../browser/site.mjs';
 import { serveFolder } from '../webdriver/server.mjs';
 
@@ -51,7 +51,7 @@ test("on a slow connection the page shows the user's choices and the progress, a
   const half = Math.ceil(packed.length / 2);
   /** @type {Promise<import('node:http').ServerResponse>} */
   const requested = new Promise((resolve) => pages.set('highwater-playground.wasm.xz', resolve));
-  const { page, problems } = await openPage(site, desktop);
+  const { page, problems } = await openPage(site, laptop);
   await page.goto(address);
   const response = (await requested).writeHead(200, { 'content-length': packed.length });
   // The page gives up on a download that stalls, as this one might on a busy machine.

@@ -7,7 +7,7 @@ import {
   broker,
   control,
   crashBroker,
-  desktop,
+  laptop,
   openDetails,
   openTool,
   sendFromForm,
@@ -43,7 +43,7 @@ async function trapWhenArmed(page, what = 'session_extendBy') {
 
 /** What a link leads to in a page whose engine is sound: the text of the run, and the time at which it is shown. */
 async function openLink(link) {
-  const { page, problems } = await openPage(site, desktop);
+  const { page, problems } = await openPage(site, laptop);
   await page.goto(link);
   await openDetails(page);
   await waitForEngine(page);
@@ -55,7 +55,7 @@ async function openLink(link) {
 }
 
 test('a panic of the engine: three elements are built again, each with its acts and at its place', async () => {
-  const { page, problems } = await openPage(site, desktop);
+  const { page, problems } = await openPage(site, laptop);
   await trapWhenArmed(page);
   await page.route('**/three.html', (route) =>
     route.fulfill({
@@ -106,7 +106,7 @@ test('a panic of the engine: three elements are built again, each with its acts 
 });
 
 test('a panic at a line: the run is as it was before it, and a link to copy has the line in it', async () => {
-  const { page, problems } = await openPage(site, desktop);
+  const { page, problems } = await openPage(site, laptop);
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await trapWhenArmed(page, 'session_startAct');
   await page.goto(site.firstStory);
@@ -131,7 +131,7 @@ test('a panic at a line: the run is as it was before it, and a link to copy has 
 });
 
 test('a panel that does not load is told in its place, and comes when it can; the run is as it was', async () => {
-  const { page } = await openPage(site, desktop);
+  const { page } = await openPage(site, laptop);
   await page.route('**/*.panels.js', (route) => route.abort());
   await page.goto(site.firstStory);
   await shown(page);
@@ -155,7 +155,7 @@ test('what Share, Story text or Stories needs does not load: it is told, and ask
     ['story_finder', 'Stories', /want to know/],
     ['edit', 'Story text', /Story text/],
   ];
-  const { page } = await openPage(site, desktop);
+  const { page } = await openPage(site, laptop);
   for (const [file] of parts) await page.route(`**/*.${file}.js`, (route) => route.abort());
   await page.goto(site.firstStory);
   await waitForEngine(page);
@@ -179,7 +179,7 @@ test('what Share, Story text or Stories needs does not load: it is told, and ask
 });
 
 test('a panic during the warm-up restarts the engine without a word', async () => {
-  const { page, problems } = await openPage(site, desktop);
+  const { page, problems } = await openPage(site, laptop);
   await page.addInitScript(() => {
     const instantiate = WebAssembly.instantiate;
     WebAssembly.instantiate = async (...args) => {

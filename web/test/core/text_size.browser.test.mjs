@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
 import { setViewport } from '../browser/chromium.mjs';
-import { desktop } from '../browser/controls.mjs';
+import { laptop } from '../browser/controls.mjs';
 import { INTER } from '../browser/fonts.mjs';
 import { openEmbed, openPage, openSite, serveEmbed } from '../browser/site.mjs';
 import { overflowingTexts } from '../browser/text_overflow.mjs';
@@ -39,7 +39,7 @@ async function sizesIn(page) {
 
 for (const controls of ['full', 'minimal', 'figure']) {
   test(`controls="${controls}" follows the reader's text size, but not a theme's root font`, async (t) => {
-    const { page } = await openPage(site, desktop);
+    const { page } = await openPage(site, laptop);
     t.after(() => page.close());
     const sizesWith = async (/** @type {string} */ style) => {
       await page.goto(serveEmbed(site, article(style, `${STORY} controls="${controls}"`)));
@@ -59,16 +59,16 @@ for (const controls of ['full', 'minimal', 'figure']) {
 
 test('a root font that changes with the window leaves a figure as it is', async (t) => {
   const body = article(`@media (width > 1000px) { ${MDBOOK} }`, `${STORY} controls="figure"`);
-  const { page } = await openEmbed(site, body, desktop);
+  const { page } = await openEmbed(site, body, laptop);
   t.after(() => page.close());
   const before = await sizesIn(page);
-  await setViewport(page, { ...desktop.viewport, width: 900 });
+  await setViewport(page, { ...laptop.viewport, width: 900 });
   assert.deepEqual(await sizesIn(page), before);
 });
 
 for (const controls of ['minimal', 'figure']) {
   test(`controls="${controls}" is laid out again when a web font arrives`, async (t) => {
-    const { page } = await openPage(site, desktop);
+    const { page } = await openPage(site, laptop);
     t.after(() => page.close());
     /** @type {Promise<import('playwright-core').Route>} */
     const request = new Promise((resolve) => page.route('**/inter.woff2', resolve));

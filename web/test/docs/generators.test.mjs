@@ -30,7 +30,7 @@ const shared = await visit(files, {}, async (page, address) => {
   await page.getByRole('button', { name: 'Share' }).first().click();
   await page.getByRole('button', { name: 'HTML', exact: true }).click();
   await page.locator('.share-preview').waitFor();
-  await page.getByText('Set up your site').click();
+  await page.getByText('Set up your site (once)').click();
   const withScript = page.getByLabel('Start the code with the script');
   const code = new Map();
   for (const [name, { dialect, base = '/', addsBase, served = 'highwater' }] of Object.entries(generators)) {

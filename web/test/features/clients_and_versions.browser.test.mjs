@@ -3,14 +3,14 @@
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { control, desktop, openTool } from '../browser/controls.mjs';
+import { control, laptop, openTool } from '../browser/controls.mjs';
 import { openPage, openSite, waitForEngine } from '../browser/site.mjs';
 
 const site = await openSite();
 after(() => site.close());
 
 test('the search takes the client from its code, and the version from its form', async () => {
-  const { page, problems } = await openPage(site, desktop);
+  const { page, problems } = await openPage(site, laptop);
   await page.goto(site.address);
   await waitForEngine(page);
   await openTool(page, 'Would our settings lose a record?');

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { seriousViolations } from '../browser/accessibility.mjs';
 import { playFor, playUntil } from '../browser/clock.mjs';
-import { control, desktop, entry, headline, phone, toggleLayer } from '../browser/controls.mjs';
+import { control, entry, headline, laptop, phone, toggleLayer } from '../browser/controls.mjs';
 import { openSite, withBorrowedPage } from '../browser/site.mjs';
 import { collisions, isInViewport, scrollToTop } from '../browser/visibility.mjs';
 
@@ -23,7 +23,7 @@ after(() => site.close());
  * @param {string} query
  * @param {(page: Page) => Promise<void>} work
  */
-function visit(query, work, options = desktop) {
+function visit(query, work, options = laptop) {
   return withBorrowedPage(site, options, site.address + query, work);
 }
 
@@ -55,7 +55,7 @@ test('the keyboard reaches a group, whose member can crash and return', () =>
   }));
 
 test('at their key moments, stories show every log and nothing covers anything', async () => {
-  for (const options of [desktop, { ...phone, colorScheme: 'dark' }])
+  for (const options of [laptop, { ...phone, colorScheme: 'dark' }])
     for (const [story, sign = ''] of [
       ['a_controller_returns_with_a_longer_log&at=returns', '.st-batch.look-diverging'],
       ['combined_nodes_lose_two_of_three&at=stuck', '.st-voter[data-state="down"]'],
@@ -66,7 +66,7 @@ test('at their key moments, stories show every log and nothing covers anything',
         await page.locator(sign).first().waitFor();
         await playFor(page, 100);
         // A phone shows the quorum and the logs together once the caption is scrolled away.
-        if (options !== desktop) await scrollToTop(page.locator('.board'));
+        if (options !== laptop) await scrollToTop(page.locator('.board'));
         assert.ok(await isInViewport(page.locator(`.st-panel, ${sign}`)), story);
         assert.deepEqual(await collisions(page), [], story);
         assert.equal(await seriousViolations(page), '', story);

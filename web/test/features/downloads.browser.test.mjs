@@ -11,7 +11,7 @@ import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { playgroundFiles } from '../../../tools/build/site/playground_files.mjs';
-import { broker, control, desktop, editor, menu, openTool } from '../browser/controls.mjs';
+import { broker, control, editor, laptop, menu, openTool } from '../browser/controls.mjs';
 import { of, openEmbed, openPage, openSite, shown } from '../browser/site.mjs';
 
 /** @import { Locator, Page, Route } from 'playwright-core' */
@@ -144,7 +144,7 @@ async function take(page, step) {
 async function tour() {
   /** @type {Map<string, Step | null>} */
   const stepOf = new Map();
-  const { page } = await openPage(site, desktop);
+  const { page } = await openPage(site, laptop);
   /** @type {Step | null} */
   let current = null;
   page.on('request', (request) => {
@@ -226,7 +226,7 @@ async function goThrough(page, server, steps) {
 
 /** @param {(page: Page) => Promise<void>} work */
 async function withoutUncaughtErrors(work) {
-  const { page } = await openPage(site, desktop);
+  const { page } = await openPage(site, laptop);
   /** @type {string[]} */
   const errors = [];
   page.on('pageerror', (error) => errors.push(String(error)));
@@ -307,7 +307,7 @@ for (let round = 0; filesOfSteps.some(({ own }) => own.length > round); round++)
 }
 
 test("an embed's reel hangs, then fails: the engine plays the story", async () => {
-  const { page } = await openEmbed(site, '', desktop);
+  const { page } = await openEmbed(site, '', laptop);
   const held = new Promise((resolve) => page.route(`**/${STORY}.reel`, resolve));
   await page.evaluate(`document.body.innerHTML = '<highwater-playground story="${STORY}" controls="minimal">'`);
   await page.getByText('Loading the story').waitFor();
@@ -318,7 +318,7 @@ test("an embed's reel hangs, then fails: the engine plays the story", async () =
 });
 
 test('a story file that fails can be tried again', async () => {
-  const { page } = await openEmbed(site, '', desktop);
+  const { page } = await openEmbed(site, '', laptop);
   await page.route('**/own.story', (route) => route.fulfill({ body: 'cluster brokers=1' }));
   await page.route('**/own.story', (route) => route.fulfill({ status: 503 }), { times: 1 });
   await page.evaluate(`document.body.innerHTML = '<highwater-playground src="own.story">'`);

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { seriousViolations } from '../browser/accessibility.mjs';
-import { control, desktop, entry, openTool, phone, withDetails } from '../browser/controls.mjs';
+import { control, entry, laptop, openTool, phone, withDetails } from '../browser/controls.mjs';
 import { of, openSite, withPage } from '../browser/site.mjs';
 
 let site;
@@ -53,7 +53,7 @@ test('by touch: settings, rules and the text on a phone, each control large enou
 
 for (const colorScheme of ['light', 'dark']) {
   test(`axe has nothing serious to say of settings, rules and text, ${colorScheme}`, async () => {
-    await withDetails(site, { ...desktop, colorScheme }, async (page) => {
+    await withDetails(site, { ...laptop, colorScheme }, async (page) => {
       const check = async (where) => assert.equal(await seriousViolations(page), '', where);
       await page.locator('.st-partition').first().click();
       await entry(page, /^Settings/).click();

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { seriousViolations } from '../browser/accessibility.mjs';
 import { playUntil } from '../browser/clock.mjs';
-import { control, desktop, headline, openTool } from '../browser/controls.mjs';
+import { control, headline, laptop, openTool } from '../browser/controls.mjs';
 import { of, openEmbed, openPage, openSite, waitForEngine } from '../browser/site.mjs';
 
 /** @import { Page } from 'playwright-core' */
@@ -200,7 +200,7 @@ test('the last level is won by settings that lose nothing and still accept write
 });
 
 test('after a loss in free play, one press shows the same run with acks=all', async () => {
-  const { page, problems } = await openPage(site, desktop);
+  const { page, problems } = await openPage(site, laptop);
   await page.goto(site.address);
   await waitForEngine(page);
   await page.getByRole('radio', { name: /acks=1/ }).check({ force: true });

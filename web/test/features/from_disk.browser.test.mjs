@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { useChromium } from '../browser/chromium.mjs';
 import { playUntil } from '../browser/clock.mjs';
-import { chooseStory, control, desktop, headline, openTool, playToRest } from '../browser/controls.mjs';
+import { chooseStory, control, headline, laptop, openTool, playToRest } from '../browser/controls.mjs';
 import { of, openPage, shown, waitForEngine } from '../browser/site.mjs';
 import { pasted, writeOneFileForms } from '../fixtures/one_file_forms.mjs';
 
@@ -18,7 +18,7 @@ after(release);
  * @param {(page: import('playwright-core').Page) => Promise<void>} work
  */
 async function offline(allowed, work) {
-  const { page, problems } = await openPage(browser, { ...desktop, offline: true });
+  const { page, problems } = await openPage(browser, { ...laptop, offline: true });
   page.on('request', (request) => {
     const address = request.url().replace(/[?#].*/, '');
     if (!allowed.includes(address) && !/^(blob|data):/.test(address)) problems.push(`requested ${address}`);
@@ -90,7 +90,7 @@ test('the same script is a module that exports the element', async () => {
 });
 
 test('in the one-file form Help opens, and stories have their questions', async () => {
-  const { page, problems } = await openPage(browser, desktop);
+  const { page, problems } = await openPage(browser, laptop);
   await page.setContent('<highwater-playground></highwater-playground>');
   await page.addScriptTag({ type: 'module', content: files.code });
   await control(page, 'Help').click();

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { playFor } from '../browser/clock.mjs';
-import { control, desktop, editor, openTool, runText } from '../browser/controls.mjs';
+import { control, editor, laptop, openTool, runText } from '../browser/controls.mjs';
 import { of, openEmbed, openPage, openSite, waitForEngine } from '../browser/site.mjs';
 
 /** @import { Page } from 'playwright-core' */
@@ -15,7 +15,7 @@ after(() => site.close());
 /** @param {string} name @param {(page: Page) => Promise<void>} work */
 function inFreePlay(name, work) {
   test(name, async () => {
-    const { page, problems } = await openPage(site, desktop);
+    const { page, problems } = await openPage(site, laptop);
     await page.goto(site.address);
     await waitForEngine(page);
     await work(page);
@@ -103,7 +103,7 @@ inFreePlay("the console's history and text in the editor are kept, whether that 
 });
 
 test('acts made before the engine has loaded are kept, also through a reload without the engine', async () => {
-  const { page } = await openPage(site, desktop);
+  const { page } = await openPage(site, laptop);
   await page.route('**/*.wasm*', () => {});
   await page.goto(site.address);
   await control(page, 'Send a record').click();
@@ -123,7 +123,7 @@ for (const [name, body] of [
   ['the page in a frame', '<iframe src="index.html" width="1200" height="700"></iframe>'],
 ]) {
   test(`${name} stores nothing`, async () => {
-    const { page } = await openEmbed(site, body, desktop);
+    const { page } = await openEmbed(site, body, laptop);
     const embed = body?.includes('iframe') ? page.frameLocator('iframe').locator('body') : page.locator('body');
     await control(embed, 'Send a record').click();
     await openTool(embed, 'Story text');

@@ -6,10 +6,10 @@ import { after, before, test } from 'node:test';
 import { GifReader } from 'omggif';
 import { PNG } from 'pngjs';
 import { seriousViolations } from '../browser/accessibility.mjs';
-import { control, crashBroker, desktop, slider } from '../browser/controls.mjs';
+import { control, crashBroker, laptop, slider } from '../browser/controls.mjs';
 import { of, openEmbed, openPage, openSite, shown, withBorrowedPage, withPage } from '../browser/site.mjs';
 
-const clipboard = { ...desktop, permissions: ['clipboard-read', 'clipboard-write'] };
+const clipboard = { ...laptop, permissions: ['clipboard-read', 'clipboard-write'] };
 let site;
 
 before(async () => {
@@ -54,7 +54,7 @@ test('a copied link opens in another page at the same moment, with the same dige
     assert.ok(link.startsWith(`${site.address}#v1.`), link);
     assert.equal(new URL(page.url()).hash, new URL(link).hash, 'the address is the link that was taken');
     const here = [await of(page, 'position'), await of(page, 'digest')];
-    const { page: other, problems } = await openPage(site, desktop);
+    const { page: other, problems } = await openPage(site, laptop);
     await other.goto(link);
     await shown(other);
     assert.deepEqual([await of(other, 'position'), await of(other, 'digest')], here);
@@ -65,7 +65,7 @@ test('a copied link opens in another page at the same moment, with the same dige
 });
 
 test('without leave to copy, the text is selected and one is told how', async () => {
-  await withPage(site, desktop, async (page) => {
+  await withPage(site, laptop, async (page) => {
     await page.evaluate(() => {
       navigator.clipboard.writeText = () => Promise.reject(new DOMException('no', 'NotAllowedError'));
     });
@@ -152,7 +152,7 @@ test('the story, the picture, the text and the diagram are those of the run', as
 });
 
 test('a moment is saved as PNG and what led to it as GIF, which can be stopped; the run stays put', async () => {
-  await withPage(site, desktop, async (page) => {
+  await withPage(site, laptop, async (page) => {
     await act(page);
     const here = [await of(page, 'position'), await of(page, 'digest')];
     const saved = async (name) => {
@@ -199,7 +199,7 @@ test('a moment is saved as PNG and what led to it as GIF, which can be stopped; 
 });
 
 test('nothing of it is loaded before it is asked for', async () => {
-  const { page } = await openPage(site, desktop);
+  const { page } = await openPage(site, laptop);
   const asked = [];
   page.on('request', (request) => asked.push(request.url()));
   await page.goto(site.firstStory);
@@ -211,7 +211,7 @@ test('nothing of it is loaded before it is asked for', async () => {
 });
 
 test('by keyboard: the subject by arrows, Escape closes and gives the focus back', async () => {
-  await withBorrowedPage(site, desktop, site.firstStory, async (page) => {
+  await withBorrowedPage(site, laptop, site.firstStory, async (page) => {
     await control(page, 'Share').focus();
     await page.keyboard.press('Enter');
     await dialog(page).waitFor();
@@ -229,8 +229,8 @@ test('by keyboard: the subject by arrows, Escape closes and gives the focus back
 });
 
 for (const [name, options] of [
-  ['light', { ...desktop, colorScheme: 'light' }],
-  ['dark, on a phone', { ...desktop, viewport: { width: 390, height: 664 }, colorScheme: 'dark' }],
+  ['light', { ...laptop, colorScheme: 'light' }],
+  ['dark, on a phone', { ...laptop, viewport: { width: 390, height: 664 }, colorScheme: 'dark' }],
 ]) {
   test(`axe has nothing serious to say of any format, ${name}; and nothing is cut off`, async () => {
     await withBorrowedPage(site, options, site.firstStory, async (page) => {

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { GifReader } from 'omggif';
-import { control, desktop, runText } from '../browser/controls.mjs';
+import { control, laptop, runText } from '../browser/controls.mjs';
 import { openEmbed, openPage, openSite, shown } from '../browser/site.mjs';
 
 /** @import { Page } from 'playwright-core' */
@@ -30,7 +30,7 @@ async function openFigure(page) {
 }
 
 test('an edited caption reaches every output as text, and outlives a reload', async (context) => {
-  const { page, problems } = await openPage(site, { ...desktop, permissions: ['clipboard-read', 'clipboard-write'] });
+  const { page, problems } = await openPage(site, { ...laptop, permissions: ['clipboard-read', 'clipboard-write'] });
   context.after(() => page.close());
   /** @type {string[]} */
   const asked = [];
@@ -108,7 +108,7 @@ test('an edited caption reaches every output as text, and outlives a reload', as
 });
 
 test('making a figure can be stopped and started again, and needs no worker if that is forbidden', async (context) => {
-  const { page, problems } = await openPage(site, desktop);
+  const { page, problems } = await openPage(site, laptop);
   context.after(() => page.close());
   await page.goto(site.firstStory);
   await shown(page);

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { seriousViolations } from '../browser/accessibility.mjs';
-import { chooseStory, control, desktop, headline, phone, slider } from '../browser/controls.mjs';
+import { chooseStory, control, headline, laptop, phone, slider } from '../browser/controls.mjs';
 import { of, openEmbed, openPage, openSite, waitForEngine, withPage } from '../browser/site.mjs';
 
 let site;
@@ -19,7 +19,7 @@ const card = (page, question) => finder(page).getByRole('button', { name: questi
 const ONE_COPY = /^The notes topic has one replica/;
 
 test('by keyboard a story is found in everyday words and opened', () =>
-  withPage(site, desktop, async (page) => {
+  withPage(site, laptop, async (page) => {
     await control(page, 'Stories').press('Enter');
     await finder(page).getByRole('heading', { name: 'Lost records' }).waitFor();
     assert.match(await card(page, 'Is acks=1 safe?').textContent(), /9 steps · \d min/);
@@ -49,7 +49,7 @@ test('on a phone a common search is one tap, and nothing scrolls sideways with t
   }));
 
 test('without the stories folder the finder lists what the engine has', async () => {
-  const { page } = await openPage(site, desktop);
+  const { page } = await openPage(site, laptop);
   await page.route('**/stories/*', (route) => route.fulfill({ status: 404 }));
   await page.goto(site.firstStory);
   await chooseStory(page, 'replication_factor_one');
@@ -58,7 +58,7 @@ test('without the stories folder the finder lists what the engine has', async ()
 });
 
 test('Reload shows the chosen story, Back the one before where it was left, and Forward the chosen one again', () =>
-  withPage(site, desktop, async (page) => {
+  withPage(site, laptop, async (page) => {
     await slider(page).press('End');
     await page.waitForURL(/#v1\./);
     const left = await of(page, 'position');
@@ -73,7 +73,7 @@ test('Reload shows the chosen story, Back the one before where it was left, and 
   }));
 
 test('what was done in free play is there again after Reload, and after a story and Back', async () => {
-  const { page, problems } = await openPage(site, desktop);
+  const { page, problems } = await openPage(site, laptop);
   const isCrashed = () =>
     page.waitForFunction(() => document.querySelector('highwater-playground')?.text?.includes('\ncrash b1'));
   await page.goto(site.address);
@@ -96,7 +96,7 @@ test('what was done in free play is there again after Reload, and after a story 
 
 test('a page that names its own first story also reloads the chosen one', async () => {
   const body = '<highwater-playground fragment story="two_producers_one_order"></highwater-playground>';
-  const { page } = await openEmbed(site, body, desktop);
+  const { page } = await openEmbed(site, body, laptop);
   await chooseStory(page, 'replication_factor_one');
   await page.waitForURL(/#v1\./);
   await page.reload();
@@ -105,7 +105,7 @@ test('a page that names its own first story also reloads the chosen one', async 
 });
 
 test('an embed leaves the address and the history of its page alone', async () => {
-  const { page } = await openEmbed(site, '<highwater-playground></highwater-playground>', desktop);
+  const { page } = await openEmbed(site, '<highwater-playground></highwater-playground>', laptop);
   const address = () => page.evaluate(() => [location.href, history.length]);
   const before = await address();
   await control(page, 'Stories').click();

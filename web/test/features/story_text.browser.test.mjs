@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { desktop, headline, openTool, slider, withDetails } from '../browser/controls.mjs';
+import { headline, laptop, openTool, slider, withDetails } from '../browser/controls.mjs';
 import { of, openSite } from '../browser/site.mjs';
 
 let site;
@@ -18,7 +18,7 @@ const text = (page) => tab(page).getByRole('textbox', { name: 'Story text' });
 const state = (page, words) => tab(page).getByRole('status').getByText(words).waitFor();
 
 test('by keyboard alone the text is changed, its mistake found and mended, and run', async () => {
-  await withDetails(site, desktop, async (page) => {
+  await withDetails(site, laptop, async (page) => {
     await page.getByRole('tab', { name: 'Change' }).press('ArrowUp');
     await text(page).focus();
     assert.deepEqual(await text(page).evaluate(({ selectionStart, scrollTop }) => [selectionStart, scrollTop]), [0, 0]);
@@ -51,7 +51,7 @@ test('by keyboard alone the text is changed, its mistake found and mended, and r
 
 // web/test/core/story_input.test.ts has the other encodings. Node decodes Windows-1252 as Latin-1.
 test('a chosen file in Windows-1252 with curly quotes is the same run, and a dropped one is read too', async () => {
-  await withDetails(site, desktop, async (page) => {
+  await withDetails(site, laptop, async (page) => {
     await openTool(page, 'Story text');
     const story =
       'cluster brokers=3\ntopic orders replication-factor=3\nbegin\nsay one "Größe zählt." "Watch the leader."\n' +

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
-import { control, desktop, phone } from '../browser/controls.mjs';
+import { control, laptop, phone } from '../browser/controls.mjs';
 import { of, openPage, openSite, shown, waitForEngine } from '../browser/site.mjs';
 
 const site = await openSite();
@@ -21,7 +21,7 @@ const link = (page, name) => page.locator('.header').getByRole('link', { name, e
 const openMenu = (page) => page.locator('.site-menu-button:visible').click();
 
 test("the still is there before the element's script, but only if the address names its run", async () => {
-  const { page } = await openPage(site, desktop);
+  const { page } = await openPage(site, laptop);
   await page.route('**/highwater-playground*.js', (route) => route.abort());
   const isShownAt = {
     '': true,
@@ -37,7 +37,7 @@ test("the still is there before the element's script, but only if the address na
     await page.goto(top + address);
     assert.equal(await still(page).isVisible(), expected, address);
     const { y = Infinity } = (await page.getByRole('alert').boundingBox()) ?? {};
-    assert.ok(y < desktop.viewport.height - 20, `${address}: the failure is out of sight`);
+    assert.ok(y < laptop.viewport.height - 20, `${address}: the failure is out of sight`);
   }
   await page.close();
 });
@@ -52,7 +52,7 @@ test('without JavaScript the still says what it is, and leads to the stories', a
 });
 
 test('the live stage takes over, the header links to the site, and Back returns to the run', async () => {
-  const { page, problems } = await openPage(site, desktop);
+  const { page, problems } = await openPage(site, laptop);
   await page.goto(top);
   await waitForEngine(page);
   assert.equal(await still(page).isVisible(), false);
@@ -98,7 +98,7 @@ test('both headers have the same five destinations in each language, and a phone
 });
 
 test('the first Tab finds a link that skips the header', async () => {
-  const { page } = await openPage(site, desktop);
+  const { page } = await openPage(site, laptop);
   for (const [address, content] of [
     ['', '.main'],
     ['?cluster', '.cluster-page'],
@@ -114,7 +114,7 @@ test('the first Tab finds a link that skips the header', async () => {
 });
 
 test("a story's page opens it in the playground, whose title follows it and whose Share offers the page", async () => {
-  const { page } = await openPage(site, desktop);
+  const { page } = await openPage(site, laptop);
   const storyPage = `${top}es/stories/replication_factor_one/`;
   await page.goto(storyPage);
   await page.locator('#step-gone').getByRole('link', { name: 'Reproducir desde aquí' }).click();
@@ -161,7 +161,7 @@ async function upgrade(page) {
 }
 
 test('a tab that is open during an upgrade offers a reload, which keeps the run', async () => {
-  const { page } = await openPage(site, desktop);
+  const { page } = await openPage(site, laptop);
   await page.goto(top);
   await waitForEngine(page);
   await page.locator('.st-send').click();
@@ -178,7 +178,7 @@ test('a tab that is open during an upgrade offers a reload, which keeps the run'
 });
 
 test('a figure whose script is of a newer build keeps its still, and offers a reload', async () => {
-  const { page } = await openPage(site, desktop);
+  const { page } = await openPage(site, laptop);
   await page.goto(`${top}learn/`);
   await page.getByRole('button', { name: 'Send D' }).first().waitFor();
   await upgrade(page);
@@ -193,7 +193,7 @@ test('a figure whose script is of a newer build keeps its still, and offers a re
 });
 
 test("Change it in the playground opens the reader's step, with the controls", async () => {
-  const { page } = await openPage(site, desktop);
+  const { page } = await openPage(site, laptop);
   await page.goto(`${top}stories/replication_factor_one/`);
   await shown(page);
   await page.locator('highwater-playground').evaluate((element) => Reflect.get(element, 'seek').call(element, 'gone'));

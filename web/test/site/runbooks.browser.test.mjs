@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { runbookFiles } from '../../../site/runbooks/files.mjs';
-import { desktop } from '../browser/controls.mjs';
+import { laptop } from '../browser/controls.mjs';
 import { openPage, openSite } from '../browser/site.mjs';
 
 const site = await openSite();
@@ -13,7 +13,7 @@ const top = site.siteAddress;
 
 test('a runbook has its first command, and a table that leads to every cause, on a laptop’s first screen', async () => {
   const viewport = { width: 1366, height: 650 };
-  const { page } = await openPage(site, { ...desktop, viewport, javaScriptEnabled: false });
+  const { page } = await openPage(site, { ...laptop, viewport, javaScriptEnabled: false });
   for (const { name } of runbookFiles) {
     await page.goto(`${top}runbooks/${name}/`);
     const { bottom, links, causes } = await page.evaluate(() => ({
@@ -28,7 +28,7 @@ test('a runbook has its first command, and a table that leads to every cause, on
 });
 
 test('a figure plays without the engine, a command is copied, and a paste opens in Your cluster', async () => {
-  const { page, problems } = await openPage(site, { ...desktop, permissions: ['clipboard-read', 'clipboard-write'] });
+  const { page, problems } = await openPage(site, { ...laptop, permissions: ['clipboard-read', 'clipboard-write'] });
   const requests = new Set();
   page.on('request', (request) => requests.add(request.url()));
   await page.goto(`${top}es/runbooks/not-enough-replicas/`);
