@@ -78,7 +78,7 @@ function heightsBeside(card: Card, column: Rect, { frame: { words } }: StagePlan
   const tally = card.tally ? (tallyHeight(card.tally) + TALLY_GAP) * em : 0;
   const smallTally =
     card.tally?.isPinned === false ? notesHeight(outcomeNotes(words, card.tally), inner.width, layout) : tally;
-  // The tally and the pinned notes stay, and a line counts the rest.
+  // The tally and the notes of the highest priority always stay, and a line counts the rest.
   const kept = notesHeight(pinned, inner.width, layout) + smallTally;
   const min = fixed + members.min + Math.min(all + smallTally, Math.max(2 * line, kept + COUNT_LINES * line));
   return { min, wanted: Math.max(min, fixed + all + tally + members.wanted) };

@@ -40,7 +40,7 @@ export const buttonHeight = (em: number): number => Math.max(MIN_BUTTON_PX, BUTT
 const USUAL_STAGE = { width: 79, height: 30 };
 /** A stage with more records, replicas or cards than this is crowded. Beyond `fontPx`, its text grows more slowly. */
 const MUCH = { records: 8, replicas: 9, cards: 4, fontPx: 16, growth: 0.3 };
-/** The least width of each format. The profile has that of the wide one. */
+/** The least width of each format. `profileOf(frame).minWideWidth` gives the wide format's. */
 const MIN_WIDTH = { medium: 36, narrow: 20 };
 const CORRIDOR = { usual: 2.1, narrow: 1.8 };
 /** The corridor above the cards of a figure, of a short stage, or of one with buttons. */
@@ -65,9 +65,9 @@ const CARD_WIDTH = {
   voterShare: 0.33,
   minBelow: 8.2,
 };
-/** The card with the send button has a time beside each choice of acks, and the four entries of the tally in a row. */
+/** The card with the send button has a time beside each choice of acks, and the tally's four counts of records. */
 export const senderWidth = (stageWidth: number, em: number): number => clamp(0.21 * stageWidth, 15.5 * em, 17.5 * em);
-/** Free play's heading also needs room for the producer's row of a tape, which a wide stage's `street` gives. */
+/** Free play's heading leaves room for a tape's producer row. A wide stage has that in the corridor above the rows. */
 const TAPE_HEADROOM = 0.7;
 /** The width that the brokers keep beside a quorum that the story is about. */
 const QUORUM_BODY = { plain: 19, withButtons: 22 };

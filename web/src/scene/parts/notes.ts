@@ -47,7 +47,7 @@ export interface Note extends Pick<Partial<Shape>, 'part' | 'attributes' | 'inte
   isStressed?: boolean;
   /** The question that pressing the note asks *Why*. */
   question?: Question;
-  /** The filled parts of its bar, each with its share from 0 to 1. A gauge stands in its bar, any other note above. */
+  /** The filled parts of its bar, with shares from 0 to 1. A gauge's text is inside its bar, and other text above. */
   bar?: readonly { share: number; look: BoxLook }[];
 }
 

@@ -136,7 +136,7 @@ function stepForText(textWidth: number, small: number, gap: number, roomy: numbe
 
 /**
  * The offsets of the records that matter, the most important first. Of a run of harmed records those are the first and
- * the last, because the fold between them has their look.
+ * the last, because the fold between them takes their colour.
  */
 function importantOffsets(frame: Frame, { name, replicas }: PartitionView, focused: readonly number[]): number[] {
   const all = replicas.flatMap(({ broker, records }) => {
@@ -245,10 +245,10 @@ function chooseStep(given: LogInRoom, gap: number, plan: StagePlan, layout: Stag
   const stepFrom = (offset: number) =>
     (logWidth - (offset > log.start ? foldWidth : 0)) / Math.max(1, log.end - offset + slots);
   const isGrowing = frame.isFreePlay && frame.canAct;
-  const musts = [...(isGrowing ? [] : [Math.max(minStep, wholeStep)]), ...focused.map(stepFrom)].filter(
+  const needed = [...(isGrowing ? [] : [Math.max(minStep, wholeStep)]), ...focused.map(stepFrom)].filter(
     (it) => it >= minStep,
   );
-  return Math.min(usualStep, Math.max(wholeStep, Math.min(shrunkStep, ...musts)));
+  return Math.min(usualStep, Math.max(wholeStep, Math.min(shrunkStep, ...needed)));
 }
 
 /** Divides the log into cells and folds. */
