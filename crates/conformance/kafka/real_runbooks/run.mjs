@@ -12,7 +12,7 @@ import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { commandsIn, filledIn } from '../../../../site/runbooks/commands.mjs';
 import { runbooksIn } from '../../../../site/runbooks/runbooks.mjs';
-import { desktop } from '../../../../web/test/browser/controls.mjs';
+import { laptop } from '../../../../web/test/browser/controls.mjs';
 import { openPage, openSite } from '../../../../web/test/browser/site.mjs';
 import { quorumRowsOf } from '../../../../web/test/site/remedies/steps.mjs';
 import { Kafka, until } from '../real_plans/kafka.mjs';
@@ -27,7 +27,7 @@ const THREE_REPLICAS = { brokers: '1,2,3', 'replication-factor': 3, 'bytes-per-s
 /** What the Copy buttons of each remedy give. @param {string[]} causes Such as `disk-full/#cause-1`. */
 async function copyRemedies(causes) {
   const site = await openSite();
-  const { page } = await openPage(site, { ...desktop, permissions: ['clipboard-read', 'clipboard-write'] });
+  const { page } = await openPage(site, { ...laptop, permissions: ['clipboard-read', 'clipboard-write'] });
   /** @type {Remedy[]} */
   const remedies = [];
   try {
