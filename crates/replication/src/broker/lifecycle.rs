@@ -1,9 +1,10 @@
 //! How a broker joins the cluster, stays in it and leaves.
 //!
 //! In STARTING a broker registers and reads the metadata log up to its own registration. In RECOVERY it waits until its
-//! logs are loaded, opens its port and asks to be unfenced. It is then RUNNING. In PENDING_CONTROLLED_SHUTDOWN it asks the
-//! controller to move its leaderships, and exits when the controller agrees. At most one request to the controller is in
-//! flight.
+//! logs are loaded, and asks to be unfenced. It is then RUNNING. In PENDING_CONTROLLED_SHUTDOWN it asks the controller
+//! to move its leaderships, and exits when the controller agrees. At most one request to the controller is in flight.
+//!
+//! Simplified: the port opens when the broker asks to be unfenced. Kafka opens it once the controller has agreed.
 //!
 //! Source: BrokerLifecycleManager, BrokerServer.startup, BrokerServer.shutdown, NodeToControllerChannelManager.
 
