@@ -17,6 +17,10 @@ use scenario::session::Session;
 use simulation::cluster::{ActiveFeed, Cluster};
 use simulation::observe::MomentKind;
 
+/// A stream of at least this many records, ten or more a second, makes the logs busy.
+const BUSY_RECORDS: u64 = 100;
+const BUSY_INTERVAL_MICROS: u64 = 100_000;
+
 /// The application that is sending steadily.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct SteadySender {
@@ -28,6 +32,12 @@ pub struct SteadySender {
 
 pub fn starts_stream(act: &ExecutedLine) -> bool {
     matches!(&act.line.command, Command::Produce(produce) if produce.is_endless)
+}
+
+/// Whether a finite stream is too long and too quick for its records' names to be read. Like an endless one, it is then
+/// drawn as a tape.
+pub(crate) fn is_busy(records: u64, interval_micros: Option<u64>) -> bool {
+    records >= BUSY_RECORDS && interval_micros.is_some_and(|micros| micros <= BUSY_INTERVAL_MICROS)
 }
 
 /// The feeds of endless lines, paused ones included.

@@ -213,6 +213,16 @@ fn records_are_named_as_on_the_stage_all_along_their_way() {
 }
 
 #[test]
+fn a_finite_stream_names_its_records_only_if_it_is_not_drawn_as_a_tape() {
+    let log_of_stream =
+        |stream| log_of(&format!("cluster brokers=1\ntopic t assignment=1\nbegin\nproduce t k{{n}} {stream}\nrun 1s"));
+    for (stream, is_named) in [("count=99 rate=10", true), ("count=100 rate=9", true), ("count=100 rate=10", false)] {
+        let log = log_of_stream(stream);
+        assert_eq!((log.contains("record k5"), log.contains("offset 5")), (is_named, true), "{stream}\n\n{log}");
+    }
+}
+
+#[test]
 fn a_client_keeps_its_name_at_the_start_of_a_sentence() {
     let log = log_of("cluster brokers=1\nproducer billing\nbegin\npause billing\nresume billing\nstop billing\nrun 1s");
     assert!(log.starts_with("Client billing paused") && !log.contains("Billing"), "{log}");

@@ -14,6 +14,7 @@ use simulation::history::{History, Origin};
 use super::{record_at, record_in};
 use crate::name::find_partition;
 use crate::process::acting_leader;
+use crate::steady;
 
 /// The maximum number of a key's characters in a name.
 const MAX_KEY_CHARS: usize = 24;
@@ -38,8 +39,8 @@ impl<'a> Names<'a> {
         Names { history, position, omits_streams: false }
     }
 
-    /// Gives no name to the records of endless streams. A tape draws them as bare marks, so a reader can only find them
-    /// by their offsets.
+    /// Gives no name to the records of endless or busy streams. A tape draws them as bare marks, so a reader can only
+    /// find them by their offsets.
     #[must_use]
     pub fn for_sentences(self) -> Self {
         Names { omits_streams: true, ..self }
@@ -47,7 +48,10 @@ impl<'a> Names<'a> {
 
     fn is_omitted(&self, id: RecordId) -> bool {
         let act = || Some(&self.history.choices().get(&self.find(id)?.position)?.act);
-        self.omits_streams && matches!(act(), Some(StepInput::Operate(Operation::Feed { feed, .. })) if feed.is_endless)
+        let Some(StepInput::Operate(Operation::Feed { feed, .. })) = self.omits_streams.then(act).flatten() else {
+            return false;
+        };
+        feed.is_endless || steady::is_busy(feed.left, feed.every.map(|interval| interval.0))
     }
 
     fn find(&self, id: RecordId) -> Option<Origin<'a>> {

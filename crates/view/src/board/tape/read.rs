@@ -29,9 +29,6 @@ const LETTERED_COLUMNS: usize = 3;
 /// The records whose state is read, before and after the line. The widest tape shows fewer.
 pub(super) const REACH: (i64, i64) = (48, 128);
 const RISES: usize = 12;
-/// A line that sends at least this many records, ten or more a second, makes the logs busy.
-const BUSY_RECORDS: i64 = 100;
-const BUSY_INTERVAL_MICROS: u64 = 100_000;
 
 /// Adds `Board::tapes` to the board of the session's current position.
 pub(crate) fn add_tapes(board: &mut Board, session: &Session, off_log: &Map<TopicPartition, OffTheLog>, clock: Clock) {
@@ -62,11 +59,9 @@ pub(crate) fn add_tapes(board: &mut Board, session: &Session, off_log: &Map<Topi
     board.tapes = Some(Tapes { is_busy, partitions: user_partitions(board).filter_map(tape).collect() });
 }
 
-/// Whether an act sends without end, or for too long and too quickly for the records' names to be read.
 fn outgrows_cells(act: &ExecutedLine) -> bool {
     let Command::Produce(produce) = &act.line.command else { return false };
-    let is_quick = produce.every.is_some_and(|micros| micros <= BUSY_INTERVAL_MICROS);
-    produce.is_endless || is_quick && produce.records.count >= BUSY_RECORDS
+    produce.is_endless || steady::is_busy(produce.records.count as u64, produce.every)
 }
 
 fn user_partitions(board: &Board) -> impl Iterator<Item = &PartitionView> {
