@@ -11,7 +11,8 @@ await script(async () => {
   // Imported late: it needs the npm packages that setup installs.
   const { blessPictures } = await import('../web/test/golden/bless.mjs');
   must('cargo', ['run', '--quiet', '-p', 'cli', '--', 'bless']);
-  must('cargo', ['test', '--quiet', '-p', 'view', '-p', 'explain', '--lib'], { BLESS: '1' });
+  must('cargo', ['test', '--quiet', '-p', 'view', '--lib'], { BLESS: '1' });
+  must('cargo', ['test', '--quiet', '-p', 'explain', '--test', 'all', 'typescript'], { BLESS: '1' });
   must('cargo', ['test', '--quiet', '-p', 'planner', '--test', 'all', 'generated'], { BLESS: '1' });
   must('cargo', ['test', '--quiet', '-p', 'lab', '--test', 'conformance'], { BLESS: '1' });
   build({ quick: true });

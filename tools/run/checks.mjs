@@ -29,13 +29,13 @@ const quickEngine = { name: 'Quick engine', lane: 'build', command: 'node tools/
 const pageTypes = {
   name: 'Types of the engine are written',
   lane: 'cargo',
-  command: 'cargo test --locked --quiet -p view -p explain --lib typescript',
+  command: 'cargo test --locked --quiet -p view --lib typescript',
   env: { BLESS: '1' },
 };
-const plannerTypes = {
+const otherTypes = {
   ...pageTypes,
-  name: 'Types of the planner are written',
-  command: 'cargo test --locked --quiet -p planner --test all typescript',
+  name: 'Types of explanations and the planner are written',
+  command: 'cargo test --locked --quiet -p explain -p planner --test all typescript',
 };
 
 /** The checks of the named parts, after the steps that they need. @param {string[]} parts @returns {Step[]} */
@@ -50,7 +50,7 @@ export function chosenSteps(parts) {
       parts.length === 0 || [kind, ...owners, ...(quick ? ['check'] : [])].some((name) => parts.includes(name)),
   );
   if (parts.length > 0 && parts.every((name) => name === 'check')) {
-    const needs = [pageTypes, plannerTypes, quickEngine];
+    const needs = [pageTypes, otherTypes, quickEngine];
     return [...needs, ...wanted.map((step) => (step.needs ? { ...step, needs } : step))];
   }
   const needed = new Set(wanted.flatMap((step) => [step, ...(step.needs ?? [])]));

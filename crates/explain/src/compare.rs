@@ -40,7 +40,7 @@ const LAST_STEADY_LINE: &str = "run 12s";
 const MAX_NOTES: usize = 12;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct WhatIf {
     pub settings: Vec<WhatIfSetting>,
     /// The acts that can be moved to another moment.
@@ -54,7 +54,7 @@ pub struct WhatIf {
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct WhatIfSetting {
     /// A change is written `name=value`.
     pub name: &'static str,
@@ -67,7 +67,7 @@ pub struct WhatIfSetting {
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct WhatIfReport {
     pub headline: Message,
     pub summary: Message,
@@ -81,7 +81,7 @@ pub struct WhatIfReport {
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct WhatIfSide {
     pub story: String,
     pub label: Message,

@@ -8,7 +8,7 @@ use crate::Message;
 /// A command, and what it has printed.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Printed {
     /// As one would type it, without the cluster's address.
     pub command: String,
@@ -24,7 +24,7 @@ pub struct Printed {
 
 /// A piece of a tool's output.
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct OutputSpan {
     pub text: String,
     pub meaning: Option<Message>,

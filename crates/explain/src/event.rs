@@ -11,7 +11,7 @@ use crate::{Arg, Message, ToArg, amount, records};
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct LogLine {
     /// The position after the line's first event.
     pub position: u64,

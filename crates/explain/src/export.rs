@@ -19,7 +19,7 @@ const MAX_MESSAGES_SEARCHED: usize = 20 * MAX_SHOWN;
 
 /// A statement of a diagram, such as `n0->>n1: `, and the text that completes it.
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct DiagramLine {
     pub statement: String,
     pub text: Message,

@@ -30,7 +30,7 @@ use self::writer::{Style, Writer};
 
 /// A figure's story without its `say` lines.
 #[derive(Serialize, Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct FigureStory {
     /// One `say` line belongs between each two of these.
     pub parts: Vec<String>,

@@ -17,7 +17,7 @@ use crate::why::{SuggestedQuestion, questions_about};
 use crate::{Arg, Message, ToArg};
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct InspectorContent {
     /// None if the selection is not on the board at this position.
     pub inspection: Option<Inspection>,
@@ -25,7 +25,7 @@ pub struct InspectorContent {
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Inspection {
     pub title: Arg,
     /// Sentences above the fields.
@@ -35,14 +35,14 @@ pub struct Inspection {
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Section {
     pub title: Option<Arg>,
     pub fields: Vec<Field>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Field {
     pub name: Arg,
     pub value: Arg,

@@ -11,9 +11,9 @@ use crate::Message;
 use crate::loss::{self, Remedies};
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ExplainedLedger {
-    #[cfg_attr(test, ts(type = "import('./view').Ledger"))]
+    #[cfg_attr(feature = "typescript", ts(type = "import('./view').Ledger"))]
     pub ledger: Ledger,
     pub summary: Message,
     /// Present if some records have no row.
@@ -23,7 +23,7 @@ pub struct ExplainedLedger {
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct History {
     /// The record's loss or duplication, if any.
     pub problems: Vec<Problem>,
@@ -32,7 +32,7 @@ pub struct History {
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Problem {
     pub message: Message,
     pub prevention: Remedies,

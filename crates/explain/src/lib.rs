@@ -34,7 +34,7 @@ pub mod sweep;
 pub mod timer;
 pub mod why;
 
-#[cfg(test)]
+#[cfg(feature = "typescript")]
 mod typescript;
 
 #[cfg(feature = "catalog")]

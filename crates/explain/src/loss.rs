@@ -44,7 +44,7 @@ pub fn cause(cause: &LossCause) -> Message {
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Remedies {
     /// Introduces them, or says that there is none.
     pub title: Message,
@@ -53,7 +53,7 @@ pub struct Remedies {
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Remedy {
     /// These are needed together.
     pub settings: Vec<Message>,

@@ -6,7 +6,7 @@ use view::board::metric::MetricView;
 use crate::Message;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ExplainedMetric {
     pub mbean: &'static str,
     pub name: &'static str,

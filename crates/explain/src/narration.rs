@@ -49,11 +49,11 @@ pub use crate::suggestion::{Action, Suggestion};
 const BRIEF_MICROS: i64 = 10_000;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Narration {
     pub headline: Vec<Message>,
     pub text: Vec<Message>,
-    #[cfg_attr(test, ts(type = "import('./view').Subjects"))]
+    #[cfg_attr(feature = "typescript", ts(type = "import('./view').Subjects"))]
     pub subjects: Subjects,
     /// The partition that the caption is about.
     pub partition: Option<String>,
@@ -86,7 +86,7 @@ impl Narration {
 
 /// A producer's record number `n`.
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct SentId {
     pub producer: String,
     pub n: u32,

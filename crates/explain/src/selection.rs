@@ -8,7 +8,7 @@ use view::number::saturating;
 /// `node` is a process's name, such as `c1`, and a `key` identifies a request or response.
 #[derive(Deserialize, Clone, PartialEq, Eq, Debug)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum Selection {
     Broker {
         #[serde(deserialize_with = "saturating")]

@@ -49,7 +49,7 @@ pub struct DescribedBoard {
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Stage {
     /// The partitions to show unless the reader or the caption wants others: those that have had a record. Empty for a
     /// paginated board, because which partitions that has depends on what is shown.
@@ -59,7 +59,7 @@ pub struct Stage {
     pub partitions: Vec<PartitionNotes>,
     /// The ISR of each of the board's tapes, in their order.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(test, ts(as = "Option<Vec<Isr>>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Isr>>", optional))]
     pub tape_isrs: Vec<Isr>,
     pub clients: Vec<ClientCard>,
     pub groups: Vec<GroupCard>,

@@ -5,7 +5,7 @@ use serde::Serialize;
 /// Names are those of the board: `orders-0` for a partition, `c1` for a controller.
 #[derive(Serialize, Clone, PartialEq, Eq, Debug)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum Subject {
     Broker {
         id: i32,

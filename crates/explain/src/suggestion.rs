@@ -5,7 +5,7 @@ use serde::Serialize;
 use crate::Message;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Suggestion {
     pub words: Message,
     pub action: Action,
@@ -15,7 +15,7 @@ pub struct Suggestion {
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "SuggestedAction"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "SuggestedAction"))]
 pub enum Action {
     Line {
         line: String,
@@ -23,12 +23,12 @@ pub enum Action {
     /// One record, with the key and value that the user has entered. It moves the choice of acks.
     Send {
         partition: String,
-        #[cfg_attr(test, ts(type = "'1' | 'all'"))]
+        #[cfg_attr(feature = "typescript", ts(type = "'1' | 'all'"))]
         acks: &'static str,
     },
     /// Send steadily with this value of acks.
     KeepSending {
-        #[cfg_attr(test, ts(type = "'1' | 'all'"))]
+        #[cfg_attr(feature = "typescript", ts(type = "'1' | 'all'"))]
         acks: &'static str,
     },
     /// Start free play from another cluster, given by its index in `scenario::free_play::CLUSTERS`.

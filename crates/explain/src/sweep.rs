@@ -11,7 +11,7 @@ use view::record::name::Names;
 
 #[derive(Serialize, Clone, PartialEq, Eq, Debug)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct SweepReport {
     /// What the moved act is.
     pub label: String,
@@ -27,7 +27,7 @@ pub struct SweepReport {
 
 #[derive(Serialize, Clone, PartialEq, Eq, Debug)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct SweepBar {
     /// Empty if the story compares no settings.
     pub label: String,
@@ -42,7 +42,7 @@ pub struct SweepBar {
 
 /// The moments from `from` up to the next stretch, which all end alike.
 #[derive(Serialize, Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct SweepStretch {
     pub from: u64,
     #[cfg_attr(

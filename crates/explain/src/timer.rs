@@ -6,7 +6,7 @@ use view::timeline::ScheduledEvent;
 use crate::Message;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct NextTimer {
     pub time: i64,
     /// Which timer it is, whose, and how long after `now`.

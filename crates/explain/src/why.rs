@@ -28,21 +28,21 @@ pub use question::{SuggestedQuestion, partition_of, questions_about};
 use repeats::Repeats;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Answer {
     /// The question, phrased to fit its answer.
     pub title: Message,
     /// If the question is about a problem: a sentence with its cause, and then details and further problems. `fix` has
     /// what belongs after the first sentence.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(test, ts(as = "Option<Vec<Message>>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Message>>", optional))]
     pub summary: Vec<Message>,
     /// From the question to its root cause. Empty if the question's subject does not exist.
     pub chain: Vec<Step>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Step {
     pub message: Message,
     /// Chains of causes that hold at the same time. Only the last step of a chain has them.

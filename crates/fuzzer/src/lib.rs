@@ -33,3 +33,4 @@ mod txn;
 pub use fuzz::{Failure, FuzzResult, digests, faults, fuzz, story};
 pub use mutation::{GROUP_MUTATIONS, MUTATIONS, Mutation, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS};
 pub use options::FuzzOptions;
+pub use random::Random;

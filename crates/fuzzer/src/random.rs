@@ -3,7 +3,7 @@
 use simulation::chooser::draw;
 
 #[derive(Clone, Debug)]
-pub(crate) struct Random {
+pub struct Random {
     seed: u64,
     draws: u64,
 }
@@ -48,31 +48,5 @@ impl Random {
             rest -= weight;
         }
         unreachable!("the draw is at most the sum")
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn indexes_are_drawn_in_proportion_to_their_weights() {
-        let mut random = Random::new(7);
-        let mut counts = [0u32; 3];
-        for _ in 0..3_000 {
-            counts[random.weighted_index(&[1, 0, 2])] += 1;
-        }
-        assert_eq!(counts[1], 0);
-        assert!((800..1_200).contains(&counts[0]), "{counts:?}");
-    }
-
-    #[test]
-    fn the_same_seed_gives_the_same_numbers() {
-        let draws = |seed| {
-            let mut random = Random::new(seed);
-            [(); 20].map(|()| random.between(0, 1_000))
-        };
-        assert_eq!(draws(3), draws(3));
-        assert_ne!(draws(3), draws(4));
     }
 }

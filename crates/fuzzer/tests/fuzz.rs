@@ -5,7 +5,7 @@
 //! the fuzzer to find a violation of the matching invariant. Their codes, such as `Q-01`, are listed in
 //! `docs/reference/invariants.md`. `length` is in µs.
 
-use fuzzer::{FuzzOptions, GROUP_MUTATIONS, MUTATIONS, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS, fuzz};
+use fuzzer::{FuzzOptions, GROUP_MUTATIONS, MUTATIONS, QUORUM_MUTATIONS, Random, TRANSACTION_MUTATIONS, fuzz};
 
 #[test]
 #[allow(clippy::disallowed_methods, reason = "the variable only chooses how many seeds to run")]
@@ -124,4 +124,25 @@ fn the_invariants_hold_with_compaction_and_directories_and_a_deleted_key_returns
         assert_eq!(run.failure, None, "seed {seed}");
     }
     assert!(runs.iter().any(|run| run.has_undeleted_key));
+}
+
+#[test]
+fn indexes_are_drawn_in_proportion_to_their_weights() {
+    let mut random = Random::new(7);
+    let mut counts = [0u32; 3];
+    for _ in 0..3_000 {
+        counts[random.weighted_index(&[1, 0, 2])] += 1;
+    }
+    assert_eq!(counts[1], 0);
+    assert!((800..1_200).contains(&counts[0]), "{counts:?}");
+}
+
+#[test]
+fn the_same_seed_gives_the_same_numbers() {
+    let draws = |seed| {
+        let mut random = Random::new(seed);
+        [(); 20].map(|()| random.between(0, 1_000))
+    };
+    assert_eq!(draws(3), draws(3));
+    assert_ne!(draws(3), draws(4));
 }

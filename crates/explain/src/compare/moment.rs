@@ -25,7 +25,7 @@ const MIN_WINDOW: u64 = 10_000;
 const LAST_LINE: &str = "settle max=130s";
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct WhatIfAct {
     /// The change that moves it, such as `moment=2` for the second act after `begin`.
     pub change: String,

@@ -31,7 +31,7 @@ const BRIEF: u64 = 10_000;
 
 /// A place in a run, with the caption that is proposed for it.
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct FigureMark {
     pub position: u64,
     pub time: i64,

@@ -24,16 +24,16 @@ const MIN_INTERNAL_WEIGHT: u8 = 9;
 const MAX_RETRY_GAP: i64 = 2 * SECOND;
 
 #[derive(Serialize, Clone, Copy, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct TryOutlook {
     pub kind: TryOutlookKind,
-    #[cfg_attr(test, ts(type = "import('./view').Place"))]
+    #[cfg_attr(feature = "typescript", ts(type = "import('./view').Place"))]
     pub place: Place,
 }
 
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum TryOutlookKind {
     /// The challenge is solved by the place, or lost.
     Decided,

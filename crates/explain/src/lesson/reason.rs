@@ -50,7 +50,7 @@ const DETAILS: &[&str] = &[
 /// An entry of a level's `why` in `crates/scenario/course.json`. It has the fields of a `Question` besides these.
 #[derive(Deserialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(optional_fields))]
 pub struct GoalQuestion {
     /// That of a `Question`. `unmade` asks instead which move is missing for the part.
     pub kind: String,
@@ -70,36 +70,36 @@ pub struct GoalQuestion {
     pub during: Option<Phase>,
     /// The same entry read as a `Question`, if it is a complete one.
     #[serde(skip)]
-    #[cfg_attr(test, ts(skip))]
+    #[cfg_attr(feature = "typescript", ts(skip))]
     pub question: Option<Question>,
 }
 
 /// So many seconds after a caption.
 #[derive(Deserialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Phase {
     pub caption: String,
     pub seconds: u32,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Reason {
     /// The index of the part of the goal.
     pub goal: usize,
-    #[cfg_attr(test, ts(type = "import('./view').Mistake | null"))]
+    #[cfg_attr(feature = "typescript", ts(type = "import('./view').Mistake | null"))]
     pub mistake: Option<Mistake>,
     pub sentences: Vec<ReasonSentence>,
     /// The question whose whole answer *Why* can show, and the place that it is about.
-    #[cfg_attr(test, ts(type = "import('./view').Question | null"))]
+    #[cfg_attr(feature = "typescript", ts(type = "import('./view').Question | null"))]
     pub question: Option<Question>,
-    #[cfg_attr(test, ts(type = "import('./view').Place"))]
+    #[cfg_attr(feature = "typescript", ts(type = "import('./view').Place"))]
     pub place: Place,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum ReasonSentence {
     Message(Message),
     Label(Wording),

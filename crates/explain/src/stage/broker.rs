@@ -13,7 +13,7 @@ use crate::Subject;
 use crate::label::{Wording, duration, joined, key_of, process, verbatim};
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct BrokerNotes {
     pub id: i32,
     /// What is wrong with its process.
@@ -23,12 +23,12 @@ pub struct BrokerNotes {
     /// Log recovery, throttle and bandwidth, the most important first.
     pub gauges: Vec<Note>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(test, ts(as = "Option<Vec<DiskNotes>>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<DiskNotes>>", optional))]
     pub disks: Vec<DiskNotes>,
     pub internals: Vec<Note>,
     /// How many replicas it has in all. Present only if the board is paginated, and so lacks some of them.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub replicas: Option<u32>,
 }
 

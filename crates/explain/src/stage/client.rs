@@ -18,7 +18,7 @@ use super::note::{Detail, IMPORTANT, Look, Note, OUTCOME, Stress, push_alternati
 use crate::label::{Wording, joined, key_of, verbatim};
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ClientCard {
     pub node: String,
     pub kind: ClientKind,
@@ -32,13 +32,13 @@ pub struct ClientCard {
     pub record_count: u64,
     /// Absent until it has sent a record to a partition.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub destination: Option<Destination>,
 }
 
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum ClientKind {
     Producer,
     /// It sends single Produce requests that a story spells out.
@@ -49,7 +49,7 @@ pub enum ClientKind {
 /// Where a client's latest record went: to that broker while it still acts as a leader, and otherwise to the leader.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Destination {
     pub partition: String,
     pub broker: Option<i32>,
@@ -59,40 +59,40 @@ pub struct Destination {
 /// A record in a client's list.
 #[derive(Serialize, Clone, PartialEq, Debug, Default)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ListedRecord {
     pub name: String,
     pub look: Look,
     /// The tally counts it as at risk. Where acks is known to the reader, that replaces `look`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_at_risk: bool,
     pub epoch: Option<i32>,
     /// What became of it, and when it is listed. The wordings are empty for a record that was simply read.
     pub result: Note,
     /// The result with the time that it took, for the newest written record of a cluster with limited bandwidth.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub timed_result: Option<Wording>,
     /// These follow the result.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(test, ts(as = "Option<Vec<Note>>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Note>>", optional))]
     pub suffixes: Vec<Note>,
     /// Kafka's name of the error.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub error: Option<String>,
     /// The position of the act that sent it, by which the lists of several producers are merged.
     #[serde(skip_serializing_if = "is_default")]
-    #[cfg_attr(test, ts(as = "Option<u64>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<u64>", optional))]
     pub act: u64,
     /// It was sent before the story's `begin`, and nothing has gone wrong with it.
     #[serde(skip_serializing_if = "is_default")]
-    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_of_set_up: bool,
     /// It is lost, and the consumer got another record at its offset.
     #[serde(skip_serializing_if = "is_default")]
-    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_missed: bool,
 }
 

@@ -11,7 +11,7 @@ const WARNING_PERCENT: u64 = 80;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct DiskNotes {
     /// Its log directory. `None` if it is its broker's only one.
     pub path: Option<String>,

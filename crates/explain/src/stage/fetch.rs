@@ -8,7 +8,7 @@ use super::broker_by_id;
 use super::replica::Replica;
 
 #[derive(Serialize, Clone, Copy, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Fetch {
     /// The broker that it asks, which may be a former leader.
     pub source: i32,
@@ -18,7 +18,7 @@ pub struct Fetch {
 
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum FetchPhase {
     /// The request travels.
     Asking,

@@ -14,7 +14,7 @@ use crate::label::{Wording, joined, verbatim};
 pub(super) const MEMBER: i8 = 7;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct GroupCard {
     pub name: String,
     /// Its question asks why the group lags.
@@ -27,7 +27,7 @@ pub struct GroupCard {
 
 /// The records that the member has read are on its `ClientCard`.
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct MemberNotes {
     pub node: String,
     pub notes: Vec<Note>,

@@ -12,27 +12,27 @@ use crate::label::{Wording, joined, key_of, verbatim};
 /// The state of the records from an offset up to that of the next run.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct RecordRun {
     pub from: i64,
     pub look: Look,
     /// The tally counts them as at risk. Where acks is known to the reader, that replaces `look`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_at_risk: bool,
     /// `lost` or `diverging`, if the leader's log lacks them. Where forecasts are shown, it replaces `look`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub doom: Option<Look>,
     /// A line below the name: what a coordinator's record stores, or the record's part in a transaction.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub label: Option<Wording>,
 }
 
 /// The first records that a truncation has removed.
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Truncation {
     /// For each record of `ReplicaView::cut`: `lostAndTruncated` or `truncated`.
     pub looks: Vec<Look>,
@@ -41,7 +41,7 @@ pub struct Truncation {
 
 /// Offsets within a log that have no record.
 #[derive(Serialize, Clone, Copy, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Hole {
     pub from: i64,
     /// The offset of the next record.

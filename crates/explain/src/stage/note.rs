@@ -15,7 +15,7 @@ pub(super) const ASIDE: i8 = -1;
 /// A name in `boxLooks` of `web/src/tokens/looks.ts`. Blue is data, amber a fault, and red a loss or a rejection.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum Look {
     // Of text.
     #[default]
@@ -60,7 +60,7 @@ pub enum Look {
 /// `web/src/scene/parts/subjects.ts` has the test of each.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum Detail {
     FreePlay,
     Internals,
@@ -98,90 +98,90 @@ pub enum Detail {
 
 #[derive(Serialize, Clone, PartialEq, Debug, Default)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Note {
     /// From the longest to the shortest. A label may itself have several.
     pub wordings: Vec<Wording>,
     #[serde(skip_serializing_if = "is_default")]
-    #[cfg_attr(test, ts(as = "Option<Look>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Look>", optional))]
     pub look: Look,
     #[serde(skip_serializing_if = "is_default")]
-    #[cfg_attr(test, ts(as = "Option<i8>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<i8>", optional))]
     pub priority: i8,
     /// What it is. On the page it has the class `st-PART`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub part: Option<&'static str>,
     #[serde(skip_serializing_if = "is_default")]
-    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub starts_line: bool,
     /// It is set in large type if there is space, and it has at most one chip.
     #[serde(skip_serializing_if = "is_default")]
-    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_large: bool,
     /// The records that it is about, oldest first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(test, ts(as = "Option<Vec<Chip>>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Chip>>", optional))]
     pub chips: Vec<Chip>,
     /// How many more records it is about, which came before those.
     #[serde(skip_serializing_if = "is_default")]
-    #[cfg_attr(test, ts(as = "Option<u32>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<u32>", optional))]
     pub earlier: u32,
     /// The filled parts of the bar that it stands in.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(test, ts(as = "Option<Vec<BarPart>>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<BarPart>>", optional))]
     pub bar: Vec<BarPart>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub countdown: Option<Countdown>,
     /// What a press on it asks.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional, type = "import('./view').Question"))]
+    #[cfg_attr(feature = "typescript", ts(optional, type = "import('./view').Question"))]
     pub question: Option<Question>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub stress: Option<Stress>,
     /// It is shown only if all of these hold …
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(test, ts(as = "Option<Vec<Detail>>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Detail>>", optional))]
     pub when: Vec<Detail>,
     /// … and none of these …
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(test, ts(as = "Option<Vec<Detail>>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Detail>>", optional))]
     pub unless: Vec<Detail>,
     /// … and this offset is in sight …
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub offset: Option<i64>,
     /// … and this partition is on the stage.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub partition: Option<String>,
     /// It is an alternative to the note before it. Of a series of alternatives, the first that can be is shown.
     #[serde(skip_serializing_if = "is_default")]
-    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_fallback: bool,
     /// It makes sense only with the note before it, so the two are shown together or not at all.
     #[serde(skip_serializing_if = "is_default")]
-    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_attached: bool,
 }
 
 /// A small box with the name of a record.
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Chip {
     pub name: String,
     pub look: Look,
     /// It is shown only while this offset is in sight. A note that has lost all its chips is not shown.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub offset: Option<i64>,
 }
 
 /// Fills `amount / of` of a bar.
 #[derive(Serialize, Clone, Copy, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct BarPart {
     pub amount: u64,
     pub of: u64,
@@ -190,19 +190,19 @@ pub struct BarPart {
 
 /// The page counts down between two steps. It gives the note's label the `seconds` that are left.
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Countdown {
     pub since: i64,
     pub until: i64,
     /// Replaces the note's wordings once the time is over.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub over: Option<Wording>,
 }
 
 /// While the detail holds, the note is bold and has this priority.
 #[derive(Serialize, Clone, Copy, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Stress {
     pub when: Detail,
     pub priority: i8,

@@ -13,7 +13,7 @@ use super::{broker_by_id, group};
 use crate::label::{Wording, joined, verbatim};
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct PartitionNotes {
     pub name: String,
     pub replicas: Vec<ReplicaNotes>,
@@ -24,13 +24,13 @@ pub struct PartitionNotes {
     pub marks: Vec<Mark>,
     /// Each consumer's lag, and then that of the slowest follower. Only a figure about both draws them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(test, ts(as = "Option<Vec<Lag>>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Lag>>", optional))]
     pub lags: Vec<Lag>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Isr {
     /// One for each replica, those in sync first, and then those that may lead.
     pub tokens: Vec<IsrToken>,
@@ -45,7 +45,7 @@ pub struct Isr {
 }
 
 #[derive(Serialize, Clone, Copy, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct IsrToken {
     pub broker: i32,
     pub look: Look,
@@ -54,7 +54,7 @@ pub struct IsrToken {
 /// The records below `offset` are committed.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Water {
     pub offset: i64,
     /// It has two wordings, for all partitions alike.
@@ -65,7 +65,7 @@ pub struct Water {
 
 /// The offsets from a consumer's position to the high watermark, or from a follower's log end to its leader's.
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Lag {
     /// `None` for a follower.
     pub consumer: Option<String>,
@@ -76,7 +76,7 @@ pub struct Lag {
 
 /// A label below the logs that points at an offset.
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Mark {
     pub kind: MarkKind,
     pub offset: i64,
@@ -88,7 +88,7 @@ pub struct Mark {
 
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum MarkKind {
     /// The last stable offset, while an open transaction holds it back.
     Stable,

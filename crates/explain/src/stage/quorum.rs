@@ -9,7 +9,7 @@ use crate::label::{Wording, node_name};
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct VoterNotes {
     pub node: String,
     /// It is the active controller of a quorum that has a majority.

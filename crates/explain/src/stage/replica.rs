@@ -16,7 +16,7 @@ use crate::label::{Wording, key_of, rounded};
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ReplicaNotes {
     pub broker: i32,
     pub records: Vec<RecordRun>,
@@ -26,7 +26,7 @@ pub struct ReplicaNotes {
     /// The role for screen readers.
     pub spoken_role: Wording,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub fetch: Option<Fetch>,
     /// What has gone wrong here: a rejected, lost or duplicated record.
     pub outcomes: Vec<Note>,
@@ -34,24 +34,24 @@ pub struct ReplicaNotes {
     pub tail: Vec<Note>,
     /// What it has truncated last. The page shows it for a moment, in place of `tail`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub truncation: Option<Truncation>,
     /// What slows it, and how far it is behind.
     pub lag: Vec<Note>,
     /// Its own high watermark. Absent for the leader, whose high watermark the water shows.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub own_watermark: Option<Note>,
     /// Where its disk, or the leader's knowledge of it, differs from what the cells show.
     pub offsets: Vec<Note>,
     /// It leads the partition that stores a group.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub coordinator: Option<Note>,
     /// Gauges of what it still has to copy, and of how fast it does.
     pub backlog: Vec<Note>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub record_size: Option<Note>,
     pub internals: Vec<Note>,
 }

@@ -27,34 +27,34 @@ const COORDINATOR_APIS: [&str; 13] = [
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Speech {
     /// That of the message.
     pub key: String,
     /// The partition that it is mainly about.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub partition: Option<String>,
     /// Absent if its place and its symbol say it already.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub says: Option<Wording>,
     /// It is an error, or a rejected vote.
     #[serde(skip_serializing_if = "is_default")]
-    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_refusal: bool,
     /// The note on a rejected record has the same error, wherever the partition's logs are shown.
     #[serde(skip_serializing_if = "is_default")]
-    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_noted_at_log: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub wait: Option<Wait>,
 }
 
 /// A note at the process that waits for a message.
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Wait {
     pub node: String,
     pub note: Note,

@@ -15,7 +15,7 @@ use crate::suggestion::Suggestion;
 use crate::{Message, advice, compare, loss};
 
 #[derive(Serialize, Clone, PartialEq, Default, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Fix {
     /// They belong after the first sentence of the answer's summary.
     pub sentences: Vec<Message>,

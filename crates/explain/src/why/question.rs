@@ -21,9 +21,9 @@ use crate::{Message, records};
 const MAX_PER_KIND: usize = 4;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct SuggestedQuestion {
-    #[cfg_attr(test, ts(type = "import('./view').Question"))]
+    #[cfg_attr(feature = "typescript", ts(type = "import('./view').Question"))]
     pub question: Question,
     pub title: Message,
 }

@@ -12,4 +12,5 @@ mod ledger;
 mod moments;
 mod narration;
 mod stories;
+mod typescript;
 mod why;
