@@ -3,8 +3,8 @@
 //! Everything comes from the state at the current position (the number of steps so far) and the steps since the act,
 //! never from predictions, so the narration is true at any position. The submodules propose captions, each a headline
 //! with a text, and the one with the highest `Rank` is shown. `problems` then sees to it that the worst open
-//! problem is told. A caption is about one event, and its headline and its text each have two sentences at most. `changes` lists everything that
-//! happened.
+//! problem is told. A caption is about one event, and its headline and its text each have two sentences at most.
+//! `changes` lists everything that happened.
 
 mod act;
 mod application;

@@ -131,10 +131,10 @@ notCopied = The link is selected. Copy it with the keyboard.
 ## Errors about the story file that an embedded playground loads.
 
 httpError = { $address }: the server returned { $status }. Check that your site publishes the story file at that
-    address.
+    URL.
 foundWebPage = { $address }: found a web page instead of a story. Check that your site publishes the story file at that
-    address.
-unreachable = { $address }: the file could not be fetched. Check the address and your connection. If the file is on
+    URL.
+unreachable = { $address }: the file could not be fetched. Check the URL and your connection. If the file is on
     another origin, that server must allow cross-origin requests (CORS).
 
 ## Error messages and notices: what went wrong, and what the user can do.

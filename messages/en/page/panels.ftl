@@ -163,7 +163,7 @@ modelMade = Translations are model-made. To correct or add one, see docs/transla
 
 damaged =
     .title = This link is damaged.
-    .text = It was cut off or altered, so it cannot be read. Copy the whole address, including everything from #v1. to
+    .text = It was cut off or altered, so it cannot be read. Copy the whole URL, including everything from #v1. to
         the end.
 tooLong =
     .title = This link is too long.

@@ -92,8 +92,8 @@ buildPackage = Build the package by running npm run package in Highwater’s sou
 
 otherOrigin = A page on another site can load them only if this server allows it (CORS). An iframe doesn’t have this
     restriction.
-onlyLocal = This address works only on your computer. Your readers need an address on your site, such as /highwater/.
-noHost = The address has no host, so it works only on a site that serves these files. For a hosted wiki, enter the
+onlyLocal = This URL works only on your computer. Your readers need a URL on your site, such as /highwater/.
+noHost = The URL has no host, so it works only on a site that serves these files. For a hosted wiki, enter the
     full URL under “Set up your site”.
 minimalControls = Show only the time bar
 withScript = Start the code with the script that plays it (needed once per page)

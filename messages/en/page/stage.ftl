@@ -115,7 +115,7 @@ fetchesWait = { $count ->
 fetchHeld = fetch held
 answerHeld = response held
 oldAnswerHeld = old response held
-refused = refused
+refused = rejected
 ackWaits = ack waiting for replicas
     .short = ack waits
 

@@ -26,8 +26,8 @@ stepOf = { $step } of { $steps }
 speed = Speed
 slowMotion = Time is slowed down { $factor }×.
 writesCurve = { $withAcks0 ->
-    [true] Blue: writes answered (or sent with acks=0) per second.
-   *[false] Blue: writes answered per second.
+    [true] Blue: writes acknowledged (or sent with acks=0) per second.
+   *[false] Blue: writes acknowledged per second.
 }
 writesInSecond = { $count ->
     [1] 1 write in this second

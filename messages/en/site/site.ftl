@@ -102,7 +102,7 @@ site-related = Related stories
 site-embed = Embed
 site-embed-paste = Paste this code into your page. The first line loads Highwater, and you only need it once per page.
 site-embed-host = To serve Highwater’s files from your own site, install the package and run this command, which prints
-    the script address to use instead:
+    the script URL to use instead:
 site-embed-more = Site generators, figures and your own stories
 
 ## Errors and settings

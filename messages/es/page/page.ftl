@@ -191,13 +191,13 @@ copied = Copiado.
 # en: f76bd8e7
 notCopied = El enlace está seleccionado. Cópialo con el teclado.
 
-# en: b08d60f0
+# en: defa7710
 httpError = { $address }: el servidor respondió { $status }. Comprueba que el sitio publica el archivo de la historia en
     esa dirección.
-# en: 676d36e9
+# en: 876a8f2f
 foundWebPage = { $address }: hay una página web en vez de una historia. Comprueba que el sitio publica el archivo de la
     historia en esa dirección.
-# en: a9683a21
+# en: 5ac9730a
 unreachable = { $address }: no se pudo obtener el archivo. Comprueba la dirección y la conexión; otro origen tiene que
     permitirlo (CORS).
 

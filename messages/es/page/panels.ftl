@@ -189,7 +189,7 @@ isOff = Aquí está desactivada.
 modelMade = Las traducciones las hizo un modelo. Para corregir o añadir una, consulta docs/translations.md en el código
     fuente.
 
-# en: 45233c8b
+# en: 68e00fb0
 damaged =
     .title = Este enlace está dañado.
     .text = Se cortó o se alteró y no se puede leer. Copia la dirección completa, desde #v1. hasta el último carácter.

@@ -84,9 +84,9 @@ folder = ¿Dónde sirve tu sitio los archivos?
 # en: b149e7d3
 otherOrigin = Una página de otro sitio solo puede cargarlos si este servidor lo permite (CORS). Un iframe no necesita
     ese permiso.
-# en: 01be5a5e
+# en: 66874c79
 onlyLocal = Esta dirección solo funciona en tu equipo. Tus lectores necesitan una de tu sitio, como /highwater/.
-# en: 2ae1124b
+# en: f1b7dd38
 noHost = La dirección no incluye el servidor, así que solo funciona en un sitio que sirva estos archivos. Para una
     wiki externa, escribe la URL completa en la configuración de tu sitio, aquí abajo.
 # en: 8962ff2f

@@ -142,7 +142,7 @@ fetchHeld = fetch retenido
 answerHeld = respuesta retenida
 # en: 5e3e7334
 oldAnswerHeld = respuesta vieja retenida
-# en: 4bb5da60
+# en: d066fe7a
 refused = rechazado
 # en: b85b4217
 ackWaits = el ack espera las copias

@@ -35,10 +35,10 @@ stepOf = { $step } de { $steps }
 speed = Velocidad
 # en: 4abad3ae
 slowMotion = El tiempo va { $factor } veces más lento.
-# en: cb783b77
+# en: e24916e3
 writesCurve = { $withAcks0 ->
-    [true] Azul: escrituras respondidas por segundo, o enviadas con acks=0.
-   *[false] Azul: escrituras respondidas por segundo.
+    [true] Azul: escrituras con ack por segundo, o enviadas con acks=0.
+   *[false] Azul: escrituras con ack por segundo.
 }
 # en: 183cf6e5
 writesInSecond = { $count ->

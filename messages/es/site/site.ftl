@@ -51,7 +51,7 @@ site-related = Historias relacionadas
 site-embed = Insertar
 # en: 7ff42789
 site-embed-paste = Pega esto en tu página. La primera línea carga Highwater, una sola vez para todas las historias de la página.
-# en: 9cd1daaa
+# en: 778683a0
 site-embed-host = Para servir los archivos de Highwater desde tu propio sitio, instala su paquete y ejecuta este
     comando, que muestra la dirección del script que debes usar:
 # en: 91970684

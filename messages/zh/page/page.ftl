@@ -188,11 +188,11 @@ copied = 已复制。
 # en: f76bd8e7
 notCopied = 链接已选中，请用键盘复制。
 
-# en: b08d60f0
+# en: defa7710
 httpError = { $address }：服务器返回 { $status }。请检查站点是否在该地址发布了故事文件。
-# en: 676d36e9
+# en: 876a8f2f
 foundWebPage = { $address }：得到的是网页，不是故事。请检查站点是否在该地址发布了故事文件。
-# en: a9683a21
+# en: 5ac9730a
 unreachable = { $address }：无法获取文件。请检查地址和网络连接；跨源访问需要对方允许（CORS）。
 
 # en: 17e573cb

@@ -183,7 +183,7 @@ isOff = 它在这里已关闭。
 # en: a7c8fe41
 modelMade = 译文由模型生成。如需纠正或添加译文，请参阅源码中的 docs/translations.md。
 
-# en: 45233c8b
+# en: 68e00fb0
 damaged =
     .title = 此链接已损坏。
     .text = 它被截断或改动过，无法读取。请复制完整地址，从 #v1. 直到最后一个字符。

@@ -82,9 +82,9 @@ textToCopy = 要复制的文本
 folder = 你的站点在哪里提供这些文件？
 # en: b149e7d3
 otherOrigin = 其他站点的页面只有在本服务器允许（CORS）时才能加载它们。iframe 不需要这种许可。
-# en: 01be5a5e
+# en: 66874c79
 onlyLocal = 这个地址只在你的电脑上有效。读者需要你站点上的地址，例如 /highwater/。
-# en: 2ae1124b
+# en: f1b7dd38
 noHost = 这个地址没有主机名，因此只在提供这些文件的站点上有效。如果 wiki 托管在别处，请在下面的站点设置中填写完整的 URL。
 # en: 8962ff2f
 minimalControls = 只带时间栏

@@ -138,7 +138,7 @@ fetchHeld = fetch 被扣留
 answerHeld = 响应被扣留
 # en: 5e3e7334
 oldAnswerHeld = 旧响应被扣留
-# en: 4bb5da60
+# en: d066fe7a
 refused = 被拒绝
 # en: b85b4217
 ackWaits = 确认在等待副本

@@ -35,10 +35,10 @@ stepOf = { $step } / { $steps }
 speed = 速度
 # en: 4abad3ae
 slowMotion = 时间放慢了 { $factor } 倍。
-# en: cb783b77
+# en: e24916e3
 writesCurve = { $withAcks0 ->
-    [true] 蓝色：每秒得到响应或以 acks=0 发出的写入。
-   *[false] 蓝色：每秒得到响应的写入。
+    [true] 蓝色：每秒得到确认或以 acks=0 发出的写入。
+   *[false] 蓝色：每秒得到确认的写入。
 }
 # en: 183cf6e5
 writesInSecond = 这一秒有 { $count } 次写入

@@ -48,7 +48,7 @@ site-related = 相关故事
 site-embed = 嵌入
 # en: 7ff42789
 site-embed-paste = 把这段代码粘贴到你的页面中。第一行加载 Highwater，同一页面上的所有故事只需加载一次。
-# en: 9cd1daaa
+# en: 778683a0
 site-embed-host = 要从自己的站点提供 Highwater 的文件，请安装它的软件包并运行下面的命令，它会给出应当改用的脚本地址：
 # en: 91970684
 site-embed-more = 站点生成器、图和你自己的故事

@@ -7,8 +7,8 @@ use crate::{Arg, Message};
 
 /// A headline has at most this many sentences, such as a fault and its effect. So has the text below it.
 const MAX_SENTENCES: usize = 2;
-/// The messages that take up a whole headline or text, besides the rules and the ledger's causes of a loss. The tests count the
-/// sentences of every caption that they see, and so find one that is missing here.
+/// The messages that take up a whole headline or text, besides the rules and the ledger's causes of a loss. The tests
+/// count the sentences of every caption that they see, and so find one that is missing here.
 const TWO_SENTENCES: [&str; 24] = [
     "narration-at-risk",
     "narration-catches-up",
