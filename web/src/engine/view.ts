@@ -111,7 +111,7 @@ causes: Array<string>, };
 
 export type ProblemKind = "lost" | "offline" | "no-controller" | "dead-leader" | "rejected" | "stalled" | "no-internal-topic" | "halted" | "under-min-isr" | "dead-follower" | "blocked" | "under-replicated" | "fault" | "past-loss";
 
-export type RemedyVerdict = { fixed: Array<string>, worse: Array<string>, lost: Array<JudgedRecord>, deleted: Array<JudgedRecord>, stranded: Array<JudgedRecord>, halted: Array<string>, isQuorumWeaker: boolean, };
+export type RemedyVerdict = { fixed: Array<string>, worse: Array<string>, lost: Array<JudgedRecord>, lostInternal: number, deleted: Array<JudgedRecord>, stranded: Array<JudgedRecord>, halted: Array<string>, isQuorumWeaker: boolean, };
 
 export type JudgedRecord = { partition: string, producer: string, n: number, };
 

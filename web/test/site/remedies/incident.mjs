@@ -49,7 +49,8 @@ function forbid(what, harmed) {
 /** @type {(cluster: Cluster, start: number, before: LedgerRow[], symptom: Symptom) => void} */
 function forbidHarmSince(cluster, start, before, { mayLose, mayRepeat }) {
   /** @type {RemedyVerdict} */
-  const { lost, deleted, stranded, halted, isQuorumWeaker } = cluster.session.judgeRemedy(start, cluster.position);
+  const verdict = cluster.session.judgeRemedy(start, cluster.position);
+  const { lost, lostInternal, deleted, stranded, worse, halted, isQuorumWeaker } = verdict;
   const gone = new Set([...lost, ...deleted, ...stranded].map(idOf));
   forbid(
     'lost',
@@ -57,6 +58,8 @@ function forbidHarmSince(cluster, start, before, { mayLose, mayRepeat }) {
   );
   if (isQuorumWeaker) throw new Harm('The quorum is weaker.');
   if (halted.length > 0) throw new Harm(`${halted} has halted.`);
+  if (lostInternal > 0) throw new Harm(`${lostInternal} records of internal topics are lost.`);
+  if (worse.length > 0) throw new Harm(`${worse} is less healthy than before.`);
   const reads = new Map(cluster.records.map((record) => [idOf(record), record.readBy.length]));
   forbid(
     'read twice',

@@ -29,6 +29,10 @@ fn unannounced_harm(incident: &str, steps: &str, announced: &[&String]) -> Vec<S
     let names = gone.map(|id| format!("{}-{}", image.topic_name(id.topic).unwrap(), id.partition));
     let mut harm = Vec::from_iter(names.filter(|name| !announced.contains(&name)).map(|name| name + " loses records"));
     harm.dedup();
+    let spares_internal_topics = !announced.iter().any(|name| name.starts_with("__"));
+    harm.extend(
+        (spares_internal_topics && verdict.lost_internal > 0).then(|| "an internal topic loses records".into()),
+    );
     harm.extend(verdict.worse.iter().map(|id| format!("{id:?} is less healthy")));
     harm.extend(verdict.halted.iter().map(|id| format!("{id:?} has halted")));
     harm.extend(verdict.is_quorum_weaker.then(|| "the quorum is weaker".into()));
