@@ -1,6 +1,8 @@
 // @ts-check
 // Incidents on a given cluster, in each of which a released runbook did harm. unsafe_advice.md has that advice.
 
+import { Harm } from './cluster.mjs';
+
 /** @import { Incident } from './incident.mjs' */
 
 /** By the cause to follow, and a name. @type {Record<string, Incident>} */
@@ -28,6 +30,38 @@ export const FIXED_INCIDENTS = {
       c.end('stop', 2);
       c.end('power-loss', 3);
       c.start(2);
+      return { values: { broker: 3, topic: 'orders' }, isCured: () => c.partition('orders-0').leader === 3 };
+    },
+  },
+  // Source: Partition.effectiveMinIsr, which counts the replicas that are being added.
+  'offline-partition#1, with a minimum above the replication factor': {
+    story: `cluster brokers=3 min.insync.replicas=2
+      topic payments assignment=1/2
+      produce payments key=k{n} count=8 size=1MB partition=0
+      settle
+      bandwidth b1 1MB/s only=network`,
+    cause(c) {
+      for (const broker of [2, 1]) c.end('stop', broker);
+      c.do('add-broker b4', 'run until b4 state=running');
+      const byHand = {
+        'verify-plan'() {
+          c.do('run 1s');
+          if (c.partition().underMinIsr) throw new Harm('The reassignment blocks the writes to payments-0.');
+          c.do('run until payments-0 reassigning=false');
+        },
+      };
+      return { values: { broker: 1 }, byHand, isCured: () => c.partition().effectiveMinInsyncReplicas === 2 };
+    },
+  },
+  'offline-partition#1, when the broker has a stale replica that may be elected': {
+    story: `cluster brokers=3
+      topic orders assignment=3
+      topic audit assignment=2,3 unclean.leader.election.enable=true
+      producer shop`,
+    cause(c) {
+      c.end('stop', 3);
+      c.write('audit');
+      c.end('stop', 2);
       return { values: { broker: 3, topic: 'orders' }, isCured: () => c.partition('orders-0').leader === 3 };
     },
   },

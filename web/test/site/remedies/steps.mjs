@@ -86,6 +86,14 @@ function checkNoOffline(reader, step) {
   );
 }
 
+/** Turns them off for the topics of offline partitions. @param {Reader} reader */
+function forbidUncleanElections({ cluster }) {
+  const setting = 'unclean.leader.election.enable';
+  for (const { topic } of cluster.board.partitions.filter(({ leader }) => leader === null))
+    if (cluster.type(`kafka-topics.sh --describe --topic ${topic}`).output.includes(`${setting}=true`))
+      cluster.type(`kafka-configs.sh --alter --topic ${topic} --add-config ${setting}=false`);
+}
+
 /** @typedef {{ broker: number, offset: number, epoch: number }} Log */
 
 /** Runs the step `compare-logs`, and puts the best log first. @type {(reader: Reader, row: Row) => Log[]} */
@@ -105,6 +113,7 @@ const withBestLog = (logs) =>
 /** @type {Record<string, (reader: Reader, step: Step) => unknown>} */
 export const STEPS = {
   'start-broker'(reader, step) {
+    forbidUncleanElections(reader);
     if (reader.cluster.powerless.has(reader.values.broker)) bringBack(reader, listedWithBroker(reader, step));
     reader.run(step, 1);
   },
@@ -180,6 +189,16 @@ export const STEPS = {
     reader.cluster.terminal.write('moves.txt', `${topic} ${partition} ${replicas}`);
   },
   'add-replicas': (reader, step) => reader.run(step, 0, { 'replication-factor': 3, brokers: reader.cluster.running }),
+  'match-minimum'(reader, step) {
+    const output = reader.run(step);
+    const factor = Number(output.match(/(?<=ReplicationFactor: )\d+/));
+    const minimum = Number(output.match(/(?<=min\.insync\.replicas=)\d+/));
+    if (minimum <= factor) return;
+    bringBack(reader, rowsOf(output));
+    reader.values['previous-minimum'] = minimum;
+    reader.run(step, 1, { 'current-factor': factor });
+  },
+  'reset-minimum': (reader, step) => reader.values['previous-minimum'] && reader.run(step),
   'replace-replicas': (reader, step) => reader.run(step, 0, { brokers: reader.cluster.running }),
   'write-plan'(reader, step) {
     const { terminal, running } = reader.cluster;
@@ -219,6 +238,7 @@ export const STEPS = {
 
   // An offline partition.
   'start-eligible'(reader, step) {
+    forbidUncleanElections(reader);
     const row = ownRow(reader);
     const intact = survivorsOf(reader, row).filter((id) => !reader.cluster.powerless.has(id));
     for (const broker of intact.filter((id) => row.eligible.includes(id))) reader.run(step, 0, { broker });
