@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { Recommendation } from '../../src/engine/plan';
-import { changed, hasDefaultAnswer, settingsOf } from '../../src/features/find_loss/question';
+import { changed, chosenSettings, hasDefaultAnswer, settingsOf } from '../../src/features/find_loss/question';
 import { checkSettingsIn, withCheckSettings } from '../../src/model/subjects/check';
 import released from '../fixtures/released_checks/95b65844.json';
 
@@ -69,4 +69,10 @@ test('of a paste, the address gets the settings, but no name and no assumption t
     kafka: '3.9',
   });
   expect(settingsOf({ verdict: 'unknown', weakest, assumed: [] })).toEqual({});
+  const sound = { ...weakest, weaknesses: [], changes: [] };
+  expect(settingsOf({ verdict: 'ask', weakest: sound, assumed: ['storage'] }).storage).toBe('unknown');
+});
+
+test('the defaults do not pass for the choices of a reader whose only parameter is misspelt', () => {
+  expect(chosenSettings({ settings: { misspelt: 'ack=1' } })).toEqual({ misspelt: 'ack=1' });
 });

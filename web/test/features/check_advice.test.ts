@@ -26,3 +26,11 @@ test('brokers are added first, and only if the input shows too few', () => {
   expect(stepsFor({ changes }, { brokers: 1 })[0]).toContain('Add 2 brokers');
   for (const brokers of [3, null]) expect(stepsFor({ changes }, { brokers })).toHaveLength(1);
 });
+
+test('a minimum above the replication factor is lowered while the replicas are added', () => {
+  const changes: Decision['weakest']['changes'] = [{ name: 'replication.factor', value: '3' }];
+  const stepWith = (minimum: number) =>
+    stepsFor({ changes, case: { topic: 't', copies: 1, settings: [`min.insync.replicas=${minimum}`] } }, {})[0];
+  expect(stepWith(2)).toContain('min.insync.replicas=1');
+  expect(stepWith(1)).not.toContain('min.insync.replicas');
+});

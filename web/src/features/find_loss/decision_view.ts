@@ -105,7 +105,7 @@ function changeView({ words, decision, set }: Answer): unknown {
     <ol>${steps.map((step) => stepView(words, step))}</ol>
     <div>${price === '' ? nothing : html`<p><b>${labels.price}</b> ${price}</p>`}
       ${assumed.length > 0 ? html`<p class="quiet">${labels.assumedValues({ assumed })}</p>` : nothing}
-      ${button(labels.applyChange, () => set({ ...changes, storage: '' }), 'plain')}</div>
+      ${button(labels.applyChange, () => set({ ...changes, ...(isEphemeral(weakest) && { storage: '' }) }), 'plain')}</div>
   </div>`;
 }
 
@@ -129,16 +129,20 @@ function stepsOf(words: Words, decision: Decision): Step[] {
 
 function stepOf(words: Words, change: SettingChange, given: LossCase): Step {
   const { name, value } = change;
-  const places = findLossLabels(words).places({ value });
+  const places = findLossLabels(words).places({ value, copies: given.copies });
   const costs = findLossLabels(words).costs({ value });
   const line = asLine(change);
-  // A topic has no setting for its replication factor.
-  if (name === 'replication.factor')
-    return { line: `--replication-factor ${value}`, place: places.replicas, cost: costs.replicas };
+  // Kafka caps the minimum at the number of replicas, including those that are still being added.
+  const minimum = Number(settingsOfCase(given)['min.insync.replicas']);
+  if (name === 'replication.factor') {
+    const place = minimum > given.copies ? places.replicasBelowMinimum : places.replicas;
+    // A topic has no setting for its replication factor.
+    return { line: `--replication-factor ${value}`, place, cost: costs.replicas };
+  }
   if (name === 'acks') return { line, place: places.acks, cost: costs.acks };
   if (name !== 'min.insync.replicas') return { line, place: places.topic, cost: costs.unclean };
-  // Kafka caps the minimum at the replication factor. The price of a higher one is that writes stop sooner.
-  const isLowered = Number(value) < Math.min(Number(settingsOfCase(given)[name]), given.copies);
+  // The price of a higher minimum is that writes stop sooner.
+  const isLowered = Number(value) < Math.min(minimum, given.copies);
   return isLowered ? { line, place: places.topic, cost: costs.minimum } : { line, place: places.minimum };
 }
 

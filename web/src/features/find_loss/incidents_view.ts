@@ -10,10 +10,10 @@ import { outcomeBadge, type Playlist, playerSlot, type ShownOutcome } from './ru
 const FAILURES: Phase[] = ['isolate-leader', 'cut-followers', 'lose-disk', 'lose-power', 'crash-others'];
 
 export function incidentsView(answer: Answer, open: IncidentRuns, press: (incident: Incident) => void): TemplateResult {
-  const { words, decision } = answer;
+  const { words, decision, request } = answer;
   const labels = findLossLabels(words);
   const hasChange = open.changed !== null;
-  const isAssumed = decision.assumed.length > 0;
+  const isAssumed = decision.assumed.length > 0 || request.settings?.misspelt !== undefined;
   // A run with assumed values earns no tick.
   const earned = (outcome: IncidentOutcome) => (isAssumed && outcome === 'kept' ? 'kept-as-assumed' : outcome);
   const notApplicable = html`<span class="quiet">${labels.notApplicable}</span>`;

@@ -56,9 +56,9 @@ const isLimit = (name: string) => name.endsWith('failures');
 const keeping = (settings: CheckSettings, isKept: (name: string, value: string) => boolean): CheckSettings =>
   Object.fromEntries(Object.entries(settings).filter(([name, value]) => isKept(name, value)));
 
-/** The form starts with the defaults chosen. If only some of the four are given, the others are not the reader's. */
+/** The form starts with the defaults chosen. If any of the four is given or misspelt, the rest aren't the reader's. */
 export const chosenSettings = ({ settings = {}, source }: CheckRequest): CheckSettings =>
-  source || Object.keys(settings).some(isMain) ? settings : { ...MAIN_DEFAULTS, ...settings };
+  source || settings.misspelt || Object.keys(settings).some(isMain) ? settings : { ...MAIN_DEFAULTS, ...settings };
 
 /** An empty value removes a setting. */
 export const changed = (settings: CheckSettings, change: CheckSettings): CheckSettings =>
@@ -91,7 +91,9 @@ export function settingsOf({
   const isAssumed = (name: string) => FIELDS.some((field) => field.name === name && assumed.includes(field.fact));
   const isWeak = (name: string) => verdict === 'change' && weakest.changes.some((change) => change.name === name);
   const settings = keeping(settingsOfCase(weakest.case), (name) => !isAssumed(name) || isWeak(name));
-  return weakest.weaknesses.includes('ephemeral-storage') ? { ...settings, storage: 'ephemeral' } : settings;
+  if (weakest.weaknesses.includes('ephemeral-storage')) return { ...settings, storage: 'ephemeral' };
+  // Without the parameter, storage counts as persistent.
+  return isAssumed('storage') ? { ...settings, storage: 'unknown' } : settings;
 }
 
 export function hasDefaultAnswer(request: CheckRequest): boolean {

@@ -177,7 +177,10 @@ impl Configuration {
         for line in text.lines() {
             let (name, value) = line.split_once('=').unwrap_or((line, ""));
             let invalid = |expected| format!("{line:.60}: expected {expected}.");
-            if name == Fact::Storage.flag() {
+            if name == Fact::Storage.flag() && value == "unknown" {
+                // The link to the answer for a paste passes on its doubt.
+                reading.assumed.push(Fact::Storage);
+            } else if name == Fact::Storage.flag() {
                 let storage = Fact::Storage.parse(value).ok_or_else(|| invalid(Fact::Storage.expected()))?;
                 reading.is_ephemeral = storage == EPHEMERAL;
             } else {
@@ -185,7 +188,7 @@ impl Configuration {
             }
             missing.retain(|(_, setting)| *setting != name);
         }
-        reading.assumed = missing.into_iter().map(|(fact, _)| fact).collect();
+        reading.assumed.splice(..0, missing.into_iter().map(|(fact, _)| fact));
         Ok(configuration)
     }
 

@@ -94,7 +94,7 @@ impl Reading {
         let mut import = Reading::default();
         import.take_imported_story(story, request)?;
         (self.assumed, self.has_flaw, self.is_ephemeral) = (import.assumed, import.has_flaw, import.is_ephemeral);
-        self.warnings = import.warnings;
+        (self.guessed, self.warnings) = (import.guessed, import.warnings);
         Ok(())
     }
 

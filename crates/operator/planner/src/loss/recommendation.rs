@@ -65,8 +65,7 @@ pub(super) fn recommendations(starts: &[Trial], is_ephemeral: bool) -> Vec<Recom
     let mut all = Vec::<Recommendation>::new();
     for start in starts {
         let case = &start.case.summary;
-        let alike = start.case.configuration.iter().flat_map(|configuration| &configuration.alike_topics);
-        let topics = [&case.topic].into_iter().chain(alike).cloned();
+        let topics = [&case.topic].into_iter().chain(&start.case.alike_topics).cloned();
         match all.iter_mut().find(|known| (known.case.copies, &known.case.settings) == (case.copies, &case.settings)) {
             Some(known) => known.topics.extend(topics),
             None => all.push(Recommendation {
@@ -123,8 +122,8 @@ fn weaknesses(case: &LossCase, is_ephemeral: bool) -> Vec<Weakness> {
     all.into_iter().filter_map(|(weakness, applies)| applies.then_some(weakness)).collect()
 }
 
-/// The changes that lead to the recommended settings. In this order, none of them stops writes: the replicas are there
-/// before the minimum needs them, and the minimum can be met before acks=all makes it count.
+/// The changes that lead to the recommended settings. In this order, the replicas are there before a higher minimum
+/// needs them, and the minimum can be met before acks=all makes it count.
 pub(super) fn missing_recommendations(case: &LossCase) -> Vec<SettingChange> {
     let copies = case.copies.max(SAFE_COPIES);
     let all = [
@@ -185,11 +184,20 @@ impl fmt::Display for Recommendation {
         writeln!(f, "Recommended change for {topics}:")?;
         self.weaknesses.iter().try_for_each(|weakness| writeln!(f, "  {}", weakness.describe()))?;
         self.changes.iter().try_for_each(|SettingChange { name, value }| match *name {
-            REPLICATION_FACTOR => writeln!(
-                f,
-                "  - Raise the replication factor to {value}. That needs at least {value} brokers, and a reassignment \
-                 for an existing topic."
-            ),
+            REPLICATION_FACTOR => {
+                writeln!(
+                    f,
+                    "  - Raise the replication factor to {value}. That needs at least {value} brokers, and a \
+                     reassignment for an existing topic."
+                )?;
+                // Kafka caps the minimum at the number of replicas, including those that are still being added.
+                // Source: Partition.effectiveMinIsr.
+                let copies = self.case.copies;
+                if self.case.min_isr() > copies {
+                    writeln!(f, "    Set {MIN_ISR}={copies} until it has finished, or it will block acks=all writes.")?;
+                }
+                Ok(())
+            }
             MIN_ISR => writeln!(f, "  - Set {name}={value} on the topic, once {value} replicas are in sync."),
             UNCLEAN_ELECTION => writeln!(f, "  - Set {name}={value} on the topic."),
             _ => writeln!(f, "  - Set {name}={value} on every producer."),

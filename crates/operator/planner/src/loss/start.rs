@@ -219,6 +219,7 @@ fn add_trials(
                     copies: replicas.len(),
                     settings: relevant_settings(cluster, partition, config),
                 },
+                alike_topics: configuration.map(|all| all.alike_topics.clone()).unwrap_or_default(),
                 set_up: set_up.clone(),
                 configuration: configuration.map(|all| all.with_producer(&cluster.clients[usize::from(producer.0)])),
                 partition,
@@ -235,8 +236,9 @@ fn add_trials(
                 other.case.summary.settings == trial.case.summary.settings
                     && other.replica_states() == trial.replica_states()
             };
-            if !trials[first_added..].iter().any(is_alike) {
-                trials.push(trial);
+            match trials[first_added..].iter_mut().find(|other| is_alike(other)) {
+                Some(other) => Rc::make_mut(&mut other.case).alike_topics.push(topic.into()),
+                None => trials.push(trial),
             }
             check_case_count(trials.len())?;
         }

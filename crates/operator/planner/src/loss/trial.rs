@@ -40,11 +40,13 @@ pub(super) const SEND_TIMEOUT: Micros = Micros(5_000_000);
 const RETRY_TIMEOUT: Micros = Micros(125_000_000);
 
 /// What all trials of one partition and producer share.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Case {
     /// Its position among the report's cases.
     pub index: usize,
     pub summary: LossCase,
+    /// The other topics that this case stands for.
+    pub alike_topics: Vec<String>,
     /// The story's lines before `begin`.
     pub set_up: Rc<str>,
     /// The settings that those lines were written from, with only this producer. `None` for a story's own lines.

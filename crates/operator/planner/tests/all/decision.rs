@@ -143,13 +143,22 @@ fn settings_are_kept_only_if_none_of_the_four_is_assumed() {
         ("acks=all".into(), pasted(&[]), Verdict::Ask, &[Copies, MinIsr, UncleanElection]),
         ("min.insync.replicas=2".into(), as_on_the_page(), Verdict::Ask, &[Copies, UncleanElection, Acks]),
         (settings(3, 2, false, "all") + "\nstorage=ephemeral", as_on_the_page(), Verdict::Change, &[]),
+        (settings(3, 2, false, "all") + "\nstorage=unknown", as_on_the_page(), Verdict::Ask, &[Fact::Storage]),
         (format!("{BROKER}message.max.bytes=1\nacks=all"), pasted(&[]), Verdict::Change, &[]),
         (story.into(), stage.clone(), Verdict::Ask, &[Acks]),
+        (planner::import("acks=all").unwrap(), stage.clone(), Verdict::Ask, &[Copies, MinIsr, UncleanElection]),
         (planner::import(BROKER).unwrap(), stage, Verdict::Ask, &[Acks]),
     ] {
         let decision = decide(&text, request);
         assert_eq!((decision.verdict, &decision.assumed[..]), (verdict, assumed), "{text}");
     }
+}
+
+/// Source: Partition.effectiveMinIsr, which counts the replicas that are being added.
+#[test]
+fn a_minimum_above_the_replication_factor_is_lowered_while_replicas_are_added() {
+    let advice = |min_isr| decide(&settings(1, min_isr, false, "all"), as_on_the_page()).weakest.to_string();
+    assert_eq!([1, 2].map(|min_isr| advice(min_isr).contains("Set min.insync.replicas=1 until")), [false, true]);
 }
 
 #[test]

@@ -111,3 +111,9 @@ fn the_acks_of_one_producer_do_not_count_for_another() {
     assert_eq!(acks(&Vec::from_iter(text.lines().rev()).join("\n")), Some((Origin::Unknown, Some(1))));
     assert_eq!(acks(&text.replace("9092\")", "9092\", acks=\"all\")")), Some((Origin::Assumed, Some(3))));
 }
+
+#[test]
+fn the_advice_for_a_story_names_every_topic_with_the_same_settings() {
+    let story = "cluster brokers=3\ntopic audit assignment=1,2,3\ntopic orders assignment=1,2,3/1,2,3\nbegin";
+    assert_eq!(search(story, request(LossSource::SetUp, 0, &[])).recommendations[0].topics, ["audit", "orders"]);
+}
