@@ -49,7 +49,11 @@ export function drawAndScroll(root: ShadowRoot, before: State, state: State, dra
   }
   if (isNewPage || !page?.matches(':hover')) for (const kept of [page, caption]) kept?.removeAttribute('style');
   draw();
-  if (isNewPage) page?.scrollIntoView();
+  if (isNewPage && page) {
+    // In an iframe, `scrollIntoView` would also scroll the page around it.
+    root.host.scrollTop = 0;
+    scrollBy(0, page.getBoundingClientRect().top);
+  }
   const isNewHeadline = before.shownRun?.caption?.headline !== shownRun?.caption?.headline;
   // The stage is drawn after the page.
   if (shownRun && ((isNewHeadline && !stage) || before.hasTakenOver !== state.hasTakenOver))

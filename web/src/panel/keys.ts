@@ -20,18 +20,21 @@ const KEY_USING_ELEMENTS = 'select, .side, .ov, .st-internals, [popover]';
 /** In these an arrow key moves a slider or the focus. It must not press *Next*, which may crash a broker. */
 const ARROW_USING_ELEMENTS = `${KEY_USING_ELEMENTS}, input, .st-stage, .cluster-switch`;
 
-/** Whether a page under *Check*, or the list of changes of "What if", is shown in place of the stage. */
-const isStageReplaced = ({ clusterPage, lossSearch, whatIf }: State) =>
-  clusterPage !== null || lossSearch !== null || whatIf?.change === null;
+/** Whether a page under *Check*, the course's list or the changes of "What if" are shown in place of the stage. */
+const isStageReplaced = ({ clusterPage, coursePage, lossSearch, whatIf }: State) =>
+  clusterPage !== null || coursePage !== null || lossSearch !== null || whatIf?.change === null;
 
 /**
  * Moves the story on or back, like *Next* and *Back*, if `event` is a clicker's key that the focused element does not
  * use.
  */
-function handleClickerKey(event: KeyboardEvent, state: State, send: Send): void {
+function handleClickerKey(event: KeyboardEvent, state: State, send: Send, root: ShadowRoot): void {
   const kind = CLICKER_KEYS[event.key];
   const hasModifier = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
   if (kind === undefined || isStageReplaced(state) || hasModifier) return;
+  // A reader who scrolls down to the brokers must not crash one.
+  const isTallerThanWindow = (root.querySelector('.full-page')?.clientHeight ?? 0) > innerHeight;
+  if (isTallerThanWindow && ['ArrowDown', 'ArrowUp'].includes(event.key)) return;
   const keyUsers = event.key.startsWith('Arrow') ? ARROW_USING_ELEMENTS : KEY_USING_ELEMENTS;
   if ((event.target as Element).closest(keyUsers) !== null) return;
   event.preventDefault();
@@ -53,7 +56,7 @@ export function handleShortcut(
   // The `fragment` attribute marks a playground that is the whole page, and so owns the URL's fragment.
   const isFullPage = root.host.hasAttribute('fragment');
   // In an embed the remote's keys belong to the host page, which scrolls or moves its slides with them.
-  if (isFullPage) handleClickerKey(event, state, send);
+  if (isFullPage) handleClickerKey(event, state, send, root);
   const intent = intentOf(event, state, root);
   if (intent === null) return;
   // This also tells the page around an embed that the key has been handled.

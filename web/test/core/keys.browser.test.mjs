@@ -51,6 +51,17 @@ test('an arrow key on the stage never presses Try, and pressing Try keeps the fo
     assert.equal(await page.locator('.caption:focus-within').count(), 1);
   }));
 
+test('in a short window the down arrow scrolls to the brokers, and does not press Try', () =>
+  withBorrowedPage(site, { ...laptop, viewport: { width: 683, height: 325 } }, site.address, async (page) => {
+    const before = await of(page, 'text');
+    await page.evaluate(() =>
+      addEventListener('keydown', (event) => Object.assign(globalThis, { lastKey: event }), { once: true }),
+    );
+    await page.keyboard.press('ArrowDown');
+    assert.equal(await page.evaluate('lastKey.defaultPrevented'), false);
+    assert.equal(await of(page, 'text'), before);
+  }));
+
 test('on a touch screen no field has text under 16 px, which iOS would zoom in on', () =>
   withBorrowedPage(site, phone, site.address, async (page) => {
     /** @param {import('playwright-core').Locator} field */
