@@ -104,11 +104,11 @@ function wrongTally({ frame, scene, shapes }: Picture, ledger: LedgerCounts): st
   const isEqual = lost === ledger.lost && aborted === ledger.aborted && twice === ledger.duplicated;
   const faults = isEqual && retried >= 0 && retried <= ledger.waiting ? [] : ['the tally differs from the ledger'];
   const drawn = partsOf(shapes, 'count').map(({ attributes, text }) => ({ name: attributes?.['data-count'], text }));
-  // Beside Send it is always there. Another card may lack room for it, and then has at most the counts of outcomes.
+  // Beside Send it is always there. Another card may lack room for it, and then counts only records in trouble.
   // Lettered logs name the records that have failed.
   const { failed: _, ...states } = tally.states;
   const hasTally = partsOf(shapes, 'tally').length > 0 || scene.form !== null;
-  const counts = { ...states, twice, ...(!hasTally && { safe: 0, waiting: 0, atRisk: 0 }) };
+  const counts = { ...states, twice, ...(!hasTally && { safe: 0, waiting: 0 }) };
   for (const [name, count] of drawn.length > 0 || hasTally ? Object.entries(counts) : []) {
     const numbers = drawn.flatMap((shape) => (shape.name === name ? Number(shape.text?.match(/\d+/)) : []));
     if (numbers.length > 1 || (numbers[0] ?? 0) !== count) faults.push(`the tally does not show ${count} ${name} once`);

@@ -1,5 +1,5 @@
 // Draws the tally of the run's records on a producer's card. Its entries are also the legend of the records' looks. A
-// card that has no room for it keeps only its notes about records that were lost, aborted or stored twice.
+// card that has no room for it keeps only its notes about records that are at risk, lost, aborted or stored twice.
 
 import type { Tally as RunTally } from '../../engine/view';
 import { stageLabels } from '../../text/labels/stage';
@@ -36,6 +36,7 @@ const TALLY_LOOKS = {
 } as const;
 const STATES = ['safe', 'waiting', 'atRisk', 'lost'] as const;
 const OTHERS = ['open', 'aborted', 'twice'] as const;
+const OUTCOMES = ['lost', ...OTHERS] as const;
 
 type Count = keyof typeof TALLY_LOOKS;
 const countOf = ({ states, twice }: RunTally, name: Count) => (name === 'twice' ? twice : states[name]);
@@ -66,14 +67,10 @@ export const otherCountNotes = (words: Words, tally: RunTally): Note[] =>
 
 /** What a card says even without its tally. */
 export function outcomeNotes(words: Words, tally: Tally): Note[] {
-  const counts = countNotes(words, tally, ['lost', ...OTHERS]);
+  const counts = countNotes(words, tally, ['atRisk', ...OUTCOMES]);
   const notes = counts.length === 0 ? [] : [...headingNotes(words, tally), ...counts];
-  return notes.map((note, index) => ({
-    ...note,
-    priority: PRIORITY.outcome,
-    startsLine: index === 0,
-    isAttached: index > 0,
-  }));
+  const priority = OUTCOMES.some((name) => countOf(tally, name) > 0) ? PRIORITY.outcome : PRIORITY.important;
+  return notes.map((note, index) => ({ ...note, priority, startsLine: index === 0, isAttached: index > 0 }));
 }
 
 /** In em, with its entries on so many lines. The stage's height is settled before any text is measured. */
