@@ -26,6 +26,7 @@ const sections = [
   'idle',
   'running',
   'busy',
+  'why',
   'opening',
   'planner',
   'loss',

@@ -15,7 +15,7 @@ import { storyFiles } from '../build/story_files.mjs';
 import { Stop, script } from '../run/command.mjs';
 
 const FORMATS = {
-  desktop: { viewport: { width: 1280, height: 800 }, deviceScaleFactor: 0.625, columns: 2, rows: 3 },
+  desktop: { viewport: { width: 1366, height: 650 }, deviceScaleFactor: 0.625, columns: 2, rows: 3 },
   phone: { viewport: { width: 390, height: 664 }, deviceScaleFactor: 0.75, columns: 6, rows: 2 },
 };
 

@@ -20,7 +20,7 @@ export const figures = (build) =>
   ]);
 
 /** @param {Site} site */
-async function threeRacks(site) {
+export async function threeRacks(site) {
   const tab = await site.newTab();
   await tab.goto(site.address);
   await engineReady(tab);

@@ -1,11 +1,11 @@
 // @ts-check
-// A build in headless Chromium at 1280 × 800. What is measured there uses only what every release of the page has.
+// A build in headless Chromium at 1366 × 650. What is measured there uses only what every release of the page has.
 
 import { chromium } from 'playwright-core';
 import { launchOptions } from '../../run/browser.mjs';
 import { serveBuilt } from './served.mjs';
 
-/** @import { Browser, Page } from 'playwright-core' */
+/** @import { Browser, Locator, Page } from 'playwright-core' */
 /** @import { Build } from '../../budget.mjs' */
 /**
  * @typedef {HTMLElement & {
@@ -46,7 +46,7 @@ export async function withSite({ folder }, flags, work) {
         return address + name;
       },
       async newTab() {
-        const tab = await browser.newPage({ viewport: { width: 1280, height: 800 } });
+        const tab = await browser.newPage({ viewport: { width: 1366, height: 650 } });
         tab.setDefaultTimeout(120_000);
         return tab;
       },
@@ -76,6 +76,32 @@ export async function engineReady(tab, nth = 0) {
   );
   return Number(await time.jsonValue());
 }
+
+/**
+ * Presses a button, and returns the ms until each of the texts has been painted within `selector`. The page takes the
+ * times, because the driver's click and polling can last longer than what is measured.
+ * @param {Locator} button
+ * @param {string} selector
+ * @param {string[]} texts
+ */
+export const timeToText = (button, selector, texts) =>
+  button.evaluate(
+    async (/** @type {HTMLElement} */ button, { selector, texts }) => {
+      const root = /** @type {ShadowRoot} */ (button.getRootNode());
+      const start = performance.now();
+      button.click();
+      const timeOf = async (/** @type {string} */ text) => {
+        do {
+          if (performance.now() - start > 60_000) throw new Error(`${selector} never said "${text}"`);
+          await new Promise(requestAnimationFrame);
+        } while (!root.querySelector(selector)?.textContent?.includes(text));
+        await new Promise((resolve) => setTimeout(resolve));
+        return performance.now() - start;
+      };
+      return Promise.all(texts.map(timeOf));
+    },
+    { selector, texts },
+  );
 
 /**
  * Opens or closes the side panels and the time lanes. A build without that button always shows them.
