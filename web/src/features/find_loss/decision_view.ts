@@ -95,6 +95,7 @@ function changeView({ words, decision, set }: Answer): unknown {
   const steps = stepsOf(words, decision);
   if (steps.length === 0) return nothing;
   const changes = Object.fromEntries(weakest.changes.map(({ name, value }) => [name, value]));
+  if (isEphemeral(weakest)) changes.storage = '';
   const values = settingsOfCase(weakest.case);
   const assumed = assumedFields(decision).map(({ name }) => `${name}=${values[name] ?? 'persistent'}`);
   const [before, down] = writesStopWith;
@@ -105,7 +106,7 @@ function changeView({ words, decision, set }: Answer): unknown {
     <ol>${steps.map((step) => stepView(words, step))}</ol>
     <div>${price === '' ? nothing : html`<p><b>${labels.price}</b> ${price}</p>`}
       ${assumed.length > 0 ? html`<p class="quiet">${labels.assumedValues({ assumed })}</p>` : nothing}
-      ${button(labels.applyChange, () => set({ ...changes, ...(isEphemeral(weakest) && { storage: '' }) }), 'plain')}</div>
+      ${button(labels.applyChange, () => set(changes), 'plain')}</div>
   </div>`;
 }
 
