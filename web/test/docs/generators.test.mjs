@@ -48,8 +48,10 @@ for (const [name, generator] of Object.entries(generators)) {
     const { pages, output } = buildSite(name, generator, { files, pasted: shared.code.get(name) });
     const forms = formsOf(generator);
     const checked = shell(`npx highwater-playground check "${pages}/*.${generator.dialect.extension}"`, project);
-    // In MkDocs a warning comes first, about the page that tests the element's second try at a `src`.
-    assert.match(checked, new RegExp(`^${forms.length + 2} stories in . files, 0 problems`, 'm'));
+    const summary = `${forms.length + 2} stories in . files, 0 problems`;
+    // MkDocs publishes a page as a folder, so its `src` also tests the element's second try.
+    const warning = '\\S+ warning: src="payments.story": .*; write src="../payments.story"';
+    assert.match(checked, new RegExp(name === 'mkdocs' ? `^${warning}\n${summary}, 1 warning\n$` : `^${summary}\n$`));
 
     await visit(output, generator, async (page, address) => {
       const isSlides = name === 'reveal';
