@@ -10,8 +10,7 @@ import { testLaunchOptions } from '../../../tools/run/browser.mjs';
 
 /** @import { Browser, BrowserContextOptions, Page, ViewportSize } from 'playwright-core' */
 
-/** Playwright's. */
-const DEFAULT_VIEWPORT = { width: 1280, height: 720 };
+const DEFAULT_VIEWPORT = { width: 1366, height: 650 };
 
 /** @type {Promise<Browser> | undefined} */
 let launched;
@@ -50,13 +49,13 @@ const warmContexts = new WeakMap();
 export async function newPage(browser, address, options) {
   const { viewport = DEFAULT_VIEWPORT, colorScheme = 'light', reducedMotion = 'no-preference', ...others } = options;
   const { hasTouch = false, permissions, ...contextOptions } = others;
-  if (Object.keys(contextOptions).length > 0) return browser.newPage(options);
+  if (Object.keys(contextOptions).length > 0) return browser.newPage({ ...options, viewport });
   const contexts = warmContexts.get(browser) ?? [];
   const starting = contexts[Number(hasTouch)] ?? warmContext(browser, address, hasTouch);
   contexts[Number(hasTouch)] = starting;
   warmContexts.set(browser, contexts);
   const warm = await starting;
-  if (warm.isTaken) return browser.newPage(options);
+  if (warm.isTaken) return browser.newPage({ ...options, viewport });
 
   warm.isTaken = true;
   const { context, idle } = warm;
@@ -88,7 +87,7 @@ export async function setViewport(page, viewport) {
 /** @param {Browser} browser @param {string} address @param {boolean} hasTouch */
 async function warmContext(browser, address, hasTouch) {
   // Most pages have this size, and need not be resized.
-  const viewport = hasTouch ? { width: 390, height: 664 } : { width: 1366, height: 650 };
+  const viewport = hasTouch ? { width: 390, height: 664 } : DEFAULT_VIEWPORT;
   const context = await browser.newContext({ hasTouch, viewport });
   const idle = await context.newPage();
   await idle.route('**/idle.html', (route) => route.fulfill({ contentType: 'text/html', body: '<!doctype html>' }));

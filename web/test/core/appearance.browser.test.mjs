@@ -162,7 +162,7 @@ test('on paper the stage is black on white and keeps its filled cells, whatever 
 });
 
 const OTHER_SCREENS = [
-  { width: 1280, height: 800, text: '200%' },
+  { width: 1366, height: 650, text: '200%' },
   { width: 390, height: 664, text: '200%' },
   { width: 768, height: 1024, text: '100%' },
   { width: 320, height: 640, text: '100%' },

@@ -13,7 +13,7 @@ before(async () => {
 });
 after(() => site.close());
 
-const sizes = { desktop: [1280, 800], tablet: [768, 1024], phone: [390, 664] };
+const sizes = { desktop: [1366, 650], tablet: [768, 1024], phone: [390, 664] };
 
 /** The axe violations within the element with this role and name, or in the whole page. */
 async function faults(page, place) {

@@ -24,7 +24,7 @@ test('a rack is crashed, started, cut off and healed, and limits are set from th
     site,
     '<highwater-playground style="height:800px"><script type="text/x-highwater">' +
       `${story}</script></highwater-playground>`,
-    { viewport: { width: 1280, height: 820 }, hasTouch: true, driven: true, reducedMotion: 'reduce' },
+    { viewport: { width: 1366, height: 650 }, hasTouch: true, driven: true, reducedMotion: 'reduce' },
   );
   await waitForEngine(page);
   const rack = (name) => page.locator(`.st-divider[data-rack="${name}"]`);

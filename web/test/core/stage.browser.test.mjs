@@ -15,13 +15,13 @@ before(async () => {
 });
 after(() => site.close());
 
-const desktop = { viewport: { width: 1280, height: 800 }, driven: true };
+const desktop = { viewport: { width: 1366, height: 650 }, driven: true };
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const THREE =
   'cluster brokers=3\ntopic orders assignment=1,2,3 min.insync.replicas=2\nproduce orders k count=3\nsettle';
 
 /** A page that holds one element, with a story of its own if one is given. */
-async function embed(t, { story, attributes = 'style="height:100vh"', width = 1280, height = 800 }) {
+async function embed(t, { story, attributes = 'style="height:100vh"', width = 1366, height = 650 }) {
   const script = story === undefined ? '' : `<script type="text/x-highwater">${story}\nbegin\nrun 1ms</script>`;
   const body = `<body style="margin:0"><highwater-playground ${attributes}>${script}</highwater-playground>`;
   const options = { viewport: { width, height }, driven: true };
@@ -102,20 +102,23 @@ for (const partitions of [3, 6]) {
   });
 }
 
-for (const brokers of [6, 8]) {
-  test(`${brokers} brokers and a long name are in sight, and no label covers another`, async (t) => {
+for (const [brokers, height] of [
+  [6, 650],
+  [8, 800],
+]) {
+  test(`${brokers} brokers and a long name fit an embed ${height} px tall, and no label covers another`, async (t) => {
     const topic = 'long'.repeat(62);
     const story =
       `cluster brokers=${brokers}\ntopic ${topic} partitions=2 replication-factor=${brokers}\n` +
       `produce ${topic} k{n} count=300\nsettle\ncrash b2\nrun 1s`;
-    const page = await embed(t, { story });
+    const page = await embed(t, { story, height });
     assert.equal(await page.locator('.st-row').count(), brokers);
     assert.ok(await isInViewport(page.locator('.st-panel')));
     assert.deepEqual(await collisions(page), []);
   });
 }
 
-for (const width of [1280, 390]) {
+for (const width of [1366, 390]) {
   test(`brokers keep their own ids, ${width} px`, async (t) => {
     const story = 'cluster ids=0,1003,44256\ntopic orders assignment=44256,0,1003\nproduce orders k\nsettle';
     const page = await embed(t, { story, width });

@@ -91,7 +91,7 @@ async function walk({ name, text, andBack, room, answerHeight }) {
  */
 async function withStage(font, work) {
   const prepare = (/** @type {import('playwright-core').Page} */ page) => useFont(page, font);
-  const { page, problems } = await openPage(site, { viewport: { width: 1280, height: 800 }, driven: true, prepare });
+  const { page, problems } = await openPage(site, { viewport: { width: 1366, height: 650 }, driven: true, prepare });
   await page.goto(site.firstStory);
   await waitForEngine(page);
   await provideChecks(page);
@@ -135,7 +135,7 @@ test('the checks notice text that is covered, clipped or crossed, and subjects t
     const covering = '.st-fetch { background: red; scale: 5 1 }';
     assert.match(await faultsWith(covering), /1041" is covered by st-fetch/);
     assert.match(await faultsWith('.st-who { width: 2em !important }'), /"broker 1" does not fit/);
-    const hatching = Array.from({ length: 100 }, (_, line) => `M0 ${6 * line}H1280`).join('');
+    const hatching = Array.from({ length: 100 }, (_, line) => `M0 ${6 * line}H1366`).join('');
     assert.match(await faultsWith(`.path-wire { d: path("${hatching}") }`), /"follower" is crossed by path-wire/);
     assert.match(await faultsWith('.st-role { margin-top: 2.5em }'), /overlaps "follower"/);
     const missing = await page.locator('.st-stage').evaluate((/** @type {HTMLElement} */ stage, story) => {

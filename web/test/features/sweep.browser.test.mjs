@@ -15,7 +15,7 @@ after(() => site.close());
 
 const LEADER_DIES = readFileSync('crates/scenario/tests/sweeps/leader_dies.story', 'utf8');
 // A sweep is computed between real timers, so these pages have no driven clock.
-const wide = { viewport: { width: 1280, height: 800 } };
+const wide = { viewport: { width: 1366, height: 650 } };
 
 const element = (/** @type {string} */ attributes, story = LEADER_DIES) =>
   `<highwater-playground ${attributes}><script type="text/x-highwater">${story}</script></highwater-playground>`;
