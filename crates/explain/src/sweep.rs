@@ -46,7 +46,7 @@ pub struct SweepBar {
 pub struct SweepStretch {
     pub from: u64,
     #[cfg_attr(
-        test,
+        feature = "typescript",
         ts(type = r#""lost" | "duplicated" | "reordered" | "failed" | "undecided" | "safe" | "impossible""#)
     )]
     pub outcome: &'static str,
