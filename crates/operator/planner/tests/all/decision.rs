@@ -146,7 +146,12 @@ fn settings_are_kept_only_if_none_of_the_four_is_assumed() {
         (settings(3, 2, false, "all") + "\nstorage=unknown", as_on_the_page(), Verdict::Ask, &[Fact::Storage]),
         (format!("{BROKER}message.max.bytes=1\nacks=all"), pasted(&[]), Verdict::Change, &[]),
         (story.into(), stage.clone(), Verdict::Ask, &[Acks]),
-        (planner::import("acks=all").unwrap(), stage.clone(), Verdict::Ask, &[Copies, MinIsr, UncleanElection]),
+        (
+            planner::import("min.insync.replicas=3\nacks=all").unwrap(),
+            stage.clone(),
+            Verdict::Ask,
+            &[Copies, UncleanElection],
+        ),
         (planner::import(BROKER).unwrap(), stage, Verdict::Ask, &[Acks]),
     ] {
         let decision = decide(&text, request);
