@@ -80,7 +80,7 @@ misspelt = Not understood in the URL: { AND($parameters) }. The main parameters 
 places =
     .replicas = Needs { $value } brokers. For an existing topic, reassign its partitions.
     .replicasBelowMinimum = Needs { $value } brokers. While you reassign the partitions, set
-        min.insync.replicas={ $copies }, or writes will stop.
+        min.insync.replicas={ $copies }, or acks=all writes will stop. Restore it afterwards.
     .minimum = On the topic, once { $value } replicas are in sync.
     .topic = On the topic.
     .acks = On every producer that writes to the topic.

@@ -254,11 +254,11 @@ whyUnknown = Una parte no se ha entendido, y podría cambiar la respuesta.
 # en: ba68fde1
 misspelt = No se ha entendido en la URL: { AND($parameters) }. Los parámetros principales son replication.factor,
     min.insync.replicas, unclean.leader.election.enable y acks.
-# en: 02629e2d
+# en: 5767d6c3
 places =
     .replicas = Requiere { $value } brokers. Si el topic ya existe, reasigna sus particiones.
     .replicasBelowMinimum = Requiere { $value } brokers. Mientras reasignas las particiones, usa
-        min.insync.replicas={ $copies }, o las escrituras se detendrán.
+        min.insync.replicas={ $copies }, o se detendrán las escrituras con acks=all. Restáuralo después.
     .minimum = En el topic, con { $value } réplicas ya sincronizadas.
     .topic = En el topic.
     .acks = En cada productor que escribe en el topic.

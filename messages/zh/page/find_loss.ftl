@@ -212,10 +212,10 @@ unknown = 请先更正输入。
 whyUnknown = 有一部分无法识别，可能会改变答案。
 # en: ba68fde1
 misspelt = URL 中无法识别：{ AND($parameters) }。主要参数是 replication.factor、min.insync.replicas、unclean.leader.election.enable 和 acks。
-# en: 02629e2d
+# en: 5767d6c3
 places =
     .replicas = 需要 { $value } 个 Broker。已有主题需要重分配分区。
-    .replicasBelowMinimum = 需要 { $value } 个 Broker。重分配分区期间请设置 min.insync.replicas={ $copies }，否则写入会停止。
+    .replicasBelowMinimum = 需要 { $value } 个 Broker。重分配分区期间请设置 min.insync.replicas={ $copies }，否则 acks=all 的写入会停止。完成后请改回原值。
     .minimum = 有 { $value } 个同步副本后，在主题上设置。
     .topic = 在主题上设置。
     .acks = 在写入该主题的每个生产者上设置。
