@@ -9,7 +9,7 @@
 import { html, render } from 'lit/html.js';
 import { takeOverDownloads, withTimeout } from '../engine/download';
 import type { Host } from '../engine/host';
-import { loadLossModuleFirst } from '../engine/module_order';
+import { loadCheckFirst } from '../engine/module_order';
 import { FREE_PLAY, FREE_PLAY_REEL } from '../model/playback/free_play';
 import type { SavedWork } from '../model/saved/saved_work';
 import { noStorage, type TabStorage, tabStorage, tryStorage } from '../model/saved/tab_storage';
@@ -88,7 +88,7 @@ export class MountedPlayground implements MountedElement {
     });
     const isFullPlayground = this.#isFullPage && !this.#isMinimal;
     this.#history = new PageHistory(host, this.#openEntry, signal);
-    if (this.#history.checkSettings !== null) loadLossModuleFirst();
+    if (this.#history.checkSettings !== null) loadCheckFirst(import('../features/find_loss/find_loss'));
     // The full playground always needs the engine, so request that now, while the network is idle. Requesting it before
     // this script has arrived would delay the first picture, and the engine would come no sooner.
     if (isFullPlayground) void this.#loader.loadEngine();

@@ -1,7 +1,7 @@
 // The order in which the engine and the module of *Check* are downloaded. Side by side, both would arrive late, and the
 // xz decoder takes only one file at a time anyway.
 
-import { loadOnce } from './download';
+import { loadOnce, withTimeout } from './download';
 import { compileEngine, compileLossSearch } from './wasm_modules';
 
 let downloadAhead: Promise<unknown> | undefined;
@@ -14,7 +14,12 @@ export const loadEngineModule = loadOnce(async () => {
   return compileEngine();
 });
 
-/** For a page that opens on *Check*, whose answer needs no engine. A failure is reported when the module is needed. */
-export function loadLossModuleFirst(): void {
-  downloadAhead = loadLossModule().catch(() => {});
+/**
+ * For a page that opens on *Check*, whose answer needs no engine. Its `script` goes first, because that has the answer
+ * for the default settings. A failure is reported when the file is needed.
+ */
+export function loadCheckFirst(script: Promise<unknown>): void {
+  downloadAhead = withTimeout('loss', script)
+    .then(loadLossModule)
+    .catch(() => {});
 }
