@@ -13,7 +13,7 @@ export const figures = (build) =>
     const tab = await threeRacks(site);
     await tab.waitForTimeout(4_000);
     for (const broker of [1, 3]) await tab.getByRole('button', { name: `Crash: broker ${broker}` }).click();
-    const link = tab.locator('.st-why').first();
+    const link = tab.locator('.st-client[data-kind=producer] .st-why').first();
     await link.waitFor({ state: 'attached' });
     const [gaps, [cause = Number.NaN, fix = Number.NaN]] = await Promise.all([
       tab.evaluate(frameGaps, WATCH_MS),
