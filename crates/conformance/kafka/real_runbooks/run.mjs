@@ -14,7 +14,7 @@ import { commandsIn, filledIn } from '../../../../site/runbooks/commands.mjs';
 import { runbooksIn } from '../../../../site/runbooks/runbooks.mjs';
 import { laptop } from '../../../../web/test/browser/controls.mjs';
 import { openPage, openSite } from '../../../../web/test/browser/site.mjs';
-import { quorumRowsOf } from '../../../../web/test/site/remedies/steps.mjs';
+import { quorumRowsOf, replicationOf } from '../../../../web/test/site/remedies/steps.mjs';
 import { Kafka, until } from '../real_plans/kafka.mjs';
 
 const cache = process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache');
@@ -129,6 +129,13 @@ const WAYS = {
     await isRunning(values.broker);
   },
   'await-isr': ([list], values) => until('all are in sync', () => paste(list, values) === ''),
+  'match-minimum'([describe, lower], values) {
+    const { factor, minimum } = replicationOf(paste(describe, values));
+    if (minimum <= factor) return;
+    values['previous-minimum'] = minimum;
+    paste(lower, { ...values, 'current-factor': factor });
+  },
+  'reset-minimum': ([restore], values) => values['previous-minimum'] && paste(restore, values),
   'verify-plan': ([verify], values) => until('the move is completed', () => !/in progress/.test(paste(verify, values))),
 };
 
@@ -297,6 +304,27 @@ async function separate() {
   await removedBroker();
 }
 
+/** The minimum is above the replication factor, and writes go on while the new replicas are still catching up. */
+async function singleReplica() {
+  kafka.tool('topics', '--create --topic single --replica-assignment 1 --config min.insync.replicas=2');
+  produce('single', 300_000);
+  const describe = () => kafka.tool('topics', '--describe --topic single');
+  await follow(
+    addReplicas,
+    { topic: 'single', broker: 1, ...THREE_REPLICAS },
+    {
+      'start-broker'() {},
+      'execute-plan'([execute], values) {
+        paste(execute, { ...values, 'bytes-per-second': 1000 });
+        produce('single', 1);
+        assert.match(describe(), /Isr: 1\s/);
+        paste(`${execute} --additional`, values);
+      },
+    },
+  );
+  assert.deepEqual(replicationOf(describe()), { factor: 3, minimum: 2 });
+}
+
 /** Gives each node an empty volume in turn. As on its own machine, `localhost:9092` is that node. */
 async function combined() {
   await kafka.add([1, 2, 3]);
@@ -321,6 +349,7 @@ async function combined() {
     [1, 2, 3].map((id) => stored('orders', id)),
     [300, 300, 300],
   );
+  await singleReplica();
   await kafka.kill(Number(leader?.id));
   await until('another controller has fenced it', () => !/Isr: \d,\d,\d/.test(kafka.tool('topics', '--describe')));
   produce('orders', 1);

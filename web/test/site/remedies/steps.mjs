@@ -22,6 +22,12 @@ export function rowsOf(output) {
   });
 }
 
+/** From a topic's heading in that output, which may leave out a default minimum. @param {string} output */
+export const replicationOf = (output) => ({
+  factor: Number(output.match(/(?<=ReplicationFactor: )\d+/)),
+  minimum: Number(output.match(/(?<=min\.insync\.replicas=)\d+/) ?? 1),
+});
+
 /** The rows of `kafka-metadata-quorum.sh describe --replication`. @param {string} output */
 export function quorumRowsOf(output) {
   return (output.match(/^\d.*/gm) ?? []).map((row) => {
@@ -191,8 +197,7 @@ export const STEPS = {
   'add-replicas': (reader, step) => reader.run(step, 0, { 'replication-factor': 3, brokers: reader.cluster.running }),
   'match-minimum'(reader, step) {
     const output = reader.run(step);
-    const factor = Number(output.match(/(?<=ReplicationFactor: )\d+/));
-    const minimum = Number(output.match(/(?<=min\.insync\.replicas=)\d+/));
+    const { factor, minimum } = replicationOf(output);
     if (minimum <= factor) return;
     bringBack(reader, rowsOf(output));
     reader.values['previous-minimum'] = minimum;
