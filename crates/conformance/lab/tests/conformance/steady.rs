@@ -33,18 +33,13 @@ fn runs_of(story: &str) -> Vec<Recording> {
     texts.map(|text| Recording::parse(&text).expect("a valid recording")).collect()
 }
 
-/// The lab settles at the end of every story, so that line makes no difference to a run.
-fn without_last_settle(story: &str) -> &str {
-    story.trim_end_matches("settle\n")
-}
-
 #[test]
 fn each_story_was_recorded_at_least_three_times_with_default_timers() {
     for story in STORIES {
         let (runs, text) = (runs_of(story), fs::read_to_string(format!("{FOLDER}/{story}.story")).expect("a story"));
         assert!(runs.len() >= 3, "{story}");
         for Recording { header, .. } in runs {
-            assert_eq!(header.steady_story.as_deref().map(without_last_settle), Some(without_last_settle(&text)));
+            assert_eq!(header.steady_story.as_ref(), Some(&text));
             assert!(header.properties.keys().all(|name| !name.ends_with(".ms")), "{story}");
         }
     }
