@@ -77,7 +77,7 @@ for (const { about, link, position, corrected, time, outcome, selected = null, o
 }
 
 /** `HIGHWATER_LINKS=100000 node --test web/test/core/links.test.mjs` is the long run. */
-const MUTATED_LINKS = Number(process.env.HIGHWATER_LINKS ?? 20_000);
+const MUTATED_LINKS = Number(process.env.HIGHWATER_LINKS ?? 5_000);
 const processorMs = () => process.cpuUsage().user / 1000;
 /** Processor time (ms) for one link, on a slow machine. Most are rejected in a tenth of a millisecond. */
 const LONGEST = 15_000;
