@@ -125,3 +125,11 @@ test('every part of version 0.1.0 can still be styled', async () => {
   }
   await page.close();
 });
+
+test('an iframe that opens on Check does not scroll the page around it', async (t) => {
+  const frame = '<iframe src="index.html?check" width="1000" height="600" style="margin:400px 0 2000px"></iframe>';
+  const { page } = await openEmbed(site, frame, laptop);
+  t.after(() => page.close());
+  await page.frameLocator('iframe').locator('.check-verdict h3').waitFor();
+  assert.equal(await page.evaluate(() => scrollY), 0);
+});
