@@ -45,7 +45,9 @@ export function settingsSummary({ words, request }: Form): string {
   const settings = chosenSettings(request);
   const { 'replication.factor': copies = '?', 'min.insync.replicas': minimum = '?', acks = '?' } = settings;
   const unclean = settings['unclean.leader.election.enable'] === 'true' && labels.uncleanSummary;
-  return [labels.summary({ copies, minimum, acks }), unclean, settings.kafka].filter(Boolean).join(' · ');
+  return [labels.summary({ copies, minimum, acks }), unclean, settings.client, settings.kafka]
+    .filter(Boolean)
+    .join(' · ');
 }
 
 export function settingsForm(form: Form): TemplateResult {
