@@ -17,13 +17,14 @@ pub(super) struct Pending {
     pub refusal: Option<&'static str>,
 }
 
-/// For each of these partitions that has any.
+/// For each partition that has any. One that is missing from `logs` has no log on any broker.
 pub(super) fn pending(world: &World, logs: &Map<TopicPartition, LeaderLog<'_>>) -> Map<TopicPartition, Pending> {
     let mut all = Map::<TopicPartition, Pending>::new();
     for batch in world.cluster.slots.values().flat_map(|slot| held_batches(slot)) {
-        let (Some(leader), Some(first)) = (logs.get(&batch.partition), batch.records().first()) else { continue };
+        let Some(first) = batch.records().first() else { continue };
         let Some((_, truth)) = world.truth.record(first.id) else { continue };
-        let is_at = |offset| leader.log.batch_at(offset).is_some_and(|stored| stored.records[0].id == first.id);
+        let stored_at = |offset| logs.get(&batch.partition)?.log.batch_at(offset);
+        let is_at = |offset| stored_at(offset).is_some_and(|stored| stored.records[0].id == first.id);
         if truth.as_deref().is_some_and(|it| it.result.is_some() || appends(it).any(|it| is_at(it.base_offset))) {
             continue;
         }

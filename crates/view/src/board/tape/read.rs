@@ -51,10 +51,11 @@ pub(crate) fn add_tapes(board: &mut Board, session: &Session, off_log: &Map<Topi
     let (pending, named) = (pending(world, &logs), named_record(session));
     let tape = |view: &PartitionView| {
         let id = id_of(view)?;
-        let Some(leader) = logs.get(&id) else { return Some(blank_tape(view)) };
-        let (pending, off_log) = (pending.get(&id).copied(), off_log.get(&id).copied());
+        let (pending, off_log) =
+            (pending.get(&id).copied().unwrap_or_default(), off_log.get(&id).copied().unwrap_or_default());
+        let Some(leader) = logs.get(&id) else { return Some(blank_tape(view, pending, off_log)) };
         let reader = TapeReader { ledger: &ledger, id, leader, clock, named: named.as_ref() };
-        Some(reader.tape(view, pending.unwrap_or_default(), off_log.unwrap_or_default()))
+        Some(reader.tape(view, pending, off_log))
     };
     board.tapes = Some(Tapes { is_busy, partitions: user_partitions(board).filter_map(tape).collect() });
 }
@@ -89,9 +90,23 @@ fn may_outgrow_columns(session: &Session) -> bool {
 }
 
 /// That of a partition whose logs no broker has yet, or has any more.
-fn blank_tape(view: &PartitionView) -> Tape {
+fn blank_tape(view: &PartitionView, pending: Pending, off_log: OffTheLog) -> Tape {
     let replica = |&broker| TapeReplica { broker, ..TapeReplica::default() };
-    Tape { partition: view.name.clone(), replicas: view.assigned.iter().map(replica).collect(), ..Tape::default() }
+    Tape {
+        partition: view.name.clone(),
+        runs: with_pending(Vec::new(), pending, off_log),
+        replicas: view.assigned.iter().map(replica).collect(),
+        lost: off_log.lost,
+        ..Tape::default()
+    }
+}
+
+/// Adds the records that are on their way to the log.
+fn with_pending(mut runs: Vec<TapeRun>, pending: Pending, off_log: OffTheLog) -> Vec<TapeRun> {
+    // With acks=0 a record counts as acknowledged once it is sent.
+    push(&mut runs, TapeRun::off_the_log(off_log.at_risk.into(), RecordState::AtRisk));
+    push(&mut runs, TapeRun::off_the_log(pending.records, RecordState::Waiting));
+    runs
 }
 
 /// The record that the captions follow, and its name: the user's last, unless records have been streamed since.
@@ -120,10 +135,7 @@ impl TapeReader<'_> {
         let replicas = Vec::from_iter(view.assigned.iter().map(|broker| self.replica(BrokerId(*broker))));
         let copied = replicas.iter().filter(|it| it.broker != leader.0).map(|it| it.end).max().unwrap_or(0);
         let start = (line + -REACH.0).max(log.log_start_offset());
-        let mut runs = self.runs(start, Offset(copied));
-        // With acks=0 a record counts as acknowledged once it is sent.
-        push(&mut runs, TapeRun::off_the_log(off_log.at_risk.into(), RecordState::AtRisk));
-        push(&mut runs, TapeRun::off_the_log(pending.records, RecordState::Waiting));
+        let runs = with_pending(self.runs(start, Offset(copied)), pending, off_log);
         let has_pending = pending.records > 0 || off_log.at_risk > 0;
         let staying = view.isr.len() - replicas.iter().filter(|it| it.isr_exit.is_some()).count();
         let commits = self.leader.commits(RISES).into_iter();
