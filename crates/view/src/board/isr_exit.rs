@@ -27,13 +27,14 @@ pub struct IsrExit {
 /// `None` for a replica that is healthy, out of the ISR already, or its last member.
 pub fn isr_exit(cluster: &Cluster, partition: TopicPartition, broker: BrokerId, clock: Clock) -> Option<IsrExit> {
     let record = cluster.registration(partition).filter(|it| it.isr.len() > 1 && it.isr.contains(&broker))?;
+    let by_fencing = fencing(cluster, broker);
     let by_lag = record.leader.and_then(|leader| {
-        let removal = lag_removal(cluster, partition, leader, broker)?;
+        let removal = lag_removal(cluster, partition, leader, broker, by_fencing.is_some())?;
         // The followers of an isolated leader seem to lag, but it loses its leadership before it can remove them.
         let leader_fenced_at = fencing(cluster, leader).and_then(Removal::time);
         leader_fenced_at.is_none_or(|at| removal < Removal::At(at)).then_some(removal)
     });
-    let first = fencing(cluster, broker).into_iter().chain(by_lag).min()?;
+    let first = by_fencing.into_iter().chain(by_lag).min()?;
     Some(IsrExit { at: first.time().map(|at| clock.time(at)) })
 }
 
@@ -76,7 +77,13 @@ fn fencing(cluster: &Cluster, broker: BrokerId) -> Option<Removal> {
 }
 
 /// `None` while the follower keeps up, and while its leader is not running.
-fn lag_removal(cluster: &Cluster, partition: TopicPartition, leader: BrokerId, follower: BrokerId) -> Option<Removal> {
+fn lag_removal(
+    cluster: &Cluster,
+    partition: TopicPartition,
+    leader: BrokerId,
+    follower: BrokerId,
+    is_counting_down: bool,
+) -> Option<Removal> {
     let slot = running(cluster, NodeId::Broker(leader))?;
     let process = as_broker(slot)?;
     let isr = &process.partitions.get(&partition)?.as_leader()?.isr_state;
@@ -86,7 +93,11 @@ fn lag_removal(cluster: &Cluster, partition: TopicPartition, leader: BrokerId, f
     let known = process.remote_replica(partition, follower)?;
     let (caught_up, max_lag) = (known.last_caught_up?, slot.config.broker().replica_lag_time_max.micros());
     let period = Micros(max_lag.0 / 2);
-    let patience = Micros((LONG_WAIT.0 + usual_lag(cluster, leader, follower).0).min(period.0));
+    let patience = match usual_lag(cluster, leader, follower) {
+        // Otherwise the countdown to its fencing would jump to this earlier time a moment later.
+        None if is_counting_down => Micros(0),
+        usual => Micros((LONG_WAIT.0 + usual.map_or(0, |lag| lag.0)).min(period.0)),
+    };
     if known.log_end_offset == slot.disk.log(partition)?.log_end_offset() || cluster.now < caught_up + patience {
         return None;
     }
@@ -99,12 +110,13 @@ fn lag_removal(cluster: &Cluster, partition: TopicPartition, leader: BrokerId, f
 
 /// Under steady load, each fetch shows that the follower was caught up at its previous one. So a slow follower lags by
 /// up to two round trips without ever being removed, and a countdown for it would start again with every fetch.
-fn usual_lag(cluster: &Cluster, leader: BrokerId, follower: BrokerId) -> Micros {
+/// `None` if it can't fetch at all.
+fn usual_lag(cluster: &Cluster, leader: BrokerId, follower: BrokerId) -> Option<Micros> {
     let (leader, follower) = (NodeId::Broker(leader), NodeId::Broker(follower));
     let ways = [(leader, follower), (follower, leader)]
         .map(|(from, to)| cluster.network.condition_of(Path { from, to, purpose: Some(Purpose::Fetch) }));
-    let Some(slot) = running(cluster, follower).filter(|_| !ways.iter().any(is_blocked)) else { return Micros(0) };
-    Micros(2 * (slot.slow_disk.0 + ways.iter().filter_map(|way| way.slow).map(|delay| delay.0).sum::<u64>()))
+    let slot = running(cluster, follower).filter(|_| !ways.iter().any(is_blocked))?;
+    Some(Micros(2 * (slot.slow_disk.0 + ways.iter().filter_map(|way| way.slow).map(|delay| delay.0).sum::<u64>())))
 }
 
 fn is_blocked(condition: &Condition) -> bool {
