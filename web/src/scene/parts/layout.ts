@@ -210,11 +210,13 @@ function divideWidth(width: number, em: number, plan: StagePlan, isShort = false
   // On a wide stage, messages of clients travel between the rows, and in a street along their top and bottom.
   const rowGap = (isWide && !isShort ? ROW_GAP.usual : ROW_GAP.tight) * em;
   const street = isWide ? (rowGap + CHIP_HEIGHT * em) / 2 : EDGE_GAP * em;
-  const headroom = plan.frame.isFreePlay && plan.hasButtons && !isWide ? TAPE_HEADROOM * em : 0;
+  const isFreePlay = plan.frame.isFreePlay && plan.hasButtons;
+  const headroom = isFreePlay && !isWide ? TAPE_HEADROOM * em : 0;
   const stackedHeader = headerWidthOf(format, plan.hasButtons) * em;
-  const isCramped = columnsOf(plan, 0, bodyWidth - stackedHeader, em).some(
-    (column) => column.width < COLUMN_WIDTH.oneLineHeading * em,
-  );
+  const columns = columnsOf(plan, 0, bodyWidth - stackedHeader, em);
+  // In free play an empty partition's column widens with its first record, which must not move the rows.
+  const isCramped =
+    (isFreePlay && columns.length > 1) || columns.some((column) => column.width < COLUMN_WIDTH.oneLineHeading * em);
   const lineWidth = width - memberCorridor;
   const lines = isWide ? [] : cardLines(plan, format, lineWidth / em, isShort);
   const lineHeights = lines.map((cards) =>
