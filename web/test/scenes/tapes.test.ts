@@ -24,6 +24,15 @@ const clusters = [
   ...Array.from({ length: last - first + 1 }, (_, i) => randomBusyCluster(first + i)),
 ];
 
+/** The seeds that have found a fault, all on a laptop. */
+const RARE = {
+  firstRecordOfSecondPartition: 11,
+  onlyLogDestroyed: 17,
+  truncationInShortRow: 18,
+  lagCheckBeforeFencing: 26,
+  backlogThatBarelyFits: 36,
+};
+
 const FRAME_MS = 100;
 /** A label flickers if it comes back within this many frames. */
 const FLICKER_FRAMES = 5;
@@ -61,11 +70,11 @@ function marksOf(shapes: readonly Shape[], part: string, look?: string): number[
   );
 }
 
-/** Each label with the shapes that it is in. Its number may change. A red count is not the same label as another. */
-function labelsOf(shapes: readonly Shape[], parent = ''): string[] {
+/** Each label with the shapes that it is in. Its number may change. */
+function labelsOf(shapes: readonly Shape[], parent = ''): { path: string; isRed: boolean }[] {
   return shapes.flatMap(({ part, key = '', look, children = [] }) => {
-    const path = `${parent}/${part}${key}${look === 'lostCount' ? ' lost' : ''}`;
-    return LABEL_PARTS.includes(part) ? path : labelsOf(children, path);
+    const path = `${parent}/${part}${key}`;
+    return LABEL_PARTS.includes(part) ? { path, isRed: look === 'lostCount' } : labelsOf(children, path);
   });
 }
 
@@ -145,7 +154,7 @@ function watch({ story, fault, secondFault, isReplicated, name }: BusyCluster, r
   requestViewport();
   const faults = new Map<string, string>();
   const geometries = new Map<string, string>();
-  const lastSeen = new Map<string, number>();
+  const lastSeen = new Map<string, { frame: number; isRed: boolean }>();
   const seenLooks = new Set<string>();
   let frameCount = 0;
 
@@ -164,10 +173,12 @@ function watch({ story, fault, secondFault, isReplicated, name }: BusyCluster, r
         const geometry = JSON.stringify(partsOf(shapes, ...STILL_PARTS).map(({ rect }) => rect));
         if (geometry !== (geometries.get(screen.name) ?? geometry)) report(picture, ['the line or a row has moved']);
         geometries.set(screen.name, geometry);
-        for (const label of labelsOf(shapes, screen.name)) {
-          const absence = frameCount - 1 - (lastSeen.get(label) ?? frameCount - 1);
-          if (absence > 0 && absence <= FLICKER_FRAMES) report(picture, [`${label} flickers`]);
-          lastSeen.set(label, frameCount);
+        for (const { path, isRed } of labelsOf(shapes, screen.name)) {
+          const last = lastSeen.get(path);
+          // An amber count that appears after a red one was truncated is about other records.
+          const absence = last?.isRed === isRed ? frameCount - 1 - last.frame : 0;
+          if (absence > 0 && absence <= FLICKER_FRAMES) report(picture, [`${path} flickers`]);
+          lastSeen.set(path, { frame: frameCount, isRed });
         }
         for (const { paths = [] } of partsOf(shapes, 'told-marks', 'falling-marks'))
           for (const { look } of paths) seenLooks.add(look);
@@ -227,6 +238,10 @@ function watch({ story, fault, secondFault, isReplicated, name }: BusyCluster, r
 it.each(clusters.map((cluster, index) => ({ ...cluster, index })))('$name', { timeout: 240_000 }, (cluster) => {
   const rooms = isLongRun ? screens : screens.filter((_, index) => index === cluster.index % screens.length);
   expect(watch(cluster, rooms), cluster.story).toEqual([]);
+});
+
+it.each(Object.values(RARE).map(randomBusyCluster))('$name on a laptop', { timeout: 240_000 }, (cluster) => {
+  expect(watch(cluster, screens.slice(0, 1)), cluster.story).toEqual([]);
 });
 
 it.each(startingClusters)('turning on Keep sending moves no control in $name', ({ story }) => {

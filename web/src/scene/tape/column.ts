@@ -82,11 +82,14 @@ function labelShape(label: RowLabel, strip: Strip, row: Rect, inkEnd: number, la
     const y = (bottom(band) + bottom(row)) / 2;
     return tag(column.line + 3, y) ?? tag(column.start, y, [...wordings, ...lastResorts]);
   }
-  const after = tag((part === 'name' ? inkEnd : Math.max(column.line, inkEnd)) + 2, middle(band).y);
-  const mayCover = part === 'countdown' || (part === 'behind' && !runs.some(({ isLost }) => isLost));
+  // A replica that has truncated is fetching again, so the room after its marks comes and goes.
+  const isFetchingAgain = part === 'just-truncated';
+  const x = (part === 'name' ? inkEnd : Math.max(column.line, inkEnd)) + 2;
+  const after = isFetchingAgain ? undefined : tag(x, middle(band).y);
+  const mayCover = part === 'countdown' || (part !== 'name' && !runs.some(({ isLost }) => isLost));
   if (after !== undefined || !mayCover) return after;
   const y = bottom(row) - tagHeight(layout) / 2 - 1;
-  const over = tag(column.start, y, [...wordings.slice(-1), ...lastResorts]);
+  const over = tag(column.start, y, isFetchingAgain ? wordings : [...wordings.slice(-1), ...lastResorts]);
   return over && { ...over, rect: { ...over.rect, x: end - over.rect.width } };
 }
 
@@ -99,7 +102,10 @@ export function columnShape(frame: Frame, placed: PlacedTape, layout: TapeLayout
   const line = tape.line - Math.round(gliding * pixelsPerMark) / pixelsPerMark;
   const firstUncrossed = Math.round(tape.line - gliding);
   // A healthy backlog comes and goes several times a second. A count would flicker, so its marks run to the edge.
-  const countsBacklog = !frame.animates || partition.stalledSince !== undefined;
+  // So do those of a stalled partition that will fit once they have finished gliding.
+  const firstHidden = Math.floor(tape.line + (column.end - column.line) / column.pitch);
+  const countsBacklog = ({ to }: Strip) =>
+    !frame.animates || (partition.stalledSince !== undefined && to > firstHidden);
   const texts: Shape[] = [];
   /** Returns where the row's arrow may begin. */
   const drawRow = (
@@ -131,7 +137,7 @@ export function columnShape(frame: Frame, placed: PlacedTape, layout: TapeLayout
     band,
     lookOf: movingLooks(frame, firstUncrossed, 0, 'safeMark'),
   };
-  drawRow(toldMarks, ofProducer, told, 'told', countsBacklog, nameLabels(tape.lastName)[0]);
+  drawRow(toldMarks, ofProducer, told, 'told', countsBacklog(ofProducer), nameLabels(tape.lastName)[0]);
 
   const marks: Path[] = [];
   const falling: Path[] = [];
@@ -159,7 +165,7 @@ export function columnShape(frame: Frame, placed: PlacedTape, layout: TapeLayout
       strip,
       row,
       broker.id,
-      countsBacklog || hasLeft,
+      countsBacklog(strip) || hasLeft,
       labels.find(({ part }) => fall === 1 || part === 'countdown'),
     );
   });
