@@ -3,7 +3,8 @@
 //
 // The cards of a line share its width (`spread`). Those of a column share its height by their importance (`stack`). In
 // a column that is too short, a card first becomes slim, which leaves its title and a few notes, and then it is hidden
-// and counted. This file also places the send form and the tally within the producer's card. cards.ts draws the cards.
+// and counted. Within the producer's card, this file also places the send form and the tally, which counts the records
+// that are safe, waiting, at risk and lost. cards.ts draws the cards.
 
 import { stageLabels } from '../../text/labels/stage';
 import type { Words } from '../../text/words';
@@ -84,8 +85,8 @@ function heightsBeside(card: Card, column: Rect, { frame: { words } }: StagePlan
   return { min, wanted: Math.max(min, fixed + all + tally + members.wanted) };
 }
 
-/** A card's slim and full form, each with its heights. A card with the send button or an error is never slim. */
-function formsOf(card: Card, column: Rect, plan: StagePlan, layout: StageLayout) {
+/** A card's slim and full variant, each with its heights. A card with the send button or an error is never slim. */
+function variantsOf(card: Card, column: Rect, plan: StagePlan, layout: StageLayout) {
   const full = { card, ...heightsBeside(card, column, plan, layout) };
   if (card.sendsTo !== undefined || card.notes.some(({ isError }) => isError)) return [full, full];
   const { isrOf: _, ...slim } = withoutMembers(plan.frame.words, card);
@@ -123,21 +124,22 @@ function stack(cards: readonly Card[], whole: Rect, plan: StagePlan, layout: Sta
   const items = controllerLast(cards).map((card) => ({
     card,
     importance: card.importance ?? 0,
-    forms: undefined as ReturnType<typeof formsOf> | undefined,
+    variants: undefined as ReturnType<typeof variantsOf> | undefined,
   }));
   // Measuring a card is costly, so it is only done for cards that might be shown.
-  const forms = (item: (typeof items)[number]) => (item.forms ??= formsOf(item.card, whole, plan, layout));
+  const variants = (item: (typeof items)[number]) => (item.variants ??= variantsOf(item.card, whole, plan, layout));
   const limited = (height: number) => Math.min(height, whole.height - countHeight);
+  // The index of the variant that each card gets. A hidden card has none.
   const steps = allot(
     items,
-    (item) => forms(item).map(({ min }) => limited(min) + gap),
+    (item) => variants(item).map(({ min }) => limited(min) + gap),
     whole.height + gap + 1,
     countHeight,
   );
   const sizes = cards.flatMap((card) => {
     const item = items.find((each) => each.card === card);
-    const form = item?.forms?.[steps.get(item) ?? -1];
-    return form ? { ...form, min: limited(form.min) } : [];
+    const variant = item?.variants?.[steps.get(item) ?? -1];
+    return variant ? { ...variant, min: limited(variant.min) } : [];
   });
   const omitted = items.flatMap((item) => (steps.has(item) ? [] : item.card));
   const column = { ...whole, height: whole.height - (omitted.length > 0 ? countHeight : 0) };

@@ -5,7 +5,8 @@
 // the stage would like, and `stageLayout` shares out the height that it then gets.
 //
 // Constants are in em, multiples of the stage's font size. A corridor is a strip without text, in which messages
-// travel. Rows are inline if their notes are beside the log, and stacked if they are above and below it.
+// travel, and a street is one that runs above or below all rows. Rows are inline if their notes are beside the log, and
+// stacked if they are above and below it. A figure is a small stage for an article.
 
 import type { PartitionView } from '../../engine/view';
 import { LINE_HEIGHT } from '../../tokens/looks';

@@ -182,7 +182,8 @@ export function withCount(
   counterOf: (omitted: readonly Note[]) => Note | null,
   uncounted = set(notes),
 ): Flow {
-  // The count may change which notes fit, so the first round tries all of them again.
+  // The count may change which notes fit, so the first round tries all of them again. Each further round omits
+  // at least one more note, or is the last.
   const omitted: Note[] = [];
   for (let counter = counterOf(uncounted.omitted); counter !== null; counter = counterOf(omitted)) {
     const result = set([...notes.filter((note) => !omitted.includes(note)), counter]);

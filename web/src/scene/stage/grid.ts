@@ -232,9 +232,11 @@ function chooseStep(given: LogInRoom, gap: number, plan: StagePlan, layout: Stag
   const count = length + slots;
   const unbrokenWidth = Math.min(CELL.nameWidth * small, logWidth / count - gap - CELL_PADDING_PX - 0.2);
   const { short, long } = textWidths(partition, plan, layout, { side, unbrokenWidth });
+  // What the labels need. The long ones are used if enough cells still fit.
   const shortStep = stepForText(short, small, gap, logWidth / count);
   const longStep = stepForText(long, small, gap, logWidth / count);
   const textStep = longStep * Math.min(count, MIN_CELLS_WITH_LONG_LABELS) <= logWidth ? longStep : shortStep;
+  // At least one record has to fit. Within that limit, a cell is square unless its label needs more.
   const maxStep = (logWidth - (count > 1 + slots ? foldsWidth : 0)) / (1 + slots);
   const minStep = Math.min(Math.max(CELL.minStep * em, textStep), maxStep);
   const usualStep = Math.max(minStep, Math.min(side + gap, logWidth / (2 + slots), maxStep));
