@@ -18,6 +18,8 @@ import { tagHeight, tagShape } from './tags';
 const MARK = { share: 0.42, max: 2.75, maxPitches: 5.5, producerShare: 0.56 };
 /** In px: the zigzag before a row that is at other offsets. */
 const BREAK = { width: 3, overhang: 3, bends: 3 };
+/** A backlog lasts if the line has stood still for `sinceRise`, or if the last rise left records of this `age`. */
+const BACKLOG_MICROS = { sinceRise: 1_000_000, age: 8_000_000 };
 
 const bandIn = (row: Rect, height: number) => rectAround(middle(row), row.width, Math.round(height));
 
@@ -93,19 +95,25 @@ function labelShape(label: RowLabel, strip: Strip, row: Rect, inkEnd: number, la
   return over && { ...over, rect: { ...over.rect, x: end - over.rect.width } };
 }
 
+/**
+ * A backlog that shrinks with each rise and grows again would make its count flicker, so its marks run to the edge
+ * instead. That is so in a healthy partition, and for a moment after each fetch of a slow follower.
+ */
+function hasLastingBacklog({ board }: Frame, { tape, partition: { stalledSince } }: PlacedTape): boolean {
+  if (stalledSince === undefined) return false;
+  const lastRise = tape.rises[0]?.time ?? stalledSince;
+  return board.time - lastRise >= BACKLOG_MICROS.sinceRise || lastRise - stalledSince >= BACKLOG_MICROS.age;
+}
+
 export function columnShape(frame: Frame, placed: PlacedTape, layout: TapeLayout): Shape {
-  const { tape, partition, column, cells } = placed;
+  const { tape, column, cells } = placed;
   const { em, told, height } = layout;
   // Marks on whole pixels are sharp, and a column costs the browser nothing in a frame that doesn't move it by one.
   const pixelsPerMark = column.pitch * (frame.pixelRatio ?? 1);
   const gliding = tape.line - offsetAtLine(tape, frame);
   const line = tape.line - Math.round(gliding * pixelsPerMark) / pixelsPerMark;
   const firstUncrossed = Math.round(tape.line - gliding);
-  // A healthy backlog comes and goes several times a second. A count would flicker, so its marks run to the edge.
-  // So do those of a stalled partition that will fit once they have finished gliding.
-  const firstHidden = Math.floor(tape.line + (column.end - column.line) / column.pitch);
-  const countsBacklog = ({ to }: Strip) =>
-    !frame.animates || (partition.stalledSince !== undefined && to > firstHidden);
+  const countsBacklog = !frame.animates || hasLastingBacklog(frame, placed);
   const texts: Shape[] = [];
   /** Returns where the row's arrow may begin. */
   const drawRow = (
@@ -137,7 +145,7 @@ export function columnShape(frame: Frame, placed: PlacedTape, layout: TapeLayout
     band,
     lookOf: movingLooks(frame, firstUncrossed, 0, 'safeMark'),
   };
-  drawRow(toldMarks, ofProducer, told, 'told', countsBacklog(ofProducer), nameLabels(tape.lastName)[0]);
+  drawRow(toldMarks, ofProducer, told, 'told', countsBacklog, nameLabels(tape.lastName)[0]);
 
   const marks: Path[] = [];
   const falling: Path[] = [];
@@ -165,7 +173,7 @@ export function columnShape(frame: Frame, placed: PlacedTape, layout: TapeLayout
       strip,
       row,
       broker.id,
-      countsBacklog(strip) || hasLeft,
+      countsBacklog || hasLeft,
       labels.find(({ part }) => fall === 1 || part === 'countdown'),
     );
   });
