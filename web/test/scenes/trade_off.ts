@@ -97,7 +97,7 @@ export function wrongPrices({ frame }: Picture, ledger: readonly LedgerRow[]): s
 export function countdownWatcher(onKept: () => void): (picture: Picture) => string[] {
   const running = new Map<string, { at: number; state: string }>();
   return (picture) =>
-    cellsOf(picture).flatMap(({ partition, replica: { broker, caughtUpAt }, column, name }) => {
+    cellsOf(picture).flatMap(({ partition, replica: { broker, caughtUpAt, logEndOffset }, column, name }) => {
       const { board, time } = picture.frame;
       const key = `${picture.screen.name} ${name}`;
       const tape = board.tapes?.partitions.find((it) => it.partition === partition.name);
@@ -105,7 +105,9 @@ export function countdownWatcher(onKept: () => void): (picture: Picture) => stri
       const at = exit?.at;
       const label = column.find((it) => it.part === 'countdown' && it.key === broker);
       if (exit && !label) return `${name} is about to leave the ISR, and does not say so`;
-      const state = `${partition.partitionEpoch} ${caughtUpAt}`;
+      // A follower that has the whole log can't lag, so the next record starts a new countdown.
+      // Source: ReplicaState.isCaughtUp.
+      const state = `${partition.partitionEpoch} ${caughtUpAt} ${logEndOffset === tape?.logEnd}`;
       const promised = running.get(key);
       if (at === null || promised?.state !== state) running.delete(key);
       if (typeof at === 'number' && !running.has(key)) running.set(key, { at, state });
