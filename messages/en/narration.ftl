@@ -407,10 +407,14 @@ narration-steady-partitions = { $partitions ->
     [1] 1 partition
    *[other] { $partitions } partitions
 }
-narration-steady-wait-for-leader = Writes to { narration-steady-partitions } are waiting for a leader.
-narration-steady-wait-for-copy = With acks=all, writes to { narration-steady-partitions } are waiting for a follower
+narration-steady-affected = { $partitions ->
+    [1] { $name }
+   *[other] { $partitions } partitions
+}
+narration-steady-wait-for-leader = Writes to { narration-steady-affected } are waiting for a leader.
+narration-steady-wait-for-copy = With acks=all, writes to { narration-steady-affected } are waiting for a follower
     that is down.
-narration-steady-unreadable = New records in { narration-steady-partitions } can't be read because too few replicas are
+narration-steady-unreadable = New records in { narration-steady-affected } can't be read because too few replicas are
     in sync.
 narration-steady-waited = Writes waited up to { DURATION($wait) }.
 narration-steady-nothing-lost = Nothing was lost.

@@ -478,10 +478,15 @@ narration-steady-partitions = { $partitions ->
     [1] una partición
    *[other] { $partitions } particiones
 }
-# en: c886adf9
-narration-steady-wait-for-leader = Las escrituras en { narration-steady-partitions } esperan a un líder.
-# en: 29c02f21
-narration-steady-wait-for-copy = Con acks=all, las escrituras en { narration-steady-partitions } esperan a un seguidor caído.
+# en: bad58e7c
+narration-steady-affected = { $partitions ->
+    [1] { $name }
+   *[other] { $partitions } particiones
+}
+# en: 54fb12a1
+narration-steady-wait-for-leader = Las escrituras en { narration-steady-affected } esperan a un líder.
+# en: 8ee05c01
+narration-steady-wait-for-copy = Con acks=all, las escrituras en { narration-steady-affected } esperan a un seguidor caído.
 # en: 4e93a92c
 narration-steady-waited = Las escrituras esperaron hasta { DURATION($wait) }.
 # en: 91a682be
@@ -500,8 +505,8 @@ narration-steady-stopped-text = Aún intenta entregar los registros que están e
 narration-will-send-once = Con acks=0 el productor lo envía una sola vez, y no se enterará si no llega.
 # en: 4b1f5f10
 narration-steady-acks = El productor envía con acks={ $acks }.
-# en: 51eab33d
-narration-steady-unreadable = Los registros nuevos de { narration-steady-partitions } no se pueden leer: hay muy pocas réplicas sincronizadas.
+# en: a1d7f586
+narration-steady-unreadable = Los registros nuevos de { narration-steady-affected } no se pueden leer: hay muy pocas réplicas sincronizadas.
 # en: 2b6ab8ee
 narration-lost-because = { CAPITALIZE($because) }.
 # en: 8c07988d

@@ -450,10 +450,15 @@ narration-steady-new-leaders = { $partitions } 个分区有了新的 Leader。
 narration-steady-still-waiting = 写入仍在等待。
 # en: 3afe576c
 narration-steady-partitions = { $partitions } 个分区
-# en: c886adf9
-narration-steady-wait-for-leader = { narration-steady-partitions }的写入在等待 Leader。
-# en: 29c02f21
-narration-steady-wait-for-copy = 使用 acks=all，{ narration-steady-partitions }的写入在等待宕机的 Follower。
+# en: bad58e7c
+narration-steady-affected = { $partitions ->
+    [1] { $name }{ " " }
+   *[other] { $partitions } 个分区
+}
+# en: 54fb12a1
+narration-steady-wait-for-leader = { narration-steady-affected }的写入在等待 Leader。
+# en: 8ee05c01
+narration-steady-wait-for-copy = 使用 acks=all，{ narration-steady-affected }的写入在等待宕机的 Follower。
 # en: 4e93a92c
 narration-steady-waited = 写入最多等待了 { DURATION($wait) }。
 # en: 91a682be
@@ -472,8 +477,8 @@ narration-steady-stopped-text = 它仍会尝试送达途中的记录。
 narration-will-send-once = 使用 acks=0，生产者只发送一次，即使没有送达也不会察觉。
 # en: 4b1f5f10
 narration-steady-acks = 生产者使用 acks={ $acks } 发送。
-# en: 51eab33d
-narration-steady-unreadable = { narration-steady-partitions }的新记录无法读取：同步副本太少。
+# en: a1d7f586
+narration-steady-unreadable = { narration-steady-affected }的新记录无法读取：同步副本太少。
 # en: 2b6ab8ee
 narration-lost-because = { $because }。
 # en: 8c07988d

@@ -160,14 +160,15 @@ impl State<'_> {
     fn after_stall(&self, mut headline: Vec<Message>, mut text: Vec<Message>) -> Sentences {
         if self.situation.problems.outages().any(is_aftermath) {
             headline.push(message!("narration-steady-still-waiting"));
+            text.retain(|sentence| sentence.id != "narration-writing-goes-on");
         } else if let Some(wait) = longest_wait(&self.situation.long_waits).filter(|_| text.len() < 2) {
             text.insert(0, message!("narration-steady-waited", wait));
         }
-        (headline, self.or_acks(text))
+        (headline, text)
     }
 
-    fn or_acks(&self, text: Vec<Message>) -> Vec<Message> {
-        if text.is_empty() { vec![message!("narration-waits-for", acks = self.acks())] } else { text }
+    fn acks_rule(&self) -> Message {
+        message!("narration-waits-for", acks = self.acks())
     }
 
     fn of_calm(&self) -> Sentences {
@@ -182,7 +183,11 @@ impl State<'_> {
             [started] if has_truncated(started) => Some(message!("narration-tail-gone", alone = false)),
             _ => (unknown > 0).then(|| message!("narration-steady-unknown-partitions", partitions = unknown)),
         };
-        self.after_stall(headline, Vec::from_iter(text))
+        let (headline, mut text) = self.after_stall(headline, Vec::from_iter(text));
+        if text.is_empty() && matches!(situation.command(), Command::Produce(_) | Command::Rate { .. }) {
+            text.push(self.acks_rule());
+        }
+        (headline, text)
     }
 
     /// What the act has done. `of_sending` is the sentence for an act that sends.
@@ -213,7 +218,22 @@ impl State<'_> {
         text.extend(self.effect_on_records(worst));
         let is_flowing = matches!(worst.kind, UnderReplicated | Fault);
         let is_draining = !worst.kind.is_outage() && self.situation.problems.outages().any(is_aftermath);
-        if is_flowing || is_draining { self.after_stall(headline, text) } else { (headline, self.or_acks(text)) }
+        if text.is_empty() {
+            text.extend(self.rule_behind(worst));
+        }
+        if is_flowing || is_draining { self.after_stall(headline, text) } else { (headline, text) }
+    }
+
+    /// The rule that decides whether writes get past a problem. Acks only matters if the problem is with followers.
+    fn rule_behind(&self, worst: &Problem) -> Option<Message> {
+        use ProblemKind::*;
+        match (worst.kind, worst.wait().map(|wait| wait.obstacle)) {
+            (UnderReplicated, _) => Some(message!("narration-writing-goes-on")),
+            (DeadFollower | Blocked | Rejected, _) | (_, Some(Obstacle::Follower | Obstacle::TooFewReplicas)) => {
+                Some(self.acks_rule())
+            }
+            _ => None,
+        }
     }
 
     /// The causes of the worst problem. Brokers that are down are named together, and always right after a crash.
@@ -239,8 +259,8 @@ impl State<'_> {
         faults
     }
 
-    /// That the followers which hold up a problem's partitions are going to leave the ISR, if that ends the problem. The
-    /// stage counts down to it.
+    /// That the followers which hold up a problem's partitions are going to leave the ISR, if that ends the problem.
+    /// The stage counts down to it.
     fn outlook(&self, worst: &Problem) -> Option<Message> {
         if worst.kind != ProblemKind::Blocked && worst.wait()?.obstacle != Obstacle::Follower {
             return None;
@@ -269,22 +289,25 @@ impl State<'_> {
         use ProblemKind::*;
         // Nobody's records wait for a partition of an internal topic, and *Why* counts only those with waiting records.
         let written_to = Set::from_iter(placement::user_partitions(self.situation).into_iter().map(|(id, _)| id));
-        let count = |kinds: &[ProblemKind]| {
+        // How many partitions have such a problem, and the name of the first.
+        let affected = |kinds: &[ProblemKind]| {
             let is_related = |it: &&Problem| *it == worst || it.causes.iter().any(|fault| worst.causes.contains(fault));
             let problems = self.situation.problems.open().filter(|it| kinds.contains(&it.kind)).filter(is_related);
-            Some(problems.flat_map(|it| &it.partitions).filter(|id| written_to.contains(*id)).count())
-                .filter(|n| *n > 0)
+            let ids = Vec::from_iter(problems.flat_map(|it| &it.partitions).filter(|id| written_to.contains(*id)));
+            Some((ids.len(), self.situation.partition_name(**ids.first()?)))
         };
         let waits_for_all = self.sender.acks == Acks::All;
         let stops_reads = !waits_for_all && self.situation.min_isr_holds_high_watermark();
+        let is_in_headline = worst.wait().is_some_and(|wait| wait.obstacle == Obstacle::Follower);
         let all = [
-            count(&[Offline, DeadLeader]).map(|partitions| message!("narration-steady-wait-for-leader", partitions)),
-            count(&[DeadFollower])
-                .filter(|_| waits_for_all)
-                .map(|partitions| message!("narration-steady-wait-for-copy", partitions)),
-            count(&[UnderMinIsr])
+            affected(&[Offline, DeadLeader])
+                .map(|(partitions, name)| message!("narration-steady-wait-for-leader", partitions, name)),
+            affected(&[DeadFollower])
+                .filter(|_| waits_for_all && !is_in_headline)
+                .map(|(partitions, name)| message!("narration-steady-wait-for-copy", partitions, name)),
+            affected(&[UnderMinIsr])
                 .filter(|_| stops_reads)
-                .map(|partitions| message!("narration-steady-unreadable", partitions)),
+                .map(|(partitions, name)| message!("narration-steady-unreadable", partitions, name)),
         ];
         all.into_iter().flatten().collect()
     }

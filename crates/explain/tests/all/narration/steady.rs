@@ -25,7 +25,7 @@ fn the_suggestions_show_the_same_crash_with_acks_all_and_with_acks_1() {
         .assert_last_caption("Broker 1 is down. Broker 2 is now the leader of orders-0. | Writes waited up to");
     assert_eq!(
         user.captions[0],
-        "Broker 1 is down. The controller hasn't noticed yet. | Writes to 1 partition are waiting for a leader. With \
+        "Broker 1 is down. The controller hasn't noticed yet. | Writes to orders-0 are waiting for a leader. With \
          acks=all, writes to 2 partitions are waiting for a follower that is down."
     );
     assert!(user.captions.last().unwrap().ends_with("Nothing was lost."));
@@ -82,8 +82,24 @@ fn a_menu_lists_one_producer_and_cutting_its_link_stops_the_writes_whatever_acks
 fn an_internal_partition_is_not_counted_among_those_with_waiting_writes() {
     let mut user = User::of(CLUSTERS[2]);
     user.takes_suggestion("keep sending with acks=all", 4).acts("crash b4", 4);
-    let words = "Writes to 1 partition are waiting for a leader. With acks=all, writes to 2 partitions are";
+    let words = "Writes to orders-1 are waiting for a leader. With acks=all, writes to 2 partitions are";
     assert!(user.captions.last().unwrap().contains(words), "{:#?}", user.captions);
+}
+
+#[test]
+fn the_text_explains_acks_only_if_it_bears_on_the_headline() {
+    let last_caption =
+        |fault, seconds| User::new().keeps_sending(Some("1"), 1).acts(fault, seconds).captions.pop().unwrap();
+    assert!(last_caption("crash b3", 4).ends_with("| With acks=1, the producer only waits for the leader."));
+    assert_eq!(
+        last_caption("crash b3", 14),
+        "Broker 3 is down. orders-0 is under-replicated. | The leader only waits for the in-sync replicas (the ISR), so \
+         writes continue."
+    );
+    for fault in ["crash c1", "pause b1", "cut b3-c1"] {
+        let caption = last_caption(fault, 6);
+        assert!(!caption.contains("acks"), "{caption}");
+    }
 }
 
 #[test]
