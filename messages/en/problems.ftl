@@ -337,6 +337,7 @@ fix-prevention-fails = No setting was found that prevents this. The same run los
 fix-prevention-untried = Using { JOIN($settings, separator: " with ") } should prevent this kind of loss, but that
     couldn't be tested on this run.
 fix-fault-of-loss = To clear the underlying fault, { $fix }.
+fix-some-faults-of-loss = To start clearing the underlying faults, { $fix }.
 fix-outage = To end the outage, { $fix }.
 
 ## Questions

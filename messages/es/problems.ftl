@@ -321,6 +321,8 @@ fix-prevention-fails = No se encontró un ajuste que lo evite: incluso con { JOI
 fix-prevention-untried = Usar { JOIN($settings, separator: " con ") } debería evitar una pérdida así, pero no se pudo probar en esta ejecución.
 # en: 279ccab5
 fix-fault-of-loss = Para eliminar el fallo que lo causó, hay que { $fix }.
+# en: 75b5d048
+fix-some-faults-of-loss = Para empezar a eliminar los fallos que lo causaron, hay que { $fix }.
 # en: 823ec5b9
 fix-outage = Para restablecer el servicio, hay que { $fix }.
 # en: 23caed74

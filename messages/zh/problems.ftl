@@ -297,6 +297,8 @@ fix-prevention-fails = 没有找到能避免它的配置：即使使用 { JOIN($
 fix-prevention-untried = 使用 { JOIN($settings, separator: " 加 ") } 应该能避免这样的丢失，但无法在这次运行上验证。
 # en: 279ccab5
 fix-fault-of-loss = 要消除造成丢失的故障，请{ $fix }。
+# en: 75b5d048
+fix-some-faults-of-loss = 要着手消除造成丢失的故障，请先{ $fix }。
 # en: 823ec5b9
 fix-outage = 要恢复服务，请{ $fix }。
 # en: 23caed74

@@ -56,9 +56,11 @@ fn after_loss(view: &mut SessionView, loss: &Problem, has_outage: bool) -> Poll<
     Poll::Ready(next.and_then(|(kind, plan)| {
         let suggestion = advice::suggestion(view.session().history().world(), &plan);
         let undoes = |fault| plan.steps.iter().any(|step| matches!(step, Step::Undo(all) if all.contains(fault)));
-        let sentence = match !loss.causes.is_empty() && loss.causes.iter().all(undoes) {
-            true => message!("fix-fault-of-loss", fix = suggestion.words),
-            false if has_outage && kind.is_outage() => message!("fix-outage", fix = suggestion.words),
+        let (undoes_any, undoes_all) = (loss.causes.iter().any(undoes), loss.causes.iter().all(undoes));
+        let sentence = match undoes_any {
+            true if undoes_all => message!("fix-fault-of-loss", fix = suggestion.words),
+            _ if has_outage && kind.is_outage() => message!("fix-outage", fix = suggestion.words),
+            true => message!("fix-some-faults-of-loss", fix = suggestion.words),
             false => return None,
         };
         Some(Fix { sentences: vec![sentence], suggestion: Some(suggestion) })

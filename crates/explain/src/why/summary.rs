@@ -31,6 +31,8 @@ pub(super) fn sentences(
                 earlier.iter().any(|it| it.kind.is_wait() && follows_from(&problem, it))
             }
             kind if kind.is_loss() || kind.is_outage() => false,
+            // A loss is in the past, and doesn't tell the reader that the same faults still hold up the partitions.
+            ProblemKind::UnderMinIsr if earlier.iter().all(|it| it.kind.is_loss()) => false,
             _ => index > 0 && problem.causes.iter().all(|fault| named.contains(fault)),
         };
         if is_repeated || stated >= MAX_PROBLEMS && !is_of_records {

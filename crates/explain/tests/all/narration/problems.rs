@@ -108,6 +108,19 @@ fn why_tells_of_the_records_that_an_isolated_leader_loses() {
     assert!(why.ends_with("use acks=all. To clear the underlying fault, reconnect rack c."), "{why}");
 }
 
+/// Broker 1 is then the only in-sync replica, and `min.insync.replicas` is 2.
+#[test]
+fn after_two_losses_why_says_what_is_still_wrong_and_has_the_fix_of_try() {
+    let mut user = User::of(CLUSTERS[1]);
+    user.keeps_sending(Some("0"), 2).acts("crash b3", 13).acts("crash b2", 13);
+    let fix = ENGLISH.format(&user.suggestion().words);
+    let why = user.asks(&WORST);
+    assert!(why.contains("records were lost") && why.contains("To start clearing the underlying faults"), "{why}");
+    assert!(why.ends_with(&format!("{fix}.")), "{why}");
+    let summary = english(&ask(&mut user.view, &WORST).summary);
+    assert!(summary.contains("fewer in-sync replicas than min.insync.replicas"), "{summary}");
+}
+
 #[test]
 fn the_fix_that_why_names_elects_a_leader() {
     let mut user = User::of(CLUSTERS[2]);
