@@ -69,7 +69,8 @@ function answerToStory({ stories, story }: State): OptionalTemplate {
 /** In a story this plays to the next stop. In free play it carries out the engine's suggestion, if there is one. */
 export function nextButton(state: StateWithRun, send: Send): OptionalTemplate {
   const label = nextButtonLabel(state);
-  return label === null ? nothing : button(label, () => send({ kind: 'next' }), 'primary onward');
+  if (label === null) return nothing;
+  return button(html`<span title=${label}>${label}</span>`, () => send({ kind: 'next' }), 'primary onward');
 }
 
 /** Free play suggests nothing while an act is taking effect. This stands in the suggestion's place meanwhile. */

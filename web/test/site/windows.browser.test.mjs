@@ -4,8 +4,8 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { setViewport } from '../browser/chromium.mjs';
-import { playFor } from '../browser/clock.mjs';
-import { control, laptop, phone } from '../browser/controls.mjs';
+import { playFor, playUntil } from '../browser/clock.mjs';
+import { broker, control, entry, laptop, phone } from '../browser/controls.mjs';
 import { of, openSite, withBorrowedPage } from '../browser/site.mjs';
 import { isInViewport, scrollToTop } from '../browser/visibility.mjs';
 
@@ -107,6 +107,24 @@ for (const [name, device] of Object.entries({ laptop, phone }))
       }
       const changes = heights.map((height, index) => Math.sign(height - (heights[index - 1] ?? height)));
       assert.ok(changes.includes(1) && changes.includes(-1), `${heights}`);
+    }));
+
+for (const [name, device] of Object.entries({ laptop, phone }))
+  test(`on a ${name}, a fix with several steps takes no more room than the first suggestion`, () =>
+    atHome(device, async (page) => {
+      const suggestion = page.getByRole('button', { name: /^Try/ });
+      await control(page, '3 logs').click();
+      const usual = await suggestion.boundingBox();
+      await page.getByRole('radio', { name: /acks=1/ }).click();
+      await page.getByRole('switch', { name: 'Keep sending' }).click();
+      // Only broker 3 has the newest records, so it has to be elected before broker 1 resumes.
+      for (const id of [2, 1, 3]) {
+        await broker(page, id).click();
+        await entry(page, id === 1 ? /^Pause/ : /^Crash/).click();
+        await playFor(page, 13_000);
+      }
+      await playUntil(page, page.getByRole('button', { name: /^Try: .*, then .*, then resume broker 1/ }));
+      assert.deepEqual(await suggestion.boundingBox(), usual);
     }));
 
 /**
