@@ -74,7 +74,8 @@ impl RandomTrial {
 
     pub(super) fn headline(&self) -> String {
         format!(
-            "Of {} random stories, {} ended with the same leaders, ISRs, logs and high watermarks as on a real cluster at the first try.",
+            "Of {} random stories, {} ended with the same leaders, in-sync replicas, logs and high watermarks as on \
+             a real cluster at the first try.",
             self.count,
             self.matched()
         )
