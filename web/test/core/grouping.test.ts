@@ -206,13 +206,24 @@ it('a caption joins the group at its position, or else forms a group of its own'
   ]);
 });
 
-it('a hundred thousand moments are grouped within two seconds', () => {
-  const many = Array.from({ length: 100_000 }, (_, i) => moment(i + 1, i * 700, `kind-${i % 7}`, 6, i % 2 ? p0 : p1));
-  const captions = Array.from({ length: 500 }, (_, i) => caption(i * 200, i * 140_000, [p0]));
-  const acts = Array.from({ length: 500 }, (_, i) => userAct(i * 200 + 90, i * 140_000));
-  const begin = performance.now();
-  expect(groupMoments(timeline(many, { captions, acts }), { position: 100_000, time: 1e9 }).length).toBeGreaterThan(
-    10_000,
-  );
-  expect(performance.now() - begin).toBeLessThan(2_000);
+/** How often grouping reads a field of a moment, a caption or an act, in a run with this many moments. */
+function readsToGroup(length: number): number {
+  let reads = 0;
+  const get = (target: object, key: string | symbol) => {
+    reads += 1;
+    return Reflect.get(target, key);
+  };
+  const counted = <T extends object>(length: number, create: (index: number) => T) =>
+    Array.from({ length }, (_, i) => new Proxy<T>(create(i), { get }));
+  const moments = counted(length, (i) => moment(i + 1, i * 700, `kind-${i % 7}`, 6, i % 2 ? p0 : p1));
+  const captions = counted(length / 200, (i) => caption(i * 200, i * 140_000, [p0]));
+  const acts = counted(length / 200, (i) => userAct(i * 200 + 90, i * 140_000));
+  const groups = groupMoments(timeline(moments, { captions, acts }), { position: length, time: 1e9 });
+  expect(groups.length).toBeGreaterThan(length / 10);
+  return reads;
+}
+
+it('ten times as many moments take about ten times as much work to group', () => {
+  // This leaves room for sorting. Comparing each moment with each caption would take a hundred times as much.
+  expect(readsToGroup(100_000) / readsToGroup(10_000)).toBeLessThan(15);
 });
