@@ -2,6 +2,7 @@
 // that the reel has. A reel omits most positions inside long waits, which playback skips.
 
 import { beforeAll, expect, it } from 'vitest';
+import groups from '../../../crates/scenario/stories.json';
 import type { Engine, Session } from '../../src/engine/engine';
 import type { DescribedBoard } from '../../src/engine/explain';
 import { parseReel, type Reel } from '../../src/engine/reel';
@@ -25,6 +26,8 @@ const formatter = createFormatter([sentences]);
 const formatJson = onceFor((json: string) => formatter(JSON.parse(json)));
 const format = (message: unknown) => formatJson(JSON.stringify(message));
 
+const storyNames = groups.flatMap(({ stories }) => stories.map(({ name }) => name));
+
 let engine: Engine;
 let files: Map<string, Uint8Array>;
 const unzip = (file: string): Promise<string> => {
@@ -46,6 +49,7 @@ it("there is a reel for every story, and the first one is the element's default"
   const cards: StoryCard[] = JSON.parse(await unzip('all.stories'));
   const summaries = (all: StoryListing[]) => all.map(({ name, summary }) => [name, summary]).sort();
   expect(summaries(cards)).toEqual(summaries(stories));
+  expect(cards.map(({ name }) => name).sort()).toEqual([...storyNames].sort());
   expect(reelFiles.first).toBe(cards[0]?.name);
   expect(reelFiles.first).toBe(stories[0]?.name);
 });
@@ -54,15 +58,16 @@ it('a reel has the exact text of its story, so that the engine can continue the 
   for (const { name } of engine.stories()) expect((await reelOf(name)).text, name).toBe(engine.storyText(name));
 });
 
-it('a reel shows what the engine shows, at each of its positions and each time that playback shows', async () => {
-  const cards: StoryCard[] = JSON.parse(await unzip('all.stories'));
-  const listings = cards.map(({ name, title, summary, group }) => ({ name, title, summary, group }));
-  for (const [i, listing] of listings.entries()) {
-    const { name } = listing;
+it.each(storyNames)(
+  'the reel of %s shows what the engine shows, at each position and time',
+  async (name) => {
+    const cards: StoryCard[] = JSON.parse(await unzip('all.stories'));
+    const listings = cards.map(({ name, title, summary, group }) => ({ name, title, summary, group }));
+    const i = listings.findIndex((listing) => listing.name === name);
     const reel = await reelOf(name);
     const reelFrames = new ReelFrames(reel);
     const engineSession = engine.open(engine.storyText(name));
-    expectEqual(reel.listing, listing, name);
+    expectEqual(reel.listing, listings[i], name);
     expectEqual(reel.next, listings[i + 1] ?? null, name);
     const timeline = engineSession.timeline(0);
     expectEqual(reelFrames.timeline(), timeline, name);
@@ -103,8 +108,9 @@ it('a reel shows what the engine shows, at each of its positions and each time t
       expectEqual(reelFrames.positionAt(time), engineSession.positionAt(time), `${name} at ${time} µs`);
     }
     engineSession.free();
-  }
-}, 600_000);
+  },
+  600_000,
+);
 
 it('a position before omitted ones is valid only until the time of the first omitted one', async () => {
   const reel = await reelOf('a_follower_that_cannot_fetch_leaves_the_isr_after_its_lag_time');
