@@ -110,20 +110,21 @@ for (const [name, device] of Object.entries({ laptop, phone }))
     }));
 
 for (const [name, device] of Object.entries({ laptop, phone }))
-  test(`on a ${name}, a fix with several steps takes no more room than the first suggestion`, () =>
+  test(`on a ${name}, a fix with several steps takes no more room than a short suggestion`, () =>
     atHome(device, async (page) => {
       const suggestion = page.getByRole('button', { name: /^Try/ });
       await control(page, '3 logs').click();
-      const usual = await suggestion.boundingBox();
       await page.getByRole('radio', { name: /acks=1/ }).click();
       await page.getByRole('switch', { name: 'Keep sending' }).click();
-      // Only broker 3 has the newest records, so it has to be elected before broker 1 resumes.
+      await playUntil(page, suggestion);
+      const usual = await suggestion.boundingBox();
+      // Only broker 3 has the newest records, so it has to be started and elected before broker 1 resumes.
       for (const id of [2, 1, 3]) {
         await broker(page, id).click();
         await entry(page, id === 1 ? /^Pause/ : /^Crash/).click();
         await playFor(page, 13_000);
       }
-      await playUntil(page, page.getByRole('button', { name: /^Try: .*, then .*, then resume broker 1/ }));
+      await playUntil(page, page.getByRole('button', { name: /^Try: .*, then trigger an unclean election/ }));
       assert.deepEqual(await suggestion.boundingBox(), usual);
     }));
 
