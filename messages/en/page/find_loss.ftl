@@ -57,7 +57,7 @@ weaknesses =
     .ephemeral-storage = The storage is ephemeral, so a restarted broker can come back empty.
     .one-replica = With one replica, a failed disk loses every record.
     .acks-zero = With acks=0, a record counts as sent before any broker has it.
-    .acks-one = With acks=1, even a clean restart can lose an acknowledged record.
+    .acks-one = With acks=1, even a clean leader change can lose an acknowledged record.
     .min-isr-one = A record can be acknowledged while only one broker has it, and be lost with that broker.
     .unclean-election = An unclean election can pick a leader that is missing acknowledged records.
     .rule-off = One of Kafka’s safety rules is switched off.

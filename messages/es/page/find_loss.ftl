@@ -225,12 +225,12 @@ moreTopics = { $count } más
 othersToChange = Otros topics o productores necesitan los cambios indicados más abajo.
 # en: fc765f94
 nothingToChange = ningún ajuste que cambiar
-# en: a0b30fc0
+# en: 0ca74730
 weaknesses =
     .ephemeral-storage = El almacenamiento es efímero, así que un broker reiniciado puede volver vacío.
     .one-replica = Con una réplica, un disco averiado pierde todos los registros.
     .acks-zero = Con acks=0, un registro se da por enviado antes de llegar a un broker.
-    .acks-one = Con acks=1, hasta un reinicio limpio puede perder un registro con ack.
+    .acks-one = Con acks=1, hasta un cambio limpio de líder puede perder un registro con ack.
     .min-isr-one = Un registro puede recibir el ack estando en un solo broker, y perderse con él.
     .unclean-election = Una elección no limpia puede escoger un líder al que le faltan registros con ack.
     .rule-off = Una de las reglas de seguridad de Kafka está desactivada.

@@ -189,12 +189,12 @@ moreTopics = 另外 { $count } 个
 othersToChange = 其他主题或生产者所需的修改列在下方。
 # en: fc765f94
 nothingToChange = 无需修改配置
-# en: a0b30fc0
+# en: 0ca74730
 weaknesses =
     .ephemeral-storage = 存储是临时的，Broker 重启后数据可能全部消失。
     .one-replica = 只有一个副本时，一块磁盘损坏就会丢失所有记录。
     .acks-zero = acks=0 时，记录还没到达任何 Broker 就算发送成功。
-    .acks-one = acks=1 时，即使正常重启也可能丢失已确认的记录。
+    .acks-one = acks=1 时，即使正常切换 Leader 也可能丢失已确认的记录。
     .min-isr-one = 记录可能只在一个 Broker 上就被确认，并随它一起丢失。
     .unclean-election = Unclean 选举可能选出缺少已确认记录的 Leader。
     .rule-off = Kafka 的一条安全规则已被关闭。
