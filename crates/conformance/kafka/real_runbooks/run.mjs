@@ -10,6 +10,7 @@ import assert from 'node:assert/strict';
 import { appendFileSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { commandsIn, filledIn } from '../../../../site/runbooks/commands.mjs';
 import { runbooksIn } from '../../../../site/runbooks/runbooks.mjs';
 import { laptop } from '../../../../web/test/browser/controls.mjs';
@@ -91,6 +92,22 @@ function paste(command = '', values) {
   return output;
 }
 
+/**
+ * Just after the quorum has changed its leader, a change of its voters can be rejected. Source: observed on 4.3.1.
+ * @param {string} command
+ * @param {Record<string, any>} values
+ */
+async function changeVoters(command, values, triesLeft = 10) {
+  try {
+    paste(command, values);
+  } catch (error) {
+    if (triesLeft === 1 || !`${error}`.includes('NotLeaderOrFollowerException')) throw error;
+    console.log('NotLeaderOrFollowerException, so the command is repeated.');
+    await sleep(3_000);
+    await changeVoters(command, values, triesLeft - 1);
+  }
+}
+
 /** @typedef {(commands: string[], values: Record<string, any>) => unknown} Way */
 
 /** @type {Way} */
@@ -122,7 +139,8 @@ const WAYS = {
     const ownRows = () => quorumRowsOf(paste(describe, values)).filter(({ id }) => id === values.broker);
     await until('the node has caught up', () => ownRows().some(({ isCaughtUp }) => isCaughtUp));
     const stale = ownRows().find(({ isVoter, isCaughtUp }) => isVoter && !isCaughtUp);
-    if (stale) for (const command of commands) paste(command, { ...values, 'old-directory-id': stale.directory });
+    if (stale === undefined) return;
+    for (const command of commands) await changeVoters(command, { ...values, 'old-directory-id': stale.directory });
   },
   async 'start-again'([start], values) {
     paste(start, values);
