@@ -97,7 +97,7 @@ function paste(command = '', values) {
  * @param {string} command
  * @param {Record<string, any>} values
  */
-async function changeVoters(command, values, triesLeft = 10) {
+async function changeVoters(command, values, triesLeft = 30) {
   try {
     paste(command, values);
   } catch (error) {
