@@ -93,7 +93,7 @@ function paste(command = '', values) {
 }
 
 /**
- * Just after the quorum has changed its leader, a change of its voters can be rejected. Source: observed on 4.3.1.
+ * After a controller was replaced, a change of voters can be rejected many times. Source: observed on 4.3.1.
  * @param {string} command
  * @param {Record<string, any>} values
  */
