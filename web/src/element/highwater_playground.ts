@@ -35,10 +35,12 @@ const NEEDS_ENGINE =
  */
 const PLAYS_SHIPPED_STORY = ':is([story],[fragment]):not([src],[learn]:not([learn=""]),:has(pre,script))';
 
+const addressHas = (parameter: string) => new URLSearchParams(location.search).has(parameter);
+
 /** With `?figure`, the full page shows the story of its link as a figure. */
 const showsFigure = (host: HTMLElement) =>
   host.hasAttribute('fragment')
-    ? new URLSearchParams(location.search).has('figure')
+    ? addressHas('figure')
     : host.matches('[controls=figure]:not([link],[learn],[what-if])');
 
 /** The function that loads a translation. Undefined for English, and for a language without a translation. */
@@ -206,6 +208,8 @@ export class HighwaterPlayground extends Base {
     const usesReel = this.matches(PLAYS_SHIPPED_STORY) && this.link === null;
     const prefetched = usesReel ? { [reelFile]: reelFiles.fetch(reelFile) } : {};
     if (this.link === null && this.matches(NEEDS_ENGINE)) requestEngineEarly();
+    // The script of *Check* has the answer for the default settings. The main script asks again, and reports a failure.
+    if (this.hasAttribute('fragment') && addressHas('check')) import('../features/find_loss/find_loss').catch(() => {});
     this.#notice?.remove();
     const loadLanguage = languageLoaderFor(this.lang);
     const isFigure = showsFigure(this);
