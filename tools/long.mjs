@@ -6,14 +6,18 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root, Stop, script } from './run/command.mjs';
 import { setUpChromium, setup } from './run/setup.mjs';
-import { report, runSteps } from './run/steps.mjs';
+import { report, runOnEachCore, runSteps } from './run/steps.mjs';
 
 /** A table cell that holds variables and a command. */
 const LONG_RUN = /\| `((?:HIGHWATER_\w+=\S+ )+)([^`]+)` \|/g;
 
 const build = { name: 'Build', lane: 'node', command: 'node tools/build.mjs' };
+const compile = { name: 'Rust tests compile', lane: 'cargo', command: 'cargo long --no-run' };
 
-/** @param {RegExpMatchArray} cell @returns {import('./run/steps.mjs').Step} */
+/** @param {{ command: string }} step */
+const preparationOf = ({ command }) => (command.startsWith('cargo') ? compile : build);
+
+/** @param {RegExpMatchArray} cell @returns {import('./run/steps.mjs').Task} */
 function stepOf([, variables = '', command = '']) {
   const env = Object.fromEntries(
     variables
@@ -21,8 +25,7 @@ function stepOf([, variables = '', command = '']) {
       .split(' ')
       .map((pair) => pair.split('=')),
   );
-  const step = { name: variables + command, command, env };
-  return command.startsWith('cargo') ? { ...step, lane: 'cargo' } : { ...step, lane: 'node', needs: [build] };
+  return { name: variables + command, command, env };
 }
 
 await script(async () => {
@@ -33,5 +36,6 @@ await script(async () => {
   if (steps.length === 0) throw new Stop(`No long run matches "${words.join(' ')}". web/test/README.md lists them.`);
   setup();
   if (steps.some(({ command }) => command.includes('.browser.'))) setUpChromium({ driver: false });
-  report(await runSteps(steps.some(({ needs }) => needs) ? [build, ...steps] : steps, {}));
+  const prepared = await runSteps([...new Set(steps.map(preparationOf))], {});
+  report(prepared.every(({ passed }) => passed) ? [...prepared, ...(await runOnEachCore(steps))] : prepared);
 });

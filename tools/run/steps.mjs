@@ -2,6 +2,7 @@
 // Runs the steps of `npm test` side by side. Each step's output is printed in one piece when it ends, with its time.
 
 import { spawn } from 'node:child_process';
+import { availableParallelism } from 'node:os';
 import { root } from './command.mjs';
 
 /**
@@ -13,6 +14,7 @@ import { root } from './command.mjs';
  * @property {Step[]} [needs] Earlier steps that must have passed.
  * @property {Step} [after] An earlier step of another lane that must have ended, if it runs at all.
  *
+ * @typedef {Pick<Step, 'name' | 'command' | 'env'>} Task
  * @typedef {{ name: string, passed: boolean, seconds: number }} Outcome
  */
 
@@ -28,7 +30,6 @@ const secondsSince = (/** @type {number} */ started) => (performance.now() - sta
  * @returns {Promise<Outcome[]>}
  */
 export function runSteps(steps, env) {
-  const progress = setInterval(printRunningSteps, PROGRESS_INTERVAL_MS);
   /** @type {Map<Step | undefined, Promise<Outcome>>} */
   const outcomes = new Map();
   for (const [i, step] of steps.entries()) {
@@ -42,7 +43,30 @@ export function runSteps(steps, env) {
       }),
     );
   }
-  return Promise.all(outcomes.values()).finally(() => clearInterval(progress));
+  return withProgress(Promise.all(outcomes.values()));
+}
+
+/**
+ * Runs steps that each keep one core busy. Whenever a core becomes free, the next step starts.
+ * @param {Task[]} steps
+ * @returns {Promise<Outcome[]>}
+ */
+export async function runOnEachCore(steps) {
+  /** @type {Outcome[]} */
+  const outcomes = [];
+  // The workers share one iterator, so each step is taken once.
+  const queue = steps.entries();
+  const work = async () => {
+    for (const [i, step] of queue) outcomes[i] = await runStep(step, step.env ?? {});
+  };
+  await withProgress(Promise.all(Array.from({ length: availableParallelism() }, work)));
+  return outcomes;
+}
+
+/** @template T @param {Promise<T>} work */
+function withProgress(work) {
+  const progress = setInterval(printRunningSteps, PROGRESS_INTERVAL_MS);
+  return work.finally(() => clearInterval(progress));
 }
 
 function printRunningSteps() {
@@ -73,7 +97,7 @@ function skip({ name }, needed) {
 }
 
 /**
- * @param {Step} step
+ * @param {Task} step
  * @param {Record<string, string | undefined>} env
  * @returns {Promise<Outcome>}
  */
