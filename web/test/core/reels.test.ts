@@ -2,7 +2,6 @@
 // that the reel has. A reel omits most positions inside long waits, which playback skips.
 
 import { beforeAll, expect, it } from 'vitest';
-import groups from '../../../crates/scenario/stories.json';
 import type { Engine, Session } from '../../src/engine/engine';
 import type { DescribedBoard } from '../../src/engine/explain';
 import { parseReel, type Reel } from '../../src/engine/reel';
@@ -19,14 +18,13 @@ import { createFormatter } from '../../src/text/formatter';
 import { onceFor } from '../../src/text/words';
 // @ts-expect-error: a script without types.
 import { engineAndReels } from '../fixtures/engine_and_reels.mjs';
+import { storyNames } from '../fixtures/story_names';
 import { viewport } from '../fixtures/viewport';
 
 const formatter = createFormatter([sentences]);
 /** Most positions have the same log and answers as the one before, so each message is formatted once. */
 const formatJson = onceFor((json: string) => formatter(JSON.parse(json)));
 const format = (message: unknown) => formatJson(JSON.stringify(message));
-
-const storyNames = groups.flatMap(({ stories }) => stories.map(({ name }) => name));
 
 let engine: Engine;
 let files: Map<string, Uint8Array>;
@@ -144,9 +142,22 @@ function expectSameBoard(found: DescribedBoard, expected: DescribedBoard, where:
   expectEqual({ ...found, stage: null }, { ...expected, stage: null }, where);
 }
 
-/** Like `toEqual`, but compares the JSON first, which is faster over tens of thousands of calls. */
+/** `toEqual` is too slow for tens of thousands of boards, so it only describes a difference. */
 function expectEqual(found: unknown, expected: unknown, where: string): void {
-  if (JSON.stringify(found) !== JSON.stringify(expected)) expect(found, where).toEqual(expected);
+  if (!isSameJson(found, expected)) expect(found, where).toEqual(expected);
+}
+
+function isContainer(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null;
+}
+
+/** A reel's deltas change the order of keys, so comparing the JSON as text would not do. */
+function isSameJson(one: unknown, other: unknown): boolean {
+  if (!isContainer(one) || !isContainer(other)) return one === other;
+  if (Array.isArray(one) !== Array.isArray(other) || one.length !== other.length) return false;
+  for (const key in one) if (!isSameJson(one[key], other[key])) return false;
+  for (const key in other) if (one[key] === undefined && other[key] !== undefined) return false;
+  return true;
 }
 
 /** The model times at the start and in the middle of each segment of playback, except for skipped waits. */

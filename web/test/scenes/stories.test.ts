@@ -1,8 +1,8 @@
 // Every caption of every shipped story, in each language and on each screen.
 
 import { expect, it } from 'vitest';
-import groups from '../../../crates/scenario/stories.json';
 import { subjectsOf } from '../fixtures/caption_subjects.mjs';
+import { storyNames } from '../fixtures/story_names';
 import { misplacedRoom } from './importance';
 import { illegibleParts } from './legibility';
 import { languages, nameOf, newStore, type Picture, picturesOf, shownRunOf, untilComputed } from './picture';
@@ -18,7 +18,7 @@ it('has the translations', () => {
   expect(languages.map(({ code }) => code)).toEqual(expect.arrayContaining(['en', 'es', 'zh']));
 });
 
-it.each(groups.flatMap(({ stories }) => stories.map(({ name }) => name)))(
+it.each(storyNames)(
   '%s: Next leads to each caption, a new and legible picture with all that it names; Home restores the start',
   async (name) => {
     const store = newStore();
