@@ -151,7 +151,8 @@ impl Planner {
                 let voter = match self.layout.quorum.voters.contains(id) {
                     true => {
                         " With dynamic voters, add --no-initial-controllers to the format command, which fails \
-                         without it, and then run remove-controller and add-controller."
+                         without it, and then run remove-controller and add-controller. If one of them fails with \
+                         NotLeaderOrFollowerException, repeat it until it succeeds."
                     }
                     false => "",
                 };
