@@ -5,6 +5,7 @@ mod delay;
 mod fault;
 mod loss;
 
+use replication::base::coordinator::is_internal_topic;
 use replication::base::id::TopicPartition;
 use simulation::cluster::Cluster;
 use simulation::world::World;
@@ -141,7 +142,7 @@ pub fn sentence(world: &World, problem: &Problem, because: Option<Message>, adve
 }
 
 pub fn count_internal(cluster: &Cluster, partitions: &[TopicPartition]) -> usize {
-    partitions.iter().filter(|id| cluster.metadata().is_some_and(|image| !image.is_user_topic(id.topic))).count()
+    partitions.iter().filter(|id| is_internal_topic(&name::topic_of(cluster.metadata(), **id))).count()
 }
 
 fn halt(world: &World, problem: &Problem) -> Option<Message> {
