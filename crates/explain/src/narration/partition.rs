@@ -11,7 +11,7 @@ use scenario::language::command::Command;
 use scenario::language::sign::Sign::{Controller, Isr, Preferred};
 use simulation::cluster::End;
 use simulation::ground_truth::LossCause;
-use view::board::{PartitionView, ProcessState, ReplicaRole, ReplicaView, RoleStatus};
+use view::board::{PartitionView, ProcessState, ReplicaRole, ReplicaView};
 use view::event::consequence::{Kind, Reason};
 use view::problem::health::is_unregistered;
 use view::why::read::waits_for_old_session;
@@ -126,10 +126,10 @@ fn leader_down(situation: &Situation<'_>, partition: &PartitionView, broker: i32
 
 fn elected(situation: &Situation<'_>, partition: &PartitionView, leader: &ReplicaView) -> Caption {
     let reason = situation.since(Kind::Elected, partition).last().map(|election| &election.reason);
-    // Until the leader has taken up its role, it is not settled what is lost.
-    let is_settled = leader.role_status == RoleStatus::Leads;
-    // A committed record that was lost before this act also rules out "nothing is lost".
     let id = situation.partition_id(partition);
+    // It is not settled what is lost until the leader serves. A restarted broker takes up its role before that.
+    let is_settled = id.and_then(|id| situation.cluster().acting_leader(id)).is_some();
+    // A committed record that was lost before this act also rules out "nothing is lost".
     let has_lost = !situation.lost.is_empty()
         || situation.problems.losses.iter().any(|loss| loss.partition == id && loss.has_committed);
     let has_followers = partition.assigned.len() > 1;
