@@ -152,7 +152,7 @@ fn next_lesson(
         found = suggest_send(view, message!("narration-try-risk"), partition, "1", &is_at_risk);
     }
     let followers = Vec::from_iter(partition.assigned.iter().filter(|it| **it != leader.0).map(|it| format!("b{it}")));
-    let are_in_sync = followers.len() > 1 && !partition.under_replicated;
+    let are_in_sync = followers.len() > 1 && partition.isr.len() == partition.assigned.len();
     if found.is_none() && are_in_sync && !did(|command| matches!(command, Command::Crash(all) if all.len() > 1)) {
         let is_alone = |world: &World, _: &Step| world.cluster.registration(id).is_some_and(|it| it.isr == [leader]);
         let crash = format!("crash {}", followers.join(" "));
