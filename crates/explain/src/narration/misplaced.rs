@@ -29,6 +29,8 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     // The caption of the user's own record already says that it is a duplicate, and why.
     let has_duplicate = caption.headline[0].id == "narration-duplicate";
     let first_added = caption.headline.len();
+    // Without that sentence, "the record is safe" would suggest that the dropped follower has it too.
+    let needs_text = caption.text.iter().any(|sentence| sentence.id == "narration-lagged");
     if let Some(all) = by_partition(situation, Misplaced::is_duplicated).first().filter(|_| !has_duplicate) {
         caption.headline.push(duplicated(situation, all));
         caption.text = vec![cause(situation, all[0], /* is_duplicate */ true)];
@@ -39,8 +41,9 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
             caption.text = vec![cause(situation, all[0], /* is_duplicate */ false)];
         }
     }
-    // The caption's first event has lost its text, and now also gives up its place in a full headline.
-    if let Some(added) = caption.headline.get(first_added).filter(|_| caption.surplus_in_headline() > 0) {
+    // The caption's first event has lost its text, and now also gives up its place in a full headline, or if it
+    // can't stand alone.
+    if let Some(added) = caption.headline.get(first_added).filter(|_| needs_text || caption.surplus_in_headline() > 0) {
         caption.partition = added.text_arg("partition").map(String::from);
         caption.headline.remove(0);
     }
