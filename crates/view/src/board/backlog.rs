@@ -131,7 +131,7 @@ impl<'a> Follower<'a> {
         let rates = episode.and_then(Episode::rates);
         let end = episode.and_then(Episode::end).map(|end| end.max(now));
         let (rate, write_rate) = rates.unwrap_or_default();
-        let bottleneck = episode.and_then(Episode::main_bottleneck).or_else(|| self.bottleneck());
+        let bottleneck = episode.and_then(|it| it.main_bottleneck(self)).or_else(|| self.bottleneck());
         // A fetch counts in full when it arrives, even if its transfer began before the measurement. So the measured
         // rate can exceed the limit of a network or disk, and is capped at it.
         let rate = bottleneck.filter(|it| !it.kind.is_throttle()).map_or(rate, |it| rate.min(it.limit));
@@ -206,8 +206,10 @@ impl Episode {
         }
     }
 
-    fn main_bottleneck(&self) -> Option<Bottleneck> {
-        self.bottlenecks.iter().max_by_key(|(_, samples)| *samples).map(|(limit, _)| *limit)
+    /// An episode can span a change of leader, and the limits of another leader say nothing about the present.
+    fn main_bottleneck(&self, Follower { broker, leader, .. }: Follower<'_>) -> Option<Bottleneck> {
+        let present = self.bottlenecks.iter().filter(|(limit, _)| [broker.0, leader.0].contains(&limit.broker));
+        present.max_by_key(|(_, samples)| *samples).map(|(limit, _)| *limit)
     }
 
     /// The two samples between which the rates are measured, if the episode was watched for long enough. They are taken
