@@ -271,7 +271,9 @@ impl Oracle {
                 .explained
                 .iter()
                 .any(|why| matches!(why, Why::DirectoryFailed { broker: of, .. } if *of == broker));
-            if !is_up && has_failed && slot.disk.dirs.all.iter().any(|dir| dir.is_broken) {
+            // Breaking a disk changes nothing else, so `before` may be older than that.
+            let is_broken = after.slot(node).is_some_and(|slot| slot.disk.dirs.all.iter().any(|dir| dir.is_broken));
+            if !is_up && has_failed && is_broken {
                 self.add(after, "halted", Some(node), None).reasons.push("disk-broken".into());
             }
             match [before, after].map(|cluster| cluster.log_recovery(broker).is_some()) {
@@ -401,7 +403,7 @@ fn session_timeout_micros(cluster: &Cluster) -> u64 {
     cluster.slot(controller).unwrap().config.controller().session_timeout.micros().0
 }
 
-fn is_stopping(cluster: &Cluster, broker: BrokerId) -> bool {
+pub fn is_stopping(cluster: &Cluster, broker: BrokerId) -> bool {
     let process = cluster.slot(NodeId::Broker(broker)).and_then(view::process::as_broker);
     process
         .is_some_and(|it| it.lifecycle.state == replication::broker::lifecycle::BrokerState::PendingControlledShutdown)

@@ -9,18 +9,18 @@ use std::ops::Range;
 use explain::narration::{Action, Narration, Suggestion, suggest};
 use explain::{Arg, Message};
 use fuzzer::FuzzOptions;
-use replication::base::id::TopicPartition;
+use replication::base::id::{BrokerId, TopicPartition};
 use simulation::observe::MomentKind;
 use view::board::viewport::Viewport;
 use view::board::{ProblemKind, ProblemView};
-use view::ledger::{Fate, LedgerRow};
+use view::ledger::{Fate, LedgerRow, ProducerResult};
 use view::session::SessionView;
 use view::story::command::CommandListing;
 
 use super::claims::{Checker, headline, short_id, words};
 use super::figures::wrong_figures;
 use super::menus::{Dice, IMPATIENT, offered, random_act};
-use super::oracle::Oracle;
+use super::oracle::{Oracle, is_stopping};
 use super::{english, narration_at};
 
 const ACTS_PER_SEED: usize = 7;
@@ -39,7 +39,7 @@ const FUZZER_STORY_MICROS: u64 = 30_000_000;
 const ACTS_PER_FUZZER_STORY: usize = 12;
 
 /// Seeds that have found a false sentence or a useless suggestion always run.
-const ONCE_FAILED: [u64; 6] = [340, 475, 748, 956, 990, 1315];
+const ONCE_FAILED: [u64; 14] = [88, 229, 340, 418, 475, 536, 650, 668, 748, 794, 956, 990, 1149, 1315];
 
 pub fn seeds() -> Range<u64> {
     seeds_or(60)
@@ -391,6 +391,8 @@ fn keeps_its_promise(mut view: SessionView, position: u64, suggestion: &Suggesti
             format!("produce {topic} value=v partition={index} acks={acks} {from}")
         }
     };
+    let cluster = &view.session().history().world().cluster;
+    let stopping = Vec::from_iter(cluster.brokers().map(|(id, _)| id).filter(|id| is_stopping(cluster, *id)));
     let mut waiting = view.clone();
     if view.act(position, &line).is_err() {
         return false;
@@ -428,7 +430,17 @@ fn keeps_its_promise(mut view: SessionView, position: u64, suggestion: &Suggesti
                 matches!(fault.kind, ProblemKind::Fault | ProblemKind::Halted | ProblemKind::Offline)
                     && count(&problems, fault) < count(&before.problems, fault)
             };
-            before.problems.iter().any(is_gone) && lost_records(&view).len() <= lost_records(&waiting).len()
+            // A broker that is still shutting down is not listed as a fault yet.
+            let is_back = |id: &BrokerId| {
+                let registration = &cluster.metadata().unwrap().brokers[id];
+                !registration.fenced && !registration.in_controlled_shutdown && !is_stopping(cluster, *id)
+            };
+            // With acks=0, a record on a broken link has left its producer for good, so waiting doesn't keep it either.
+            let is_stuck = |row: &&LedgerRow| row.fate == Fate::Waiting && row.told != ProducerResult::Nothing;
+            let not_kept =
+                lost_records(&waiting).len() + waiting.ledger(usize::MAX).rows.iter().filter(is_stuck).count();
+            (before.problems.iter().any(is_gone) || stopping.iter().any(is_back))
+                && lost_records(&view).len() <= not_kept
         }
     }
 }
