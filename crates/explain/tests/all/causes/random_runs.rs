@@ -40,6 +40,8 @@ fn ending(dice: &mut Dice, has_quorum: bool) -> Vec<String> {
         "client=librdkafka message.timeout.ms=4000 socket.timeout.ms=1000 retries=1",
     ]);
     let (count, throttle) = (dice.word(&["1", "1", "4"]), dice.word(&["10KB/s", "1MB/s"]));
+    // A quota lets one fetch through in each window of 11 s. This is more, so the follower never catches up.
+    let load = if count == "4" && throttle == "10KB/s" { "produce big new size=200KB rate=1 count=60; " } else { "" };
     let producer =
         format!("heal all; release all; producer late {client}; produce t w partition=0 from=late; run 500ms");
     let lines = match dice.index_below(if has_quorum { 8 } else { 6 }) {
@@ -54,7 +56,7 @@ fn ending(dice: &mut Dice, has_quorum: bool) -> Vec<String> {
         4 => format!("crash {broker}; reassign t-0 replicas=1,2,3; run 100ms; reassign t-0 replicas=2,1 additional=false as=next; run 1s"),
         5 => format!(
             "heal all; release all; topic big assignment=1; run 1s; produce big old size=900KB count={count}; run 1s; \
-             reassign big-0 replicas=1,2 throttle={throttle}; run 3s"
+             {load}reassign big-0 replicas=1,2 throttle={throttle}; run 3s"
         ),
         _ => "heal all; release all; crash c1; lose-disk c2 c3; start c2 c3; run 6s; start c1; run 3s".into(),
     };
