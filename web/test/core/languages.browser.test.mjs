@@ -48,6 +48,14 @@ function vocabulary(code) {
   return new Set(wordsOf(texts.join('\n').replace(/^[\w .-]+ =|\{\w+\}|\$\w+|\[[\w-]+\]|\w+\(/gm, ' ')));
 }
 
+/** A name can be shortened in its middle, and that of a metric can wrap at a capital. Its pieces are no words. */
+function withoutPiecesOfNames(text, known) {
+  const isInKnownName = (piece) => [...known].some((word) => word.includes(piece.toLowerCase()));
+  return text
+    .replace(/\S+…\S+/g, '')
+    .replace(/\b(?:[A-Z][a-z]+){2,}\b/g, (piece) => (isInKnownName(piece) ? '' : piece));
+}
+
 /** Runs in the page: what the step on screen shows. */
 async function lookAtStep() {
   const root = find('.playground');
@@ -168,8 +176,7 @@ test('in each language, stories and chapter 1 have no English and nothing clippe
     const stepsOfStory = [...steps].filter(([step]) => step.startsWith(`${storyNames[0]}/`));
     assert.ok(stepsOfStory.some(([, { headline }]) => !storyText(storyNames[0]).includes(headline)));
     for (const [step, { text, names, ...look }] of steps) {
-      // The pieces of a name that is shortened in its middle are no words.
-      const left = wordsOf(text.replace(/\S+…\S+/g, '')).filter(
+      const left = wordsOf(withoutPiecesOfNames(text, known)).filter(
         (word) => !known.has(word) && !names.toLowerCase().includes(word),
       );
       // What is wrong in English too is no fault of the translation.
