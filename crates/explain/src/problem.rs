@@ -141,8 +141,13 @@ pub fn sentence(world: &World, problem: &Problem, because: Option<Message>, adve
     }
 }
 
+/// By the topic's name, which a deleted topic still has.
+pub fn is_internal(cluster: &Cluster, id: TopicPartition) -> bool {
+    is_internal_topic(&name::topic_of(cluster.metadata(), id))
+}
+
 pub fn count_internal(cluster: &Cluster, partitions: &[TopicPartition]) -> usize {
-    partitions.iter().filter(|id| is_internal_topic(&name::topic_of(cluster.metadata(), **id))).count()
+    partitions.iter().filter(|id| is_internal(cluster, **id)).count()
 }
 
 fn halt(world: &World, problem: &Problem) -> Option<Message> {

@@ -1,12 +1,12 @@
 //! The page's captions as a figure has them. Its reader has done nothing, and no wait is shortened.
 
-use replication::base::coordinator::is_internal_topic;
 use replication::base::id::TopicPartition;
 use simulation::cluster::Cluster;
 use view::name;
 use view::session::SessionView;
 
 use crate::narration::{Audience, Narration, narrate};
+use crate::problem::is_internal;
 use crate::{Arg, Message};
 
 /// Seeks to a position, and returns its narration.
@@ -55,7 +55,7 @@ pub fn opening(cluster: &Cluster) -> (Vec<Message>, Vec<Message>) {
 
 pub fn user_partitions(cluster: &Cluster) -> Vec<TopicPartition> {
     let mut all = cluster.partitions();
-    all.retain(|id| !is_internal_topic(&name::topic_of(cluster.metadata(), *id)));
+    all.retain(|id| !is_internal(cluster, *id));
     all
 }
 
