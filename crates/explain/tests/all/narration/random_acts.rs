@@ -9,7 +9,8 @@ use std::ops::Range;
 use explain::narration::{Action, Narration, Suggestion, suggest};
 use explain::{Arg, Message};
 use fuzzer::FuzzOptions;
-use replication::base::id::{BrokerId, TopicPartition};
+use replication::base::id::{BrokerId, IncarnationId, TopicPartition};
+use simulation::cluster::Cluster;
 use simulation::observe::MomentKind;
 use view::board::viewport::Viewport;
 use view::board::{ProblemKind, ProblemView};
@@ -392,7 +393,9 @@ fn keeps_its_promise(mut view: SessionView, position: u64, suggestion: &Suggesti
         }
     };
     let cluster = &view.session().history().world().cluster;
-    let stopping = Vec::from_iter(cluster.brokers().map(|(id, _)| id).filter(|id| is_stopping(cluster, *id)));
+    let registration = |cluster: &Cluster, id: BrokerId| cluster.metadata()?.brokers.get(&id).cloned();
+    let stopping = cluster.brokers().map(|(id, _)| id).filter(|id| is_stopping(cluster, *id));
+    let stopping = Vec::from_iter(stopping.filter_map(|id| Some((id, registration(cluster, id)?.incarnation))));
     let mut waiting = view.clone();
     if view.act(position, &line).is_err() {
         return false;
@@ -430,17 +433,16 @@ fn keeps_its_promise(mut view: SessionView, position: u64, suggestion: &Suggesti
                 matches!(fault.kind, ProblemKind::Fault | ProblemKind::Halted | ProblemKind::Offline)
                     && count(&problems, fault) < count(&before.problems, fault)
             };
-            // A broker that is still shutting down is not listed as a fault yet.
-            let is_back = |id: &BrokerId| {
-                let registration = &cluster.metadata().unwrap().brokers[id];
-                !registration.fenced && !registration.in_controlled_shutdown && !is_stopping(cluster, *id)
+            // A broker that is still shutting down is not listed as a fault yet. Restarting it counts as a fix.
+            let is_back = |&(id, old): &(BrokerId, IncarnationId)| {
+                registration(cluster, id).is_some_and(|it| it.incarnation != old && it.is_active())
             };
             // With acks=0, a record on a broken link has left its producer for good, so waiting doesn't keep it either.
-            let is_stuck = |row: &&LedgerRow| row.fate == Fate::Waiting && row.told != ProducerResult::Nothing;
-            let not_kept =
-                lost_records(&waiting).len() + waiting.ledger(usize::MAX).rows.iter().filter(is_stuck).count();
+            let is_stuck =
+                |row: &LedgerRow| row.fate == Fate::Waiting && matches!(row.told, ProducerResult::Unasked { .. });
+            let stuck = waiting.ledger(usize::MAX).rows.into_iter().filter(is_stuck).map(|row| (row.producer, row.n));
             (before.problems.iter().any(is_gone) || stopping.iter().any(is_back))
-                && lost_records(&view).len() <= not_kept
+                && lost_records(&view).difference(&stuck.collect()).count() <= lost_records(&waiting).len()
         }
     }
 }
