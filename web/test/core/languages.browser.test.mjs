@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { course as chapters } from '../../../tools/build/course.mjs';
+import { shippedStories } from '../../../tools/build/shipped_stories.mjs';
 import { course, stories } from '../../../tools/translations/english.mjs';
 import { fluentEntries } from '../../../tools/translations/fluent.mjs';
 import { entriesOf, languages, messages, readJson } from '../../../tools/translations/languages.mjs';
@@ -29,9 +30,7 @@ const FIVE_STORIES = [
 ];
 /** HIGHWATER_STORIES=all walks through every story. */
 const storyNames =
-  process.env.HIGHWATER_STORIES === 'all'
-    ? readJson('crates/scenario/stories.json').flatMap(({ stories }) => stories.map(({ name }) => name))
-    : FIVE_STORIES;
+  process.env.HIGHWATER_STORIES === 'all' ? shippedStories().map(({ listing }) => listing.name) : FIVE_STORIES;
 const storyText = (name) => readFileSync(`crates/scenario/stories/${name}.story`, 'utf8').split('\n---\n')[0];
 const translated = (code, file, context, text) => readJson(`messages/${code}/${file}.json`)[context]?.[text] ?? text;
 const wordsOf = (text) => text.toLowerCase().match(/[a-zà-ÿ]{3,}/g) ?? [];
@@ -48,12 +47,10 @@ function vocabulary(code) {
   return new Set(wordsOf(texts.join('\n').replace(/^[\w .-]+ =|\{\w+\}|\$\w+|\[[\w-]+\]|\w+\(/gm, ' ')));
 }
 
-/** A name can be shortened in its middle, and that of a metric can wrap at a capital. Its pieces are no words. */
+/** The pieces of a name are no words. Removes names shortened in the middle, and rejoins known ones that wrapped. */
 function withoutPiecesOfNames(text, known) {
-  const isInKnownName = (piece) => [...known].some((word) => word.includes(piece.toLowerCase()));
-  return text
-    .replace(/\S+…\S+/g, '')
-    .replace(/\b(?:[A-Z][a-z]+){2,}\b/g, (piece) => (isInKnownName(piece) ? '' : piece));
+  const rejoined = (line, start, rest) => (known.has((start + rest).toLowerCase()) ? start : line);
+  return text.replace(/\S+…\S+/g, '').replace(/\b((?:[A-Z][a-z]+){2,})\n(?=([A-Z]\w+))/g, rejoined);
 }
 
 /** Runs in the page: what the step on screen shows. */
