@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
-import { quantile } from './report.mjs';
+import { median } from './report.mjs';
 import { singleRecords, steady, waitingRecords } from './stories.mjs';
 import '../../../web/cli/node20.mjs';
 
@@ -63,25 +63,30 @@ export async function figures(build) {
 function sends(engine, { folder }) {
   const session = engine.open(readFileSync(join(folder, 'crates/scenario/free_play/start.story'), 'utf8'));
   const line = 'produce orders value=OrderPlaced partition=0 acks=all from=producer';
-  const times = [];
+  /** @type {{ run: typeof session, position: number }[]} */
+  const points = [];
   for (let count = 1; count <= 500; count++) {
     const { position } = session.extendBy(1_000_000).end;
-    if (count === 10 || count === 500) {
-      const sendInCopy = () => {
-        const copy = session.fork();
-        const { ms } = timed(() => copy.act(position, line));
-        copy.free();
-        return ms;
-      };
-      times.push(quantile(Array.from({ length: 101 }, sendInCopy), 0.5));
-    }
+    if (count === 10 || count === 500) points.push({ run: session.fork(), position });
     session.act(position, line);
   }
   session.free();
-  const [tenth = 0, last = 0] = times;
+  /** @param {(typeof points)[number]} point */
+  const sendInCopy = ({ run, position }) => {
+    const copy = run.fork();
+    const { ms } = timed(() => copy.act(position, line));
+    copy.free();
+    return ms;
+  };
+  // The two take turns, because the machine's speed drifts by more than they differ.
+  const pairs = Array.from({ length: 101 }, () => points.map(sendInCopy));
+  for (const { run } of points) run.free();
+  /** @param {(tenth: number, last: number) => number} value */
+  const medianOf = (value) => median(pairs.map(([tenth = 0, last = 0]) => value(tenth, last)));
   return [
-    { what: 'the tenth send in free play', value: 1000 * tenth, unit: 'µs' },
-    { what: 'the 500th send', value: 1000 * last, unit: 'µs', target: '≤ 1.2 × the tenth' },
+    { what: 'the tenth send in free play', value: 1000 * medianOf((tenth) => tenth), unit: 'µs' },
+    { what: 'the 500th send', value: 1000 * medianOf((_, last) => last), unit: 'µs' },
+    { what: '  as a multiple of the tenth', value: medianOf((tenth, last) => last / tenth), unit: '', target: '≤ 1.2' },
   ];
 }
 
