@@ -436,6 +436,7 @@ fn keeps_its_promise(mut view: SessionView, position: u64, suggestion: &Suggesti
             // A broker that is still shutting down is not listed as a fault yet. Restarting it counts as a fix.
             let is_back = |&(id, old): &(BrokerId, IncarnationId)| {
                 registration(cluster, id).is_some_and(|it| it.incarnation != old && it.is_active())
+                    && !is_stopping(cluster, id)
             };
             // With acks=0, a record on a broken link has left its producer for good, so waiting doesn't keep it either.
             let is_stuck =
