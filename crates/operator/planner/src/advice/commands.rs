@@ -169,6 +169,13 @@ impl Planner {
         moves.iter().any(is_guess)
     }
 
+    /// Whether the target is what cancelling the partition's running move leaves, so that nothing has to be copied.
+    pub(crate) fn is_roll_back(&self, planned: &Move) -> bool {
+        let pasted = self.pasted(planned.partition);
+        let original = pasted.replicas.iter().filter(|id| !pasted.adding.contains(id));
+        !pasted.adding.is_empty() && original.eq(&planned.target)
+    }
+
     /// One kafka-configs command for each topic. Topics are indexes into `Layout::topics`.
     fn configure(&self, topics: &[usize], setting: &str) -> String {
         lines(topics.iter().map(|topic| self.alter_config("topics", &self.layout.topics[*topic].name, setting)))

@@ -179,6 +179,9 @@ impl Planner {
                  the move, which removes any throttle."
                     .into()
             }
+            Action::AwaitMoves(moves) if moves.iter().all(|planned| self.is_roll_back(planned)) => {
+                "Run this command to confirm that the original replicas are back. It also removes any throttle.".into()
+            }
             Action::AwaitMoves(moves) => format!(
                 "Repeat this command until the {} complete, at which point it also removes any throttle.{}",
                 agree(moves.len(), "move is", "moves are"),

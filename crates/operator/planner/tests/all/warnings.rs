@@ -249,9 +249,10 @@ fn a_move_is_rolled_back_by_cancelling_it() {
             "broker 4 is both being added and being removed",
             "1. Cancel",
             "--cancel",
+            "confirm that the original replicas are back",
             "replication factor            3",
         ])
-        .omits(&["--execute"]);
+        .omits(&["--execute", "until the move is complete"]);
     let running = stuck.replace("Isr: 1,2,3,4", "Isr: 1,2,3").replace("Removing Replicas: 4", "Removing Replicas: 3")
         + "k:9092 (id: 4 rack: null isFenced: false)\n";
     let with_plan = |replicas| {
