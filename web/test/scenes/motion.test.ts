@@ -89,6 +89,21 @@ it('while they glide, the top row has as many amber marks as the tally has recor
   store.close();
 });
 
+it('while they glide, no more records are safe or read than the high watermark has passed', () => {
+  const { store, play } = sendSteadily(startingClusters[0]?.story ?? '');
+  store.send({ kind: 'draft', change: { acks: '1' } });
+  play(200);
+  for (const picture of new Set(play(120).map(({ picture }) => picture))) {
+    const shapes = allShapes(picture?.shapes ?? []);
+    const highWatermark = Number(shapes.find(({ part, key }) => part === 'water-label' && key === 'orders-0')?.text);
+    const read = Number(shapes.flatMap(({ text }) => text?.match(/has read (\d+)/)?.[1] ?? [])[0]);
+    // The log starts at offset 0, and with acks=1 a record is acknowledged long before it is committed.
+    expect(Number(shapes.find(({ attributes }) => attributes?.['data-count'] === 'safe')?.text)).toBe(highWatermark);
+    expect(read).toBeLessThanOrEqual(highWatermark);
+  }
+  store.close();
+});
+
 it('nothing moves backwards across a pause, a change of acks, a crash or a change of speed', () => {
   const { store, look, play } = sendSteadily(startingClusters[1]?.story ?? '');
   const frames = play(7);

@@ -2,7 +2,6 @@
 // the tally.
 
 import type { BrokerView, Tally } from '../../../types/view';
-import { isSendingSteadily } from '../../model/playback/free_play';
 import { acksInUse } from '../../model/subjects/draft';
 import { MAX_STAGE_PARTITIONS } from '../../model/subjects/picture';
 import { boardLabels } from '../../text/labels/board';
@@ -16,7 +15,7 @@ import type { Card, StagePlan } from '../parts/plan';
 import { priceOf } from '../parts/price';
 import { troubleNotes } from '../parts/summary';
 import { countNotes } from '../parts/tally';
-import { offsetAtLine, stateBeforeLine } from './motion';
+import { countedLine, stateBeforeLine } from './motion';
 import { eachRun } from './strip';
 
 /** The errors that hold records up, or with which a producer's newest sends have failed. */
@@ -77,15 +76,18 @@ function consumerNotes({ frame, partitions }: StagePlan, { nodes: [node = ''] }:
   const labels = overviewLabels(frame.words);
   const described = describedClient(frame, node);
   const positions = frame.board.consumers.find((consumer) => consumer.node === node)?.partitions ?? [];
-  const lags = positions.map(({ partition, position }) => {
-    const line = frame.board.tapes?.partitions.find((tape) => tape.partition === partition)?.line ?? 0;
-    return Math.max(0, line - (position ?? line));
+  const progress = positions.map(({ partition, position }) => {
+    const tape = frame.board.tapes?.partitions.find((it) => it.partition === partition);
+    if (tape === undefined || position === null) return { lag: 0, stillGliding: 0 };
+    const line = countedLine(tape, frame);
+    return { lag: Math.max(0, line - position), stillGliding: Math.max(0, Math.min(position, tape.line) - line) };
   });
+  const count = Math.max(0, (described?.recordCount ?? 0) - sum(progress.map(({ stillGliding }) => stillGliding)));
   return [
     ...shownNotes(frame, described?.notes, { partitions }),
     ...sourceNotes(frame, node, partitions),
-    ...notesOf([labels.hasRead({ count: described?.recordCount ?? 0 })], { startsLine: true, isHeading: true }),
-    ...notesOf([labels.lag({ count: sum(lags) })], { priority: PRIORITY.important }),
+    ...notesOf([labels.hasRead({ count })], { startsLine: true, isHeading: true }),
+    ...notesOf([labels.lag({ count: sum(progress.map(({ lag }) => lag)) })], { priority: PRIORITY.important }),
     ...readNotes(frame, node, partitions),
   ];
 }
@@ -118,11 +120,11 @@ function controllerNotes({ frame, brokers, partitions }: StagePlan, card: Card):
   return [...card.notes, ...added];
 }
 
-/** While steady sending plays, a record changes its count when its mark crosses the line, so that the two agree. */
+/** A record changes its count when its mark crosses the line. */
 function statesAsDrawn(frame: Frame, tally: Tally): Tally['states'] {
   const states = { ...tally.states };
-  for (const tape of isSendingSteadily(frame.board) ? (frame.board.tapes?.partitions ?? []) : [])
-    eachRun(tape, Math.round(offsetAtLine(tape, frame)), tape.line, (run, from, to) => {
+  for (const tape of frame.board.tapes?.partitions ?? [])
+    eachRun(tape, countedLine(tape, frame), tape.line, (run, from, to) => {
       if (run.isLost || run.isRepeat || run.state === 'failed') return;
       states[run.state] -= to - from;
       states[stateBeforeLine(run)] += to - from;

@@ -1,15 +1,16 @@
 // Draws what stands above each tape: the partition's name, its count of lost records, and its ISR. Constants are in em
 // unless they say otherwise.
 
+import { stageLabels } from '../../text/labels/stage';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { middle, type Rect, right } from '../geometry';
 import { soleHeading } from '../parts/heading_controls';
-import { isrShape } from '../parts/isr';
+import { isrHeight, isrShape } from '../parts/isr';
 import type { StagePlan } from '../parts/plan';
 import { abbreviationsOf, opening } from '../parts/replica_summary';
 import { isLayerDrawn } from '../parts/subjects';
-import { FOCUSABLE, MIN_TARGET, type Shape } from '../shape';
+import { allShapes, FOCUSABLE, MIN_TARGET, type Shape } from '../shape';
 import { fitsIn, shorten } from '../typesetting';
 import type { Column, TapeLayout } from './layout';
 import type { PlacedTape } from './placed';
@@ -114,6 +115,22 @@ function headingShape(frame: Frame, placed: PlacedTape, places: ReturnType<typeo
   return { part: 'heading', key: name, rect, children, attributes: { role: 'columnheader' } };
 }
 
+/** If a column has no room for the ISR's name, the corner has it, on the same line. */
+function isrTitle({ words }: Frame, headings: readonly Shape[], layout: TapeLayout): Shape[] {
+  const { small, measure, heading, tapes } = layout;
+  const drawn = allShapes(headings).filter(({ part, children }) => part === 'isr' && children?.length);
+  const isNamed = drawn.every(({ children }) => children?.some(({ part }) => part === 'isr-title'));
+  const [first] = tapes;
+  if (isNamed || first === undefined || first.isr.x > first.start) return [];
+  const end = first.start - GAP * layout.em;
+  const text = stageLabels(words).inSync.find(fitsIn(end - heading.x, layout));
+  if (text === undefined) return [];
+  const width = measure(text, small) + 1;
+  const height = LINE_HEIGHT * small;
+  const rect = { x: end - width, y: first.isr.y + (isrHeight(layout) - height) / 2, width, height };
+  return [{ part: 'isr-title', rect, look: 'quiet', text, fontSize: small }];
+}
+
 export function headingShapes(plan: StagePlan, tapes: readonly PlacedTape[], layout: TapeLayout) {
   const { frame } = plan;
   const { areWhole, short, fontSize } = columnNames(tapes, layout);
@@ -125,5 +142,5 @@ export function headingShapes(plan: StagePlan, tapes: readonly PlacedTape[], lay
       : columnPlaces(placed, areWhole ? undefined : short[index], fontSize, lost, layout);
     return headingShape(frame, placed, places, layout);
   });
-  return { headings, hasWholeNames: areWhole };
+  return { headings, hasWholeNames: areWhole, isrTitle: isrTitle(frame, headings, layout) };
 }

@@ -3,6 +3,7 @@
 
 import type { Place, Tape, TapeRun } from '../../../types/view';
 import { BOARD_INTERVAL_MS } from '../../model/playback/board_pacer';
+import { isSendingSteadily } from '../../model/playback/free_play';
 import { wallMsAt } from '../../model/playback/schedule';
 import type { Frame } from '../frame';
 import { clamp } from '../geometry';
@@ -50,3 +51,10 @@ export function offsetAtLine({ line, rises }: Tape, frame: Frame): number {
   }
   return line - Math.min(remaining, MAX_MARKS);
 }
+
+/**
+ * The line that the numbers beside a tape go by. While steady sending plays, they change as the marks cross it, so that
+ * the high watermark, the tally and the consumer agree with the marks and with each other.
+ */
+export const countedLine = (tape: Tape, frame: Frame): number =>
+  isSendingSteadily(frame.board) ? Math.round(offsetAtLine(tape, frame)) : tape.line;

@@ -14,6 +14,7 @@ import type { Shape } from '../shape';
 import { linkSymbol, star } from '../symbols';
 import { fitsIn, numerals } from '../typesetting';
 import type { Column, TapeLayout } from './layout';
+import { countedLine } from './motion';
 import type { PlacedTape } from './placed';
 
 const LINE_PX = 2;
@@ -85,7 +86,8 @@ export function troubleWordings(words: Words, partition: PartitionView): string[
 }
 
 /** The number below the line, and the trouble after it. The first column also says what the number is. */
-export function footShapes({ words }: Frame, { partition, column, tape }: PlacedTape, layout: TapeLayout): Shape[] {
+export function footShapes(frame: Frame, { partition, column, tape }: PlacedTape, layout: TapeLayout): Shape[] {
+  const { words } = frame;
   const { em, small, measure, foot, tapes, rackWidth } = layout;
   const troubles = troubleWordings(words, partition);
   const isBold = troubles.length > 0;
@@ -93,7 +95,8 @@ export function footShapes({ words }: Frame, { partition, column, tape }: Placed
   const height = LINE_HEIGHT * small;
   const y = bottom(foot) - height;
   const room = column.width - (isStalled(partition) ? SIGN_WIDTH * em : 2);
-  const text = numerals(tape.highWatermark).find(fitsIn(room, layout, isBold)) ?? '';
+  const highWatermark = Math.min(tape.highWatermark, countedLine(tape, frame));
+  const text = numerals(highWatermark).find(fitsIn(room, layout, isBold)) ?? '';
   const width = measure(text, small, isBold) + 1;
   const rect = { x: Math.max(column.x, column.line - width / 2), y, width, height };
   const shapes: Shape[] = [{ part: 'water-label', key: partition.name, rect, look, text, fontSize: small }];

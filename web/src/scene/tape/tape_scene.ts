@@ -53,7 +53,7 @@ function tapeScene(size: StageSize, plan: StagePlan): StageScene {
   const rowCards = brokers.map(({ id, state }, index): Shape => {
     return { part: 'card', key: id, rect: rows[index] as Rect, look: state === 'down' ? 'downCard' : 'card', corners };
   });
-  const { headings, hasWholeNames } = headingShapes(plan, tapes, layout);
+  const { headings, hasWholeNames, isrTitle } = headingShapes(plan, tapes, layout);
   const hasOneTopic = tapes.every(({ partition }) => partition.topic === tapes[0]?.partition.topic);
   const water = tapes.flatMap((placed) => [...waterShapes(placed, layout), ...lineShapes(placed, layout)]);
   const feet = tapes.flatMap((placed) => [...footShapes(frame, placed, layout), ...rowWords(frame, placed, layout)]);
@@ -70,7 +70,7 @@ function tapeScene(size: StageSize, plan: StagePlan): StageScene {
     cards,
     tableShape(words, layout, headings, [producerRow(plan, tapes, layout), ...brokerRows(plan, tapes, layout)]),
     layer(layout, [...cornerShapes(plan, layout, hasOneTopic && !hasWholeNames), ...growthButtons(plan, layout)]),
-    layer(layout, feet, { 'aria-hidden': 'true' }),
+    layer(layout, [...isrTitle, ...feet], { 'aria-hidden': 'true' }),
     layer(layout, targets),
     lineLayer(layout, clientPaths(stage, layout.rackWidth)),
   ];
