@@ -265,8 +265,10 @@ goneWithDisk = gone with the disk
     .short = gone
 
 # A follower whose log diverges asks, and the leader answers.
-ownEpochEnds = my epoch { $epoch } ends before { $offset }
-epochEnds = epoch { $epoch } ends before { $offset }
+ownEpochEnds = my epoch { $epoch } ends before offset { $offset }
+    .short = my epoch { $epoch } ends before { $offset }
+epochEnds = epoch { $epoch } ends before offset { $offset }
+    .short = epoch { $epoch } ends before { $offset }
 heartbeats = ♡ heartbeats OK
     .short = ♡
 consumerLag = consumer lag { $lag }

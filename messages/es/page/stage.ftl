@@ -326,10 +326,12 @@ neverFlushed = no llegó al disco
 # en: d9575f59
 goneWithDisk = se fue con el disco
     .short = borrado
-# en: 08e5199e
-ownEpochEnds = mi época { $epoch } acaba antes de { $offset }
-# en: da0428d9
-epochEnds = la época { $epoch } acaba antes de { $offset }
+# en: 5c7b34c3
+ownEpochEnds = mi época { $epoch } acaba antes del offset { $offset }
+    .short = mi época { $epoch } acaba antes de { $offset }
+# en: b0320c2a
+epochEnds = la época { $epoch } acaba antes del offset { $offset }
+    .short = la época { $epoch } acaba antes de { $offset }
 # en: a5151e38
 heartbeats = ♡ llegan sus latidos
     .short = ♡

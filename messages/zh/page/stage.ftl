@@ -316,10 +316,12 @@ neverFlushed = 未刷盘
 # en: d9575f59
 goneWithDisk = 随磁盘消失
     .short = 已消失
-# en: 08e5199e
-ownEpochEnds = 我的 epoch { $epoch } 在 { $offset } 之前结束
-# en: da0428d9
-epochEnds = epoch { $epoch } 在 { $offset } 之前结束
+# en: 5c7b34c3
+ownEpochEnds = 我的 epoch { $epoch } 在偏移量 { $offset } 之前结束
+    .short = 我的 epoch { $epoch } 在 { $offset } 之前结束
+# en: b0320c2a
+epochEnds = epoch { $epoch } 在偏移量 { $offset } 之前结束
+    .short = epoch { $epoch } 在 { $offset } 之前结束
 # en: a5151e38
 heartbeats = ♡ 心跳正常
     .short = ♡

@@ -126,6 +126,28 @@ it('a rejected write moves nothing, and its card says all about it', async () =>
   store.close();
 });
 
+it('a follower whose link is cut is not also said to be slow', async () => {
+  const store = freePlay();
+  const [{ shapes }] = (await picturesAfter(store, 'cut b1-b3; produce orders x; run 3s')) as [Picture];
+  const row = textOf(partsOf(shapes, 'row').filter(({ key }) => key === 3));
+  expect(row).toContain('cut link');
+  expect(row).not.toMatch(/link \+/);
+  store.close();
+});
+
+it('wherever a tape shows an ISR, its name is on the same line', async () => {
+  for (const cluster of [1, 2]) {
+    const store = freePlay(cluster);
+    for (const picture of await picturesAfter(store, `${STEADY}; run 1s; crash b1; run 3s`)) {
+      const titles = partsOf(picture.shapes, 'isr-title');
+      const enclosures = partsOf(picture.shapes, 'enclosure');
+      const unnamed = enclosures.filter(({ rect }) => !titles.some((title) => Math.abs(title.rect.y - rect.y) < 6));
+      expect(unnamed, nameOf(picture)).toEqual([]);
+    }
+    store.close();
+  }
+});
+
 it('an empty ISR encloses nobody, and free play does not speak of the ELR', async () => {
   const store = freePlay();
   const [laptop] = (await picturesAfter(store, `${STEADY}; run 1s; crash b1 b2 b3; run 12s`)) as [Picture];

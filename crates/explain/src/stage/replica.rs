@@ -1,7 +1,9 @@
 //! The notes on one replica: its role, such as "follower · in sync · epoch 2", and what it lacks or waits for.
 
 use serde::Serialize;
-use view::board::{Board, IsrMembership, LinkView, ProcessEnd, ProcessState, ReplicaRole, ReplicaView, RoleStatus};
+use view::board::{
+    Board, IsrMembership, LinkState, LinkView, ProcessEnd, ProcessState, ReplicaRole, ReplicaView, RoleStatus,
+};
 
 use super::broker::{about_links, session_countdown};
 use super::context::Replica;
@@ -197,8 +199,9 @@ fn delay_notes(Replica { board, partition, broker, .. }: Replica<'_>) -> Vec<Not
     }
     let Some(leader) = partition.leader.and_then(|leader| super::broker_by_id(board, leader)) else { return notes };
     notes.extend(about_links(board, &|links: &[&LinkView]| {
-        let delay =
-            links.iter().find(|link| link.from == broker.node && link.to == leader.node).and_then(|it| it.delay);
+        // A link that is cut or held keeps its delay, but that is not what holds the follower up.
+        let mut slow = links.iter().filter(|link| link.state == LinkState::Slow);
+        let delay = slow.find(|link| link.from == broker.node && link.to == leader.node).and_then(|it| it.delay);
         let wording = delay.map(|delay| label!("stage.linkDelay", micros = rounded(delay)));
         Vec::from_iter(wording.map(|wording| note(wording).when(Detail::KnowsDelays)))
     }));

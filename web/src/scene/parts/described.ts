@@ -68,7 +68,7 @@ export function isNoteShown(frame: Frame, note: engine.Note, { isInSight, partit
   return partition === undefined || partitions === undefined || partitions.some(({ name }) => name === partition);
 }
 
-/** Those of the engine's notes that the frame shows, in the reader's language. */
+/** Selects the engine's notes that the frame shows, and words them in the reader's language. */
 export function shownNotes(
   frame: Frame,
   notes: readonly (engine.Note | undefined)[] = [],

@@ -40,11 +40,12 @@ export function messageNotesOf(plan: StagePlan): PlacedStage['messageNotesOf'] {
   const { words } = frame;
   const labels = stageLabels(words);
   const remarks = new Map<string, { node: string; partition: string | undefined; to: string[]; note: Note }>();
-  const add = (node: string, partition: string | undefined, to: string[], label: string, style: Partial<Note>) => {
+  const add = (node: string, partition: string | undefined, to: string[], wordings: string[], style: Partial<Note>) => {
+    const [label = ''] = wordings;
     const key = `${node} ${partition} ${label}`;
     const receivers = [...new Set([...(remarks.get(key)?.to ?? []), ...to])];
     const addressed = receivers.length === 0 ? [] : [labels.saysTo({ receivers, words: label })];
-    const note = { part: 'speech', wordings: [...addressed, label], startsLine: true, ...style };
+    const note = { part: 'speech', wordings: [...addressed, ...wordings], startsLine: true, ...style };
     remarks.set(key, { node, partition, to: receivers, note });
   };
   // While a wait is shortened, the words of passing messages would only flicker.
@@ -54,14 +55,14 @@ export function messageNotesOf(plan: StagePlan): PlacedStage['messageNotesOf'] {
     if (speech === undefined || (isRoutine(message, plan) && !frame.idleMessages)) continue;
     const { says, isRefusal, isNotedAtLog, wait } = speech;
     const partition = plan.partitions.find(({ name }) => name === speech.partition)?.name;
-    const [label] = says === undefined || (isNotedAtLog && partition) ? [] : worded(frame, says, plan.labelFiles);
+    const said = says === undefined || (isNotedAtLog && partition) ? [] : worded(frame, says, plan.labelFiles);
     const style: Partial<Note> = isRefusal ? { look: 'loss', priority: PRIORITY.outcome } : { look: 'accent' };
     // A figure's rows have space for few words, and a fetch says something only when logs diverge.
     if (profileOf(frame).spellsOut && !isRefusal && isAboutRecords(message)) style.priority = PRIORITY.outcome + 2;
-    const spoken = message.held ? `${label} (${boardLabels(words).held})` : label;
-    if (label && spoken) add(message.from, partition, [processName(words, message.to)], spoken, style);
+    const spoken = said.map((label) => (message.held ? `${label} (${boardLabels(words).held})` : label));
+    if (said[0]) add(message.from, partition, [processName(words, message.to)], spoken, style);
     for (const { wordings, ...style } of shownNotes(frame, [wait?.note]))
-      add(wait?.node ?? '', partition, [], wordings[0] ?? '', style);
+      add(wait?.node ?? '', partition, [], wordings.slice(0, 1), style);
   }
   return (node, partition, isMain = true) =>
     [...remarks.values()].flatMap((remark) => {
