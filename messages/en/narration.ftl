@@ -57,6 +57,7 @@ narration-others-keep-leaders = { $partitions ->
    *[other] Leadership is per partition, so the other { $partitions } keep their leaders.
 }
 narration-nothing-lost-briefly = Nothing was lost.
+narration-starts-lower = The new leader's high watermark starts at the last value it knew, but committed records are still safe.
 narration-turn-to-it = { $has_followers ->
     [true] Followers and clients switch to the new leader.
    *[false] Clients switch to the new leader.
@@ -78,7 +79,7 @@ narration-too-few = { $holds_high_watermark ->
         watermark can't advance.
 }
 narration-unnoticed = { narration-brokers-are } down, but still in the ISR{ narration-of-partition }.
-narration-unnoticed-why = New records can't be committed until the controller notices.
+narration-unnoticed-why = Committing a record takes every in-sync replica, and the controller only removes one when its session expires.
 narration-left-isr = { narration-brokers-are } no longer in sync{ narration-for-partition }.
 narration-lagged = The leader removed { broker-list } from the ISR for not catching up within { DURATION($limit) }
     (replica.lag.time.max.ms).

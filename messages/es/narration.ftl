@@ -77,8 +77,8 @@ narration-too-few = { $holds_high_watermark ->
 }
 # en: 7893bbb8
 narration-unnoticed = { narration-of-partition }{ narration-brokers-are } fuera de servicio, pero aún en el ISR.
-# en: 9f0a7e66
-narration-unnoticed-why = Ningún registro nuevo queda a salvo hasta que el controlador lo note.
+# en: 35af4bba
+narration-unnoticed-why = Confirmar un registro requiere todas las réplicas del ISR, y el controlador no saca a una hasta que expira su sesión.
 # en: acd305fa
 narration-left-isr = { narration-for-partition }{ narration-brokers-are } ahora fuera del ISR.
 # en: 830d4fcb
@@ -508,6 +508,8 @@ narration-others-keep-leaders = { $partitions ->
 }
 # en: 2bad2135
 narration-nothing-lost-briefly = No se perdió nada.
+# en: 505bf4f6
+narration-starts-lower = El high watermark del nuevo líder parte del último valor que conocía, pero los registros confirmados siguen a salvo.
 # en: 2546a167
 narration-back-with-resent-tail = { narration-for-partition }El broker { $broker } volvió, con su copia antigua de lo que el productor reenvió.
 # en: 4faabff5

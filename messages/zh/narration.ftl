@@ -66,8 +66,8 @@ narration-too-few = { $holds_high_watermark ->
 }
 # en: 7893bbb8
 narration-unnoticed = { narration-of-partition }{ narration-brokers-are } 已宕机，但仍被算作同步。
-# en: 9f0a7e66
-narration-unnoticed-why = 控制器察觉之前，新记录都不会变得安全。
+# en: 35af4bba
+narration-unnoticed-why = 提交一条记录需要所有同步副本，而控制器要等会话过期才会移除其中一个。
 # en: acd305fa
 narration-left-isr = { narration-for-partition }{ narration-brokers-are } 不再同步。
 # en: 830d4fcb
@@ -468,6 +468,8 @@ narration-elected = { narration-of-partition }现在 Broker { $broker } 是 Lead
 narration-others-keep-leaders = 每个分区各有自己的 Leader，所以其余 { $partitions } 个分区的 Leader 不变。
 # en: 2bad2135
 narration-nothing-lost-briefly = 没有丢失任何记录。
+# en: 505bf4f6
+narration-starts-lower = 新 Leader 的高水位从它最后得知的值开始，但已提交的记录仍然安全。
 # en: 2546a167
 narration-back-with-resent-tail = { narration-for-partition }Broker { $broker } 回来了，带着生产者已重发记录的旧副本。
 # en: 4faabff5

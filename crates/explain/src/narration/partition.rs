@@ -126,7 +126,8 @@ fn elected(situation: &Situation<'_>, partition: &PartitionView, leader: &Replic
     let reason = situation.since(Kind::Elected, partition).last().map(|election| &election.reason);
     let id = situation.partition_id(partition);
     // It is not settled what is lost until the leader serves. A restarted broker takes up its role before that.
-    let is_settled = id.and_then(|id| situation.cluster().acting_leader(id)).is_some();
+    let high_watermark = id.and_then(|id| Some(situation.cluster().acting_leader(id)?.1.high_watermark));
+    let is_settled = high_watermark.is_some();
     // A committed record that was lost before this act also rules out "nothing is lost".
     let has_lost = !situation.lost.is_empty()
         || situation.problems.losses.iter().any(|loss| loss.partition == id && loss.has_committed);
@@ -143,11 +144,16 @@ fn elected(situation: &Situation<'_>, partition: &PartitionView, leader: &Replic
     };
     let headline = situation.is_now_leader(partition, leader.broker);
     let is_routine = !matches!(reason, Some(Reason::Unclean | Reason::LastKnownLeader)) && !partition.under_min_isr;
-    match is_preferred {
+    let mut caption = match is_preferred {
         true => Caption::new(Rank::Elected, headline, text, &[Preferred])
             .preceded_by(Some(message!("narration-elected-preferred"))),
         false => Caption::new(Rank::Elected, headline, text, &[]).preceded_by(others_unchanged.filter(|_| is_routine)),
-    }
+    };
+    // A follower learns of the high watermark one fetch late, and starts from what it knows when it becomes the leader.
+    let committed = id.and_then(|id| Some(situation.world().truth.partitions.get(&id)?.true_high_watermark));
+    let starts_lower = is_routine && is_settled && !has_lost && high_watermark < committed;
+    caption.text.extend(starts_lower.then(|| message!("narration-starts-lower")));
+    caption
 }
 
 /// After one election among several partitions, a sentence that says that the others have kept their leaders.

@@ -74,6 +74,8 @@ fn the_tour_has_single_records_then_traffic_then_partitions() {
     let told = |step: usize| pressed[step - 1].1.join("\n");
     assert!(told(3).contains("Broker 2 is now the leader, in epoch 1. Record E is lost."), "{}", told(3));
     assert!(told(5).contains("Broker 1 rejected the write because it's no longer the leader."), "{}", told(5));
+    // Broker 1 has restarted with the high watermark of its checkpoint, and has had no news since.
+    assert!(told(6).contains("high watermark starts at the last value it knew"), "{}", told(6));
     for step in 5..=8 {
         assert!(
             ["stuck", "gone for good", "still waiting"].iter().all(|it| !told(step).contains(it)),

@@ -76,7 +76,8 @@ impl Run<'_> {
         Some(Press { action: Action::KeepSending { acks }, lines, record: None })
     }
 
-    /// Crashes the leader while it alone has the user's record, and that has been acknowledged or else hasn't.
+    /// Crashes the leader while it alone has the user's record. `acknowledged` says whether the producer must already
+    /// have its acknowledgement.
     pub fn crash_only_holder(&self, acknowledged: bool) -> Option<Press> {
         let (leader, record) = (self.only_holder()?, self.record?);
         let applies = is_acknowledged(record.batch.as_ref()?) == acknowledged;

@@ -407,7 +407,8 @@ impl Checker<'_> {
                 false
             }
             "turn-to-it" => true,
-            "nothing-lost" | "nothing-lost-briefly" => {
+            "starts-lower" if !self.has_committed_beyond_high_watermark()? => false,
+            "nothing-lost" | "nothing-lost-briefly" | "starts-lower" => {
                 let start = |(_, log): (_, &replication::log::log::Log)| log.log_start_offset().0;
                 let start = self.cluster().logs(self.partition()?.0).into_iter().map(start).max()?;
                 let is_deleted = |offset| offset < start;
@@ -473,6 +474,14 @@ impl Checker<'_> {
     }
 
     /// Whether some broker has this `replica.lag.time.max.ms`, in µs.
+    /// Whether the leader has a record at or above its high watermark that was committed earlier.
+    fn has_committed_beyond_high_watermark(&self) -> Option<bool> {
+        let high_watermark = self.cluster().acting_leader(self.partition()?.0)?.1.high_watermark.0;
+        let rows = self.ledger.rows.iter();
+        let mut committed = rows.filter(|row| row.partition == self.narration.partition && row.committed_at.is_some());
+        Some(committed.any(|row| row.places.iter().any(|it| it.holds && it.offset >= high_watermark)))
+    }
+
     fn is_lag_limit(&self, micros: i64) -> bool {
         self.cluster().brokers().any(|(_, slot)| slot.config.broker().replica_lag_time_max.0 * 1000 == micros)
     }
