@@ -49,6 +49,8 @@ narration-resume-text = { COUNT($nodes) ->
 narration-power-loss = { SUBJECT($nodes) } lost power, so any unflushed records are gone.
 narration-power-loss-text = Kafka rarely flushes to disk, and relies on replication for durability. Unlike a crash, a
     power loss closes no connections, so clients have to wait for a timeout.
+narration-power-loss-when-down-text = Kafka rarely flushes to disk, and relies on replication for durability. The
+    process had already closed its connections, so nothing changes for clients.
 narration-lose-disk = { COUNT($nodes) ->
     [1] { SUBJECT($nodes) } lost its disk and all the data on it.
    *[other] { SUBJECT($nodes) } lost their disks and all the data on them.

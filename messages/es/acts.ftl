@@ -63,6 +63,8 @@ narration-resume-text = { COUNT($nodes) ->
 narration-power-loss = Corte de luz en { NODE($nodes) }. Los registros no volcados se perdieron.
 # en: e3e48b14
 narration-power-loss-text = Kafka casi no vuelca a disco por su cuenta: la durabilidad viene de las otras réplicas. A diferencia de una caída, un corte de luz no cierra ninguna conexión, así que los clientes tienen que agotar un tiempo de espera.
+# en: 0deb436e
+narration-power-loss-when-down-text = Kafka casi no vuelca a disco por su cuenta: la durabilidad viene de las otras réplicas. El proceso ya había cerrado sus conexiones, así que nada cambia para los clientes.
 # en: 073a8794
 narration-lose-disk = { COUNT($nodes) ->
     [1] { SUBJECT($nodes) } perdió su disco. No queda nada.

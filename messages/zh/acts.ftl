@@ -57,6 +57,8 @@ narration-resume-text = { COUNT($nodes) ->
 narration-power-loss = { SUBJECT($nodes) } 断电了。未刷盘的记录丢失了。
 # en: e3e48b14
 narration-power-loss-text = Kafka 自己几乎不刷盘：持久性来自其他副本。与崩溃不同，断电不会关闭任何连接，客户端只能等到超时。
+# en: 0deb436e
+narration-power-loss-when-down-text = Kafka 自己几乎不刷盘：持久性来自其他副本。进程此前已经关闭了连接，所以客户端不受新的影响。
 # en: 073a8794
 narration-lose-disk = { SUBJECT($nodes) } 的磁盘丢失了，什么都没剩下。
 # en: edfc7392

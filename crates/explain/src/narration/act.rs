@@ -181,7 +181,10 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
         }
         Command::PowerLoss(_) => (
             message!("narration-power-loss", nodes = capitalised_targets()),
-            message!("narration-power-loss-text"),
+            match had_ended_before(situation) {
+                true => message!("narration-power-loss-when-down-text"),
+                false => message!("narration-power-loss-text"),
+            },
             &[Disks],
         ),
         Command::LoseDisk(_) => (
@@ -226,6 +229,13 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
         (_, true) => caption_of(headline, message!("narration-client-text")),
         _ => caption_of(headline, message!("narration-controller-text")).with_signs(&[Controller]),
     })
+}
+
+/// Whether the processes of a power loss were down already, so that it has left no connection open.
+fn had_ended_before(situation: &Situation<'_>) -> bool {
+    let cluster = situation.cluster();
+    let mut named = cluster.slots.keys().filter(|id| situation.processes.contains(&name::node(cluster, **id)));
+    named.all(|id| cluster.node(*id).is_none() && !cluster.has_no_power(*id))
 }
 
 fn of_link(situation: &Situation<'_>, command: &Command) -> Option<Caption> {

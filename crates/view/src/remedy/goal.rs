@@ -124,10 +124,11 @@ impl Goal {
         let elected = brokers(&|id, old, new| new.leader == Some(*id) && new.leader_epoch != old.leader_epoch);
         let left = brokers(&|id, old, new| old.isr.contains(id) && !new.isr.contains(id));
         let joined = brokers(&|id, old, new| !old.isr.contains(id) && new.isr.contains(id));
+        // The ISR may change meanwhile, but that doesn't help a producer which is still talking to a former leader.
+        let needs_isr = self.0.iter().any(|it| it.wait().is_none_or(|wait| wait.obstacle != Obstacle::FormerLeader));
         (recovered.map(Recovery::LogsRecovered))
             .or(elected.map(Recovery::Elected))
-            .or(left.map(Recovery::LeftIsr))
-            .or(joined.map(Recovery::JoinedIsr))
+            .or(left.map(Recovery::LeftIsr).or(joined.map(Recovery::JoinedIsr)).filter(|_| needs_isr))
             .or(self.has(|kind| kind == ProblemKind::NoController).then_some(Recovery::ControllerElected))
     }
 }

@@ -62,6 +62,7 @@ fn phases(truth: &GroundTruth, called: SimTime, batch: &BatchTruth, ended: SimTi
     let committed = if batch.acks == Some(Acks::All) { batch.committed.map_or(ended, |(at, _)| at) } else { called };
     let mut ends =
         vec![(Phase::InProducer, batch.sent_at.unwrap_or(ended)), (Phase::UntilAppend, appended.unwrap_or(ended))];
+    let mut last = Phase::UntilAnswer;
     if let Some([gone, elected]) = failover(truth, batch, ended) {
         let retried = batch.repeated_appends.iter().map(|append| append.at).find(|at| *at >= elected);
         ends.extend([
@@ -70,8 +71,12 @@ fn phases(truth: &GroundTruth, called: SimTime, batch: &BatchTruth, ended: SimTi
             (Phase::UntilElection, elected),
             (Phase::UntilRetry, retried.unwrap_or(elected)),
         ]);
+        // The new leader had the batch already, and responded to the retry at once without appending it again.
+        if retried.is_none() && batch.result.is_some_and(|it| matches!(it.outcome, Outcome::Acknowledged { .. })) {
+            last = Phase::UntilRetry;
+        }
     }
-    ends.extend([(Phase::Replicating, committed), (Phase::UntilAnswer, ended)]);
+    ends.extend([(Phase::Replicating, committed), (last, ended)]);
     let (mut all, mut from) = (Vec::new(), called);
     for (phase, to) in ends {
         let to = to.min(ended);
