@@ -375,6 +375,7 @@ fix-starts-empty = { COUNT($brokers) ->
    *[other] Brokers { AND($brokers) } have lost disks, so the replicas that were on them
 } will start empty and have to copy everything from their leaders.
 fix-interrupts = These steps take { $partitions } offline for a while.
+fix-rejects = These steps make { $partitions } reject acks=all writes for a while.
 fix-reassign-again = You can then execute the plan you want.
 fix-lower-minimum = If { broker-list } can't return to the ISR, lowering min.insync.replicas to { $to } on
     { AND($topics) } lets writes resume. The risk is that new records are then acknowledged with { $to ->

@@ -481,6 +481,8 @@ fix-starts-empty = { COUNT($brokers) ->
 } empezarán vacías y tendrán que copiarlo todo de sus líderes.
 # en: 21eb408b
 fix-interrupts = Con estos pasos, no habrá líder en { $partitions } durante un tiempo.
+# en: 802b1f95
+fix-rejects = Con estos pasos, las escrituras con acks=all se rechazarán en { $partitions } durante un tiempo.
 # en: c13b05f3
 fix-reassign-again = Después puedes ejecutar el plan que quieras.
 # en: e9d2c9ef

@@ -425,6 +425,8 @@ fix-order-matters = 顺序很重要，请等每一步生效后再做下一步。
 fix-starts-empty = Broker { AND($brokers) } 丢失了磁盘，所以上面的副本启动时是空的，必须从各自的 Leader 复制全部记录。
 # en: 21eb408b
 fix-interrupts = 这些步骤会让 { $partitions } 暂时没有 Leader。
+# en: 802b1f95
+fix-rejects = 这些步骤会让 { $partitions } 暂时拒绝 acks=all 写入。
 # en: c13b05f3
 fix-reassign-again = 之后就可以执行你想要的计划。
 # en: e9d2c9ef

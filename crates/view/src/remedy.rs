@@ -34,9 +34,9 @@ pub struct Remedy {
     /// is much quicker.
     pub plan: Option<Plan>,
     pub waiting: Option<Waiting>,
-    /// Without a plan: the first steps that seemed to work, but did harm.
+    /// Without a plan: the first steps that seemed to work but did harm, or else undoing every fault if that does harm.
     pub harmful: Option<Plan>,
-    pub lower_minimum: Option<LowerMinimum>,
+    pub lower_minimums: Vec<LowerMinimum>,
 }
 
 impl Remedy {

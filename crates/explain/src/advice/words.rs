@@ -18,7 +18,7 @@ use crate::{Message, amount};
 
 /// The sentences that follow the statement of `problem`.
 pub fn sentences(world: &World, remedy: &Remedy, problem: &Problem) -> Vec<Message> {
-    let Remedy { plan, waiting, harmful, lower_minimum } = remedy;
+    let Remedy { plan, waiting, harmful, lower_minimums } = remedy;
     let named = |plan: &Plan| match &plan.steps[..] {
         [Step::Undo(faults)] => problem::fix_after(world, faults, problem),
         steps => phrase(world, steps),
@@ -52,7 +52,7 @@ pub fn sentences(world: &World, remedy: &Remedy, problem: &Problem) -> Vec<Messa
     if let Some(plan) = harmful {
         all.push(message!("fix-harms", fix = named(plan), harms = harms(world, &plan.effects.harms)));
     }
-    if let Some(LowerMinimum { topics, to, missing }) = lower_minimum {
+    for LowerMinimum { topics, to, missing } in lower_minimums {
         let topics = Vec::from_iter(topics.iter());
         all.push(message!("fix-lower-minimum", brokers = name::numbers(missing), topics, to));
     }
@@ -93,6 +93,9 @@ fn caveats(world: &World, Plan { steps, effects, wrong_order_loses, .. }: &Plan)
     all.extend((!empty.is_empty()).then(|| message!("fix-starts-empty", brokers = name::numbers(&empty))));
     if !effects.interrupted.is_empty() {
         all.push(message!("fix-interrupts", partitions = some_of(world, &effects.interrupted)));
+    }
+    if !effects.rejecting.is_empty() {
+        all.push(message!("fix-rejects", partitions = some_of(world, &effects.rejecting)));
     }
     if steps.iter().any(|step| matches!(step, Step::CancelReassignment(_))) {
         all.push(message!("fix-reassign-again"));

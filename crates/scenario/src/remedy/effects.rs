@@ -26,6 +26,8 @@ pub struct Effects {
     pub lost_anyway: u32,
     /// The partitions that are offline only for a while. That is a cost, but doesn't rule out a fix.
     pub interrupted: Vec<TopicPartition>,
+    /// The other partitions that reject acks=all writes for a while, which is a cost too.
+    pub rejecting: Vec<TopicPartition>,
 }
 
 impl Effects {
@@ -43,6 +45,7 @@ impl Verdict {
             fixed: _,
             worse,
             interrupted,
+            dipped,
             lost,
             lost_internal,
             lost_anyway,
@@ -71,6 +74,9 @@ impl Verdict {
         let stays_online = |id: &TopicPartition| {
             waiting.is_none_or(|it| !it.interrupted.contains(id) && health(&it.world.cluster, *id).is_some())
         };
+        let keeps_minimum = |id: &TopicPartition| {
+            waiting.is_none_or(|it| !it.dipped.contains(id) && health(&it.world.cluster, *id).is_some_and(|it| it.0))
+        };
         // A broker that returns applies the retention that was set all along, which is no loss.
         let deleted = if *changes_retention { count(deleted) } else { 0 };
         Effects {
@@ -78,6 +84,7 @@ impl Verdict {
             lost: count(lost) + lost_internal + deleted,
             lost_anyway: count(lost_anyway),
             interrupted: interrupted.iter().copied().filter(stays_online).collect(),
+            rejecting: dipped.iter().copied().filter(|id| !interrupted.contains(id) && keeps_minimum(id)).collect(),
         }
     }
 }

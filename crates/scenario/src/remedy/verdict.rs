@@ -1,8 +1,11 @@
 //! Compares the cluster after a remedy with the cluster before it.
 
+use std::sync::Arc;
+
 use replication::base::id::{ControllerId, NodeId, RecordId, TopicPartition};
 use replication::base::raft::majority;
 use replication::base::set::Set;
+use replication::log::metadata_record::MetadataRecord;
 use simulation::cluster::Cluster;
 use simulation::history::History;
 use simulation::ledger::{Fate, Ledger};
@@ -35,6 +38,8 @@ pub struct Verdict {
     pub worse: Vec<TopicPartition>,
     /// The partitions that have a leader before and after, but had none in between.
     pub interrupted: Vec<TopicPartition>,
+    /// The partitions that have their minimum ISR before and after, but had a smaller one in between.
+    pub dipped: Vec<TopicPartition>,
     /// A leader has taken over without these, or no disk has them.
     pub lost: Vec<Records>,
     /// How many committed records of internal topics, such as offset commits, are lost too. They have no producer.
@@ -91,6 +96,7 @@ impl Verdict {
             fixed: healthier_in(new, old),
             worse: healthier_in(old, new),
             interrupted: old.partitions().into_iter().filter(|id| was_interrupted(before.world, &world, *id)).collect(),
+            dipped: dipped(old, new),
             lost,
             lost_internal: old.partitions().into_iter().filter_map(|id| lost_internal(before.world, &world, id)).sum(),
             lost_anyway: Vec::new(),
@@ -133,6 +139,26 @@ fn was_interrupted(before: &World, after: &World, id: TopicPartition) -> bool {
     let Some((old, new)) = before.truth.partitions.get(&id).zip(after.truth.partitions.get(&id)) else { return false };
     [before, after].iter().all(|world| world.cluster.acting_leader(id).is_some())
         && new.leaderships.iter().skip(old.leaderships.len()).any(|it| it.leader.is_none())
+}
+
+fn dipped(before: &Cluster, after: &Cluster) -> Vec<TopicPartition> {
+    let has_minimum = |id| [before, after].iter().all(|it| health(it, id).is_some_and(|(has_minimum, _)| has_minimum));
+    let dips = records_since(before, after).into_iter().filter_map(|record| {
+        let MetadataRecord::PartitionChange { partition, change } = &*record else { return None };
+        let size = change.isr.as_ref().filter(|_| has_minimum(*partition))?.len() as i32;
+        (size < after.metadata()?.effective_min_insync_replicas(*partition)).then_some(*partition)
+    });
+    Vec::from_iter(Set::from_iter(dips))
+}
+
+/// The records that the metadata log has gained.
+fn records_since(before: &Cluster, after: &Cluster) -> Vec<Arc<MetadataRecord>> {
+    if let Some((old, new)) = before.quorum.as_ref().zip(after.quorum.as_ref()) {
+        return new.committed.records(old.committed.end_offset(), i64::MAX);
+    }
+    let controllers = after.slots.iter().filter(|(id, _)| matches!(id, NodeId::Controller(_)));
+    let known = |id| before.slot(id).map_or(0, |slot| slot.disk.metadata_log.len());
+    controllers.flat_map(|(id, slot)| slot.disk.metadata_log.iter().skip(known(*id))).cloned().collect()
 }
 
 fn retention(cluster: &Cluster, id: TopicPartition) -> Option<(i64, i64, bool)> {

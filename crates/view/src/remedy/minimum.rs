@@ -4,6 +4,7 @@
 //! never be part of a plan.
 
 use replication::base::id::BrokerId;
+use replication::base::map::Map;
 use replication::base::set::Set;
 use replication::base::time::Micros;
 use scenario::remedy::{Budget, Trial};
@@ -19,23 +20,45 @@ const WATCHED: Micros = Micros(5_000_000);
 #[derive(Clone, PartialEq, Debug)]
 pub struct LowerMinimum {
     pub topics: Set<String>,
-    /// The size of the smallest ISR.
+    /// The size of the smallest ISR in each of these topics.
     pub to: usize,
-    /// The brokers whose replicas are out of sync.
+    /// The brokers whose replicas have left the ISR.
     pub missing: Set<BrokerId>,
 }
 
-/// `None` unless faults keep partitions of the goal below their minimum, and writes resume in a trial.
-pub(super) async fn find(session: &Session, faults: &Faults, goal: &Goal, budget: &mut Budget) -> Option<LowerMinimum> {
+/// One for each value that some topic needs. `None` unless faults keep partitions of the goal below their minimum, and
+/// writes resume in a trial.
+pub(super) async fn find(
+    session: &Session,
+    faults: &Faults,
+    goal: &Goal,
+    budget: &mut Budget,
+) -> Option<Vec<LowerMinimum>> {
     let world = session.history().world();
-    let goal = goal.below_minimum(world.cluster.metadata()?);
-    let records = Vec::from_iter(goal.partitions().filter_map(|id| world.cluster.registration(id)));
-    let to = records.iter().map(|record| record.isr.len()).min()?;
-    let topics = Set::from_iter(goal.partitions().map(|id| name::topic_of(world.cluster.metadata(), id)));
-    let lines = Vec::from_iter(topics.iter().map(|topic| format!("config topic {topic} min.insync.replicas={to}")));
+    let image = world.cluster.metadata()?;
+    let goal = goal.below_minimum(image);
+    let (mut by_value, mut lines) = (Map::<usize, LowerMinimum>::new(), Vec::new());
+    for topic in Set::from_iter(goal.partitions().map(|id| id.topic)) {
+        // Changing the minimum clears the ELR of the whole topic, which an offline partition needs for a clean election.
+        // Source: ConfigurationControlManager.createClearElrRecordsAsNeeded.
+        if image.partitions.iter().any(|(id, it)| id.topic == topic && it.leader.is_none() && !it.elr.is_empty()) {
+            return None;
+        }
+        let ids = Vec::from_iter(goal.partitions().filter(|id| id.topic == topic));
+        let records = Vec::from_iter(ids.iter().filter_map(|id| world.cluster.registration(*id)));
+        let (name, to) = (name::topic_of(Some(image), ids[0]), records.iter().map(|it| it.isr.len()).min()?);
+        lines.push(format!("config topic {name} min.insync.replicas={to}"));
+        let lower = by_value.entry(to).or_insert_with(|| LowerMinimum { topics: Set::new(), to, missing: Set::new() });
+        lower.topics.insert(name);
+        for it in records {
+            let has_left = |id: &&BrokerId| !it.isr.contains(id) && !it.adding_replicas.contains(id);
+            lower.missing.extend(it.replicas.iter().filter(has_left).copied());
+        }
+    }
+    if lines.is_empty() {
+        return None;
+    }
     let mut trial = Trial::start(session, &lines.join("\n"), budget).await.ok()?;
     trial.run_to(world.cluster.now + WATCHED, budget).await.ok()?;
-    let missing = records.iter().flat_map(|record| record.replicas.iter().filter(|id| !record.isr.contains(id)));
-    let missing = missing.copied().collect();
-    goal.is_reached(world, faults, &trial.world).then_some(LowerMinimum { topics, to, missing })
+    goal.is_reached(world, faults, &trial.world).then(|| by_value.into_values().collect())
 }

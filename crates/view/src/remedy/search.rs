@@ -14,7 +14,7 @@ use simulation::cluster::{Cluster, End};
 use simulation::world::World;
 
 use super::goal::{Goal, Recovery};
-use super::order::one_at_a_time;
+use super::order::{one_at_a_time, starts_after_damaged};
 use super::rescue::Rescue;
 use super::step::{Step, completed, drop_futile_elections, lines};
 use super::{Plan, Remedy, Waiting, minimum};
@@ -114,6 +114,10 @@ impl<'a> Search<'a> {
         for (step, limit) in self.relief().into_iter().map(|step| (step, PATIENTLY)).chain(undoing) {
             self.consider(vec![step], limit).await?;
         }
+        // The controller refuses to cancel a reassignment while none of the original replicas is in sync.
+        if let Some(cancel) = self.cancellation().filter(|_| !self.has_fix() && !everything.is_empty()) {
+            self.consider(vec![Step::Undo(everything.clone()), cancel], PATIENTLY).await?;
+        }
         if !self.has_fix() {
             self.consider_restarts(&everything).await?;
         }
@@ -129,17 +133,33 @@ impl<'a> Search<'a> {
         let limit = if is_sending(cluster) && last_election_check(cluster).is_none() { PATIENTLY } else { AT_LENGTH };
         self.consider_waiting(limit).await?;
         if self.best.is_none() && self.waiting.is_none() && !everything.is_empty() {
-            self.consider(vec![Step::Undo(everything)], limit).await?;
+            let steps = vec![Step::Undo(everything)];
+            self.consider(steps.clone(), limit).await?;
+            if self.best.is_none() && self.harmful.is_none() {
+                self.note_harm_of(&steps).await?;
+            }
         }
         Ok(())
+    }
+
+    /// People undo the faults even if we know of no fix, so harm deserves a warning although the steps don't work.
+    async fn note_harm_of(&mut self, steps: &[Step]) -> Result<(), Failure> {
+        let Some(trial) = self.start(steps).await? else { return Ok(()) };
+        let verdict = trial.conclude(&mut self.budget).await?;
+        let effects = self.effects(&verdict).await?;
+        self.harmful = (!effects.harms.is_empty()).then(|| self.plan(steps, effects, None));
+        Ok(())
+    }
+
+    fn cancellation(&self) -> Option<Step> {
+        let stuck = self.goal.partitions_with(ProblemKind::StuckReassignment);
+        (!stuck.is_empty()).then_some(Step::CancelReassignment(stuck))
     }
 
     /// What could end a problem that no fault causes: a stuck reassignment, or a saturated network or disk. The least
     /// drastic step comes first.
     fn relief(&self) -> Vec<Step> {
-        let (cluster, mut all) = (&self.world().cluster, Vec::new());
-        let stuck = self.goal.partitions_with(ProblemKind::StuckReassignment);
-        all.extend((!stuck.is_empty()).then_some(Step::CancelReassignment(stuck)));
+        let (cluster, mut all) = (&self.world().cluster, Vec::from_iter(self.cancellation()));
         for delay in self.goal.delays(cluster) {
             let Delay::Saturation { limit, moved } = delay else { continue };
             let broker = BrokerId(limit.broker);
@@ -288,7 +308,8 @@ impl<'a> Search<'a> {
         }
         let at_once = self.loss_if_harmless(&attempt).await?;
         let (most, are_all_harmless) = (harmless.iter().map(|(lost, _)| *lost).max(), harmless.len() == count);
-        let Some((least, best)) = harmless.into_iter().min_by_key(|(lost, _)| *lost) else {
+        let rank = |(lost, it): &(u32, Attempt<'a>)| (*lost, starts_after_damaged(&it.steps, self.world()));
+        let Some((least, best)) = harmless.into_iter().min_by_key(rank) else {
             // Judging it finds the harm to warn of.
             return Ok(at_once.is_none().then_some(attempt));
         };
@@ -318,7 +339,7 @@ impl<'a> Search<'a> {
     /// Most steps have no effects that waiting could share, and then need no trial of that.
     async fn effects(&mut self, verdict: &Verdict) -> Result<Effects, Failure> {
         let effects = verdict.effects(None);
-        if effects.harms.is_empty() && effects.interrupted.is_empty() {
+        if effects.harms.is_empty() && effects.interrupted.is_empty() && effects.rejecting.is_empty() {
             return Ok(effects);
         }
         Ok(verdict.effects(Some(self.untouched().await?)))
@@ -395,11 +416,11 @@ impl<'a> Search<'a> {
             it.verdict.discount(&alternative);
             Waiting { until: it.reached_at, effects: effects_of_waiting(&it.verdict), how: it.how }
         });
-        let lower_minimum = match waiting {
-            None => minimum::find(self.session, self.faults, self.goal, &mut self.budget).await,
-            Some(_) => None,
+        let lower_minimums = match waiting {
+            None => minimum::find(self.session, self.faults, self.goal, &mut self.budget).await.unwrap_or_default(),
+            Some(_) => Vec::new(),
         };
         let plan = best.map(|it| self.plan(&it.steps, it.effects, it.wrong_order_loses));
-        Ok(Remedy { harmful: self.harmful.filter(|_| plan.is_none()), plan, waiting, lower_minimum })
+        Ok(Remedy { harmful: self.harmful.filter(|_| plan.is_none()), plan, waiting, lower_minimums })
     }
 }

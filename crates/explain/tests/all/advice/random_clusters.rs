@@ -13,7 +13,7 @@ use replication::base::id::{NodeId, RecordId, TopicPartition};
 use replication::base::time::Micros;
 use replication::log::log::Log;
 use simulation::act::StepInput;
-use simulation::ground_truth::Outcome;
+use simulation::ground_truth::{BatchTruth, Outcome};
 use simulation::world::World;
 use view::name;
 use view::session::SessionView;
@@ -43,6 +43,15 @@ fn stored_records(world: &World) -> BTreeSet<RecordId> {
         }
     }
     all
+}
+
+/// Whether retention has already deleted a committed batch from some replica. The other replicas delete it too, whatever
+/// the advice, if that one becomes their leader.
+fn has_expired(world: &World, batch: &BatchTruth) -> bool {
+    let Some((id, append)) = batch.partition.zip(batch.append).filter(|_| batch.committed.is_some()) else {
+        return false;
+    };
+    world.cluster.logs(id).iter().any(|(_, log)| append.base_offset < log.log_start_offset())
 }
 
 /// The ways to follow advice: at once, as its button does, and one step at a time. Steps that no wait separates have no
@@ -101,6 +110,7 @@ impl Futures<'_> {
         let counts = |id: &RecordId| {
             let batch = now.truth.record(*id).unwrap().1.unwrap();
             batch.result.is_some_and(|result| matches!(result.outcome, Outcome::Acknowledged { .. }))
+                && !has_expired(now, &batch)
                 && (batch.committed.is_some() || stored_records(self.after(alternative)).contains(id))
         };
         gone.into_iter().filter(counts).count() as i64
