@@ -9,6 +9,7 @@ import { isLive, isSendingSteadily } from '../model/playback/free_play';
 import { actsAfterNextStop, actsUntilNextStop } from '../model/playback/playback_plan';
 import type { Send } from '../model/store/intent';
 import type { ShownRun, State } from '../model/store/state';
+import { acksInUse } from '../model/subjects/draft';
 import { acksNames } from '../text/board';
 import { pageLabels } from '../text/labels/page';
 import { timeLabels } from '../text/labels/time';
@@ -28,7 +29,7 @@ export function caption(state: StateWithRun, isMinimal: boolean, hasSite: boolea
   const text = shown?.text ?? story?.summary ?? '';
   const isStoryOver = !isLive(shownRun) && shownRun.nextAction !== 'step';
   const offersWhatIf = !isMinimal && (isStoryOver || shownRun.narration !== null);
-  const change = hasLostWithWeakAcks(shownRun) ? 'acks=all' : null;
+  const change = hasLostWithWeakAcks(shownRun) && acksInUse(shownRun.board) !== 'all' ? 'acks=all' : null;
   const openWhatIf = () => send({ kind: 'what-if', whatIf: { change, time: 'fault' } });
   const whatIf = change === null ? labels.whatIf : labels.whatIfAcksAll;
   return html`<section class="caption" part="caption" aria-labelledby="headline">
@@ -75,19 +76,25 @@ function answerToStory({ stories, story }: State): OptionalTemplate {
 export function nextButton(state: StateWithRun, hasSite: boolean, send: Send, isCompact = false): OptionalTemplate {
   const { words, shownRun } = state;
   const suggestion = isLive(shownRun) ? shownRun.suggestion : null;
-  const isEssay = suggestion?.action.kind === 'essay';
-  // Only the site has the essay.
-  const label = isEssay && !hasSite ? pageLabels(words).tryStory : nextButtonLabel(state);
+  if (suggestion?.action.kind === 'essay') return endOfTour(state, hasSite, send);
+  const label = nextButtonLabel(state);
   if (label === null) return nothing;
   const step = isCompact ? suggestion?.step : undefined;
   const shown = suggestion && step ? words.say(suggestion.words) : label;
   // The count is a mark in front of the words, so that the words alone are what a voice user has to say.
   const count = step ? stepCount(step) : nothing;
-  const content = html`<span title=${label} data-step=${count}>${shown}</span>`;
-  if (isEssay && hasSite) return html`<a class="primary onward" href=${sitePage(words, 'learn/')}>${content}</a>`;
-  const press = () => send(isEssay ? { kind: 'find-story', open: true } : { kind: 'next' });
   return html`<button type="button" class="primary onward" aria-label=${step ? label : nothing}
-    aria-description=${count} @click=${press}>${content}</button>`;
+    aria-description=${count} @click=${() => send({ kind: 'next' })}><span title=${label}
+    data-step=${count}>${shown}</span></button>`;
+}
+
+/** The tour ends with a link to the essay. Only the site has that, so elsewhere the stories take its place. */
+function endOfTour(state: StateWithRun, hasSite: boolean, send: Send): TemplateResult {
+  const label = hasSite ? nextButtonLabel(state) : pageLabels(state.words).tryStory;
+  const content = html`<span title=${label}>${label}</span>`;
+  if (hasSite) return html`<a class="primary onward" href=${sitePage(state.words, 'learn/')}>${content}</a>`;
+  const findStory = () => send({ kind: 'find-story', open: true });
+  return html`<button type="button" class="primary onward" @click=${findStory}>${content}</button>`;
 }
 
 const stepCount = ({ number, count }: TourStep) => `${number}/${count}`;
@@ -121,7 +128,8 @@ function nextButtonLabel({ words, shownRun, story }: StateWithRun): string | nul
 function secondaryButton(words: Words, shownRun: ShownRun, send: Send): OptionalTemplate {
   const labels = pageLabels(words);
   const { timeline, position, suggestion, board } = shownRun;
-  const resume = board.problems?.some(({ kind }) => kind === 'rejected') ? labels.letItRetry : labels.letItCopy;
+  // The pause at a rejection comes before the producer knows of it, and so before the board lists it as a problem.
+  const resume = board.partitions.some(({ underMinIsr }) => underMinIsr) ? labels.letItRetry : labels.letItCopy;
   if (suggestion?.pauses)
     return button(resume, () => send({ kind: 'play', direction: 'forwards' }), 'plain suggestion');
   const pastActs = timeline.acts.filter((act) => act.position > timeline.begin.position && act.position <= position);

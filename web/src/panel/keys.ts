@@ -38,7 +38,10 @@ function handleClickerKey(event: KeyboardEvent, state: State, send: Send, root: 
   const keyUsers = event.key.startsWith('Arrow') ? ARROW_USING_ELEMENTS : KEY_USING_ELEMENTS;
   if ((event.target as Element).closest(keyUsers) !== null) return;
   event.preventDefault();
-  send({ kind });
+  // The tour ends with a link, which no intent can follow.
+  const isTourOver = kind === 'next' && state.shownRun?.suggestion?.action.kind === 'essay';
+  if (isTourOver) root.querySelector<HTMLElement>('.onward')?.click();
+  else send({ kind });
 }
 
 /** `root` has to be given for a key that was pressed outside the playground. */
