@@ -101,7 +101,8 @@ export class CoursePage {
   /** Adds the progress that a link's fragment carries, and reports the result. */
   async importProgress(fragment: string): Promise<void> {
     const labels = courseLabels(this.#store.words);
-    const unpacked = await unpack(fragment.slice(PROGRESS_LINK.length));
+    // The page's options may follow the progress, after an ampersand.
+    const unpacked = await unpack(fragment.slice(PROGRESS_LINK.length).replace(/&.*/s, ''));
     const progressOrProblem = 'text' in unpacked ? readProgress(unpacked.text) : 'damaged';
     const doneBefore = this.#countDone(this.levels);
     if (typeof progressOrProblem === 'string') this.#notice = labels.badLink[progressOrProblem];

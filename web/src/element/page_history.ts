@@ -61,7 +61,7 @@ export class PageHistory {
    */
   readonly #mirroredParameters: readonly string[];
   #address = new URL(location.href);
-  /** That of the run on screen, if it has several entries. */
+  /** The `sharedRunId` of the run on screen. It is null unless a paste has given that run a second entry. */
   #sharedRunId: string | null = null;
 
   constructor(element: HTMLElement, listeners: Listeners, signal: AbortSignal) {
@@ -111,6 +111,7 @@ export class PageHistory {
   showCheck(settings: CheckSettings): void {
     const address = withCheckSettings(plainAddress().href, settings);
     const state = { ...NOT_A_PASTE, clusterOpen: false, coursePage: null };
+    this.#sharedRunId = null;
     this.#write(this.checkSettings ? 'replaceState' : 'pushState', address, state);
   }
 

@@ -92,6 +92,20 @@ test('Back returns to the run from a correct story, from other text, and from a 
     }
   }));
 
+test('after a paste, Back from Check adds no entry, so Forward returns to Check', () =>
+  withRun(laptop, async (page, assertRunIsShown) => {
+    await paste(page, 'GET /index.html 200');
+    await page.locator('.cluster-page').getByRole('alert').waitFor();
+    await page.goBack();
+    await assertRunIsShown();
+    await page.locator('.header').getByText('Check', { exact: true }).click();
+    await page.waitForURL(/[?&]check/);
+    await page.goBack();
+    await assertRunIsShown();
+    await page.goForward();
+    await page.waitForURL(/[?&]check/);
+  }));
+
 test('a failed paste does not discard what was typed into the editor', () =>
   withRun(laptop, async (page) => {
     await openTool(page, 'Story text');

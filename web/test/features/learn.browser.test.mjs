@@ -278,6 +278,14 @@ test('Start follows the main route to its last level, also after a reload', () =
     }
   }));
 
+test('a progress link may have options after it, also in a tab that is open already', () =>
+  visit(laptop, '?learn=three_copies', async (page) => {
+    await levelShown(page, 'three_copies');
+    const { progressLink } = JSON.parse(readFileSync('web/test/fixtures/released_work/0.1.0c.json', 'utf8'));
+    await page.evaluate((link) => location.assign(link), `${progressLink}&learn=`);
+    await page.getByText(/more levels completed/).waitFor();
+  }));
+
 test('a shown solution does not count; a try outlives a reload; progress moves by a link and is merged', async () => {
   const [one, other] = /** @type {[Level, Level]} */ (challenges);
   let link = '';
