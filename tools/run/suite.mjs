@@ -49,8 +49,9 @@ const PLAYGROUND_FILES = [
 
 /** The last lines of `npm test`. */
 export const LEFT_OUT = `These were the playground's tests. They leave out Clippy and the type checker, the narration's
-property tests, the checks of every scene, earlier releases, the optional features, the site, the npm package, the
-planner and the lab. \`npm run test:rest\` runs those, and \`npm run test:all\` runs everything.`;
+property tests, the unit tests of every crate but replication, the page's finer points and the checks of every scene,
+earlier releases, the command line, the optional features, the site, the npm package, the planner and the lab.
+\`npm run test:rest\` runs those, and \`npm run test:all\` runs everything.`;
 
 /**
  * Cargo's integration tests, by the name of the program. In scenario, view and explain it is called `all`.

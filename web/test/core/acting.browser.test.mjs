@@ -3,8 +3,9 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { seriousViolations } from '../browser/accessibility.mjs';
+import { playUntil } from '../browser/clock.mjs';
 import { broker, entry, laptop, menu, openTool, phone, playUntilLogged, withDetails } from '../browser/controls.mjs';
-import { of, openSite, withPage } from '../browser/site.mjs';
+import { of, openSite, withBorrowedPage, withPage } from '../browser/site.mjs';
 
 let site;
 
@@ -19,6 +20,17 @@ const focused = (page) =>
     const inner = document.activeElement?.shadowRoot?.activeElement;
     return inner ? `${inner.className} ${inner.textContent.trim().slice(0, 60)}` : '';
   });
+
+test('on the home page, followers have their fetch arrows, and the acks choice decides what a send waits for', () =>
+  withBorrowedPage(site, laptop, site.address, async (page) => {
+    const drawn = await page.locator('.st-stage :is(.path-fetchWire, .path-restingFetchWire, .path-litWire)').count();
+    assert.ok(drawn >= 2, `${drawn} lines of fetch arrows`);
+    await page.getByRole('radio', { name: /acks=1/ }).check({ force: true });
+    await page.locator('.st-send').click();
+    assert.match(await of(page, 'text'), /^begin$.* from=producer-acks-1/ms);
+    await playUntil(page, page.getByText('With acks=1, the producer is done.'));
+    assert.equal(await page.locator('[data-count=atRisk]').textContent(), '1');
+  }));
 
 test('by keyboard alone the leader is crashed, the new one is seen, the old one is brought back', async () => {
   await withDetails(site, laptop, async (page) => {
