@@ -111,7 +111,8 @@ impl Replay {
     fn note_messages(&mut self, sent: Vec<Envelope>) {
         for envelope in sent {
             match &envelope.body {
-                Body::Request(Request::AlterPartition(alter)) => {
+                // On Kafka, a request only counts once it gets through the proxy, which a cut link prevents.
+                Body::Request(Request::AlterPartition(alter)) if !is_on_cut_link(self.cluster(), &envelope) => {
                     let proposals = alter.partitions.iter().map(|proposal| (alter.broker, proposal.clone()));
                     self.proposals.extend(proposals);
                     *self.proposal_counts.entry(alter.broker.0).or_default() += 1;
@@ -128,6 +129,10 @@ impl Replay {
             }
         }
     }
+}
+
+fn is_on_cut_link(Cluster { network, .. }: &Cluster, request: &Envelope) -> bool {
+    network.find(request.connection).is_some_and(|id| network.link(id).requests.condition.cut)
 }
 
 /// The messages sent in this step, which must be the latest: only the newest packets of each queue are searched.

@@ -98,7 +98,7 @@ impl Connection {
         let mut pending = self.pending.lock().expect("no task panics while it holds this");
         match header.api {
             Some(ApiKey::Fetch) if route.to < FIRST_CONTROLLER => pending.session.on_request(header),
-            // A replay can't see what the engine sends on a cut link either.
+            // A replay ignores what the engine sends on a cut link too.
             Some(ApiKey::AlterPartition) if !self.state.lock().rules.is_cut(route) => {
                 let mut inner = self.state.lock();
                 let proposed = proposals(header, &inner.names);
