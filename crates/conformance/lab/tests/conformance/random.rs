@@ -3,12 +3,13 @@
 use std::fs;
 use std::path::Path;
 
+use lab::compare::with_engine;
 use lab::random::ends_the_same;
 use lab::recording::{Line, Partition, Recording};
 
 use crate::page::trials;
 
-/// The first tries. Its folder `again` has the second runs that ended the same.
+/// The first tries. Its folder `earlier` has other seeds that ended the same.
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/random");
 
 fn read(path: impl AsRef<Path>) -> Recording {
@@ -24,10 +25,19 @@ fn first_tries_that_matched() -> impl Iterator<Item = Recording> {
 
 #[test]
 fn the_seeds_that_matched_still_do() {
-    let again =
-        fs::read_dir(format!("{FOLDER}/again")).expect("a folder").map(|file| read(file.expect("a file").path()));
-    for recording in first_tries_that_matched().chain(again) {
+    let earlier =
+        fs::read_dir(format!("{FOLDER}/earlier")).expect("a folder").map(|file| read(file.expect("a file").path()));
+    for recording in first_tries_that_matched().chain(earlier) {
         assert_eq!(ends_the_same(&recording), Ok(true), "{}", recording.header.story);
+    }
+}
+
+/// In each of these, an isolated leader asks in vain to shrink its ISR.
+#[test]
+fn a_request_on_a_cut_link_counts_on_neither_side() {
+    for seed in ["seed_2008", "seed_2026", "seed_2032", "seed_2038", "earlier/seed_1013"] {
+        let comparison = with_engine(&read(format!("{FOLDER}/{seed}.jsonl")), None).expect("the engine plays it");
+        assert!(comparison.differences.is_empty(), "{:?}", comparison.differences);
     }
 }
 

@@ -12,16 +12,11 @@ use crate::page::trials;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/steady");
 /// In the order of the chart.
-const STORIES: [&str; 4] = ["crashed_leader", "isolated_leader", "cut_follower", "clean_stop"];
+const STORIES: [&str; 5] = ["crashed_leader", "frozen_leader", "isolated_leader", "cut_follower", "clean_stop"];
 /// The chart marks these, and `trials.json` explains them.
-const KNOWN_DIFFERENCES: &[&str] = &[
-    "crashed_leader, acks=0, records lost",
-    "clean_stop, acks=0, records lost",
-    "clean_stop, acks=1, records lost",
-    "clean_stop, acks=all, longest wait",
-];
+const KNOWN_DIFFERENCES: &[&str] = &["crashed_leader, acks=0, records lost"];
 
-pub static STEADY: LazyLock<[SteadyResult; 4]> = LazyLock::new(|| {
+pub static STEADY: LazyLock<[SteadyResult; 5]> = LazyLock::new(|| {
     STORIES.map(|story| {
         let runs = runs_of(story);
         SteadyResult { predictions: predict(&runs[0].header, None).expect("the engine plays it"), runs }
@@ -34,10 +29,10 @@ fn runs_of(story: &str) -> Vec<Recording> {
 }
 
 #[test]
-fn each_story_was_recorded_at_least_three_times_with_default_timers() {
+fn each_story_was_recorded_at_least_five_times_with_default_timers() {
     for story in STORIES {
         let (runs, text) = (runs_of(story), fs::read_to_string(format!("{FOLDER}/{story}.story")).expect("a story"));
-        assert!(runs.len() >= 3, "{story}");
+        assert!(runs.len() >= 5, "{story}");
         for Recording { header, .. } in runs {
             assert_eq!(header.steady_story.as_ref(), Some(&text));
             assert!(header.properties.keys().all(|name| !name.ends_with(".ms")), "{story}");
@@ -56,6 +51,19 @@ fn the_outcomes_agree_except_for_the_known_differences() {
     let differing = STORIES.iter().zip(&*STEADY).flat_map(|(story, result)| differing_cells(story, result));
     assert_eq!(Vec::from_iter(differing), KNOWN_DIFFERENCES);
     assert_eq!(trials().steady_differences.len(), KNOWN_DIFFERENCES.len(), "the page explains each");
+}
+
+/// The lab can't cut a machine's power, so a frozen leader stands in for it.
+#[test]
+fn a_power_loss_in_the_engine_agrees_with_a_frozen_leader_on_kafka() {
+    let runs = runs_of("frozen_leader");
+    let mut header = runs[0].header.clone();
+    let frozen = header.steady_story.take().expect("a steady run");
+    let without_power = frozen.replace("pause b1", "power-loss b1").replace("crash b1\n", "");
+    assert_ne!(without_power, frozen);
+    header.steady_story = Some(without_power);
+    let result = SteadyResult { predictions: predict(&header, None).expect("the engine plays it"), runs };
+    assert_eq!(differing_cells("frozen_leader", &result), Vec::<String>::new());
 }
 
 /// Kafka's runs stay as they were recorded. Only the engine gets the setting, in place of its default.
