@@ -58,6 +58,5 @@ pub enum Action {
     /// Open the list of stories.
     Stories,
     /// Go on to the essay, with which the tour ends.
-    /// @internal
     Essay,
 }

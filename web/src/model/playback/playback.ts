@@ -44,13 +44,13 @@ export class Playback {
     this.#current = null;
   }
 
-  /** The point that playback forwards reaches this much later. */
+  /** Returns the point that playback will have reached after `wallMs`, if it plays forwards. */
   pointAhead(wallMs: number): SchedulePoint | undefined {
     const current = this.#current;
     return current ? pointAt(current.schedule, Math.min(current.targetWallMs, current.wallMs + wallMs)) : undefined;
   }
 
-  /** Goes on to that point at once. */
+  /** Jumps ahead by `wallMs`. */
   skip(wallMs: number): void {
     if (this.#current !== null) this.#current.wallMs += Math.min(wallMs, this.remainingMs);
   }

@@ -11,7 +11,10 @@ const MS_PER_MICRO = 0.001;
 const LONG_WAIT = { aboveMicros: 4_000_000, keptMicros: 500_000, wallMs: 2500 };
 /** The kinds of moment that end the wait for a broker's session, or for a lag check. */
 const ENDS_WAIT = ['broker-fenced', 'leader-changed', 'isr-changed', 'isr-proposed'];
-/** Up to `micros` beside a moment of these kinds take `wallMs`. A proposal ends a catching up. */
+/**
+ * The last `micros` before a moment in `before`, and the first `micros` after one in `after`, are stretched to
+ * `wallMs`. An ISR proposal is the moment at which a follower has caught up.
+ */
 const SLOWED = {
   before: ['truncated', 'isr-proposed'],
   after: ['leader-changed', 'truncated'],
@@ -39,7 +42,7 @@ function stretchesOf(groups: readonly MomentGroup[], standstills: readonly Perio
   const slowedAt = new Map<string, number>();
   let actedAt = 0;
   const slowDown = (from: number, to: number) => stretches.push({ mode: 'play', from, to, wallMs: SLOWED.wallMs });
-  /** Ends the last stretch so that one up to `time` has room, and returns the earliest start of that. */
+  /** Shortens the previous stretch if it reaches `time`, and returns the earliest time at which the next can start. */
   const makeRoom = (time: number) => {
     const last = stretches.at(-1);
     if (last !== undefined && last.to >= time) last.to = Math.floor((last.from + time) / 2);

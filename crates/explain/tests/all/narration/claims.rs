@@ -473,7 +473,6 @@ impl Checker<'_> {
         }))
     }
 
-    /// Whether some broker has this `replica.lag.time.max.ms`, in µs.
     /// Whether the leader has a record at or above its high watermark that was committed earlier.
     fn has_committed_beyond_high_watermark(&self) -> Option<bool> {
         let high_watermark = self.cluster().acting_leader(self.partition()?.0)?.1.high_watermark.0;
@@ -482,6 +481,7 @@ impl Checker<'_> {
         Some(committed.any(|row| row.places.iter().any(|it| it.holds && it.offset >= high_watermark)))
     }
 
+    /// Whether some broker has this `replica.lag.time.max.ms`, in µs.
     fn is_lag_limit(&self, micros: i64) -> bool {
         self.cluster().brokers().any(|(_, slot)| slot.config.broker().replica_lag_time_max.0 * 1000 == micros)
     }
