@@ -25,6 +25,8 @@ export const ERROR_NAME = /\b(?:_?[A-Z]+(?:_[A-Z]+)+|[A-Z]\w+Exception)\b/;
 const IDENTIFIER = /\b(?:_?[A-Za-z]+(?:_[A-Za-z]+)+|[A-Za-z]+(?:[Ee]xception|EXCEPTION)|(?:[A-Z][a-z]+){2,})\b/g;
 /** A shorter message, such as "The group is not empty", is also an everyday sentence. */
 const MIN_MESSAGE_WORDS = 6;
+/** The same goes for a shorter name that is written as words, such as "invalid request". */
+const MIN_NAME_WORDS = 3;
 
 /** Other clients write an error as `InvalidReplicationFactor`, `ErrNotEnoughReplicas` or `RequestTimedOutError`. */
 const keyOf = (name: string) =>
@@ -55,6 +57,15 @@ export function errorReader(all: KafkaError[]): (query: string) => NamedErrors {
     const words = wordsOf(error.message ?? '');
     return words.length < MIN_MESSAGE_WORDS ? [] : { error, text: ` ${words.join(' ')} ` };
   });
+  // The longest first, because one name can be part of another.
+  const spelledOut = all
+    .flatMap((error) => {
+      const spellings = [error.name, error.exception.replace(/Exception$/, '').replace(/[A-Z]/g, ' $&')].map(wordsOf);
+      return spellings.flatMap((words) =>
+        words.length < MIN_NAME_WORDS ? [] : { error, text: ` ${words.join(' ')} ` },
+      );
+    })
+    .sort((a, b) => b.text.length - a.text.length);
   return (query) => {
     const errors = new Set<KafkaError>();
     const others = new Set<string>();
@@ -68,7 +79,10 @@ export function errorReader(all: KafkaError[]): (query: string) => NamedErrors {
       return typed;
     });
     const words = ` ${wordsOf(query).join(' ')} `;
-    const byMessage = () => messages.flatMap(({ error, text }) => (words.includes(text) ? error : []));
-    return { errors: errors.size > 0 ? [...errors] : byMessage(), others: [...others], rest };
+    if (errors.size === 0) for (const { error, text } of messages) if (words.includes(text)) errors.add(error);
+    const spelled = errors.size === 0 ? spelledOut.find(({ text }) => words.includes(text))?.error : undefined;
+    // The ranking finds an error with a page by its words.
+    if (spelled?.message !== undefined) errors.add(spelled);
+    return { errors: [...errors], others: [...others], rest };
   };
 }

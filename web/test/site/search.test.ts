@@ -113,12 +113,16 @@ it("an error leads to its own page or says that it has none, and never to anothe
   }
 });
 
-it('an error without a page is not mistaken for another, in a log line or by its message', () => {
-  // The wording is that of Sender and Errors.
+it('an error without a page is not mistaken for another, in a log line, by its message or in words', () => {
+  // The wording is that of Sender, Errors and librdkafka.
   const queries = {
     [`${retrying} CORRUPT_MESSAGE`]: 'CORRUPT_MESSAGE',
     'BROKER_NOT_AVAILABLE after a restart': 'BROKER_NOT_AVAILABLE',
     'The fetch session ID was not found.': 'FETCH_SESSION_ID_NOT_FOUND',
+    'Broker: Unknown Producer Id': 'UNKNOWN_PRODUCER_ID',
+    'Broker: Replica not available': 'REPLICA_NOT_AVAILABLE',
+    'record list too large': 'RECORD_LIST_TOO_LARGE',
+    'position out of range': 'POSITION_OUT_OF_RANGE',
   };
   for (const [query, name] of Object.entries(queries))
     expect([search(query)?.fits, search(query)?.errorsWithoutPage], query).toEqual([false, [name]]);
