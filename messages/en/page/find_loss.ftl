@@ -59,8 +59,10 @@ othersToChange = Other topics or producers need the changes listed further down.
 nothingToChange = no setting to change
 volatility =
     .ephemeral-volume = The storage is ephemeral, so a restarted broker can come back empty.
-    .missed-volume = The logs are not on the volume, so a broker loses them when its container is replaced.
-    .no-volume = The logs are not on a volume, so a broker loses them when its container is replaced.
+    .missed-volume = The logs of a broker or controller are not on the volume, so it loses them when its container is
+        replaced.
+    .no-volume = The logs of a broker or controller are not on a volume, so it loses them when its container is
+        replaced.
     .temporary-folder = The logs are in a folder such as /tmp, which can be emptied at a reboot or by a cleanup job.
 weaknesses =
     .one-replica = With one replica, a failed disk loses every record.
@@ -71,7 +73,8 @@ weaknesses =
     .rule-off = One of Kafka’s safety rules is switched off.
     .no-spare-replica = There is no replica to spare, so every restart stops acks=all writes.
     .no-retries = With retries=0, even a clean restart under traffic fails a send. No acknowledged record is lost.
-    .short-delivery-timeout = The delivery timeout can end before a crashed leader has been replaced, so sends fail.
+    .short-delivery-timeout = The delivery timeout can end before the producer has switched to a new leader, so sends
+        fail.
     .dormant-unclean-election = This version ignores the unclean election setting in KRaft mode, but with ZooKeeper or
         after an upgrade it can lose records.
 otherCause = The four main settings are right, but another one stops writes or loses a record in the runs below.
@@ -103,8 +106,10 @@ places =
 addReplicas = Raise the replication factor to { $value }
 removeRetries = Remove retries=0
 moveLogs = Move the logs to a persistent disk
-howToMoveLogs = Stop one broker at a time, move its logs, and point log.dirs there.
-copyFirst = Copy the logs to the volume before you replace a container, and point log.dirs there.
+howToMoveLogs = Stop one node at a time, move its logs, and start it with the new path. Wait until it is back in the ISR
+    or the quorum before you stop the next.
+copyFirst = Move one node at a time. Stop it without removing its container, copy its logs to the volume, and start it on
+    that copy. Wait until it is back in the ISR or the quorum before you stop the next.
 useVolumes = Use persistent volumes
 placeOfVolumes = { $line ->
     [none] For every broker and controller.

@@ -225,7 +225,7 @@ moreTopics = { $count } más
 othersToChange = Otros topics o productores necesitan los cambios indicados más abajo.
 # en: fc765f94
 nothingToChange = ningún ajuste que cambiar
-# en: 6d90921b
+# en: 3d83fd19
 weaknesses =
     .one-replica = Con una réplica, un disco averiado pierde todos los registros.
     .acks-zero = Con acks=0, un registro se da por enviado antes de llegar a un broker.
@@ -236,7 +236,8 @@ weaknesses =
     .no-spare-replica = No sobra ninguna réplica, así que cada reinicio detiene las escrituras con acks=all.
     .no-retries = Con retries=0, hasta un reinicio limpio con tráfico hace fallar un envío. No se pierde ningún registro
         con ack.
-    .short-delivery-timeout = El plazo de entrega puede vencer antes de sustituir a un líder caído, y los envíos fallan.
+    .short-delivery-timeout = El plazo de entrega puede vencer antes de que el productor pase a un nuevo líder, y los
+        envíos fallan.
     .dormant-unclean-election = Esta versión ignora el ajuste de elección no limpia en modo KRaft, pero con ZooKeeper o
         tras actualizar puede perder registros.
 # en: b92ba757
@@ -395,11 +396,13 @@ stopped = Detenido.
 example = Estos ajustes son un ejemplo.
 # en: 3efafab5
 whyExample = Elige los tuyos o pega una configuración. Con tres réplicas y los valores por defecto de Kafka, la respuesta es:
-# en: 213e68a9
+# en: e5014d02
 volatility =
     .ephemeral-volume = El almacenamiento es efímero, así que un broker reiniciado puede volver vacío.
-    .missed-volume = Los logs no están en el volumen, así que un broker los pierde al reemplazar su contenedor.
-    .no-volume = Los logs no están en un volumen, así que un broker los pierde al reemplazar su contenedor.
+    .missed-volume = Los logs de un broker o controlador no están en el volumen, así que los pierde al reemplazar su
+        contenedor.
+    .no-volume = Los logs de un broker o controlador no están en un volumen, así que los pierde al reemplazar su
+        contenedor.
     .temporary-folder = Los logs están en una carpeta como /tmp, que un reinicio o una tarea de limpieza puede vaciar.
 # en: 399cf162
 addReplicas = Sube el factor de replicación a { $value }
@@ -407,9 +410,11 @@ addReplicas = Sube el factor de replicación a { $value }
 removeRetries = Quita retries=0
 # en: 0ba2893f
 moveLogs = Mueve los logs a un disco persistente
-# en: c1714960
-howToMoveLogs = Detén los brokers de uno en uno, mueve sus logs y apunta log.dirs allí.
-# en: b7b2e0b9
-copyFirst = Copia los logs al volumen antes de reemplazar un contenedor, y apunta log.dirs allí.
+# en: 0f73722e
+howToMoveLogs = Detén los nodos de uno en uno, mueve sus logs y arráncalos con la nueva ruta. Espera a que cada uno
+    vuelva al ISR o al quórum antes de detener el siguiente.
+# en: a622b8db
+copyFirst = Migra los nodos de uno en uno. Detén el nodo sin eliminar su contenedor, copia sus logs al volumen y
+    arráncalo con esa copia. Espera a que vuelva al ISR o al quórum antes de detener el siguiente.
 # en: 67cfe522
 exampleColumn = Ejemplo

@@ -189,7 +189,7 @@ moreTopics = 另外 { $count } 个
 othersToChange = 其他主题或生产者所需的修改列在下方。
 # en: fc765f94
 nothingToChange = 无需修改配置
-# en: 6d90921b
+# en: 3d83fd19
 weaknesses =
     .one-replica = 只有一个副本时，一块磁盘损坏就会丢失所有记录。
     .acks-zero = acks=0 时，记录还没到达任何 Broker 就算发送成功。
@@ -199,7 +199,7 @@ weaknesses =
     .rule-off = Kafka 的一条安全规则已被关闭。
     .no-spare-replica = 没有富余的副本，每次重启都会中断 acks=all 写入。
     .no-retries = retries=0 时，即使在有流量时正常重启也会导致发送失败。已确认的记录不会丢失。
-    .short-delivery-timeout = 投递超时可能在崩溃的 Leader 被替换之前到期，导致发送失败。
+    .short-delivery-timeout = 投递超时可能在生产者切换到新 Leader 之前到期，导致发送失败。
     .dormant-unclean-election = 此版本在 KRaft 模式下忽略 Unclean 选举配置，但使用 ZooKeeper 或升级后可能丢失记录。
 # en: b92ba757
 otherCause = 四项主要配置都正确，但在下面的运行中，另一项配置导致写入中断或记录丢失。
@@ -341,11 +341,11 @@ stopped = 已停止。
 example = 这些是示例配置。
 # en: 3efafab5
 whyExample = 请选择你自己的配置，或粘贴一份配置。三个副本加上 Kafka 的默认值时，答案是：
-# en: 213e68a9
+# en: e5014d02
 volatility =
     .ephemeral-volume = 存储是临时的，Broker 重启后数据可能全部消失。
-    .missed-volume = 日志不在该卷上，容器被替换时 Broker 会丢失日志。
-    .no-volume = 日志不在任何卷上，容器被替换时 Broker 会丢失日志。
+    .missed-volume = 某个 Broker 或控制器的日志不在该卷上，容器被替换时会丢失。
+    .no-volume = 某个 Broker 或控制器的日志不在任何卷上，容器被替换时会丢失。
     .temporary-folder = 日志位于 /tmp 之类的目录中，重启机器或清理任务可能将其清空。
 # en: 399cf162
 addReplicas = 把副本因子提高到 { $value }
@@ -353,9 +353,9 @@ addReplicas = 把副本因子提高到 { $value }
 removeRetries = 删除 retries=0
 # en: 0ba2893f
 moveLogs = 把日志移到持久磁盘
-# en: c1714960
-howToMoveLogs = 逐个停止 Broker，移动其日志，并让 log.dirs 指向新位置。
-# en: b7b2e0b9
-copyFirst = 替换容器之前，先把日志复制到卷上，并让 log.dirs 指向那里。
+# en: 0f73722e
+howToMoveLogs = 每次只停止一个节点，移动其日志，再用新路径启动。等它回到 ISR 或仲裁组之后，再停止下一个。
+# en: a622b8db
+copyFirst = 每次只迁移一个节点：停止它但不要删除容器，把日志复制到卷上，再用这份数据启动。等它回到 ISR 或仲裁组之后，再停止下一个。
 # en: 67cfe522
 exampleColumn = 示例

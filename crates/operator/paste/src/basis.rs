@@ -90,7 +90,7 @@ impl Volatility {
         match self {
             Volatility::EphemeralVolume => "The storage is ephemeral, so a broker that is replaced loses its disk.",
             Volatility::MissedVolume | Volatility::NoVolume => {
-                "The logs are not on a volume, so a broker loses them when its container is replaced."
+                "The logs of a broker or controller are not on a volume, so it loses them when its container is replaced."
             }
             Volatility::TemporaryFolder => {
                 "The logs are in a temporary folder. A folder such as /tmp can be emptied at a reboot or by a cleanup job."
@@ -98,15 +98,18 @@ impl Volatility {
         }
     }
 
-    /// Changing `log.dirs` leaves the old logs behind, and replacing a container to mount a volume erases them.
+    /// Changing `log.dirs` leaves the old logs behind, and replacing a container to mount a volume erases them. A copy
+    /// of a running broker's logs lacks the records that arrive after it.
     pub fn remedy(self) -> &'static str {
         match self {
             Volatility::EphemeralVolume => "Move the brokers to persistent storage.",
             Volatility::MissedVolume | Volatility::NoVolume => {
-                "Copy the logs to a volume before you replace a container, and point log.dirs at that volume."
+                "Move one node at a time. Stop it without removing its container, copy its logs to a volume, and start it \
+                 on that copy. Wait until it is back in the ISR or the quorum before you stop the next."
             }
             Volatility::TemporaryFolder => {
-                "Stop one broker at a time, move the logs to a persistent disk, and point log.dirs there."
+                "Stop one node at a time, move the logs to a persistent disk, and start it with the new path. Wait until \
+                 it is back in the ISR or the quorum before you stop the next."
             }
         }
     }

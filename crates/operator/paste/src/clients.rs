@@ -27,6 +27,7 @@ pub struct Library {
 
 /// kafka-go's `NewWriter`, for which an acks of 0 means the default.
 pub(crate) const KAFKA_GO_NEW_WRITER: &str = "kafka-go-new-writer";
+pub(crate) const KAFKA_PYTHON: &str = "kafka-python";
 pub(crate) const SPRING_CLOUD_STREAM: &str = "spring-cloud-stream";
 
 pub static LIBRARIES: [Library; 15] = [
@@ -146,7 +147,7 @@ pub static LIBRARIES: [Library; 15] = [
     },
     // Source: KafkaProducer.DEFAULT_CONFIG in 2.0.2 and 2.3.3.
     Library {
-        name: "kafka-python",
+        name: KAFKA_PYTHON,
         title: "kafka-python before 3.0",
         family: "kafka-python",
         acks: "1",
@@ -233,6 +234,12 @@ impl Library {
     /// The one that is assumed.
     pub fn java() -> &'static Library {
         Library::named(JAVA).expect("it is in the table")
+    }
+
+    /// Whether it retries until its delivery timeout unless `retries` is set. Other libraries give up after a few
+    /// retries, or have done so in older releases.
+    pub fn retries_by_default(&self) -> bool {
+        matches!(self.family, JAVA | LIBRDKAFKA) && self.name != JAVA_2
     }
 
     /// Whether the engine has this very producer.

@@ -11,6 +11,8 @@ pub struct Delivery {
     /// In milliseconds. librdkafka also calls it `message.timeout.ms`.
     pub timeout: Option<Limit>,
     pub request_timeout: Option<Limit>,
+    /// It only decides whether the producer starts with these timeouts.
+    pub(crate) linger: Option<i32>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -19,6 +21,8 @@ pub struct Limit {
     pub line: usize,
     /// The name under which a properties file has it, or else the name that the client has for it.
     pub name: String,
+    /// How the text writes it, up to its value.
+    pub key: String,
 }
 
 impl Delivery {

@@ -13,6 +13,8 @@ use crate::notation::Notation;
 pub(crate) const ELR_FEATURE: &str = "eligible.leader.replicas.version";
 pub(crate) const TRANSACTION_SETTINGS: [&str; 2] =
     ["transaction.state.log.replication.factor", "transaction.state.log.min.isr"];
+/// Of each kind, this many lines get a note of their own. They stand above the verdict, and must not bury it.
+pub(crate) const QUOTED_LINES: usize = 5;
 pub const IDEMPOTENCE: &str = "enable.idempotence";
 pub const MIN_ISR: &str = "min.insync.replicas";
 pub const UNCLEAN_ELECTION: &str = "unclean.leader.election.enable";
@@ -54,6 +56,8 @@ pub struct Facts {
     pub volatile_logs: Option<(Volatility, usize)>,
     /// The defaults for topics that a broker's file has, and that the files of its separate controllers lack.
     pub on_brokers_only: BTreeSet<Fact>,
+    /// The facts that have an unsafe value under a heading such as `# topic orders`.
+    pub unsafe_under_a_topic: BTreeSet<Fact>,
     pub delivery: Delivery,
     /// How a line that sets acks for the producer begins, up to its value.
     pub acks_key: Option<String>,
@@ -97,7 +101,7 @@ pub struct Facts {
     pub unreadable: BTreeSet<usize>,
     /// One of them is a reassignment plan, or an entry of one.
     pub has_unreadable_plan: bool,
-    /// Lines that report an error, by line number.
+    /// Lines that report an error, by line number. Only the first `QUOTED_LINES` are sure to have their text.
     pub errors: BTreeMap<usize, String>,
     pub tool_failures: BTreeSet<ToolFailure>,
     /// How many lines are known to say nothing about replication, such as prompts.

@@ -3,9 +3,9 @@
 //! A paste is rarely one clean output, so no reader owns the whole text. `secrets` masks its credentials, `diff` applies
 //! its diffs, and `clean` undoes what terminals, log collectors and web pages did to it. `terraform` takes out what is
 //! not read, `json` the JSON about partitions, `group` the tables of consumer groups, `document` the configuration
-//! files and `client_file` the settings that a client ignores. `unwrap` joins broken lines, and each remaining line is
-//! then offered to the readers in turn. `statement` searches it for deciding facts, and `unread` accounts for the lines
-//! that none of them takes.
+//! files and `client_file` the settings that a client ignores. `owner` tells whose the other settings are. `unwrap` joins
+//! broken lines, and each remaining line is then offered to the readers in turn. `statement` searches it for deciding
+//! facts, and `unread` accounts for the lines that none of them takes.
 
 /// A regular expression that is compiled on first use.
 macro_rules! regex {
@@ -33,10 +33,12 @@ mod json;
 mod kaf;
 mod listing;
 mod log;
+mod log_directory;
 mod log_entry;
 mod manifest;
 mod mention;
 mod metrics;
+mod owner;
 mod place;
 mod prompt;
 mod rpk;
@@ -79,6 +81,7 @@ struct Line {
     is_in_document: bool,
     /// Its length before `unwrap` joined further lines to it, if it did.
     unjoined_length: Option<usize>,
+    owner: owner::Owner,
 }
 
 #[derive(Default)]
@@ -88,6 +91,8 @@ struct Reader {
     line: usize,
     /// That of the `Line` being read.
     unjoined_length: Option<usize>,
+    /// Whose setting is being read.
+    owner: owner::Owner,
     /// The topic named last. Rows without a topic belong to it.
     topic: Option<String>,
     /// The row being collected, and its partition. Some formats spread a row over several lines.
@@ -104,8 +109,7 @@ struct Reader {
     /// What the `server.properties` that is being read has said about its broker.
     properties: settings::BrokerFile,
     defaults_by_role: place::DefaultsByRole,
-    /// The first line with a `log.dir` in a temporary folder. It counts only if there is no `log.dirs`.
-    temporary_log_dir: Option<usize>,
+    log_directories: log_directory::LogDirectories,
     /// The line being read is a setting outside any document, written as in a properties file.
     is_property: bool,
     source_code: client::SourceCode,
@@ -148,8 +152,9 @@ pub fn read(text: &str) -> Result<Facts, String> {
     group::extract(&mut lines, &mut reader.facts);
     let files = document::extract(&mut lines)?;
     client_file::extract(&mut lines, &mut reader.facts);
+    owner::mark(&mut lines);
     for line in unwrap::join(lines) {
-        reader.line = line.number;
+        (reader.line, reader.owner) = (line.number, line.owner);
         reader.unjoined_length = line.unjoined_length;
         reader.read_line(&line);
         reader.unjoined_length = None;
@@ -187,6 +192,7 @@ impl Reader {
         // These see every line. Of the readers after them, the first that understands the line has it.
         self.note_manager(text);
         self.note_cause(text);
+        self.note_volume_flags(text);
         let names_brokers = self.java_nodes(text);
         let is_command = self.command_line(text);
         let is_output = (!line.commented && (self.story_line(text) || self.rpk_line(text)))

@@ -239,10 +239,16 @@ impl Resolver<'_> {
     fn definition_of(&self, name: &str) -> Definition {
         let deployment = &self.facts.deployment;
         let is_for_brokers = deployment.configures_brokers || deployment.has_broker_settings;
+        let has_second_value = |fact: &Fact| match fact {
+            Fact::MinIsr => self.facts.default_min_isr.values().any(|values| values.len() > 1),
+            _ => fact.setting().is_some_and(|name| self.facts.repeated_settings.contains(name)),
+        };
+        // No default of the brokers would change what a topic overrides.
+        let is_overridden = self.facts.unsafe_under_a_topic.iter().any(has_second_value);
         match self.facts.topics.get(name) {
             Some(topic) if topic.is_resource => Definition::Resource,
             Some(topic) if !topic.rows.is_empty() => Definition::Listing,
-            None if is_for_brokers && self.layout.describes == Describes::Settings => {
+            None if is_for_brokers && !is_overridden && self.layout.describes == Describes::Settings => {
                 let usual = Notation::of(MIN_ISR, /* is_yaml */ deployment.manager == Manager::Strimzi);
                 Definition::BrokerDefaults(deployment.notation.unwrap_or(usual))
             }

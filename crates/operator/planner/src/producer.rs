@@ -10,11 +10,26 @@ use replication::base::time::Millis;
 
 const LINGER: &str = "linger.ms";
 
-/// The controller looks for expired sessions eight times in each session timeout. The producer then needs up to two
-/// backoffs of a second, one to hear of the new leader and one to retry.
-/// Source: QuorumController.maybeFenceStaleBrokerPeriodNs.
-pub(crate) fn outlasts_failover(delivery_timeout: Millis, session_timeout: Millis) -> bool {
-    delivery_timeout.0 >= session_timeout.0 + session_timeout.0 / 8 + 2_000
+/// A producer needs up to two backoffs of a second, one to hear of the new leader and one to retry.
+const SWITCH_MS: i64 = 2_000;
+/// For a library that doesn't retry by default. That takes 100 s at the usual backoff, and sarama allocates memory for
+/// each retry, so it must not be the largest number.
+pub(crate) const MANY_RETRIES: i32 = 1_000;
+
+/// How long a producer waits for a leader that has lost power before it tries another. librdkafka's
+/// `request.timeout.ms` is only for the broker.
+pub(crate) fn wait_for_response(client: ClientLibrary, request_timeout: Millis) -> Millis {
+    if client == ClientLibrary::Java { request_timeout } else { Millis(0) }
+}
+
+/// The controller looks for expired sessions eight times in each session timeout.
+/// Source: QuorumController.maybeFenceStaleBrokerPeriodNs, NetworkClient.handleTimedOutRequests.
+pub(crate) fn outlasts_failover(delivery_timeout: Millis, wait_for_response: Millis, session_timeout: Millis) -> bool {
+    delivery_timeout.0 >= wait_for_response.0.max(session_timeout.0 + session_timeout.0 / 8) + SWITCH_MS
+}
+
+pub(crate) fn recommended_delivery_timeout(wait_for_response: Millis) -> i64 {
+    (2 * wait_for_response.0).clamp(ProducerConfig::default().delivery_timeout.0, i32::MAX.into())
 }
 
 /// The settings with which a story's producer behaves like the pasted one. Empty if the text says nothing about that.

@@ -14,6 +14,7 @@ const PARAMETERS = [
   'eligible.leader.replicas.version',
   'retries',
   'delivery.timeout.ms',
+  'request.timeout.ms',
   'storage',
   'client',
   'kafka',

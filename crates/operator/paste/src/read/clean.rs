@@ -3,6 +3,7 @@
 
 use super::Line;
 use super::mention::Mention;
+use super::owner::Owner;
 
 /// Pairs of what is written and what it means. They are applied in this order, so that doubly escaped text such as
 /// `\\n` is unescaped too.
@@ -72,6 +73,7 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
                 indent,
                 is_in_document: false,
                 unjoined_length: None,
+                owner: Owner::Any,
             });
         }
     }

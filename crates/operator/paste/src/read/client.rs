@@ -164,7 +164,7 @@ impl Reader {
             false
         });
         self.note_java_version(text);
-        let limits_delivery = self.read_delivery(text);
+        let limits_delivery = self.read_delivery(text, None);
         let constructs = text.contains(".Writer{")
             || phrases!(["KafkaProducer", "sarama.New"]).any_in(text)
                 && regex!(r"(?:\b(?:AIO)?KafkaProducer(?:<[^(]*>)?|sarama\.New\w+Producer)\(").is_match(text);

@@ -1,9 +1,11 @@
 //! Finds the settings of topics and brokers in the properties file of a client, which ignores them, and takes them out.
 //!
 //! Files are often pasted one after another. So a line is taken out only if its file's heading or the lines around it
-//! belong to a client, and nothing among them belongs to a broker.
+//! belong to a client, and nothing among them belongs to a broker. An unsafe value must not get lost through a wrong
+//! guess, so it is taken out only if no blank line and no comment separates it from what is the client's.
 
 use super::command::is_command;
+use super::owner::{has, has_producer_settings, is_short, name_of};
 use super::{Line, place, settings};
 use crate::basis::Fact;
 use crate::facts::{Facts, MIN_ISR, UNCLEAN_ELECTION};
@@ -26,27 +28,20 @@ pub(super) fn extract(lines: &mut [Line], facts: &mut Facts) {
             continue;
         }
         let is_headed = name_of(&file[0]).is_none() && is_heading_of_client(&file[0].text);
-        if belong_to_client(file, is_headed) && !has(file, |name| name == DEFAULT_COPIES) {
-            take_out(file, facts);
-            continue;
-        }
-        for paragraph in file.split_mut(|line| line.text.is_empty()) {
-            let is_headed = is_headed && has(paragraph, |name| name == "acks");
-            if belong_to_client(paragraph, is_headed) && (is_headed || !has(paragraph, |name| name == DEFAULT_COPIES)) {
-                take_out(paragraph, facts);
+        let names_file = is_headed && file[0].text.contains(".properties");
+        let is_whole = belong_to_client(file, names_file) && !has(file, |name| name == DEFAULT_COPIES);
+        for (index, paragraph) in file.split_mut(|line| line.text.is_empty()).enumerate() {
+            let has_acks = has(paragraph, |name| name == "acks");
+            let has_defaults = has(paragraph, |name| name == DEFAULT_COPIES);
+            let is_headed = is_headed && (has_acks || index == 0 && !has_defaults);
+            if !(is_whole || belong_to_client(paragraph, is_headed) && (is_headed || !has_defaults)) {
+                continue;
+            }
+            for (at, part) in paragraph.chunk_by_mut(|_, line| !line.commented || line.text.contains('=')).enumerate() {
+                take_out(part, is_headed && (index, at) == (0, 0) || has_producer_settings(part), facts);
             }
         }
     }
-}
-
-/// The name of the property that a line sets. What kafka-configs prints is no property.
-fn name_of(line: &Line) -> Option<&str> {
-    let name = line.text.split_once('=')?.0.trim_end();
-    (!line.commented && !name.contains([' ', '\t']) && !line.text.contains(" sensitive=")).then_some(name)
-}
-
-fn has(lines: &[Line], is_wanted: impl Fn(&str) -> bool) -> bool {
-    lines.iter().filter_map(name_of).any(is_wanted)
 }
 
 /// A file goes on through its comments, except for one that looks like the heading of another.
@@ -56,10 +51,6 @@ fn begins_file(line: &Line) -> bool {
         true => line.text.contains(".properties") || is_short(&line.text) && !line.text.contains('=') && names_owner(),
         false => !line.text.is_empty() && name_of(line).is_none(),
     }
-}
-
-fn is_short(text: &str) -> bool {
-    text.split_whitespace().filter(|word| word.contains(char::is_alphabetic)).nth(4).is_none()
 }
 
 /// Such as `# Producer settings`, or `$ cat config/producer.properties`.
@@ -76,9 +67,15 @@ fn belong_to_client(lines: &[Line], is_headed: bool) -> bool {
     (is_headed || is_producer_s) && !has(lines, |name| settings::is_only_for_brokers(name) || name == "application.id")
 }
 
-fn take_out(lines: &mut [Line], facts: &mut Facts) {
+fn is_unsafe(fact: Fact, line: &Line) -> bool {
+    let value = settings::setting(&line.text).and_then(|(_, value)| fact.parse(&value));
+    value.is_none_or(|value| !fact.is_safe(&value))
+}
+
+fn take_out(lines: &mut [Line], is_certain: bool, facts: &mut Facts) {
     for line in lines {
-        if let Some((name, fact)) = IGNORED.into_iter().find(|(name, _)| name_of(line) == Some(name)) {
+        let ignored = IGNORED.into_iter().find(|(name, _)| name_of(line) == Some(name));
+        if let Some((name, fact)) = ignored.filter(|(_, fact)| is_certain || !is_unsafe(*fact, line)) {
             facts.without_effect.insert(line.number, (fact, place::ignored_by_clients(name)));
             line.text.clear();
         }

@@ -4,7 +4,7 @@ use super::image::{self, Image};
 use super::manifest::{Runner, Subject, variable};
 use super::mention::words;
 use super::yaml::Node;
-use super::{Reader, settings};
+use super::{Reader, log_directory, settings};
 use crate::basis::{Fact, Volatility};
 use crate::notation::Notation;
 
@@ -18,6 +18,8 @@ struct Container<'a> {
     node: &'a Node,
     /// `None` also if a command of its own bypasses the image's script.
     image: Option<&'static Image>,
+    /// It has an image, so it is not just a part of a definition, and no command that may run something else.
+    starts_kafka: bool,
     /// Each variable for Kafka, with its setting and its value.
     variables: Vec<(&'a str, String, String)>,
 }
@@ -26,7 +28,18 @@ struct Mount<'a> {
     path: &'a str,
     /// Whether it outlasts the container. `None` if the file does not say.
     lasts: Option<bool>,
+    /// The volume's name, or its path on the host.
+    source: &'a str,
     line: usize,
+}
+
+impl Mount<'_> {
+    /// Whether it is no single file, such as `jaas.conf` or `docker.sock`, and no folder of settings or certificates.
+    fn may_hold_logs(&self) -> bool {
+        let name = self.path.rsplit('/').next().unwrap_or_default();
+        let is_file = name.rsplit_once('.').is_some_and(|(_, extension)| extension.starts_with(char::is_alphabetic));
+        !is_file && !self.path.starts_with("/etc/") && !["config", "secrets", "certs"].contains(&name)
+    }
 }
 
 pub(super) fn is_broker_image(image: &str) -> bool {
@@ -55,7 +68,9 @@ impl<'a> Container<'a> {
         let is_broker = variables.iter().any(|(_, name, _)| settings::BROKER_SETTINGS.contains(&name.as_str()))
             || is_broker_image(node.text_at("image")) && (starts_as_usual || runs("kafka-server-start"));
         let image = Image::named(node.text_at("image")).filter(|_| starts_as_usual);
-        is_broker.then_some(Container { node, image, variables })
+        let starts_kafka =
+            node.any_of(&["image", "build"]).is_some() && (starts_as_usual || runs("kafka-server-start"));
+        is_broker.then_some(Container { node, image, starts_kafka, variables })
     }
 
     /// How its variables are written. `None` if neither they nor its image tell.
@@ -80,13 +95,16 @@ impl<'a> Container<'a> {
             || paths
                 .clone()
                 .any(|path| path.contains("config") || path.ends_with(".properties") || path == "/etc/kafka");
-        match (setting("log.dirs").or(setting("log.dir")), self.image) {
+        let mut dirs: Vec<&str> = match (setting("log.dirs").or(setting("log.dir")), self.image) {
             (Some((.., dirs)), _) if dirs.contains(['$', '{']) || dirs.is_empty() => Vec::new(),
             (Some((.., dirs)), _) => dirs.split(',').map(str::trim).collect(),
             (None, Some(_)) if has_other_settings => Vec::new(),
             (None, Some(image)) => vec![image.default_log_dir(!self.variables.is_empty())],
             (None, None) => paths.filter(|path| path.ends_with("/kafka/data") || *path == "/kafka").collect(),
-        }
+        };
+        let metadata = setting("metadata.log.dir").map(|(.., dir)| dir.as_str());
+        dirs.extend(metadata.filter(|dir| dir.starts_with('/') && !dirs.is_empty()));
+        dirs
     }
 }
 
@@ -96,6 +114,7 @@ impl Reader {
         let volumes = service.items_at("volumes").map(|volume| Mount {
             path: volume.get("target").map_or(volume.text().split(':').nth(1).unwrap_or_default(), Node::text),
             lasts: Some(volume.text_at("type") != "tmpfs"),
+            source: volume.get("source").map_or(volume.text().split(':').next().unwrap_or_default(), Node::text),
             line: volume.line,
         });
         let in_memory =
@@ -103,6 +122,7 @@ impl Reader {
         let in_memory = in_memory.filter(|mount| mount.is_text()).map(|mount| Mount {
             path: mount.text().split(':').next().unwrap_or_default(),
             lasts: Some(false),
+            source: "",
             line: mount.line,
         });
         Some(self.add_containers(&container, 1, &Vec::from_iter(volumes.chain(in_memory)), /* is_pod */ false))
@@ -130,6 +150,7 @@ impl Reader {
             Mount {
                 path: mount.text_at("mountpath"),
                 lasts: volume.map(|volume| volume.any_of(&["emptydir", "ephemeral"]).is_none()),
+                source: volume.map_or("", |volume| volume.text_at("hostpath.path")),
                 line: volume.unwrap_or(mount).line,
             }
         }));
@@ -154,8 +175,16 @@ impl Reader {
                 "this volume does not hold all of the broker's logs, which are lost when its container is replaced.";
             self.no_effect(Fact::Storage, reason.into());
             self.facts.note_volatile_logs(Volatility::MissedVolume, mount.line);
+        } else if self.facts.is_diff {
+            self.doubt_storage(container.node.line, "a diff that shows no volume");
         } else if container.node.any_of(&["extends", "volumesfrom"]).is_none() {
             self.facts.note_volatile_logs(Volatility::NoVolume, container.node.line);
+        }
+    }
+
+    fn logs_on_volume(&mut self, mount: &Mount<'_>) {
+        if log_directory::is_temporary(mount.source) {
+            self.facts.note_volatile_logs(Volatility::TemporaryFolder, mount.line);
         }
     }
 
@@ -177,10 +206,22 @@ impl Reader {
         let lasting = || mounts.iter().filter(|mount| mount.lasts == Some(true));
         let mut is_proven = image.is_some() && !dirs.is_empty();
         let mut is_ephemeral = false;
+        lasting().for_each(|mount| self.note_lasting_volume(mount.path));
+        // Wherever the logs are, they need a volume.
+        if dirs.is_empty() && !is_pod && container.starts_kafka {
+            let candidates = lasting().filter(|mount| mount.may_hold_logs());
+            match candidates.min_by_key(|mount| log_directory::is_temporary(mount.source)) {
+                Some(best) => self.logs_on_volume(best),
+                None => self.logs_in_container(container, &[]),
+            }
+        }
         for dir in dirs {
             let holders = mounts.iter().filter(|mount| image::holds(mount.path, dir, declared));
             let (lasts, line) = match holders.max_by_key(|mount| mount.path.len()) {
-                Some(mount) => (mount.lasts, mount.line),
+                Some(mount) => {
+                    self.logs_on_volume(mount);
+                    (mount.lasts, mount.line)
+                }
                 None if is_pod && mounts.is_empty() => (None, 0),
                 None if is_pod && image.is_some() => (Some(false), container.node.line),
                 None => {

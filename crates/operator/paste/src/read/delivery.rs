@@ -1,19 +1,24 @@
 //! Reads a producer's retries and timeouts, from properties, YAML, variables and code.
 
 use super::mention::words;
+use super::owner::{self, Owner};
 use super::{Reader, place, values};
 use crate::delivery::{DELIVERY_TIMEOUT, Limit, REQUEST_TIMEOUT, RETRIES};
 
 const MESSAGE_TIMEOUT: &str = "message.timeout.ms";
+const LINGER: &str = "linger.ms";
+/// No setting has a longer name, even with a prefix.
+const MAX_KEY_BYTES: usize = 120;
 
 /// The last words of a name, and the setting that they stand for. `Retry.Max` is sarama's.
-const ENDINGS: [(&[&str], &str); 6] = [
+const ENDINGS: [(&[&str], &str); 7] = [
     (&["message", "send", "max", "retries"], RETRIES),
     (&["retries"], RETRIES),
     (&["retry", "max"], RETRIES),
     (&["delivery", "timeout", "ms"], DELIVERY_TIMEOUT),
     (&["message", "timeout", "ms"], MESSAGE_TIMEOUT),
     (&["request", "timeout", "ms"], REQUEST_TIMEOUT),
+    (&["linger", "ms"], LINGER),
 ];
 
 /// The setting of a producer that a name stands for.
@@ -43,29 +48,56 @@ fn assigned_number(rest: &str) -> Option<i32> {
     assignment.captures(values::beginning(rest))?[1].replace('_', "").parse().ok()
 }
 
+/// The owner that a line begins with, as in `consumer.properties:…` from grep, or `adminProps.put(…)`.
+fn owner_at_start(text: &str) -> Option<Owner> {
+    let (first, _) = values::beginning(text).split_once(['(', ':'])?;
+    let is_file = first.ends_with(".properties");
+    owner::named_in(first).filter(|owner| is_file || *owner == Owner::OtherClient && !first.contains([',', '"', '\'']))
+}
+
+/// Whether the setting is not the producer's, because all clients have it and it stands among those of another.
+fn is_another_s(setting: &str, written: &str, owner: Owner) -> bool {
+    let is_shared = match owner {
+        Owner::OtherClient => matches!(setting, RETRIES | REQUEST_TIMEOUT),
+        Owner::OtherProcess => setting == REQUEST_TIMEOUT,
+        Owner::Any | Owner::Topic => false,
+    };
+    is_shared && !phrases!(any_case ["producer", "outgoing"]).any_in(written)
+}
+
 impl Reader {
-    /// Returns whether the text sets one of these settings.
-    pub(super) fn read_delivery(&mut self, text: &str) -> bool {
-        let endings =
-            phrases!(any_case ["retries", "retry.max", "timeout.ms", "timeout_ms", "timeout-ms", "timeoutms"]);
+    /// Returns whether the text sets the retries or a timeout. `key` is how a file writes the text up to its value.
+    pub(super) fn read_delivery(&mut self, text: &str, key: Option<&str>) -> bool {
+        let endings = phrases!(any_case [
+            "retries", "retry.max", "timeout.ms", "timeout_ms", "timeout-ms", "timeoutms", "linger"
+        ]);
         if !endings.any_in(text) {
             return false;
         }
-        let mut is_found = false;
+        let (mut is_found, owner) = (false, owner_at_start(text).unwrap_or(self.owner));
         for (start, written) in values::names(text).filter(|(_, name)| endings.any_in(name)) {
             let Some(setting) = setting_named(written) else { continue };
-            let Some(value) = assigned_number(&text[start + written.len()..]) else { continue };
+            let rest = &text[start + written.len()..];
+            let Some(value) = assigned_number(rest) else { continue };
             let delivery = &mut self.facts.delivery;
             let known = match setting {
+                LINGER => {
+                    delivery.linger = Some(delivery.linger.map_or(value, |known| known.min(value)));
+                    continue;
+                }
                 RETRIES => &mut delivery.retries,
                 REQUEST_TIMEOUT => &mut delivery.request_timeout,
                 _ => &mut delivery.timeout,
             };
-            if known.as_ref().is_none_or(|known| value < known.value) {
-                let name = if start == 0 && place::is_property(text) { written } else { setting };
-                *known = Some(Limit { value, line: self.line, name: name.into() });
-            }
             is_found = true;
+            if !is_another_s(setting, written, owner) && known.as_ref().is_none_or(|known| value < known.value) {
+                let name = if start == 0 && place::is_property(text) { written } else { setting };
+                let sign = regex!(r"^ ?[=:] ?").find(values::beginning(rest));
+                let key = key.map(String::from).or(sign.map(|sign| format!("{written}{}", sign.as_str())));
+                let key = key.filter(|key| key.len() <= MAX_KEY_BYTES && endings.any_in(key));
+                let key = key.unwrap_or(format!("{setting}="));
+                *known = Some(Limit { value, line: self.line, name: name.into(), key });
+            }
         }
         is_found
     }

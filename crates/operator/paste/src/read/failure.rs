@@ -6,14 +6,15 @@ use super::prompt::after_prompt;
 use super::secrets::excerpt;
 use super::values::words;
 use super::{Reader, values};
-use crate::facts::{Form, ToolFailure};
+use crate::facts::{Form, QUOTED_LINES, ToolFailure};
 use crate::incident::{Incident, Kind, STALE_LEADER};
 
 impl Reader {
     /// Records an error that the current line reports.
     pub(super) fn error(&mut self, text: &str) {
         let quotable = self.quotable(text);
-        self.facts.errors.entry(self.line).or_insert_with(|| excerpt(quotable));
+        let is_quoted = self.facts.errors.range(..self.line).nth(QUOTED_LINES - 1).is_none();
+        self.facts.errors.entry(self.line).or_insert_with(|| if is_quoted { excerpt(quotable) } else { String::new() });
         Kind::of_line(text).into_iter().for_each(|kind| self.incident(kind, text));
     }
 

@@ -3,6 +3,7 @@
 
 use super::image::Image;
 use super::mention::{Meaning, Mention, is_label, squeeze};
+use super::owner::Owner;
 use super::settings::{self, BrokerFile, Scope};
 use super::statement::Written;
 use super::yaml::{Content, Node};
@@ -40,6 +41,7 @@ pub(super) fn variable(node: &Node) -> Option<(&Node, &Node)> {
 impl Reader {
     pub(super) fn document(&mut self, root: &Node) {
         self.facts.forms.insert(Form::Settings);
+        self.owner = Owner::Any;
         self.walk_document(root, &mut Vec::new(), &Subject::Unknown);
     }
 
@@ -51,14 +53,14 @@ impl Reader {
         match &node.content {
             Content::Text(text) => {
                 match text.split_once('=').filter(|(name, _)| name.chars().all(values::is_name_character)) {
-                    Some((name, value)) => self.setting(&[name], value, subject),
+                    Some((name, value)) => self.setting(&[name], "=", value, subject),
                     None if path.last().is_some_and(|key| is_label(key)) && !text.contains('=') => {}
                     None if path
                         .last()
                         .and_then(|key| Mention::of(key))
                         .is_some_and(|it| it.meaning == Meaning::Directory) =>
                     {
-                        self.setting(path, text, subject)
+                        self.setting(path, ": ", text, subject)
                     }
                     None => drop(self.read_mentions(text, None)),
                 }
@@ -93,7 +95,9 @@ impl Reader {
         // Spring takes a name with dots in brackets.
         path.push(key.text().trim_matches(['[', ']']));
         if value.is_text() {
-            self.setting(path, value.text(), subject);
+            // Kubernetes has the name and the value of a variable in two lines.
+            let sign = if path.iter().rev().nth(1) == Some(&"env") && key.line != value.line { "=" } else { ": " };
+            self.setting(path, sign, value.text(), subject);
         } else {
             // The value is a template, a reference or a list. `subject` is known where `workload` has read the storage.
             let mention =
@@ -107,12 +111,15 @@ impl Reader {
         path.pop();
     }
 
-    /// Reads one value, whose key is the last of `path`.
-    fn setting(&mut self, path: &[&str], value: &str, subject: &Subject) {
+    /// Reads one value, whose key is the last of `path`. `sign` stands between them.
+    fn setting(&mut self, path: &[&str], sign: &str, value: &str, subject: &Subject) {
         let Some(&key) = path.last() else { return };
         let name_of = |keys: usize| path[path.len().saturating_sub(keys)..].join(".");
         let quote = format!("{}: {value}", name_of(MAX_KEYS_IN_A_NAME));
-        self.note_library(&format!("{}: {value}", path.join(".")));
+        let whole = format!("{}: {value}", path.join("."));
+        self.owner = if matches!(subject, Subject::Brokers(_)) { Owner::OtherProcess } else { Owner::Any };
+        self.read_delivery(&whole, Some(&format!("{key}{sign}")));
+        self.note_library(&whole);
         self.note_manager(&quote);
         self.note_client_of(key);
         let is_report =
@@ -150,6 +157,8 @@ impl Reader {
             || mention.is_some_and(|found| matches!(found.meaning, Meaning::Persistence | Meaning::Possible));
         let is_storage_read = match subject {
             Subject::Brokers(Runner::Strimzi) if key == "type" => true,
+            // A chart may have Kafka's own name for the directories.
+            Subject::Brokers(Runner::Unknown) if key.contains("log.dir") => false,
             Subject::Brokers(_) => !is_switch || path.contains(&"zookeeper"),
             other => *other != Subject::Unknown,
         };

@@ -184,7 +184,9 @@ impl Mention {
         } else if ends_with(&["persistenceenabled", "persistentvolumeenabled"]) && !has(&["log"]) {
             (words[0].starts_with("persisten") || has(&["kafka", "broker", "controller"]))
                 .then_some((Fact::Storage, Meaning::Persistence))?
-        } else if ends_with(&["logdirs"]) || ["logdir", "kafkalogdir", "kafkacfglogdir"].contains(&stem) {
+        } else if ends_with(&["logdirs", "metadatalogdir"])
+            || ["logdir", "kafkalogdir", "kafkacfglogdir"].contains(&stem)
+        {
             // In this variable Kafka's scripts take the directory of the process's own log files.
             (name != "LOG_DIR").then_some((Fact::Storage, Meaning::Directory))?
         } else if has(&["ephemeral", "tmpfs"]) || contains(&["emptydir"]) {

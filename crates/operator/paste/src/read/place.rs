@@ -6,8 +6,8 @@
 
 use std::collections::BTreeSet;
 
-use super::{Reader, image, values};
-use crate::basis::{Fact, Volatility};
+use super::{Reader, values};
+use crate::basis::Fact;
 use crate::facts::Source;
 
 /// The lines of the defaults for topics, by the roles of the process whose file has them.
@@ -71,27 +71,6 @@ impl Reader {
     pub(super) fn misplaced_on_client(&mut self, fact: Fact) {
         let setting = fact.setting().unwrap_or_default().trim_start_matches("default.");
         self.no_effect(fact, ignored_by_clients(setting));
-    }
-
-    /// Reads a property that puts the logs into a temporary folder. Returns whether the line is one.
-    pub(super) fn temporary_log_directory(&mut self, text: &str) -> bool {
-        const TEMPORARY: [&str; 4] = ["/tmp", "/var/tmp", "/private/tmp", "/dev/shm"];
-        let Some((name, directories)) = text.split_once('=').filter(|_| self.is_property) else { return false };
-        let is_temporary = |path: &str| TEMPORARY.iter().any(|folder| image::is_inside(path.trim(), folder));
-        match name.trim_end() {
-            _ if !directories.split(',').any(is_temporary) => return false,
-            "log.dirs" => self.facts.note_volatile_logs(Volatility::TemporaryFolder, self.line),
-            "log.dir" => _ = self.temporary_log_dir.get_or_insert(self.line),
-            _ => return false,
-        }
-        true
-    }
-
-    /// A broker prints the default of `log.dir` even if `log.dirs` replaces it. Source: KafkaConfig.logDirs.
-    pub(super) fn end_log_directories(&mut self) {
-        if let Some(line) = self.temporary_log_dir.filter(|_| !self.facts.settings.contains_key("log.dirs")) {
-            self.facts.note_volatile_logs(Volatility::TemporaryFolder, line);
-        }
     }
 
     /// In KRaft the controllers decide the defaults for topics, so one is in force only if their files have it.

@@ -6,6 +6,7 @@
 use std::borrow::Cow;
 
 use super::mention::{CREATE_TOPICS, Meaning, Mention, is_label};
+use super::owner::Owner;
 use super::settings::Scope;
 use super::{Reader, client, log_entry, place, spelling, values};
 use crate::basis::{EPHEMERAL, Fact, PERSISTENT};
@@ -124,9 +125,6 @@ impl Reader {
     /// names, if the line is known to be a setting.
     pub(super) fn read_mentions(&mut self, line: &str, scope: Option<&Scope>) -> bool {
         let text = with_joined_names(significant_part(line));
-        if scope.is_some() && self.temporary_log_directory(&text) {
-            return true;
-        }
         let (mut is_mentioned, mut from, mut previous_name) = (self.note_library(&text), 0, "");
         let is_log = log_entry::is_entry(&text);
         if let Some(copies) = copies_of_creation(&text) {
@@ -249,9 +247,14 @@ impl Reader {
         let written = written.map(|written| written.without_placeholder(fact));
         let text = written.map_or("", |written| written.text);
         let is_firm = written.is_some_and(|written| written.is_firm);
+        let is_denied = || {
+            phrases!(any_case ["not", "no", "never", "without", "instead"]).any_word_in(quote) || quote.contains("n't")
+        };
         let value = match meaning {
             Meaning::Implication if !is_firm || ["", "null", "None", "nil"].contains(&text) => return,
-            Meaning::Directory if !has_volatile_path(significant_part(quote)) => return,
+            Meaning::Directory => {
+                return self.log_directories(name, significant_part(quote), scope.is_none() && is_denied());
+            }
             Meaning::Possible if !mention.would_be_unsafe(text) => return,
             _ if name == CREATE_TOPICS => fewest_copies(quote),
             // This asks for the brokers' default.
@@ -266,9 +269,6 @@ impl Reader {
             _ => mention.value(text),
         };
         // A value that is not firm is believed only as a warning, and not in a sentence that denies something.
-        let is_denied = || {
-            phrases!(any_case ["not", "no", "never", "without", "instead"]).any_word_in(quote) || quote.contains("n't")
-        };
         let is_believed = |value: &String| is_firm || written.is_none() || !fact.is_safe(value) && !is_denied();
         if value.is_some() && !written.is_some_and(|written| written.is_firm && written.is_in_force) {
             self.hint(fact);
@@ -310,6 +310,9 @@ impl Reader {
             || fact.belongs_to_topics() && matches!(scope, Some(Scope::Brokers(Source::Static)))
         {
             self.properties.defaults.push((fact, line));
+        }
+        if self.owner == Owner::Topic && !fact.is_safe(&value) {
+            facts.unsafe_under_a_topic.insert(fact);
         }
         match (scope, fact) {
             (Some(Scope::Topic(topic)), Fact::MinIsr | Fact::UncleanElection) => {
@@ -362,11 +365,6 @@ impl Mention {
             Meaning::Directory | Meaning::Obscure | Meaning::Possible => None,
         }
     }
-}
-
-/// Whether the text has a path that a restart of the machine may empty.
-fn has_volatile_path(text: &str) -> bool {
-    regex!(r"(?:^|[^\w/.}-])/(?:tmp|run|dev/shm)\b|/(?:ephemeral|ramdisk|tmpfs|instance.?store)").is_match(text)
 }
 
 /// The lowest replication factor in a list such as `orders:6:3,audit:1:1:compact`.

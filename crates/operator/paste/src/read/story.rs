@@ -38,7 +38,7 @@ impl Reader {
             }
         } else if text.starts_with("producer ") && self.facts.listing.is_story {
             self.facts.libraries.extend(Library::named(value("client=")).map(|library| (library, self.line)));
-            self.read_delivery(text);
+            self.read_delivery(text, None);
             for (fact, name) in [(Fact::Acks, "acks"), (Fact::Idempotence, IDEMPOTENCE)] {
                 let stated = fact.parse(value(&format!("{name}=")));
                 stated.into_iter().for_each(|stated| self.facts.state(fact, stated, self.line));

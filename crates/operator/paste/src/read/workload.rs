@@ -158,6 +158,7 @@ impl Reader {
         }
         for (section, count) in sections.into_iter().filter(|(_, count)| *count != Some(0)) {
             self.add_brokers(count.unwrap_or(0));
+            self.note_lasting_volume(section.text_at("persistence.mountpath"));
             let switch = section.get("persistence.enabled").filter(|it| it.text().eq_ignore_ascii_case("false"));
             let kinds = volume_types(section).into_iter().filter(|kind| kind.text() == EPHEMERAL);
             for sign in switch.into_iter().chain(kinds) {

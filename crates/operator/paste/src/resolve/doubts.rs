@@ -2,13 +2,10 @@
 //! metrics report. Whatever does not fit gets a note, and a `Gap` that rules out a "Yes".
 
 use super::{Resolver, second_cluster};
-use crate::facts::{ReportedIsr, Symptom, ToolFailure, TopicFacts, Version};
+use crate::facts::{QUOTED_LINES, ReportedIsr, Symptom, ToolFailure, TopicFacts, Version};
 use crate::layout::NoteKind::{self, Conflict, Error, Missing, NotUnderstood, Read};
 use crate::layout::{Describes, Gap, Partition, Topic};
 use crate::words::{agree, count, list};
-
-/// Of each kind, this many lines get a note of their own. They stand above the verdict, and must not bury it.
-const QUOTED_LINES: usize = 5;
 
 impl Resolver<'_> {
     pub(super) fn find_doubts(&mut self) {

@@ -2,13 +2,15 @@
 
 use super::Resolver;
 use crate::basis::{Basis, Fact, Origin};
-use crate::clients::{JAVA, KAFKA_GO_NEW_WRITER, Library};
+use crate::clients::{JAVA, JAVA_2, JAVA_3_0, KAFKA_GO_NEW_WRITER, KAFKA_PYTHON, LIBRDKAFKA, Library};
 use crate::delivery::Delivery;
 use crate::layout::NoteKind::{Assumed, Conflict, NotUnderstood};
 use crate::layout::{About, Gap};
 
 /// Source: ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG.
 const JAVA_REQUEST_TIMEOUT_MS: i32 = 30_000;
+/// It was 0 before 4.0. Source: ProducerConfig.LINGER_MS_CONFIG.
+const JAVA_LINGER_MS: i32 = 5;
 /// Source: CONFIGURATION.md of librdkafka.
 const MAX_REQUEST_TIMEOUT_MS: i32 = 900_000;
 
@@ -59,20 +61,25 @@ impl Resolver<'_> {
             return;
         }
         let (given, is_java) = (self.facts.delivery.clone(), library.family == JAVA);
+        // Another library may have no delivery timeout for its request timeout to conflict with.
+        let has_timeout = is_java || library.name == LIBRDKAFKA || given.timeout.is_some();
+        let is_usable = |milliseconds| has_timeout && (1..=MAX_REQUEST_TIMEOUT_MS).contains(&milliseconds);
         let delivery = Delivery {
             // For librdkafka, a timeout of 0 means none.
             timeout: given.timeout.filter(|timeout| is_java || timeout.value > 0),
-            request_timeout: given.request_timeout.filter(|it| (1..=MAX_REQUEST_TIMEOUT_MS).contains(&it.value)),
+            request_timeout: given.request_timeout.filter(|it| is_usable(it.value)),
             ..given
         };
         let request_timeout = delivery.request_timeout.as_ref().map_or(JAVA_REQUEST_TIMEOUT_MS, |limit| limit.value);
-        let too_short = delivery.timeout.as_ref().filter(|timeout| is_java && timeout.value < request_timeout);
+        let default_linger = if matches!(library.name, JAVA_2 | JAVA_3_0) { 0 } else { JAVA_LINGER_MS };
+        let shortest = request_timeout.saturating_add(delivery.linger.unwrap_or(default_linger));
+        let too_short = delivery.timeout.as_ref().filter(|timeout| is_java && timeout.value < shortest);
         let is_idempotent = idempotence.is_some_and(|basis| basis.value == "true");
         let conflicts = [
             too_short.map(|timeout| {
                 format!(
-                    "line {}: the Java client doesn't start with a delivery timeout below request.timeout.ms, which is \
-                     {request_timeout}.",
+                    "line {}: the Java client doesn't start with a delivery timeout below request.timeout.ms plus \
+                     linger.ms, which is {shortest}.",
                     timeout.line
                 )
             }),
@@ -123,6 +130,10 @@ impl Resolver<'_> {
         if !library.is_modelled() {
             note += " That library is not modelled, so the Java producer stands in for it, with the same acks and \
                  idempotence.";
+        }
+        // Source: KafkaProducer.DEFAULT_CONFIG in 2.0.2.
+        if library.name == KAFKA_PYTHON && self.layout.delivery.retries.is_none() {
+            note += " Its older releases don't retry unless you set retries.";
         }
         let about = if library.is_modelled() { About::Other } else { About::SubstituteClient };
         self.layout.note_about(about, Assumed, note);

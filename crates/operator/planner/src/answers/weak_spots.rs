@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use paste::basis::{Fact, SAFE_COPIES, SAFE_MIN_ISR};
-use paste::delivery::Limit;
+use paste::delivery::{DELIVERY_TIMEOUT, Limit};
 use paste::layout::Describes;
 use paste::words::{self, agree, count};
 use replication::base::config::ProducerConfig;
@@ -20,7 +20,9 @@ use crate::answer::{Answer, Tone};
 use crate::loss::recommendation::Weakness;
 use crate::model::cluster::Cluster;
 use crate::model::partition::Partition;
-use crate::producer::outlasts_failover;
+use crate::producer::{
+    MANY_RETRIES, client_of, outlasts_failover, producer_settings, recommended_delivery_timeout, wait_for_response,
+};
 use crate::settings::process_configs;
 use crate::verdict::Draft;
 
@@ -191,15 +193,27 @@ impl Planner {
     fn weak_delivery(&self) -> Vec<String> {
         let delivery = &self.layout.delivery;
         let session = process_configs(&self.layout).1.session_timeout;
-        let retries = delivery
-            .without_retries()
-            .map(|line| format!("{} Remove that setting (line {line}).", Weakness::NoRetries.describe()));
-        let too_short = delivery.timeout.iter().filter(|it| !outlasts_failover(Millis(it.value.into()), session));
-        let timeout = too_short.map(|Limit { name, line, .. }| {
-            let default = ProducerConfig::default().delivery_timeout.0;
-            format!("{} Set {name}={default} (line {line}).", Weakness::ShortDeliveryTimeout.describe())
+        let retries =
+            delivery.retries.iter().filter(|retries| retries.value == 0).map(|Limit { key, line, .. }| {
+                let remedy = match self.layout.library().retries_by_default() {
+                    true => "Remove that setting".into(),
+                    false => format!("Set {key}{MANY_RETRIES}"),
+                };
+                format!("{} {remedy} (line {line}).", Weakness::NoRetries.describe())
+            });
+        let client = client_of(&producer_settings(&self.layout));
+        let defaults = ProducerConfig::of_client(client);
+        let millis = |limit: &Option<Limit>| limit.as_ref().map(|limit| Millis(limit.value.into()));
+        let wait = wait_for_response(client, millis(&delivery.request_timeout).unwrap_or(defaults.request_timeout));
+        let is_enough =
+            outlasts_failover(millis(&delivery.timeout).unwrap_or(defaults.delivery_timeout), wait, session);
+        let cause = delivery.timeout.as_ref().or(delivery.request_timeout.as_ref()).filter(|_| !is_enough);
+        let timeout = cause.map(|Limit { line, .. }| {
+            let key = delivery.timeout.as_ref().map_or(format!("{DELIVERY_TIMEOUT}="), |timeout| timeout.key.clone());
+            let value = recommended_delivery_timeout(wait);
+            format!("{} Set {key}{value} (line {line}).", Weakness::ShortDeliveryTimeout.describe())
         });
-        retries.into_iter().chain(timeout).collect()
+        retries.chain(timeout).collect()
     }
 
     fn are_whole_topics(&self, partitions: &[usize]) -> bool {

@@ -3,13 +3,15 @@
 use std::fmt;
 
 use paste::basis::{Fact, SAFE_COPIES, SAFE_MIN_ISR};
-use paste::delivery::{DELIVERY_TIMEOUT, RETRIES};
+use paste::delivery::{DELIVERY_TIMEOUT, REQUEST_TIMEOUT, RETRIES};
 use paste::facts::MIN_ISR;
 use paste::notation::Definition;
 use replication::base::config::ProducerConfig;
+use replication::base::time::Millis;
 use serde::Serialize;
 
 use super::LossCase;
+use crate::producer::{MANY_RETRIES, recommended_delivery_timeout};
 use crate::settings::UNCLEAN_ELECTION;
 
 pub(super) const REPLICATION_FACTOR: &str = "replication.factor";
@@ -51,6 +53,8 @@ pub(super) struct Form {
     /// How the lines for the producer's acks and its delivery timeout begin, up to their values.
     pub acks_key: Option<String>,
     pub timeout_key: Option<String>,
+    /// The same for its retries, if removing that line would not be enough.
+    pub retries_key: Option<String>,
 }
 
 impl Form {
@@ -59,7 +63,7 @@ impl Form {
         let (place, line) = match (name, self.definition) {
             ("acks", _) => (Place::Producer, Some(with_key(&self.acks_key))),
             (DELIVERY_TIMEOUT, _) => (Place::Producer, Some(with_key(&self.timeout_key))),
-            (RETRIES, _) => (Place::Producer, None),
+            (RETRIES, _) => (Place::Producer, self.retries_key.as_ref().map(|key| format!("{key}{value}"))),
             (_, Definition::BrokerDefaults(notation)) => {
                 let default = Fact::Copies.setting().filter(|_| name == REPLICATION_FACTOR).unwrap_or(name);
                 (Place::BrokerDefaults, Some(notation.line(default, &value)))
@@ -77,14 +81,17 @@ impl Form {
     /// The changes that lead to the recommended settings. In this order, the replicas are there before a higher minimum
     /// needs them, and the minimum can be met before acks=all makes it count.
     pub fn missing_recommendations(&self, case: &LossCase) -> Vec<SettingChange> {
-        let (copies, producer) = (case.copies.max(SAFE_COPIES), ProducerConfig::default());
+        let copies = case.copies.max(SAFE_COPIES);
+        let retries = if self.retries_key.is_some() { MANY_RETRIES } else { ProducerConfig::default().retries };
+        let request_timeout = case.value(REQUEST_TIMEOUT).and_then(|value| value.parse().ok()).unwrap_or(0);
+        let delivery_timeout = recommended_delivery_timeout(Millis(request_timeout));
         let all = [
             (REPLICATION_FACTOR, copies.to_string(), case.copies < copies),
             (MIN_ISR, SAFE_MIN_ISR.to_string(), !(SAFE_MIN_ISR..copies).contains(&case.min_isr())),
             (UNCLEAN_ELECTION, "false".into(), case.value(UNCLEAN_ELECTION).is_some()),
             ("acks", "all".into(), case.value("acks") != Some("all")),
-            (RETRIES, producer.retries.to_string(), case.value(RETRIES).is_some()),
-            (DELIVERY_TIMEOUT, producer.delivery_timeout.0.to_string(), case.value(DELIVERY_TIMEOUT).is_some()),
+            (RETRIES, retries.to_string(), case.value(RETRIES).is_some()),
+            (DELIVERY_TIMEOUT, delivery_timeout.to_string(), case.value(DELIVERY_TIMEOUT).is_some()),
         ];
         all.into_iter()
             .filter(|(.., is_missing)| *is_missing)
@@ -98,9 +105,11 @@ impl SettingChange {
     pub(super) fn write(&self, f: &mut fmt::Formatter<'_>, given: &LossCase) -> fmt::Result {
         let (line, value) = (self.line.as_deref().unwrap_or_default(), &self.value);
         let instruction = match (self.name, self.place) {
-            (RETRIES, _) => "Remove retries=0 from every producer. By default, the Java client and librdkafka retry \
-                             until the delivery timeout."
-                .into(),
+            (RETRIES, _) if self.line.is_none() => {
+                "Remove retries=0 from every producer. By default, the Java client and librdkafka retry until the \
+                 delivery timeout."
+                    .into()
+            }
             (_, Place::Producer) => format!("Set {line} on every producer."),
             (REPLICATION_FACTOR, Place::BrokerDefaults) => format!(
                 "Set {line} on every broker and controller. That needs at least {value} brokers, and applies only to \

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use paste::basis::{EPHEMERAL, Fact, SAFE_COPIES, Volatility};
 use paste::choices::Choices;
-use paste::delivery::{DELIVERY_TIMEOUT, RETRIES};
+use paste::delivery::{DELIVERY_TIMEOUT, REQUEST_TIMEOUT, RETRIES};
 use paste::facts::{IDEMPOTENCE, MIN_ISR, Settings};
 use paste::layout::{About, Layout, Note, Partition, Topic};
 use paste::words::{commas, count, list};
@@ -14,6 +14,7 @@ use replication::base::config::{BrokerConfig, ControllerConfig, Setting, TopicCo
 use replication::base::id::NodeId;
 use replication::base::librdkafka::{CLIENT_SETTING, ClientLibrary, Property};
 use replication::base::rule::Rule;
+use replication::base::time::Millis;
 use replication::base::version::{KafkaVersion, VERSION_SETTING};
 use replication::quorum::image::ELR_FEATURE;
 use simulation::world::World;
@@ -154,8 +155,10 @@ impl Configuration {
         let mut settings = producer_settings(&layout);
         settings.insert("acks".into(), acks.into());
         settings.retain(|name, _| name != IDEMPOTENCE || acks == "all");
-        let timeout_key = layout.delivery.timeout.as_ref().map(|timeout| format!("{}=", timeout.name));
-        let form = Form { acks_key: layout.acks_key.clone(), timeout_key, ..Form::default() };
+        let timeout_key = layout.delivery.timeout.as_ref().map(|timeout| timeout.key.clone());
+        let retries = layout.delivery.retries.as_ref().filter(|_| !layout.library().retries_by_default());
+        let retries_key = retries.map(|retries| retries.key.clone());
+        let form = Form { acks_key: layout.acks_key.clone(), timeout_key, retries_key, ..Form::default() };
         let configuration = |topic: &Topic, partition: &Partition| Configuration {
             topic: topic.name.clone(),
             replicas: partition.replicas.iter().copied().filter(|id| !partition.removing.contains(id)).collect(),
@@ -235,7 +238,7 @@ impl Configuration {
             ELR_FEATURE if ["0", "1"].contains(&value) => _ = self.cluster_settings.insert(name.into(), value.into()),
             ELR_FEATURE => return Err("0 or 1".into()),
             "acks" => self.set_on_producers(name, parse(Fact::Acks)?),
-            RETRIES | DELIVERY_TIMEOUT => {
+            RETRIES | DELIVERY_TIMEOUT | REQUEST_TIMEOUT => {
                 let limit = value.trim().parse::<i32>().ok().filter(|limit| *limit >= 0);
                 self.set_on_producers(name, limit.ok_or("a number of at least 0")?.to_string());
             }
@@ -272,6 +275,11 @@ impl Configuration {
         let mut narrowed = self.clone();
         narrowed.producers.retain(|(other, _)| other == name);
         narrowed
+    }
+
+    /// The first producer's, as it was given. The set-up lowers one with which the producer would not start.
+    pub fn request_timeout(&self) -> Option<Millis> {
+        self.producers.first()?.1.get(REQUEST_TIMEOUT)?.parse().ok().map(Millis)
     }
 
     fn version(&self) -> KafkaVersion {

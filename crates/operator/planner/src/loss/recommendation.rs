@@ -33,7 +33,7 @@ pub enum Weakness {
     RuleOff,
     NoSpareReplica,
     NoRetries,
-    /// The delivery timeout can end before a crashed leader has been replaced.
+    /// The delivery timeout can end before the producer has switched to a new leader.
     ShortDeliveryTimeout,
     /// The setting is on, but this version ignores it.
     DormantUncleanElection,
@@ -154,7 +154,7 @@ impl Weakness {
                 "With retries=0, even a clean restart under traffic fails a send. No acknowledged record is lost."
             }
             Weakness::ShortDeliveryTimeout => {
-                "The delivery timeout can end before a crashed leader has been replaced, so sends fail. No \
+                "The delivery timeout can end before the producer has switched to a new leader, so sends fail. No \
                  acknowledged record is lost."
             }
             Weakness::DormantUncleanElection => {

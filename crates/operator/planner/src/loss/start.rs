@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use kafka_tools::TOOLS;
 use paste::basis::Fact;
-use paste::delivery::{DELIVERY_TIMEOUT, RETRIES};
+use paste::delivery::{DELIVERY_TIMEOUT, REQUEST_TIMEOUT, RETRIES};
 use paste::facts::MIN_ISR;
 use replication::base::config::{ProcessConfig, ProducerConfig};
 use replication::base::id::{ClientId, NodeId, RecordId, TopicPartition};
@@ -25,7 +25,7 @@ use super::configuration::Configuration;
 use super::reading::Reading;
 use super::trial::{Case, Trial};
 use super::{LossCase, LossRequest, LossSource};
-use crate::producer::outlasts_failover;
+use crate::producer::{outlasts_failover, wait_for_response};
 use crate::settings::{FLUSH_MESSAGES, UNCLEAN_ELECTION};
 
 /// The largest replication factor that is searched. The number of states grows steeply with it.
@@ -219,16 +219,19 @@ fn add_trials(
         let replicas = &image.partitions[&partition].replicas;
         check_copies(topic, replicas.len())?;
         for (producer, config) in producers(cluster).into_iter().filter(|(_, config)| can_send(config)) {
+            let configuration = configuration.map(|all| all.with_producer(&cluster.clients[usize::from(producer.0)]));
+            let request_timeout = configuration.as_ref().and_then(Configuration::request_timeout);
+            let wait = wait_for_response(config.client, request_timeout.unwrap_or(config.request_timeout));
             let case = Case {
                 index: trials.len(),
                 summary: LossCase {
                     topic: topic.into(),
                     copies: replicas.len(),
-                    settings: relevant_settings(cluster, partition, config, Millis(session)),
+                    settings: relevant_settings(cluster, partition, config, wait, Millis(session)),
                 },
-                alike_topics: configuration.map(|all| all.alike_topics.clone()).unwrap_or_default(),
+                alike_topics: configuration.as_ref().map(|all| all.alike_topics.clone()).unwrap_or_default(),
                 set_up: set_up.clone(),
-                configuration: configuration.map(|all| all.with_producer(&cluster.clients[usize::from(producer.0)])),
+                configuration,
                 partition,
                 replicas: replicas.clone(),
                 record: RecordId { producer, n: cluster.sent_by(producer) },
@@ -255,24 +258,28 @@ fn add_trials(
 }
 
 /// acks and min ISR, and the other settings that decide about a loss unless they have their defaults. The
-/// producer's retries and its delivery timeout are listed only if they are too low.
+/// producer's retries and its delivery timeout are listed only if they are too low, the latter with a raised request
+/// timeout.
 fn relevant_settings(
     cluster: &Cluster,
     partition: TopicPartition,
     producer: &ProducerConfig,
+    wait_for_response: Millis,
     session_timeout: Millis,
 ) -> Vec<String> {
     let Some(image) = cluster.metadata() else { return Vec::new() };
     let topic = image.topic_config(partition.topic);
     let is_older = cluster.rules.version < KafkaVersion::default();
+    let is_too_short = !outlasts_failover(producer.delivery_timeout, wait_for_response, session_timeout);
     let settings = [
         producer.get("acks").map(|acks| format!("acks={acks}")),
         Some(format!("{MIN_ISR}={}", topic.min_insync_replicas)),
         topic.unclean_leader_election.then(|| format!("{UNCLEAN_ELECTION}=true")),
         (topic.flush_messages < i64::MAX).then(|| format!("{FLUSH_MESSAGES}={}", topic.flush_messages)),
         (producer.retries == 0).then(|| format!("{RETRIES}=0")),
-        (!outlasts_failover(producer.delivery_timeout, session_timeout))
-            .then(|| format!("{DELIVERY_TIMEOUT}={}", producer.delivery_timeout.0)),
+        is_too_short.then(|| format!("{DELIVERY_TIMEOUT}={}", producer.delivery_timeout.0)),
+        (is_too_short && wait_for_response > ProducerConfig::default().request_timeout)
+            .then(|| format!("{REQUEST_TIMEOUT}={}", wait_for_response.0)),
         (!image.elr_enabled() && !is_older).then(|| format!("{ELR_FEATURE}=0")),
         is_older.then(|| format!("{VERSION_SETTING}={}", cluster.rules.version.name())),
         producer.is_librdkafka().then(|| format!("{CLIENT_SETTING}={}", producer.client.name())),

@@ -4,6 +4,7 @@
 use paste::basis::{Fact, Volatility};
 use planner::answer::{Fault, Question, StepKind};
 use planner::loss::FaultKind::{Crash, Isolate};
+use planner::loss::change::Place;
 use planner::loss::decision::Verdict;
 use planner::loss::incident::IncidentOutcome;
 use planner::loss::recommendation::Weakness;
@@ -115,6 +116,167 @@ fn a_producer_that_would_not_start_is_not_kept() {
     }
 }
 
+/// KafkaProducer.configureDeliveryTimeout adds `linger.ms`, whose default is 5.
+#[test]
+fn the_delivery_timeout_has_to_cover_the_linger_time() {
+    for (lines, starts) in [
+        ("delivery.timeout.ms=30000", false),
+        ("delivery.timeout.ms=30000\nlinger.ms=0", true),
+        ("delivery.timeout.ms=40000\nlinger.ms=10001", false),
+        ("delivery.timeout.ms=40000\nlinger.ms=10000", true),
+    ] {
+        let warnings = report(&format!("{SAFE}{lines}")).warnings;
+        assert_eq!(warnings.iter().all(|warning| !warning.contains("doesn't start")), starts, "{lines}");
+    }
+}
+
+/// A leader without power closes no connection, so the producer waits for its request to time out.
+#[test]
+fn a_delivery_timeout_has_to_outlast_a_request_to_a_leader_without_power() {
+    for (timeout, is_too_short) in [(15_000, true), (17_000, false)] {
+        let producer = format!("delivery.timeout.ms={timeout} request.timeout.ms=15000 linger.ms=0");
+        run(&format!(
+            "cluster brokers=3\ntopic orders assignment=1,2,3\nproducer shop {producer}\nproduce orders a from=shop\n\
+             run 2s\npower-loss b1\nproduce orders b from=shop\nrun 20s\nexpect shop failed={}",
+            u8::from(is_too_short)
+        ));
+        let text = SAFE.to_string() + &producer.replace(' ', "\n");
+        assert_eq!(weaknesses(&text) == [Weakness::ShortDeliveryTimeout], is_too_short, "{text}");
+        plan(&text, "weak-spots").exits(is_too_short.into());
+    }
+    for lines in ["request.timeout.ms=300000", "request.timeout.ms=300000\ndelivery.timeout.ms=120000"] {
+        let text = format!("{SAFE}{lines}");
+        assert_eq!(lines_to_change(&text), ["delivery.timeout.ms=600000"]);
+        plan(&text, "weak-spots").exits(1).says(&["Set delivery.timeout.ms=600000"]);
+        let link = report(&text).cases[0].settings.join("\n") + "\nreplication.factor=3";
+        assert_eq!(decide(&link, as_on_the_page()).weakest.changes[0].value, "600000");
+    }
+}
+
+#[test]
+fn the_limits_of_brokers_and_other_clients_are_not_the_producer_s() {
+    let read = |lines: &str| paste::read(&format!("{SAFE}delivery.timeout.ms=120000\n\n{lines}")).unwrap().delivery;
+    for lines in [
+        "[main] INFO StreamsConfig - StreamsConfig values: \n\trequest.timeout.ms = 40000\n\tretries = 0",
+        "# consumer.properties\ngroup.id=x\n\n# Timeouts\nrequest.timeout.ms=305000",
+        "auto.offset.reset=earliest\nrequest.timeout.ms=305000",
+        "$ cat admin.properties\nretries=0",
+        "# Admin client settings\nretries=0",
+        "node.id=1\nrequest.timeout.ms=300000",
+        "KAFKA_NODE_ID=1\nKAFKA_REQUEST_TIMEOUT_MS=300000",
+        "config/consumer.properties:request.timeout.ms=305000",
+        "consumerProps.put(\"request.timeout.ms\", 305000);",
+        "kind: Kafka\nspec:\n  kafka:\n    config:\n      request.timeout.ms: 300000",
+    ] {
+        assert_eq!(read(lines).limits().count(), 1, "{lines}");
+    }
+    for lines in [
+        "INFO StreamsConfig values:\n\tretries = 5\nINFO ProducerConfig values:\n\tretries = 0",
+        "# consumer.properties\ngroup.id=x\n\n# Our service\nretries=0",
+        "# consumer.properties\nproducer.retries=0",
+        "# Consumer\ngroup.id=x\nacks=all\nretries=0",
+        "node.id=1\nretries=0",
+        "# No duplicates for consumers\nretries=0",
+        // Kafka Streams passes this on to its producer.
+        "# streams.properties\napplication.id=a\nretries=0",
+    ] {
+        assert!(read(lines).without_retries().is_some(), "{lines}");
+    }
+    assert!(read("# Brokers\nbootstrap.servers=k:9092\nrequest.timeout.ms=5000").request_timeout.is_some());
+}
+
+/// KafkaProducer.DEFAULT_CONFIG of kafka-python 2.0.2 has no retries.
+#[test]
+fn another_library_is_not_left_to_its_default_retries() {
+    let python =
+        |arguments: &str| format!("{SAFE}p = KafkaProducer(bootstrap_servers='k:9092', acks='all'{arguments})");
+    assert_eq!(lines_to_change(&python(", retries=0")), ["retries=1000"]);
+    plan(&python(", retries=0"), "weak-spots").says(&["Set retries=1000"]).omits(&["Remove"]);
+    assert!(report(&python("")).notes.iter().any(|note| note.contains("unless you set retries")));
+    assert_eq!(weaknesses(&python(", retries=1000, request_timeout_ms=300000")), []);
+}
+
+#[test]
+fn an_unsafe_value_after_a_producer_s_settings_is_not_dropped() {
+    let brokers = SAFE.replace("acks=all\n", "\n");
+    for producer in ["# Producer\nacks=all\n", "# producer.properties\nacks=all\n", "key.serializer=a.B\nacks=all\n"] {
+        for heading in ["\n# orders overrides\n", "# orders overrides\n", "\n"] {
+            for (line, weakness) in [
+                ("min.insync.replicas=1", Weakness::MinIsrOne),
+                ("unclean.leader.election.enable=true", Weakness::UncleanElection),
+            ] {
+                let text = format!("{brokers}{producer}{heading}{line}");
+                assert_eq!(weaknesses(&text), [weakness], "{text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_topic_s_override_is_changed_on_the_topic() {
+    let place = |heading: &str| {
+        let text = format!("{SAFE}\n# {heading}\nmin.insync.replicas=1");
+        report(&text).recommendations[0].changes[0].place
+    };
+    assert_eq!(["topic orders", "broker 2"].map(place), [Place::Topic, Place::BrokerDefaults]);
+}
+
+#[test]
+fn a_temporary_log_directory_is_recognised_in_any_notation() {
+    let volatility = |lines: &str| report(&format!("{SAFE}\n{lines}")).recommendations[0].volatility;
+    for lines in [
+        "KAFKA_LOG_DIRS=/tmp/kraft-combined-logs",
+        "docker run -d -e KAFKA_LOG_DIRS=/tmp/kraft-combined-logs -v data:/data apache/kafka:4.0.0",
+        "controller:\n  replicaCount: 3\n  extraConfig: |\n    log.dirs=/tmp/kafka",
+        "controller:\n  replicaCount: 3\n  config:\n    log.dirs: /tmp/kafka",
+        "config/server.properties:log.dirs=/tmp/kafka-logs",
+        "log.dirs: /tmp/kafka-logs",
+        "log.dirs=\"/data/a, /var/tmp/b\"",
+        "log.dirs=C:/tmp/kraft-combined-logs",
+        r"log.dirs=C:\\Temp\\kafka",
+        "log.dirs=/data\nmetadata.log.dir=/tmp/kraft-meta",
+        "log.dirs = null\nlog.dir = /tmp/kafka-logs",
+    ] {
+        assert_eq!(volatility(lines), Some(Volatility::TemporaryFolder), "{lines}");
+    }
+    for lines in [
+        "KAFKA_LOG_DIR=/tmp/kafka-logs\nKAFKA_LOG_DIRS=/data",
+        "log.dirs=/tmpdata,./tmp,~/tmp",
+        "docker run -d \\\n  -v data:/tmp/logs \\\n  -e KAFKA_LOG_DIRS=/tmp/logs \\\n  apache/kafka:4.0.0",
+        "log.dirs=/tmp/logs\n\nservices:\n  k:\n    image: shop/kafka\n    volumes: ['data:/tmp/logs']",
+        "We no longer have log.dirs=/tmp/kafka-logs",
+    ] {
+        assert_eq!(volatility(lines), None, "{lines}");
+    }
+}
+
+#[test]
+fn a_container_needs_a_lasting_volume_wherever_its_logs_are() {
+    let service = |image: &str, line: &str| {
+        format!("services:\n  k:\n    image: {image}\n    environment: [KAFKA_NODE_ID=1]\n    {line}")
+    };
+    let volatility = |text: &str| paste::read(text).unwrap().volatile_logs.map(|(volatility, _)| volatility);
+    let (missing, temporary) = (Some(Volatility::NoVolume), Some(Volatility::TemporaryFolder));
+    for (image, line, expected) in [
+        ("wurstmeister/kafka", "", missing),
+        ("wurstmeister/kafka", "volumes: ['/var/run/docker.sock:/var/run/docker.sock']", missing),
+        ("apache/kafka", "env_file: .env", missing),
+        ("apache/kafka", "volumes: ['./jaas.conf:/etc/kafka/config/jaas.conf']", missing),
+        ("confluentinc/cp-kafka", "volumes: ['/tmp/data:/var/lib/kafka/data']", temporary),
+        ("shop/kafka", "volumes: [{type: bind, source: /tmp/data, target: /logs}]", temporary),
+        ("shop/kafka", "volumes: ['data:/logs', '/tmp/jmx:/jmx']", None),
+        ("shop/kafka", "extends: base", None),
+        ("confluentinc/cp-kafka", "command: cub kafka-ready -b k1:9092 1 20", None),
+    ] {
+        assert_eq!(volatility(&service(image, line)), expected, "{image} {line}");
+    }
+    // The hunk may end before the volumes.
+    let hunk = String::from_iter(service("apache/kafka", "").lines().map(|line| format!("\n {line}")));
+    let diff = format!("@@ -1,4 +1,4 @@{hunk}");
+    assert_eq!(volatility(&diff), None);
+    assert!(decide(&diff, pasted(&[])).assumed.contains(&Fact::Storage));
+}
+
 #[test]
 fn ordinary_safe_pastes_are_kept() {
     let producer = "bootstrap.servers=k:9092\nkey.serializer=a.B\nacks=all\n";
@@ -124,12 +286,15 @@ fn ordinary_safe_pastes_are_kept() {
         format!("# producer.properties\n{producer}\n# server.properties\n{brokers}log.dirs=/var/lib/kafka"),
         format!("{brokers}{producer}retries=2147483647"),
         format!("{SAFE}log.dir = /tmp/kafka-logs\nlog.dirs = /data/tmp"),
+        format!("node.id=1\n{brokers}request.timeout.ms=300000\n\n{producer}delivery.timeout.ms=120000"),
         // The listing shows what is in force.
         format!("{}{producer}min.insync.replicas=2", healthy()),
     ] {
         assert_eq!(decide(&text, pasted(&[])).verdict, Verdict::Keep, "{text}");
         assert!(report(&text).may_approve, "{text}");
     }
+    let headed = report(&format!("# Producer\nacks=all\n\n# Kafka\n{}", brokers.replace("default.", "")));
+    assert!(headed.may_approve && headed.recommendations[0].weaknesses.is_empty(), "{headed:?}");
 }
 
 #[test]
@@ -153,6 +318,12 @@ fn a_change_has_the_form_of_the_paste() {
         (resource, &["replicas: 3", "min.insync.replicas: 2"]),
         ("replication.factor=2\nmin.insync.replicas=2", &["--replication-factor 3"]),
         (&(healthy() + "spring.kafka.producer.acks=1"), &["spring.kafka.producer.acks=all"]),
+        (&format!("{SAFE}KAFKA_PRODUCER_DELIVERY_TIMEOUT_MS=5000"), &["KAFKA_PRODUCER_DELIVERY_TIMEOUT_MS=120000"]),
+        (
+            &format!("{SAFE}spring:\n  kafka:\n    producer:\n      properties:\n        delivery.timeout.ms: 5000"),
+            &["delivery.timeout.ms: 120000"],
+        ),
+        (&format!("{SAFE}environment:\n  - APP_DELIVERY_TIMEOUT_MS=5000"), &["APP_DELIVERY_TIMEOUT_MS=120000"]),
     ] {
         assert_eq!(lines_to_change(text), expected, "{text}");
     }
@@ -195,7 +366,10 @@ fn logs_that_do_not_last_are_a_weak_spot() {
         (&without_volumes, Volatility::NoVolume, "not on a volume"),
         (&compose.replace("apache/kafka:4.3.1\n    environment:", own_image), Volatility::NoVolume, "not on a volume"),
     ] {
-        plan(text, "weak-spots").exits(1).says(&["weak spots? Yes", advice]);
+        plan(text, "weak-spots")
+            .exits(1)
+            .says(&["weak spots? Yes", advice])
+            .says(&["one node at a time", "back in the ISR"]);
         let recommendation = report(text).recommendations.remove(0);
         assert_eq!(recommendation.volatility, Some(volatility));
         assert!(recommendation.to_string().contains(advice), "{recommendation}");

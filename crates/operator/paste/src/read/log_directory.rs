@@ -1,0 +1,92 @@
+//! Recognises a log directory in a temporary folder, in any notation.
+
+use std::collections::BTreeSet;
+
+use super::mention::squeeze;
+use super::{Reader, values};
+use crate::basis::{Fact, Volatility};
+
+const TEMPORARY: [&[&str]; 6] =
+    [&["tmp"], &["temp"], &["var", "tmp"], &["private", "tmp"], &["dev", "shm"], &["windows", "temp"]];
+
+/// Whether a directory lasts depends on lines that may follow it.
+#[derive(Default)]
+pub(super) struct LogDirectories {
+    /// Each with its line, and with whether it is a `log.dir`, which counts only if there is no `log.dirs`.
+    temporary: Vec<(Vec<String>, usize, bool)>,
+    has_log_dirs: bool,
+    /// The temporary folders on which a container has a lasting volume.
+    mounted: BTreeSet<Vec<String>>,
+}
+
+/// The absolute paths in a text, each as the names of its folders. A drive letter is left out.
+fn paths(text: &str) -> impl Iterator<Item = Vec<String>> {
+    let words = text.split(|c: char| !c.is_alphanumeric() && !r"/\._-~})".contains(c));
+    words.filter(|word| word.starts_with(['/', '\\'])).map(|path| {
+        let folders = values::beginning(path).split(['/', '\\']).filter(|folder| !folder.is_empty());
+        folders.map(str::to_lowercase).collect()
+    })
+}
+
+fn is_in_temporary_folder(path: &[String]) -> bool {
+    TEMPORARY.iter().any(|folder| path.get(..folder.len()).is_some_and(|start| start == *folder))
+}
+
+pub(super) fn is_temporary(path: &str) -> bool {
+    paths(path).any(|path| is_in_temporary_folder(&path))
+}
+
+/// Whether the names suggest a disk that a restart of the machine empties.
+fn is_doubtful(path: &[String]) -> bool {
+    let starts = ["ephemeral", "ramdisk", "tmpfs", "instancestore"];
+    path.first().is_some_and(|first| first == "run")
+        || path.iter().any(|folder| starts.iter().any(|start| squeeze(folder).starts_with(start)))
+}
+
+impl Reader {
+    /// Reads the directories that `text` gives to the setting `name`. `is_denied`: the text may advise against them.
+    pub(super) fn log_directories(&mut self, name: &str, text: &str, is_denied: bool) {
+        let rest = text.split_once(name).map_or("", |(_, rest)| values::beginning(rest));
+        let assigned = regex!(r#"^['"\]]*\s*[=:]\s*([^\s,]+(?:,\s*[^\s,]+)*)"#).captures(rest);
+        let value = assigned.as_ref().map_or("", |found| &found[1]);
+        let (name_of_setting, known) = (squeeze(name), &mut self.log_directories);
+        let is_single = name_of_setting.ends_with("logdir") && !name_of_setting.contains("metadata");
+        known.has_log_dirs |= name_of_setting.ends_with("logdirs") && !matches!(value, "" | "null");
+        if !is_denied && is_temporary(value) {
+            let temporary = paths(value).filter(|path| is_in_temporary_folder(path));
+            known.temporary.extend(temporary.map(|path| (path, self.line, is_single)));
+        } else if paths(text).any(|path| is_in_temporary_folder(&path) || is_doubtful(&path)) {
+            self.unsettle(Fact::Storage, name);
+        }
+    }
+
+    pub(super) fn note_lasting_volume(&mut self, mounted_on: &str) {
+        self.log_directories.mounted.extend(paths(mounted_on).filter(|path| is_in_temporary_folder(path)));
+    }
+
+    /// Reads the volumes of `docker run`, whose command often has several lines.
+    pub(super) fn note_volume_flags(&mut self, text: &str) {
+        if !phrases!(["-v ", "--volume", "--mount"]).any_in(text) {
+            return;
+        }
+        let flags =
+            regex!(r"(?:^|\s)(?:(?:-v|--volume)[ =](\S+):|--mount[ =](\S*)\b(?:target|dst|destination)=)(/\S*)");
+        for found in flags.captures_iter(text) {
+            let source = found.get(1).or(found.get(2)).map_or("", |source| source.as_str());
+            if !is_temporary(source) && !source.contains("tmpfs") {
+                self.note_lasting_volume(&found[3]);
+            }
+        }
+    }
+
+    /// A broker prints the default of `log.dir` even if `log.dirs` replaces it. Source: KafkaConfig.logDirs.
+    pub(super) fn end_log_directories(&mut self) {
+        let LogDirectories { temporary, has_log_dirs, mounted } = std::mem::take(&mut self.log_directories);
+        for (path, line, is_single) in temporary {
+            let is_on_volume = (1..=path.len()).any(|folders| mounted.contains(&path[..folders]));
+            if !(is_on_volume || is_single && has_log_dirs) {
+                self.facts.note_volatile_logs(Volatility::TemporaryFolder, line);
+            }
+        }
+    }
+}
