@@ -89,7 +89,7 @@ struct Reader {
     facts: Facts,
     /// The number of the line being read.
     line: usize,
-    /// That of the `Line` being read.
+    /// The `unjoined_length` of the line that is being read.
     unjoined_length: Option<usize>,
     /// Whose setting is being read.
     owner: owner::Owner,

@@ -56,7 +56,7 @@ fn owner_at_start(text: &str) -> Option<Owner> {
 }
 
 /// Whether the setting is not the producer's, because all clients have it and it stands among those of another.
-fn is_another_s(setting: &str, written: &str, owner: Owner) -> bool {
+fn is_for_another_process(setting: &str, written: &str, owner: Owner) -> bool {
     let is_shared = match owner {
         Owner::OtherClient => matches!(setting, RETRIES | REQUEST_TIMEOUT),
         Owner::OtherProcess => setting == REQUEST_TIMEOUT,
@@ -90,7 +90,9 @@ impl Reader {
                 _ => &mut delivery.timeout,
             };
             is_found = true;
-            if !is_another_s(setting, written, owner) && known.as_ref().is_none_or(|known| value < known.value) {
+            if !is_for_another_process(setting, written, owner)
+                && known.as_ref().is_none_or(|known| value < known.value)
+            {
                 let name = if start == 0 && place::is_property(text) { written } else { setting };
                 let sign = regex!(r"^ ?[=:] ?").find(values::beginning(rest));
                 let key = key.map(String::from).or(sign.map(|sign| format!("{written}{}", sign.as_str())));
