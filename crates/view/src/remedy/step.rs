@@ -2,6 +2,7 @@
 
 use replication::base::cause::{Halt, WriteError};
 use replication::base::id::{BrokerId, ControllerId, NodeId, TopicPartition};
+use replication::base::raft::majority;
 use simulation::cluster::Cluster;
 use simulation::world::World;
 
@@ -115,13 +116,25 @@ impl Step {
 
 /// Whether a broker may need one of the `later` steps before it can be running, so that it is no use waiting for that.
 fn needs_any(later: &[Step], broker: BrokerId, world: &World, faults: &Faults) -> bool {
-    let in_the_way = faults.towards_controller(&world.cluster, broker);
     let undone_next = later.iter().map_while(|step| if let Step::Undo(all) = step { Some(all) } else { None });
-    undone_next.flatten().any(|fault| fault.is_on(NodeId::Broker(broker)) || in_the_way.contains(&fault))
+    let undone_next = Vec::from_iter(undone_next.flatten());
+    let mut in_the_way = faults.towards_controller(&world.cluster, broker);
+    if has_majority_without(&undone_next, &world.cluster) {
+        in_the_way.retain(|fault| fault.kind > FaultKind::Halted);
+    }
+    undone_next.iter().any(|fault| fault.is_on(NodeId::Broker(broker)) || in_the_way.contains(fault))
         || later.iter().any(|step| match step {
             Step::AwaitExit(all) => all.contains(&broker),
             step => *step == Step::Restart(broker),
         })
+}
+
+/// Whether a quorum can elect its leader before these faults are undone. A voter on a new disk has lost its vote.
+fn has_majority_without(faults: &[&Fault], cluster: &Cluster) -> bool {
+    let voters = cluster.voter_keys();
+    let is_spared = |id| faults.iter().all(|fault| !fault.is_on(NodeId::Controller(id)));
+    let available = voters.iter().filter(|voter| cluster.has_its_disk(voter) && is_spared(voter.id));
+    cluster.quorum.is_some() && available.count() >= majority(voters.len())
 }
 
 /// Whether a broker that has run out of space would soon do so again: its disk is still at least half full.
