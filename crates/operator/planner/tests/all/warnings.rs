@@ -227,14 +227,14 @@ fn a_temporary_log_directory_is_recognised_in_any_notation() {
     for lines in [
         "KAFKA_LOG_DIRS=/tmp/kraft-combined-logs",
         "docker run -d -e KAFKA_LOG_DIRS=/tmp/kraft-combined-logs -v data:/data apache/kafka:4.0.0",
-        "controller:\n  replicaCount: 3\n  extraConfig: |\n    log.dirs=/tmp/kafka",
-        "controller:\n  replicaCount: 3\n  config:\n    log.dirs: /tmp/kafka",
+        "controller:\n  replicaCount: 3\n  extraConfig: |\n    log.dirs=/tmp/kafka-logs",
+        "controller:\n  replicaCount: 3\n  config:\n    log.dirs: /tmp/kafka-logs",
         "config/server.properties:log.dirs=/tmp/kafka-logs",
         "log.dirs: /tmp/kafka-logs",
         "log.dirs=\"/data/a, /var/tmp/b\"",
         "log.dirs=C:/tmp/kraft-combined-logs",
         r"log.dirs=C:\\Temp\\kafka",
-        "log.dirs=/data\nmetadata.log.dir=/tmp/kraft-meta",
+        "log.dirs=/data\nmetadata.log.dir=/var/tmp/meta",
         "log.dirs = null\nlog.dir = /tmp/kafka-logs",
     ] {
         assert_eq!(volatility(lines), Some(Volatility::TemporaryFolder), "{lines}");
@@ -242,8 +242,8 @@ fn a_temporary_log_directory_is_recognised_in_any_notation() {
     for lines in [
         "KAFKA_LOG_DIR=/tmp/kafka-logs\nKAFKA_LOG_DIRS=/data",
         "log.dirs=/tmpdata,./tmp,~/tmp",
-        "docker run -d \\\n  -v data:/tmp/logs \\\n  -e KAFKA_LOG_DIRS=/tmp/logs \\\n  apache/kafka:4.0.0",
-        "log.dirs=/tmp/logs\n\nservices:\n  k:\n    image: shop/kafka\n    volumes: ['data:/tmp/logs']",
+        "docker run -d \\\n  -v data:/tmp/kafka-logs \\\n  -e KAFKA_LOG_DIRS=/tmp/kafka-logs \\\n  apache/kafka:4.0.0",
+        "log.dirs=/tmp/kafka-logs\n\nservices:\n  k:\n    image: shop/kafka\n    volumes: ['data:/tmp/kafka-logs']",
         "We no longer have log.dirs=/tmp/kafka-logs",
     ] {
         assert_eq!(volatility(lines), None, "{lines}");
@@ -262,9 +262,9 @@ fn a_container_needs_a_lasting_volume_wherever_its_logs_are() {
         ("wurstmeister/kafka", "volumes: ['/var/run/docker.sock:/var/run/docker.sock']", missing),
         ("apache/kafka", "env_file: .env", missing),
         ("apache/kafka", "volumes: ['./jaas.conf:/etc/kafka/config/jaas.conf']", missing),
-        ("confluentinc/cp-kafka", "volumes: ['/tmp/data:/var/lib/kafka/data']", temporary),
-        ("shop/kafka", "volumes: [{type: bind, source: /tmp/data, target: /logs}]", temporary),
-        ("shop/kafka", "volumes: ['data:/logs', '/tmp/jmx:/jmx']", None),
+        ("confluentinc/cp-kafka", "volumes: ['/tmp/kafka-logs:/var/lib/kafka/data']", temporary),
+        ("shop/kafka", "volumes: [{type: bind, source: /tmp/kafka-logs, target: /logs}]", temporary),
+        ("shop/kafka", "volumes: ['data:/logs', '/var/tmp/jmx:/jmx']", None),
         ("shop/kafka", "extends: base", None),
         ("confluentinc/cp-kafka", "command: cub kafka-ready -b k1:9092 1 20", None),
     ] {
