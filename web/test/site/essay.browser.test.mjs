@@ -110,8 +110,8 @@ for (const viewport of [laptop, phone]) {
       ['two-lags', 'consumer', 'consumer lag 2'],
       ['two-lags', 'follower', 'replication lag 1'],
       ['failover', 'start', '♡'],
-      ['truncation', 'returns', 'my epoch 0 ends before 4'],
-      ['truncation', 'answer', 'epoch 0 ends before 3'],
+      ['truncation', 'returns', /my epoch 0 ends before (offset )?4/],
+      ['truncation', 'answer', /epoch 0 ends before (offset )?3/],
     ])) {
       const figure = page.locator(`#figure-${name} highwater-playground`);
       await figure.scrollIntoViewIfNeeded();

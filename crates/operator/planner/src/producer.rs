@@ -13,7 +13,7 @@ const LINGER: &str = "linger.ms";
 /// A producer needs up to two backoffs of a second, one to hear of the new leader and one to retry.
 const SWITCH_MS: i64 = 2_000;
 /// For a library that doesn't retry by default. That takes 100 s at the usual backoff, and sarama allocates memory for
-/// each retry, so it must not be the largest number.
+/// each retry, so it must not be the largest number. Source: sarama's newPartitionProducer.
 pub(crate) const MANY_RETRIES: i32 = 1_000;
 
 /// How long a producer waits for a leader that has lost power before it tries another. librdkafka's
