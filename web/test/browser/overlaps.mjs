@@ -28,7 +28,7 @@ export function overlappingTexts() {
     if (element === null) return { clip: everywhere, layer: null };
     const known = contexts.get(element);
     if (known) return known;
-    const { overflowX, overflowY, position, backgroundColor } = getComputedStyle(element);
+    const { overflowX, overflowY, clipPath, position, backgroundColor } = getComputedStyle(element);
     const outer = contextOf(position === 'fixed' ? null : element.parentElement);
     const { left, right, top, bottom } =
       overflowX + overflowY === 'visiblevisible' ? everywhere : element.getBoundingClientRect();
@@ -36,6 +36,8 @@ export function overlappingTexts() {
       ...everywhere,
       ...(overflowX !== 'visible' && { left, right }),
       ...(overflowY !== 'visible' && { top, bottom }),
+      // This leaves a text only for screen readers.
+      ...(clipPath === 'inset(50%)' && { left: 0, right: 0 }),
     };
     const isLayer = (position === 'fixed' || position === 'sticky') && backgroundColor !== 'rgba(0, 0, 0, 0)';
     const context = { clip: shared(outer.clip, own), layer: isLayer ? element : outer.layer };
