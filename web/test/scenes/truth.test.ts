@@ -148,6 +148,13 @@ it('wherever a tape shows an ISR, its name is on the same line', async () => {
   }
 });
 
+it('the controller does not call a broker fenced once it has been unregistered', async () => {
+  const store = freePlay();
+  const [laptop] = (await picturesAfter(store, 'stop b3; run 5s; unregister b3; run 1s')) as [Picture];
+  expect(textOfCard(laptop, 'controller')).toBe('controller broker 1 leads, epoch 0 heartbeats: 1, 2');
+  store.close();
+});
+
 it('an empty ISR encloses nobody, and free play does not speak of the ELR', async () => {
   const store = freePlay();
   const [laptop] = (await picturesAfter(store, `${STEADY}; run 1s; crash b1 b2 b3; run 12s`)) as [Picture];

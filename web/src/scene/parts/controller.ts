@@ -94,7 +94,8 @@ export function withSessions(card: Card, frame: Frame, countsDown: boolean): Car
   const labels = stageLabels(frame.words);
   const { brokers } = frame.board;
   const silent = brokers.filter(({ id }) => sessionNoteOf(frame, id));
-  const fenced = brokers.filter(({ fenced }) => fenced);
+  // A broker without a registration has the epoch -1, and the controller knows nothing of it.
+  const fenced = brokers.filter(({ fenced, brokerEpoch }) => fenced && brokerEpoch >= 0);
   const heard = brokers.filter((it) => it.lastHeartbeat !== null && it.state !== 'down' && !silent.includes(it));
   const about = (some: BrokerView[]) => ({
     ids: some.map(({ id }) => id),
