@@ -1,5 +1,6 @@
 //! A container that runs a broker or a controller, in Compose or in Kubernetes, and whether its logs outlast it.
 
+use std::borrow::Cow;
 use std::rc::Rc;
 
 use super::image::{self, Image};
@@ -53,10 +54,9 @@ impl Mount<'_> {
     }
 }
 
-/// A value such as `${LOG_DIRS:-/data}` counts as its default. Any other value is returned as it is.
-fn or_default(value: &str) -> &str {
-    let placeholder = regex!(r"^\$\{\w+:?-([^}]*)\}$").captures(value);
-    placeholder.and_then(|found| found.get(1)).map_or(value, |default| default.as_str())
+/// Replaces each placeholder that has a default, such as `${LOG_DIRS:-/data}`, with that default.
+fn with_defaults(value: &str) -> Cow<'_, str> {
+    regex!(r"\$\{\w+:?-([^}]*)\}").replace_all(value, "$1")
 }
 
 pub(super) fn is_broker_image(image: &str) -> bool {
@@ -81,7 +81,7 @@ impl<'a> Container<'a> {
             let mut words = commands.iter().flat_map(|command| [*command].into_iter().chain(command.children()));
             words.any(|word| word.text().contains(script))
         };
-        let image = or_default(node.text_at("image"));
+        let image = &*with_defaults(node.text_at("image"));
         let starts_as_usual = commands.is_empty() || IMAGE_SCRIPTS.into_iter().any(runs);
         let is_broker = variables.iter().any(|(_, name, _)| settings::BROKER_SETTINGS.contains(&name.as_str()))
             || is_broker_image(image) && (starts_as_usual || runs("kafka-server-start"));
@@ -103,7 +103,7 @@ impl<'a> Container<'a> {
     }
 
     /// The directories that have the logs, or for an unknown image those that look like it. Empty if none is known.
-    fn log_dirs<'b>(&'b self, mounts: &[Mount<'b>]) -> Vec<&'b str> {
+    fn log_dirs(&self, mounts: &[Mount<'_>]) -> Vec<String> {
         let setting = |wanted: &str| {
             let is_read = |variable| self.image.is_none_or(|image| image.reads(variable, wanted));
             self.variables.iter().find(|(variable, name, _)| name == wanted && is_read(variable))
@@ -111,8 +111,8 @@ impl<'a> Container<'a> {
         let paths = mounts.iter().map(|mount| mount.path.trim_end_matches('/'));
         let has_other_settings =
             self.node.any_of(&["envfrom", "envfile"]).is_some() || mounts.iter().any(Mount::may_configure_broker);
-        let given = setting("log.dirs").or(setting("log.dir")).map(|(.., dirs)| or_default(dirs));
-        let mut dirs: Vec<&str> = match (given, self.image) {
+        let given = setting("log.dirs").or(setting("log.dir")).map(|(.., dirs)| with_defaults(dirs));
+        let mut dirs: Vec<&str> = match (given.as_deref(), self.image) {
             (Some(dirs), _) if dirs.contains(['$', '{']) || dirs.is_empty() => Vec::new(),
             (Some(dirs), _) => dirs.split(',').map(str::trim).collect(),
             (None, Some(_)) if has_other_settings => Vec::new(),
@@ -121,7 +121,7 @@ impl<'a> Container<'a> {
         };
         let metadata = setting("metadata.log.dir").map(|(.., dir)| dir.as_str());
         dirs.extend(metadata.filter(|dir| dir.starts_with('/') && !dirs.is_empty()));
-        dirs
+        dirs.into_iter().map(String::from).collect()
     }
 }
 
@@ -225,8 +225,7 @@ impl Reader {
     }
 
     fn logs_on_volume(&mut self, mount: &Mount<'_>) {
-        // A placeholder counts with its default.
-        if log_directory::is_temporary(&regex!(r"\$\{\w+:?-([^}]*)\}").replace_all(mount.source, "$1")) {
+        if log_directory::is_temporary(&with_defaults(mount.source)) {
             self.facts.note_volatile_logs(Volatility::TemporaryFolder, mount.line);
         }
     }
@@ -258,7 +257,7 @@ impl Reader {
                 None => self.logs_in_container(container, &[]),
             }
         }
-        for dir in dirs {
+        for dir in &dirs {
             let holders = mounts.iter().filter(|mount| image::holds(mount.path, dir, declared));
             let (lasts, line) = match holders.max_by_key(|mount| mount.path.len()) {
                 Some(mount) => {

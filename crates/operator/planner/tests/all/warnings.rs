@@ -303,6 +303,8 @@ fn an_unrelated_file_or_a_placeholder_does_not_hide_a_missed_volume() {
         ("TZ: UTC", "/usr/share/jmx/config.yml", missed),
         ("KAFKA_LOG_DIRS: ${LOG_DIRS:-/tmp/kraft-combined-logs}", "/a.txt", missed),
         ("KAFKA_LOG_DIRS: ${LOG_DIRS:-/var/lib/kafka/data}", "/a.txt", None),
+        ("KAFKA_LOG_DIRS: ${BASE:-/opt/kafka}/logs", "/a.txt", missed),
+        ("KAFKA_LOG_DIRS: ${BASE:-/var/lib/kafka}/data", "/a.txt", None),
         ("TZ: UTC", "/mnt/shared/config/server.properties", None),
         ("TZ: UTC", "/mnt/shared/config", None),
     ] {
