@@ -195,7 +195,8 @@ fn pending(world: &World, producer: &Producer, config: &ProducerConfig) -> Map<O
         let expiry = (batch.created + config.delivery_timeout, config.delivery_timeout_setting());
         pending.expiry = earliest(pending.expiry, (config.delivery_timeout < NO_TIMEOUT).then_some(expiry));
         if batch.attempts > 0 {
-            let left = (config.retries as u32 + 1).saturating_sub(batch.attempts - batch.free_attempts);
+            // The attempt that is queued or in flight has been counted as a retry already.
+            let left = u32::try_from(batch.retries_left(config.retries) + 1).unwrap_or(0);
             pending.attempts_left = earliest(pending.attempts_left, (config.retries < i32::MAX).then_some(left));
             pending.errors.extend(world.truth.record(first).and_then(|(_, truth)| Some(truth?.error_response?.error)));
         }

@@ -97,6 +97,11 @@ impl ProducerBatch {
         }
     }
 
+    /// How many more times `retries` allows the batch to be re-enqueued. At zero or below, its retries are used up.
+    pub fn retries_left(&self, retries: i32) -> i64 {
+        i64::from(retries) - i64::from(self.attempts - self.free_attempts)
+    }
+
     /// Makes the batch reject further records. Source: ProducerBatch.closeForRecordAppends.
     pub fn close(&mut self) {
         if let Records::Open(records) = &mut self.records {

@@ -106,7 +106,7 @@ pub fn batch_action(
 }
 
 pub(super) fn retries_used_up(batch: &ProducerBatch, config: &ProducerConfig) -> bool {
-    i64::from(batch.attempts - batch.free_attempts) >= i64::from(config.retries)
+    batch.retries_left(config.retries) <= 0
 }
 
 /// The setting that keeps a batch from being sent again after this error, if exactly one does.
