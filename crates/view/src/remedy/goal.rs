@@ -1,5 +1,7 @@
 //! The problems that a remedy has to end, and whether they have ended in a trial.
 
+use std::cell::LazyCell;
+
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::set::Set;
 use replication::log::metadata_record::PartitionRegistration;
@@ -106,8 +108,10 @@ impl Goal {
 
     /// `faults` are those of the world `before` the trial.
     pub(super) fn is_reached(&self, before: &World, faults: &Faults, world: &World) -> bool {
-        self.0.iter().all(|problem| has_resumed(problem, before, faults, world)) && {
-            let open = open_problems(world, &faults.later(world));
+        let faults = LazyCell::new(|| faults.later(world));
+        let is_clear = |problem: &Problem| is_way_clear(world, &faults, problem);
+        self.0.iter().all(|problem| has_resumed(problem, before, world, is_clear)) && {
+            let open = open_problems(world, &faults);
             !self.0.iter().any(|problem| open.iter().any(|later| continues(problem, later)))
         }
     }
@@ -134,7 +138,7 @@ impl Goal {
 }
 
 /// Whether the thing that a problem had stopped is working again.
-fn has_resumed(problem: &Problem, before: &World, faults: &Faults, world: &World) -> bool {
+fn has_resumed(problem: &Problem, before: &World, world: &World, is_clear: impl Fn(&Problem) -> bool) -> bool {
     let high_watermark = |world: &World, id: &_| Some(world.cluster.acting_leader(*id)?.1.high_watermark);
     let Some(wait) = problem.wait() else {
         let needs_leader = matches!(problem.kind, ProblemKind::Offline | ProblemKind::DeadLeader);
@@ -148,7 +152,7 @@ fn has_resumed(problem: &Problem, before: &World, faults: &Faults, world: &World
     world.truth.record(wait.oldest).is_some_and(|(_, batch)| batch.is_some_and(|it| it.result.is_some()))
         && (has_committed_more
             || !failures.any(|it| is_affected(problem, NodeId::Client(it.first.producer), it.partition))
-            || is_way_clear(world, &faults.later(world), problem))
+            || is_clear(problem))
 }
 
 fn is_affected(wait: &Problem, producer: NodeId, partition: Option<TopicPartition>) -> bool {
