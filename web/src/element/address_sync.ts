@@ -28,7 +28,6 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
   signal.addEventListener('abort', cancelWrite);
 
   const writeLink = async (store: Store) => {
-    writeTimer = undefined;
     const { currentBranch } = store.state;
     const link = await (await loadLinkMaker())?.makeLink(store);
     const hasLeftEntry = history.checkSettings !== null || Boolean(store.state.lossSearch?.level);
@@ -38,20 +37,22 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
     else history.replaceLink(link);
   };
 
-  /** The run's entry gets its link first, because a pasted story may replace the run. */
+  /** Back opens the link of the run's entry, so a paste and Check wait for this before they start another entry. */
+  let lastWrite = Promise.resolve();
+  const startWrite = (store: Store) => {
+    cancelWrite();
+    lastWrite = writeLink(store);
+  };
+
   const pushPaste = async (store: Store) => {
     const { currentBranch } = store.state;
-    if (hasWork(store.state)) await writeLink(store);
+    if (hasWork(store.state)) startWrite(store);
+    await lastWrite;
     if (store.state.currentBranch === currentBranch) history.pushPaste(store.state.clusterPage !== null);
   };
 
-  let lastWrite = Promise.resolve();
-  /** Back from Check opens the link of the run's entry, so a write that is still pending comes first. */
   const showCheck = async (store: Store) => {
-    if (writeTimer !== undefined) {
-      cancelWrite();
-      lastWrite = writeLink(store);
-    }
+    if (writeTimer !== undefined) startWrite(store);
     await lastWrite;
     const { lossSearch } = store.state;
     if (lossSearch !== null && !lossSearch.level) history.showCheck(lossSearch.settings ?? {});
@@ -103,7 +104,7 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
     // Free play that was only watched keeps the plain address, which opens it playing.
     const isPlainFreePlay = story?.title === pageLabels(words).freePlay && host.link === null;
     const isWorthALink = latestAct !== undefined || (playing === null && !isPlainFreePlay);
-    if (differsFromQuery && isWorthALink) writeTimer = setTimeout(() => void writeLink(store), WRITE_DELAY_MS);
+    if (differsFromQuery && isWorthALink) writeTimer = setTimeout(() => startWrite(store), WRITE_DELAY_MS);
   };
 }
 
