@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
+import { playUntil } from '../browser/clock.mjs';
 import { control, laptop, phone } from '../browser/controls.mjs';
 import { of, openPage, openSite, shown, waitForEngine } from '../browser/site.mjs';
 
@@ -202,5 +203,21 @@ test("Change it in the playground opens the reader's step, with the controls", a
   await page.getByRole('link', { name: 'Change it in the playground' }).click();
   await control(page, 'Send a record').waitFor();
   assert.equal(await page.locator('#headline').textContent(), step);
+  await page.close();
+});
+
+test("a clicker follows the tour to its end, and then opens the essay as the tour's last button does", async () => {
+  const { page, problems } = await openPage(site, { ...laptop, driven: true });
+  await page.goto(top);
+  await waitForEngine(page);
+  const lastButton = page.getByRole('link', { name: /read the essay/ });
+  for (let presses = 0; !(await lastButton.isVisible()); presses++) {
+    assert.ok(presses < 40, 'the tour has no end');
+    await page.keyboard.press('PageDown');
+    await playUntil(page, page.locator('.onward'));
+  }
+  await page.keyboard.press('PageDown');
+  await page.waitForURL(`${top}learn/`);
+  assert.deepEqual(problems, []);
   await page.close();
 });
