@@ -12,6 +12,7 @@
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { compileModules, finishModules } from './build/modules.mjs';
+import { stampPlayground } from './build/playground_stamp.mjs';
 import { BUILD_PLAYGROUND, BUILD_WORKERS } from './build/site/playground_files.mjs';
 import { must, script } from './run/command.mjs';
 import { setup } from './run/setup.mjs';
@@ -67,6 +68,7 @@ if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
     if (modules.core) {
       buildImports(modules);
       writePlayground();
+      stampPlayground();
     } else {
       build({ quick: modules.quick, site: !has('no-site'), previews: has('previews'), keepCore });
     }

@@ -19,6 +19,7 @@ import { manualSources } from '../../../site/manual/sources.mjs';
 import { root, runNode, script } from '../../run/command.mjs';
 import { filesAt, once } from '../../run/stamp.mjs';
 import { writeLabelModules } from '../../translations/label_modules.mjs';
+import { hasOnlyCurrentPlayground } from '../playground_stamp.mjs';
 import { BUILD_PLAYGROUND, BUILD_WORKERS, ORIGINAL_PAGES, PLAYGROUND_PAGES } from './playground_files.mjs';
 
 const CACHE = 'target/site';
@@ -109,7 +110,8 @@ await script(async () => {
   const options = { address: siteAddress(process.env.HIGHWATER_SITE_URL), previews };
   // Both bundles import these, and must not write them at the same time.
   writeLabelModules();
-  const core = runNode([...BUILD_PLAYGROUND, ...(values['keep-core'] ? ['--no-emptyOutDir'] : [])]);
+  const bundle = [...BUILD_PLAYGROUND, ...(values['keep-core'] ? ['--no-emptyOutDir'] : [])];
+  const core = hasOnlyCurrentPlayground() ? Promise.resolve() : runNode(bundle);
   await Promise.all([core.then(() => runNode(BUILD_WORKERS)), prepareContent(previews)]);
   for (const page of PLAYGROUND_PAGES) cpSync(join(root, 'dist', page), join(ORIGINAL_PAGES, page));
   // Eleventy reads its options from the environment. The file is there so that a change of them counts as an input.
