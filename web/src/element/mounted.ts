@@ -171,8 +171,6 @@ export class MountedPlayground implements MountedElement {
     this.#host.addEventListener('fullscreenchange', this.draw, { signal });
     addEventListener('keydown', this.#onPageKeyDown, { signal });
     addEventListener('pagehide', this.#saveWork, { signal });
-    // The next page may start in another process, and read the storage before what `pagehide` has written arrives.
-    if (this.#storage !== noStorage) addEventListener('beforeunload', this.#saveWork, { signal });
     // Phones may discard a hidden page without firing `pagehide`.
     document.addEventListener('visibilitychange', () => document.hidden && this.#saveWork(), { signal });
   }
