@@ -48,7 +48,7 @@ export async function newPage(browser, address, options) {
   if (warm.isTaken) return browser.newPage({ ...options, viewport });
 
   warm.isTaken = true;
-  if (warm.documents >= MAX_DOCUMENTS) {
+  if (warm.documents >= MAX_DOCUMENTS || (await hasFakeClock(warm.idle))) {
     delete contexts[Number(hasTouch)];
     await warm.context.close();
     return newPage(browser, address, options);
@@ -66,6 +66,13 @@ export async function newPage(browser, address, options) {
   await Promise.all([viewport && setViewport(page, viewport), page.emulateMedia({ colorScheme, reducedMotion })]);
   return page;
 }
+
+/**
+ * `page.clock` belongs to the whole context, and can't be removed. It would change the timers of later tests, and hide
+ * their `performance` entries, by which the page knows a reload.
+ * @param {Page} idle
+ */
+const hasFakeClock = (idle) => idle.evaluate(() => setTimeout !== Reflect.get(globalThis, 'realSetTimeout'));
 
 /**
  * Like `page.setViewportSize`, but Chromium then rasterises only one pixel of each frame. Layout, hit testing and
@@ -91,7 +98,7 @@ async function warmContext(browser, address, hasTouch) {
     const files = ['wasm', 'planner.wasm', 'loss.wasm'].map((ending) => `highwater-playground.${ending}`);
     // A build of the core has only the first.
     const modules = await Promise.allSettled(files.map((file) => WebAssembly.compileStreaming(fetch(file))));
-    Object.assign(globalThis, { modules });
+    Object.assign(globalThis, { modules, realSetTimeout: setTimeout });
   });
   const warm = { context, idle, isTaken: false, documents: 0 };
   const count = () => {

@@ -13,7 +13,7 @@ test('the example keeps a record that was sent with acks=all, and loses one with
     preview: { host: '127.0.0.1', port: 0 },
   });
   onTestFinished(() => server.close());
-  // This clock belongs to the whole context, so it would stay paused for later tests in the warm one.
+  // This clock belongs to the whole context, so the warm one would have to be replaced afterwards.
   const { page, problems } = await openPage(context);
   // A record is lost only if no fetch waits for it at the leader, so no real time may pass, even while the page loads.
   await page.clock.install({ time: 0 });
