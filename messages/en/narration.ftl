@@ -53,6 +53,7 @@ narration-elected-last-known = No replica was known to be complete, so the last 
     is missing are lost.
 narration-elected-from-elr = It wasn't in sync, but it was still eligible to lead, because nothing had been committed
     without it.
+narration-had-no-leader = The partition had no leader in the meantime, because no other running replica was eligible.
 narration-elected-preferred = It's the preferred leader, the first replica in the assignment.
 narration-others-keep-leaders = { $partitions ->
     [1] Leadership is per partition, so the other one keeps its leader.

@@ -82,9 +82,12 @@ problem-duplicated = { SPELLED($records) } { $records ->
     [1] record from { NODE($producer) } is
    *[other] records from { NODE($producer) } are
 }{ problem-adverb } duplicated in { problem-partitions }.
-problem-writes = { $count ->
-    [0] Writes
-   *[other] Writes to { problem-partitions }
+problem-writes = { $adverb ->
+    [of-others] Other writes
+   *[none] Writes
+}{ $count ->
+    [0] { "" }
+   *[other] { " " }to { problem-partitions }
 }
 problem-rejected = { problem-writes } are{ problem-adverb } being rejected for lack of in-sync
     replicas{ problem-because }
@@ -204,6 +207,8 @@ problem-disk-lost = { COUNT($brokers) ->
     [1] { broker-list } lost its disk
    *[other] { broker-list } lost their disks
 }
+problem-then-elected = { $fault }, and { broker-list } { problem-was } then elected instead of a replica that still had
+    { problem-them }
 
 ## Faults, as clauses. $capital: the clause starts a sentence. $also: an earlier one is about the same processes.
 

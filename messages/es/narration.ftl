@@ -58,6 +58,8 @@ narration-elected-preferred = Es el líder preferido, el primero de la asignaci�
 # en: 549002c7
 narration-elected-from-elr = No estaba sincronizado, pero seguía siendo elegible, porque no se había confirmado nada
     sin él.
+# en: 16262888
+narration-had-no-leader = Mientras tanto la partición no tuvo líder, porque ninguna otra réplica en marcha era elegible.
 # en: b8eb36e7
 narration-turn-to-it = { $has_followers ->
     [true] Seguidores, productores y consumidores acuden a él.

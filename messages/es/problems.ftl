@@ -69,10 +69,13 @@ problem-no-internal-topic = { $topic } no se puede crear: { $setting } es { $rep
         [one] { $brokers } broker
        *[other] { $brokers } brokers
     }.
-# en: dd211c49
-problem-writes = { $count ->
-    [0] Las escrituras
-   *[other] Las escrituras en { problem-partitions }
+# en: 30f6f58d
+problem-writes = { $adverb ->
+    [of-others] Otras escrituras
+   *[none] Las escrituras
+}{ $count ->
+    [0] { "" }
+   *[other] { " " }en { problem-partitions }
 }
 # en: 21ff5194
 problem-rejected = { problem-writes } se rechazan, porque hay muy pocas réplicas sincronizadas{ problem-because }
@@ -200,6 +203,8 @@ problem-disk-lost = { COUNT($brokers) ->
     [1] { broker-list } perdió su disco
    *[other] { broker-list } perdieron sus discos
 }
+# en: f1679766
+problem-then-elected = { $fault }, y después { broker-list } { problem-was } al mando en lugar de una réplica que aún { problem-them } tenía
 # en: 2b58410f
 fault-nodes = { $capital ->
     [true] { SUBJECT($nodes) }

@@ -49,6 +49,8 @@ narration-elected-last-known = 没有哪个副本确知是完整的，所以最�
 narration-elected-preferred = 它是首选 Leader，排在分配列表首位。
 # en: 549002c7
 narration-elected-from-elr = 它不在 ISR 中，但仍有资格当选，因为没有任何记录在缺少它的情况下被提交。
+# en: 16262888
+narration-had-no-leader = 在此期间该分区没有 Leader，因为其他运行中的副本都没有当选资格。
 # en: b8eb36e7
 narration-turn-to-it = { $has_followers ->
     [true] Follower、生产者和消费者都转向它。

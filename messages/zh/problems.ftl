@@ -65,11 +65,14 @@ problem-under-replicated = { $count ->
 }{ problem-because }
 # en: 2c51ed13
 problem-no-internal-topic = 无法创建 { $topic }：{ $setting } 是 { $replication_factor }，但集群只有 { $brokers } 个 Broker。
-# en: dd211c49
+# en: 30f6f58d
 problem-writes = { $count ->
-    [0] 写入
-    [1] { problem-partitions } 的写入
-   *[other] { problem-partitions }的写入
+    [0] { "" }
+    [1] { problem-partitions } 的
+   *[other] { problem-partitions }的
+}{ $adverb ->
+    [of-others] 其他写入
+   *[none] 写入
 }
 # en: 21ff5194
 problem-rejected = { problem-writes }被拒绝，因为同步副本太少{ problem-because }
@@ -185,6 +188,8 @@ problem-last-known-leader = 最后已知的 Leader（Broker { $leader }）当选
 problem-unflushed = { broker-list } 在把{ problem-them }刷盘之前断电了
 # en: e3928efa
 problem-disk-lost = { broker-list } 的磁盘丢失了
+# en: f1679766
+problem-then-elected = { $fault }，随后当选的是 { broker-list }，而不是仍然保有{ problem-them }的副本
 # en: 2b58410f
 fault-nodes = { $capital ->
     [true] { SUBJECT($nodes) }

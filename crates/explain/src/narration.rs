@@ -132,6 +132,7 @@ fn narrate_with(
     add_details(&mut caption, situation);
     if has_lessons {
         lesson::lead_with(&mut caption, situation);
+        act::add_restart(&mut caption, situation);
     }
     if audience == Audience::Page {
         wait::add_timeout(&mut caption, situation);

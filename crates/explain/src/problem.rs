@@ -8,7 +8,7 @@ mod send;
 pub mod silence;
 
 use replication::base::coordinator::is_internal_topic;
-use replication::base::id::TopicPartition;
+use replication::base::id::{ClientId, TopicPartition};
 use replication::base::set::Set;
 use simulation::cluster::Cluster;
 use simulation::world::World;
@@ -96,14 +96,20 @@ pub fn of_wait(world: &World, problem: &Problem) -> Vec<Message> {
     all.extend((!errors.is_empty()).then(|| message!("problem-errors", errors)));
     if let Some((at, setting)) = wait.expiry.filter(|(at, _)| *at > cluster.now) {
         let left = in_seconds(at.since(cluster.now).0);
-        let has_failed = !world.truth.causes.failed_sends.is_empty();
+        let has_failed = has_failed_sends(world, wait.oldest.producer);
         all.push(message!("problem-expires", records = problem.records, has_failed, left, setting));
     }
     all.extend(wait.attempts_left.map(|attempts| message!("problem-attempts-left", attempts)));
     all
 }
 
-/// What the problem is. `adverb`, "still" or "also", joins the sentence to one about something else.
+/// Whether a send of this producer has failed, so that the next failure won't be its first.
+pub fn has_failed_sends(world: &World, producer: ClientId) -> bool {
+    world.truth.causes.failed_sends.iter().rev().any(|failed| failed.first.producer == producer)
+}
+
+/// What the problem is. `adverb` joins the sentence to one about something else: "still", "also", or "of-others" for
+/// a wait that the user's own record has no part in.
 pub fn sentence(world: &World, problem: &Problem, because: Option<Message>, adverb: Option<&str>) -> Message {
     let cluster = &world.cluster;
     let (count, records) = (problem.partitions.len(), problem.records);

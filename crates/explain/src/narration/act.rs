@@ -18,7 +18,7 @@ use simulation::observe::MomentKind;
 use view::event::consequence::Kind;
 use view::name;
 
-use super::caption::{Caption, Rank};
+use super::caption::{Caption, Rank, sentences_in};
 use super::narrated_acts::last_operation;
 use super::partition::under_min_isr_sentence;
 use super::situation::Situation;
@@ -87,6 +87,16 @@ pub fn caption(situation: &Situation<'_>) -> Caption {
     .unwrap_or_else(|| of_cluster(situation));
     caption.subjects.processes.clone_from(&situation.processes);
     caption
+}
+
+/// The page shows the user's restart only once it is over, so the caption of its outcome also says what was done.
+pub fn add_restart(caption: &mut Caption, situation: &Situation<'_>) {
+    let is_users = matches!(situation.command(), Command::Roll { .. }) && situation.act.is_user_action;
+    let is_over = situation.board.position >= situation.act.to.position;
+    let is_outcome = (Rank::JoinedIsr..=Rank::Elected).contains(&caption.rank);
+    if is_users && is_over && is_outcome && caption.headline.iter().map(sentences_in).sum::<usize>() == 1 {
+        caption.headline.insert(0, message!("narration-roll", nodes = rack::targets(situation, false)));
+    }
 }
 
 /// That the act's tool has rejected the command or failed, and its error. `None` if it has not, or is still running.

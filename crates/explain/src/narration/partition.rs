@@ -11,7 +11,7 @@ use scenario::language::command::Command;
 use scenario::language::sign::Sign::{Controller, Isr, Preferred};
 use simulation::cluster::End;
 use view::board::{PartitionView, ProcessState, ReplicaView};
-use view::event::consequence::{Consequence, Kind, Reason};
+use view::event::consequence::{Kind, Reason};
 
 use super::caption::{Caption, Rank};
 use super::lag::lagged;
@@ -23,7 +23,7 @@ use crate::Message;
 pub fn caption(situation: &Situation<'_>, partition: &PartitionView) -> Option<Caption> {
     let mut caption = of_state(situation, partition)?;
     // A broker's return applies to all its partitions, so that caption names none.
-    if caption.headline[0].id != "narration-back" {
+    if caption.headline.iter().any(|sentence| sentence.id != "narration-back") {
         caption.partition = Some(partition.name.clone());
     }
     if is_internal_topic(&partition.topic) {
@@ -71,12 +71,16 @@ fn awaited(PartitionView { isr, elr, last_known_elr, .. }: &PartitionView) -> &V
 /// A sentence on why a broker that the act has started can't lead one of its partitions that has no leader.
 pub fn why_not_elected(situation: &Situation<'_>) -> Option<Message> {
     situation.user_partitions().filter(|partition| partition.leader.is_none()).find_map(|partition| {
-        let brokers = awaited(partition);
-        let is_passed_over = |id: &&i32| situation.names_broker(**id) && !situation.is_down(**id);
-        let broker = partition.assigned.iter().find(is_passed_over)?;
-        (!brokers.is_empty() && !brokers.contains(broker))
-            .then(|| message!("narration-steady-not-eligible", broker, brokers))
+        let broker = passed_over(situation, partition)?;
+        Some(message!("narration-steady-not-eligible", broker, brokers = awaited(partition)))
     })
+}
+
+/// The running replica that the act names, if the controller is waiting for other ones.
+fn passed_over(situation: &Situation<'_>, partition: &PartitionView) -> Option<i32> {
+    let (brokers, mut replicas) = (awaited(partition), partition.assigned.iter().copied());
+    let broker = replicas.find(|id| situation.names_broker(*id) && !situation.is_down(*id))?;
+    (!brokers.is_empty() && !brokers.contains(&broker)).then_some(broker)
 }
 
 /// The caption of a partition without a leader, which names the brokers that the controller waits for.
@@ -99,6 +103,12 @@ fn leaderless(situation: &Situation<'_>, partition: &PartitionView) -> Caption {
             .preceded_by(was_unclean.then(|| message!("narration-dropped-from-elr-why")));
     }
     let headline = message!("narration-leaderless", partition = name);
+    if let (Command::Start(_), Some(broker)) = (situation.command(), passed_over(situation, partition)) {
+        let text = message!("narration-steady-not-eligible", broker, brokers = awaited);
+        let mut caption = Caption::new(Rank::Leaderless, message!("narration-back", broker), text, &[Controller]);
+        caption.headline.push(headline);
+        return caption;
+    }
     if isr.is_empty() && !elr.is_empty() && elr.iter().all(has_crashed) {
         return Caption::new(
             Rank::Leaderless,
@@ -167,11 +177,15 @@ fn elected(situation: &Situation<'_>, partition: &PartitionView, leader: &Replic
         false => Caption::new(Rank::Elected, headline, text, &[]).preceded_by(others_unchanged.filter(|_| is_routine)),
     };
     // Free play doesn't draw the ELR, so an election from it would look like an unclean one.
-    let joins_isr =
-        |it: &&Consequence| election.is_some_and(|at| (at.position, at.process) == (it.position, it.process));
-    let is_from_elr = !matches!(reason, Some(Reason::Unclean | Reason::LastKnownLeader | Reason::Moved))
-        && situation.since(Kind::JoinedIsr, partition).iter().any(joins_isr);
-    if is_from_elr && is_free_play(situation.session) {
+    let admission =
+        situation.since(Kind::JoinedIsr, partition).into_iter().rfind(|it| broker_of(it) == Some(leader.broker));
+    let is_from_elr = admission.is_some_and(|it| it.reason == Reason::Available)
+        && !matches!(reason, Some(Reason::Unclean | Reason::LastKnownLeader | Reason::Moved));
+    let is_restart = matches!(situation.command(), Command::Roll { .. });
+    if is_restart && situation.act.is_user_action && !situation.since(Kind::Leaderless, partition).is_empty() {
+        // The page shows a restart only once it is over.
+        caption.text.insert(0, message!("narration-had-no-leader"));
+    } else if is_from_elr && is_free_play(situation.session) {
         caption.text.insert(0, message!("narration-elected-from-elr"));
     }
     // A follower learns of the high watermark one fetch late, and starts from what it knows when it becomes the leader.

@@ -53,11 +53,14 @@ fn of_partition(caption: &Caption, situation: &Situation<'_>) -> Option<Message>
     if let ([broker], None) = (&view.assigned[..], view.leader.filter(|leader| !situation.is_down(*leader))) {
         return Some(message!("why-only-replica", partition, broker));
     }
-    if configured > replicas as i32 && (view.under_min_isr || caption.headline[0].id == "narration-safe") {
-        return Some(match view.effective_min_insync_replicas < configured {
-            true => message!("why-min-isr-capped", partition, configured, replicas),
-            false => message!("why-min-isr-out-of-reach", partition, configured, replicas),
-        });
+    let is_safe = caption.headline[0].id == "narration-safe";
+    if view.effective_min_insync_replicas < configured {
+        // The cap causes no trouble. It only explains a success, or a minimum that differs from the setting.
+        if is_safe || caption.text.iter().any(|sentence| sentence.arg("needed").is_some()) {
+            return Some(message!("why-min-isr-capped", partition, configured, replicas));
+        }
+    } else if configured > replicas as i32 && (view.under_min_isr || is_safe) {
+        return Some(message!("why-min-isr-out-of-reach", partition, configured, replicas));
     }
     let missing = view.assigned.iter().filter(|it| !view.isr.contains(it) && situation.is_down(**it));
     let missing = Vec::from_iter(missing.map(|broker| BrokerId(*broker)));

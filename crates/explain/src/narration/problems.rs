@@ -57,7 +57,7 @@ fn append(caption: &mut Caption, situation: &Situation<'_>, worst: &Problem) {
     let is_named = |id: &NodeId| situation.processes.contains(&name::node(&world.cluster, *id));
     let is_of_act = |fault: &Fault| fault.since.0 >= act_time && fault.nodes.iter().any(is_named);
     let was_there = worst.since.0 <= act_time && !worst.causes.iter().any(is_of_act);
-    caption.headline.push(problem::sentence(world, worst, None, was_there.then_some("still")));
+    caption.headline.push(effect(situation, worst, was_there.then_some("still")));
     if worst.kind.is_wait() {
         caption.text.retain(|sentence| sentence.id != "narration-writing-goes-on");
     }
@@ -71,7 +71,17 @@ fn append(caption: &mut Caption, situation: &Situation<'_>, worst: &Problem) {
 fn headline(situation: &Situation<'_>, worst: &Problem) -> Vec<Message> {
     let is_its_own_cause = matches!(worst.kind, ProblemKind::Halted | ProblemKind::Fault);
     let causes = problem::causes(situation.world(), &worst.causes).filter(|_| !is_its_own_cause);
-    causes.into_iter().chain([problem::effect(situation.world(), worst)]).collect()
+    causes.into_iter().chain([effect(situation, worst, None)]).collect()
+}
+
+/// The user takes "writes" to include their last record, so a wait that only other producers have is told as such.
+fn effect(situation: &Situation<'_>, worst: &Problem, adverb: Option<&str>) -> Message {
+    let own = situation.record.as_ref().filter(|record| !record.is_streamed).map(|it| NodeId::Client(it.id.producer));
+    let obstacle = |it: &Problem| it.wait().map(|wait| wait.obstacle);
+    let is_own_wait =
+        |it: &Problem| obstacle(it) == obstacle(worst) && own.is_some_and(|own| it.processes.contains(&own));
+    let is_of_others = worst.kind.is_wait() && own.is_some() && !situation.problems.open().any(is_own_wait);
+    problem::sentence(situation.world(), worst, None, if is_of_others { Some("of-others") } else { adverb })
 }
 
 /// Whether the caption is about this outage already.

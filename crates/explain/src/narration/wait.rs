@@ -1,13 +1,15 @@
 //! Names the timer that a send or a recovery is waiting for, says what will happen when it expires, and tells playback
 //! what to do about the wait. `view::awaited` finds the timer on a clone of the run.
 //!
-//! This applies where time goes on for as long as the user watches: in free play, and during live steady sending.
+//! This applies wherever the user decides what happens next: in free play, and in a story that they have taken over.
 
 use replication::base::error_code::ErrorCode;
-use replication::base::id::BrokerId;
+use replication::base::id::{BrokerId, NodeId};
 use replication::base::set::Set;
 use replication::base::time::Micros;
 use scenario::free_play::is_free_play;
+use scenario::runner::ExecutedLine;
+use scenario::session::Session;
 use serde::Serialize;
 use view::awaited::{Awaited, AwaitedTimer, Effect, PartitionChanges, TimerKind};
 use view::event::consequence::{Kind, Reason};
@@ -20,7 +22,7 @@ use super::caption::{Caption, Rank, sentences_in};
 use super::sent_record::SentRecord;
 use super::situation::{Audience, Situation, narrated_acts};
 use super::{application, steady};
-use crate::problem::silence;
+use crate::problem::{self, silence};
 use crate::{Arg, Message};
 
 /// On free play's network, a single record that nothing stops has reached its leader by this time.
@@ -37,6 +39,9 @@ const GENERAL_OUTLOOKS: [&str; 6] = [
     "narration-unnoticed-why",
 ];
 
+/// The sentences that a record gets while nothing is known to hold it up.
+const COMMONPLACES: [&str; 2] = ["narration-in-producer", "narration-waits-for"];
+
 /// What playback has to know about a wait that is under way.
 /// @internal
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
@@ -49,13 +54,19 @@ pub struct NarratedWait {
     pub is_offered: bool,
 }
 
-/// What is awaited at the view's position. `None` where the run is not live.
+/// Whether nothing will follow the act unless the user acts again. A challenge plays its own ending.
+fn is_up_to_user(session: &Session, act: &ExecutedLine) -> bool {
+    is_free_play(session) || view::steady::is_live(session) || act.is_user_action && session.attempt().is_none()
+}
+
+/// What is awaited at the view's position. `None` if that depends on a story, or on the rest of the act.
 pub fn read(view: &mut SessionView) -> Option<Awaited> {
     let session = view.session();
-    if !is_free_play(session) && !view::steady::is_live(session) {
+    let act = narrated_acts(session, Audience::Page).newest_first().next()?;
+    if !is_up_to_user(session, act) || session.history().position() < act.to.position {
         return None;
     }
-    let before_act = narrated_acts(session, Audience::Page).newest_first().next()?.from.position;
+    let before_act = act.from.position;
     if view::steady::live_sender(session).is_some() {
         return view.awaited(LONG_WAIT);
     }
@@ -69,8 +80,8 @@ pub fn read(view: &mut SessionView) -> Option<Awaited> {
 
 /// Reports the sends that have timed out since the act, in the headline, because the user has been waiting for that.
 pub fn add_timeout(caption: &mut Caption, situation: &Situation<'_>) {
-    let is_live = is_free_play(situation.session) || situation.has_tape();
-    let newest = application::failed_sends(situation).next().filter(|_| is_live);
+    let newest =
+        application::failed_sends(situation).next().filter(|_| is_up_to_user(situation.session, situation.act));
     let Some(setting) = newest.and_then(|failed| failed.setting).filter(|setting| *setting != "retries") else {
         return;
     };
@@ -106,9 +117,8 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>, awaited: &Awaite
         caption.text = [told.clone()].into_iter().chain(then).collect();
         return wait;
     }
-    let is_reason = |sentence: &&Message| sentences_in(sentence) == 1 && !GENERAL_OUTLOOKS.contains(&&*sentence.id);
-    let reason = caption.text.iter().find(is_reason).cloned();
-    caption.text = reason.into_iter().chain([sentence(situation, timer, &awaited.effect)]).collect();
+    caption.text =
+        reason(caption, situation).into_iter().chain([sentence(situation, timer, &awaited.effect)]).collect();
     // These headlines only say where the record is, which would read like progress.
     let is_station =
         matches!(&*caption.headline[0].id, "narration-holders" | "narration-has-left" | "narration-not-written-yet");
@@ -119,6 +129,19 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>, awaited: &Awaite
         caption.headline[0] = message!("narration-stuck", name = record.name);
     }
     wait
+}
+
+/// The one sentence that stays beside the timer's. For a record that is held up, any cause is better than a commonplace.
+fn reason(caption: &Caption, situation: &Situation<'_>) -> Option<Message> {
+    let fits = |sentence: &&Message| sentences_in(sentence) == 1 && !GENERAL_OUTLOOKS.contains(&&*sentence.id);
+    let (causes, commonplaces): (Vec<_>, Vec<_>) =
+        caption.text.iter().filter(fits).partition(|sentence| !COMMONPLACES.contains(&&*sentence.id));
+    let of_record = || {
+        let producer = NodeId::Client(situation.record.as_ref().filter(|_| caption.rank == Rank::Client)?.id.producer);
+        let wait = situation.problems.open().find(|it| it.kind.is_wait() && it.processes.contains(&producer))?;
+        problem::cause(situation.world(), wait)
+    };
+    causes.first().copied().cloned().or_else(of_record).or_else(|| commonplaces.first().copied().cloned())
 }
 
 /// The wait of a client that has no send to follow, such as a consumer, for a broker that has lost power. `silence`
@@ -156,7 +179,9 @@ fn sentence(situation: &Situation<'_>, AwaitedTimer { setting, kind }: AwaitedTi
         Effect::Failed(records) => {
             let named = records.first().filter(|_| records.len() == 1 && !situation.has_tape());
             let name = named.map(|id| Names::new(situation.session.history()).of(*id));
-            message!("narration-timer-fail", name, has_failed = !situation.world().truth.causes.failed_sends.is_empty())
+            let has_failed =
+                records.first().is_some_and(|first| problem::has_failed_sends(situation.world(), first.producer));
+            message!("narration-timer-fail", name, has_failed)
         }
     };
     message!("narration-timer", timer, length, setting, effect)

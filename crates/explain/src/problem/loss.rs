@@ -1,11 +1,12 @@
 //! Says in one clause how records were lost.
 
+use std::mem::{Discriminant, discriminant};
 use std::sync::Arc;
 
 use replication::base::id::NodeId;
 use replication::base::set::Set;
 use simulation::cluster::End;
-use simulation::ledger::loss::Cause;
+use simulation::ledger::loss::{Cause, LossExplanation};
 use view::name;
 use view::problem::Problem;
 use view::problem::fault::{Fault, FaultKind};
@@ -26,13 +27,15 @@ pub(super) fn how_lost(problem: &Problem) -> Option<Message> {
         let alike: Vec<&Loss>;
         (alike, rest) = rest.into_iter().partition(|loss| match state {
             Some(_) => failover_state(loss, problem) == state,
+            None if disk_fault(last).is_some() => disk_fault(loss) == disk_fault(last),
             None => has_own_clause(loss),
         });
         let records = alike.iter().map(|loss| loss.records).sum();
         let brokers = name::numbers(&Set::from_iter(alike.iter().filter_map(|loss| loss.broker())));
-        let because = match alike.iter().all(has_own_clause) {
-            true => clause(last, problem, records),
-            false => Some(message!("problem-leaders-replaced", records, brokers, state)),
+        let because = match disk_fault(last) {
+            Some(_) => of_disks(&alike, records),
+            None if alike.iter().all(has_own_clause) => clause(last, problem, records),
+            None => Some(message!("problem-leaders-replaced", records, brokers, state)),
         };
         if records == problem.records {
             return because;
@@ -51,6 +54,33 @@ fn failover_state(loss: &Loss, problem: &Problem) -> Option<&'static str> {
     let replacement =
         all.find(|it| is_replacement(it) && (it.partition, it.broker()) == (loss.partition, loss.broker()))?;
     Some(state(replacement, problem))
+}
+
+/// What the losses to disk faults must have in common to share a clause. `None` for any other loss.
+fn disk_fault(loss: &Loss) -> Option<(Discriminant<Cause>, bool)> {
+    let LossExplanation { cause, was_copy_passed_over, .. } = &loss.explanation;
+    matches!(cause, Cause::Unflushed { .. } | Cause::DiskLost { .. })
+        .then(|| (discriminant(cause), *was_copy_passed_over))
+}
+
+/// The clause for losses with the same `disk_fault`. If another replica still had the records, it took the election too.
+fn of_disks(losses: &[&Loss], records: u32) -> Option<Message> {
+    let causes = || losses.iter().map(|loss| &loss.explanation.cause);
+    let hit = causes().flat_map(|cause| match cause {
+        Cause::Unflushed { brokers, .. } | Cause::DiskLost { brokers, .. } => &brokers[..],
+        _ => &[],
+    });
+    let (brokers, explanation) = (name::numbers(&Set::from_iter(hit.copied())), &losses.first()?.explanation);
+    let fault = match explanation.cause {
+        Cause::Unflushed { .. } => message!("problem-unflushed", records, brokers),
+        _ => message!("problem-disk-lost", records, brokers),
+    };
+    let brokers = name::numbers(&Set::from_iter(causes().filter_map(Cause::leader_after_disk_fault)));
+    Some(if explanation.was_copy_passed_over {
+        message!("problem-then-elected", fault, records, brokers)
+    } else {
+        fault
+    })
 }
 
 /// What was wrong with the broker that was given the records, as far as that is still known.
@@ -88,8 +118,7 @@ fn clause(loss: &Loss, problem: &Problem, records: u32) -> Option<Message> {
         }
         Cause::UncleanElection { leader, .. } => message!("problem-unclean-election", records, leader = leader.0),
         Cause::LastKnownLeader { leader, .. } => message!("problem-last-known-leader", records, leader = leader.0),
-        Cause::Unflushed { brokers, .. } => message!("problem-unflushed", records, brokers = name::numbers(brokers)),
-        Cause::DiskLost { brokers, .. } => message!("problem-disk-lost", records, brokers = name::numbers(brokers)),
+        Cause::Unflushed { .. } | Cause::DiskLost { .. } => return of_disks(&[loss], records),
         _ => return None,
     })
 }

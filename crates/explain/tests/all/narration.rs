@@ -14,6 +14,7 @@ pub mod random_acts;
 mod record_claims;
 mod steady;
 mod user;
+mod wait_claims;
 mod waits;
 
 use std::sync::LazyLock;

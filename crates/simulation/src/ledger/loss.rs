@@ -32,6 +32,8 @@ pub struct LossExplanation {
     pub at: SimTime,
     /// The producer reported success, which with acks=0 means only that it was sent.
     pub promised: bool,
+    /// A leader whose disk had lost the record was elected, although another replica still had it.
+    pub was_copy_passed_over: bool,
     /// Alternatives that would have changed the outcome. The settings within one are needed together.
     pub kept_with: Vec<Vec<Setting>>,
 }
@@ -93,6 +95,14 @@ pub enum Cause {
     },
 }
 
+impl Cause {
+    /// The broker that was elected after its own disk had lost the record.
+    pub fn leader_after_disk_fault(&self) -> Option<BrokerId> {
+        let (Cause::Unflushed { elected, .. } | Cause::DiskLost { elected, .. }) = self else { return None };
+        elected.map(|(leader, _)| leader)
+    }
+}
+
 /// A setting and the value that would have changed the outcome.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Setting {
@@ -136,6 +146,7 @@ impl Ledger<'_> {
                 cause: Cause::NeverAppended { sent_to: batch.sent_to, rejected_by: batch.rejected_by },
                 at: result_at,
                 promised,
+                was_copy_passed_over: false,
                 kept_with: vec![vec![Setting::Acks(Acks::All)]],
             };
         };
@@ -143,7 +154,7 @@ impl Ledger<'_> {
         if let (None, Some(at)) = (facts.leadership, self.deleted_at(partition)) {
             let is_forgotten = self.world.truth.causes.forgotten_topics.contains(&partition.topic);
             let cause = if is_forgotten { Cause::MetadataLost } else { Cause::TopicDeleted };
-            return LossExplanation { cause, at, promised, kept_with: Vec::new() };
+            return LossExplanation { cause, at, promised, was_copy_passed_over: false, kept_with: Vec::new() };
         }
         let cause = self.cause(&facts, append);
         let at = match (&cause, facts.leadership) {
@@ -156,7 +167,14 @@ impl Ledger<'_> {
             true => self.kept_with(&facts, &cause),
             false => Vec::new(),
         };
-        LossExplanation { cause, at, promised, kept_with }
+        let was_copy_passed_over = cause.leader_after_disk_fault().is_some() && self.has_a_copy_survived(&facts);
+        LossExplanation { cause, at, promised, was_copy_passed_over, kept_with }
+    }
+
+    /// Whether any replica still had the record when a leader took over without it.
+    fn has_a_copy_survived(&self, facts: &LossFacts<'_>) -> bool {
+        let after = |removal: &Removal| facts.leadership.is_some_and(|leadership| removal.step > leadership.step);
+        self.holders(facts.batch).next().is_some() || facts.removals.iter().any(after)
     }
 
     /// The settings that would have prevented a duplicate of this batch.
@@ -298,11 +316,9 @@ impl Ledger<'_> {
         if facts.replication_factor == 1 {
             return vec![facts.with_acks_all(Setting::ReplicationFactor(SAFE_REPLICAS))];
         }
-        let after = |removal: &Removal| facts.leadership.is_some_and(|leadership| removal.step > leadership.step);
-        let has_a_copy_survived = self.holders(facts.batch).next().is_some() || facts.removals.iter().any(after);
         // If every copy was lost, only more copies would have helped. If one survived, the wrong replica was elected,
         // which the ELR prevents when min ISR is at least 2.
-        if !has_a_copy_survived {
+        if !self.has_a_copy_survived(facts) {
             return Vec::from_iter(facts.higher_min_isr());
         }
         let image = self.world.cluster.metadata();

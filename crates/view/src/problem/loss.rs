@@ -180,7 +180,7 @@ fn in_order(mut losses: Vec<Loss>) -> Losses {
 
 /// A loss that the producer knows of needs no fix, so it must not stand for one that was acknowledged.
 fn is_same_way(one: &LossExplanation, other: &LossExplanation) -> bool {
-    (&one.cause, one.promised) == (&other.cause, other.promised)
+    (&one.cause, one.promised, one.was_copy_passed_over) == (&other.cause, other.promised, other.was_copy_passed_over)
 }
 
 /// Adds lost batches of one partition and leader epoch. Their cause changes only a few times, so it is bisected.

@@ -348,7 +348,9 @@ export class Player {
 
   /** Whether playback would shorten the wait on screen, if the run reached its end. */
   #isWaitUncomputed(run: Run, shownRun: ShownRun): boolean {
-    const isShortened = this.presenter.state.pace.kind === 'event' && !isSendingSteadily(shownRun.board);
+    // A story finds the end of a wait by searching for its next moment.
+    const isShortened =
+      this.presenter.state.pace.kind === 'event' && shownRun.isFreePlay && !isSendingSteadily(shownRun.board);
     return isShortened && !run.cannotExtend && (shortenedWaitEnd(shownRun) ?? 0) > run.timeline.end.time;
   }
 

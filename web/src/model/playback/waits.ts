@@ -1,4 +1,4 @@
-// What playback does about a wait in a live run. The engine says when the wait will end, and whether the user has to
+// What playback does about a wait that follows the user's act. The engine says when the wait will end, and whether the user has to
 // ask for that, as for a send that will fail. Any other wait is computed to its end, so that the schedule shortens it.
 
 import type { NarratedWait } from '../../../types/explain';

@@ -68,6 +68,10 @@ pub struct Checker<'a> {
     pub ledger: &'a Ledger,
     /// The rows of the records that have been lost since the act.
     pub lost: Vec<&'a LedgerRow>,
+    /// The whole run, as a story writes it.
+    pub story: &'a str,
+    /// The caption has a forecast, and the run does as that says if it is left alone.
+    pub comes_true: bool,
 }
 
 thread_local! {
@@ -125,6 +129,10 @@ fn is_lost_as_told(clause: &Message, cause: &LossCause) -> bool {
         ("problem-unflushed", Unflushed { brokers, .. }) | ("problem-disk-lost", DiskLost { brokers, .. }) => {
             brokers.iter().all(|broker| has("brokers", broker))
         }
+        ("problem-then-elected", Unflushed { leader: Some(leader), .. } | DiskLost { leader: Some(leader), .. }) => {
+            has("brokers", leader)
+                && matches!(clause.arg("fault"), Some(Arg::Message(it)) if is_lost_as_told(it, cause))
+        }
         _ => false,
     }
 }
@@ -146,6 +154,8 @@ impl Checker<'_> {
             }
         }
         let first = self.narration.headline.first().filter(|first| first.id.starts_with("narration-"));
+        // A duplicate names its own partition, and comes first if a failed send has pushed the rest out of the headline.
+        let first = first.filter(|first| !matches!(short_id(first), "duplicated" | "overtaken"));
         let named = first.and_then(|first| word(first, "partition"));
         if named.is_some() && named != self.narration.partition {
             problems.push(format!("the headline names another partition: {named:?}"));
@@ -321,6 +331,7 @@ impl Checker<'_> {
             Self::of_loss,
             Self::of_client,
             Self::of_quorum,
+            Self::of_wait,
             Self::of_act,
         ];
         for check in checks {
@@ -402,6 +413,12 @@ impl Checker<'_> {
             "elected-last-known" => elected_as("last-known-leader"),
             "elected-from-elr" => {
                 happened("joined-isr", leader()?) && !elected_as("unclean") && !elected_as("last-known-leader")
+            }
+            "had-no-leader" => self.facts_in_partition("leaderless").next().is_some(),
+            "steady-not-eligible" => {
+                let it = record()?;
+                let first = [&it.isr, &it.elr, &it.last_known_elr].into_iter().find(|all| !all.is_empty())?;
+                leader().is_none() && *first == brokers && !first.contains(&broker()?) && !self.is_down(broker()?)
             }
             "elected-preferred" => elected_as("preferred"),
             "turn-to-it" | "nothing-lost"

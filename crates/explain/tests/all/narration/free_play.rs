@@ -323,3 +323,37 @@ fn an_election_from_the_elr_is_explained() {
     };
     assert!(user.captions.iter().any(is_explained), "{:#?}", user.captions);
 }
+
+#[test]
+fn a_restart_is_named_beside_its_outcome() {
+    let mut user = User::new();
+    user.acts("roll b1", 0).assert_last_caption("You restarted broker 1. Broker 2 is now the leader, in epoch 1. |");
+    user.acts("crash b1 b3", 12).acts("roll b2", 0);
+    user.assert_last_caption(
+        "You restarted broker 2. Broker 2 is now the leader, in epoch 3. | The partition had no leader in the meantime",
+    );
+}
+
+#[test]
+fn a_started_broker_that_is_not_eligible_gets_an_answer() {
+    let mut user = User::new();
+    // Broker 2 leaves an ISR that still has its minimum size, so it doesn't join the ELR (KIP-966).
+    user.acts("crash b2", 12).acts("crash b3", 12).acts("crash b1", 12).acts("start b2", 3);
+    user.assert_last_caption(
+        "Broker 2 is back. There is no leader, so nothing can be written or read. | Broker 2 may be missing records, so \
+        the controller is waiting for broker 1 or 3.",
+    );
+}
+
+#[test]
+fn a_loss_names_the_election_if_another_replica_still_had_the_record() {
+    let mut user = User::new();
+    // With a minimum of 1, the ISR's last member is the last known leader, and is elected whatever it has lost.
+    user.acts("config topic orders min.insync.replicas=1", 1).acts("pause b2 b3", 12);
+    user.acts("power-loss b1", 12).acts("start b1", 3);
+    let caption = user.captions.last().unwrap();
+    assert!(
+        caption.contains("to disk, and broker 1 was then elected instead of a replica that still had"),
+        "{caption}"
+    );
+}

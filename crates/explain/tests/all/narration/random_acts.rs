@@ -3,7 +3,7 @@
 //!
 //! `HIGHWATER_SEEDS=2000` runs more seeds, and `HIGHWATER_SEEDS=17..18` chosen ones.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use explain::narration::{Action, Narration, Suggestion, suggest};
@@ -21,6 +21,7 @@ use super::claims::{Checker, headline, short_id, words};
 use super::figures::wrong_figures;
 use super::menus::{Dice, IMPATIENT, offered, random_act};
 use super::oracle::{Oracle, is_stopping};
+use super::wait_claims::{comes_true, forecast};
 use super::{english, narration_at};
 
 const ACTS_PER_SEED: usize = 7;
@@ -145,6 +146,7 @@ fn every_sentence_is_true_and_no_change_is_untold() {
             "change-retention",
             "duplicated",
             "single-copies",
+            "timer",
         ] {
             assert!(sentences.contains(id), "the seeds never led to {id}");
         }
@@ -179,9 +181,9 @@ fn the_checks_catch_false_and_missing_sentences() {
     let silent_shrink: Fault = |narration| narration.changes.retain(|change| words(change, "why") != ["lagged"]);
     let offered = offered();
     for (fault, first_seed, problem) in [
-        (new_partition_as_failover, 45, "false: Message { id: \"narration-elected\""),
+        (new_partition_as_failover, 50, "false: Message { id: \"narration-elected\""),
         (other_leader_as_follower, 10, "the headline does not tell of the leader"),
-        (silent_shrink, 58, "untold: "),
+        (silent_shrink, 123, "untold: "),
     ] {
         // Starting at a seed that is known to catch the fault keeps the test quick.
         let mut seeds = first_seed..first_seed + 200;
@@ -288,12 +290,16 @@ fn check_act(
     let mut positions =
         Vec::from_iter(moments.map(|moment| moment.position).chain(oracle.facts.iter().map(|fact| fact.position)));
     positions = (0..SAMPLED_POSITIONS).filter_map(|_| dice.pick(&positions)).chain([acted, end]).collect();
-    let asked_at = dice.pick(&positions);
+    let (asked_at, story, mut forecasts) = (dice.pick(&positions), view.text(), BTreeMap::new());
     for at in BTreeSet::from_iter(positions).into_iter().filter(|at| *at > from) {
         let mut narration = narration_at(view, at);
         if let Some(falsify) = fault {
             falsify(&mut narration);
         }
+        let comes_true = forecast(&narration).is_some_and(|sentence| {
+            let key = (narration.wait.map(|wait| wait.until), format!("{sentence:?}"));
+            *forecasts.entry(key).or_insert_with(|| comes_true(view, &narration))
+        });
         let board = view.board(at, &Viewport { records: 0, ..Viewport::default() });
         let ledger = view.ledger(usize::MAX);
         let world = view.session().history().world();
@@ -320,6 +326,8 @@ fn check_act(
             from,
             ledger: &ledger,
             lost: ledger.rows.iter().filter(is_new).collect(),
+            story: &story,
+            comes_true,
         };
         let mut problems = checker.problems();
         let narrated = [&narration.headline, &narration.text, &narration.changes].map(|part| english(part)).join(" | ");

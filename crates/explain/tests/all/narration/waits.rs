@@ -1,18 +1,17 @@
 //! The timers that free play's captions name. Their lengths are Kafka's defaults, and each forecast is compared with
 //! what the run then does.
 
-use explain::narration::Narration;
-use replication::base::id::BrokerId;
 use scenario::free_play::CLUSTERS;
-use view::name;
 
-use super::claims::{word, words};
 use super::menus::Dice;
 use super::random_acts::seeds_or;
 use super::user::User;
+use super::wait_claims::comes_true;
 use super::{english, narration_at};
 
 const SESSION: &str = "After 9 s without a heartbeat (broker.session.timeout.ms),";
+const STORY: &str = "cluster brokers=3\ntopic orders assignment=1,2,3 min.insync.replicas=2\nproduce orders first\nsettle\n\
+    begin\nsay start \"Three copies.\"\n";
 
 fn assert_told(user: &User, caption: &str) {
     assert!(user.captions.iter().any(|it| it.contains(caption)), "{caption}\n{:#?}", user.captions);
@@ -69,49 +68,6 @@ fn playback_is_told_when_a_consumer_will_stop_waiting_for_a_broker_without_power
     assert!(!wait.is_offered && (29_000_000..31_000_000).contains(&wait.until), "{wait:?}");
 }
 
-/// Whether the run, left alone up to the end of the wait, does what the narration has said.
-fn comes_true(user: &mut User, narration: &Narration) -> bool {
-    let wait = narration.wait.expect("a timer belongs to a wait");
-    let sentence = narration.text.iter().find(|it| it.id == "narration-timer").unwrap();
-    let Some(explain::Arg::Message(effect)) = sentence.arg("effect") else { return false };
-    let mut view = user.view.clone();
-    view.extend_by(320_000_000.min(wait.until as u64));
-    let before = view.position_at(wait.until - 1).position;
-    view.seek(before);
-    let earlier = view.session().history().world().clone();
-    // The sessions of several brokers may end a heartbeat apart.
-    view.extend_by(3_000_000);
-    view.position_at(wait.until + 2_500_000);
-    let later = view.session().history().world();
-    let changes = Vec::from_iter(later.cluster.partitions().into_iter().filter_map(|id| {
-        Some((
-            name::partition(later.cluster.metadata(), id),
-            earlier.cluster.registration(id)?,
-            later.cluster.registration(id)?,
-        ))
-    }));
-    let brokers = Vec::from_iter(words(effect, "brokers").iter().map(|id| BrokerId(id.parse().unwrap())));
-    let acknowledged =
-        |world: &simulation::world::World| world.truth.senders.values().map(|it| it.acknowledged).sum::<u32>();
-    match &*effect.id {
-        "narration-timer-fail" => {
-            wait.is_offered && later.truth.causes.failed_sends.len() > earlier.truth.causes.failed_sends.len()
-        }
-        "narration-timer-retry" => acknowledged(later) > acknowledged(&earlier),
-        "narration-timer-offline" => changes
-            .iter()
-            .any(|(name, _, now)| Some(name) == word(effect, "partition").as_ref() && now.leader.is_none()),
-        id => brokers.iter().all(|broker| {
-            changes.iter().any(|(_, then, now)| match id {
-                "narration-timer-replace" => then.leader == Some(*broker) && now.leader.is_some_and(|it| it != *broker),
-                "narration-timer-elect" => then.leader.is_none() && now.leader == Some(*broker),
-                "narration-timer-remove" => then.isr.contains(broker) && !now.isr.contains(broker),
-                _ => !then.isr.contains(broker) && now.isr.contains(broker),
-            })
-        }),
-    }
-}
-
 #[test]
 fn what_is_said_of_a_timer_comes_true_and_does_not_depend_on_the_way_there() {
     let mut checked = 0;
@@ -129,7 +85,7 @@ fn what_is_said_of_a_timer_comes_true_and_does_not_depend_on_the_way_there() {
             user.position = user.view.extend_by(micros).end.position;
             let narration = user.narration();
             if narration.text.iter().any(|it| it.id == "narration-timer") {
-                assert!(comes_true(&mut user, &narration), "seed {seed}: {lines:?}: {}", english(&narration.text));
+                assert!(comes_true(&user.view, &narration), "seed {seed}: {lines:?}: {}", english(&narration.text));
                 checked += 1;
             }
             told.push((user.position, narration));
@@ -148,4 +104,34 @@ fn once_sends_have_failed_the_next_timeout_is_not_called_the_first() {
     assert_told(&user, "the producer will start to give up on records.");
     let caption = user.acts("run 105s", 1).captions.last().unwrap();
     assert!(caption.contains("failed") && !caption.contains("will start to"), "{caption}");
+}
+
+#[test]
+fn a_story_that_the_user_has_taken_over_names_its_timers_too() {
+    let mut user = User::of(STORY);
+    user.acts("crash b2 b3", 1);
+    assert_told(&user, &format!("{SESSION} brokers 2 and 3 will be removed from the ISR."));
+    user.acts("run 10s", 0).sends("0", "all", 1);
+    assert_told(&user, "After trying for 2 min (delivery.timeout.ms), the producer will give up on record");
+    assert!(user.narration().wait.is_some_and(|wait| wait.is_offered));
+}
+
+#[test]
+fn the_wait_of_another_producer_is_not_told_as_that_of_the_users_record() {
+    let mut user = User::new();
+    user.acts("crash b2 b3", 12).sends("0", "all", 2).sends("0", "1", 2);
+    // With acks=1, min.insync.replicas doesn't reject a write.
+    let is_right = |it: &String| it.contains("Other writes to orders-0 are being rejected");
+    assert!(user.captions.iter().all(is_right), "{:#?}", user.captions);
+}
+
+#[test]
+fn the_cap_on_the_minimum_isr_does_not_take_the_place_of_a_cause() {
+    let mut user = User::new();
+    user.acts("config topic orders min.insync.replicas=3\nreassign plan orders-0=1,2", 2);
+    user.acts("pause b1", 0).sends("0", "all", 15);
+    user.assert_last_caption(
+        "Your record is stuck in a request to broker 1, which isn't the leader. | The writes are held up because broker 1 \
+        is paused.",
+    );
 }

@@ -1,0 +1,93 @@
+//! Checks what a narration says about a wait, by letting the run go on.
+
+use explain::narration::Narration;
+use explain::{Arg, Message};
+use replication::base::id::BrokerId;
+use simulation::world::World;
+use view::name;
+use view::session::SessionView;
+
+use super::claims::{Checker, Verdict, number, short_id, word, words};
+
+/// The sessions of several brokers may end a heartbeat apart (µs).
+const SAME_FAILURE: i64 = 2_500_000;
+/// Kafka's defaults, in ms.
+const TIMERS: [(&str, i64); 5] = [
+    ("broker.session.timeout.ms", 9_000),
+    ("replica.lag.time.max.ms", 30_000),
+    ("request.timeout.ms", 30_000),
+    ("delivery.timeout.ms", 120_000),
+    ("max.block.ms", 60_000),
+];
+
+/// The sentence that says what will happen at the end of the wait.
+pub fn forecast(narration: &Narration) -> Option<&Message> {
+    narration.text.iter().find(|it| matches!(short_id(it), "timer" | "timer-then-retry"))
+}
+
+/// Whether the run, left alone up to the end of the wait, does what the narration has said.
+pub fn comes_true(view: &SessionView, narration: &Narration) -> bool {
+    let wait = narration.wait.expect("a timer belongs to a wait");
+    let sentence = forecast(narration).expect("the caption has a forecast");
+    let effect = if let Some(Arg::Message(effect)) = sentence.arg("effect") { effect } else { sentence };
+    let mut view = view.clone();
+    // One call covers a limited number of steps.
+    while let Ok(missing @ 1..) = u64::try_from(wait.until + SAME_FAILURE - view.extend_by(0).end.time) {
+        if view.extend_by(missing + 1_000_000).over {
+            break;
+        }
+    }
+    // A broker may be back in the ISR before the last session has ended.
+    let [earlier, at_end, later] = [-1, 0, SAME_FAILURE].map(|micros| {
+        view.position_at(wait.until + micros);
+        view.session().history().world().clone()
+    });
+    let changes = Vec::from_iter([&at_end, &later].into_iter().flat_map(|World { cluster, .. }| {
+        cluster.partitions().into_iter().filter_map(|id| {
+            Some((
+                name::partition(cluster.metadata(), id),
+                earlier.cluster.registration(id)?,
+                cluster.registration(id)?,
+            ))
+        })
+    }));
+    let brokers = Vec::from_iter(words(effect, "brokers").iter().map(|id| BrokerId(id.parse().unwrap())));
+    let acknowledged = |world: &World| world.truth.senders.values().map(|it| it.acknowledged).sum::<u32>();
+    match &*effect.id {
+        "narration-timer-fail" => {
+            wait.is_offered && later.truth.causes.failed_sends.len() > earlier.truth.causes.failed_sends.len()
+        }
+        "narration-timer-retry" | "narration-timer-then-retry" => acknowledged(&later) > acknowledged(&earlier),
+        "narration-timer-offline" => changes
+            .iter()
+            .any(|(name, _, now)| Some(name) == word(effect, "partition").as_ref() && now.leader.is_none()),
+        id => brokers.iter().all(|broker| {
+            changes.iter().any(|(_, then, now)| match id {
+                "narration-timer-replace" => then.leader == Some(*broker) && now.leader.is_some_and(|it| it != *broker),
+                "narration-timer-elect" => then.leader.is_none() && now.leader == Some(*broker),
+                "narration-timer-remove" => then.isr.contains(broker) && !now.isr.contains(broker),
+                _ => !then.isr.contains(broker) && now.isr.contains(broker),
+            })
+        }),
+    }
+}
+
+impl Checker<'_> {
+    pub(super) fn of_wait(&self, message: &Message) -> Option<Verdict> {
+        let is_set_so = |length: i64| {
+            let (setting, millis) = (word(message, "setting").unwrap(), length / 1000);
+            TIMERS.contains(&(&setting, millis)) || self.story.contains(&format!("{setting}={millis}"))
+        };
+        let has_failed_by = |setting: String| {
+            let mut failed = self.world.truth.causes.failed_sends.iter();
+            failed.any(|it| it.when.step > self.from && it.setting == Some(&setting))
+        };
+        Some(Verdict::Is(match short_id(message) {
+            "timer" => self.comes_true && number(message, "length").is_none_or(is_set_so),
+            "timer-then-retry" => self.comes_true,
+            "stuck" => self.comes_true && self.narration.wait?.is_offered,
+            "timed-out" | "gave-up-after" => has_failed_by(word(message, "setting")?),
+            _ => return Some(Verdict::Unknown),
+        }))
+    }
+}
