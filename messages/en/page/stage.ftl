@@ -234,7 +234,7 @@ shortRoles =
     .unaware = elected
     .follows-in-other-epoch = follower
     .offline = offline
-writtenOnTry = ✓ written on try { $attempts }
+writtenOnTry = ✓ written, { $attempts } tries
 
 # What a press on a fetch arrow offers.
 linkVerbs =

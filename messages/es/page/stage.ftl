@@ -289,8 +289,8 @@ shortRoles =
     .unaware = elegido sin saberlo
     .follows-in-other-epoch = seguidor
     .offline = offline
-# en: 4063bc39
-writtenOnTry = ✓ escrito (intento { $attempts })
+# en: d603d1bc
+writtenOnTry = ✓ escrito ({ $attempts } intentos)
 # en: 5c618196
 linkVerbs =
     .slow = Frenarla

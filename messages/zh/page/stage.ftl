@@ -279,8 +279,8 @@ shortRoles =
     .unaware = 已当选
     .follows-in-other-epoch = Follower
     .offline = 离线
-# en: 4063bc39
-writtenOnTry = ✓ 已写入（第 { $attempts } 次）
+# en: d603d1bc
+writtenOnTry = ✓ 已写入（尝试 { $attempts } 次）
 # en: 5c618196
 linkVerbs =
     .slow = 减速
