@@ -4,6 +4,7 @@
 import { captionAtPosition } from '../engine/timeline';
 import type { Run } from '../model/run/run';
 import type { LinkContent } from '../model/saved/link_content';
+import { inspectedEntity } from '../model/store/dock';
 import type { Store } from '../model/store/store';
 import { writeLink } from './link';
 import { linkHash } from './link_hash';
@@ -33,7 +34,7 @@ export async function makeLink(store: Store, failedCall: Store['failedCall'] = n
 
 function linkContentOf(run: Run, { state }: Store): LinkContent | null {
   const { engine } = run;
-  const { shownRun: onScreen, selected, openPartition, pace, idleMessages, diskLayer, whatIf } = state;
+  const { shownRun: onScreen, openPartition, pace, idleMessages, diskLayer, whatIf } = state;
   if (onScreen === null) return null;
   const { position, time, timeline } = onScreen;
   // `outcome` is a hash by which the link checks that it replays the same run. `back` counts the later steps with the
@@ -49,7 +50,7 @@ function linkContentOf(run: Run, { state }: Store): LinkContent | null {
     story: isShippedText ? { name: shipped.name, hash: linkHash(engine, run.story) } : { text: run.story },
     byHand: run.session.userActsText(),
     at: { time: Math.floor(time) - timeline.begin.time, back, caption },
-    selected,
+    selected: inspectedEntity(state),
     openPartition,
     pace: isDefaultPace ? null : pace,
     idleMessages,

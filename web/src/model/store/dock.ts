@@ -33,3 +33,9 @@ export function closingDock(state: State): Partial<State> {
   const tab = isInWorkTab(state) ? 'happened' : state.tab;
   return { ...openingTab(state, tab), sideOpen: false, lanesOpen: false, internals: state.keepsInternals };
 }
+
+/**
+ * The selection for a link or a reload, which open the dock to show it. A broker's menu selects it too, but that is no
+ * request for the dock.
+ */
+export const inspectedEntity = ({ selected, sideOpen }: State): State['selected'] => (sideOpen ? selected : null);

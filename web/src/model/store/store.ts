@@ -33,7 +33,7 @@ import { sameEntity } from '../subjects/entity';
 import type { LessonStage } from '../subjects/moves';
 import { ActPlayer } from './act_player';
 import type { Actions } from './actions';
-import { closingDock, isTabOpen, needsSession, openingTab } from './dock';
+import { closingDock, inspectedEntity, isTabOpen, needsSession, openingTab } from './dock';
 import { type Download, downloadWithNotices, showFailedDownload } from './downloads';
 import type { Driver, Steer } from './driver';
 import { Handover, movesInTime } from './handover';
@@ -242,8 +242,8 @@ export class Store {
   savedWork(): SavedWork | null {
     const branches = hasWork(this.state) ? this.#withPanicRecovery(() => this.#branches.toSaved()) : null;
     if (!branches) return null;
-    const { selected, openPartition, pace, idleMessages, diskLayer, draft, whatIf } = this.state;
-    const view = { selected, openPartition, pace, idleMessages, diskLayer, draft, whatIf };
+    const { openPartition, pace, idleMessages, diskLayer, draft, whatIf } = this.state;
+    const view = { selected: inspectedEntity(this.state), openPartition, pace, idleMessages, diskLayer, draft, whatIf };
     // Released versions stored an intent's `kind` under the name `want`, so that name is part of the format.
     const waiting = this.#handover.queuedActs.map(({ kind, ...fields }) => ({ want: kind, ...fields }));
     return { format: 1, branches, view, waiting };
