@@ -47,10 +47,13 @@ const VOTER_WIDTH = { min: 19, max: 26, share: 0.33 };
 const BESIDE_QUORUM = { plain: 19, withButtons: 22 };
 /** `inlineForm` has room for the send button and the choices of acks in one line. */
 const WIDTH_BELOW = { min: 8.2, inlineForm: 33 };
-/** The least height of the cards that are never left out of a column. */
-const LEAST_BESIDE = { form: 23.5, tally: 12.5, voter: 5 };
+/**
+ * The least height of the cards that are never left out of a column. `otherProducers` add a heading to the tally, and a
+ * line with their card or their count.
+ */
+const LEAST_BESIDE = { form: 23.5, otherProducers: 4.5, tally: 12.5, voter: 5 };
 /** The natural height of a `plain` card, what each of its parts adds, and the most that a `column` asks for. */
-const NATURAL_BESIDE = { plain: 6.6, form: 18.4, error: 4.5, buttons: 6, column: 42 };
+const NATURAL_BESIDE = { plain: 6.6, error: 4.5, buttons: 6, column: 42 };
 const HEIGHT_BELOW = { usual: 5, short: 3.7, figure: 3.6, figureWithTally: 5.3, voter: 3.3 };
 /** The heights of a card's parts. An error has its records on one line, and its name on the next. */
 const PART = { title: 2.5, line: 1.5, error: 3, besideErrors: 2.7, member: 2.2 };
@@ -61,6 +64,7 @@ export const keepsCardSizes = ({ isFreePlay, picture }: Frame): boolean => isFre
 /** The sender is the card with the send button, or with the tally of tapes. */
 export const isSender = ({ sendsTo, tally }: Card) => sendsTo !== undefined || tally?.isPinned === true;
 export const hasForm = ({ sendsTo }: Card) => sendsTo !== undefined;
+const hasOtherProducers = ({ nodes }: Card, { board }: Frame) => board.producers.length > nodes.length;
 const hasOwnButtons = ({ buttons = [] }: Card) => buttons.length > 0;
 const hasLongLines = ({ kind, members }: Card) => members !== undefined || kind === 'metrics';
 
@@ -70,20 +74,24 @@ const errorCount = (card: Card, frame: Frame) =>
     ? 0
     : card.notes.filter(({ isError }) => isError).length;
 
-function naturalHeightBeside(card: Card, frame: Frame): number {
-  const { plain, form, error, buttons } = NATURAL_BESIDE;
-  const controls = Number(hasForm(card)) * form + Number(hasOwnButtons(card)) * buttons;
+function naturalHeightBeside(card: Card, { frame, hasButtons }: StagePlan): number {
+  const { plain, error, buttons } = NATURAL_BESIDE;
+  // The rows stretch with the cards. Whoever acts must see all brokers, so producers then ask only for their controls.
+  if (hasButtons && card.kind === 'producer')
+    return leastHeightBeside(card, frame) + Number(hasOwnButtons(card)) * buttons;
   const errors = keepsCardSizes(frame) ? 0 : errorCount(card, frame) * error;
-  return plain + controls + errors + (card.members?.length ?? 0) * PART.member;
+  return plain + Number(hasOwnButtons(card)) * buttons + errors + (card.members?.length ?? 0) * PART.member;
 }
 
-function leastHeightBeside(card: Card): number {
-  if (isSender(card)) return hasForm(card) ? LEAST_BESIDE.form : LEAST_BESIDE.tally;
+function leastHeightBeside(card: Card, frame: Frame): number {
+  if (hasForm(card)) return LEAST_BESIDE.form + Number(hasOtherProducers(card, frame)) * LEAST_BESIDE.otherProducers;
+  if (isSender(card)) return LEAST_BESIDE.tally;
   return card.isVoter ? LEAST_BESIDE.voter : 0;
 }
 
 /** Producers are on the left, and other cards on the right. Beside a quorum and in a figure, those go left too. */
-export function cardsBeside({ width, em }: Room, { cards, frame, hasButtons }: StagePlan): CardAreas {
+export function cardsBeside({ width, em }: Room, plan: StagePlan): CardAreas {
+  const { cards, frame, hasButtons } = plan;
   const { hasRoomyCards } = profileOf(frame);
   const hasOneSide = !hasRoomyCards || cards.some(({ isVoter }) => isVoter);
   const left = cards.filter(({ kind, isVoter }) => kind === 'producer' || (hasOneSide && !isVoter));
@@ -105,8 +113,8 @@ export function cardsBeside({ width, em }: Room, { cards, frame, hasButtons }: S
   const withGutter = (side: Card[]) => (side.length > 0 ? widthOf(side) + GUTTER * em : 0);
   const tallest = (heightOf: (card: Card) => number) =>
     Math.max(...[left, right].map((side) => sum(side.map(heightOf))));
-  const least = tallest(leastHeightBeside);
-  const natural = tallest((card) => naturalHeightBeside(card, frame));
+  const least = tallest((card) => leastHeightBeside(card, frame));
+  const natural = tallest((card) => naturalHeightBeside(card, plan));
   return {
     left: withGutter(left),
     right: withGutter(right),
