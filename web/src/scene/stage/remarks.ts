@@ -29,7 +29,10 @@ export function outcomeNotes(panel: Panel): Note[] {
   const tail = truncated.length > 0 ? described.truncation?.notes : described.tail;
   // Free play goes on after a loss, so the record is shown only in the logs that still have it.
   const outcomes = notesAt(panel, described.outcomes).filter(({ part }) => part !== 'loss' || !plan.frame.isFreePlay);
-  return [...outcomes.map((note) => (note.part === 'loss' ? lossNote(panel, note) : note)), ...notesAt(panel, tail)];
+  const all = outcomes.map((note) => (note.part === 'loss' ? lossNote(panel, note) : note));
+  // Below a rejected record, which is in no log, a note about the log's end would seem to be about that record.
+  const hasRejection = all.some(({ part }) => part === 'refusal');
+  return hasRejection ? [...notesAt(panel, tail), ...all] : [...all, ...notesAt(panel, tail)];
 }
 
 /**

@@ -21,6 +21,8 @@ const GAP = 0.35;
 const STAR = { share: 0.36, maxRadius: 0.42 };
 /** The width of the pause sign, which keeps "15 stalled" from reading as a count. */
 const SIGN_WIDTH = 0.75;
+/** Any closer, and the next column's high watermark would read as the word's count. */
+const BEFORE_NEXT_NUMBER = 0.7;
 const TAG_GAP_PX = 3;
 
 /** The rows that the line crosses: the producer's, and those of the ISR, so that one sees who holds it back. */
@@ -110,7 +112,8 @@ export function footShapes({ plan: { frame }, layout, partition, column, tape }:
     shapes.push({ part: 'stalled', key: partition.name, rect: place, paths });
   }
   const x = right(rect) + (sign > 0 ? sign + TAG_GAP_PX : GAP * em);
-  const word = troubles.find(fitsIn(endOfWords(column, layout) - x, layout, true));
+  const margin = column === tapes.at(-1) ? 0 : BEFORE_NEXT_NUMBER * em;
+  const word = troubles.find(fitsIn(endOfWords(column, layout) - margin - x, layout, true));
   if (word !== undefined) {
     const place = { x, y, width: measure(word, small, true), height };
     shapes.push({ part: 'stalled', key: partition.name, rect: place, look, text: word, fontSize: small });
