@@ -53,7 +53,7 @@ const WIDTH_BELOW = { min: 8.2, inlineForm: 33 };
  */
 const LEAST_BESIDE = { form: 23.5, otherProducers: 4.5, tally: 12.5, voter: 5 };
 /** The natural height of a `plain` card, what each of its parts adds, and the most that a `column` asks for. */
-const NATURAL_BESIDE = { plain: 6.6, error: 4.5, buttons: 6, column: 42 };
+const NATURAL_BESIDE = { plain: 6.6, form: 18.4, error: 4.5, buttons: 6, column: 42 };
 const HEIGHT_BELOW = { usual: 5, short: 3.7, figure: 3.6, figureWithTally: 5.3, voter: 3.3 };
 /** The heights of a card's parts. An error has its records on one line, and its name on the next. */
 const PART = { title: 2.5, line: 1.5, error: 3, besideErrors: 2.7, member: 2.2 };
@@ -75,12 +75,14 @@ const errorCount = (card: Card, frame: Frame) =>
     : card.notes.filter(({ isError }) => isError).length;
 
 function naturalHeightBeside(card: Card, { frame, hasButtons }: StagePlan): number {
-  const { plain, error, buttons } = NATURAL_BESIDE;
-  // The rows stretch with the cards. Whoever acts must see all brokers, so producers then ask only for their controls.
-  if (hasButtons && card.kind === 'producer')
-    return leastHeightBeside(card, frame) + Number(hasOwnButtons(card)) * buttons;
-  const errors = keepsCardSizes(frame) ? 0 : errorCount(card, frame) * error;
-  return plain + Number(hasOwnButtons(card)) * buttons + errors + (card.members?.length ?? 0) * PART.member;
+  const { plain, form, error, buttons } = NATURAL_BESIDE;
+  const errors = keepsCardSizes(frame) ? 0 : errorCount(card, frame);
+  // The rows stretch with the cards, and whoever acts must see all brokers. So a producer then asks only for what it
+  // can't do without. The sender's least height has room for one error.
+  const isModest = hasButtons && card.kind === 'producer' && !hasOwnButtons(card) && errors <= Number(hasForm(card));
+  if (isModest) return leastHeightBeside(card, frame);
+  const controls = Number(hasForm(card)) * form + Number(hasOwnButtons(card)) * buttons;
+  return plain + controls + errors * error + (card.members?.length ?? 0) * PART.member;
 }
 
 function leastHeightBeside(card: Card, frame: Frame): number {
