@@ -105,7 +105,7 @@ function menuTitle(words: Words, target: MenuTarget, { sections: [firstSection] 
   return firstSection === undefined ? panelsLabels(words).actions : words.nodeTitle(firstSection.name);
 }
 
-function entryList(state: State, shownRun: ShownRun, { target, error }: OpenMenu, menu: ShownMenu, send: Send) {
+function entryList(state: State, shownRun: ShownRun, { target }: OpenMenu, menu: ShownMenu, send: Send) {
   const { words } = state;
   const labels = panelsLabels(words);
   const { sections, node, peers } = menu;
@@ -132,7 +132,7 @@ function entryList(state: State, shownRun: ShownRun, { target, error }: OpenMenu
   const filter =
     target.kind === 'connection' && target.to !== null ? trafficFilter(state, target.from, target.to, send) : nothing;
   return html`${filter}
-    ${errorNote(error)}
+    ${errorNote(state)}
     ${sections.length + connections.length === 0 ? html`<p class="quiet">${labels.nothingToDo}</p>` : nothing}
     ${menu.undo.map(undoRow)}${rows({ rare: false })}${clusterAndGroupRows(words, shownRun, menu, target, send)}
     ${rareRows.length === 0 ? nothing : collapsible(labels.moreActions, rareRows)}

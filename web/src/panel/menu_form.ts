@@ -2,7 +2,7 @@
 // engine rejects the line, the form shows the error and keeps what was entered.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { FormFieldView, MenuEntry, StoryError } from '../../types/view';
+import type { FormFieldView, MenuEntry } from '../../types/view';
 import type { Send } from '../model/store/intent';
 import type { State } from '../model/store/state';
 import { fieldValue, formValueKey, runsWithoutForm } from '../model/subjects/form_values';
@@ -13,8 +13,13 @@ import { withCode } from './terms';
 import { valueField } from './value_field';
 import { asOptions, choiceButtons, collapsible, preventingDefault } from './widgets';
 
-export function errorNote(error: StoryError | null | undefined): TemplateResult | typeof nothing {
-  return error ? html`<p class="error" role="alert">${asSentence(error.reason)}</p>` : nothing;
+/** An action that waits for the cluster, such as a restart, fails only on a copy of the run, which the user never sees. */
+export function errorNote({ words, menu }: State): TemplateResult | typeof nothing {
+  if (!menu?.error) return nothing;
+  const { couldNotFinish, stopAndStart } = panelsLabels(words);
+  const instead = menu.target.kind === 'broker' ? stopAndStart : asSentence(menu.error.reason);
+  const text = menu.error.code === 'not-settled' ? `${couldNotFinish} ${instead}` : asSentence(menu.error.reason);
+  return html`<p class="error" role="alert">${text}</p>`;
 }
 
 export function entryForm(
@@ -32,7 +37,7 @@ export function entryForm(
     ${entry.fields.filter((field) => !collapsedFields.includes(field)).map(drawField)}
     ${collapsedFields.length === 0 ? nothing : collapsible(labels.options, collapsedFields.map(drawField))}
     <div class="menu-foot">
-      ${errorNote(state.menu?.error)}
+      ${errorNote(state)}
       <button type="submit" class="primary">${entry.label}</button>
       <p class="quiet hint">${labels.storyLine} <code>${line}</code></p>
     </div>
