@@ -140,6 +140,7 @@ narration-waits-for-former-leader = The producer can't try the leader until brok
 narration-outdated-leader = The producer still thinks broker { $broker } is the leader.
 narration-outdated-leader-text = Producers aren't told about elections. They find out from a rejected write or from
     fresh metadata.
+narration-own-producer = Each acks setting has a producer of its own, and this one hasn't heard of the election yet.
 narration-redirected = Broker { $broker } rejected the write because it's no longer the leader.
 narration-redirected-text = This is routine. The producer finds the new leader by itself and retries.
 narration-waits-for = { $acks ->

@@ -291,6 +291,8 @@ problem-silent-request = Broker { $broker } lost power without closing its conne
     { DURATION($timeout) } for a response ({ $setting }).
 problem-silent-connect = Broker { $broker } has no power, so { NODE($client) } keeps trying to connect until
     { $setting } expires.
+problem-knows-only = { SUBJECT($client) } has only { broker-list } in its metadata, so it can't ask another broker for
+    the new leader.
 problem-silent-acks-0 = Broker { $broker } lost power without closing its connections, so { NODE($client) } won't notice
     until it refreshes its metadata ({ $setting }).
 
@@ -391,7 +393,8 @@ fix-interrupts = These steps take { $partitions } offline for a while.
 fix-rejects = These steps make { $partitions } reject acks=all writes for a while.
 fix-reassign-again = You can then execute the plan you want.
 fix-lower-minimum = If { broker-list } can't return to the ISR, lowering min.insync.replicas to { $to } on
-    { AND($topics) } lets writes resume. The risk is that new records are then acknowledged with { $to ->
+    { AND($topics) } lets acks=all writes resume. The risk is that new records are then acknowledged with
+    { $to ->
     [1] only one replica, and are lost if that broker fails.
    *[other] only { $to } replicas, and are lost if those brokers fail.
 }

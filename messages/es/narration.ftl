@@ -652,6 +652,8 @@ narration-tail-replaced = Sustituyó su copia antigua por lo que el productor re
 narration-outdated-leader = El productor aún cree que el líder es el broker { $broker }.
 # en: efcad553
 narration-outdated-leader-text = Nadie avisa de las elecciones a los productores. Se enteran por una escritura rechazada o por metadatos nuevos.
+# en: 560d7ccb
+narration-own-producer = Cada valor de acks tiene su propio productor, y este aún no se ha enterado de la elección.
 # en: 8e6675ff
 narration-redirected = El broker { $broker } rechazó la escritura porque ya no es el líder.
 # en: 18c36c3c

@@ -110,6 +110,8 @@ problem-cause = { $kind ->
 problem-silent-request = El broker { $broker } se quedó sin luz sin cerrar sus conexiones, así que { NODE($client) } espera una respuesta hasta { DURATION($timeout) } ({ $setting }).
 # en: c4c4c8d4
 problem-silent-connect = El broker { $broker } no tiene luz, así que { NODE($client) } sigue intentando conectarse hasta que vence { $setting }.
+# en: 3520b2ae
+problem-knows-only = { SUBJECT($client) } solo tiene { broker-list } en sus metadatos, así que no puede preguntar a otro broker por el nuevo líder.
 # en: 8b19d8dc
 problem-silent-acks-0 = El broker { $broker } se quedó sin luz sin cerrar sus conexiones, así que { NODE($client) } no lo notará hasta que actualice sus metadatos ({ $setting }).
 # en: f6fa55a6
@@ -540,8 +542,8 @@ fix-interrupts = Con estos pasos, no habrá líder en { $partitions } durante un
 fix-rejects = Con estos pasos, las escrituras con acks=all se rechazarán en { $partitions } durante un tiempo.
 # en: c13b05f3
 fix-reassign-again = Después puedes ejecutar el plan que quieras.
-# en: e9d2c9ef
-fix-lower-minimum = Si no es posible reincorporar { broker-list } al ISR, bajar min.insync.replicas a { $to } en { AND($topics) } permite reanudar las escrituras. El riesgo es que los nuevos registros reciban el ack con { $to ->
+# en: 61c44dbb
+fix-lower-minimum = Si no es posible reincorporar { broker-list } al ISR, bajar min.insync.replicas a { $to } en { AND($topics) } permite reanudar las escrituras con acks=all. El riesgo es que los nuevos registros reciban el ack con { $to ->
     [1] una sola réplica, y se pierdan si ese broker falla.
    *[other] solo { $to } réplicas, y se pierdan si esos brokers fallan.
 }

@@ -602,6 +602,8 @@ narration-tail-replaced = 它已用生产者重发的记录替换了旧副本。
 narration-outdated-leader = 生产者仍以为 Broker { $broker } 是 Leader。
 # en: efcad553
 narration-outdated-leader-text = 没有人会把选举结果通知生产者。它们通过被拒绝的写入或新的元数据得知。
+# en: 560d7ccb
+narration-own-producer = 每种 acks 设置都有各自的生产者，而这一个还不知道发生了选举。
 # en: 8e6675ff
 narration-redirected = Broker { $broker } 已不是 Leader，所以拒绝了这次写入。
 # en: 18c36c3c

@@ -107,6 +107,8 @@ problem-cause = { $kind ->
 problem-silent-request = Broker { $broker } 断电时没有关闭连接，因此 { NODE($client) } 最多要等 { DURATION($timeout) } 才会放弃等待响应（{ $setting }）。
 # en: c4c4c8d4
 problem-silent-connect = Broker { $broker } 已断电，因此 { NODE($client) } 会一直尝试连接，直到 { $setting } 到期。
+# en: 3520b2ae
+problem-knows-only = { SUBJECT($client) } 的元数据中只有 { broker-list }，因此无法向其他 Broker 询问新的 Leader。
 # en: 8b19d8dc
 problem-silent-acks-0 = Broker { $broker } 断电时没有关闭连接，因此 { NODE($client) } 要到刷新元数据时才会察觉（{ $setting }）。
 # en: f6fa55a6
@@ -473,8 +475,8 @@ fix-interrupts = 这些步骤会让 { $partitions } 暂时没有 Leader。
 fix-rejects = 这些步骤会让 { $partitions } 暂时拒绝 acks=all 写入。
 # en: c13b05f3
 fix-reassign-again = 之后就可以执行你想要的计划。
-# en: e9d2c9ef
-fix-lower-minimum = 如果 { broker-list } 无法回到 ISR，把 { AND($topics) } 的 min.insync.replicas 降到 { $to } 可以恢复写入。风险是新记录只有 { $to } 个副本就会被确认，一旦这些副本所在的 Broker 出故障，记录就会丢失。
+# en: 61c44dbb
+fix-lower-minimum = 如果 { broker-list } 无法回到 ISR，把 { AND($topics) } 的 min.insync.replicas 降到 { $to } 可以恢复 acks=all 的写入。风险是新记录只有 { $to } 个副本就会被确认，一旦这些副本所在的 Broker 出故障，记录就会丢失。
 # en: ddfedd42
 fix-settings = { COUNT($settings) ->
     [2] { JOIN($settings, separator: " 加 ") }

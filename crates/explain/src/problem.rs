@@ -8,8 +8,9 @@ mod send;
 pub mod silence;
 
 use replication::base::coordinator::is_internal_topic;
-use replication::base::id::{ClientId, TopicPartition};
+use replication::base::id::{ClientId, NodeId, TopicPartition};
 use replication::base::set::Set;
+use replication::node::Node;
 use simulation::cluster::Cluster;
 use simulation::world::World;
 use view::name;
@@ -92,6 +93,7 @@ pub fn of_wait(world: &World, problem: &Problem) -> Vec<Message> {
     let silent = |&client| Some(silence::sentence(cluster, client, &silence::holding_up(cluster, client)?));
     let errors = Vec::from_iter(wait.errors.iter().map(|error| error.name()));
     let mut all = Vec::from_iter(problem.processes.iter().find_map(silent));
+    all.extend(knows_no_broker(world, problem));
     all.push(message!("problem-oldest", age = cluster.now.since(problem.since).0));
     all.extend((!errors.is_empty()).then(|| message!("problem-errors", errors)));
     if let Some((at, setting)) = wait.expiry.filter(|(at, _)| *at > cluster.now) {
@@ -101,6 +103,18 @@ pub fn of_wait(world: &World, problem: &Problem) -> Vec<Message> {
     }
     all.extend(wait.attempts_left.map(|attempts| message!("problem-attempts-left", attempts)));
     all
+}
+
+/// That a producer can't find the new leader, because the controller has fenced all brokers of its last metadata. It
+/// then has to fall back on its bootstrap servers, which can take five minutes (KIP-1102).
+pub fn knows_no_broker(World { cluster, .. }: &World, problem: &Problem) -> Option<Message> {
+    let wait = problem.wait().filter(|wait| wait.obstacle == Obstacle::FormerLeader)?;
+    let (client, image) = (NodeId::Client(wait.oldest.producer), cluster.metadata()?);
+    let Node::Producer(producer) = cluster.node(client)? else { return None };
+    let known = producer.client().metadata.snapshot();
+    let (client, brokers) = (name::node(cluster, client), name::numbers(&known.nodes));
+    (!known.is_bootstrap && known.nodes.iter().all(|broker| !image.is_active(*broker)))
+        .then(|| message!("problem-knows-only", client, brokers))
 }
 
 /// Whether a send of this producer has failed, so that the next failure won't be its first.

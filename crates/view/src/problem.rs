@@ -96,9 +96,9 @@ impl Problem {
 
     /// Several waits, or several faults, as one problem that has all their causes. A fix for it must end them all.
     pub fn merged<'a>(all: impl IntoIterator<Item = &'a Problem>) -> Option<Problem> {
-        let mut all = all.into_iter();
-        let mut merged = all.next()?.clone();
-        for other in all {
+        let all = Vec::from_iter(all);
+        let mut merged = (*all.first()?).clone();
+        for other in &all[1..] {
             if let (Detail::Wait(wait), Some(added)) = (&mut merged.detail, other.wait()) {
                 wait.add(added, /* is_older */ other.since < merged.since);
             }
@@ -115,6 +115,11 @@ impl Problem {
             }
             if wait.obstacle != Obstacle::TooFewReplicas {
                 merged.kind = ProblemKind::Stalled;
+            }
+            // The sentence names one obstacle, so it must not count partitions that only wait as a side effect of it.
+            let has_it = |it: &&&Problem| it.wait().is_some_and(|own| own.obstacle == wait.obstacle);
+            if wait.obstacle != Obstacle::Several {
+                merged.partitions.retain(|id| all.iter().filter(has_it).any(|it| it.partitions.contains(id)));
             }
         }
         Some(merged)

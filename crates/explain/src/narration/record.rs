@@ -10,6 +10,7 @@ use replication::base::time::Micros;
 use replication::base::timer::Timer;
 use replication::client::producer::RecordState;
 use replication::node::Node;
+use scenario::free_play::is_free_play;
 use scenario::language::command::Command;
 use scenario::language::sign::Sign::{Controller, HighWatermark, Isr, Producer};
 use simulation::ground_truth::{BatchTruth, Outcome as ProducerResult, appends};
@@ -252,9 +253,22 @@ fn finds_leader(situation: &Situation<'_>, record: &SentRecord, leader: i32) -> 
     let broker = record.former_leader(situation.cluster()).filter(|it| responds(*it) && responds(leader))?;
     let (headline, text) = match record.batch.as_ref().and_then(|batch| batch.error_response) {
         Some(_) => (message!("narration-redirected", broker), message!("narration-redirected-text")),
+        // Free play draws its producers as one, which would seem to have forgotten the new leader.
+        None if is_free_play(situation.session) && has_any_producer_switched(situation, record, leader) => {
+            (message!("narration-outdated-leader", broker), message!("narration-own-producer"))
+        }
         None => (message!("narration-outdated-leader", broker), message!("narration-outdated-leader-text")),
     };
     Some(Caption::new(Rank::Client, headline, text, &[Producer]))
+}
+
+/// Whether any producer knows this leader of the record's partition.
+fn has_any_producer_switched(situation: &Situation<'_>, record: &SentRecord, leader: i32) -> bool {
+    let (cluster, partition) = (situation.cluster(), record.batch.as_ref().and_then(|batch| batch.partition));
+    cluster.slots.values().any(|slot| match (slot.node(), partition) {
+        (Some(Node::Producer(it)), Some(id)) => it.client().metadata.snapshot().leader(id) == Some(BrokerId(leader)),
+        _ => false,
+    })
 }
 
 fn has_controller(situation: &Situation<'_>) -> bool {

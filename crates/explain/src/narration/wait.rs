@@ -141,7 +141,11 @@ fn reason(caption: &Caption, situation: &Situation<'_>) -> Option<Message> {
         let wait = situation.problems.open().find(|it| it.kind.is_wait() && it.processes.contains(&producer))?;
         problem::cause(situation.world(), wait)
     };
-    causes.first().copied().cloned().or_else(of_record).or_else(|| commonplaces.first().copied().cloned())
+    let stranded = situation.problems.open().find_map(|it| problem::knows_no_broker(situation.world(), it));
+    stranded
+        .or_else(|| causes.first().copied().cloned())
+        .or_else(of_record)
+        .or_else(|| commonplaces.first().copied().cloned())
 }
 
 /// The wait of a client that has no send to follow, such as a consumer, for a broker that has lost power. `silence`

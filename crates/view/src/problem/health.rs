@@ -95,11 +95,17 @@ fn blocks(fault: &Fault) -> bool {
     (FaultKind::Paused..=FaultKind::Held).contains(&fault.kind) || fault.kind == FaultKind::HeldBack
 }
 
-/// The faults of the replicas that the controller could elect, or of all replicas if those have none.
+/// The faults of the replicas that the controller could elect, or of all replicas if those have none. There is no
+/// cause if an eligible replica is only waiting for its next heartbeat to unfence it.
 pub(super) fn why_offline<'a>(cluster: &Cluster, faults: &'a Faults, record: &PartitionRegistration) -> Vec<&'a Fault> {
     let of = |broker: &BrokerId| {
         faults.of_process(NodeId::Broker(*broker)).chain(faults.towards_controller(cluster, *broker))
     };
+    let is_returning =
+        |broker: &BrokerId| of(broker).next().is_none() && state(cluster, NodeId::Broker(*broker)) == "fenced";
+    if record.isr.iter().chain(&record.elr).any(is_returning) {
+        return Vec::new();
+    }
     let of_candidates = Vec::from_iter(record.isr.iter().chain(&record.elr).chain(&record.last_known_elr).flat_map(of));
     gravest(if of_candidates.is_empty() { record.replicas.iter().flat_map(of).collect() } else { of_candidates })
 }

@@ -45,6 +45,14 @@ pub fn processes(act: &ExecutedLine, history: &History) -> Vec<String> {
     resolve(&named_processes(&act.line.command), act, history)
 }
 
+/// The processes that an act is done to. Isolating a rack runs as a split, whose other side is the rest of the cluster.
+pub fn targets(act: &ExecutedLine, history: &History) -> Vec<String> {
+    match &act.line.command {
+        Command::Split([rack, _]) if command_name(&act.line) == "isolate" => resolve(rack, act, history),
+        _ => processes(act, history),
+    }
+}
+
 /// The names that the page shows for these processes of an act, each once. A role such as `active` stands for the
 /// controller that had it when the act began.
 pub fn resolve(processes: &[NodeName], act: &ExecutedLine, history: &History) -> Vec<String> {

@@ -103,7 +103,7 @@ pub(crate) fn timeline(
                     _ => act.line.text.clone(),
                 },
                 command: act::command_name(&act.line).into(),
-                processes: act::processes(act, session.history()),
+                processes: act::targets(act, session.history()),
                 names_rack: act::names_rack(&act.line).then_some(true),
                 new_topic: act::new_topic(&act.line.command),
                 label: if act.is_user_action { act::label(&act.line) } else { String::new() },

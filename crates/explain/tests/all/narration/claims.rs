@@ -27,7 +27,8 @@ use super::oracle::Fact;
 
 /// Sentences that state a rule of Kafka or say what to watch, and nothing about this run. So do those ending in `-text`
 /// that no `of_` method checks.
-const GENERAL_SENTENCES: [&str; 13] = [
+const GENERAL_SENTENCES: [&str; 14] = [
+    "own-producer",
     "nothing-moved",
     "wait-shortened",
     "leaderless-why",

@@ -3,6 +3,7 @@
 use explain::{Arg, Message};
 use replication::base::id::{BrokerId, NodeId};
 use replication::log::metadata_record::PartitionRegistration;
+use replication::node::Node;
 use simulation::cluster::End;
 use simulation::network::Condition;
 use view::ledger::ProducerResult;
@@ -95,6 +96,13 @@ impl Checker<'_> {
             "problem-stalled" => {
                 let mut batches = self.world.truth.senders.values().flat_map(|sender| sender.batches.iter());
                 waits(2_000_000) || batches.any(|batch| batch.result.is_none() && batch.error_response.is_some())
+            }
+            "problem-knows-only" => {
+                let Node::Producer(producer) = cluster.node(self.process(&word(message, "client")?)?)? else {
+                    return None;
+                };
+                let known = producer.client().metadata.snapshot().nodes.iter().map(|id| id.0.to_string());
+                known.eq(words(message, "brokers"))
             }
             "problem-silent-request" | "problem-silent-connect" | "problem-silent-acks-0" => {
                 let broker = NodeId::Broker(BrokerId(number(message, "broker")? as i32));

@@ -545,3 +545,27 @@ fn cost_of_a_caption_in_a_long_run() {
         println!("minute {minute}: median {:?}, longest {:?}", costs[100], costs[199]);
     }
 }
+
+#[test]
+fn an_eligible_replica_that_is_about_to_return_takes_the_blame_off_the_others() {
+    let mut user = User::new();
+    user.acts("pause b3", 10).acts("isolate b2", 10).acts("crash b1", 10).acts("heal b2", 30);
+    assert!(user.captions.iter().all(|it| !it.contains("because broker 1 is down")), "{:#?}", user.captions);
+    assert!(user.captions.iter().any(|it| it.contains("Broker 2 is now the leader")), "{:#?}", user.captions);
+}
+
+#[test]
+fn only_the_partitions_below_the_minimum_are_counted_as_rejecting_writes() {
+    let mut user = User::of(CLUSTERS[2]);
+    let acts = "run to 390ms\nproduce orders key=a{n} first=1 value=order rate=30 endless=true acks=all from=producer\n\
+        run to 6190ms\nroll b1\nrun to 45160421us\nisolate rack:b\nrun to 79140038us\ncrash b5\nrun to 110s";
+    user.acts(acts, 0);
+    // The other three have two replicas in sync, and only wait while the producer asks an isolated broker for metadata.
+    let question = Question::Problem { about: Concern::Stall, node: None };
+    let answers = Vec::from_iter((1060..1100).map(|tenths| {
+        user.view.position_at(tenths * 100_000);
+        english(&ask(&mut user.view, &question).summary[..1])
+    }));
+    let rejected = Vec::from_iter(answers.iter().filter(|it| it.contains("are being rejected")));
+    assert!(!rejected.is_empty() && rejected.iter().all(|it| it.starts_with("Writes to 3 partitions")), "{answers:#?}");
+}

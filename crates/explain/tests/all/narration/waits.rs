@@ -135,3 +135,12 @@ fn the_cap_on_the_minimum_isr_does_not_take_the_place_of_a_cause() {
         is paused.",
     );
 }
+
+#[test]
+fn a_producer_that_knows_only_fenced_brokers_is_named_as_the_reason() {
+    let mut user = User::new();
+    // A metadata response leaves out the brokers that are fenced.
+    user.acts("crash b2 b3", 12).keeps_sending(Some("1"), 1).acts("reset producer-acks-1-b1", 2);
+    user.acts("pause b1", 12).acts("start b2 b3\nrun 12s\nelect unclean orders-0", 3);
+    assert_told(&user, "has only broker 1 in its metadata");
+}
