@@ -1,7 +1,8 @@
 // The element fits the column of an article, and a printed page.
 
 import assert from 'node:assert/strict';
-import { control, laptop, phone } from '../browser/controls.mjs';
+import { playUntil } from '../browser/clock.mjs';
+import { control, headline, laptop, phone } from '../browser/controls.mjs';
 import { openEmbed, openPage, waitForEngine } from '../browser/site.mjs';
 import { site, test } from '../browser/test.mjs';
 import { isInViewport } from '../browser/visibility.mjs';
@@ -53,6 +54,23 @@ test('at 200 % zoom, Send and acks are in sight with the broker that the caption
     return root.elementFromPoint(x + 2, y + height / 2)?.matches('.st-who');
   });
   assert.ok(await isInViewport(page.locator('.st-send, .st-acks')));
+});
+
+test('on a laptop, a story that is taken over keeps its brokers and an error above the time bar', async () => {
+  const { page } = await openPage(site, laptop);
+  await page.goto(`${site.address}?story=acks_1_record_is_lost_when_its_leader_dies&take-over`);
+  await waitForEngine(page);
+  for (const id of [2, 3]) await control(page, `Crash: broker ${id}`).click();
+  await playUntil(page, headline(page, 'no longer in sync'));
+  await page.getByRole('radio', { name: /acks=all/ }).click();
+  await control(page, 'Send a record').click();
+  const error = page.locator('.st-client').getByText('NOT_ENOUGH_REPLICAS');
+  await playUntil(page, error);
+  const [bar] = await boxesOf(page.locator('.time-bar'));
+  for (const part of [error, page.locator('[data-broker="3"]'), page.locator('.st-tally')]) {
+    const [{ bottom }] = await boxesOf(part);
+    assert.ok(bottom + (await page.evaluate(() => scrollY)) <= bar.top, `${part}: ${bottom} px of ${bar.top}`);
+  }
 });
 
 test('in a column the figures of a comparison are one press away', async () => {

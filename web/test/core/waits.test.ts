@@ -2,6 +2,7 @@
 // lengths of the timers are Kafka's defaults.
 
 import { expect, it } from 'vitest';
+import { FREE_PLAY_CLUSTERS } from '../../src/model/playback/free_play';
 import { sendForm } from '../../src/render/stage/send_form';
 import { nearestNames } from '../../src/text/nearest_names';
 import { elapsedMs, playFor } from '../fixtures/animation_frames';
@@ -55,6 +56,23 @@ it('offers the same wait on a tape', SLOW, async () => {
   const warning = '(delivery.timeout.ms), the producer will start to give up on records.';
   expect(page.text('.caption-text')).toContain(warning);
   expect(await msToWaitFor(page, 'failed (delivery.timeout.ms)')).toBeLessThan(5000);
+});
+
+it('offers the same wait in a story that the user has taken over', SLOW, async () => {
+  const page = await openPage({ name: 'acks_1_record_is_lost_when_its_leader_dies' }, { reducedMotion: false });
+  const send = { ...SEND, partition: 'orders.placed-0' };
+  await act(page, 'crash b2 b3');
+  await page.untilText('.caption-text', 'broker.session.timeout.ms');
+  await page.untilText('#headline', 'no longer in sync');
+  await page.send({ kind: 'draft', change: { acks: '1' } }, send);
+  await page.untilText('#headline', 'Only broker 1 has');
+  await page.send({ kind: 'draft', change: { acks: 'all' } }, send);
+  await untilOffer(page);
+  playFor(60_000);
+  expect(page.headline).toContain('rejected');
+  // The note is about the record in the log, and not about the rejected one.
+  expect(page.stageText()).toMatch(/the only copy.*NOT_ENOUGH_REPLICAS/);
+  expect(await msToWaitFor(page, 'given up')).toBeLessThan(5000);
 });
 
 it('shortens the wait for a request timeout that ends well, without an offer', SLOW, async () => {
@@ -127,3 +145,17 @@ it.each(['Life-Of-A-Batch', 'batch life', 'the_lfie_of_a_btach', 'the_life_of_a_
     expect(nearestNames(name, names)[0]).toBe('the_life_of_a_batch');
   },
 );
+
+it('says that a restart which cannot finish has changed nothing, and what to do instead', SLOW, async () => {
+  const page = await open();
+  await act(page, 'cut b1-b2\ncut b1-b3\nproduce orders from=producer\nrun 50s');
+  await page.choose({ kind: 'broker', id: 1 }, /^Restart \(controlled\)/);
+  expect(page.text('.menu .error')).toMatch(/^Nothing was changed.*stop it and then start it\.$/);
+  expect(page.storyText).not.toContain('roll b1');
+});
+
+it('names only the brokers of a rack that was isolated', SLOW, async () => {
+  const page = await openPage({ text: FREE_PLAY_CLUSTERS[2] ?? '', isFreePlay: true });
+  await act(page, 'isolate rack:b');
+  expect(page.shownRun.timeline.acts.at(-1)?.processes).toEqual(['b3', 'b4']);
+});

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { playFor } from '../browser/clock.mjs';
-import { control, editor, laptop, openTool, runText } from '../browser/controls.mjs';
+import { broker, control, editor, entry, laptop, openDock, openTool, runText } from '../browser/controls.mjs';
 import { of, openEmbed, openPage, waitForEngine } from '../browser/site.mjs';
 import { site, test } from '../browser/test.mjs';
 
@@ -76,6 +76,18 @@ inFreePlay('the last act is kept although the address changes while the reload w
   await Promise.all([page.waitForEvent('load'), (await request).continue()]);
   await waitForEngine(page);
   assert.deepEqual(await actsOf(page), ['crash b1', 'crash b2']);
+});
+
+inFreePlay("a reload opens Inspect for a selection that it showed, and not for a broker's menu", async (page) => {
+  await broker(page, 2).click();
+  await entry(page, /Pause/).click();
+  await reload(page);
+  assert.equal(await control(page, 'Inspect').getAttribute('aria-expanded'), 'false');
+  await broker(page, 2).click();
+  await page.keyboard.press('Escape');
+  await openDock(page);
+  await reload(page);
+  await page.locator('.side').getByRole('heading', { name: 'Broker 2' }).waitFor();
 });
 
 inFreePlay("the console's history and text in the editor are kept, whether that was run or not", async (page) => {

@@ -111,6 +111,7 @@ describe('a story', () => {
     await sendRecord(page);
     await page.untilText('#headline', 'The write was rejected because too few replicas are in sync.');
     expect([page.record(1, 2), page.record(1, 3)]).toEqual([expect.anything(), undefined]);
+    await page.press('Wait for the timeout');
     await page.untilText('#headline', /given up|request was rejected/);
   });
 
