@@ -393,8 +393,10 @@ fix-interrupts = These steps take { $partitions } offline for a while.
 fix-rejects = These steps make { $partitions } reject acks=all writes for a while.
 fix-reassign-again = You can then execute the plan you want.
 fix-lower-minimum = If { broker-list } can't return to the ISR, lowering min.insync.replicas to { $to } on
-    { AND($topics) } lets acks=all writes resume. The risk is that new records are then acknowledged with
-    { $to ->
+    { AND($topics) } lets { $is_acks_all ->
+    [true] writes
+   *[false] acks=all writes
+} resume. The risk is that new records are then acknowledged with { $to ->
     [1] only one replica, and are lost if that broker fails.
    *[other] only { $to } replicas, and are lost if those brokers fail.
 }

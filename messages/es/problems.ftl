@@ -542,8 +542,11 @@ fix-interrupts = Con estos pasos, no habrá líder en { $partitions } durante un
 fix-rejects = Con estos pasos, las escrituras con acks=all se rechazarán en { $partitions } durante un tiempo.
 # en: c13b05f3
 fix-reassign-again = Después puedes ejecutar el plan que quieras.
-# en: 61c44dbb
-fix-lower-minimum = Si no es posible reincorporar { broker-list } al ISR, bajar min.insync.replicas a { $to } en { AND($topics) } permite reanudar las escrituras con acks=all. El riesgo es que los nuevos registros reciban el ack con { $to ->
+# en: 7d7c2d98
+fix-lower-minimum = Si no es posible reincorporar { broker-list } al ISR, bajar min.insync.replicas a { $to } en { AND($topics) } permite reanudar { $is_acks_all ->
+    [true] las escrituras
+   *[false] las escrituras con acks=all
+}. El riesgo es que los nuevos registros reciban el ack con { $to ->
     [1] una sola réplica, y se pierdan si ese broker falla.
    *[other] solo { $to } réplicas, y se pierdan si esos brokers fallan.
 }

@@ -475,8 +475,11 @@ fix-interrupts = 这些步骤会让 { $partitions } 暂时没有 Leader。
 fix-rejects = 这些步骤会让 { $partitions } 暂时拒绝 acks=all 写入。
 # en: c13b05f3
 fix-reassign-again = 之后就可以执行你想要的计划。
-# en: 61c44dbb
-fix-lower-minimum = 如果 { broker-list } 无法回到 ISR，把 { AND($topics) } 的 min.insync.replicas 降到 { $to } 可以恢复 acks=all 的写入。风险是新记录只有 { $to } 个副本就会被确认，一旦这些副本所在的 Broker 出故障，记录就会丢失。
+# en: 7d7c2d98
+fix-lower-minimum = 如果 { broker-list } 无法回到 ISR，把 { AND($topics) } 的 min.insync.replicas 降到 { $to } 可以恢复{ $is_acks_all ->
+    [true] 写入
+   *[false] { " " }acks=all 的写入
+}。风险是新记录只有 { $to } 个副本就会被确认，一旦这些副本所在的 Broker 出故障，记录就会丢失。
 # en: ddfedd42
 fix-settings = { COUNT($settings) ->
     [2] { JOIN($settings, separator: " 加 ") }

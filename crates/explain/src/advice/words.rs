@@ -1,10 +1,12 @@
 //! Puts a remedy into words. One that loses records is never called a fix, and always says how many. Steps that do
 //! other harm appear only in a warning.
 
+use replication::base::config::Acks;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::map::Map;
 use replication::base::set::Set;
 use scenario::remedy::Harm;
+use simulation::ledger;
 use simulation::world::World;
 use view::name;
 use view::problem::Problem;
@@ -52,9 +54,10 @@ pub fn sentences(world: &World, remedy: &Remedy, problem: &Problem) -> Vec<Messa
     if let Some(plan) = harmful {
         all.push(message!("fix-harms", fix = named(plan), harms = harms(world, &plan.effects.harms)));
     }
+    let is_acks_all = is_last_send_acks_all(world);
     for LowerMinimum { topics, to, missing } in lower_minimums {
         let topics = Vec::from_iter(topics.iter());
-        all.push(message!("fix-lower-minimum", brokers = name::numbers(missing), topics, to));
+        all.push(message!("fix-lower-minimum", brokers = name::numbers(missing), topics, to, is_acks_all));
     }
     all
 }
@@ -211,4 +214,15 @@ fn recovery(how: &Recovery) -> Message {
         Recovery::LeftIsr(all) => message!("fix-after-isr-shrink", brokers = name::numbers(all)),
         Recovery::JoinedIsr(all) => message!("fix-after-catching-up", brokers = name::numbers(all)),
     }
+}
+
+/// With any other acks, the minimum ISR has not stopped the user's writes.
+fn is_last_send_acks_all(world: &World) -> bool {
+    let senders = world.truth.senders.iter();
+    let last = senders
+        .filter_map(|(client, sender)| {
+            Some((sender.records.get(sender.records.len().checked_sub(1)?)?.sent_at, *client))
+        })
+        .max();
+    last.is_none_or(|(_, client)| ledger::acks(world, client, None) == Some(Acks::All))
 }

@@ -569,3 +569,13 @@ fn only_the_partitions_below_the_minimum_are_counted_as_rejecting_writes() {
     let rejected = Vec::from_iter(answers.iter().filter(|it| it.contains("are being rejected")));
     assert!(!rejected.is_empty() && rejected.iter().all(|it| it.starts_with("Writes to 3 partitions")), "{answers:#?}");
 }
+
+#[test]
+fn a_lower_minimum_is_not_said_to_resume_writes_that_never_stopped() {
+    for (acks, words) in [("all", "lets writes resume"), ("1", "lets acks=all writes resume")] {
+        let mut user = User::new();
+        user.acts("crash b2 b3", 12).sends("0", acks, 3);
+        let advice = fix(&mut user.view, &Question::Problem { about: Concern::Worst, node: None }).unwrap();
+        assert!(english(&advice.sentences).contains(words), "{}", english(&advice.sentences));
+    }
+}
