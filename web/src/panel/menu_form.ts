@@ -2,7 +2,7 @@
 // engine rejects the line, the form shows the error and keeps what was entered.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { FormFieldView, MenuEntry } from '../../types/view';
+import type { FormFieldView, MenuEntry, StoryError } from '../../types/view';
 import type { Send } from '../model/store/intent';
 import type { State } from '../model/store/state';
 import { fieldValue, formValueKey, runsWithoutForm } from '../model/subjects/form_values';
@@ -13,13 +13,14 @@ import { withCode } from './terms';
 import { valueField } from './value_field';
 import { asOptions, choiceButtons, collapsible, preventingDefault } from './widgets';
 
-/** An action that waits for the cluster, such as a restart, fails only on a copy of the run, which the user never sees. */
-export function errorNote({ words, menu }: State): TemplateResult | typeof nothing {
-  if (!menu?.error) return nothing;
-  const { couldNotFinish, stopAndStart } = panelsLabels(words);
-  const instead = menu.target.kind === 'broker' ? stopAndStart : asSentence(menu.error.reason);
-  const text = menu.error.code === 'not-settled' ? `${couldNotFinish} ${instead}` : asSentence(menu.error.reason);
-  return html`<p class="error" role="alert">${text}</p>`;
+export function errorNote(error: StoryError | null | undefined, text = error && asSentence(error.reason)) {
+  return text ? html`<p class="error" role="alert">${text}</p>` : nothing;
+}
+
+/** A restart that can't finish fails only on a copy of the run, so the engine's reason would puzzle the user. */
+export function menuError({ words, menu }: State): TemplateResult | typeof nothing {
+  const isRestart = menu?.error?.code === 'not-settled' && menu.failedLine?.startsWith('roll ');
+  return errorNote(menu?.error, isRestart ? panelsLabels(words).couldNotRestart : undefined);
 }
 
 export function entryForm(
@@ -37,7 +38,7 @@ export function entryForm(
     ${entry.fields.filter((field) => !collapsedFields.includes(field)).map(drawField)}
     ${collapsedFields.length === 0 ? nothing : collapsible(labels.options, collapsedFields.map(drawField))}
     <div class="menu-foot">
-      ${errorNote(state)}
+      ${menuError(state)}
       <button type="submit" class="primary">${entry.label}</button>
       <p class="quiet hint">${labels.storyLine} <code>${line}</code></p>
     </div>

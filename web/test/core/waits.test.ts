@@ -148,9 +148,11 @@ it.each(['Life-Of-A-Batch', 'batch life', 'the_lfie_of_a_btach', 'the_life_of_a_
 
 it('says that a restart which cannot finish has changed nothing, and what to do instead', SLOW, async () => {
   const page = await open();
-  await act(page, 'cut b1-b2\ncut b1-b3\nproduce orders from=producer\nrun 50s');
+  await act(page, 'cut b1-b2\ncut b1-b3');
+  await page.send(SEND);
+  await untilOffer(page);
   await page.choose({ kind: 'broker', id: 1 }, /^Restart \(controlled\)/);
-  expect(page.text('.menu .error')).toMatch(/^Nothing was changed.*stop it and then start it\.$/);
+  expect(page.text('.menu .error')).toMatch(/^Nothing was changed.*use Stop and then Start\.$/);
   expect(page.storyText).not.toContain('roll b1');
 });
 

@@ -1,5 +1,6 @@
-// What playback does about a wait that follows the user's act. The engine says when the wait will end, and whether the user has to
-// ask for that, as for a send that will fail. Any other wait is computed to its end, so that the schedule shortens it.
+// What playback does about a wait that follows the user's act. The engine says when the wait will end, and whether the
+// user has to ask for that, as for a send that will fail. Any other wait is computed to its end, so that the schedule
+// shortens it.
 
 import type { NarratedWait } from '../../../types/explain';
 import type { ShownRun } from '../store/state';

@@ -147,7 +147,7 @@ export class Actions extends ActPlayer {
     this.presenter.set({ menu: null });
     this.actInSlices(line, (error) => {
       if (error === null) this.playAfterAct();
-      else this.presenter.refresh({ menu: menu && { ...menu, error } });
+      else this.presenter.refresh({ menu: menu && { ...menu, error, failedLine: line } });
     });
   }
 
