@@ -76,8 +76,8 @@ function answerToStory({ stories, story }: State): OptionalTemplate {
 }
 
 /**
- * In a story this plays to the next stop. In free play it carries out the engine's suggestion, if there is one. A
- * button that `isCompact` has the number of the tour's step in place of "Try:".
+ * In a story this plays to the next stop, or to the end of a wait that is on offer. In free play it carries out the
+ * engine's suggestion, if there is one. A button that `isCompact` has the number of the tour's step in place of "Try:".
  *
  * Free play suggests nothing while an act is taking effect. The button then stays, disabled, and so keeps the focus.
  */
@@ -85,7 +85,8 @@ export function nextButton(state: StateWithRun, hasSite: boolean, send: Send, is
   const { words, shownRun } = state;
   const suggestion = isLive(shownRun) ? shownRun.suggestion : null;
   if (suggestion?.action.kind === 'essay') return endOfTour(state, hasSite, send);
-  const label = nextButtonLabel(state);
+  const waitsOut = !isLive(shownRun) && offersWait(state);
+  const label = waitsOut ? pageLabels(words).waitOut : nextButtonLabel(state);
   const cue = label === null ? watchCue(state, isCompact) : null;
   if (label === null && cue === null) return nothing;
   const step = isCompact ? suggestion?.step : undefined;
@@ -94,7 +95,7 @@ export function nextButton(state: StateWithRun, hasSite: boolean, send: Send, is
   const count = step ? stepCount(words, step) : nothing;
   return html`<button type="button" class=${cue === null ? 'primary onward' : 'watch-cue quiet'}
     aria-label=${step ? label : nothing} aria-description=${count} aria-disabled=${cue === null ? nothing : 'true'}
-    @click=${() => cue === null && send({ kind: 'next' })}><span
+    @click=${() => cue === null && send({ kind: waitsOut ? 'wait-out' : 'next' })}><span
     data-step=${count}>${shown}</span></button>`;
 }
 
@@ -155,14 +156,18 @@ function nextButtonLabel({ words, shownRun, story }: StateWithRun): string | nul
   return description ? labels.next({ what: description }) : labels.nextStep;
 }
 
+const offersWait = ({ shownRun, skipNotice }: StateWithRun): boolean =>
+  offeredWaitEnd(shownRun) !== null && skipNotice?.waitMicros == null;
+
 /**
- * Offers to wait for a timeout. While paused, it may instead resume playback that a suggestion has paused, or skip to
- * the story's first act on a process, such as a crash.
+ * Beside *Try*, this offers to wait for a timeout. While paused, it may instead resume playback that a suggestion has
+ * paused, or skip to the story's first act on a process, such as a crash.
  */
-function secondaryButton({ words, shownRun, playing, skipNotice }: StateWithRun, send: Send): OptionalTemplate {
+function secondaryButton(state: StateWithRun, send: Send): OptionalTemplate {
+  const { words, shownRun, playing } = state;
   const labels = pageLabels(words);
   const { timeline, position, suggestion } = shownRun;
-  if (offeredWaitEnd(shownRun) !== null && skipNotice?.waitMicros == null)
+  if (isLive(shownRun) && offersWait(state))
     return button(labels.waitOut, () => send({ kind: 'wait-out' }), 'plain suggestion wait-offer');
   if (playing !== null) return nothing;
   if (suggestion?.pauses)

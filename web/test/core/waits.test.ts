@@ -70,6 +70,8 @@ it('offers the same wait in a story that the user has taken over', SLOW, async (
   await untilOffer(page);
   playFor(60_000);
   expect(page.headline).toContain('rejected');
+  // A phone has this button in its time bar, while the caption may be scrolled away.
+  expect(page.text('.time-way .onward')).toBe(OFFER);
   // The note is about the record in the log, and not about the rejected one.
   expect(page.stageText()).toMatch(/the only copy.*NOT_ENOUGH_REPLICAS/);
   expect(await msToWaitFor(page, 'given up')).toBeLessThan(5000);
