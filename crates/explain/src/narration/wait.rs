@@ -92,7 +92,9 @@ pub fn add_timeout(caption: &mut Caption, situation: &Situation<'_>) {
         let timed_out = message!("narration-timed-out", is_single, setting);
         caption.text.retain(|sentence| sentence.id != "narration-sends-failed");
         // A message of two sentences would have to leave the headline as a whole.
-        match caption.headline.last().map(sentences_in) {
+        // Nor may a duplicate become its first sentence, since that can be about another partition than the caption.
+        let is_misplaced = |last: &&Message| matches!(&*last.id, "narration-duplicated" | "narration-overtaken");
+        match caption.headline.last().filter(|last| !is_misplaced(last)).map(sentences_in) {
             Some(1) => caption.headline.push(timed_out),
             _ => caption.text.insert(0, timed_out),
         }

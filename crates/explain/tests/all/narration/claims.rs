@@ -155,8 +155,6 @@ impl Checker<'_> {
             }
         }
         let first = self.narration.headline.first().filter(|first| first.id.starts_with("narration-"));
-        // A duplicate names its own partition, and comes first if a failed send has pushed the rest out of the headline.
-        let first = first.filter(|first| !matches!(short_id(first), "duplicated" | "overtaken"));
         let named = first.and_then(|first| word(first, "partition"));
         if named.is_some() && named != self.narration.partition {
             problems.push(format!("the headline names another partition: {named:?}"));

@@ -40,7 +40,7 @@ const FUZZER_STORY_MICROS: u64 = 30_000_000;
 const ACTS_PER_FUZZER_STORY: usize = 12;
 
 /// Seeds that have found a false sentence or a useless suggestion always run.
-const ONCE_FAILED: [u64; 14] = [88, 229, 340, 418, 475, 536, 650, 668, 748, 794, 956, 990, 1149, 1315];
+const ONCE_FAILED: [u64; 15] = [88, 114, 229, 340, 418, 475, 536, 650, 668, 748, 794, 956, 990, 1149, 1315];
 
 pub fn seeds() -> Range<u64> {
     seeds_or(60)
@@ -298,7 +298,7 @@ fn check_act(
         }
         let comes_true = forecast(&narration).is_some_and(|sentence| {
             let key = (narration.wait.map(|wait| wait.until), format!("{sentence:?}"));
-            *forecasts.entry(key).or_insert_with(|| comes_true(view, &narration))
+            *forecasts.entry(key).or_insert_with(|| comes_true(view, &narration, /* may_be_undone */ true))
         });
         let board = view.board(at, &Viewport { records: 0, ..Viewport::default() });
         let ledger = view.ledger(usize::MAX);

@@ -25,8 +25,9 @@ pub fn forecast(narration: &Narration) -> Option<&Message> {
     narration.text.iter().find(|it| matches!(short_id(it), "timer" | "timer-then-retry"))
 }
 
-/// Whether the run, left alone up to the end of the wait, does what the narration has said.
-pub fn comes_true(view: &SessionView, narration: &Narration) -> bool {
+/// Whether the run, left alone up to the end of the wait, does what the narration has said. A change that
+/// `may_be_undone` need not last, because a broker that is running again can be back in the ISR within moments.
+pub fn comes_true(view: &SessionView, narration: &Narration, may_be_undone: bool) -> bool {
     let wait = narration.wait.expect("a timer belongs to a wait");
     let sentence = forecast(narration).expect("the caption has a forecast");
     let effect = if let Some(Arg::Message(effect)) = sentence.arg("effect") { effect } else { sentence };
@@ -37,12 +38,12 @@ pub fn comes_true(view: &SessionView, narration: &Narration) -> bool {
             break;
         }
     }
-    // A broker may be back in the ISR before the last session has ended.
     let [earlier, at_end, later] = [-1, 0, SAME_FAILURE].map(|micros| {
         view.position_at(wait.until + micros);
         view.session().history().world().clone()
     });
-    let changes = Vec::from_iter([&at_end, &later].into_iter().flat_map(|World { cluster, .. }| {
+    let checked = may_be_undone.then_some(&at_end).into_iter().chain([&later]);
+    let changes = Vec::from_iter(checked.flat_map(|World { cluster, .. }| {
         cluster.partitions().into_iter().filter_map(|id| {
             Some((
                 name::partition(cluster.metadata(), id),

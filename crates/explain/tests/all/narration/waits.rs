@@ -85,7 +85,8 @@ fn what_is_said_of_a_timer_comes_true_and_does_not_depend_on_the_way_there() {
             user.position = user.view.extend_by(micros).end.position;
             let narration = user.narration();
             if narration.text.iter().any(|it| it.id == "narration-timer") {
-                assert!(comes_true(&user.view, &narration), "seed {seed}: {lines:?}: {}", english(&narration.text));
+                let is_true = comes_true(&user.view, &narration, /* may_be_undone */ false);
+                assert!(is_true, "seed {seed}: {lines:?}: {}", english(&narration.text));
                 checked += 1;
             }
             told.push((user.position, narration));
