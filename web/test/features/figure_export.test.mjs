@@ -227,7 +227,7 @@ test('a figure and a draft of 0.4.0 open whole', async () => {
   }
 });
 
-test.each(['0.5.0', '0.6.0'])('a draft of %s keeps every caption that its writer typed', async (release) => {
+test.each(['0.5.0', '0.6.0', '0.7.0'])('a draft of %s keeps every caption that its writer typed', async (release) => {
   const released = JSON.parse(readFileSync(`web/test/fixtures/released_figures/${release}.json`, 'utf8'));
   const page = new Page();
   await page.openLink(released.link.replace('index.html', ''));
