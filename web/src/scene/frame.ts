@@ -13,6 +13,7 @@ import { type Entity, sameEntity } from '../model/subjects/entity';
 import type { LessonStage } from '../model/subjects/moves';
 import { fixedPictureOf, MAX_STAGE_PARTITIONS, type Picture } from '../model/subjects/picture';
 import type { LabelFiles } from '../text/engine_label';
+import { modeOf } from './mode';
 import { profileOf } from './profile';
 import { FOCUSABLE, type Shape } from './shape';
 import { countdownSeconds } from './timer';
@@ -80,12 +81,12 @@ export const hasRoomForLogs = (count: number, width: number): boolean =>
 
 /** The frame with the picture that a stage of this width can show. */
 export function atWidth(frame: Frame, width: number): Frame {
-  const { board, picture, isFreePlay, internals } = frame;
+  const { board, picture, internals } = frame;
   const count = board.tapes?.partitions.length ?? 0;
   if (picture === 'tape' && count > TAPES.onAnyStage && width < TAPES.header + count * TAPES.column)
     return { ...frame, picture: profileOf(frame).isComplete ? 'cluster' : undefined };
   const isCramped = picture === undefined && count > 0 && width < MIN_WIDTH_FOR_THREE_LOGS;
-  return isCramped && isFreePlay && !internals ? { ...frame, picture: 'tape' } : frame;
+  return isCramped && !modeOf(frame).isSizedForRun && !internals ? { ...frame, picture: 'tape' } : frame;
 }
 
 export const isSelected = ({ selected, alsoSelected }: Frame, entity: Entity): boolean =>

@@ -12,7 +12,7 @@ import { processName } from '../text/process_name';
 import type { Words } from '../text/words';
 import type { Frame } from './frame';
 import { clamp } from './geometry';
-import { isFromFreePlay } from './profile';
+import { isFromFreePlay } from './mode';
 import { pointAlong, type Route, roundPx } from './route';
 import type { Glyph } from './symbols';
 

@@ -48,10 +48,3 @@ export const FIGURE: typeof PAGE = {
 };
 
 export const profileOf = ({ isFigure }: { isFigure?: boolean }): typeof PAGE => (isFigure ? FIGURE : PAGE);
-
-/** Free play, or a figure that was made from it. Its producers are drawn as one, and its usual delays are no faults. */
-export const isFromFreePlay = (frame: {
-  isFreePlay: boolean;
-  isFigure?: boolean;
-  timeline: { isFreePlay?: boolean };
-}) => frame.isFreePlay || Boolean(frame.isFigure && frame.timeline.isFreePlay);

@@ -3,6 +3,7 @@
 
 import type { Viewport } from '../../engine/viewport';
 import { type Frame, viewportOf } from '../../scene/frame';
+import { modeOf } from '../../scene/mode';
 import { isBriefProducer } from '../../scene/parts/clients';
 import type { Grid } from '../../scene/parts/plan';
 import { letteredPartitions } from '../../scene/parts/selection';
@@ -19,7 +20,7 @@ export function recordsPerLog(frame: Frame, grids: readonly Grid[], before: numb
 
 /** `hasContents` adds the values of records and the fields of messages, which only their tooltips show. */
 export function stageViewport(frame: Frame, recordCount: number, hasContents: boolean): Viewport {
-  const { board, picture, isFreePlay } = frame;
+  const { board, picture } = frame;
   const isTape = picture === 'tape';
   const brief = board.producers.filter(
     ({ node, acks }) =>
@@ -28,7 +29,7 @@ export function stageViewport(frame: Frame, recordCount: number, hasContents: bo
   return {
     ...viewportOf(frame, letteredPartitions(frame), recordCount),
     // A message on a tape is only a dot.
-    ...(isTape && { maxFields: 0, omitsUsualDelays: isFreePlay }),
+    ...(isTape && { maxFields: 0, omitsUsualDelays: modeOf(frame).hasSlowNetwork }),
     briefProducers: brief.map(({ node }) => node),
     omitsContents: !hasContents,
   };

@@ -9,6 +9,7 @@ import type { Words } from '../../text/words';
 import { type BoxLook, LINE_HEIGHT } from '../../tokens/looks';
 import { type Frame, selectable } from '../frame';
 import { bottom, inflate, type Rect, right } from '../geometry';
+import { modeOf } from '../mode';
 import { button, glow, layer, type Shape } from '../shape';
 import { fitsIn, shorten, type Typography, widestOf, wrap } from '../typesetting';
 import { describedBroker, shownNotes } from './described';
@@ -32,7 +33,7 @@ export function outlineLook({ standing, named }: ReplicaView, isShort: boolean):
 /** What is wrong with a broker's process. A story shows that as a badge, which in free play would be too loud. */
 export function stateNotes(frame: Frame, { id }: BrokerView): Note[] {
   const notes = shownNotes(frame, describedBroker(frame, id)?.state);
-  return frame.isFreePlay ? notes.map((note) => ({ ...note, look: 'fault', startsLine: true })) : notes;
+  return modeOf(frame).followsCaptions ? notes : notes.map((note) => ({ ...note, look: 'fault', startsLine: true }));
 }
 
 /** A button for each of a process's commands, such as Crash. A label that doesn't fit is wrapped, or else shortened. */

@@ -6,6 +6,7 @@ import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { clamp, sum } from '../geometry';
 import { byImportance } from '../importance';
+import { modeOf } from '../mode';
 import { profileOf } from '../profile';
 import { withoutMembers } from './members';
 import type { Card, Room, StageLayout, StagePlan } from './plan';
@@ -59,7 +60,7 @@ const HEIGHT_BELOW = { usual: 5, short: 3.7, figure: 3.6, figureWithTally: 5.3, 
 const PART = { title: 2.5, line: 1.5, error: 3, besideErrors: 2.7, member: 2.2 };
 
 /** In free play and beside tapes, notes come and go all the time, so cards don't grow for them. */
-export const keepsCardSizes = ({ isFreePlay, picture }: Frame): boolean => isFreePlay || picture === 'tape';
+export const keepsCardSizes = (frame: Frame): boolean => modeOf(frame).keepsCardSizes || frame.picture === 'tape';
 
 /** The sender is the card with the send button, or with the tally of tapes. */
 export const isSender = ({ sendsTo, tally }: Card) => sendsTo !== undefined || tally?.isPinned === true;
@@ -70,7 +71,7 @@ const hasLongLines = ({ kind, members }: Card) => members !== undefined || kind 
 
 /** The errors that a card grows for. */
 const errorCount = (card: Card, frame: Frame) =>
-  frame.picture === 'tape' || (frame.isFreePlay && isSender(card))
+  frame.picture === 'tape' || (modeOf(frame).keepsCardSizes && isSender(card))
     ? 0
     : card.notes.filter(({ isError }) => isError).length;
 
@@ -201,7 +202,7 @@ function heightOfLine(cards: readonly Card[], room: Room, frame: Frame): number 
 /** Below the picture, the controller's card may cost a line, so it is there only if it matters. */
 function needsController({ importance, isDown }: Card, { format }: Room, frame: Frame): boolean {
   if (frame.idleMessages) return true;
-  if (!frame.isFreePlay) return !!importance || isAnyCaptionAbout(frame, 'controller');
+  if (modeOf(frame).followsCaptions) return !!importance || isAnyCaptionAbout(frame, 'controller');
   // On a phone it shares the consumer's line. Beside tapes, its importance changes too often.
   return format === 'narrow' || !!(frame.picture === 'tape' ? isDown : importance);
 }

@@ -3,6 +3,7 @@
 import { stageLabels } from '../../text/labels/stage';
 import { type Frame, selectable } from '../frame';
 import { bottom, clamp, middle, type Rect, right } from '../geometry';
+import { modeOf } from '../mode';
 import { button, layer, MIN_TARGET, type Shape, textShape } from '../shape';
 import { fitsIn, shorten } from '../typesetting';
 import { hasForm } from './card_areas';
@@ -114,7 +115,7 @@ function contentWithPinnedTally(card: PlacedCard, tally: Tally, frame: Frame, la
   const hasLink = format === 'narrow' && hasForm(card) && fitsTallyNames(words, width, layout);
   const why = hasLink ? card.notes.find(({ part }) => part === 'why') : undefined;
   // On a wide page, the time bar says that the network is slowed down.
-  const kind = format !== 'wide' && frame.isFreePlay ? priceKind(frame) : undefined;
+  const kind = format !== 'wide' && modeOf(frame).hasSlowNetwork ? priceKind(frame) : undefined;
   const scale = kind && {
     part: 'scale',
     wordings: [stageLabels(words).scaleOfTimes[kind]],

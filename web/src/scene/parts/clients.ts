@@ -9,7 +9,8 @@ import { processName } from '../../text/process_name';
 import type { Frame } from '../frame';
 import { sum } from '../geometry';
 import { IMPORTANCE, importanceOfRecord } from '../importance';
-import { isFromFreePlay, profileOf } from '../profile';
+import { isFromFreePlay, modeOf } from '../mode';
+import { profileOf } from '../profile';
 import { isSendButtonProducer } from '../replica';
 import type { Popover } from '../shape';
 import { controllerCards } from './controller';
@@ -90,17 +91,18 @@ function recordNotes(frame: Frame, listed: readonly CardRecord[], unlisted: numb
     // Of the runs with one error, the newest keeps its name in sight.
     if (error !== undefined && runs.findLast(([first]) => first?.error === error) === run) {
       const priority = ERROR_PRIORITY + recency;
-      if (!frame.isFreePlay) return { ...note, wordings, priority, isError: true };
+      if (!modeOf(frame).keepsCardSizes) return { ...note, wordings, priority, isError: true };
       // Free play's card doesn't grow. With the error as a note of its own, both fit into the lines that it has.
       const name = { part: 'result', look, wordings: [error], priority, isError: true };
       return [{ ...note, wordings: [label], priority: ERROR_PRIORITY - 0.5 + recency }, name];
     }
     const importance = Math.max(Number(look !== 'quiet') * IMPORTANCE.trouble, ...chips.map((chip) => chip.importance));
     // Free play goes on after a loss, which must not take the place of the newest result.
-    const isNews = frame.isFreePlay && run === runs.at(-1);
+    const { outlivesLosses } = modeOf(frame);
+    const isNews = outlivesLosses && run === runs.at(-1);
     const priority = PRIORITY.important + (isNews ? IMPORTANCE.named : importance) + recency;
     // Only this card still names a lost record there, and the tally below it counts all the others.
-    return { ...note, wordings, priority, outweighsCount: frame.isFreePlay && chips[0]?.look === 'lost' };
+    return { ...note, wordings, priority, outweighsCount: outlivesLosses && chips[0]?.look === 'lost' };
   });
   if (isUsual || unlisted === 0) return notes;
   return [{ wordings: [stageLabels(frame.words).earlierRecords({ count: unlisted })], startsLine: true }, ...notes];
@@ -390,6 +392,6 @@ export function clientCards(frame: Frame, columns: readonly StagePartition[], ha
       isClient && isCaptionAbout(frame, kind) && cards.filter((other) => other.kind === kind).length === 1;
     const isHighlighted = isSubject || nodes.some((node) => captionHighlights(frame, node));
     const notes = isHighlighted ? withStressedResult(frame, card.notes) : card.notes;
-    return { ...card, notes, isHighlighted: isHighlighted && !frame.isFreePlay };
+    return { ...card, notes, isHighlighted: isHighlighted && modeOf(frame).followsCaptions };
   });
 }

@@ -6,6 +6,7 @@ import { MAX_STAGE_PARTITIONS } from '../../model/subjects/picture';
 import { boardLabels } from '../../text/labels/board';
 import { stageLabels } from '../../text/labels/stage';
 import type { Frame } from '../frame';
+import { modeOf } from '../mode';
 import { profileOf } from '../profile';
 import { allShapes, type Shape } from '../shape';
 import { remainingShare, secondsLeft } from '../timer';
@@ -56,7 +57,8 @@ export function controllerCards(frame: Frame, partitions: readonly StagePartitio
   const { quorum, controllers, consumers } = frame.board;
   const isAlone = partitions.length === 1;
   // Several logs need the width more than a story that never speaks of the controller.
-  const isIgnored = !frame.isFreePlay && frame.timeline.captions.length > 0 && !isAnyCaptionAbout(frame, 'controller');
+  const isIgnored =
+    modeOf(frame).followsCaptions && frame.timeline.captions.length > 0 && !isAnyCaptionAbout(frame, 'controller');
   const givesWay =
     !isAlone && isIgnored && consumers.length === 0 && controllers.every(({ state }) => state === 'running');
   const ofSeveral = partitions.length > MAX_STAGE_PARTITIONS ? RESERVED_LINES.many : RESERVED_LINES.few;

@@ -3,6 +3,7 @@
 import type { DescribedBoard } from '../../../types/explain';
 import type { PartitionView } from '../../../types/view';
 import type { Frame } from '../frame';
+import { modeOf } from '../mode';
 
 /** The engine knows that a record is lost long before the run shows it. This returns the board without its losses. */
 export function withoutLosses({ tallyWithoutForecasts, ...board }: DescribedBoard): DescribedBoard {
@@ -11,6 +12,6 @@ export function withoutLosses({ tallyWithoutForecasts, ...board }: DescribedBoar
 }
 
 /** Once no log has a lost record, free play leaves it to the producer's card and the tally. */
-export const isPastLoss = ({ isFreePlay }: Frame, partitions: readonly PartitionView[], name: string): boolean =>
-  isFreePlay &&
+export const isPastLoss = (frame: Frame, partitions: readonly PartitionView[], name: string): boolean =>
+  modeOf(frame).outlivesLosses &&
   !partitions.some(({ replicas }) => replicas.some(({ records }) => records.some((it) => it.name === name)));

@@ -3,6 +3,7 @@
 
 import type { PartitionView } from '../../../types/view';
 import { sum } from '../geometry';
+import { modeOf } from '../mode';
 import { profileOf } from '../profile';
 import type { Column, Room, StageLayout, StagePlan } from './plan';
 import { extentOf, inBoardOrder, isWanted } from './selection';
@@ -39,7 +40,7 @@ const THREE_LOGS_AMONG_CARDS = 69;
 /** An empty partition's column gets this share of the width that it would have if all columns were equal. */
 const IDLE_COLUMN_SHARE = 0.72;
 /** A stacked row of free play has a line above its cells and one below them. */
-const ROW_HEIGHT = { minInline: 3.5, ofFreePlay: 5.4, besideNotes: 2, ofMany: 5.2, most: 10.5 };
+const ROW_HEIGHT = { minInline: 3.5, withNoteLines: 5.4, besideNotes: 2, ofMany: 5.2, most: 10.5 };
 /**
  * The preferred height of a row. Free play has a tall card below its rows, so they are shorter, and an embed still
  * fits its place in an article.
@@ -85,7 +86,7 @@ function headingLineCount(plan: StagePlan, needsOwnIsrLine: boolean): number {
 function columnsOf({ partitions, frame }: StagePlan, x: number, width: number, em: number): Column[] {
   const fitting = width < COLUMN_WIDTH.ofTwo * em ? 1 : Math.floor(width / (COLUMN_WIDTH.minAverage * em));
   const shown = partitions.slice(0, fitting);
-  if (frame.isFreePlay)
+  if (!modeOf(frame).isSizedForRun)
     return inBoardOrder(frame, shown).map((partition, index, { length }) => {
       return { partition, x: x + (index * width) / length, width: width / length, isMain: index === 0 };
     });
@@ -108,7 +109,8 @@ function columnsOf({ partitions, frame }: StagePlan, x: number, width: number, e
   });
 }
 
-const isFreePlayWithButtons = ({ frame, hasButtons }: StagePlan) => frame.isFreePlay && hasButtons;
+/** The stage is laid out for its buttons from the start, and not only once the reader has taken over. */
+const isPlayedOn = ({ frame, hasButtons }: StagePlan) => modeOf(frame).isHandsOn && hasButtons;
 
 const heightWithButtonsBelow = (em: number, isInline: boolean) =>
   buttonHeight(em) + (isInline ? ABOVE_BUTTONS.inline : ABOVE_BUTTONS.stacked) * em;
@@ -142,10 +144,10 @@ function rowHeightsOf(
   const forButtons = mayHaveButtonsBeside ? buttonHeight(em) + 2 * BUTTON_GAP * em : heightWithButtonsBelow(em, false);
   const least = Math.max(forLog, plan.hasButtons ? forButtons : 0) + diskHeight;
   const notesBelow = isInline || isHandsOn(plan) ? 0 : NOTES_BELOW[format] * em;
-  const withLines = !isInline && plan.frame.isFreePlay ? ROW_HEIGHT.ofFreePlay * em + diskHeight : 0;
+  const withLines = !isInline && modeOf(plan.frame).keepsNoteLines ? ROW_HEIGHT.withNoteLines * em + diskHeight : 0;
   const natural = Math.max(least, withLines, forLog + diskHeight + notesBelow);
 
-  const withCardsBelow = isFreePlayWithButtons(plan) ? PREFERRED_ROW.aboveForm : PREFERRED_ROW.aboveCards;
+  const withCardsBelow = isPlayedOn(plan) ? PREFERRED_ROW.aboveForm : PREFERRED_ROW.aboveCards;
   const ofFew = (format === 'wide' ? PREFERRED_ROW.besideCards : withCardsBelow)[isInline ? 'inline' : 'stacked'];
   const usual = (plan.brokers.length > 4 ? Math.min(ofFew, ROW_HEIGHT.ofMany) : ofFew) * em;
   const preferred = Math.max(least, usual + (isInline ? 0 : notes / 2) + diskHeight);
@@ -164,7 +166,7 @@ function bodyIn(room: Room, plan: StagePlan, hasLinesBelow: boolean) {
   const { format, em, lineHeight, width, isShort } = room;
   const { frame, partitions, hasButtons } = plan;
   const isWide = format === 'wide';
-  const isFreePlay = isFreePlayWithButtons(plan);
+  const isPlayed = isPlayedOn(plan);
   const form = rowFormOf(room, plan);
   const rowCount = Math.max(1, plan.brokers.length);
   const rowGap = (isWide && !isShort ? ROW_GAP.usual : ROW_GAP.tight) * em;
@@ -172,7 +174,7 @@ function bodyIn(room: Room, plan: StagePlan, hasLinesBelow: boolean) {
   const columns = form.isInline || isShort ? [] : columnsOf(plan, 0, width - form.headerWidth, em);
   // A tape of several partitions needs that line too.
   const isCramped =
-    (isFreePlay && columns.length > 1) || columns.some((column) => column.width < COLUMN_WIDTH.oneLineHeading * em);
+    (isPlayed && columns.length > 1) || columns.some((column) => column.width < COLUMN_WIDTH.oneLineHeading * em);
   const markLines = Math.min(plan.markLines, MAX_MARK_LINES[format][isShort ? 'short' : 'usual']);
   const footLines = waterLineCount(plan) + markLines + Number(plan.omittedBrokers.length > 0);
 
@@ -183,7 +185,7 @@ function bodyIn(room: Room, plan: StagePlan, hasLinesBelow: boolean) {
     ...form,
     rowGap,
     corridor,
-    heading: (headingLineCount(plan, isCramped) * HEADING_LINE + (isFreePlay && !isWide ? TAPE_HEADROOM : 0)) * em,
+    heading: (headingLineCount(plan, isCramped) * HEADING_LINE + (isPlayed && !isWide ? TAPE_HEADROOM : 0)) * em,
     // On a wide stage, messages of clients travel between the rows, and in the streets.
     street: isWide ? (rowGap + CHIP_HEIGHT * em) / 2 : EDGE_GAP * em,
     rowCount,
@@ -191,12 +193,12 @@ function bodyIn(room: Room, plan: StagePlan, hasLinesBelow: boolean) {
     gaps: (rowCount - 1) * rowGap + sum(plan.dividers) * DIVIDER_HEIGHT * em,
     foot: footLines * lineHeight + (isShort && hasLinesBelow ? 0 : EDGE_GAP * em),
     // A phone needs that height to show the rows, the tally and the choice of acks together.
-    corridorBelow: isFreePlay && format === 'narrow' && partitions.length === 1 ? 0 : aboveCards,
+    corridorBelow: isPlayed && format === 'narrow' && partitions.length === 1 ? 0 : aboveCards,
   };
 }
 
 export const LOG_ROWS = {
-  minWideWidth: (plan) => (isFreePlayWithButtons(plan) && plan.partitions.length > 2 ? THREE_LOGS_AMONG_CARDS : 0),
+  minWideWidth: (plan) => (isPlayedOn(plan) && plan.partitions.length > 2 ? THREE_LOGS_AMONG_CARDS : 0),
   hasMargins: true,
   bodyIn,
 } satisfies FramedPicture;

@@ -3,6 +3,7 @@
 import { MAX_STAGE_BROKERS } from '../../model/subjects/picture';
 import type { Frame } from '../frame';
 import { IMPORTANCE, importanceOfProcess } from '../importance';
+import { modeOf } from '../mode';
 import { clientCards } from './clients';
 import { withoutLosses } from './lesson';
 import type { Card, Extension, StagePlan } from './plan';
@@ -44,14 +45,17 @@ export function stagePlan(given: Frame, extensions: readonly Extension[] = [], l
   const board = given.hidesForecasts ? withoutLosses(given.board) : given.board;
   const labelFiles = Object.assign({}, ...extensions.map((extension) => extension.labelFiles));
   const frame = { ...given, board, labelFiles };
-  const { timeline, canAct, isFreePlay, hasTakenOver } = frame;
+  const { timeline, canAct, hasTakenOver } = frame;
   const names = partitionsOnStage(frame);
   const isSingle = board.brokers.length > MAX_STAGE_BROKERS || least === IMPORTANCE.named;
   const partitions = partitionViews(frame, isSingle ? names.slice(0, 1) : names);
   const offered = brokersOnStage(frame, partitions);
   const brokers = brokersInUse(frame, offered, partitions, least);
   const isReadersTurn =
-    isFreePlay || hasTakenOver || timeline.captions.length === 0 || timeline.acts.some(({ byHand }) => byHand);
+    modeOf(frame).isHandsOn ||
+    hasTakenOver ||
+    timeline.captions.length === 0 ||
+    timeline.acts.some(({ byHand }) => byHand);
   const hasButtons = canAct && isReadersTurn;
   const plain: StagePlan = {
     frame,

@@ -4,6 +4,7 @@ import { isSendingSteadily } from '../../model/playback/free_play';
 import type { Acks } from '../../model/subjects/draft';
 import { stageLabels } from '../../text/labels/stage';
 import type { Frame } from '../frame';
+import { modeOf } from '../mode';
 
 /** A stream has a median. Single records are too few and too unlike for one, so they show the last wait. */
 const kindOf = ({ board }: Frame) => (isSendingSteadily(board) || board.tapes ? 'median' : 'last');
@@ -17,7 +18,7 @@ export function priceKind(frame: Frame) {
 
 /** Returns undefined for a choice that has not been used. acks=0 is priced as soon as another choice is. */
 export function priceOf(frame: Frame, acks: Acks) {
-  const { words, board, acks: chosen, isFreePlay } = frame;
+  const { words, board, acks: chosen } = frame;
   const labels = stageLabels(words);
   if (acks === '0')
     return board.ackTimes || chosen === '0'
@@ -38,7 +39,7 @@ export function priceOf(frame: Frame, acks: Acks) {
   // A third digit would never stand still.
   const micros = Number(wait.toPrecision(2));
   const meaning = (isMedian ? labels.medianAckTime : labels.lastAckTime)({ micros });
-  const description = [meaning, ...(isFreePlay ? [labels.scale] : [])].join(' ');
+  const description = [meaning, ...(modeOf(frame).hasSlowNetwork ? [labels.scale] : [])].join(' ');
   // "0.17 s" and "1.1 s" are easier to compare than two units.
   const text = micros < 1e5 ? words.duration(micros) : labels.inSeconds({ seconds: `${micros / 1e6}` });
   return { text, description, isStalled: false };

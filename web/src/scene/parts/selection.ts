@@ -7,6 +7,7 @@ import { MAX_STAGE_BROKERS, MAX_STAGE_PARTITIONS } from '../../model/subjects/pi
 import type { Frame } from '../frame';
 import { clamp } from '../geometry';
 import { byImportance, IMPORTANCE, importanceOfPartition, importanceOfProcess, mostImportant } from '../importance';
+import { modeOf } from '../mode';
 import { stageOf } from './described';
 import type { StagePartition } from './plan';
 import { captionHighlights, isLayerDrawn } from './subjects';
@@ -47,7 +48,7 @@ export const userPartitions = (frame: Frame): string[] =>
  */
 export function sendPartition(frame: Frame): string | undefined {
   const ordinary = userPartitions(frame);
-  const wanted = [frame.openPartition, ...(frame.isFreePlay ? frame.focus : [])];
+  const wanted = [frame.openPartition, ...(modeOf(frame).sendsByKey ? frame.focus : [])];
   return wanted.find((name): name is string => name !== null && ordinary.includes(name)) ?? ordinary[0];
 }
 
@@ -57,7 +58,7 @@ export function sendsByKey(frame: Frame): boolean {
   const topicOf = (name: string) => partitionId(frame.timeline, name)?.topic;
   const topic = topicOf(sendPartition(frame) ?? '');
   const hasChoice = ordinary.filter((name) => topicOf(name) === topic).length > 1;
-  return frame.isFreePlay && hasChoice && !ordinary.includes(frame.openPartition ?? '');
+  return modeOf(frame).sendsByKey && hasChoice && !ordinary.includes(frame.openPartition ?? '');
 }
 
 /** A challenge allows only its own moves. */
@@ -72,7 +73,7 @@ export const isWanted = (frame: Frame, name: string): boolean => importanceOfPar
  * if the reader or the caption wants it.
  */
 export function partitionsOnStage(frame: Frame): string[] {
-  const { focus, isFreePlay, board, timeline } = frame;
+  const { focus, board, timeline } = frame;
   if (frame.picture === 'tape') return board.tapes?.partitions.map(({ partition }) => partition) ?? [];
   const all = allPartitions(frame);
   const ofUser = all.filter((name) => !isInternal(timeline, name));
@@ -81,7 +82,7 @@ export function partitionsOnStage(frame: Frame): string[] {
   const isAskedFor = (name: string) =>
     ordinary.length > 1 ? name === frame.openPartition || focus.includes(name) : isWanted(frame, name);
   const internal = ofUser.length === 0 ? [] : all.filter((name) => isInternal(timeline, name) && isAskedFor(name));
-  const preferred = [frame.openPartition, isFreePlay && sendPartition(frame), ...focus].filter(
+  const preferred = [frame.openPartition, modeOf(frame).sendsByKey && sendPartition(frame), ...focus].filter(
     (name): name is string => !!name && all.includes(name),
   );
   const first = Math.max(0, ordinary.indexOf(preferred.find((name) => ordinary.includes(name)) ?? ''));

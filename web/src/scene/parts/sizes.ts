@@ -2,6 +2,7 @@
 // that font size, unless they say otherwise.
 
 import { sum } from '../geometry';
+import { modeOf } from '../mode';
 import { FIGURE } from '../profile';
 import type { Measure } from '../typesetting';
 import type { StagePlan } from './plan';
@@ -42,7 +43,7 @@ const MUCH = { records: 8, replicas: 9, cards: 4, fontPx: 16, growth: 0.3 };
 
 /** Whether a large stage has better use for its room than large type. A long log of free play becomes a tape. */
 function hasMuchToShow({ frame, partitions, brokers, cards }: StagePlan): boolean {
-  const hasLongLog = !frame.isFreePlay && frame.timeline.extents?.some(({ length }) => length > MUCH.records);
+  const hasLongLog = modeOf(frame).isSizedForRun && frame.timeline.extents?.some(({ length }) => length > MUCH.records);
   const cardCount = sum(cards.map(({ members = [] }) => 1 + members.length));
   return (
     frame.picture === 'cluster' ||

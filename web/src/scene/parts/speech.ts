@@ -8,6 +8,7 @@ import { stageLabels } from '../../text/labels/stage';
 import { processName } from '../../text/process_name';
 import type { Frame } from '../frame';
 import { linkState } from '../message';
+import { modeOf } from '../mode';
 import { profileOf } from '../profile';
 import { shownNotes, stageOf, worded } from './described';
 import { type Note, PRIORITY } from './notes';
@@ -21,7 +22,8 @@ export const speechOfMessage = (frame: Frame, { key }: MessageView): Speech | un
   stageOf(frame).speech.find((speech) => speech.key === key);
 
 /** Whether a message is drawn only if the user asks for routine traffic. */
-export function isRoutine(message: MessageView, { board, isFreePlay }: Frame): boolean {
+export function isRoutine(message: MessageView, frame: Frame): boolean {
+  const { board } = frame;
   const { idle, kind, api, from, to, held } = message;
   // A message drawn on a cut connection would seem to be getting through.
   if (held && linkState(board.links, from, to) === 'cut') return true;
@@ -30,7 +32,10 @@ export function isRoutine(message: MessageView, { board, isFreePlay }: Frame): b
   const isMetadata = kind.startsWith('metadata') && !(kind.startsWith('metadata-fetch') && board.quorum !== undefined);
   const isChatter =
     api === 'ApiVersions' ||
-    (isFreePlay && board.groups === undefined && board.quorum === undefined && kind.startsWith('other'));
+    (modeOf(frame).isForNewcomers &&
+      board.groups === undefined &&
+      board.quorum === undefined &&
+      kind.startsWith('other'));
   return idle || isMetadata || isChatter;
 }
 

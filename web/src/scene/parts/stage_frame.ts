@@ -12,6 +12,7 @@
 
 import { LINE_HEIGHT } from '../../tokens/looks';
 import { bottom, clamp } from '../geometry';
+import { modeOf } from '../mode';
 import { profileOf } from '../profile';
 import { type CardOptions, cardsBelow, cardsBeside } from './card_areas';
 import type { Room, StagePlan } from './plan';
@@ -73,7 +74,7 @@ const FIGURE_MAX_HEIGHT = { wide: 19, medium: 20.6, narrow: 20.6 };
 
 /** Where the reader acts, it matters most that the rows are seen together with the controls below them. */
 export const isHandsOn = ({ frame }: StagePlan): boolean =>
-  frame.isFreePlay || frame.lesson === 'challenge' || frame.picture === 'tape';
+  modeOf(frame).isHandsOn || frame.lesson === 'challenge' || frame.picture === 'tape';
 
 /** All that follows from the stage's width and font size. */
 function frameAt<Parts extends Body>(

@@ -3,6 +3,7 @@
 
 import { captionStop } from '../../engine/timeline';
 import type { Frame } from '../frame';
+import { modeOf } from '../mode';
 import { profileOf } from '../profile';
 import { badgeLookOf, isBadge, type Note, PRIORITY } from './notes';
 import type { Panel } from './plan';
@@ -15,7 +16,7 @@ export const stopIndex = ({ timeline, caption, board }: Frame): number =>
     (entry) => captionStop(entry).position === board.position && entry.headline === caption?.headline,
   );
 
-const stresses = (frame: Frame) => profileOf(frame).hasDetail && !frame.isFreePlay && stopIndex(frame) >= 0;
+const stresses = (frame: Frame) => profileOf(frame).hasDetail && modeOf(frame).followsCaptions && stopIndex(frame) >= 0;
 
 const withStressOn = (chosen: Note | undefined) => (note: Note) =>
   note === chosen ? { ...note, isStressed: true } : note;

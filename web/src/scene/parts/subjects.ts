@@ -5,6 +5,7 @@
 import type { Detail } from '../../../types/explain';
 import type { LayerName, RackView, SignName, Term } from '../../../types/view';
 import type { Frame } from '../frame';
+import { hasFreePlayNotes, modeOf } from '../mode';
 import { profileOf } from '../profile';
 
 export const isCaptionAbout = ({ caption }: Frame, sign: SignName) => caption?.subjects.signs.includes(sign) ?? false;
@@ -16,16 +17,16 @@ export const isCaptionAbout = ({ caption }: Frame, sign: SignName) => caption?.s
 export const isAnyCaptionAbout = ({ timeline }: Frame, sign: SignName): boolean =>
   timeline.captions.some(({ subjects }) => subjects.signs.includes(sign));
 
-const usesTerm = ({ caption, isFreePlay }: Frame, term: Term): boolean =>
-  !isFreePlay && (caption?.subjects.terms?.includes(term) ?? false);
+const usesTerm = (frame: Frame, term: Term): boolean =>
+  modeOf(frame).followsCaptions && (frame.caption?.subjects.terms?.includes(term) ?? false);
 
 /** A figure speaks of something only if its captions do. */
 const knowsTerm = (frame: Frame, term: Term): boolean =>
   profileOf(frame).assumesTerms || frame.timeline.captions.some(({ subjects }) => subjects.terms?.includes(term));
 
 /** The names of the records that a story's caption speaks of. */
-export const recordsInCaption = ({ caption, isFreePlay }: Frame): string[] =>
-  isFreePlay ? [] : (caption?.subjects.records ?? []);
+export const recordsInCaption = (frame: Frame): string[] =>
+  modeOf(frame).followsCaptions ? (frame.caption?.subjects.records ?? []) : [];
 
 /** Whether a layer that the stage usually has is drawn. A story's `draw` line may leave it out. */
 export const isLayerDrawn = ({ board: { layers }, internals }: Frame, layer: LayerName): boolean =>
@@ -40,7 +41,7 @@ export const captionHighlights = ({ caption, focus }: Frame, node: string): bool
   focus.includes(node) || (caption?.subjects.processes.includes(node) ?? false);
 
 const DETAILS: Record<Detail, (frame: Frame) => boolean> = {
-  'free-play': (frame) => frame.isFreePlay,
+  'free-play': hasFreePlayNotes,
   internals: (frame) => frame.internals,
   forecasts: (frame) => !frame.hidesForecasts,
   followers: (frame) => isLayerDrawn(frame, 'followers'),
@@ -54,7 +55,7 @@ const DETAILS: Record<Detail, (frame: Frame) => boolean> = {
   'knows-controller': (frame) => profileOf(frame).assumesTerms || isLayerDrawn(frame, 'controller'),
   'knows-epochs': (frame) => profileOf(frame).assumesTerms || isLayerRequested(frame, 'epochs'),
   // Nothing in free play's picture would explain the term.
-  'knows-elr': (frame) => (frame.isFreePlay ? frame.internals : knowsTerm(frame, 'elr')),
+  'knows-elr': (frame) => (modeOf(frame).isForNewcomers ? frame.internals : knowsTerm(frame, 'elr')),
   'knows-acks': (frame) => knowsTerm(frame, 'acks'),
   'knows-delays': (frame) => profileOf(frame).assumesTerms || isLayerDrawn(frame, 'fetches'),
   'about-followers': (frame) => isCaptionAbout(frame, 'followers'),
@@ -96,7 +97,7 @@ const FREE_PLAY_CONSUMER = 'consumer';
 /** The consumers whose positions are marked. That of free play follows the high watermark, and has only its card. */
 export function markedConsumers(frame: Frame): string[] {
   const nodes = isLayerDrawn(frame, 'consumer') ? frame.board.consumers.map(({ node }) => node) : [];
-  return frame.isFreePlay ? nodes.filter((node) => node !== FREE_PLAY_CONSUMER) : nodes;
+  return modeOf(frame).isForNewcomers ? nodes.filter((node) => node !== FREE_PLAY_CONSUMER) : nodes;
 }
 
 export const drawsLags = (frame: Frame): boolean =>

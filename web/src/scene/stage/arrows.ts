@@ -4,6 +4,7 @@
 import { stageLabels } from '../../text/labels/stage';
 import { bottom, middle, overlaps, type Point, type Rect, rectAround, right } from '../geometry';
 import { describeParked, fetchFault } from '../message';
+import { modeOf } from '../mode';
 import { arrowPaths, connectionInteraction, connectionName, RADIUS } from '../parts/arrow_paths';
 import type { Arrow, Panel, PlacedStage } from '../parts/plan';
 import type { Sprite } from '../parts/sprites';
@@ -65,7 +66,7 @@ export function routesBetween(follower: Panel, leader: Panel): Pick<Arrow, 'line
   const isAdjacent = Math.abs(plan.brokers.indexOf(follower.broker) - plan.brokers.indexOf(leader.broker)) === 1;
   const isInLine = from.x === cellRect(follower, replica.logEndOffset).x && from.x <= to.x + 1;
   // In free play the leader's band goes on below its slot.
-  const isClear = grid.hasNotesBeside && !(plan.frame.isFreePlay && grid.band);
+  const isClear = grid.hasNotesBeside && !(modeOf(plan.frame).hasOpenEpoch && grid.band);
   if (isClear && isAdjacent && isInLine && isInSight(grid, replica.logEndOffset)) {
     const { x } = middle(from);
     const goesUp = to.y < from.y;
@@ -105,7 +106,7 @@ function slotText({ follower, offset }: Arrow, sprites: readonly Sprite[]): Part
   const { plan, layout } = follower;
   const slot = slotOf(follower);
   const isInUse = ({ route }: Sprite) => route.points.some((point) => overlaps(slot, rectAround(point, 1, 1)));
-  if (!plan.frame.isFreePlay || sprites.some(isInUse)) return {};
+  if (!modeOf(plan.frame).hasFetchInSlot || sprites.some(isInUse)) return {};
   const labels = stageLabels(plan.frame.words);
   const { width, height } = slot;
   const fits = fitsIn(width - 3, layout);

@@ -9,6 +9,7 @@ import { stageLabels } from '../../text/labels/stage';
 import { processName } from '../../text/process_name';
 import type { Frame } from '../frame';
 import { importanceOfProcess } from '../importance';
+import { modeOf } from '../mode';
 import { describedPartition, shownNotes } from '../parts/described';
 import type { Mark, StagePlan } from '../parts/plan';
 import { captionHighlights, drawsLags, isCaptionAbout, markedConsumers } from '../parts/subjects';
@@ -19,10 +20,12 @@ type Lags = NonNullable<PartitionNotes['lags']>;
 
 /** The page adds the lag to the mark of a consumer that the caption is about. A group has a mark for its own. */
 function tellsLag(frame: Frame, node: string): boolean {
-  const { board, isFreePlay } = frame;
+  const { board } = frame;
   const isSubject = captionHighlights(frame, node) || isCaptionAbout(frame, 'consumer');
   const readsAll = board.consumers.some((it) => it.node === node && it.isolation !== 'read_committed');
-  return profileOf(frame).hasDetail && !isFreePlay && board.groups === undefined && isSubject && readsAll;
+  return (
+    profileOf(frame).hasDetail && modeOf(frame).followsCaptions && board.groups === undefined && isSubject && readsAll
+  );
 }
 
 function positionMark(frame: Frame, node: string, offset: number, lags: Lags): Mark {

@@ -12,6 +12,7 @@ import { stageLabels } from '../../text/labels/stage';
 import type { Frame } from '../frame';
 import { clamp, type Rect } from '../geometry';
 import { byImportance, IMPORTANCE, importanceOfRecord } from '../importance';
+import { modeOf } from '../mode';
 import { describedReplica } from '../parts/described';
 import { COLUMN_WIDTH } from '../parts/log_rows';
 import type { Column, Grid, Panel, StageLayout, StagePlan } from '../parts/plan';
@@ -247,7 +248,7 @@ function chooseStep(given: LogInRoom, gap: number): number {
   const wholeStep = logWidth / Math.max(1, count);
   const stepFrom = (offset: number) =>
     (logWidth - (offset > log.start ? foldWidth : 0)) / Math.max(1, log.end - offset + slots);
-  const isGrowing = frame.isFreePlay && frame.canAct;
+  const isGrowing = !modeOf(frame).isSizedForRun && frame.canAct;
   const needed = [...(isGrowing ? [] : [Math.max(minStep, wholeStep)]), ...focused.map(stepFrom)].filter(
     (it) => it >= minStep,
   );
@@ -265,7 +266,7 @@ function chooseColumns(given: LogInRoom): Columns {
   const hasLongNames = roomyStep > side + gap;
   const slotStep = isCrowded && hasLongNames ? Math.min(roomyStep, CELL.slotStep * em) : roomyStep;
   const roomy = columnsAt(given, roomyStep, slotStep, gap);
-  return isCrowded && !plan.frame.isFreePlay ? tightColumns(roomy, given) : roomy;
+  return isCrowded && modeOf(plan.frame).isSizedForRun ? tightColumns(roomy, given) : roomy;
 }
 
 /** Places the cells and folds side by side in their column, and then the trunk. */

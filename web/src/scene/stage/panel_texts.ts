@@ -1,6 +1,7 @@
 // Sets a replica's notes beside or around its cells, and counts those that have no room.
 
 import { bottom, clamp, overlaps, type Rect, right } from '../geometry';
+import { modeOf } from '../mode';
 import { counterOf, type Flow, flow, type Note, PRIORITY, withCount } from '../parts/notes';
 import type { Grid, Panel, StageLayout } from '../parts/plan';
 import { profileOf } from '../profile';
@@ -40,12 +41,13 @@ function withoutChip(note: Note): Note {
 function stackedNotes({ plan, grid, row, layout, replica }: Panel, role: Note[], notes: readonly Note[]): Flow {
   const box = textBox(grid, row, layout);
   const line = layout.lineHeight;
+  const { keepsNoteLines } = modeOf(plan.frame);
   const top = row.y + grid.cellTop;
   const above = { ...box, y: clamp(box.y, top - line - GAP.role * layout.em, top - line), height: line };
-  const y = top + grid.cellHeight + grid.bandHeight + (plan.frame.isFreePlay ? 2 : 4);
+  const y = top + grid.cellHeight + grid.bandHeight + (keepsNoteLines ? 2 : 4);
   // The thin bar under a countdown may reach into the row's padding, and so may the line that free play keeps.
   const ofBar = notes.some(({ bar }) => bar) ? Math.max(2, layout.rowPadding - 1) : 2;
-  const below = { ...box, y, height: bottom(box) + (plan.frame.isFreePlay ? layout.rowPadding : ofBar) - y };
+  const below = { ...box, y, height: bottom(box) + (keepsNoteLines ? layout.rowPadding : ofBar) - y };
   // A figure's rows are so short that a countdown would never fit with its bar.
   const sameLine = ({ bar, ...note }: Note): Note => ({
     ...note,
@@ -70,7 +72,7 @@ function stackedNotes({ plan, grid, row, layout, replica }: Panel, role: Note[],
   // In free play, notes stand at the end of their log, where the records are that they speak of.
   const end = Math.min(right(box), grid.xOf(replica.logEndOffset) + grid.step / 2);
   const atLogEnd = (all: Shape[]) => {
-    const shift = plan.frame.isFreePlay ? Math.max(0, end - Math.max(...all.map(({ rect }) => right(rect)))) : 0;
+    const shift = keepsNoteLines ? Math.max(0, end - Math.max(...all.map(({ rect }) => right(rect)))) : 0;
     return movedBy(all, shift);
   };
   return {

@@ -3,6 +3,7 @@
 
 import type * as engine from '../../../types/explain';
 import { stageLabels } from '../../text/labels/stage';
+import { modeOf } from '../mode';
 import { sessionNoteOf } from '../parts/controller';
 import { shownNotes } from '../parts/described';
 import { type Note, notesOf, PRIORITY } from '../parts/notes';
@@ -28,7 +29,9 @@ export function outcomeNotes(panel: Panel): Note[] {
   const { plan, described, truncated } = panel;
   const tail = truncated.length > 0 ? described.truncation?.notes : described.tail;
   // Free play goes on after a loss, so the record is shown only in the logs that still have it.
-  const outcomes = notesAt(panel, described.outcomes).filter(({ part }) => part !== 'loss' || !plan.frame.isFreePlay);
+  const outcomes = notesAt(panel, described.outcomes).filter(
+    ({ part }) => part !== 'loss' || !modeOf(plan.frame).outlivesLosses,
+  );
   const all = outcomes.map((note) => (note.part === 'loss' ? lossNote(panel, note) : note));
   // Below a rejected record, which is in no log, a note about the log's end would seem to be about that record.
   const hasRejection = all.some(({ part }) => part === 'refusal');
@@ -76,12 +79,12 @@ function waitNotes(panel: Panel, arrow: Arrow | undefined): Note[] {
   const isSubject = isCaptionAbout(frame, 'fetches');
   if (!hasArrows(panel) || !(panel.layout.isInline || isSubject)) return notes;
   const style = isSubject ? ({ look: 'strong', priority: PRIORITY.important } as const) : { priority: PRIORITY.aside };
-  const count = frame.isFreePlay ? 0 : parkedAt(panel, 'fetch').length;
+  const { hasFetchInSlot } = modeOf(frame);
+  const count = hasFetchInSlot ? 0 : parkedAt(panel, 'fetch').length;
   if (count > 0) notes.push({ ...style, wordings: labels.fetchesWait({ count }), startsLine: true });
   const source = frame.board.brokers.find(({ id }) => id === panel.described.fetch?.source);
   if (source?.state === 'down') notes.push({ ...style, wordings: labels.fetchUnanswered, startsLine: true });
-  // In free play the follower's slot says that.
-  if (arrow && !frame.isFreePlay && (isSubject || panel.described.backlog.length === 0))
+  if (arrow && !hasFetchInSlot && (isSubject || panel.described.backlog.length === 0))
     notes.push({ ...style, wordings: labels.fetch({ offset: arrow.offset }), startsLine: true });
   return notes;
 }

@@ -7,6 +7,7 @@ import { stageLabels } from '../../text/labels/stage';
 import type { Words } from '../../text/words';
 import { isSelected } from '../frame';
 import { inflate, type Rect } from '../geometry';
+import { modeOf } from '../mode';
 import { brokerHeader, outlineLook, stateNotes } from '../parts/broker_rows';
 import { describedBroker, describedPartition, shownNotes } from '../parts/described';
 import { flow, type Note, notesOf, PRIORITY } from '../parts/notes';
@@ -124,7 +125,9 @@ export function rowShapes(stage: PlacedStage, messageNotesOf: MessageNotes, coun
     const [only] = own;
     const described = describedBroker(frame, broker.id);
     const unsaid = described?.status.filter(({ countdown }) => !(countdown && countedDown.includes(broker.id)));
-    const status = shownNotes(frame, unsaid).map((note) => (frame.isFreePlay ? withTimerFirst(note, layout) : note));
+    const status = shownNotes(frame, unsaid).map((note) =>
+      modeOf(frame).keepsNoteLines ? withTimerFirst(note, layout) : note,
+    );
     const main = (own.find(({ grid }) => grid.isMain) ?? only)?.grid ?? grids.find(({ isMain }) => isMain);
     const contents = (grids.length > 0 ? grids : [undefined]).map((grid) => {
       const panel = own.find((candidate) => candidate.grid === grid);

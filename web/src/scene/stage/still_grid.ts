@@ -7,6 +7,7 @@
 import type { PartitionView } from '../../../types/view';
 import type { Frame } from '../frame';
 import { clamp } from '../geometry';
+import { modeOf } from '../mode';
 import { describedPartition } from '../parts/described';
 import type { Column, Grid, StageLayout, StagePlan } from '../parts/plan';
 import { CELL, CELL_GAP } from './cell';
@@ -34,8 +35,10 @@ const CELL_HEIGHT = { least: 2.1, most: 3.25 };
  * The log that is opened from a busy tape has long, numbered names, and a compacted one has gaps. Both need cells that
  * follow their content.
  */
-export const standsStill = ({ isFreePlay, picture, board }: Frame, { replicas }: PartitionView): boolean =>
-  isFreePlay && !(picture === 'partition' && board.tapes?.isBusy) && !replicas.some(({ compaction }) => compaction);
+export const standsStill = (frame: Frame, { replicas }: PartitionView): boolean =>
+  !modeOf(frame).isSizedForRun &&
+  !(frame.picture === 'partition' && frame.board.tapes?.isBusy) &&
+  !replicas.some(({ compaction }) => compaction);
 
 /** From the return of a replica whose log has diverged, until its truncated records have left the picture. */
 function isReconciling(frame: Frame, partition: PartitionView): boolean {

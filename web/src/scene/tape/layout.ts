@@ -9,6 +9,7 @@ import { stageLabels } from '../../text/labels/stage';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import { hasRoomForLogs } from '../frame';
 import { bottom, clamp, type Rect, sum } from '../geometry';
+import { modeOf } from '../mode';
 import type { Composer } from '../parts/composer';
 import { LOG_ROWS, logsLayout } from '../parts/log_rows';
 import type { Room, StageLayout, StagePlan } from '../parts/plan';
@@ -159,14 +160,14 @@ const TAPE_ROWS = {
   // Its card says what the rows have no room for.
   keepsController: true,
   // On a phone, the members' cards would push free play's controls out of sight.
-  hasBriefCards: ({ format }, { frame }) => format === 'narrow' && frame.isFreePlay,
+  hasBriefCards: ({ format }, { frame }) => format === 'narrow' && modeOf(frame).isHandsOn,
   bodyIn,
 } satisfies FramedPicture;
 
 /** Where *Keep sending* has turned lettered logs into tapes, the rows and cards stay, so that no control moves. */
 function replacesLogs({ frame, partitions, brokers, hasButtons }: StagePlan, width: number): boolean {
   const { racks, quorum } = frame.board;
-  const isPlain = frame.isFreePlay && hasButtons && !racks && !quorum && brokers.length <= FEW_BROKERS;
+  const isPlain = modeOf(frame).isHandsOn && hasButtons && !racks && !quorum && brokers.length <= FEW_BROKERS;
   return isPlain && hasRoomForLogs(partitions.length, width);
 }
 

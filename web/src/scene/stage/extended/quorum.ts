@@ -11,6 +11,7 @@ import type { BoxLook } from '../../../tokens/looks';
 import { type Frame, selectable } from '../../frame';
 import { bottom, clamp, inflate, middle, type Rect, right } from '../../geometry';
 import { linkState } from '../../message';
+import { modeOf } from '../../mode';
 import { arrowPaths } from '../../parts/arrow_paths';
 import { commandButtons } from '../../parts/broker_rows';
 import { stageOf, worded } from '../../parts/described';
@@ -36,9 +37,10 @@ const MAX_CELLS = 7;
 /** Whether the run is about the controllers. This seldom changes while a story plays, so the layout stays. */
 function isAboutQuorum(frame: Frame): boolean {
   if (frame.picture === 'cluster' || frame.picture === 'tape') return false;
-  const { board, timeline, selected, isFreePlay, idleMessages } = frame;
+  const { board, timeline, selected, idleMessages } = frame;
   const isHealthy = board.quorum?.state === 'active' && board.controllers.every(({ state }) => state === 'running');
-  const isWanted = isFreePlay || idleMessages || selected?.kind === 'controller' || board.partitionCount === 0;
+  const isWanted =
+    modeOf(frame).isHandsOn || idleMessages || selected?.kind === 'controller' || board.partitionCount === 0;
   const isInCaptions = isAnyCaptionAbout(frame, 'quorum') || isAnyCaptionAbout(frame, 'controller');
   if (!isHealthy || isWanted || isInCaptions) return true;
   return timeline.acts.some(({ processes }) => board.controllers.some(({ node }) => processes.includes(node)));
