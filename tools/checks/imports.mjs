@@ -32,9 +32,9 @@ const scene = order('parts < {stage tape overview}');
 const web = order(
   [
     '{engine tokens} < text < model < scene < render < panel < link',
-    // The folders of web/features
+    // The folders of web/features. One that no other feature uses needs no place here.
     'shared < workers < {editors console finder inspect your_cluster} < {figures course} < {share compare find_loss}',
-    'element',
+    'other_feature < element',
   ].join(' < '),
 );
 
@@ -115,8 +115,11 @@ function insideCrate(ranks, imports) {
 function insideWeb() {
   // web/record writes the engine's reels. It is plain JavaScript, because the build runs it too.
   // web/types has the engine's generated types.
-  const layerOf = (file) =>
-    /^web\/(record|types)\//.test(file) ? 'engine' : file.replace(/^web\/(src|features)\//, '').split('/')[0];
+  const layerOf = (file) => {
+    if (/^web\/(record|types)\//.test(file)) return 'engine';
+    const [folder] = file.replace(/^web\/(src|features)\//, '').split('/');
+    return isFeature(file) && !web.has(folder) ? 'other_feature' : folder;
+  };
   return webImports.flatMap(({ from, to, at }) => {
     // The manifest, and a page of the docs, a Fluent file or a story that is imported as text, belong to no layer.
     if (to === 'package.json' || /\.(md|ftl|story)\?raw$/.test(to)) return [];
@@ -137,13 +140,24 @@ function insideScene() {
   });
 }
 
-/** No feature may be in the first download, and the core must not depend on one even for a type. */
+function isFeature(file) {
+  return file.startsWith('web/features/');
+}
+
+/**
+ * Of the features, only a page's `route.ts` and its `address.ts` may be in the first download. The core must not depend
+ * on any other of their files, even for a type.
+ */
 function fromCoreToFeatures() {
-  const isFeature = (file) => file.startsWith('web/features/');
+  const isRoute = (file) => /^web\/features\/\w+\/(route|address)\.ts$/.test(file);
+  const isAllowed = ({ from, to, isDynamic }) =>
+    isDynamic
+      ? from.startsWith('web/src/element/') || isRoute(from)
+      : isRoute(to) && (from === 'web/src/element/routes.ts' || isRoute(from));
   return webImports
-    .filter(({ from, to }) => !isFeature(from) && isFeature(to))
-    .filter(({ from, isDynamic }) => !(isDynamic && from.startsWith('web/src/element/')))
-    .map(({ to, at }) => `${at}: the core may reach ${to} only by import(), from web/src/element`);
+    .filter(({ from, to }) => (!isFeature(from) || isRoute(from)) && isFeature(to))
+    .filter((found) => !isAllowed(found))
+    .map(({ to, at }) => `${at}: the core may reach ${to} only by import(), from web/src/element or a route`);
 }
 
 /** What `web` ships must not depend on the scripts that build it. Its tests and build configurations may. */

@@ -3,10 +3,12 @@
 
 import { html, type TemplateResult } from 'lit/html.js';
 import type { Chapter } from '../../src/engine/course';
-import type { Send } from '../../src/model/store/intent';
+import type { Intent, Send } from '../../src/model/store/intent';
 import { button } from '../../src/panel/controls';
 import { courseLabels } from '../../src/text/labels/course';
 import type { Words } from '../../src/text/words';
+
+const TO_CLUSTER: Intent = { kind: 'page', name: 'yourCluster', request: true };
 
 /** The first four solve the course's last level. */
 const SETTINGS = [
@@ -51,9 +53,9 @@ export function routeEnd(words: Words, send: Send): TemplateResult {
 function onwardButtons(words: Words, send: Send, toNextChapter?: TemplateResult): TemplateResult {
   const labels = courseLabels(words);
   return html`<div class="onward-buttons">
-    ${toNextChapter ?? button(labels.checkCluster, () => send({ kind: 'your-cluster', open: true }), 'primary')}
+    ${toNextChapter ?? button(labels.checkCluster, () => send(TO_CLUSTER), 'primary')}
     ${button(labels.tryFreely, () => send({ kind: 'free-play' }))}
-    ${button(labels.allLevels, () => send({ kind: 'learn', page: '' }))}
+    ${button(labels.allLevels, () => send({ kind: 'page', name: 'learn', request: '' }))}
   </div>`;
 }
 

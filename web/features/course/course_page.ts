@@ -1,6 +1,6 @@
 // The course's own pages, in the place of the stage: the list of chapters and levels with the learner's progress, which
 // a link can carry to another browser, and the end of each chapter and of the main route, which is a short selection of
-// the levels. The store's `coursePage` says which is shown.
+// the levels. The page's request says which is shown.
 
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
 import type { Chapter, Level } from '../../src/engine/course';
@@ -87,7 +87,7 @@ export class CoursePage {
     this.#progressLink = null;
     // Another tab may have changed the stored progress.
     this.progress.reload();
-    this.#root.querySelector('.playground > .cluster-page')?.before(this.#element);
+    this.#root.querySelector('.playground > :is(.lesson, .main)')?.before(this.#element);
     this.redraw();
     this.#element.scrollTo(0, 0);
     // An embed that opens with the list must not take the focus from the page around it.

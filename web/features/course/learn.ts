@@ -1,12 +1,13 @@
 // The Learn feature. It follows the store, and shows the course's list of levels or a lesson: a story with a challenge
-// or with questions. A level is a lesson of the course, which is a separate download. `state.coursePage` is null while
-// the list is closed, '' for the list, the name of a chapter or `ROUTE_END` for an end, or that of a level to open.
+// or with questions. A level is a lesson of the course, which is a separate download. The page's request is '' for the
+// list, the name of a chapter or `ROUTE_END` for an end, or that of a level to open.
 
 import { html, nothing, render } from 'lit/html.js';
 import type { Chapter, Level } from '../../src/engine/course';
 import { fnv1aHash } from '../../src/link/hash';
 import type { Driver, Steer } from '../../src/model/store/driver';
 import type { Intent } from '../../src/model/store/intent';
+import { requestOf } from '../../src/model/store/page';
 import type { Store } from '../../src/model/store/store';
 import type { LessonStage } from '../../src/model/subjects/moves';
 import { isEntity } from '../../src/model/subjects/target';
@@ -36,7 +37,7 @@ export class Learn implements Driver {
   readonly #course: CoursePage;
   readonly #lifetime = new AbortController();
   #isCourseRequested = false;
-  /** The value of `state.coursePage` that was last acted on. */
+  /** The request that was last acted on. */
   #handledPage: string | null = null;
   /** The text of the story on screen, if it is a lesson. */
   #lessonText: string | null = null;
@@ -71,7 +72,8 @@ export class Learn implements Driver {
   }
 
   update(): void {
-    const { coursePage, story, shownRun } = this.#store.state;
+    const { page, story, shownRun } = this.#store.state;
+    const coursePage = requestOf(page, 'learn');
     const needsCourse = coursePage !== null || story?.level || shownRun?.lesson === 'design';
     if (!this.#isCourseRequested && needsCourse) void this.#fetchCourse(coursePage);
     if (coursePage !== this.#handledPage && this.#course.chapters.length > 0) this.#showPage(coursePage);
@@ -84,7 +86,7 @@ export class Learn implements Driver {
     this.#draw();
   }
 
-  readonly #requestPage = (page: string | null) => this.#store.send({ kind: 'learn', page });
+  readonly #requestPage = (request: string | null) => this.#store.send({ kind: 'page', name: 'learn', request });
 
   /** A level is opened directly, so that *Back* in the browser returns to the page that it was chosen on. */
   #goTo(page: string | null): void {
@@ -173,7 +175,7 @@ export class Learn implements Driver {
 
   /** One level has no story: the learner chooses settings, and the search for a lost record tests them. */
   #openSearchLevel(level: string): void {
-    this.#store.send({ kind: 'find-loss', request: { level } });
+    this.#store.send({ kind: 'page', name: 'check', request: { level } });
   }
 
   #chapterOf(levelName: string | undefined): Chapter | undefined {
@@ -231,9 +233,9 @@ export class Learn implements Driver {
       this.#course.progress.record(intent.level, { done: true, solutions: [{ text: intent.solution, moves: 0 }] });
     else if (intent.kind === 'level-finished') this.#openNeighbour(1, intent.level);
     const { shownRun, story, whatIf } = this.#store.state;
-    const asksForMissingCourse = intent.kind === 'learn' && intent.page !== null && this.#course.chapters.length === 0;
+    const asksForCourse = intent.kind === 'page' && intent.name === 'learn' && intent.request !== null;
     // An earlier download may have failed, so let `update` try again.
-    if (asksForMissingCourse) this.#isCourseRequested = false;
+    if (asksForCourse && this.#course.chapters.length === 0) this.#isCourseRequested = false;
     // A clicker does not move the run while a page of the course covers it.
     if (this.#handledPage !== null && (intent.kind === 'next' || intent.kind === 'back')) return true;
     // While a comparison covers the lesson, these move its two runs.
@@ -258,7 +260,7 @@ export class Learn implements Driver {
   #answerByKey(event: KeyboardEvent): void {
     const { key, target, ctrlKey, altKey, metaKey } = event;
     const isAnswerKey = /^[1-9]$/.test(key) && !(ctrlKey || altKey || metaKey) && !isTyping(target);
-    if (!isAnswerKey || this.#root.querySelector(':modal, .course, .check') || this.#store.state.whatIf !== null)
+    if (!isAnswerKey || this.#root.querySelector(':modal, .course, [data-page]') || this.#store.state.whatIf !== null)
       return;
     if (this.#lesson?.answer?.(Number(key) - 1)) event.preventDefault();
   }
@@ -266,8 +268,8 @@ export class Learn implements Driver {
   readonly #draw = (): void => {
     const lesson = this.#lesson;
     const container = this.#container;
-    const { shownRun, whatIf, lossSearch } = this.#store.state;
-    if (lesson === null || shownRun === null || whatIf !== null || lossSearch !== null) {
+    const { shownRun, whatIf, page } = this.#store.state;
+    if (lesson === null || shownRun === null || whatIf !== null || page?.route.address) {
       container.remove();
       return;
     }

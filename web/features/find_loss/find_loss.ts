@@ -1,12 +1,11 @@
 // The page "Would our settings lose a record?", which stands in for everything below the header. The store's
-// `lossSearch` has what it is asked, so that the address can follow. A worker answers each new question.
+// `page` has what it is asked, so that the address can follow. A worker answers each new question.
 
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
 import { addressWithLink, pageAddress } from '../../src/link/address';
 import type { Driver } from '../../src/model/store/driver';
 import type { Intent } from '../../src/model/store/intent';
 import type { Store } from '../../src/model/store/store';
-import { type CheckRequest, type CheckSettings, withCheckSettings } from '../../src/model/subjects/check';
 import { button, copyText } from '../../src/panel/controls';
 import { closeButton } from '../../src/panel/widgets';
 import { adoptStyle, createElement } from '../../src/render/nodes';
@@ -19,6 +18,7 @@ import { checkTabs } from '../shared/check_tabs';
 import { secondOpinion } from '../shared/second_opinion';
 import { LossClient, loadLossSearch } from '../workers/loss';
 import { InvalidInputError } from '../workers/worker_client';
+import { type CheckRequest, type CheckSettings, withCheckSettings } from './address';
 import { adviceView, assumptionsView, isDecided, verdictView } from './decision_view';
 import defaultAnswer from './default_answer.json';
 import style from './find_loss.css?inline';
@@ -62,6 +62,7 @@ export class CheckPage implements Driver {
   ) {
     store.drive(this);
     adoptStyle(root, style);
+    this.#element.toggleAttribute('data-page');
     this.#element.setAttribute('aria-labelledby', 'check-title');
     // The shortcuts of the page are for the run, which is out of sight.
     this.#element.addEventListener('keydown', (event) => event.stopPropagation());
@@ -120,13 +121,13 @@ export class CheckPage implements Driver {
 
   /** What is pasted or dropped on this page is for this page, and not for "Your cluster". */
   handle(intent: Intent): boolean {
-    if (intent.kind !== 'your-cluster' || !intent.pasted || !this.#element.isConnected) return false;
+    if (intent.kind !== 'paste' || !this.#element.isConnected) return false;
     if (!this.#request.level) void this.#paste(intent.pasted.content);
     return true;
   }
 
   #ask(request: CheckRequest): void {
-    this.store.send({ kind: 'find-loss', request });
+    this.store.send({ kind: 'page', name: 'check', request });
   }
 
   async #paste(content: string | readonly Blob[]): Promise<void> {
@@ -211,7 +212,8 @@ export class CheckPage implements Driver {
     const form = this.#form;
     const { level } = form.request;
     const send = (intent: Intent) => this.store.send(intent);
-    const close = () => send(level ? { kind: 'learn', page: '' } : { kind: 'find-loss', request: null });
+    const close = () =>
+      send(level ? { kind: 'page', name: 'learn', request: '' } : { kind: 'page', name: 'check', request: null });
     const toggleForm = () => {
       this.#isFormOpen = !this.#isFormOpen;
       this.#draw();

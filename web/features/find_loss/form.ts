@@ -1,7 +1,6 @@
 // The forms of the page: four settings, a field for a paste, the software, and the limits of the search.
 
 import { html, noChange, nothing, type TemplateResult } from 'lit/html.js';
-import type { CheckRequest, CheckSettings } from '../../src/model/subjects/check';
 import { button } from '../../src/panel/controls';
 import { asOptions, choiceButtons, choiceField, collapsible, type Options } from '../../src/panel/widgets';
 import { MAX_EDITABLE_CHARACTERS } from '../../src/text/file_text';
@@ -9,6 +8,7 @@ import { findLossLabels } from '../../src/text/labels/find_loss';
 import type { Words } from '../../src/text/words';
 import type { FaultKind } from '../../types/plan';
 import { KAFKA_VERSIONS, PRODUCER_CLIENTS } from '../shared/software';
+import type { CheckRequest, CheckSettings } from './address';
 import { chosenSettings, DEFAULTS, FAULT_COUNTS, FAULT_KINDS, FIELDS, type Field } from './question';
 
 const EXAMPLE_PASTE = 'default.replication.factor=3\nmin.insync.replicas=2\nacks=all';

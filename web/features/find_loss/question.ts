@@ -2,10 +2,10 @@
 // the form.
 
 import type { Store } from '../../src/model/store/store';
-import { type CheckRequest, type CheckSettings, checkSettingsOf } from '../../src/model/subjects/check';
 import { findLossLabels } from '../../src/text/labels/find_loss';
 import type { Decision, FaultKind, LossCase, LossRequest } from '../../types/plan';
 import type { LossInput } from '../workers/loss_service';
+import { type CheckRequest, type CheckSettings, checkSettingsOf } from './address';
 import engineDefaults from './default_settings.json';
 
 /** The mildest first. */

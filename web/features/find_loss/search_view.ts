@@ -117,7 +117,7 @@ export function levelBody(form: Form, report: CheckReport, level: string, send: 
   const settings = { ...RECOMMENDED, failures: DEFAULTS.failures };
   const closing = html`<div class="check-buttons">
     ${button(labels.finish, () => send({ kind: 'level-finished', level }), 'primary')}
-    ${button(labels.tryAllFailures, () => send({ kind: 'find-loss', request: { settings } }))}</div>`;
+    ${button(labels.tryAllFailures, () => send({ kind: 'page', name: 'check', request: { settings } }))}</div>`;
   // The level would be no challenge with its solution beside it.
   return html`${isSound(report) ? closing : attackView(form.words, { ...report, fix: null })}
     ${whatWasTried(form, report)}`;

@@ -99,6 +99,6 @@ function changeTab({ words, shownRun }: StateWithRun, send: Send): TemplateResul
   return html`<ul class="change-list">
     ${shownRun.lesson === 'challenge' ? nothing : acts}
     ${entry('whatIf', () => ({ kind: 'what-if', whatIf: { change: null, time: null } }))}
-    ${entry('findLoss', () => ({ kind: 'find-loss', request: { source: { kind: 'stage' } } }))}
+    ${entry('findLoss', () => ({ kind: 'page', name: 'check', request: { source: { kind: 'stage' } } }))}
   </ul>`;
 }

@@ -12,7 +12,7 @@ export function checkTabs(words: Words, current: 'yourSettings' | 'yourCluster',
       ? html`<span aria-current="page">${labels[name]}</span>`
       : html`<button type="button" @click=${() => send(intent)}>${labels[name]}</button>`;
   return html`<div class="check-tabs" role="group" aria-label=${labels.whatToCheck}>
-    ${tab('yourSettings', { kind: 'find-loss', request: {} })}
-    ${tab('yourCluster', { kind: 'your-cluster', open: true })}
+    ${tab('yourSettings', { kind: 'page', name: 'check', request: {} })}
+    ${tab('yourCluster', { kind: 'page', name: 'yourCluster', request: true })}
   </div>`;
 }

@@ -2,9 +2,11 @@
 // is the module that reads a paste and answers questions about it.
 
 import { html, nothing, render } from 'lit/html.js';
-import type { PastedContent } from '../../src/model/store/intent';
+import { type PastedContent, requestOf } from '../../src/model/store/page';
+import type { State } from '../../src/model/store/state';
 import type { Store } from '../../src/model/store/store';
 import { setModal } from '../../src/panel/widgets';
+import { adoptStyle, createElement } from '../../src/render/nodes';
 import { sharedStyleSheet } from '../../src/render/sheet';
 import { yourClusterLabels } from '../../src/text/labels/your_cluster';
 import { partLoading } from '../../src/text/problem';
@@ -21,9 +23,11 @@ import { chosenFacts } from './facts';
 import { takeHandedPaste } from './handed_paste';
 import { loadSavedInput, NO_CHOICES, saveInput } from './inputs';
 import { ClusterModel } from './model';
+import hostStyle from './page.css?inline';
 import { pasteForm } from './paste_form';
 
 export class ClusterPage {
+  readonly #host = createElement('div', 'cluster-page');
   readonly #root: ShadowRoot;
   readonly #pageHost: Element;
   readonly #model: ClusterModel;
@@ -43,11 +47,13 @@ export class ClusterPage {
       () => this.#draw(),
       (text) => store.send({ kind: 'own-story', text, title: '' }),
     );
-    const host = page.querySelector('.cluster-page') as HTMLElement;
-    this.#root = host.attachShadow({ mode: 'open' });
+    adoptStyle(page, hostStyle);
+    this.update(store.state);
+    page.querySelector('.playground > :is(.lesson, .main)')?.before(this.#host);
+    this.#root = this.#host.attachShadow({ mode: 'open' });
     this.#root.adoptedStyleSheets = [sharedStyleSheet(style)];
     // The stage's shortcuts do not apply here.
-    host.addEventListener('keydown', (event) => event.stopPropagation());
+    this.#host.addEventListener('keydown', (event) => event.stopPropagation());
     void loadPlanner();
   }
 
@@ -72,6 +78,12 @@ export class ClusterPage {
     }
   }
 
+  /** While a story that it has made is waiting or being computed, the page gives way to the notices about that. */
+  update({ page, isWaitingForDownload, progressPercent }: State): void {
+    const isShown = requestOf(page, 'yourCluster') !== null && !isWaitingForDownload && progressPercent === null;
+    this.#host.toggleAttribute('hidden', !isShown);
+  }
+
   close(): void {
     this.#model.set({ builderOpen: false });
     if (this.#shareAfterOpening) queueMicrotask(() => this.#store.send({ kind: 'share', open: true }));
@@ -80,6 +92,7 @@ export class ClusterPage {
 
   end(): void {
     this.#model.planner.stop();
+    this.#host.remove();
   }
 
   readonly #openOnStage: PageActions['openOnStage'] = (text, options) => {
@@ -126,7 +139,7 @@ export class ClusterPage {
     const paste = shownAnalysis?.input.text || shownAnalysis?.setup || '';
     const choices = shownAnalysis?.input.choices ?? NO_CHOICES;
     const source = { kind: 'paste', text: paste, facts: chosenFacts(choices), kafka: choices.kafka } as const;
-    const findLoss = () => this.#store.send({ kind: 'find-loss', request: { source } });
+    const findLoss = () => this.#store.send({ kind: 'page', name: 'check', request: { source } });
     if (this.#store.isFullPage && analysis !== null && analysis.input !== this.#savedInput) {
       this.#savedInput = analysis.input;
       this.#hasSavingFailed = !saveInput(analysis.storableText, analysis.input.choices);

@@ -5,10 +5,12 @@
 import { pageAddress } from '../link/address';
 import { lastUserAct } from '../model/run/branch';
 import { hasWork } from '../model/saved/saved_work';
+import { levelOf, type OpenPage, showsPaste } from '../model/store/page';
 import { hasOpenedStory, type State } from '../model/store/state';
 import type { Store } from '../model/store/store';
 import { pageLabels } from '../text/labels/page';
 import { type PageHistory, randomId } from './page_history';
+import { withoutPage } from './pages';
 
 /** Delay before the address is updated. Some browsers allow only a hundred changes in half a minute. */
 const WRITE_DELAY_MS = 700;
@@ -30,63 +32,66 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
   const writeLink = async (store: Store) => {
     const { currentBranch } = store.state;
     const link = await (await loadLinkMaker())?.makeLink(store);
-    const hasLeftEntry = history.checkSettings !== null || Boolean(store.state.lossSearch?.level);
+    const hasLeftEntry = history.addressedPage !== null || Boolean(levelOf(store.state.page));
     if (!link || store.state.currentBranch !== currentBranch || hasLeftEntry) return;
     // Names from the user's own cluster stay out of the address.
     if (store.showsPastedNames) history.updateEntryState({ privateLink: link });
     else history.replaceLink(link);
   };
 
-  /** Back opens the link of the run's entry, so a paste and Check wait for this before they start another entry. */
+  /** Back opens the link of the run's entry, so a paste and a page wait for this before they start another entry. */
   let lastWrite = Promise.resolve();
   const startWrite = (store: Store) => {
     cancelWrite();
     lastWrite = writeLink(store);
   };
 
+  /** Until then, the entry is still that of the run, and must not remember the paste's page. */
+  let isPasteEntryPending = false;
   const pushPaste = async (store: Store) => {
+    isPasteEntryPending = true;
     const { currentBranch } = store.state;
     if (hasWork(store.state)) startWrite(store);
     await lastWrite;
-    if (store.state.currentBranch === currentBranch) history.pushPaste(store.state.clusterPage !== null);
+    isPasteEntryPending = false;
+    if (store.state.currentBranch === currentBranch) history.pushPaste(store.state.page);
   };
 
-  const showCheck = async (store: Store) => {
+  const showPage = async (store: Store) => {
     if (writeTimer !== undefined) startWrite(store);
     await lastWrite;
-    const { lossSearch } = store.state;
-    if (lossSearch !== null && !lossSearch.level) history.showCheck(lossSearch.settings ?? {});
+    const { page } = store.state;
+    if (page !== null && !levelOf(page)) history.showPage(page);
   };
 
   return (store: Store, before: State): void => {
     const { words, state } = store;
-    const { playing, hasInteracted, shownRun, story, problem, clusterPage, coursePage, lossSearch } = state;
+    const { playing, hasInteracted, shownRun, story, problem, page } = state;
     if (problem !== before.problem && problem?.kind === 'engine-stopped') void offerPanicLink(host, store);
-    const hasCheckChanged = lossSearch !== before.lossSearch;
-    if (host.hasAttribute('data-free-play') && (story !== before.story || hasCheckChanged))
+    const hasAddressChanged = addressedRequest(page) !== addressedRequest(before.page);
+    if (host.hasAttribute('data-free-play') && (story !== before.story || page !== before.page))
       document.title = tabTitle(state);
     if (!host.hasAttribute('fragment') || history.isOpening || shownRun === null) return void cancelWrite();
-    if (lossSearch !== null) {
-      if (!lossSearch.level && hasCheckChanged) void showCheck(store);
-      else if (lossSearch.level && !before.lossSearch?.level) history.pushStory(null, lossSearch.level);
+    if (page?.route.address) {
+      const level = levelOf(page);
+      if (!level && hasAddressChanged) void showPage(store);
+      else if (level && !levelOf(before.page)) history.pushStory(null, level);
       return void cancelWrite();
     }
-    const hasNewEntry = hasCheckChanged || needsHistoryEntry(before, state);
+    const hasNewEntry = hasAddressChanged || needsHistoryEntry(before, state);
     if (hasNewEntry) {
       cancelWrite();
-      // A story that "Your cluster" has made has a title.
-      history.pushStory(story?.name ?? null, story?.level, showsPaste(before) && story?.title === '');
+      // A story that the page has made from a paste has a title.
+      history.pushStory(story?.name ?? null, story?.level, showsPaste(before.page) && story?.title === '');
     }
     // The id ties this history entry to the work that is saved for a reload.
     const needsEntryId = store.isFullPage && hasWork(state) && !history.entryState.entryId;
     if (needsEntryId) history.updateEntryState({ entryId: randomId() });
-    if (showsPaste(state) && !showsPaste(before) && !hasNewEntry) {
+    if (showsPaste(page) && !showsPaste(before.page) && !hasNewEntry) {
       cancelWrite();
       return void pushPaste(store);
     }
-    if (clusterPage !== before.clusterPage || hasNewEntry)
-      history.updateEntryState({ clusterOpen: clusterPage !== null });
-    if (coursePage !== (history.entryState.coursePage ?? null)) history.updateEntryState({ coursePage });
+    if (!isPasteEntryPending) history.remember(page);
 
     // Free play never pauses, so there the address is updated after each act and each new caption.
     const latestAct = lastUserAct(shownRun.timeline);
@@ -108,11 +113,11 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
   };
 }
 
-const showsPaste = ({ clusterPage }: State) => clusterPage !== null && clusterPage !== true;
+const addressedRequest = (page: OpenPage | null) => (page?.route.address ? page.request : null);
 
-function tabTitle({ words, story, lossSearch }: State): string {
+function tabTitle({ words, story, page }: State): string {
   const labels = pageLabels(words);
-  if (lossSearch !== null) return `${labels.findLoss} · ${labels.name}`;
+  if (page?.route.title) return `${page.route.title(words)} · ${labels.name}`;
   const isTitled = story?.title && story.title !== labels.freePlay;
   return isTitled ? `${story.title} · ${labels.name}` : labels.documentTitle;
 }
@@ -131,5 +136,5 @@ async function offerPanicLink(host: HTMLElement, store: Store): Promise<void> {
   const { problem } = store.state;
   const link = await (await loadLinkMaker())?.makeLink(store, store.failedCall);
   if (link && store.state.problem === problem && !store.showsPastedNames)
-    store.set({ linkToReproducePanic: pageAddress(store.words, host) + link });
+    store.set({ linkToReproducePanic: pageAddress(store.words, host, withoutPage(location.href).href) + link });
 }

@@ -1,22 +1,17 @@
-// The dialogs and panels that are bundled separately. Each is downloaded when the page's state first says that it is
+// The dialogs, panels and pages that are bundled separately. Each is downloaded when the state first says that it is
 // open. `host` is the custom element.
 
 import { isTabOpen } from '../model/store/dock';
 import type { Intent, Tab } from '../model/store/intent';
+import { pageIntent } from '../model/store/page';
 import type { State } from '../model/store/state';
 import type { Store } from '../model/store/store';
+import type { LazyContent, PageFeature } from '../panel/page_feature';
 import type { LazyPart } from '../text/problem';
 import { dispatchProblem } from './events';
+import { PAGES } from './pages';
 
-interface Dialog<Request> {
-  open(request: Request): void;
-  update?(state: State): void;
-  /** Hides the dialog, which may be opened again. `end` disposes of it for good. */
-  close?(): void;
-  end(): void;
-}
-
-interface DialogKind<Request, Script, Created extends Dialog<Request>> {
+interface DialogKind<Request, Script, Created extends LazyContent<Request>> {
   /** Names the dialog's script in messages about its download. */
   part: LazyPart;
   /**
@@ -70,36 +65,13 @@ export function createDialogs(host: HTMLElement, root: ShadowRoot, store: Store,
       create: ({ StoryFinder }) => new StoryFinder(root, store),
       intent: (request) => ({ kind: 'find-story', open: request !== null }),
     }),
-    lazyDialog(store, {
-      part: 'course',
-      request: (state) => state.coursePage ?? (needsLesson(state) || null),
-      script: () => import('../../features/course/learn'),
-      create: ({ Learn }) => new Learn(root, store),
-      intent: (request) => ({ kind: 'learn', page: request === true ? null : request }),
-    }),
+    ...PAGES.map((feature) => lazyPage(root, store, feature)),
     lazyDialog(store, {
       part: 'metrics',
       request: (state) => isTabOpen(state, 'metrics') || null,
       script: () => import('../../features/inspect/metric_charts'),
       create: ({ MetricCharts }) => new MetricCharts(root, store),
       intent: tabIntent('metrics', { pauses: true }),
-    }),
-    lazyDialog(store, {
-      part: 'loss',
-      request: ({ lossSearch }) => lossSearch,
-      script: () => import('../../features/find_loss/find_loss'),
-      create: ({ CheckPage }) => new CheckPage(root, store),
-      intent: (request) => ({ kind: 'find-loss', request }),
-    }),
-    lazyDialog(store, {
-      part: 'cluster',
-      request: ({ clusterPage }) => clusterPage,
-      script: () => import('../../features/your_cluster/page'),
-      create: ({ ClusterPage }) => new ClusterPage(root, store),
-      intent: (request) =>
-        request === null || request === true
-          ? { kind: 'your-cluster', open: request === true }
-          : { kind: 'your-cluster', open: true, pasted: request },
     }),
     whatIfPanel,
     lazyDialog(store, {
@@ -118,17 +90,36 @@ const tabIntent =
   (request: unknown): Intent =>
     request === null ? { kind: 'tab', tab: 'happened' } : { kind: 'tab', tab, pauses };
 
-/** Whether the story is a level of the course, or the user's own story with a question or challenge. */
-function needsLesson({ story, shownRun, problem }: State): boolean {
-  // A failed download appears as a `link` problem that offers another try. Requesting the script meanwhile would retry
-  // endlessly.
-  const hasDownloadFailed = problem?.kind === 'link' && problem.text.recovery === 'try-again';
-  const isShipped = story?.name !== null;
-  return !isShipped && Boolean(story.level || shownRun?.lesson) && !hasDownloadFailed;
+/** Stands for the request while a page's script is needed, but the page is closed. */
+const SCRIPT_ONLY = Symbol();
+
+function lazyPage(root: ShadowRoot, store: Store, feature: PageFeature) {
+  return lazyDialog(store, {
+    part: feature.part,
+    request(state) {
+      const { page, problem } = state;
+      if (page?.route === feature) return page.request;
+      // A failed download appears as a `link` problem that offers another try. Requesting the script meanwhile would
+      // retry endlessly.
+      const hasDownloadFailed = problem?.kind === 'link' && problem.text.recovery === 'try-again';
+      return !hasDownloadFailed && feature.isNeeded?.(state) ? SCRIPT_ONLY : null;
+    },
+    script: feature.load,
+    create(Content): LazyContent<unknown> {
+      const content = new Content(root, store);
+      return {
+        open: (request) => (request === SCRIPT_ONLY ? content.update?.(store.state) : content.open(request)),
+        update: (state) => content.update?.(state),
+        close: () => content.close?.(),
+        end: () => content.end(),
+      };
+    },
+    intent: (request) => pageIntent(feature, request === SCRIPT_ONLY ? null : request),
+  });
 }
 
 /** Downloads a dialog when it is first requested, then opens and closes it as the state says. */
-function lazyDialog<Request, Script, Created extends Dialog<Request>>(
+function lazyDialog<Request, Script, Created extends LazyContent<Request>>(
   store: Store,
   kind: DialogKind<Request, Script, Created>,
 ) {

@@ -9,13 +9,13 @@
 import { html, render } from 'lit/html.js';
 import { retryWithBackoff, takeOverDownloads } from '../engine/download';
 import type { Host } from '../engine/host';
-import { loadCheckFirst } from '../engine/module_order';
 import { reloadPage } from '../engine/upgrade';
 import { FREE_PLAY, FREE_PLAY_REEL } from '../model/playback/free_play';
 import type { SavedWork } from '../model/saved/saved_work';
 import { noStorage, type TabStorage, tabStorage, tryStorage } from '../model/saved/tab_storage';
 import { noticeIfReloadNeeded } from '../model/store/downloads';
 import type { Intent } from '../model/store/intent';
+import { type OpenPage, pageIntent } from '../model/store/page';
 import { initialState } from '../model/store/state';
 import { loadSessionParts, Store } from '../model/store/store';
 import type { StoryRequest } from '../model/store/story_opener';
@@ -41,6 +41,7 @@ import type { EntryScript, MountedElement } from './mounted_element';
 import { canOpenInFull, openInFull } from './open_in_full';
 import { PageHistory } from './page_history';
 import { followPageTheme } from './page_theme';
+import { findPage, PAGES } from './pages';
 import { listenForPastes } from './pastes';
 import { mountPicture } from './picture_host';
 import { fitPaperWhenPrinting } from './printing';
@@ -90,7 +91,7 @@ export class MountedPlayground implements MountedElement {
     });
     const isFullPlayground = this.#isFullPage && !this.#isMinimal;
     this.#history = new PageHistory(host, { onNavigate: this.#openEntry, onReturnToRun: this.#returnToRun }, signal);
-    if (this.#history.checkSettings !== null) loadCheckFirst(import('../../features/find_loss/find_loss'));
+    this.#history.addressedPage?.route.address?.preload?.();
     // The full playground always needs the engine, so request that now, while the network is idle. Requesting it before
     // this script has arrived would delay the first picture, and the engine would come no sooner.
     if (isFullPlayground) void this.#loader.loadEngine();
@@ -188,11 +189,9 @@ export class MountedPlayground implements MountedElement {
   /** Opens what the element should show: work saved before a reload, else a link, else what its attributes name. */
   readonly open = (): void => {
     this.#history.isOpening = true;
-    const { privateLink, clusterOpen } = this.#history.entryState;
+    const { privateLink } = this.#history.entryState;
     const link = this.#host.link ?? privateLink ?? null;
-    if (clusterOpen) this.#queuedIntents.push({ kind: 'your-cluster', open: true });
-    const settings = this.#history.checkSettings;
-    if (settings !== null) this.#queuedIntents.push({ kind: 'find-loss', request: { settings } });
+    this.#queuePage(this.#history.addressedPage);
     if (this.#history.asksForControls) this.#queuedIntents.push({ kind: 'take-over' });
     const change = link === null ? this.#host.getAttribute('what-if') : null;
     // With `at`, the comparison opens at the moment shown, and otherwise at its end.
@@ -204,20 +203,22 @@ export class MountedPlayground implements MountedElement {
     else void this.#openFromAttributes();
   };
 
-  /** Like `open`, and shows the page of the course that was open in this entry of the browser's history. */
+  /** Like `open`, and shows the page that was open in this entry of the browser's history. */
   readonly #openEntry = (): void => {
-    const { coursePage } = this.#history.entryState;
-    if (typeof coursePage === 'string') this.#queuedIntents.push({ kind: 'learn', page: coursePage });
+    this.#queuePage(this.#history.rememberedPage);
     this.open();
   };
 
+  #queuePage(page: OpenPage | null): void {
+    if (page !== null) this.#queuedIntents.push(pageIntent(page.route, page.request));
+  }
+
   /** Closes what a paste has opened. The run stays as it is, and the editor keeps its text. */
   readonly #returnToRun = (): void => {
-    const { clusterOpen = false, coursePage = null } = this.#history.entryState;
+    const page = this.#history.rememberedPage;
     if (this.store?.state.failedStory) this.send({ kind: 'details', open: false });
     this.send({ kind: 'dismiss' });
-    this.send({ kind: 'your-cluster', open: clusterOpen });
-    if (coursePage !== null) this.send({ kind: 'learn', page: coursePage });
+    this.send(page === null ? { kind: 'show-run' } : pageIntent(page.route, page.request));
   };
 
   /**
@@ -232,7 +233,7 @@ export class MountedPlayground implements MountedElement {
     this.#ensureStore(engineHost).restore(engineHost, work, () => {
       // The work cannot be replayed, so discard it and open the address instead.
       this.#storage.write(WORK_KEY, null);
-      queueMicrotask(this.open);
+      queueMicrotask(this.#openEntry);
     });
     this.#finishLoad(loadNumber);
   }
@@ -240,15 +241,15 @@ export class MountedPlayground implements MountedElement {
   async #openFromAttributes(): Promise<void> {
     const loadNumber = ++this.#latestLoad;
     this.#showLoadingNote(partLoading(this.#words, 'story'));
-    const coursePage = this.#host.getAttribute('learn');
-    const level = await loadLevel(this.#words, coursePage);
+    const levelName = this.#host.getAttribute('learn');
+    const level = await loadLevel(this.#words, levelName);
     const isFreePlay = this.#entry.opensFreePlay(this.#host);
     const request = level ?? (isFreePlay ? { text: FREE_PLAY } : await loadOwnStory(this.#words, this.#host));
     // The full page answers a wrong name with the list of levels. An embed reports it to the host's author.
-    const unknownLevel = level === null && !this.#isFullPage ? await findUnknownLevel(coursePage) : null;
+    const unknownLevel = level === null && !this.#isFullPage ? await findUnknownLevel(levelName) : null;
     if (loadNumber !== this.#latestLoad) return;
     if (unknownLevel !== null) return this.#showFallback(unknownLevel);
-    if (coursePage !== null && level === null) this.#queuedIntents.push({ kind: 'learn', page: coursePage });
+    if (level === null) this.#queuePage(findPage((route) => route.fromAttributes?.(this.#host)));
     if (request !== null && 'problem' in request)
       this.#showFallback({ kind: 'story-broken', message: request.problem }, this.open);
     else await this.#openStory(request, this.#host.getAttribute('at'));
@@ -346,7 +347,7 @@ export class MountedPlayground implements MountedElement {
   }
 
   #ensureStore(host: Host): Store {
-    this.store ??= new Store(this.#words, host, this.draw, this.#reducedMotion.matches, this.#storage);
+    this.store ??= new Store(this.#words, host, this.draw, this.#reducedMotion.matches, this.#storage, PAGES);
     return this.store;
   }
 
@@ -428,6 +429,7 @@ export class MountedPlayground implements MountedElement {
       isMinimal: this.#isMinimal,
       fillsWindow: this.#isFullPage,
       hasSite: isOnSite(this.#host),
+      pages: PAGES,
       openInFull: onOpenInFull,
       onDemand,
     };

@@ -3,7 +3,8 @@
 // says. Within a story, the entry's fragment is replaced by a link (`#v1.…`) to the moment shown. A paste gets an
 // entry too, so that Back returns to the run that it has covered.
 
-import { type CheckSettings, checkSettingsIn, withCheckSettings } from '../model/subjects/check';
+import type { OpenPage } from '../model/store/page';
+import { fieldsRemembering, pageAt, pageRememberedIn, withoutPage } from './pages';
 
 /** The query parameters that say what is shown. The element mirrors them in attributes. */
 const PARAMETERS = ['story', 'at', 'learn'];
@@ -15,20 +16,19 @@ const hasLink = ({ hash }: URL) => /^#v\d/i.test(hash);
 
 /** The page's address without all that says what is shown. */
 function plainAddress(): URL {
-  const address = withCheckSettings(location.href, null);
+  const address = withoutPage(location.href);
   address.hash = '';
   for (const parameter of [...PARAMETERS, TAKE_OVER]) address.searchParams.delete(parameter);
   return address;
 }
 
-/** Kept in `history.state` rather than in the address, so that nobody copies it by accident. */
+/**
+ * Kept in `history.state` rather than in the address, so that nobody copies it by accident. The pages' routes add their
+ * own fields.
+ */
 interface EntryState {
   /** The link to a run that contains real names from the user's own cluster. */
   privateLink?: string | null;
-  /** Whether the page "Your cluster" is open. */
-  clusterOpen?: boolean;
-  /** The page of the course that is open: '' for its list, or the name of a chapter. */
-  coursePage?: string | null;
   /**
    * Ties the entry to the runs saved in the tab's storage. A reload keeps the id; a new visit to the same address does
    * not.
@@ -76,9 +76,20 @@ export class PageHistory {
     return this.#element.hasAttribute('fragment') && this.#address.searchParams.has(TAKE_OVER);
   }
 
-  /** The settings in the address, if it is that of "Would our settings lose a record?". */
-  get checkSettings(): CheckSettings | null {
-    return this.#element.hasAttribute('fragment') ? checkSettingsIn(this.#address) : null;
+  /** The page whose address this is. */
+  get addressedPage(): OpenPage | null {
+    return this.#element.hasAttribute('fragment') ? pageAt(this.#address) : null;
+  }
+
+  /** The page without an address that was open in this entry. */
+  get rememberedPage(): OpenPage | null {
+    return pageRememberedIn(this.entryState);
+  }
+
+  remember(page: OpenPage | null): void {
+    const fields = fieldsRemembering(page);
+    const isKnown = JSON.stringify(fields) === JSON.stringify(fieldsRemembering(this.rememberedPage));
+    if (!isKnown) this.updateEntryState(fields);
   }
 
   /** Whether the address needs a link to open this story, because the page's own attribute `story` names another. */
@@ -95,24 +106,25 @@ export class PageHistory {
     if (name !== null) address.searchParams.set('story', name);
     if (level) address.searchParams.set('learn', level);
     const method = isPasted && this.entryState.isPaste ? 'replaceState' : 'pushState';
-    const state = { ...NOT_A_PASTE, privateLink: null, clusterOpen: false, coursePage: null, entryId: null };
+    const state = { ...NOT_A_PASTE, ...fieldsRemembering(null), privateLink: null, entryId: null };
     this.#sharedRunId = null;
     this.#write(method, address, state);
   }
 
   /** Starts an entry for a paste, with the address of the run. */
-  pushPaste(clusterOpen: boolean): void {
+  pushPaste(page: OpenPage | null): void {
     this.#sharedRunId ??= randomId();
     this.updateEntryState({ sharedRunId: this.#sharedRunId });
-    this.#write('pushState', new URL(location.href), { isPaste: true, clusterOpen, coursePage: null });
+    this.#write('pushState', new URL(location.href), { ...fieldsRemembering(page), isPaste: true });
   }
 
-  /** That page gets one entry, whose address follows its settings. The entry keeps the id of the run behind it. */
-  showCheck(settings: CheckSettings): void {
-    const address = withCheckSettings(plainAddress().href, settings);
-    const state = { ...NOT_A_PASTE, clusterOpen: false, coursePage: null };
+  /** A page with an address gets one entry, which follows its request. The entry keeps the id of the run behind it. */
+  showPage({ route, request }: OpenPage): void {
+    if (route.address === undefined) return;
+    const address = route.address.write(plainAddress().href, request);
+    const state = { ...NOT_A_PASTE, ...fieldsRemembering(null) };
     this.#sharedRunId = null;
-    this.#write(this.checkSettings ? 'replaceState' : 'pushState', address, state);
+    this.#write(this.addressedPage?.route === route ? 'replaceState' : 'pushState', address, state);
   }
 
   replaceLink(link: string): void {
@@ -141,9 +153,8 @@ export class PageHistory {
   }
 
   #write(method: 'pushState' | 'replaceState', address: URL, change: EntryState = {}): void {
-    const { privateLink, clusterOpen, coursePage = null } = this.entryState;
-    const isOtherPage = change.coursePage !== undefined && change.coursePage !== coursePage;
-    const hasStateToWrite = privateLink || clusterOpen || isOtherPage || Object.values(change).some(Boolean);
+    const hasPage = this.rememberedPage !== null || pageRememberedIn(change) !== null;
+    const hasStateToWrite = this.entryState.privateLink || hasPage || Object.values(change).some(Boolean);
     if (!this.#element.hasAttribute('fragment') || (address.href === location.href && !hasStateToWrite)) return;
     try {
       history[method]({ ...history.state, ...change }, '', address);
@@ -158,7 +169,7 @@ export class PageHistory {
     const before = this.#address;
     const after = new URL(location.href);
     this.#address = after;
-    const { privateLink, clusterOpen, sharedRunId } = this.entryState;
+    const { privateLink, sharedRunId } = this.entryState;
     if (sharedRunId && sharedRunId === this.#sharedRunId) {
       onReturnToRun();
       return;
@@ -166,7 +177,9 @@ export class PageHistory {
     // A jump to one of the page's own anchors does not change what the playground shows.
     const isLinkInvolved = hasLink(after) || (hasLink(before) && after.hash === '');
     const isOnlyAnAnchor = after.search === before.search && !isLinkInvolved;
-    if (!this.#element.hasAttribute('fragment') || (isOnlyAnAnchor && !privateLink && !clusterOpen)) return;
+    // What was pasted is never in the address, so there the same address may show something else.
+    const isPrivate = privateLink || this.rememberedPage?.route.takesPastes;
+    if (!this.#element.hasAttribute('fragment') || (isOnlyAnAnchor && !isPrivate)) return;
     // Each of these attributes has a property of the same name, for which null removes it.
     for (const name of this.#mirroredParameters) Reflect.set(this.#element, name, after.searchParams.get(name));
     this.#sharedRunId = null;

@@ -1,4 +1,4 @@
-// Sends pasted text and dropped files to the page "Your cluster", which passes a story on to the stage. `host` is the
+// Sends pasted text and dropped files to the page that takes them, which passes a story on to the stage. `host` is the
 // custom element. If it has the attribute `fragment`, it fills the page and takes them from the whole document.
 // Otherwise it is embedded, and takes only those aimed at itself.
 
@@ -22,7 +22,7 @@ export function listenForPastes(host: HTMLElement, send: Send, signal: AbortSign
     const hasFiles = files.some(({ type }) => !type.startsWith('image/'));
     if ((!hasFiles && text.trim() === '') || !isForPlayground(event, hasFiles)) return;
     event.preventDefault();
-    send({ kind: 'your-cluster', open: true, pasted: { content: hasFiles ? files : text } });
+    send({ kind: 'paste', pasted: { content: hasFiles ? files : text } });
   };
   const allowDrop = (event: DragEvent) => {
     if (isForPlayground(event, event.dataTransfer?.types.includes('Files') ?? false)) event.preventDefault();

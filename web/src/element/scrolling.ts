@@ -3,8 +3,9 @@
 import { offeredWaitEnd } from '../model/playback/waits';
 import type { ShownRun, State } from '../model/store/state';
 
-const pageOf = ({ story, coursePage, clusterPage, lossSearch, whatIf }: State) =>
-  [story?.title, coursePage, clusterPage === null, lossSearch === null, whatIf === null].join();
+/** A request that is a name, such as a chapter's, stands for a page of its own. */
+const pageOf = ({ story, page, whatIf }: State) =>
+  [story?.title, page?.route.name, typeof page?.request === 'string' && page.request, whatIf === null].join();
 
 /** After a tap, `:hover` stays on its target. */
 const STAGE_IN_USE = '.board:hover:has(.st-verb)';

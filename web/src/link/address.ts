@@ -3,18 +3,17 @@
 import { packageUrl } from '../engine/package_url';
 import { captionStop } from '../engine/timeline';
 import type { ShownRun } from '../model/store/state';
-import { withCheckSettings } from '../model/subjects/check';
 import type { Words } from '../text/words';
 
 /**
  * The address of the page that opens links. That is this page if its element has the attribute `fragment`, else the
  * package's own.
  */
-export function pageAddress(words: Words, element: HTMLElement): string {
+export function pageAddress(words: Words, element: HTMLElement, href = location.href): string {
   // Not every server has an index for a folder.
   if (!element.hasAttribute('fragment'))
     return packageUrl(words.language ? `index.html?lang=${words.language.code}` : 'index.html');
-  const address = withCheckSettings(location.href, null);
+  const address = new URL(href);
   address.hash = '';
   // These parameters are dropped, so that the link's fragment alone decides what opens.
   for (const name of ['story', 'at', 'controls', 'theme', 'learn', 'take-over', 'figure'])

@@ -4,6 +4,7 @@
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Intent, Send } from '../model/store/intent';
+import { type Destination, levelOf, type PageRoute, pageIntent } from '../model/store/page';
 import type { State } from '../model/store/state';
 import { pageLabels } from '../text/labels/page';
 import { sitePage } from '../text/site_pages';
@@ -12,57 +13,51 @@ import { iconButton } from './controls';
 import { icon } from './icon';
 import { languageMenu } from './language_menu';
 
-type Destination = keyof ReturnType<typeof pageLabels>['destinations'];
-type Section = 'freePlay' | 'learn' | 'check' | 'yourCluster' | 'stories' | 'ownStory';
+type Pages = readonly PageRoute[];
 
-const DESTINATION_OF: Record<Section, Destination> = {
-  freePlay: 'play',
-  ownStory: 'play',
-  learn: 'learn',
-  check: 'check',
-  yourCluster: 'check',
-  stories: 'learn',
-};
-
-const TO_CHECK: Intent = { kind: 'find-loss', request: {} };
-
-/** The header is drawn again only when something in it changes, not on every frame. */
-export function header(state: State, send: Send, hasSite: boolean): unknown {
-  const { clusterPage, coursePage, lossSearch, story, shownRun } = state;
-  const inputs = [clusterPage, coursePage, lossSearch, story, shownRun?.isFreePlay];
-  return guard(inputs, () => headerContent(state, send, hasSite));
+/** Where the user is: the name of the element's button that is marked, and the site's link that is. */
+interface Section {
+  name: string;
+  destination: Destination;
 }
 
-function currentSection({ words, clusterPage, coursePage, lossSearch, story, shownRun }: State): Section {
-  if (coursePage !== null) return 'learn';
-  if (lossSearch !== null) return lossSearch.level ? 'learn' : 'check';
-  if (clusterPage !== null || story?.title === pageLabels(words).yourCluster) return 'yourCluster';
-  if (shownRun?.isFreePlay) return 'freePlay';
-  if (story?.level) return 'learn';
-  return story?.name ? 'stories' : 'ownStory';
+const IN_COURSE: Section = { name: 'learn', destination: 'learn' };
+
+/** The header is drawn again only when something in it changes, not on every frame. */
+export function header(state: State, send: Send, hasSite: boolean, pages: Pages): unknown {
+  const { page, story, shownRun } = state;
+  return guard([page, story, shownRun?.isFreePlay], () => headerContent(state, send, hasSite, pages));
+}
+
+function currentSection({ words, page, story, shownRun }: State, pages: Pages): Section {
+  if (page !== null) return levelOf(page) ? IN_COURSE : page.route;
+  const origin = story && pages.find((route) => route.hasMadeStory?.(story.title, words));
+  if (origin) return origin;
+  if (shownRun?.isFreePlay) return { name: 'freePlay', destination: 'play' };
+  if (story?.level) return IN_COURSE;
+  return story?.name ? { name: 'stories', destination: 'learn' } : { name: 'ownStory', destination: 'play' };
 }
 
 /** Free play that is already running is not started again: this only closes the page that may cover it. */
-const toFreePlay = ({ shownRun }: State): Intent =>
-  shownRun?.isFreePlay ? { kind: 'your-cluster', open: false } : { kind: 'free-play' };
+const toFreePlay = ({ shownRun }: State): Intent => ({ kind: shownRun?.isFreePlay ? 'show-run' : 'free-play' });
+
+const toPage = (route: PageRoute): Intent => pageIntent(route, route.button.request);
 
 /** Without the site there are no runbooks and no docs. A narrow header leaves *Your cluster* to the tabs of *Check*. */
-function dialogButtons(state: State, send: Send): TemplateResult {
+function dialogButtons(state: State, send: Send, pages: Pages): TemplateResult {
   const labels = pageLabels(state.words);
-  const button = (section: Section, label: string, intent: Intent) =>
+  const button = (section: string, label: string, intent: Intent) =>
     html`<button type="button" class="way" data-section=${section}
-      aria-current=${section === currentSection(state) ? 'page' : nothing}
+      aria-current=${section === currentSection(state, pages).name ? 'page' : nothing}
       @click=${() => send(intent)}>${label}</button>`;
   return html`<div class="ways-in" role="group" aria-label=${labels.navigation}>
     ${button('freePlay', labels.freePlay, toFreePlay(state))}
-    ${button('learn', labels.destinations.learn, { kind: 'learn', page: '' })}
-    ${button('check', labels.destinations.check, TO_CHECK)}
-    ${button('yourCluster', labels.yourCluster, { kind: 'your-cluster', open: true })}
+    ${pages.map((route) => button(route.name, route.button.label(state.words), toPage(route)))}
     ${button('stories', labels.stories, { kind: 'find-story', open: true })}
   </div>`;
 }
 
-function siteLinks(state: State, send: Send): TemplateResult {
+function siteLinks(state: State, send: Send, pages: Pages): TemplateResult {
   const { words } = state;
   const labels = pageLabels(words);
   /** A plain click on a link with an intent is handled in this page, so that the run is kept. */
@@ -74,14 +69,17 @@ function siteLinks(state: State, send: Send): TemplateResult {
       send(intent);
     };
     return html`<a href=${href}
-      aria-current=${destination === DESTINATION_OF[currentSection(state)] ? 'page' : nothing}
+      aria-current=${destination === currentSection(state, pages).destination ? 'page' : nothing}
       @click=${onClick}>${labels.destinations[destination]}</a>`;
   };
   const home = words.language ? `./?lang=${words.language.code}` : './';
+  const pageLink = (route: PageRoute) =>
+    route.address &&
+    link(route.destination, `${home}${words.language ? '&' : '?'}${route.address.parameter}`, toPage(route));
   return html`<nav aria-label=${labels.navigation}>
     ${link('play', home, toFreePlay(state))}
     ${link('learn', sitePage(words, 'learn/'))}
-    ${link('check', `${home}${words.language ? '&' : '?'}check`, TO_CHECK)}
+    ${pages.flatMap((route) => pageLink(route) ?? [])}
     ${link('troubleshoot', sitePage(words, 'runbooks/'))}
     ${link('docs', 'manual/')}
   </nav>`;
@@ -108,21 +106,21 @@ const siteMenuButton = (words: Words) => html`<button type="button" class="site-
   aria-label=${pageLabels(words).siteMenu}>
   <svg viewBox="0 0 24 24" width="24" aria-hidden="true"><path d="M4 6.5h16M4 12h16M4 17.5h16" /></svg></button>`;
 
-function headerContent(state: State, send: Send, hasSite: boolean): TemplateResult {
+function headerContent(state: State, send: Send, hasSite: boolean, pages: Pages): TemplateResult {
   const { words } = state;
   const labels = pageLabels(words);
-  const hasTitle = ['stories', 'ownStory', 'learn'].includes(currentSection(state));
+  const hasTitle = ['stories', 'ownStory', 'learn'].includes(currentSection(state, pages).name);
   const tagline = html`<a class="tagline" href="conformance.html"
     title=${labels.comparedWithKafka}>${labels.tagline}</a>`;
   const title = html`<span class="story-title">${hasTitle ? state.story?.title : nothing}</span>`;
-  const siteMenu = () =>
-    html`<div class="site-menu" id="site-menu" popover>${siteLinks(state, send)}${title}${searchForm(words)}</div>`;
+  const siteMenu = () => html`<div class="site-menu" id="site-menu" popover
+    >${siteLinks(state, send, pages)}${title}${searchForm(words)}</div>`;
   return html`<div class="header" part="header" ?data-site=${hasSite}>
     ${hasSite ? html`<a class="skip" href="#content" @click=${skipHeader}>${labels.skipToContent}</a>` : nothing}
     <h1 class="brand">
       <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M3 16q2.5-3 5 0t5 0M14 20V4l6 3-6 3" /></svg>
       <span>${labels.name}${hasSite ? tagline : nothing}</span></h1>
-    ${hasSite ? [siteMenu(), languageMenu(words)] : [dialogButtons(state, send), title]}
+    ${hasSite ? [siteMenu(), languageMenu(words)] : [dialogButtons(state, send, pages), title]}
     ${iconButton('question', labels.help, () => send({ kind: 'help', open: true }), 'way help-button')}
     <button type="button" class="boxed share-button" aria-haspopup="dialog" aria-label=${labels.share}
       ?disabled=${state.shownRun === null} @click=${() => send({ kind: 'share', open: true })}

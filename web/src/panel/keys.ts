@@ -22,9 +22,8 @@ const KEY_USING_ELEMENTS = 'select, .side, .ov, .st-internals, [popover]';
 /** In these an arrow key moves a slider or the focus. It must not press *Next*, which may crash a broker. */
 const ARROW_USING_ELEMENTS = `${KEY_USING_ELEMENTS}, input, .st-stage, .cluster-switch`;
 
-/** Whether a page under *Check*, the course's list or the changes of "What if" are shown in place of the stage. */
-const isStageReplaced = ({ clusterPage, coursePage, lossSearch, whatIf }: State) =>
-  clusterPage !== null || coursePage !== null || lossSearch !== null || whatIf?.change === null;
+/** Whether a page or the changes of "What if" are shown in place of the stage. */
+const isStageReplaced = ({ page, whatIf }: State) => page !== null || whatIf?.change === null;
 
 /**
  * Moves the story on or back, like *Next* and *Back*, if `event` is a clicker's key that the focused element does not

@@ -1,8 +1,9 @@
-// The whole page as a function of the state. The stage, the overview and "Your cluster" draw themselves into the empty
-// elements `.board`, `.overview` and `.cluster-page`. `.overview` holds the bar above a large cluster.
+// The whole page as a function of the state. The stage and the overview draw themselves into the empty elements
+// `.board` and `.overview`. `.overview` holds the bar above a large cluster.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Send } from '../model/store/intent';
+import type { PageRoute } from '../model/store/page';
 import type { State } from '../model/store/state';
 import { hasBar, pictureOf } from '../model/subjects/picture';
 import { pageLabels } from '../text/labels/page';
@@ -38,6 +39,8 @@ interface Page {
   fillsWindow?: boolean;
   /** The site's other pages are there to link to. */
   hasSite: boolean;
+  /** The pages that the header leads to. */
+  pages: readonly PageRoute[];
   /** Opens an embed's run on the full page. */
   openInFull: (() => void) | null;
   onDemand: OnDemand;
@@ -47,17 +50,14 @@ export function playground(state: State, send: Send, page: Page) {
   const { isMinimal, fillsWindow, hasSite, openInFull, onDemand } = page;
   const { words, shownRun } = state;
   const fullPageOnly = (isOpen: boolean, draw: DrawPanel) => (isMinimal ? nothing : onDemand(isOpen, draw));
-  const isClusterLoading = state.isWaitingForDownload || state.loadingPart === 'cluster';
-  const showsCluster = !isMinimal && state.clusterPage !== null && !isClusterLoading && state.progressPercent === null;
   const hasSwitch = shownRun?.isFreePlay === true && !isMinimal;
   const isSelectingSeveral = state.alsoSelected.length > 0 || state.isAddingToSelection;
   const kind = fillsWindow ? 'full-page' : '';
-  return html`<section class="playground ${isMinimal ? 'bare' : kind} ${showsCluster ? 'shows-cluster' : ''}"
-      ?data-checks=${state.lossSearch !== null}
+  return html`<section class="playground ${isMinimal ? 'bare' : kind}"
+      ?data-hides-run=${state.page?.route.address !== undefined}
       lang=${words.tag} aria-label=${pageLabels(words).playgroundLabel({ story: storyTitle(state.story?.title ?? '') })}
       tabindex="-1" @keydown=${(event: KeyboardEvent) => handleShortcut(event, state, send)}>
-      ${isMinimal ? nothing : header(state, send, hasSite)}
-      <div class="cluster-page" ?hidden=${!showsCluster}></div>
+      ${isMinimal ? nothing : header(state, send, hasSite, page.pages)}
       <div class="main" ?data-tapes=${pictureOf(state) === 'tape'} ?data-has-switch=${hasSwitch}
         ?data-many-rows=${hasSwitch && shownRun.board.brokers.length > FEW_ROWS}>
         ${notices(state, page, send)}

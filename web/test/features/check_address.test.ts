@@ -1,9 +1,9 @@
 // The address of "Would our settings lose a record?".
 
 import { expect, test } from 'vitest';
+import { checkSettingsIn, withCheckSettings } from '../../features/find_loss/address';
 import defaultAnswer from '../../features/find_loss/default_answer.json';
 import { changed, chosenSettings, hasDefaultAnswer, settingsOf } from '../../features/find_loss/question';
-import { checkSettingsIn, withCheckSettings } from '../../src/model/subjects/check';
 import type { Decision, Recommendation } from '../../types/plan';
 import of040 from '../fixtures/released_checks/0.4.0.json';
 import of050 from '../fixtures/released_checks/0.5.0.json';

@@ -4,10 +4,10 @@
 import type { ActionRequest, ConfigView, MenuSection, Question, StoryError, StoryListing } from '../../../types/view';
 import type { Pace } from '../playback/pacing';
 import type { Direction } from '../playback/playback';
-import type { CheckRequest } from '../subjects/check';
 import type { Acks, Draft } from '../subjects/draft';
 import type { Entity } from '../subjects/entity';
 import type { MenuTarget } from '../subjects/target';
+import type { PageIntent, PastedContent } from './page';
 
 /** The name of a tab of the Inspect dock. `features/inspect` lists them; `dock.ts` has those that the store knows. */
 export type Tab = string;
@@ -23,11 +23,6 @@ export interface FailedStory {
 
 /** A rectangle on the screen (px). */
 export type ScreenRect = Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'>;
-
-/** What was pasted or dropped. An object, so that the same text pasted twice counts twice. */
-export interface PastedContent {
-  content: string | readonly Blob[];
-}
 
 /** The tab of the edit dialog, and whose settings it shows. */
 export interface Editing {
@@ -119,11 +114,11 @@ export type Intent =
    */
   | { kind: 'tab'; tab: Tab; pauses?: boolean; choice?: MenuChoice }
   | { kind: 'help' | 'find-story' | 'share'; open: boolean }
-  /** Opens "Would our settings lose a record?"; null closes it. */
-  | { kind: 'find-loss'; request: CheckRequest | null }
-  | { kind: 'your-cluster'; open: boolean; pasted?: PastedContent }
-  /** Opens a page of the course: '' for its list of levels. Null closes it. */
-  | { kind: 'learn'; page: string | null }
+  | PageIntent
+  /** Closes whatever covers the run: a page, or a comparison. */
+  | { kind: 'show-run' }
+  /** Opens the page that takes pastes. */
+  | { kind: 'paste'; pasted: PastedContent }
   /** These two tell the course that its level without a story is solved, and that the learner goes on from it. */
   | { kind: 'level-finished'; level: string }
   | { kind: 'level-solved'; level: string; solution: string }

@@ -26,12 +26,12 @@ import type { Direction } from '../playback/playback';
 import type { PlaybackPlan } from '../playback/playback_plan';
 import type { Branch, StoryMetadata } from '../run/branch';
 import type { LaneRows } from '../run/lanes';
-import type { CheckRequest } from '../subjects/check';
 import type { Draft } from '../subjects/draft';
 import type { Entity } from '../subjects/entity';
 import type { FormValues } from '../subjects/form_values';
 import type { MenuTarget } from '../subjects/target';
-import type { Editing, FailedStory, MenuChoice, PastedContent, ScreenRect, Tab, WhatIfRequest } from './intent';
+import type { Editing, FailedStory, MenuChoice, ScreenRect, Tab, WhatIfRequest } from './intent';
+import type { OpenPage } from './page';
 
 /** The run at the position on screen. Absent while loading and when the story is broken. */
 export interface ShownRun extends PlaybackPlan {
@@ -158,13 +158,9 @@ export class State {
   tabChoice: MenuChoice | null = null;
   helpOpen = false;
   failedStory: FailedStory | null = null;
-  /** Set while "Would our settings lose a record?" is shown in the place of the stage: to what it is asked. */
-  lossSearch: CheckRequest | null = null;
   finderOpen = false;
-  /** The requested page of the course: '' for its list, or the name of a chapter or a level. Null if it is closed. */
-  coursePage: string | null = null;
-  /** Set while "Your cluster" is shown in the place of the stage: to the paste that has opened it, if one has. */
-  clusterPage: PastedContent | true | null = null;
+  /** The page that is shown in the place of the stage. */
+  page: OpenPage | null = null;
   /** Set while the run is compared with a changed one, in the place of the stage. */
   whatIf: WhatIfRequest | null = null;
   shareOpen = false;

@@ -39,6 +39,7 @@ import type { Driver, Steer } from './driver';
 import { Handover, movesInTime } from './handover';
 import type { FailedStory, Intent, Tab } from './intent';
 import type { LinkOpener } from './link_opener';
+import type { PageRoute } from './page';
 import { Presenter } from './presenter';
 import { openMenu, select, toggleSelected } from './selection';
 import type { SessionParts } from './session_parts';
@@ -47,9 +48,6 @@ import type { StoreCore } from './store_part';
 import { StoryOpener, type StoryRequest } from './story_opener';
 
 type Handler<Kind extends Intent['kind']> = (intent: Intent & { kind: Kind }, state: State) => unknown;
-
-/** Of the pages that take the place of the stage, only one is open at a time. */
-const NO_PAGE = { coursePage: null, clusterPage: null, lossSearch: null };
 
 let sessionScript: typeof import('./session_parts') | null = null;
 
@@ -82,6 +80,7 @@ export class Store {
     redraw: (state: State) => void,
     reducedMotion = false,
     readonly storage = noStorage,
+    readonly pages: readonly PageRoute[] = [],
   ) {
     this.#presenter = new Presenter(words, host, redraw, reducedMotion);
     this.download = downloadWithNotices(this.#presenter, storage !== noStorage);
@@ -520,7 +519,7 @@ export class Store {
       ({ tab }) => !needsSession(tab),
     ),
     'edit-story': this.#withSession(({ failed }) =>
-      this.#openTab('story', { ...NO_PAGE, whatIf: null, failedStory: failed, editing: null }, true),
+      this.#openTab('story', { page: null, whatIf: null, failedStory: failed, editing: null }, true),
     ),
     details: ({ open }, state) => this.#presenter.updatePanels(open ? { sideOpen: true } : closingDock(state)),
     lanes: ({ open }) => this.#presenter.set({ lanesOpen: open }),
@@ -537,15 +536,12 @@ export class Store {
     rule: this.#withSession(({ rule }) => this.#presenter.set({ rule })),
     help: ({ open }) => this.#presenter.set({ helpOpen: open }),
     'find-story': ({ open }) => this.#presenter.set({ finderOpen: open }),
-    learn: ({ page }) => this.#setAndPauseIf(page !== null, { ...(page !== null && NO_PAGE), coursePage: page }),
+    page: ({ name, request }) => this.#showPage((route) => route.name === name, request),
+    paste: ({ pasted }) => this.#showPage((route) => route.takesPastes, pasted),
+    'show-run': () => this.#presenter.set({ page: null, whatIf: null }),
     // The course takes these two, as a driver.
     'level-finished': () => {},
     'level-solved': () => {},
-    'find-loss': this.#betterWithSession(({ request }) =>
-      this.#setAndPauseIf(request !== null, { ...(request && { ...NO_PAGE, whatIf: null }), lossSearch: request }),
-    ),
-    'your-cluster': ({ open, pasted }) =>
-      this.#setAndPauseIf(open, { ...NO_PAGE, whatIf: null, clusterPage: open ? (pasted ?? true) : null }),
     edit: this.#withSession(({ editing }) => this.#setAndPauseIf(editing !== null, { editing, menu: null })),
     share: this.#withSession(({ open }, { playing }) =>
       this.#setAndPauseIf(open && playing !== null, { shareOpen: open, menu: null }),
@@ -572,6 +568,16 @@ export class Store {
   #openTab(tab: Tab, change: Partial<State>, shouldPause = false): void {
     if (shouldPause) this.#player.pause();
     this.#presenter.updatePanels({ ...openingTab(this.state, tab), menu: null, ...change });
+  }
+
+  /** A null request closes the page, if it is the one that is open. */
+  #showPage(isWanted: (route: PageRoute) => unknown, request: unknown): void {
+    const route = this.pages.find(isWanted);
+    const { page, whatIf } = this.state;
+    if (route === undefined) return;
+    if (route.wantsEngine) this.#presenter.requestEngine();
+    if (request === null) this.#presenter.set({ page: page?.route === route ? null : page });
+    else this.#setAndPauseIf(true, { page: { route, request }, whatIf: route.keepsComparison ? whatIf : null });
   }
 
   #setAndPauseIf(shouldPause: boolean, change: Partial<State>): void {

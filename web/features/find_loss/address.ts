@@ -1,8 +1,8 @@
 // What the page "Would our settings lose a record?" is asked, and how its address says so: `?check&acks=1`.
 
-import type { LossRequest } from '../../../types/plan';
+import type { LossRequest } from '../../types/plan';
 
-const CHECK = 'check';
+export const CHECK = 'check';
 
 /** In the order of the address. The last four choose the software and limit the search. */
 const PARAMETERS = [
