@@ -45,7 +45,7 @@ use self::group::GroupTruth;
 pub use self::risk::Recovery;
 use self::throttle::ThrottledResponse;
 use self::txn::TxnTruth;
-use crate::cluster::End;
+use crate::cluster::{End, StepTime};
 use crate::packed::PackedList;
 
 /// Everything that is recorded about a run besides the cluster's current state.
@@ -261,6 +261,16 @@ pub struct Leadership {
     pub step: u64,
     /// The leader's log end offset when it became leader; `None` until it has.
     pub start_offset: Option<Offset>,
+    /// Set together with `start_offset`.
+    pub takeover: Option<Takeover>,
+}
+
+/// A broker learnt of its election, and began to lead.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Takeover {
+    pub when: StepTime,
+    /// The leader epoch of the last record in its log, if it had one.
+    pub last_epoch: Option<LeaderEpoch>,
 }
 
 /// How a leader was elected.

@@ -5,14 +5,18 @@
 //! fate.
 //!
 //! A record is *lost* if it was appended or reported as sent, and a leader has since taken over without it. While there
-//! is no leader and some disk still holds it, its fate is undecided.
+//! is no leader, and some disk still holds it or a copy is on its way to a follower, its fate is undecided. A later
+//! election can bring a lost record back (`comeback.rs`).
 //!
 //! The *ground truth* is what the simulation records beyond what any process knows. A *leadership* is one leader epoch
 //! of a partition. A *raw* request is one that the admin client sends exactly as given, without a producer.
 
+pub mod comeback;
 pub mod cost;
 pub mod durability;
 pub mod loss;
+
+use std::cell::OnceCell;
 
 use replication::base::cause::Cleaning;
 use replication::base::config::{Acks, ProcessConfig};
@@ -22,12 +26,12 @@ use replication::base::set::Set;
 use replication::base::time::SimTime;
 use replication::log::log::Log;
 use replication::log::metadata_record::PartitionRegistration;
-use replication::message::{Body, Envelope, Request};
+use replication::message::{Body, Envelope, Request, Response};
 use replication::node::Node;
 
 use crate::act::Direction;
 use crate::ground_truth::{Append, BatchTruth, Leadership, LossCause, Outcome, PartitionTruth, Read, appends};
-use crate::network::Content;
+use crate::network::{Content, Packet};
 use crate::queries::{Replica, Role, accepts_requests};
 use crate::track::Track;
 use crate::world::World;
@@ -42,7 +46,8 @@ pub enum Fate {
     /// It is in the leader's log, below the high watermark; or it was, until retention, DeleteRecords or compaction
     /// removed it.
     Committed,
-    /// The partition has no leader, and some disk holds the record. The next election decides.
+    /// The partition has no leader, and some disk holds the record or a copy is on its way to a follower. The next
+    /// election decides.
     Undecided,
     /// It was never appended and never reported as sent.
     NotStored,
@@ -65,12 +70,22 @@ pub struct Ledger<'a> {
     track: &'a Track,
     /// The first record of each batch that is in flight to a broker.
     in_flight: Set<RecordId>,
+    /// Only needed while a partition has no leader.
+    travelling_copies: OnceCell<Set<TravellingCopy>>,
+}
+
+/// A batch in a Fetch response that is on its way to a follower, or waits in the socket of a paused one.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub struct TravellingCopy {
+    pub partition: TopicPartition,
+    /// The batch's first record.
+    pub first: RecordId,
 }
 
 impl<'a> Ledger<'a> {
     /// `track`, the index of the run, may extend beyond `world`; its later steps are ignored.
     pub fn new(world: &'a World, track: &'a Track) -> Self {
-        Ledger { world, track, in_flight: in_flight(world) }
+        Ledger { world, track, in_flight: in_flight(world), travelling_copies: OnceCell::new() }
     }
 
     /// The fate of a record that is not in a batch yet.
@@ -149,6 +164,36 @@ impl<'a> Ledger<'a> {
         self.world.cluster.brokers().filter_map(move |(broker, slot)| {
             let log = slot.disk.log(partition?)?;
             Some((broker, log, append_in(log, batch)?))
+        })
+    }
+
+    /// The copies that followers are going to append, in the partitions without an acting leader.
+    ///
+    /// As with a copy on a disk, it doesn't matter whether the follower is in the ISR, because an unclean election could
+    /// choose any replica. A copy behind a cut counts too, until either side closes the connection.
+    pub fn travelling_copies(&self) -> &Set<TravellingCopy> {
+        self.travelling_copies.get_or_init(|| {
+            let (cluster, mut copies) = (&self.world.cluster, Set::new());
+            let messages = cluster.network.links().flat_map(|link| &link.responses.packets).filter_map(Packet::message);
+            for Envelope { connection, correlation, body } in messages {
+                let Body::Response(Response::Fetch(fetch)) = body else { continue };
+                let Some((follower, source)) = connection.from.broker().zip(connection.to.broker()) else { continue };
+                let fetcher = cluster.broker(follower).and_then(|broker| broker.fetchers.get(&source));
+                // A follower discards a response that it no longer waits for, and the partitions that it has stopped
+                // fetching from that broker.
+                let Some(fetcher) = fetcher.filter(|it| it.in_flight.is_some_and(|it| it.correlation == *correlation))
+                else {
+                    continue;
+                };
+                for fetched in fetch.partitions.iter().filter(|it| !it.records.is_empty()) {
+                    let partition = fetched.partition;
+                    if fetcher.state(partition).is_some() && self.acting_leader(partition).is_none() {
+                        let firsts = fetched.records.iter().filter_map(|batch| batch.records.first());
+                        copies.extend(firsts.map(|record| TravellingCopy { partition, first: record.id }));
+                    }
+                }
+            }
+            copies
         })
     }
 
@@ -232,14 +277,15 @@ impl<'a> Ledger<'a> {
         appends(batch).any(|append| append.base_offset < tracked.deleted_below && was_kept(append))
     }
 
-    /// Whether the partition has no leader, some disk holds the batch, and the last leader did not take over without
-    /// it.
+    /// Whether the partition has no leader, the batch is on some disk or on its way to one, and the last leader did not
+    /// take over without it.
     fn is_undecided(&self, batch: &BatchTruth) -> bool {
         let Some(partition) = batch.partition else { return false };
         if self.acting_leader(partition).is_some() || self.deleted_at(partition).is_some() {
             return false;
         }
-        if self.holders(batch).next().is_none() {
+        let is_travelling = || self.travelling_copies().contains(&TravellingCopy { partition, first: batch.first });
+        if self.holders(batch).next().is_none() && !is_travelling() {
             return false;
         }
         let leaderships = self.world.truth.leaderships(partition);

@@ -310,7 +310,7 @@ impl Recorder<'_> {
         let new_end = after.log_end_offset;
         let role = |replica: Replica| (replica.role, replica.leader_epoch);
         if is_leader && before.map(role) != Some(role(after)) && accepts_requests(node) {
-            self.truth.on_became_leader(partition, broker, log, &after);
+            self.truth.on_became_leader(when, partition, broker, log, &after);
             self.notes.may_hide_divergence.extend(hides_epoch_start(log).then_some((partition, broker)));
             // It was still leading in an earlier epoch.
             let led = before.filter(|before| before.role == Role::Leader);

@@ -20,7 +20,7 @@ use crate::cluster::StepTime;
 use crate::ground_truth::gaps::{Gaps, UncheckedSequence};
 use crate::ground_truth::{
     Append, BatchTruth, Election, FailureCount, FinalResult, GroundTruth, Leadership, Outcome, PartitionTruth,
-    RecordTruth, Sender,
+    RecordTruth, Sender, Takeover,
 };
 use crate::queries::{LeaderState, Replica};
 
@@ -211,6 +211,7 @@ impl GroundTruth {
     /// committed.
     pub(crate) fn on_became_leader(
         &mut self,
+        when: &StepTime,
         partition: TopicPartition,
         broker: BrokerId,
         log: &Log,
@@ -227,6 +228,8 @@ impl GroundTruth {
             return;
         };
         leadership.start_offset = Some(replica.log_end_offset);
+        let last_written = log.epochs.entries().iter().rfind(|entry| entry.start_offset < replica.log_end_offset);
+        leadership.takeover = Some(Takeover { when: *when, last_epoch: last_written.map(|entry| entry.epoch) });
         if matches!(leadership.election, Election::LastKnownLeader | Election::Unclean) {
             tracked.true_high_watermark = tracked.true_high_watermark.min(replica.log_end_offset);
         }
@@ -272,6 +275,7 @@ impl GroundTruth {
             at: when.at,
             step: when.step,
             start_offset: None,
+            takeover: None,
         };
         let registration = Arc::new(new);
         match Arc::make_mut(&mut self.partitions).get_mut(&partition) {

@@ -1,6 +1,6 @@
 //! Why a record was lost, and which settings would have kept it.
 //!
-//! The loss is traced to the first leader whose log ended at or below the record when it took over. The cause is how
+//! The loss is traced to the first leader that took over without the record since it was last kept. The cause is how
 //! that leader was elected, or what had happened to its own copy. A setting is suggested only if it would have changed
 //! this very case: either the record would have been kept, or its send would have failed. Its value is always one that
 //! `durability` recommends.
@@ -18,6 +18,7 @@ use replication::base::set::Set;
 use replication::base::time::SimTime;
 use replication::base::version::KafkaVersion;
 
+use super::comeback::began_with;
 use super::durability::{SAFE_MIN_ISR, SAFE_REPLICAS, replicas_for};
 use super::{Ledger, Removal};
 use crate::cluster::End;
@@ -191,9 +192,11 @@ impl Ledger<'_> {
 
     fn facts<'b>(&self, batch: &'b BatchTruth, partition: TopicPartition, append: &Append) -> LossFacts<'b> {
         let tracked = self.partition_truth(partition);
+        let leaderships = self.world.truth.leaderships(partition);
+        // If an election has brought the record back, what lost it before no longer matters.
+        let kept_in = self.comeback(batch).map_or(append.epoch, |comeback| comeback.epoch.max(append.epoch));
         let began_without_record = |leadership: &&Leadership| {
-            let starts_at_or_below = leadership.start_offset.is_some_and(|start| start <= append.base_offset);
-            starts_at_or_below && leadership.epoch > append.epoch
+            leadership.epoch > kept_in && leadership.takeover.is_some() && !began_with(leaderships, leadership, append)
         };
         // The step in which the batch was committed, or else got its result.
         let decided_in_step = batch.committed.map(|(_, step)| step);
@@ -203,7 +206,7 @@ impl Ledger<'_> {
             batch,
             partition,
             removals: self.removals(batch),
-            leadership: tracked.and_then(|tracked| tracked.leaderships.iter().find(began_without_record).copied()),
+            leadership: leaderships.iter().find(began_without_record).copied(),
             topic: image.map_or_else(TopicConfig::default, |image| image.topic_config(partition.topic)),
             replication_factor: tracked.map_or(0, |tracked| tracked.registration.replicas.len() as i32),
             in_sync: decided_in_step.and_then(|step| self.members_in_sync(partition, step)),

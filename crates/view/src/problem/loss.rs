@@ -1,8 +1,8 @@
 //! Every lost record of the run, grouped by how it was lost.
 //!
-//! A record's fate is the ledger's. It can become a loss in two ways only: a leader, a log or a process changes, or the
-//! record was still waiting. So going forwards, only the waiting and the new batches are looked at, and the tally's
-//! index finds all losses anew when one of those is lost or something has changed.
+//! A record's fate is the ledger's. It can become a loss in two ways only: a leader, a log, a process or a copy on its
+//! way to a follower changes, or the record was still waiting. So going forwards, only the waiting and the new batches
+//! are looked at, and the tally's index finds all losses anew when one of those is lost or something has changed.
 
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ use replication::message::Purpose;
 use simulation::ground_truth::BatchTruth;
 use simulation::history::{History, Position};
 use simulation::ledger::loss::{Cause, LossExplanation, Setting};
-use simulation::ledger::{Fate, Ledger};
+use simulation::ledger::{Fate, Ledger, TravellingCopy};
 use simulation::world::World;
 
 use super::fault::Faults;
@@ -75,6 +75,7 @@ struct Circumstances {
     leaders: Vec<(Option<(BrokerId, LeaderEpoch)>, bool)>,
     removals: usize,
     ends: usize,
+    travelling_copies: Set<TravellingCopy>,
 }
 
 impl Circumstances {
@@ -82,7 +83,8 @@ impl Circumstances {
         let truth = &ledger.world.truth;
         let leader = |id| ledger.acting_leader(id).map(|(broker, replica)| (broker, replica.leader_epoch));
         let leaders = truth.partitions.iter().map(|(id, it)| (leader(*id), it.deleted_at.is_some())).collect();
-        Circumstances { leaders, removals: truth.losses.len(), ends: truth.ends.len() }
+        let travelling_copies = ledger.travelling_copies().clone();
+        Circumstances { leaders, removals: truth.losses.len(), ends: truth.ends.len(), travelling_copies }
     }
 }
 

@@ -10,6 +10,7 @@ mod event_log;
 mod help;
 mod json;
 mod ledger;
+mod lost_or_not;
 mod message_trace;
 mod named;
 mod outcome;
