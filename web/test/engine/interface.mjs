@@ -2,11 +2,8 @@
 // What programs can use of a build, as lines of text such as `engine: Session.act(position: number, line: string): any`
 // `field: Board.tally?: Tally` or `part: caption`, and whether such a line of a release still holds. Whatever has
 // `@internal` in its doc comment is only for our own page, and has no line.
-//
-// `node web/test/engine/interface.mjs > web/test/fixtures/released_interfaces/VERSION.txt` records a release.
 
 import { existsSync, readFileSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
 
 /** The files of types, by the name that their lines begin with. */
 const DECLARATION_FILES = {
@@ -228,5 +225,3 @@ export function brokenLines(releasedLines, currentLines) {
     return !current.some((now) => fulfils(now, released));
   });
 }
-
-if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) console.log(interfaceLines().join('\n'));

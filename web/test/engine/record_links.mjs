@@ -1,7 +1,7 @@
 // @ts-check
 // `node web/test/engine/record_links.mjs RELEASE` stores the links that the last build makes: for every caption of
 // every story, after every action of some sessions of free play, during steady sending, after random acts, and in
-// comparisons, challenges and designs. It is run once for each release.
+// comparisons, challenges and designs. record_release.mjs runs it.
 
 import assert from 'node:assert/strict';
 import { engine, Page, share } from './page_in_node.mjs';
@@ -16,7 +16,7 @@ import {
   startSending,
   startSession,
 } from './random_sessions.mjs';
-import { readReleasedLinks, writeReleasedLinks } from './released_links.mjs';
+import { writeNewLinks } from './released_links.mjs';
 
 /** Sessions of free play. Each action is a story line or a click on Send, and is followed by a wait in ms. */
 const SESSIONS = {
@@ -45,14 +45,13 @@ const [release] = process.argv.slice(2);
 assert.ok(release, 'usage: node web/test/engine/record_links.mjs RELEASE');
 /** @type {import('./released_links.mjs').ReleasedLink[]} */
 const links = [];
-const knownLinks = new Set(readReleasedLinks().map(({ link }) => link));
 
-/** A link that an earlier release made too is not stored again. @param {Page} page @param {string} name */
+/** @param {Page} page @param {string} name */
 async function record(page, name) {
   assert.equal(page.store.state.problem, null, name);
   const { position, time } = page.shownRun;
   const link = await page.makeLink();
-  if (!knownLinks.has(link)) links.push({ name, position, time, link, results: page.results });
+  links.push({ name, position, time, link, results: page.results });
 }
 
 /** @param {Page} page @param {string} action */
@@ -140,4 +139,4 @@ for (const level of challenges()) {
 }
 
 await share.close();
-console.log(`${links.length} links are in ${writeReleasedLinks(release, links)}`);
+console.log(`links: ${writeNewLinks(release, links)} of ${links.length} stored`);

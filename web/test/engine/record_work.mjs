@@ -1,9 +1,8 @@
 // @ts-check
 // `node web/test/engine/record_work.mjs RELEASE` stores what the last build keeps in a browser: the saved work of some
-// tabs, a paste, the course's progress and the link that carries it. It is run once for each release.
+// tabs, a paste, the course's progress and the link that carries it. record_release.mjs runs it.
 
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
 import { share } from './page_in_node.mjs';
 import {
   actAtRandom,
@@ -15,7 +14,7 @@ import {
   startSending,
   startSession,
 } from './random_sessions.mjs';
-import { storageOf, visitBranches, WORK_FOLDER } from './released_work.mjs';
+import { storageOf, visitBranches, writeNewWork } from './released_work.mjs';
 
 const [release] = process.argv.slice(2);
 assert.ok(release, 'usage: node web/test/engine/record_work.mjs RELEASE');
@@ -76,6 +75,5 @@ const stored = {
   progress: localStorage.getItem('progress') ?? '',
   progressLink: `#progress.${await share.pack(share.writeProgress(progress.all))}`,
 };
-// The file of a release is never replaced.
-writeFileSync(`${WORK_FOLDER}/${release}.json`, `${JSON.stringify(stored, null, 2)}\n`, { flag: 'wx' });
+console.log(`saved tabs: ${writeNewWork(release, stored)} of ${tabs.length} stored`);
 await share.close();

@@ -1,8 +1,9 @@
 // @ts-check
-// The files in web/test/fixtures/released_links: one for each release, with the links that its page made.
+// The files in web/test/fixtures/released_links: one for each release, with the new links that its page made.
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { inflateRawSync } from 'node:zlib';
 
 const folder = 'web/test/fixtures/released_links';
 
@@ -12,8 +13,21 @@ const folder = 'web/test/fixtures/released_links';
  * @typedef {{ name: string, position: number, time: number, link: string, results: object | null }} ReleasedLink
  */
 
-/** @type {(release: string, links: ReleasedLink[]) => string} returns the file's path */
-export function writeReleasedLinks(release, links) {
+/** What a link holds and shows, apart from the version that made it. @param {ReleasedLink} link */
+function contentOf({ position, time, link, results }) {
+  const afterChecksum = Buffer.from(link.replace(/^#v\d+\./, ''), 'base64url').subarray(4);
+  const stored = JSON.parse(inflateRawSync(afterChecksum).toString());
+  return JSON.stringify([{ ...stored, engine: null }, position, time, results]);
+}
+
+/**
+ * Stores the links that no earlier release has made, and the first one in any case, for its version.
+ * @param {string} release
+ * @param {ReleasedLink[]} made
+ */
+export function writeNewLinks(release, made) {
+  const known = new Set(readReleasedLinks().map(contentOf));
+  const links = made.filter((link, index) => index === 0 || !known.has(contentOf(link)));
   const path = join(folder, `${release}.tsv`);
   const rows = links.map(
     ({ name, position, time, link, results }) =>
@@ -21,7 +35,7 @@ export function writeReleasedLinks(release, links) {
   );
   // The file of a release is never replaced.
   writeFileSync(path, `name\tposition\ttime\tlink\tresults\n${rows.join('')}`, { flag: 'wx' });
-  return path;
+  return links.length;
 }
 
 /**

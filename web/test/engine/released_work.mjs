@@ -1,5 +1,7 @@
 // @ts-check
-// The files in web/test/fixtures/released_work: one for each release, with what its page kept in a browser.
+// The files in web/test/fixtures/released_work: what a release's page kept in a browser, if any of that was new.
+
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 
 /** @import { Page } from './page_in_node.mjs' */
 
@@ -13,6 +15,23 @@ export const WORK_FOLDER = 'web/test/fixtures/released_work';
  * @property {string} progress
  * @property {string} progressLink
  */
+
+/**
+ * Stores the tabs that no earlier release has stored. The rest is small, and is kept whole if anything is new.
+ * @param {string} release
+ * @param {ReleasedWork} work
+ */
+export function writeNewWork(release, { tabs, ...rest }) {
+  /** @type {ReleasedWork[]} */
+  const earlier = readdirSync(WORK_FOLDER).map((file) => JSON.parse(readFileSync(`${WORK_FOLDER}/${file}`, 'utf8')));
+  const known = new Set(earlier.flatMap(({ tabs, ...rest }) => [...tabs, rest]).map((part) => JSON.stringify(part)));
+  const isNew = (/** @type {object} */ part) => !known.has(JSON.stringify(part));
+  const stored = { tabs: tabs.filter(isNew), ...rest };
+  // The file of a release is never replaced.
+  if (stored.tabs.length > 0 || isNew(rest))
+    writeFileSync(`${WORK_FOLDER}/${release}.json`, `${JSON.stringify(stored, null, 2)}\n`, { flag: 'wx' });
+  return stored.tabs.length;
+}
 
 /** A browser's storage that keeps its values in `items`. @param {Record<string, string>} items */
 export function storageOf(items) {

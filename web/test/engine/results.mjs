@@ -1,12 +1,8 @@
 // @ts-check
 // The data in the modules' results, for a fixed set of samples. A field can keep its type and still lose its data,
 // which interface.mjs would not notice.
-//
-// `node web/test/engine/results.mjs > web/test/fixtures/released_results/VERSION.tsv` records a release, without
-// the internal fields.
 
 import { readFileSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
 import * as planner from '../../engine/planner.js';
 import { RESULT_FILES, withoutInternalFields } from './interface.mjs';
 import { emptyViewport, startEngine } from './shipped.mjs';
@@ -47,7 +43,7 @@ const QUESTIONS = [
 const publicPartIn = (...files) => withoutInternalFields(files.map((file) => readFileSync(file, 'utf8')));
 
 /** The name and the result of each sample. @returns {Generator<[string, unknown]>} */
-export function* sampleResults() {
+function* sampleResults() {
   const engine = startEngine();
   const ofEngine = publicPartIn(RESULT_FILES.view, RESULT_FILES.explain);
   const ofPlanner = publicPartIn(RESULT_FILES.plan);
@@ -90,12 +86,5 @@ export function dataOf(value, path = '', fields = new Map()) {
   return fields;
 }
 
-/** The lines of a release's file: a sample's name, and then a line for each of its fields. */
-function* recordedLines() {
-  for (const [sample, result] of sampleResults()) {
-    yield sample;
-    for (const [path, values] of dataOf(result)) yield `${path}\t${[...values].join(' ')}`;
-  }
-}
-
-if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) console.log([...recordedLines()].join('\n'));
+/** The data of each sample, without the internal fields. */
+export const currentResults = () => new Map([...sampleResults()].map(([sample, result]) => [sample, dataOf(result)]));

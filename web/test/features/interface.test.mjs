@@ -9,34 +9,24 @@ import { basename } from 'node:path';
 import { test } from 'vitest';
 import * as glue from '../../engine/engine.js';
 import { brokenLines, fieldLines, interfaceLines, withoutInternalFields } from '../engine/interface.mjs';
+import { INTERFACE_FILE, releasedLines } from '../engine/released_lists.mjs';
 
-const folder = 'web/test/fixtures/released_interfaces';
 const current = interfaceLines();
 
-/** In 0.2.0 a producer's tally had the type that the run's has now. Its own must have the fields that this had. */
-const PRODUCER_TALLY = 'view: ProducerView.tally?: Tally';
-const withOwnType = (/** @type {string[]} */ lines) =>
-  [PRODUCER_TALLY, ...lines.filter((line) => line.startsWith('view: Tally.'))].map((line) =>
-    line.replace(': Tally', ': ProducerTally'),
-  );
+test('everything that a release has offered is still there', () => {
+  const released = releasedLines(INTERFACE_FILE);
+  assert.ok(released.length > 2000);
+  assert.deepEqual(brokenLines(released, current), []);
+});
 
-for (const file of readdirSync(folder)) {
-  const lines = readFileSync(`${folder}/${file}`, 'utf8').trim().split(/\r?\n/);
-  const released = lines.flatMap((line) => (line === PRODUCER_TALLY ? withOwnType(lines) : line));
-
-  test(`everything that ${file.replace('.txt', '')} offered is still there`, () => {
-    assert.ok(released.length > 100);
-    assert.deepEqual(brokenLines(released, current), []);
-  });
-}
-
-test('the removal of a function, a member, a type, a field, an entry or a part is noticed', () => {
+test('the removal of a function, a member, a type, a field, an entry, a part or an attribute is noticed', () => {
   const removed = [
     'engine: open(',
     'engine: Session.act(',
     'package/check: CheckResult',
     'package entry: ./vue',
     'part: side',
+    'attribute: story',
     'view: ProducerView.tally',
     'view: Question[record].offset',
     'view: RecordMark[lost]',
