@@ -27,6 +27,18 @@ const formOf = (page: Page) => page.view(() => sendForm(page.scene(), (intent) =
 const sendRecord = (page: Page) => formOf(page).press('Send a record');
 const movers = (page: Page) => partsOf(page.shapes(), 'mover');
 
+/** The first steps of the tour: the words on *Try*, and a part of the headline that each leads to. */
+const FIRST_STEPS = [
+  ['send one record', 'Record D is safe.'],
+  ['send one with acks=1', 'record E is acknowledged, but only broker 1 has it.'],
+  ['crash the leader now', 'Record E is lost.'],
+  ['start broker 1 again', 'Broker 1 is back in sync.'],
+] as const;
+
+/** What stands beside that step. free_play.test.ts checks the total. */
+const countOf = (step: string) =>
+  new RegExp(`^Records ${FIRST_STEPS.findIndex(([words]) => words === step) + 1}/\\d+$`);
+
 describe('free play', () => {
   it('keeps each caption of a send until it can be read', async () => {
     const page = await openFreePlay({ reducedMotion: false });
@@ -60,21 +72,18 @@ describe('free play', () => {
     await page.send({ kind: 'undo' });
     expect(page.buttons('.caption')).toContain('Try: start broker 1 again');
     await page.openLink(LINK_TO_A_LOSS);
-    expect([page.store.state.playing, page.text('.tour-step')]).toEqual([null, 'Records 4/11']);
+    expect([page.store.state.playing, page.text('.tour-step')]).toEqual([
+      null,
+      expect.stringMatching(countOf('start broker 1 again')),
+    ]);
     expect(page.buttons('.caption')).toContain('Try: start broker 1 again');
   });
 
   it('counts the steps of the tour up to a loss and its truncation, and Start over undoes it all', async () => {
     const page = await openFreePlay({ reducedMotion: false });
-    const steps = [
-      ['send one record', 'Record D is safe.'],
-      ['send one with acks=1', 'record E is acknowledged, but only broker 1 has it.'],
-      ['crash the leader now', 'Record E is lost.'],
-      ['start broker 1 again', 'Broker 1 is back in sync.'],
-    ] as const;
-    for (const [index, [suggestion, told]] of steps.entries()) {
+    for (const [suggestion, told] of FIRST_STEPS) {
       await page.until(() => page.buttons('.caption').includes(`Try: ${suggestion}`));
-      expect(page.text('.tour-step')).toBe(`Records ${index + 1}/11`);
+      expect(page.text('.tour-step')).toMatch(countOf(suggestion));
       await page.press(`Try: ${suggestion}`);
       await page.untilText('#headline', told);
     }

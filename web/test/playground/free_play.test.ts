@@ -13,6 +13,7 @@ import { Store } from '../../src/model/store/store';
 import { frameOf } from '../../src/scene/frame';
 import { stagePlan } from '../../src/scene/parts/make_plan';
 import { englishWords } from '../../src/text/words';
+import type { Suggestion } from '../../types/explain';
 // @ts-expect-error: a script without types.
 import { seeded } from '../engine/random.mjs';
 import { elapsedMs, playFor } from '../fixtures/animation_frames';
@@ -221,7 +222,7 @@ it('plays a second record in about 2 s, and the first slowly', () => {
 
 /** Presses the suggestion whenever there is one, and calls `check` in each frame, until `isDone`. */
 async function followSuggestions(store: Store, isDone: (words: string) => boolean, check: (run: ShownRun) => void) {
-  const followed: string[] = [];
+  const followed: { words: string; step: Suggestion['step'] }[] = [];
   for (const start = elapsedMs(); elapsedMs() - start < 600_000; playFor(FRAME_MS)) {
     while (store.advice.isSearching) await new Promise((resolve) => setTimeout(resolve));
     const run = store.state.shownRun as ShownRun;
@@ -229,11 +230,11 @@ async function followSuggestions(store: Store, isDone: (words: string) => boolea
     if (run.suggestion === null) continue;
     const words = englishWords.say(run.suggestion.words);
     if (isDone(words)) return followed;
-    followed.push(words);
+    followed.push({ words, step: run.suggestion.step });
     store.send({ kind: 'next' });
     expect(/acks=(\w+)/.exec(words)?.[1] ?? store.state.draft.acks, words).toBe(store.state.draft.acks);
   }
-  throw new Error(`the suggestions end after ${followed}`);
+  throw new Error(`the suggestions end after ${followed.map(({ words }) => words)}`);
 }
 
 it('along the suggestions, the choice of acks, the arrow and the caption agree with the engine', {
@@ -274,14 +275,20 @@ it('along the suggestions, the choice of acks, the arrow and the caption agree w
   };
   // The route itself is tested in crates/explain/tests/all/tour.rs.
   const followed = await followSuggestions(store, (words) => words === 'time a crash in the essay', check);
-  expect([followed.length, followed[10], followed.at(-1)], followed.join(', ')).toEqual([
-    19,
+  const parts = ['records', 'traffic', 'partitions'].map((name) => followed.filter(({ step }) => step?.part === name));
+  expect(parts.map((steps) => steps.at(-1)?.words)).toEqual([
     'repair both followers',
+    expect.stringMatching(/^start broker \d again$/),
     'elect the preferred leader',
   ]);
-  // The summary covers both clusters. The tour crashes a broker in steps 3, 6 and 9, and once in each other part.
+  // No step is skipped or repeated, and only the change of cluster is not a step.
+  for (const steps of parts)
+    expect(steps.map(({ step }) => [step?.number, step?.count])).toEqual(steps.map((_, i) => [i + 1, steps.length]));
+  expect(followed.length).toBe(parts.flat().length + 1);
+  // The summary covers both clusters.
+  const crashes = followed.filter(({ words }) => words.startsWith('crash')).length;
   expect(store.state.shownRun?.caption?.headline).toMatch(
-    /In all, you crashed a broker 5 times and lost \d+ records, but none/,
+    new RegExp(`In all, you crashed a broker ${crashes} times and lost \\d+ records, but none`),
   );
   expect([...arrowsChecked].sort()).toEqual(['single 1', 'single all', 'steady 1', 'steady all']);
 });
@@ -296,7 +303,11 @@ it.each([0, 700, 30_000])('stages the loss within 45 s of a first press that com
     (words) => words === 'start broker 1 again',
     () => {},
   );
-  expect(followed).toEqual(['send one record', 'send one with acks=1', 'crash the leader now']);
+  expect(followed.map(({ words }) => words)).toEqual([
+    'send one record',
+    'send one with acks=1',
+    'crash the leader now',
+  ]);
   expect(onScreen().caption?.headline).toMatch(/^Record E is lost/);
   expect(elapsedMs() - start).toBeLessThan(45_000);
 });
