@@ -1,9 +1,9 @@
 //! The notes on one replica: its role, such as "follower · in sync · epoch 2", and what it lacks or waits for.
 
+use replication::base::id::BrokerId;
 use serde::Serialize;
-use view::board::{
-    Board, IsrMembership, LinkState, LinkView, ProcessEnd, ProcessState, ReplicaRole, ReplicaView, RoleStatus,
-};
+use view::board::isr_exit::{can_change_isr, will_be_fenced};
+use view::board::{IsrMembership, LinkState, LinkView, ProcessEnd, ProcessState, ReplicaRole, ReplicaView, RoleStatus};
 
 use super::broker::{about_links, session_countdown};
 use super::context::Replica;
@@ -209,16 +209,21 @@ fn delay_notes(Replica { board, partition, broker, .. }: Replica<'_>) -> Vec<Not
 }
 
 /// Counts down to when the follower's removal from the ISR is due. `None` during the first twentieth of that time,
-/// since brief lag is normal, and while the quorum has no majority.
-fn lag_countdown(board: &Board, view: &ReplicaView) -> Option<Countdown> {
-    let (since, until) = (view.caught_up_at?, view.lag_ends?);
-    let is_shown = view.removal_blocked.is_none() && 20 * (board.time - since) > until - since;
+/// since brief lag is normal, and whenever the end of the countdown would not remove it.
+fn lag_countdown(Replica { cluster, board, partition, view, .. }: Replica<'_>) -> Option<Countdown> {
+    let (since, until, leader) = (view.caught_up_at?, view.lag_ends?, BrokerId(partition.leader?));
+    // The next leader starts its own clocks, so the followers of a leader that is about to be fenced stay in the ISR.
+    let counts = view.removal_blocked.is_none() && !will_be_fenced(cluster, leader);
+    // Only the controller can change the ISR. Without it there is nothing to count down to, but the limit is still passed.
+    let is_worth_showing = can_change_isr(cluster, leader) || board.time >= until;
+    let is_shown = counts && is_worth_showing && 20 * (board.time - since) > until - since;
     is_shown.then(|| Countdown { since, until, over: Some(label!("stage.lagTimeOver")) })
 }
 
-fn lag_notes(Replica { board, broker, view, .. }: Replica<'_>) -> Vec<Note> {
+fn lag_notes(replica: Replica<'_>) -> Vec<Note> {
+    let Replica { board, broker, view, .. } = replica;
     // The end of the session comes first, and removes the follower too.
-    let countdown = lag_countdown(board, view).filter(|_| session_countdown(board, broker).is_none());
+    let countdown = lag_countdown(replica).filter(|_| session_countdown(board, broker).is_none());
     let mut notes = Vec::new();
     // A backlog says it in bytes.
     if view.behind > 0 && view.backlog.is_none() && view.diverges_at.is_none() && view.role != ReplicaRole::Offline {

@@ -32,7 +32,9 @@ pub fn isr_exit(cluster: &Cluster, partition: TopicPartition, broker: BrokerId, 
         let removal = lag_removal(cluster, partition, leader, broker, by_fencing.is_some())?;
         // The followers of an isolated leader seem to lag, but it loses its leadership before it can remove them.
         let leader_fenced_at = fencing(cluster, leader).and_then(Removal::time);
-        leader_fenced_at.is_none_or(|at| removal < Removal::At(at)).then_some(removal)
+        leader_fenced_at
+            .is_none_or(|at| removal < Removal::At(at) && can_change_isr(cluster, leader))
+            .then_some(removal)
     });
     let first = by_fencing.into_iter().chain(by_lag).min()?;
     Some(IsrExit { at: first.time().map(|at| clock.time(at)) })
@@ -42,6 +44,14 @@ pub fn isr_exit(cluster: &Cluster, partition: TopicPartition, broker: BrokerId, 
 pub fn will_be_fenced(cluster: &Cluster, broker: BrokerId) -> bool {
     let is_active = cluster.metadata().and_then(|image| image.brokers.get(&broker)).is_some_and(|it| it.is_active());
     is_active && fencing(cluster, broker).and_then(Removal::time).is_some()
+}
+
+/// Whether a leader can have its ISR changed: it is running, and its AlterPartition requests reach a working controller.
+pub fn can_change_isr(cluster: &Cluster, leader: BrokerId) -> bool {
+    let from = NodeId::Broker(leader);
+    let reaches =
+        |to| !is_blocked(&cluster.network.condition_of(Path { from, to, purpose: Some(Purpose::AlterPartition) }));
+    running(cluster, from).is_some() && running_controller(cluster).is_some_and(|(to, _)| reaches(to))
 }
 
 /// Ordered by which comes first.
@@ -61,8 +71,7 @@ impl Removal {
 fn fencing(cluster: &Cluster, broker: BrokerId) -> Option<Removal> {
     let node = NodeId::Broker(broker);
     let is_stopped = running(cluster, node).is_none();
-    let id = if cluster.quorum.is_some() { cluster.working_controller() } else { cluster.controllers().next() };
-    let Some((to, slot)) = id.map(NodeId::Controller).and_then(|id| Some((id, running(cluster, id)?))) else {
+    let Some((to, slot)) = running_controller(cluster) else {
         return is_stopped.then_some(Removal::AwaitsController);
     };
     let (Node::Controller(controller), config) = (slot.node()?, slot.config.controller()) else { return None };
@@ -127,6 +136,11 @@ fn usual_lag(cluster: &Cluster, leader: BrokerId, follower: BrokerId) -> Option<
 
 fn is_blocked(condition: &Condition) -> bool {
     condition.cut || condition.held
+}
+
+fn running_controller(cluster: &Cluster) -> Option<(NodeId, &Slot)> {
+    let id = if cluster.quorum.is_some() { cluster.working_controller() } else { cluster.controllers().next() };
+    id.map(NodeId::Controller).and_then(|id| Some((id, running(cluster, id)?)))
 }
 
 fn running(cluster: &Cluster, node: NodeId) -> Option<&Slot> {
