@@ -3,8 +3,11 @@
 
 import { expect, it, onTestFinished } from 'vitest';
 import { FREE_PLAY_CLUSTERS } from '../../src/model/playback/free_play';
-import { type Rect, right } from '../../src/scene/geometry';
+import { bottom, inflate, overlaps, type Rect, rectAround, right } from '../../src/scene/geometry';
+import { notesOf } from '../../src/scene/parts/notes';
 import type { Shape } from '../../src/scene/shape';
+import { cellRect } from '../../src/scene/stage/grid';
+import { panelTexts } from '../../src/scene/stage/panel_texts';
 import { englishWords } from '../../src/text/words';
 import { seeded } from '../engine/random.mjs';
 import { partsOf, textOf } from '../fixtures/shapes';
@@ -150,4 +153,47 @@ it('three logs have equal columns with their arrows, and on a phone they say who
     const roles = textsOf(phone.shapes, 'role');
     expect(['★ leader', 'follower'].map((role) => roles.filter((it) => it === role).length)).toEqual([3, 6]);
   }
+});
+
+/** The followers' fetches are held, so broker 1 alone has these records. */
+const appended = (count: number) =>
+  `hold b1-b2; hold b1-b3; ${'produce orders value=v from=producer-acks-1; run 400ms; '.repeat(count)}run 1ms`;
+
+it.each([1, 2, 3])("each follower's arrow ends at the offset that it asks for, %i behind", async (count) => {
+  for (const picture of await freePlay()(appended(count))) {
+    const { arrows } = picture.scene;
+    expect(arrows.map(({ offset }) => offset)).toEqual([3, 3]);
+    for (const { leader, offset, line } of arrows) {
+      const tip = line.points.at(-1) ?? expect.unreachable();
+      expect(overlaps(inflate(cellRect(leader, offset), 4), rectAround(tip, 0.1, 0.1)), nameOf(picture)).toBe(true);
+    }
+    expect(illegibleParts(picture), nameOf(picture)).toEqual([]);
+  }
+});
+
+it('two notes that look alike are further apart than the lines of one', async () => {
+  const [{ scene }] = await freePlay()('crash b1');
+  const gapBefore = (look: 'fault' | 'plain') => {
+    const state = notesOf(['down: crashed'], { look: 'fault' });
+    const notes = [...state, ...notesOf(['the only copy'], { look, startsLine: true })];
+    const [first, second] = panelTexts(scene.panels[0] ?? expect.unreachable(), [], notes);
+    return Number(second?.rect.y) - bottom(first?.rect ?? expect.unreachable());
+  };
+  expect(gapBefore('fault')).toBeGreaterThanOrEqual(6);
+  expect(gapBefore('plain')).toBeCloseTo(0);
+});
+
+// Kafka's leader removes a follower after 30 s, at a check every 15 s, but only through the controller. A silent leader
+// is fenced after 9 s, and the next one starts its own clocks.
+it.each([
+  ['cut b1-b3', true],
+  ['isolate b1', false],
+  ['cut b1-b3; cut b1-c1', false],
+  ['cut b1-b3; crash c1', false],
+])('after %s, broker 3 counts down to the lag limit only if that removes it', async (fault, isRemoved) => {
+  const after = freePlay();
+  const [laptop] = await after(`${fault}; produce orders value=v from=producer-acks-1; run 4s`);
+  expect(/lag limit in/.test(textOf(rowOf(laptop, 3)))).toBe(isRemoved);
+  const [later] = await after('run 50s');
+  expect(later.frame.board.partitions[0]?.isr.includes(3)).toBe(!isRemoved);
 });

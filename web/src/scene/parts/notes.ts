@@ -9,7 +9,7 @@ import type { Question } from '../../../types/view';
 import { stageLabels } from '../../text/labels/stage';
 import type { Words } from '../../text/words';
 import { type BoxLook, boxLooks, LINE_HEIGHT } from '../../tokens/looks';
-import { bottom, inflate, type Rect, right, sum } from '../geometry';
+import { bottom, clamp, inflate, type Rect, right, sum } from '../geometry';
 import { IMPORTANCE } from '../importance';
 import { chip, FOCUSABLE, isBold, movedBy, type Shape, textShape } from '../shape';
 import { fitsIn, printable, shorten, type Typography, wrap } from '../typesetting';
@@ -106,6 +106,8 @@ export interface FlowOptions {
   /** The height of a chip, in multiples of the small font size. */
   chipSize?: number;
   isCentred?: boolean;
+  /** Spare height goes between notes that look alike, which would otherwise read as one wrapped phrase. */
+  isSpaced?: boolean;
   /** A note with chips may follow another on its line. */
   isDense?: boolean;
   /** Ends with "+2 more" in these words if it leaves something out. */
@@ -113,7 +115,7 @@ export interface FlowOptions {
 }
 
 /** How the notes of one flow are set. */
-type Style = Typography & Required<Pick<FlowOptions, 'chipSize' | 'isDense'>>;
+type Style = Typography & Required<Pick<FlowOptions, 'chipSize' | 'isDense' | 'isSpaced'>>;
 
 /** For a small card. */
 export const DENSE_FLOW = { chipSize: 1.4, isDense: true };
@@ -135,8 +137,8 @@ const CHIP = {
   minLineWidth: 6,
 };
 const BAR = { height: 0.3, gap: 0.15, maxWidth: 14 };
-/** Before a note that follows another on its line, before its dot, and between chips and their text. */
-const GAP = { note: 0.5, dot: 0.15, text: 0.45, largeText: 0.8 };
+/** Before a note that follows another on its line, before its dot, between chips and their text, and between lines. */
+const GAP = { note: 0.5, dot: 0.15, text: 0.45, largeText: 0.8, alike: 0.6 };
 /** A chip's font size as a share of its height. */
 const CHIP_FONT_SHARE = 0.5;
 const GAUGE = { padding: 0.4, margin: 0.15, maxWidth: 24 };
@@ -233,8 +235,8 @@ export function counterOf(words: Words, omitted: readonly Note[]): Note | null {
  * The first note is returned in `omitted`.
  */
 export function flow(notes: readonly Note[], box: Rect, type: Typography, options: FlowOptions = {}): Flow {
-  const { countsIn, chipSize = CHIP.size, isDense = false } = options;
-  const style = { em: type.em, small: type.small, measure: type.measure, chipSize, isDense };
+  const { countsIn, chipSize = CHIP.size, isDense = false, isSpaced = false } = options;
+  const style = { em: type.em, small: type.small, measure: type.measure, chipSize, isDense, isSpaced };
   const set = (some: readonly Note[]) => fitNotes(some, box, style);
   const result = countsIn ? withCount(notes, set, (omitted) => counterOf(countsIn, omitted)) : set(notes);
   if (options.isCentred) for (const { rect } of result.shapes) rect.y += (box.height - result.height) / 2;
@@ -273,8 +275,14 @@ function fitNotes(notes: readonly Note[], box: Rect, style: Style): Flow {
       if (chosen[index] !== undefined && variants[index]?.[0] !== chosen[index]) choose(index, variants[index]);
     result = set(chosen) ?? { placed: [], height: 0 };
   }
-  const shapes = result.placed.flatMap(({ block, y }) => movedBy(block.shapes, 0, y));
-  return { shapes, height: result.height, omitted: notes.filter((_, index) => chosen[index] === undefined) };
+  const gapCount = style.isSpaced ? result.placed.filter(({ followsAlike }) => followsAlike).length : 0;
+  const gap = gapCount && clamp((box.height - result.height) / gapCount, 0, GAP.alike * style.small);
+  let shift = 0;
+  const shapes = result.placed.flatMap(({ block, y, followsAlike }) => {
+    if (followsAlike) shift += gap;
+    return movedBy(block.shapes, 0, y + shift);
+  });
+  return { shapes, height: result.height + shift, omitted: notes.filter((_, index) => chosen[index] === undefined) };
 }
 
 /** Returns the ways to set a note, the best one first. */
@@ -302,6 +310,9 @@ function sizesOf(note: Note): Variant[] {
 }
 
 const hasChips = ({ chips = [] }: Note) => chips.length > 0;
+/** Whether nothing but a line break would tell the two notes apart. */
+const lookAlike = (before: Note, note: Note) =>
+  (before.look ?? 'quiet') === (note.look ?? 'quiet') && !isBadge(note) && !hasChips(note) && !before.bar;
 /** Whether a variant can share a line with other notes. */
 const isSimple = ({ note, isLarge }: Variant) => !isLarge && !note.bar && !note.meters;
 
@@ -342,7 +353,7 @@ function blockAfter(before: Note, end: Rect, variant: Variant, box: Rect, style:
 /** Arranges the variants in lines, and returns each block with its top. Returns null if they don't fit the box. */
 function typeset(variants: readonly (Variant | undefined)[], box: Rect, style: Style) {
   const { small, chipSize, isDense } = style;
-  const placed: { block: Pick<Block, 'shapes'>; y: number }[] = [];
+  const placed: { block: Pick<Block, 'shapes'>; y: number; followsAlike?: boolean }[] = [];
   let nextLine = box.y;
   let end = box.y;
   let last: { note: Note; block: Block; y: number } | undefined;
@@ -360,10 +371,11 @@ function typeset(variants: readonly (Variant | undefined)[], box: Rect, style: S
       if (mayFollow) block = blockAfter(last.note, last.block.end, variant, box, style);
       if (block !== null) y = last.y + last.block.end.y;
     }
+    const followsAlike = block === null && last !== undefined && lookAlike(last.note, note);
     block ??= blockOnNewLine(variant, box, style);
     if (block === null) return null;
     last = { note, block, y };
-    placed.push(last);
+    placed.push({ block, y, followsAlike });
     const gap = hasChips(note) && chipSize > CHIP.size ? (isDense ? 0.1 : CHIP.gap) * small : 0;
     if (block.shapes.length > 0) end = Math.max(end, y + block.height);
     nextLine = Math.max(nextLine, y + block.height + gap);

@@ -9,7 +9,7 @@ import { arrowPaths, connectionInteraction, connectionName, RADIUS } from '../pa
 import type { Arrow, Panel, PlacedStage } from '../parts/plan';
 import type { Sprite } from '../parts/sprites';
 import { isCaptionAbout, isLayerDrawn } from '../parts/subjects';
-import { roundedRoute, routeVia, svgPath } from '../route';
+import { roundedRoute, svgPath } from '../route';
 import { FOCUSABLE, type Path, type Shape } from '../shape';
 import { fitsIn, wrap } from '../typesetting';
 import { cellRect, foldAt, isInSight } from './grid';
@@ -17,6 +17,10 @@ import { cornersOf } from './log';
 
 /** As a share of a corridor's width: a message that rises straight stops this far from the leader's log. */
 const STOP_SHORT = 0.42;
+/** Between an arrow's head and what it points at. */
+const HEAD_GAP_PX = 3;
+/** Below a cell's lower edge: a line that passes above the notes there, and its tip, which touches the cell. */
+const UNDERSIDE_PX = { lane: 2, tip: -1 };
 
 /** The empty place after a log, and after the records that it has just truncated. */
 export function slotOf(panel: Panel): Rect {
@@ -55,8 +59,8 @@ export function arrowsOf(panels: readonly Panel[]): Arrow[] {
 }
 
 /**
- * The arrow rises straight to the offset that it asks for if nothing is in its way. Otherwise it takes the trunk to
- * the end of the leader's log, so that no follower seems to relay records.
+ * The arrow rises straight to the offset that it asks for if nothing is in its way. Otherwise it takes the trunk, so
+ * that no follower seems to relay records.
  */
 export function routesBetween(follower: Panel, leader: Panel): Pick<Arrow, 'line' | 'route'> {
   const { plan, layout, grid, replica } = follower;
@@ -74,15 +78,49 @@ export function routesBetween(follower: Panel, leader: Panel): Pick<Arrow, 'line
     const edge = goesUp ? bottom(to) + (hasRecord ? grid.bandHeight : 0) : to.y;
     const direction = goesUp ? -1 : 1;
     const at = (y: number) => ({ x, y });
-    const line = roundedRoute([at(goesUp ? from.y : bottom(from)), at(edge - 3 * direction)], 0);
+    const line = roundedRoute([at(goesUp ? from.y : bottom(from)), at(edge - HEAD_GAP_PX * direction)], 0);
     return { line, route: roundedRoute([middle(from), at(edge - STOP_SHORT * corridor * direction)], 0) };
   }
   const trunkX = grid.trunkX ?? right(to);
-  const edgeOf = (slot: Rect, gap: number): Point => ({ x: right(slot) + gap, y: middle(slot).y });
-  return {
-    line: routeVia(edgeOf(from, 0), trunkX, edgeOf(to, 3), RADIUS.corner * em),
-    route: routeVia(middle(from), trunkX, middle(to), RADIUS.corner * em),
+  const end = endFromTrunk(follower, leader, isClear);
+  const via = (start: Point, corners: Point[]) => {
+    const onTrunk = [start, corners[0] ?? start].map(({ y }) => ({ x: trunkX, y }));
+    return roundedRoute([start, ...onTrunk, ...corners], RADIUS.corner * em);
   };
+  return { line: via({ x: right(from), y: middle(from).y }, end.line), route: via(middle(from), end.route) };
+}
+
+/**
+ * The corners from the trunk to the offset that a follower asks for, of its line and of its messages. `isClear` says
+ * that no text stands above or below the leader's cells.
+ */
+function endFromTrunk(follower: Panel, leader: Panel, isClear: boolean): { line: Point[]; route: Point[] } {
+  const { grid, layout, row } = leader;
+  const offset = follower.replica.logEndOffset;
+  const slot = slotOf(leader);
+  const toSlot = [middle(slot)];
+  const isInLog = offset < leader.replica.logEndOffset && (isInSight(grid, offset) || foldAt(grid, offset));
+  const cell = isInLog ? cellRect(leader, offset) : slot;
+  const { x, y } = middle(cell);
+  const fromRight = { line: [{ x: right(cell) + HEAD_GAP_PX, y }], route: toSlot };
+  if (!isInLog) return fromRight;
+
+  // Between the rows, if a message fits between their cells.
+  const direction = follower.row.y > row.y ? 1 : -1;
+  const laneY = direction > 0 ? bottom(row) + layout.rowGap / 2 : row.y - layout.rowGap / 2;
+  const edge = direction > 0 ? bottom(cell) + grid.bandHeight : cell.y;
+  const stop = STOP_SHORT * layout.corridor;
+  const margin = Math.min(grid.cellTop, row.height - grid.cellTop - grid.cellHeight - grid.bandHeight);
+  const lane = { x, y: laneY };
+  if (isClear && margin + layout.rowGap / 2 >= stop)
+    return {
+      line: [lane, { x, y: edge + HEAD_GAP_PX * direction }],
+      route: [lane, { x, y: edge + stop * direction }],
+    };
+  // Otherwise only the line goes on: through the empty slot to the last record, or along the underside of the log.
+  if (right(cell) + grid.gap >= slot.x - 1) return fromRight;
+  const underside = [UNDERSIDE_PX.lane, UNDERSIDE_PX.tip].map((below) => ({ x, y: bottom(cell) + below }));
+  return { line: underside, route: toSlot };
 }
 
 const interactionOf = ({ follower, leader }: Arrow) =>

@@ -56,7 +56,7 @@ function stackedNotes({ plan, grid, row, layout, replica }: Panel, role: Note[],
     startsLine: false,
   });
   const roleLine = flow(role, above, layout);
-  const rest = flow([...roleLine.omitted.filter(isWorthMoving), ...notes], below, layout);
+  const rest = flow([...roleLine.omitted.filter(isWorthMoving), ...notes], below, layout, { isSpaced: true });
   const leftOver = rest.omitted.filter((note) => notes.includes(note));
   const kept = role.filter((note) => !roleLine.omitted.includes(note) || rest.omitted.includes(note));
   const given = [...kept, ...leftOver];
@@ -91,7 +91,7 @@ export function panelTexts(panel: Panel, role: Note[], notes: Note[]): Shape[] {
   const { words } = plan.frame;
   const box = textBox(grid, row, layout);
   const set = (all: readonly Note[]) => {
-    if (grid.hasNotesBeside) return flow(all, box, layout, { isCentred: true });
+    if (grid.hasNotesBeside) return flow(all, box, layout, { isCentred: true, isSpaced: true });
     const isRole = (note: Note) => role.includes(note);
     const others = all.filter((note) => !isRole(note));
     return stackedNotes(panel, all.filter(isRole), others);
