@@ -194,7 +194,7 @@ ackTimeKind =
     .last = last wait
     .median = median
     .oldest = so far
-scale = Only the network is slowed down. Kafka’s timeouts are real.
+scale = The network is slow, but Kafka’s timeouts are real.
 # The same on a narrow page, which has no heading above the times.
 scaleOfTimes =
     .last = Last waits, on a slowed network.

@@ -25,6 +25,8 @@ stepNumber = step { $steps }
 stepOf = { $step } of { $steps }
 speed = Speed
 slowMotion = Slowed down { $factor }×.
+# The same, once the page shows how long writes have waited, and has the room.
+slowMotionAndScale = Shown { $factor }× slower, on a slow network with Kafka’s real timeouts.
 writesCurve = { $withAcks0 ->
     [true] Blue: writes acknowledged (or sent with acks=0) per second.
    *[false] Blue: writes acknowledged per second.

@@ -9,7 +9,7 @@ import { EVENT_SPEEDS, type Pace, STEADY_RATES } from '../model/playback/pacing'
 import type { Direction } from '../model/playback/playback';
 import { lastUserAct } from '../model/run/branch';
 import type { Intent, Send } from '../model/store/intent';
-import type { ShownRun, State } from '../model/store/state';
+import type { State } from '../model/store/state';
 import { hasOverview, offersOverview } from '../model/subjects/picture';
 import { pageLabels } from '../text/labels/page';
 import { stageLabels } from '../text/labels/stage';
@@ -58,8 +58,7 @@ export function timeBar(
     aria-label=${timeLabels(words).timeBar}
       @keydown=${(event: KeyboardEvent) => handleKey(event, state, isExpanded, send)}>
     <div class="controls">${guard(controlInputs, () => playbackControls(state, isExpanded, send))}</div>
-    <div class="time-axis">${timeLine(state, send, onDemand)}${scaleNote(state)}<p
-      class="fold-note">${playbackNote(state)}</p></div>
+    <div class="time-axis">${timeLine(state, send, onDemand)}${timeNotes(state)}</div>
     <div class="time-way">${onward}</div>
     <div class="views">
       ${
@@ -146,32 +145,40 @@ function paceSelector(words: Words, pace: Pace, send: Send, { isShort = false } 
     </select></label>`;
 }
 
-/** The note below the timeline: a shortened wait, a burst of similar events, or the number of the story's step. */
-function playbackNote({ words, skipNotice, playing, shownRun, pace }: StateWithRun): string {
+/**
+ * The line below the timeline. Free play's slow network lengthens a healthy write, but no timeout, which a wide page
+ * says once there are times to read. In slow motion, one sentence covers both, so that they can't seem to disagree.
+ */
+function timeNotes(state: StateWithRun): TemplateResult {
+  const { words, shownRun } = state;
+  const labels = timeLabels(words);
+  const factor = slowMotionFactor(state);
+  const scale = factor === null ? stageLabels(words).scale : labels.slowMotionAndScale({ factor });
+  const scaleNote = html`<p class="scale-note" ?data-has-speed=${factor !== null}>${scale}</p>`;
+  return html`${shownRun.isFreePlay && shownRun.board.ackTimes ? scaleNote : nothing}<p
+    class="fold-note">${factor === null ? playbackNote(state) : labels.slowMotion({ factor })}</p>`;
+}
+
+/** How many times slower than real time free play runs. Null if it doesn't, or if there is something else to say. */
+function slowMotionFactor({ shownRun, pace, skipNotice }: StateWithRun): number | null {
+  if (!shownRun.isFreePlay || isSendingSteadily(shownRun.board) || pace.kind === 'steady' || skipNotice) return null;
+  const factor = Math.round((10 * SLOW_MOTION) / (pace.speed * speedUpFactor(shownRun))) / 10;
+  return factor > 1 ? factor : null;
+}
+
+/** A shortened wait, a burst of similar events, what the curve of steady sending shows, or the story's step. */
+function playbackNote({ words, skipNotice, playing, shownRun }: StateWithRun): string {
   const labels = timeLabels(words);
   if (skipNotice?.waitMicros != null)
     return timeLabels(words).shortenedWait({ micros: skipNotice.waitMicros, isBackwards: playing === 'backwards' });
   if (skipNotice?.group != null) return eventBurstNote(words, skipNotice.group);
-  if (isLive(shownRun)) return freePlayNote(words, shownRun, pace);
-  const { captions } = shownRun.timeline;
+  const { captions, steady } = shownRun.timeline;
+  if (isSendingSteadily(shownRun.board)) return labels.writesCurve({ withAcks0: steady?.countsUnanswered ?? false });
+  if (shownRun.isFreePlay) return '';
   const storyStep = captions.findLastIndex(({ position }) => position <= shownRun.position) + 1;
   return storyStep === 0 || shownRun.narration !== null
     ? ''
     : labels.stepOf({ step: storyStep, steps: captions.length });
-}
-
-/** Free play's slow network lengthens a healthy write, but no timeout. That is said once there are times to read. */
-const scaleNote = ({ words, shownRun: { isFreePlay, board } }: StateWithRun) =>
-  isFreePlay && board.ackTimes ? html`<p class="scale-note">${stageLabels(words).scale}</p>` : nothing;
-
-/** What the curve of steady sending shows, or else how fast time runs. */
-function freePlayNote(words: Words, shownRun: ShownRun, pace: Pace): string {
-  const labels = timeLabels(words);
-  const { board, timeline } = shownRun;
-  if (isSendingSteadily(board)) return labels.writesCurve({ withAcks0: timeline.steady?.countsUnanswered ?? false });
-  if (pace.kind === 'steady') return '';
-  const factor = Math.round((10 * SLOW_MOTION) / (pace.speed * speedUpFactor(shownRun))) / 10;
-  return factor > 1 ? labels.slowMotion({ factor }) : '';
 }
 
 function handleKey(event: KeyboardEvent, { playing, comparedBranch }: State, isExpanded: boolean, send: Send): void {

@@ -102,7 +102,7 @@ it('shows the last wait of single records, says so, and calls no timeout shorter
   const seconds = Number.parseFloat(formOf(page).texts('.st-price').at(-1) ?? '');
   expect(seconds).toSatisfy((wait: number) => wait >= 29 && wait <= 46);
   expect(formOf(page).text('.st-price-kind')).toBe('last wait');
-  expect(page.text('.scale-note')).toBe('Only the network is slowed down. Kafka’s timeouts are real.');
+  expect(page.text('.scale-note')).toMatch(/slow.*Kafka’s .*timeouts/);
   await page.send({ kind: 'keep-sending', isOn: true });
   playFor(3000);
   expect(formOf(page).text('.st-price-kind')).toBe('median');
@@ -156,6 +156,38 @@ it('says that a restart which cannot finish has changed nothing, and what to do 
   await page.choose({ kind: 'broker', id: 1 }, /^Restart \(controlled\)/);
   expect(page.text('.menu .error')).toMatch(/^Nothing was changed.*use Stop and then Start\.$/);
   expect(page.storyText).not.toContain('roll b1');
+});
+
+it.each([1, 3])('shows broker %i stop and return in a restart, and the clock never jumps', SLOW, async (id) => {
+  const page = await open();
+  const { time } = page.shownRun;
+  await page.choose({ kind: 'broker', id }, /^Restart \(controlled\)/);
+  expect(page.shownRun.time).toBe(time);
+  const broker = () => page.shownRun.board.brokers.find((it) => it.id === id);
+  const isr = () => page.shownRun.board.partitions[0]?.isr;
+  await page.until(() => broker()?.state === 'down');
+  expect(isr()).not.toContain(id);
+  await page.until(() => broker()?.state === 'running' && isr()?.includes(id));
+});
+
+it('carries out a send during a restart once the broker is back', SLOW, async () => {
+  const page = await open();
+  await page.choose({ kind: 'broker', id: 3 }, /^Restart \(controlled\)/);
+  await page.until(() => page.shownRun.board.partitions[0]?.isr.length === 2);
+  await page.send(SEND);
+  expect(page.store.state.draftError).toBeNull();
+  expect(page.storyText).toMatch(/^roll b3$.*^produce /ms);
+  await page.until(() => page.shownRun.board.tally?.states.safe === 4);
+});
+
+it('says in one sentence that both playback and the network are slow', SLOW, async () => {
+  const page = await open();
+  await page.send(SEND);
+  await page.until(() => page.shownRun.board.ackTimes);
+  expect(page.text('.scale-note')).toBe('Shown 10× slower, on a slow network with Kafka’s real timeouts.');
+  await page.send({ kind: 'keep-sending', isOn: true });
+  playFor(1000);
+  expect(page.text('.scale-note')).toBe('The network is slow, but Kafka’s timeouts are real.');
 });
 
 it('names only the brokers of a rack that was isolated', SLOW, async () => {

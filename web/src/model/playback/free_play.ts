@@ -1,7 +1,7 @@
 // Free play is the story in which the user does all the acting. It is shared, edited and undone like any other, but is
 // played differently: time goes on for ever in slow motion, and only long waits are shortened. Steady sending has its
 // own pace (steady_pace.ts). This file builds the playback schedule, which maps wall time (ms on screen) to model time
-// (µs) in segments that `play`, or `skip` through a wait.
+// (µs) in segments that `play`, `hold`, or `skip` through a wait.
 
 import partitionsText from '../../../../crates/scenario/free_play/partitions.story?raw';
 import racksText from '../../../../crates/scenario/free_play/racks.story?raw';
@@ -53,6 +53,8 @@ const skipWallMs = (waitMicros: number) => Math.min(3600, 600 + waitMicros / 300
  * leader.
  */
 const CRASH_WINDOW_MS = 2400;
+/** A restart starts a process in the instant that it has ended, so time stands still to show it down. */
+const RESTART_HOLD_MS = 1500;
 const SPEED_UP_WHILE_RECORDS_QUEUE = 6;
 /** A record then takes about 2 s. */
 const SPEED_UP_FOR_FAMILIAR_ACTS = 4;
@@ -99,6 +101,9 @@ export function freePlaySchedule(
       const isCopyAfterAcknowledgement = kind === 'pulled' && groups[index - 1]?.kind === 'acknowledged';
       playTo(place, isCopyAfterAcknowledgement ? CRASH_WINDOW_MS : 0);
     }
+    const next = groups[index + 1]?.place;
+    if (kind === 'process' && next?.time === place.time && next.position === place.position + 1)
+      schedule.add('hold', place, RESTART_HOLD_MS);
   });
   (isSteadyUpTo(end) ? playSteadilyTo : playTo)(end);
   return schedule;

@@ -37,14 +37,15 @@ export class ActPlayer extends StorePart {
   playPrecomputed(act: PrecomputedAct, sent: Draft | null): void {
     this.player.halt();
     this.branches.adoptPrecomputedAct(act);
-    this.showEndOfAct(act.end);
+    this.showAct(act.end);
     if (sent === null) this.playAfterAct();
     else this.playAfterSending(sent);
   }
 
-  protected showEndOfAct(end: Place): void {
-    this.presenter.furthestPosition = end.position;
+  /** Shows the run at `place`, from where the consequences of an act are to be played. */
+  protected showAct(place: Place): void {
+    this.presenter.furthestPosition = place.position;
     this.presenter.set({ acksChosenAt: null });
-    this.presenter.replanAndShow(end);
+    this.presenter.replanAndShow(place);
   }
 }

@@ -134,7 +134,7 @@ export class Actions extends ActPlayer {
     const creation = this.presenter.run?.timeline.acts.find((act) => act.position > actedAt.position && act.newTopic);
     if (creation !== undefined && !this.presenter.shownRun?.board.freePlay?.canAddBroker)
       this.presenter.set({ openPartition: `${creation.newTopic}-0` });
-    this.showEndOfAct(end);
+    this.showAct(end);
     // The schedule that was being played leads through steps that the act has replaced.
     const { playing } = this.presenter.state;
     if (playing !== null) this.player.play(playing);
@@ -145,10 +145,19 @@ export class Actions extends ActPlayer {
   actAndPlay(line: string): void {
     const { menu } = this.presenter.state;
     this.presenter.set({ menu: null });
+    const actedAt = this.presenter.shownRun?.position ?? 0;
     this.actInSlices(line, (error) => {
-      if (error === null) this.playAfterAct();
-      else this.presenter.refresh({ menu: menu && { ...menu, error, failedLine: line } });
+      if (error !== null) return this.presenter.refresh({ menu: menu && { ...menu, error, failedLine: line } });
+      this.#returnToStartOfRestart(actedAt);
+      this.playAfterAct();
     });
+  }
+
+  /** An act is shown from the end of its line, which for a restart would skip the very part to watch. */
+  #returnToStartOfRestart(actedAt: number): void {
+    const restart = this.presenter.run?.timeline.acts.at(-1);
+    if (restart?.command === 'roll' && restart.position > actedAt)
+      this.showAct({ position: restart.position, time: restart.time });
   }
 
   /** Computes the run up to the end of the wait that is on offer, and hurries there. */
