@@ -1,5 +1,5 @@
 // `npm run bless` records what is compared later: what stories print, their grammar, the view's TypeScript types and
-// the page's pictures. Read the difference before you commit it.
+// the page's scenes and pictures. Read the difference before you commit it.
 
 import { build } from './build.mjs';
 import { must, script } from './run/command.mjs';
@@ -8,8 +8,6 @@ import { setUpChromium, setup } from './run/setup.mjs';
 await script(async () => {
   setup({ tests: true });
   setUpChromium();
-  // Imported late: it needs the npm packages that setup installs.
-  const { blessPictures } = await import('../web/test/golden/bless.mjs');
   must('cargo', ['run', '--quiet', '-p', 'cli', '--', 'bless']);
   must('cargo', ['test', '--quiet', '-p', 'view', '--lib'], { BLESS: '1' });
   must('cargo', ['test', '--quiet', '-p', 'explain', '--test', 'all', 'typescript'], { BLESS: '1' });
@@ -17,6 +15,6 @@ await script(async () => {
   must('cargo', ['test', '--quiet', '-p', 'lab', '--test', 'conformance'], { BLESS: '1' });
   build({ quick: true });
   must(process.execPath, ['tools/checks/export_types.mjs'], { BLESS: '1' });
-  await blessPictures();
+  must(process.execPath, ['web/test/golden/bless.mjs']);
   console.log('Recorded. `git diff` shows what changed: read it before you commit it.');
 });

@@ -45,7 +45,7 @@ test('a picture differs without its caption, a log or its producer, at another m
     producer: without(name, [0, 0.2, 0.17, 0.92]),
     'another moment': golden('desktop-light-elected'),
     'the other theme': golden('desktop-dark-committed'),
-    'another size': golden('tablet-light-committed'),
+    'another size': golden('phone-light-elected'),
   })) {
     const share = difference(golden(name), other);
     assert.ok(share > tolerance, `${what}: only ${(share * 100).toFixed(1)} % differs`);

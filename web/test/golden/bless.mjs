@@ -1,16 +1,19 @@
-// Takes the pictures of the built page anew: a part of `npm run bless`. Look at them before you commit them.
+// `node web/test/golden/bless.mjs` records the scenes' texts and the pictures anew, from the last build. It is a part
+// of `npm run bless`. Look at what has changed before you commit it.
 
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { openSite } from '../browser/site.mjs';
 import { storedFile } from './picture.mjs';
 import { takeAll } from './shots.mjs';
 
-export async function blessPictures() {
-  const site = await openSite();
-  mkdirSync('web/test/golden/pictures', { recursive: true });
-  try {
-    await takeAll(site, (name, bytes) => writeFileSync(`web/test/golden/pictures/${name}.png`, storedFile(bytes)));
-  } finally {
-    await site.close();
-  }
+execFileSync(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', 'scenes/golden', '--update'], {
+  stdio: 'inherit',
+});
+
+const site = await openSite();
+try {
+  await takeAll(site, (name, bytes) => writeFileSync(`web/test/golden/pictures/${name}.png`, storedFile(bytes)));
+} finally {
+  await site.close();
 }

@@ -1,11 +1,18 @@
-// What is photographed: the first story at five moments and free play in three sizes and both themes, and what else a
-// page may show.
+// What is photographed: the pictures of the manual, and a few that guard the style sheets. Every stored picture stays
+// in the repository's history, so compare a new scene as text instead (web/test/scenes/golden.test.ts).
 
 import { useBundledFonts } from '../browser/fonts.mjs';
 import { openEmbed, openPage, shown, waitForEngine } from '../browser/site.mjs';
 
 const sizes = { desktop: [1366, 650], tablet: [768, 1024], phone: [390, 664] };
-const moments = ['start', 'appended', 'committed', 'crash', 'elected'];
+/** By size and theme: moments of the first story, and then free play. */
+const VIEWS = [
+  { size: 'desktop', theme: 'light', moments: ['appended', 'committed', 'elected', 'free-play'] },
+  { size: 'desktop', theme: 'dark', moments: ['committed'] },
+  { size: 'tablet', theme: 'dark', moments: ['crash'] },
+  { size: 'phone', theme: 'light', moments: ['elected'] },
+  { size: 'phone', theme: 'dark', moments: ['free-play'] },
+];
 
 async function settled(page) {
   await page.evaluate(() => document.fonts.ready);
@@ -40,24 +47,27 @@ async function open(site, [width, height], colorScheme, address = site.firstStor
 const at = (page, place) =>
   page.locator('highwater-playground').evaluate((element, place) => element.setAttribute('at', place), place);
 
+async function goTo(page, moment) {
+  if (moment === 'free-play') {
+    await page.getByRole('button', { name: 'Free play' }).click();
+    await page.getByRole('button', { name: 'Send a record' }).waitFor();
+  } else {
+    await at(page, moment);
+    await page.waitForFunction(() => document.querySelector('highwater-playground').playing === undefined);
+  }
+}
+
 /** Calls `shot(name, bytes)` for one picture after the other. */
 export async function takeAll(site, shot) {
-  for (const colorScheme of ['light', 'dark']) {
-    for (const [name, size] of Object.entries(sizes)) {
-      const page = await open(site, size, colorScheme);
-      const take = async (picture) => shot(picture, await screenshot(page, picture));
-      for (const moment of moments) {
-        await at(page, moment);
-        await page.waitForFunction(() => document.querySelector('highwater-playground').playing === undefined);
-        await settled(page);
-        await take(`${name}-${colorScheme}-${moment}`);
-      }
-      await page.getByRole('button', { name: 'Free play' }).click();
-      await page.getByRole('button', { name: 'Send a record' }).waitFor();
+  for (const { size, theme, moments } of VIEWS) {
+    const page = await open(site, sizes[size], theme);
+    for (const moment of moments) {
+      await goTo(page, moment);
       await settled(page);
-      await take(`${name}-${colorScheme}-free-play`);
-      await page.close();
+      const name = `${size}-${theme}-${moment}`;
+      await shot(name, await screenshot(page, name));
     }
+    await page.close();
   }
   await shot('embed-320', await embed(site));
   await shot('many-partitions', await manyPartitions(site));
