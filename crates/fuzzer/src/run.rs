@@ -266,9 +266,7 @@ impl FuzzRun {
                 && link.connection.purpose == Purpose::Metadata
                 && link.connection.to == NodeId::Controller(self.controller)
         });
-        metadata_links.any(|link| {
-            link.responses.condition.held && link.responses.let_through < link.responses.packets.len() as u32
-        })
+        metadata_links.any(|link| link.responses.holds_packet())
     }
 
     pub fn brokers(&self) -> Vec<BrokerId> {

@@ -33,9 +33,11 @@ expect b2.orders-0 role=follower leo=2
 expect b3.orders-0 role=follower leo=2
 run 20ms
 resume c1
+say resumed "The controller resumes, and reads what is waiting in its sockets." "That includes broker 1's last heartbeat. Here it is read in time to renew the session, which delays the election by 9 s."
+focus c1
 run until b2.orders-0 role=leader
 settle
-say elected "The controller resumes and elects broker 2." "Only the controller can change a partition's leader. The other brokers' sessions also expired during the pause, so more elections will follow."
+say elected "The controller resumes and elects broker 2." "Only the controller can change a partition's leader. It did so once broker 1's session had expired."
 focus c1 orders-0
 expect orders-0 leader=2 hw=2
 run 20ms

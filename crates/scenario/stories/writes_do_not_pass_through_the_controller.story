@@ -28,9 +28,11 @@ expect b2.orders.placed-0 role=follower leo=2
 expect b3.orders.placed-0 role=follower leo=2
 run 20ms
 resume c1
+say resumed "The controller resumes, and reads what is waiting in its sockets." "That includes broker 1's last heartbeat. Here it is read in time to renew the session, which delays the election by 9 s."
+focus c1
 run until b2.orders.placed-0 role=leader
 settle
-say elected "The controller resumes and elects broker 2." "Only the controller can change a partition's leader. The other brokers' sessions also expired during the pause, so more elections will follow."
+say elected "The controller resumes and elects broker 2." "Only the controller can change a partition's leader. It did so once broker 1's session had expired."
 focus c1 orders.placed-0
 expect orders.placed-0 leader=2 hw=2
 run 20ms
@@ -57,23 +59,11 @@ run 20ms
   17.026425    -- Broker 1 is down, and no other broker has taken over.
   17.046425  > resume c1
   17.046425  c1 goes on
-  17.046426  c1 orders.placed-0: isr 1,2,3 → 2,3
-  17.046426  c1 orders.placed-0: leader b1 → b2 in epoch 1, partition epoch 1
-  17.046426  c1 fences b1
-  17.046759  b3 is follower of orders.placed-0 in epoch 1: leo 2, hw 2
-  17.046806  b2 is leader of orders.placed-0 in epoch 1: leo 2, hw 2
-  17.046806    -- The controller resumes and elects broker 2.
-  17.047120  b2 hears that b3 is at 2 of orders.placed-0 (knew -1)
-  17.056426  c1 orders.placed-0: isr 2,3 → 3
-  17.056426  c1 orders.placed-0: elr none → 2
-  17.056426  c1 orders.placed-0: leader b2 → b3 in epoch 2, partition epoch 2
-  17.056426  c1 fences b2
-  17.056759  b3 is leader of orders.placed-0 in epoch 2: leo 2, hw 2
-  17.056806  b2 is follower of orders.placed-0 in epoch 2: leo 2, hw 2
-  17.057863  b3 hears that b2 is at 2 of orders.placed-0 (knew -1)
-  17.066426  c1 orders.placed-0: isr 3 → none
-  17.066426  c1 orders.placed-0: elr 2 → 2,3
-  17.066426  c1 orders.placed-0: leader b3 → none in epoch 3, partition epoch 3
-  17.066426  c1 fences b3
-  17.066759  b3 is offline of orders.placed-0 in epoch 3: leo 2, hw 2
-  17.066806  b2 is offline of orders.placed-0 in epoch 3: leo 2, hw 2
+  17.046425    -- The controller resumes, and reads what is waiting in its sockets.
+  26.046426  c1 orders.placed-0: isr 1,2,3 → 2,3
+  26.046426  c1 orders.placed-0: leader b1 → b2 in epoch 1, partition epoch 1
+  26.046426  c1 fences b1
+  26.046759  b3 is follower of orders.placed-0 in epoch 1: leo 2, hw 2
+  26.046806  b2 is leader of orders.placed-0 in epoch 1: leo 2, hw 2
+  26.046806    -- The controller resumes and elects broker 2.
+  26.047120  b2 hears that b3 is at 2 of orders.placed-0 (knew -1)

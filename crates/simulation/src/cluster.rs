@@ -15,6 +15,7 @@ mod feed;
 mod power;
 mod queries;
 mod quorum;
+mod socket;
 mod transfer;
 mod wire;
 
@@ -41,7 +42,7 @@ use crate::act::{DelayPlace, Direction, StepInput};
 use crate::bandwidth::Bandwidth;
 use crate::chooser::{Chooser, Question, Subject};
 use crate::event::{Deferred, Event, Rejected, Step, StepKind};
-use crate::network::{Content, LinkId, Network, Packet, TransferState, direction_of};
+use crate::network::{Content, LinkId, Network, Packet, direction_of};
 use crate::raft::Quorum;
 use crate::schedule::Schedule;
 
@@ -337,19 +338,18 @@ impl Cluster {
             if direction == Direction::Request && link.accept() {
                 self.reschedule(id, Direction::Response);
             }
+            self.note_received(id);
             if completes_handshake && self.slots.get(&connection.from).is_some_and(|slot| !slot.paused) {
                 self.run(connection.from, Input::Connected(connection), context);
             }
             return StepKind::InSocket { connection, direction };
         }
         let pipe = link.pipe_mut(direction);
-        (pipe.in_socket, pipe.transfer) = (false, TransferState::NotStarted);
-        pipe.let_through = pipe.let_through.saturating_sub(1);
-        let Some(packet) = pipe.packets.pop_front() else {
+        let Some((packet, was_in_socket)) = pipe.take_first() else {
             return StepKind::Rejected(Rejected::NothingDue);
         };
-        let was_on_the_wire = packet.place == DelayPlace::Wire;
-        let kind = if pipe.condition.lose {
+        let was_on_the_wire = was_in_socket || packet.place == DelayPlace::Wire;
+        let kind = if pipe.condition.lose && !was_in_socket {
             self.lose(id, direction, packet)
         } else {
             self.receive(id, direction, receiver, packet, context)
@@ -377,6 +377,7 @@ impl Cluster {
         let connection = link.connection;
         match packet.content {
             _ if direction == Direction::Request && link.outage().is_half_open() => {
+                self.note_received(id);
                 let on_the_wire = self.count_on_the_wire(id, Direction::Response);
                 let is_reset =
                     self.network.link_mut(id).arrive_half_open(&packet, on_the_wire, now, context.step.number);
@@ -386,7 +387,8 @@ impl Cluster {
             // A retransmission is only ever sent on a half-open connection.
             Content::Closed | Content::SetupTimeout | Content::Retransmission => {
                 if direction == Direction::Response {
-                    link.note_closed();
+                    self.note_received(id);
+                    self.network.link_mut(id).note_closed();
                     self.reschedule(id, Direction::Request);
                 } else {
                     link.note_closed_at_server();
@@ -436,9 +438,10 @@ impl Cluster {
         }
     }
 
-    /// Resets a connection: messages in flight are lost and both sides are notified.
+    /// Resets a connection: messages that have not arrived are lost, and both sides are notified.
     pub(crate) fn reset(&mut self, id: LinkId) {
         let (now, step) = (self.now, self.steps);
+        self.note_received(id);
         self.network.link_mut(id).reset(now, step);
         self.reschedule_link(id);
     }

@@ -10,7 +10,8 @@
 //!
 //! A cut is a black hole. TCP retransmits, so messages arrive after healing unless either side has closed the
 //! connection. Closing drops what the closing side had not received and, unless it is orderly, what it had sent and
-//! is not yet on the wire (see `cluster::wire`). A machine that loses power closes nothing (see `power`).
+//! is not yet on the wire (see `cluster::wire`). A machine that loses power closes nothing (see `power`). What has
+//! reached a paused process is safe from all of these (see `cluster::socket`).
 //!
 //! Simplified: connecting takes no time beyond the first request; a request to a process that is down is refused. Bandwidth
 //! is limited only where a broker has been given a rate (see `bandwidth`).
@@ -138,6 +139,9 @@ pub struct Pipe {
     pub due: Option<(SimTime, u64)>,
     /// The first packet has reached a paused process and waits in its socket buffer.
     pub in_socket: bool,
+    /// How many of the first packets are known to have reached the receiver's socket while it was paused. They count
+    /// until the receiver has read them. `Cluster::note_received` brings this up to date.
+    pub(crate) received: u32,
     pub(crate) transfer: TransferState,
     /// Only requests have one.
     outage: Outage,
@@ -190,7 +194,35 @@ pub enum Content {
 impl Pipe {
     /// Whether a cut, a hold or a receiver without power blocks the first packet.
     pub fn is_blocked(&self) -> bool {
-        self.is_cut_off() || (self.condition.held && self.let_through == 0)
+        self.blocks(0)
+    }
+
+    /// Whether one of them blocks the packet at this index. It no longer can once the packet is in the receiver's socket.
+    pub fn blocks(&self, index: usize) -> bool {
+        index >= self.received as usize && (self.is_cut_off() || (self.condition.held && self.let_through == 0))
+    }
+
+    /// How many of the first packets no cut, hold or power loss keeps from the receiver.
+    pub(crate) fn count_unblocked(&self) -> usize {
+        match (self.is_cut_off(), self.condition.held) {
+            (true, _) => self.received as usize,
+            (false, true) => (self.received + self.let_through) as usize,
+            (false, false) => self.packets.len(),
+        }
+    }
+
+    /// Whether a hold keeps back a packet that has not been let through.
+    pub fn holds_packet(&self) -> bool {
+        self.condition.held && self.received + self.let_through < self.packets.len() as u32
+    }
+
+    /// Takes the first packet for its receiver. Also returns whether it was waiting in the socket.
+    pub(crate) fn take_first(&mut self) -> Option<(Packet, bool)> {
+        (self.in_socket, self.transfer) = (false, TransferState::NotStarted);
+        let was_received = self.received > 0;
+        let passed = if was_received { &mut self.received } else { &mut self.let_through };
+        *passed = passed.saturating_sub(1);
+        Some((self.packets.pop_front()?, was_received))
     }
 
     fn is_cut_off(&self) -> bool {
@@ -208,16 +240,17 @@ impl Pipe {
         self.last_arrival = arrives_at;
         let place = match content {
             Content::Message(_) => self.condition.place,
-            // A close follows the messages that are on the wire, even if the delay has been replaced since.
+            // A close follows the messages that have left their sender, even if the delay has been replaced since.
+            Content::Closed if self.received > 0 => DelayPlace::Wire,
             Content::Closed => self.packets.back().map_or(self.condition.place, |last| last.place),
             Content::Retransmission | Content::SetupTimeout => DelayPlace::Sender,
         };
         self.packets.push_back(Packet { content, sent_at: now, arrives_at, sent_in_step, place });
     }
 
-    /// No packet arrives before this time.
+    /// No further packet arrives before this time.
     fn delay_until(&mut self, earliest: SimTime) {
-        for packet in &mut self.packets {
+        for packet in self.packets.iter_mut().skip(self.received as usize) {
             packet.arrives_at = packet.arrives_at.max(earliest);
         }
         self.last_arrival = self.last_arrival.max(earliest);
@@ -226,10 +259,24 @@ impl Pipe {
     /// Drops all packets but the first `count`.
     fn truncate(&mut self, count: usize) {
         self.packets.truncate(count);
+        self.received = self.received.min(count as u32);
         if count == 0 {
             (self.transfer, self.in_socket) = (TransferState::NotStarted, false);
         }
         self.last_arrival = self.packets.back().map_or(SimTime::ZERO, |packet| packet.arrives_at);
+    }
+
+    /// How many of the first packets to keep when the connection ends: the messages in the receiver's socket, and a close
+    /// behind them, which separates them from the next connection's.
+    fn count_kept(&self) -> usize {
+        self.count_kept_of(self.received as usize)
+    }
+
+    /// The same, if this many packets are in the socket.
+    pub(crate) fn count_kept_of(&self, received: usize) -> usize {
+        let mut received = self.packets.iter().take(received);
+        let Some(last) = received.rposition(|packet| packet.message().is_some()) else { return 0 };
+        last + 1 + usize::from(self.packets.get(last + 1).is_some_and(|next| next.content == Content::Closed))
     }
 
     fn ends_closed(&self) -> bool {
@@ -366,6 +413,19 @@ impl Link {
     /// Closes the connection from one side. The other side is notified. It first receives all that was in flight if
     /// `orderly`, and otherwise the first `on_the_wire` packets.
     pub(crate) fn close(&mut self, by: NodeId, orderly: bool, on_the_wire: usize, now: SimTime, sent_in_step: u64) {
+        self.close_keeping(0, by, orderly, on_the_wire, now, sent_in_step);
+    }
+
+    /// Like `close`, but the closing side can still read its first `unread` packets.
+    fn close_keeping(
+        &mut self,
+        unread: usize,
+        by: NodeId,
+        orderly: bool,
+        on_the_wire: usize,
+        now: SimTime,
+        sent_in_step: u64,
+    ) {
         // "Client" is the side that opened the connection, which can be a broker.
         let by_client = by == self.connection.from;
         match (self.outage(), by_client) {
@@ -382,7 +442,7 @@ impl Link {
             true => (Direction::Request, Direction::Response),
             false => (Direction::Response, Direction::Request),
         };
-        self.clear(incoming);
+        self.pipe_mut(incoming).truncate(unread);
         // A broker that exits does not finish a response that it has only partly sent.
         if !orderly || !by_client && self.responses.transfer == TransferState::Running {
             self.pipe_mut(outgoing).truncate(on_the_wire);
@@ -396,12 +456,13 @@ impl Link {
         }
     }
 
-    /// Resets the connection and notifies both sides.
+    /// Resets the connection and notifies both sides. Each can still read what is in its socket.
     pub(crate) fn reset(&mut self, now: SimTime, sent_in_step: u64) {
         let was_open = self.open;
         self.requests.outage = self.outage().after_close();
-        self.close(self.connection.to, false, 0, now, sent_in_step);
-        if was_open && !self.outage().is_off() {
+        let (requests, responses) = (self.requests.count_kept(), self.responses.count_kept());
+        self.close_keeping(requests, self.connection.to, false, responses, now, sent_in_step);
+        if (was_open || requests > 0) && !self.outage().is_off() && !self.requests.ends_closed() {
             self.push(Direction::Request, Content::Closed, now, Micros(0), sent_in_step);
         }
     }
@@ -418,7 +479,9 @@ impl Link {
     /// Whether the first packet could be delivered if the pipe were not held.
     pub fn head_arrives_if_let_through(&self, direction: Direction) -> bool {
         let pipe = self.pipe(direction);
-        !pipe.is_cut_off() && pipe.is_ready() && pipe.packets.front().is_some_and(|head| !self.is_muted_request(head))
+        (pipe.received > 0 || !pipe.is_cut_off())
+            && pipe.is_ready()
+            && pipe.packets.front().is_some_and(|head| !self.is_muted_request(head))
     }
 
     /// Whether the packet is a request on a muted connection.
@@ -431,7 +494,7 @@ impl Link {
     /// Records that the process that opened the connection has learnt of its end.
     pub(crate) fn note_closed(&mut self) {
         self.forget_connection();
-        self.clear(Direction::Request);
+        self.requests.truncate(self.requests.count_kept());
     }
 
     fn forget_connection(&mut self) {

@@ -31,6 +31,7 @@ mod rate;
 mod rules;
 mod sends;
 mod session;
+mod socket;
 mod stories;
 mod sweeps;
 mod user_actions;

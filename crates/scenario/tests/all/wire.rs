@@ -13,10 +13,10 @@ use scenario::story::Story;
 /// Both fetches are waiting at broker 1.
 const CLUSTER: &str =
     "cluster brokers=3\ntopic t assignment=1,2,3\nproducer p acks=1\nproduce t A from=p\nsettle\nrun 10ms";
-const DEATHS: [&str; 3] = ["crash", "power-loss", "lose-disk"];
+pub const DEATHS: [&str; 3] = ["crash", "power-loss", "lose-disk"];
 
 /// Plays lines that are separated by `;`, and fails on an unmet `expect` or a violated invariant.
-fn play(lines: &str) {
+pub fn play(lines: &str) {
     let story = Story::parse(&format!("{CLUSTER}\nbegin\n{}", lines.replace("; ", "\n")), TOOLS).unwrap();
     let mut runner = run(&story).unwrap_or_else(|error| panic!("{lines}: {error}"));
     assert_eq!(unexpected(&story, &mut runner.history), [], "{lines}");

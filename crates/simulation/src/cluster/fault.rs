@@ -302,6 +302,7 @@ impl Cluster {
     /// Resumes a process. It first handles the waiting inputs in the order of arrival, then its overdue timers.
     fn resume(&mut self, id: NodeId) -> Outcome {
         let now = self.now;
+        self.note_received_around(id);
         let slot = self.running_slot(id)?;
         if !std::mem::replace(&mut slot.paused, false) {
             return Err(Rejected::NotPaused(id));
@@ -387,6 +388,9 @@ impl Cluster {
     }
 
     fn change_links(&mut self, links: LinkSelector, change: &dyn Fn(&mut Condition)) -> Outcome {
+        for (link, _) in self.network.pipes_of(links) {
+            self.note_received(link);
+        }
         for (link, direction) in self.network.change(links, change) {
             self.reschedule(link, direction);
         }
@@ -410,7 +414,7 @@ impl Cluster {
         let mut has_stepped = false;
         for (id, direction) in self.network.pipes_of(links) {
             let pipe = self.network.link_mut(id).pipe_mut(direction);
-            if pipe.condition.held && pipe.let_through < pipe.packets.len() as u32 {
+            if pipe.holds_packet() {
                 pipe.let_through += 1;
                 has_stepped = true;
                 self.reschedule(id, direction);

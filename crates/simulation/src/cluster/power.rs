@@ -81,6 +81,7 @@ impl Cluster {
         let now = self.now;
         self.network.powered_off.insert(node);
         for id in self.network.links_of(node) {
+            self.note_received(id);
             let outgoing = self.network.link(id).direction_from(node);
             let on_the_wire = self.count_on_the_wire(id, outgoing);
             if outgoing == Direction::Request {

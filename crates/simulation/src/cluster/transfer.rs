@@ -37,6 +37,7 @@ impl Cluster {
         chooser: &mut Chooser<'_>,
     ) -> Result<(), Rejected> {
         let (node, rate, mut limits) = (NodeId::Broker(broker), rate.map(|rate| rate.max(1)), self.limits(broker));
+        self.note_received_around(node);
         let slot = self.slot_mut(node)?;
         if device != Some(Device::Disk) {
             limits.network = rate;
@@ -110,7 +111,8 @@ impl Cluster {
     fn new_transfer(&self, id: LinkId, direction: Direction) -> Option<Transfer> {
         let link = self.network.link(id);
         let pipe = link.pipe(direction);
-        let packet = pipe.packets.front().filter(|packet| !pipe.in_socket && !link.is_muted_request(packet))?;
+        let has_arrived = pipe.in_socket || pipe.received > 0;
+        let packet = pipe.packets.front().filter(|packet| !has_arrived && !link.is_muted_request(packet))?;
         let envelope = packet.message().filter(|envelope| self.needs_transfer(envelope))?;
         let (bytes, route) = (envelope.body.record_bytes(), route_of(envelope));
         // A process that is down, or doesn't know the connection, takes no records.

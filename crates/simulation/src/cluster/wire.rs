@@ -1,7 +1,8 @@
 //! Decides which messages have left their sender. Those arrive whatever happens to the sender afterwards.
 //!
 //! Only a message with a delay on the wire (`DelayPlace::Wire`) leaves before it arrives. It stays with its sender while it
-//! is held, behind a cut, not fully transferred, or queued behind a message that is.
+//! is held, behind a cut, not fully transferred, or queued behind a message that is. A message that waits in the socket of
+//! a paused process has left its sender too, whatever its delay (see `socket`).
 //!
 //! Source: observed on 4.3.1, with a delay of 240 ms at the IP level. A Fetch response that had left the leader reached the
 //! follower after `kill -9`, even if no further packet left the leader's machine.
@@ -31,12 +32,11 @@ impl Cluster {
         let link = self.network.link(id);
         let pipe = link.pipe(direction);
         let is_half_open = direction == Direction::Request && link.outage().is_half_open();
-        if pipe.is_blocked() || is_half_open || pipe.transfer == TransferState::Running {
+        if is_half_open || pipe.transfer == TransferState::Running {
             return 0;
         }
-        let not_held = if pipe.condition.held { pipe.let_through as usize } else { usize::MAX };
-        let mut count = 0;
-        for (index, packet) in pipe.packets.iter().enumerate().take(not_held) {
+        let mut count = pipe.count_kept_of(self.count_received(id, direction));
+        for (index, packet) in pipe.packets.iter().enumerate().take(pipe.count_unblocked()).skip(count) {
             let is_transferred = index == 0 && pipe.transfer == TransferState::Finished;
             let awaits_transfer = !is_transferred && packet.message().is_some_and(|it| self.needs_transfer(it));
             if packet.place == DelayPlace::Wire && !awaits_transfer {
@@ -51,6 +51,7 @@ impl Cluster {
 
     /// Closes a connection from one side. See `Link::close`.
     pub(crate) fn close(&mut self, id: LinkId, by: NodeId, orderly: bool, sent_in_step: u64) {
+        self.note_received(id);
         let on_the_wire = self.count_on_the_wire(id, self.network.link(id).direction_from(by));
         self.network.link_mut(id).close(by, orderly, on_the_wire, self.now, sent_in_step);
     }

@@ -67,8 +67,9 @@ fn next_retransmission(sent_at: SimTime, first_wait: Micros, now: SimTime) -> Si
 impl Pipe {
     /// How many of the first packets have reached the receiver's kernel, which has acknowledged them.
     fn acknowledged(&self, now: SimTime) -> usize {
-        let can_arrive = !self.is_blocked() && self.transfer != TransferState::Running;
-        self.packets.iter().take_while(|packet| can_arrive && packet.arrives_at <= now).count()
+        let received = self.received as usize;
+        let can_arrive = !self.blocks(received) && self.transfer != TransferState::Running;
+        received + self.packets.range(received..).take_while(|packet| can_arrive && packet.arrives_at <= now).count()
     }
 
     /// Drops what a sender without power had not put on the wire. The notice of a connection that it had closed stays.
@@ -128,7 +129,7 @@ impl Link {
             self.clear(Direction::Request);
         } else {
             requests.packets.drain(..closed.map_or(if was_accepted { acknowledged } else { 0 }, |index| index + 1));
-            (requests.transfer, requests.in_socket) = (TransferState::NotStarted, false);
+            (requests.transfer, requests.in_socket, requests.received) = (TransferState::NotStarted, false, 0);
             requests.outage = Outage::Unreachable;
         }
     }

@@ -20,7 +20,7 @@ use replication::message::{Api, Body, Envelope, Purpose, Request, Response};
 use replication::quorum::image::MetadataImage;
 use simulation::act::Direction;
 use simulation::cluster::Cluster;
-use simulation::network::{Content, Link, Packet, Pipe};
+use simulation::network::{Content, Link, Packet};
 
 use crate::board::backlog::transfer_bottleneck;
 use crate::board::viewport::{Viewport, VisiblePartitions};
@@ -57,8 +57,8 @@ pub fn messages_on(
     let mut views = Vec::new();
     for direction in [Direction::Request, Direction::Response] {
         let pipe = link.pipe(direction);
-        for packet in &pipe.packets {
-            if let Some(view) = message(cluster, clock, link, pipe, packet, viewport, visible) {
+        for (index, packet) in pipe.packets.iter().enumerate() {
+            if let Some(view) = message(cluster, clock, link, packet, pipe.blocks(index), viewport, visible) {
                 views.push(view);
             }
         }
@@ -71,8 +71,8 @@ fn message(
     cluster: &Cluster,
     clock: Clock,
     link: &Link,
-    pipe: &Pipe,
     packet: &Packet,
+    held: bool,
     viewport: &Viewport,
     visible: &VisiblePartitions<'_>,
 ) -> Option<MessageView> {
@@ -94,7 +94,6 @@ fn message(
     if parts.is_empty() && has_hidden_parts && !is_selected {
         return None;
     }
-    let held = pipe.is_blocked();
     let (transfer, is_stalled) = transfer(cluster, link, packet, envelope);
     let bytes = (transfer.is_some() || has_sized_record(&envelope.body)).then(|| envelope.body.record_bytes());
     let (sender, receiver) = (envelope.sender(), envelope.receiver());

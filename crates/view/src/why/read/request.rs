@@ -61,11 +61,11 @@ impl WhyContext<'_> {
         let api = envelope.body.api().name().to_string();
         let path = link.path(direction);
         let mut chain = Chain::new();
-        if queue_index > 0 && !pipe.is_blocked() {
+        if queue_index > 0 && !pipe.blocks(queue_index) {
             chain.add(Fact::Behind { api: api.clone(), before: queue_index as u32 });
         }
         let receiver = link.receiver(direction);
-        if pipe.is_blocked() {
+        if pipe.blocks(queue_index) {
             chain.add(Fact::NotArrived {
                 api,
                 answer: direction == Direction::Response,
