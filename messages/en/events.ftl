@@ -284,8 +284,7 @@ event-process-paused = { SUBJECT($node) } paused, as it would for a long garbage
     handles no messages.
 event-process-resumed = { SUBJECT($node) } resumed. It reads the messages waiting in its sockets before any overdue
     timers fire.
-event-link-cut = The connection from { NODE($from) } to { NODE($to) } was cut. Messages are stuck until it is healed or
-    closed.
+event-link-cut = The connection from { NODE($from) } to { NODE($to) } was cut. Messages are stuck until it is healed.
 event-link-healed = The connection from { NODE($from) } to { NODE($to) } was healed.
 event-link-held = Messages from { NODE($from) } to { NODE($to) } were put on hold.
 event-link-slowed = A delay of { DURATION($latency) } was added to messages from { NODE($from) } to { NODE($to) }.

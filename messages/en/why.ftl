@@ -236,9 +236,8 @@ why-answers-in-order = { SUBJECT($node) } won't read the { $api } request until 
     request on the same connection.
 why-link-slow-by = The link from { NODE($from) } to { NODE($to) } is slow and delays every message by { DURATION($by) }.
 why-link-slow = The link from { NODE($from) } to { NODE($to) } is slow.
-why-link-cut = The link from { NODE($from) } to { NODE($to) } is cut, so messages are stuck until it is restored or one
-    side gives up.
-why-stays-stuck = Messages on that link are stuck until it is restored or one side gives up.
+why-link-cut = The link from { NODE($from) } to { NODE($to) } is cut, so nothing gets through until it is restored.
+why-stays-stuck = Messages on that link are stuck until it is restored.
 why-link-held = Messages from { NODE($from) } to { NODE($to) } are being held, and won't be delivered until they are
     released.
 why-stays-held = Held messages aren't delivered until they are released.

@@ -14,7 +14,8 @@
 //! reached a paused process is safe from all of these (see `cluster::socket`).
 //!
 //! Simplified: connecting takes no time beyond the first request; a request to a process that is down is refused. Bandwidth
-//! is limited only where a broker has been given a rate (see `bandwidth`).
+//! is limited only where a broker has been given a rate (see `bandwidth`). Linux retransmits at growing intervals, and goes
+//! on after the sender has closed its socket. Here a healed link delivers at once, and a close drops what a cut has blocked.
 //!
 //! A *link* is the state of one connection. A *held* pipe keeps its packets until they are released or let through one
 //! by one. A *raw* request is sent exactly as a story or tool gives it.

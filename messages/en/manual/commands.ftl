@@ -104,7 +104,8 @@ details-start = The command returns immediately. A restarted consumer resubscrib
 
 details-roll = If you list several brokers or controllers, they are restarted one at a time.
 
-details-pause = The process keeps its memory and connections, as it would during a long GC pause or after SIGSTOP.
+details-pause = The process keeps its memory and connections, as it would during a long GC pause or after SIGSTOP. A
+    message that reaches it stays in its socket, whatever then happens to the sender or the link.
 
 details-resume = The process reads from its sockets first, and then fires any overdue timers.
 
@@ -144,9 +145,11 @@ details-isolate = Clients can still reach the isolated process. If you isolate a
 
 details-split = A process that is in neither group can still reach both.
 
-details-cut = Messages are queued until the link is healed or the connection is closed.
+details-cut = Messages are queued until the link is healed. If their connection is closed first, the model drops them,
+    whereas Linux may still deliver them.
 
-details-heal = Use it to undo `cut`, `isolate`, `split` and `slow`.
+details-heal = Use it to undo `cut`, `isolate`, `split` and `slow`. The model delivers the queued messages at once,
+    whereas TCP waits for its next retransmission.
 
 details-hold = Use `step` to deliver them one at a time, or `release` to deliver them all.
 

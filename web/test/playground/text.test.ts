@@ -132,6 +132,7 @@ describe('what the model leaves out', () => {
       'The controller',
       'Clients',
       'Tools and figures',
+      'The network',
     ]);
     const points = leftOut.flatMap(({ points }) => points);
     expect(points.length).toBeGreaterThan(40);
