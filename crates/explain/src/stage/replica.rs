@@ -197,9 +197,10 @@ fn delay_notes(Replica { board, partition, broker, .. }: Replica<'_>) -> Vec<Not
     if broker.slow_disk > 0 {
         notes.push(note(label!("stage.writeDelay", micros = rounded(broker.slow_disk))));
     }
-    let Some(leader) = partition.leader.and_then(|leader| super::broker_by_id(board, leader)) else { return notes };
+    // A link that is cut or held, or whose leader is down, keeps its delay. But that is not what holds the follower up.
+    let leader = partition.leader.and_then(|leader| super::broker_by_id(board, leader));
+    let Some(leader) = leader.filter(|leader| leader.state != ProcessState::Down) else { return notes };
     notes.extend(about_links(board, &|links: &[&LinkView]| {
-        // A link that is cut or held keeps its delay, but that is not what holds the follower up.
         let mut slow = links.iter().filter(|link| link.state == LinkState::Slow);
         let delay = slow.find(|link| link.from == broker.node && link.to == leader.node).and_then(|it| it.delay);
         let wording = delay.map(|delay| label!("stage.linkDelay", micros = rounded(delay)));

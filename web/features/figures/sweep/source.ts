@@ -71,7 +71,13 @@ export function liveSource(engine: Engine, sweep: Sweep): SweepSource {
     openPartitions: partitions.slice(0, MAX_PARTITIONS),
     routineMessages: true,
   };
-  const boardAtEnd = (session: Session) => session.board(session.timeline(0).end.position, viewport);
+  const boardAtEnd = (session: Session) => {
+    const { end, acts } = session.timeline(0);
+    const board = session.board(end.position, viewport);
+    const act = acts.at(-1);
+    const showsWire = !report.showsEnd && board.layers?.includes('fetches');
+    return showsWire && act ? withRequestsToTheDead(board, session.board(act.position - 1, viewport)) : board;
+  };
   let latest: { bar: number; timed: TimedBoard } | null = null;
   return {
     report,
@@ -90,6 +96,20 @@ export function liveSource(engine: Engine, sweep: Sweep): SweepSource {
       return latest.timed;
     },
   };
+}
+
+/**
+ * The engine drops the requests to a broker as soon as it dies. They are still on their way at that instant, though,
+ * and show what the broker never got to.
+ */
+function withRequestsToTheDead(board: Board, beforeAct: Board): Board {
+  if (board.time !== beforeAct.time) return board;
+  const isDown = (node: string) => board.brokers.some((broker) => broker.node === node && broker.state === 'down');
+  const dropped = beforeAct.messages.filter(
+    ({ kind, to, key }) =>
+      (kind === 'fetch' || kind === 'produce') && isDown(to) && !board.messages.some((other) => other.key === key),
+  );
+  return { ...board, messages: [...board.messages, ...dropped] };
 }
 
 /** Leaves out the messages that the figure does not draw. At the end of a run, none is about the act any more. */

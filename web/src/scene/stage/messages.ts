@@ -40,9 +40,13 @@ function fetchSprites(stage: PlacedStage, message: MessageView): Sprite[] {
     return spriteOf(stage, message, part, { route: way, restingProgress }, false);
   });
   // A follower may have turned to another leader while the old one's answer is still on its way.
-  const withoutArrow = (isResponse(message) && !message.idle ? message.parts : []).flatMap((part) => {
+  // No arrow leads to a dead leader either, but a figure that is about fetches shows those that come too late.
+  const { frame } = stage.plan;
+  const showsLateFetches = profileOf(frame).spellsOut && frame.board.layers?.includes('fetches');
+  const withoutArrow = (message.idle ? [] : message.parts).flatMap((part) => {
     const [from, to] = [requester, responder].map((node) => panelOf(stage, node, part.partition));
     if (!from || !to || arrows.some(({ follower }) => follower === from)) return [];
+    if (!isResponse(message) && !(showsLateFetches && to.broker.state === 'down')) return [];
     return spriteOf(stage, message, part, routesBetween(from, to), true);
   });
   return [...withoutArrow, ...onArrows];

@@ -83,7 +83,8 @@ function waitNotes(panel: Panel, arrow: Arrow | undefined): Note[] {
   const count = hasFetchInSlot ? 0 : parkedAt(panel, 'fetch').length;
   if (count > 0) notes.push({ ...style, wordings: labels.fetchesWait({ count }), startsLine: true });
   const source = frame.board.brokers.find(({ id }) => id === panel.described.fetch?.source);
-  if (source?.state === 'down') notes.push({ ...style, wordings: labels.fetchUnanswered, startsLine: true });
+  const isUnanswered = source?.state === 'down' && panel.described.fetch?.phase !== 'answered';
+  if (isUnanswered) notes.push({ ...style, wordings: labels.fetchUnanswered, startsLine: true });
   if (arrow && !hasFetchInSlot && (isSubject || panel.described.backlog.length === 0))
     notes.push({ ...style, wordings: labels.fetch({ offset: arrow.offset }), startsLine: true });
   return notes;
