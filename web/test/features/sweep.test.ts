@@ -5,6 +5,7 @@ import reportSource from '../../../crates/explain/src/sweep.rs?raw';
 import ANSWER_LOST from '../../../crates/scenario/tests/sweeps/answer_lost.story?raw';
 import LEADER_DIES from '../../../crates/scenario/tests/sweeps/leader_dies.story?raw';
 import TOO_FEW_COPIES from '../../../crates/scenario/tests/sweeps/too_few_copies.story?raw';
+import ESSAY from '../../../site/learn/essay.en.md?raw';
 import { sweepStill } from '../../cli/sweep_still';
 import { axisOf, outcomeSpans } from '../../features/figures/sweep/axis';
 import { recordSweep, recordSweepInSlices } from '../../features/figures/sweep/record';
@@ -80,6 +81,21 @@ it('shows the moment of the act, or with show=end the end of the run', async () 
     [5, 5, 5],
     [4, 4, 4],
   ]);
+});
+
+it("shows the fetches on their way to the essay's dead leader, and then the record on the wire", () => {
+  const story = ESSAY.split('figure=leader-dies\n')[1]?.split('```')[0] ?? '';
+  const sweep = engine.startSweep(story) as Sweep;
+  while (!sweep.advance());
+  const source = liveSource(engine, sweep);
+  const betweenBrokers = (time: number) =>
+    frameAt(englishWords, source, { bar: 1, time })
+      .board.messages.filter(({ kind }) => kind.startsWith('fetch'))
+      .map(({ from, to, parts }) => `${from}>${to} ${parts[0]?.records}`)
+      .sort();
+  expect(betweenBrokers(source.report.at)).toEqual(['b2>b1 0', 'b3>b1 0']);
+  expect(betweenBrokers(560e3)).toEqual(['b1>b2 1', 'b1>b3 1']);
+  sweep.free();
 });
 
 it('records nothing for a story without a sweep, and stops when it is told to', async () => {

@@ -219,6 +219,10 @@ test("a clicker follows the tour to its end, and then opens the essay as the tou
   }
   await page.keyboard.press('PageDown');
   await page.waitForURL(`${top}learn/#figure-leader-dies`);
+  const sweep = page.locator('#figure-leader-dies');
+  await sweep.getByRole('slider').waitFor();
+  const { y, height } = (await sweep.boundingBox()) ?? assert.fail('the figure is not shown');
+  assert.ok(y >= 0 && y + height <= laptop.viewport.height, `its bars and outcome span ${y} to ${y + height} px`);
   assert.deepEqual(problems, []);
   await page.close();
 });

@@ -2,6 +2,7 @@
 //!
 //! Source: observed on 4.3.1; `docs/trust.md` describes the measurement. Its two records are cases in `cases/wire_*`.
 
+mod cuts;
 mod scenes;
 
 use kafka_tools::TOOLS;

@@ -23,7 +23,7 @@ use simulation::history::History;
 /// The default latency and service time together are shorter.
 const SHORTEST_DELAY: Micros = Micros(1_000);
 
-fn read(path: &str) -> String {
+pub fn read(path: &str) -> String {
     fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(path)).unwrap()
 }
 
@@ -170,6 +170,21 @@ fn the_window_of_the_essay_ends_when_the_record_leaves() {
     assert_eq!(in_ms, [(0, "safe"), (65, "lost"), (471, "safe")]);
     let (_, arrives_at) = acks_1.marks.iter().find(|(label, _)| label == "followers have it").unwrap();
     assert_eq!(to_ms(*arrives_at), 471 + 240);
+}
+
+/// The mark is written as a time, because no fact says that a response has left. So it must follow the story's timing.
+#[test]
+fn the_essay_marks_the_end_of_each_red_bar() {
+    for language in ["en", "es", "zh"] {
+        let figure = slowed_figures(&format!("site/learn/essay.{language}.md"))
+            .into_iter()
+            .find(|it| it.contains("The leader crashes at any moment"));
+        let sweep = Sweep::of(&Story::parse(&figure.unwrap(), TOOLS).unwrap()).unwrap().unwrap();
+        for bar in &sweep.bars[..2] {
+            let [.., (_, "lost"), (safe_from, "safe")] = bar.outcomes()[..] else { panic!("{}", bar.text()) };
+            assert_eq!(bar.marks[1].1, safe_from, "{language}, {}: {:?}", bar.label, bar.marks);
+        }
+    }
 }
 
 fn play(runner: &mut Runner, lines: &str) -> bool {
