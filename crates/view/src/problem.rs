@@ -89,6 +89,10 @@ impl Problem {
         if let Detail::Wait(wait) = &self.detail { Some(wait) } else { None }
     }
 
+    pub fn obstacle(&self) -> Option<Obstacle> {
+        self.wait().map(|wait| wait.obstacle)
+    }
+
     /// Empty unless the problem is a loss.
     pub fn losses(&self) -> &[Arc<Loss>] {
         if let Detail::Losses(losses) = &self.detail { losses } else { &[] }

@@ -1,6 +1,7 @@
-//! Finds a record by its offset. `name` names it.
+//! Finds a record by its offset. `name` names it, and `state` says what has become of it.
 
 pub mod name;
+pub mod state;
 
 use std::sync::Arc;
 

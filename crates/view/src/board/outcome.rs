@@ -1,13 +1,13 @@
-//! The outcomes that the stage draws largest: how far a partition is committed, how safe a producer's records are, and
-//! which batch has bounced off a broker.
+//! The outcomes that the stage draws largest: how far a partition is committed, and which batch has bounced off a
+//! broker.
 
 use replication::base::error_code::ErrorCode;
 use replication::base::id::TopicPartition;
 use simulation::ground_truth::{BatchTruth, ErrorResponse, Outcome, appends};
-use simulation::ledger::{Fate, Ledger};
+use simulation::ledger::Ledger;
 use simulation::world::World;
 
-use crate::board::{RefusalView, ReplicaRole, ReplicaView, Safety};
+use crate::board::{RefusalView, ReplicaRole, ReplicaView};
 use crate::record::name::Names;
 
 /// A rejection is looked for among this many of each client's newest batches.
@@ -18,18 +18,6 @@ pub fn committed(world: &World, ledger: &Ledger<'_>, partition: TopicPartition) 
     match ledger.acting_leader(partition) {
         Some((_, leader)) => Some(leader.high_watermark.0),
         None => world.truth.partitions.get(&partition).map(|truth| truth.true_high_watermark.0),
-    }
-}
-
-pub fn safety(ledger: &Ledger<'_>, batch: &BatchTruth) -> Option<Safety> {
-    match ledger.fate(batch) {
-        Fate::Committed => Some(Safety::Safe),
-        // A record stays committed while there is no leader, and while a new leader's high watermark catches up.
-        Fate::Uncommitted | Fate::Undecided if batch.committed.is_some() => Some(Safety::Safe),
-        Fate::Uncommitted | Fate::Undecided => Some(Safety::AtRisk),
-        Fate::Waiting => (batch.append.is_some() || ledger.is_acknowledged(batch)).then_some(Safety::AtRisk),
-        Fate::NotStored => None,
-        Fate::Lost => Some(Safety::Lost),
     }
 }
 

@@ -14,7 +14,7 @@ use replication::log::log::Log;
 use replication::node::Node;
 use simulation::ground_truth::{Append, BatchTruth, GroundTruth, Outcome, Sender, appends};
 use simulation::history::History;
-use simulation::ledger::{Fate, Ledger};
+use simulation::ledger::Ledger;
 use simulation::names::send_error;
 use simulation::world::World;
 
@@ -22,6 +22,7 @@ use crate::board::*;
 use crate::name;
 use crate::record::name::Names;
 use crate::record::record_at;
+use crate::record::state::SendState;
 use crate::time::Clock;
 
 /// A client lists this many of its newest records, and up to as many older ones that are marked.
@@ -190,7 +191,7 @@ impl<'a> StatusReader<'a> {
     /// The mark of a record in one replica's log. Whether it is lost is looked up only if it `may_be_lost`.
     fn mark_in(&self, log: &Log, id: RecordId, may_be_lost: bool) -> Option<RecordMark> {
         let batch = self.world.truth.record(id)?.1?;
-        let is_lost = may_be_lost && self.ledger.fate(&batch) == Fate::Lost;
+        let is_lost = may_be_lost && SendState::of(&self.ledger, &batch) == SendState::Lost;
         if is_lost { Some(RecordMark::Lost) } else { self.retry_mark(log, &batch) }
     }
 
@@ -200,10 +201,10 @@ impl<'a> StatusReader<'a> {
 
     /// The mark of a batch in its producer's list.
     fn mark(&self, batch: &BatchTruth) -> Option<RecordMark> {
-        match self.ledger.fate(batch) {
-            Fate::Lost => Some(RecordMark::Lost),
-            Fate::Waiting | Fate::NotStored => None,
-            _ if batch.result.is_some() && !self.ledger.is_acknowledged(batch) => Some(RecordMark::Stored),
+        match SendState::of(&self.ledger, batch) {
+            SendState::Lost => Some(RecordMark::Lost),
+            state if !state.storage()?.is_stored() => None,
+            SendState::Failed(_) => Some(RecordMark::Stored),
             _ if batch.attempts < 2 => None,
             _ => self.ledger.holders(batch).find_map(|(_, log, _)| self.retry_mark(log, batch)),
         }
@@ -297,7 +298,7 @@ impl<'a> StatusReader<'a> {
                 },
                 attempts: batch.map_or(0, |batch| batch.attempts),
                 mark: batch.and_then(|batch| self.mark(batch)),
-                safety: batch.and_then(|batch| outcome::safety(&self.ledger, batch)),
+                safety: batch.and_then(|batch| SendState::of(&self.ledger, batch).safety()),
                 is_at_risk: self.is_at_risk(id),
                 transaction: batch.and_then(|batch| self.ledger.transaction(batch)).map(|outcome| outcome.name()),
                 partition: batch

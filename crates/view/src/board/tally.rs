@@ -12,11 +12,11 @@ use replication::base::id::{ClientId, TopicPartition};
 use replication::base::map::Map;
 use simulation::ground_truth::{BatchTruth, Sender};
 use simulation::history::History;
-use simulation::ledger::{Fate, Ledger};
+use simulation::ledger::Ledger;
 use simulation::txn::{self, Outcome};
 
-use super::outcome::safety;
 use super::{Board, ProducerTally, RecordStates, Safety, Tally};
+use crate::record::state::{SendState, Storage};
 
 /// A client's newest batches are not indexed, because most of them will be fit for a series only later.
 const UNINDEXED_BATCHES: usize = 64;
@@ -49,9 +49,7 @@ struct Member {
 #[derive(Clone, Copy, PartialEq)]
 struct Standing {
     partition: Option<TopicPartition>,
-    is_acknowledged: bool,
-    fate: Fate,
-    safety: Option<Safety>,
+    state: SendState,
     transaction: Option<Outcome>,
     /// A second disk has it, or had it until retention deleted it.
     has_copy: bool,
@@ -76,10 +74,10 @@ impl TallyIndex {
         let (mut tally, mut by_client) = (Tally::default(), Map::<ClientId, ProducerTally>::new());
         self.visit(history, &mut |client, standing, records| {
             standing.add(records, &mut tally);
-            by_client.entry(client).or_default().add(standing.safety, records);
-            match (standing.partition, standing.fate) {
-                (Some(id), Fate::Lost) => off_log.entry(id).or_default().lost += records,
-                (Some(id), Fate::Waiting) if standing.is_acknowledged => {
+            by_client.entry(client).or_default().add(standing.state.safety(), records);
+            match (standing.partition, standing.state) {
+                (Some(id), SendState::Lost) => off_log.entry(id).or_default().lost += records,
+                (Some(id), SendState::Acknowledged(Storage::Unwritten | Storage::Displaced)) => {
                     off_log.entry(id).or_default().at_risk += records
                 }
                 _ => {}
@@ -210,9 +208,7 @@ impl Standing {
         };
         Standing {
             partition: batch.partition,
-            is_acknowledged: ledger.is_acknowledged(batch),
-            fate: ledger.fate(batch),
-            safety: safety(ledger, batch),
+            state: SendState::of(ledger, batch),
             transaction,
             has_copy: ledger.holders(batch).nth(1).is_some() || (ledger.has_expired(batch) && has_followers()),
             awaits_outcome: transaction.is_none() && ledger.world.truth.txn.is_some() && lacks_commit_marker(),
@@ -221,7 +217,7 @@ impl Standing {
     }
 
     fn add(self, records: u32, tally: &mut Tally) {
-        let Some(safety) = self.safety else { return };
+        let Some(safety) = self.state.safety() else { return };
         let states = &mut tally.states;
         let (count, state) = match (safety, self.transaction) {
             (Safety::Lost, _) => (&mut tally.lost, &mut states.lost),
@@ -231,7 +227,7 @@ impl Standing {
             _ => (&mut tally.at_risk, &mut states.at_risk),
         };
         *count += records;
-        if self.is_acknowledged || safety == Safety::Lost {
+        if self.state.is_acknowledged() || safety == Safety::Lost {
             *state += records;
         }
         if self.is_duplicated {

@@ -49,9 +49,10 @@ impl TallyIndex {
                         if is_alike(&rest[rest.len() - 1]) { rest.len() } else { rest.partition_point(is_alike) };
                     let alike;
                     (alike, rest) = rest.split_at(count.max(1));
-                    if is_wanted(of_first.fate) {
+                    let fate = sender.batches.get(alike[0].batch as usize).map(|batch| ledger.fate(&batch));
+                    if let Some(fate) = fate.filter(|fate| is_wanted(*fate)) {
                         let batches = alike.iter().map(|member| (member.batch, member.records)).collect();
-                        spans.push(Span { client, fate: of_first.fate, batches });
+                        spans.push(Span { client, fate, batches });
                     }
                 }
             }
