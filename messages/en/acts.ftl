@@ -1,6 +1,7 @@
 ### The caption of an act itself: what was done, and in the message ending in -text, what to watch.
 
 narration-request-refused = The request was rejected.
+narration-request-error = The error was { $error }.
 narration-unanswered = The request got no response.
 narration-unanswered-text = The connection was lost or the request timed out, so the sender can't tell whether it took
     effect.
@@ -21,6 +22,10 @@ narration-crash-text = The cluster gets no warning. The controller fences { COUN
     [1] the broker
    *[other] each broker
 } once broker.session.timeout.ms has passed without a heartbeat.
+narration-fenced-text = { COUNT($nodes) ->
+    [1] The controller has fenced the broker, so there is no leadership to move.
+   *[other] The controller has fenced the brokers, so there is no leadership to move.
+}
 narration-stop = You started a controlled shutdown of { NODE($nodes) }.
 narration-stop-text = { COUNT($nodes) ->
     [1] Before the broker exits, it asks the controller to move leadership to other in-sync replicas.
@@ -95,6 +100,7 @@ narration-all-links = across the cluster
 narration-cut = You cut the network { $link }.
 narration-cut-text = Neither side is notified. Nothing gets through until the link is restored.
 narration-heal = You healed the network { $link }.
+narration-heal-text = The model delivers any waiting messages at once. Real TCP would wait for its next retransmission.
 narration-goes-on = Any waiting messages are now delivered.
 narration-slow = { $by ->
     [0] Messages { $link } are no longer delayed.

@@ -254,7 +254,8 @@ narration-config-broker-text = A throttle only applies to replicas that are list
 narration-move-throttle = Replication is throttled to { $rate } until you verify the reassignment.
 narration-throttle-not-set = The reassignment didn't start.
 narration-throttle-not-set-why = The tool first sets the throttle on every broker involved, and it got no response from
-    { broker-list }. Running the same reassignment without a throttle skips that step.
+    { broker-list }.
+narration-without-throttle = Running the same reassignment without a throttle skips that step.
 narration-verify = You verified the reassignment.
 narration-verify-text = { $preserve_throttles ->
     [true] The throttles stay in place.

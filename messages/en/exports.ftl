@@ -61,9 +61,7 @@ figure-cluster = { $partitions ->
    *[other] { $brokers } brokers.
 }
 figure-later = Some time later.
-figure-crashed-leader = The leader{ narration-of-partition } has crashed. No new leader has been elected yet.
-figure-crashed-several = { SUBJECT($nodes) } crashed. No new leader has been elected{ narration-for-partition }
-    yet.
+figure-crashed-leader = The leader{ narration-of-partition } has crashed.
 figure-crash = { SUBJECT($nodes) } crashed.
 figure-stop = { SUBJECT($nodes) } started a controlled shutdown.
 figure-started = { SUBJECT($nodes) } started.

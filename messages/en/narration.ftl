@@ -1,5 +1,6 @@
 ### The captions after an act: the state of a partition, the progress of a record, the list of changes, and what to try
-### next. A problem's sentence may be appended to a headline, so a text names its subject where "it" could be misread.
+### next. A caption combines the sentences of several facts, so each message is one sentence and names its subject.
+### Only a rule, which is a whole text, may have two.
 
 narration-wait-shortened = The wait is fast-forwarded.
 # These name the partition in a headline, if there are several. A language may put them before the sentence instead.
@@ -12,7 +13,7 @@ narration-for-partition = { $partition ->
    *[other] { " " }for { $partition }
 }
 narration-process = { NODE($node) }
-narration-error = { error-explained }
+narration-error = The error was { $error }.
 narration-error-detail = Error { $error }: “{ $detail }”
 
 ## Leadership
@@ -33,42 +34,35 @@ narration-elr-crashed = { COUNT($brokers) ->
     [1] Broker { $brokers } crashed, so it will be dropped from the eligible leader replicas (ELR) when it returns.
    *[other] Brokers { AND($brokers) } crashed, so each will be dropped from the eligible leader replicas (ELR) when it
         returns.
-} Once the ELR is empty, the last known leader is elected.
+}
+narration-last-known-leader-rule = Once the ELR is empty, the last known leader is elected.
 narration-dropped-from-elr = Broker { $broker } is back, but isn't eligible to be leader{ narration-of-partition }.
-narration-dropped-from-elr-why = It didn't shut down cleanly and may have lost records, so it was dropped from the
-    eligible leader replicas (ELR).
-narration-crashed-leader = You crashed the leader{ narration-of-partition }. No new leader has been elected yet.
-narration-crashed-several = You crashed { NODE($nodes) }. No new leader has been elected{ narration-for-partition } yet.
-narration-leader-down = The leader{ narration-of-partition }, broker { $broker }, is down. No new leader has been
-    elected yet.
+narration-dropped-from-elr-why = Broker { $broker } didn't shut down cleanly and may have lost records, so it was dropped from
+    the eligible leader replicas (ELR).
+narration-crashed-leader = You crashed the leader{ narration-of-partition }.
+narration-no-new-leader = No new leader has been elected yet.
 narration-session-runs = { $has_successor ->
     [true] The controller will elect an in-sync replica once the leader's session expires without a heartbeat.
    *[false] The leader's heartbeats have stopped, and the controller is waiting for its session to expire.
 }
 narration-no-controller = Only the controller can elect a leader, and it isn't running.
 narration-elected = Broker { $broker } is now the leader{ narration-of-partition }, in epoch { $epoch }.
-narration-elected-unclean = This was an unclean election. The new leader wasn't in sync, so any records it is missing
-    are lost.
-narration-elected-last-known = No replica was known to be complete, so the last known leader was elected. Any records it
-    is missing are lost.
-narration-elected-from-elr = It wasn't in sync, but it was still eligible to lead, because nothing had been committed
-    without it.
-narration-had-no-leader = The partition had no leader in the meantime, because no other running replica was eligible.
-narration-elected-preferred = It's the preferred leader, the first replica in the assignment.
+narration-elected-but-down = Broker { $broker } was elected leader{ narration-of-partition }, but it's down too.
+narration-elected-unclean = The election was unclean, because no in-sync replica was available.
+narration-elected-last-known = No replica was known to be complete, so the last known leader was elected.
+narration-elected-from-elr = Broker { $broker } wasn't in sync, but it was still eligible to lead, because nothing had been
+    committed without it.
+narration-elected-preferred = Broker { $broker } is the preferred leader, the first replica in the assignment.
 narration-others-keep-leaders = { $partitions ->
     [1] Leadership is per partition, so the other one keeps its leader.
    *[other] Leadership is per partition, so the other { $partitions } keep their leaders.
 }
-narration-nothing-lost-briefly = Nothing was lost.
 narration-starts-lower = The new leader's high watermark starts at the last value it knew, but committed records are still safe.
 narration-turn-to-it = { $has_followers ->
     [true] Followers and clients switch to the new leader.
    *[false] Clients switch to the new leader.
 }
-narration-nothing-lost = The new leader has every committed record, so nothing was lost. { $has_followers ->
-    [true] Followers and clients switch to it.
-   *[false] Clients switch to it.
-}
+narration-nothing-lost = Nothing was lost.
 
 ## The ISR
 
@@ -76,57 +70,90 @@ narration-brokers-are = { COUNT($brokers) ->
     [1] Broker { $brokers } is
    *[other] Brokers { AND($brokers) } are
 }
+narration-under-min-isr = { $count ->
+    [1] { $partition ->
+        [none] The partition{ problem-adverb } has
+       *[other] { $partition }{ problem-adverb } has
+    }
+   *[other] { SPELLED($count) } partitions{ problem-internal }{ problem-adverb } have
+} too few in-sync replicas for acks=all writes.
 narration-too-few = { $holds_high_watermark ->
     [false] With fewer than { $needed } replicas in sync (min.insync.replicas), acks=all writes are rejected.
    *[true] With fewer than { $needed } replicas in sync (min.insync.replicas), acks=all writes are rejected and the high
         watermark can't advance.
 }
+narration-min-isr-out-of-reach = min.insync.replicas={ $configured } is higher than the replication factor of
+    { $partition }, which is { $replicas }, and this version of Kafka doesn't cap it.
 narration-unnoticed = { narration-brokers-are } down, but still in the ISR{ narration-of-partition }.
 narration-unnoticed-why = Committing a record takes every in-sync replica, and the controller only removes one when its session expires.
 narration-left-isr = { narration-brokers-are } no longer in sync{ narration-for-partition }.
-narration-lagged = The leader removed { broker-list } from the ISR for not catching up within { DURATION($limit) }
-    (replica.lag.time.max.ms).
+narration-left-isrs = { COUNT($brokers) ->
+    [1] Broker { $brokers } is no longer in sync for { $partitions } partitions.
+   *[other] Brokers { AND($brokers) } have dropped out of sync, which affects { $partitions } partitions.
+}
+narration-lagged = { $is_one_leader ->
+    [true] The leader
+   *[false] The leaders
+} removed { broker-list } from the ISR for not catching up within { DURATION($limit) } (replica.lag.time.max.ms).
 narration-writing-goes-on = The leader only waits for the in-sync replicas (the ISR), so writes continue.
-narration-all-in-sync = All replicas{ narration-of-partition } are in sync.
+narration-all-in-sync = All replicas are in sync.
 narration-any-could-lead = Any of them could become the leader.
-narration-joined-isr = { narration-brokers-are } now in sync{ narration-for-partition }.
+narration-joined-isr = { narration-brokers-are } now in sync{ $is_everywhere ->
+    [true] { "." }
+   *[false] { " " }for some partitions.
+}
 narration-keeps-leading = Broker { $leader } is still the leader.
 
-## A broker that has been restarted. $alone: no other broker ever had the end of its log.
+## A broker that has been restarted, and records that have gone from a log
 
 narration-back = Broker { $broker } is back.
 narration-registers = { $has_old_session ->
-    [true] The broker can't register again until its old session expires.
-   *[false] It registers with the controller to find out its role.
+    [true] Broker { $broker } can't register again until its old session expires.
+   *[false] Broker { $broker } registers with the controller to find out its role.
 }
-narration-back-with-tail = { $alone ->
-    [true] Broker { $broker } is back, with records the leader{ narration-of-partition } never had.
-   *[false] Broker { $broker } is back, with records the leader{ narration-of-partition } doesn't have.
-}
+narration-back-with-tail = Broker { $broker } is back, with records the leader{ narration-of-partition } doesn't have.
 narration-back-with-resent-tail = Broker { $broker } is back, with its old copy of what the producer
     resent{ narration-for-partition }.
-narration-logs-part = It's now a follower of broker { $leader }. Its first fetch includes the epoch of its last record,
-    which reveals that their logs diverge at offset { $offset }.
-narration-cuts-resent-tail = Broker { $broker } has truncated its old copy{ narration-for-partition }.
-narration-cuts-resent-tail-text = That isn't a loss, because the producer's retry reached the new leader. The follower
-    now fetches it from there.
-narration-cuts-tail = { $alone ->
-    [true] Broker { $broker } has truncated the records no other broker had{ narration-for-partition }.
-   *[false] Broker { $broker } has truncated the records the leader doesn't have{ narration-for-partition }.
-}
-narration-leader-decides = The leader's log wins, even if a follower's is longer. The follower then fetches what it's
-    missing.
-narration-back-as-follower = Broker { $broker } is back as a follower{ narration-of-partition }.
-narration-catches-up = { $leader ->
-    [none] Other brokers lead all its partitions.
-   *[other] Broker { $leader } is the leader.
-} A follower rejoins the ISR once its fetches show it has caught up.
+narration-logs-part = Broker { $broker }'s first fetch from broker { $leader } includes the epoch of its last record, which
+    reveals that their logs diverge at offset { $offset }.
+narration-leader-decides = The leader's log wins, even if a follower's is longer.
+narration-back-as-follower = Broker { $broker } is back as a follower.
+narration-catches-up = A follower rejoins the ISR once its fetches show it has caught up.
 narration-leads-nothing = Broker { $broker } leads no partition until a preferred leader election gives one back to it.
-narration-tail-replaced = It has replaced its old copy with what the producer resent.
-narration-back-in-sync = Broker { $broker } is back in sync{ narration-for-partition }.
-narration-tail-gone = { $alone ->
-    [true] The records it never replicated are gone for good.
-   *[false] It has truncated the records the leader doesn't have.
+narration-back-in-sync = Broker { $broker } is back in sync.
+narration-truncated = { COUNT($brokers) ->
+    [1] { $is_resent ->
+        [true] Broker { $brokers } truncated its old copy of { narration-lesson-records }, which the producer had resent.
+       *[false] Broker { $brokers } truncated { narration-lesson-records } to match the leader.
+    }
+   *[other] Brokers { AND($brokers) } truncated their logs where they differed from the leader's.
+}
+narration-truncated-no-loss = That isn't a loss, because the producer's retry reached the new leader.
+narration-gone-for-good = Record { $name } is now gone for good.
+narration-wiped = { $by_power_loss ->
+    [true] { SUBJECT($nodes) } lost power, and with it { narration-wiped-records }.
+   *[false] { COUNT($nodes) ->
+        [1] { SUBJECT($nodes) } lost a disk, and with it { narration-wiped-records }.
+       *[other] { SUBJECT($nodes) } lost their disks, and with them { narration-wiped-records }.
+    }
+}
+narration-wiped-records = { $is_named ->
+    [true] { $records ->
+        [1] record { $name }
+        [2] records { $name } and { $last_name }
+       *[other] records { $name } to { $last_name }
+    }
+   *[false] { $records ->
+        [none] records from several replicas
+       *[other] { n-records }
+    }
+}
+narration-wiped-why = { $by_power_loss ->
+    [true] { $are_kept ->
+        [true] This is the worst case, in which nothing had reached the disk, but other replicas still have the records.
+       *[false] This is the worst case, in which nothing had reached the disk.
+    }
+   *[false] Other replicas still have the records.
 }
 
 ## The user's record. Its $name is its key, or a letter.
@@ -135,8 +162,8 @@ narration-sets-out = Your record is on its way to the leader.
 narration-under-way = Record { $name } is being written.
 narration-not-written-yet = The leader doesn't have your record yet.
 narration-at-former-leader = Your record is stuck in a request to broker { $broker }, which isn't the leader.
-narration-waits-for-former-leader = The producer can't try the leader until broker { $broker } responds or the
-    connection closes. It will wait up to { DURATION($timeout) } ({ $setting }).
+narration-waits-for-former-leader = The producer waits up to { DURATION($timeout) } ({ $setting }) for broker { $broker } to
+    respond before it tries the leader.
 narration-outdated-leader = The producer still thinks broker { $broker } is the leader.
 narration-outdated-leader-text = Producers aren't told about elections. They find out from a rejected write or from
     fresh metadata.
@@ -150,7 +177,7 @@ narration-waits-for = { $acks ->
 }
 narration-turned-away = A broker rejected the record, so the producer looks up the leader and retries.
 narration-in-producer = The record is still waiting in the producer.
-narration-last-answer = The last attempt failed with { error-explained }
+narration-last-answer = The last attempt failed with { $error }.
 narration-leader-obstacle = { $obstacle ->
     [cut] The producer is cut off from the leader, broker { $broker }.
     [held] Messages between the producer and the leader, broker { $broker }, are being held.
@@ -162,21 +189,35 @@ narration-holders = { COUNT($brokers) ->
     [1] Only broker { $brokers } has record { $name }.
    *[other] Brokers { AND($brokers) } have record { $name }.
 }
-narration-replicating = Record { $name } is being replicated, but isn't committed yet.
-narration-waits-for-followers = With acks=all, the producer waits until the followers have fetched it.
-narration-answers-at-once = With acks=1, the leader acknowledges it without waiting for the followers.
-narration-at-risk = With acks={ $acks }, the producer is done. If this broker crashes now, the record is lost.
+narration-held-up = { $is_acknowledged ->
+    [true] Record { $name } is acknowledged, but the leader can't commit it yet.
+   *[false] The leader has record { $name }, but can't commit it yet.
+}
+narration-replicating = { $is_acknowledged ->
+    [true] Record { $name } is being replicated, but isn't committed yet.
+   *[false] Record { $name } has reached a follower, but isn't acknowledged yet.
+}
+narration-waits-for-followers = With acks=all, the producer waits until the followers have fetched the record.
+narration-answers-at-once = With acks=1, the leader acknowledges a record without waiting for the followers.
+narration-at-risk = With acks={ $acks }, the producer is done, so the record is lost if broker { $broker } crashes now.
 narration-has-left = Record { $name } has left the leader, but no follower has it yet.
-narration-left-in-response = It's travelling in a fetch response.
+narration-left-in-response = { $was_awaited ->
+    [true] A fetch was already waiting at the leader, so the record left at once in the response.
+   *[false] The record is travelling in a fetch response.
+}
 narration-acknowledged-and-left = Record { $name } is acknowledged, and already on its way to { broker-list }.
-narration-left-in-time = A fetch asked for it in time, so it will arrive even if broker { $broker } crashes now.
+narration-left-in-time = A fetch asked for the record in time, so it will arrive even if broker { $broker } crashes now.
+narration-at-risk-until-committed = The tally still counts it as at risk until it is committed.
 narration-left-but-at-risk = If broker { $broker } crashes now, the record is still lost, because the next leader won't
     have it.
 narration-done-without-copy = With acks={ $acks }, the producer is done, even though no follower has the record yet.
 narration-fetch-tells = Followers fetch it from the leader. Their next fetch tells the leader that they have it.
 narration-stands-still = Too few replicas are in sync, so the high watermark can't advance and consumers can't read the
     record.
-narration-counts-on = The record isn't safe yet, because the leader is still waiting for { broker-list }.
+narration-counts-on = The leader is still waiting for { broker-list }, which { COUNT($brokers) ->
+    [1] is
+   *[other] are
+} down.
 narration-follower-obstacle = { $obstacle ->
     [cut] The leader is waiting for broker { $broker }, which is cut off from it.
     [held] The leader is waiting for broker { $broker }, whose messages are being held.
@@ -209,7 +250,7 @@ narration-safe-why = { $deleted ->
     }
 }
 narration-answer-gets-lost = The next response to the producer will be lost in transit.
-narration-resent = Record { $name } is safe, but the producer doesn't know that.
+narration-resent = Record { $name } is committed, but the producer doesn't know that yet.
 narration-resent-why = No response arrived, so the producer is resending the record.
 narration-written-once = Record { $name } was resent, but written only once.
 narration-written-once-why = The producer is idempotent, so the leader recognised the retry by its sequence number.
@@ -218,8 +259,6 @@ narration-duplicate = { $count ->
     [2] Record { $name } is in the log twice.
    *[other] Record { $name } is in the log { $count } times.
 }
-narration-duplicate-why = The producer got no acknowledgement and retried. It isn't idempotent, so the leader can't tell
-    a retry from a new record.
 # Unless $exact, only the newest records were counted.
 narration-lost-count = { $exact ->
     [true] { $records }
@@ -232,11 +271,12 @@ narration-duplicated = { $records ->
     }
    *[other] { narration-lost-count } records in { $partition } are duplicated.
 }
-narration-duplicated-why = { SUBJECT($producer) } got no acknowledgement and retried. It isn't idempotent, so the leader
+narration-duplicated-why = { SUBJECT($producer) } got no acknowledgement and retried, and without idempotence the leader
     can't tell a retry from a new record.
 narration-overtaken = Record { $name } is out of order in { $partition }, because record { $later } overtook it.
-narration-overtaken-why = A later batch was written first. { SUBJECT($producer) } isn't idempotent, so the leader
-    doesn't check the order.
+narration-overtaken-why = A later batch was written first, and the leader doesn't check the order because
+    { NODE($producer) } isn't idempotent.
+narration-sequence-not-checked = { SUBJECT($producer) } is idempotent, but the sequence number check didn't catch this batch.
 narration-refused = The write was rejected because too few replicas{ narration-of-partition } are in sync.
 narration-refused-why = acks=all requires { $needed } in-sync { $needed ->
     [one] replica
@@ -246,6 +286,9 @@ narration-keeps-retrying = Nothing was written, and the producer keeps retrying.
 narration-send-failed = The producer failed to send your record.
 narration-gave-up = The producer has given up on your record.
 narration-gave-up-why = No attempt succeeded in time, so the producer reports a failure to the application.
+narration-failed-but-readable = The send of record { $name } failed, yet consumers can now read it.
+narration-resending-duplicates = A failed send can still be in the log, so sending it again would create a duplicate.
+narration-failed-but-stored = Record { $name } is in the log, although its send failed, so it may still be committed.
 narration-no-leader-for-record = There is no leader to accept your record.
 narration-keeps-trying = The producer holds on to the record and retries until a leader responds.
 narration-will-send-once = With acks=0, the producer sends the record only once and won't notice if it doesn't arrive.
@@ -304,13 +347,25 @@ narration-timed-out = { $is_single ->
 ## Losses
 
 narration-record-lost = Record { $name } is lost.
-narration-records-lost = { SPELLED($records) } records{ narration-for-partition } are lost.
+narration-records-lost = { $records ->
+    [1] One record{ narration-for-partition } is lost.
+   *[other] { SPELLED($records) } records{ narration-for-partition } are lost.
+}
 narration-lost-because = { CAPITALIZE($because) }.
 narration-lost-differently = They were lost in different ways.
-narration-only-it-had = Only broker { $broker } had it.
+narration-lost-with-rule-off = Broker { $leader } became the leader with records missing, because one of Kafka's safety
+    rules is switched off in this run.
+narration-only-it-had = Only broker { $broker } had the record.
 narration-never-finds-out = { $acks ->
     [0] With acks=0, the producer will never find out.
    *[other] The producer reported success (acks={ $acks }) and will never find out.
+}
+narration-restored = { $is_named ->
+    [true] Record { $name } was lost, but it's back because the new leader, broker { $broker }, still had it.
+   *[false] { $records ->
+        [1] One lost record is back, because the new leader, broker { $broker }, still had it.
+       *[other] { SPELLED($records) } lost records are back, because the new leader, broker { $broker }, still had them.
+    }
 }
 narration-sends-failed = Sends from { NODE($producer) } have failed with { $error }.
 narration-received-again = { SUBJECT($consumer) } has received some records from { $partition } again.
@@ -478,41 +533,19 @@ narration-steady-sync = { $in_sync ->
     [true] and in sync
    *[false] but not yet in sync
 }
-narration-steady-has-tail = Its log ends with records the leader doesn't have.
-narration-steady-catches-up = It has to catch up with the leader before it can rejoin the ISR.
-narration-steady-unnoticed = { $has_noticed_some ->
-    [true] The controller hasn't noticed the latest failure yet.
-   *[false] The controller hasn't noticed yet.
-}
 narration-steady-not-eligible = Broker { $broker } may be missing records, so the controller is waiting for broker
     { JOIN($brokers, separator: " or ") }.
-narration-steady-leads = Broker { $broker } is now the leader of { $name }.
-narration-steady-new-leaders = { SPELLED($partitions) } partitions have new leaders.
-narration-steady-will-drop = { COUNT($brokers) ->
-    [1] If this lasts, broker { $brokers } will be dropped from the ISR and the leader will carry on without it.
-   *[other] If this lasts, { broker-list } will be dropped from the ISR wherever they lag, and replication will carry
-        on without them.
+narration-steady-new-leaders = { SPELLED($partitions) } partitions got new leaders.
+narration-steady-still-waiting = { $adverb ->
+    [of-others] Other writes are still waiting.
+    [earlier] Earlier writes are still waiting.
+   *[none] Writes are still waiting.
 }
-narration-steady-dropped-from-isr = { COUNT($brokers) ->
-    [1] Broker { $brokers } was dropped from the ISR.
-   *[other] Brokers { AND($brokers) } were each dropped from an ISR.
-}
-narration-steady-still-waiting = Writes are still waiting.
 narration-steady-partitions = { $partitions ->
     [1] 1 partition
    *[other] { $partitions } partitions
 }
-narration-steady-affected = { $partitions ->
-    [1] { $name }
-   *[other] { $partitions } partitions
-}
-narration-steady-wait-for-leader = Writes to { narration-steady-affected } are waiting for a leader.
-narration-steady-wait-for-copy = With acks=all, writes to { narration-steady-affected } are waiting for a follower
-    that is down.
-narration-steady-unreadable = New records in { narration-steady-affected } can't be read because too few replicas are
-    in sync.
 narration-steady-waited = Writes waited up to { DURATION($wait) }.
-narration-steady-nothing-lost = Nothing was lost.
 narration-steady-nothing-more-lost = Nothing more was lost.
 narration-steady-luck = With acks={ $acks }, that was down to luck.
 narration-steady-unknown-partitions = The producer doesn't know yet that the topic has gained
@@ -536,9 +569,12 @@ narration-lesson-at-risk = { $acks ->
     [0] With acks=0, record { $name } counts as sent, but only broker { $broker } has it.
    *[other] With acks={ $acks }, record { $name } is acknowledged, but only broker { $broker } has it.
 }
-narration-lesson-no-push = { $are_under_way ->
-    [true] A leader can't push, and the followers' next fetches are still on their way.
-   *[false] A leader can't push, and no follower has asked for the record yet.
+narration-lesson-no-push = { $were_empty ->
+    [true] The followers' last fetches had just returned empty, and a leader can't push.
+   *[false] { $are_under_way ->
+        [true] A leader can't push, and the followers' next fetches are still on their way.
+       *[false] A leader can't push, and no follower has asked for the record yet.
+    }
 }
 narration-lesson-crash-loses = If broker { $broker } crashes now, the record is lost.
 narration-lesson-unacknowledged = With acks=all, record { $name } isn't acknowledged while only broker { $broker } has it.
@@ -563,8 +599,6 @@ narration-lesson-leads-later = It's only a follower for now, but Kafka will make
     { DURATION($interval) }.
 narration-lesson-leads-later-text = The controller regularly elects the preferred leaders
     (leader.imbalance.check.interval.seconds).
-# After "Broker 2 is no longer in sync."
-narration-lesson-too-few = That leaves too few in-sync replicas for acks=all writes.
 narration-lesson-recovered = { $are_both ->
     [true] Both followers are back in sync, and record { $name } is safe.
    *[false] { narration-brokers-are } back in sync, and record { $name } is safe.

@@ -84,6 +84,7 @@ problem-duplicated = { SPELLED($records) } { $records ->
 }{ problem-adverb } duplicated in { problem-partitions }.
 problem-writes = { $adverb ->
     [of-others] Other writes
+    [earlier] Earlier acks=all writes
    *[none] Writes
 }{ $count ->
     [0] { "" }

@@ -67,7 +67,7 @@ narration-change-directory-failed = { SUBJECT($node) } took the replicas in { $p
 narration-change-directory-unreported = { SUBJECT($node) } started shutting down because it couldn't report its
     failed log directory within log.dir.failure.timeout.ms.
 narration-change-directory-changed = { SUBJECT($node) } moved { $partitions } to { $path }.
-narration-change-compacted = { SUBJECT($node) } compacted its log of { $partitions }. The remaining records keep
+narration-change-compacted = { SUBJECT($node) } compacted its log of { $partitions }, whose remaining records keep
     their offsets.
 narration-change-tombstone-missed = { SUBJECT($node) } kept the deleted key { $key } in { $partitions } because the
     leader removed the tombstone (delete.retention.ms) before it was replicated.

@@ -73,8 +73,6 @@ figure-cluster = { $partitions ->
 figure-later = Un rato después.
 # en: 2d3cca4a
 figure-crashed-leader = { narration-of-partition }El líder se ha caído y aún no hay otro.
-# en: f89111a7
-figure-crashed-several = { narration-for-partition }Caída: { NODE($nodes) }. Aún no hay otro líder.
 # en: bbacb49c
 figure-crash = Caída: { NODE($nodes) }.
 # en: 9ac36290

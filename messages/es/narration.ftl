@@ -43,10 +43,6 @@ narration-dropped-from-elr = { narration-of-partition }El broker { $broker } vol
 narration-dropped-from-elr-why = No se detuvo limpiamente y pudo perder registros, así que salió de las réplicas elegibles (ELR).
 # en: 45f42249
 narration-crashed-leader = { narration-of-partition }Tumbaste al líder. Aún no hay otro.
-# en: 75f87925
-narration-crashed-several = { narration-for-partition }Tumbaste { NODE($nodes) }. Aún no hay otro líder.
-# en: 3efeea72
-narration-leader-down = { narration-of-partition }El líder, el broker { $broker }, está caído. Aún no hay otro.
 # en: b8e5042a
 narration-no-controller = Solo el controlador puede nombrar uno, y no está en marcha.
 # en: b5f5c4d3
@@ -58,8 +54,6 @@ narration-elected-preferred = Es el líder preferido, el primero de la asignaci�
 # en: 549002c7
 narration-elected-from-elr = No estaba sincronizado, pero seguía siendo elegible, porque no se había confirmado nada
     sin él.
-# en: 16262888
-narration-had-no-leader = Mientras tanto la partición no tuvo líder, porque ninguna otra réplica en marcha era elegible.
 # en: b8eb36e7
 narration-turn-to-it = { $has_followers ->
     [true] Seguidores, productores y consumidores acuden a él.
@@ -110,22 +104,12 @@ narration-back-with-tail = { narration-of-partition }{ $alone ->
     [true] El broker { $broker } volvió, con una cola que el líder nunca tuvo.
    *[false] El broker { $broker } volvió, con una cola que el líder no tiene.
 }
-# en: 2705f8f2
-narration-cuts-tail = { narration-for-partition }{ $alone ->
-    [true] El broker { $broker } trunca lo que solo él tenía.
-   *[false] El broker { $broker } trunca lo que el líder no tiene.
-}
 # en: ce22c04f
 narration-leader-decides = Manda el log del líder, no el más largo. Luego copia lo que le falta.
 # en: f08fa708
 narration-back-as-follower = { narration-of-partition }El broker { $broker } volvió, como seguidor.
 # en: ad63e806
 narration-back-in-sync = { narration-for-partition }El broker { $broker } vuelve a estar sincronizado.
-# en: f2b6b5bb
-narration-tail-gone = { $alone ->
-    [true] Lo que solo él tenía se perdió para siempre.
-   *[false] Truncó lo que el líder no tiene.
-}
 # en: eb56cda6
 narration-sets-out = Tu registro va camino del líder.
 # en: 03694773
@@ -166,8 +150,6 @@ narration-holders = { COUNT($brokers) ->
 narration-waits-for-followers = Con acks=all, el productor espera a que los seguidores lo copien.
 # en: 68fc7a8e
 narration-answers-at-once = Con acks=1, el líder responde enseguida, sin esperar a una copia.
-# en: f7f439ad
-narration-at-risk = Con acks={ $acks }, el productor ya terminó. Si este broker cae ahora, el registro se pierde.
 # en: e0926d0d
 narration-has-left = El registro { $name } salió del líder, pero ningún seguidor lo tiene aún.
 # en: 58380b4f
@@ -236,8 +218,6 @@ narration-duplicate = { $count ->
     [2] El registro { $name } está dos veces en el log.
    *[other] El registro { $name } está { $count } veces en el log.
 }
-# en: 3d49ddd9
-narration-duplicate-why = El productor no recibió el ack y lo reenvió. No es idempotente, así que el líder no distingue un reintento de un registro nuevo.
 # en: 77f68ca3
 narration-duplicated = { $records ->
     [1] { $count ->
@@ -460,16 +440,9 @@ narration-steady-sync = { $in_sync ->
     [true] ya en el ISR
    *[false] aún fuera del ISR
 }
-# en: c590c13d
-narration-steady-unnoticed = { $has_noticed_some ->
-    [true] El controlador aún no ha notado el último fallo.
-   *[false] El controlador aún no lo ha notado.
-}
 # en: 23ec5f57
 narration-steady-not-eligible = Al broker { $broker } pueden faltarle registros, así que el controlador espera al broker
     { JOIN($brokers, separator: " o ") }.
-# en: 82d26a7b
-narration-steady-leads = Ahora el broker { $broker } lidera { $name }.
 # en: 28a8b6a6
 narration-steady-new-leaders = { $partitions } particiones tienen un líder nuevo.
 # en: e8c68fbd
@@ -479,19 +452,8 @@ narration-steady-partitions = { $partitions ->
     [1] una partición
    *[other] { $partitions } particiones
 }
-# en: bad58e7c
-narration-steady-affected = { $partitions ->
-    [1] { $name }
-   *[other] { $partitions } particiones
-}
-# en: 54fb12a1
-narration-steady-wait-for-leader = Las escrituras en { narration-steady-affected } esperan a un líder.
-# en: 8ee05c01
-narration-steady-wait-for-copy = Con acks=all, las escrituras en { narration-steady-affected } esperan a un seguidor caído.
 # en: 4e93a92c
 narration-steady-waited = Las escrituras esperaron hasta { DURATION($wait) }.
-# en: 91a682be
-narration-steady-nothing-lost = No se perdió nada.
 # en: 2cf935c4
 narration-steady-nothing-more-lost = No se perdió nada más.
 # en: 916b982a
@@ -555,8 +517,6 @@ narration-lesson-leads-later = Por ahora es seguidor, pero Kafka volverá a hace
 # en: 05eb1702
 narration-lesson-leads-later-text = El controlador elige periódicamente a los líderes preferidos
     (leader.imbalance.check.interval.seconds).
-# en: 10e3fcbb
-narration-lesson-too-few = Quedan muy pocas réplicas sincronizadas para acks=all.
 # en: e2ba8a57
 narration-lesson-recovered = { $are_both ->
     [true] Ambos seguidores están de nuevo en el ISR, y { $name } está a salvo.
@@ -592,8 +552,6 @@ narration-tour-recap = { $is_whole_tour ->
 narration-will-send-once = Con acks=0 el productor lo envía una sola vez, y no se enterará si no llega.
 # en: 4b1f5f10
 narration-steady-acks = El productor envía con acks={ $acks }.
-# en: a1d7f586
-narration-steady-unreadable = Los registros nuevos de { narration-steady-affected } no se pueden leer: hay muy pocas réplicas sincronizadas.
 # en: 2b6ab8ee
 narration-lost-because = { CAPITALIZE($because) }.
 # en: 8c07988d
@@ -605,16 +563,6 @@ narration-misplaced = En { $partition } hay { narration-lost-count } { $records 
 narration-change-duplicated = { narration-misplaced } por duplicado.
 # en: 272cefa3
 narration-change-overtaken = { narration-misplaced } fuera de orden.
-# en: 6ec7ff2f
-narration-steady-will-drop = Si esto dura, { broker-list } { COUNT($brokers) ->
-    [1] saldrá del ISR y el líder seguirá sin él.
-   *[other] saldrán del ISR donde se atrasen y la replicación seguirá sin ellos.
-}
-# en: 4939de49
-narration-steady-dropped-from-isr = { COUNT($brokers) ->
-    [1] El broker { $brokers } salió del ISR.
-   *[other] Los brokers { AND($brokers) } salieron cada uno de un ISR.
-}
 # en: 3219b79e
 narration-session-runs = { $has_successor ->
     [true] El controlador elegirá una réplica sincronizada cuando la sesión del líder caduque sin latidos.
@@ -627,18 +575,12 @@ narration-others-keep-leaders = { $partitions ->
     [1] Cada partición tiene su líder, así que la otra conserva el suyo.
    *[other] Cada partición tiene su líder, así que las otras { $partitions } conservan el suyo.
 }
-# en: 2bad2135
-narration-nothing-lost-briefly = No se perdió nada.
 # en: 505bf4f6
 narration-starts-lower = El high watermark del nuevo líder parte del último valor que conocía, pero los registros confirmados siguen a salvo.
 # en: 2546a167
 narration-back-with-resent-tail = { narration-for-partition }El broker { $broker } volvió, con su copia antigua de lo que el productor reenvió.
 # en: 4faabff5
 narration-logs-part = Ahora sigue al broker { $leader }. Su primer fetch incluye la época de su último registro, lo que muestra que sus logs se separan en el offset { $offset }.
-# en: 66e0beec
-narration-cuts-resent-tail = { narration-for-partition }El broker { $broker } truncó su copia antigua.
-# en: d3a3179e
-narration-cuts-resent-tail-text = No es una pérdida, porque el reintento del productor llegó al nuevo líder. El seguidor lo obtiene ahora de él.
 # en: dc4b0f34
 narration-catches-up = { $leader ->
     [none] Otros brokers lideran todas sus particiones.
@@ -646,8 +588,6 @@ narration-catches-up = { $leader ->
 } Un seguidor vuelve al ISR cuando su fetch muestra que se puso al día.
 # en: 1a7ad177
 narration-leads-nothing = El broker { $broker } no lidera ninguna partición hasta que una elección de líder preferido le devuelva una.
-# en: dd13edb3
-narration-tail-replaced = Sustituyó su copia antigua por lo que el productor reenvió.
 # en: 5d8f8a6c
 narration-outdated-leader = El productor aún cree que el líder es el broker { $broker }.
 # en: efcad553
@@ -715,10 +655,6 @@ narration-timed-out = { $is_single ->
     [true] Un envío ha fallado ({ $setting }).
    *[false] Han fallado envíos ({ $setting }).
 }
-# en: e96ba3b6
-narration-steady-has-tail = Su log termina con registros que el líder no tiene.
-# en: 1cd609f9
-narration-steady-catches-up = Tiene que ponerse al día con el líder antes de volver al ISR.
 # en: 4c900e79
 narration-try-send = enviar un registro
 # en: 05e63e4f

@@ -67,8 +67,6 @@ figure-cluster = { $brokers } 个 Broker 上有 { $partitions } 个分区。
 figure-later = 过了一会儿。
 # en: 2d3cca4a
 figure-crashed-leader = { narration-of-partition }Leader 崩溃了，新 Leader 尚未产生。
-# en: f89111a7
-figure-crashed-several = { narration-for-partition }{ SUBJECT($nodes) } 崩溃了，新 Leader 尚未产生。
 # en: bbacb49c
 figure-crash = { SUBJECT($nodes) } 崩溃了。
 # en: 9ac36290

@@ -35,10 +35,6 @@ narration-dropped-from-elr = { narration-of-partition }Broker { $broker } 回来
 narration-dropped-from-elr-why = 它没有正常停止，可能丢了记录，所以已退出有资格当选的副本集合（ELR）。
 # en: 45f42249
 narration-crashed-leader = { narration-of-partition }你让 Leader 崩溃了。新 Leader 尚未指定。
-# en: 75f87925
-narration-crashed-several = { narration-for-partition }你让 { NODE($nodes) } 崩溃了。新 Leader 尚未指定。
-# en: 3efeea72
-narration-leader-down = { narration-of-partition }Leader（Broker { $broker }）已宕机。新 Leader 尚未指定。
 # en: b8e5042a
 narration-no-controller = 只有控制器能指定 Leader，而它没有在运行。
 # en: b5f5c4d3
@@ -49,8 +45,6 @@ narration-elected-last-known = 没有哪个副本确知是完整的，所以最�
 narration-elected-preferred = 它是首选 Leader，排在分配列表首位。
 # en: 549002c7
 narration-elected-from-elr = 它不在 ISR 中，但仍有资格当选，因为没有任何记录在缺少它的情况下被提交。
-# en: 16262888
-narration-had-no-leader = 在此期间该分区没有 Leader，因为其他运行中的副本都没有当选资格。
 # en: b8eb36e7
 narration-turn-to-it = { $has_followers ->
     [true] Follower、生产者和消费者都转向它。
@@ -98,22 +92,12 @@ narration-back-with-tail = { narration-of-partition }{ $alone ->
     [true] Broker { $broker } 回来了，日志尾部是 Leader 从未有过的记录。
    *[false] Broker { $broker } 回来了，日志尾部是 Leader 没有的记录。
 }
-# en: 2705f8f2
-narration-cuts-tail = { narration-for-partition }{ $alone ->
-    [true] Broker { $broker } 截断了只有它才有的记录。
-   *[false] Broker { $broker } 截断了 Leader 没有的记录。
-}
 # en: ce22c04f
 narration-leader-decides = 以 Leader 的日志为准，而不是最长的日志。随后它会拉取缺少的记录。
 # en: f08fa708
 narration-back-as-follower = { narration-of-partition }Broker { $broker } 以 Follower 身份回来了。
 # en: ad63e806
 narration-back-in-sync = { narration-for-partition }Broker { $broker } 重新同步了。
-# en: f2b6b5bb
-narration-tail-gone = { $alone ->
-    [true] 只有它才有的记录永远没了。
-   *[false] 它已截断 Leader 没有的记录。
-}
 # en: eb56cda6
 narration-sets-out = 你的记录正发往 Leader。
 # en: 03694773
@@ -153,8 +137,6 @@ narration-holders = { COUNT($brokers) ->
 narration-waits-for-followers = 使用 acks=all，生产者要等到 Follower 拉取了它。
 # en: 68fc7a8e
 narration-answers-at-once = 使用 acks=1，Leader 立即响应，不等待其他副本。
-# en: f7f439ad
-narration-at-risk = 使用 acks={ $acks }，生产者已经完事。如果这个 Broker 现在崩溃，记录就会丢失。
 # en: e0926d0d
 narration-has-left = 记录 { $name } 已离开 Leader，但还没有 Follower 收到。
 # en: 58380b4f
@@ -222,8 +204,6 @@ narration-duplicate = { $count ->
     [2] 记录 { $name } 在日志里出现了两次。
    *[other] 记录 { $name } 在日志里出现了 { $count } 次。
 }
-# en: 3d49ddd9
-narration-duplicate-why = 生产者没有得到确认，于是重发。它不是幂等的，所以 Leader 分不清重试和新记录。
 # en: 77f68ca3
 narration-duplicated = { $records ->
     [1] { $count ->
@@ -430,34 +410,16 @@ narration-steady-sync = { $in_sync ->
     [true] 并且已同步
    *[false] 但尚未同步
 }
-# en: c590c13d
-narration-steady-unnoticed = { $has_noticed_some ->
-    [true] 控制器还没有察觉最近的故障。
-   *[false] 控制器还没有察觉。
-}
 # en: 23ec5f57
 narration-steady-not-eligible = Broker { $broker } 可能缺少记录，因此控制器在等待 Broker { JOIN($brokers, separator: " 或 ") }。
-# en: 82d26a7b
-narration-steady-leads = Broker { $broker } 现在是 { $name } 的 Leader。
 # en: 28a8b6a6
 narration-steady-new-leaders = { $partitions } 个分区有了新的 Leader。
 # en: e8c68fbd
 narration-steady-still-waiting = 写入仍在等待。
 # en: 3afe576c
 narration-steady-partitions = { $partitions } 个分区
-# en: bad58e7c
-narration-steady-affected = { $partitions ->
-    [1] { $name }{ " " }
-   *[other] { $partitions } 个分区
-}
-# en: 54fb12a1
-narration-steady-wait-for-leader = { narration-steady-affected }的写入在等待 Leader。
-# en: 8ee05c01
-narration-steady-wait-for-copy = 使用 acks=all，{ narration-steady-affected }的写入在等待宕机的 Follower。
 # en: 4e93a92c
 narration-steady-waited = 写入最多等待了 { DURATION($wait) }。
-# en: 91a682be
-narration-steady-nothing-lost = 没有丢失任何记录。
 # en: 2cf935c4
 narration-steady-nothing-more-lost = 没有再丢失记录。
 # en: 916b982a
@@ -517,8 +479,6 @@ narration-lesson-records = { $is_named ->
 narration-lesson-leads-later = 它暂时只是 Follower，但 Kafka 会在 { DURATION($interval) } 内让它重新担任 Leader。
 # en: 05eb1702
 narration-lesson-leads-later-text = 控制器会定期选举首选 Leader（leader.imbalance.check.interval.seconds）。
-# en: 10e3fcbb
-narration-lesson-too-few = 剩下的同步副本太少，无法以 acks=all 写入。
 # en: e2ba8a57
 narration-lesson-recovered = { $are_both ->
     [true] 两个 Follower 都重新同步了，记录 { $name } 安全了。
@@ -554,8 +514,6 @@ narration-tour-recap = { $is_whole_tour ->
 narration-will-send-once = 使用 acks=0，生产者只发送一次，即使没有送达也不会察觉。
 # en: 4b1f5f10
 narration-steady-acks = 生产者使用 acks={ $acks } 发送。
-# en: a1d7f586
-narration-steady-unreadable = { narration-steady-affected }的新记录无法读取：同步副本太少。
 # en: 2b6ab8ee
 narration-lost-because = { $because }。
 # en: 8c07988d
@@ -564,10 +522,6 @@ narration-misplaced = { $partition } 中有 { narration-lost-count } 条记录
 narration-change-duplicated = { narration-misplaced }重复。
 # en: 272cefa3
 narration-change-overtaken = { narration-misplaced }乱序。
-# en: 6ec7ff2f
-narration-steady-will-drop = 如果持续下去，Broker { AND($brokers) } 会被移出 ISR，Leader 将不再等待。
-# en: 4939de49
-narration-steady-dropped-from-isr = Broker { AND($brokers) } 已被移出 ISR。
 # en: 3219b79e
 narration-session-runs = { $has_successor ->
     [true] Leader 的会话因没有心跳而过期后，控制器会选出一个同步副本。
@@ -577,18 +531,12 @@ narration-session-runs = { $has_successor ->
 narration-elected = { narration-of-partition }现在 Broker { $broker } 是 Leader，epoch 为 { $epoch }。
 # en: 26f2e677
 narration-others-keep-leaders = 每个分区各有自己的 Leader，所以其余 { $partitions } 个分区的 Leader 不变。
-# en: 2bad2135
-narration-nothing-lost-briefly = 没有丢失任何记录。
 # en: 505bf4f6
 narration-starts-lower = 新 Leader 的高水位从它最后得知的值开始，但已提交的记录仍然安全。
 # en: 2546a167
 narration-back-with-resent-tail = { narration-for-partition }Broker { $broker } 回来了，带着生产者已重发记录的旧副本。
 # en: 4faabff5
 narration-logs-part = 它现在跟随 Broker { $leader }。它的第一次拉取带有最后一条记录的 epoch，由此发现两者的日志在偏移量 { $offset } 分叉。
-# en: 66e0beec
-narration-cuts-resent-tail = { narration-for-partition }Broker { $broker } 截断了它的旧副本。
-# en: d3a3179e
-narration-cuts-resent-tail-text = 这不是丢失，因为生产者的重试已到达新的 Leader。Follower 现在从那里拉取。
 # en: dc4b0f34
 narration-catches-up = { $leader ->
     [none] 它的所有分区都由其他 Broker 担任 Leader。
@@ -596,8 +544,6 @@ narration-catches-up = { $leader ->
 }Follower 的拉取表明它已追上后，它才重新加入 ISR。
 # en: 1a7ad177
 narration-leads-nothing = 在首选 Leader 选举把分区交还之前，Broker { $broker } 不是任何分区的 Leader。
-# en: dd13edb3
-narration-tail-replaced = 它已用生产者重发的记录替换了旧副本。
 # en: 5d8f8a6c
 narration-outdated-leader = 生产者仍以为 Broker { $broker } 是 Leader。
 # en: efcad553
@@ -665,10 +611,6 @@ narration-timed-out = { $is_single ->
     [true] 一次发送失败了（{ $setting }）。
    *[false] 多次发送失败了（{ $setting }）。
 }
-# en: e96ba3b6
-narration-steady-has-tail = 它的日志尾部是 Leader 没有的记录。
-# en: 1cd609f9
-narration-steady-catches-up = 它必须先追上 Leader，才能重新加入 ISR。
 # en: 4c900e79
 narration-try-send = 发送一条记录
 # en: 05e63e4f

@@ -24,7 +24,6 @@ use view::timeline::Place;
 use view::timeline::act::processes;
 use view::timeline::incidental::is_incidental;
 
-pub use self::claims::FACTS;
 pub use self::marks::{FigureMark, marks};
 use self::writer::{Style, Writer};
 

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::fmt;
 use std::ops::{Deref, DerefMut};
 
+use replication::base::config::Acks;
 use serde::ser::SerializeStruct;
 use serde::{Serialize, Serializer};
 
@@ -14,7 +15,9 @@ use crate::Subject;
 /// The id must be a literal, because `tests/all/catalog.rs` reads these calls and compares them with the Fluent files.
 macro_rules! message {
     ($id:literal $(,)?) => { $crate::Message::from_id($id) };
-    ($id:literal $(, $name:ident $(= $value:expr)?)+ $(,)?) => {{
+    ($id:literal, $($args:tt)+) => { message!(@with $id, $($args)+) };
+    (@with $id:expr $(,)?) => { $crate::Message::from_id($id) };
+    (@with $id:expr $(, $name:ident $(= $value:expr)?)+ $(,)?) => {{
         use $crate::ToArg as _;
         let message = $crate::Message::from_id($id);
         $(let message = message!(@value $name $($value)?).add_to(message, stringify!($name));)+
@@ -256,6 +259,11 @@ pub(crate) fn acks_arg(acks: &str) -> Arg {
         "" => Arg::None,
         other => other.to_arg(),
     }
+}
+
+/// `acks_arg` for a producer's setting.
+pub(crate) fn acks_of(acks: Acks) -> Arg {
+    acks_arg(&view::name::acks(acks))
 }
 
 /// Several whole sentences as one message.

@@ -1,49 +1,49 @@
 //! Narrates what follows an act, which is something that a user or a story does to the cluster.
 //!
 //! Everything comes from the state at the current position (the number of steps so far) and the steps since the act,
-//! or from a trial on a clone, so the narration is true at any position. The submodules propose captions, each a headline
-//! with a text, and the one with the highest `Rank` is shown. `problems` then sees to it that the worst open
-//! problem is told. A caption is about one event, and its headline and its text each have two sentences at most.
-//! In free play, `lesson` makes the last headline of an experiment say what it has shown.
-//! `changes` lists everything that happened.
+//! or from a trial on a clone, so the narration is true at any position. Each submodule returns `Fact`s about its
+//! subject, `facts` collects them, and `compose` makes the caption. `changes` lists everything that happened.
+
+#[macro_use]
+pub mod claim;
 
 mod act;
 mod application;
 mod capacity;
-mod caption;
 mod changes;
-mod exposure;
+mod compose;
+mod election;
+mod fact;
 mod group;
-mod lag;
+mod isr;
 mod lesson;
 mod loss;
 mod misplaced;
 mod narrated_acts;
+mod outage;
 mod pace;
-mod partition;
 mod placement;
-mod problems;
 mod rack;
 mod raft;
 mod record;
+mod removal;
 mod restart;
 mod sent_record;
-mod silence;
 mod situation;
-mod steady;
-mod storage;
 mod suggestion;
 mod tour;
+mod traffic;
 mod txn;
 mod wait;
 
 use scenario::language::command::Command;
 use serde::Serialize;
-use view::awaited::Awaited;
 use view::session::SessionView;
 use view::timeline::subjects::Subjects;
 
-use self::caption::{Caption, Rank};
+use self::claim::{Claim, Statement};
+use self::compose::{Caption, compose};
+use self::fact::{Fact, Role};
 pub use self::situation::Audience;
 use self::situation::Situation;
 pub use self::suggestion::{poll_suggested_fix, suggest};
@@ -60,6 +60,9 @@ const BRIEF_MICROS: i64 = 10_000;
 pub struct Narration {
     pub headline: Vec<Message>,
     pub text: Vec<Message>,
+    /// The sentences of the headline and of the text again, each with what it claims.
+    #[serde(skip)]
+    pub statements: Vec<Statement>,
     #[cfg_attr(feature = "typescript", ts(type = "import('./view').Subjects"))]
     pub subjects: Subjects,
     /// The partition that the caption is about.
@@ -106,89 +109,102 @@ pub struct SentId {
 /// The narration at the session's current position. `None` while there is no act to tell of.
 pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> {
     let awaited = if audience == Audience::Page { wait::read(view) } else { None };
-    narrate_with(view, audience, awaited, /* has_lessons */ true)
-}
-
-/// The page's narration without forecasts and lessons, for a figure whose writer draws the conclusions. A stored draft finds its
-/// captions by the ids of these plain headlines.
-pub(crate) fn narrate_plainly(view: &mut SessionView) -> Option<Narration> {
-    narrate_with(view, Audience::Page, /* awaited */ None, /* has_lessons */ false)
-}
-
-/// Without `awaited`, the narration makes no forecast of a wait.
-fn narrate_with(
-    view: &mut SessionView,
-    audience: Audience,
-    awaited: Option<Awaited>,
-    has_lessons: bool,
-) -> Option<Narration> {
-    let situation = &Situation::read(view, audience)?;
+    let situation = &Situation { awaited, ..Situation::read(view, audience)? };
     let urgent = suggestion::urgent(situation);
-    let mut caption = choose(situation);
-    let is_quick = urgent.is_none() && pace::is_quick(situation, &caption);
-    if urgent.is_none() {
-        pace::shorten(situation, &mut caption);
-    }
-    add_details(&mut caption, situation);
-    if has_lessons {
-        lesson::lead_with(&mut caption, situation);
-        act::add_restart(&mut caption, situation);
-    }
-    if audience == Audience::Page {
-        wait::add_timeout(&mut caption, situation);
-    }
-    caption.shorten();
-    let wait = awaited.map(|awaited| wait::add_to(&mut caption, situation, &awaited));
-    let wait = wait.or_else(|| wait::of_silence(situation));
-    // Steady sending is played in real time, unless its own caption says otherwise.
-    let is_shortened = caption.waits && (situation.steady.is_none() || caption.rank == Rank::Steady);
-    if is_shortened && caption.has_room() && audience == Audience::Page {
-        caption.text.push(message!("narration-wait-shortened"));
-    }
-    let (headline, text) = (caption.headline, caption.text);
-    for message in headline.iter().chain(&text) {
-        add_subjects_of(message, &mut caption.subjects);
-    }
-    let mut changes = changes::list(situation);
-    if audience == Audience::CommandLine {
-        changes.extend(problems::list(situation));
-    }
+    let is_hurried = urgent.is_none() && pace::is_repeated_record(situation);
+    let facts = facts(situation, is_hurried);
+    let is_about_record = facts.iter().any(|it| it.role == Role::Outcome && matches!(it.says.claim, Claim::Record(_)));
+    let forecast = wait::forecast(situation, &facts);
+    let Caption { headline, text, mut subjects, partition } = compose(facts, forecast);
+
+    subjects.signs.extend(rack::sign(situation));
+    headline.iter().chain(&text).for_each(|it| add_subjects_of(&it.message, &mut subjects));
+    let messages = |all: &[Statement]| Vec::from_iter(all.iter().map(|it| it.message.clone()));
     Some(Narration {
-        headline,
-        text,
-        subjects: caption.subjects,
-        partition: caption.partition,
-        changes,
+        headline: messages(&headline),
+        text: messages(&text),
+        statements: [headline, text].concat(),
+        subjects,
+        // Steady sending shows the whole cluster.
+        partition: partition.filter(|_| situation.steady.is_none()),
+        changes: changes::list(situation),
         record: situation.record.as_ref().map(|it| SentId { producer: it.producer.clone(), n: it.id.n }),
+        is_quick: is_hurried && is_about_record || urgent.is_none() && pace::is_brief_request(situation),
         urgent,
-        is_quick,
         is_queueing: pace::is_queueing(situation),
-        wait,
+        wait: wait::for_playback(situation),
     })
+}
+
+/// All that is worth saying. Of two facts with the same role, the more important comes first.
+fn facts(situation: &Situation<'_>, is_hurried: bool) -> Vec<Fact> {
+    let harms = [
+        loss::lost(situation),
+        loss::restored(situation),
+        record::harm(situation),
+        application::failure(situation),
+        capacity::halt(situation),
+        raft::halt(situation),
+        misplaced::duplicates(situation),
+        misplaced::overtaking(situation),
+        removal::truncation(situation),
+        removal::wipe(situation),
+    ];
+    let mut facts = Vec::from_iter(harms.into_iter().flatten());
+    facts.extend(outcome(situation, is_hurried));
+    let outages = outage::facts(situation, &facts);
+    let asides = asides(situation, facts.iter().find(|it| it.role == Role::Outcome));
+    facts.into_iter().chain(outages).chain(asides).collect()
+}
+
+/// What the act has led to: for an act on a client, what that client does. Otherwise the election, or else the newest
+/// change of an ISR, or else the act itself.
+fn outcome(situation: &Situation<'_>, is_hurried: bool) -> Option<Fact> {
+    lesson::end_of_tour(situation)
+        .or_else(|| txn::outcome(situation))
+        .or_else(|| group::outcome(situation))
+        .or_else(|| lesson::recovery(situation))
+        .or_else(|| record::outcome(situation, is_hurried))
+        .or_else(|| raft::without_controller(situation))
+        .or_else(|| capacity::recovery(situation))
+        // A broker's return is newer than the election at its shutdown.
+        .or_else(|| restart::outcome(situation).filter(|_| matches!(situation.command(), Command::Roll { .. })))
+        .or_else(|| election::outcome(situation, /* of_internal_topics */ false))
+        .or_else(|| restart::outcome(situation))
+        .or_else(|| act::rejection(situation))
+        .or_else(|| act::crashed_leader(situation))
+        .or_else(|| isr::crashed_follower(situation))
+        .or_else(|| isr::newest_change(situation))
+        .or_else(|| raft::active_controller(situation))
+        .or_else(|| election::outcome(situation, /* of_internal_topics */ true))
+        .or_else(|| traffic::outcome(situation))
+        .or_else(|| act::confirmation(situation))
+}
+
+/// What else has happened, for the text.
+fn asides(situation: &Situation<'_>, outcome: Option<&Fact>) -> Vec<Fact> {
+    let claim = outcome.map(|it| it.says.claim);
+    if matches!(claim, Some(Claim::Txn(_) | Claim::Group(_) | Claim::Quorum(_))) {
+        return Vec::new();
+    }
+    let mut all = Vec::from_iter(rack::placement(situation));
+    if !outcome.is_some_and(|it| it.keeps_text) {
+        all.extend(wait::silence(situation));
+        all.extend(isr::lagged(situation));
+        all.extend(election::outcome(situation, /* of_internal_topics */ false).map(Fact::into_aside));
+        all.extend(record::progress(situation));
+        all.extend(traffic::longest_wait(situation));
+    }
+    all.extend(capacity::limits(situation));
+    all.extend(changes::of_storage(situation));
+    all.extend(application::delivery(situation));
+    all
 }
 
 /// For a story that only waits: the changes since its `begin`, and the problems that are still open.
 pub fn changes_since_begin(view: &mut SessionView) -> Vec<Message> {
     let begin = view.session().executed().iter().position(|it| matches!(it.line.command, Command::Begin));
-    let situation = begin.map(|index| Situation::after(view, index, Audience::CommandLine));
-    situation.map_or_else(Vec::new, |it| [changes::list(&it), problems::list(&it)].concat())
-}
-
-/// Adds what bears on the caption's event, whichever caption was chosen.
-fn add_details(caption: &mut Caption, situation: &Situation<'_>) {
-    problems::add_to(caption, situation);
-    silence::add_to(caption, situation);
-    rack::add_to(caption, situation);
-    if caption.rank == Rank::Lost {
-        return;
-    }
-    placement::add_to(caption, situation);
-    capacity::add_to(caption, situation);
-    if caption.rank != Rank::Steady {
-        storage::add_to(caption, situation);
-        misplaced::add_to(caption, situation);
-        application::add_to(caption, situation);
-    }
+    begin.map_or_else(Vec::new, |index| changes::list(&Situation::after(view, index, Audience::CommandLine)))
 }
 
 /// Whether the page's caption at `later` merges with the one that began at `earlier`. It leaves the session at `later`.
@@ -199,35 +215,4 @@ pub fn captions_merge(view: &mut SessionView, earlier: u64, later: u64) -> bool 
     };
     let both = caption_at(earlier).zip(caption_at(later)).filter(|_| earlier <= later);
     both.is_some_and(|((since, first), (now, second))| second.merges_with(&first, now.since(since).0 as i64))
-}
-
-/// The caption with the highest rank; the earlier one wins a tie.
-fn choose(situation: &Situation<'_>) -> Caption {
-    let mut best = act::caption(situation);
-    let mut consider = |caption: Option<Caption>| {
-        if let Some(caption) = caption.filter(|caption| caption.rank > best.rank) {
-            best = caption;
-        }
-    };
-    let of_cluster = steady::caption(situation);
-    if of_cluster.is_none() {
-        consider(loss::caption(situation));
-    }
-    consider(of_cluster);
-    consider(capacity::caption(situation));
-    if situation.board.producers.iter().any(|producer| producer.transaction.is_some()) {
-        consider(txn::caption(situation));
-    }
-    if situation.board.groups.is_some() {
-        consider(group::caption(situation));
-    }
-    consider(raft::halt_caption(situation));
-    if let Some(quorum) = &situation.board.quorum {
-        consider(raft::caption(situation, quorum));
-    }
-    consider(record::caption(situation));
-    for partition in &situation.board.partitions {
-        consider(partition::caption(situation, partition));
-    }
-    best
 }

@@ -21,6 +21,7 @@ use view::problem::{Detail, Problem, ProblemKind};
 
 use self::fault::clauses;
 pub use self::fault::{fix, fix_after, listed, with_whole_racks};
+pub use self::loss::the_only_way;
 use crate::Message;
 
 /// A headline names at most this many faults, after those of one kind have been joined. Other sentences have more room.
@@ -71,12 +72,11 @@ pub fn causes(world: &World, faults: &[Fault]) -> Option<Message> {
 
 /// Whether a reader who knows `other` has no need to be told of this problem.
 pub fn follows_from(problem: &Problem, other: &Problem) -> bool {
-    let obstacle = |problem: &Problem| problem.wait().map(|wait| wait.obstacle);
-    match (obstacle(problem), other.kind) {
+    match (problem.obstacle(), other.kind) {
         (Some(Obstacle::NoLeader), ProblemKind::Offline) => true,
         (Some(Obstacle::LeaderNotReady), ProblemKind::DeadLeader) => true,
         // Another producer is held up in the same way, and comes earlier in the list.
-        (own @ Some(_), _) if own == obstacle(other) => {
+        (own @ Some(_), _) if own == other.obstacle() => {
             (other.kind, other.since, &other.processes) < (problem.kind, problem.since, &problem.processes)
         }
         _ => false,
@@ -122,8 +122,8 @@ pub fn has_failed_sends(world: &World, producer: ClientId) -> bool {
     world.truth.causes.failed_sends.iter().rev().any(|failed| failed.first.producer == producer)
 }
 
-/// What the problem is. `adverb` joins the sentence to one about something else: "still", "also", or "of-others" for
-/// a wait that the user's own record has no part in.
+/// What the problem is. `adverb` joins the sentence to one about something else: "still" or "also". A wait that the user's
+/// sends have no part in is "of-others", or "earlier" if steady sending has since moved on from acks=all.
 pub fn sentence(world: &World, problem: &Problem, because: Option<Message>, adverb: Option<&str>) -> Message {
     let cluster = &world.cluster;
     let (count, records) = (problem.partitions.len(), problem.records);
@@ -156,7 +156,7 @@ pub fn sentence(world: &World, problem: &Problem, because: Option<Message>, adve
                 Obstacle::Several => "several",
             };
             // Without an obstacle, the sentence has "still" already.
-            let adverb = adverb.filter(|_| wait.obstacle != Obstacle::None);
+            let adverb = adverb.filter(|it| wait.obstacle != Obstacle::None || !matches!(*it, "still" | "also"));
             message!("problem-stalled", count, internal, partition, obstacle, because, adverb)
         }
         (_, Detail::InternalTopic { topic, setting, replication_factor, brokers }) => {

@@ -41,6 +41,9 @@ impl Suggestion {
 pub struct TourStep {
     #[cfg_attr(feature = "typescript", ts(type = "'records' | 'traffic' | 'partitions'"))]
     pub part: &'static str,
+    /// Unlike the number, it stays the same when a step is added. The tests use it.
+    #[serde(skip)]
+    pub name: &'static str,
     pub number: u32,
     pub count: u32,
 }

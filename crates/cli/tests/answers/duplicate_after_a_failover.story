@@ -3,7 +3,7 @@
 # ask: explain
 # must: twice|duplicate
 # must: Record x is in data-0 twice
-# must: isn't idempotent
+# must: without idempotence
 cluster brokers=3
 topic data assignment=1,2,3 min.insync.replicas=2
 producer plain acks=all enable.idempotence=false

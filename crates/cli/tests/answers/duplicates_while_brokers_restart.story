@@ -2,7 +2,7 @@
 # why are there more records than were sent, after brokers were restarted?
 # ask: explain
 # must: Record r\d is in data-0 twice|records in data-0 are duplicated
-# must: app got no acknowledgement and retried\. It isn't idempotent
+# must: app got no acknowledgement and retried, and without idempotence
 cluster brokers=3
 topic data assignment=1,2,3 min.insync.replicas=2
 producer app acks=all enable.idempotence=false

@@ -2,7 +2,7 @@
 # why is the order of records changed after a leader failed?
 # ask: explain
 # must: Record early is out of order in mytopic-0, because record late overtook it
-# must: app isn't idempotent
+# must: “app” isn't idempotent
 # ask: why app
 # must: Why is record early out of order
 # must: broker 1 responded with NOT_LEADER_OR_FOLLOWER

@@ -1,6 +1,6 @@
 //! What a proposed caption claims, as conditions of the story language.
 //!
-//! The ids of its sentences say which facts it is about, and the values are read from the run. In a figure, a caption
+//! The claims of its sentences say which facts it is about, and the values are read from the run. In a figure, a caption
 //! stays for as long as its conditions hold.
 
 use replication::base::id::{NodeId, TopicPartition};
@@ -10,25 +10,12 @@ use scenario::language::value::{NodeName, PartitionName};
 use simulation::cluster::Cluster;
 use simulation::history::History;
 use view::name;
+use view::problem::ProblemKind;
 
-use super::voice::{ids, user_partitions};
+use super::voice::user_partitions;
 use crate::narration::Narration;
+use crate::narration::claim::{Act, Application, Claim, Misplacement, Partition, Record, Restart, Shared};
 
-/// Each fact, with the parts of an id that call for it.
-pub const FACTS: [(&str, &[&str]); 9] = [
-    ("state", &["crash", "down", "figure-stop", "started", "back", "pause", "resume", "power-loss"]),
-    ("leader", &["elected", "lead", "offline"]),
-    (
-        "isr",
-        &["isr", "sync", "too-few", "lagged", "unnoticed", "under-replicated", "narration-refused", "dead-follower"],
-    ),
-    ("hw", &["safe", "stands-still", "replicating"]),
-    ("leo", &["holders", "-tail"]),
-    ("acknowledged", &["at-risk", "done-without-copy"]),
-    ("lost", &["-lost"]),
-    ("failed", &["gave-up", "send-failed", "sends-failed", "narration-timed-out"]),
-    ("duplicated", &["duplicate", "written-once"]),
-];
 /// A caption about many partitions or brokers is checked on so many of them.
 const MAX_SUBJECTS: usize = 3;
 /// `expect` joins no more conditions than this.
@@ -37,12 +24,37 @@ const MAX_TERMS: usize = scenario::language::limits::TERMS;
 /// The conditions at the history's position, in one list for each kind of subject. Without a narration, they are those
 /// of a figure's opening caption.
 pub fn claims(history: &History, narration: Option<&Narration>) -> Vec<Vec<String>> {
-    let said = narration.map_or_else(Vec::new, |it| [ids(&it.headline), ids(&it.text)].concat());
-    let is_claimed = |(_, parts): &&(&str, &[&str])| said.iter().any(|id| parts.iter().any(|part| id.contains(part)));
-    let facts = Vec::from_iter(FACTS.iter().filter(is_claimed).map(|(fact, _)| *fact));
+    let statements = narration.iter().flat_map(|it| &it.statements);
+    let facts = Vec::from_iter(statements.flat_map(|it| facts_of(it.claim)).copied());
     let claimed = conditions(history, narration, &facts);
     // A caption about something that has no fact, such as a cut link, stays while the partition is as it was.
     if claimed.is_empty() { conditions(history, narration, &["leader", "isr"]) } else { claimed }
+}
+
+/// The facts of the story language that a claim is about.
+fn facts_of(claim: Claim) -> &'static [&'static str] {
+    use {Act::*, Partition::*, Record::*, Restart::*};
+    match claim {
+        Claim::Act(CrashedLeader) | Claim::Partition(ElectedButDown) => &["state", "leader"],
+        Claim::Act(Crash | Stop | Start | Pause | Resume | PowerLoss) | Claim::Shared(Shared::Faults) => &["state"],
+        Claim::Partition(Elected | NewLeaders | Leaderless | NoNewLeader | KeepsLeading | OthersKeepLeaders)
+        | Claim::Problem(ProblemKind::Offline | ProblemKind::DeadLeader)
+        | Claim::Record(NoLeaderForRecord | AtFormerLeader | OutdatedLeader | LeaderCutOff) => &["leader"],
+        Claim::Partition(LeftIsr | LeftIsrs | JoinedIsr | AllInSync | Lagged | Unnoticed | TooFew | UnderMinIsr)
+        | Claim::Problem(ProblemKind::UnderReplicated)
+        | Claim::Record(Refused) => &["isr"],
+        Claim::Restart(BackInSync | AreBack) => &["state", "isr"],
+        Claim::Restart(BackWithTail | BackWithResentTail) => &["state", "leo"],
+        Claim::Restart(_) => &["state"],
+        Claim::Record(Safe | SafeNow | SafeAfterRetry | NotSafeYet | StandsStill | Replicating | HeldUp) => &["hw"],
+        Claim::Record(Holders) | Claim::Removal(_) => &["leo"],
+        Claim::Record(AtRisk | DoneWithoutCopy | LeftButAtRisk) => &["acknowledged"],
+        Claim::Loss(_) | Claim::Problem(ProblemKind::Lost) => &["lost"],
+        Claim::Record(GaveUp | SendFailed | FailedButReadable | FailedButStored)
+        | Claim::Application(Application::TimedOut | Application::SendsFailed) => &["failed"],
+        Claim::Record(Duplicate | WrittenOnce) | Claim::Misplacement(Misplacement::Duplicated) => &["duplicated"],
+        _ => &[],
+    }
 }
 
 fn conditions(history: &History, narration: Option<&Narration>, facts: &[&str]) -> Vec<Vec<String>> {

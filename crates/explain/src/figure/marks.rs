@@ -11,9 +11,10 @@ use view::timeline::incidental::is_incidental;
 
 use super::set_up_length;
 use super::standing::with_tally;
-use super::voice::{ids, narration_at, opening};
+use super::voice::{narration_at, opening};
 use crate::Message;
 use crate::narration::Narration;
+use crate::narration::claim::{Claim, Partition, Record, Traffic};
 
 /// How many acts get marks, before and after the position on screen.
 const ACTS_BEFORE: usize = 60;
@@ -109,8 +110,8 @@ pub fn marks(view: &mut SessionView, now: u64, end: u64) -> Vec<FigureMark> {
         if all.iter().any(|it| it.position == at.position) {
             continue;
         }
-        let name = name_of(&narration.headline);
-        let id = unused(name, &|id| all.iter().any(|it| it.id == id));
+        let name = name_of(&narration).to_string();
+        let id = unused(&name, &|id| all.iter().any(|it| it.id == id));
         let line = session.act_from(act.position).map_or("", |act| &act.line.text);
         let key = unused(&format!("{} {line} {name}", act.time), &|key| all.iter().any(|it| it.key == key));
         all.push(new_mark(at, &id, key, (narration.headline, narration.text)));
@@ -182,8 +183,13 @@ fn is_superseded(earlier: &Narrated, later: &Narrated, is_steady: bool) -> bool 
         // One press can be several acts.
         return earlier.act.time == later.act.time;
     }
-    let is_under_way = ids(old).iter().any(|id| ["narration-sets-out", "narration-under-way"].contains(id));
-    micros == 0 || old == new || is_under_way || is_steady && ids(old) == ids(new) || micros < BRIEF && old[0] == new[0]
+    let (was, is) = (headline_claims(&earlier.narration), headline_claims(&later.narration));
+    let is_under_way = was.iter().any(|it| matches!(it, Claim::Record(Record::SetsOut | Record::UnderWay)));
+    micros == 0 || old == new || is_under_way || is_steady && was == is || micros < BRIEF && old[0] == new[0]
+}
+
+fn headline_claims(narration: &Narration) -> Vec<Claim> {
+    narration.statements.iter().take(narration.headline.len()).map(|it| it.claim).collect()
 }
 
 /// Sees to it that a figure can end with the logs and the tally of `now`. `act` is the last one before that.
@@ -206,9 +212,16 @@ fn reach(view: &mut SessionView, now: u64, act: Mark, all: &mut Vec<Narrated>) {
     all.insert(count, Narrated { at, act, narration });
 }
 
-/// A word or two for a headline, such as `record-lost`.
-fn name_of(headline: &[Message]) -> &str {
-    let id = &*headline[headline.len() - 1].id;
+/// A word or two for a caption, such as `record-lost`. An outage that only accompanies an event doesn't name it.
+fn name_of(narration: &Narration) -> &str {
+    let index = match headline_claims(narration)[..] {
+        [
+            _,
+            Claim::Partition(Partition::NoNewLeader | Partition::UnderMinIsr) | Claim::Traffic(Traffic::StillWaiting),
+        ] => 0,
+        _ => narration.headline.len() - 1,
+    };
+    let id = &*narration.headline[index].id;
     id.split_once('-').map_or(id, |(_, name)| name)
 }
 

@@ -1,8 +1,8 @@
-//! The caption of an act (something that the story or the user does to the cluster): what was done, and what to watch.
-//! A caption is a headline, a text and signs, which are the details to highlight in the page's picture of the cluster.
+//! The act itself, which is something that the story or the user does to the cluster: what was done, and what to watch.
 //! A "move" is a partition reassignment.
 
 use replication::base::config::ConfigResource;
+use replication::base::id::BrokerId;
 use replication::base::set::Set;
 use replication::message::admin::ElectionType;
 use replication::message::application::{Answer, Command as ClientCommand};
@@ -10,7 +10,7 @@ use replication::message::{Request, Response};
 use scenario::language::command::{AdminRequest, Command};
 use scenario::language::group::GroupCommand;
 use scenario::language::raft::QuorumCommand;
-use scenario::language::sign::Sign::{Controller, Disks, Isr, Preferred, SavedOffsets};
+use scenario::language::sign::Sign::{Controller, Disks, Preferred, SavedOffsets};
 use scenario::language::txn::TxnCommand;
 use simulation::act::DirectoryAct;
 use simulation::act::{Operation, StepInput};
@@ -18,101 +18,119 @@ use simulation::observe::MomentKind;
 use view::event::consequence::Kind;
 use view::name;
 
-use super::caption::{Caption, Rank, sentences_in};
+use super::claim::{Act, Claim, Shared, Statement};
+use super::fact::{Fact, Role};
 use super::narrated_acts::last_operation;
-use super::partition::under_min_isr_sentence;
-use super::situation::Situation;
-use super::{placement, rack};
+use super::situation::{Audience, Situation};
+use super::{loss, outage, placement, rack, record, removal};
 use crate::event::act::{altered_settings, configured_settings, device, link, on_directory};
-use crate::message::acks_arg;
-use crate::{Arg, Message, Subject, ToArg, amount};
+use crate::message::{acks_arg, acks_of};
+use crate::{Arg, Subject, ToArg, amount};
 
-/// A caption of the lowest rank, which any consequence of the act replaces.
-fn caption_of(headline: Message, text: Message) -> Caption {
-    Caption::new(Rank::Act, headline, text, &[])
+/// The response to the act's request, once it has one.
+fn response<'a>(situation: &Situation<'a>) -> Option<&'a Answer> {
+    let Operation::Command { command: ClientCommand::Request { tag, .. }, .. } =
+        last_operation(situation.session, situation.act)?
+    else {
+        return None;
+    };
+    situation.session.history().track().answer(*tag, situation.board.position)
 }
 
-/// Describes the act, or the rejection of its request.
-pub fn caption(situation: &Situation<'_>) -> Caption {
-    if let Some(caption) = throttle_not_set(situation) {
-        return caption;
-    }
-    let answer = match last_operation(situation.session, situation.act) {
-        Some(Operation::Command { command: ClientCommand::Request { tag, .. }, .. }) => {
-            situation.session.history().track().answer(*tag, situation.board.position)
-        }
-        _ => None,
+/// That the act's request or its tool has been rejected, or has got no response.
+pub fn rejection(situation: &Situation<'_>) -> Option<Fact> {
+    let errors = match response(situation) {
+        Some(Answer::Response(response)) if !has_changed_a_move(response) => response.errors(),
+        _ => Vec::new(),
     };
-    // A rejection of the act's request returns its own caption at once.
-    let is_accepted = match answer {
-        Some(Answer::Response(response)) if has_changed_a_move(response) => true,
-        Some(Answer::Response(response)) => match response.errors().first() {
-            Some((error, Some(detail))) if error.is_error() => {
-                return refused(message!("narration-error-detail", error = error.name(), detail));
-            }
-            Some((error, None)) if error.is_error() => {
-                return refused(message!("narration-error", error = error.name()));
-            }
-            _ => true,
-        },
-        // A disconnection is final only once the act is over: until then, the administrator's tool tries again.
-        Some(Answer::Disconnected) if situation.board.position >= situation.act.to.position => {
-            let (headline, text) = (message!("narration-unanswered"), message!("narration-unanswered-text"));
-            return Caption::new(Rank::Done, headline, text, &[Controller]);
-        }
-        Some(Answer::Disconnected | Answer::NotExpected) | None => false,
+    let of_request = errors.first().filter(|(error, _)| error.is_error()).map(|(error, detail)| {
+        Fact::outcome(say!(Act::RequestRefused)).because([match detail {
+            Some(detail) => say!(Act::ErrorDetail, error = error.name(), detail),
+            None => say!(Act::RejectedWith, error = error.name()),
+        }])
+    });
+    // A disconnection is final only once the act is over: until then, the administrator's tool tries again.
+    let is_over = situation.board.position >= situation.act.to.position;
+    let unanswered = (is_over && matches!(response(situation), Some(Answer::Disconnected)))
+        .then(|| Fact::with_text(say!(Act::Unanswered), say!(Act::UnansweredText)).with_signs(&[Controller]));
+    let fact = throttle_not_set(situation).or(of_request).or(unanswered).or_else(|| {
+        let (outcome, printed) = tool_error(situation)?;
+        let is_per_broker = printed.starts_with("Broker-level min.insync.replicas");
+        let fact = Fact::outcome(outcome).because([say!(Act::ToolPrinted, printed)]);
+        Some(fact.because(is_per_broker.then(|| say!(Rule::MinIsrNotPerBroker))))
+    });
+    Some(Fact { is_event: true, keeps_text: true, ..fact? })
+}
+
+/// That the act has crashed a broker which the controller still takes for a leader.
+pub fn crashed_leader(situation: &Situation<'_>) -> Option<Fact> {
+    let Command::Crash(_) = situation.command() else { return None };
+    let is_named = |leader: BrokerId| situation.names_broker(leader.0) && situation.is_down(leader.0);
+    let mut led = situation.user_partitions().into_iter().filter(|(_, it)| it.leader.is_some_and(is_named));
+    let name = situation.partition_name(led.next()?.0);
+    let says = match situation.processes.len() + led.count() {
+        1 => say!(Act::CrashedLeader, partition = situation.name_if_needed(&name)),
+        _ => say!(Act::Crash, nodes = rack::targets(situation, /* starts_sentence */ false)),
     };
-    if let Some((outcome, printed)) = tool_error(situation) {
-        let mut caption = Caption::new(Rank::Rejected, outcome, message!("narration-tool-printed", printed), &[]);
-        if printed.starts_with("Broker-level min.insync.replicas") {
-            caption.text.push(message!("narration-min-isr-not-per-broker"));
+    let why = (!situation.has_controller()).then(|| say!(Partition::NoController));
+    Some(done(situation, Fact::outcome(says)).because(why).in_partition(&name))
+}
+
+/// Confirms the act. After a few seconds, it gives way to a problem that has another cause.
+pub fn confirmation(situation: &Situation<'_>) -> Option<Fact> {
+    let is_accepted = matches!(response(situation), Some(Answer::Response(_)));
+    let fact = match situation.command() {
+        // The harm that these acts have come to says more.
+        Command::Produce(_)
+            if record::just_sent(situation).is_some()
+                && record::harm(situation).or_else(|| loss::lost(situation)).is_some() =>
+        {
+            return None;
         }
-        return caption;
-    }
-    let mut caption = match situation.command() {
-        Command::Admin(admin) => of_request(situation, &admin.request, is_accepted).map(|mut caption| {
-            let throttle = admin.throttle.filter(|_| caption.rank == Rank::Act);
-            caption.text.extend(throttle.map(|rate| message!("narration-move-throttle", rate = amount::rate(rate))));
-            // The tool remarks on a plan that names directories.
-            let mut printed = situation.act.printed.iter().flat_map(|text| text.lines());
-            if printed.any(|line| line.starts_with('#') && line.contains("log_dirs")) {
-                caption.text.push(message!("narration-log-dirs-ignored"));
-            }
-            caption
-        }),
+        Command::PowerLoss(_) | Command::LoseDisk(_) if removal::wipe(situation).is_some() => return None,
+        Command::Admin(admin) => of_request(situation, admin, is_accepted),
         command => of_process(situation, command)
             .or_else(|| of_link(situation, command))
             .or_else(|| of_client(situation, command)),
-    }
-    .unwrap_or_else(|| of_cluster(situation));
-    caption.subjects.processes.clone_from(&situation.processes);
-    caption
+    };
+    let fact = done(situation, fact.unwrap_or_else(|| of_cluster(situation)));
+    let role = if outage::outlasts_act(situation) { Role::Aside } else { Role::Outcome };
+    Some(Fact { role, keeps_text: situation.is_just_after_act(), ..fact })
 }
 
-/// The page shows the user's restart only once it is over, so the caption of its outcome also says what was done.
-pub fn add_restart(caption: &mut Caption, situation: &Situation<'_>) {
-    let is_users = matches!(situation.command(), Command::Roll { .. }) && situation.act.is_user_action;
-    let is_over = situation.board.position >= situation.act.to.position;
-    let is_outcome = (Rank::JoinedIsr..=Rank::Elected).contains(&caption.rank);
-    if is_users && is_over && is_outcome && caption.headline.iter().map(sentences_in).sum::<usize>() == 1 {
-        caption.headline.insert(0, message!("narration-roll", nodes = rack::targets(situation, false)));
-    }
+/// The fact as an event of the act's processes. A figure's reader hasn't done what the stage has buttons for.
+fn done(situation: &Situation<'_>, mut fact: Fact) -> Fact {
+    let [nodes, node, link, partition] = ["nodes", "node", "link", "partition"].map(|name| fact.says.message.arg(name));
+    let message = match fact.says.claim {
+        _ if situation.audience != Audience::Figure => None,
+        Claim::Act(Act::CrashedLeader) => Some(message!("figure-crashed-leader", partition)),
+        Claim::Act(Act::Crash) => Some(message!("figure-crash", nodes)),
+        Claim::Act(Act::Stop) => Some(message!("figure-stop", nodes)),
+        Claim::Act(Act::Start) => Some(message!("figure-started", nodes)),
+        Claim::Act(Act::Pause) => Some(message!("figure-pause", nodes)),
+        Claim::Act(Act::Resume) => Some(message!("figure-resume", nodes)),
+        Claim::Act(Act::Isolate) => Some(message!("figure-isolate", nodes)),
+        Claim::Act(Act::Cut) => Some(message!("figure-cut", link)),
+        Claim::Act(Act::Heal) => Some(message!("figure-heal", link)),
+        Claim::Act(Act::AddBroker) => Some(message!("figure-add-broker", node)),
+        _ => None,
+    };
+    fact.says.message = message.unwrap_or(fact.says.message);
+    fact.subjects.processes.clone_from(&situation.processes);
+    Fact { is_event: true, ..fact }
 }
 
 /// That the act's tool has rejected the command or failed, and its error. `None` if it has not, or is still running.
-pub fn tool_error<'a>(situation: &Situation<'a>) -> Option<(Message, &'a str)> {
+pub fn tool_error<'a>(situation: &Situation<'a>) -> Option<(Statement, &'a str)> {
     let act = situation.act;
     let printed = act.tool_error.as_deref().filter(|_| situation.board.position >= act.to.position)?;
     let has_done_nothing = act.from.position == act.to.position;
-    Some((
-        if has_done_nothing { message!("narration-tool-refused") } else { message!("narration-tool-failed") },
-        printed,
-    ))
+    Some((if has_done_nothing { say!(Act::ToolRefused) } else { say!(Act::ToolFailed) }, printed))
 }
 
-/// The caption of a throttled reassignment that never started. The tool sets the throttles before it asks for the move,
+/// The fact of a throttled reassignment that never started. The tool sets the throttles before it asks for the move,
 /// and gives up if a broker does not answer (KAFKA-13392).
-fn throttle_not_set(situation: &Situation<'_>) -> Option<Caption> {
+fn throttle_not_set(situation: &Situation<'_>) -> Option<Fact> {
     let (act, history) = (situation.act, situation.session.history());
     let Command::Admin(AdminRequest { throttle: Some(_), request: Request::AlterPartitionReassignments(plan), .. }) =
         &act.line.command
@@ -147,8 +165,8 @@ fn throttle_not_set(situation: &Situation<'_>) -> Option<Caption> {
             unanswered.remove(broker);
         }
     }
-    let text = message!("narration-throttle-not-set-why", brokers = name::numbers(&unanswered));
-    (!unanswered.is_empty()).then(|| Caption::new(Rank::Rejected, message!("narration-throttle-not-set"), text, &[]))
+    let why = [say!(Act::ThrottleNotSetWhy, brokers = name::numbers(&unanswered)), say!(Rule::WithoutThrottle)];
+    (!unanswered.is_empty()).then(|| Fact::outcome(say!(Act::ThrottleNotSet)).because(why))
 }
 
 /// Whether the controller accepted at least one partition of a reassignment. It decides on each separately.
@@ -157,12 +175,8 @@ fn has_changed_a_move(response: &Response) -> bool {
     response.partitions.iter().any(|(_, error, _)| !error.is_error())
 }
 
-fn refused(text: Message) -> Caption {
-    Caption::new(Rank::Rejected, message!("narration-request-refused"), text, &[])
-}
-
-/// The caption of an act on processes, such as a crash. `None` for other commands, as in `of_link` and `of_client`.
-fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
+/// The fact of an act on processes, such as a crash. `None` for other commands, as in `of_link` and `of_client`.
+fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
     // `nodes` lists every process. `targets`, for headlines, has "rack a" in place of the brokers of a named rack.
     let (nodes, targets) = (&situation.processes, rack::targets(situation, /* starts_sentence */ false));
     let capitalised_targets = || rack::targets(situation, /* starts_sentence */ true);
@@ -170,74 +184,71 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
     let is_broker = kinds.iter().any(|kind| matches!(kind, Subject::Broker { .. }));
     let is_client = kinds.iter().all(|kind| matches!(kind, Subject::Client { .. }));
     let (headline, broker_text, signs): (_, _, &[_]) = match command {
-        Command::Crash(_) => {
-            (message!("narration-crash", nodes = targets), message!("narration-crash-text", nodes), &[Controller])
-        }
-        Command::Stop(_) if is_client => (message!("narration-close", nodes), message!("narration-client-text"), &[]),
-        Command::Stop(_) => {
-            (message!("narration-stop", nodes = targets), message!("narration-stop-text", nodes), &[Controller])
-        }
-        Command::Start(_) => {
-            (message!("narration-start", nodes = targets), message!("narration-start-text", nodes), &[])
-        }
-        Command::Roll { .. } => {
-            (message!("narration-roll", nodes = targets), message!("narration-roll-text", nodes), &[])
-        }
-        Command::Pause(_) => {
-            (message!("narration-pause", nodes = targets), message!("narration-pause-text", nodes), &[Controller])
-        }
-        Command::Resume(_) => {
-            (message!("narration-resume", nodes = targets), message!("narration-resume-text", nodes), &[])
-        }
+        Command::Crash(_) => (say!(Act::Crash, nodes = targets), say!(Rule::CrashText, nodes), &[Controller]),
+        Command::Stop(_) if is_client => (say!(Act::Close, nodes), say!(Rule::ClientText), &[]),
+        Command::Stop(_) => (say!(Act::Stop, nodes = targets), say!(Rule::StopText, nodes), &[Controller]),
+        Command::Start(_) => (say!(Act::Start, nodes = targets), say!(Rule::StartText, nodes), &[]),
+        Command::Roll { .. } => (say!(Act::Roll, nodes = targets), say!(Rule::RollText, nodes), &[]),
+        Command::Pause(_) => (say!(Act::Pause, nodes = targets), say!(Rule::PauseText, nodes), &[Controller]),
+        Command::Resume(_) => (say!(Act::Resume, nodes = targets), say!(Rule::ResumeText, nodes), &[]),
         Command::PowerLoss(_) => (
-            message!("narration-power-loss", nodes = capitalised_targets()),
+            say!(Act::PowerLoss, nodes = capitalised_targets()),
             match had_ended_before(situation) {
-                true => message!("narration-power-loss-when-down-text"),
-                false => message!("narration-power-loss-text"),
+                true => say!(Rule::PowerLossWhenDownText),
+                false => say!(Rule::PowerLossText),
             },
             &[Disks],
         ),
-        Command::LoseDisk(_) => (
-            message!("narration-lose-disk", nodes = capitalised_targets()),
-            message!("narration-lose-disk-text", nodes),
-            &[],
-        ),
-        Command::Isolate(_) => {
-            (message!("narration-isolate", nodes = targets), message!("narration-isolate-text", nodes), &[Controller])
+        Command::LoseDisk(_) => {
+            (say!(Act::LoseDisk, nodes = capitalised_targets()), say!(Rule::LoseDiskText, nodes), &[])
         }
+        Command::Isolate(_) => (say!(Act::Isolate, nodes = targets), say!(Rule::IsolateText, nodes), &[Controller]),
         Command::SlowDisk { per_append: by, .. } => {
-            (message!("narration-slow-disk", nodes = targets, by), message!("narration-slow-text", by), &[])
+            (say!(Act::SlowDisk, nodes = targets, by), say!(Rule::SlowText, by), &[])
         }
         Command::Bandwidth { rate, network, disk, .. } => {
             let (device, rate) = (device(*network, *disk), rate.map(amount::rate));
-            (
-                message!("narration-bandwidth", nodes = targets, device, rate),
-                message!("narration-bandwidth-text", rate),
-                &[],
-            )
+            (say!(Act::Bandwidth, nodes = targets, device, rate), say!(Act::BandwidthText, rate), &[])
         }
         Command::Capacity { bytes, .. } => {
             let size = bytes.map(amount::bytes);
-            (message!("narration-capacity", nodes = targets, size), message!("narration-capacity-text", size), &[])
+            (say!(Act::Capacity, nodes = targets, size), say!(Act::CapacityText, size), &[])
         }
         Command::Directory { path, act, .. } => {
             let text = match act {
-                DirectoryAct::Fail | DirectoryAct::Resize(_) => message!("narration-directory-text"),
-                DirectoryAct::Repair => message!("narration-repair-disk-text"),
-                DirectoryAct::Replace => message!("narration-replace-disk-text"),
+                DirectoryAct::Fail | DirectoryAct::Resize(_) => say!(Rule::DirectoryText),
+                DirectoryAct::Repair => say!(Rule::RepairDiskText),
+                DirectoryAct::Replace => say!(Rule::ReplaceDiskText),
             };
-            (on_directory(nodes, path, *act), text, &[])
+            (Statement::new(Shared::Directory, on_directory(nodes, path, *act)), text, &[])
         }
         Command::Split(sides) => return Some(rack::split(situation, sides)),
         _ => return None,
     };
+    // A crash's outage counts these partitions, and an act on a rack gets its own sentence about the placement.
+    let takes_away = matches!(
+        command,
+        Command::Stop(_) | Command::Roll { .. } | Command::Pause(_) | Command::PowerLoss(_) | Command::LoseDisk(_)
+    );
+    let named = Vec::from_iter(situation.board.brokers.iter().map(|it| it.id).filter(|id| situation.names_broker(*id)));
+    let single_copies = (takes_away && situation.act.line.racks.is_empty())
+        .then(|| placement::single_copies(situation, &named))
+        .flatten();
     let ends_producer = matches!(command, Command::Crash(_))
         && situation.board.producers.iter().any(|producer| nodes.contains(&producer.node));
+    let is_fenced = |id: &i32| {
+        situation.cluster().metadata().and_then(|it| it.brokers.get(&BrokerId(*id))).is_some_and(|it| it.fenced)
+    };
+    // The texts of these acts foretell a fencing or a handover.
+    let is_moot = matches!(command, Command::Crash(_) | Command::Stop(_) | Command::Pause(_))
+        && named.len() == nodes.len()
+        && named.iter().all(is_fenced);
     Some(match (is_broker, is_client) {
-        (true, _) => caption_of(headline, broker_text).with_signs(signs),
-        (_, true) if ends_producer => caption_of(headline, message!("narration-crash-producer-text")),
-        (_, true) => caption_of(headline, message!("narration-client-text")),
-        _ => caption_of(headline, message!("narration-controller-text")).with_signs(&[Controller]),
+        (true, _) if is_moot => Fact::with_text(headline, say!(Act::FencedText, nodes)).because(single_copies),
+        (true, _) => Fact::with_text(headline, broker_text).because(single_copies).with_signs(signs),
+        (_, true) if ends_producer => Fact::with_text(headline, say!(Rule::CrashProducerText)),
+        (_, true) => Fact::with_text(headline, say!(Rule::ClientText)),
+        _ => Fact::with_text(headline, say!(Rule::ControllerText)).with_signs(&[Controller]),
     })
 }
 
@@ -248,148 +259,119 @@ fn had_ended_before(situation: &Situation<'_>) -> bool {
     named.all(|id| cluster.node(*id).is_none() && !cluster.has_no_power(*id))
 }
 
-fn of_link(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
+fn of_link(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
     let link = link(&situation.act.line, &situation.processes, &|ends| {
         rack::with_racks(situation, ends, /* starts_sentence */ false).to_arg()
     })?;
     Some(match command {
-        Command::Cut(_) => caption_of(message!("narration-cut", link), message!("narration-cut-text")),
-        Command::Heal(_) => caption_of(message!("narration-heal", link), message!("narration-goes-on")),
-        Command::Slow { by, .. } => {
-            caption_of(message!("narration-slow", link, by), message!("narration-slow-text", by))
-        }
-        Command::Release(_) => caption_of(message!("narration-release", link), message!("narration-goes-on")),
-        Command::Step { count, .. } => {
-            caption_of(message!("narration-step", link, count), message!("narration-step-text"))
-        }
-        Command::Lose(_) => caption_of(message!("narration-lose", link), message!("narration-reset-text")),
-        Command::Reset(_) => caption_of(message!("narration-reset", link), message!("narration-reset-text")),
-        _ => caption_of(message!("narration-hold", link), message!("narration-hold-text")),
+        Command::Cut(_) => Fact::with_text(say!(Act::Cut, link), say!(Rule::CutText)),
+        Command::Heal(_) => Fact::with_text(say!(Act::Heal, link), say!(Rule::HealText)),
+        Command::Slow { by, .. } => Fact::with_text(say!(Act::Slow, link, by), say!(Rule::SlowText, by)),
+        Command::Release(_) => Fact::with_text(say!(Act::Release, link), say!(Rule::GoesOn)),
+        Command::Step { count, .. } => Fact::with_text(say!(Act::Step, link, count), say!(Rule::StepText)),
+        Command::Lose(_) => Fact::with_text(say!(Act::Lose, link), say!(Rule::ResetText)),
+        Command::Reset(_) => Fact::with_text(say!(Act::Reset, link), say!(Rule::ResetText)),
+        _ => Fact::with_text(say!(Act::Hold, link), say!(Rule::HoldText)),
     })
 }
 
-fn of_client(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
+fn of_client(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
     let node = situation.processes.first();
-    let acks_of = |acks| acks_arg(&name::acks(acks));
-    let stopped = || caption_of(message!("narration-steady-stopped"), message!("narration-steady-stopped-text"));
+    let stopped = || Fact::with_text(say!(Act::SteadyStopped), say!(Rule::SteadyStoppedText));
     // Steady sending can reach its record limit while the line that started it is still the last act.
     let has_run_out = || view::steady::has_run_out(situation.session);
     Some(match command {
         Command::Producer { config, .. } => {
             // `linger` is in ms, and sentences take durations in µs.
-            let text = message!("narration-add-producer-text", linger = config.linger.0 * 1000);
-            caption_of(message!("narration-add-producer", node, acks = acks_of(config.acks)), text)
+            let text = say!(Act::AddProducerText, linger = config.linger.0 * 1000);
+            Fact::with_text(say!(Act::AddProducer, node, acks = acks_of(config.acks)), text)
         }
-        Command::Consumer { .. } => {
-            caption_of(message!("narration-add-consumer", node), message!("narration-add-consumer-text"))
-        }
+        Command::Consumer { .. } => Fact::with_text(say!(Act::AddConsumer, node), say!(Rule::AddConsumerText)),
         Command::Produce(produce) if produce.is_endless && has_run_out() => stopped(),
         Command::Produce(produce) => {
             let sender = situation.board.producers.iter().find(|producer| Some(&producer.node) == node);
             let acks = sender.map_or_else(|| acks_of(produce.config.acks), |sender| acks_arg(&sender.acks));
             let (topic, count, every) = (&produce.topic, produce.records.count, produce.every);
             let text = match acks != Arg::Number(0) && placement::is_unreplicated(situation, topic) {
-                true => message!("narration-produce-unreplicated", topic),
-                false => message!("narration-produce-text", acks),
+                true => say!(Act::ProduceUnreplicated, topic),
+                false => say!(Act::ProduceText, acks),
             };
             if produce.is_endless {
-                return Some(caption_of(message!("narration-rate", node, every), text));
+                return Some(Fact::with_text(say!(Act::Rate, node, every), text));
             }
-            caption_of(message!("narration-produce", topic, count, every, acks), text)
+            Fact::with_text(say!(Act::Produce, topic, count, every, acks), text)
         }
         Command::Rate { every: None, .. } if view::steady::is_live(situation.session) => stopped(),
         Command::Rate { every: Some(_), .. } if has_run_out() => stopped(),
-        Command::Rate { every, .. } => {
-            caption_of(message!("narration-rate", node, every), message!("narration-rate-text", every))
+        Command::Rate { every, .. } => Fact::with_text(say!(Act::Rate, node, every), say!(Act::RateText, every)),
+        Command::Consume { partition, .. } => {
+            Fact::with_text(say!(Act::Consume, node, name = partition.to_string()), say!(Rule::ConsumeText))
         }
-        Command::Consume { partition, .. } => caption_of(
-            message!("narration-consume", node, name = partition.to_string()),
-            message!("narration-consume-text"),
-        ),
         Command::Commit { .. } | Command::Group(GroupCommand::Commit { .. }) => {
-            caption_of(message!("narration-commit", node), message!("narration-commit-text"))
-                .with_signs(&[SavedOffsets])
+            Fact::with_text(say!(Act::Commit, node), say!(Rule::CommitText)).with_signs(&[SavedOffsets])
         }
         Command::Group(GroupCommand::ResetOffsets(reset)) => {
-            caption_of(message!("narration-reset-offsets", group = reset.group), message!("narration-empty-group-text"))
+            Fact::with_text(say!(Act::ResetOffsets, group = reset.group), say!(Rule::EmptyGroupText))
         }
         Command::Group(GroupCommand::Delete { group }) => {
-            caption_of(message!("narration-delete-group", group), message!("narration-empty-group-text"))
+            Fact::with_text(say!(Act::DeleteGroup, group), say!(Rule::EmptyGroupText))
         }
         Command::Txn(TxnCommand::AbortHanging { .. } | TxnCommand::ForceTerminate { .. }) => {
-            caption_of(message!("narration-abort-by-tool"), message!("narration-abort-by-tool-text"))
+            Fact::with_text(say!(Act::AbortByTool), say!(Rule::AbortByToolText))
         }
         _ => return None,
     })
 }
 
-/// The caption of an administrator's request. `done` is true once the controller has accepted it.
-fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Option<Caption> {
-    Some(match request {
+/// The fact of an administrator's request. `done` is true once the controller has accepted it.
+fn of_request(situation: &Situation<'_>, admin: &AdminRequest, done: bool) -> Option<Fact> {
+    let throttle = admin.throttle.map(|rate| say!(Act::MoveThrottle, rate = amount::rate(rate)));
+    let fact = match &admin.request {
         Request::CreateTopics(request) => {
             let topic = &*request.topics.first()?.name;
-            let mut caption =
-                caption_of(message!("narration-topic", topic, done), message!("narration-topic-text", done));
-            caption.text.extend(placement::on_fenced_brokers(situation, topic).filter(|_| done));
-            caption
+            Fact::with_text(say!(Act::Topic, topic, done), say!(Rule::TopicText, done))
+                .because(placement::on_fenced_brokers(situation, topic).filter(|_| done))
         }
         Request::CreatePartitions(request) => {
-            let headline = message!("narration-add-partitions", topic = &*request.topic, count = request.count, done);
-            caption_of(headline, message!("narration-add-partitions-text"))
+            let headline = say!(Act::AddPartitions, topic = &*request.topic, count = request.count, done);
+            Fact::with_text(headline, say!(Rule::AddPartitionsText))
         }
-        Request::DeleteTopics(request) => caption_of(
-            message!("narration-delete-topic", topic = &*request.topic, done),
-            message!("narration-delete-topic-text"),
-        ),
-        Request::UnregisterBroker(request) => caption_of(
-            message!("narration-unregister", broker = request.broker.0, done),
-            message!("narration-unregister-text"),
-        ),
+        Request::DeleteTopics(request) => {
+            Fact::with_text(say!(Act::DeleteTopic, topic = &*request.topic, done), say!(Rule::DeleteTopicText))
+        }
+        Request::UnregisterBroker(request) => {
+            Fact::with_text(say!(Act::Unregister, broker = request.broker.0, done), say!(Rule::UnregisterText))
+        }
         Request::ElectLeaders(request) => {
             let unclean = request.election == ElectionType::Unclean;
             let has_no_effect = done && situation.consequences.iter().all(|one| one.kind != Kind::Elected);
-            let text = if has_no_effect {
-                message!("narration-elect-in-vain")
-            } else {
-                message!("narration-elect-text", unclean)
-            };
-            caption_of(message!("narration-elect", unclean), text).with_signs(if unclean { &[] } else { &[Preferred] })
+            let text = if has_no_effect { say!(Act::ElectInVain) } else { say!(Rule::ElectText, unclean) };
+            Fact::with_text(say!(Act::Elect, unclean), text).with_signs(if unclean { &[] } else { &[Preferred] })
         }
         Request::AlterConfigs(request) if matches!(request.resource, ConfigResource::Broker(_)) => {
             let (settings, nodes) = (altered_settings(request), rack::targets(situation, /* starts_sentence */ false));
             let text = match request.configs.iter().any(|(name, _)| name.ends_with(".throttled.rate")) {
-                true => message!("narration-config-broker-text"),
-                false => message!("narration-config-text"),
+                true => say!(Rule::ConfigBrokerText),
+                false => say!(Rule::ConfigText),
             };
-            caption_of(message!("narration-config-broker", nodes, settings), text)
+            Fact::with_text(say!(Act::ConfigBroker, nodes, settings), text)
         }
         Request::AlterConfigs(request) => {
             let topic = if let ConfigResource::Topic(topic) = &request.resource { Some(&**topic) } else { None };
             let (settings, is_topic) = (altered_settings(request), topic.is_some());
-            let headline = message!("narration-config", topic, is_topic, settings, done);
+            let headline = say!(Act::Config, topic, is_topic, settings, done);
             let is_min_isr = request.configs.iter().any(|(name, _)| &**name == "min.insync.replicas");
-            let mut affected = situation.user_partitions().filter(|it| topic.is_none_or(|topic| it.topic == topic));
-            match affected.find(|partition| done && is_min_isr && partition.under_min_isr) {
-                Some(partition) => Caption {
-                    partition: Some(partition.name.clone()),
-                    ..caption_of(headline, under_min_isr_sentence(situation, partition))
-                }
-                .with_signs(&[Isr]),
-                None if is_min_isr => {
-                    let holds_high_watermark = situation.min_isr_holds_high_watermark();
-                    caption_of(headline, message!("narration-min-isr-text", holds_high_watermark))
-                }
-                None => caption_of(headline, message!("narration-config-text")),
+            let holds_high_watermark = situation.min_isr_holds_high_watermark();
+            match is_min_isr {
+                true => Fact::with_text(headline, say!(Rule::MinIsrText, holds_high_watermark)),
+                false => Fact::with_text(headline, say!(Rule::ConfigText)),
             }
         }
         Request::AlterPartitionReassignments(request) => match &request.partitions[..] {
             [one] => {
                 let name = one.partition.to_string();
                 let Some(target) = &one.replicas else {
-                    return Some(caption_of(
-                        message!("narration-cancel-move", name),
-                        message!("narration-cancel-move-text"),
-                    ));
+                    return Some(Fact::with_text(say!(Act::CancelMove, name), say!(Rule::CancelMoveText)));
                 };
                 let brokers = name::numbers(target);
                 let has_moved = (done || moves_directory(situation))
@@ -398,17 +380,20 @@ fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Optio
                     });
                 match has_moved {
                     true => moved(situation, &name, &brokers),
-                    false => caption_of(message!("narration-move", name, brokers), message!("narration-move-text")),
+                    false => Fact::with_text(say!(Act::Move, name, brokers), say!(Rule::MoveText)).because(throttle),
                 }
             }
-            all if all.iter().all(|one| one.replicas.is_none()) => caption_of(
-                message!("narration-cancel-several", count = all.len()),
-                message!("narration-cancel-move-text"),
-            ),
-            all => caption_of(message!("narration-move-several", count = all.len()), message!("narration-move-text")),
+            all if all.iter().all(|one| one.replicas.is_none()) => {
+                Fact::with_text(say!(Act::CancelSeveral, count = all.len()), say!(Rule::CancelMoveText))
+            }
+            all => Fact::with_text(say!(Act::MoveSeveral, count = all.len()), say!(Rule::MoveText)).because(throttle),
         },
         _ => return None,
-    })
+    };
+    // The tool remarks on a plan that names directories.
+    let mut printed = situation.act.printed.iter().flat_map(|text| text.lines());
+    let ignores_directories = printed.any(|line| line.starts_with('#') && line.contains("log_dirs"));
+    Some(fact.because(ignores_directories.then(|| say!(Rule::LogDirsIgnored))))
 }
 
 /// Whether a broker has accepted the tool's request to move a log between its directories.
@@ -416,8 +401,8 @@ fn moves_directory(situation: &Situation<'_>) -> bool {
     situation.act.printed.iter().any(|text| text.contains("Successfully started moving log directory"))
 }
 
-/// The caption of a partition that has the replicas that the act asked for.
-fn moved(situation: &Situation<'_>, name: &str, brokers: &[i32]) -> Caption {
+/// The fact of a partition that has the replicas that the act asked for.
+fn moved(situation: &Situation<'_>, name: &str, brokers: &[i32]) -> Fact {
     let (history, act) = (situation.session.history(), situation.act);
     let id = situation.partition(name).and_then(|partition| situation.partition_id(partition));
     let has_happened = |kind| {
@@ -428,61 +413,56 @@ fn moved(situation: &Situation<'_>, name: &str, brokers: &[i32]) -> Caption {
     let is_copied = id.is_some_and(|id| disks.any(|disk| disk.future_logs.contains_key(&id)));
     // A move that had begun before may end without a change of the replicas, when its last one joins the ISR.
     let (headline, text) = if is_copied {
-        (message!("narration-same-brokers", name, brokers), message!("narration-directory-copying"))
+        (say!(Act::SameBrokers, name, brokers), say!(Act::DirectoryCopying))
     } else if has_happened(MomentKind::ReplicasChanged) || has_happened(MomentKind::IsrChanged) {
-        (message!("narration-moved", name, brokers), message!("narration-moved-text"))
+        (say!(Act::Moved, name, brokers), say!(Rule::MovedText))
     } else if moves_directory(situation) {
-        (message!("narration-same-brokers", name, brokers), message!("narration-directory-moved"))
+        (say!(Act::SameBrokers, name, brokers), say!(Act::DirectoryMoved))
     } else {
-        (message!("narration-not-moved", name, brokers), message!("narration-nothing-moved"))
+        return Fact::outcome(say!(Act::NotMoved, name, brokers)).because([say!(Rule::NothingMoved)]);
     };
-    Caption::new(Rank::Done, headline, text, &[])
+    Fact::with_text(headline, text)
 }
 
-/// The caption of any act that the other `of_` functions do not cover.
-fn of_cluster(situation: &Situation<'_>) -> Caption {
+/// The fact of any act that the other `of_` functions do not cover.
+fn of_cluster(situation: &Situation<'_>) -> Fact {
     let starts_sentence = matches!(situation.command(), Command::HoldReplica { .. });
     let node = rack::targets(situation, starts_sentence);
     match situation.command() {
-        Command::AddBroker { .. } => {
-            caption_of(message!("narration-add-broker", node), message!("narration-add-broker-text"))
-        }
+        Command::AddBroker { .. } => Fact::with_text(say!(Act::AddBroker, node), say!(Rule::AddBrokerText)),
         Command::Quorum(QuorumCommand::AddController { .. }) => {
-            caption_of(message!("narration-add-broker", node), message!("narration-add-controller-text"))
+            Fact::with_text(say!(Act::AddBroker, node), say!(Rule::AddControllerText))
         }
         Command::Quorum(QuorumCommand::ChangeVoter { add, .. }) => {
-            caption_of(message!("narration-change-voter", node, add), message!("narration-change-voter-text"))
+            Fact::with_text(say!(Act::ChangeVoter, node, add), say!(Rule::ChangeVoterText))
         }
         Command::Quorum(QuorumCommand::Alias { name, .. }) => {
-            caption_of(message!("narration-alias", node, name), message!("narration-alias-text"))
+            Fact::with_text(say!(Act::Alias, node, name), say!(Rule::AliasText))
         }
         Command::HoldReplica { partition, held, .. } => {
             let name = partition.as_ref().map(ToString::to_string);
-            caption_of(
-                message!("narration-hold-replica", node, name, held),
-                message!("narration-hold-replica-text", held),
-            )
+            Fact::with_text(say!(Act::HoldReplica, node, name, held), say!(Rule::HoldReplicaText, held))
         }
         Command::Retention { partition, below, .. } => {
-            let headline = message!("narration-retention", node, name = partition.to_string(), below);
-            caption_of(headline, message!("narration-retention-text"))
+            let headline = say!(Act::Retention, node, name = partition.to_string(), below);
+            Fact::with_text(headline, say!(Rule::RetentionText))
         }
         Command::Configure { settings, .. } => {
             let settings = configured_settings(settings);
-            caption_of(message!("narration-configure", node, settings), message!("narration-configure-text"))
+            Fact::with_text(say!(Act::Configure, node, settings), say!(Rule::ConfigureText))
         }
         Command::Rule { rule, on } => {
-            caption_of(message!("narration-rule", rule = rule.name(), on), message!("narration-rule-text", on))
+            Fact::with_text(say!(Act::Rule, rule = rule.name(), on), say!(Rule::RuleText, on))
         }
-        Command::Request { .. } => caption_of(message!("narration-request", node), message!("narration-request-text")),
+        Command::Request { .. } => Fact::with_text(say!(Act::Request, node), say!(Rule::RequestText)),
         Command::VerifyReassignment { preserve_throttles, .. } => {
-            caption_of(message!("narration-verify"), message!("narration-verify-text", preserve_throttles))
+            Fact::with_text(say!(Act::Verify), say!(Rule::VerifyText, preserve_throttles))
         }
         Command::KafkaTool => {
             let program = situation.act.line.tool.as_ref().map(|tool| tool.program());
-            caption_of(message!("narration-tool", program), message!("narration-tool-text"))
+            Fact::with_text(say!(Act::Tool, program), say!(Rule::ToolText))
         }
-        // Lines that only a story has, and those of groups and transactions, which have captions of their own.
-        _ => caption_of(message!("narration-other"), message!("narration-other-text")),
+        // Lines that only a story has, and those of groups and transactions, which have facts of their own.
+        _ => Fact::with_text(say!(Act::Other), say!(Rule::OtherText)),
     }
 }

@@ -10,12 +10,14 @@ use simulation::names::send_error;
 use view::name;
 use view::why::delivery;
 
-use super::caption::Caption;
+use super::claim::{Claim, Txn};
+use super::fact::{Fact, Role};
 use super::situation::Situation;
+use super::{record, txn};
 use crate::{Message, why};
 
 /// The failed sends since the act, newest first.
-pub fn failed_sends<'a>(situation: &Situation<'a>) -> impl Iterator<Item = &'a FailedSend> {
+fn failed_sends<'a>(situation: &Situation<'a>) -> impl Iterator<Item = &'a FailedSend> {
     let after = situation.act.from.position;
     situation.world().truth.causes.failed_sends.iter().rev().take_while(move |failed| failed.when.step > after)
 }
@@ -66,20 +68,34 @@ fn failures(situation: &Situation<'_>, group: &[&FailedSend]) -> Message {
     )
 }
 
-/// Adds the newest of each to the caption's text.
-pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
-    let client = |id| name::node(situation.cluster(), NodeId::Client(id));
-    // The caption of the user's own record already says that it has failed.
-    let is_told = matches!(&*caption.headline[0].id, "narration-gave-up" | "narration-send-failed");
-    if let Some(failed) = failed_sends(situation).next().filter(|_| !is_told) {
-        let (producer, error) = (client(failed.first.producer), send_error(failed.error));
-        caption.text.push(message!("narration-sends-failed", producer, error));
+/// That sends have failed, unless the fact of the user's record or of their transaction says so.
+pub fn failure(situation: &Situation<'_>) -> Option<Fact> {
+    let newest = failed_sends(situation).next()?;
+    let is_single = failed_sends(situation).take(2).map(|failed| failed.records).sum::<u32>() == 1;
+    if is_single
+        && situation.single_record().is_some_and(|it| it.id == newest.first)
+        && record::harm(situation).is_some()
+    {
+        return None;
     }
-    if let Some(delivery) = deliveries(situation).next() {
-        let (consumer, partition) = (client(delivery.consumer), situation.partition_name(delivery.partition));
-        caption.text.push(match delivery.kind {
-            Irregularity::Repeated { .. } => message!("narration-received-again", consumer, partition),
-            Irregularity::Skipped => message!("narration-skipped", consumer, partition),
-        });
+    if txn::outcome(situation).is_some_and(|it| matches!(it.says.claim, Claim::Txn(Txn::Exception | Txn::Failed))) {
+        return None;
     }
+    let producer = name::node(situation.cluster(), NodeId::Client(newest.first.producer));
+    let says = match newest.setting.filter(|setting| *setting != "retries") {
+        Some(setting) => say!(Application::TimedOut, is_single, setting),
+        None => say!(Application::SendsFailed, producer, error = send_error(newest.error)),
+    };
+    Some(Fact::new(Role::Harm, says))
+}
+
+/// The newest case of a consumer that got records twice, or skipped some.
+pub fn delivery(situation: &Situation<'_>) -> Option<Fact> {
+    let IrregularDelivery { consumer, partition, kind, .. } = deliveries(situation).next()?;
+    let (consumer, partition) =
+        (name::node(situation.cluster(), NodeId::Client(*consumer)), situation.partition_name(*partition));
+    Some(Fact::aside(match kind {
+        Irregularity::Repeated { .. } => say!(Application::ReceivedAgain, consumer, partition),
+        Irregularity::Skipped => say!(Application::Skipped, consumer, partition),
+    }))
 }

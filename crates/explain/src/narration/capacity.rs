@@ -9,67 +9,66 @@ use view::board::{BacklogView, Bottleneck, BottleneckKind, Outlook, PartitionVie
 use view::event::consequence::{Kind, Reason};
 use view::process::as_broker;
 
-use super::caption::{Caption, Rank};
+use super::claim::Statement;
+use super::fact::{Fact, Role};
 use super::placement;
 use super::situation::{Situation, broker_of};
-use crate::{Message, amount, bottleneck};
+use crate::{amount, bottleneck};
 
-/// The caption for brokers that a full disk has halted since the act (the latest thing done to the cluster), or else
-/// for one that the act has started and that is still recovering its logs.
-pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
-    let since_act = |kind, id| situation.consequences.iter().any(|one| one.kind == kind && broker_of(one) == Some(id));
-    let halted = situation.board.brokers.iter().filter(|it| it.halted.is_some() && since_act(Kind::Halted, it.id));
-    let brokers = Vec::from_iter(halted.map(|broker| broker.id));
-    if !brokers.is_empty() {
-        let (headline, text) = (message!("narration-halted", brokers), message!("narration-halted-text"));
-        let caption = Caption::new(Rank::Halted, headline, text, &[]);
-        return Some(caption.preceded_by(placement::single_copies(situation, &brokers)));
-    }
-    let mut started = situation.board.brokers.iter().filter(|it| since_act(Kind::RecoveryBegan, it.id));
-    let (broker, recovery) =
-        started.find_map(|it| Some((it.id, situation.cluster().log_recovery(BrokerId(it.id))?)))?;
-    let text =
-        message!("narration-recovering-why", size = amount::bytes(recovery.bytes), rate = amount::rate(recovery.rate));
-    Some(Caption::new(Rank::Recovering, message!("narration-recovering", broker), text, &[]).waiting())
+fn has_happened(situation: &Situation<'_>, kind: Kind, broker: i32) -> bool {
+    situation.consequences.iter().any(|one| one.kind == kind && broker_of(one) == Some(broker))
 }
 
-/// Adds sentences to the caption: what limits the followers of the first partition with a backlog, and what
-/// retention has done since the act. Adds nothing if the act cannot cause either, or if the caption is about a halt or a
-/// recovery. The sentences have no figures that change with every fetch.
-pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
+/// The brokers that a full disk has halted since the act, which is the latest thing done to the cluster.
+pub fn halt(situation: &Situation<'_>) -> Option<Fact> {
+    let halted =
+        situation.board.brokers.iter().filter(|it| it.halted.is_some() && has_happened(situation, Kind::Halted, it.id));
+    let brokers = Some(Vec::from_iter(halted.map(|broker| broker.id))).filter(|all| !all.is_empty())?;
+    let fact = Fact { is_event: true, keeps_text: true, ..Fact::new(Role::Harm, say!(Capacity::Halted, brokers)) };
+    Some(fact.because(placement::single_copies(situation, &brokers)).because([say!(Rule::HaltedText)]))
+}
+
+/// A broker that the act has started, and that is still recovering its logs.
+pub fn recovery(situation: &Situation<'_>) -> Option<Fact> {
+    let mut started = situation.board.brokers.iter().filter(|it| has_happened(situation, Kind::RecoveryBegan, it.id));
+    let (broker, recovery) =
+        started.find_map(|it| Some((it.id, situation.cluster().log_recovery(BrokerId(it.id))?)))?;
+    let why = say!(Capacity::RecoveringWhy, size = amount::bytes(recovery.bytes), rate = amount::rate(recovery.rate));
+    Some(Fact { waits: true, ..Fact::outcome(say!(Capacity::Recovering, broker)) }.because([why]))
+}
+
+/// What limits the followers of the first partition with a backlog, and what retention has done since the act, if the
+/// act can cause either. The sentences have no figures that change with every fetch.
+pub fn limits(situation: &Situation<'_>) -> Vec<Fact> {
     use Command::*;
     let can_cause = match situation.command() {
-        // A single record causes no backlog, but can wait behind one. The caption then has the sentence of `transfer`.
+        // A single record causes no backlog, but can wait behind one.
         Produce(produce) if produce.every.is_none() && produce.records.count == 1 => {
-            caption.text.iter().any(|sentence| sentence.id == "narration-transfer")
+            !situation.cluster().transfers().is_empty()
         }
-        Produce(_) => true,
-        Admin(_) | Start(_) | Resume(_) | Heal(_) | HoldReplica { .. } | Rate { .. } => true,
+        Produce(_) | Admin(_) | Start(_) | Resume(_) | Heal(_) | HoldReplica { .. } | Rate { .. } => true,
         Bandwidth { .. } | Capacity { .. } | VerifyReassignment { .. } | KafkaTool => true,
         _ => false,
     };
-    if !can_cause || matches!(caption.rank, Rank::Halted | Rank::Recovering) {
-        return;
+    if !can_cause {
+        return Vec::new();
     }
     let limits =
-        situation.user_partitions().map(|partition| backlogs(situation, partition)).find(|all| !all.is_empty());
-    // For a broker that is back, they say more than the rule about catching up.
-    if limits.is_some() && caption.rank == Rank::Back {
-        caption.text.clear();
-    }
-    caption.text.extend(limits.unwrap_or_default());
+        situation.shown_partitions().map(|partition| backlogs(situation, partition)).find(|all| !all.is_empty());
     let latest = |kind| situation.consequences.iter().rfind(|one| one.kind == kind);
-    let Some(change) = latest(Kind::FollowerRestarted).or_else(|| latest(Kind::RetentionDeleted)) else { return };
-    let (broker, partition) = (broker_of(change), change.partition.map(|id| situation.partition_name(id)));
-    caption.text.push(match change.reason {
-        Reason::Retention { by_size } => message!("narration-retention-deleted", partition, by_size),
-        _ => message!("narration-follower-restarted", broker, partition),
+    let deletion = latest(Kind::FollowerRestarted).or_else(|| latest(Kind::RetentionDeleted)).map(|change| {
+        let (broker, partition) = (broker_of(change), change.partition.map(|id| situation.partition_name(id)));
+        match change.reason {
+            Reason::Retention { by_size } => say!(Capacity::RetentionDeleted, partition, by_size),
+            _ => say!(Capacity::FollowerRestarted, broker, partition),
+        }
     });
+    limits.into_iter().flatten().chain(deletion).map(Fact::aside).collect()
 }
 
 /// A sentence for each limit that holds back followers of a partition. It names all of them, so that it stays the same
 /// while they take turns.
-fn backlogs(situation: &Situation<'_>, partition: &PartitionView) -> Vec<Message> {
+fn backlogs(situation: &Situation<'_>, partition: &PartitionView) -> Vec<Statement> {
     // A restarted leader has its role before it serves fetches.
     if situation.partition_id(partition).and_then(|id| situation.cluster().acting_leader(id)).is_none() {
         return Vec::new();
@@ -99,20 +98,20 @@ fn backlogs(situation: &Situation<'_>, partition: &PartitionView) -> Vec<Message
     let sentence = |((limit, falls_behind), brokers): ((Bottleneck, bool), Vec<i32>)| {
         let (partition, limit) = (&partition.name, bottleneck::phrase(limit));
         match falls_behind {
-            true => message!("narration-not-catching-up", brokers, partition, limit),
-            false => message!("narration-copying", brokers, partition, limit),
+            true => say!(Capacity::NotCatchingUp, brokers, partition, limit),
+            false => say!(Capacity::Copying, brokers, partition, limit),
         }
     };
     groups.into_iter().map(sentence).collect()
 }
 
 /// What limits the records that are now being transferred from one process to another, if that takes at least 50 ms.
-pub fn transfer(situation: &Situation<'_>, from: NodeId, to: NodeId) -> Option<Message> {
+pub fn transfer(situation: &Situation<'_>, from: NodeId, to: NodeId) -> Option<Statement> {
     let cluster = situation.cluster();
     // `bytes / rate` is at least a twentieth of a second.
     let is_slow = |it: &TransferStatus| it.bytes.saturating_mul(20) >= it.rate;
     let transfers = cluster.transfers();
     let transfer = transfers.iter().find(|it| (it.from, it.to) == (from, to) && is_slow(it))?;
     let (from, to) = (view::name::node(cluster, from), view::name::node(cluster, to));
-    Some(message!("narration-transfer", from, to, limit = bottleneck::phrase(transfer_bottleneck(cluster, transfer)?)))
+    Some(say!(Capacity::Transfer, from, to, limit = bottleneck::phrase(transfer_bottleneck(cluster, transfer)?)))
 }

@@ -1,18 +1,20 @@
 //! The narration's list of all changes since the act, which is the last thing that a user or a story did to the
 //! cluster. The same change in several partitions is one sentence.
 
-use replication::base::id::TopicPartition;
+use replication::base::id::{NodeId, TopicPartition};
 use replication::base::set::Set;
 use replication::base::sort::sort_by_key;
 use simulation::ground_truth::LossCause;
 use view::event::consequence::{Consequence, Kind, Reason};
 use view::name;
+use view::problem::ProblemKind;
 use view::problem::loss::Loss;
 
-use super::record::last_name;
-use super::situation::Situation;
+use super::claim::{Shared, Statement};
+use super::fact::Fact;
+use super::situation::{Audience, Situation};
 use super::{act, application, misplaced};
-use crate::Message;
+use crate::{Message, problem};
 
 const MAX_SENTENCES: usize = 30;
 /// A sentence names at most this many partitions, and only counts the rest.
@@ -43,7 +45,7 @@ pub fn list(situation: &Situation<'_>) -> Vec<Message> {
     sort_by_key(&mut groups, |(first, _)| (first.position, first.kind));
     let mut all = Vec::from_iter(groups.iter().map(|(first, partitions)| sentence(situation, first, partitions)));
     if let Some((outcome, printed)) = act::tool_error(situation) {
-        all.push(message!("narration-change-tool-failed", outcome, printed));
+        all.push(message!("narration-change-tool-failed", outcome = outcome.message, printed));
     }
     if unlisted > 0 {
         all.push(message!("narration-change-more", count = unlisted));
@@ -51,7 +53,54 @@ pub fn list(situation: &Situation<'_>) -> Vec<Message> {
     all.extend(losses(situation));
     all.extend(misplaced::sentences(situation));
     all.extend(application::sentences(situation));
+    if situation.audience == Audience::CommandLine {
+        all.extend(open_problems(situation));
+    }
     all
+}
+
+/// The long waits that have ended since the act, and every problem that is still open. The page shows these on its time
+/// line and its stage instead.
+fn open_problems(situation: &Situation<'_>) -> Vec<Message> {
+    let (world, mut all) = (situation.world(), Vec::new());
+    let node = |id| name::node(&world.cluster, id);
+    for periods in situation.long_waits.chunk_by(|one, other| one.producer == other.producer) {
+        let wait = periods.iter().map(|period| problem::in_seconds(period.longest.0)).max();
+        all.push(message!("problem-waited", producer = node(NodeId::Client(periods[0].producer)), wait));
+    }
+    for open in situation.problems.open().filter(|problem| problem.kind != ProblemKind::Fault) {
+        let mut sentences = vec![problem::statement(world, open)];
+        if open.kind.is_wait() {
+            sentences.push(message!("problem-waiting-records", node = node(open.processes[0]), records = open.records));
+            sentences.extend(problem::of_wait(world, open));
+        }
+        all.push(message!("problem-still-open", all = sentences));
+    }
+    all
+}
+
+/// The most important change to log directories, compacted logs or missing topics. These change no leader or ISR by
+/// themselves, so no other fact tells of them.
+pub fn of_storage(situation: &Situation<'_>) -> Option<Fact> {
+    use Kind::*;
+    let is_told = |kind| {
+        matches!(
+            kind,
+            DirectoryFailed
+                | DirectoryUnreported
+                | DirectoryChanged
+                | AutoCreated
+                | AutoCreationRefused
+                | TombstoneMissed
+                | MarkerMissed
+                | Compacted
+        )
+    };
+    let first = situation.consequences.iter().find(|one| is_told(one.kind))?;
+    Some(Fact::aside(Statement::new(
+        Shared::Change,
+        sentence(situation, first, &first.partition.into_iter().collect()),
+    )))
 }
 
 /// The records lost since the act: one sentence for each partition and cause.
@@ -68,7 +117,7 @@ fn losses(situation: &Situation<'_>) -> Vec<Message> {
     }
     let sentence = |(loss, records): (&Loss, u32)| {
         let (partition, name) =
-            (loss.partition.map(|id| situation.partition_name(id)), last_name(situation, &loss.newest));
+            (loss.partition.map(|id| situation.partition_name(id)), situation.last_name(&loss.newest));
         let cause = crate::loss::cause(&view::ledger::read::cause(loss.explanation.cause.clone()));
         message!("narration-change-lost", partition, records, name, is_named = !situation.has_tape(), cause)
     };
@@ -76,7 +125,7 @@ fn losses(situation: &Situation<'_>) -> Vec<Message> {
 }
 
 /// The sentence for one change that happened in all of `partitions`.
-pub(super) fn sentence(situation: &Situation<'_>, change: &Consequence, partitions: &Set<TopicPartition>) -> Message {
+fn sentence(situation: &Situation<'_>, change: &Consequence, partitions: &Set<TopicPartition>) -> Message {
     let names = Vec::from_iter(partitions.iter().take(MAX_NAMED_PARTITIONS).map(|id| situation.partition_name(*id)));
     let partitions = message!("narration-partitions", names, more = partitions.len() - names.len());
     let node = change.process.map(|id| name::node(situation.cluster(), id));

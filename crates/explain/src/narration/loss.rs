@@ -1,80 +1,91 @@
-//! The caption for the records that have been lost since the act, which is the last thing that a user or a story did to
-//! the cluster.
+//! The records that have been lost since the act, which is the last thing that a user or a story did to the cluster,
+//! and those that an election has brought back.
 
-use simulation::ledger::Ledger;
+use replication::base::offset::Offset;
+use simulation::ground_truth::BatchTruth;
 use simulation::ledger::loss::Cause;
 use view::event::consequence::Kind;
-use view::name;
-use view::problem::Problem;
 use view::problem::loss::{self, Loss};
+use view::problem::{Problem, ProblemKind};
 
-use super::caption::{Caption, Rank};
-use super::record::last_name;
+use super::claim::{Claim, Shared, Statement};
+use super::fact::{Fact, Lesson, Role};
+use super::removal;
 use super::situation::Situation;
-use crate::message::acks_arg;
-use crate::{Message, problem};
+use crate::message::acks_of;
+use crate::problem::{self, silence};
 
-/// It is about the partition of the latest loss. `None` if that topic was deleted, which has its own caption.
-pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
-    let newest = situation.lost.iter().max_by_key(|loss| loss.newest.sent_at)?;
-    if newest.explanation.cause == Cause::TopicDeleted {
-        return None;
-    }
-    let in_partition = Vec::from_iter(situation.lost.iter().filter(|it| it.partition == newest.partition).cloned());
-    let lost = loss::problem(&in_partition, situation.world(), &situation.problems.faults)?;
-    let name = newest.partition.map(|id| situation.partition_name(id));
-    let shown_name = name.as_ref().and_then(|name| situation.name_if_needed(name));
-    let is_users = situation.record.as_ref().is_some_and(|it| !it.is_streamed && it.id == newest.newest.first);
-    let count = |partition: Option<&str>| match lost.records {
-        1 if situation.has_tape() && !is_users => problem::effect(situation.world(), &lost),
-        1 => message!("narration-record-lost", name = last_name(situation, &newest.newest)),
-        records => message!("narration-records-lost", records, partition),
-    };
-    let text = match only_holder(situation, newest).filter(|_| lost.records == 1) {
-        Some(broker) => message!("narration-only-it-had", broker),
-        None => cause(situation, &lost),
-    };
-    let partition = name.as_ref().and_then(|name| situation.partition(name));
-    let new_leader = partition.filter(|it| !situation.since(Kind::Elected, it).is_empty()).and_then(|it| it.leader);
-    let mut caption = match partition.zip(new_leader.filter(|leader| !situation.is_down(*leader))) {
-        Some((partition, broker)) => {
-            let mut caption = Caption::new(Rank::Lost, situation.is_now_leader(partition, broker), text, &[]);
-            caption.headline.push(count(None));
-            caption
+/// The deletion of a topic is no harm, and has its own sentence.
+pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
+    let all = Vec::from_iter(situation.lost.iter().filter(|it| it.explanation.cause != Cause::TopicDeleted).cloned());
+    let (world, newest) = (situation.world(), all.iter().max_by_key(|loss| loss.newest.sent_at)?);
+    let lost = loss::problem(&all, world, &situation.problems.faults)?;
+    let (name, records) = (newest.partition.map(|id| situation.partition_name(id)), lost.records);
+    let only = name.as_ref().filter(|_| lost.partitions.len() == 1).and_then(|name| situation.name_if_needed(name));
+    let is_users = situation.single_record().is_some_and(|it| it.id == newest.newest.first);
+    let is_named = records == 1 && (is_users || !situation.has_tape());
+    // The tally counts the whole run.
+    let total = situation.problems.loss().map(|all| all.records).filter(|total| *total > records);
+    let says = match total {
+        _ if is_named => say!(Loss::RecordLost, name = situation.last_name(&newest.newest)),
+        Some(total) => say!(Loss::MoreLost, records, total),
+        None if situation.has_tape() => {
+            Statement::new(Claim::Problem(ProblemKind::Lost), problem::effect(world, &lost))
         }
-        None => Caption::new(Rank::Lost, count(shown_name), text, &[]),
+        None => say!(Loss::RecordsLost, records, partition = only),
     };
-    // The tally counts every partition, and the whole run.
-    let total = situation.problems.loss().map(|all| all.records).filter(|total| *total > lost.records);
-    caption.text.extend(total.map(|records| message!("problem-lost-in-all", records)));
-    caption.text.extend(never_finds_out(&lost));
-    Some(Caption { partition: name, ..caption })
+    let mut why = vec![match only_holder(situation, newest).filter(|_| is_named) {
+        Some(broker) => say!(Loss::OnlyItHad, broker),
+        None => cause(&lost),
+    }];
+    why.extend(silence::of_loss(situation.cluster(), newest).map(|it| Statement::new(Shared::Silence, it)));
+    why.extend(total.filter(|_| is_named).map(|records| say!(Loss::LostInAll, records)));
+    let promised = all.iter().rfind(|it| it.explanation.promised && it.newest.append.is_some());
+    let unaware = promised.and_then(|it| Some(say!(Loss::NeverFindsOut, acks = acks_of(it.newest.acks?))));
+    let lesson = unaware.clone().filter(|_| situation.has_lessons());
+    let lesson = lesson.map(|unaware| Lesson { headline: vec![says.clone(), unaware], why: why.clone() });
+    Some(Fact { why, lesson, partition: name, keeps_text: true, ..Fact::new(Role::Harm, says) }.because(unaware))
 }
 
-/// How the records of a problem were lost.
-pub fn cause(situation: &Situation<'_>, lost: &Problem) -> Message {
+fn cause(lost: &Problem) -> Statement {
     let all = lost.losses();
-    let first = &all[0].explanation.cause;
-    match problem::because(situation.world(), lost) {
-        Some(because) if because.id != "problem-shares" => message!("narration-lost-because", because),
-        _ if all.iter().any(|it| it.explanation.cause != *first) => message!("narration-lost-differently"),
-        _ => crate::loss::cause(&view::ledger::read::cause(first.clone())),
+    match (problem::the_only_way(lost), &all[0].explanation.cause) {
+        (Some(because), _) => say!(Loss::LostBecause, because),
+        (None, first) if all.iter().any(|it| it.explanation.cause != *first) => say!(Loss::LostDifferently),
+        (None, Cause::RuleOff { leader, .. }) => say!(Loss::LostWithRuleOff, leader = leader.0),
+        (None, rare) => {
+            Statement::new(Shared::LedgerCause, crate::loss::cause(&view::ledger::read::cause(rare.clone())))
+        }
     }
-}
-
-pub fn never_finds_out(lost: &Problem) -> Option<Message> {
-    let promised = lost.losses().iter().rfind(|it| it.explanation.promised && it.newest.append.is_some())?;
-    Some(message!("narration-never-finds-out", acks = acks_arg(&name::acks(promised.newest.acks?))))
 }
 
 /// The former leader, if no other broker ever had the newest batch of a loss.
-fn only_holder(situation: &Situation<'_>, loss: &Loss) -> Option<i32> {
+fn only_holder(Situation { ledger, .. }: &Situation<'_>, loss: &Loss) -> Option<i32> {
     let Cause::NotCopied { appended_by, .. } = loss.explanation.cause else { return None };
-    let ledger = Ledger::new(situation.world(), situation.session.history().track());
     // A replica that a reassignment has deleted leaves no trace of what it had. So only a broker that is still a
     // replica is called the only holder.
     let is_alone = ledger.registration(loss.partition?)?.replicas.contains(&appended_by)
         && ledger.holders(&loss.newest).all(|(broker, ..)| broker == appended_by)
         && ledger.removals(&loss.newest).iter().all(|removal| removal.broker == appended_by);
     is_alone.then_some(appended_by.0)
+}
+
+/// Lost records that a later leader had. They are the last in its log from before its election.
+pub fn restored(situation: &Situation<'_>) -> Option<Fact> {
+    situation.consequences.iter().rev().filter(|it| it.kind == Kind::Elected).find_map(|election| {
+        let (id, truth) = (election.partition?, &situation.world().truth);
+        let (leader, _) = situation.ledger.acting_leader(id)?;
+        let (start, log) =
+            (truth.partitions.get(&id)?.leaderships.last()?.start_offset?, situation.cluster().log(leader, id)?);
+        let before = |offset: Offset| log.batch_at(Offset(offset.0 - 1));
+        let earlier = std::iter::successors(before(start), |batch| before(batch.base_offset));
+        let is_back = |batch: &BatchTruth| {
+            situation.ledger.comeback(batch).is_some_and(|it| it.position > situation.act.from.position)
+        };
+        let back = Vec::from_iter(earlier.filter_map(|batch| removal::truth_of(situation, batch)).take_while(is_back));
+        let (name, records) = (situation.last_name(back.first()?), back.iter().map(|it| it.records).sum::<u32>());
+        let says =
+            say!(Loss::Restored, name, records, is_named = records == 1 && !situation.has_tape(), broker = leader.0);
+        Some(Fact::new(Role::Harm, says).in_partition(&situation.partition_name(id)))
+    })
 }

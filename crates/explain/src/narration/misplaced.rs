@@ -2,13 +2,14 @@
 //! last thing that a user or a story did to the cluster.
 
 use replication::base::id::{NodeId, RecordId};
-use simulation::ledger::Ledger;
 use view::event::consequence::finds_all_misplaced;
 use view::ledger::misplaced::{Misplaced, is_numbered};
 use view::name;
 use view::record::name::Names;
 
-use super::caption::Caption;
+use super::claim::Statement;
+use super::fact::{Fact, Role};
+use super::record;
 use super::situation::Situation;
 use crate::Message;
 
@@ -17,35 +18,37 @@ pub fn sentences(situation: &Situation<'_>) -> Vec<Message> {
     let duplicates =
         by_partition(situation, Misplaced::is_duplicated).into_iter().map(|all| duplicated(situation, &all));
     let late = by_partition(situation, is_overtaken).into_iter().filter_map(|all| overtaken(situation, &all));
-    duplicates.chain(late).collect()
+    duplicates.chain(late).map(|it| it.message).collect()
 }
 
-/// Adds the first duplicates and the first overtaken records to the headline, and makes their cause the text.
-pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
-    // The caption of a busy cluster is about the cluster, and has no room for single records.
-    if situation.has_tape() {
-        return;
-    }
-    // The caption of the user's own record already says that it is a duplicate, and why.
-    let has_duplicate = caption.headline[0].id == "narration-duplicate";
-    let first_added = caption.headline.len();
-    // Without that sentence, "the record is safe" would suggest that the dropped follower has it too.
-    let needs_text = caption.text.iter().any(|sentence| sentence.id == "narration-lagged");
-    if let Some(all) = by_partition(situation, Misplaced::is_duplicated).first().filter(|_| !has_duplicate) {
-        caption.headline.push(duplicated(situation, all));
-        caption.text = vec![cause(situation, all[0], /* is_duplicate */ true)];
-    }
-    if let Some(all) = by_partition(situation, is_overtaken).first() {
-        caption.headline.extend(overtaken(situation, all));
-        if !situation.misplaced.iter().any(Misplaced::is_duplicated) {
-            caption.text = vec![cause(situation, all[0], /* is_duplicate */ false)];
-        }
-    }
-    // The caption's first event has lost its text, and now also gives up its place in a full headline, or if it
-    // can't stand alone.
-    if let Some(added) = caption.headline.get(first_added).filter(|_| needs_text || caption.surplus_in_headline() > 0) {
-        caption.partition = added.text_arg("partition").map(String::from);
-        caption.headline.remove(0);
+/// The first partition's duplicates. A busy cluster's caption has no room for single records.
+pub fn duplicates(situation: &Situation<'_>) -> Option<Fact> {
+    let is_told = record::just_sent(situation).is_some_and(|record| record.copies_at_leader > 1);
+    let all = by_partition(situation, Misplaced::is_duplicated)
+        .into_iter()
+        .next()
+        .filter(|_| !is_told && !situation.has_tape())?;
+    let (producer, is_idempotent) = producer_of(situation, all[0]);
+    let fact = Fact::new(Role::Harm, duplicated(situation, &all)).because([why_duplicated(&producer, is_idempotent)]);
+    Some(Fact { partition: summary(situation, &all).0, ..fact })
+}
+
+/// The first partition's overtaken records.
+pub fn overtaking(situation: &Situation<'_>) -> Option<Fact> {
+    let all = by_partition(situation, is_overtaken).into_iter().next().filter(|_| !situation.has_tape())?;
+    let why = match producer_of(situation, all[0]) {
+        (producer, true) => say!(Misplacement::SequenceNotChecked, producer),
+        (producer, false) => say!(Misplacement::OvertakenWhy, producer),
+    };
+    let fact = Fact::new(Role::Harm, overtaken(situation, &all)?).because([why]);
+    Some(Fact { partition: summary(situation, &all).0, ..fact })
+}
+
+/// Why the leader accepted a batch again.
+pub fn why_duplicated(producer: &str, is_idempotent: bool) -> Statement {
+    match is_idempotent {
+        true => say!(Misplacement::SequenceNotChecked, producer),
+        false => say!(Misplacement::DuplicatedWhy, producer),
     }
 }
 
@@ -75,31 +78,25 @@ fn name_of(situation: &Situation<'_>, record: RecordId) -> String {
     Names::new(situation.session.history()).of(record)
 }
 
-fn duplicated(situation: &Situation<'_>, all: &[&Misplaced]) -> Message {
+fn duplicated(situation: &Situation<'_>, all: &[&Misplaced]) -> Statement {
     let ((partition, name, records), exact) =
         (summary(situation, all), finds_all_misplaced(situation.session.history()));
     if situation.has_tape() {
-        return message!("narration-change-duplicated", partition, records, exact);
+        return say!(Misplacement::ChangeDuplicated, partition, records, exact);
     }
-    message!("narration-duplicated", partition, name, records, exact, count = all[0].offsets.len())
+    say!(Misplacement::Duplicated, partition, name, records, exact, count = all[0].offsets.len())
 }
 
-fn overtaken(situation: &Situation<'_>, all: &[&Misplaced]) -> Option<Message> {
+fn overtaken(situation: &Situation<'_>, all: &[&Misplaced]) -> Option<Statement> {
     let ((partition, name, records), (later, _)) = (summary(situation, all), all[0].overtaken_by?);
     if situation.has_tape() {
         let exact = finds_all_misplaced(situation.session.history());
-        return Some(message!("narration-change-overtaken", partition, records, exact));
+        return Some(say!(Misplacement::ChangeOvertaken, partition, records, exact));
     }
-    Some(message!("narration-overtaken", partition, name, later = name_of(situation, later)))
+    Some(say!(Misplacement::Overtaken, partition, name, later = name_of(situation, later)))
 }
 
-/// Why the leader accepted the batch again, or late.
-fn cause(situation: &Situation<'_>, misplaced: &Misplaced, is_duplicate: bool) -> Message {
-    let ledger = Ledger::new(situation.world(), situation.session.history().track());
-    let producer = name::node(situation.cluster(), NodeId::Client(misplaced.batch.first.producer));
-    match (is_numbered(&ledger, &misplaced.batch), is_duplicate) {
-        (true, _) => message!("why-sequence-not-checked", producer),
-        (false, true) => message!("narration-duplicated-why", producer),
-        (false, false) => message!("narration-overtaken-why", producer),
-    }
+/// The batch's producer, and whether it is idempotent.
+fn producer_of(situation: &Situation<'_>, Misplaced { batch, .. }: &Misplaced) -> (String, bool) {
+    (name::node(situation.cluster(), NodeId::Client(batch.first.producer)), is_numbered(&situation.ledger, batch))
 }

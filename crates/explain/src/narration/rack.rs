@@ -11,8 +11,7 @@ use scenario::language::sign::Sign::{Controller, Racks};
 use scenario::language::value::NodeName;
 use view::board::{BrokerView, RackView};
 
-use super::caption::{Caption, Rank};
-use super::placement;
+use super::fact::Fact;
 use super::situation::Situation;
 use crate::{Arg, ToArg};
 
@@ -43,16 +42,16 @@ pub fn with_racks(situation: &Situation<'_>, processes: &[String], starts_senten
     all
 }
 
-/// The caption of `split`, and of `isolate` for a rack. The controller's side is the one that can go on.
-pub fn split(situation: &Situation<'_>, sides: &[Vec<NodeName>; 2]) -> Caption {
+/// The fact of `split`, and of `isolate` for a rack. The controller's side is the one that can go on.
+pub fn split(situation: &Situation<'_>, sides: &[Vec<NodeName>; 2]) -> Fact {
     let resolve = |side| view::timeline::act::resolve(side, situation.act, situation.session.history());
     let sides = [resolve(&sides[0]), resolve(&sides[1])];
     let (side, other) = (with_racks(situation, &sides[0], false), with_racks(situation, &sides[1], false));
     let headline = match view::timeline::act::command_name(&situation.act.line) {
-        "isolate" => message!("narration-isolate", nodes = side),
-        _ => message!("narration-split", side, other),
+        "isolate" => say!(Act::Isolate, nodes = side),
+        _ => say!(Act::Split, side, other),
     };
-    let mut caption = Caption::new(Rank::Act, headline, message!("narration-split-text"), &[Controller]);
+    let mut fact = Fact::with_text(headline, say!(Rule::SplitText)).with_signs(&[Controller]);
     if let Some(controller) = situation.board.controllers.iter().find(|controller| controller.active) {
         let far_side = if sides[0].contains(&controller.node) { &sides[1] } else { &sides[0] };
         let is_cut_off = |node: &&String| far_side.contains(node);
@@ -60,25 +59,25 @@ pub fn split(situation: &Situation<'_>, sides: &[Vec<NodeName>; 2]) -> Caption {
         let brokers =
             situation.board.brokers.iter().filter(|broker| is_controller_on_a_side && is_cut_off(&&broker.node));
         let brokers = Vec::from_iter(brokers.map(|broker| broker.id));
-        caption.text.push(message!("narration-split-controller", node = controller.node, brokers));
+        fact.why.push(say!(Placement::SplitController, node = controller.node, brokers));
     }
-    caption
+    fact
 }
 
-/// If the act names racks, highlights the racks on the stage. If it is also a fault, adds a sentence that says how many
-/// partitions have no replica outside the affected brokers, or else names one that has too few there.
-pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
+/// The stage highlights the racks if the act names any.
+pub fn sign(situation: &Situation<'_>) -> Option<&'static str> {
+    (!named_racks(situation).is_empty()).then(|| Racks.name())
+}
+
+/// For a fault of whole racks: how many partitions have no replica outside them, or else one that has too few there.
+pub fn placement(situation: &Situation<'_>) -> Option<Fact> {
     use Command::*;
     let racks = named_racks(situation);
-    let Some(image) = situation.cluster().metadata().filter(|_| !racks.is_empty()) else { return };
-    caption.subjects.signs.push(Racks.name());
-    // The caption of steady sending already counts the partitions that are affected, and that of a loss has its cause.
-    if matches!(caption.rank, Rank::Steady | Rank::Lost) {
-        return;
-    }
+    // During steady sending, the outage counts the partitions that are affected.
+    let image = situation.cluster().metadata().filter(|_| !racks.is_empty() && situation.steady.is_none())?;
     let is_isolated = view::timeline::act::command_name(&situation.act.line) == "isolate";
     if !is_isolated && !matches!(situation.command(), Crash(_) | Stop(_) | Pause(_) | PowerLoss(_) | LoseDisk(_)) {
-        return;
+        return None;
     }
     // The line may name single brokers beside its racks. They count too, except for `isolate`, where only the racks do.
     let is_hit = |broker: &&BrokerView| {
@@ -87,15 +86,15 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     };
     let brokers = Vec::from_iter(situation.board.brokers.iter().filter(is_hit).map(|broker| broker.id));
     let outside = |record: &PartitionRegistration| record.replicas.iter().filter(|it| !brokers.contains(&it.0)).count();
-    let all = placement::user_partitions(situation);
+    let all = situation.user_partitions();
     let partitions = all.iter().filter(|(_, record)| outside(record) == 0).count();
     let short = all.iter().find(|(id, record)| (outside(record) as i32) < image.effective_min_insync_replicas(*id));
-    caption.text.push(match short.filter(|_| partitions == 0) {
+    Some(Fact::aside(match short.filter(|_| partitions == 0) {
         Some((id, record)) => {
             let (partition, replicas) = (situation.partition_name(*id), record.replicas.len());
             let (inside, needed) = (replicas - outside(record), image.effective_min_insync_replicas(*id));
-            message!("narration-rack-too-few", brokers, partition, inside, replicas, needed)
+            say!(Placement::RackTooFew, brokers, partition, inside, replicas, needed)
         }
-        None => message!("narration-rack-replicas", brokers, partitions),
-    });
+        None => say!(Placement::RackReplicas, brokers, partitions),
+    }))
 }

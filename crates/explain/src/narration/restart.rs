@@ -1,141 +1,114 @@
-//! The caption of a replica whose broker the act has started: it registers, truncates what the leader doesn't have, and
-//! catches up. The act is the last thing that a user or a story did to the cluster.
+//! How far the brokers that the act has started have got: they register, find out what the leader doesn't have, and
+//! catch up. `removal` tells of their truncations.
 
-use replication::base::id::BrokerId;
+use replication::base::id::{BrokerId, NodeId};
 use replication::base::offset::Offset;
-use replication::log::record_batch::RecordBatch;
+use scenario::language::command::Command;
 use scenario::language::sign::Sign::{Controller, Isr};
-use simulation::ground_truth::LossCause;
-use simulation::ledger::{Fate, Ledger};
-use view::board::{PartitionView, ReplicaRole, ReplicaView};
+use view::board::{ReplicaRole, ReplicaView};
 use view::event::consequence::{Kind, Reason};
+use view::name;
 use view::problem::health::is_unregistered;
 use view::why::read::waits_for_old_session;
 
-use super::caption::{Caption, Rank};
+use super::fact::Fact;
 use super::situation::{Situation, broker_of};
-use super::{placement, record};
+use super::{election, isr, lesson, removal};
+use crate::problem::with_whole_racks;
 
-/// The end of a log that differs from the leader's.
-struct Tail {
-    /// No other broker ever had its first record.
-    alone: bool,
-    is_lost: bool,
-    /// The leader has all its records, because their producers have sent them again.
-    is_resent: bool,
+/// The running brokers that the act has started, as far as they have a replica of the user's topics.
+pub fn started(situation: &Situation<'_>) -> Vec<BrokerId> {
+    let ends = situation.world().truth.ends.iter().rev().take_while(|it| it.step > situation.act.from.position);
+    let is_started = |id: &BrokerId| match situation.command() {
+        Command::Start(_) => true,
+        Command::Roll { .. } => ends.clone().any(|it| it.node == NodeId::Broker(*id)),
+        _ => false,
+    };
+    let (all, brokers) = (situation.user_partitions(), situation.cluster().brokers().map(|(id, _)| id));
+    let has_replica = |id: &BrokerId| all.iter().any(|(_, it)| it.replicas.contains(id));
+    brokers
+        .filter(is_started)
+        .filter(|id| situation.names_broker(id.0) && !situation.is_down(id.0))
+        .filter(has_replica)
+        .collect()
 }
 
-pub fn caption(
-    situation: &Situation<'_>,
-    partition: &PartitionView,
-    replica: &ReplicaView,
-    leader: i32,
-) -> Option<Caption> {
-    let broker = replica.broker;
-    if situation.is_down(broker) || replica.storage.as_ref().is_some_and(|it| it.failed_dir.is_some()) {
-        return None;
-    }
+pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
+    let (cluster, all) = (situation.cluster(), started(situation));
+    let in_sync = all.iter().all(|id| situation.is_in_sync(*id));
+    let back = || {
+        let nodes = Vec::from_iter(all.iter().copied().map(NodeId::Broker));
+        say!(Restart::AreBack, nodes = with_whole_racks(cluster, &nodes, true), in_sync)
+    };
+    let &id = all.iter().find(|id| !situation.is_in_sync(**id)).or(all.first())?;
+    let (broker, is_alone) = (id.0, all.len() == 1);
     // A restarted broker takes up its old roles before it can register, but serves nobody until it has.
-    let has_old_session = waits_for_old_session(situation.world(), BrokerId(broker));
-    if replica.role == ReplicaRole::Offline || is_unregistered(situation.cluster(), BrokerId(broker)) {
-        let (headline, text) = (message!("narration-back", broker), message!("narration-registers", has_old_session));
-        return Some(Caption::new(Rank::Back, headline, text, &[Controller]));
+    let mut replicas = situation.shown_partitions().flat_map(|it| &it.replicas).filter(|it| it.broker == broker);
+    let lacks_role = |it: &ReplicaView| {
+        it.role == ReplicaRole::Offline && it.storage.as_ref().is_none_or(|it| it.failed_dir.is_none())
+    };
+    if is_unregistered(cluster, id) || !in_sync && replicas.any(lacks_role) {
+        let why = say!(Restart::Registers, broker, has_old_session = waits_for_old_session(situation.world(), id));
+        let says = if is_alone { say!(Restart::Back, broker) } else { back() };
+        return Some(Fact::outcome(says).because([why]).with_signs(&[Controller]));
     }
-    if replica.is_recorded_leader {
-        return None;
+    if let Some(fact) = all.iter().find_map(|id| not_eligible(situation, *id).or_else(|| with_tail(situation, *id))) {
+        return Some(fact);
     }
-    let name = situation.name_if_needed(&partition.name);
-    if let Some(offset) = replica.diverges_at {
-        let headline = match tail(situation, partition, broker, offset, /* is_truncated */ false) {
-            Tail { is_resent: true, .. } => message!("narration-back-with-resent-tail", partition = name, broker),
-            Tail { alone, .. } => message!("narration-back-with-tail", partition = name, broker, alone),
+    let partitions = situation.user_partitions();
+    let mut own = partitions.iter().filter(|(_, it)| it.replicas.contains(&id));
+    let partition = own.clone().next().map(|(id, _)| situation.partition_name(*id));
+    let fact = if in_sync && is_alone {
+        let (says, why) = (say!(Restart::BackInSync, broker), leads_nothing(situation, id));
+        let lesson = lesson::no_leadership(situation, &says).filter(|_| why);
+        Fact { lesson, rule: isr::keeps_leading(situation), ..Fact::outcome(says) }
+            .because(why.then(|| say!(Restart::LeadsNothing, broker)))
+    } else {
+        let is_follower = is_alone && own.all(|(_, it)| it.leader.is_some_and(|leader| leader != id));
+        let says = if is_follower { say!(Restart::BackAsFollower, broker) } else { back() };
+        Fact { rule: (!in_sync).then(|| say!(Rule::CatchesUp)), ..Fact::outcome(says) }
+    };
+    Some(Fact { partition, ..fact }.with_signs(if in_sync { &[Isr] } else { &[] }))
+}
+
+/// Why a broker that is back doesn't lead one of its partitions that has no leader.
+fn not_eligible(situation: &Situation<'_>, started: BrokerId) -> Option<Fact> {
+    let is_passed_over = |awaited: &[BrokerId]| !awaited.is_empty() && !awaited.contains(&started);
+    let mut all = situation.user_partitions().into_iter();
+    let (id, record) = all.find(|(_, it)| {
+        it.leader.is_none() && it.replicas.contains(&started) && is_passed_over(election::awaited(it))
+    })?;
+    let (name, broker, brokers) = (situation.partition_name(id), started.0, name::numbers(election::awaited(record)));
+    let fact = match situation.since(Kind::LeftElr, id).find(|it| broker_of(it) == Some(broker)) {
+        Some(dropped) => {
+            Fact::outcome(say!(Restart::DroppedFromElr, partition = situation.name_if_needed(&name), broker))
+                .because((dropped.reason == Reason::Restarted).then(|| say!(Restart::DroppedFromElrWhy, broker)))
+                .because([say!(Partition::Awaited, brokers)])
+        }
+        None => Fact::outcome(say!(Restart::Back, broker)).because([say!(Restart::NotEligible, broker, brokers)]),
+    };
+    Some(Fact { keeps_text: true, ..fact }.with_signs(&[Controller]).in_partition(&name))
+}
+
+/// That the end of a broker's log differs from the leader's.
+fn with_tail(situation: &Situation<'_>, started: BrokerId) -> Option<Fact> {
+    situation.shown_partitions().find_map(|view| {
+        let offset = view.replicas.iter().find(|it| it.broker == started.0)?.diverges_at?;
+        let (broker, leader, partition) = (started.0, view.leader?, situation.name_if_needed(&view.name));
+        let log = situation.cluster().log(started, situation.partition_id(view)?)?;
+        let mut tail = log.batches_from(Offset(offset));
+        let says = match tail.all(|batch| removal::is_at_leader(situation, batch)) {
+            true => say!(Restart::BackWithResentTail, partition, broker),
+            false => say!(Restart::BackWithTail, partition, broker),
         };
-        return Some(Caption::new(Rank::BackWithTail, headline, message!("narration-logs-part", leader, offset), &[]));
-    }
-    let truncated = situation.since(Kind::Truncated, partition).into_iter().find_map(|one| match one.reason {
-        Reason::Removed { cause: LossCause::Truncation, first, .. } if broker_of(one) == Some(broker) => {
-            Some(tail(situation, partition, broker, first, /* is_truncated */ true))
-        }
-        _ => None,
-    });
-    // A broker's partitions catch up within moments of each other, so they share a caption where they can.
-    let leads_nothing = leads_nothing(situation, broker).then(|| message!("narration-leads-nothing", broker));
-    let name_unless_shared = name.filter(|_| leads_nothing.is_none());
-    Some(match truncated {
-        tail if partition.isr.contains(&broker) => {
-            let headline = message!("narration-back-in-sync", partition = name_unless_shared, broker);
-            let text = record::progress_sentence(situation, partition).or(leads_nothing);
-            let text = text.unwrap_or_else(|| message!("narration-keeps-leading", leader));
-            Caption::new(Rank::BackInSync, headline, text, &[Isr]).preceded_by(tail.map(|tail| match tail.is_resent {
-                true => message!("narration-tail-replaced"),
-                false => message!("narration-tail-gone", alone = tail.alone && tail.is_lost),
-            }))
-        }
-        Some(Tail { is_resent: true, .. }) => {
-            let headline = message!("narration-cuts-resent-tail", partition = name, broker);
-            Caption::new(Rank::BackWithTail, headline, message!("narration-cuts-resent-tail-text"), &[])
-        }
-        Some(Tail { alone, .. }) => {
-            let headline = message!("narration-cuts-tail", partition = name, broker, alone);
-            Caption::new(Rank::BackWithTail, headline, message!("narration-leader-decides"), &[])
-        }
-        None => {
-            let headline = message!("narration-back-as-follower", partition = name_unless_shared, broker);
-            let leader = leads_nothing.is_none().then_some(leader);
-            Caption::new(Rank::Back, headline, message!("narration-catches-up", leader), &[])
-        }
+        Some(Fact::outcome(says).because([say!(Restart::LogsPart, broker, leader, offset)]).in_partition(&view.name))
     })
 }
 
 /// Whether the broker is the preferred leader of one of several partitions, and other brokers lead them all.
-pub fn leads_nothing(situation: &Situation<'_>, broker: i32) -> bool {
-    let (all, broker) = (placement::user_partitions(situation), BrokerId(broker));
+fn leads_nothing(situation: &Situation<'_>, broker: BrokerId) -> bool {
+    let all = situation.user_partitions();
     all.len() > 1
-        && situation.board.topics.is_empty()
         && all.iter().any(|(_, it)| it.replicas.first() == Some(&broker))
         && all.iter().all(|(_, it)| it.leader.is_some_and(|leader| leader != broker))
-}
-
-/// What a broker has from `offset` on, or had before it truncated its log there.
-fn tail(situation: &Situation<'_>, partition: &PartitionView, broker: i32, offset: i64, is_truncated: bool) -> Tail {
-    let (world, id) = (situation.world(), situation.partition_id(partition));
-    let ledger = Ledger::new(world, situation.session.history().track());
-    let fate = |batch: &RecordBatch| Some(ledger.fate(&*world.truth.record(batch.records.first()?.id)?.1?));
-    let fates = Vec::from_iter(id.into_iter().flat_map(|id| match is_truncated {
-        true => {
-            let own = world.truth.losses.iter().rfind(|it| it.partition == id && it.broker.0 == broker);
-            Vec::from_iter(own.iter().flat_map(|loss| &loss.batches).map(|batch| fate(batch)))
-        }
-        false => {
-            let log = world.cluster.log(BrokerId(broker), id);
-            Vec::from_iter(log.iter().flat_map(|log| log.batches_from(Offset(offset))).map(|batch| fate(batch)))
-        }
-    }));
-    let is_at_leader = |fate: &Option<Fate>| matches!(fate, Some(Fate::Committed | Fate::Uncommitted));
-    Tail {
-        alone: is_only_copy(situation, partition, broker, offset),
-        is_lost: fates.contains(&Some(Fate::Lost)),
-        is_resent: !fates.is_empty() && fates.iter().all(is_at_leader),
-    }
-}
-
-/// Whether no other broker has ever had the record that `broker` is about to truncate, or has truncated, at `offset`.
-fn is_only_copy(situation: &Situation<'_>, partition: &PartitionView, broker: i32, offset: i64) -> bool {
-    let Some(id) = situation.partition_id(partition) else { return false };
-    // A leader epoch and an offset identify a record, so collect each broker's epochs at this offset: first those in
-    // the logs, then those of removed batches, newest first.
-    let mut copies = Vec::new();
-    for (holder, log) in situation.cluster().logs(id) {
-        copies.extend(log.batch_at(Offset(offset)).map(|batch| (holder.0, batch.leader_epoch)));
-    }
-    let first_removed = copies.len();
-    for loss in situation.world().truth.losses.iter().rev().filter(|loss| loss.partition == id) {
-        let batch = loss.batches.iter().rfind(|batch| batch.base_offset.0 <= offset && offset < loss.from.0);
-        copies.extend(batch.map(|batch| (loss.broker.0, batch.leader_epoch)));
-    }
-    // After its truncation the broker's log has the leader's record there, so look among the removed batches.
-    let is_yet_to_truncate =
-        partition.replicas.iter().any(|replica| replica.broker == broker && replica.diverges_at.is_some());
-    let own = copies[if is_yet_to_truncate { 0 } else { first_removed }..].iter().find(|(holder, _)| *holder == broker);
-    own.is_some_and(|(_, epoch)| copies.iter().all(|(holder, other)| *holder == broker || other != epoch))
 }

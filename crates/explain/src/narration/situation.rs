@@ -1,4 +1,4 @@
-//! The facts that narration and suggestions are chosen from.
+//! What the narration and the suggestions read.
 //!
 //! An act is something that a user or a story does to the cluster, and a position is the number of steps so far. The
 //! board is the view of the cluster from which the page draws its picture.
@@ -9,25 +9,31 @@ use replication::base::coordinator::is_internal_topic;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::rule::Rule;
 use replication::base::sort::sort_by_key;
+use replication::log::metadata_record::PartitionRegistration;
+use scenario::free_play::is_free_play;
 use scenario::language::command::Command;
 use scenario::runner::ExecutedLine;
 use scenario::session::Session;
 use simulation::cluster::Cluster;
+use simulation::ground_truth::BatchTruth;
+use simulation::ledger::Ledger;
 use simulation::world::World;
+use view::awaited::Awaited;
 use view::board::viewport::Viewport;
 use view::board::{Board, PartitionView, ProcessState};
 use view::event::consequence::{Consequence, Kind, misplaced_since};
 use view::ledger::misplaced::Misplaced;
 use view::long_wait::WaitPeriod;
 use view::name;
-use view::problem::Problems;
+use view::problem::fault::Fault;
 use view::problem::loss::Loss;
+use view::problem::{ProblemKind, Problems};
+use view::record::name::Names;
 use view::session::SessionView;
 use view::steady::SteadySender;
 
 use super::narrated_acts::NarratedActs;
 use super::sent_record::SentRecord;
-use crate::Message;
 
 /// How many partitions `relevant_partitions` picks by each of its three criteria.
 const PARTITIONS_PER_CRITERION: usize = 4;
@@ -39,6 +45,8 @@ const CONFIRMATION_MICROS: u64 = 3_000_000;
 pub enum Audience {
     /// The user's acts are narrated until the story's next caption, and the story's acts if it has no captions.
     Page,
+    /// Like `Page`, for a reader who has done nothing. Its writer draws the conclusions, and no wait is shortened.
+    Figure,
     /// The story's acts are narrated too.
     CommandLine,
 }
@@ -46,6 +54,10 @@ pub enum Audience {
 /// The state at one position, and what has happened since the last narrated act.
 pub struct Situation<'a> {
     pub session: &'a Session,
+    pub audience: Audience,
+    pub ledger: Ledger<'a>,
+    /// What a send or a recovery is waiting for. Only the page makes this forecast.
+    pub awaited: Option<Awaited>,
     /// The narrated acts so far, including the current one.
     pub acts: NarratedActs<'a>,
     /// The current act.
@@ -82,7 +94,7 @@ impl<'a> Situation<'a> {
         // On the page, a story caption after the position `first_narrated` replaces the narration. `finish`, which ends
         // a challenge, plays lines with captions, so for it even a caption after its first step counts.
         let first_narrated = act.from.position + u64::from(!matches!(act.line.command, Command::Finish));
-        if audience == Audience::Page && caption.is_some_and(|caption| caption.at.position > first_narrated) {
+        if audience != Audience::CommandLine && caption.is_some_and(|caption| caption.at.position > first_narrated) {
             return None;
         }
         let index = session.executed().element_offset(act)?;
@@ -123,6 +135,9 @@ impl<'a> Situation<'a> {
         Situation {
             misplaced,
             session,
+            audience,
+            ledger: Ledger::new(session.history().world(), session.history().track()),
+            awaited: None,
             act,
             acts,
             processes,
@@ -171,26 +186,59 @@ impl<'a> Situation<'a> {
     /// The partition's name, if a headline must say which one it is about.
     pub fn name_if_needed<'n>(&self, partition: &'n str) -> Option<&'n str> {
         // The board lists `topics` only if there are too many partitions to show at once.
-        let has_others = !self.board.topics.is_empty() || self.user_partitions().any(|other| other.name != partition);
+        let has_others = !self.board.topics.is_empty() || self.shown_partitions().any(|other| other.name != partition);
         has_others.then_some(partition)
     }
 
-    /// The sentence that names a partition's new leader.
-    pub fn is_now_leader(&self, partition: &PartitionView, broker: i32) -> Message {
-        let record = self.partition_id(partition).and_then(|id| self.cluster().registration(id));
-        let epoch = record.map(|record| record.leader_epoch.0);
-        message!("narration-elected", partition = self.name_if_needed(&partition.name), broker, epoch)
-    }
-
-    /// The partitions that do not belong to an internal topic.
-    pub fn user_partitions(&self) -> impl Iterator<Item = &PartitionView> {
+    /// Those of the board's partitions that do not belong to an internal topic.
+    pub fn shown_partitions(&self) -> impl Iterator<Item = &PartitionView> {
         self.board.partitions.iter().filter(|partition| !is_internal_topic(&partition.topic))
     }
 
+    /// All partitions outside internal topics, with their metadata.
+    pub fn user_partitions(&self) -> Vec<(TopicPartition, &'a PartitionRegistration)> {
+        let Some(image) = self.cluster().metadata() else { return Vec::new() };
+        let all = image.partitions.keys().filter(|id| image.is_user_topic(id.topic));
+        all.filter_map(|id| Some((*id, self.cluster().registration(*id)?))).collect()
+    }
+
+    /// Whether a broker is in the ISR of all those partitions that it has a replica of.
+    pub fn is_in_sync(&self, broker: BrokerId) -> bool {
+        self.user_partitions().iter().all(|(_, it)| it.isr.contains(&broker) || !it.replicas.contains(&broker))
+    }
+
     /// The consequences of one kind in a partition since the act, in order.
-    pub fn since(&self, kind: Kind, partition: &PartitionView) -> Vec<&Consequence> {
-        let id = self.partition_id(partition);
-        self.consequences.iter().filter(|one| one.kind == kind && one.partition == id).collect()
+    pub fn since(&self, kind: Kind, partition: TopicPartition) -> impl Iterator<Item = &Consequence> {
+        self.consequences.iter().filter(move |one| one.kind == kind && one.partition == Some(partition))
+    }
+
+    /// The last record that the user sent, unless it is part of a stream.
+    pub fn single_record(&self) -> Option<&SentRecord> {
+        self.record.as_ref().filter(|record| !record.is_streamed)
+    }
+
+    /// The name of a batch's last record.
+    pub fn last_name(&self, batch: &BatchTruth) -> String {
+        Names::new(self.session.history()).of(self.world().truth.last_record_of(batch))
+    }
+
+    /// Whether the act has brought this fault about.
+    pub fn has_caused(&self, fault: &Fault) -> bool {
+        let is_named = |id: &NodeId| self.processes.contains(&name::node(self.cluster(), *id));
+        fault.since.0 >= self.act.from.time && fault.nodes.iter().any(is_named)
+    }
+
+    pub fn has_controller(&self) -> bool {
+        self.problems.of_kind(ProblemKind::NoController).is_none()
+    }
+
+    /// Whether the caption can name the timer that ends a wait, and so needs no general rule about it.
+    pub fn has_timer(&self) -> bool {
+        self.awaited.as_ref().is_some_and(|awaited| awaited.timer.is_some())
+    }
+
+    pub fn has_lessons(&self) -> bool {
+        self.audience != Audience::Figure && is_free_play(self.session)
     }
 
     /// The time since the act began, in µs.
@@ -224,11 +272,6 @@ impl<'a> Situation<'a> {
 
     pub fn is_down(&self, broker: i32) -> bool {
         self.broker_state(broker) == ProcessState::Down
-    }
-
-    /// Those of `brokers` that are down.
-    pub fn those_down(&self, brokers: &[i32]) -> Vec<i32> {
-        brokers.iter().copied().filter(|broker| self.is_down(*broker)).collect()
     }
 }
 

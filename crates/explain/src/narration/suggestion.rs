@@ -4,22 +4,18 @@
 
 use std::task::Poll;
 
-use replication::base::time::Micros;
 use scenario::slices::until_ready;
 use simulation::world::World;
 use view::problem::ProblemKind;
 use view::session::SessionView;
 
+use super::outage::{is_aftermath, is_switching};
 use super::sent_record::SentRecord;
 use super::situation::{Audience, Situation, is_just_after, narrated_acts};
-use super::steady::is_aftermath;
 use super::tour::Tour;
 use super::tour::trial::{reaches_goal, world_after};
 use crate::advice;
 use crate::suggestion::{Action, Suggestion};
-
-/// A producer finds a new leader, and clears its backlog, within this time.
-const SWITCH_TIME: Micros = Micros(4_000_000);
 
 /// The suggestion that cannot wait until the cluster is at rest. An `attempt` is a challenge in progress.
 pub fn urgent(situation: &Situation<'_>) -> Option<Suggestion> {
@@ -63,10 +59,8 @@ fn is_silent(view: &mut SessionView) -> bool {
     let has_controller = problems.of_kind(ProblemKind::NoController).is_none();
     let act = narrated_acts(session, Audience::Page).newest_first().next();
     let world = session.history().world();
-    let elections = world.truth.partitions.values().filter_map(|partition| partition.leaderships.last());
-    let is_switching = problems.outages().next().is_some()
-        && problems.outages().all(is_aftermath)
-        && elections.filter(|it| it.leader.is_some()).any(|it| world.cluster.now.since(it.at) < SWITCH_TIME);
+    let is_switching =
+        problems.outages().next().is_some() && problems.outages().all(is_aftermath) && is_switching(world);
     let is_unfolding = act.is_some_and(|act| is_just_after(session, act))
         || problems.has_unnoticed_failure() && has_controller
         || is_switching;
@@ -76,7 +70,7 @@ fn is_silent(view: &mut SessionView) -> bool {
 /// Suggests committing an open transaction that holds back a partition's last stable offset (its `holder`).
 fn commit_transaction(view: &mut SessionView) -> Option<Suggestion> {
     let situation = Situation::read(view, Audience::Page).filter(|it| it.steady.is_none())?;
-    let mut replicas = situation.user_partitions().flat_map(|partition| &partition.replicas);
+    let mut replicas = situation.shown_partitions().flat_map(|partition| &partition.replicas);
     let writer = replicas.find_map(|replica| replica.holder.as_ref()?.node.as_ref())?;
     let producer = situation.board.producers.iter().find(|producer| producer.node == *writer)?;
     let transaction = producer.transaction.as_ref().filter(|it| it.state == Some("in-transaction"))?;

@@ -133,7 +133,8 @@ impl<'a> Tour<'a> {
     fn first_that_works(&self, is_urgent: bool) -> Option<Suggestion> {
         self.candidates(is_urgent).find_map(|(part, index, press)| {
             let steps = part.steps();
-            let step = part.name().map(|part| TourStep { part, number: index as u32 + 1, count: steps.len() as u32 });
+            let (name, number, count) = (steps[index].name, index as u32 + 1, steps.len() as u32);
+            let step = part.name().map(|part| TourStep { part, name, number, count });
             Some(Suggestion { step, pauses: is_urgent, ..tried(&self.run, &steps[index], press)? })
         })
     }

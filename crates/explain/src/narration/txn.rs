@@ -1,4 +1,4 @@
-//! The caption that gives a transaction's state after an act (of a user or a story) on its producer.
+//! A transaction's state after an act (of a user or a story) on its producer.
 
 use replication::base::id::NodeId;
 use replication::message::txn::TxnCall;
@@ -9,11 +9,11 @@ use simulation::txn;
 use view::board::{ProcessState, TransactionView};
 use view::event::consequence::Reason;
 
-use super::caption::{Caption, Rank};
+use super::fact::Fact;
 use super::situation::Situation;
 
 /// `None` unless the act names a transactional producer.
-pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
+pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
     use Command::{Crash, Pause, Produce, Producer, Resume, Start, Txn};
     if !matches!(
         situation.command(),
@@ -41,42 +41,36 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
     let exception = transaction.exception.as_ref().filter(|_| session.is_none_or(|it| it.blocked_in().is_none()));
     // `producer.state` is present only while the process is down or paused.
     let (headline, text) = match (producer.state, exception, transaction.state.unwrap_or_default()) {
-        (Some(state), ..) => (
-            message!("narration-txn-stopped", node, down = state == ProcessState::Down),
-            message!("narration-txn-stopped-text", node, held),
-        ),
+        (Some(state), ..) => {
+            (say!(Txn::Stopped, node, down = state == ProcessState::Down), say!(Txn::StoppedText, node, held))
+        }
         (_, Some(exception), state) => {
             let advice = match session.and_then(|it| it.to_repeat()).filter(|_| state != "fatal-error") {
-                Some(call) => message!("narration-txn-repeat-text", method = call.method()),
-                None => message!("narration-txn-exception-text", state),
+                Some(call) => say!(Txn::RepeatText, method = call.method()),
+                None => say!(Txn::ExceptionText, state),
             };
-            (message!("narration-txn-exception", node, exception), advice)
+            (say!(Txn::Exception, node, exception), advice)
         }
-        (.., "initializing") => (message!("narration-txn-init", node), message!("narration-txn-init-text")),
+        (.., "initializing") => (say!(Txn::Init, node), say!(Txn::InitText)),
         (.., "in-transaction") if is_superseded(situation, node, transaction) => {
             let reason = Reason::Transaction(transaction.id.as_str().into());
             let timed_out = situation.consequences.iter().any(|one| one.reason == reason);
-            (
-                message!("narration-txn-superseded", node, timed_out),
-                message!("narration-txn-superseded-text", timed_out),
-            )
+            (say!(Txn::Superseded, node, timed_out), say!(Txn::SupersededText, timed_out))
         }
-        (.., "in-transaction") => (message!("narration-txn-open", node), message!("narration-txn-open-text", held)),
-        (.., "abortable-error" | "fatal-error") => {
-            (message!("narration-txn-failed", node), message!("narration-txn-failed-text"))
-        }
+        (.., "in-transaction") => (say!(Txn::Open, node), say!(Txn::OpenText, held)),
+        (.., "abortable-error" | "fatal-error") => (say!(Txn::Failed, node), say!(Txn::FailedText)),
         (.., state) if state != "ready" || coordinator_state.starts_with("Prepare") => {
-            (message!("narration-txn-ending", node), message!("narration-txn-ending-text"))
+            (say!(Txn::Ending, node), say!(Txn::EndingText))
         }
         _ if coordinator_state == "CompleteCommit" && !has_called(TxnCall::Abort) => {
-            (message!("narration-txn-committed"), message!("narration-txn-committed-text"))
+            (say!(Txn::Committed), say!(Txn::CommittedText))
         }
         _ if coordinator_state == "CompleteAbort" && !has_called(TxnCall::Commit) => {
-            (message!("narration-txn-aborted"), message!("narration-txn-aborted-text"))
+            (say!(Txn::Aborted), say!(Txn::AbortedText))
         }
-        _ => (message!("narration-txn-ready", node), message!("narration-txn-ready-text")),
+        _ => (say!(Txn::Ready, node), say!(Txn::ReadyText)),
     };
-    Some(Caption::new(Rank::Client, headline, text, &[]))
+    Some(Fact::with_text(headline, text))
 }
 
 /// Whether the coordinator has raised the producer's epoch without its knowing, which ends its transaction.

@@ -4,9 +4,10 @@
 //! This applies wherever the user decides what happens next: in free play, and in a story that they have taken over.
 
 use replication::base::error_code::ErrorCode;
-use replication::base::id::{BrokerId, NodeId};
+use replication::base::id::BrokerId;
 use replication::base::set::Set;
 use replication::base::time::Micros;
+use replication::node::Node;
 use scenario::free_play::is_free_play;
 use scenario::runner::ExecutedLine;
 use scenario::session::Session;
@@ -15,32 +16,23 @@ use view::awaited::{Awaited, AwaitedTimer, Effect, PartitionChanges, TimerKind};
 use view::event::consequence::{Kind, Reason};
 use view::long_wait::LONG_WAIT;
 use view::name;
+use view::problem::Problem;
 use view::record::name::Names;
 use view::session::SessionView;
 
-use super::caption::{Caption, Rank, sentences_in};
+use super::claim::{Shared, Statement};
+use super::compose::Forecast;
+use super::fact::{Fact, Role};
 use super::sent_record::SentRecord;
 use super::situation::{Audience, Situation, narrated_acts};
-use super::{application, steady};
+use super::traffic;
+use crate::Message;
 use crate::problem::{self, silence};
-use crate::{Arg, Message};
 
 /// On free play's network, a single record that nothing stops has reached its leader by this time.
 const REACHES_LEADER: Micros = Micros(300_000);
 /// Steady sending plays in real time, so a wait that ends sooner than this (µs) is not worth a press.
 const SHORT_WAIT_MICROS: u64 = 4_000_000;
-/// The sentences that say in general terms what the timer's sentence says about this run.
-const GENERAL_OUTLOOKS: [&str; 6] = [
-    "narration-keeps-retrying",
-    "narration-keeps-trying",
-    "narration-lag-rule",
-    "narration-session-runs",
-    "narration-steady-will-drop",
-    "narration-unnoticed-why",
-];
-
-/// The sentences that a record gets while nothing is known to hold it up.
-const COMMONPLACES: [&str; 2] = ["narration-in-producer", "narration-waits-for"];
 
 /// What playback has to know about a wait that is under way.
 /// @internal
@@ -78,85 +70,71 @@ pub fn read(view: &mut SessionView) -> Option<Awaited> {
     view.awaited(if has_reached_leader { Micros(0) } else { REACHES_LEADER })
 }
 
-/// Reports the sends that have timed out since the act, in the headline, because the user has been waiting for that.
-pub fn add_timeout(caption: &mut Caption, situation: &Situation<'_>) {
-    let newest =
-        application::failed_sends(situation).next().filter(|_| is_up_to_user(situation.session, situation.act));
-    let Some(setting) = newest.and_then(|failed| failed.setting).filter(|setting| *setting != "retries") else {
-        return;
-    };
-    if caption.headline[0].id == "narration-gave-up" {
-        caption.text = vec![message!("narration-gave-up-after", setting)];
-    } else {
-        let is_single = application::failed_sends(situation).take(2).map(|failed| failed.records).sum::<u32>() == 1;
-        let timed_out = message!("narration-timed-out", is_single, setting);
-        caption.text.retain(|sentence| sentence.id != "narration-sends-failed");
-        // A message of two sentences would have to leave the headline as a whole.
-        // Nor may a duplicate become its first sentence, since that can be about another partition than the caption.
-        let is_misplaced = |last: &&Message| matches!(&*last.id, "narration-duplicated" | "narration-overtaken");
-        match caption.headline.last().filter(|last| !is_misplaced(last)).map(sentences_in) {
-            Some(1) => caption.headline.push(timed_out),
-            _ => caption.text.insert(0, timed_out),
-        }
-    }
-}
-
-/// Puts the timer into a caption that has been shortened.
-pub fn add_to(caption: &mut Caption, situation: &Situation<'_>, awaited: &Awaited) -> NarratedWait {
-    let is_offered = is_offered(situation, awaited);
-    let wait = NarratedWait { until: awaited.until.0 as i64 - situation.session.begin().time as i64, is_offered };
-    caption.waits &= !is_offered;
+/// What the caption of these facts says about the wait.
+pub fn forecast(situation: &Situation<'_>, facts: &[Fact]) -> Forecast {
+    let is_offered = situation.awaited.as_ref().is_some_and(|awaited| is_offered(situation, awaited));
     // A wait that ends well can be explained a little later, or not at all if it would push out the cause of a loss.
-    let explains_act = caption.rank <= Rank::Done && situation.is_just_after_act();
-    let has_priority = explains_act || caption.rank >= Rank::Halted || caption.rank == Rank::Rejected;
-    let Some(timer) = awaited.timer.filter(|_| is_offered || !has_priority) else { return wait };
-
-    let is_single = situation.steady.is_none();
-    caption.waits |= is_single && !is_offered;
-    let names_timer = |sentence: &&Message| sentence.arg("setting") == Some(&Arg::Text(timer.setting.into()));
-    if let Some(told) = caption.text.iter().find(names_timer).filter(|_| awaited.effect == Effect::Acknowledged) {
-        let then = (sentences_in(told) == 1).then(|| message!("narration-timer-then-retry"));
-        caption.text = [told.clone()].into_iter().chain(then).collect();
-        return wait;
-    }
-    caption.text =
-        reason(caption, situation).into_iter().chain([sentence(situation, timer, &awaited.effect)]).collect();
-    // These headlines only say where the record is, which would read like progress.
-    let is_station =
-        matches!(&*caption.headline[0].id, "narration-holders" | "narration-has-left" | "narration-not-written-yet");
-    if let (Some(record), Effect::Failed(failing)) = (&situation.record, &awaited.effect)
-        && is_station
-        && failing.contains(&record.id)
-    {
-        caption.headline[0] = message!("narration-stuck", name = record.name);
-    }
-    wait
-}
-
-/// The one sentence that stays beside the timer's. For a record that is held up, any cause is better than a commonplace.
-fn reason(caption: &Caption, situation: &Situation<'_>) -> Option<Message> {
-    let fits = |sentence: &&Message| sentences_in(sentence) == 1 && !GENERAL_OUTLOOKS.contains(&&*sentence.id);
-    let (causes, commonplaces): (Vec<_>, Vec<_>) =
-        caption.text.iter().filter(fits).partition(|sentence| !COMMONPLACES.contains(&&*sentence.id));
-    let of_record = || {
-        let producer = NodeId::Client(situation.record.as_ref().filter(|_| caption.rank == Rank::Client)?.id.producer);
-        let wait = situation.problems.open().find(|it| it.kind.is_wait() && it.processes.contains(&producer))?;
-        problem::cause(situation.world(), wait)
+    let has_room = is_offered || !facts.iter().any(|it| it.keeps_text);
+    let timer = situation.awaited.as_ref().filter(|_| has_room).and_then(|Awaited { timer, effect, .. }| {
+        let silent = silent_wait(situation).filter(|(_, setting)| Some(*setting) == timer.map(|it| it.setting));
+        Some(match silent.filter(|_| *effect == Effect::Acknowledged) {
+            Some((silence, _)) => vec![silence.says, say!(Wait::TimerThenRetry)],
+            None => vec![sentence(situation, (*timer)?, effect)],
+        })
+    });
+    // Steady sending is played in real time, unless everything stands still.
+    let waits = match situation.steady {
+        Some(_) => traffic::has_standstill(situation),
+        None => timer.is_some() || facts.iter().any(|it| it.waits && it.role < Role::Health),
     };
-    let stranded = situation.problems.open().find_map(|it| problem::knows_no_broker(situation.world(), it));
-    stranded
-        .or_else(|| causes.first().copied().cloned())
-        .or_else(of_record)
-        .or_else(|| commonplaces.first().copied().cloned())
+    let is_shortened = waits && !is_offered && situation.audience == Audience::Page;
+    Forecast { timer: timer.unwrap_or_default(), shortening: is_shortened.then(|| say!(Rule::WaitShortened)) }
 }
 
-/// The wait of a client that has no send to follow, such as a consumer, for a broker that has lost power. `silence`
-/// has put it into the caption.
-pub fn of_silence(situation: &Situation<'_>) -> Option<NarratedWait> {
-    let cluster = is_free_play(situation.session).then(|| situation.cluster())?;
-    let until =
-        cluster.slots.keys().filter_map(|client| silence::holding_up(cluster, *client)).map(|it| it.until).min()?;
-    Some(NarratedWait { until: until.0 as i64 - situation.session.begin().time as i64, is_offered: false })
+/// A client that has no send to follow, such as a consumer, can wait too, for a broker that has lost power.
+pub fn for_playback(situation: &Situation<'_>) -> Option<NarratedWait> {
+    let (until, is_offered) = match &situation.awaited {
+        Some(awaited) => (awaited.until, is_offered(situation, awaited)),
+        None => {
+            let cluster = is_free_play(situation.session).then(|| situation.cluster())?;
+            (
+                cluster
+                    .slots
+                    .keys()
+                    .filter_map(|client| silence::holding_up(cluster, *client))
+                    .map(|it| it.until)
+                    .min()?,
+                false,
+            )
+        }
+    };
+    Some(NarratedWait { until: until.0 as i64 - situation.session.begin().time as i64, is_offered })
+}
+
+/// The timeout that a client is waiting for after a power loss.
+pub fn silence(situation: &Situation<'_>) -> Option<Fact> {
+    silent_wait(situation).map(|(fact, _)| fact)
+}
+
+/// A producer's wait comes before a consumer's. The second value is the timeout's setting.
+fn silent_wait(situation: &Situation<'_>) -> Option<(Fact, &'static str)> {
+    let cluster = situation.cluster();
+    let waits = cluster.slots.keys().filter_map(|&client| Some((client, silence::holding_up(cluster, client)?)));
+    let (client, wait) = waits.min_by_key(|(client, _)| !matches!(cluster.node(*client), Some(Node::Producer(_))))?;
+    Some((Fact::aside(Statement::new(Shared::Silence, silence::sentence(cluster, client, &wait))), wait.setting))
+}
+
+/// Why a waiting producer can't get to the new leader, if that is more than a matter of moments.
+pub fn stranded_producer(situation: &Situation<'_>, problem: &Problem) -> Option<Statement> {
+    let knows_only =
+        problem::knows_no_broker(situation.world(), problem).map(|it| Statement::new(Shared::KnowsNoBroker, it));
+    let (cluster, &client) = (situation.cluster(), problem.processes.first().filter(|_| problem.kind.is_wait())?);
+    knows_only.or_else(|| {
+        Some(Statement::new(
+            Shared::Silence,
+            silence::sentence(cluster, client, &silence::holding_up(cluster, client)?),
+        ))
+    })
 }
 
 /// A wait that ends in a failure is never shortened unasked. Nor is that of a tape while other tapes advance, or while
@@ -166,11 +144,11 @@ fn is_offered(situation: &Situation<'_>, Awaited { until, timer, effect }: &Awai
         return matches!(effect, Effect::Failed(_));
     }
     let is_session = timer.is_some_and(|timer| matches!(timer.kind, TimerKind::Session(_)));
-    let passes = matches!(effect, Effect::Partitions(_)) && (is_session || steady::has_standstill(situation));
+    let passes = matches!(effect, Effect::Partitions(_)) && (is_session || traffic::has_standstill(situation));
     !passes && until.since(situation.cluster().now).0 > SHORT_WAIT_MICROS
 }
 
-fn sentence(situation: &Situation<'_>, AwaitedTimer { setting, kind }: AwaitedTimer, effect: &Effect) -> Message {
+fn sentence(situation: &Situation<'_>, AwaitedTimer { setting, kind }: AwaitedTimer, effect: &Effect) -> Statement {
     let (timer, length) = match kind {
         TimerKind::Session(length) => ("session", Some(length.0)),
         TimerKind::Lag(length) => ("lag", Some(length.0)),
@@ -190,7 +168,7 @@ fn sentence(situation: &Situation<'_>, AwaitedTimer { setting, kind }: AwaitedTi
             message!("narration-timer-fail", name, has_failed)
         }
     };
-    message!("narration-timer", timer, length, setting, effect)
+    say!(Wait::Timer, timer, length, setting, effect)
 }
 
 /// The most important of the changes.

@@ -19,6 +19,18 @@ const MAX_WAYS: usize = 3;
 /// One clause if all records were lost in the same way, and otherwise one for each way, with its count. `None` if the loss
 /// to explain has one of the rare causes, which only the ledger's sentence covers.
 pub(super) fn how_lost(problem: &Problem) -> Option<Message> {
+    let share = |(records, because): (u32, Message)| message!("problem-share", records, because);
+    let shares = || Some(message!("problem-shares", all = Vec::from_iter(ways(problem)?.into_iter().map(share))));
+    the_only_way(problem).or_else(shares)
+}
+
+/// The clause, if all records were lost in the same way.
+pub fn the_only_way(problem: &Problem) -> Option<Message> {
+    ways(problem)?.pop().filter(|(records, _)| *records == problem.records).map(|(_, because)| because)
+}
+
+/// A clause for each way, with its number of records.
+fn ways(problem: &Problem) -> Option<Vec<(u32, Message)>> {
     let (mut rest, mut ways) = (Vec::from_iter(problem.losses().iter().map(Arc::as_ref)), Vec::new());
     clause(rest.last()?, problem, 1)?;
     while let Some(&last) = rest.last().filter(|_| ways.len() < MAX_WAYS) {
@@ -37,12 +49,9 @@ pub(super) fn how_lost(problem: &Problem) -> Option<Message> {
             None if alike.iter().all(has_own_clause) => clause(last, problem, records),
             None => Some(message!("problem-leaders-replaced", records, brokers, state)),
         };
-        if records == problem.records {
-            return because;
-        }
-        ways.extend(because.map(|because| message!("problem-share", records, because)));
+        ways.extend(because.map(|because| (records, because)));
     }
-    Some(message!("problem-shares", all = ways))
+    Some(ways)
 }
 
 /// One failover loses records in up to three ways: they were not copied, were accepted too late, or never arrived. For

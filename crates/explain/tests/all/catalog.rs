@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use explain::narration::claim::DECLARED;
 use explain::{Arg, Catalog, Message};
 use fluent_syntax::ast::{Entry, Expression, InlineExpression, Pattern, PatternElement};
 use proc_macro2::{TokenStream, TokenTree};
@@ -110,7 +111,7 @@ fn parse_catalog(sources: &[String]) -> BTreeMap<String, Needs> {
 /// A message id with the names of its arguments.
 type Call = (String, Vec<String>);
 
-/// Collects the calls of the macro `message` or `label` in Rust source.
+/// Collects the calls of the macro `message`, `say` or `label` in Rust source.
 fn find_calls(source: TokenStream, wanted: &str, calls: &mut Vec<Call>) {
     let tokens = Vec::from_iter(source);
     for (index, token) in tokens.iter().enumerate() {
@@ -118,10 +119,17 @@ fn find_calls(source: TokenStream, wanted: &str, calls: &mut Vec<Call>) {
         find_calls(group.stream(), wanted, calls);
         let is_call = matches!(&tokens[..index], [.., TokenTree::Ident(name), TokenTree::Punct(mark)] if name == wanted && mark.as_char() == '!');
         let inner = Vec::from_iter(group.stream());
-        if let (true, Some(TokenTree::Literal(id))) = (is_call, inner.first()) {
+        let id = match &inner[..] {
+            [TokenTree::Literal(id), ..] => Some(id.to_string().trim_matches('"').to_string()),
+            [TokenTree::Ident(group), _, _, TokenTree::Ident(name), ..] => {
+                DECLARED.iter().find(|claim| group == claim.0 && name == claim.1).map(|claim| claim.2.to_string())
+            }
+            _ => None,
+        };
+        if let Some(id) = id.filter(|_| is_call) {
             let parts = inner.split(|token| matches!(token, TokenTree::Punct(mark) if mark.as_char() == ','));
             let names = parts.skip(1).filter_map(|part| part.first().map(ToString::to_string));
-            calls.push((id.to_string().trim_matches('"').into(), names.collect()));
+            calls.push((id, names.collect()));
         }
     }
 }
@@ -170,6 +178,7 @@ fn every_message_exists_is_used_and_gets_its_arguments() {
     calls.extend(fact_calls());
     for source in read_all(&repository("crates/explain/src")) {
         find_calls(source.parse().unwrap(), "message", &mut calls);
+        find_calls(source.parse().unwrap(), "say", &mut calls);
     }
     let catalog = parse_catalog(&engine_messages());
     assert_eq!(problems(&catalog, &calls), [""; 0]);
@@ -190,14 +199,6 @@ fn every_id_that_the_source_looks_for_exists() {
     let ids = BTreeSet::from_iter(texts.filter(|text| prefixes.iter().any(|prefix| text.starts_with(prefix))));
     assert!(ids.len() > 100);
     assert_eq!(Vec::from_iter(ids.iter().filter(|id| !catalog.contains_key(*id))), [""; 0]);
-}
-
-/// A figure's caption gets its conditions from parts of its sentences' ids.
-#[test]
-fn every_part_of_an_id_that_figures_look_for_is_in_some_id() {
-    let catalog = parse_catalog(&engine_messages());
-    let parts = explain::figure::FACTS.iter().flat_map(|(_, parts)| *parts).copied();
-    assert_eq!(Vec::from_iter(parts.filter(|part| !catalog.keys().any(|id| id.contains(part)))), [""; 0]);
 }
 
 fn string_literals(source: TokenStream) -> Vec<String> {

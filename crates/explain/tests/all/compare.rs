@@ -406,7 +406,7 @@ fn a_comparison_and_a_shared_figure_keep_the_kind_of_delay() {
     }
 }
 
-/// A draft of 0.6.0 has stored its writer's captions under these names.
+/// Drafts store their writers' captions under these names. One that changes needs an entry in the page's `former_keys.ts`.
 #[test]
 fn the_marks_of_a_figure_keep_the_names_that_stored_drafts_use() {
     let acts = "run 71460us\nproduce orders value=order from=producer-acks-1\nrun 165617us\ncrash b1\nrun 12s\nstart b1\nrun 5s";
@@ -414,7 +414,10 @@ fn the_marks_of_a_figure_keep_the_names_that_stored_drafts_use() {
     let begin = view.session().begin().position;
     let end = view.act(begin, acts).unwrap().position;
     let names = Vec::from_iter(explain::figure::marks(&mut view, end, end).into_iter().map(|mark| mark.id));
-    assert_eq!(names.join(" "), "start holders crashed-leader record-lost back back-with-tail cuts-tail back-in-sync");
+    assert_eq!(
+        names.join(" "),
+        "start holders crashed-leader record-lost back back-with-tail truncated lesson-truncated"
+    );
 }
 
 #[test]

@@ -1,20 +1,18 @@
 //! Tests of the narration that a user gets in free play, that is, when acting without a story to follow.
 
-mod application_claims;
-mod capacity_claims;
+mod cases;
 pub mod claims;
 mod completeness;
 mod figures;
 mod free_play;
 pub mod menus;
+pub mod off_the_tour;
+mod omissions;
 mod oracle;
-mod problem_claims;
 mod problems;
 pub mod random_acts;
-mod record_claims;
 mod steady;
 mod user;
-mod wait_claims;
 mod waits;
 
 use std::sync::LazyLock;

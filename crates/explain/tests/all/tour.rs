@@ -7,10 +7,10 @@ mod lessons;
 mod own_sends;
 mod visitor;
 
-use explain::narration::Action;
+use explain::narration::{Action, Suggestion};
 use scenario::free_play::CLUSTERS;
 
-use self::visitor::{SECOND, Visitor, number_of, words_of};
+use self::visitor::{SECOND, Visitor, name_of, words_of};
 use crate::narration::menus::Dice;
 use crate::narration::random_acts::seeds_or;
 
@@ -18,8 +18,78 @@ use crate::narration::random_acts::seeds_or;
 /// controller restores the preferred leaders every 5.
 const WAITS_MILLIS: [u64; 10] = [0, 0, 70, 300, 1_100, 4_000, 15_000, 118_000, 140_000, 320_000];
 
-/// Presses *Try* up to the essay, checks each lesson, and returns the words of each press with its captions.
-fn follow_tour(story: &str, mut wait_millis: impl FnMut(&Visitor) -> u64) -> Vec<(String, Vec<String>)> {
+/// Each step's name, its words, and the headline that it ends on. # stands for any number.
+const STEPS: &[(&str, &str, &str)] = &[
+    ("commit", "send one record", "Record D is safe. Both followers have fetched it from the leader."),
+    ("acknowledge-early", "send one with acks=1", "With acks=1, record E is acknowledged, but only broker 1 has it."),
+    (
+        "lose-record",
+        "crash the leader now",
+        "Record E is lost. The producer reported success (acks=1) and will never find out.",
+    ),
+    (
+        "restart-after-loss",
+        "start broker 1 again",
+        "Broker 1 is back in sync. It had to truncate record E to match the new leader.",
+    ),
+    (
+        "await-acknowledgement",
+        "send one with acks=all",
+        "With acks=all, record F isn't acknowledged while only broker 2 has it.",
+    ),
+    (
+        "retry",
+        "crash the leader now",
+        "Nothing was lost this time. With acks=all, record F was retried and had to wait # s.",
+    ),
+    (
+        "restart-after-retry",
+        "start broker 2 again",
+        "Broker 2 is back in sync. It truncated its old copy of record F, which the producer had resent.",
+    ),
+    (
+        "drop-follower",
+        "cut off a follower and send",
+        "Record G is safe. It waited # s for broker 3, which fell behind and no longer counts as in sync.",
+    ),
+    (
+        "shrink-isr",
+        "crash the other follower",
+        "Broker 2 is no longer in sync. The partition has too few in-sync replicas for acks=all writes.",
+    ),
+    ("reject", "send another record", "The write was rejected because too few replicas are in sync."),
+    ("repair", "repair both followers", "Both followers are back in sync, and record H is safe."),
+    (
+        "keep-sending",
+        "keep sending with acks=all",
+        "Under traffic, acks=all makes each write wait, but puts none at risk.",
+    ),
+    ("switch-to-acks-1", "switch to acks=1", "With acks=1, writes are quicker, but the newest ones are at risk."),
+    (
+        "lose-records",
+        "crash the leader now",
+        "# more records are lost, making # in total. The producer reported success (acks=1) and will never find out.",
+    ),
+    (
+        "restart-after-loss",
+        "start broker 1 again",
+        "Broker 1 is back in sync. It had to truncate # records to match the new leader.",
+    ),
+    ("fail-over", "crash broker 1", "Each partition has its own leader, and only orders-0 needed a new one."),
+    (
+        "rejoin",
+        "start broker 1 again",
+        "Broker 1 is back in sync. It's only a follower for now, but Kafka will make it a leader again within 5 min.",
+    ),
+    (
+        "elect-preferred",
+        "elect the preferred leader",
+        "Broker 1 leads orders-0 again, which ends the tour. In this cluster, you crashed one broker and lost no records.",
+    ),
+];
+
+/// Presses *Try* up to the essay, checks each lesson, and returns each step with its captions.
+fn follow_tour(story: &str, mut wait_millis: impl FnMut(&Visitor) -> u64) -> Vec<(Suggestion, Vec<String>)> {
     let (mut visitor, mut pressed) = (Visitor::of(story), Vec::new());
     loop {
         let millis = wait_millis(&visitor);
@@ -33,57 +103,36 @@ fn follow_tour(story: &str, mut wait_millis: impl FnMut(&Visitor) -> u64) -> Vec
                 let before = visitor.board();
                 visitor.presses(&suggestion);
                 lessons::check(&mut visitor, &before, &suggestion);
+                pressed.push((suggestion, visitor.captions.clone()));
             }
         }
-        pressed.push((format!("{}{}", number_of(&suggestion), words_of(&suggestion)), visitor.captions.clone()));
     }
 }
 
 #[test]
 fn the_tour_has_single_records_then_traffic_then_partitions() {
     let pressed = follow_tour(CLUSTERS[0], |_| 0);
-    for (words, captions) in &pressed {
-        println!("{words}\n    {}", captions.join("\n    "));
+    for (suggestion, captions) in &pressed {
+        println!("{}\n    {}", words_of(suggestion), captions.join("\n    "));
+        assert!(captions.len() <= 5, "{}: {captions:#?}", name_of(suggestion));
     }
-    assert_eq!(
-        Vec::from_iter(pressed.iter().map(|(words, _)| words)),
-        [
-            "1/11 send one record",
-            "2/11 send one with acks=1",
-            "3/11 crash the leader now",
-            "4/11 start broker 1 again",
-            "5/11 send one with acks=all",
-            "6/11 crash the leader now",
-            "7/11 start broker 2 again",
-            "8/11 cut off a follower and send",
-            "9/11 crash the other follower",
-            "10/11 send another record",
-            "11/11 repair both followers",
-            "1/4 keep sending with acks=all",
-            "2/4 switch to acks=1",
-            "3/4 crash the leader now",
-            "4/4 start broker 1 again",
-            "three partitions",
-            "1/3 crash broker 1",
-            "2/3 start broker 1 again",
-            "3/3 elect the preferred leader",
-        ]
-    );
-    for (words, captions) in &pressed {
-        assert!(captions.len() <= 5, "{words}: {captions:#?}");
+    let seen = Vec::from_iter(pressed.iter().map(|(it, _)| (name_of(it), words_of(it))));
+    assert_eq!(seen, Vec::from_iter(STEPS.iter().map(|(name, words, _)| (name.to_string(), words.to_string()))));
+    let steps = Vec::from_iter(pressed.iter().filter_map(|(it, _)| it.step));
+    let parts = Vec::from_iter(steps.chunk_by(|one, next| one.part == next.part));
+    assert_eq!(Vec::from_iter(parts.iter().map(|part| part[0].part)), ["records", "traffic", "partitions"]);
+    for part in parts {
+        assert!(part.iter().zip(1..).all(|(it, n)| (it.number, it.count as usize) == (n, part.len())), "{part:?}");
     }
-    let told = |step: usize| pressed[step - 1].1.join("\n");
-    assert!(told(2).contains("the followers' next fetches are still on their way"), "{}", told(2));
-    assert!(told(5).contains("Broker 1 rejected the write because it's no longer the leader."), "{}", told(5));
-    for step in 5..=8 {
-        assert!(
-            ["stuck", "gone for good", "still waiting"].iter().all(|it| !told(step).contains(it)),
-            "{}",
-            told(step)
-        );
+    let captions_of = |name: &str| &pressed.iter().find(|(it, _)| name_of(it) == name).unwrap().1;
+    let told = |name| captions_of(name).join("\n");
+    assert!(told("acknowledge-early").contains("last fetches had just returned empty"), "{pressed:#?}");
+    assert!(told("await-acknowledgement").contains("Broker 1 rejected the write because it's no longer the leader."));
+    for all in ["await-acknowledgement", "retry", "restart-after-retry", "drop-follower"].map(told) {
+        assert!(["stuck", "gone for good", "still waiting"].iter().all(|it| !all.contains(it)), "{all}");
     }
-    let mut repaired = pressed[10].1.iter().filter(|caption| caption.contains("back in sync"));
-    assert!(repaired.all(|caption| !caption.contains("being rejected")), "{}", told(11));
+    let mut repaired = captions_of("repair").iter().filter(|caption| caption.contains("back in sync"));
+    assert!(repaired.all(|caption| !caption.contains("being rejected")), "{pressed:#?}");
 }
 
 /// The waits are about a session (9 s) and a lag check (30 to 45 s), and the imbalance check comes every 300 s.
@@ -91,29 +140,8 @@ fn the_tour_has_single_records_then_traffic_then_partitions() {
 fn each_press_ends_on_its_lesson() {
     let pressed = follow_tour(CLUSTERS[0], |_| 0);
     let headlines = pressed.iter().filter_map(|(_, captions)| captions.last()?.split(" | ").next());
-    let lessons = [
-        "Record D is safe. Both followers have fetched it from the leader.",
-        "With acks=1, record E is acknowledged, but only broker 1 has it.",
-        "Record E is lost. The producer reported success (acks=1) and will never find out.",
-        "Broker 1 is back in sync. It had to truncate record E to match the new leader.",
-        "With acks=all, record F isn't acknowledged while only broker 2 has it.",
-        "Nothing was lost this time. With acks=all, record F was retried and had to wait # s.",
-        "Broker 2 is back in sync. It truncated its old copy of record F, which the producer had resent.",
-        "Record G is safe. It waited # s for broker 3, which fell behind and no longer counts as in sync.",
-        "Broker 2 is no longer in sync. That leaves too few in-sync replicas for acks=all writes.",
-        "The write was rejected because too few replicas are in sync.",
-        "Both followers are back in sync, and record H is safe.",
-        "Under traffic, acks=all makes each write wait, but puts none at risk.",
-        "With acks=1, writes are quicker, but the newest ones are at risk.",
-        "Broker 1 is down. # more records are lost, making # in total.",
-        "Broker 1 is back and in sync. It had to truncate # records to match the new leader.",
-        "Each partition has its own leader, and only orders-0 needed a new one.",
-        "Broker 1 is back in sync. It's only a follower for now, but Kafka will make it a leader again within 5 min.",
-        "Broker 1 leads orders-0 again, which ends the tour. In this cluster, you crashed one broker and lost no records.",
-    ];
-    assert_eq!(headlines.clone().count(), lessons.len());
-    for (headline, lesson) in headlines.zip(lessons) {
-        // # stands for any number.
+    assert_eq!(headlines.clone().count(), STEPS.len());
+    for (headline, (.., lesson)) in headlines.zip(STEPS) {
         let fits = |(word, wanted): (&str, &str)| word == wanted || wanted == "#" && word.parse::<u32>().is_ok();
         let (words, wanted) = (headline.split(' '), lesson.split(' '));
         assert!(words.clone().count() == wanted.clone().count() && words.zip(wanted).all(fits), "{headline}");
@@ -123,7 +151,7 @@ fn each_press_ends_on_its_lesson() {
 /// A link of 0.6.0 has its delays inside the sender, where every record can be lost until it arrives.
 #[test]
 fn a_run_without_delays_on_the_wire_has_the_same_tour() {
-    let presses = |story: &str| Vec::from_iter(follow_tour(story, |_| 0).into_iter().map(|(words, _)| words));
+    let presses = |story: &str| Vec::from_iter(follow_tour(story, |_| 0).iter().map(|(it, _)| (it.step, words_of(it))));
     assert_eq!(presses(&CLUSTERS[0].replace(" where=wire", "")), presses(CLUSTERS[0]));
 }
 
@@ -140,12 +168,12 @@ fn every_lesson_is_shown_whatever_the_waits_between_presses() {
             millis if visitor.is_sending() && dice.index_below(4) > 0 => millis.min(15_000),
             millis => millis,
         });
-        let mut steps = Vec::from_iter(pressed.iter().filter_map(|(words, _)| words.split(' ').next()));
+        let mut steps = Vec::from_iter(pressed.iter().map(|(it, _)| name_of(it)));
         // A moment that has passed is offered again, and the controller may restore the preferred leader by itself.
         steps.dedup();
-        steps.pop_if(|last| *last == "3/3");
-        let all = "1/11 2/11 3/11 4/11 5/11 6/11 7/11 8/11 9/11 10/11 11/11 1/4 2/4 3/4 4/4 three 1/3 2/3";
-        assert_eq!(steps.join(" "), all, "seed {seed}");
+        steps.pop_if(|last| *last == "elect-preferred");
+        let all = STEPS.iter().map(|(name, ..)| *name).filter(|name| *name != "elect-preferred");
+        assert_eq!(steps, Vec::from_iter(all), "seed {seed}");
     }
 }
 
@@ -157,10 +185,10 @@ fn a_visitor_who_does_something_else_gets_the_fix_and_then_the_first_lesson_not_
     while !visitor.board().problems.is_empty() {
         assert!(visitor.follows().starts_with("start broker"));
     }
-    assert_eq!(visitor.follows(), "2/11 send one with acks=1");
+    assert_eq!(visitor.follows(), "acknowledge-early");
     // The moment passes.
     visitor.waits(SECOND);
-    assert_eq!(visitor.follows(), "2/11 send one with acks=1");
+    assert_eq!(visitor.follows(), "acknowledge-early");
 }
 
 #[test]
@@ -168,9 +196,9 @@ fn a_lesson_counts_whoever_has_started_it() {
     let mut visitor = Visitor::of(CLUSTERS[0]);
     visitor.does("produce orders value=v from=producer-acks-1");
     assert_eq!(visitor.follows(), "send another at once");
-    // The first of the two records has been committed, which is all that step 1 shows.
+    // The first of the two records has been committed, which is all that the first step shows.
     let pressed = [(); 3].map(|()| visitor.follows());
-    assert_eq!(pressed, ["3/11 crash the leader now", "4/11 start broker 1 again", "5/11 send one with acks=all"]);
+    assert_eq!(pressed, ["lose-record", "restart-after-loss", "await-acknowledgement"]);
 }
 
 #[test]
@@ -178,7 +206,7 @@ fn a_tape_skips_the_single_records() {
     let mut visitor = Visitor::of(CLUSTERS[0]);
     visitor.does("produce orders a rate=15 endless=true from=producer-acks-1");
     let pressed = [(); 3].map(|()| visitor.follows());
-    assert_eq!(pressed, ["3/4 crash the leader now", "4/4 start broker 1 again", "1/4 keep sending with acks=all"]);
+    assert_eq!(pressed, ["lose-records", "restart-after-loss", "keep-sending"]);
     assert_eq!(visitor.awaits_suggestion().unwrap().action, Action::Cluster { index: 1 });
 }
 
@@ -187,4 +215,13 @@ fn the_racks_have_their_own_suggestions_without_a_count() {
     let mut visitor = Visitor::of(CLUSTERS[2]);
     let pressed = [(); 3].map(|()| visitor.follows());
     assert_eq!(pressed, ["keep sending with acks=all", "take rack a down", "start rack a again"]);
+}
+
+/// One seed for each cluster. `narration::off_the_tour` runs more of them, but isn't part of `npm test`.
+#[test]
+fn the_captions_stay_true_for_a_visitor_who_leaves_it() {
+    for seed in [1_000_002, 1_000_003, 1_000_007] {
+        let visited = crate::narration::off_the_tour::visit(seed, &mut Default::default());
+        visited.unwrap_or_else(|problem| panic!("{problem}"));
+    }
 }

@@ -9,6 +9,7 @@ use super::trial::Trial;
 use crate::Message;
 
 pub struct Step {
+    pub name: &'static str,
     /// The button's words and its action. `None` where the step makes no sense.
     pub press: fn(&Run<'_>) -> Option<(Message, Press)>,
     /// What the press must achieve on a clone.
@@ -24,6 +25,7 @@ pub struct Step {
 pub const RECORDS: &[Step] = &[
     // Followers pull the record, their next fetch tells the leader, and the high watermark moves.
     Step {
+        name: "commit",
         press: |run| Some((message!("narration-try-send"), run.send("all")?)),
         goal: |trial| trial.is_committed(),
         is_shown: |run| run.has_committed(),
@@ -32,6 +34,7 @@ pub const RECORDS: &[Step] = &[
     },
     // With acks=1, a record is acknowledged before any fetch has asked for it.
     Step {
+        name: "acknowledge-early",
         press: |run| Some((message!("narration-try-send-with", acks = "1"), run.timed(run.send("1")?))),
         goal: |trial| trial.can_be_lost_now(),
         is_shown: |run| run.has_lost(),
@@ -42,6 +45,7 @@ pub const RECORDS: &[Step] = &[
     RESTART_AFTER_LOSS,
     // With acks=all, the producer is still waiting at that moment. On the way, it has to find the new leader.
     Step {
+        name: "await-acknowledgement",
         press: |run| {
             let press = run.send_after("").filter(|_| run.has_lost())?;
             Some((message!("narration-try-send-with", acks = "all"), run.timed(press)))
@@ -53,6 +57,7 @@ pub const RECORDS: &[Step] = &[
     },
     // The same crash now loses nothing, because the producer retries.
     Step {
+        name: "retry",
         press: |run| {
             let applies = run.has_lost() && !run.departure()?.has_left();
             let press = run.crash_only_holder(/* is_acknowledged */ false).filter(|_| applies)?;
@@ -65,6 +70,7 @@ pub const RECORDS: &[Step] = &[
     },
     // Truncating an unacknowledged copy is not a loss.
     Step {
+        name: "restart-after-retry",
         press: |run| run.restart(run.holders_of(&run.saved_by_retry())),
         goal: |trial| trial.are_all_in_sync(),
         is_shown: |run| run.has_truncated(&run.saved_by_retry()),
@@ -73,6 +79,7 @@ pub const RECORDS: &[Step] = &[
     },
     // A write waits for every in-sync replica, until the leader removes the one that lags.
     Step {
+        name: "drop-follower",
         press: |run| Some((message!("narration-try-cut-follower"), run.cut_follower_and_send()?)),
         goal: |trial| trial.is_acknowledged() && !trial.are_all_in_sync(),
         is_shown: |run| run.has_dropped_follower(),
@@ -81,6 +88,7 @@ pub const RECORDS: &[Step] = &[
     },
     // The ISR falls below min.insync.replicas.
     Step {
+        name: "shrink-isr",
         press: |run| run.crash_followers().filter(|_| run.has_dropped_follower() && run.send("all").is_some()),
         goal: |trial| trial.is_under_min_isr(),
         is_shown: |run| run.is_under_min_isr() || run.first_rejection().is_some(),
@@ -89,6 +97,7 @@ pub const RECORDS: &[Step] = &[
     },
     // A write is then rejected, rather than stored on one broker.
     Step {
+        name: "reject",
         press: |run| {
             let applies = run.is_under_min_isr() && run.has_dropped_follower();
             Some((message!("narration-try-send-another"), applies.then(|| run.send("all"))??))
@@ -100,6 +109,7 @@ pub const RECORDS: &[Step] = &[
     },
     // The followers catch up, and the producer's retry succeeds.
     Step {
+        name: "repair",
         press: |run| (run.is_rejected() && run.has_dropped_follower()).then(|| run.repair())?,
         goal: |trial| trial.is_acknowledged() && trial.are_all_in_sync(),
         is_shown: |run| run.has_recovered_from_rejection(),
@@ -113,6 +123,7 @@ pub const TRAFFIC: &[Step] = &[KEEP_SENDING, SWITCH_TO_ACKS_1, LOSE_RECORDS, RES
 pub const PARTITIONS: &[Step] = &[
     // Only the partition that the broker led gets a new leader.
     Step {
+        name: "fail-over",
         press: |run| run.crash_at_worst_moment().or_else(|| run.crash_leader()),
         goal: |trial| trial.has_failed_over(),
         is_shown: |run| run.has_displaced_preferred_leader(),
@@ -121,6 +132,7 @@ pub const PARTITIONS: &[Step] = &[
     },
     // It comes back in sync, but leads nothing.
     Step {
+        name: "rejoin",
         press: |run| run.restart(run.displaced().into_iter().map(|(_, preferred)| preferred).collect()),
         goal: |trial| trial.are_all_in_sync(),
         is_shown: |run| run.has_had_preferred_leader_follow(),
@@ -129,6 +141,7 @@ pub const PARTITIONS: &[Step] = &[
     },
     // A preferred leader election gives it its partition back.
     Step {
+        name: "elect-preferred",
         press: |run| run.elect_preferred(),
         goal: |trial| trial.has_restored_preferred_leader(),
         is_shown: |run| run.has_restored_preferred_leader(),
@@ -141,6 +154,7 @@ pub const PARTITIONS: &[Step] = &[
 pub const RACKS: &[Step] = &[
     KEEP_SENDING,
     Step {
+        name: "crash-rack",
         press: |run| run.crash_rack(),
         goal: |trial| trial.has_failed_over(),
         is_shown: |run| run.has_acted_on_rack(),
@@ -153,6 +167,7 @@ pub const RACKS: &[Step] = &[
 
 /// The user's own send is not timed, so its record may leave at once. One that follows it has to wait for new fetches.
 pub const SEND_ANOTHER_AT_ONCE: Step = Step {
+    name: "send-at-once",
     press: |run| Some((message!("narration-try-send-at-once"), run.send_behind_departed()?)),
     goal: |trial| trial.can_be_lost_now(),
     is_shown: |run| run.has_lost(),
@@ -162,6 +177,7 @@ pub const SEND_ANOTHER_AT_ONCE: Step = Step {
 
 /// The controller elects a replica from the ISR, the epoch rises, and the record is lost.
 pub const LOSE_THE_RECORD: Step = Step {
+    name: "lose-record",
     press: |run| Some((message!("narration-try-crash-now"), run.crash_only_holder(/* is_acknowledged */ true)?)),
     goal: |trial| trial.is_lost(),
     is_shown: |run| run.has_lost(),
@@ -171,6 +187,7 @@ pub const LOSE_THE_RECORD: Step = Step {
 
 /// The old leader returns as a follower, and truncates what was lost.
 const RESTART_AFTER_LOSS: Step = Step {
+    name: "restart-after-loss",
     press: |run| run.restart(run.holders_of(&run.lost())),
     goal: |trial| trial.are_all_in_sync(),
     is_shown: |run| run.has_truncated(&run.lost()),
@@ -180,6 +197,7 @@ const RESTART_AFTER_LOSS: Step = Step {
 
 /// The price of acks=all is the wait. Somebody who has started with acks=1 gets to see the loss first.
 const KEEP_SENDING: Step = Step {
+    name: "keep-sending",
     press: |run| {
         let press = run.keep_sending("all").filter(|_| !run.is_sending_with_weak_acks() || run.has_lost())?;
         Some((message!("narration-try-keep-sending", acks = "all"), press))
@@ -192,6 +210,7 @@ const KEEP_SENDING: Step = Step {
 
 /// The price of acks=1 is that some records are always at risk.
 const SWITCH_TO_ACKS_1: Step = Step {
+    name: "switch-to-acks-1",
     press: |run| {
         let words = match run.sender() {
             Some(_) => message!("narration-try-switch-to-acks-1"),
@@ -207,6 +226,7 @@ const SWITCH_TO_ACKS_1: Step = Step {
 
 /// A crash loses those records.
 const LOSE_RECORDS: Step = Step {
+    name: "lose-records",
     press: |run| run.crash_at_worst_moment(),
     goal: |trial| trial.is_lost(),
     is_shown: |run| run.has_lost(),

@@ -17,26 +17,26 @@ fn a_record_a_failover_and_a_restart_are_told_step_by_step() {
     assert_eq!(narrate(&mut user.view, Audience::Page), None);
     user.acts("produce orders value=v", 3).assert_captions(&[
         "Your record is on its way to the leader. | With acks=all, the producer waits for every in-sync replica.",
-        "Only broker 1 has record D. | With acks=all, the producer waits until the followers have fetched it.",
-        "Record D has left the leader, but no follower has it yet. | It's travelling in a fetch response.",
-        "Record D is being replicated, but isn't committed yet. | Followers fetch it from the leader. Their next fetch tells the leader that they have it.",
+        "Only broker 1 has record D. | With acks=all, the producer waits until the followers have fetched the record.",
+        "Record D has left the leader, but no follower has it yet. | The record is travelling in a fetch response.",
+        "Record D has reached a follower, but isn't acknowledged yet. | Followers fetch it from the leader. Their next fetch tells the leader that they have it.",
         "Record D is safe. Both followers have fetched it from the leader. | Every in-sync replica has the record, so the high watermark has moved past it and consumers can read it.",
     ]);
     user.acts("crash b1", 12).assert_captions(&[
         CRASHED_LEADER,
         "Broker 2 is now the leader, in epoch 1. | Followers and clients switch to the new leader.",
-        "Broker 2 is now the leader, in epoch 1. | The new leader has every committed record, so nothing was lost. Followers and clients switch to it.",
+        "Broker 2 is now the leader, in epoch 1. | Nothing was lost.",
     ]);
     user.takes_suggestion("start broker 1 again", 5).assert_captions(&[
-        "Broker 1 is back. | It registers with the controller to find out its role.",
-        "Broker 1 is back as a follower. | Broker 2 is the leader. A follower rejoins the ISR once its fetches show it has caught up.",
+        "Broker 1 is back. | Broker 1 registers with the controller to find out its role.",
+        "Broker 1 is back as a follower. | A follower rejoins the ISR once its fetches show it has caught up.",
         "Broker 1 is back in sync. | Broker 2 is still the leader.",
     ]);
     user.takes_suggestion("send one with acks=1", 5).takes_suggestion("crash the leader now", 12).assert_last_caption(
-        "Record E is lost. The producer reported success (acks=1) and will never find out. | Only broker 2 had it. Broker 1 is now the leader, in epoch 2.",
+        "Record E is lost. The producer reported success (acks=1) and will never find out. | Only broker 2 had the record. Broker 1 is now the leader, in epoch 2.",
     );
     user.takes_suggestion("start broker 2 again", 5)
-        .assert_last_caption("Broker 2 is back in sync. It had to truncate record E to match the new leader. | The records it never replicated are gone for good.");
+        .assert_last_caption("Broker 2 is back in sync. It had to truncate record E to match the new leader. | The leader's log wins, even if a follower's is longer. Record E is now gone for good.");
     assert!(user.changes().contains(&"Broker 2 truncated offset 4 from orders-0 to match the leader's log.".into()));
 }
 
@@ -78,7 +78,7 @@ fn a_record_like_an_earlier_one_is_told_briefly() {
 fn an_old_session_is_named_only_while_it_runs() {
     let mut user = User::new();
     user.acts("crash b3", 1).acts("start b3", 2);
-    let old_session = "Broker 3 is back. | The broker can't register again until its old session expires.";
+    let old_session = "Broker 3 is back. | Broker 3 can't register again until its old session expires.";
     assert!(user.captions.iter().all(|caption| caption.starts_with(old_session)), "{:#?}", user.captions);
     user.assert_last_caption(&format!("{old_session} After 9 s without a heartbeat (broker.session.timeout.ms)"));
 }
@@ -103,14 +103,17 @@ fn captions_that_differ_in_one_sentence_merge_only_within_milliseconds() {
 #[test]
 fn after_all_brokers_have_crashed_the_suggestion_brings_a_leader_back() {
     let mut user = User::new();
-    user.acts("crash b1", 12).acts("crash b2", 12).acts("crash b3", 12).assert_last_caption("There is no leader, so");
+    user.acts("crash b1", 12)
+        .acts("crash b2", 12)
+        .acts("crash b3", 12)
+        .assert_last_caption("You crashed broker 3. There is no leader, so");
     assert!(user.captions.last().unwrap().contains("will be dropped from the eligible leader replicas (ELR)"));
     // A second user continues from the same state, and starts only broker 2.
     let mut other = User { view: user.view.clone(), captions: Vec::new(), ..user };
     user.takes_suggestion("start brokers 2 and 3 again", 5).assert_last_caption("Broker 3 is now the leader, in epoch");
 
     other.acts("start b2", 5).assert_last_caption(
-        "Broker 2 is back, but isn't eligible to be leader. orders-0 still has no leader. | It didn't shut down cleanly",
+        "Broker 2 is back, but isn't eligible to be leader. orders-0 still has no leader. | Broker 2 didn't shut down cleanly",
     );
     other.takes_suggestion("start broker 3 again", 5).assert_last_caption("Broker 3 is now the leader, in epoch");
 }
@@ -183,10 +186,10 @@ fn a_setting_is_told_in_words_with_what_follows_from_it() {
     let mut user = User::new();
     user.acts("config topic orders min.insync.replicas=3", 1)
         .assert_last_caption("You set min.insync.replicas to 3 for orders. | With fewer");
-    user.acts("stop b3", 5).assert_last_caption("Broker 3 is no longer in sync. That leaves too few in-sync replicas for acks=all writes. | With fewer than 3 replicas in sync");
+    user.acts("stop b3", 5).assert_last_caption("Broker 3 is no longer in sync. The partition has too few in-sync replicas for acks=all writes. | With fewer than 3 replicas in sync");
     user.acts("slow b1-b2 by=2s", 1).assert_last_caption("Messages between broker 1 and broker 2 now take 2 s longer.");
     user.acts("elect preferred orders-0", 1)
-        .assert_last_caption("The request was rejected. | Error ELECTION_NOT_NEEDED: “");
+        .assert_last_caption("The request was rejected. The partition still has too few in-sync replicas for acks=all writes. | Error ELECTION_NOT_NEEDED: “");
 }
 
 #[test]
@@ -282,7 +285,7 @@ fn a_full_disk_a_recovery_and_the_copying_after_it_are_narrated() {
         .assert_last_caption("You limited the disk bandwidth of broker 3 to 1 MB/s.");
     user.takes_suggestion("start broker 3 again", 20).assert_last_caption("Broker 3 is back in sync.");
     for words in [
-        "Broker 3 is recovering its logs. Writes to orders-0 are still waiting. | It didn't shut down cleanly, so it has to scan 3.5 MB at 1 MB/s before",
+        "Broker 3 is recovering its logs. Writes are still waiting. | It didn't shut down cleanly, so it has to scan 3.5 MB at 1 MB/s before",
         "Broker 3 is still copying orders-0, limited by broker 3's disk (1 MB/s).",
     ] {
         assert!(user.captions.iter().any(|caption| caption.contains(words)), "{:#?}", user.captions);
@@ -294,14 +297,14 @@ fn a_rack_is_named_as_a_whole_and_a_split_by_its_sides() {
     let story = "cluster brokers=4 racks=a,a,b,b controllers=3\ntopic orders assignment=1,3/1,2\nbegin";
     let user = || User::of(story);
     let crashed = user().acts("crash rack=a", 1).captions.pop().unwrap();
-    assert!(crashed.starts_with("You crashed rack a. No new leader has been elected for orders-0 yet."), "{crashed}");
+    assert!(crashed.starts_with("You crashed rack a. Two partitions can't serve reads or writes."), "{crashed}");
     assert!(crashed.contains("One partition is stored only on brokers 1 and 2."), "{crashed}");
     user().acts("power-loss rack=b", 0).assert_last_caption("Rack b lost power, so");
     user().acts("isolate rack=b", 0).assert_last_caption("You isolated rack b.");
     user().acts("cut rack=a-b3", 0).assert_last_caption("You cut the network between rack a and broker 3.");
     user().acts("split rack=a rack=b,c1", 0).assert_last_caption(
-        "You split the network, with rack a on one side and rack b and controller 1 on the other. | Brokers 1 and 2 \
-         can't reach controller 1",
+        "You split the network, with rack a on one side and rack b and controller 1 on the other. New records in \
+         orders-0 can't be committed. | Brokers 1 and 2 can't reach controller 1",
     );
 }
 
@@ -325,13 +328,10 @@ fn an_election_from_the_elr_is_explained() {
 }
 
 #[test]
-fn a_restart_is_named_beside_its_outcome() {
-    let mut user = User::new();
-    user.acts("roll b1", 0).assert_last_caption("You restarted broker 1. Broker 2 is now the leader, in epoch 1. |");
-    user.acts("crash b1 b3", 12).acts("roll b2", 0);
-    user.assert_last_caption(
-        "You restarted broker 2. Broker 2 is now the leader, in epoch 3. | The partition had no leader in the meantime",
-    );
+fn a_restart_ends_with_the_brokers_return_and_names_the_election() {
+    User::new()
+        .acts("roll b1", 0)
+        .assert_last_caption("Broker 1 is back in sync. | Broker 2 is now the leader, in epoch 1.");
 }
 
 #[test]
@@ -340,7 +340,7 @@ fn a_started_broker_that_is_not_eligible_gets_an_answer() {
     // Broker 2 leaves an ISR that still has its minimum size, so it doesn't join the ELR (KIP-966).
     user.acts("crash b2", 12).acts("crash b3", 12).acts("crash b1", 12).acts("start b2", 3);
     user.assert_last_caption(
-        "Broker 2 is back. There is no leader, so nothing can be written or read. | Broker 2 may be missing records, so \
+        "Broker 2 is back. orders-0 still has no leader. | Broker 2 may be missing records, so \
         the controller is waiting for broker 1 or 3.",
     );
 }

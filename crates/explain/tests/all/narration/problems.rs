@@ -56,7 +56,11 @@ fn a_change_of_acks_does_not_hide_a_cut_link() {
     user.keeps_sending(Some("1"), 1).acts("cut b3-b1", 1).keeps_sending(Some("all"), 7).assert_last_caption(
         "The link between brokers 1 and 3 is cut. Writes to 2 partitions are waiting for a follower that can't fetch. |",
     );
-    assert!(user.captions[0].contains("| The producer is using acks=all."), "{:#?}", user.captions);
+    assert!(
+        user.captions[0].starts_with("The producer is using acks=all. New records in 2 partitions still"),
+        "{:#?}",
+        user.captions
+    );
     let problems = user.board().problems;
     let kinds = [ProblemKind::Stalled, ProblemKind::Blocked, ProblemKind::Fault];
     assert_eq!(Vec::from_iter(problems.iter().map(|it| it.kind)), kinds);
@@ -99,7 +103,7 @@ fn why_tells_of_the_records_that_an_isolated_leader_loses() {
     let mut user = User::of(CLUSTERS[2]);
     user.keeps_sending(Some("0"), 1).acts("isolate rack=c", 12);
     let lost = user.board().tally.unwrap().lost;
-    user.assert_last_caption(&format!("Rack c is isolated. {lost} records are lost."));
+    user.assert_last_caption(&format!("{lost} records are lost. With acks=0, the producer will never find out. |"));
     let why = user.presses_why();
     assert!(
         why.starts_with(&format!("{lost} records were lost")) && why.contains("brokers 5 and 6, were cut off"),
@@ -202,7 +206,7 @@ fn the_caption_has_the_figures_of_the_stage_and_the_time_line() {
     user.keeps_sending(Some("all"), 2).acts("crash rack=b", 18);
     let partitions = user.board().partitions.iter().filter(|partition| partition.under_replicated).count();
     let seconds = (user.view.timeline(0).steady.unwrap().waits[0].longest + 500_000) / 1_000_000;
-    let text = format!("| Writes waited up to {seconds} s. Nothing was lost.");
+    let text = format!("| Nothing was lost. Writes waited up to {seconds} s.");
     assert!(partitions == 7 && user.captions.last().unwrap().ends_with(&text), "{text} {:#?}", user.captions);
     // The stage draws the six partitions of `orders`, but not the one of `__consumer_offsets`.
     let why = user.asks(&WORST);
@@ -213,7 +217,7 @@ fn the_caption_has_the_figures_of_the_stage_and_the_time_line() {
 fn a_past_loss_is_left_out_of_the_caption_of_a_new_outage() {
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("1"), 1).acts("isolate b1", 12).acts("heal b1", 3).acts("crash b2", 1);
-    user.assert_last_caption("Broker 2 is down. The controller hasn't noticed yet. |");
+    user.assert_last_caption("You crashed broker 2. Two partitions can't serve reads or writes. |");
     assert!(user.board().tally.unwrap().lost > 0 && !user.captions.concat().contains("lost"), "{:#?}", user.captions);
 }
 
@@ -222,31 +226,29 @@ fn a_loss_or_an_election_is_paired_only_with_its_own_cause() {
     // The slow links make sure that the leader alone has some records.
     let crash =
         |leader, other| format!("slow {leader}-b2 by=900ms\nslow {leader}-{other} by=900ms\nrun 2s\ncrash {leader}");
-    for (first, seconds, second, cause) in [
-        (crash("b1", "b3"), 11, "isolate b2".into(), "Broker 1 is down. "),
-        (crash("b1", "b3"), 6, "cut b2-b3".into(), "Broker 1 is down. "),
-        ("cut b1-b2".into(), 5, crash("b3", "b1"), "Broker 3 is down. "),
+    for (first, seconds, second, told) in [
+        (crash("b1", "b3"), 11, "isolate b2".into(), "| Broker 1 crashed before"),
+        (crash("b1", "b3"), 6, "cut b2-b3".into(), "| Broker 1 crashed before"),
+        ("cut b1-b2".into(), 5, crash("b3", "b1"), "| Broker 3 crashed before"),
         // At this rate the followers have every record, so there is an election but no loss.
-        ("cut b1-b2".into(), 5, "rate producer-acks-1 1\nrun 1900ms\ncrash b3".to_string(), "Broker 3 is down. "),
+        ("cut b1-b2".into(), 5, "rate producer-acks-1 1\nrun 1900ms\ncrash b3".into(), "now the leader of orders-2"),
     ] {
         let mut user = User::of(CLUSTERS[1]);
         let mut captions = user.keeps_sending(Some("1"), 1).acts(&first, seconds).captions.clone();
         captions.append(&mut user.acts(&second, 16 - seconds).captions);
+        assert!(captions.iter().any(|it| it.contains(told)), "{second}: {captions:#?}");
         let headlines = captions.iter().filter_map(|caption| caption.split(" | ").next());
-        let outcomes = Vec::from_iter(headlines.filter(|it| it.contains(" lost") || it.contains("is now the leader")));
-        assert!(outcomes.iter().any(|it| it.starts_with(cause)), "{second}: {captions:#?}");
-        assert!(outcomes.iter().all(|it| !it.contains("isolated") && !it.contains("link")), "{second}: {captions:#?}");
+        let mut outcomes = headlines.filter(|it| it.contains(" lost") || it.contains("is now the leader"));
+        assert!(outcomes.all(|it| !it.contains("isolated") && !it.contains("link")), "{second}: {captions:#?}");
     }
 }
 
 #[test]
-fn the_caption_of_a_loss_on_a_tape_is_about_nothing_else_and_names_no_record() {
+fn the_caption_of_a_loss_on_a_tape_names_its_cause_and_no_record() {
     let mut user = User::new();
-    user.keeps_sending(Some("1"), 4)
-        .takes_suggestion("crash the leader now", 15)
-        .assert_last_caption("Broker 1 is down.");
-    let text = "lost. | Broker 1 crashed before the new leader, broker 2, had replicated them. The producer reported success \
-                (acks=1) and will never find out.";
+    user.keeps_sending(Some("1"), 4).takes_suggestion("crash the leader now", 15);
+    let text = "are lost. The producer reported success (acks=1) and will never find out. | Broker 1 crashed before the new \
+                leader, broker 2, had replicated them. Broker 2 is now the leader, in epoch 1.";
     assert!(user.captions.last().unwrap().ends_with(text), "{:#?}", user.captions);
     let said = [user.changes(), user.captions].concat().concat();
     assert!(!said.split("ecord ").any(|rest| rest.chars().nth(1).is_some_and(|it| it.is_ascii_digit())), "{said}");
@@ -268,7 +270,7 @@ fn the_caption_and_why_say_that_the_leader_will_drop_a_cut_follower() {
     );
     user.position = user.view.extend_by(40_000_000).end.position;
     let headline = english(&user.narration().headline);
-    assert_eq!(headline, "The link between brokers 1 and 3 is cut. Broker 3 was dropped from the ISR.");
+    assert_eq!(headline, "Broker 3 is no longer in sync.");
 
     // Without both followers, the leader can't carry on.
     let mut user = User::new();
@@ -372,7 +374,7 @@ fn a_follower_that_cannot_fetch_is_told_with_acks_1_too() {
     let mut user = User::of(CLUSTERS[1]);
     // Broker 2 leads orders-1 and broker 3 orders-2, and each follows the other.
     user.keeps_sending(Some("1"), 1).acts("cut b2-b3", 5).assert_last_caption(
-        "The link between brokers 2 and 3 is cut. New records in 2 partitions can't be committed. |",
+        "You cut the network between broker 2 and broker 3. New records in 2 partitions can't be committed. |",
     );
 }
 

@@ -6,10 +6,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
+use explain::narration::claim::{self, Claim, Partition, Statement};
 use explain::narration::{Action, Narration, Suggestion, suggest};
 use explain::{Arg, Message};
 use fuzzer::FuzzOptions;
 use replication::base::id::{BrokerId, IncarnationId};
+use scenario::free_play::is_free_play;
 use simulation::cluster::Cluster;
 use view::board::viewport::Viewport;
 use view::board::{ProblemKind, ProblemView};
@@ -17,11 +19,12 @@ use view::ledger::{Fate, LedgerRow, ProducerResult};
 use view::session::SessionView;
 use view::story::command::CommandListing;
 
-use super::claims::{Checker, headline, short_id, words};
+use super::claims::wait::{comes_true, forecast};
+use super::claims::{Checker, short_id, words};
 use super::figures::wrong_figures;
 use super::menus::{Dice, IMPATIENT, offered, random_act};
+use super::omissions::omissions;
 use super::oracle::{Oracle, is_stopping};
-use super::wait_claims::{comes_true, forecast};
 use super::{english, narration_at};
 
 const ACTS_PER_SEED: usize = 7;
@@ -99,10 +102,10 @@ fn random_story(dice: &mut Dice) -> String {
 
 /// What the seeds have exercised: the commands done, the ids of the sentences checked, and counts.
 #[derive(Default)]
-struct Coverage {
+pub struct Coverage {
     commands: BTreeSet<String>,
-    sentences: BTreeSet<String>,
-    positions: usize,
+    pub sentences: BTreeSet<String>,
+    pub positions: usize,
     suggestions: usize,
     /// Of answers to "why?".
     facts: usize,
@@ -158,8 +161,11 @@ fn every_sentence_is_true_and_no_change_is_untold() {
 /// Three faults that the page once had are put into the narration, and each must fail a seed for its own reason.
 #[test]
 fn the_checks_catch_false_and_missing_sentences() {
-    fn message(id: &'static str, name: &'static str, value: Arg) -> Message {
-        Message::new(id.into(), vec![(name, value), ("partition", Arg::None), ("epoch", Arg::Number(0))])
+    fn replace(narration: &mut Narration, claim: Partition, id: &'static str, name: &'static str, value: Arg) {
+        let message = Message::new(id.into(), vec![(name, value), ("partition", Arg::None), ("epoch", Arg::Number(0))]);
+        (narration.headline, narration.text) = (vec![message.clone()], Vec::new());
+        narration.statements =
+            vec![Statement { partition: narration.partition.clone(), ..Statement::new(claim, message) }];
     }
     fn broker_number(change: &Message) -> Option<Arg> {
         // `b2` gives 2.
@@ -168,20 +174,21 @@ fn the_checks_catch_false_and_missing_sentences() {
     let new_partition_as_failover: Fault = |narration| {
         let Some(created) = narration.changes.iter().find(|it| short_id(it) == "change-created") else { return };
         narration.partition = words(created, "partitions").pop();
-        narration.headline = vec![message("narration-elected", "broker", broker_number(created).unwrap_or(Arg::None))];
-        narration.text.clear();
+        let broker = broker_number(created).unwrap_or(Arg::None);
+        replace(narration, Partition::Elected, "narration-elected", "broker", broker);
     };
     let other_leader_as_follower: Fault = |narration| {
-        if short_id(headline(narration)[0]) == "crashed-leader" && narration.partition.as_deref() != Some("orders-0") {
+        if narration.statements[0].claim == Claim::Act(claim::Act::CrashedLeader)
+            && narration.partition.as_deref() != Some("orders-0")
+        {
             narration.partition = Some("orders-0".into());
-            narration.headline = vec![message("narration-unnoticed", "brokers", Arg::List(Vec::new()))];
-            narration.text.clear();
+            replace(narration, Partition::Unnoticed, "narration-unnoticed", "brokers", Arg::List(Vec::new()));
         }
     };
     let silent_shrink: Fault = |narration| narration.changes.retain(|change| words(change, "why") != ["lagged"]);
     let offered = offered();
     for (fault, first_seed, problem) in [
-        (new_partition_as_failover, 50, "false: Message { id: \"narration-elected\""),
+        (new_partition_as_failover, 50, "false: Statement { claim: Partition(Elected)"),
         (other_leader_as_follower, 10, "the headline does not tell of the leader"),
         (silent_shrink, 123, "untold: "),
     ] {
@@ -193,7 +200,7 @@ fn the_checks_catch_false_and_missing_sentences() {
 }
 
 /// Changes a narration before it is checked.
-type Fault = fn(&mut Narration);
+pub type Fault = fn(&mut Narration);
 
 /// Does `ACTS_PER_SEED` random acts, and checks the narration at sampled positions after each. `fault` may falsify each
 /// narration first. Returns the first problem.
@@ -266,17 +273,17 @@ fn play_fuzzer_story(seed: u64, coverage: &mut Coverage) -> Result<(), String> {
 }
 
 /// An act, with the positions at which it began and was done, and up to which it was watched.
-struct Act<'a> {
-    command: &'a str,
-    line: &'a str,
-    from: u64,
-    acted: u64,
-    end: u64,
-    lost_before: BTreeSet<(String, u32)>,
+pub struct Act<'a> {
+    pub command: &'a str,
+    pub line: &'a str,
+    pub from: u64,
+    pub acted: u64,
+    pub end: u64,
+    pub lost_before: BTreeSet<(String, u32)>,
 }
 
 /// Checks the narration at sampled positions after an act, and the answers to "why?" at one of them.
-fn check_act(
+pub fn check_act(
     view: &mut SessionView,
     &Act { command, line, from, acted, end, ref lost_before }: &Act<'_>,
     oracle: &Oracle,
@@ -284,8 +291,17 @@ fn check_act(
     coverage: &mut Coverage,
     fault: Option<Fault>,
 ) -> Result<(), String> {
-    // Only free play offers suggestions.
-    let is_by_user = view.session().acts().any(|act| act.is_user_action);
+    // The tests of the tour follow the suggestions of free play.
+    let is_by_user = view.session().acts().any(|act| act.is_user_action) && !is_free_play(view.session());
+    view.seek(from);
+    let time_of =
+        |view: &SessionView| (view.session().history().world().cluster.now.0 - view.session().begin().time) as i64;
+    let (act_time, mut were_lost) = (time_of(view), lost_before.clone());
+    // A record that an election brings back was lost in the step before it.
+    for election in oracle.facts.iter().filter(|fact| fact.kind == "elected") {
+        view.seek(election.position - 1);
+        were_lost.extend(lost_records(view));
+    }
     let moments = view.session().history().track().moments_from(acted).take_while(|it| it.position <= end);
     let mut positions =
         Vec::from_iter(moments.map(|moment| moment.position).chain(oracle.facts.iter().map(|fact| fact.position)));
@@ -300,7 +316,7 @@ fn check_act(
             let key = (narration.wait.map(|wait| wait.until), format!("{sentence:?}"));
             *forecasts.entry(key).or_insert_with(|| comes_true(view, &narration, /* may_be_undone */ true))
         });
-        let board = view.board(at, &Viewport { records: 0, ..Viewport::default() });
+        let board = view.board(at, &Viewport { records: 1, ..Viewport::default() });
         let ledger = view.ledger(usize::MAX);
         let world = view.session().history().world();
         let lost_now = lost_among(&ledger.rows, view);
@@ -313,8 +329,12 @@ fn check_act(
         let checker = Checker {
             world,
             board: &board,
-            time: (world.cluster.now.0 - view.session().begin().time) as i64,
+            time: time_of(view),
             narration: &narration,
+            partition_name: narration.partition.clone(),
+            has_tape: view::steady::is_live(view.session()),
+            act_time,
+            were_lost: &were_lost,
             command,
             line,
             facts: oracle.facts.iter().filter(|fact| fact.position <= at).collect(),
@@ -330,6 +350,7 @@ fn check_act(
             comes_true,
         };
         let mut problems = checker.problems();
+        problems.extend(omissions(&checker));
         let narrated = [&narration.headline, &narration.text, &narration.changes].map(|part| english(part)).join(" | ");
         if line.contains(' ') && narrated.contains(line) {
             problems.push("it shows the story line".into());
@@ -357,7 +378,7 @@ fn check_act(
                 problems.join("\n")
             ));
         }
-        let sentences = headline(&narration).into_iter().chain(&narration.text).chain(&narration.changes);
+        let sentences = narration.headline.iter().chain(&narration.text).chain(&narration.changes);
         coverage.sentences.extend(sentences.map(|message| short_id(message).to_string()));
         coverage.positions += 1;
     }
@@ -366,8 +387,8 @@ fn check_act(
 
 /// The producer and number of each record that the ledger (the account of every record sent) calls lost. A record is
 /// left out if the leader in the controller's metadata has it, or if retention deleted it after its commit.
-fn lost_records(view: &SessionView) -> BTreeSet<(String, u32)> {
-    lost_among(&view.ledger(0).rows, view)
+pub fn lost_records(view: &SessionView) -> BTreeSet<(String, u32)> {
+    lost_among(&view.ledger(usize::MAX).rows, view)
 }
 
 fn lost_among(rows: &[LedgerRow], view: &SessionView) -> BTreeSet<(String, u32)> {

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use explain::compare::what_if;
-use explain::narration::{Audience, narrate, suggest};
+use explain::narration::suggest;
 use scenario::free_play::CLUSTERS;
 use view::action::{Action as Request, Connection, Target};
 use view::board::StepperAction;
@@ -22,15 +22,15 @@ fn the_same_crash_is_told_with_acks_all_and_with_acks_1() {
         "Under traffic, acks=all makes each write wait, but puts none at risk. | The producer is sending 15 records per \
          second to 3 partitions. With acks=all, the producer waits for every in-sync replica.",
     ]);
-    user.takes_suggestion("crash broker 1", 25)
-        .assert_last_caption("Broker 1 is down. Broker 2 is now the leader of orders-0. | Writes waited up to");
+    user.takes_suggestion("crash broker 1", 25).assert_last_caption(
+        "Broker 2 is now the leader of orders-0, in epoch 1. | Nothing was lost. Writes waited up to",
+    );
     assert_eq!(
         user.captions[0],
-        "Broker 1 is down. The controller hasn't noticed yet. | Writes to orders-0 are waiting for a leader. After \
-         9 s without a heartbeat (broker.session.timeout.ms), the controller will replace broker 1 as leader of \
-         orders-0."
+        "You crashed the leader of orders-0. No new leader has been elected yet. | After 9 s without a heartbeat \
+         (broker.session.timeout.ms), the controller will replace broker 1 as leader of orders-0. The wait is \
+         fast-forwarded."
     );
-    assert!(user.captions.last().unwrap().ends_with("Nothing was lost."));
     assert_eq!(user.view.ledger(0).counts.lost, 0);
 
     // No partition answers until the session has ended.
@@ -39,7 +39,7 @@ fn the_same_crash_is_told_with_acks_all_and_with_acks_1() {
     assert!(wait.to - wait.from > 7 * SECOND, "{wait:?}");
     assert_eq!(steady.answered[5..10], [0; 5]);
 
-    user.takes_suggestion("start broker 1 again", 6).assert_last_caption("Broker 1 is back and in sync.");
+    user.takes_suggestion("start broker 1 again", 6).assert_last_caption("Broker 1 is back in sync.");
     assert!(user.captions.last().unwrap().contains("only a follower for now"), "{:#?}", user.captions);
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("1"), 4).takes_suggestion("crash a leader", 14);
@@ -54,12 +54,12 @@ fn four_presses_show_both_latencies_a_loss_and_its_truncation() {
     let mut user = User::new();
     user.keeps_sending(Some("all"), 4).takes_suggestion("switch to acks=1", 4);
     user.takes_suggestion("crash the leader now", 14);
-    assert!(user.captions[0].ends_with("the controller will replace broker 1 as leader."), "{:#?}", user.captions);
+    assert!(user.captions[0].contains("the controller will replace broker 1 as leader."), "{:#?}", user.captions);
     // Nothing is committed from the crash until the new leader has heard from its follower.
     let [standstill] = user.view.timeline(0).steady.unwrap().standstills[..] else { panic!("one is expected") };
     assert!((7 * SECOND..12 * SECOND).contains(&(standstill.to - standstill.from)), "{standstill:?}");
     user.takes_suggestion("start broker 1 again", 4);
-    for words in ["ends with records the leader doesn't have", "has truncated", "has to catch up"] {
+    for words in ["with records the leader doesn't have", "Broker 1 truncated", "is back as a follower"] {
         assert!(user.captions.iter().any(|caption| caption.contains(words)), "{:#?}", user.captions);
     }
     let board = user.view.board(user.position, &Viewport::default());
@@ -73,7 +73,7 @@ fn a_restart_is_told_although_the_producer_is_still_switching_to_the_new_leader(
     let mut user = User::new();
     user.keeps_sending(Some("1"), 4).takes_suggestion("crash the leader now", 0);
     user.acts("run until b2.orders-0 role=leader\nrun 100ms\nstart b1", 2);
-    assert!(user.captions.iter().any(|caption| caption.contains("has truncated")), "{:#?}", user.captions);
+    assert!(user.captions.iter().any(|caption| caption.contains("Broker 1 truncated")), "{:#?}", user.captions);
 }
 
 #[test]
@@ -99,20 +99,20 @@ fn a_menu_lists_one_producer_and_cutting_its_link_stops_the_writes_whatever_acks
 fn an_internal_partition_is_not_counted_among_those_with_waiting_writes() {
     let mut user = User::of(CLUSTERS[2]);
     user.takes_suggestion("keep sending with acks=all", 4).acts("crash b4", 4);
-    let words = "Writes to orders-1 are waiting for a leader. With acks=all, writes to 2 partitions are";
-    // On the page, the timer takes the place of the second sentence.
-    let text = english(&narrate(&mut user.view, Audience::CommandLine).unwrap().text);
-    assert!(text.contains(words), "{text}");
+    user.assert_last_caption(
+        "You crashed the leader of orders-1. Two partitions (one of them internal) can't serve reads or writes. | Writes to \
+         2 partitions are waiting for a follower that can't fetch.",
+    );
 }
 
 #[test]
 fn the_text_explains_acks_only_if_it_bears_on_the_headline() {
     let last_caption =
         |fault, seconds| User::new().keeps_sending(Some("1"), 1).acts(fault, seconds).captions.pop().unwrap();
-    assert!(last_caption("crash b3", 4).contains("| With acks=1, the producer only waits for the leader."));
+    assert!(last_caption("crash b3", 4).starts_with("Broker 3 is down, but still in the ISR. |"));
     assert_eq!(
         last_caption("crash b3", 14),
-        "Broker 3 is down. orders-0 is under-replicated. | The leader only waits for the in-sync replicas (the ISR), so \
+        "Broker 3 is no longer in sync. | The leader only waits for the in-sync replicas (the ISR), so \
          writes continue."
     );
     for fault in ["crash c1", "pause b1", "cut b3-c1"] {
@@ -125,9 +125,8 @@ fn the_text_explains_acks_only_if_it_bears_on_the_headline() {
 fn a_rack_goes_down_and_nothing_is_lost() {
     let mut user = User::of(CLUSTERS[2]);
     user.takes_suggestion("keep sending with acks=all", 4).takes_suggestion("take rack a down", 25);
-    user.assert_last_caption("Rack a is down. Two partitions have new leaders.");
-    assert!(user.captions.last().unwrap().ends_with("Nothing was lost."));
-    user.acts("crash rack=b", 14).assert_last_caption("Rack a and rack b are down.");
+    user.assert_last_caption("Two partitions got new leaders. | Nothing was lost.");
+    user.acts("crash rack=b", 14).assert_last_caption("Four partitions got new leaders.");
     // Nothing is rejected yet: the requests that the leaders have appended must time out first.
     let words = "Writes to 6 partitions are waiting for more in-sync replicas.";
     assert!(user.captions.last().unwrap().contains(words), "{:#?}", user.captions);
@@ -218,7 +217,7 @@ fn the_losses_of_an_isolated_leader_are_told_as_the_tally_counts_them() {
     assert_eq!(ENGLISH.format(&suggest(&mut user.view).unwrap().words), "reconnect broker 1");
     user.position = user.view.extend_by(8_000_000).end.position;
     let lost = user.view.board(user.position, &Viewport::default()).tally.unwrap().lost;
-    assert_eq!(english(&user.narration().headline), format!("Broker 1 is isolated. {lost} records are lost."));
+    assert_eq!(english(&user.narration().headline[..1]), format!("{lost} records are lost."));
 }
 
 #[test]
@@ -236,7 +235,7 @@ fn the_text_of_a_rejection_is_about_the_rejection() {
     user.keeps_sending(Some("all"), 2).acts("crash b1 b3", 45);
     let rejected = Vec::from_iter(user.captions.iter().filter(|caption| caption.contains("being rejected")));
     assert!(
-        !rejected.is_empty() && rejected.iter().all(|it| it.contains("| With fewer than 2")),
+        !rejected.is_empty() && rejected.iter().all(|it| it.contains("the producer will start to give up on records")),
         "{:#?}",
         user.captions
     );
@@ -317,12 +316,8 @@ fn any_story_can_keep_sending_with_each_acks() {
     for lines in stories {
         let mut user = after_story(&format!("topic t assignment=1,2,3/2,3,1\n{lines}"));
         for acks in ["all", "1", "0", "all"] {
-            // Another producer takes the place of one that has crashed, so that stays down and in the headline.
-            let headline = match lines.contains("crash") {
-                true => format!("The producer is using acks={acks}. Client producer-acks-1 is down. |"),
-                false => "The producer is sending 15 records per second to 2 partitions. |".into(),
-            };
-            user.keeps_sending(Some(acks), 1).assert_last_caption(&headline);
+            let headline = "The producer is sending 15 records per second to 2 partitions. |";
+            user.keeps_sending(Some(acks), 1).assert_last_caption(headline);
             assert_eq!(sending(&mut user), Some((acks.into(), 15)), "{lines}");
         }
         user.keeps_sending(None, 1).assert_last_caption("The producer has stopped sending.");
@@ -368,7 +363,7 @@ fn a_stream_that_reaches_its_limit_says_so_and_can_be_started_again() {
 fn a_second_crash_does_not_make_the_first_one_unnoticed_again() {
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("all"), 2).acts("crash b1", 12).acts("crash b2", 3);
-    user.assert_last_caption("Brokers 1 and 2 are down. The controller hasn't noticed the latest failure yet. |");
+    user.assert_last_caption("You crashed broker 2. Two partitions can't serve reads or writes. |");
 }
 
 /// Broker 1 left the ISR while it was large enough, so it is not in the ELR. Source: PartitionChangeBuilder.

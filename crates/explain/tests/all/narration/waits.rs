@@ -3,10 +3,10 @@
 
 use scenario::free_play::CLUSTERS;
 
+use super::claims::wait::comes_true;
 use super::menus::Dice;
 use super::random_acts::seeds_or;
 use super::user::User;
-use super::wait_claims::comes_true;
 use super::{english, narration_at};
 
 const SESSION: &str = "After 9 s without a heartbeat (broker.session.timeout.ms),";
@@ -51,14 +51,16 @@ fn a_send_that_times_out_is_reported_whatever_the_last_act_was() {
     let mut user = User::new();
     user.acts("crash b2", 0).sends("0", "all", 0).acts("crash b3", 121);
     let headline = english(&user.narration().headline);
-    assert!(headline.ends_with("A send has failed (delivery.timeout.ms)."), "{headline}");
+    assert!(headline.starts_with("A send has failed (delivery.timeout.ms)."), "{headline}");
 }
 
 #[test]
-fn a_timeout_does_not_push_a_crash_out_of_the_headline() {
+fn a_timeout_does_not_push_a_crash_out_of_the_caption() {
     let mut user = User::new();
     user.acts("crash b2 b3", 0).sends("0", "all", 115).acts("crash b1", 6);
-    user.assert_last_caption("You crashed the leader. No new leader has been elected yet. | A send has failed");
+    user.assert_last_caption(
+        "A send has failed (delivery.timeout.ms). orders-0 can't serve reads or writes. | You crashed the leader.",
+    );
 }
 
 #[test]
@@ -132,8 +134,8 @@ fn the_cap_on_the_minimum_isr_does_not_take_the_place_of_a_cause() {
     user.acts("config topic orders min.insync.replicas=3\nreassign plan orders-0=1,2", 2);
     user.acts("pause b1", 0).sends("0", "all", 15);
     user.assert_last_caption(
-        "Your record is stuck in a request to broker 1, which isn't the leader. | The writes are held up because broker 1 \
-        is paused.",
+        "Your record is stuck in a request to broker 1, which isn't the leader. The partition has too few in-sync \
+        replicas for acks=all writes. | The writes are held up because broker 1 is paused.",
     );
 }
 

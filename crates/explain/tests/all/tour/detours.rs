@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use explain::narration::{Action, Suggestion};
 use scenario::free_play::CLUSTERS;
 
-use super::visitor::{SECOND, Visitor, number_of, words_of};
+use super::visitor::{SECOND, Visitor, name_of};
 use crate::narration::menus::Dice;
 use crate::narration::random_acts::seeds_or;
 
@@ -95,13 +95,13 @@ fn after_any_detour_the_suggestions_lead_to_the_end_without_a_loop() {
         let (mut pressed, mut seen, mut is_repaired) = (Vec::new(), BTreeSet::new(), false);
         loop {
             let suggestion = visitor.awaits_suggestion();
-            let is_new = suggestion.as_ref().and_then(|it| it.step).is_none_or(|it| seen.insert((it.part, it.number)));
+            let is_new = suggestion.as_ref().and_then(|it| it.step).is_none_or(|it| seen.insert((it.part, it.name)));
             let goes_on = is_new && pressed.len() < 30 && (suggestion.is_some() || !is_repaired);
             assert!(goes_on, "seed {seed}: {pressed:#?} {suggestion:?}\n{}", visitor.view.user_acts_text());
             match suggestion {
                 Some(suggestion) if leaves_run(&suggestion) => break,
                 Some(suggestion) => {
-                    pressed.push(number_of(&suggestion) + &words_of(&suggestion));
+                    pressed.push(name_of(&suggestion));
                     press(visitor, &suggestion);
                 }
                 None => {

@@ -35,30 +35,26 @@ pub fn check(visitor: &mut Visitor, before: &Board, suggestion: &Suggestion) {
     let epoch = |board: &Board| board.partitions[0].replicas.iter().map(|replica| replica.leader_epoch).max();
     let is_sending_with = |acks| now.sending.as_ref().is_some_and(|it| it.acks == acks) && tally.safe > old_tally.safe;
     let step = suggestion.step.unwrap_or_else(|| panic!("{} is no step of the tour", words_of(suggestion)));
-    let is_shown = match (step.part, step.number) {
-        ("records", 1) => is_safe && holders.len() == 3 && now.consumers[0].partitions[0].position == Some(4),
-        ("records", 2) => visitor.is_paused && is_acknowledged && is_at_leader_only,
-        ("records", 3) => {
-            has_failed_over && epoch(&now) > epoch(before) && record.fate == Fate::Lost && tally.lost == 1
-        }
-        ("records", 4) => has_truncated() && is_whole && holders.is_empty(),
-        ("records", 5) => visitor.is_paused && record.told == ProducerResult::Nothing && is_at_leader_only,
-        ("records", 6) => has_failed_over && is_safe && record.attempts > 1 && tally.lost == 1,
-        ("records", 7) => has_truncated() && is_whole && holders.len() == 3 && tally.lost == 1,
+    let is_shown = match step.name {
+        "commit" => is_safe && holders.len() == 3 && now.consumers[0].partitions[0].position == Some(4),
+        "acknowledge-early" => visitor.is_paused && is_acknowledged && is_at_leader_only,
+        "lose-record" => has_failed_over && epoch(&now) > epoch(before) && record.fate == Fate::Lost && tally.lost == 1,
+        "restart-after-loss" if step.part == "records" => has_truncated() && is_whole && holders.is_empty(),
+        "await-acknowledgement" => visitor.is_paused && record.told == ProducerResult::Nothing && is_at_leader_only,
+        "retry" => has_failed_over && is_safe && record.attempts > 1 && tally.lost == 1,
+        "restart-after-retry" => has_truncated() && is_whole && holders.len() == 3 && tally.lost == 1,
         // The leader waits for replica.lag.time.max.ms, 30 s.
-        ("records", 8) => is_safe && new.isr.len() == 2 && record.committed_at.unwrap() - record.sent_at > 29_000_000,
-        ("records", 9) => new.isr == [new.leader.unwrap()] && new.under_min_isr,
-        ("records", 10) => {
-            visitor.is_paused && record.told == ProducerResult::Nothing && log_ends(new) == log_ends(old)
-        }
-        ("records", 11) => is_safe && is_whole && holders.len() == 3 && tally.lost == 1,
-        ("traffic", 1) => is_sending_with("all") && tally.at_risk == 0,
-        ("traffic", 2) => is_sending_with("1") && tally.at_risk > 0,
-        ("traffic", 3) => has_failed_over && tally.lost > old_tally.lost,
-        ("traffic", 4) => has_truncated() && is_whole,
-        ("partitions", 1) => leaders(before) == [1, 2, 3] && leaders(&now) == [2, 2, 3],
-        ("partitions", 2) => is_whole && has_same_leaders,
-        ("partitions", 3) => leaders(&now) == [1, 2, 3],
+        "drop-follower" => is_safe && new.isr.len() == 2 && record.committed_at.unwrap() - record.sent_at > 29_000_000,
+        "shrink-isr" => new.isr == [new.leader.unwrap()] && new.under_min_isr,
+        "reject" => visitor.is_paused && record.told == ProducerResult::Nothing && log_ends(new) == log_ends(old),
+        "repair" => is_safe && is_whole && holders.len() == 3 && tally.lost == 1,
+        "keep-sending" => is_sending_with("all") && tally.at_risk == 0,
+        "switch-to-acks-1" => is_sending_with("1") && tally.at_risk > 0,
+        "lose-records" => has_failed_over && tally.lost > old_tally.lost,
+        "restart-after-loss" => has_truncated() && is_whole,
+        "fail-over" => leaders(before) == [1, 2, 3] && leaders(&now) == [2, 2, 3],
+        "rejoin" => is_whole && has_same_leaders,
+        "elect-preferred" => leaders(&now) == [1, 2, 3],
         _ => panic!("{step:?} has no check"),
     };
     assert!(is_shown, "{step:?}: {old_tally:?}, then {tally:?}\n{}", visitor.view.user_acts_text());

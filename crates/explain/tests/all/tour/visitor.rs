@@ -27,8 +27,9 @@ pub fn words_of(suggestion: &Suggestion) -> String {
     ENGLISH.format(&suggestion.words)
 }
 
-pub fn number_of(suggestion: &Suggestion) -> String {
-    suggestion.step.map_or_else(String::new, |step| format!("{}/{} ", step.number, step.count))
+/// The step's name, or the words of a suggestion that is no step.
+pub fn name_of(suggestion: &Suggestion) -> String {
+    suggestion.step.map_or_else(|| words_of(suggestion), |step| step.name.into())
 }
 
 impl Visitor {
@@ -137,11 +138,11 @@ impl Visitor {
         self.does(&lines.expect("the suggestion is possible"));
     }
 
-    /// Presses the next suggestion, and returns its count and words.
+    /// Presses the next suggestion, and returns its name.
     pub fn follows(&mut self) -> String {
         let suggestion = self.awaits_suggestion().expect("something is suggested");
         self.presses(&suggestion);
-        number_of(&suggestion) + &words_of(&suggestion)
+        name_of(&suggestion)
     }
 
     pub fn lines_to_send(&self, acks: &str) -> Option<String> {

@@ -1,64 +1,67 @@
 //! Checks the sentences about the cluster's problems and faults against its state, without the list of problems.
 
+use explain::narration::claim::Shared;
 use explain::{Arg, Message};
 use replication::base::id::{BrokerId, NodeId};
 use replication::log::metadata_record::PartitionRegistration;
 use replication::node::Node;
 use simulation::cluster::End;
 use simulation::network::Condition;
-use view::ledger::ProducerResult;
+use view::board::ProblemKind;
+use view::ledger::{Fate, ProducerResult};
 use view::name;
 
-use super::claims::{Checker, Verdict, number, word, words};
+use super::{Checker, number, word, words};
 
 impl Checker<'_> {
-    pub fn of_problem(&self, message: &Message) -> Option<Verdict> {
-        let cluster = self.cluster();
-        let image = cluster.metadata()?;
-        let is_short = |id, it: &PartitionRegistration| {
-            (it.isr.len() as i32)
-                < cluster
-                    .rules
-                    .version
-                    .effective_min_isr(image.topic_config(id).min_insync_replicas, it.replicas.len() as i32)
-        };
-        // Unused partitions of internal topics are not counted.
-        let counts = |has: &dyn Fn(&PartitionRegistration, bool) -> bool| {
-            let all = image.partitions.iter().filter(|(id, it)| has(it, is_short(id.topic, it)));
-            let names = Vec::from_iter(all.map(|(id, _)| name::partition(Some(image), *id)));
-            let own = names.iter().filter(|name| !name.starts_with("__")).count() as i64;
-            Some(
-                (own..=names.len() as i64).contains(&number(message, "count")?)
-                    && number(message, "count")? - number(message, "internal")? == own
-                    && names.contains(&word(message, "partition")?),
-            )
-        };
+    /// Whether a sentence counts the partitions that have something, which `has` is also told whether their ISR is too
+    /// small. Unused partitions of internal topics are not counted.
+    pub(super) fn counts(&self, message: &Message, has: &dyn Fn(&PartitionRegistration, bool) -> bool) -> Option<bool> {
+        let image = self.cluster().metadata()?;
+        let all = image.partitions.iter().filter(|(id, it)| has(it, it.isr.len() < self.min_isr(**id)));
+        let names = Vec::from_iter(all.map(|(id, _)| name::partition(Some(image), *id)));
+        let own = names.iter().filter(|name| !name.starts_with("__")).count() as i64;
+        Some(
+            (own..=names.len() as i64).contains(&number(message, "count")?)
+                && number(message, "count")? - number(message, "internal")? == own
+                && word(message, "partition").is_none_or(|name| names.contains(&name)),
+        )
+    }
+
+    /// Whether a record has been without a result for this long.
+    fn has_waited(&self, micros: i64) -> bool {
+        self.ledger.rows.iter().any(|row| row.told == ProducerResult::Nothing && self.time - row.sent_at >= micros)
+    }
+
+    fn has_ended(&self, broker: BrokerId) -> bool {
+        self.is_down(broker) || self.has_restarted(broker)
+    }
+
+    pub(super) fn of_problem(&self, kind: ProblemKind, message: &Message) -> Option<bool> {
+        use ProblemKind::*;
+        let (cluster, image) = (self.cluster(), self.cluster().metadata()?);
+        // Writes that are called the user's own must be those of the producer that they are using.
         let waits = |micros| {
+            let acks = self
+                .board
+                .sending
+                .as_ref()
+                .map(|it| &it.acks)
+                .filter(|_| word(message, "adverb").is_none_or(|it| it == "still"));
+            let mut waiting = self.ledger.rows.iter().filter(|row| row.told == ProducerResult::Nothing);
             number(message, "count");
-            self.ledger.rows.iter().any(|row| row.told == ProducerResult::Nothing && self.time - row.sent_at >= micros)
+            self.has_waited(micros) && waiting.any(|row| acks.is_none_or(|acks| row.acks == *acks))
         };
-        let has_ended = |broker| self.is_down(broker) || self.has_restarted(broker);
+        let has_ended = |broker| self.has_ended(broker);
         let internal = image.partitions.keys().filter(|id| !image.is_user_topic(id.topic)).count() as i64;
         if number(message, "internal") > Some(internal) {
-            return Some(Verdict::Is(false));
+            return Some(false);
         }
-        let holds = match &*message.id {
-            "problem-faults" => true,
-            "problem-cause" => {
-                let named = word(message, "partition").and_then(|name| self.id_of(&name));
-                let mut meant = image.partitions.iter().filter(|(id, _)| named.is_none_or(|named| named == **id));
-                match &*word(message, "kind")? {
-                    "offline" => meant.any(|(_, it)| it.leader.is_none()),
-                    "dead-leader" => meant.any(|(_, it)| it.leader.is_some_and(has_ended)),
-                    _ => waits(0),
-                }
-            }
-            "problem-offline" => counts(&|it, _| it.leader.is_none())?,
-            "problem-dead-leader" => counts(&|it, _| it.leader.is_some_and(has_ended))?,
-            "problem-dead-follower" => counts(&|it, _| {
-                it.leader.is_some_and(|it| !self.is_down(it)) && it.isr.iter().any(|it| self.is_down(*it))
-            })?,
-            "problem-blocked" => {
+        let holds = match kind {
+            Fault => true,
+            Offline => self.counts(message, &|it, _| it.leader.is_none())?,
+            DeadLeader => self.counts(message, &|it, _| it.leader.is_some_and(has_ended))?,
+            Blocked => {
                 let id = self.id_of(&word(message, "partition")?)?;
                 let record = cluster.registration(id)?;
                 let leader = NodeId::Broker(record.leader?);
@@ -70,41 +73,69 @@ impl Checker<'_> {
                 };
                 record.isr.iter().any(is_stopped) && number(message, "count")? <= image.partitions.len() as i64
             }
-            "problem-lost" | "problem-lost-in-all" => number(message, "records")? == i64::from(self.ledger.counts.lost),
-            "problem-under-min-isr" => counts(&|it, is_short| it.leader.is_some() && is_short)?,
-            "problem-under-replicated" => counts(&|it, is_short| {
+            Lost => number(message, "records")? == i64::from(self.ledger.counts.lost),
+            UnderReplicated => self.counts(message, &|it, is_short| {
                 it.leader.is_some() && !is_short && it.isr.len() + it.adding_replicas.len() < it.replicas.len()
             })?,
-            "problem-no-controller" if cluster.quorum.is_some() => {
+            NoController if cluster.quorum.is_some() => {
                 cluster.working_controller().is_none()
                     && (word(message, "has_no_majority")? == "false" || !cluster.has_majority())
             }
-            "problem-no-controller" => cluster
+            NoController => cluster
                 .controllers()
                 .filter_map(|id| cluster.slot(NodeId::Controller(id)))
                 .all(|it| it.paused || it.node().is_none()),
-            "problem-no-internal-topic" => {
+            NoInternalTopic => {
                 !image.topic_ids.contains_key(&*word(message, "topic")?)
                     && number(message, "brokers")? == image.brokers.len() as i64
                     && number(message, "replication_factor")? > image.brokers.len() as i64
             }
-            "problem-rejected" => {
+            Rejected => {
                 let id = self.id_of(&word(message, "partition")?)?;
                 waits(0) && cluster.leading(cluster.registration(id)?.leader?, id)?.under_min_isr
             }
             // Records that were rejected count at once.
-            "problem-stalled" => {
+            Stalled => {
                 let mut batches = self.world.truth.senders.values().flat_map(|sender| sender.batches.iter());
                 waits(2_000_000) || batches.any(|batch| batch.result.is_none() && batch.error_response.is_some())
             }
-            "problem-knows-only" => {
+            Halted => {
+                let node = self.process(&word(message, "node")?)?;
+                cluster.node(node).is_none() && self.world.truth.last_halt(node)?.1.name() == word(message, "why")?
+            }
+            StuckReassignment => {
+                self.counts(message, &|it, _| it.adding_replicas.iter().any(|id| it.removing_replicas.contains(id)))?
+            }
+            // A caption has sentences of its own for these.
+            UnderMinIsr | DeadFollower | PastLoss | FailedSends | Duplicates => false,
+        };
+        Some(holds && self.has_faults_of(message))
+    }
+
+    pub(super) fn of_shared(&self, claim: Shared, message: &Message) -> Option<bool> {
+        let (cluster, image) = (self.cluster(), self.cluster().metadata()?);
+        let (has_ended, waits) = (|broker| self.has_ended(broker), |micros| self.has_waited(micros));
+        let holds = match claim {
+            Shared::Faults => true,
+            // The cause of any other problem is a list of faults.
+            Shared::Cause if message.arg("kind").is_none() => true,
+            Shared::Cause => {
+                let named = word(message, "partition").and_then(|name| self.id_of(&name));
+                let mut meant = image.partitions.iter().filter(|(id, _)| named.is_none_or(|named| named == **id));
+                match &*word(message, "kind")? {
+                    "offline" => meant.any(|(_, it)| it.leader.is_none()),
+                    "dead-leader" => meant.any(|(_, it)| it.leader.is_some_and(has_ended)),
+                    _ => waits(0),
+                }
+            }
+            Shared::KnowsNoBroker => {
                 let Node::Producer(producer) = cluster.node(self.process(&word(message, "client")?)?)? else {
                     return None;
                 };
                 let known = producer.client().metadata.snapshot().nodes.iter().map(|id| id.0.to_string());
                 known.eq(words(message, "brokers"))
             }
-            "problem-silent-request" | "problem-silent-connect" | "problem-silent-acks-0" => {
+            Shared::Silence => {
                 let broker = NodeId::Broker(BrokerId(number(message, "broker")? as i32));
                 let client = self.process(&word(message, "client")?)?;
                 let mut ends = self.world.truth.ends.iter().rev().filter(|ended| ended.node == broker);
@@ -119,27 +150,51 @@ impl Checker<'_> {
                         _ => is_off && ends.next()?.end == End::PowerLost,
                     }
             }
-            "why-process-halted" | "why-process-halted-with" => {
-                let node = self.process(&word(message, "node")?)?;
-                cluster.node(node).is_none() && self.world.truth.last_halt(node)?.1.name() == word(message, "why")?
+            // The ledger's own tests cover the causes.
+            Shared::LedgerCause => {
+                self.harmed().iter().all(|row| explain::loss::cause(&row.loss.as_ref().unwrap().cause) == *message)
             }
-            _ => return Some(Verdict::Unknown),
+            Shared::Change => {
+                self.narration.changes.iter().any(|it| it.id == message.id && word(it, "node") == word(message, "node"))
+            }
+            Shared::Directory => {
+                let (nodes, path) = (words(message, "nodes"), word(message, "path")?);
+                let mut named = cluster.brokers().filter(|(id, _)| nodes.contains(&id.to_string())).peekable();
+                named.peek().is_some()
+                    && named.all(|(_, slot)| {
+                        slot.disk.dirs.at_path(&path).map(|dir| dir.is_broken)
+                            == Some(message.id == "event-disk-failed")
+                    })
+            }
+            Shared::TourRecap => {
+                let crashes =
+                    self.world.truth.ends.iter().filter(|it| it.end == End::Crashed && it.node.broker().is_some());
+                let with_all = self.ledger.rows.iter().filter(|row| row.fate == Fate::Lost && row.acks == "all");
+                ["crashes", "records", "with_all"].map(|name| number(message, name))
+                    == [crashes.count(), self.ledger.counts.lost as usize, with_all.count()].map(|it| Some(it as i64))
+            }
         };
+        Some(holds && self.has_faults_of(message))
+    }
+
+    fn has_faults_of(&self, message: &Message) -> bool {
         let clauses = match message.arg("because").or(message.arg("faults")) {
             Some(Arg::Message(clauses)) => [nested(clauses, "others"), nested(clauses, "last")].concat(),
             _ => Vec::new(),
         };
-        Some(Verdict::Is(holds && clauses.into_iter().all(|clause| self.is_in_force(clause) == Some(true))))
+        clauses.into_iter().all(|clause| self.is_in_force(clause) == Some(true))
     }
 
     /// Whether the controller has registered an earlier process of a running broker.
-    fn has_restarted(&self, broker: BrokerId) -> bool {
-        let registered = self.cluster().metadata().unwrap().brokers[&broker].incarnation;
+    pub(super) fn has_restarted(&self, broker: BrokerId) -> bool {
+        let Some(registered) = self.cluster().metadata().unwrap().brokers.get(&broker).map(|it| it.incarnation) else {
+            return !self.is_down(broker);
+        };
         !self.is_down(broker) && registered.0 != self.cluster().slot(NodeId::Broker(broker)).unwrap().incarnation
     }
 
     /// The processes in an argument, with the brokers of each rack in it.
-    fn processes(&self, message: &Message, argument: &str) -> Vec<NodeId> {
+    pub(super) fn processes(&self, message: &Message, argument: &str) -> Vec<NodeId> {
         let of_word = |word: String| match self.process(&word).or_else(|| self.process(&format!("b{word}"))) {
             Some(process) => vec![process],
             None => self.cluster().brokers_in_rack(&word).into_iter().map(NodeId::Broker).collect(),

@@ -1,13 +1,14 @@
 //! Checks what a narration says about a wait, by letting the run go on.
 
 use explain::narration::Narration;
+use explain::narration::claim::{Claim, Wait};
 use explain::{Arg, Message};
 use replication::base::id::BrokerId;
 use simulation::world::World;
 use view::name;
 use view::session::SessionView;
 
-use super::claims::{Checker, Verdict, number, short_id, word, words};
+use super::{Checker, number, word, words};
 
 /// The sessions of several brokers may end a heartbeat apart (µs).
 const SAME_FAILURE: i64 = 2_500_000;
@@ -22,7 +23,7 @@ const TIMERS: [(&str, i64); 5] = [
 
 /// The sentence that says what will happen at the end of the wait.
 pub fn forecast(narration: &Narration) -> Option<&Message> {
-    narration.text.iter().find(|it| matches!(short_id(it), "timer" | "timer-then-retry"))
+    narration.statements.iter().find(|it| matches!(it.claim, Claim::Wait(_))).map(|it| &it.message)
 }
 
 /// Whether the run, left alone up to the end of the wait, does what the narration has said. A change that
@@ -74,21 +75,14 @@ pub fn comes_true(view: &SessionView, narration: &Narration, may_be_undone: bool
 }
 
 impl Checker<'_> {
-    pub(super) fn of_wait(&self, message: &Message) -> Option<Verdict> {
+    pub(super) fn of_wait(&self, claim: Wait, message: &Message) -> Option<bool> {
         let is_set_so = |length: i64| {
             let (setting, millis) = (word(message, "setting").unwrap(), length / 1000);
             TIMERS.contains(&(&setting, millis)) || self.story.contains(&format!("{setting}={millis}"))
         };
-        let has_failed_by = |setting: String| {
-            let mut failed = self.world.truth.causes.failed_sends.iter();
-            failed.any(|it| it.when.step > self.from && it.setting == Some(&setting))
-        };
-        Some(Verdict::Is(match short_id(message) {
-            "timer" => self.comes_true && number(message, "length").is_none_or(is_set_so),
-            "timer-then-retry" => self.comes_true,
-            "stuck" => self.comes_true && self.narration.wait?.is_offered,
-            "timed-out" | "gave-up-after" => has_failed_by(word(message, "setting")?),
-            _ => return Some(Verdict::Unknown),
-        }))
+        Some(match claim {
+            Wait::Timer => self.comes_true && number(message, "length").is_none_or(is_set_so),
+            Wait::TimerThenRetry => self.comes_true,
+        })
     }
 }

@@ -4,8 +4,9 @@
 use std::collections::BTreeMap;
 
 use explain::Message;
+use explain::narration::claim::Application;
 
-use super::claims::{Checker, Verdict, number, short_id, word};
+use super::{Checker, number, short_id, word};
 
 /// Whether a sentence of the list of changes is checked here.
 pub fn is_about_an_application(message: &Message) -> bool {
@@ -16,19 +17,27 @@ pub fn is_about_an_application(message: &Message) -> bool {
 }
 
 impl Checker<'_> {
-    pub fn of_application(&self, message: &Message) -> Option<Verdict> {
+    pub(super) fn of_application(&self, claim: Application, message: &Message) -> Option<bool> {
         let has = |kind, name| {
             let partition = word(message, "partition");
             let mut facts =
                 self.applications.iter().filter(|fact| fact.kind == kind && fact.node == word(message, name));
             facts.any(|fact| partition.is_none() || fact.partition == partition)
         };
-        Some(Verdict::Is(match short_id(message) {
-            "sends-failed" => has("send-failed", "producer"),
-            "received-again" => has("received-again", "consumer"),
-            "skipped" => self.narration.changes.iter().any(|it| it.id == "why-skipped"),
-            _ => return Some(Verdict::Unknown),
-        }))
+        let failed = self.applications.iter().filter(|fact| fact.kind == "send-failed").filter_map(|fact| fact.offsets);
+        Some(match claim {
+            Application::SendsFailed => has("send-failed", "producer"),
+            Application::TimedOut => {
+                let is_single = failed.map(|(_, records)| records).sum::<i64>() == 1;
+                self.has_failed_by(&word(message, "setting")?) && word(message, "is_single")? == is_single.to_string()
+            }
+            Application::ReceivedAgain => has("received-again", "consumer"),
+            Application::Skipped => self.narration.changes.iter().any(|it| it.id == "why-skipped"),
+        })
+    }
+
+    pub(super) fn has_failed_by(&self, setting: &str) -> bool {
+        self.world.truth.causes.failed_sends.iter().any(|it| it.when.step > self.from && it.setting == Some(setting))
     }
 
     /// The list of changes, `told`, must count exactly the records that have failed or were received again, and no

@@ -4,15 +4,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use explain::Message;
+use explain::narration::claim::{self, Claim, Misplacement, Record};
 use replication::base::config::ProcessConfig;
-use replication::base::id::{BrokerId, RecordId, TopicPartition};
+use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
 use replication::client::producer::RecordState;
 use replication::log::metadata_record::PartitionRegistration;
 use replication::node::Node;
 use simulation::ground_truth::appends;
+use simulation::network::Path;
 use view::name;
 
-use super::claims::{Checker, Verdict, headline, number, short_id, word, words};
+use super::{Checker, brokers_of, number, short_id, word};
 
 /// The records of one leader's log that became duplicated, and those that were overtaken, since the act.
 #[derive(Default)]
@@ -30,9 +32,10 @@ impl Checker<'_> {
         named.filter(|(name, _)| !name.starts_with("__")).collect()
     }
 
-    pub fn of_placement(&self, message: &Message) -> Option<Verdict> {
+    pub(super) fn of_placement(&self, claim: claim::Placement, message: &Message) -> Option<bool> {
+        use claim::Placement::*;
         let (cluster, image) = (self.cluster(), self.cluster().metadata()?);
-        let brokers_of = |it| Vec::from_iter(words(it, "brokers").iter().map(|id| BrokerId(id.parse().unwrap())));
+        let brokers = brokers_of(message);
         let id = || self.id_of(&word(message, "partition")?);
         let replicas = || Some(&cluster.registration(id()?)?.replicas);
         let has_replica_count = || Some(number(message, "replicas")? == replicas()?.len() as i64);
@@ -40,9 +43,24 @@ impl Checker<'_> {
             let all = self.user_partitions().into_iter();
             Vec::from_iter(all.filter(|(name, _)| name.rsplit_once('-').unwrap().0 == topic).map(|(_, it)| it))
         };
-        let topic = || word(headline(self.narration)[0], "topic");
-        Some(Verdict::Is(match short_id(message) {
-            "single-copies" => {
+        let topic = || word(message, "topic");
+        let is_cut = |from, to| cluster.network.condition_of(Path { from, to, purpose: None }).cut;
+        Some(match claim {
+            RackReplicas => {
+                let image = cluster.metadata()?;
+                let inside = image.partitions.iter().filter(|(id, it)| {
+                    !image.topic_name(id.topic).unwrap().starts_with("__")
+                        && it.replicas.iter().all(|id| brokers.contains(id))
+                });
+                brokers.iter().all(|id| self.names(&id.to_string()))
+                    && inside.count() as i64 == number(message, "partitions")?
+            }
+            SplitController => {
+                let controller = self.process(&word(message, "node")?)?;
+                let is_active = cluster.quorum.is_none() || cluster.active_controller() == controller.controller();
+                is_active && brokers.iter().all(|id| is_cut(NodeId::Broker(*id), controller))
+            }
+            SingleCopies => {
                 let is_single =
                     |replicas: &[BrokerId]| replicas.len() == 1 && brokers_of(message).contains(&replicas[0]);
                 let own = self.user_partitions().iter().filter(|(_, it)| is_single(&it.replicas)).count() as i64;
@@ -51,19 +69,19 @@ impl Checker<'_> {
                 let told = number(message, "partitions")?;
                 told <= all && told - number(message, "internal")? == own
             }
-            "why-only-replica" => *replicas()? == [BrokerId(number(message, "broker")? as i32)],
-            "why-min-isr-capped" | "why-min-isr-out-of-reach" => {
+            OnlyReplica => *replicas()? == [BrokerId(number(message, "broker")? as i32)],
+            MinIsrCapped | MinIsrOutOfReach => {
                 let configured = i64::from(image.topic_config(id()?.topic).min_insync_replicas);
                 number(message, "configured")? == configured
                     && configured > replicas()?.len() as i64
                     && has_replica_count()?
             }
-            "why-shared-rack" => {
+            SharedRack => {
                 let rack = word(message, "rack");
                 let inside = replicas()?.iter().filter(|id| cluster.rack_of(**id) == rack.as_deref());
                 inside.eq(&brokers_of(message)) && brokers_of(message).len() > 1 && has_replica_count()?
             }
-            "rack-too-few" => {
+            RackTooFew => {
                 let inside = replicas()?.iter().filter(|id| brokers_of(message).contains(id)).count() as i64;
                 let needed =
                     i64::from(image.topic_config(id()?.topic).min_insync_replicas).min(replicas()?.len() as i64);
@@ -71,26 +89,12 @@ impl Checker<'_> {
                     && replicas()?.len() as i64 - inside < needed
                     && has_replica_count()?
             }
-            "on-fenced" => {
+            OnFenced => {
                 let all = of_topic(&topic()?);
                 let has_replica = |id| all.iter().any(|it| it.replicas.contains(id));
                 brokers_of(message).iter().all(|id| image.brokers[id].fenced && has_replica(id))
             }
-            "produce-unreplicated" => of_topic(&topic()?).iter().all(|it| it.replicas.len() == 1),
-            "produce-text" => {
-                let (acks, all) = (word(message, "acks")?, of_topic(&topic()?));
-                let mut senders = self.board.producers.iter().filter(|it| self.names(&it.node));
-                senders.all(|sender| sender.acks == acks || self.line.contains("acks="))
-                    && word(headline(self.narration)[0], "acks")? == acks
-                    && (acks == "0" || all.is_empty() || all.iter().any(|it| it.replicas.len() > 1))
-            }
-            "add-producer-text" => {
-                let slot = cluster.slot(self.process(&word(headline(self.narration)[0], "node")?)?)?;
-                let linger = number(message, "linger")?;
-                matches!(&slot.config.process, ProcessConfig::Producer(config) if config.linger.0 * 1000 == linger)
-            }
-            _ => return Some(Verdict::Unknown),
-        }))
+        })
     }
 
     /// The broker to which the user's record is in flight, and how long in all that request can wait (µs): until the
@@ -143,7 +147,8 @@ impl Checker<'_> {
         Some(found)
     }
 
-    pub fn of_misplacement(&self, message: &Message) -> Option<Verdict> {
+    pub(super) fn of_misplacement(&self, claim: claim::Misplacement, message: &Message) -> Option<bool> {
+        use claim::Misplacement::*;
         let found = || self.misplaced(self.id_of(&word(message, "partition")?)?);
         let named = |arg| {
             let name = word(message, arg);
@@ -154,27 +159,38 @@ impl Checker<'_> {
             ProcessConfig::Producer(config) => Some(config.enable_idempotence),
             _ => None,
         };
-        Some(Verdict::Is(match short_id(message) {
-            "duplicated" => {
+        Some(match claim {
+            Duplicated => {
                 let (all, count) = (found()?.duplicated, number(message, "count"));
                 all.len() as i64 == number(message, "records")?
                     && named("name").any(|id| all.get(&id) == count.as_ref())
             }
-            "overtaken" => {
+            Overtaken => {
                 let all = found()?.overtaken;
                 let is_sent_before = |id: RecordId| named("later").any(|it| it.producer == id.producer && it.n > id.n);
                 named("name").any(|id| all.contains(&id) && is_sent_before(id))
             }
-            "duplicated-why" | "overtaken-why" => !is_idempotent()?,
-            "why-sequence-not-checked" => is_idempotent()?,
-            _ => return Some(Verdict::Unknown),
-        }))
+            DuplicatedWhy | OvertakenWhy => !is_idempotent()?,
+            SequenceNotChecked => is_idempotent()?,
+            ChangeDuplicated => {
+                found()?.duplicated.len() as i64 == number(message, "records")? || word(message, "exact")? == "false"
+            }
+            ChangeOvertaken => !found()?.overtaken.is_empty(),
+        })
     }
 
-    /// Every partition with new duplicates or a new change of order must be in the list, `told`, and the headline must
+    /// Every partition with new duplicates or a new change of order must be in the list, `told`, and the caption must
     /// tell each of the two.
     pub fn misplacement_problem(&self, told: &[&Message]) -> Option<String> {
-        let is_true = |message: &&&Message| matches!(self.of_misplacement(message), Some(Verdict::Is(true)));
+        let is_true = |message: &&&Message| {
+            let claim = match short_id(message) {
+                "duplicated" => Misplacement::Duplicated,
+                "overtaken" => Misplacement::Overtaken,
+                "change-duplicated" => Misplacement::ChangeDuplicated,
+                _ => Misplacement::ChangeOvertaken,
+            };
+            self.of_misplacement(claim, message) == Some(true)
+        };
         if let Some(message) = told.iter().find(|message| !is_true(message)) {
             return Some(format!("false: {message:?}"));
         }
@@ -184,13 +200,16 @@ impl Checker<'_> {
             for (kind, exists) in
                 [("duplicate", !found.duplicated.is_empty()), ("overtaken", !found.overtaken.is_empty())]
             {
-                let is_listed =
-                    told.iter().any(|it| short_id(it).starts_with(kind) && word(it, "partition") == partition);
-                // The caption of a loss is about nothing else.
-                let is_in_headline = headline(self.narration)
-                    .iter()
-                    .any(|it| short_id(it).starts_with(kind) || it.id.ends_with("-lost"));
-                if exists && !(is_listed && is_in_headline) {
+                let is_listed = told.iter().any(|it| short_id(it).contains(kind) && word(it, "partition") == partition);
+                let is_it = |claim| match claim {
+                    Claim::Misplacement(Misplacement::Duplicated) | Claim::Record(Record::Duplicate) => {
+                        kind == "duplicate"
+                    }
+                    Claim::Misplacement(Misplacement::Overtaken) => kind == "overtaken",
+                    _ => false,
+                };
+                let is_in_caption = self.said(is_it).is_some();
+                if exists && !(is_listed && is_in_caption) {
                     return Some(format!("untold: {kind} in {partition:?}"));
                 }
             }

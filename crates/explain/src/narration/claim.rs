@@ -1,0 +1,298 @@
+//! What the narration can claim. Each of its sentences has one `Claim`, which is all that logic may look at.
+//!
+//! The tests match the claims exhaustively, so a new sentence doesn't compile until it has a check.
+
+use view::problem::ProblemKind;
+
+use crate::Message;
+
+/// Builds a `Statement` as `message!` builds a `Message`: `say!(Partition::Elected, broker, epoch = leader_epoch.0)`.
+macro_rules! say {
+    ($group:ident :: $name:ident $($args:tt)*) => {{
+        let claim = $crate::narration::claim::$group::$name;
+        $crate::narration::claim::Statement::new(claim, message!(@with claim.id() $($args)*))
+    }};
+}
+
+/// Declares a group of claims for each subject, and the Fluent message of each claim.
+macro_rules! claims {
+    ($($(#[$doc:meta])* $group:ident { $($name:ident = $id:literal,)* })*) => {
+        #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+        pub enum Claim {
+            $($group($group),)*
+            /// The effect of one of the cluster's problems, in the words that *Why* has for it.
+            Problem(ProblemKind),
+            Shared(Shared),
+        }
+
+        /// Each declared claim as `say!` names it, with its message's id.
+        pub const DECLARED: &[(&str, &str, &str)] = &[$($((stringify!($group), stringify!($name), $id),)*)*];
+
+        $($(#[$doc])*
+        #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+        pub enum $group { $($name,)* }
+
+        impl $group {
+            pub(super) const fn id(self) -> &'static str {
+                match self { $($group::$name => $id,)* }
+            }
+        }
+
+        impl From<$group> for Claim {
+            fn from(claim: $group) -> Claim { Claim::$group(claim) }
+        })*
+    };
+}
+
+/// The other sentences that the narration shares with *Why*, the ledger, the event log and the tour.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Shared {
+    Faults,
+    Cause,
+    KnowsNoBroker,
+    Silence,
+    LedgerCause,
+    Change,
+    Directory,
+    TourRecap,
+}
+
+impl From<Shared> for Claim {
+    fn from(claim: Shared) -> Claim {
+        Claim::Shared(claim)
+    }
+}
+
+/// One sentence, except for the `rule` of a `Fact`.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Statement {
+    pub claim: Claim,
+    pub message: Message,
+    /// That of its fact, once it is part of a caption.
+    pub partition: Option<String>,
+}
+
+impl Statement {
+    pub fn new(claim: impl Into<Claim>, message: Message) -> Statement {
+        Statement { claim: claim.into(), message, partition: None }
+    }
+}
+
+claims! {
+    /// What the act has done, or how its request has ended.
+    Act {
+        AbortByTool = "narration-abort-by-tool", AddBroker = "narration-add-broker",
+        AddConsumer = "narration-add-consumer", AddPartitions = "narration-add-partitions",
+        AddProducer = "narration-add-producer", AddProducerText = "narration-add-producer-text",
+        Alias = "narration-alias", Bandwidth = "narration-bandwidth", BandwidthText = "narration-bandwidth-text",
+        CancelMove = "narration-cancel-move", CancelSeveral = "narration-cancel-several",
+        Capacity = "narration-capacity", CapacityText = "narration-capacity-text",
+        ChangeVoter = "narration-change-voter", Close = "narration-close", Commit = "narration-commit",
+        Config = "narration-config", ConfigBroker = "narration-config-broker", Configure = "narration-configure",
+        Consume = "narration-consume", Crash = "narration-crash", CrashedLeader = "narration-crashed-leader",
+        Cut = "narration-cut", DeleteGroup = "narration-delete-group", DeleteTopic = "narration-delete-topic",
+        DirectoryCopying = "narration-directory-copying", DirectoryMoved = "narration-directory-moved",
+        Elect = "narration-elect", ElectInVain = "narration-elect-in-vain", ErrorDetail = "narration-error-detail",
+        FencedText = "narration-fenced-text", Heal = "narration-heal", Hold = "narration-hold",
+        HoldReplica = "narration-hold-replica", Isolate = "narration-isolate", Lose = "narration-lose",
+        LoseDisk = "narration-lose-disk", Move = "narration-move", MoveSeveral = "narration-move-several",
+        MoveThrottle = "narration-move-throttle", Moved = "narration-moved", NotMoved = "narration-not-moved",
+        Other = "narration-other", Pause = "narration-pause", PowerLoss = "narration-power-loss",
+        Produce = "narration-produce", ProduceText = "narration-produce-text",
+        ProduceUnreplicated = "narration-produce-unreplicated", Rate = "narration-rate",
+        RateText = "narration-rate-text", RejectedWith = "narration-request-error", Release = "narration-release",
+        Request = "narration-request", RequestRefused = "narration-request-refused", Reset = "narration-reset",
+        ResetOffsets = "narration-reset-offsets", Resume = "narration-resume", Retention = "narration-retention",
+        Roll = "narration-roll", Rule = "narration-rule", SameBrokers = "narration-same-brokers",
+        Slow = "narration-slow", SlowDisk = "narration-slow-disk", Split = "narration-split", Start = "narration-start",
+        SteadyStopped = "narration-steady-stopped", Step = "narration-step", Stop = "narration-stop",
+        ThrottleNotSet = "narration-throttle-not-set", ThrottleNotSetWhy = "narration-throttle-not-set-why",
+        Tool = "narration-tool", ToolFailed = "narration-tool-failed", ToolPrinted = "narration-tool-printed",
+        ToolRefused = "narration-tool-refused", Topic = "narration-topic", Unanswered = "narration-unanswered",
+        UnansweredText = "narration-unanswered-text", Unregister = "narration-unregister", Verify = "narration-verify",
+    }
+    /// Who leads a partition, and who is in sync.
+    Partition {
+        AllInSync = "narration-all-in-sync", AnyCouldLead = "narration-any-could-lead", Awaited = "narration-awaited",
+        Elected = "narration-elected", ElectedButDown = "narration-elected-but-down",
+        ElectedFromElr = "narration-elected-from-elr", ElectedLastKnown = "narration-elected-last-known",
+        ElectedPreferred = "narration-elected-preferred", ElectedUnclean = "narration-elected-unclean",
+        ElrCrashed = "narration-elr-crashed", JoinedIsr = "narration-joined-isr",
+        KeepsLeading = "narration-keeps-leading", Lagged = "narration-lagged", Leaderless = "narration-leaderless",
+        LeftIsr = "narration-left-isr", LeftIsrs = "narration-left-isrs", NewLeaders = "narration-steady-new-leaders",
+        NoController = "narration-no-controller", NoNewLeader = "narration-no-new-leader",
+        OthersKeepLeaders = "narration-others-keep-leaders", SessionRuns = "narration-session-runs",
+        StartsLower = "narration-starts-lower", TooFew = "narration-too-few", TurnToIt = "narration-turn-to-it",
+        UnderMinIsr = "narration-under-min-isr", Unnoticed = "narration-unnoticed",
+        WritingGoesOn = "narration-writing-goes-on",
+    }
+    /// A broker that has been started.
+    Restart {
+        AreBack = "narration-steady-back", Back = "narration-back", BackAsFollower = "narration-back-as-follower",
+        BackInSync = "narration-back-in-sync", BackWithResentTail = "narration-back-with-resent-tail",
+        BackWithTail = "narration-back-with-tail", DroppedFromElr = "narration-dropped-from-elr",
+        DroppedFromElrWhy = "narration-dropped-from-elr-why", LeadsNothing = "narration-leads-nothing",
+        LogsPart = "narration-logs-part", NotEligible = "narration-steady-not-eligible",
+        Registers = "narration-registers",
+    }
+    /// The user's record.
+    Record {
+        AcknowledgedAndLeft = "narration-acknowledged-and-left", AnswerGetsLost = "narration-answer-gets-lost",
+        AnswersAtOnce = "narration-answers-at-once", AtFormerLeader = "narration-at-former-leader",
+        AtRisk = "narration-at-risk", AtRiskUntilCommitted = "narration-at-risk-until-committed",
+        CountsOn = "narration-counts-on", CrashLoses = "narration-lesson-crash-loses",
+        DoneWithoutCopy = "narration-done-without-copy", Duplicate = "narration-duplicate",
+        FailedButReadable = "narration-failed-but-readable", FailedButStored = "narration-failed-but-stored",
+        FailedWith = "narration-error", FollowerObstacle = "narration-follower-obstacle", GaveUp = "narration-gave-up",
+        GaveUpAfter = "narration-gave-up-after", HasLeft = "narration-has-left", HeldUp = "narration-held-up",
+        Holders = "narration-holders", InProducer = "narration-in-producer", KeepsRetrying = "narration-keeps-retrying",
+        KeepsTrying = "narration-keeps-trying", LagRule = "narration-lag-rule", LastAnswer = "narration-last-answer",
+        LeaderCutOff = "narration-leader-cut-off", LeaderObstacle = "narration-leader-obstacle",
+        LeftButAtRisk = "narration-left-but-at-risk", LeftInResponse = "narration-left-in-response",
+        LeftInTime = "narration-left-in-time", NoLeaderForRecord = "narration-no-leader-for-record",
+        NoPush = "narration-lesson-no-push", NotAtLeader = "narration-not-at-leader",
+        NotSafeYet = "narration-not-safe-yet", NotWrittenYet = "narration-not-written-yet",
+        OnlyCopy = "narration-lesson-at-risk", OutdatedLeader = "narration-outdated-leader",
+        Redirected = "narration-redirected", Refused = "narration-refused", RefusedWhy = "narration-refused-why",
+        Replicating = "narration-replicating", ResentWhy = "narration-resent-why", Safe = "narration-safe",
+        SafeAfterRetry = "narration-safe-after-retry", SafeNow = "narration-safe-now", SafeWhy = "narration-safe-why",
+        SendFailed = "narration-send-failed", SentOnce = "narration-sent-once", SetsOut = "narration-sets-out",
+        StandsStill = "narration-stands-still", StillHasIt = "narration-still-has-it", Stuck = "narration-stuck",
+        TurnedAway = "narration-turned-away", Unacknowledged = "narration-resent", Undecided = "narration-undecided",
+        UndecidedWhy = "narration-undecided-why", UnderWay = "narration-under-way",
+        WaitsAtLeader = "narration-lesson-unacknowledged", WaitsFor = "narration-waits-for",
+        WaitsForFollowers = "narration-waits-for-followers", WaitsForFormerLeader = "narration-waits-for-former-leader",
+        WillSendOnce = "narration-will-send-once", WrittenOnce = "narration-written-once",
+        WrittenOnceWhy = "narration-written-once-why",
+    }
+    /// Lost records.
+    Loss {
+        LostBecause = "narration-lost-because", LostDifferently = "narration-lost-differently",
+        LostInAll = "problem-lost-in-all", LostWithRuleOff = "narration-lost-with-rule-off",
+        MoreLost = "problem-more-lost", NeverFindsOut = "narration-never-finds-out",
+        NothingLost = "narration-nothing-lost", NothingMoreLost = "narration-steady-nothing-more-lost",
+        OnlyItHad = "narration-only-it-had", RecordLost = "narration-record-lost",
+        RecordsLost = "narration-records-lost", Restored = "narration-restored",
+    }
+    /// Records that have gone from a log.
+    Removal {
+        GoneForGood = "narration-gone-for-good", HadToTruncate = "narration-lesson-truncated",
+        NoLoss = "narration-truncated-no-loss", Truncated = "narration-truncated", Wiped = "narration-wiped",
+        WipedWhy = "narration-wiped-why",
+    }
+    /// Duplicated and overtaken records.
+    Misplacement {
+        ChangeDuplicated = "narration-change-duplicated", ChangeOvertaken = "narration-change-overtaken",
+        Duplicated = "narration-duplicated", DuplicatedWhy = "narration-duplicated-why",
+        Overtaken = "narration-overtaken", OvertakenWhy = "narration-overtaken-why",
+        SequenceNotChecked = "narration-sequence-not-checked",
+    }
+    /// What producers and consumers have reported to their applications.
+    Application {
+        ReceivedAgain = "narration-received-again", SendsFailed = "narration-sends-failed",
+        Skipped = "narration-skipped", TimedOut = "narration-timed-out",
+    }
+    /// Steady sending.
+    Traffic {
+        Acks = "narration-steady-acks", Luck = "narration-steady-luck", Sending = "narration-steady",
+        StillWaiting = "narration-steady-still-waiting", UnknownPartitions = "narration-steady-unknown-partitions",
+        Waited = "narration-steady-waited",
+    }
+    /// What an experiment has shown.
+    Lesson {
+        Fetched = "narration-lesson-fetched", LeadsLater = "narration-lesson-leads-later",
+        Lucky = "narration-lesson-luck", LuckyWhy = "narration-lesson-luck-why",
+        NothingLostNow = "narration-lesson-nothing-lost", OneNewLeader = "narration-lesson-one-new-leader",
+        Price = "narration-lesson-traffic", Recovered = "narration-lesson-recovered",
+        Retried = "narration-lesson-retried", RetriedWhy = "narration-lesson-retried-why",
+        TourEnd = "narration-tour-end", Waited = "narration-lesson-waited",
+    }
+    /// What will end a wait.
+    Wait {
+        Timer = "narration-timer", TimerThenRetry = "narration-timer-then-retry",
+    }
+    /// Where replicas are.
+    Placement {
+        MinIsrCapped = "why-min-isr-capped", MinIsrOutOfReach = "narration-min-isr-out-of-reach",
+        OnFenced = "narration-on-fenced", OnlyReplica = "why-only-replica", RackReplicas = "narration-rack-replicas",
+        RackTooFew = "narration-rack-too-few", SharedRack = "why-shared-rack", SingleCopies = "narration-single-copies",
+        SplitController = "narration-split-controller",
+    }
+    /// Disks, bandwidth and retention.
+    Capacity {
+        Copying = "narration-copying", FollowerRestarted = "narration-follower-restarted", Halted = "narration-halted",
+        NotCatchingUp = "narration-not-catching-up", Recovering = "narration-recovering",
+        RecoveringWhy = "narration-recovering-why", RetentionDeleted = "narration-retention-deleted",
+        Transfer = "narration-transfer",
+    }
+    /// A member of a consumer group.
+    Group {
+        MemberReads = "narration-member-reads", MemberReadsText = "narration-member-reads-text",
+        NoCoordinator = "narration-no-coordinator", NoCoordinatorText = "narration-no-coordinator-text",
+        NoMember = "narration-no-member", NoMemberText = "narration-no-member-text", Rebalance = "narration-rebalance",
+        RebalanceText = "narration-rebalance-text", SilentMember = "narration-silent-member",
+        SilentMemberText = "narration-silent-member-text", SpareMember = "narration-spare-member",
+        SpareMemberText = "narration-spare-member-text",
+    }
+    /// A transactional producer.
+    Txn {
+        Aborted = "narration-txn-aborted", AbortedText = "narration-txn-aborted-text",
+        Committed = "narration-txn-committed", CommittedText = "narration-txn-committed-text",
+        Ending = "narration-txn-ending", EndingText = "narration-txn-ending-text",
+        Exception = "narration-txn-exception", ExceptionText = "narration-txn-exception-text",
+        Failed = "narration-txn-failed", FailedText = "narration-txn-failed-text", Init = "narration-txn-init",
+        InitText = "narration-txn-init-text", Open = "narration-txn-open", OpenText = "narration-txn-open-text",
+        Ready = "narration-txn-ready", ReadyText = "narration-txn-ready-text", RepeatText = "narration-txn-repeat-text",
+        Stopped = "narration-txn-stopped", StoppedText = "narration-txn-stopped-text",
+        Superseded = "narration-txn-superseded", SupersededText = "narration-txn-superseded-text",
+    }
+    /// The controllers, and a process that has halted.
+    Quorum {
+        Candidate = "narration-candidate", CandidateText = "narration-candidate-text",
+        ControllerActive = "narration-controller-active", ControllerActiveAgain = "narration-controller-active-again",
+        ControllerActiveText = "narration-controller-active-text", NoCommit = "narration-no-commit",
+        NoCommitText = "narration-no-commit-text", NoMajority = "narration-no-majority",
+        NoMajorityText = "narration-no-majority-text", OnlyControllerDown = "narration-only-controller-down",
+        OnlyControllerDownText = "narration-only-controller-down-text",
+        OnlyControllerText = "narration-only-controller-text", ProcessHalted = "narration-process-halted",
+        ProcessHaltedWhy = "narration-process-halted-why", Prospective = "narration-prospective",
+        ProspectiveText = "narration-prospective-text", Won = "narration-won", WonText = "narration-won-text",
+    }
+    /// A rule of Kafka, or what to watch. It says nothing about this run, so there is nothing to check.
+    Rule {
+        AbortByToolText = "narration-abort-by-tool-text", AddBrokerText = "narration-add-broker-text",
+        AddConsumerText = "narration-add-consumer-text", AddControllerText = "narration-add-controller-text",
+        AddPartitionsText = "narration-add-partitions-text", AliasText = "narration-alias-text",
+        CancelMoveText = "narration-cancel-move-text", CatchesUp = "narration-catches-up",
+        ChangeVoterText = "narration-change-voter-text", ClientText = "narration-client-text",
+        CommitText = "narration-commit-text", ConfigBrokerText = "narration-config-broker-text",
+        ConfigText = "narration-config-text", ConfigureText = "narration-configure-text",
+        ConsumeText = "narration-consume-text", ControllerText = "narration-controller-text",
+        CrashProducerText = "narration-crash-producer-text", CrashText = "narration-crash-text",
+        CutText = "narration-cut-text", DeleteTopicText = "narration-delete-topic-text",
+        DirectoryText = "narration-directory-text", ElectText = "narration-elect-text",
+        EmptyGroupText = "narration-empty-group-text", FetchTells = "narration-fetch-tells",
+        GaveUpWhy = "narration-gave-up-why", GoesOn = "narration-goes-on", HaltedText = "narration-halted-text",
+        HealText = "narration-heal-text", HoldReplicaText = "narration-hold-replica-text",
+        HoldText = "narration-hold-text", IsolateText = "narration-isolate-text",
+        LastKnownLeaderRule = "narration-last-known-leader-rule", LeaderDecides = "narration-leader-decides",
+        LeaderlessWhy = "narration-leaderless-why", LeadsLaterText = "narration-lesson-leads-later-text",
+        LogDirsIgnored = "narration-log-dirs-ignored", LoseDiskText = "narration-lose-disk-text",
+        MinIsrNotPerBroker = "narration-min-isr-not-per-broker", MinIsrText = "narration-min-isr-text",
+        MoveText = "narration-move-text", MovedText = "narration-moved-text", NothingMoved = "narration-nothing-moved",
+        OtherText = "narration-other-text", OutdatedLeaderText = "narration-outdated-leader-text",
+        OwnProducer = "narration-own-producer", PauseText = "narration-pause-text",
+        PowerLossText = "narration-power-loss-text", PowerLossWhenDownText = "narration-power-loss-when-down-text",
+        RedirectedText = "narration-redirected-text", RepairDiskText = "narration-repair-disk-text",
+        ReplaceDiskText = "narration-replace-disk-text", RequestText = "narration-request-text",
+        ResendingDuplicates = "narration-resending-duplicates", ResetText = "narration-reset-text",
+        ResumeText = "narration-resume-text", RetentionText = "narration-retention-text",
+        RollText = "narration-roll-text", RuleText = "narration-rule-text", SlowText = "narration-slow-text",
+        SplitText = "narration-split-text", StartText = "narration-start-text",
+        SteadyStoppedText = "narration-steady-stopped-text", StepText = "narration-step-text",
+        StopText = "narration-stop-text", ToolText = "narration-tool-text", TopicText = "narration-topic-text",
+        TourEndText = "narration-tour-end-text", UnnoticedWhy = "narration-unnoticed-why",
+        UnregisterText = "narration-unregister-text", VerifyText = "narration-verify-text",
+        WaitShortened = "narration-wait-shortened", WithoutThrottle = "narration-without-throttle",
+    }
+}

@@ -1,0 +1,108 @@
+//! The elections since the act, which is the last thing that a user or a story did to the cluster.
+
+use replication::base::config::Acks;
+use replication::base::id::{BrokerId, TopicPartition};
+use replication::base::map::Map;
+use replication::log::metadata_record::PartitionRegistration;
+use scenario::free_play::is_free_play;
+use scenario::language::command::Command;
+use scenario::language::sign::Sign::Preferred;
+use view::event::consequence::{Kind, Reason};
+use view::record::state::SendState;
+
+use super::claim::Statement;
+use super::fact::Fact;
+use super::lesson;
+use super::situation::{Situation, broker_of};
+use crate::message::acks_of;
+use crate::problem::is_internal;
+
+/// The brokers that may become the leader of a partition that has none.
+pub fn awaited(PartitionRegistration { isr, elr, last_known_elr, .. }: &PartitionRegistration) -> &[BrokerId] {
+    // Without the ELR feature, the last member stays in the ISR.
+    [isr, elr, last_known_elr].into_iter().find(|brokers| !brokers.is_empty()).unwrap_or(isr)
+}
+
+/// The partitions of the user's topics, or of the internal ones, whose leader has been elected since the act.
+pub fn outcome(situation: &Situation<'_>, of_internal_topics: bool) -> Option<Fact> {
+    let (cluster, mut elections) = (situation.cluster(), Map::new());
+    for election in situation.consequences.iter().filter(|it| it.kind == Kind::Elected) {
+        let id = election.partition.filter(|id| is_internal(cluster, *id) == of_internal_topics);
+        if let Some(id) = id.filter(|id| cluster.registration(*id).is_some_and(|it| it.leader.is_some())) {
+            elections.insert(id, &election.reason);
+        }
+    }
+    let (&first, &reason) = elections.iter().next()?;
+    let nothing_lost = nothing_lost(situation, &Vec::from_iter(elections.keys().copied()));
+    let fact = match elections.len() {
+        1 => of_partition(situation, first, reason, nothing_lost)?,
+        partitions => {
+            let is_unclean = elections.values().all(|it| **it == Reason::Unclean);
+            let says = say!(Partition::NewLeaders, partitions);
+            Fact::outcome(says).because(is_unclean.then(|| say!(Partition::ElectedUnclean))).because(nothing_lost)
+        }
+    };
+    Some(Fact { is_event: true, ..fact }.in_partition(&situation.partition_name(first)))
+}
+
+fn of_partition(situation: &Situation<'_>, id: TopicPartition, reason: &Reason, kept: Vec<Statement>) -> Option<Fact> {
+    let (cluster, name) = (situation.cluster(), situation.partition_name(id));
+    let (record, partition) = (cluster.registration(id)?, situation.name_if_needed(&name));
+    let broker = record.leader?.0;
+    if situation.is_down(broker) {
+        return Some(Fact::outcome(say!(Partition::ElectedButDown, partition, broker)));
+    }
+    let says = say!(Partition::Elected, partition, broker, epoch = record.leader_epoch.0);
+    let admission = situation.since(Kind::JoinedIsr, id).filter(|it| broker_of(it) == Some(broker)).last();
+    // Free play doesn't draw the ELR, so an election from it would look like an unclean one.
+    let is_from_elr = admission.is_some_and(|it| it.reason == Reason::Available) && is_free_play(situation.session);
+    let unusual = match reason {
+        Reason::Unclean => Some(say!(Partition::ElectedUnclean)),
+        Reason::LastKnownLeader => Some(say!(Partition::ElectedLastKnown)),
+        Reason::Preferred => Some(say!(Partition::ElectedPreferred, broker)),
+        Reason::Moved => None,
+        _ => is_from_elr.then(|| say!(Partition::ElectedFromElr, broker)),
+    };
+    // A follower learns of the high watermark one fetch late, and starts from what it knows when it becomes the leader.
+    let committed = situation.world().truth.partitions.get(&id).map(|it| it.true_high_watermark);
+    let is_lower = cluster.acting_leader(id).is_some_and(|(_, it)| Some(it.high_watermark) < committed);
+    let is_routine = unusual.is_none() && situation.steady.is_none();
+    let starts_lower = (is_routine && is_lower && !kept.is_empty()).then(|| say!(Partition::StartsLower));
+    let others = others_keep_leaders(situation, id).filter(|_| is_routine);
+    let lesson = lesson::of_election(situation, id, &says, others.as_ref(), starts_lower.as_ref());
+    let rule = Some(say!(Partition::TurnToIt, has_followers = record.replicas.len() > 1));
+    let fact = Fact { lesson, rule, ..Fact::outcome(says) }.because(unusual).because(others).because(kept);
+    Some(fact.because(starts_lower).with_signs(if *reason == Reason::Preferred { &[Preferred] } else { &[] }))
+}
+
+/// That these elections have lost nothing, which is settled only once each new leader serves, and the user's record has
+/// its result. Otherwise it is empty.
+fn nothing_lost(situation: &Situation<'_>, partitions: &[TopicPartition]) -> Vec<Statement> {
+    let is_record_open = situation.single_record().is_some_and(|it| matches!(it.state, SendState::Pending(_)));
+    if is_record_open
+        || !situation.lost.is_empty()
+        || partitions.iter().any(|id| situation.cluster().acting_leader(*id).is_none())
+    {
+        return Vec::new();
+    }
+    let is_crash = matches!(situation.command(), Command::Crash(_) | Command::PowerLoss(_));
+    let lucky = situation.steady.filter(|sender| is_crash && sender.acks != Acks::All);
+    let says = match situation.problems.loss() {
+        None => say!(Loss::NothingLost),
+        Some(_) => say!(Loss::NothingMoreLost),
+    };
+    let luck = lucky.map(|sender| say!(Traffic::Luck, acks = acks_of(sender.acks)));
+    [says].into_iter().chain(luck).collect()
+}
+
+/// After one election among several partitions, a sentence that says that the others have kept their leaders.
+fn others_keep_leaders(situation: &Situation<'_>, elected: TopicPartition) -> Option<Statement> {
+    let has_changed = |id: &TopicPartition| {
+        [Kind::Elected, Kind::Leaderless].into_iter().any(|kind| situation.since(kind, *id).next().is_some())
+            || situation.cluster().acting_leader(*id).is_none()
+    };
+    // Only the first and the newest consequences are read, so a large cluster's are incomplete.
+    let all = if situation.board.topics.is_empty() { situation.user_partitions() } else { Vec::new() };
+    (all.len() > 1 && all.iter().map(|(id, _)| *id).filter(has_changed).eq([elected]))
+        .then(|| say!(Partition::OthersKeepLeaders, partitions = all.len() - 1))
+}

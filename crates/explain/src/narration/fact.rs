@@ -1,0 +1,104 @@
+//! `Fact`: one thing that is true at a position, with the sentences that tell and explain it.
+
+use scenario::language::sign::Sign;
+use view::timeline::subjects::Subjects;
+
+use super::claim::Statement;
+use crate::Arg;
+
+/// The most important first. A caption owes the reader every fact down to `Secondary`, except the `Outcome`.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Role {
+    /// Since the act: a loss, a failed send, a halt, a duplicate or a truncation.
+    Harm,
+    /// The worst problem that keeps records from being written or committed.
+    Outage,
+    /// What the act has led to.
+    Outcome,
+    /// A further outage, or a truncation beside the loss that it follows from.
+    Secondary,
+    /// A lesser problem, once the act is no longer news.
+    Health,
+    /// Only for the text.
+    Aside,
+}
+
+#[derive(Debug)]
+pub struct Fact {
+    pub role: Role,
+    pub says: Statement,
+    /// It says what has happened, and so comes before a fact that says what is true now.
+    pub is_event: bool,
+    /// Its reasons and consequences in this run, the most important first.
+    pub why: Vec<Statement>,
+    /// Kafka's rule behind it. This is a whole text, of one or two sentences, for when there is nothing else to say.
+    pub rule: Option<Statement>,
+    pub lesson: Option<Lesson>,
+    pub partition: Option<String>,
+    /// What the stage highlights: processes, and signs (details such as the ISR or the high watermark).
+    pub subjects: Subjects,
+    /// It describes a long wait, which the page fast-forwards.
+    pub waits: bool,
+    /// Its text matters more than the reasons for an outage, or the timer of a wait that ends well.
+    pub keeps_text: bool,
+}
+
+/// How to tell a fact if no other is owed. People skip the text, so the headline then also says what the fact shows.
+#[derive(Debug)]
+pub struct Lesson {
+    pub headline: Vec<Statement>,
+    pub why: Vec<Statement>,
+}
+
+impl Fact {
+    /// The processes that the sentence has as its arguments `broker`, `brokers` or `node` are highlighted.
+    pub fn new(role: Role, says: Statement) -> Fact {
+        let mut subjects = Subjects::default();
+        for (name, value) in &says.message.args {
+            for value in if let Arg::List(all) = value { &all[..] } else { std::slice::from_ref(value) } {
+                match (*name, value) {
+                    ("broker" | "brokers", Arg::Number(id)) => subjects.processes.push(format!("b{id}")),
+                    ("node", Arg::Text(node)) => subjects.processes.push(node.clone()),
+                    _ => {}
+                }
+            }
+        }
+        let (why, rule, lesson, partition) = Default::default();
+        Fact { role, says, why, rule, lesson, partition, subjects, is_event: false, waits: false, keeps_text: false }
+    }
+
+    pub fn outcome(says: Statement) -> Fact {
+        Fact::new(Role::Outcome, says)
+    }
+
+    /// An outcome with a text of its own, as those of groups, transactions and the quorum have.
+    pub fn with_text(says: Statement, rule: Statement) -> Fact {
+        Fact { rule: Some(rule), keeps_text: true, ..Fact::outcome(says) }
+    }
+
+    pub fn aside(says: Statement) -> Fact {
+        Fact::new(Role::Aside, says)
+    }
+
+    pub fn into_aside(self) -> Fact {
+        Fact { role: Role::Aside, ..self }
+    }
+
+    pub fn because(mut self, why: impl IntoIterator<Item = Statement>) -> Fact {
+        self.why.extend(why);
+        self
+    }
+
+    pub fn in_partition(self, name: &str) -> Fact {
+        Fact { partition: Some(name.into()), ..self }
+    }
+
+    pub fn with_signs(mut self, signs: &[Sign]) -> Fact {
+        self.subjects.signs.extend(signs.iter().map(|sign| sign.name()));
+        self
+    }
+
+    pub fn is_owed(&self) -> bool {
+        matches!(self.role, Role::Harm | Role::Outage | Role::Secondary)
+    }
+}

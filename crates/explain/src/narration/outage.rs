@@ -1,0 +1,221 @@
+//! The open problems as facts. Every problem that keeps records from being written or committed is an outage here, so
+//! too few in-sync replicas are one too.
+
+use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::time::Micros;
+use scenario::language::sign::Sign::{Controller, Isr};
+use simulation::cluster::End;
+use simulation::world::World;
+use view::name;
+use view::problem::Problem;
+use view::problem::ProblemKind::{self, *};
+use view::problem::fault::{Fault, FaultKind};
+use view::problem::wait::Obstacle;
+
+use super::claim::{Act, Claim, Partition, Quorum, Record, Shared, Statement};
+use super::fact::{Fact, Lesson, Role};
+use super::situation::Situation;
+use super::{election, isr, placement, rack, wait};
+use crate::problem;
+
+/// A producer finds a new leader, and clears its backlog, within this time.
+const SWITCH_TIME: Micros = Micros(4_000_000);
+
+/// The outages that the `earlier` facts don't tell. If those have no outcome, a lesser problem takes its place.
+pub fn facts(situation: &Situation<'_>, earlier: &[Fact]) -> Vec<Fact> {
+    let has_harm = earlier.iter().any(|it| it.role == Role::Harm);
+    let outcome = earlier.iter().find(|it| it.role == Role::Outcome);
+    let (mut all, mut worse) = (Vec::<Fact>::new(), Vec::<&Problem>::new());
+    for problem in situation.problems.open().filter(|it| it.kind <= Blocked) {
+        // `record::progress` says that the user's record is being retried.
+        let is_passing = is_passing(situation, problem);
+        let is_users_retry = is_passing && problem.records == 1 && is_users_wait(situation, problem);
+        if is_users_retry || worse.iter().any(|other| follows_from(problem, other)) {
+            continue;
+        }
+        // Beside a harm, the outcome may not be in the headline.
+        let is_told = outcome.is_some_and(|it| !has_harm && tells(situation, it, problem))
+            || problem.kind == Halted && problem.since.0 >= situation.act.from.time;
+        let role = if all.iter().any(|it| it.role == Role::Outage) { Role::Secondary } else { Role::Outage };
+        match (is_told, is_passing) {
+            // The user's record speaks only for its own partition.
+            (true, _) => worse.extend((problem.obstacle() != Some(Obstacle::TooFewReplicas)).then_some(problem)),
+            // Beside another outage, that writes are waiting is no news.
+            (_, true) if !all.is_empty() => {}
+            (_, true) => {
+                let says = say!(Traffic::StillWaiting, adverb = whose_wait(situation, problem));
+                all.push(Fact::new(if has_harm { Role::Aside } else { Role::Secondary }, says));
+            }
+            _ => {
+                all.push(fact(situation, problem, role, outcome, has_harm));
+                worse.push(problem);
+            }
+        }
+    }
+    let lesser = situation.problems.open().next().filter(|_| all.is_empty() && outcome.is_none());
+    all.extend(
+        lesser.filter(|it| it.kind > Blocked).map(|problem| fact(situation, problem, Role::Health, None, has_harm)),
+    );
+    all
+}
+
+/// Whether a reader who knows of the `worse` problem has no need to be told of this one.
+fn follows_from(problem: &Problem, worse: &Problem) -> bool {
+    let lacks_leader =
+        matches!(worse.kind, Offline | DeadLeader) && problem.partitions.iter().all(|id| worse.partitions.contains(id));
+    match problem.kind {
+        Rejected | Stalled => lacks_leader || worse.kind.is_wait() || problem::follows_from(problem, worse),
+        UnderMinIsr => lacks_leader || worse.obstacle() == Some(Obstacle::TooFewReplicas),
+        DeadFollower | Blocked => !worse.partitions.is_empty(),
+        _ => false,
+    }
+}
+
+/// Whether the outcome is about this outage already.
+fn tells(situation: &Situation<'_>, outcome: &Fact, problem: &Problem) -> bool {
+    let is_in_own_partition =
+        problem.partitions.iter().all(|id| outcome.partition.as_ref() == Some(&situation.partition_name(*id)));
+    match (outcome.says.claim, problem.kind) {
+        (Claim::Quorum(claim), NoController) => {
+            !matches!(claim, Quorum::ControllerActive | Quorum::ControllerActiveAgain)
+        }
+        (Claim::Partition(Partition::Unnoticed), DeadFollower) => true,
+        (Claim::Record(Record::NoLeaderForRecord), Offline | DeadLeader) => is_in_own_partition,
+        (Claim::Record(Record::Refused), UnderMinIsr | Rejected) => is_in_own_partition,
+        (Claim::Record(_), Rejected | Stalled) => is_users_wait(situation, problem),
+        // The record's reasons name the follower as soon as the leader is waiting for it.
+        (Claim::Record(_), DeadFollower | Blocked) => is_in_own_partition,
+        _ => false,
+    }
+}
+
+fn is_users_wait(situation: &Situation<'_>, problem: &Problem) -> bool {
+    situation.single_record().zip(problem.wait()).is_some_and(|(record, wait)| wait.oldest == record.id)
+}
+
+/// Whether the controller has removed the obstacle of a wait, and only the brokers and the producer have yet to learn
+/// that. The details then change too quickly to be read.
+fn is_passing(situation: &Situation<'_>, problem: &Problem) -> bool {
+    let has = |kind| situation.problems.of_kind(kind).is_some();
+    let is_after_failover =
+        problem.causes.iter().all(|fault| fault.kind == FaultKind::Down) && is_switching(situation.world());
+    match problem.obstacle() {
+        Some(Obstacle::TooFewReplicas) => !has(UnderMinIsr),
+        Some(Obstacle::Follower) => is_after_failover && !has(DeadFollower) && !has(DeadLeader),
+        Some(Obstacle::FormerLeader | Obstacle::LeaderNotReady) => is_after_failover && !has(DeadLeader),
+        Some(Obstacle::None) => is_aftermath(problem),
+        _ => false,
+    }
+}
+
+/// Whether writes wait only because the producer is still on its way from a leader that is down to the next one.
+pub fn is_aftermath(problem: &Problem) -> bool {
+    matches!(problem.obstacle(), Some(Obstacle::FormerLeader | Obstacle::LeaderNotReady | Obstacle::None))
+        && problem.causes.iter().all(|fault| fault.kind == FaultKind::Down)
+}
+
+/// Whether a leader has been elected so recently that producers may not know it yet.
+pub fn is_switching(world: &World) -> bool {
+    let mut elections = world.truth.partitions.values().filter_map(|partition| partition.leaderships.last());
+    elections.any(|it| it.leader.is_some() && world.cluster.now.since(it.at) < SWITCH_TIME)
+}
+
+fn fact(situation: &Situation<'_>, problem: &Problem, role: Role, outcome: Option<&Fact>, has_harm: bool) -> Fact {
+    let (world, count) = (situation.world(), problem.partitions.len());
+    let only = problem.partitions.first().copied().filter(|_| count == 1);
+    let name = only.map(|id| situation.partition_name(id));
+    let partition = name.as_ref().and_then(|name| situation.name_if_needed(name));
+    let is_of_act = |it: &_| situation.has_caused(it);
+    // "Still" keeps an outage that was there before from reading as the act's result.
+    let is_old =
+        outcome.is_some() && problem.since.0 <= situation.act.from.time && !problem.causes.iter().any(is_of_act);
+    let adverb = whose_wait(situation, problem).or(is_old.then_some("still"));
+    let is_crash = |it: &Fact| matches!(it.says.claim, Claim::Act(Act::CrashedLeader | Act::Crash));
+    let has_crashed_it = outcome.is_some_and(|it| is_crash(it) && it.partition == name);
+    let says = match problem.kind {
+        Offline if count == 1 && !is_old => say!(Partition::Leaderless, partition),
+        DeadLeader if count == 1 && has_crashed_it && !has_harm => say!(Partition::NoNewLeader),
+        DeadFollower => isr::unnoticed(situation, problem),
+        UnderMinIsr => {
+            let internal = problem::count_internal(&world.cluster, &problem.partitions);
+            say!(Partition::UnderMinIsr, count, internal, partition, adverb)
+        }
+        kind => Statement::new(Claim::Problem(kind), problem::sentence(world, problem, None, adverb)),
+    };
+    let of_rack = rack::placement(situation).map(|it| it.says);
+    let mut why = Vec::from_iter(of_rack.or_else(|| placement::cause(situation, only?)));
+    why.extend(reasons(situation, problem, only));
+    let has_own_cause = matches!(problem.kind, Halted | ProblemKind::Fault | DeadFollower);
+    let faults = (outcome.is_none() && !has_own_cause)
+        .then(|| problem::causes(world, &faults_behind(situation, problem)))
+        .flatten();
+    let lesson =
+        faults.map(|it| Lesson { headline: vec![Statement::new(Shared::Faults, it), says.clone()], why: why.clone() });
+    let is_explained = !problem.causes.is_empty() && problem.causes.iter().all(is_of_act);
+    let cause = problem::cause(world, problem).filter(|_| !is_explained && !has_own_cause);
+    why.extend(cause.map(|it| Statement::new(Shared::Cause, it)));
+    why.retain(|_| !outcome.is_some_and(|it| it.keeps_text || it.says.claim == Claim::Record(Record::Refused)));
+    let waits = matches!(problem.kind, DeadLeader | DeadFollower) && situation.has_controller();
+    let signs: &[_] = match problem.kind {
+        Offline | DeadLeader => &[Controller],
+        DeadFollower => &[Isr, Controller],
+        UnderMinIsr => &[Isr],
+        _ => &[],
+    };
+    Fact { why, lesson, waits, partition: name, ..Fact::new(role, says) }.with_signs(signs)
+}
+
+/// The causes of a problem. Brokers that are down are named together, or the others would seem to be running.
+fn faults_behind(situation: &Situation<'_>, problem: &Problem) -> Vec<Fault> {
+    let is_down = |fault: &Fault| fault.kind == FaultKind::Down && fault.nodes[0].broker().is_some();
+    let has_one_down = problem.causes.iter().any(is_down);
+    let all = situation.problems.faults.all.iter().filter(|it| has_one_down && is_down(it));
+    all.chain(problem.causes.iter().filter(|it| !is_down(it))).cloned().collect()
+}
+
+/// The user takes "writes" to include what they are sending, so a wait that only other producers have is told as such.
+fn whose_wait(situation: &Situation<'_>, problem: &Problem) -> Option<&'static str> {
+    let own = situation.steady.map(|it| it.producer).or(situation.single_record().map(|it| it.id.producer))?;
+    let is_own = |it: &Problem| it.obstacle() == problem.obstacle() && it.processes.contains(&NodeId::Client(own));
+    match problem.obstacle()? {
+        _ if situation.problems.open().any(is_own) => None,
+        Obstacle::TooFewReplicas | Obstacle::Follower if situation.steady.is_some() => Some("earlier"),
+        _ => Some("of-others"),
+    }
+}
+
+/// What keeps a problem from ending. `only` is its partition, unless it has several.
+fn reasons(situation: &Situation<'_>, problem: &Problem, only: Option<TopicPartition>) -> Vec<Statement> {
+    let too_few = || isr::too_few(situation, *problem.partitions.first()?);
+    let record = only.and_then(|id| situation.cluster().registration(id));
+    let has_crashed = |broker: &BrokerId| {
+        situation.is_down(broker.0) && situation.world().truth.last_end(NodeId::Broker(*broker)) != Some(End::Stopped)
+    };
+    match (problem.kind, record) {
+        (Offline, Some(it)) if it.isr.is_empty() && !it.elr.is_empty() && it.elr.iter().all(has_crashed) => {
+            vec![say!(Partition::ElrCrashed, brokers = name::numbers(&it.elr)), say!(Rule::LastKnownLeaderRule)]
+        }
+        (Offline, Some(it)) => {
+            vec![say!(Rule::LeaderlessWhy), say!(Partition::Awaited, brokers = name::numbers(election::awaited(it)))]
+        }
+        (DeadLeader, _) if !situation.has_controller() => vec![say!(Partition::NoController)],
+        (DeadLeader, Some(it)) if !situation.has_timer() && it.leader.is_some_and(|it| situation.is_down(it.0)) => {
+            vec![say!(Partition::SessionRuns, has_successor = it.isr.iter().any(|it| !situation.is_down(it.0)))]
+        }
+        (DeadFollower, _) if !situation.has_timer() => vec![say!(Rule::UnnoticedWhy)],
+        _ if problem.kind == UnderMinIsr || problem.obstacle() == Some(Obstacle::TooFewReplicas) => {
+            let view = only.and_then(|id| situation.partition(&situation.partition_name(id)));
+            too_few().into_iter().chain(view.and_then(|it| placement::capped_minimum(situation, it))).collect()
+        }
+        _ => Vec::from_iter(wait::stranded_producer(situation, problem)),
+    }
+}
+
+/// Whether the act's confirmation would hide a problem that the act doesn't explain.
+pub fn outlasts_act(situation: &Situation<'_>) -> bool {
+    let is_unexplained = |it: &Problem| match it.kind <= Blocked {
+        true => !it.causes.iter().any(|fault| situation.has_caused(fault)),
+        false => it.causes.iter().any(|fault| !fault.is_slowness() && fault.since.0 < situation.act.from.time),
+    };
+    !situation.is_just_after_act() && situation.problems.open().next().is_some_and(is_unexplained)
+}

@@ -1,0 +1,104 @@
+//! The user's record while its leader doesn't have it.
+
+use replication::base::id::{BrokerId, NodeId};
+use replication::base::timer::Timer;
+use replication::client::producer::RecordState;
+use replication::node::Node;
+use scenario::free_play::is_free_play;
+use scenario::language::sign::Sign::Producer;
+
+use super::obstacle;
+use crate::message::acks_of;
+use crate::narration::claim::{Shared, Statement};
+use crate::narration::fact::Fact;
+use crate::narration::sent_record::SentRecord;
+use crate::narration::situation::Situation;
+use crate::narration::{capacity, wait};
+use crate::problem;
+
+/// It is on its way only while nothing is known to stop it.
+pub fn fact(situation: &Situation<'_>, record: &SentRecord, leader: Option<i32>) -> Fact {
+    let (is_late, producer) = (record.is_late(situation), NodeId::Client(record.id.producer));
+    let own_wait = situation.problems.open().find(|it| it.kind.is_wait() && it.processes.contains(&producer));
+    let stranded = own_wait.and_then(|it| wait::stranded_producer(situation, it));
+    let cause =
+        own_wait.and_then(|it| problem::cause(situation.world(), it)).map(|it| Statement::new(Shared::Cause, it));
+    let former = at_former_leader(situation, record, leader);
+    if !record.holders.is_empty() {
+        let holders = Fact::outcome(say!(Record::Holders, brokers = record.holders, name = record.name));
+        return holders.because([say!(Record::NotAtLeader)]).because(former.map(|(_, why)| why));
+    }
+    if let Some(fact) = leader.filter(|_| !is_late).and_then(|leader| finds_leader(situation, record, leader)) {
+        return fact;
+    }
+    if let Some((broker, why)) = former {
+        // The timer's sentence has the timeout too.
+        let why = stranded.into_iter().chain((!situation.has_timer()).then_some(why)).chain(cause);
+        return Fact { waits: true, ..Fact::outcome(say!(Record::AtFormerLeader, broker)) }
+            .because(why)
+            .with_signs(&[Producer]);
+    }
+    let blocked = leader.and_then(|leader| obstacle_to(situation, record, leader));
+    let says = if is_late || blocked.is_some() { say!(Record::NotWrittenYet) } else { say!(Record::SetsOut) };
+    let rejection = record.batch.as_ref().and_then(|batch| batch.error_response).map(|it| match it.error {
+        error if error.is_invalid_metadata() => say!(Record::TurnedAway),
+        error => say!(Record::LastAnswer, error = error.name()),
+    });
+    let is_queued = is_late && record.result().is_none() && request_of(situation, record).is_none();
+    let why = (stranded.or(blocked))
+        .or_else(|| record.loses_answer(situation).then(|| say!(Record::AnswerGetsLost)))
+        .or(rejection)
+        .or_else(|| capacity::transfer(situation, producer, NodeId::Broker(BrokerId(leader?))))
+        .or(cause)
+        .unwrap_or_else(|| {
+            if is_queued { say!(Record::InProducer) } else { say!(Record::WaitsFor, acks = acks_of(record.acks)) }
+        });
+    Fact::outcome(says).because([why])
+}
+
+/// What is in the way between the record's producer and the leader.
+pub fn obstacle_to(situation: &Situation<'_>, record: &SentRecord, broker: i32) -> Option<Statement> {
+    Some(say!(Record::LeaderObstacle, broker, obstacle = obstacle(situation, &record.producer, broker, "client")?))
+}
+
+/// A producer finds a new leader in the usual way: it tries the old one, which rejects the write.
+fn finds_leader(situation: &Situation<'_>, record: &SentRecord, leader: i32) -> Option<Fact> {
+    let responds = |broker| !situation.is_down(broker) && obstacle_to(situation, record, broker).is_none();
+    let broker = record.former_leader(situation.cluster()).filter(|it| responds(*it) && responds(leader))?;
+    let (says, rule) = match record.batch.as_ref().and_then(|batch| batch.error_response) {
+        Some(_) => (say!(Record::Redirected, broker), say!(Rule::RedirectedText)),
+        // Free play draws its producers as one, which would seem to have forgotten the new leader.
+        None if is_free_play(situation.session) && has_any_producer_switched(situation, record, leader) => {
+            (say!(Record::OutdatedLeader, broker), say!(Rule::OwnProducer))
+        }
+        None => (say!(Record::OutdatedLeader, broker), say!(Rule::OutdatedLeaderText)),
+    };
+    Some(Fact { rule: Some(rule), ..Fact::outcome(says) }.with_signs(&[Producer]))
+}
+
+/// Whether any producer knows this leader of the record's partition.
+fn has_any_producer_switched(situation: &Situation<'_>, record: &SentRecord, leader: i32) -> bool {
+    let (cluster, partition) = (situation.cluster(), record.batch.as_ref().and_then(|batch| batch.partition));
+    cluster.slots.values().any(|slot| match (slot.node(), partition) {
+        (Some(Node::Producer(it)), Some(id)) => it.client().metadata.snapshot().leader(id) == Some(BrokerId(leader)),
+        _ => false,
+    })
+}
+
+/// The broker that has the record in a request, how long that request can wait in all (µs), and the setting for that.
+fn request_of(situation: &Situation<'_>, record: &SentRecord) -> Option<(i32, u64, &'static str)> {
+    let slot = situation.cluster().slot(NodeId::Client(record.id.producer))?;
+    let Node::Producer(producer) = slot.node()? else { return None };
+    let RecordState::InFlight { to, since, .. } = producer.record_state(record.id)? else { return None };
+    // The first request that times out closes the connection.
+    let timeouts = producer.client().connections().get(&to)?.in_flight.iter().filter_map(|request| {
+        Some((slot.timers.get(&Timer::RequestTimeout(request.correlation))?.at, request.timeout_setting))
+    });
+    timeouts.min().map(|(end, setting)| (to.0, end.since(since).0, setting))
+}
+
+/// The broker whose response the producer waits for, if another one leads by now, and what ends that wait.
+fn at_former_leader(situation: &Situation<'_>, record: &SentRecord, leader: Option<i32>) -> Option<(i32, Statement)> {
+    let (broker, timeout, setting) = request_of(situation, record)?;
+    (leader? != broker).then(|| (broker, say!(Record::WaitsForFormerLeader, broker, timeout, setting)))
+}

@@ -1,0 +1,104 @@
+//! The records that have gone from a replica's log since the act, whether or not that has lost them.
+
+use replication::base::id::{BrokerId, NodeId};
+use replication::base::set::Set;
+use replication::log::record_batch::RecordBatch;
+use scenario::language::sign::Sign::Disks;
+use simulation::ground_truth::{BatchTruth, Loss as Removal, LossCause};
+use simulation::ledger::Fate;
+use simulation::ledger::loss::Cause;
+use view::name;
+use view::record::name::Names;
+
+use super::fact::{Fact, Lesson, Role};
+use super::restart;
+use super::situation::Situation;
+use crate::problem::{is_internal, with_whole_racks};
+
+/// The removals of one sort, as far as a sentence names them.
+struct Removed<'a> {
+    all: Vec<&'a Removal>,
+    brokers: Vec<BrokerId>,
+    /// `None` if several brokers had them.
+    records: Option<i64>,
+    /// The first and the last record, if they are lettered and come from one log.
+    names: Option<(String, String)>,
+}
+
+/// Removals from the user's topics hide those from the internal ones, which the stage doesn't draw.
+fn removed<'a>(situation: &Situation<'a>, is_wanted: fn(LossCause) -> bool) -> Option<Removed<'a>> {
+    let since_act = situation.world().truth.losses.iter().rev().take_while(|it| it.step > situation.act.from.position);
+    let mut all = Vec::from_iter(since_act.filter(|it| is_wanted(it.cause) && !it.batches.is_empty()).map(|it| &**it));
+    if all.iter().any(|it| !is_internal(situation.cluster(), it.partition)) {
+        all.retain(|it| !is_internal(situation.cluster(), it.partition));
+    }
+    let (newest, brokers) = (*all.first()?, Vec::from_iter(Set::from_iter(all.iter().map(|it| it.broker))));
+    let count = |it: &&Removal| it.from.0 - it.batches[0].base_offset.max(it.to).0;
+    let name = |record| Names::new(situation.session.history()).of_record(record);
+    let ends =
+        || Some((name(newest.batches.first()?.records.first()?)?, name(newest.batches.last()?.records.last()?)?));
+    let names = (all.len() == 1 && !situation.has_tape()).then(ends).flatten();
+    Some(Removed { records: (brokers.len() == 1).then(|| all.iter().map(count).sum()), brokers, names, all })
+}
+
+pub fn truth_of(situation: &Situation<'_>, batch: &RecordBatch) -> Option<BatchTruth> {
+    Some(situation.world().truth.record(batch.records.first()?.id)?.1?.into_owned())
+}
+
+/// Whether the leader has a batch of another log too, because its producer has sent it again.
+pub fn is_at_leader(situation: &Situation<'_>, batch: &RecordBatch) -> bool {
+    truth_of(situation, batch)
+        .is_some_and(|it| matches!(situation.ledger.fate(&it), Fate::Committed | Fate::Uncommitted))
+}
+
+pub fn truncation(situation: &Situation<'_>) -> Option<Fact> {
+    let Removed { all, brokers, records, names } = removed(situation, |cause| cause == LossCause::Truncation)?;
+    let is_resent = all.iter().flat_map(|it| &it.batches).all(|batch| is_at_leader(situation, batch));
+    let name = names.map(|(first, _)| first).filter(|_| records == Some(1));
+    let is_gone =
+        |it: &BatchTruth| situation.ledger.fate(it) == Fate::Lost && situation.ledger.holders(it).count() == 0;
+    let is_gone = name.is_some() && truth_of(situation, &all[0].batches[0]).as_ref().is_some_and(is_gone);
+    let (is_named, broker) = (name.is_some(), brokers[0].0);
+    let why = match is_resent {
+        true => vec![say!(Removal::NoLoss)],
+        false => {
+            [say!(Rule::LeaderDecides)].into_iter().chain(is_gone.then(|| say!(Removal::GoneForGood, name))).collect()
+        }
+    };
+    let says = say!(Removal::Truncated, brokers = name::numbers(&brokers), name, is_named, records, is_resent);
+    let headline = match records.is_some() && situation.is_in_sync(brokers[0]) {
+        true => vec![
+            say!(Restart::BackInSync, broker),
+            say!(Removal::HadToTruncate, broker, name, is_named, records, is_resent),
+        ],
+        false => vec![says.clone()],
+    };
+    let lesson = (restart::started(situation) == brokers).then(|| Lesson { headline, why: why.clone() });
+    let role = if situation.lost.is_empty() { Role::Harm } else { Role::Secondary };
+    let fact = Fact { is_event: true, why, lesson, ..Fact::new(role, says) };
+    Some(fact.in_partition(&situation.partition_name(all[0].partition)))
+}
+
+/// What a power loss or a lost disk has taken from the logs. If that has lost records, their loss names the cause.
+pub fn wipe(situation: &Situation<'_>) -> Option<Fact> {
+    if situation.lost.iter().any(|it| matches!(it.explanation.cause, Cause::Unflushed { .. } | Cause::DiskLost { .. }))
+    {
+        return None;
+    }
+    let Removed { all, brokers, records, names } = removed(situation, |cause| cause != LossCause::Truncation)?;
+    let nodes =
+        with_whole_racks(situation.cluster(), &Vec::from_iter(brokers.iter().copied().map(NodeId::Broker)), true);
+    let (by_power_loss, is_named) = (all[0].cause == LossCause::PowerLoss, names.is_some());
+    let (name, last_name) = names.unzip();
+    // A replica that has the last of these batches has those before it too.
+    let is_kept = |it: &&Removal| {
+        let last = it.batches.iter().rev().find_map(|batch| truth_of(situation, batch));
+        last.is_some_and(|batch| situation.ledger.holders(&batch).next().is_some())
+    };
+    let are_kept = all.iter().all(is_kept);
+    let why = (by_power_loss || are_kept).then(|| say!(Removal::WipedWhy, by_power_loss, are_kept));
+    let says = say!(Removal::Wiped, nodes, by_power_loss, records, is_named, name, last_name);
+    let mut fact = Fact { is_event: true, ..Fact::new(Role::Harm, says) }.because(why);
+    fact.subjects.processes.extend(brokers.iter().map(BrokerId::to_string));
+    Some(fact.with_signs(if by_power_loss { &[Disks] } else { &[] }))
+}

@@ -1,0 +1,130 @@
+//! Captions that visitors have found false or incomplete off the tour. Leaders follow from the assignments, and times
+//! from Kafka's defaults: a session ends after 9 s, and a send times out after 2 minutes.
+
+use scenario::free_play::CLUSTERS;
+use view::board::RecordMark;
+
+use super::user::User;
+use super::{english, narration_at};
+
+#[track_caller]
+fn assert_ends_with(user: &User, sentences: &[&str]) {
+    let last = user.captions.last().unwrap();
+    assert!(sentences.iter().all(|it| last.contains(it)), "{sentences:?}\n{:#?}", user.captions);
+}
+
+#[test]
+fn a_record_on_the_wire_is_never_called_lost() {
+    let mut user = User::new();
+    user.acts("produce orders value=order from=producer-acks-1\nrun 200ms\npower-loss b1", 12);
+    assert!(user.captions.iter().all(|it| !it.contains("is lost")), "{:#?}", user.captions);
+    assert_eq!(user.view.ledger(0).counts.lost, 0);
+}
+
+#[test]
+fn a_failed_send_that_is_committed_later_is_not_called_safe() {
+    let mut user = User::new();
+    user.acts("crash b2\ncrash b3\nproduce orders value=order from=producer\nrun 125s\nstart b2", 5);
+    user.assert_last_caption("The send of record D failed, yet consumers can now read it. Broker 2 is back in sync. |");
+    assert!(!user.captions.concat().contains("safe"), "{:#?}", user.captions);
+    let board = user.view.board(user.position, &Default::default());
+    assert_eq!(board.producers[0].told.as_ref().unwrap().last().unwrap().mark, Some(RecordMark::Stored));
+}
+
+#[test]
+fn a_leader_that_was_elected_while_it_was_down_is_named() {
+    User::new()
+        .acts("crash b1\nrun 3s\ncrash b2", 7)
+        .assert_last_caption("Broker 2 was elected leader, but it's down too. orders-0 can't serve reads or writes. |");
+}
+
+#[test]
+fn every_partition_with_too_few_replicas_is_counted() {
+    User::of(CLUSTERS[1]).acts("crash b1\ncrash b2", 12).assert_last_caption(
+        "Two partitions got new leaders. Three partitions have too few in-sync replicas for acks=all writes. |",
+    );
+}
+
+#[test]
+fn a_truncation_after_a_heal_is_told() {
+    User::new()
+        .acts("isolate b1\nproduce orders value=order from=producer-acks-1\nrun 15s\nheal all", 10)
+        .assert_last_caption("Broker 1 truncated record D to match the leader. All replicas are in sync. |");
+}
+
+#[test]
+fn a_power_loss_says_which_records_went_and_who_still_has_them() {
+    let sentences = ["Broker 2 lost power, and with it records A to C.", "the worst case", "other replicas still have"];
+    assert_ends_with(User::new().acts("power-loss b2", 12), &sentences);
+}
+
+#[test]
+fn only_the_earlier_writes_are_rejected_after_a_switch_to_acks_1() {
+    let mut user = User::new();
+    user.keeps_sending(Some("all"), 1).acts("crash b2 b3", 45);
+    assert_ends_with(&user, &["Writes to orders-0 are being rejected"]);
+    user.keeps_sending(Some("1"), 5);
+    assert!(user.captions.iter().all(|it| it.contains("Earlier acks=all writes to orders-0")), "{:#?}", user.captions);
+}
+
+/// A crash doesn't empty the page cache, so the last known leader has every record.
+#[test]
+fn the_election_of_the_last_known_leader_says_what_it_has_lost() {
+    let after_all_were_down = |fault: &str| {
+        let mut user = User::new();
+        user.acts("crash b3", 12).acts("crash b2", 12).acts(fault, 12).acts("start b2", 3).acts("start b1", 5);
+        user
+    };
+    assert_ends_with(&after_all_were_down("crash b1"), &["the last known leader was elected. Nothing was lost."]);
+    assert_ends_with(&after_all_were_down("power-loss b1"), &["Three records are lost."]);
+}
+
+#[test]
+fn a_resumed_leader_gets_few_headlines() {
+    for acks in [None, Some("all"), Some("1")] {
+        let mut user = User::new();
+        if acks.is_some() {
+            user.keeps_sending(acks, 2);
+        }
+        let from = user.acts("pause b1", 12).position;
+        let start = user.view.current_place().time;
+        user.acts("resume b1", 10);
+        // The page reads the caption of steady sending twice a second.
+        let mut headlines = Vec::from_iter((1..20).map(|half| {
+            let position = user.view.position_at(start + half * 500_000).position.max(from + 1);
+            english(&narration_at(&mut user.view, position).headline)
+        }));
+        headlines.dedup();
+        assert!(headlines.len() <= 3, "{acks:?}: {headlines:#?}");
+    }
+}
+
+/// An idle fetch waits for 500 ms at the leader. The first record meets one, and the tour's second comes just too late.
+#[test]
+fn the_captions_say_why_one_record_leaves_at_once_and_another_does_not() {
+    let mut user = User::new();
+    user.acts("run 300ms\nproduce orders value=v", 3);
+    assert!(user.captions.concat().contains("A fetch was already waiting at the leader"), "{:#?}", user.captions);
+    assert_ends_with(user.takes_suggestion("send one with acks=1", 3), &["last fetches had just returned empty"]);
+}
+
+#[test]
+fn a_record_that_will_arrive_is_still_counted_as_at_risk_and_the_caption_says_why() {
+    let mut user = User::new();
+    assert_ends_with(
+        user.sends("0", "1", 3),
+        &["it will arrive even if broker 1 crashes now", "at risk until it is committed"],
+    );
+    assert_eq!(user.view.board(user.position, &Default::default()).tally.unwrap().states.at_risk, 1);
+}
+
+/// Broker 1 keeps its copy, because it is down while broker 2 leads.
+#[test]
+fn a_lost_record_that_an_election_brings_back_is_told() {
+    let mut user = User::new();
+    user.takes_suggestion("send one record", 3).takes_suggestion("send one with acks=1", 3).acts("crash b1", 12);
+    user.assert_last_caption("Record E is lost.");
+    user.acts("crash b2 b3", 12).acts("start b1", 3).acts("elect unclean orders-0", 3);
+    assert_ends_with(&user, &["Record E was lost, but it's back because the new leader, broker 1, still had it."]);
+    assert_eq!(user.view.ledger(0).counts.lost, 0);
+}

@@ -1,0 +1,108 @@
+//! Checks the lessons of free play, and what is said about steady sending.
+
+use explain::Message;
+use explain::narration::claim;
+use replication::base::id::NodeId;
+use replication::node::Node;
+use view::ledger::{Fate, LedgerRow, ProducerResult};
+
+use super::{Checker, broker_of, brokers_of, is_set, number, word};
+
+impl Checker<'_> {
+    pub(super) fn of_lesson(&self, claim: claim::Lesson, message: &Message) -> Option<bool> {
+        use claim::Lesson::*;
+        let (row, record) = (|| self.row(), || Some(self.partition()?.1));
+        let is_named = || Some(row()?.name == word(message, "name")?);
+        let holders = || Some(row()?.copies.iter().filter(|copy| copy.offset.is_some()).count());
+        let has_waited = |until: i64| Some((until - row()?.sent_at - number(message, "wait")?).abs() <= 500_000);
+        let has_changed = |kind, reason: &str| {
+            brokers_of(message).iter().all(|id| {
+                self.facts_in_partition(kind)
+                    .any(|it| it.node == Some(id.to_string()) && it.reasons.iter().any(|it| it == reason))
+            })
+        };
+        Some(match claim {
+            Fetched => {
+                number(message, "followers")? as usize + 1 == holders()? && holders()? == record()?.replicas.len()
+            }
+            Waited => has_waited(row()?.committed_at?)? && has_changed("left-isr", "lagged"),
+            Retried => {
+                let ProducerResult::Acknowledged { at, .. } = row()?.told else { return Some(false) };
+                has_waited(at)? && row()?.attempts > 1 && row()?.acks == word(message, "acks")? && is_named()?
+            }
+            RetriedWhy => row()?.attempts > 1,
+            NothingLostNow => self.lost.is_empty() && is_set(message, "is_contrast") == (self.ledger.counts.lost > 0),
+            Lucky => {
+                let was_uncommitted = row()?.committed_at.is_none_or(|at| at >= self.act_time);
+                was_uncommitted
+                    && row()?.acks != "all"
+                    && matches!(row()?.fate, Fate::Committed | Fate::Uncommitted)
+                    && is_named()?
+            }
+            LuckyWhy => self.is_down(broker_of(message)?) && row()?.attempts == 1,
+            Recovered => {
+                let is_acknowledged =
+                    matches!(row()?.told, ProducerResult::Acknowledged { .. } | ProducerResult::Unasked { .. });
+                has_changed("joined-isr", "caught-up")
+                    && is_acknowledged
+                    && row()?.committed_at.is_some()
+                    && holders()? > 1
+                    && is_named()?
+            }
+            OneNewLeader => {
+                let mut elections = self
+                    .facts
+                    .iter()
+                    .filter(|it| it.kind == "elected" && !it.partition.as_ref().unwrap().starts_with("__"));
+                elections.all(|it| it.partition == word(message, "partition"))
+            }
+            // With acks=all, no record of this stream is acknowledged before it is committed.
+            Price => {
+                let is_at_risk = |row: &LedgerRow| {
+                    row.acks == "all"
+                        && row.committed_at.is_none()
+                        && matches!(row.told, ProducerResult::Acknowledged { .. })
+                };
+                self.board.sending.as_ref()?.acks == word(message, "acks")? && !self.ledger.rows.iter().any(is_at_risk)
+            }
+            // Kafka's leader.imbalance.check.interval.seconds is 300.
+            LeadsLater => number(message, "interval")? == 300_000_000,
+            TourEnd => {
+                self.user_partitions().iter().all(|(_, it)| it.leader == it.replicas.first().copied())
+                    && record()?.leader == broker_of(message)
+            }
+        })
+    }
+
+    pub(super) fn of_traffic(&self, claim: claim::Traffic, message: &Message) -> Option<bool> {
+        use claim::Traffic::*;
+        let sending = self.board.sending.as_ref();
+        let mut waits = self.ledger.rows.iter().filter_map(|row| match row.told {
+            ProducerResult::Nothing => Some((false, self.time - row.sent_at)),
+            ProducerResult::Acknowledged { at, .. }
+            | ProducerResult::Unasked { at, .. }
+            | ProducerResult::Failed { at, .. }
+            | ProducerResult::TimedOut { at, .. } => (at >= self.act_time).then_some((true, at - row.sent_at)),
+            _ => None,
+        });
+        // How many of the user's partitions the sending producer has in its metadata.
+        let known = || {
+            let sender = view::steady::sender(self.cluster())?.producer;
+            let Node::Producer(producer) = self.cluster().node(NodeId::Client(sender))? else { return None };
+            let ids = self.user_partitions().into_iter().filter_map(|(name, _)| self.id_of(&name));
+            let count = |topic| producer.client().metadata.snapshot().partition_count(topic);
+            Some(ids.filter(|id| count(id.topic) == 0 || id.partition < count(id.topic)).count() as i64)
+        };
+        Some(match claim {
+            Sending => number(message, "rate")? == sending?.rate as i64 && number(message, "partitions")? == known()?,
+            UnknownPartitions => number(message, "partitions")? == self.user_partitions().len() as i64 - known()?,
+            Acks => word(message, "acks")? == sending?.acks,
+            Luck => word(message, "acks")? == sending?.acks && sending?.acks != "all" && self.lost.is_empty(),
+            StillWaiting => waits.any(|(has_ended, wait)| !has_ended && wait > 0),
+            Waited => {
+                let longest = waits.filter(|(has_ended, _)| *has_ended).map(|(_, wait)| wait).max()?;
+                (longest - number(message, "wait")?).abs() <= 500_000
+            }
+        })
+    }
+}

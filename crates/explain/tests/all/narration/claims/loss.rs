@@ -1,0 +1,151 @@
+//! Checks what is said about lost records, and about those that have gone from a log, against the ledger.
+
+use std::collections::BTreeSet;
+
+use explain::narration::claim;
+use explain::{Arg, Message};
+use replication::base::id::NodeId;
+use view::ledger::{Fate, LedgerRow, LossCause, ProducerResult, RemovalCause};
+
+use super::{Checker, broker_of, brokers_of, is_set, number, word, words};
+
+impl Checker<'_> {
+    pub(super) fn of_loss(&self, claim: claim::Loss, message: &Message) -> Option<bool> {
+        use claim::Loss::*;
+        let (lost, total) = (self.harmed(), i64::from(self.ledger.counts.lost));
+        let cause = |row: &LedgerRow| row.loss.as_ref().unwrap().cause.clone();
+        Some(match claim {
+            RecordLost => lost.len() == 1 && Some(&lost[0].name) == word(message, "name").as_ref(),
+            RecordsLost => {
+                let partition = word(message, "partition");
+                lost.len() as i64 == number(message, "records")?
+                    && lost.iter().all(|it| partition.is_none() || it.partition == partition)
+            }
+            MoreLost => (number(message, "records")?, number(message, "total")?) == (lost.len() as i64, total),
+            LostInAll => number(message, "records")? == total,
+            NothingLost => total == 0,
+            NothingMoreLost => total > 0 && self.lost.is_empty(),
+            LostDifferently => lost.iter().any(|row| cause(row) != cause(lost[0])),
+            LostBecause => {
+                let Arg::Message(clause) = message.arg("because")? else { return None };
+                lost.iter().all(|row| is_lost_as_told(clause, &cause(row)))
+            }
+            LostWithRuleOff => {
+                let told = number(message, "leader")? as i32;
+                lost.iter().all(|row| matches!(cause(row), LossCause::RuleOff { leader, .. } if leader == told))
+            }
+            OnlyItHad => past_and_present_holders(lost.first()?) == [broker_of(message)?.0].into(),
+            NeverFindsOut => lost.iter().any(|row| {
+                Some(&row.acks) == word(message, "acks").as_ref()
+                    && matches!(row.told, ProducerResult::Acknowledged { .. } | ProducerResult::Unasked { .. })
+            }),
+            Restored => {
+                let is_back = |row: &&LedgerRow| {
+                    row.partition == self.partition_name
+                        && row.fate != Fate::Lost
+                        && self.were_lost.contains(&(row.producer.clone(), row.n))
+                };
+                let back = Vec::from_iter(self.ledger.rows.iter().filter(is_back));
+                back.len() as i64 == number(message, "records")?
+                    && self.partition()?.1.leader == broker_of(message)
+                    && (!is_set(message, "is_named") || back[0].name == word(message, "name")?)
+            }
+        })
+    }
+
+    pub(super) fn of_removal(&self, claim: claim::Removal, message: &Message) -> Option<bool> {
+        use claim::Removal::*;
+        let is_truncation = !matches!(claim, Wiped | WipedWhy);
+        let mut removals = Vec::from_iter(
+            self.facts.iter().filter(|it| it.kind == "truncated" && (it.reasons == ["truncation"]) == is_truncation),
+        );
+        let is_users = |partition: &Option<String>| partition.as_ref().is_some_and(|it| !it.starts_with("__"));
+        if removals.iter().any(|it| is_users(&it.partition)) {
+            removals.retain(|it| is_users(&it.partition));
+        }
+        let (nodes, count) = (
+            BTreeSet::from_iter(removals.iter().filter_map(|it| self.process(it.node.as_ref()?))),
+            removals.iter().map(|it| it.offsets.unwrap().1).sum::<i64>(),
+        );
+        // The rows of the records that those removals have taken.
+        let is_removed = |row: &&LedgerRow| {
+            removals.iter().any(|fact| {
+                let (first, count) = fact.offsets.unwrap();
+                let mut own = row
+                    .removed
+                    .iter()
+                    .filter(|it| Some(format!("b{}", it.broker)) == fact.node && it.at >= self.act_time);
+                row.partition == fact.partition
+                    && own.any(|it| (it.by == RemovalCause::Truncation) == is_truncation)
+                    && row.places.iter().any(|it| (first..first + count).contains(&it.offset))
+            })
+        };
+        let rows = Vec::from_iter(self.ledger.rows.iter().filter(is_removed));
+        let is_held = |row: &&LedgerRow| row.copies.iter().any(|copy| copy.offset.is_some());
+        let are_resent =
+            || rows.iter().all(|row| row.attempts > 1 && matches!(row.fate, Fate::Committed | Fate::Uncommitted));
+        let has_names = || {
+            ["name", "last_name"]
+                .iter()
+                .filter_map(|it| word(message, it))
+                .all(|name| rows.iter().any(|row| row.name == name))
+        };
+        let counts = |told: Vec<NodeId>| {
+            BTreeSet::from_iter(told) == nodes
+                && number(message, "records").is_none_or(|told| told == count)
+                && has_names()
+        };
+        Some(match claim {
+            Truncated | HadToTruncate => {
+                counts(brokers_of(message).into_iter().chain(broker_of(message)).map(NodeId::Broker).collect())
+                    && (!is_set(message, "is_resent") || are_resent())
+            }
+            NoLoss => are_resent(),
+            GoneForGood => has_names() && rows.iter().all(|row| row.fate == Fate::Lost && !is_held(row)),
+            Wiped => {
+                counts(self.processes(message, "nodes"))
+                    && is_set(message, "by_power_loss") == (removals.last()?.reasons == ["power-loss"])
+            }
+            WipedWhy => !is_set(message, "are_kept") || rows.iter().all(is_held),
+        })
+    }
+
+    /// The records lost since the act, except with their topic.
+    pub(super) fn harmed(&self) -> Vec<&LedgerRow> {
+        self.lost.iter().copied().filter(|row| row.loss.as_ref().unwrap().cause != LossCause::TopicDeleted).collect()
+    }
+}
+
+/// Whether a clause about a loss has the cause and the brokers that the ledger has.
+fn is_lost_as_told(clause: &Message, cause: &LossCause) -> bool {
+    use LossCause::*;
+    let has = |name, broker: &i32| words(clause, name).contains(&broker.to_string());
+    match (&*clause.id, cause) {
+        ("problem-not-copied", NotCopied { appended_by, leader, .. })
+        | ("problem-deposed-leader", DeposedLeader { appended_by, leader, .. }) => {
+            has("broker", appended_by) && has("leader", leader)
+        }
+        ("problem-never-appended", NeverAppended { sent_to: Some(broker), .. }) => has("broker", broker),
+        ("problem-leaders-replaced", NeverAppended { sent_to: Some(broker), .. })
+        | (
+            "problem-leaders-replaced",
+            NotCopied { appended_by: broker, .. } | DeposedLeader { appended_by: broker, .. },
+        ) => has("brokers", broker),
+        ("problem-unclean-election", UncleanElection { leader, .. })
+        | ("problem-last-known-leader", LastKnownLeader { leader, .. }) => has("leader", leader),
+        ("problem-unflushed", Unflushed { brokers, .. }) | ("problem-disk-lost", DiskLost { brokers, .. }) => {
+            brokers.iter().all(|broker| has("brokers", broker))
+        }
+        ("problem-then-elected", Unflushed { leader: Some(leader), .. } | DiskLost { leader: Some(leader), .. }) => {
+            has("brokers", leader)
+                && matches!(clause.arg("fault"), Some(Arg::Message(it)) if is_lost_as_told(it, cause))
+        }
+        _ => false,
+    }
+}
+
+/// The brokers that have or had a record.
+fn past_and_present_holders(row: &LedgerRow) -> BTreeSet<i32> {
+    let holders = row.copies.iter().filter(|copy| copy.offset.is_some()).map(|copy| copy.broker);
+    holders.chain(row.removed.iter().map(|removed| removed.broker)).collect()
+}

@@ -1,0 +1,248 @@
+//! Checks what is said about the user's record, against the logs and its row of the ledger.
+
+use std::collections::BTreeSet;
+
+use explain::Message;
+use explain::narration::claim;
+use replication::base::id::{BrokerId, NodeId, RecordId};
+use replication::node::Node;
+use simulation::ground_truth::appends;
+use view::board::{MessageKind, MessageView};
+use view::ledger::{Fate, ProducerResult};
+
+use super::{Checker, Fact, broker_of, brokers_of, is_set, number, word, words};
+
+impl Checker<'_> {
+    pub(super) fn of_record(&self, claim: claim::Record, message: &Message) -> Option<bool> {
+        use claim::Record::*;
+        let cluster = self.cluster();
+        let told = || Some(&self.row()?.told);
+        // During steady sending, the user's record is the newest of the stream, and there may be none yet.
+        if let Some(acks) = word(message, "acks").filter(|_| claim != WaitsFor || self.board.sending.is_none())
+            && acks != self.row()?.acks
+        {
+            return Some(false);
+        }
+        let leader = || self.partition()?.1.leader;
+        let holders = || Some(BTreeSet::from_iter(self.copies()?.into_iter().map(|(broker, _)| broker)));
+        let is_committed = || {
+            let (broker, replica) = cluster.acting_leader(self.partition()?.0)?;
+            Some(self.copies()?.iter().any(|(holder, at)| *holder == broker && *at < replica.high_watermark.0))
+        };
+        let has_succeeded =
+            || Some(matches!(told()?, ProducerResult::Acknowledged { .. } | ProducerResult::Unasked { .. }));
+        let has_no_result = || Some(*told()? == ProducerResult::Nothing);
+        let is_named = || Some(self.row()?.name == word(message, "name")?);
+        let at_leader = || Some(self.copies()?.iter().filter(|(broker, _)| Some(*broker) == leader()).count());
+        let is_idempotent = || match &cluster.slot(self.process(&self.row()?.producer)?)?.config.process {
+            replication::base::config::ProcessConfig::Producer(config) => {
+                Some(config.enable_idempotence && self.row()?.acks == "all")
+            }
+            _ => None,
+        };
+        let refused = |error: Option<&str>| {
+            let producer = self.row().map(|row| row.producer.clone());
+            let own = |fact: &&Fact| fact.kind == "produce-refused" && fact.node == producer;
+            self.facts.iter().copied().filter(own).any(|fact| error.is_none_or(|error| fact.reasons == [error]))
+        };
+        let is_only_at_leader =
+            || Some(holders()? == [leader()?].into() && broker_of(message).is_none_or(|it| Some(it) == leader()));
+        let has_failed = || Some(matches!(told()?, ProducerResult::Failed { .. } | ProducerResult::TimedOut { .. }));
+        Some(match claim {
+            SafeAfterRetry => {
+                let (row, wait) = (self.row()?, number(message, "wait")?);
+                let ProducerResult::Acknowledged { at, .. } = told()? else { return Some(false) };
+                row.committed_at.is_some()
+                    && row.attempts > 1
+                    && (at - row.sent_at - wait).abs() <= 500_000
+                    && is_named()?
+            }
+            Holders => {
+                Vec::from_iter(holders()?.iter().map(|it| it.0.to_string())) == words(message, "brokers") && is_named()?
+            }
+            NotAtLeader => leader().is_none_or(|leader| !holders().unwrap().contains(&leader)),
+            NoLeaderForRecord => {
+                let (topic, own) = (self.line.split(' ').nth(1)?, self.partition().map(|(id, _)| id));
+                let of_topic = cluster
+                    .partitions()
+                    .into_iter()
+                    .filter(|id| cluster.partition_named(topic, id.partition) == Some(*id));
+                let mut possible = of_topic.filter(|id| own.is_none_or(|own| own == *id));
+                possible.all(|id| cluster.registration(id).unwrap().leader.is_none_or(|leader| self.is_down(leader)))
+            }
+            Refused => refused(Some("NOT_ENOUGH_REPLICAS")) && self.row()?.places.is_empty() && has_no_result()?,
+            TurnedAway => refused(None),
+            LastAnswer => refused(Some(&word(message, "error")?)),
+            InProducer => has_no_result()? && self.request_of_record().is_none(),
+            SendFailed => matches!(told()?, ProducerResult::Failed { .. }),
+            UndecidedWhy => word(message, "has_result")? == (!has_no_result()?).to_string(),
+            SetsOut => self.time - self.row()?.sent_at <= 1_000_000 && self.is_not_at_former_leader(),
+            NotWrittenYet => holders().is_none_or(|all| all.is_empty()) && self.is_not_at_former_leader(),
+            AtFormerLeader | WaitsForFormerLeader => {
+                let (to, timeout) = self.request_of_record()?;
+                number(message, "broker")? == i64::from(to.0)
+                    && leader()? != to
+                    && number(message, "timeout").is_none_or(|told| told == timeout)
+            }
+            KeepsTrying => has_no_result()?,
+            StillHasIt => has_no_result()? && cluster.node(self.process(&self.row()?.producer)?).is_some(),
+            WaitsForFollowers => has_no_result()? && self.row()?.acks == "all",
+            AnswersAtOnce => has_no_result()? && self.row()?.acks == "1",
+            WillSendOnce => has_no_result()? && self.row()?.acks == "0",
+            SentOnce => has_succeeded()?,
+            Duplicate => at_leader()? as i64 == number(message, "count")? && is_named()?,
+            AnswerGetsLost => {
+                let producer = self.process(&self.row()?.producer)?;
+                cluster.network.conditions().iter().any(|(path, it)| it.lose && path.to == producer)
+            }
+            ResentWhy => self.row()?.attempts > 1,
+            WrittenOnce => self.row()?.attempts > 1 && at_leader()? == 1 && is_named()?,
+            WrittenOnceWhy => is_idempotent()?,
+            LeftInResponse if is_set(message, "was_awaited") => {
+                let at = appends(&self.batch()?).next_back()?.at.0 as i64 - (cluster.now.0 as i64 - self.time);
+                is_only_at_leader()?
+                    && self
+                        .board
+                        .messages
+                        .iter()
+                        .any(|it| it.kind == MessageKind::FetchAnswer && (0..5_000).contains(&(it.sent_at - at)))
+            }
+            HasLeft | LeftInResponse | AcknowledgedAndLeft | LeftInTime | LeftButAtRisk => {
+                let carries =
+                    |it: &&MessageView| it.kind == MessageKind::FetchAnswer && it.parts.iter().any(|it| it.records > 0);
+                let receivers = Vec::from_iter(self.board.messages.iter().filter(carries).map(|it| it.to.clone()));
+                holders()? == [leader()?].into()
+                    && !receivers.is_empty()
+                    && words(message, "brokers").iter().all(|id| receivers.contains(&format!("b{id}")))
+                    && number(message, "broker").is_none_or(|id| Some(BrokerId(id as i32)) == leader())
+            }
+            LagRule => {
+                let limit = cluster.slot(NodeId::Broker(leader()?))?.config.broker().replica_lag_time_max.0 * 1000;
+                number(message, "limit")? == limit
+            }
+            KeepsRetrying => has_no_result()? && holders()?.is_empty(),
+            LeaderCutOff => {
+                let node = NodeId::Broker(leader()?);
+                let conditions = cluster.network.conditions().iter();
+                let blocked =
+                    conditions.filter(|(path, it)| (it.cut || it.held) && [path.from, path.to].contains(&node));
+                let peers = Vec::from_iter(blocked.flat_map(|(path, _)| [path.from, path.to]));
+                let is_cut_off = self.partition()?.1.isr.iter().all(|member| peers.contains(&NodeId::Broker(*member)));
+                is_cut_off && !self.is_down(leader()?) && !is_committed()?
+            }
+            LeaderObstacle | FollowerObstacle => {
+                let broker = BrokerId(number(message, "broker")? as i32);
+                let (node, slot) = (NodeId::Broker(broker), cluster.slot(NodeId::Broker(broker))?);
+                let (peer, fits) = match claim {
+                    LeaderObstacle => (self.process(&self.row()?.producer)?, leader()? == broker),
+                    _ => (
+                        NodeId::Broker(leader()?),
+                        self.is_in_isr(&broker.to_string()) && is_committed() == Some(false),
+                    ),
+                };
+                let between = cluster
+                    .network
+                    .conditions()
+                    .iter()
+                    .filter(|(path, _)| [(node, peer), (peer, node)].contains(&(path.from, path.to)));
+                let mut between = between.map(|(_, condition)| condition);
+                fits && match &*word(message, "obstacle")? {
+                    "cut" => between.any(|condition| condition.cut),
+                    "held" => between.any(|condition| condition.held),
+                    "paused" => slot.paused,
+                    "slow-disk" => slot.slow_disk.0 > 0,
+                    "held-back" => slot.disk.held_back.contains(&self.partition()?.0),
+                    // "late": the record was appended more than a second ago.
+                    _ => self.row()?.places.last()?.at < self.time - 1_000_000,
+                }
+            }
+            // Safe means acknowledged, committed, and on at least two brokers.
+            Safe | SafeNow => {
+                let (row, start) =
+                    (self.row()?, self.world.truth.partitions.get(&self.partition()?.0)?.deleted_below.0);
+                let has_expired = row.places.iter().any(|place| place.offset < start);
+                let is_kept =
+                    has_expired || !holders()?.is_empty() && is_set(message, "alone") == (holders()?.len() == 1);
+                row.committed_at.is_some() && has_succeeded()? && is_kept && is_named()?
+            }
+            SafeWhy => {
+                let is_everywhere = self.partition()?.1.isr.iter().all(|it| holders().unwrap().contains(it));
+                (is_set(message, "deleted") || is_committed()?) && (is_everywhere || !is_set(message, "everywhere"))
+            }
+            Replicating if is_set(message, "is_acknowledged") => {
+                holders()?.len() > 1 && has_succeeded()? && self.row()?.committed_at.is_none() && is_named()?
+            }
+            Replicating => holders()?.len() > 1 && has_no_result()? && is_named()?,
+            HeldUp => {
+                at_leader()? > 0
+                    && !is_committed()?
+                    && is_set(message, "is_acknowledged") == matches!(told()?, ProducerResult::Acknowledged { .. })
+                    && is_named()?
+            }
+            NotSafeYet => (self.row()?.committed_at.is_none() || has_no_result()?) && is_named()?,
+            Undecided => self.row()?.fate == Fate::Undecided && self.row()?.committed_at.is_none() && is_named()?,
+            Unacknowledged => self.row()?.committed_at.is_some() && has_no_result()? && is_named()?,
+            UnderWay => self.time - self.row()?.sent_at < 1_500_000 && !has_failed()? && is_named()?,
+            WaitsFor => self.board.sending.as_ref().is_none_or(|it| Some(&it.acks) == word(message, "acks").as_ref()),
+            FailedButReadable => has_failed()? && is_committed()? && is_named()?,
+            FailedButStored => has_failed()? && !holders()?.is_empty() && is_committed() != Some(true) && is_named()?,
+            FailedWith => {
+                matches!(told()?, ProducerResult::Failed { error, .. } if Some(error) == word(message, "error").as_ref())
+            }
+            GaveUp => has_failed()?,
+            GaveUpAfter => self.has_failed_by(&word(message, "setting")?),
+            Stuck => self.comes_true && self.narration.wait?.is_offered && is_named()?,
+            RefusedWhy => {
+                let (id, record) = self.partition()?;
+                number(message, "needed")? as usize == self.min_isr(id) && record.isr.len() < self.min_isr(id)
+            }
+            StandsStill => self.partition().map(|(id, record)| record.isr.len() < self.min_isr(id))?,
+            CountsOn => brokers_of(message).iter().all(|it| self.is_down(*it)) && self.row()?.fate == Fate::Uncommitted,
+            OutdatedLeader | Redirected => {
+                let broker = broker_of(message)?;
+                let Node::Producer(producer) = cluster.node(self.process(&self.row()?.producer)?)? else { return None };
+                let is_as_told = match claim {
+                    Redirected => self.batch()?.error_response?.broker == broker,
+                    _ => producer.client().metadata.snapshot().leader(self.partition()?.0) == Some(broker),
+                };
+                is_as_told && leader()? != broker && has_no_result()?
+            }
+            // `tour::own_sends` tries the crash that these predict.
+            AtRisk | CrashLoses | OnlyCopy | DoneWithoutCopy => has_succeeded()? && is_only_at_leader()?,
+            AtRiskUntilCommitted => has_succeeded()? && self.board.tally?.states.at_risk > 0,
+            WaitsAtLeader => has_no_result()? && self.row()?.acks == "all" && is_only_at_leader()? && is_named()?,
+            NoPush => {
+                let (offset, own) = (self.row()?.places.last()?.offset, self.partition_name.as_ref()?);
+                let carries = |it: &MessageView| {
+                    it.kind == MessageKind::FetchAnswer
+                        && it.parts.iter().any(|it| it.partition == *own && it.records > 0)
+                };
+                // Each follower has all earlier records, and had them already when it last fetched.
+                let replicas = &self.board.partitions.iter().find(|it| it.name == *own)?.replicas;
+                let mut followers = replicas.iter().filter(|it| !it.is_recorded_leader);
+                is_only_at_leader()?
+                    && (!is_set(message, "were_empty")
+                        || followers.all(|it| it.log_end_offset == offset) && !self.board.messages.iter().any(carries))
+            }
+        })
+    }
+
+    fn batch(&self) -> Option<simulation::ground_truth::BatchTruth> {
+        let id = RecordId { producer: self.cluster().client_named(&self.row()?.producer)?, n: self.row()?.n };
+        Some(self.world.truth.record(id)?.1?.into_owned())
+    }
+
+    /// Where the logs of a partition hold the user's record, found by reading them.
+    fn copies(&self) -> Option<Vec<(BrokerId, i64)>> {
+        let row = self.row()?;
+        let wanted = RecordId { producer: self.cluster().client_named(&row.producer)?, n: row.n };
+        let mut copies = Vec::new();
+        for (broker, log) in self.cluster().logs(self.partition()?.0) {
+            for batch in log.batches_from(log.log_start_offset()) {
+                let index = batch.records.iter().position(|record| record.id == wanted);
+                copies.extend(index.map(|index| (broker, batch.base_offset.0 + index as i64)));
+            }
+        }
+        Some(copies)
+    }
+}
