@@ -235,21 +235,41 @@ test.each(['0.5.0', '0.6.0', '0.7.0'])('a draft of %s keeps every caption that i
   assert.deepEqual(story.match(/Our caption \d/g), released.markdown.match(/Our caption \d/g));
 });
 
+/** @type {{ others: { link: string, draft: string }[] }} */
+const { others: draftsOf070 } = JSON.parse(readFileSync('web/test/fixtures/released_figures/0.7.0.json', 'utf8'));
+
+test.each(draftsOf070)('draft %# of 0.7.0 keeps every caption, each at its own act', async ({ link, draft: json }) => {
+  const page = new Page();
+  await page.openLink(link.replace('index.html', ''));
+  const draft = draftOf(page, newStorage(json));
+  await make(page, draft);
+  /** @param {string} key @param {string} headline */
+  const atAct = (key, headline) => `${key.replace(/ \S+$/, '')}: ${headline}`;
+  const shown = draft.marksInRange.map((mark) => atAct(mark.key, draft.captionOf(mark).headline));
+  const stored = Object.entries(JSON.parse(json).marks).map(([key, { headline }]) => atAct(key, headline));
+  assert.deepEqual(
+    shown.filter((caption) => caption.includes('Our caption')),
+    stored,
+  );
+});
+
 test('the edits of 0.4.0 follow marks that have other headlines now, whenever their run is shared', () => {
   const renamed = {
-    'h 5 cut b1-b3 under-replicated': 'h 5 cut b1-b3 steady-dropped-from-isr',
+    'h 5 cut b1-b3 under-replicated': 'h 5 cut b1-b3 left-isr',
     'h 9 crash b1 no-leader': 'h 9 crash b1 lost',
     'other 7 crash b2 no-leader': 'other 7 crash b2 more-lost',
   };
+  /** @param {string[]} keys */
+  const marksOf = (...keys) => keys.map((key) => ({ key, sentences: [{ id: `narration-${key.split(' ').at(-1)}` }] }));
   const [old = '', ...others] = Object.keys(renamed);
   const marks = Object.fromEntries([old, ...others].map((key) => [key, { headline: key }]));
   const storage = newStorage(JSON.stringify({ marks, range: { moment: `7 ${old}`, first: 'h start', last: old } }));
   const edits = new share.FigureEdits(storage);
-  edits.migrate(['unrelated start']);
+  edits.migrate(marksOf('unrelated start'));
   edits.change('unrelated start', { headline: 'Saved by this version.' });
   for (const [old, key] of Object.entries(renamed)) {
     const reloaded = new share.FigureEdits(storage);
-    reloaded.migrate(['h start', key, 'h 20 crash b3 lost']);
+    reloaded.migrate(marksOf('h start', key, 'h 20 crash b3 lost'));
     assert.deepEqual([reloaded.of(key).headline, reloaded.of('h 20 crash b3 lost')], [old, {}]);
   }
   const last = Object.values(renamed)[0];
@@ -257,7 +277,7 @@ test('the edits of 0.4.0 follow marks that have other headlines now, whenever th
 
   // An edit of this version stays where it is, even if its mark is missing from a branch.
   edits.change('h 30 crash b1 crashed-leader', { headline: 'New.' });
-  edits.migrate(['h 30 crash b1 lost']);
+  edits.migrate(marksOf('h 30 crash b1 lost'));
   assert.deepEqual(edits.of('h 30 crash b1 lost'), {});
 });
 

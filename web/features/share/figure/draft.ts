@@ -115,7 +115,9 @@ export class FigureDraft {
       const narrated = { headline: headline.map(words.say).join(' '), text: text.map(words.say).join(' ') };
       return { ...mark, key: `${storyHash} ${key}`, proposed: written ? words.caption(written) : narrated };
     });
-    this.edits.migrate(this.marks.map(({ key }) => key));
+    this.edits.migrate(
+      found.map(({ key, headline, text }) => ({ key: `${storyHash} ${key}`, sentences: [...headline, ...text] })),
+    );
     const stored = this.edits.range;
     const indexOf = (key?: string) => this.marks.findIndex((mark) => mark.key === key);
     const chosen = { first: indexOf(stored?.first), last: indexOf(stored?.last) };

@@ -1,8 +1,11 @@
 // What a writer has changed in a figure. It outlives the dialog and, on the full page, a reload.
 
 import type { TabStorage } from '../../../src/model/saved/tab_storage';
+import { type NamedMark, successorOf } from './former_keys';
 
 const STORAGE_KEY = 'figure';
+/** Drafts without this field are from before 0.8.0, whose marks had other keys. */
+const KEY_FORMAT = 2;
 
 /** What differs from the proposal at one mark. */
 export interface MarkEdit {
@@ -14,27 +17,17 @@ export interface MarkEdit {
 /** The keys of the first and the last mark, and the moment of the run for which they were chosen. */
 export type ChosenRange = Record<'moment' | 'first' | 'last', string>;
 
-/** A key names the mark's act, and then its proposed headline. */
-const actOf = (key: string) => key.replace(/ \S+$/, '');
-
-/**
- * During steady sending, 0.4.0 named a follower's removal from the ISR after its effect, and a loss after any outage
- * that came with it.
- */
-const newNameOf = (oldKey: string) =>
-  / under-replicated(-\d+)?$/.test(oldKey) ? / steady-dropped-from-isr(-\d+)?$/ : / (more-)?lost(-\d+)?$/;
-
 const ifString = (value: unknown) => (typeof value === 'string' ? value : undefined);
 
 export class FigureEdits {
   readonly #marks = new Map<string, MarkEdit>();
   #range: ChosenRange | null = null;
   #run: string | null;
-  /** The keys that 0.4.0 stored. Each waits until its run is shared again, because only then can it be checked. */
+  /** The keys that an earlier release stored. Each waits until its run is shared again, because only then can it be checked. */
   readonly #oldKeys: Set<string>;
 
   constructor(private readonly storage: TabStorage) {
-    const { marks, range, run, oldKeys } = Object(storage.read(STORAGE_KEY));
+    const { marks, range, run, oldKeys, keyFormat } = Object(storage.read(STORAGE_KEY));
     for (const [key, edit] of Object.entries(Object(marks))) {
       const { headline, text, isLeftOut } = Object(edit);
       this.#marks.set(key, { headline: ifString(headline), text: ifString(text), isLeftOut: isLeftOut === true });
@@ -42,7 +35,7 @@ export class FigureEdits {
     const { moment, first, last } = Object(range);
     if ([moment, first, last].every(ifString)) this.#range = { moment, first, last };
     this.#run = ifString(run) ?? null;
-    this.#oldKeys = new Set(Array.isArray(oldKeys) ? oldKeys.map(String) : this.#keys);
+    this.#oldKeys = new Set(keyFormat === KEY_FORMAT && Array.isArray(oldKeys) ? oldKeys.map(String) : this.#keys);
   }
 
   get #keys(): string[] {
@@ -50,17 +43,22 @@ export class FigureEdits {
     return [...this.#marks.keys(), ...(range ? [range.first, range.last, range.moment.replace(/^\d+ /, '')] : [])];
   }
 
-  /** Moves what 0.4.0 stored for a mark that has another key now. `keys` are those of the run's marks. */
-  migrate(keys: readonly string[]): void {
+  /** Moves what an earlier release stored for a mark that has another key now. `marks` are those of the run. */
+  migrate(marks: readonly NamedMark[]): void {
     const range = this.#range;
-    for (const old of [...this.#oldKeys].filter((key) => !keys.includes(key))) {
-      const stored = this.#keys;
-      const key = keys.find((key) => actOf(key) === actOf(old) && newNameOf(old).test(key) && !stored.includes(key));
+    const missing = [...this.#oldKeys].filter((old) => !marks.some(({ key }) => key === old));
+    // A mark that says the same is given out first. Only then does what a writer has typed take any mark of its act.
+    for (const [old, isStrict] of [true, false].flatMap((isStrict) => missing.map((old) => [old, isStrict] as const))) {
+      const { headline, text } = this.of(old);
+      if (!this.#oldKeys.has(old) || (!isStrict && (headline ?? text) === undefined)) continue;
+      const free = marks.filter(({ key }) => !this.#marks.has(key));
+      const key = successorOf(old, this.#marks.has(old) ? free : marks, isStrict);
       if (!key) continue;
       this.#oldKeys.delete(old);
       for (const part of ['moment', 'first', 'last'] as const)
         if (range?.[part].endsWith(old)) range[part] = range[part].slice(0, -old.length) + key;
-      this.change(key, this.of(old));
+      if (this.#marks.has(old)) this.change(key, this.of(old));
+      else this.#save();
     }
   }
 
@@ -94,6 +92,7 @@ export class FigureEdits {
 
   #save(): void {
     const marks = Object.fromEntries(this.#marks);
-    this.storage.write(STORAGE_KEY, { marks, range: this.#range, run: this.#run, oldKeys: [...this.#oldKeys] });
+    const oldKeys = [...this.#oldKeys];
+    this.storage.write(STORAGE_KEY, { marks, range: this.#range, run: this.#run, oldKeys, keyFormat: KEY_FORMAT });
   }
 }
