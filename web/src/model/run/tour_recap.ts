@@ -6,7 +6,7 @@ import type { Narration, Sentence } from '../../../types/explain';
 export function withEarlierRun(narration: Narration | null, earlier: Sentence | undefined): Narration | null {
   if (narration === null || typeof earlier !== 'object') return narration;
   const total = (sentence: Sentence): Sentence => {
-    if (typeof sentence === 'string' || sentence.id !== earlier.id) return sentence;
+    if (typeof sentence === 'string' || sentence.args?.is_whole_tour === undefined) return sentence;
     const sums = Object.entries(sentence.args ?? {}).map(([name, value]) => [
       name,
       Number(value) + Number(earlier.args?.[name]),
