@@ -12,11 +12,13 @@ import { atWidth, type Frame, isSamePicture } from '../../scene/frame';
 import { type Composer, fittingScene, type StageScene, shapesInMotion } from '../../scene/parts/composer';
 import type { Extension, StagePlan } from '../../scene/parts/plan';
 import type { StageSize } from '../../scene/parts/sizes';
+import type { StageHeights } from '../../scene/parts/stage_frame';
 import { logsComposer } from '../../scene/stage/scene';
 import type { Words } from '../../text/words';
 import { handleInput, type PictureIntents } from '../input';
 import { isInteractive } from '../interaction';
 import { adoptStyle, createElement } from '../nodes';
+import { HeldHeight, type OtherMoment } from './held_height';
 import { measureIn, watchSize } from './measure';
 import { looksStyle, painterOf } from './painter';
 import { StagePopover } from './popover';
@@ -31,6 +33,9 @@ type Script = {
   style?: string;
   list?(scene: StageScene): unknown;
 };
+
+/** Up to this multiple of its preferred height, an embed's stage keeps its rows and gives the rest to its cards. */
+const MAX_SLACK = 1.3;
 
 export class StageView {
   readonly #stillParts = createElement('div', 'st-shapes');
@@ -61,6 +66,8 @@ export class StageView {
   #availableSize: StageSize | null = null;
   /** The size was measured since the last frame. If it changes back before the next, the observer won't report that. */
   #isSizeUnobserved = false;
+  /** Null on the full page. */
+  #heldHeight: HeldHeight | null = null;
   #frame: Frame | null = null;
   #scene: StageScene | null = null;
   /** The last requested viewport (the part of the board that the engine sends), as JSON. */
@@ -94,15 +101,7 @@ export class StageView {
     if (this.#viewportJson === '') this.#requestViewport(frame, []);
     if (this.#frame !== frame) return;
     if (this.#scene === null || before === null || !isSamePicture(before, frame)) {
-      const fitted = atWidth(frame, this.#size.width);
-      const scripts = this.#scriptsFor(fitted);
-      const composer = scripts.find((script) => script.composer)?.composer ?? logsComposer;
-      // Until the script of the tapes has loaded, the lettered logs stay.
-      const shown = fitted.picture === 'tape' && composer === logsComposer ? { ...fitted, picture: undefined } : fitted;
-      const plan = composer.plan(
-        shown,
-        scripts.flatMap(({ extensions }) => extensions),
-      );
+      const { scripts, composer, shown, plan } = this.#planOf(frame);
       const scene = this.#compose(plan, composer.shorterPlans?.(shown, plan) ?? [], composer);
       this.#scene = null;
       this.#requestViewport(shown, scene.grids);
@@ -116,6 +115,12 @@ export class StageView {
     } else this.#paintMoving(shapesInMotion(this.#scene, frame));
     if (!frame.animates) this.#root.removeAttribute('data-animates');
     this.#movingParts.toggleAttribute('data-moves', frame.animates);
+  }
+
+  /** From the next update on, keeps one height, which also has room for these moments of the run. */
+  holdHeight(moments: readonly OtherMoment[]): void {
+    this.#heldHeight = new HeldHeight(moments);
+    this.#scene = null;
   }
 
   /** Moves the marks and the messages of the last frame to a later time. */
@@ -140,6 +145,27 @@ export class StageView {
     this.#stopWatching();
     this.#root.remove();
     this.#frame = null;
+  }
+
+  #planOf(frame: Frame) {
+    const fitted = atWidth(frame, this.#size.width);
+    const scripts = this.#scriptsFor(fitted);
+    const composer = scripts.find((script) => script.composer)?.composer ?? logsComposer;
+    // Until the script of the tapes has loaded, the lettered logs stay.
+    const shown = fitted.picture === 'tape' && composer === logsComposer ? { ...fitted, picture: undefined } : fitted;
+    const extensions = scripts.flatMap((script) => script.extensions);
+    return { scripts, composer, shown, plan: composer.plan(shown, extensions) };
+  }
+
+  /** The height and the rows that an embed keeps. Undefined on the full page. */
+  #heldFor({ frame, hasButtons }: StagePlan, heights: StageHeights) {
+    const size = this.#size;
+    const loadedScripts = [...this.#scripts.values()].filter(Boolean).length;
+    const key = [size.width, size.fontSize, loadedScripts, hasButtons, frame.internals].join();
+    return this.#heldHeight?.fit({ ...heights, picture: frame.picture }, key, (moment) => {
+      const { composer, plan } = this.#planOf({ ...frame, ...moment });
+      return { ...composer.heights(size, plan), picture: plan.frame.picture };
+    });
   }
 
   /** The scripts that the frame needs and that have loaded. */
@@ -181,12 +207,16 @@ export class StageView {
   /** Tells the parent element which heights the plan asks for, and lays it out in the size that the stage has. */
   #compose(plan: StagePlan, shorter: readonly StagePlan[], composer: Composer): StageScene {
     const size = this.#size;
-    const { minimum, natural, preferred, format } = composer.heights(size, plan);
+    const heights = composer.heights(size, plan);
+    const { minimum, natural, format } = heights;
     const least = Math.min(minimum, ...shorter.map((each) => composer.heights(size, each).minimum));
+    const held = this.#heldFor(plan, heights);
+    const preferred = held?.height ?? heights.preferred;
     const style = this.#root.parentElement?.style;
     style?.setProperty('--stage-min-height', `${minimum}`);
     style?.setProperty('--stage-least-height', `${least}`);
-    const isResized = style?.getPropertyValue('--stage-natural-height') !== `${natural}`;
+    const differs = (name: string, px: number) => style?.getPropertyValue(name) !== `${px}`;
+    const isResized = differs('--stage-natural-height', natural) || differs('--stage-preferred-height', preferred);
     style?.setProperty('--stage-natural-height', `${natural}`);
     style?.setProperty('--stage-preferred-height', `${preferred}`);
     // The corner changes the stage's height. Left to `#draw`, it would have the first picture laid out twice.
@@ -199,7 +229,9 @@ export class StageView {
         this.#isSizeUnobserved = false;
       });
     }
-    return fittingScene(composer, [plan, ...shorter], this.#size);
+    // A box that is much taller than the stage asks for has to stretch the rows.
+    const rows = held && this.#size.height <= MAX_SLACK * preferred && { rows: held.rows };
+    return fittingScene(composer, [plan, ...shorter], { ...this.#size, ...rows });
   }
 
   /** The page puts its switch between clusters into the free corner above the producer's card. */

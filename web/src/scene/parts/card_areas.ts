@@ -46,8 +46,8 @@ const WIDTH_BESIDE = { figure: 10, min: 11.5, max: 15, share: 0.17, longLines: 1
 const VOTER_WIDTH = { min: 19, max: 26, share: 0.33 };
 /** The width that the brokers keep beside a quorum that the story is about. */
 const BESIDE_QUORUM = { plain: 19, withButtons: 22 };
-/** `inlineForm` has room for the send button and the choices of acks in one line. */
-const WIDTH_BELOW = { min: 8.2, inlineForm: 33 };
+/** `inlineForm` has room for the whole form in one line, and `compactForm` for all of it but *Keep sending*. */
+const WIDTH_BELOW = { min: 8.2, inlineForm: 33, compactForm: 25.5 };
 /**
  * The least height of the cards that are never left out of a column. `otherProducers` add a heading to the tally, and a
  * line with their card or their count.
@@ -148,12 +148,22 @@ function senderWidth(cards: readonly Card[], { width, em }: Room, frame: Frame):
   return ((width / em) * shareOf(cards.filter(isSender))) / shareOf(cards);
 }
 
+/** On a phone, *Keep sending* may move beside the card's notes, which brings those into sight with the brokers. */
+export const hasCompactForm = ({ mayCompactForm = false }: Card, cardWidthEm: number): boolean =>
+  mayCompactForm && cardWidthEm >= WIDTH_BELOW.compactForm && cardWidthEm < WIDTH_BELOW.inlineForm;
+
 /** Below the picture, the choices of acks stand beside the send button if its card is wide enough. */
-export const formLines = (cardWidthEm: number): number => (cardWidthEm < WIDTH_BELOW.inlineForm ? 2 : 1);
+export const formLines = (card: Card, cardWidthEm: number): number =>
+  cardWidthEm >= WIDTH_BELOW.inlineForm || hasCompactForm(card, cardWidthEm) ? 1 : 2;
 
 /** On a short stage the last lines may be out of sight, so the most important come first. */
 function linesOf(cards: Card[], room: Room, frame: Frame): Card[][] {
   const { format, width, em, isShort } = room;
+  // Only the first line has arrows, so the consumer keeps its place beside the form, and the controller goes below.
+  const clients = cards.filter(({ kind }) => kind !== 'controller');
+  const fitsForm = (line: Card[]) => line.some(hasForm) && senderWidth(line, room, frame) >= WIDTH_BELOW.inlineForm;
+  if (format === 'medium' && clients.length > 1 && !fitsForm(cards) && fitsForm(clients))
+    return [...linesOf(clients, room, frame), cards.filter((card) => !clients.includes(card))];
   // The arrows of members come from the right, so only one group can share a line, at its end.
   const groups = cards.filter(({ kind }) => kind === 'group');
   const takesLine = (card: Card) => {
@@ -195,16 +205,17 @@ function heightOfLine(cards: readonly Card[], room: Room, frame: Frame): number 
   };
   const height = Math.max(...cards.flatMap((card) => [heightOf(card), heightWithTally(card, room, frame)]));
   const ownButtons = Number(form ? hasOwnButtons(form) : cards.some(hasOwnButtons));
-  const buttonLines = (form ? formLines(senderWidth(cards, room, frame)) : 0) + ownButtons;
+  const buttonLines = (form ? formLines(form, senderWidth(cards, room, frame)) : 0) + ownButtons;
   return height * em + buttonLines * (buttonHeight(em) + BUTTON_GAP * em);
 }
 
-/** Below the picture, the controller's card may cost a line, so it is there only if it matters. */
-function needsController({ importance, isDown }: Card, { format }: Room, frame: Frame): boolean {
-  if (frame.idleMessages) return true;
-  if (modeOf(frame).followsCaptions) return !!importance || isAnyCaptionAbout(frame, 'controller');
-  // On a phone it shares the consumer's line. Beside tapes, its importance changes too often.
-  return format === 'narrow' || !!(frame.picture === 'tape' ? isDown : importance);
+/**
+ * Below the picture, the controller's card may cost a line, so a story has it only if it matters. A reader who may
+ * crash a broker needs it, and it must not come and go.
+ */
+function needsController({ importance }: Card, { frame, hasButtons }: StagePlan): boolean {
+  if (hasButtons || frame.idleMessages || !modeOf(frame).followsCaptions) return true;
+  return !!importance || isAnyCaptionAbout(frame, 'controller');
 }
 
 /** A quorum's cards are above the picture, so that they are seen without scrolling. All others are below it. */
@@ -221,9 +232,7 @@ export function cardsBelow(
   const forMembers = hasMargins && cards.some(({ members }) => members?.length) ? MARGIN.members * em : 0;
   const voters = cards.filter(({ isVoter }) => isVoter);
   const others = cards.filter(({ isVoter }) => !isVoter);
-  const kept = others.filter(
-    (card) => card.kind !== 'controller' || keepsController || needsController(card, room, frame),
-  );
+  const kept = others.filter((card) => card.kind !== 'controller' || keepsController || needsController(card, plan));
   const shown = hasBriefCards?.(room, plan) ? kept.map((card) => withoutMembers(frame.words, card)) : kept;
   const ofLines = { ...room, width: width - forMembers };
   const lines = linesOf(shown, ofLines, frame).map((cards) => ({ cards, height: heightOfLine(cards, ofLines, frame) }));

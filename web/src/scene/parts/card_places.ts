@@ -10,7 +10,7 @@ import type { Words } from '../../text/words';
 import { bottom, clamp, inflate, type Rect, right, sum } from '../geometry';
 import { allot } from '../importance';
 import { fitsIn, fittingWording } from '../typesetting';
-import { formLines, hasForm, isSender, keepsCardSizes, widthShare } from './card_areas';
+import { formLines, hasCompactForm, hasForm, isSender, keepsCardSizes, widthShare } from './card_areas';
 import { withSessions } from './controller';
 import { membersHeights, placeMembers, withoutMembers } from './members';
 import { DENSE_FLOW, flow, type Note, PRIORITY } from './notes';
@@ -42,6 +42,8 @@ const LEGEND_GAP = 0.6;
 const MAX_SNAP = 2.5;
 /** In em: the most that a tally takes at the right of a card. */
 const TALLY_WIDTH = 20;
+/** In em: what *Keep sending* takes beside the notes, below a compact form. stage.css places it there. */
+const SWITCH_WIDTH = 7.2;
 /** With more rows than this, the tally comes before the send form, so that it is in sight together with them. */
 const MAX_ROWS_WITH_FORM_FIRST = 3;
 /** The height of a record's chip beside the brokers, in multiples of the small font size. */
@@ -243,17 +245,22 @@ export function placeCards(plan: StagePlan, layout: StageLayout, messageNotesOf:
   const cards = areas.flatMap(({ placed }) => placed.map((card) => withMembers(card, plan.frame.words, layout)));
   const omittedCards = areas.flatMap(({ omitted }) => (omitted.cards.length > 0 ? omitted : []));
   const sender = cards.find(hasForm);
-  const form = sender?.sendsTo ? { rect: divideCard(sender, layout).formAt, partition: sender.sendsTo } : null;
+  const isCompact =
+    sender !== undefined && layout.format === 'narrow' && hasCompactForm(sender, sender.rect.width / layout.em);
+  const form = sender?.sendsTo
+    ? { rect: divideCard(sender, layout).formAt, partition: sender.sendsTo, isCompact }
+    : null;
   return { plan, layout, cards, omittedCards, form, grids: [], panels: [], arrows: [], freeStretches: [] };
 }
 
 /**
  * Divides a card among the send form, a pinned tally, and the `rest`, which has the title and the notes. The tally is
  * the legend of the whole picture, so it stands outside the card's `frame`: below it on a wide stage, and on a phone
- * above it, next to the rows. Below the brokers, the form comes before the title.
+ * above it, next to the rows. On a phone, on a short stage and below many rows, the form comes before the title.
  */
-export function divideCard({ rect, tally, sendsTo }: PlacedCard, layout: StageLayout) {
-  const { em, format, rows, body } = layout;
+export function divideCard(card: PlacedCard, layout: StageLayout) {
+  const { rect, tally, sendsTo } = card;
+  const { em, format, rows, body, isShort } = layout;
   const inner = innerRect(rect, layout);
   const padded = inflate(rect, -paddingOf(layout));
   const tallyLines = format === 'wide' ? 2 : 1;
@@ -269,7 +276,10 @@ export function divideCard({ rect, tally, sendsTo }: PlacedCard, layout: StageLa
       rest,
     };
   }
-  const ofForm = formLines(rect.width / em + CARD_GAP) * (buttonHeight(em) + BUTTON_GAP * em) - BUTTON_GAP * em;
+  const widthEm = rect.width / em;
+  const ofForm =
+    formLines(card, widthEm + Number(format === 'medium') * CARD_GAP) * (buttonHeight(em) + BUTTON_GAP * em) -
+    BUTTON_GAP * em;
   const end = padded.y + ofForm + ofTally;
   const rest = { ...rect, y: end, height: bottom(rect) - end };
   if (format === 'narrow') {
@@ -278,9 +288,18 @@ export function divideCard({ rect, tally, sendsTo }: PlacedCard, layout: StageLa
     const formAt = { ...padded, y: innerRect(frame, layout).y, height: ofForm };
     // The producer's arrow passes it in the margin.
     const x = Math.max(inner.x, Math.min(body.x, em));
-    return { frame, formAt, tallyAt: { ...rect, x, width: right(inner) - x }, tallyLines, rest };
+    const tallyAt = { ...rect, x, width: right(inner) - x };
+    if (!hasCompactForm(card, widthEm)) return { frame, formAt, tallyAt, tallyLines, rest };
+    const y = bottom(formAt);
+    const besideSwitch = { x: rect.x, y, width: rect.width - SWITCH_WIDTH * em, height: bottom(rect) - y };
+    return { frame, formAt, tallyAt, tallyLines, rest: besideSwitch };
   }
   const isFormFirst = rows.length <= MAX_ROWS_WITH_FORM_FIRST;
+  if (isFormFirst && !isShort) {
+    const y = rect.y + rest.height;
+    const tallyAt = { ...inner, y: y + ofForm + gap };
+    return { frame: rect, formAt: { ...padded, y, height: ofForm }, tallyAt, tallyLines, rest: { ...rest, y: rect.y } };
+  }
   return {
     frame: rect,
     formAt: { ...padded, y: padded.y + (isFormFirst ? 0 : ofTally), height: ofForm },

@@ -277,7 +277,8 @@ function withSendButton(scope: Scope, card: Card): Card {
   if (partition === undefined) return card;
   const why = card.entity === null ? [] : whyNotes(frame, listedRecords(scope, card.nodes[0] ?? '').at(-1));
   const popover = sendPopover(scope, partition);
-  const sender = { ...card, notes: [...card.notes, ...why], sendsTo: partition.name, popover };
+  const mayCompactForm = modeOf(scope.frame).isHandsOn && scope.partitions.length === 1;
+  const sender = { ...card, notes: [...card.notes, ...why], sendsTo: partition.name, mayCompactForm, popover };
   if (userPartitions(frame).length <= 1) return sender;
   const isByKey = isSendingSteadily(frame.board) || sendsByKey(frame);
   const wordings = isByKey ? labels.byKey : labels.toPartition({ partition: partition.name });

@@ -42,13 +42,13 @@ const IDLE_COLUMN_SHARE = 0.72;
 /** A stacked row of free play has a line above its cells and one below them. */
 const ROW_HEIGHT = { minInline: 3.5, withNoteLines: 5.4, besideNotes: 2, ofMany: 5.2, most: 10.5 };
 /**
- * The preferred height of a row. Free play has a tall card below its rows, so they are shorter, and an embed still
- * fits its place in an article.
+ * The preferred height of a row. Free play has a tall card below its rows, so they have just their lines for notes, and
+ * an embed still fits its place in an article.
  */
 const PREFERRED_ROW = {
   besideCards: { inline: 7.4, stacked: 7.6 },
   aboveCards: { inline: 4.6, stacked: 7.6 },
-  aboveForm: { inline: 3.5, stacked: 7.35 },
+  aboveForm: { inline: 5.02, stacked: 5.8 },
 };
 const FIGURE_ROW = { wide: 7.4, medium: 6.6, narrow: 6.6 };
 /** A row is comfortable at this share of its preferred height. */
@@ -155,7 +155,7 @@ function rowHeightsOf(
     least,
     spare: em,
     natural,
-    comfortable: Math.max(natural, COMFORTABLE_SHARE * preferred),
+    comfortable: Math.max(natural, (isPlayedOn(plan) && format !== 'wide' ? 1 : COMFORTABLE_SHARE) * preferred),
     preferred: fillsHeight ? preferred : FIGURE_ROW[format] * em,
     most: ROW_HEIGHT.most * em + notes + diskHeight,
   };

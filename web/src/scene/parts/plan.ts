@@ -48,6 +48,8 @@ export interface Card {
   members?: Member[];
   /** If this card holds the send button, the partition that it sends to. */
   sendsTo?: string;
+  /** Its notes are brief enough to have *Keep sending* beside them. */
+  mayCompactForm?: boolean;
   popover?: Popover;
   /** Each button runs its `line` of the story language. */
   buttons?: { label: string; description: string; line: string }[];
@@ -151,7 +153,7 @@ export interface Room extends Omit<Typography, 'measure'> {
  * A corridor is a strip without text, in which messages travel. There are three kinds: a gutter runs between the rows
  * and the cards beside them, a street runs along the rows, and a trunk crosses the rows after the end of a log.
  */
-export interface StageLayout extends Typography, Omit<Room, 'isShort'> {
+export interface StageLayout extends Typography, Room {
   height: number;
   /**
    * With one partition and enough width, roles are in the header, and notes can be beside the logs. Otherwise rows
@@ -272,7 +274,7 @@ export interface PlacedStage {
   arrows: readonly Arrow[];
   cards: readonly PlacedCard[];
   /** The place of the send button with its choice of acks, which only the page draws. */
-  form: { rect: Rect; partition: string } | null;
+  form: { rect: Rect; partition: string; isCompact: boolean } | null;
   /** For each column that is too short for its cards: the hidden cards, and the place for their count. */
   omittedCards: readonly { cards: Card[]; rect: Rect }[];
   /** The stretches of the rows' width that no arrow or message crosses. */

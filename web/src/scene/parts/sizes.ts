@@ -15,6 +15,15 @@ export interface StageSize {
   measure: Measure;
   /** The overview's unit of spacing, if the page sets one. */
   space?: number;
+  /** Where an embed keeps its rows. The stage follows that if it has the room. */
+  rows?: RowPlaces;
+}
+
+/** In px: where the first row begins, and how tall each is. */
+export interface RowPlaces {
+  top: number;
+  height: number;
+  count: number;
 }
 
 /** In px. */

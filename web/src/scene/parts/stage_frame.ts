@@ -16,7 +16,7 @@ import { modeOf } from '../mode';
 import { profileOf } from '../profile';
 import { type CardOptions, cardsBelow, cardsBeside } from './card_areas';
 import type { Room, StagePlan } from './plan';
-import { largestFontSize, MIN_FONT_SIZE, MIN_WIDTH, type StageSize, smallFontSize } from './sizes';
+import { largestFontSize, MIN_FONT_SIZE, MIN_WIDTH, type RowPlaces, type StageSize, smallFontSize } from './sizes';
 
 /** The heights of a picture's parts, in px. Only those of its rows can vary. */
 export interface Body {
@@ -60,6 +60,8 @@ export interface StageHeights {
   natural: number;
   /** In an exported picture, and in an embed that chooses its own height. */
   preferred: number;
+  /** The rows at the preferred height. */
+  rows: RowPlaces;
   /** The format at its natural height. */
   format: Room['format'];
 }
@@ -107,6 +109,25 @@ function frameAt<Parts extends Body>(
   return { room, cards, parts, top, withoutRows: top + amongRows + below, heightWith };
 }
 
+type FrameAtWidth = ReturnType<typeof frameAt>;
+
+/** Spare height goes to the rows until they are comfortable, then to the cards below, and then to the rows again. */
+function rowsIn({ room, cards, parts: { row, rowCount }, top, withoutRows }: FrameAtWidth, height: number) {
+  const free = height - withoutRows;
+  const forEachLine = (free - rowCount * row.comfortable) / Math.max(1, cards.lineCount) / CARD_GROWTH.divisor;
+  const growth = clamp(forEachLine, 0, CARD_GROWTH.max * room.em);
+  return { top, height: Math.min((free - cards.lineCount * growth) / rowCount, row.most), count: rowCount, growth };
+}
+
+/** The rows that an embed holds, with the growth that they leave to the cards below. Null if they don't fit. */
+function heldRowsIn({ room, cards, parts, top, withoutRows }: FrameAtWidth, height: number, rows?: RowPlaces) {
+  if (rows?.count !== parts.rowCount || rows.top < top || rows.height < parts.row.least) return null;
+  const free = height - withoutRows - (rows.top - top) - rows.count * rows.height;
+  const growth = clamp(free / Math.max(1, cards.lineCount), 0, CARD_GROWTH.max * room.em);
+  // Heights are rounded to whole px.
+  return free > -1 ? { ...rows, growth } : null;
+}
+
 export function frameHeights(
   { width, fontSize }: Pick<StageSize, 'width' | 'fontSize'>,
   plan: StagePlan,
@@ -114,10 +135,11 @@ export function frameHeights(
 ): StageHeights {
   if (!profileOf(plan.frame).fillsHeight) {
     // A figure is as tall as its limit allows, but never so short that it would lose a line.
-    const { room, parts, heightWith } = frameAt(width, fontSize, plan, picture);
+    const frame = frameAt(width, fontSize, plan, picture);
+    const { room, parts, heightWith } = frame;
     const limit = Math.floor(FIGURE_MAX_HEIGHT[room.format] * fontSize);
     const height = clamp(limit, heightWith(parts.row.least), heightWith(parts.row.preferred));
-    return { minimum: height, natural: height, preferred: height, format: room.format };
+    return { minimum: height, natural: height, preferred: height, rows: rowsIn(frame, height), format: room.format };
   }
   const inHeight = (height: number) =>
     frameAt(width, largestFontSize({ width, height, fontSize }, plan), plan, picture);
@@ -128,10 +150,12 @@ export function frameHeights(
   const growth = isHandsOn(plan) ? 0 : cards.lineCount * CARD_GROWTH.natural * CARD_GROWTH.divisor * room.em;
   const row = growth > 0 ? parts.row.comfortable + growth / parts.rowCount : parts.row.natural;
   const large = inHeight(Number.POSITIVE_INFINITY);
+  const preferred = Math.max(minimum, large.heightWith(large.parts.row.preferred));
   return {
     minimum,
     natural: heightWith(row, cards.beside.natural),
-    preferred: Math.max(minimum, large.heightWith(large.parts.row.preferred)),
+    preferred,
+    rows: rowsIn(large, preferred),
     format: room.format,
   };
 }
@@ -149,19 +173,15 @@ function fittingFrame<Parts extends Body>(size: StageSize, plan: StagePlan, pict
 
 /** Places the picture's parts and the cards' areas. The picture then divides `body` into rows of `rowHeight`. */
 export function frameLayout<Parts extends Body>(size: StageSize, plan: StagePlan, picture: FramedPicture<Parts>) {
-  const { room, cards, parts, top, withoutRows, heightWith } = fittingFrame(size, plan, picture);
-  const { em, format } = room;
+  const frame = fittingFrame(size, plan, picture);
+  const { room, cards, parts, heightWith } = frame;
+  const { format } = room;
   const { row, rowCount } = parts;
   const height = Math.max(size.height, heightWith(row.least));
-
-  // Spare height goes to the rows until they are comfortable, then to the cards below, and then to the rows again.
-  const free = height - withoutRows;
-  const forEachLine = (free - rowCount * row.comfortable) / Math.max(1, cards.lineCount) / CARD_GROWTH.divisor;
-  const growth = clamp(forEachLine, 0, CARD_GROWTH.max * em);
-  const rowHeight = Math.min((free - cards.lineCount * growth) / rowCount, row.most);
+  const { top, height: rowHeight, growth } = heldRowsIn(frame, height, size.rows) ?? rowsIn(frame, height);
 
   const across = { x: cards.left, width: room.width };
-  const heading = { ...across, y: cards.above, height: parts.heading };
+  const heading = { ...across, y: top - parts.street - parts.heading, height: parts.heading };
   const body = { ...across, y: top, height: rowCount * rowHeight + parts.gaps };
   const foot = { ...across, y: bottom(body) + parts.street, height: parts.foot };
   const cardAreas = cards.place(format === 'wide' ? top : bottom(foot) + parts.corridorBelow, height, growth);

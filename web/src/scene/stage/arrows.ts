@@ -169,11 +169,13 @@ export function slotShapes({ plan, arrows, panels }: PlacedStage, sprites: reado
     const { follower, leader, offset, phase } = arrow;
     const connection = connectionName(words, follower.broker, leader.broker);
     const label = `${stageLabels(words).fetch({ offset })[0]}: ${connection}`;
-    const attributes = { ...FOCUSABLE, 'aria-label': label, 'data-phase': phase };
     const interaction = { ...interactionOf(arrow), tooltip: label };
     const style = slotStyle(follower);
     // Records that were just truncated lie within the frame.
-    const text = style.rect.x === slotOf(follower).x && slotText(arrow, sprites);
+    const text = style.rect.x === slotOf(follower).x ? slotText(arrow, sprites) : {};
+    // Somebody who uses their voice says what the slot shows, so its name has to contain that.
+    const name = text.text ? `${label}, ${text.text.replaceAll('\n', ' ')}` : label;
+    const attributes = { ...FOCUSABLE, 'aria-label': name, 'data-phase': phase };
     return { part: 'fetch', ...style, ...text, attributes, interaction };
   });
   const hasSlot = (panel: Panel) =>
