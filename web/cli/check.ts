@@ -8,6 +8,7 @@ import type { CheckOptions, CheckResult, Problem } from '../package/check';
 import { chapters } from '../src/engine/course';
 import { isStoryError } from '../src/engine/engine';
 import { openLink } from '../src/link/open';
+import { FREE_PLAY } from '../src/model/playback/free_play';
 import { parseMicros } from '../src/model/run/parse_time';
 import { englishWords } from '../src/text/words';
 import { attributeMistakes } from './attributes';
@@ -110,14 +111,17 @@ class Checker {
 
   /**
    * Picks the story as the element does without a link: from `learn`, else `src`, else the element's content, else the
-   * attribute `story`, else the first one. Returns its text, or null if it fails.
+   * attribute `story`, else free play or the first story. Returns its text, or null if it fails.
    */
   #checkStoryOf(file: SourceFile, { attributes, story }: Example): string | null {
     const { learn, src, story: shippedName } = attributes;
     const levelText = learn ? textOfLevel(learn) : null;
     if (levelText === null && src) return this.checkStoryFile(resolveStorySrc(src, file.path, this.base));
     if (levelText === null && story !== null) return this.#runStory(file, story, { addsOutput: false });
-    if (learn || shippedName) this.#result.stories += 1;
+    const isFreePlay =
+      attributes.controls === 'play' && !['story', 'learn', 'what-if'].some((name) => name in attributes);
+    if (learn || shippedName || isFreePlay) this.#result.stories += 1;
+    if (isFreePlay) return FREE_PLAY;
     return levelText ?? this.#engine.storyText(shippedName || (this.#engine.stories()[0]?.name ?? ''));
   }
 

@@ -63,6 +63,7 @@ export class HighwaterPlayground extends HTMLElement {
   src: string | null;
   /** Where the story opens: a caption's id, or a time such as `3.2s`. */
   at: string | null;
+  /** `play`, `minimal` or `figure`. Without a value, the element has all controls. */
   controls: string | null;
   theme: string | null;
   /** The level or page of the course to open. */
@@ -113,7 +114,7 @@ export interface HighwaterAttributes {
   story?: string | undefined;
   src?: string | undefined;
   at?: string | undefined;
-  controls?: 'minimal' | 'figure' | undefined;
+  controls?: 'play' | 'minimal' | 'figure' | undefined;
   /** The address of the story's recording, with which it plays before the engine has loaded. */
   recording?: string | undefined;
   theme?: 'light' | 'dark' | undefined;

@@ -38,6 +38,7 @@ loadingEngine = { $acts ->
 computingRun = Computing the run …
 stopComputing = Stop
 cannotPlayEmbed = This example cannot be played
+retrying = This example could not be loaded. The page will keep trying.
 notKafka = This is no longer Kafka.
 rulesOff = { $count ->
     [1] A safety rule is switched off.
@@ -63,6 +64,10 @@ tourStep = { $part ->
 tryFix = Try: the suggested fix
 theFix = Suggested fix: { $steps }.
 watch = Watch what happens…
+# In the place of *Try*, once an embed's tour has ended.
+yourTurn = Now it's your turn
+# Opens the question that a story answers, and the answer.
+storySummary = Summary
 nextStory = Next story
 nextLevel = Next level
 playOn = Play on
@@ -162,9 +167,10 @@ noWebAssembly =
         or by this page's content security policy, which must allow 'wasm-unsafe-eval'.
 engineDidNotLoad =
     .title = The engine could not be loaded.
-    .text = Cause: { $detail }. Check your connection and try again. If this is your site, serve
-        highwater-playground.wasm and the other files from the same folder as the script, or import
-        'highwater-playground/inline' if you use a bundler.
+    .text = Cause: { $detail }. Check your connection and try again.
+# Written to the browser's console, after the title above.
+servingTheEngine = If this is your site, serve highwater-playground.wasm and the other files from the same folder as the
+    script, or import 'highwater-playground/inline' if you use a bundler.
 storyUnknown =
     .title = There is no story called { $name }.
     .text = The closest names are { $names }.

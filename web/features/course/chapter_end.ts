@@ -53,7 +53,7 @@ export function routeEnd(words: Words, send: Send): TemplateResult {
 function onwardButtons(words: Words, send: Send, toNextChapter?: TemplateResult): TemplateResult {
   const labels = courseLabels(words);
   return html`<div class="onward-buttons">
-    ${toNextChapter ?? button(labels.checkCluster, () => send(TO_CLUSTER), 'primary')}
+    ${toNextChapter ?? button(labels.checkCluster, () => send(TO_CLUSTER), 'primary to-check')}
     ${button(labels.tryFreely, () => send({ kind: 'free-play' }))}
     ${button(labels.allLevels, () => send({ kind: 'page', name: 'learn', request: '' }))}
   </div>`;

@@ -6,11 +6,18 @@ import type { Host } from '../../src/engine/host';
 import { reloadPage } from '../../src/engine/upgrade';
 import { noticeIfReloadNeeded } from '../../src/model/store/downloads';
 import type { Intent } from '../../src/model/store/intent';
-import { embedFallback, loadingNote, notKafkaBanner, versionNote } from '../../src/panel/notices';
+import {
+  embedFallback,
+  inReservedRoom,
+  loadingNote,
+  notKafkaBanner,
+  retryNote,
+  versionNote,
+} from '../../src/panel/notices';
 import panelStyle from '../../src/panel/panel.css?inline';
 import { fitRemTo, sharedStyleSheet } from '../../src/render/sheet';
 import type { Frame } from '../../src/scene/frame';
-import { type Problem, partMissing, problemText } from '../../src/text/problem';
+import { isFailedDownload, type Problem, partMissing, problemText } from '../../src/text/problem';
 import type { Words } from '../../src/text/words';
 import { tokens } from '../../src/tokens/tokens';
 import { type FigureScripts, FigureStage } from '../shared/figure_stage';
@@ -36,6 +43,8 @@ interface FigurePage {
   follow(onStoryChange: () => void, signal: AbortSignal): void;
   /** What stands in for the figure while it loads. Null for the element's children. */
   outline(): HTMLElement | null;
+  /** Tries a failed download again. `schedule` returns false once it has given up waiting. */
+  retries?: { schedule(retry: () => void): boolean; reset(): void };
   /** Loads the story's recording, or else the engine. */
   loadStory(onWaitForEngine: () => void): Promise<LoadedStory | Problem>;
   /** Tells the page around the element. */
@@ -72,18 +81,33 @@ export class MountedFigure {
     return this.#controls?.playing;
   }
 
-  readonly open = async (): Promise<void> => {
+  readonly open = (): void => {
+    this.#page.retries?.reset();
+    void this.#attempt({ isRetry: false });
+  };
+
+  /** A retry in the background leaves the last failure on screen, and doesn't report it again. */
+  async #attempt({ isRetry }: { isRetry: boolean }): Promise<void> {
     this.#close();
     this.#loading = new AbortController();
     const { signal } = this.#loading;
-    const loaded = await this.#load(signal);
+    const loaded = await this.#load(signal, isRetry);
     if (signal.aborted) return;
     if (!('kind' in loaded)) return this.#show(loaded);
-    this.#showProblem(loaded);
-    const hasDownloadFailed = problemText(this.#words, loaded).recovery === 'try-again';
-    const notice = hasDownloadFailed && (await noticeIfReloadNeeded(this.#words, false, loaded));
-    if (notice && !signal.aborted) render(embedFallback(this.#words, notice, reloadPage), this.#root);
-  };
+    const hasDownloadFailed = isFailedDownload(this.#words, loaded);
+    if (!isRetry || !hasDownloadFailed) this.#report(loaded);
+    if (!hasDownloadFailed) return void render(embedFallback(this.#words, loaded, null), this.#root);
+    // Until the last retry, the outline keeps the figure's place, and the reader doesn't get its source.
+    const outline = this.#page.retries?.schedule(() => this.#attempt({ isRetry: true })) && this.#page.outline();
+    const failure = outline
+      ? inReservedRoom(outline, retryNote(this.#words, this.open))
+      : embedFallback(this.#words, loaded, this.open);
+    render(failure, this.#root);
+    const notice = await noticeIfReloadNeeded(this.#words, false, loaded);
+    if (!notice || signal.aborted) return;
+    this.#page.retries?.reset();
+    render(embedFallback(this.#words, notice, reloadPage), this.#root);
+  }
 
   /** Intents are queued until the story is shown. */
   send(intent: Intent): void {
@@ -98,6 +122,7 @@ export class MountedFigure {
 
   unmount(): void {
     this.#close();
+    this.#page.retries?.reset();
     this.#listeners.abort();
     render(html``, this.#root);
   }
@@ -110,13 +135,9 @@ export class MountedFigure {
     this.position = this.text = undefined;
   }
 
-  async #load(signal: AbortSignal): Promise<Loaded | Problem> {
+  async #load(signal: AbortSignal, isRetry: boolean): Promise<Loaded | Problem> {
     const outline = this.#page.outline();
-    const showWaiting = (note?: unknown) =>
-      render(
-        outline ? html`<div class="figure-outline">${outline}${note}</div>` : html`<slot></slot>${note}`,
-        this.#root,
-      );
+    const showWaiting = (note?: unknown) => isRetry || render(inReservedRoom(outline, note), this.#root);
     showWaiting();
     const story = await this.#page.loadStory(() => signal.aborted || showWaiting(loadingNote(this.#words)));
     if ('kind' in story) return story;
@@ -163,11 +184,10 @@ export class MountedFigure {
     this.#host.dispatchEvent(new CustomEvent('highwater-position', { detail }));
   }
 
-  #showProblem(problem: Problem): void {
+  #report(problem: Problem): void {
     this.#page.reportProblem(problem);
-    const { title, text, recovery } = problemText(this.#words, problem);
+    const { title, text } = problemText(this.#words, problem);
     console.warn(`${title} ${text}`, this.#host);
-    render(embedFallback(this.#words, problem, recovery === 'try-again' ? this.open : null), this.#root);
   }
 }
 

@@ -85,7 +85,7 @@ function internalsTab(state: StateWithRun, send: Send): TemplateResult {
 }
 
 /** A challenge allows only its own moves, so it has no entry that acts. */
-function changeTab({ words, shownRun }: StateWithRun, send: Send): TemplateResult {
+function changeTab({ words, shownRun, isSelfContained }: StateWithRun, send: Send): TemplateResult {
   const entry = (name: keyof ReturnType<typeof inspectLabels>['changeHints'], intentOf: (event: Event) => Intent) =>
     html`<li>
       <button type="button" class="plain" aria-describedby="change-${name}"
@@ -96,9 +96,10 @@ function changeTab({ words, shownRun }: StateWithRun, send: Send): TemplateResul
     entry('cluster', (event) => ({ kind: 'menu', target: { kind: 'cluster' }, at: controlRect(event) })),
     entry('settings', () => ({ kind: 'edit', editing: { tab: 'settings', owner: null } })),
   ];
+  const findLoss = entry('findLoss', () => ({ kind: 'page', name: 'check', request: { source: { kind: 'stage' } } }));
   return html`<ul class="change-list">
     ${shownRun.lesson === 'challenge' ? nothing : acts}
     ${entry('whatIf', () => ({ kind: 'what-if', whatIf: { change: null, time: null } }))}
-    ${entry('findLoss', () => ({ kind: 'page', name: 'check', request: { source: { kind: 'stage' } } }))}
+    ${isSelfContained ? nothing : findLoss}
   </ul>`;
 }

@@ -71,6 +71,8 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
     const hasAddressChanged = addressedRequest(page) !== addressedRequest(before.page);
     if (host.hasAttribute('data-free-play') && (story !== before.story || page !== before.page))
       document.title = tabTitle(state);
+    // In an iframe, each *Start over* would add an entry to the history of the page around it.
+    if (state.isSelfContained) return void cancelWrite();
     if (!host.hasAttribute('fragment') || history.isOpening || shownRun === null) return void cancelWrite();
     if (page?.route.address) {
       const level = levelOf(page);

@@ -2,6 +2,7 @@
 // on screen.
 
 import type { State } from '../model/store/state';
+import { pageLabels } from '../text/labels/page';
 import { type Problem, problemText } from '../text/problem';
 import type { Words } from '../text/words';
 
@@ -17,6 +18,8 @@ export function dispatchStateChanges(host: HTMLElement, before: State, { words, 
 
 export function dispatchProblem(words: Words, host: HTMLElement, problem: Problem): void {
   const { title, text } = problemText(words, problem);
+  // This is for the page's author. A reader can do nothing with it.
+  if (problem.kind === 'engine-did-not-load') console.warn(`${title} ${pageLabels(words).servingTheEngine}`, host);
   const detail = { kind: problem.kind, message: `${title} ${text}` };
   host.dispatchEvent(new CustomEvent('highwater-trouble', { detail }));
 }

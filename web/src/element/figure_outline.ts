@@ -47,7 +47,7 @@ p+p{visibility:hidden}
 @media screen{slot{display:none}}
 @media print{div{display:none}}`;
 
-function create(tag: string, ...children: (Node | string)[]): HTMLElement {
+export function create(tag: string, ...children: (Node | string)[]): HTMLElement {
   const element = document.createElement(tag);
   element.append(...children);
   return element;
@@ -87,12 +87,17 @@ export function figureOutline(host: HTMLElement): HTMLElement | null {
   rows.style.marginBottom = `${(SLIDER + added(story, TO_CONTROLS)) / 16}em`;
   // As in the figure, all captions share one cell, which is as tall as the longest.
   const texts = captions.map(([, headline, text]) => create('p', create('b', unquoted(headline)), ' ', unquoted(text)));
-  // Its own shadow root keeps its style when the element gets the figure's. The slots show the fallback on paper.
-  const outline = create('div', create('slot'));
-  const root = outline.attachShadow({ mode: 'open' });
+  // The slot shows the fallback on paper.
+  return withOwnRoot(STYLE, rows, create('div', ...texts), create('slot'));
+}
+
+/** Its own shadow root keeps its style when the element gets the main script's. A slot in it shows the fallback. */
+export function withOwnRoot(css: string, ...content: HTMLElement[]): HTMLElement {
+  const box = create('div', create('slot'));
+  const root = box.attachShadow({ mode: 'open' });
   const style = new CSSStyleSheet();
-  style.replaceSync(STYLE);
+  style.replaceSync(css);
   root.adoptedStyleSheets = [style];
-  root.append(rows, create('div', ...texts), create('slot'));
-  return outline;
+  root.append(...content);
+  return box;
 }

@@ -56,7 +56,7 @@ export function figurePage(host: HTMLElement, entry: EntryScript, language: Lang
 
   async function loadStory(onWaitForEngine: () => void) {
     const request = await loadOwnStory(words, host);
-    if (request !== null && 'problem' in request) return { kind: 'story-broken', message: request.problem } as const;
+    if (request !== null && 'problem' in request) return request.problem;
     const ownText = request !== null && 'text' in request ? request.text : null;
     const name = request !== null && 'name' in request ? request.name : null;
     const recording = ownText === null ? null : await loadRecording(host, ownText);
@@ -68,6 +68,7 @@ export function figurePage(host: HTMLElement, entry: EntryScript, language: Lang
     return { source, readText: () => ownText ?? catalog.storyText(name ?? catalog.stories()[0]?.name ?? '') };
   }
 
-  const outline = () => entry.figureOutline(host);
-  return { host, words, follow, outline, loadStory: isLinked ? loadLink : loadStory, reportProblem };
+  const outline = () => entry.reservedRoom(host, /* isFigure */ true);
+  const retries = new entry.Retries();
+  return { host, words, follow, outline, retries, loadStory: isLinked ? loadLink : loadStory, reportProblem };
 }

@@ -6,10 +6,11 @@
 import { requestEngineEarly, startedDownloads } from '../engine/early_download';
 import { reelFiles } from '../engine/reel_files';
 import type { Intent } from '../model/store/intent';
-import { figureOutline } from './figure_outline';
 import { languageFiles } from './language_files';
 import type { MountedElement } from './mounted_element';
 import { reclaimContent } from './reclaim_content';
+import { reservedRoom } from './reserved_room';
+import { Retries } from './retries';
 
 /** Attributes that the page's address can set. */
 const addressAttributes = ['story', 'at', 'controls', 'theme', 'learn'] as const;
@@ -21,8 +22,12 @@ const SCRIPT_TIMEOUT_MS = 20_000;
 /** Server-side rendering has no `HTMLElement`, but must be able to import this script. */
 const Base = globalThis.HTMLElement ?? (class {} as typeof HTMLElement);
 
-/** Highwater's own page (`data-free-play`) opens in free play, unless one of these attributes is set. */
-const opensFreePlay = (host: HTMLElement) => host.matches('[data-free-play]:not([story],[at],[controls])');
+/**
+ * Highwater's own page (`data-free-play`) and an embed with `controls="play"` open in free play, unless one of these
+ * attributes is set. The embed may still have a story of its own.
+ */
+const opensFreePlay = (host: HTMLElement) =>
+  host.matches('[data-free-play]:not([story],[at],[controls]),[controls=play]:not([story],[learn],[what-if])');
 
 /**
  * Matches most elements whose story is not shipped. Such a story has no reel (recording), so it needs the engine from
@@ -33,9 +38,10 @@ const NEEDS_ENGINE =
 
 /**
  * An embed without the attribute `story` may have a story of its own even while it looks empty: some Markdown
- * converters put the code after the element.
+ * converters put the code after the element. One with `controls="play"` rarely has, so its reel is requested anyway.
  */
-const PLAYS_SHIPPED_STORY = ':is([story],[fragment]):not([src],[learn]:not([learn=""]),:has(pre,script))';
+const PLAYS_SHIPPED_STORY =
+  ':is([story],[fragment],[controls=play]):not([src],[learn]:not([learn=""]),:has(pre,script))';
 
 const addressHas = (parameter: string) => new URLSearchParams(location.search).has(parameter);
 
@@ -84,12 +90,13 @@ export class HighwaterPlayground extends Base {
   /** Whether what is mounted, or about to be, is a figure. */
   #isFigure = false;
   #isMountRequested = false;
-  /** Shown until the element is mounted: a slot for its children, or the outline of a figure. */
+  /** Shown until the element is mounted: a slot for its children, or the room that it reserves. */
   #fallback: HTMLElement | undefined;
   readonly #slot = document.createElement('slot');
   /** Shown below the fallback while the main script is slow or missing. */
   #notice: HTMLElement | undefined;
   #hasImportFailed = false;
+  readonly #retries = new Retries();
   /** Method calls made before the element was mounted. */
   #queuedIntents: Intent[] = [];
 
@@ -109,6 +116,7 @@ export class HighwaterPlayground extends Base {
 
   #unmount(): void {
     this.#isMountRequested = false;
+    this.#retries.reset();
     this.#mounted?.unmount();
     this.#mounted = null;
   }
@@ -120,7 +128,7 @@ export class HighwaterPlayground extends Base {
     if (this.#isMountRequested && (hasNewLanguage || this.#isFigure !== showsFigure(this))) {
       this.#unmount();
       void this.#mount();
-    } else if (name === 'controls') this.#mounted?.draw?.();
+    } else if (name === 'controls' && ![before, now].includes('play')) this.#mounted?.draw?.();
     else if (name !== 'lang') this.#mounted?.open();
   }
 
@@ -180,17 +188,23 @@ export class HighwaterPlayground extends Base {
     void this.#mount();
   }
 
-  /** Makes the element a block. An inline element around blocks has no box, and would never be reported as visible. */
+  /**
+   * Makes the element a block. An inline element around blocks has no box, and would never be reported as visible. A
+   * notice stands within the reserved room, so that it doesn't move the text below.
+   */
   #attachRoot(): void {
     if (this.shadowRoot !== null) return;
     const style = new CSSStyleSheet();
-    style.replaceSync(':host{display:block}:host([hidden]){display:none}');
+    style.replaceSync(
+      ':host{display:block;position:relative}:host([hidden]){display:none}' +
+        'div+p{position:absolute;inset:0 0 auto;margin:0;padding:.5em;background:Canvas;color:CanvasText}',
+    );
     this.attachShadow({ mode: 'open' }).adoptedStyleSheets = [style];
   }
 
-  #showFallback(isFigureLoading = showsFigure(this)): void {
+  #showFallback(isLoading = true): void {
     reclaimContent(this);
-    const fallback = (isFigureLoading && figureOutline(this)) || this.#slot;
+    const fallback = (isLoading && reservedRoom(this, showsFigure(this))) || this.#slot;
     // Inserting the slot again would lay all the children out again.
     if (fallback.parentNode !== null) return;
     this.#fallback?.remove();
@@ -212,13 +226,13 @@ export class HighwaterPlayground extends Base {
   /** A click mounts the element, or tries again after a failure. */
   readonly #onClick = () => void this.#mount();
 
-  /** Does nothing if the element is mounted already, or about to be. */
-  async #mount(): Promise<void> {
+  /** Does nothing if the element is mounted already, or about to be. A retry leaves the last failure on screen. */
+  async #mount(isRetry = false): Promise<void> {
     if (this.#isMountRequested || !this.isConnected) return;
     this.#isMountRequested = true;
     this.#visibility.disconnect();
     // If the script has run before the page was parsed, the element had no children when it was connected.
-    this.#showFallback();
+    if (!isRetry) this.#showFallback();
     // Fetch the reel, or else the engine, while the main script is loading.
     const reelFile = `${opensFreePlay(this) ? 'free_play' : this.getAttribute('story') || reelFiles.first}.reel`;
     const usesReel = this.matches(PLAYS_SHIPPED_STORY) && this.link === null;
@@ -227,34 +241,39 @@ export class HighwaterPlayground extends Base {
     // The script of *Check* has the answer for the default settings. The main script asks again, and reports a failure.
     if (this.hasAttribute('fragment') && addressHas('check'))
       import('../../features/find_loss/find_loss').catch(() => {});
-    this.#notice?.remove();
+    if (!isRetry) this.#notice?.remove();
     const loadLanguage = languageLoaderFor(this.lang);
     const isFigure = showsFigure(this);
     this.#isFigure = isFigure;
-    // A notice would move the text below a figure.
-    const sayLoading = () => isFigure || this.#showNotice('status', 'Loading the playground …');
+    const sayLoading = () => isFigure || isRetry || this.#showNotice('status', 'Loading the playground …');
     const timers = [
       setTimeout(sayLoading, LOADING_NOTICE_DELAY_MS),
       // The import goes on, so on a very slow connection the element is still mounted in the end.
-      setTimeout(() => this.#mounted ?? this.#showLoadFailure(true), SCRIPT_TIMEOUT_MS),
+      setTimeout(() => {
+        if (this.#mounted) return;
+        this.#showFallback(false);
+        this.#showLoadFailure(true);
+      }, SCRIPT_TIMEOUT_MS),
     ];
     const figureScript = isFigure ? import('../../features/figures/mounted_figure') : null;
     const scripts = await Promise.all([import('./mounted'), loadLanguage?.(), figureScript]).catch(() => null);
     for (const timer of timers) clearTimeout(timer);
-    this.#notice?.remove();
+    if (scripts || !isRetry) this.#notice?.remove();
     // Meanwhile the element may have been removed, mounted by a later call, or switched to another language.
     const isStillWanted = this.#isMountRequested && this.isConnected && this.#mounted === null;
     if (!isStillWanted || loadLanguage !== languageLoaderFor(this.lang) || isFigure !== this.#isFigure) return;
     if (scripts === null) {
       this.#isMountRequested = false;
-      this.#showLoadFailure(this.#hasImportFailed);
+      this.#showFallback(this.#retries.schedule(() => this.#mount(true)));
+      if (!isRetry) this.#showLoadFailure(this.#hasImportFailed);
       this.#hasImportFailed = true;
       return;
     }
+    this.#retries.reset();
     const [main, translation, figure] = scripts;
     reclaimContent(this);
     this.#fallback?.remove();
-    const entry = { reelFiles, prefetched, startedDownloads, opensFreePlay, figureOutline };
+    const entry = { reelFiles, prefetched, startedDownloads, opensFreePlay, reservedRoom, Retries };
     const parts = [this, entry, translation?.default ?? null] as const;
     this.#mounted = figure ? new figure.MountedFigure(main.figurePage(...parts)) : new main.MountedPlayground(...parts);
     for (const intent of this.#queuedIntents.splice(0)) this.#mounted.send(intent);
@@ -266,7 +285,6 @@ export class HighwaterPlayground extends Base {
    * yet, tries again by reloading. An embed first imports again, as on any click, and then offers to reload its page.
    */
   #showLoadFailure(needsReload: boolean): void {
-    this.#showFallback(false);
     forgetFailedPreloads();
     const message = "The playground's main script could not be loaded.";
     const isFullPage = this.hasAttribute('fragment');

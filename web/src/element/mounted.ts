@@ -7,10 +7,11 @@
 // of the course.
 
 import { html, render } from 'lit/html.js';
-import { retryWithBackoff, takeOverDownloads } from '../engine/download';
+import { takeOverDownloads } from '../engine/download';
 import type { Host } from '../engine/host';
 import { reloadPage } from '../engine/upgrade';
 import { FREE_PLAY, FREE_PLAY_REEL } from '../model/playback/free_play';
+import { isChallenge } from '../model/playback/playback_plan';
 import type { SavedWork } from '../model/saved/saved_work';
 import { noStorage, type TabStorage, tabStorage, tryStorage } from '../model/saved/tab_storage';
 import { noticeIfReloadNeeded } from '../model/store/downloads';
@@ -20,13 +21,20 @@ import { initialState } from '../model/store/state';
 import { loadSessionParts, Store } from '../model/store/store';
 import type { StoryRequest } from '../model/store/story_opener';
 import { handleShortcut } from '../panel/keys';
-import { embedFallback, followEngineProgress, loadingNote, problemBanner } from '../panel/notices';
+import {
+  embedFallback,
+  followEngineProgress,
+  inReservedRoom,
+  loadingNote,
+  problemBanner,
+  progressBar,
+} from '../panel/notices';
 import style from '../panel/panel.css?inline';
 import { playground } from '../panel/playground';
 import { fitRemTo, sharedStyleSheet } from '../render/sheet';
 import { pageLabels } from '../text/labels/page';
 import type { Language } from '../text/language';
-import { type Problem, partLoading, partMissing, problemText } from '../text/problem';
+import { isFailedDownload, type Problem, partLoading, partMissing, problemText } from '../text/problem';
 import { isOnSite } from '../text/site_pages';
 import { type Words, wordsOf } from '../text/words';
 import { tokens } from '../tokens/tokens';
@@ -45,6 +53,7 @@ import { findPage, PAGES } from './pages';
 import { listenForPastes } from './pastes';
 import { mountPicture } from './picture_host';
 import { fitPaperWhenPrinting } from './printing';
+import type { Retries } from './retries';
 import { drawAndScroll } from './scrolling';
 import { findWork, saveWork, WORK_KEY } from './stored_work';
 import { findUnknownLevel, loadLevel, loadOwnStory, watchInlineStory } from './story_source';
@@ -72,6 +81,13 @@ export class MountedPlayground implements MountedElement {
   readonly #listeners = new AbortController();
   readonly #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   readonly #queuedIntents: Intent[] = [];
+  /** Of the files that the page fetches by itself, and of those without which an embed cannot go on. */
+  readonly #prefetchRetries: Retries;
+  readonly #retries: Retries;
+  /** The load in progress is a retry in the background, which leaves the last failure on screen. */
+  #isRetrying = false;
+  /** What an embed shows until its story has loaded. */
+  #room: HTMLElement | null = null;
   #drawnState = initialState;
   /** The story is still being computed, so `highwater-ready` has not been dispatched yet. */
   #isReadyPending = false;
@@ -83,13 +99,15 @@ export class MountedPlayground implements MountedElement {
     this.#host = host;
     this.#entry = entry;
     this.#words = wordsOf(language);
+    this.#prefetchRetries = new entry.Retries();
+    this.#retries = new entry.Retries();
     takeOverDownloads(entry.startedDownloads);
     this.#loader = new Loader(this.#words, entry.reelFiles, entry.prefetched, {
       requestEngine: () => void this.#loadEngineForTakeover(),
       requestStory: (name) => void this.#openStory(name === null ? null : { name }, null),
       onPrecomputedActsLoaded: () => this.store?.precomputedActsLoaded(),
     });
-    const isFullPlayground = this.#isFullPage && !this.#isMinimal;
+    const isFullPlayground = this.#isFullPage && !this.#isMinimal && !this.#isSelfContained;
     this.#history = new PageHistory(host, { onNavigate: this.#openEntry, onReturnToRun: this.#returnToRun }, signal);
     this.#history.addressedPage?.route.address?.preload?.();
     // The full playground always needs the engine, so request that now, while the network is idle. Requesting it before
@@ -145,6 +163,8 @@ export class MountedPlayground implements MountedElement {
     this.#isReadyPending = false;
     this.#latestLoad += 1;
     this.#closeStore();
+    this.#prefetchRetries.reset();
+    this.#retries.reset();
     this.#listeners.abort();
     render(html``, this.#root);
   }
@@ -156,6 +176,10 @@ export class MountedPlayground implements MountedElement {
   get #isMinimal(): boolean {
     // A link, a level or a comparison cannot be a figure.
     return this.#host.matches('[controls=minimal], [controls=figure]') && document.fullscreenElement !== this.#host;
+  }
+
+  get #isSelfContained(): boolean {
+    return this.#host.matches('[controls=play]');
   }
 
   #addListeners(signal: AbortSignal): void {
@@ -243,15 +267,16 @@ export class MountedPlayground implements MountedElement {
     this.#showLoadingNote(partLoading(this.#words, 'story'));
     const levelName = this.#host.getAttribute('learn');
     const level = await loadLevel(this.#words, levelName);
-    const isFreePlay = this.#entry.opensFreePlay(this.#host);
-    const request = level ?? (isFreePlay ? { text: FREE_PLAY } : await loadOwnStory(this.#words, this.#host));
+    const freePlay = this.#entry.opensFreePlay(this.#host) ? { text: FREE_PLAY } : null;
+    // The content of Highwater's own page is only its still picture.
+    const isOwnPage = freePlay !== null && this.#host.matches('[data-free-play]');
+    const request = level ?? (isOwnPage ? null : await loadOwnStory(this.#words, this.#host)) ?? freePlay;
     // The full page answers a wrong name with the list of levels. An embed reports it to the host's author.
     const unknownLevel = level === null && !this.#isFullPage ? await findUnknownLevel(levelName) : null;
     if (loadNumber !== this.#latestLoad) return;
     if (unknownLevel !== null) return this.#showFallback(unknownLevel);
     if (level === null) this.#queuePage(findPage((route) => route.fromAttributes?.(this.#host)));
-    if (request !== null && 'problem' in request)
-      this.#showFallback({ kind: 'story-broken', message: request.problem }, this.open);
+    if (request !== null && 'problem' in request) this.#showFallback(request.problem, this.open);
     else await this.#openStory(request, this.#host.getAttribute('at'));
   }
 
@@ -341,13 +366,19 @@ export class MountedPlayground implements MountedElement {
     const loadNumber = this.#latestLoad;
     const result = await this.#loader.loadEngine();
     if (loadNumber !== this.#latestLoad) return null;
-    if ('engine' in result) this.store?.engineLoaded(result);
-    else if (!isRetry) this.store?.engineFailed(result);
-    return 'engine' in result ? null : result;
+    if (!('engine' in result)) {
+      if (!isRetry) this.store?.engineFailed(result);
+      return result;
+    }
+    this.#retries.reset();
+    this.store?.engineLoaded(result);
+    return null;
   }
 
   #ensureStore(host: Host): Store {
     this.store ??= new Store(this.#words, host, this.draw, this.#reducedMotion.matches, this.#storage, PAGES);
+    const isSelfContained = this.#isSelfContained;
+    if (isSelfContained !== this.store.state.isSelfContained) this.store.set({ isSelfContained });
     return this.store;
   }
 
@@ -359,6 +390,8 @@ export class MountedPlayground implements MountedElement {
   }
 
   #finishLoad(loadNumber: number): void {
+    this.#isRetrying = false;
+    this.#retries.reset();
     this.#announceReady();
     this.#prefetchWhenIdle(loadNumber);
   }
@@ -382,6 +415,7 @@ export class MountedPlayground implements MountedElement {
 
   #prefetchWhenIdle(loadNumber: number): void {
     if (this.#isMinimal || this.store === null) return;
+    this.#prefetchRetries.reset();
     const prefetch = () => this.#prefetch(() => loadNumber === this.#latestLoad);
     if ('requestIdleCallback' in globalThis) requestIdleCallback(prefetch, { timeout: 2000 });
     else setTimeout(prefetch, 200);
@@ -391,19 +425,21 @@ export class MountedPlayground implements MountedElement {
    * Downloads what may be needed later, and retries what fails. If the engine is still missing after that, the page
    * says so. Any other failure is reported when the file is needed.
    */
-  async #prefetch(isWanted: () => boolean): Promise<void> {
+  async #prefetch(isWanted: () => boolean, isRetry = false): Promise<void> {
     let failure = null as Problem | null;
     // Resolves to whether nothing is left to do. The most urgent comes first, because the files share the bandwidth.
     const attempt = async () => {
-      if (isWanted()) failure = await this.#loadEngineForTakeover({ isRetry: failure !== null });
+      if (isWanted()) failure = await this.#loadEngineForTakeover({ isRetry });
       if (!isWanted()) return true;
-      await Promise.all([fetchPanels(this.#words), this.#loadStoryList()]);
+      const offersStories = !this.#isSelfContained;
+      await Promise.all([fetchPanels(this.#words), offersStories && this.#loadStoryList()]);
       if (this.#storage !== noStorage) lazyPanels?.offerLanguage(this.#words, this.#root);
-      await this.#loader.loadStoryTexts();
+      if (offersStories) await this.#loader.loadStoryTexts();
       return lazyPanels !== null && failure?.kind !== 'engine-did-not-load';
     };
-    await retryWithBackoff(attempt);
-    const isUntold = isWanted() && this.store?.hasEngine === false && this.store.state.problem === null;
+    const isDone = await attempt().catch(() => false);
+    if (isDone || !isWanted() || this.#prefetchRetries.schedule(() => this.#prefetch(isWanted, true))) return;
+    const isUntold = this.store?.hasEngine === false && this.store.state.problem === null;
     if (isUntold && failure?.kind === 'engine-did-not-load') this.store?.downloadFailed(failure);
   }
 
@@ -423,6 +459,11 @@ export class MountedPlayground implements MountedElement {
     update();
     const before = this.#drawnState;
     const { state } = store;
+    // An embed keeps its room until there is something to draw.
+    if (state.shownRun === null && state.problem === null && this.#picture === null && !this.#isFullPage) {
+      this.#showInRoom(progressBar(this.#words, state.progressPercent, this.#sendFromPanel));
+      return;
+    }
     this.#drawnState = state;
     const onOpenInFull = canOpenInFull(this.#host) ? () => void openInFull(this.#host, store) : null;
     const page = {
@@ -439,6 +480,7 @@ export class MountedPlayground implements MountedElement {
     this.#dialogs ??= createDialogs(this.#host, this.#root, store, (link) => this.#history.replaceLink(link));
     for (const dialog of this.#dialogs) dialog.update(state);
     dispatchStateChanges(this.#host, before, state);
+    if (this.#isMinimal && state.problem !== before.problem) this.#retryInBackground(store);
     if (state.finderOpen && !before.finderOpen) void this.#loadStoryList();
     if (this.#isReadyPending && state.progressPercent === null)
       queueMicrotask(() => this.#isReadyPending && this.#announceReady());
@@ -459,19 +501,43 @@ export class MountedPlayground implements MountedElement {
   /** The stage is read-only with minimal controls, in a level, and in a challenge, whose moves stand beside it. */
   readonly #canActOnStage = (): boolean => {
     const { shownRun, story } = this.store?.state ?? initialState;
-    const isChallenge = shownRun?.lesson === 'challenge' || shownRun?.lesson === 'design';
-    return !this.#isMinimal && !isChallenge && !story?.level;
+    return !this.#isMinimal && !(shownRun && isChallenge(shownRun)) && !story?.level;
   };
 
-  /** Shows the note below the fallback content (the element's children), unless a story is open already. */
+  /** Shows the note with the fallback content (the element's children), unless a story is open already. */
   #showLoadingNote(text?: string): void {
-    if (this.store === null) render(html`<slot></slot>${loadingNote(this.#words, text)}`, this.#root);
+    if (this.store === null && !this.#isRetrying) this.#showInRoom(loadingNote(this.#words, text));
+  }
+
+  #showInRoom(note: unknown): void {
+    this.#room ??= this.#entry.reservedRoom(this.#host, /* isFigure */ false);
+    render(inReservedRoom(this.#room, note), this.#root);
+  }
+
+  /** With minimal controls nothing is fetched ahead, so what fails while a run is on screen is retried here. */
+  #retryInBackground(store: Store): void {
+    const { problem } = store.state;
+    if (problem === null || !isFailedDownload(this.#words, problem)) return;
+    this.#retries.schedule(() => store.state.problem === problem && store.send({ kind: 'recover' }));
+  }
+
+  /** Nothing could be opened. If a download has failed, an embed calls `retry` in the background. */
+  #reportFailedOpening(problem: Problem, retry: (() => void) | null): void {
+    const loadNumber = this.#latestLoad;
+    if (!this.#isRetrying) dispatchProblem(this.#words, this.#host, problem);
+    this.#isRetrying = false;
+    if (retry === null || this.#storage !== noStorage || !isFailedDownload(this.#words, problem)) return;
+    this.#retries.schedule(() => {
+      if (loadNumber !== this.#latestLoad) return;
+      this.#isRetrying = true;
+      retry();
+    });
   }
 
   /** The embedded story cannot be played: shows the fallback content and the error. */
   #showFallback(problem: Problem, retry: (() => void) | null = null): void {
     // `draw` has already dispatched a problem that is in the state.
-    if (problem !== this.store?.state.problem) dispatchProblem(this.#words, this.#host, problem);
+    if (problem !== this.store?.state.problem) this.#reportFailedOpening(problem, retry);
     const { title, text } = problemText(this.#words, problem);
     console.warn(`${title} ${text}`, this.#host);
     this.#closeStore();
@@ -481,7 +547,7 @@ export class MountedPlayground implements MountedElement {
   /** Reports a failed download and offers another try. A run that is on screen stays. */
   #showDownloadError(problem: Problem, retry: () => void): void {
     if (this.store === null) {
-      dispatchProblem(this.#words, this.#host, problem);
+      this.#reportFailedOpening(problem, retry);
       this.#showBanner(problem, retry);
       const loadNumber = this.#latestLoad;
       void noticeIfReloadNeeded(this.#words, this.#storage !== noStorage, problem).then((notice) => {
@@ -494,9 +560,8 @@ export class MountedPlayground implements MountedElement {
   }
 
   #showBanner(problem: Problem, recover: () => void): void {
-    render(
-      html`<div class="main">${problemBanner(this.#words, problem, recover, null)}<slot></slot></div>`,
-      this.#root,
-    );
+    const banner = problemBanner(this.#words, problem, recover, null);
+    if (this.#isFullPage) render(html`<div class="main">${banner}<slot></slot></div>`, this.#root);
+    else this.#showInRoom(banner);
   }
 }

@@ -4,6 +4,7 @@ import type { StartedDownloads } from '../engine/early_download';
 import type { ReelFiles } from '../engine/reel_files';
 import type { Intent } from '../model/store/intent';
 import type { PrefetchedFiles } from './loader';
+import type { Retries } from './retries';
 
 /** What the entry script passes in. Importing these instead would make the bundler split off another file. */
 export interface EntryScript {
@@ -11,7 +12,8 @@ export interface EntryScript {
   prefetched: PrefetchedFiles;
   startedDownloads: StartedDownloads;
   opensFreePlay(host: HTMLElement): boolean;
-  figureOutline(host: HTMLElement): HTMLElement | null;
+  reservedRoom(host: HTMLElement, isFigure: boolean): HTMLElement | null;
+  Retries: typeof Retries;
 }
 
 /** The playground or a figure. The first four are the element's properties of the same names. */

@@ -14,6 +14,7 @@ const POPUP_DEADLINE_MS = 3_000;
 const isFullPage = (host: HTMLElement) => host.hasAttribute('fragment');
 
 export function canOpenInFull(host: HTMLElement): boolean {
+  if (host.matches('[controls=play]')) return false;
   // The full page offers the button only in a frame, or if it has the attribute `controls`, which is there to hide some
   // controls.
   if (isFullPage(host)) return host.hasAttribute('controls') || window !== window.top;

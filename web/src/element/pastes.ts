@@ -6,7 +6,7 @@ import type { Send } from '../model/store/intent';
 
 export function listenForPastes(host: HTMLElement, send: Send, signal: AbortSignal): void {
   const isForPlayground = (event: Event, hasFiles: boolean) => {
-    const acceptsPastes = host.getAttribute('controls') !== 'minimal';
+    const acceptsPastes = !host.matches('[controls=minimal], [controls=play]');
     if (event.defaultPrevented || !acceptsPastes) return false;
     const path = event.composedPath();
     // Dialogs handle text and files themselves, and text fields handle text.

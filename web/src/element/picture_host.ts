@@ -2,6 +2,8 @@
 // stage plus, for a large cluster, a bar above it, which is loaded on demand.
 
 import type { Viewport } from '../engine/viewport';
+import { isLive } from '../model/playback/free_play';
+import type { State } from '../model/store/state';
 import type { Store } from '../model/store/store';
 import { hasBar, pictureOf } from '../model/subjects/picture';
 import { slowConnectionsByDragging } from '../render/drag';
@@ -10,6 +12,7 @@ import type { OverviewBar, Page } from '../render/overview_bar';
 import { preloadBusyStage } from '../render/stage/scripts';
 import { StageView } from '../render/stage/stage_view';
 import { frameOf } from '../scene/frame';
+import { storyMoments } from './story_moments';
 
 /** `canAct` says whether the user may act on the cluster through the picture, or only select things. */
 export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boolean) {
@@ -17,6 +20,8 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
   const stageElement = root.querySelector('.board') as HTMLElement;
   let overview: OverviewBar | null = null;
   let wantsOverview = false;
+  /** The story for which an embed's stage has reserved its height. */
+  let heldStory: State['story'] = null;
 
   // A viewport is the part of the board that a view needs. The store gets the stage's and the overview's, merged.
   const viewports: { stage?: Viewport; overview?: Page } = {};
@@ -35,7 +40,7 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
   const stage = new StageView(words, stageElement, intents);
   store.followMotion((time) => stage.moveTo(time));
   slowConnectionsByDragging(stageElement, store, canAct);
-  const visibilityObserver = pauseFreePlayWhileHidden(stageElement.parentElement as HTMLElement, store);
+  const whileHidden = pauseWhileHidden(stageElement.parentElement as HTMLElement, store);
   const listeners = new AbortController();
   for (const type of ['pointermove', 'pointerdown', 'keydown', 'scroll', 'focus'])
     addEventListener(type, () => store.noteInput(), { capture: true, passive: true, signal: listeners.signal });
@@ -53,6 +58,7 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
   function draw(): void {
     const { state } = store;
     if (state.shownRun === null) return;
+    whileHidden.update();
     if (state.queuedSending || state.queuedCluster) preloadBusyStage();
     const picture = pictureOf(state);
     if (hasBar(picture) !== wantsOverview) {
@@ -69,6 +75,10 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
       time,
       pixelRatio: devicePixelRatio,
     };
+    if (state.story !== heldStory) {
+      heldStory = state.story;
+      if (stageElement.closest('.embed')) stage.holdHeight(storyMoments(store));
+    }
     stage.placeLists(state.internals ? root.querySelector('.internals-lists') : null);
     stage.update(frame);
     // Updating the stage can change the viewport, which calls `draw` again with a newer state. This frame is then
@@ -77,7 +87,7 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
   }
 
   function end(): void {
-    visibilityObserver.disconnect();
+    whileHidden.end();
     listeners.abort();
     store.followMotion(null);
     stage.destroy();
@@ -88,17 +98,34 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
   return { draw, end };
 }
 
-/** Free play never ends by itself, so it pauses while it is scrolled out of view. */
-function pauseFreePlayWhileHidden(element: HTMLElement, store: Store): IntersectionObserver {
+/**
+ * Free play and steady sending never end by themselves, so they pause while they are scrolled out of view. So does all
+ * playback of a self-contained embed, even if an act that has waited for the engine starts it only then.
+ */
+function pauseWhileHidden(element: HTMLElement, store: Store) {
+  let isVisible = true;
   let isPausedByScrolling = false;
+  const pause = () => {
+    const { shownRun, playing, isSelfContained } = store.state;
+    if (isVisible || playing !== 'forwards' || !shownRun || !(isSelfContained || isLive(shownRun))) return;
+    isPausedByScrolling = true;
+    store.send({ kind: 'pause' });
+  };
   const observer = new IntersectionObserver((entries) => {
-    const { shownRun, playing } = store.state;
-    const isVisible = entries.at(-1)?.isIntersecting;
-    const shouldResume = isPausedByScrolling && isVisible && shownRun?.isFreePlay;
-    isPausedByScrolling = !isVisible && playing === 'forwards' && shownRun?.isFreePlay === true;
-    if (isPausedByScrolling) store.send({ kind: 'pause' });
-    else if (shouldResume) store.send({ kind: 'play', direction: 'forwards' });
+    isVisible = entries.at(-1)?.isIntersecting ?? true;
+    if (!isVisible) return pause();
+    if (!isPausedByScrolling) return;
+    isPausedByScrolling = false;
+    store.send({ kind: 'play', direction: 'forwards' });
+    store.holdFreePlayOnReel();
   });
   observer.observe(element);
-  return observer;
+  return {
+    /** It is called while the page is drawn, which must end before the state changes again. */
+    update: () => !isVisible && store.state.isSelfContained && queueMicrotask(pause),
+    end() {
+      isVisible = true;
+      observer.disconnect();
+    },
+  };
 }

@@ -1,12 +1,14 @@
 // Scrolls the playground where its content changes under the reader.
 
 import { offeredWaitEnd } from '../model/playback/waits';
-import type { ShownRun, State } from '../model/store/state';
+import { hasOpenedStory, type ShownRun, type State } from '../model/store/state';
 
 /** A request that is a name, such as a chapter's, stands for a page of its own. */
 const pageOf = ({ story, page, whatIf }: State) =>
   [story?.title, page?.route.name, typeof page?.request === 'string' && page.request, whatIf === null].join();
 
+/** With more rows, the page has to be scrolled anyway. */
+const WORDS_OF_FREE_PLAY = '[data-has-switch]:not([data-many-rows]) .caption-words';
 /** After a tap, `:hover` stays on its target. */
 const STAGE_IN_USE = '.board:hover:has(.st-verb)';
 
@@ -21,6 +23,29 @@ function drawKeepingStage(page: HTMLElement, caption: HTMLElement, stage: Elemen
   const taken = height - stage.getBoundingClientRect().height;
   if (taken > 0) page.style.minHeight = `calc(100dvh + ${page.offsetHeight + taken - innerHeight}px)`;
   scrollBy(0, stage.getBoundingClientRect().top - top);
+}
+
+/**
+ * Calls `draw` so that a new caption doesn't move free play's stage on a phone, where the window just reaches from the
+ * header to the producer's results. A caption that outgrows its room pushes the header up, as far as that leaves the
+ * headline in sight, and a shorter one brings the header back. A stage that `isInUse` stays in place in any case.
+ */
+function drawInPhoneWindow(words: HTMLElement, stage: Element, isInUse: boolean, draw: () => void): void {
+  const { top } = stage.getBoundingClientRect();
+  const keepsStage = isInUse || words.getBoundingClientRect().top < -1;
+  draw();
+  const box = words.getBoundingClientRect();
+  const excess = box.height - Number.parseFloat(getComputedStyle(words).minHeight);
+  scrollBy(0, keepsStage ? stage.getBoundingClientRect().top - top : Math.min(excess - scrollY, box.top));
+}
+
+/** Calls `draw`. An embed's caption that has outgrown its room keeps that height, until its width changes. */
+function drawKeepingCaption(caption: HTMLElement, draw: () => void): void {
+  const { width } = getComputedStyle(caption);
+  if (caption.dataset.width !== width) caption.removeAttribute('style');
+  caption.dataset.width = width;
+  caption.style.setProperty('--kept-height', getComputedStyle(caption, '::before').height);
+  draw();
 }
 
 /** The offer to wait may be the only way on, so a caption that has it is brought back if it is partly out of sight. */
@@ -48,18 +73,32 @@ function followCaption(root: ShadowRoot, { caption, focus, board }: ShownRun): v
 /** Calls `draw`. Another story or page starts at its top, and a new caption moves no button from under the pointer. */
 export function drawAndScroll(root: ShadowRoot, before: State, state: State, draw: () => void): void {
   const { shownRun } = state;
-  const isNewPage = before.shownRun !== null && pageOf(before) !== pageOf(state);
+  const isNewPage = before.shownRun !== null && (pageOf(before) !== pageOf(state) || hasOpenedStory(before, state));
   const isNewCaption = before.shownRun?.caption !== shownRun?.caption || before.draft !== state.draft;
   const page = isNewPage || isNewCaption ? root.querySelector<HTMLElement>('.full-page') : null;
   const caption = page?.querySelector<HTMLElement>('.caption');
   const stage = isNewCaption && !isNewPage ? root.querySelector(STAGE_IN_USE) : null;
+  const words = isNewPage ? null : page?.querySelector<HTMLElement>(WORDS_OF_FREE_PLAY);
+  const narrowStage = words && page?.querySelector('.st-stage[data-format=narrow]');
+  if (words && narrowStage) {
+    drawInPhoneWindow(words, narrowStage, stage !== null, () => {
+      for (const kept of [page, caption]) kept?.removeAttribute('style');
+      draw();
+    });
+    revealOffer(root);
+    return;
+  }
   if (page && caption && stage) {
     drawKeepingStage(page, caption, stage, draw);
     revealOffer(root);
     return;
   }
   if (isNewPage || !page?.matches(':hover')) for (const kept of [page, caption]) kept?.removeAttribute('style');
-  draw();
+  const isAnotherStory = before.story !== state.story;
+  const ofEmbed = isAnotherStory || isNewCaption ? root.querySelector<HTMLElement>('.embed .caption') : null;
+  if (isAnotherStory) ofEmbed?.removeAttribute('style');
+  if (ofEmbed && !isAnotherStory) drawKeepingCaption(ofEmbed, draw);
+  else draw();
   if (hasOffer(state) && !hasOffer(before)) revealOffer(root);
   if (isNewPage && page) {
     // In an iframe, `scrollIntoView` would also scroll the page around it.

@@ -10,11 +10,17 @@ import type { Words } from '../text/words';
 import { inlineStory } from './inline_story';
 import { storyAddresses } from './story_address';
 
+type NoStory = { problem: Problem };
+
+const noStory = (message: string, isTransient = false): NoStory => ({
+  problem: { kind: 'story-broken', message, ...(isTransient && { isTransient }) },
+});
+
 /**
  * The story from the attribute `src`, else from the element's content, else from the attribute `story`. Null without
  * any.
  */
-export async function loadOwnStory(words: Words, element: HTMLElement): Promise<StoryRequest | { problem: string }> {
+export async function loadOwnStory(words: Words, element: HTMLElement): Promise<StoryRequest | NoStory> {
   const src = element.getAttribute('src');
   if (src) return { ...(await fetchStoryFile(words, src)), isEmbedded: true };
   const inline = inlineStory<Node>(element);
@@ -24,7 +30,7 @@ export async function loadOwnStory(words: Words, element: HTMLElement): Promise<
 }
 
 /** The text of the file that `src` names, or why there is none. Never rejects. */
-async function fetchStoryFile(words: Words, src: string): Promise<{ text: string } | { problem: string }> {
+async function fetchStoryFile(words: Words, src: string): Promise<{ text: string } | NoStory> {
   const [, inParentFolder] = storyAddresses(src, location.pathname);
   const fromGivenAddress = await fetchText(words, src);
   if ('text' in fromGivenAddress || inParentFolder === undefined) return fromGivenAddress;
@@ -32,16 +38,17 @@ async function fetchStoryFile(words: Words, src: string): Promise<{ text: string
   return 'text' in fromParentFolder ? fromParentFolder : fromGivenAddress;
 }
 
-async function fetchText(words: Words, address: string): Promise<{ text: string } | { problem: string }> {
+async function fetchText(words: Words, address: string): Promise<{ text: string } | NoStory> {
   const labels = pageLabels(words);
   try {
     const response = await withTimeout(address, fetch(address));
-    if (!response.ok) return { problem: labels.httpError({ address: response.url, status: response.status }) };
+    const { url, status } = response;
+    if (!response.ok) return noStory(labels.httpError({ address: url, status }), /* isTransient */ status >= 500);
     const { text } = decodeText(new Uint8Array(await withTimeout(address, response.arrayBuffer())));
     // Development servers answer every unknown address with the site's own page.
-    return /^\s*</.test(text) ? { problem: labels.foundWebPage({ address: response.url }) } : { text };
+    return /^\s*</.test(text) ? noStory(labels.foundWebPage({ address: url })) : { text };
   } catch {
-    return { problem: labels.unreachable({ address }) };
+    return noStory(labels.unreachable({ address }), /* isTransient */ true);
   }
 }
 
@@ -49,7 +56,7 @@ async function fetchText(words: Words, address: string): Promise<{ text: string 
 export async function loadLevel(words: Words, name: string | null) {
   if (!name) return null;
   const course = await words.withLabels(import('../engine/course')).catch(() => null);
-  if (course === null) return { problem: problemText(words, partMissing(words, 'course')).text };
+  if (course === null) return noStory(problemText(words, partMissing(words, 'course')).text, /* isTransient */ true);
   return withTranslatedTitles(words, course.storyOfLevel(name));
 }
 

@@ -14,17 +14,6 @@ export function withTimeout<T>(fileName: string, promise: Promise<T>, ms = STALL
   });
 }
 
-/** The pauses (ms) between the attempts at a download that nobody is waiting for. */
-export const RETRY_DELAYS_MS = [2_000, 5_000, 10_000, 20_000, 40_000];
-
-/** Calls `attempt`, and again after each of the pauses, until it resolves to true. Never rejects. */
-export async function retryWithBackoff(attempt: () => Promise<boolean>): Promise<void> {
-  for (const delay of [...RETRY_DELAYS_MS, null]) {
-    if ((await attempt().catch(() => false)) || delay === null) return;
-    await new Promise((resolve) => setTimeout(resolve, delay));
-  }
-}
-
 let earlyDownloads: StartedDownloads = new Map();
 
 /** Adopts the requests that the entry script started early. `download` uses each once, in place of a new request. */

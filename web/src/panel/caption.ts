@@ -18,6 +18,7 @@ import { describeProcessAct } from '../text/playback';
 import { withThousandsSeparators } from '../text/quantity';
 import { sitePage } from '../text/site_pages';
 import type { Words } from '../text/words';
+import { captionRoom, isNarrated } from './caption_room';
 import { button, type OptionalTemplate, type StateWithRun } from './controls';
 import { withTerms } from './terms';
 
@@ -26,8 +27,15 @@ const ESSAY = 'learn/#figure-leader-dies';
 /** *Try* has room for two short lines. A fix that needs more is spelled out below the caption. */
 const MAX_LETTERS_ON_TRY = 36;
 
-/** `isMinimal`: an embed with only caption, stage and time bar. */
-export function caption(state: StateWithRun, isMinimal: boolean, hasSite: boolean, send: Send): TemplateResult {
+interface Page {
+  /** An embed with only caption, stage and time bar. */
+  isMinimal: boolean;
+  /** Otherwise it is an embed, whose caption keeps one height. */
+  isFullPage: boolean;
+  hasSite: boolean;
+}
+
+export function caption(state: StateWithRun, { isMinimal, isFullPage, hasSite }: Page, send: Send): TemplateResult {
   const { words, shownRun, story } = state;
   const labels = pageLabels(words);
   const shown = acksCaption(state) ?? (shownRun.caption && words.caption(shownRun.caption));
@@ -38,16 +46,20 @@ export function caption(state: StateWithRun, isMinimal: boolean, hasSite: boolea
   const change = hasLostWithWeakAcks(shownRun) && acksInUse(shownRun.board) !== 'all' ? 'acks=all' : null;
   const openWhatIf = () => send({ kind: 'what-if', whatIf: { change, time: 'fault' } });
   const whatIf = change === null ? labels.whatIf : labels.whatIfAcksAll;
-  return html`<section class="caption" part="caption" aria-labelledby="headline">
+  const answer = shownRun.nextAction === 'story' && !isMinimal ? answerToStory(state) : null;
+  return html`<section class="caption" part="caption" aria-labelledby="headline"
+    ?data-narrated=${!isFullPage && isNarrated(state)}>
+    ${isFullPage ? nothing : captionRoom(state)}
     <div class="caption-words">
       <h2 id="headline" tabindex="-1">${headline}</h2>
       <p class="caption-text">${guard([text], () => withTerms(words, text))}</p>
-      ${shownRun.nextAction === 'story' && !isMinimal ? answerToStory(state) : nothing}
+      ${isFullPage && answer ? html`<p class="story-answer">${answer}</p>` : nothing}
     </div>
     <div class="caption-way">
       ${nextButton(state, hasSite, send)}
       <div class="caption-links">
         ${secondaryButton(state, send)}${changesPopover(words, shownRun)}
+        ${!isFullPage && answer ? answerPopover(words, answer) : nothing}
         ${offersWhatIf ? button(whatIf, openWhatIf, 'plain suggestion what-if-button') : nothing}${tourStep(state)}
       </div>
     </div>
@@ -69,10 +81,17 @@ function acksCaption({ words, shownRun, acksChosenAt, draft: { acks } }: StateWi
 }
 
 /** A shipped story ends with its question and its summary, unless that is a question too. */
-function answerToStory({ stories, story }: State): OptionalTemplate {
+function answerToStory({ stories, story }: State): TemplateResult | null {
   const card: ListedStory | undefined = stories.find(({ name }) => name === story?.name);
-  if (card?.question === undefined || /[?？]$/.test(card.summary)) return nothing;
-  return html`<p class="story-answer"><b>${card.question}</b> ${card.summary}</p>`;
+  if (card?.question === undefined || /[?？]$/.test(card.summary)) return null;
+  return html`<b>${card.question}</b> ${card.summary}`;
+}
+
+/** Below an embed's last caption, the answer would push the brokers down. */
+function answerPopover(words: Words, answer: TemplateResult): TemplateResult {
+  return html`<button type="button" class="plain suggestion"
+    popovertarget="answer">${pageLabels(words).storySummary}</button>
+    <p id="answer" class="changes" popover>${answer}</p>`;
 }
 
 /**
@@ -120,8 +139,12 @@ function tourStep({ words, shownRun: { suggestion } }: StateWithRun): OptionalTe
   return suggestion?.step ? html`<span class="tour-step quiet">${stepCount(words, suggestion.step)}</span>` : nothing;
 }
 
-/** What the button says while an act is taking effect. On a phone, it has the place of the time bar's note. */
+/**
+ * What the button says while an act is taking effect, and after an embed's tour. On a phone, it has the place of the
+ * time bar's note.
+ */
 function watchCue({ words, playing, skipNotice, shownRun }: StateWithRun, isCompact: boolean): string | null {
+  if (shownRun.isTourOver) return pageLabels(words).yourTurn;
   if (!shownRun.isFreePlay || playing !== 'forwards' || shownRun.narration === null) return null;
   const micros = isCompact ? skipNotice?.waitMicros : null;
   return micros ? timeLabels(words).shortenedWait({ micros, isBackwards: false }) : pageLabels(words).watch;

@@ -15,31 +15,37 @@ import { languageChoice } from './language_choice';
 import { withCode } from './terms';
 import { closeButton, collapsible, setModal, whenChanged } from './widgets';
 
-export function helpDialog({ words, helpOpen }: State, send: Send, hasSite: boolean): TemplateResult {
+export function helpDialog({ words, helpOpen, isSelfContained }: State, send: Send, hasSite: boolean): TemplateResult {
   const close = () => send({ kind: 'help', open: false });
   const openOrClose = (dialog: HTMLDialogElement) => setModal(dialog, helpOpen);
   return html`<dialog class="help" ${whenChanged([helpOpen], openOrClose)} aria-labelledby="help-title" @close=${close}>
-    ${helpOpen ? helpContent(words, close, hasSite) : nothing}
+    ${helpOpen ? helpContent(words, close, hasSite, isSelfContained) : nothing}
   </dialog>`;
 }
 
-function helpContent(words: Words, close: () => void, hasSite: boolean): TemplateResult {
+function otherPages(words: Words, hasSite: boolean): TemplateResult {
   const labels = panelsLabels(words);
   const { destinations, search } = pageLabels(words);
   const allStories = hasSite ? sitePage(words, 'stories/') : 'gallery.html';
   const link = (file: string, text: string) =>
     html`<p><a href=${packageUrl(file)} target="_blank" rel="noopener">${text}</a></p>`;
+  return html`${hasSite ? [link('manual/', destinations.docs), link(sitePage(words, 'search/'), search)] : nothing}
+    ${isServedFromPackage ? [link('conformance.html', labels.conformance), link(allStories, labels.gallery)] : nothing}
+  `;
+}
+
+function helpContent(words: Words, close: () => void, hasSite: boolean, isSelfContained: boolean): TemplateResult {
+  const labels = panelsLabels(words);
   const glossary = allTerms.map(
     (term) => html`<dt>${headingOf(words, term)}</dt><dd>${definitionOf(words, term)}</dd>`,
   );
   return html`<div class="help-head">
     <h2 id="help-title" tabindex="-1" autofocus>${labels.title}</h2>${closeButton(words, close)}
   </div>
-    ${languageChoice(words, hasSite)}
+    ${isSelfContained ? nothing : languageChoice(words, hasSite)}
     <p>${labels.description} ${labels.tour}</p>
     <p>${labels.howToRead}</p>
-    ${hasSite ? [link('manual/', destinations.docs), link(sitePage(words, 'search/'), search)] : nothing}
-    ${isServedFromPackage ? [link('conformance.html', labels.conformance), link(allStories, labels.gallery)] : nothing}
+    ${isSelfContained ? nothing : otherPages(words, hasSite)}
     <h3>${labels.globalKeys}</h3>
     ${keyList(keyHelp(words).global)}
     ${collapsible(labels.stageKeys, keyList(keyHelp(words).stage))}

@@ -60,7 +60,7 @@ export function handleShortcut(
   // The `fragment` attribute marks a playground that is the whole page, and so owns the URL's fragment.
   const isFullPage = root.host.hasAttribute('fragment');
   // In an embed the remote's keys belong to the host page, which scrolls or moves its slides with them.
-  if (isFullPage) handleClickerKey(event, state, send, root);
+  if (isFullPage && !state.isSelfContained) handleClickerKey(event, state, send, root);
   const intent = intentOf(event, state, root);
   if (intent === null) return;
   // This also tells the page around an embed that the key has been handled.

@@ -48,20 +48,22 @@ interface Page {
 
 export function playground(state: State, send: Send, page: Page) {
   const { isMinimal, fillsWindow, hasSite, openInFull, onDemand } = page;
-  const { words, shownRun } = state;
+  const { words, shownRun, isSelfContained } = state;
+  const hasHeader = !isMinimal && !isSelfContained;
+  const isFullPage = hasHeader && fillsWindow === true;
   const fullPageOnly = (isOpen: boolean, draw: DrawPanel) => (isMinimal ? nothing : onDemand(isOpen, draw));
-  const hasSwitch = shownRun?.isFreePlay === true && !isMinimal;
+  const hasSwitch = shownRun?.isFreePlay === true && hasHeader;
   const isSelectingSeveral = state.alsoSelected.length > 0 || state.isAddingToSelection;
-  const kind = fillsWindow ? 'full-page' : '';
-  return html`<section class="playground ${isMinimal ? 'bare' : kind}"
+  const kind = [isFullPage ? 'full-page' : 'embed', isMinimal && 'bare', isSelfContained && 'playable'];
+  return html`<section class="playground ${kind.filter(Boolean).join(' ')}"
       ?data-hides-run=${state.page?.route.address !== undefined}
       lang=${words.tag} aria-label=${pageLabels(words).playgroundLabel({ story: storyTitle(state.story?.title ?? '') })}
       tabindex="-1" @keydown=${(event: KeyboardEvent) => handleShortcut(event, state, send)}>
-      ${isMinimal ? nothing : header(state, send, hasSite, page.pages)}
+      ${hasHeader ? header(state, send, hasSite, page.pages) : nothing}
       <div class="main" ?data-tapes=${pictureOf(state) === 'tape'} ?data-has-switch=${hasSwitch}
         ?data-many-rows=${hasSwitch && shownRun.board.brokers.length > FEW_ROWS}>
         ${notices(state, page, send)}
-        ${hasRun(state) ? caption(state, isMinimal, hasSite, send) : nothing}
+        ${hasRun(state) ? caption(state, { isMinimal, isFullPage, hasSite }, send) : nothing}
         ${
           isSelectingSeveral
             ? fullPageOnly(isSelectingSeveral, ({ selectionBar }) => selectionBar(state, send))

@@ -7,6 +7,7 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isLive, isSendingSteadily, SLOW_MOTION, speedUpFactor } from '../model/playback/free_play';
 import { EVENT_SPEEDS, type Pace, STEADY_RATES } from '../model/playback/pacing';
 import type { Direction } from '../model/playback/playback';
+import { isChallenge } from '../model/playback/playback_plan';
 import { lastUserAct } from '../model/run/branch';
 import type { Intent, Send } from '../model/store/intent';
 import type { State } from '../model/store/state';
@@ -37,8 +38,11 @@ export function timeBar(
   // A minimal embed has no dock, so there *Inspect* opens the lanes.
   const isExpanded = isMinimal ? lanesOpen : state.sideOpen;
   const hasUserActed = lastUserAct(shownRun.timeline) !== undefined;
-  const canStartOver = !isMinimal && shownRun.isFreePlay && (hasUserActed || state.branches.length > 1);
-  const startOver = () => send({ kind: 'free-play', cluster: Math.max(0, shownRun.freePlayCluster) });
+  const isSelfContained = state.isSelfContained && !state.story?.level && !isChallenge(shownRun);
+  const hasStart = isSelfContained || (!isMinimal && shownRun.isFreePlay);
+  const canStartOver = hasStart && (hasUserActed || state.branches.length > 1);
+  const cluster = Math.max(0, shownRun.freePlayCluster);
+  const startOver = () => send(isSelfContained ? { kind: 'start-over' } : { kind: 'free-play', cluster });
   const viewButton = (name: Icon, label: string, onClick: () => void, className: string, isPressed?: boolean) =>
     html`<button type="button" class=${className} aria-label=${label} title=${label}
       aria-pressed=${isPressed ?? nothing} @click=${onClick}>${icon(name)}<span>${label}</span></button>`;

@@ -11,7 +11,8 @@ export type Problem =
   | { kind: 'engine-did-not-load'; detail: string }
   /** With `isLevel`, the names are those of the course's levels. */
   | { kind: 'story-unknown'; name: string; names: readonly string[]; isLevel?: true }
-  | { kind: 'story-broken'; message: string }
+  /** With `isTransient`, the story could not be downloaded, which another try may mend. */
+  | { kind: 'story-broken'; message: string; isTransient?: boolean }
   | { kind: 'opening-stopped' }
   /** The engine panicked at step `position`, and the run was replayed up to step `rebuilt`. */
   | { kind: 'engine-stopped'; position: number; rebuilt: number }
@@ -77,6 +78,9 @@ export function reloadNotice(words: Words, keepsWork: boolean, problem?: Problem
   const cause = problem ? problemText(words, problem).title : title;
   return { kind: 'link', text: { title: cause, text, recovery: 'reload', isNotice: !problem } };
 }
+
+export const isFailedDownload = (words: Words, problem: Problem): boolean =>
+  problem.kind === 'story-broken' ? problem.isTransient === true : problemText(words, problem).recovery === 'try-again';
 
 export function problemText(words: Words, problem: Problem): ProblemText {
   const labels = pageLabels(words);

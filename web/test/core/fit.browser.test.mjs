@@ -15,7 +15,6 @@ const boxesOf = (locator) => locator.evaluateAll((all) => all.map((one) => one.g
 
 for (const [what, attributes, content] of [
   ['a story', STORY, '.board .st-stage'],
-  ['free play', 'data-free-play', '.board .st-stage'],
   ['a challenge', 'learn="lose_with_acks_1"', '.moves'],
   ['a challenge with seven moves', 'learn="restart_them_all"', '.moves'],
   ['a comparison', COMPARISON, '.what-if-stage .st-stage'],

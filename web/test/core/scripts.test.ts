@@ -2,7 +2,7 @@
 // the package's own files in real browsers, see web/test/webdriver/downloads.test.mjs.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { retryWithBackoff } from '../../src/engine/download';
+import { Retries } from '../../src/element/retries';
 import { importScript, stuckScripts } from '../../src/engine/scripts';
 import { noticeIfReloadNeeded } from '../../src/model/store/downloads';
 import { partMissing, problemText } from '../../src/text/problem';
@@ -51,12 +51,23 @@ test('a reload is offered once a script has failed twice while online, and until
 
 test.each([
   ['until one succeeds', 2, [0, 2, 7]],
-  ['five times at most', Number.POSITIVE_INFINITY, [0, 2, 7, 17, 37, 77]],
+  ['five times, and then when the browser is online again', Number.POSITIVE_INFINITY, [0, 2, 7, 17, 37, 77]],
 ])('a download in the background is retried after growing pauses, %s', async (_, failures, expectedSeconds) => {
   const start = Date.now();
   const seconds: number[] = [];
-  const done = retryWithBackoff(async () => seconds.push((Date.now() - start) / 1000) > failures || refused());
+  const window = new EventTarget();
+  for (const name of ['addEventListener', 'removeEventListener'] as const)
+    vi.stubGlobal(name, window[name].bind(window));
+  const retries = new Retries();
+  const attempt = () => seconds.push((Date.now() - start) / 1000) > failures || retries.schedule(attempt);
+  attempt();
   await vi.runAllTimersAsync();
-  await done;
   expect(seconds).toEqual(expectedSeconds);
+
+  window.dispatchEvent(new Event('online'));
+  const isStillMissing = failures > expectedSeconds.length;
+  expect(seconds).toHaveLength(expectedSeconds.length + Number(isStillMissing));
+  retries.reset();
+  window.dispatchEvent(new Event('online'));
+  expect(seconds).toHaveLength(expectedSeconds.length + Number(isStillMissing));
 });

@@ -190,7 +190,7 @@ for (const [name, html, width] of [
     const prepare = (page) => page.route(/\.wasm/, (route) => held.then(() => route.fallback()));
     const { page, problems } = await openEmbed(site, `${html}<hr>`, { prepare, viewport: { width, height: 664 } });
     const top = () => page.locator('hr').evaluate((rule) => rule.getBoundingClientRect().top);
-    const headline = await page.locator('.figure-outline b:visible').textContent();
+    const headline = await page.locator('.reserved-room b:visible').textContent();
     assert.equal(await page.locator('pre').isVisible(), false);
     const before = await top();
     release();

@@ -31,6 +31,9 @@ export interface PlaybackPlan {
 /** The engine's timeline does not tell, because a `design` line is no part of the run. */
 export const isDesignChallenge = (story: string): boolean => /^[ \t]*design[ \t]/im.test(story);
 
+/** A challenge allows only its own moves. */
+export const isChallenge = ({ lesson }: PlaybackPlan): boolean => lesson === 'challenge' || lesson === 'design';
+
 /**
  * How much model time is shown after the last event. Free play and steady sending have a longer tail, and get a new
  * plan when that is played.

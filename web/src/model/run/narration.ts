@@ -84,7 +84,7 @@ function hasMomentPastEnd(run: Run, { timeline, board }: Pick<ShownRun, 'timelin
  */
 export function suggestionAt(
   run: AnyRun,
-  shownRun: Omit<ShownRun, 'suggestion'>,
+  shownRun: Omit<ShownRun, 'suggestion' | 'isTourOver'>,
   isPlaying: boolean,
   isReady: (position: number) => boolean,
 ): Suggestion | null {

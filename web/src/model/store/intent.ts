@@ -96,6 +96,8 @@ export type Intent =
   | { kind: 'overview' | 'internals'; isOn: boolean }
   /** Starts free play from its beginning. `cluster` is an index of `FREE_PLAY_CLUSTERS`, by default the first. */
   | { kind: 'free-play'; cluster?: number }
+  /** Returns a self-contained embed to the story or the link that it has opened. */
+  | { kind: 'start-over' }
   /** Starts it with one partition fewer than it has now. */
   | { kind: 'remove-partition' }
   /**

@@ -2,7 +2,7 @@
 // the board, the caption and the timeline's lanes (one partition's history each). All changes of the state go through
 // here. `host` provides the engine or, until that has loaded, a reel.
 
-import type { Sentence } from '../../../types/explain';
+import type { Sentence, Suggestion } from '../../../types/explain';
 import type { Board, Place, StoryListing } from '../../../types/view';
 import type { EngineHost } from '../../engine/engine';
 import type { Host } from '../../engine/host';
@@ -24,6 +24,7 @@ import { captionOf, narratedAct, narrationHolds, suggestionAt } from '../run/nar
 import { eventsNeeded } from '../run/recent_events';
 import { type AnyRun, isInEngine } from '../run/reel_run';
 import type { Run } from '../run/run';
+import { isPastShortTour } from '../run/tour_end';
 import { withEarlierRun } from '../run/tour_recap';
 import { acksInUse, fitDraft } from '../subjects/draft';
 import { menuRequest, valuesOf } from '../subjects/form_values';
@@ -174,7 +175,7 @@ export class Presenter {
     const lanes = this.#lanes(run, plan, partition);
     const recentEvents = reusable?.recentEvents ?? frames.latestEvents(position, eventsNeeded(timeline, board));
     const isGliding = previous !== null && this.state.playing === 'forwards' && isLive(previous);
-    const shownRun: Omit<ShownRun, 'suggestion'> = {
+    const shownRun: Omit<ShownRun, 'suggestion' | 'isTourOver'> = {
       ...plan,
       ...lanes,
       end: plan.end.position < position ? { position, time } : plan.end,
@@ -194,12 +195,17 @@ export class Presenter {
     const { playing, skipNotice, announcement } = this.state;
     const isWaitingOut = offeredWaitEnd(shownRun) !== null && skipNotice?.waitMicros != null;
     const suggestion = isWaitingOut ? null : suggestionAt(run, shownRun, playing !== null, this.isSuggestionReady);
-    this.set({ shownRun: { ...shownRun, suggestion } });
+    const isTourOver = suggestion !== null && !this.offers(suggestion);
+    this.set({ shownRun: { ...shownRun, suggestion: isTourOver ? null : suggestion, isTourOver } });
     // During playback, screen readers also get the narration of the user's act.
     if (narratedCaption === null || playing !== 'forwards') return;
     const { headline, text } = narratedCaption;
     if (!announcement.startsWith(headline) || !isSameCaption(narratedCaption, previous?.caption ?? null))
       this.set({ announcement: `${headline} ${text}` });
+  }
+
+  offers(suggestion: Suggestion): boolean {
+    return !(this.state.isSelfContained && isPastShortTour(suggestion));
   }
 
   /** Movement has ended, so the narration must be that of this very position. */
@@ -259,9 +265,9 @@ export class Presenter {
   }
 
   get nextStory(): StoryListing | undefined {
-    const { stories, story } = this.state;
+    const { stories, story, isSelfContained } = this.state;
     const index = stories.findIndex(({ name }) => name === story?.name);
-    return index < 0 ? undefined : stories[index + 1];
+    return index < 0 || isSelfContained ? undefined : stories[index + 1];
   }
 
   #nextAction(plan: PlaybackPlan, position: number): ShownRun['nextAction'] {

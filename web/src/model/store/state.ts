@@ -51,6 +51,8 @@ export interface ShownRun extends PlaybackPlan {
   narration: Narration | null;
   /** The act that free play offers to try next. */
   suggestion: Suggestion | null;
+  /** There is no suggestion, because it would lead beyond the tour of a self-contained embed. */
+  isTourOver: boolean;
   /** The partitions that the caption or the user's last act is about. */
   focus: string[];
   recentEvents: TimedEvent[];
@@ -111,6 +113,11 @@ export class State {
   /** A story that is not shipped was opened at the end of its setup. */
   isOpenedAtSetup = false;
   isFromLink = false;
+  /**
+   * An embed with `controls="play"`: a story opens at its end and with the stage's buttons, and nothing leads to
+   * another story, cluster or page.
+   */
+  isSelfContained = false;
   /** The reader has asked for the stage's buttons, which a story hides until then or until the first act. */
   hasTakenOver = false;
   selected: Entity | null = null;

@@ -70,6 +70,8 @@ export class Store {
   #createdSessionParts: SessionParts | null = null;
   readonly #handover: Handover;
   readonly #drivers: Driver[] = [];
+  /** Opens again what the element has opened last, once the engine has taken over. */
+  #reopen = (_host: EngineHost) => {};
   /** A branch belongs to the host that it was started on, so every host used so far is watched for restarts. */
   readonly #stopWatchingByHost = new Map<EngineHost, () => void>();
 
@@ -194,12 +196,13 @@ export class Store {
   }
 
   /** Sets the few fields of the state that come neither from the run nor from an intent. */
-  set(change: Partial<Pick<State, 'stories' | 'linkToReproducePanic' | 'reducedMotion'>>): void {
+  set(change: Partial<Pick<State, 'stories' | 'linkToReproducePanic' | 'reducedMotion' | 'isSelfContained'>>): void {
     this.#presenter.set(change);
   }
 
   /** Opens a story on a reel or in the engine. `at` is a time or the id of a caption. */
   open(request: StoryRequest, at: string | null = null, host: Host = this.#presenter.host): void {
+    this.#reopen = () => this.#stories.open(request, at);
     this.#withPanicRecovery(() => {
       this.#startStoryOn(host);
       this.#stories.open(request, at);
@@ -208,17 +211,18 @@ export class Store {
 
   /** Keeps free play at its start, for which the reel has the likely first acts, until the engine takes over. */
   holdFreePlayOnReel(): void {
-    if (!this.hasEngine && this.state.shownRun?.isFreePlay) this.#player.suspend();
+    const { shownRun, actToUndo } = this.state;
+    if (!this.hasEngine && shownRun?.isFreePlay && actToUndo === null) this.#player.suspend();
   }
 
   /** Switches to the engine only if the link is valid. Otherwise the current run stays. */
   openLink(host: EngineHost, link: OpenedLink): void {
-    this.#withPanicRecovery(() => this.#links.open(host, link, () => this.#startStoryOn(host)), host);
+    this.#withPanicRecovery(() => this.#links.open(host, link, () => this.#startLinkOn(host, link)), host);
   }
 
   /** Shows a link on its story's reel. If the reel lacks that moment, returns false and changes nothing. */
   openLinkOnReel(host: ReelHost, link: OpenedLink): boolean {
-    return this.#presenter.batch(() => this.#links.openOnReel(host.reel, link, () => this.#startStoryOn(host)));
+    return this.#presenter.batch(() => this.#links.openOnReel(host.reel, link, () => this.#startLinkOn(host, link)));
   }
 
   rejectLink(text: ProblemText): void {
@@ -488,6 +492,11 @@ export class Store {
     },
     'own-story': this.#withSession((story) => this.#stories.open(story)),
     'free-play': this.#withSession(({ cluster = 0 }) => this.#startFreePlay(FREE_PLAY_CLUSTERS[cluster] ?? FREE_PLAY)),
+    'start-over': this.#withSession(() => {
+      const { engineHost } = this.#presenter;
+      this.#player.pausesAtSuggestion = true;
+      if (engineHost !== null) this.#reopen(engineHost);
+    }),
     'remove-partition': this.#withSession((_, { shownRun }) => {
       const text = shownRun && this.#presenter.liveRun?.session.freePlayWithoutLastPartition(shownRun.position);
       if (text) this.#startFreePlay(text);
@@ -595,7 +604,7 @@ export class Store {
     const mayBeTimed = suggestion?.step !== undefined && suggestion.action.kind === 'line' && !suggestion.pauses;
     const isStale = suggestion !== null && (mayBeTimed || isSendingSteadily(board));
     const retried = isStale ? liveRun?.session.suggestion(position) : null;
-    if (suggestion !== null) this.#followSuggestion(retried ?? suggestion);
+    if (suggestion !== null) this.#followSuggestion(retried && this.#presenter.offers(retried) ? retried : suggestion);
     else if (nextAction !== 'story') this.#player.next();
     else if (nextStory !== undefined) this.send({ kind: 'story', listing: nextStory });
   }
@@ -638,6 +647,11 @@ export class Store {
     this.#presenter.tourRecap = undefined;
     this.#handover.loadedEngine = null;
     this.#handover.takeQueue();
+  }
+
+  #startLinkOn(host: Host, link: OpenedLink): void {
+    this.#startStoryOn(host);
+    this.#reopen = (engineHost) => this.#links.open(engineHost, link, () => {}, /* isConfirmed */ true);
   }
 
   #takeOverIfDue(): void {

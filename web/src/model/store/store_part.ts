@@ -47,6 +47,7 @@ export class StorePart {
   protected resetState(change: Partial<State>): void {
     const { words, stories, commands, trafficKinds, rules } = this.presenter.state;
     const { lanesOpen, sideOpen, keepsInternals, idleMessages, diskLayer, pace, reducedMotion } = this.presenter.state;
+    const { isSelfContained } = this.presenter.state;
     const view = { lanesOpen, sideOpen, keepsInternals, idleMessages, diskLayer, pace, reducedMotion };
     const tab = isInWorkTab(this.presenter.state) ? this.presenter.state.tab : 'happened';
     const dock = openingTab({ ...initialState, keepsInternals }, tab);
@@ -59,6 +60,8 @@ export class StorePart {
       rules,
       ...dock,
       ...view,
+      isSelfContained,
+      hasTakenOver: isSelfContained,
       ...change,
     };
   }

@@ -6,7 +6,8 @@ import { catalogOf } from '../../engine/host';
 import { captionStop } from '../../engine/timeline';
 import { pageLabels } from '../../text/labels/page';
 import { FREE_PLAY } from '../playback/free_play';
-import type { StoryMetadata } from '../run/branch';
+import { isChallenge } from '../playback/playback_plan';
+import { lastUserAct, type StoryMetadata } from '../run/branch';
 import { openingPlace } from '../run/opening_place';
 import { parseMicros } from '../run/parse_time';
 import type { ReadableRun } from '../run/readable_run';
@@ -96,10 +97,19 @@ export class StoryOpener extends StorePart {
     this.player.halt();
     this.resetState({ ...this.branches.begin(run, story), story });
     this.presenter.replan();
-    const requested = at === null ? null : parsePlace(run, at);
+    const requested = (at === null ? null : parsePlace(run, at)) ?? this.#placeToTakeOver(run, story);
     this.presenter.set({ isOpenedAtSetup: requested === null && story.name === null && !run.timeline.isFreePlay });
     this.#showAt(run, requested ?? openingPlace(run, this.isFullPage), at);
     this.prefillDraft();
+  }
+
+  /** A self-contained embed hands a story over at its end. A level and a challenge are played from their begin. */
+  #placeToTakeOver(run: AnyRun, { level }: StoryMetadata): Place | null {
+    const { plan, state } = this.presenter;
+    if (!state.isSelfContained || plan === null || level || isChallenge(plan)) return null;
+    // Until somebody has acted in it, free play has nothing to skip.
+    if (plan.isFreePlay && lastUserAct(run.timeline) === undefined) return null;
+    return plan.end;
   }
 
   /** Goes to the place that `at` names in the story on screen. Does nothing if there is no such place. */
