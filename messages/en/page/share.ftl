@@ -95,7 +95,11 @@ otherOrigin = A page on another site can load them only if this server allows it
 onlyLocal = This URL works only on your computer. Your readers need a URL on your site, such as /highwater/.
 noHost = The URL has no host, so it works only on a site that serves these files. For a hosted wiki, enter the
     full URL under “Set up your site”.
-minimalControls = Show only the time bar
+controls = What readers can do
+controlChoices =
+    .play = Readers can send and crash
+    .minimal = Show only the time bar
+    .all = The whole playground
 withScript = Start the code with the script that plays it (needed once per page)
 
 ## Shown before a run with names from the user's real cluster is shared.

@@ -89,8 +89,6 @@ onlyLocal = Esta dirección solo funciona en tu equipo. Tus lectores necesitan u
 # en: f1b7dd38
 noHost = La dirección no incluye el servidor, así que solo funciona en un sitio que sirva estos archivos. Para una
     wiki externa, escribe la URL completa en la configuración de tu sitio, aquí abajo.
-# en: 8962ff2f
-minimalControls = Solo con la barra de tiempo
 # en: 3c626d6f
 withScript = Empezar el código con el script que lo reproduce (una vez por página)
 # en: f85e9cf5

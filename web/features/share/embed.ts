@@ -18,8 +18,8 @@ export interface EmbedContent {
   description: string;
   /** Of an iframe, in px. */
   height: number;
-  /** What a figure reserves for its stage while it loads. */
-  stageHeights?: number[];
+  /** What the element reserves while it loads: for a figure's stage, or for the whole playground. */
+  heights?: number[] | undefined;
 }
 
 export interface Embed extends EmbedContent {
@@ -27,7 +27,7 @@ export interface Embed extends EmbedContent {
   folder: string;
   /** False where the site loads the script in every page already. */
   withScript: boolean;
-  controls: 'figure' | 'minimal' | null;
+  controls: 'figure' | 'play' | 'minimal' | null;
   /** The URL fragment that opens it. */
   link: string;
 }
@@ -42,7 +42,7 @@ export function embedCode(words: Words, format: EmbedFormat, embed: Embed): stri
   const pictureUrl = `data:image/svg+xml;base64,${toBase64(new TextEncoder().encode(picture))}`;
   const image = picture && `<img alt="${escapeText(description)}" width="100%" src="${pictureUrl}" />`;
   if (format === 'iframe') {
-    const src = pageLink(controls === 'minimal' ? 'controls=minimal' : controls);
+    const src = pageLink(controls === 'figure' ? controls : controls && `controls=${controls}`);
     const size = `width="100%" height="${height}" frameborder="0" loading="lazy"`;
     const fallback = image && `<noscript>${image}</noscript>\n`;
     return `<iframe src="${src}" title="${escapeText(description)}" ${size}></iframe>\n${fallback}`;
@@ -53,7 +53,7 @@ export function embedCode(words: Words, format: EmbedFormat, embed: Embed): stri
   const options =
     attribute('controls', controls) +
     attribute('lang', words.language?.code) +
-    attribute('data-heights', embed.stageHeights?.join(' '));
+    attribute('data-heights', embed.heights?.join(' '));
   const element = (attributes: string, content: string) =>
     `<highwater-playground${attributes}>\n${content}\n</highwater-playground>\n`;
   if (format === 'markdown') {

@@ -6,9 +6,10 @@ import { isLocalAddress } from '../../src/engine/package_url';
 import { addressWithLink, pageAddress } from '../../src/link/address';
 import { addressesOf, installCommand } from '../../src/link/project_addresses.mjs';
 import { inputValue } from '../../src/panel/controls';
-import { collapsible } from '../../src/panel/widgets';
+import { collapsible, optionsFromLabels } from '../../src/panel/widgets';
 import { shareLabels } from '../../src/text/labels/share';
 import { type EmbedFormat, embedCode } from './embed';
+import type { PlaygroundControls } from './embed_heights';
 import { checkbox, type Form, note, type Output, type Subject } from './output';
 import { normaliseFolder } from './site_folder';
 
@@ -24,7 +25,7 @@ export function linkOutput({ words }: Form, subject: Subject, host: HTMLElement)
     error: link === null && labels.tooLong,
     notes: [isLocalAddress(page) ? labels.localLink : labels.aboutLink({ letters: text.length }), subject.remark],
     // The moment is on screen already.
-    preview: isFigure && subject.preview(false),
+    preview: isFigure && subject.preview('all'),
   };
 }
 
@@ -36,8 +37,9 @@ export function embedOutput(form: Form, subject: Subject, format: EmbedFormat): 
   // A site generator loads the script for all its Markdown pages.
   const withScript = choices.withScript ?? format === 'html';
   const folder = normaliseFolder(choices.folder);
-  const playgroundControls = choices.bare ? 'minimal' : null;
-  const controls = isFigure ? 'figure' : playgroundControls;
+  const chosen = choices.controls ?? (subject.isFreePlay ? 'play' : 'minimal');
+  const ofPlayground = chosen === 'all' ? null : chosen;
+  const controls = isFigure ? 'figure' : ofPlayground;
   const hasHost = folder.includes('//');
   const hostWarning = isFrame ? !hasHost && labels.noHost : hasHost && labels.otherOrigin;
   const warning = isLocalAddress(folder) ? labels.onlyLocal : hostWarning;
@@ -54,10 +56,21 @@ export function embedOutput(form: Form, subject: Subject, format: EmbedFormat): 
     text:
       link === ''
         ? ''
-        : embedCode(words, format, { ...subject.embed(), folder, withScript, controls, link: link ?? '' }),
+        : embedCode(words, format, { ...subject.embed(chosen), folder, withScript, controls, link: link ?? '' }),
     error: link === null && !hasOwnStory && labels.tooLong,
     notes: [labels.aboutEmbed[format], isFigure && subject.remark, (isFrame || withScript) && warning],
-    form: [isFigure ? nothing : checkbox(form, 'bare', labels.minimalControls), setUp],
-    preview: subject.preview(choices.bare),
+    form: [isFigure ? nothing : controlsChoice(form, chosen), setUp],
+    preview: subject.preview(chosen),
   };
+}
+
+function controlsChoice({ words, choose }: Form, chosen: PlaygroundControls) {
+  const labels = shareLabels(words);
+  const option = ([controls, label]: [
+    PlaygroundControls,
+    string,
+  ]) => html`<label class="share-check"><input type="radio"
+    name="controls" .checked=${controls === chosen} @change=${() => choose({ controls })} />${label}</label>`;
+  return html`<div class="share-choices" role="radiogroup"
+    aria-label=${labels.controls}>${optionsFromLabels(labels.controlChoices).map(option)}</div>`;
 }

@@ -9,6 +9,7 @@ import { clamp } from '../../src/scene/geometry';
 import { shareLabels } from '../../src/text/labels/share';
 import type { Words } from '../../src/text/words';
 import type { EmbedContent } from './embed';
+import type { PlaygroundControls } from './embed_heights';
 import type { AnimationFrames } from './picture/interval';
 import type { Shot } from './picture/picture';
 import { siteFolder } from './site_folder';
@@ -30,9 +31,12 @@ export interface Subject {
   readonly remark: unknown;
   /** The URL fragment. It is empty while it is being made, and null if it would be too long. */
   readonly link: string | null;
-  embed(): EmbedContent;
+  /** Free play is there to be played on, so that is what its embed offers by default. */
+  readonly isFreePlay?: boolean;
+  /** A figure ignores `controls`. */
+  embed(controls: PlaygroundControls): EmbedContent;
   /** What readers get from the link or the embed. */
-  preview(hasMinimalControls: boolean): unknown;
+  preview(controls: PlaygroundControls): unknown;
   /** One of the selected moment, or one for each caption in the range. */
   stills(choices: Choices): Shot[];
   animation(choices: Choices): AnimationFrames;
@@ -60,15 +64,23 @@ const readStored = (): Record<string, unknown> =>
   tryStorage(() => JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '{}')) ?? {};
 
 /** A writer embeds into the same site again and again, so the browser remembers the choices about that. */
-export function rememberChoices({ folder, withScript, bare }: Partial<Choices>): void {
-  const changed = Object.entries({ folder, withScript, bare }).filter(([, value]) => value !== undefined);
+export function rememberChoices({ folder, withScript, controls }: Partial<Choices>): void {
+  const changed = Object.entries({ folder, withScript, controls }).filter(([, value]) => value !== undefined);
   if (changed.length === 0) return;
   const choices = { ...readStored(), ...Object.fromEntries(changed) };
   tryStorage(() => localStorage.setItem(STORAGE_KEY, JSON.stringify(choices)));
 }
 
+/** Releases up to 0.7.0 stored whether the controls were minimal, as `bare`. */
+function storedControls({ controls, bare }: Record<string, unknown>): PlaygroundControls | null {
+  if (controls === 'play' || controls === 'minimal' || controls === 'all') return controls;
+  if (typeof bare !== 'boolean') return null;
+  return bare ? 'minimal' : 'all';
+}
+
 export function initialChoices() {
-  const { folder, withScript, bare } = readStored();
+  const stored = readStored();
+  const { folder, withScript } = stored;
   return {
     isFigure: false,
     format: 'link' as Format,
@@ -76,8 +88,8 @@ export function initialChoices() {
     folder: typeof folder === 'string' ? folder : siteFolder(isServedFromPackage ? packageUrl('./') : null),
     /** Null leaves it to the format. */
     withScript: typeof withScript === 'boolean' ? withScript : null,
-    /** The playground has minimal controls. */
-    bare: bare !== false,
+    /** Null leaves it to the subject. */
+    controls: storedControls(stored),
     isDark: false,
     /** A picture has every caption in the range. */
     isStrip: false,

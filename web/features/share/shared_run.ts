@@ -16,6 +16,7 @@ import { storyTitle } from '../../src/text/page';
 import { captionAsText } from '../../src/text/playback';
 import { sitePage } from '../../src/text/site_pages';
 import type { Place } from '../../types/view';
+import { embedHeights, type PlaygroundControls } from './embed_heights';
 import type { Choices, Subject } from './output';
 import { type Camera, positionBefore, RunCamera } from './picture/camera';
 import { comparisonCamera, type ShownComparison } from './picture/comparison_camera';
@@ -24,7 +25,9 @@ import { commonSizes, renderPicture } from './picture/picture';
 
 /** An embed's picture is scaled to a column of text, so its stage is a narrow one. */
 const EMBED_WIDTH_PX = 680;
+/** An iframe has at least this height, and what the embed needs in the range of widths of a column of text. */
 const FRAME_HEIGHT_PX = 640;
+const COLUMN_RANGE = 2;
 
 export class SharedRun implements Subject {
   readonly isFigure = false;
@@ -60,6 +63,10 @@ export class SharedRun implements Subject {
     this.story = store.storyText ?? '';
     this.runId = store.read(({ engine }) => engine.storyHash(this.story)) ?? '';
     this.#place = comparison ? placeAtTime(comparison.time) : { position, time };
+  }
+
+  get isFreePlay(): boolean {
+    return this.onScreen.isFreePlay;
   }
 
   get level(): string | undefined {
@@ -107,20 +114,23 @@ export class SharedRun implements Subject {
     return [positionBefore(run, from), run.positionAtTime(to)];
   }
 
-  preview(hasMinimalControls: boolean) {
-    const controls = hasMinimalControls ? 'minimal' : nothing;
-    const element = html`<highwater-playground link=${this.link} controls=${controls}
+  preview(controls: PlaygroundControls) {
+    const element = html`<highwater-playground link=${this.link} controls=${controls === 'all' ? nothing : controls}
       lang=${this.store.words.language?.code ?? nothing}></highwater-playground>`;
     return this.link && element;
   }
 
-  embed() {
+  embed(controls: PlaygroundControls) {
     const { words, state } = this.store;
     const { comparison } = this;
     const shots = [this.#camera.shot(this.#place)];
     const picture = renderPicture(words, shots, 'light', commonSizes(shots, EMBED_WIDTH_PX)).svg;
     const userActsText = this.store.read((run) => run.session.userActsText()) ?? '';
-    const content = { story: withMarkedActs(this.story, userActsText), picture, height: FRAME_HEIGHT_PX };
+    // A comparison has a layout of its own.
+    const frame = comparison ? undefined : shots[0]?.panes[0]?.frame;
+    const heights = frame && embedHeights(frame, controls);
+    const height = Math.max(FRAME_HEIGHT_PX, heights?.[COLUMN_RANGE] ?? 0);
+    const content = { story: withMarkedActs(this.story, userActsText), picture, height, heights };
     if (comparison === null) return { ...content, at: atValueOf(this.onScreen), description: this.#describeMoment() };
     // A comparison can last longer than its story, and opens at its own end by default.
     const { compared, time } = comparison;

@@ -98,7 +98,7 @@ export class SharedFigure implements Subject {
       Math.max(...stops.map((frame) => stageHeight(atWidth(frame, width), width))),
     );
     const height = Math.max(...stageHeights) + slider + lines * line;
-    return { story: this.story, description: texts.at(-1) ?? '', height, stageHeights };
+    return { story: this.story, description: texts.at(-1) ?? '', height, heights: stageHeights };
   }
 
   positionsIn(): [number, number] {

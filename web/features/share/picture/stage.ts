@@ -55,6 +55,13 @@ const fontSizeOf = (frame: Frame, width: number) => (profileOf(frame).fillsHeigh
 export const stageHeight = (frame: Frame, width: number): number =>
   composerOf(frame).heights({ width, fontSize: fontSizeOf(frame, width) }, planOf(frame)).preferred;
 
+/** In px: the page's usual font size. */
+const PAGE_FONT_SIZE = 14;
+
+/** The height that an embed gives this stage, with the buttons that the frame allows. */
+export const embeddedStageHeight = (frame: Frame, width: number): number =>
+  composerOf(frame).heights({ width, fontSize: PAGE_FONT_SIZE }, planOf(frame, frame.canAct)).preferred;
+
 /** An export has no host page, so the data of every epoch has the accent's colour. */
 const colourOf = (name: string | undefined) => (name === 'data' ? 'accent' : name);
 
