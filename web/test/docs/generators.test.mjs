@@ -7,10 +7,11 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { onTestFinished, test } from 'vitest';
+import { driveClock } from '../browser/clock.mjs';
 import { generators } from './generators.mjs';
 import { installPackage } from './installed.mjs';
 import { formsOf, story, TRIED_ATTRIBUTES } from './pages.mjs';
-import { looksAt, playsAStep, visit } from './reader.mjs';
+import { looksAt, losesARecord, playsAStep, visit } from './reader.mjs';
 import { serve } from './serve.mjs';
 import { buildSite } from './sites.mjs';
 import { shell } from './tools.mjs';
@@ -48,7 +49,7 @@ for (const [name, generator] of Object.entries(generators)) {
     const { pages, output } = buildSite(name, generator, { files, pasted: shared.code.get(name) });
     const forms = formsOf(generator);
     const checked = shell(`npx highwater-playground check "${pages}/*.${generator.dialect.extension}"`, project);
-    const summary = `${forms.length + 2} stories in . files, 0 problems`;
+    const summary = `${forms.length + 3} stories in . files, 0 problems`;
     // MkDocs publishes a page as a folder, so its `src` also tests the element's second try.
     const warning = '\\S+ warning: src="payments.story": .*; write src="../payments.story"';
     assert.match(checked, new RegExp(name === 'mkdocs' ? `^${warning}\n${summary}, 1 warning\n$` : `^${summary}\n$`));
@@ -85,6 +86,16 @@ for (const [name, generator] of Object.entries(generators)) {
       const opened = page.context().waitForEvent('page');
       await pasted.getByRole('button', { name: 'Open in full' }).click();
       assert.equal((await looksAt((await opened).locator('highwater-playground'))).position, shared.position);
+    });
+
+    await visit(output, generator, async (page, address) => {
+      await driveClock(page);
+      await page.goto(address);
+      const element = page.locator('#playable');
+      if (name !== 'reveal') await page.getByRole('link', { name: 'To the playable embed' }).click();
+      while (name === 'reveal' && (await page.locator('.present #playable').count()) === 0)
+        await page.getByRole('button', { name: 'next slide' }).click();
+      await losesARecord(element);
     });
   });
 }

@@ -88,6 +88,7 @@ export function pagesOf(generator, pasted) {
     [home]: [
       head('First page'),
       `${link('To the examples', target('second'))} ${link('To the pasted code', target('pasted'))}`,
+      link('To the playable embed', target('playable')),
       withFallback('id="shipped" story="acks_0_1_and_all_wait_for_different_things"'),
     ],
     second: [
@@ -97,6 +98,12 @@ export function pagesOf(generator, pasted) {
         .join('\n\nNext example.\n\n'),
     ],
     pasted: [head('Pasted'), raw(pasted)],
+    playable: [
+      head('Replication'),
+      'Our order service writes to Kafka. Try what the brokers do with each record before you change a producer.',
+      raw('<highwater-playground id="playable" controls="play"></highwater-playground>'),
+      'The next section lists the settings that we use.',
+    ],
   };
   return Object.fromEntries(
     Object.entries(pages).map(([name, blocks]) => [`${name}.${extension}`, `${blocks.join('\n\n')}\n`]),

@@ -6,6 +6,7 @@ import { chromium } from 'playwright-core';
 import { afterAll } from 'vitest';
 import { launchOptions } from '../../../tools/run/browser.mjs';
 import { openPage } from '../browser/site.mjs';
+import { followTry } from '../browser/tour.mjs';
 import { serve } from './serve.mjs';
 
 /** @import { Locator, Page } from 'playwright-core' */
@@ -54,6 +55,17 @@ export async function looksAt(element) {
   await element.evaluate((node) => node.scrollIntoView({ behavior: 'instant', block: 'center' }));
   await element.locator('.time-bar').waitFor();
   return element.evaluate((/** @type {HighwaterPlayground} */ { position = 0, text = '' }) => ({ position, text }));
+}
+
+/**
+ * Follows *Try* to the first loss, in an embed that keeps its height. The page needs a driven clock.
+ * @param {Locator} element
+ */
+export async function losesARecord(element) {
+  await looksAt(element);
+  const { headlines, layouts } = await followTry(element, 3);
+  assert.match(headlines.at(-1) ?? '', /\blost\b/);
+  assert.equal(layouts.length, 1, JSON.stringify(layouts));
 }
 
 /**

@@ -16,6 +16,7 @@ import { shell } from '../docs/tools.mjs';
 import { linksOf } from './links.mjs';
 import { check, command, element, fence, folderWith, installed, project } from './project.mjs';
 // These share the installed package, which takes a while to make.
+import './playable.mjs';
 import './recordings.mjs';
 import './sites.mjs';
 
@@ -96,6 +97,19 @@ test('attributes that lead nowhere fail, and a story file is run once', async ()
   });
   const { files, problems } = await check('docs', { cwd });
   assert.deepEqual([files, problems.map(({ line }) => line)], [3, [4, 5, 6, 7]]);
+});
+
+test('an empty element with controls="play" is checked as free play', async () => {
+  const elements = [
+    'controls="play"',
+    'controls="play" at="free-play"',
+    'controls="play" at="sending"',
+    'controls="paly"',
+  ];
+  const cwd = folderWith({ 'a.html': elements.map((one) => `<highwater-playground ${one} />`).join('\n') });
+  const { stories, problems } = await check('.', { cwd });
+  assert.deepEqual([stories, problems.map(({ line }) => line)], [3, [3, 4]]);
+  assert.match(problems[1]?.message ?? '', /expected play, minimal, figure/);
 });
 
 test('a level and a change that do not exist fail, with the ones that do', async () => {
@@ -404,7 +418,7 @@ test('the examples of the README run', () => {
   const files = { 'docs/payments.md': examples('markdown'), 'docs/more.html': examples('html') };
   folderWith({ ...files, 'docs/payments.story': story, 'example.js': examples('js'), 'mkdocs.yml': '' }, project);
   for (const line of new Set(examples('sh').split(/\n+/))) shell(line, project);
-  assert.equal(shell('node example.js 2>&1', project), '6 stories checked\n');
+  assert.equal(shell('node example.js 2>&1', project), '7 stories checked\n');
   assert.ok(readFileSync(join(project, 'docs/payments.story'), 'utf8').startsWith(`${story}\n---\n `));
   const parts = readFileSync(join(project, 'docs/payments.md'), 'utf8').split(/ recording="[^"]+"/);
   assert.deepEqual([parts.length - 1, parts.join('')], [4, examples('markdown')]);

@@ -9,7 +9,7 @@ import { onTestFinished, test } from '../browser/test.mjs';
 import { openBrowser } from '../webdriver/driver.mjs';
 import { playReadmeEmbed } from '../webdriver/readme_page.mjs';
 
-test("the README's embed plays to its end, with one press for each step", async () => {
+test("the README's embed loses a record, with one press for each step", async () => {
   const folder = mkdtempSync(join(tmpdir(), 'highwater-readme-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   copyPlayground(join(folder, 'highwater'));

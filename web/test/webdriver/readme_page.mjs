@@ -7,29 +7,32 @@ import { join } from 'node:path';
 import { until } from './driver.mjs';
 import { serveFolder } from './server.mjs';
 
-const [, snippet = ''] = /```html\n(.*?)```/s.exec(readFileSync('README.md', 'utf8')) ?? [];
-const story = readFileSync(`crates/scenario/stories/${/story="(\w+)"/.exec(snippet)?.[1]}.story`, 'utf8');
-const headlines = [...story.matchAll(/^say \S+ "(.*?)"/gm)].map(([, headline]) => headline);
+export const [, snippet = ''] = /```html\n(.*?)```/s.exec(readFileSync('README.md', 'utf8')) ?? [];
+
+/** A send, a send with acks=1, and the crash. */
+const PRESSES_TO_LOSS = 3;
 
 /**
- * Plays it to its last caption in real time, with one press for each step.
+ * Follows *Try* in real time, with one press for each step, until a record is lost.
  * @param {Awaited<ReturnType<typeof import('./driver.mjs').openBrowser>>} browser
  * @param {string} folder The top of a site, with the playground's files in `highwater`.
  */
 export async function playReadmeEmbed(browser, folder) {
   writeFileSync(join(folder, 'index.html'), `<!doctype html><title>An article</title>\n${snippet}`);
   const { address, errors } = await serveFolder(folder);
-  const pausedAt = () => {
-    const element = document.querySelector('highwater-playground');
-    return !element?.playing && element?.shadowRoot?.querySelector('#headline')?.textContent;
+  const tryButton = () => document.querySelector('highwater-playground')?.shadowRoot?.querySelector('.onward');
+  const shown = () => {
+    const root = document.querySelector('highwater-playground')?.shadowRoot;
+    return { step: root?.querySelector('.tour-step')?.textContent, headline: root?.querySelector('h2')?.textContent };
   };
   await browser.goto(address);
-  assert.ok(headlines.length > 2);
-  for (const [index, headline] of headlines.entries()) {
-    if (index > 0)
-      await browser.click(() => document.querySelector('highwater-playground')?.shadowRoot?.querySelector('.onward'));
-    await until(async () => errors.length > 0 || (await browser.run(pausedAt)) === headline, `${headline}`);
+  for (let step = 1; step <= PRESSES_TO_LOSS + 1; step++) {
+    if (step > 1) await browser.click(tryButton);
+    await until(
+      async () => errors.length > 0 || (await browser.run(shown)).step?.includes(` ${step}/`),
+      `step ${step}`,
+    );
     assert.deepEqual(errors, []);
   }
-  assert.equal(await browser.run(() => document.querySelector('highwater-playground')?.digest), null, 'no engine');
+  assert.match((await browser.run(shown)).headline, /\blost\b/);
 }
