@@ -9,6 +9,7 @@ import { viewportOf } from '../scene/frame';
 
 /** Each costs a board and a plan, before the first picture. A story with more gets an even sample. */
 const MAX_MOMENTS = 24;
+const RECORDS_PER_LOG = 8;
 
 /** Where *Next* stops, and where the story ends. Free play's cards keep their sizes, so it needs none. */
 export function storyMoments(store: Store): OtherMoment[] {
@@ -22,7 +23,7 @@ export function storyMoments(store: Store): OtherMoment[] {
       // The engine describes only the logs that are asked for, and their notes may need taller rows.
       const open = [...focus, ...timeline.partitions.slice(0, MAX_STAGE_PARTITIONS)];
       const logs = open.filter((name) => timeline.partitions.includes(name));
-      const board = run.frames.board(position, viewportOf({ selected: null }, logs, /* recordCount */ 1));
+      const board = run.frames.board(position, viewportOf({ selected: null }, logs, RECORDS_PER_LOG));
       const moment = {
         board,
         time: board.time,

@@ -25,18 +25,20 @@ export class HeldHeight {
     if (key !== this.#key) {
       this.#key = key;
       this.#largest.clear();
-      for (const moment of this.moments) this.#include(wishAt(moment));
+      for (const moment of this.moments) this.#include(wishAt(moment), /* isShown */ false);
     }
-    const rows = this.#include(wish);
+    const rows = this.#include(wish, /* isShown */ true);
     const heights = [...this.#largest.values()].map(({ rows, below }) => endOf(rows) + below);
     return { height: Math.round(Math.max(...heights)), rows };
   }
 
-  #include({ picture, preferred, rows: own }: Wish): RowPlaces {
+  #include({ picture, preferred, rows: own }: Wish, isShown: boolean): RowPlaces {
     const kind = `${picture} ${own.count}`;
     const { rows: held, below } = this.#largest.get(kind) ?? { rows: own, below: 0 };
     const rows = { ...own, top: Math.max(held.top, own.top), height: Math.max(held.height, own.height) };
-    this.#largest.set(kind, { rows, below: Math.max(below, preferred - endOf(own)) });
+    // A stage that is on screen grows only for what its cards need.
+    const spare = isShown && this.#largest.has(kind) ? own.spare : 0;
+    this.#largest.set(kind, { rows, below: Math.max(below, preferred - endOf(own) - spare) });
     return rows;
   }
 }

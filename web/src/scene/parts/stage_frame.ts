@@ -60,8 +60,8 @@ export interface StageHeights {
   natural: number;
   /** In an exported picture, and in an embed that chooses its own height. */
   preferred: number;
-  /** The rows at the preferred height. */
-  rows: RowPlaces;
+  /** The rows at the preferred height, and what the cards below then have more than they need. */
+  rows: RowPlaces & { spare: number };
   /** The format at its natural height. */
   format: Room['format'];
 }
@@ -116,7 +116,8 @@ function rowsIn({ room, cards, parts: { row, rowCount }, top, withoutRows }: Fra
   const free = height - withoutRows;
   const forEachLine = (free - rowCount * row.comfortable) / Math.max(1, cards.lineCount) / CARD_GROWTH.divisor;
   const growth = clamp(forEachLine, 0, CARD_GROWTH.max * room.em);
-  return { top, height: Math.min((free - cards.lineCount * growth) / rowCount, row.most), count: rowCount, growth };
+  const spare = cards.lineCount * growth;
+  return { top, height: Math.min((free - spare) / rowCount, row.most), count: rowCount, growth, spare };
 }
 
 /** The rows that an embed holds, with the growth that they leave to the cards below. Null if they don't fit. */
