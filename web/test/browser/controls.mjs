@@ -127,7 +127,7 @@ export const unfold = (within, name = 'More actions') => menu(within).locator('s
  * @param {(page: Page) => Promise<void>} work
  */
 export function withDetails(site, options, work) {
-  return withBorrowedPage(site, options, site.firstStory, async (page) => {
+  return withBorrowedPage(site, options, site.firstStory, async (/** @type {Page} */ page) => {
     await openDetails(page);
     await work(page);
   });
