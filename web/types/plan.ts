@@ -140,7 +140,21 @@ export type Answer = { question: string,
 /**
  * A few words, such as "Not yet."
  */
-verdict: string, outcome: Outcome, tone: Tone, reason: string, 
+verdict: string, outcome: Outcome, tone: Tone, 
+/**
+ * It includes the `weak_spots`.
+ */
+reason: string, 
+/**
+ * The worst first. Only the answer about weak spots has any.
+ * @internal
+ */
+weakSpots: Array<WeakSpot>, 
+/**
+ * What `reason` says besides the `weak_spots`.
+ * @internal
+ */
+context: string, 
 /**
  * What else may matter. Like the notes, these sentences are left out of the short form.
  */
@@ -384,10 +398,15 @@ export type SettingChange = { name: 'acks' | 'unclean.leader.election.enable' | 
  */
 place: Place, 
 /**
- * What to write there. Absent if the change takes a reassignment, or the removal of a line.
+ * What to write. Empty if the key is unknown, or if the change takes a reassignment or the removal of a line.
  * @internal
  */
-line: string | null, };
+edits: Array<Edit>, 
+/**
+ * It isn't known how the user's framework, image or chart takes this setting.
+ * @internal
+ */
+isKeyUnknown: boolean, };
 
 export type Recommendation = { case: LossCase, topics: Array<string>, 
 /**
@@ -496,6 +515,12 @@ export type Progress = { position: number, record: RecordState,
 holders: Array<number>, leader: number | null, };
 
 export type Place = "topic" | "topic-resource" | "broker-defaults" | "producer";
+
+export type Edit = { text: string, position: EditPosition, };
+
+export type EditPosition = { "kind": "in-line", line: number, } | { "kind": "above-line", line: number, } | { "kind": "environment" } | { "kind": "kafka-resource" } | { "kind": "code" } | { "kind": "anywhere" };
+
+export type WeakSpot = { problem: string, change: string, };
 
 export type Volatility = "ephemeral-volume" | "missed-volume" | "no-volume" | "temporary-folder";
 

@@ -3,13 +3,15 @@
 //! `language` parses a story, `runner` runs it on a `simulation::History`, `facts` evaluates its expectations,
 //! and `recording` writes its output. `session` adds a user's actions, `rebuild` edits start-up settings in a story's
 //! text, `challenge` judges a player's moves, `sweep` moves an act through time, `verbs` tries what a reader can press,
-//! `remedy` judges advice, and `catalog` lists the shipped stories. `tools` is the interface to Kafka's tools, which the
-//! caller supplies. This crate changes the cluster only through acts.
+//! `remedy` judges advice, `delivery` tries a producer's limits on an `engine_run`, and `catalog` lists the shipped stories.
+//! `tools` is the interface to Kafka's tools, which the caller supplies. This crate changes the cluster only through acts.
 
 pub mod catalog;
 pub mod challenge;
 pub mod checking;
+pub mod delivery;
 pub mod editing;
+pub mod engine_run;
 pub mod facts;
 pub mod free_play;
 pub mod language;

@@ -79,10 +79,10 @@ weaknesses =
     .unclean-election = An unclean election can pick a leader that is missing acknowledged records.
     .rule-off = One of Kafka’s safety rules is switched off.
     .no-spare-replica = There is no replica to spare, so every restart stops acks=all writes.
-    .no-retries = The producer has too few retries to outlast the failure of a leader, so sends fail. No acknowledged
+    .no-retries = The producer has too few retries to outlast the failure of a broker, so sends fail. No acknowledged
         record is lost.
-    .short-delivery-timeout = The delivery timeout can end before the producer has switched to a new leader, so sends
-        fail.
+    .short-delivery-timeout = The delivery timeout can end before a failed leader has been replaced or a stuck follower
+        has left the ISR, so sends fail.
     .dormant-unclean-election = This version ignores the unclean election setting in KRaft mode, but with ZooKeeper or
         after an upgrade it can lose records.
 otherCause = The four main settings are right, but another one stops writes or loses a record in the runs below.
@@ -112,6 +112,14 @@ places =
     .topic-resource = In the KafkaTopic’s config.
     .broker-defaults = On every broker and controller.
     .producer = On every producer that writes to the topic.
+positions =
+    .in-line = In line { $line }, in place of the present value.
+    .above-line = Add it above line { $line }, in the same form.
+    .environment = Among the container’s variables.
+    .kafka-resource = Under spec.kafka.config.
+    .code = Where your code creates the producer.
+changeSetting = Change { $name } to { $value }
+keyUnknown = Highwater doesn’t know the key for this in your framework, image or chart, so see its documentation.
 addReplicas = Raise the replication factor to { $value }
 removeRetries = Remove the limit on retries
 moveLogs = Move the logs to a persistent disk

@@ -7,7 +7,7 @@ import { asOptions, choiceField, collapsible } from '../../src/panel/widgets';
 import { findLossLabels } from '../../src/text/labels/find_loss';
 import { yourClusterLabels } from '../../src/text/labels/your_cluster';
 import type { Words } from '../../src/text/words';
-import type { Basis, Decision, Hint, LossCase, Recommendation, SettingChange, Weakness } from '../../types/plan';
+import type { Basis, Decision, Edit, Hint, LossCase, Recommendation, SettingChange, Weakness } from '../../types/plan';
 import { type Form, fieldLabel } from './form';
 import { DEFAULTS, FIELDS, isExample, settingsOfCase } from './question';
 
@@ -146,16 +146,28 @@ function stepsOf(words: Words, decision: Decision): Step[] {
   const labels = findLossLabels(words);
   const { weakest, brokers } = decision;
   const count = brokers === null ? 0 : replicasAfter(weakest) - brokers;
-  const stepOf = (change: SettingChange): Step => ({
-    ...(change.line === null ? { task: actionOf(words, change) } : { line: change.line }),
-    place: placeOf(words, change, weakest.case),
-    cost: costOf(words, change, weakest.case),
-  });
   return [
     ...storageSteps(words, decision),
     ...(brokers && count > 0 ? [{ task: labels.addBrokers({ count, brokers }), place: labels.fewBrokers }] : []),
-    ...weakest.changes.map(stepOf),
+    ...weakest.changes.flatMap((change) => settingSteps(words, change, weakest.case)),
   ];
+}
+
+/** One step for each line to copy, or else the task. */
+function settingSteps(words: Words, change: SettingChange, given: LossCase): Step[] {
+  const labels = findLossLabels(words);
+  const [place, cost] = [placeOf(words, change, given), costOf(words, change, given)];
+  if (change.edits.length === 0) {
+    return [{ task: actionOf(words, change), place: change.isKeyUnknown ? `${labels.keyUnknown} ${place}` : place, cost }];
+  }
+  const stepOf = ({ text, position }: Edit, index: number): Step => {
+    if (position.kind === 'anywhere') return { line: text, place, cost };
+    const where = labels.positions({ line: 'line' in position ? position.line : 0 })[position.kind];
+    // A position is all that a producer's line needs. What else the change takes is said once.
+    const isComplete = change.place === 'producer' || index < change.edits.length - 1;
+    return { line: text, place: isComplete ? where : `${where} ${place}`, cost };
+  };
+  return change.edits.map(stepOf);
 }
 
 function storageSteps(words: Words, { weakest: { volatility, strayLogs }, facts, isStrimzi }: Decision): Step[] {
@@ -176,9 +188,11 @@ function storageSteps(words: Words, { weakest: { volatility, strayLogs }, facts,
     : [{ task: labels.useVolumes, place: `${place} ${labels.addBrokersFirst}`, cost }];
 }
 
-function actionOf(words: Words, { name, value, line }: SettingChange): string {
+function actionOf(words: Words, { name, value, edits, isKeyUnknown }: SettingChange): string {
   const labels = findLossLabels(words);
-  return line ?? (name === 'retries' ? labels.removeRetries : labels.addReplicas({ value }));
+  if (edits.length > 0) return [...new Set(edits.map(({ text }) => text))].join(', ');
+  if (name === 'replication.factor') return labels.addReplicas({ value });
+  return isKeyUnknown ? labels.changeSetting({ name, value }) : labels.removeRetries;
 }
 
 const minimumOf = (given: LossCase) => Number(settingsOfCase(given)['min.insync.replicas']);

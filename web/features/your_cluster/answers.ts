@@ -8,7 +8,7 @@ import { dropDown } from '../../src/panel/widgets';
 import { pageLabels } from '../../src/text/labels/page';
 import { yourClusterLabels } from '../../src/text/labels/your_cluster';
 import type { Words } from '../../src/text/words';
-import type { Fault, Note, Question } from '../../types/plan';
+import type { Answer, Fault, Note, Question } from '../../types/plan';
 import { KAFKA_VERSIONS } from '../shared/software';
 import { button, errorNote, linkButton } from './controls';
 import { answerDetails } from './details';
@@ -38,7 +38,7 @@ export function analysisView(
     <div class="headline">
       <div aria-live="polite">
         <h2 tabindex="-1">${answer.question} <span class=${answer.tone}>${answer.verdict}</span></h2>
-        <p class="subtitle">${answer.reason}</p>
+        ${reasonView(answer)}
       </div>
       <div class="actions">
       ${button(play === '' ? labels.openOnStage : labels.play, () => actions.openOnStage(setup + play), {
@@ -61,6 +61,17 @@ export function analysisView(
           : replicaGrid(words, model, analysis)
       }
     </div>`;
+}
+
+/** Weak spots are a list. What they depend on comes before it, and any other context after it. */
+function reasonView({ outcome, context, weakSpots }: Answer): unknown {
+  if (weakSpots.length === 0) return html`<p class="subtitle">${context}</p>`;
+  const list = html`<ol class="weak-spots">
+    ${weakSpots.map(({ problem, change }) => html`<li><p>${problem}</p><p class="muted">${change}</p></li>`)}</ol>`;
+  if (context === '') return list;
+  return outcome === 'unknown'
+    ? html`<p class="subtitle">${context}</p>${list}`
+    : html`${list}<p class="muted">${context}</p>`;
 }
 
 /** The parts of the paste that were skipped or do not fit. They come before the verdict, which they may overturn. */

@@ -5,11 +5,11 @@ import { expect, test } from 'vitest';
 import { type Answer, adviceView, verdictView } from '../../features/find_loss/decision_view';
 import defaultAnswer from '../../features/find_loss/default_answer.json';
 import { englishWords } from '../../src/text/words';
-import type { Decision } from '../../types/plan';
+import type { Decision, Edit } from '../../types/plan';
 import { View } from '../fixtures/view';
 
 const changes: Decision['weakest']['changes'] = [
-  { name: 'replication.factor', value: '3', place: 'topic', line: null },
+  { name: 'replication.factor', value: '3', place: 'topic', edits: [], isKeyUnknown: false },
 ];
 
 function stepsFor(weakest: Partial<Decision['weakest']>, rest: Partial<Decision>): string[] {
@@ -40,13 +40,25 @@ test('a minimum above the replication factor is lowered while the replicas are a
 
 test('a default of the brokers is given as their line, with what existing topics need', () => {
   const line = 'default.replication.factor=3';
+  const edits: Edit[] = [{ text: line, position: { kind: 'anywhere' } }];
   const [step] = stepsFor(
-    { changes: [{ name: 'replication.factor', value: '3', place: 'broker-defaults', line }] },
+    { changes: [{ name: 'replication.factor', value: '3', place: 'broker-defaults', edits, isKeyUnknown: false }] },
     {},
   );
   expect(step).toContain('Existing topics need a reassignment');
   expect(step?.replaceAll(' ', '')).toContain(line);
   expect(stepsFor({ volatility: 'temporary-folder', changes: [] }, {})[0]).toContain('Move the logs');
+});
+
+test('each line says where it goes, and an unknown key gets nothing to copy', () => {
+  const stepsWith = (edits: Edit[]) =>
+    stepsFor({ changes: [{ name: 'acks', value: 'all', place: 'producer', edits, isKeyUnknown: edits.length === 0 }] }, {});
+  const edits: Edit[] = [
+    { text: 'acks: all', position: { kind: 'in-line', line: 9 } },
+    { text: 'acks: all', position: { kind: 'above-line', line: 11 } },
+  ];
+  expect(stepsWith(edits)).toEqual([expect.stringContaining('In line 9'), expect.stringContaining('above line 11')]);
+  expect(stepsWith([])).toEqual([expect.stringMatching(/^Change acks to all.*doesn’t know the key/s)]);
 });
 
 test('the settings are called an example until the reader chooses or pastes something', () => {

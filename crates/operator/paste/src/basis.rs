@@ -7,7 +7,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use crate::clients::{LIBRARIES, Library};
-use crate::facts::{IDEMPOTENCE, MIN_ISR, StrayLogs, UNCLEAN_ELECTION};
+use crate::facts::{ACKS, IDEMPOTENCE, MIN_ISR, StrayLogs, UNCLEAN_ELECTION};
 
 pub const PERSISTENT: &str = "persistent";
 pub const EPHEMERAL: &str = "ephemeral";
@@ -217,7 +217,7 @@ impl Fact {
             Fact::MinIsr => Some(MIN_ISR),
             Fact::UncleanElection => Some(UNCLEAN_ELECTION),
             Fact::OffsetsCopies => Some("offsets.topic.replication.factor"),
-            Fact::Acks => Some("acks"),
+            Fact::Acks => Some(ACKS),
             Fact::Idempotence => Some(IDEMPOTENCE),
             _ => None,
         }

@@ -3,11 +3,15 @@
 //! The engine models Java's producer and librdkafka's. Java's stands in for the others, with their acks and
 //! idempotence.
 
+use crate::delivery::{DELIVERY_TIMEOUT, MESSAGE_TIMEOUT, RETRIES};
+use crate::facts::{ACKS, IDEMPOTENCE};
+
 pub const JAVA: &str = "java";
 pub(crate) const JAVA_2: &str = "java-2";
 pub(crate) const JAVA_3_0: &str = "java-3.0";
 pub const LIBRDKAFKA: &str = "librdkafka";
 pub(crate) const CONNECT: &str = "connect";
+pub(crate) const SMALLRYE: &str = "smallrye";
 const SARAMA: &str = "sarama";
 
 #[derive(PartialEq, Eq, Debug)]
@@ -49,7 +53,7 @@ pub static LIBRARIES: [Library; 15] = [
     },
     // Source: the outgoing attributes of the connector smallrye-kafka, which Quarkus uses.
     Library {
-        name: "smallrye",
+        name: SMALLRYE,
         title: "SmallRye Reactive Messaging",
         family: JAVA,
         acks: "1",
@@ -252,10 +256,24 @@ impl Library {
     /// `Some` if it spends a retry on each connection that a dead leader refuses, unlike the engine's producers.
     /// Source: NewConfig, partitionProducer.dispatch and asyncProducer.retryBatch in sarama 1.62.0; read, not run.
     pub fn retry_budget(&self) -> Option<RetryBudget> {
-        (self.name == SARAMA).then_some(RetryBudget {
-            retries: 3,
-            backoff_ms: 100,
-            key: "config.Producer.Retry.Max = ",
+        (self.name == SARAMA).then_some(RetryBudget { retries: 3, backoff_ms: 100 })
+    }
+
+    /// The line that gives the Java producer's `setting` this value in the library, if that is known. A value of acks or
+    /// idempotence is always the safe one. The sources are those of the table.
+    pub(crate) fn line(&self, setting: &str, value: &str) -> Option<String> {
+        Some(match (self.name, self.family, setting) {
+            (SMALLRYE | SPRING_CLOUD_STREAM | CONNECT, ..) => return None,
+            (LIBRDKAFKA, _, DELIVERY_TIMEOUT) => format!("{MESSAGE_TIMEOUT}={value}"),
+            _ if self.is_simulated() => format!("{setting}={value}"),
+            (_, "kafka-python" | "aiokafka", ACKS) => "acks='all'".into(),
+            (_, "kafka-python", RETRIES) => format!("retries={value}"),
+            (_, "aiokafka", IDEMPOTENCE) => "enable_idempotence=True".into(),
+            (SARAMA, _, ACKS) => "config.Producer.RequiredAcks = sarama.WaitForAll".into(),
+            (SARAMA, _, RETRIES) => format!("config.Producer.Retry.Max = {value}"),
+            ("franz-go", _, ACKS) => "kgo.RequiredAcks(kgo.AllISRAcks())".into(),
+            ("kafka-go", _, ACKS) => "RequiredAcks: kafka.RequireAll".into(),
+            _ => return None,
         })
     }
 }
@@ -265,8 +283,6 @@ impl Library {
 pub struct RetryBudget {
     pub retries: i32,
     pub backoff_ms: i32,
-    /// How a line that sets the number begins.
-    pub key: &'static str,
 }
 
 /// The acks that a constant such as `sarama.WaitForAll` stands for.
@@ -278,4 +294,13 @@ pub(crate) fn acks_of_constant(written: &str) -> Option<&'static str> {
         .flat_map(|library| library.constants)
         .find(|(constant, _)| is_written(constant))
         .map(|(_, acks)| *acks)
+}
+
+/// For a constant such as `sarama.WaitForLocal`, the same library's constant for acks=all.
+pub(crate) fn constant_for_acks_all(written: &str) -> Option<String> {
+    LIBRARIES.iter().find_map(|library| {
+        let package = library.constants.iter().find_map(|(constant, _)| written.strip_suffix(constant))?;
+        let (constant, _) = library.constants.iter().find(|(_, acks)| *acks == "all")?;
+        Some(format!("{package}{constant}"))
+    })
 }

@@ -4,11 +4,17 @@ use std::collections::BTreeMap;
 
 pub const RETRIES: &str = "retries";
 pub const DELIVERY_TIMEOUT: &str = "delivery.timeout.ms";
+/// librdkafka's own name for the delivery timeout.
+pub(crate) const MESSAGE_TIMEOUT: &str = "message.timeout.ms";
 pub const REQUEST_TIMEOUT: &str = "request.timeout.ms";
 pub const SOCKET_TIMEOUT: &str = "socket.timeout.ms";
 pub const RETRY_BACKOFF: &str = "retry.backoff.ms";
 pub const LINGER: &str = "linger.ms";
 pub const MAX_IN_FLIGHT: &str = "max.in.flight.requests.per.connection";
+/// Source: ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG.
+pub(crate) const JAVA_DELIVERY_TIMEOUT_MS: i64 = 120_000;
+/// Source: ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION_FOR_IDEMPOTENCE.
+pub(crate) const MAX_IN_FLIGHT_FOR_IDEMPOTENCE: i32 = 5;
 
 /// Each is `None` if the text leaves it at its default. Of several values, the lowest counts.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -29,14 +35,18 @@ pub struct Limit {
     pub line: usize,
     /// The name under which a properties file has it, or else the name that the client has for it.
     pub name: String,
-    /// How the text writes it, up to its value.
-    pub key: String,
 }
 
 impl Delivery {
     /// The line that switches the retries off.
     pub fn without_retries(&self) -> Option<usize> {
         self.retries.as_ref().filter(|retries| retries.value == 0).map(|retries| retries.line)
+    }
+
+    /// The line that allows more requests in flight than an idempotent producer can have.
+    pub fn too_many_in_flight(&self) -> Option<usize> {
+        let limit = self.others.get(MAX_IN_FLIGHT)?;
+        (limit.value > MAX_IN_FLIGHT_FOR_IDEMPOTENCE).then_some(limit.line)
     }
 
     pub fn limits(&self) -> impl Iterator<Item = (&'static str, &Limit)> {

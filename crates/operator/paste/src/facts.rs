@@ -8,13 +8,14 @@ use crate::clients::Library;
 use crate::delivery::Delivery;
 use crate::group::{Group, PartitionName};
 use crate::incident::Incident;
-use crate::notation::Notation;
+use crate::notation::Notations;
 
 pub(crate) const ELR_FEATURE: &str = "eligible.leader.replicas.version";
-pub(crate) const TRANSACTION_SETTINGS: [&str; 2] =
+pub const TRANSACTION_SETTINGS: [&str; 2] =
     ["transaction.state.log.replication.factor", "transaction.state.log.min.isr"];
 /// Of each kind, this many lines get a note of their own. They stand above the verdict, and must not bury it.
 pub(crate) const QUOTED_LINES: usize = 5;
+pub const ACKS: &str = "acks";
 pub const IDEMPOTENCE: &str = "enable.idempotence";
 pub const MIN_ISR: &str = "min.insync.replicas";
 pub const UNCLEAN_ELECTION: &str = "unclean.leader.election.enable";
@@ -50,13 +51,13 @@ pub struct Facts {
     pub unsettled: BTreeMap<(Fact, usize), String>,
     /// The lines whose value for a fact is only a hint; see `Origin`.
     pub hints: BTreeSet<(Fact, usize)>,
-    /// By line, the fact that its setting is meant for, and why it has no effect.
-    pub without_effect: BTreeMap<usize, (Fact, String)>,
+    /// By line, the fact whose value in force it leaves in doubt, and why its setting has no effect.
+    pub without_effect: BTreeMap<usize, (Option<Fact>, String)>,
     /// Why the logs don't last although no volume is ephemeral, and the line that shows it.
     pub volatile_logs: Option<(Volatility, usize)>,
     /// The first container whose logs are in a known directory, and on no volume.
     pub stray_logs: Option<StrayLogs>,
-    /// The facts in which the nodes or profiles differ.
+    /// The facts in which the nodes, profiles or channels differ.
     pub weakest: BTreeMap<Fact, Weakest>,
     /// The lines with a fact's value that someone has written, as opposed to those that Kafka has printed.
     pub file_lines: BTreeSet<usize>,
@@ -69,8 +70,9 @@ pub struct Facts {
     /// The facts that have an unsafe value under a heading such as `# topic orders`.
     pub unsafe_under_a_topic: BTreeSet<Fact>,
     pub delivery: Delivery,
-    /// How a line that sets acks for the producer begins, up to its value.
-    pub acks_key: Option<String>,
+    /// Some channel has its framework's default for acks, which idempotence doesn't change.
+    pub has_default_acks: bool,
+    pub notations: Notations,
     /// The values that an imported story has only because the paste behind it was silent.
     pub assumed: BTreeSet<Fact>,
     /// The producers' libraries, each with a line that names it.
@@ -119,7 +121,7 @@ pub struct Facts {
     pub irrelevant_lines: usize,
 }
 
-/// The nodes or profiles that decide a fact, because the others have a safer value.
+/// The nodes, profiles or channels that decide a fact, because the others have a safer value.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Weakest {
     pub line: usize,
@@ -157,7 +159,8 @@ pub struct Deployment {
     pub manager: Manager,
     /// Some setting is one that only a broker has, although it may not be a whole configuration.
     pub has_broker_settings: bool,
-    pub notation: Option<Notation>,
+    /// The brokers' image has a version of Kafka in which a new cluster has no eligible leader replicas.
+    pub has_image_without_elr: bool,
 }
 
 /// What starts and stops the brokers.
@@ -315,6 +318,8 @@ pub struct TopicFacts {
     pub marked_for_deletion: bool,
     /// Strimzi's KafkaTopic defines it.
     pub is_resource: bool,
+    /// A file of the brokers creates it, so their defaults still apply to other topics.
+    pub is_created_beside_defaults: bool,
     /// Some partition is listed more than once, in different states.
     pub repeated: bool,
     /// By partition number.

@@ -6,6 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
+use std::rc::Rc;
 
 use serde::Serialize;
 
@@ -15,7 +16,7 @@ use crate::delivery::Delivery;
 use crate::facts::{Manager, Quorum, Settings, StrayLogs, Symptom, Tools, Version};
 use crate::group::{Group, PartitionName};
 use crate::incident::Incident;
-use crate::notation::Definition;
+use crate::notation::{Definition, Notations};
 use crate::words::count;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -57,8 +58,9 @@ pub struct Layout {
     /// The facts whose value only a file shows.
     pub from_files: BTreeSet<Fact>,
     pub delivery: Delivery,
-    /// How the text's line for the producer's acks begins, up to its value.
-    pub acks_key: Option<String>,
+    pub notations: Rc<Notations>,
+    /// The brokers' files have a default for the replication factor that the separate controllers lack.
+    pub has_copies_on_brokers_only: bool,
     /// The defaults for topics that the brokers' files have.
     pub defaults: Vec<Basis>,
     /// The failures in the text that nothing else in it shows to be over.
@@ -256,7 +258,7 @@ pub enum About {
     /// The Java producer stands in for a library that is not modelled.
     SubstituteClient,
     Elr,
-    /// It names the nodes or profiles that decide a fact.
+    /// It names the nodes, profiles or channels that decide a fact.
     Weakest,
     Other,
 }

@@ -3,10 +3,11 @@
 //! A paste is rarely one clean output, so no reader owns the whole text. `secrets` masks its credentials, `diff` applies
 //! its diffs, and `clean` undoes what terminals, log collectors and web pages did to it. `terraform` takes out what is
 //! not read, `json` the JSON about partitions, `group` the tables of consumer groups, `document` the configuration
-//! files and `client_file` the settings that a client ignores. `owner` tells whose the other settings are. `unwrap` joins
-//! broken lines, and each remaining line is then offered to the readers in turn. `statement` searches it for deciding
-//! facts, and `unread` accounts for the lines that none of them takes. At the end, `nodes` and `profile` find the values
-//! that only some nodes or profiles have.
+//! files and `client_file` the settings that a client ignores. `producer_keys` tells which keys a framework passes on to
+//! its producers, and `owner` whose the other settings are. `unwrap` joins broken lines, and each remaining line is then
+//! offered to the readers in turn. `statement` searches it for deciding facts, and `unread` accounts for the lines that
+//! none of them takes. At the end, `nodes`, `profile` and `producer_keys` find the values that only some nodes, profiles
+//! or channels have.
 
 /// A regular expression that is compiled on first use.
 macro_rules! regex {
@@ -17,21 +18,26 @@ macro_rules! regex {
     }};
 }
 
+mod assignment;
 mod brokers;
+mod channel;
 mod clean;
 mod client;
 mod client_file;
 mod command;
 mod container;
+mod creation;
 mod delivery;
 mod diff;
 mod document;
 mod failure;
 mod fields;
+mod framework;
 mod group;
 mod image;
 mod json;
 mod kaf;
+mod key;
 mod listing;
 mod log;
 mod log_directory;
@@ -42,6 +48,7 @@ mod metrics;
 mod nodes;
 mod owner;
 mod place;
+mod producer_keys;
 mod profile;
 mod prompt;
 mod rpk;
@@ -65,6 +72,7 @@ use crate::basis::Fact;
 use crate::facts::{EXCERPT, Facts, Row};
 use crate::group::PartitionName;
 use crate::limits;
+use crate::notation::{Notation, Syntax};
 pub use secrets::mask_credentials;
 pub use values::is_name_character;
 
@@ -117,6 +125,14 @@ struct Reader {
     nodes: Vec<nodes::NodeSettings>,
     /// Every line that gives a producer's fact a value.
     producer_lines: Vec<(Fact, usize)>,
+    producer_keys: producer_keys::ProducerKeys,
+    /// The line, the setting and the value of each recorded assignment.
+    assigned_lines: BTreeSet<(usize, &'static str, String)>,
+    /// How each container or resource that runs brokers takes their settings. `None` if that isn't known.
+    workload_notations: Vec<Option<Notation>>,
+    /// The line being read is part of a configuration file in YAML or JSON, and the syntax of that file.
+    is_in_document: bool,
+    syntax: Syntax,
     /// The line being read is among the settings that a broker or client logs when it starts.
     is_in_start_up_log: bool,
     log_directories: log_directory::LogDirectories,
@@ -165,9 +181,13 @@ pub fn read(text: &str) -> Result<Facts, String> {
     group::extract(&mut lines, &mut reader.facts);
     let files = document::extract(&mut lines)?;
     client_file::extract(&mut lines, &mut reader.facts);
+    if producer_keys::may_have_keys(&text) {
+        let keys = key::Keys::of(&lines, &files);
+        reader.producer_keys = producer_keys::ProducerKeys::of(&keys, &profiles, &mut reader.facts);
+    }
     owner::mark(&mut lines);
     for line in unwrap::join(lines) {
-        (reader.line, reader.owner) = (line.number, line.owner);
+        (reader.line, reader.owner, reader.is_in_document) = (line.number, line.owner, line.is_in_document);
         reader.unjoined_length = line.unjoined_length;
         reader.read_line(&line);
         reader.unjoined_length = None;
@@ -184,11 +204,14 @@ pub fn read(text: &str) -> Result<Facts, String> {
     files.iter().for_each(|file| reader.document(file));
     reader.end_broker_file();
     reader.end_nodes();
+    reader.end_notation(/* has_documents */ !files.is_empty());
+    reader.end_created_topics();
     reader.end_log_directories();
     reader.end_rejected_changes();
     reader.end_metrics();
     reader.end_source_code();
     reader.end_profiles(&profiles);
+    reader.end_channels();
     reader.end_mentions();
     // A list, or an object that looks like the entry of a log, isn't parsed as a file, so nothing has counted it yet.
     if reader.facts.topics.is_empty() && reader.facts.brokers.is_empty() && json::is_beyond_limit(&text) {

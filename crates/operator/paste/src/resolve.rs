@@ -21,11 +21,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::basis::{Basis, Fact};
 use crate::choices::Choices;
-use crate::facts::{ELR_FEATURE, Facts, Form, MIN_ISR, Manager, Settings, Symptom, Tools, TopicFacts, Version};
+use crate::facts::{ELR_FEATURE, Facts, Form, MIN_ISR, Settings, Symptom, Tools, TopicFacts, Version};
 use crate::layout::NoteKind::{self, Assumed, Conflict, Guessed, Missing, Read};
 use crate::layout::{About, Describes, Gap, Layout, Partition, Topic};
 use crate::limits;
-use crate::notation::{Definition, Notation};
+use crate::notation::Definition;
 use crate::read::{UNNAMED_TOPIC, is_name_character};
 use crate::words::{self, agree, list};
 
@@ -252,8 +252,7 @@ impl Resolver<'_> {
             Some(topic) if topic.is_resource => Definition::Resource,
             Some(topic) if !topic.rows.is_empty() => Definition::Listing,
             None if is_for_brokers && !is_overridden && self.layout.describes == Describes::Settings => {
-                let usual = Notation::of(MIN_ISR, /* is_yaml */ deployment.manager == Manager::Strimzi);
-                Definition::BrokerDefaults(deployment.notation.unwrap_or(usual))
+                Definition::BrokerDefaults
             }
             _ => Definition::Settings,
         }

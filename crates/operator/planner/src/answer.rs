@@ -81,7 +81,15 @@ pub struct Answer {
     pub verdict: String,
     pub outcome: Outcome,
     pub tone: Tone,
+    /// It includes the `weak_spots`.
     pub reason: String,
+    /// The worst first. Only the answer about weak spots has any.
+    /// @internal
+    #[serde(rename = "weakSpots")]
+    pub weak_spots: Vec<WeakSpot>,
+    /// What `reason` says besides the `weak_spots`.
+    /// @internal
+    pub context: String,
     /// What else may matter. Like the notes, these sentences are left out of the short form.
     pub remarks: Vec<String>,
     /// The facts that decide it.
@@ -100,6 +108,32 @@ pub struct Answer {
     /// Story lines that play the answer after `setup`. Empty if there is nothing to play.
     #[serde(skip)]
     pub play: String,
+}
+
+/// @internal
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct WeakSpot {
+    #[serde(skip)]
+    pub(crate) severity: Severity,
+    pub problem: String,
+    pub change: String,
+}
+
+/// The worst first. What can lose records is in the order of *Check*'s weaknesses.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum Severity {
+    /// The cluster is failing already.
+    Outage,
+    Storage,
+    OneReplica,
+    Acks,
+    LosesRecords,
+    StopsWrites,
+    /// Consumer groups or transactions.
+    StopsClients,
+    FailsSends,
+    Duplicates,
 }
 
 /// The partitions to which one statement applies.
@@ -170,6 +204,18 @@ pub struct Hint {
     pub command: String,
 }
 
+impl WeakSpot {
+    pub(crate) fn new(severity: Severity, problem: impl Into<String>, change: impl Into<String>) -> WeakSpot {
+        WeakSpot { severity, problem: problem.into(), change: change.into() }
+    }
+}
+
+impl fmt::Display for WeakSpot {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {}", self.problem, self.change)
+    }
+}
+
 impl Step {
     /// A step that was not executed on the model, such as a request for more output.
     pub(crate) fn lookup(text: impl Into<String>, command: impl Into<Option<String>>) -> Step {
@@ -190,7 +236,22 @@ impl Answer {
     /// Sets the verdict. The outcome is `Ok` for a good tone, and otherwise `Harmful`.
     pub(crate) fn conclude(&mut self, tone: Tone, verdict: impl Into<String>, reason: impl Into<String>) {
         (self.tone, self.verdict, self.reason) = (tone, verdict.into(), reason.into());
+        self.weak_spots.clear();
         self.outcome = if tone == Tone::Good { Outcome::Ok } else { Outcome::Harmful };
+    }
+
+    /// Until this last step, `reason` has only what is said besides the weak spots.
+    pub(crate) fn add_weak_spots_to_reason(&mut self) {
+        self.context = std::mem::take(&mut self.reason);
+        self.reason = self.paragraphs(ToString::to_string).join(" ");
+    }
+
+    /// The weak spots, with the context before them if they depend on what it says is unknown, and otherwise after them.
+    fn paragraphs(&self, write: impl Fn(&WeakSpot) -> String) -> Vec<String> {
+        let mut all = Vec::from_iter(self.weak_spots.iter().map(write));
+        all.insert(if self.outcome == Outcome::Unknown { 0 } else { all.len() }, self.context.clone());
+        all.retain(|paragraph| !paragraph.is_empty());
+        all
     }
 
     pub(crate) fn conclude_unknown(&mut self, reason: impl Into<String>) {
@@ -228,7 +289,9 @@ impl Answer {
 impl fmt::Display for Answer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let is_full = f.alternate();
-        writeln!(f, "{} {}\n  {}", self.question, self.verdict, self.reason)?;
+        writeln!(f, "{} {}", self.question, self.verdict)?;
+        let paragraphs = self.paragraphs(|it| format!("* {}\n    {}", it.problem, it.change));
+        paragraphs.iter().try_for_each(|paragraph| writeln!(f, "  {paragraph}"))?;
         for (number, step) in (1..).zip(&self.steps) {
             writeln!(f, "  {number}. {}", step.text)?;
             write_command(f, step.command.as_deref().unwrap_or_default())?;

@@ -14,6 +14,7 @@ mod restart;
 mod rolling_restart;
 mod weak_producer;
 mod weak_spots;
+mod weak_topics;
 
 use crate::Planner;
 use crate::answer::{Answer, Fault, Target, Tone};

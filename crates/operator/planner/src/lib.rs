@@ -14,6 +14,7 @@ mod answers;
 pub mod basis;
 pub mod confirmation;
 mod copying;
+mod instruction;
 pub mod loss;
 mod model;
 pub mod overview;
@@ -51,7 +52,7 @@ pub struct Planner {
     /// none. It is built on first use; see `verdict`.
     combined: OnceCell<Result<Cluster, String>>,
     copying: copying::CopyCache,
-    probes: producer::Probes,
+    probes: scenario::delivery::Probes,
     /// A restart has to wait for every other replica of the broker's partitions, even if it would do no harm.
     is_strict: bool,
 }

@@ -6,8 +6,6 @@
 
 pub(crate) mod cluster;
 pub(crate) mod copy_run;
-mod engine_run;
-pub(crate) mod failover;
 pub(crate) mod impact;
 pub(crate) mod interpretation;
 pub(crate) mod partition;

@@ -1,96 +1,13 @@
-//! The settings of the pasted producer as the engine takes them, and whether it keeps trying for long enough.
-
-use std::cell::RefCell;
+//! The settings of the pasted producer as the engine takes them.
 
 use paste::basis::{Fact, Origin};
 use paste::delivery::{DELIVERY_TIMEOUT, LINGER, MAX_IN_FLIGHT, REQUEST_TIMEOUT, RETRIES, RETRY_BACKOFF};
 use paste::facts::{IDEMPOTENCE, Settings};
 use paste::layout::Layout;
-use replication::base::config::{ControllerConfig, ProducerConfig};
+use replication::base::config::ProducerConfig;
 use replication::base::librdkafka::{CLIENT_SETTING, ClientLibrary, Property};
-use replication::base::time::Millis;
 use replication::client::producer::config_rules::{ConfigException, settle};
-
-use crate::model::failover::Failover;
-
-/// For a library that doesn't retry by default. That takes 100 s at the usual backoff, and sarama allocates memory for
-/// each retry, so it must not be the largest number. Source: sarama's newPartitionProducer.
-const MANY_RETRIES: i64 = 1_000;
-/// The longest delivery timeout, which stands for none.
-const UNLIMITED: i64 = i32::MAX as i64;
-/// A recommended delivery timeout is a multiple of this.
-const MINUTE_MS: u64 = 60_000;
-
-/// The limits of a producer that are too low for a failover, each with a value that is enough.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(crate) struct Shortfall {
-    pub retries: Option<i64>,
-    pub delivery_timeout: Option<i64>,
-}
-
-/// The failovers that have been played, by the producer and the session timeout. Many topics share one producer.
-#[derive(Debug, Default)]
-pub(crate) struct Probes(RefCell<Vec<(ProducerConfig, Millis, Failover)>>);
-
-impl Probes {
-    /// The producer must have a quarter more time and retries than its unluckiest failover takes in the engine.
-    /// `retries_each_connection`: it stands in for a library that spends a retry on every refused connection.
-    pub fn shortfall(
-        &self,
-        producer: &ProducerConfig,
-        retries_each_connection: bool,
-        session_timeout: Millis,
-    ) -> Result<Shortfall, String> {
-        let defaults = ProducerConfig::of_client(producer.client);
-        // What has no bearing on a failover is left at its default.
-        let paced = ProducerConfig {
-            acks: defaults.acks,
-            transactional_id: None,
-            max_request_size: defaults.max_request_size,
-            delivery_timeout: defaults.delivery_timeout,
-            ..producer.clone()
-        };
-        // A test shows that the defaults pass, so most answers need no run.
-        let is_default = paced == ProducerConfig { enable_idempotence: paced.enable_idempotence, ..defaults.clone() }
-            && producer.delivery_timeout >= defaults.delivery_timeout
-            && session_timeout == ControllerConfig::default().session_timeout;
-        if is_default {
-            return Ok(Shortfall::default());
-        }
-        let retries = i64::from(producer.retries);
-        let failover = self.failover(ProducerConfig { retries: (retries * 4 / 5) as i32, ..paced }, session_timeout)?;
-        let with_margin = |time: Millis| (time.0 + time.0 / 4).min(UNLIMITED);
-        let needed_retries = match retries_each_connection {
-            true => with_margin(failover.election) / producer.retry_backoff.0.max(1) + 1,
-            false => 0,
-        };
-        let needed_time = with_margin(failover.longest_stall);
-        let enough_time = (needed_time as u64).next_multiple_of(MINUTE_MS) as i64;
-        Ok(Shortfall {
-            retries: (failover.runs_out_of_retries || retries < needed_retries)
-                .then(|| needed_retries.max(MANY_RETRIES)),
-            delivery_timeout: (producer.delivery_timeout.0 < needed_time)
-                .then(|| enough_time.clamp(ProducerConfig::default().delivery_timeout.0, UNLIMITED)),
-        })
-    }
-
-    fn failover(&self, producer: ProducerConfig, session_timeout: Millis) -> Result<Failover, String> {
-        let mut known = self.0.borrow_mut();
-        if let Some((.., failover)) = known.iter().find(|it| it.0 == producer && it.1 == session_timeout) {
-            return Ok(*failover);
-        }
-        let failover = Failover::of(&producer, session_timeout)?;
-        known.push((producer, session_timeout, failover));
-        Ok(failover)
-    }
-}
-
-/// How the line for the producer's retries begins, up to its value. `None` if removing that line is enough.
-pub(crate) fn retries_key(layout: &Layout) -> Option<String> {
-    let (library, given) = (layout.library(), layout.delivery.retries.as_ref());
-    let key = given.map(|retries| retries.key.clone()).or(library.retry_budget().map(|budget| budget.key.into()));
-    key.filter(|_| !library.retries_by_default())
-}
+use scenario::delivery::UNLIMITED;
 
 /// The settings with which a story's producer behaves like the pasted one. Empty if the text says nothing about that.
 pub(crate) fn producer_settings(layout: &Layout) -> Settings {

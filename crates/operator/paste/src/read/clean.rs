@@ -66,6 +66,9 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
             // `text` is the end of the part. A prefix counts as indentation, as it is the same in every line of a file.
             let indent = part.trim_end().len() - text.len() + outer_indent.unwrap_or(0);
             outer_indent.get_or_insert(if indent > 0 { indent + 1 } else { 0 });
+            // YAML allows a comment after the separator of two documents.
+            let is_separator = text.strip_prefix("---").is_some_and(|rest| rest.trim_start().starts_with('#'));
+            let text = if is_separator { "---" } else { text };
             lines.push(Line {
                 number: index + 1,
                 text: text.into(),

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Reader, failure, values};
 use crate::basis::Fact;
-use crate::clients::{JAVA, JAVA_2, JAVA_3_0, LIBRARIES, LIBRDKAFKA, Library, SPRING_CLOUD_STREAM};
+use crate::clients::{JAVA, JAVA_2, JAVA_3_0, LIBRARIES, LIBRDKAFKA, Library, SMALLRYE, SPRING_CLOUD_STREAM};
 
 /// How the names of settings begin that librdkafka has, and Java's producer and Kafka's brokers do not.
 /// Source: CONFIGURATION.md of librdkafka.
@@ -227,11 +227,15 @@ impl Reader {
         if code.names_rabbit_binder && !code.names_kafka {
             libraries.retain(|(library, _)| library.name != SPRING_CLOUD_STREAM);
         }
+        if self.producer_keys.has_no_kafka_channel {
+            libraries.retain(|(library, _)| library.name != SMALLRYE);
+        }
         libraries.dedup_by_key(|(library, _)| library.family);
         if code.wrapper.is_some() {
             // The names of Java's serializers and settings do not tell which defaults the wrapper keeps.
             libraries.retain(|(library, _)| library.name != JAVA);
             self.facts.producer_created = code.wrapper;
+            self.facts.notations.is_producer_wrapped = true;
         }
         // The acks of one producer say nothing about another, which then has its library's default.
         let has_safe_default =

@@ -45,7 +45,7 @@ pub(super) fn extract(lines: &mut [Line], facts: &mut Facts) {
 }
 
 /// A file goes on through its comments, except for one that looks like the heading of another.
-fn begins_file(line: &Line) -> bool {
+pub(super) fn begins_file(line: &Line) -> bool {
     let names_owner = || phrases!(any_case ["producer", "broker", "server", "topic", "controller"]).any_in(&line.text);
     match line.commented {
         true => line.text.contains(".properties") || is_short(&line.text) && !line.text.contains('=') && names_owner(),
@@ -76,7 +76,7 @@ fn take_out(lines: &mut [Line], is_certain: bool, facts: &mut Facts) {
     for line in lines {
         let ignored = IGNORED.into_iter().find(|(name, _)| name_of(line) == Some(name));
         if let Some((name, fact)) = ignored.filter(|(_, fact)| is_certain || !is_unsafe(*fact, line)) {
-            facts.without_effect.insert(line.number, (fact, place::ignored_by_clients(name)));
+            facts.without_effect.insert(line.number, (Some(fact), place::ignored_by_clients(name)));
             line.text.clear();
         }
     }

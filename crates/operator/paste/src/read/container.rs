@@ -11,7 +11,7 @@ use super::yaml::Node;
 use super::{Reader, log_directory, settings, values};
 use crate::basis::{Fact, Volatility};
 use crate::facts::StrayLogs;
-use crate::notation::Notation;
+use crate::notation::{EditPosition, Notation, Syntax};
 
 /// The last part of the names of images that run a broker unless they are given a command.
 const BROKER_IMAGES: [&str; 6] =
@@ -25,6 +25,8 @@ struct Container<'a> {
     image: Option<&'static Image>,
     /// It has an image, so it is not just a part of a definition, and no command that may run something else.
     starts_kafka: bool,
+    /// How the names of the variables that it reads begin, if that is known.
+    prefix: Option<&'static str>,
     /// Each variable for Kafka, with its setting and its value.
     variables: Vec<(&'a str, String, String)>,
 }
@@ -87,17 +89,24 @@ impl<'a> Container<'a> {
         let starts_as_usual = commands.is_empty() || IMAGE_SCRIPTS.into_iter().any(runs);
         let is_broker = variables.iter().any(|(_, name, _)| settings::BROKER_SETTINGS.contains(&name.as_str()))
             || is_broker_image(image) && (starts_as_usual || runs("kafka-server-start"));
+        let prefix = image::variable_prefix(image).filter(|_| starts_as_usual);
         let image = Image::named(image).filter(|_| starts_as_usual);
         let starts_kafka =
             node.any_of(&["image", "build"]).is_some() && (starts_as_usual || runs("kafka-server-start"));
-        is_broker.then_some(Container { node, image, starts_kafka, variables })
+        is_broker.then_some(Container { node, image, starts_kafka, prefix, variables })
     }
 
-    /// How its variables are written. `None` if neither they nor its image tell.
+    /// How its variables are written. `None` if it isn't known that another one would work.
     fn notation(&self) -> Option<Notation> {
-        let first_variable = self.variables.first().map(|(variable, ..)| *variable);
-        let is_map = self.node.get("environment").is_some_and(|environment| !environment.entries().is_empty());
-        Some(Notation::of(self.image.map(|image| image.prefix).or(first_variable)?, is_map))
+        let syntax = match self.node.get("environment") {
+            Some(environment) if !environment.entries().is_empty() => Syntax::Yaml,
+            None if self.node.any_of(&["env", "name"]).is_some() => Syntax::Kubernetes,
+            _ => Syntax::Property,
+        };
+        // A part of a definition has no image, so its variables are all that there is to go by.
+        let is_part = self.node.any_of(&["image", "build"]).is_none();
+        let first_variable = self.variables.first().map(|(variable, ..)| *variable).filter(|_| is_part);
+        Some(Notation::of(self.prefix.or(first_variable)?, syntax, EditPosition::Environment))
     }
 
     fn has_role(&self, role: &str) -> Option<bool> {
@@ -114,7 +123,8 @@ impl<'a> Container<'a> {
         // Kafka doesn't start in a directory that has anything but logs, so only the image's own for them will do.
         let target = image.declared_volume().unwrap_or(image.default_log_dir(/* has_variables */ true));
         let is_usable = image::holds(volume.path, target, image.declared_volume());
-        self.notation().filter(|_| is_usable).map(|notation| notation.line("log.dirs", target))
+        let keeps_settings = !self.variables.is_empty() || !image.drops_defaults_for_variables();
+        self.notation().filter(|_| is_usable && keeps_settings).map(|notation| notation.line("log.dirs", target))
     }
 
     /// The directories that have the logs, or for an unknown image those that look like it. Empty if none is known.
@@ -273,7 +283,12 @@ impl Reader {
         if container.has_role("controller") == Some(true) {
             self.add_controllers(count, is_broker, container.node.line, container.image.is_some());
         }
-        self.facts.deployment.notation = self.facts.deployment.notation.or(container.notation());
+        let needs_all_settings = container.image.is_some_and(Image::drops_defaults_for_variables)
+            && container.variables.is_empty()
+            && !container.has_other_settings(mounts);
+        self.workload_notations.push(container.notation().filter(|_| !needs_all_settings));
+        self.facts.deployment.has_image_without_elr |=
+            image::is_without_elr(&with_defaults(container.node.text_at("image")));
         let (image, dirs) = (container.image, container.log_dirs(mounts));
         let declared = image.and_then(Image::declared_volume).filter(|_| !is_pod);
         let lasting = || mounts.iter().filter(|mount| mount.lasts == Some(true));

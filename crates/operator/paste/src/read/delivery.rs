@@ -2,14 +2,12 @@
 
 use super::mention::words;
 use super::owner::{self, Owner};
-use super::{Reader, place, values};
+use super::{Reader, assignment, place, values};
 use crate::delivery::{
-    DELIVERY_TIMEOUT, LINGER, Limit, MAX_IN_FLIGHT, REQUEST_TIMEOUT, RETRIES, RETRY_BACKOFF, SOCKET_TIMEOUT,
+    DELIVERY_TIMEOUT, LINGER, Limit, MAX_IN_FLIGHT, MESSAGE_TIMEOUT, REQUEST_TIMEOUT, RETRIES, RETRY_BACKOFF,
+    SOCKET_TIMEOUT,
 };
-
-const MESSAGE_TIMEOUT: &str = "message.timeout.ms";
-/// No setting has a longer name, even with a prefix.
-const MAX_KEY_BYTES: usize = 120;
+use crate::notation::{Holder, Template};
 
 /// The last words of a name, and the setting that they stand for. `Retry.Max` and `Retry.Backoff` are sarama's, and those
 /// with `kgo` franz-go's.
@@ -48,7 +46,7 @@ fn setting_named(name: &str) -> Option<&'static str> {
     let containers =
         ["config", "configuration", "conf", "cfg", "properties", "props", "settings", "options", "override"];
     let is_producer_s = match owner.iter().rfind(|word| !containers.contains(word)) {
-        None | Some(&"producer" | &"kafka") => true,
+        None | Some(&"producer" | &"kafka" | &"binder") => true,
         Some(_) => has(&["outgoing"]) || matches!(setting, DELIVERY_TIMEOUT | MESSAGE_TIMEOUT),
     };
     (is_producer_s && !has(&["consumer", "admin"])).then_some(setting)
@@ -84,6 +82,16 @@ fn number(text: &str) -> Option<i32> {
     factors.try_fold(1, |product: i32, factor| product.checked_mul(factor?))
 }
 
+/// The template of the setting whose name is at `start` and has this length, if its value is a plain number.
+fn template_of_number(text: &str, start: usize, length: usize) -> Option<Template> {
+    let rest = values::beginning(&text[start + length..]);
+    let value = assigned(rest)?;
+    let digits = value.find(|c: char| !c.is_ascii_digit() && c != '_').unwrap_or(value.len());
+    let value_start = start + length + rest.len() - value.len();
+    let text = text.split(" #").next().filter(|text| text.len() >= value_start + digits && digits > 0)?;
+    assignment::template(text, start, value_start..value_start + digits)
+}
+
 /// The owner that a line begins with, as in `consumer.properties:…` from grep, or `adminProps.put(…)`.
 fn owner_at_start(text: &str) -> Option<Owner> {
     let (first, _) = values::beginning(text).split_once(['(', ':'])?;
@@ -102,8 +110,8 @@ fn is_for_another_process(setting: &str, written: &str, owner: Owner) -> bool {
 }
 
 impl Reader {
-    /// Returns whether the text sets the retries or a timeout. `key` is how a file writes the text up to its value.
-    pub(super) fn read_delivery(&mut self, text: &str, key: Option<&str>) -> bool {
+    /// Returns whether the text sets the retries or a timeout. `key` is how a document writes it.
+    pub(super) fn read_delivery(&mut self, text: &str, key: Option<&Template>) -> bool {
         let endings = phrases!(any_case [
             "retries", "retry.max", "timeout.ms", "timeout_ms", "timeout-ms", "timeoutms", "linger", "backoff", "flight",
             "timeout.max", "timeout_max", "deliverytimeout", "buffering"
@@ -114,6 +122,10 @@ impl Reader {
         let (mut is_found, owner) = (false, owner_at_start(text).unwrap_or(self.owner));
         for (start, written) in values::names(text).filter(|(_, name)| endings.any_in(name)) {
             let Some(setting) = setting_named(written) else { continue };
+            if self.producer_keys.is_idle(self.line, setting) {
+                is_found = true;
+                continue;
+            }
             let rest = &text[start + written.len()..];
             let (assigned, is_own) = (assigned(rest), !is_for_another_process(setting, written, owner));
             let Some(value) = assigned.and_then(number) else {
@@ -123,14 +135,22 @@ impl Reader {
                 continue;
             };
             is_found = true;
-            let delivery = &mut self.facts.delivery;
+            if !is_own {
+                continue;
+            }
+            let template = match key {
+                // The setting may also be inside the value, as in an address. Then the key is another one's.
+                Some(key) => {
+                    (start == 0 && endings.any_in(&key.before) || key.before.contains(written)).then(|| key.clone())
+                }
+                None => template_of_number(text, start, written.len()),
+            };
+            self.note_producer_key(written, setting, template.as_ref());
+            let java_name = if setting == MESSAGE_TIMEOUT { DELIVERY_TIMEOUT } else { setting };
+            self.assign(java_name, Holder::Producer, &value.to_string(), "", template.as_ref());
             let name = if start == 0 && place::is_property(text) { written } else { setting };
-            let sign = regex!(r"^ ?[=:] ?").find(values::beginning(rest));
-            let key = key.map(String::from).or(sign.map(|sign| format!("{written}{}", sign.as_str())));
-            let key = key.filter(|key| key.len() <= MAX_KEY_BYTES && endings.any_in(key));
-            let limit = Limit { value, line: self.line, name: name.into(), key: key.unwrap_or(format!("{setting}=")) };
+            let (delivery, limit) = (&mut self.facts.delivery, Limit { value, line: self.line, name: name.into() });
             let known = match setting {
-                _ if !is_own => continue,
                 RETRIES => &mut delivery.retries,
                 REQUEST_TIMEOUT => &mut delivery.request_timeout,
                 DELIVERY_TIMEOUT | MESSAGE_TIMEOUT => &mut delivery.timeout,

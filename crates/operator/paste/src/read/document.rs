@@ -10,13 +10,19 @@ use super::fields::{Key, key_named};
 use super::yaml::{self, Node, Problem};
 use super::{DESCRIBE_START, Line, values};
 use crate::limits;
+use crate::notation::Syntax;
 
 /// How often a document is tried again, and how many bytes those attempts may read together.
 const MAX_SKIPPED_LINES: usize = 30;
 const MAX_RETRIED_BYTES: usize = 4 << 20;
 
+pub(super) struct Document {
+    pub root: Rc<Node>,
+    pub syntax: Syntax,
+}
+
 /// Empties the lines of each document, and returns the documents. Fails if one is beyond a limit.
-pub(super) fn extract(lines: &mut [Line]) -> Result<Vec<Rc<Node>>, String> {
+pub(super) fn extract(lines: &mut [Line]) -> Result<Vec<Document>, String> {
     let (mut documents, mut budget, mut at) = (Vec::new(), limits::DOCUMENT_VALUES, 0);
     // After a brace that is never closed, looking for the end of every later one would take quadratic time.
     let mut are_braces_closed = true;
@@ -122,7 +128,7 @@ fn indents(lines: &[Line]) -> Vec<usize> {
 }
 
 /// `None`, and the lines stay as they are, unless they are a configuration file.
-fn take_document(lines: &mut [Line], budget: &mut usize) -> Result<Option<Rc<Node>>, String> {
+fn take_document(lines: &mut [Line], budget: &mut usize) -> Result<Option<Document>, String> {
     let (mut is_left, indents) = (block_lines(lines), indents(lines));
     let (first, mut retried_bytes) = (lines[0].number, 0);
     for _ in 0..=MAX_SKIPPED_LINES {
@@ -150,7 +156,8 @@ fn take_document(lines: &mut [Line], budget: &mut usize) -> Result<Option<Rc<Nod
                         line.text.clear();
                     }
                 }
-                return Ok(Some(root));
+                let syntax = if text.starts_with('{') { Syntax::Json } else { Syntax::Yaml };
+                return Ok(Some(Document { root, syntax }));
             }
             Err(Problem::Syntax(index)) if is_left.get(index) == Some(&false) && retried_bytes < MAX_RETRIED_BYTES => {
                 is_left[index] = true;

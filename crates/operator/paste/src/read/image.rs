@@ -79,6 +79,24 @@ pub(super) fn holds(mount: &str, directory: &str, declared: Option<&str>) -> boo
     !mount.is_empty() && is_inside(directory, mount) && !is_hidden
 }
 
+/// The prefix of the variables that an image turns into settings. Of wurstmeister's image, only that is known.
+/// Source: start-kafka.sh in wurstmeister/kafka-docker.
+pub(super) fn variable_prefix(image: &str) -> Option<&'static str> {
+    let is_other = repository(image).ends_with("wurstmeister/kafka");
+    Image::named(image).map(|known| known.prefix).or(is_other.then_some("KAFKA_"))
+}
+
+/// Whether the image's tag names a Kafka before 4.1, in which a new cluster has no eligible leader replicas.
+/// Confluent Platform 7.x has Kafka 3.x, and 8.x has 4.x.
+pub(super) fn is_without_elr(image: &str) -> bool {
+    let tag = image[repository(image).len()..].strip_prefix(':').unwrap_or_default();
+    let mut numbers = tag.split(['.', '-', '@']).map(|number| number.parse::<u32>().ok());
+    let is_confluent = ["cp-", "confluent-"].iter().any(|part| repository(image).contains(part));
+    let first_with_elr = if is_confluent { (8, 1) } else { (4, 1) };
+    let (major, minor) = (numbers.next().flatten(), numbers.next().flatten());
+    Image::named(image).is_some() && major.is_some_and(|major| (major, minor.unwrap_or(u32::MAX)) < first_with_elr)
+}
+
 impl Image {
     pub fn named(image: &str) -> Option<&'static Image> {
         let is_named =
@@ -94,6 +112,11 @@ impl Image {
     pub fn reads(&self, variable: &str, setting: &str) -> bool {
         variable == self.variable(setting)
             || variable.strip_prefix("KAFKA_").is_some_and(|rest| self.aliases.contains(&rest))
+    }
+
+    /// Whether the first variable replaces its whole default configuration, without which the broker doesn't start.
+    pub fn drops_defaults_for_variables(&self) -> bool {
+        self.log_dir != self.log_dir_without_variables
     }
 
     pub fn default_log_dir(&self, has_variables: bool) -> &'static str {

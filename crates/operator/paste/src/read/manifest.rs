@@ -1,15 +1,19 @@
 //! Reads a configuration file in YAML or JSON. Every key and value is searched for deciding facts, at any depth. The
 //! structure only tells whose they are: those of a topic, of the brokers (see `workload`), or of something else.
 
+use super::assignment::MAX_KEY_BYTES;
+use super::document::Document;
 use super::image::Image;
 use super::mention::{Meaning, Mention, is_label, squeeze};
+use super::nodes::Description;
 use super::owner::Owner;
 use super::settings::{self, BrokerFile, Scope};
 use super::statement::Written;
 use super::yaml::{Content, Node};
 use super::{Reader, failure, place, spelling, values};
 use crate::basis::{EPHEMERAL, Fact};
-use crate::facts::Form;
+use crate::facts::{Form, TRANSACTION_SETTINGS};
+use crate::notation::{Holder, Syntax};
 
 /// A name that is spread over nested keys has at most this many.
 const MAX_KEYS_IN_A_NAME: usize = 5;
@@ -39,29 +43,30 @@ pub(super) fn variable(node: &Node) -> Option<(&Node, &Node)> {
 }
 
 impl Reader {
-    pub(super) fn document(&mut self, root: &Node) {
+    pub(super) fn document(&mut self, Document { root, syntax }: &Document) {
         self.facts.forms.insert(Form::Settings);
-        self.owner = Owner::Any;
+        (self.owner, self.syntax, self.is_in_document) = (Owner::Any, *syntax, true);
         self.note_volume_devices(root);
         self.walk_document(root, &mut Vec::new(), &Subject::Unknown);
     }
 
     fn walk_document<'a>(&mut self, node: &'a Node, path: &mut Vec<&'a str>, subject: &Subject) {
         if let Some((name, value)) = variable(node) {
-            return self.entry(name, value, path, subject);
+            let syntax = if path.last() == Some(&"env") { Syntax::Kubernetes } else { self.syntax };
+            return self.entry(name, value, syntax, path, subject);
         }
         self.line = node.line;
         match &node.content {
             Content::Text(text) => {
                 match text.split_once('=').filter(|(name, _)| name.chars().all(values::is_name_character)) {
-                    Some((name, value)) => self.setting(&[name], "=", value, subject),
+                    Some((name, value)) => self.setting(&[name], Syntax::Property, value, subject),
                     None if path.last().is_some_and(|key| is_label(key)) && !text.contains('=') => {}
                     None if path
                         .last()
                         .and_then(|key| Mention::of(key))
                         .is_some_and(|it| it.meaning == Meaning::Directory) =>
                     {
-                        self.setting(path, ": ", text, subject)
+                        self.setting(path, self.syntax, text, subject)
                     }
                     None => drop(self.read_mentions(text, None)),
                 }
@@ -77,7 +82,7 @@ impl Reader {
                     let is_broker_section = key.text() == "broker" && has_controllers;
                     let outer_file = is_broker_section
                         .then(|| std::mem::replace(&mut self.properties, BrokerFile::with_roles("broker")));
-                    self.entry(key, value, path, own.as_ref().unwrap_or(subject));
+                    self.entry(key, value, self.syntax, path, own.as_ref().unwrap_or(subject));
                     if let Some(outer_file) = outer_file {
                         self.end_broker_file();
                         self.properties = outer_file;
@@ -91,14 +96,19 @@ impl Reader {
         }
     }
 
-    fn entry<'a>(&mut self, key: &'a Node, value: &'a Node, path: &mut Vec<&'a str>, subject: &Subject) {
+    fn entry<'a>(
+        &mut self,
+        key: &'a Node,
+        value: &'a Node,
+        syntax: Syntax,
+        path: &mut Vec<&'a str>,
+        subject: &Subject,
+    ) {
         self.line = key.line;
         // Spring takes a name with dots in brackets.
         path.push(key.text().trim_matches(['[', ']']));
         if value.is_text() {
-            // Kubernetes has the name and the value of a variable in two lines.
-            let sign = if path.iter().rev().nth(1) == Some(&"env") && key.line != value.line { "=" } else { ": " };
-            self.setting(path, sign, value.text(), subject);
+            self.setting(path, syntax, value.text(), subject);
         } else {
             // The value is a template, a reference or a list. `subject` is known where `workload` has read the storage.
             let mention =
@@ -112,14 +122,15 @@ impl Reader {
         path.pop();
     }
 
-    /// Reads one value, whose key is the last of `path`. `sign` stands between them.
-    fn setting(&mut self, path: &[&str], sign: &str, value: &str, subject: &Subject) {
+    /// Reads one value, whose key is the last of `path`.
+    fn setting(&mut self, path: &[&str], syntax: Syntax, value: &str, subject: &Subject) {
         let Some(&key) = path.last() else { return };
         let name_of = |keys: usize| path[path.len().saturating_sub(keys)..].join(".");
         let quote = format!("{}: {value}", name_of(MAX_KEYS_IN_A_NAME));
         let whole = format!("{}: {value}", path.join("."));
         self.owner = if matches!(subject, Subject::Brokers(_)) { Owner::OtherProcess } else { Owner::Any };
-        self.read_delivery(&whole, Some(&format!("{key}{sign}")));
+        let template = (key.len() <= MAX_KEY_BYTES).then(|| syntax.template(key));
+        self.read_delivery(&whole, template.as_ref());
         self.note_library(&whole);
         self.note_manager(&quote);
         self.note_client_of(key);
@@ -176,7 +187,7 @@ impl Reader {
                 && own_name.as_ref().is_some_and(|(name, _)| it.fact.setting() == Some(name))
         };
         let is_in_force = mention.map_or(is_in_force, |it| {
-            is_in_force && is_of_brokers(&it) || place::is_spring_key(&path.join("."), it.fact)
+            is_in_force && is_of_brokers(&it) || self.producer_keys.is_in_force(self.line, it.fact)
         });
         if let (Subject::Brokers(Runner::Image(image)), Some(it)) = (subject, mention.filter(is_of_brokers))
             && !is_in_force
@@ -184,6 +195,12 @@ impl Reader {
         {
             let variable = image.variable(it.fact.setting().unwrap_or_default());
             return self.no_effect(it.fact, format!("this image ignores {key}, and reads {variable} instead."));
+        }
+        let is_for_brokers = own_name.as_ref().is_some_and(|(name, _)| settings::is_only_for_brokers(name))
+            || mention.as_ref().is_some_and(is_of_brokers);
+        let template = template.filter(|_| self.is_place_to_change(subject, is_in_force));
+        if is_for_brokers && template.is_some() && scope.is_some() {
+            self.note_notation_in_document(key, syntax, subject);
         }
         match mention {
             Some(Mention { fact: Fact::Storage, .. }) if is_storage_read => {}
@@ -200,16 +217,16 @@ impl Reader {
                 self.misplaced_on_client(mention.fact)
             }
             Some(mention) => {
-                if is_in_force && mention.fact == Fact::Acks {
-                    self.facts.acks_key.get_or_insert_with(|| format!("{key}: "));
-                }
-                let written = Written { is_in_force, ..Written::assigned(value) };
+                let written = Written { is_in_force, template: template.as_ref(), ..Written::assigned(value) };
                 self.take_in_document(mention, key, written, scope.as_ref(), &quote)
             }
             None => {
                 let is_given = matches!(subject, Subject::Brokers(_)) && !matches!(value, "" | "~" | "null");
                 let of_chart = || Some((settings::transaction_setting(&name_of(most_keys))?.into(), value.into()));
                 if let Some((scope, (name, value))) = scope.zip(own_name.clone().or_else(|| is_given.then(of_chart)?)) {
+                    if let Some(setting) = TRANSACTION_SETTINGS.into_iter().find(|setting| *setting == name) {
+                        self.assign(setting, Holder::Brokers, &value, &value, template.as_ref());
+                    }
                     self.scope = scope;
                     self.set(name, value, is_in_force);
                 }
@@ -224,6 +241,29 @@ impl Reader {
                     );
                 }
             }
+        }
+    }
+
+    /// Whether a key here is one to offer for a change. It isn't if a known image or Strimzi doesn't read it, or if it is
+    /// in a chart's section `broker`, which doesn't reach the controllers.
+    fn is_place_to_change(&self, subject: &Subject, is_in_force: bool) -> bool {
+        let node = &self.properties.node;
+        match subject {
+            Subject::Brokers(Runner::Strimzi | Runner::Image(_)) => is_in_force,
+            Subject::Brokers(Runner::Unknown) => {
+                node.description == Description::Container || node.roles.as_deref() != Some("broker")
+            }
+            _ => true,
+        }
+    }
+
+    /// Whatever reads one of Kafka's own names in a chart or a flat file will read the others beside it. A container's
+    /// variables depend on its image instead.
+    fn note_notation_in_document(&mut self, key: &str, syntax: Syntax, subject: &Subject) {
+        let has_no_runner = matches!(subject, Subject::Unknown | Subject::Brokers(Runner::Unknown))
+            && self.properties.node.description != Description::Container;
+        if has_no_runner && (key.contains('.') || key.starts_with("KAFKA_")) {
+            self.note_notation(key, syntax);
         }
     }
 
@@ -263,7 +303,7 @@ impl Reader {
         let name = node
             .any_of(&["spec.topicname", "metadata.name", "meta.name", "name"])
             .and_then(|name| values::name(name.text()));
-        let count = copies.and_then(|copies| Fact::Copies.parse(copies.text())?.parse().ok());
+        let count: Option<usize> = copies.and_then(|copies| Fact::Copies.parse(copies.text())?.parse().ok());
         let has_own_copies = name.is_some_and(|name| {
             let topic = self.facts.topic(name);
             topic.is_resource |= runner == Runner::Strimzi;
@@ -279,11 +319,21 @@ impl Reader {
         if runner != Runner::Strimzi || node.get("spec.replicas").is_none() {
             self.facts.hints.extend(copies.map(|copies| (Fact::Copies, copies.line)));
         }
-        if let Some(copies) = copies.filter(|_| !has_own_copies) {
-            self.line = copies.line;
+        let key = spec.entries().iter().find(|(_, value)| copies.is_some_and(|copies| std::ptr::eq(copies, &**value)));
+        let template = key.map(|(key, _)| self.syntax.template(key.text()));
+        self.line = copies.map_or(self.line, |copies| copies.line);
+        if let Some((count, setting)) = count.zip(Fact::Copies.setting()).filter(|_| has_own_copies) {
+            self.assign(setting, Holder::Topic, &count.to_string(), "", template.as_ref());
+        } else if let Some(copies) = copies {
             let (mention, quote) =
                 (Mention { fact: Fact::Copies, meaning: Meaning::Value }, format!("replicas: {}", copies.text()));
-            self.take(mention, "replicas", Some(Written::assigned(copies.text())), None, &quote);
+            self.take(
+                mention,
+                "replicas",
+                Some(Written { template: template.as_ref(), ..Written::assigned(copies.text()) }),
+                None,
+                &quote,
+            );
         }
         name.map(|name| Subject::Topic(name.into(), runner))
     }

@@ -1,7 +1,7 @@
 //! Whether a setting stands in a place that reaches the process it is meant for. Only then is its value read. Anywhere
 //! else it is a hint, and in a few places it is known to have no effect.
 //!
-//! These places reach their process: a properties file or the output of a tool, Spring Boot's keys for the producer,
+//! These places reach their process: a properties file or the output of a tool, the keys of a framework in `framework`,
 //! the `config` of Strimzi's resources, and the variables of an image in `image`.
 
 use super::{Reader, values};
@@ -14,14 +14,6 @@ pub(super) fn is_property(text: &str) -> bool {
         && regex!(r#"^[a-z][\w.-]*\s*=\s*[^'"\s]"#).is_match(values::beginning(text))
         && !text.ends_with([',', ';'])
         || text.contains("onfigs for ")
-}
-
-/// Whether this is one of the keys that Spring Boot passes to its producer. Source: KafkaProperties.
-pub(super) fn is_spring_key(name: &str, fact: Fact) -> bool {
-    let passed_on =
-        name.strip_prefix("spring.kafka.producer.properties.").or(name.strip_prefix("spring.kafka.properties."));
-    matches!(fact, Fact::Acks | Fact::Idempotence)
-        && (passed_on == fact.setting() || name == "spring.kafka.producer.acks")
 }
 
 /// Whether the name puts a topic's setting among those of a client.
@@ -43,7 +35,7 @@ impl Reader {
     }
 
     pub(super) fn no_effect(&mut self, fact: Fact, reason: String) {
-        self.facts.without_effect.insert(self.line, (fact, reason));
+        self.facts.without_effect.insert(self.line, (Some(fact), reason));
     }
 
     pub(super) fn misplaced_on_client(&mut self, fact: Fact) {
@@ -60,7 +52,7 @@ impl Reader {
         }
     }
 
-    fn is_printed(&self, text: &str) -> bool {
+    pub(super) fn is_printed(&self, text: &str) -> bool {
         self.is_in_start_up_log || text.contains(" sensitive=") || text.contains("onfigs for ")
     }
 }

@@ -48,7 +48,8 @@ impl Profiles {
             let was_in_quarkus_profile = path.first().is_some_and(|(_, key)| quarkus_profile(key).is_some());
             path.retain(|(indent, _)| *indent < line.indent);
             path.extend((path.len() < MAX_DEPTH).then_some((line.indent, key.trim())));
-            kafka_lines.extend(key.contains("kafka").then_some(line.number));
+            // The bindings of Spring Cloud Stream don't name Kafka.
+            kafka_lines.extend((key.contains("kafka") || key.contains("bindings")).then_some(line.number));
             match (&*Vec::from_iter(path.iter().map(|(_, key)| *key)).join("."), names_in(value)) {
                 ("spring.profiles" | "spring.config.activate.on-profile", names) if !names.is_empty() => {
                     profiles.add_part(start, names, line.number)
@@ -84,7 +85,12 @@ impl Profiles {
         self.parts.insert(start, names);
     }
 
-    fn at(&self, line: usize) -> &[String] {
+    pub fn names(&self) -> impl Iterator<Item = &String> {
+        self.names.keys()
+    }
+
+    /// The profiles that the line is for. None means all.
+    pub fn at(&self, line: usize) -> &[String] {
         self.parts.range(..=line).next_back().map_or(&[], |(_, names)| names)
     }
 }
@@ -125,12 +131,12 @@ impl Reader {
             let lacking = Vec::from_iter(profiles.names.iter().filter(|(name, _)| !having.contains(name)));
             let (line, cause) = match (profiles.at(weakest.line), &lacking[..]) {
                 (names @ [_, ..], _) if !fact.is_safe(&weakest.value) && profiles.names.len() > 1 => {
-                    (weakest.line, format!("{} {setting}={}", subject(names, "has", "have"), weakest.value))
+                    (weakest.line, format!("{} {setting}={}", subject("profile", names, "has", "have"), weakest.value))
                 }
                 (_, [(_, line), ..]) if holders.iter().all(|names| !names.is_empty()) => {
                     facts.statements.remove(&fact);
                     let names = Vec::from_iter(lacking.iter().map(|(name, _)| name.to_string()));
-                    let subject = subject(&names, "doesn't", "don't");
+                    let subject = subject("profile", &names, "doesn't", "don't");
                     (**line, format!("{subject} set {setting}, so the client's default applies there"))
                 }
                 _ => continue,
@@ -140,7 +146,8 @@ impl Reader {
     }
 }
 
-fn subject(names: &[String], singular: &str, plural: &str) -> String {
+/// Such as "the profiles a and b have".
+pub(super) fn subject(noun: &str, names: &[String], singular: &str, plural: &str) -> String {
     let count = names.len();
-    format!("the {} {} {}", agree(count, "profile", "profiles"), list(names), agree(count, singular, plural))
+    format!("the {noun}{} {} {}", agree(count, "", "s"), list(names), agree(count, singular, plural))
 }

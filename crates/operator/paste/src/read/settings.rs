@@ -1,10 +1,12 @@
 //! Settings: server.properties, kafka-configs output, the environment of a container, YAML, a broker's start-up log.
 
+use super::assignment::without_lead;
 use super::mention::squeeze;
 use super::nodes::{Description, NodeSettings};
 use super::{Reader, values};
 use crate::basis::Fact;
 use crate::facts::{Form, Quorum, Source, TRANSACTION_SETTINGS};
+use crate::notation::Syntax;
 
 /// Only a broker has these settings.
 pub(super) const BROKER_SETTINGS: [&str; 7] = [
@@ -120,6 +122,10 @@ impl Reader {
             return false;
         };
         self.facts.forms.insert(Form::Settings);
+        if details.is_empty() && settings.iter().any(|(name, _)| is_only_for_brokers(name)) {
+            let (key, rest) = without_lead(text).split_at(without_lead(text).find(['=', ':']).unwrap_or(0));
+            self.note_notation(key, if rest.starts_with(':') { Syntax::Yaml } else { Syntax::Property });
+        }
         settings.into_iter().for_each(|(name, value)| self.set(name, value, self.is_property));
         true
     }
@@ -213,7 +219,7 @@ fn is_dict_entry(text: &str) -> bool {
 
 /// The name and value of a setting written as `a.b=1`, `a.b: "1"`, `a.b 1` or `- KAFKA_CFG_A_B=1`.
 pub(super) fn setting(text: &str) -> Option<(String, String)> {
-    let text = ["- ", "-e ", "export "].iter().find_map(|sign| text.strip_prefix(sign)).unwrap_or(text);
+    let text = without_lead(text);
     let (written, rest) = text.split_at(text.find(['=', ':', ' ', '\t'])?);
     let written = written.trim_matches(['"', '\'']);
     let name = match written.strip_prefix("KAFKA_CFG_").or(written.strip_prefix("KAFKA_")) {

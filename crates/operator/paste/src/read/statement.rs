@@ -4,15 +4,17 @@
 //! "Unknown". So a notation that this module does not know is never mistaken for silence.
 
 use std::borrow::Cow;
+use std::ops::Range;
 
+use super::creation::{NEW_TOPIC, new_topic};
 use super::mention::{CREATE_TOPICS, Meaning, Mention, is_label};
 use super::owner::Owner;
 use super::settings::Scope;
-use super::{Reader, client, log_entry, place, spelling, values};
+use super::{Reader, assignment, client, log_entry, place, spelling, values};
 use crate::basis::{EPHEMERAL, Fact, PERSISTENT, Statement};
 use crate::clients::acks_of_constant;
 use crate::facts::{Form, Source};
-use crate::notation::Notation;
+use crate::notation::{Holder, Syntax, Template};
 
 /// No value stands further from its name.
 const MAX_VALUE_BYTES: usize = 200;
@@ -25,15 +27,18 @@ pub(super) struct Written<'a> {
     pub is_firm: bool,
     /// It stands where it reaches the right process. Otherwise it is a hint.
     pub is_in_force: bool,
+    /// How to write another value in its place.
+    pub template: Option<&'a Template>,
 }
 
 impl<'a> Written<'a> {
     pub fn assigned(text: &'a str) -> Written<'a> {
-        Written { text: text.trim(), is_firm: true, is_in_force: false }
+        Written { text: text.trim(), is_firm: true, is_in_force: false, template: None }
     }
 
-    /// The value after the name `line[start..end]`, and where it ends. `is_setting`: the line is known to be one.
-    fn after(line: &'a str, start: usize, end: usize, is_setting: bool) -> Option<(Written<'a>, usize)> {
+    /// The value after the name `line[start..end]`, where it is, and where its expression ends. `is_setting`: the line is
+    /// known to be one.
+    fn after(line: &'a str, start: usize, end: usize, is_setting: bool) -> Option<(Written<'a>, Range<usize>, usize)> {
         let found = regex!(concat!(
             r#"^['"\]]*\s*(:\s*\w+\s*=|:=|=>|->|[=:,(>|]|value\s*=|(?:is\s+)?(?:set\s+)?(?:to|is|of)\s)?\s*"#,
             r"(?:\(short\)\s*|(?:[\w.]*(?:valueOf|toString|Acks)|int\d*|str|Some)\()*",
@@ -50,7 +55,8 @@ impl<'a> Written<'a> {
         let rest = &line[value_end..line.floor_char_boundary(value_end + MAX_VALUE_BYTES)];
         let is_whole = regex!(r#"^\s*(?:$|[,;)}\]<\\"'>]|\|(?:$|[^|])|--?[a-zA-Z]|[\w.-]+ ?[=:]|/>)"#).is_match(rest);
         let is_firm = is_assigned && is_whole && (is_setting || !follows_a_word(&line[..start]));
-        Some((Written { text: found.get(2)?.as_str().trim_end_matches('.'), is_firm, is_in_force: false }, value_end))
+        let (text, value_start) = (found.get(2)?.as_str().trim_end_matches('.'), end + found.get(2)?.start());
+        Some((Written { is_firm, ..Written::assigned(text) }, value_start..value_start + text.len(), value_end))
     }
 
     /// The default of a placeholder such as `${ACKS:1}` or `${ACKS:-1}`, which holds unless the variable is set.
@@ -59,7 +65,7 @@ impl<'a> Written<'a> {
         let Some((_, default)) = inside.and_then(|inside| inside.split_once(':')) else { return self };
         // Spring reads `:-1` as -1, and a shell as 1. As acks, the first is safe, so this stays unsettled.
         let text = if fact.parse(default).is_some() { default } else { default.trim_start_matches(['-', '=']) };
-        Written { text, is_firm: false, is_in_force: false }
+        Written { text, is_firm: false, is_in_force: false, ..self }
     }
 }
 
@@ -126,10 +132,10 @@ impl Reader {
     pub(super) fn read_mentions(&mut self, line: &str, scope: Option<&Scope>) -> bool {
         let text = with_joined_names(significant_part(line));
         let (mut is_mentioned, mut from, mut previous_name) = (self.note_library(&text), 0, "");
-        let is_log = log_entry::is_entry(&text);
+        let (is_log, is_joined) = (log_entry::is_entry(&text), text != significant_part(line));
         if let Some(copies) = copies_of_creation(&text) {
             let mention = Mention { fact: Fact::Copies, meaning: Meaning::Value };
-            self.take(mention, "a new topic", Some(Written::assigned(copies)), None, line);
+            self.take(mention, NEW_TOPIC, Some(Written::assigned(copies)), None, line);
             is_mentioned = true;
         }
         for (start, name) in values::names(&text) {
@@ -157,7 +163,7 @@ impl Reader {
                 self.take(Mention { fact: Fact::Copies, meaning: Meaning::Value }, name, written, None, line);
             } else if let Some(mention) = Mention::of(name) {
                 let found = Written::after(&text, start, end, scope.is_some());
-                let written = found.map(|(written, _)| written);
+                let written = found.as_ref().map(|(written, ..)| *written);
                 let value = written.and_then(|written| mention.value(written.text));
                 let is_chosen_name = !is_assigned_to && value.is_none() && is_label(key);
                 // A log tells of one request or one topic, so a safe value there settles nothing and raises no doubt.
@@ -175,19 +181,18 @@ impl Reader {
                 if is_chosen_name || is_routine || is_adjective || is_about_something_else {
                     continue;
                 }
-                from = found.filter(|_| value.is_some()).map_or(end, |(_, value_end)| value_end);
+                from = found.as_ref().filter(|_| value.is_some()).map_or(end, |(.., value_end)| *value_end);
                 if place::is_on_a_client(name, mention.fact) {
                     self.misplaced_on_client(mention.fact);
                     is_mentioned = true;
                     continue;
                 }
-                let is_in_force = scope.is_some()
-                    && self.is_property
-                    && (mention.fact.setting() == Some(name) || place::is_spring_key(name, mention.fact));
-                if is_in_force && mention.fact == Fact::Acks {
-                    self.facts.acks_key.get_or_insert_with(|| format!("{name}="));
-                }
-                let written = written.map(|written| Written { is_in_force, ..written });
+                let is_in_force = scope.is_some() && self.is_property && mention.fact.setting() == Some(name)
+                    || self.producer_keys.is_in_force(self.line, mention.fact);
+                // A name that was joined from several words is no key.
+                let span = found.map(|(_, span, _)| span).filter(|_| !is_log && !is_joined);
+                let template = span.and_then(|span| assignment::template(&text, start, span));
+                let written = written.map(|written| Written { is_in_force, template: template.as_ref(), ..written });
                 let is_variable = name.starts_with("KAFKA_");
                 let own_name = name.trim_start_matches("KAFKA_").trim_start_matches("CFG_").replace('_', ".");
                 let is_own_name = mention.fact.setting().is_some_and(|own| own_name.eq_ignore_ascii_case(own));
@@ -244,6 +249,10 @@ impl Reader {
         quote: &str,
     ) {
         let Mention { fact, meaning } = mention;
+        if fact.setting().is_some_and(|setting| self.producer_keys.is_idle(self.line, setting)) {
+            return;
+        }
+        let scope = scope.filter(|_| name != CREATE_TOPICS);
         let written = written.map(|written| written.without_placeholder(fact));
         let text = written.map_or("", |written| written.text);
         let is_firm = written.is_some_and(|written| written.is_firm);
@@ -276,7 +285,10 @@ impl Reader {
         self.source_code.acks_settings.extend((fact == Fact::Acks).then_some(self.line));
         value.iter().for_each(|value| self.note_source(fact, value, quote));
         match value {
-            Some(value) if is_believed(&value) => self.state(mention, value, scope),
+            Some(value) if is_believed(&value) => {
+                self.note_assignment(mention, name, &value, written, scope, quote);
+                self.state(mention, value, scope)
+            }
             // Beside a listing, a sentence that agrees with it is no doubt. `resolve` compares them.
             Some(value) if fact.belongs_to_topics() && !quote.contains("${") && !is_denied() => {
                 self.facts.state(fact, value, self.line);
@@ -292,15 +304,43 @@ impl Reader {
             }
             _ => self.unsettle(fact, name),
         }
-        let is_default = fact.belongs_to_topics() && matches!(scope, Some(Scope::Brokers(Source::Static)));
-        if is_default && (name.contains('.') || name.starts_with("KAFKA_")) {
-            let is_yaml = quote.split_once(name).is_some_and(|(_, rest)| rest.starts_with(':'));
-            self.facts.deployment.notation.get_or_insert(Notation::of(name, is_yaml));
-        }
         if meaning == Meaning::BrokerDefault || fact == Fact::OffsetsCopies {
             self.facts.deployment.configures_brokers |=
                 !matches!(scope, Some(Scope::Brokers(Source::Broker | Source::DynamicDefault)));
         }
+    }
+
+    /// The arguments are those of `take`, and the valid value.
+    fn note_assignment(
+        &mut self,
+        Mention { fact, meaning }: Mention,
+        name: &str,
+        value: &str,
+        written: Option<Written<'_>>,
+        scope: Option<&Scope>,
+        quote: &str,
+    ) {
+        let Some(setting) = fact.setting().filter(|_| !self.is_printed(quote)) else { return };
+        let is_plain = matches!(meaning, Meaning::Value | Meaning::BrokerDefault) && name != CREATE_TOPICS;
+        let template = written.and_then(|written| written.template).filter(|_| is_plain);
+        let holder = match (scope, fact) {
+            (_, Fact::Acks | Fact::Idempotence) => Holder::Producer,
+            (Some(Scope::Topic(_)), _) => Holder::Topic,
+            _ if self.owner == Owner::Topic => Holder::Topic,
+            _ if meaning == Meaning::BrokerDefault || fact == Fact::OffsetsCopies => Holder::Brokers,
+            (Some(Scope::Brokers(_)), Fact::MinIsr | Fact::UncleanElection) => Holder::Brokers,
+            // A sentence can't be changed, and creates nothing.
+            _ if !written.is_some_and(|written| written.is_firm) && template.is_none() => return,
+            _ => new_topic(name, quote).unwrap_or(Holder::Unknown),
+        };
+        if holder == Holder::Producer {
+            self.note_producer_key(name, setting, template);
+        } else if holder == Holder::Brokers && self.syntax == Syntax::Property && scope.is_some() {
+            // The documents come last and have another syntax, so this is a line of a properties file or a script.
+            let is_yaml = quote.split_once(name).is_some_and(|(_, rest)| rest.starts_with(':'));
+            self.note_notation(name, if is_yaml { Syntax::Yaml } else { Syntax::Property });
+        }
+        self.assign(setting, holder, value, written.map_or("", |written| written.text), template);
     }
 
     fn state(&mut self, Mention { fact, meaning }: Mention, value: String, scope: Option<&Scope>) {

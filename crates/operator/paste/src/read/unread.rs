@@ -17,7 +17,7 @@ impl Reader {
         // The paste may be a story, whose commands name leaders and replicas too.
         if self.facts.listing.is_story && !text.contains(':') {
             self.not_understood(self.line, text);
-        } else if is_banner(text) {
+        } else if is_banner(text) || is_quarkus_key(text) {
             self.facts.irrelevant_lines += 1;
         } else if failure::is_error(after_prompt(text)) {
             self.error(text);
@@ -53,6 +53,13 @@ impl Reader {
         let name = values::name(written).unwrap_or_default();
         self.unreadable_because(self.line, format!("{name:.60}; did you mean {meant}?"));
     }
+}
+
+/// A profile, a key in one, or a key of a channel with a quoted name. Those that matter have been read by now.
+fn is_quarkus_key(text: &str) -> bool {
+    text.starts_with(['%', '"', '\'', 'm'])
+        && regex!(r#"^(?:["']%[a-z][\w,-]*["']:$|(?:%[a-z][\w,-]*\.|mp\.messaging\.)[\w."-]+ ?=)"#)
+            .is_match(values::beginning(text))
 }
 
 /// Whether the line is known to say nothing about replication.

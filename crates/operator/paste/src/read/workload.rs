@@ -9,6 +9,7 @@ use super::nodes::Description;
 use super::yaml::Node;
 use crate::basis::{EPHEMERAL, Fact, PERSISTENT, Volatility};
 use crate::facts::Manager;
+use crate::notation::{EditPosition, Notation, Syntax};
 
 /// Keys that the charts of brokers have, and those of applications do not.
 const CHART_KEYS: [&str; 12] = [
@@ -68,6 +69,9 @@ impl Reader {
                 Some((is_sized && has_sign && (is_named || path.is_empty())).then(|| self.chart(node))?)
             }
         };
+        if brokers == Some(Subject::Brokers(Runner::Strimzi)) {
+            self.workload_notations.push(Some(Notation::of("", Syntax::Yaml, EditPosition::KafkaResource)));
+        }
         if brokers.is_some() {
             self.facts.deployment.configures_brokers = true;
         }

@@ -10,7 +10,7 @@ use crate::basis::{Basis, EPHEMERAL, Fact, Origin, SAFE_COPIES, SAFE_MIN_ISR, UN
 use crate::facts::{Source, TRANSACTION_SETTINGS, UNCLEAN_ELECTION, Version, Weakest};
 use crate::layout::NoteKind::{Conflict, NoEffect, NotUnderstood};
 use crate::layout::{About, Describes, Partition, Topic};
-use crate::words::{agree, list};
+use crate::words::{agree, count, list};
 
 const OFFSETS_TOPIC: &str = "__consumer_offsets";
 const TRANSACTION_TOPIC: &str = "__transaction_state";
@@ -48,6 +48,7 @@ impl Resolver<'_> {
         if self.layout.describes == Describes::Settings {
             self.decide(Basis::supplied(Fact::InSync, Fact::InSync.safe_value(), Origin::Assumed));
         }
+        self.layout.notations = self.facts.notations.clone().into();
         self.decide_offsets_topic();
         self.decide_transaction_log();
         self.decide_storage();
@@ -57,6 +58,7 @@ impl Resolver<'_> {
         }
         self.quote_unsettled();
         self.note_settings_without_effect();
+        self.note_defaults_on_brokers_only();
         for Weakest { line, cause } in self.facts.weakest.values() {
             self.layout.note_about(About::Weakest, Conflict, format!("line {line}: {cause}"));
         }
@@ -101,7 +103,7 @@ impl Resolver<'_> {
     /// Whether a default for topics is only in the brokers' files, while separate controllers decide it. They have decided
     /// the minimum since eligible leader replicas exist.
     pub(super) fn is_overruled(&self, fact: Fact) -> bool {
-        self.facts.on_brokers_only.contains(&fact) && (fact == Fact::Copies || self.follows_kafka_4())
+        self.facts.on_brokers_only.contains(&fact) && (fact == Fact::Copies || self.starts_with_elr())
     }
 
     /// The less safe of what the text states and what the user has chosen.
@@ -295,19 +297,49 @@ impl Resolver<'_> {
         let mut lines_by_reason = BTreeMap::<String, Vec<usize>>::new();
         for (line, (fact, reason)) in &self.facts.without_effect {
             // A configuration of the brokers that leaves a setting out shows that Kafka's default is in force.
-            let is_shown = self.layout.origin(*fact) <= Some(Origin::Chosen)
-                || self.facts.deployment.configures_brokers && self.layout.is_default(*fact);
-            if !is_shown {
-                self.layout.set_in_vain.entry(*fact).or_insert(*line);
+            let is_shown = |fact: &Fact| {
+                let is_of_producer = matches!(fact, Fact::Acks | Fact::Idempotence);
+                self.layout.origin(*fact) <= Some(Origin::Chosen)
+                    || self.facts.deployment.configures_brokers && self.layout.is_default(*fact) && !is_of_producer
+            };
+            if let Some(fact) = fact.filter(|fact| !is_shown(fact)) {
+                self.layout.set_in_vain.entry(fact).or_insert(*line);
             }
             lines_by_reason.entry(reason.clone()).or_default().push(*line);
         }
-        for name in TOPIC_FACTS.into_iter().filter(|fact| self.is_overruled(*fact)).filter_map(Fact::setting) {
-            let reason = format!("{name} is set only on the brokers, but a new cluster uses the controllers' value.");
-            lines_by_reason.insert(reason, vec![self.facts.sources[name].1]);
-        }
         for (reason, lines) in lines_by_reason {
             self.layout.note(NoEffect, format!("{} {}: {reason}", agree(lines.len(), "line", "lines"), list(lines)));
+        }
+    }
+
+    /// A broker applies its own replication factor to the topics that it creates automatically, and its own minimum as
+    /// long as the cluster has no eligible leader replicas.
+    /// Source: DefaultAutoTopicCreationManager.creatableTopic; ReplicationControlManager.createTopic.
+    fn note_defaults_on_brokers_only(&mut self) {
+        for &fact in &self.facts.on_brokers_only {
+            let name = fact.setting().unwrap_or_default();
+            let (value, (_, line)) = (&self.facts.settings[name], self.facts.sources[name]);
+            let (kind, consequence) = match fact {
+                Fact::Copies => (
+                    Conflict,
+                    format!(
+                        "Topics that are created automatically get {}, but a request to create a topic without a \
+                         replication factor gets the controllers' default of 1.",
+                        count(value, "replica")
+                    ),
+                ),
+                _ if self.is_overruled(fact) => {
+                    (NoEffect, "A new cluster has eligible leader replicas, and so uses the controllers' value.".into())
+                }
+                _ => (
+                    Conflict,
+                    "That works in this version, but a cluster with eligible leader replicas uses the controllers' value."
+                        .into(),
+                ),
+            };
+            let advice = "Set it on every broker and controller.";
+            self.layout.note(kind, format!("line {line}: {name} is set only on the brokers. {consequence} {advice}"));
+            self.layout.has_copies_on_brokers_only |= fact == Fact::Copies;
         }
     }
 

@@ -30,9 +30,14 @@ impl<'a> Resolver<'a> {
         self.layout.describes = self.what_is_described();
         let default_copies = Fact::Copies.safety(&self.default_copies().value);
         let default_partitions = positive(&facts.settings, "num.partitions").unwrap_or(1);
+        // Each broker leads one, so that what is found for one broker holds for all.
+        let one_per_broker = default_partitions.max(self.described_brokers().min(limits::BROKERS));
         let example = |name: &str, topic: &TopicFacts| NewTopic {
             name: name.into(),
-            partitions: topic.partition_count.unwrap_or(default_partitions).max(1),
+            partitions: match topic.is_created_beside_defaults {
+                true => one_per_broker,
+                false => topic.partition_count.unwrap_or(default_partitions).max(1),
+            },
             copies: match topic.replication_factor.zip(topic.lines.get(&Fact::Copies)) {
                 Some((copies, line)) => {
                     Fact::Copies.safety(&self.stated_or_confirmed(Fact::Copies, copies, *line).value)
@@ -44,10 +49,10 @@ impl<'a> Resolver<'a> {
         let read_by_groups = self.topics_of_groups();
         let mut examples: Vec<_> =
             without_rows.into_iter().chain(&read_by_groups).map(|(name, topic)| example(name, topic)).collect();
-        if examples.is_empty() && (self.layout.describes != Describes::State || !facts.groups.is_empty()) {
-            // Each broker leads one, so that what is found for one broker holds for all.
-            let partitions = default_partitions.max(self.described_brokers().min(limits::BROKERS));
-            examples.push(NewTopic { partitions, ..example("example", &TopicFacts::default()) });
+        let needs_default_example = read_by_groups.is_empty()
+            && facts.topics.iter().all(|(name, topic)| topic.is_created_beside_defaults && name != "example");
+        if needs_default_example && (self.layout.describes != Describes::State || !facts.groups.is_empty()) {
+            examples.push(NewTopic { partitions: one_per_broker, ..example("example", &TopicFacts::default()) });
         }
         examples.retain(|topic| !self.choices.removed_topics.contains(&topic.name));
         for NewTopic { name, partitions, copies } in &examples {

@@ -3,7 +3,7 @@
 use super::Resolver;
 use crate::basis::{Basis, Fact, Origin};
 use crate::clients::{CONNECT, JAVA, JAVA_2, JAVA_3_0, KAFKA_GO_NEW_WRITER, KAFKA_PYTHON, LIBRDKAFKA, Library};
-use crate::delivery::{Delivery, LINGER, MAX_IN_FLIGHT};
+use crate::delivery::{Delivery, LINGER, MAX_IN_FLIGHT, MAX_IN_FLIGHT_FOR_IDEMPOTENCE};
 use crate::layout::NoteKind::{Assumed, Conflict, NotUnderstood};
 use crate::layout::{About, Gap};
 
@@ -13,16 +13,17 @@ const JAVA_REQUEST_TIMEOUT_MS: i32 = 30_000;
 const JAVA_LINGER_MS: i32 = 5;
 /// The longest that is simulated, and that librdkafka accepts. Source: its CONFIGURATION.md.
 const MAX_REQUEST_TIMEOUT_MS: i32 = 900_000;
-/// Source: ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION_FOR_IDEMPOTENCE.
-const MAX_IN_FLIGHT_FOR_IDEMPOTENCE: i32 = 5;
 
 impl Resolver<'_> {
     pub(super) fn decide_producer(&mut self) {
         let client = self.client();
         let library = Library::named(&client.value).unwrap_or(Library::java());
         let idempotence = self.given(Fact::Idempotence);
-        // Every library either sets acks=all for an idempotent producer, or refuses to start with another value.
-        let implied = idempotence.clone().filter(|basis| basis.value == "true").filter(|basis| basis.line.is_some());
+        // Every library either sets acks=all for an idempotent producer, or refuses to start with another value. A
+        // framework's default is such another value.
+        let implies_acks =
+            |basis: &Basis| basis.value == "true" && basis.line.is_some() && !self.facts.has_default_acks;
+        let implied = idempotence.clone().filter(implies_acks);
         let implied = implied.map(|basis| Basis { fact: Fact::Acks, value: "all".into(), ..basis });
         let mut acks =
             self.given(Fact::Acks).or(implied).unwrap_or(Basis::supplied(Fact::Acks, library.acks, Origin::Assumed));
@@ -39,20 +40,20 @@ impl Resolver<'_> {
                     Basis::supplied(Fact::Acks, value, Origin::Chosen)
                 });
         }
-        if self.facts.statements.get(&Fact::Acks).is_some_and(|values| values.len() > 1) {
+        let has_several = self.facts.statements.get(&Fact::Acks).is_some_and(|values| values.len() > 1);
+        if has_several && !self.facts.weakest.contains_key(&Fact::Acks) {
             self.remark(Conflict, "acks", "set twice, with different values. The less safe one is used.");
         }
         // With weaker acks no library is idempotent.
         let is_idempotent = library.is_idempotent && acks.value == "all";
         // Nor is Java's without retries or, before 4.0, with too many requests in flight.
         // Source: ProducerConfig.postProcessAndValidateIdempotenceConfigs.
-        let in_flight = self.too_many_in_flight().filter(|_| self.is_before_4(library));
+        let in_flight = self.facts.delivery.too_many_in_flight().filter(|_| self.is_before_4(library));
         let line =
             self.facts.delivery.without_retries().or(in_flight).filter(|_| is_idempotent && library.family == JAVA);
         let default_idempotence =
             Basis { line, ..Basis::supplied(Fact::Idempotence, is_idempotent && line.is_none(), Origin::Assumed) };
         self.decide_delivery(library, idempotence.as_ref());
-        self.layout.acks_key.clone_from(&self.facts.acks_key);
         self.decide_or_assume(Fact::Acks, Some(acks));
         self.decide_or_assume(Fact::Idempotence, idempotence.or(Some(default_idempotence)));
         self.note_client(&client, library);
@@ -61,12 +62,6 @@ impl Resolver<'_> {
 
     fn is_before_4(&self, library: &Library) -> bool {
         self.facts.has_java_before_4 || matches!(library.name, JAVA_2 | JAVA_3_0)
-    }
-
-    /// The line that allows more requests in flight than an idempotent producer can have.
-    fn too_many_in_flight(&self) -> Option<usize> {
-        let limit = self.facts.delivery.others.get(MAX_IN_FLIGHT)?;
-        (limit.value > MAX_IN_FLIGHT_FOR_IDEMPOTENCE).then_some(limit.line)
     }
 
     /// Takes the retries and timeouts, and reports those with which the producer would not start.
@@ -104,7 +99,7 @@ impl Resolver<'_> {
         // Since 4.0, Java's producer no longer gives up its default for the sake of more requests in flight.
         let insists = is_java && library.is_idempotent && idempotence.is_none() && !self.is_before_4(library);
         let conflicts = [
-            self.too_many_in_flight().filter(|_| library.is_simulated() && (is_idempotent || insists)).map(|line| {
+            delivery.too_many_in_flight().filter(|_| library.is_simulated() && (is_idempotent || insists)).map(|line| {
                 let who = if insists { "since 4.0, the Java client" } else { "an idempotent producer" };
                 format!(
                     "line {line}: {who} doesn't start with more than {MAX_IN_FLIGHT_FOR_IDEMPOTENCE} requests in flight. \

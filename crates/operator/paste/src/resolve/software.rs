@@ -35,8 +35,9 @@ impl Resolver<'_> {
         }
     }
 
-    pub(super) fn follows_kafka_4(&self) -> bool {
-        self.stated_version().is_none_or(|version| version.starts_with("4."))
+    /// Whether a new cluster has eligible leader replicas, as far as the user's choice or the image tells.
+    pub(super) fn starts_with_elr(&self) -> bool {
+        self.stated_version().map_or(!self.facts.deployment.has_image_without_elr, |version| version.starts_with("4."))
     }
 
     fn stated_version(&self) -> Option<&str> {

@@ -1,13 +1,16 @@
 //! Harm that the settings add to the stop of a broker, and that the pasted partitions do not show: a disk that does not
 //! come back, an internal topic that is not listed, and records that only a leader has.
 
-use paste::basis::{Fact, Origin, Volatility, copies_and_minimum};
+use paste::basis::{Fact, Origin, SAFE_COPIES, Volatility, copies_and_minimum};
+use paste::facts::TRANSACTION_SETTINGS;
 use paste::layout::{Describes, Layout, Scope};
+use paste::notation::Definition;
 use paste::words::count;
 use replication::base::coordinator::{OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC};
 
 use crate::Planner;
-use crate::answer::{Answer, Fault, Outcome, Tone};
+use crate::answer::{Answer, Fault, Outcome, Severity, Tone, WeakSpot};
+use crate::instruction::for_brokers;
 use crate::model::cluster::Cluster;
 
 pub(crate) struct Hazard {
@@ -17,17 +20,31 @@ pub(crate) struct Hazard {
     pub remedy: String,
 }
 
+impl Hazard {
+    pub fn weak_spot(self, severity: Severity) -> WeakSpot {
+        WeakSpot::new(severity, self.explanation, self.remedy)
+    }
+}
+
 /// The weak spots that stop something other than the partitions of the input, and so show in none of their runs.
-pub(crate) fn beside_the_partitions(layout: &Layout) -> Vec<String> {
+pub(crate) fn beside_the_partitions(layout: &Layout) -> Vec<WeakSpot> {
     let hazards = offsets_hazard(layout).into_iter().chain(transaction_hazard(layout));
     let zookeeper = layout.zookeeper_servers.filter(|servers| *servers < 3).map(|servers| {
-        format!(
-            "ZooKeeper has {}, and none to spare. While one is down, no leader can be elected and no ISR can change. \
-             Add servers one at a time until there are three, each on a persistent disk.",
+        let problem = format!(
+            "ZooKeeper has {}, and none to spare. While one is down, no leader can be elected and no ISR can change.",
             count(servers, "server")
-        )
+        );
+        let change = "Add servers one at a time until there are three, each on a persistent disk.";
+        WeakSpot::new(Severity::StopsWrites, problem, change)
     });
-    hazards.map(|hazard| format!("{} {}", hazard.explanation, hazard.remedy)).chain(zookeeper).collect()
+    zookeeper.into_iter().chain(hazards.map(|hazard| hazard.weak_spot(Severity::StopsClients))).collect()
+}
+
+/// For a file of the brokers: how to give an internal topic the replicas that its minimum needs.
+fn more_replicas(layout: &Layout, setting: &str, given: usize, min_isr: usize) -> String {
+    let copies = SAFE_COPIES.max(min_isr + 1).to_string();
+    let change = for_brokers(setting, &copies, &layout.notations.for_brokers(setting, &given.to_string(), &copies));
+    format!("{change} That needs at least {copies} brokers, and a reassignment if the topic exists already.")
 }
 
 /// What an all-clear can't know about a ZooKeeper ensemble that the input names, but doesn't run.
@@ -44,7 +61,11 @@ fn offsets_hazard(layout: &Layout) -> Option<Hazard> {
     let is_given =
         !layout.is_default(Fact::OffsetsCopies) && layout.origin(Fact::OffsetsCopies) != Some(Origin::Unknown);
     let default_min_isr = layout.defaults.iter().find(|default| default.fact == Fact::MinIsr);
-    let min_isr = default_min_isr.and_then(|default| default.value.parse().ok()).unwrap_or(1);
+    // Without a topic of its own, a file's minimum is the default, whatever its key.
+    let of_example = layout.topics.iter().find(|topic| topic.definition == Definition::BrokerDefaults);
+    let of_example =
+        of_example.filter(|_| layout.origin(Fact::MinIsr) != Some(Origin::Unknown)).map(|topic| topic.min_isr);
+    let min_isr = default_min_isr.and_then(|default| default.value.parse().ok()).or(of_example).unwrap_or(1);
     let copies: usize =
         layout.value(Fact::OffsetsCopies).parse().ok().filter(|_| is_given && !is_listed(layout, OFFSETS_TOPIC))?;
     let harm = if copies == 1 { "have no coordinator" } else { "be unable to commit" };
@@ -54,9 +75,12 @@ fn offsets_hazard(layout: &Layout) -> Option<Hazard> {
             "If {OFFSETS_TOPIC} was created with offsets.topic.replication.factor={copies}, it has no replica to \
              spare. While a broker is down, the groups stored on it will {harm}."
         ),
-        remedy: "__consumer_offsets needs more replicas than its min.insync.replicas. Once it has them, add its \
-             kafka-topics --describe output to your input."
-            .into(),
+        remedy: match (layout.describes, Fact::OffsetsCopies.setting()) {
+            (Describes::Settings, Some(setting)) => more_replicas(layout, setting, copies, min_isr),
+            _ => "__consumer_offsets needs more replicas than its min.insync.replicas. Once it has them, add its \
+                  kafka-topics --describe output to your input."
+                .into(),
+        },
     })
 }
 
@@ -70,9 +94,15 @@ fn transaction_hazard(layout: &Layout) -> Option<Hazard> {
              {TRANSACTION_STATE_TOPIC} has no replica to spare. While a broker is down, the transactions stored \
              on it can't begin or commit."
         ),
-        remedy: "Give the transaction log more replicas than its minimum ISR size, or mark it as unused \
-             (--transaction-log unused)."
-            .into(),
+        remedy: match layout.describes {
+            Describes::Settings => format!(
+                "{} If no client uses transactions, mark the log as unused instead (--transaction-log unused).",
+                more_replicas(layout, TRANSACTION_SETTINGS[0], copies.into(), minimum.into())
+            ),
+            _ => "Give the transaction log more replicas than its minimum ISR size, or mark it as unused \
+                  (--transaction-log unused)."
+                .into(),
+        },
     })
 }
 
@@ -103,7 +133,7 @@ impl Planner {
         (!led.is_empty()).then(|| Hazard {
             headline: format!("records sent with acks={acks} can be lost"),
             explanation: format!("The producer doesn't wait for its writes to {} to be replicated.", self.list(&led)),
-            remedy: "Set acks=all on the producers.".into(),
+            remedy: self.acks_instruction(),
         })
     }
 

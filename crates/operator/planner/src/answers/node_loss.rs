@@ -4,28 +4,33 @@
 use paste::words::{agree, count};
 
 use crate::Planner;
+use crate::answer::{Severity, WeakSpot};
 use crate::model::cluster::Cluster;
 use crate::model::sample::StopKind;
 
 impl Planner {
     /// The weak spot of a quorum that the loss of one voter stops.
-    pub(super) fn weak_quorum(&self, cluster: &Cluster) -> Result<Option<String>, String> {
+    pub(super) fn weak_quorum(&self, cluster: &Cluster) -> Result<Option<WeakSpot>, String> {
         let mut needed = Vec::new();
         for &voter in cluster.voters().iter().filter(|id| cluster.runs(**id) && cluster.has_working_majority()) {
             needed.extend(cluster.without(StopKind::DiskLoss, &[voter])?.1.loses_quorum.then_some(voter));
         }
         let (voters, them) = (cluster.voters().len(), agree(needed.len(), "it", "one of them"));
         Ok((!needed.is_empty()).then(|| match voters {
-            1 | 2 => format!(
-                "A quorum of {} has no controller to spare. While {them} is down, no leader can be elected and no ISR \
-                 can change. Run three controllers.",
-                count(voters, "voter")
+            1 | 2 => WeakSpot::new(
+                Severity::StopsWrites,
+                format!(
+                    "A quorum of {} has no controller to spare. While {them} is down, no leader can be elected and no \
+                     ISR can change.",
+                    count(voters, "voter")
+                ),
+                "Run three controllers.",
             ),
-            _ => {
-                "The quorum has no controller to spare right now, so one more failure would stop all elections. Bring \
-                  back the voters that are down or behind."
-                    .into()
-            }
+            _ => WeakSpot::new(
+                Severity::StopsWrites,
+                "The quorum has no controller to spare right now, so one more failure would stop all elections.",
+                "Bring back the voters that are down or behind.",
+            ),
         }))
     }
 

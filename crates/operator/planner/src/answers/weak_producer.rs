@@ -1,11 +1,17 @@
 //! The weak spots of the pasted producer.
 
 use paste::basis::Fact;
-use paste::delivery::{DELIVERY_TIMEOUT, Limit};
+use paste::delivery::RETRIES;
+use paste::facts::{ACKS, IDEMPOTENCE};
+use paste::notation::Definition;
+use scenario::delivery::FailureTimers;
 
 use crate::Planner;
+use crate::answer::{Severity, WeakSpot};
+use crate::instruction::for_producers;
+use crate::loss::change::{Form, SettingChange};
 use crate::loss::recommendation::Weakness;
-use crate::producer::{Shortfall, producer_config, producer_settings, retries_key};
+use crate::producer::{producer_config, producer_settings};
 use crate::settings::process_configs;
 
 impl Planner {
@@ -14,23 +20,49 @@ impl Planner {
         Some(self.layout.value(Fact::Acks)).filter(|acks| !Fact::Acks.is_safe(acks))
     }
 
-    pub(super) fn weak_producer(&self) -> Result<Vec<String>, String> {
-        let (layout, library) = (&self.layout, self.layout.library());
-        let acks = self.weak_acks().map(|acks| {
-            let cause = if layout.is_default(Fact::Acks) {
-                format!(", the default for {}", library.title)
-            } else {
-                String::new()
-            };
-            format!(
-                "The producer uses acks={acks}{cause}, so a single failure can lose an acknowledged record. Use \
-                 acks=all."
-            )
-        });
-        Ok(acks.into_iter().chain(self.lack_of_idempotence()).chain(self.weak_delivery()?).collect())
+    /// How to give the pasted producer acks=all.
+    pub(super) fn acks_instruction(&self) -> String {
+        for_producers(ACKS, "all", &self.layout.notations.for_producers(ACKS, "all", self.layout.library()))
     }
 
-    fn lack_of_idempotence(&self) -> Option<String> {
+    /// Those with a change are the ones that *Check* finds too.
+    pub(super) fn weak_producer(&self) -> Result<Vec<WeakSpot>, String> {
+        let (layout, library) = (&self.layout, self.layout.library());
+        let (broker, controller) = process_configs(layout);
+        let shortfall = self.probes.shortfall(
+            &producer_config(&producer_settings(layout)),
+            library.retry_budget().is_some(),
+            FailureTimers::new(&broker, &controller),
+        )?;
+        let changes =
+            Form::of(layout, Definition::default()).producer_changes(self.weak_acks().is_some(), shortfall, library);
+        Ok(changes.iter().map(|change| self.weak_spot_behind(change)).chain(self.lack_of_idempotence()).collect())
+    }
+
+    fn weak_spot_behind(&self, change: &SettingChange) -> WeakSpot {
+        let layout = &self.layout;
+        match change.name {
+            ACKS => {
+                let cause = match layout.is_default(Fact::Acks) {
+                    true => format!(", the default for {}", layout.library().title),
+                    false => String::new(),
+                };
+                let acks = layout.value(Fact::Acks);
+                let problem = format!(
+                    "The producer uses acks={acks}{cause}, so a single failure can lose an acknowledged record."
+                );
+                WeakSpot::new(Severity::Acks, problem, change.instruction())
+            }
+            RETRIES => {
+                let limit = layout.delivery.retries.as_ref().filter(|_| change.edits.is_empty());
+                let place = limit.map_or(String::new(), |limit| format!(" See line {}.", limit.line));
+                WeakSpot::new(Severity::FailsSends, Weakness::NoRetries.describe(), change.instruction() + &place)
+            }
+            _ => WeakSpot::new(Severity::FailsSends, Weakness::ShortDeliveryTimeout.describe(), change.instruction()),
+        }
+    }
+
+    fn lack_of_idempotence(&self) -> Option<WeakSpot> {
         let (layout, library) = (&self.layout, self.layout.library());
         let is_default = layout.is_default(Fact::Idempotence);
         // A library that is idempotent by default gives that up for weaker acks, which have their own sentence.
@@ -42,40 +74,28 @@ impl Planner {
             true => format!("uses {}, which is not idempotent by default", library.title),
             false => "is not idempotent".into(),
         };
-        // Source: rd_kafka_handle_idempotent_Produce_error.
-        let remedy = match layout.uses_librdkafka() {
-            true => {
-                " Set enable.idempotence=true. The application must then handle the fatal error that librdkafka \
-                 raises if a leader has lost the last acknowledged batch, because the only way to continue is to \
-                 create a new producer."
+        let mut change = match (
+            layout.delivery.too_many_in_flight(),
+            layout.notations.for_producers(IDEMPOTENCE, "true", library),
+        ) {
+            // Source: ProducerConfig.postProcessAndValidateIdempotenceConfigs.
+            (Some(line), _) => {
+                format!("Lower the number of requests in flight to 5 in line {line}, and turn on idempotence.")
             }
-            false => "",
+            (None, edits) if edits.is_empty() && !library.is_simulated() => {
+                "Turn on idempotence if your client has it. Its documentation says what else that requires.".into()
+            }
+            (None, edits) => for_producers(IDEMPOTENCE, "true", &edits),
         };
-        Some(format!("The producer {cause}, so a retry can duplicate or reorder records.{remedy}"))
-    }
-
-    /// The producer's limits with which a send fails although only one broker goes down.
-    fn weak_delivery(&self) -> Result<Vec<String>, String> {
-        let (layout, delivery) = (&self.layout, &self.layout.delivery);
-        let Shortfall { retries, delivery_timeout } = self.probes.shortfall(
-            &producer_config(&producer_settings(layout)),
-            layout.library().retry_budget().is_some(),
-            process_configs(layout).1.session_timeout,
-        )?;
-        let place = |limit: Option<&Limit>| limit.map_or(String::new(), |limit| format!(" (line {})", limit.line));
-        let retries = retries.map(|value| {
-            let remedy =
-                retries_key(layout).map_or("Remove the limit on retries".into(), |key| format!("Set {key}{value}"));
-            format!("{} {remedy}{}.", Weakness::NoRetries.describe(), place(delivery.retries.as_ref()))
-        });
-        let timeout = delivery_timeout.map(|value| {
-            let key = delivery.timeout.as_ref().map_or(format!("{DELIVERY_TIMEOUT}="), |timeout| timeout.key.clone());
-            format!(
-                "{} Set {key}{value}{}.",
-                Weakness::ShortDeliveryTimeout.describe(),
-                place(delivery.timeout.as_ref())
-            )
-        });
-        Ok(retries.into_iter().chain(timeout).collect())
+        if self.weak_acks().is_some() {
+            change += " An idempotent producer needs acks=all to start.";
+        }
+        // Source: rd_kafka_handle_idempotent_Produce_error.
+        if layout.uses_librdkafka() {
+            change += " The application must then handle the fatal error that librdkafka raises if a leader has lost \
+                the last acknowledged batch, because the only way to continue is to create a new producer.";
+        }
+        let problem = format!("The producer {cause}, so a retry can duplicate or reorder records.");
+        Some(WeakSpot::new(Severity::Duplicates, problem, change))
     }
 }

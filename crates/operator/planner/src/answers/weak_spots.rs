@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use paste::basis::{Fact, SAFE_COPIES, SAFE_MIN_ISR};
+use paste::basis::{SAFE_COPIES, SAFE_MIN_ISR};
 use paste::layout::{About, Describes};
 use paste::words::{self, agree, count};
 
@@ -13,13 +13,13 @@ use super::controllers::WITHOUT_MAJORITY;
 use crate::Planner;
 use crate::advice::placer::Placer;
 use crate::advice::{Action, LaggingReplicas, Move, Plan};
-use crate::answer::{Answer, Tone};
+use crate::answer::{Answer, Severity, Tone, WeakSpot};
 use crate::model::cluster::Cluster;
 use crate::model::partition::Partition;
 use crate::verdict::Draft;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum WeakSpot {
+pub(super) enum Kind {
     SingleCopy,
     MinIsrAboveCopies,
     OneRack,
@@ -29,10 +29,10 @@ enum WeakSpot {
     MinIsrOne,
     UncleanElection,
 }
-use WeakSpot::*;
+use Kind::*;
 
-/// Each weak spot with its label and consequence, the most severe first.
-const WEAK_SPOTS: [(WeakSpot, &str, &str); 8] = [
+/// Each kind with its label and consequence, in the order of the enum. The plan removes them in this order.
+const WEAK_SPOTS: [(Kind, &str, &str); 8] = [
     (SingleCopy, "Only one replica", "every restart takes the partition offline, and losing one disk loses its data"),
     (
         MinIsrAboveCopies,
@@ -52,109 +52,88 @@ const WEAK_SPOTS: [(WeakSpot, &str, &str); 8] = [
     (UncleanElection, "Unclean election is on", "a replica that is missing acknowledged records can become the leader"),
 ];
 
-const SAFE_SETTINGS: &str = " Use three replicas on running brokers, with min.insync.replicas=2.";
+impl Kind {
+    /// `subject` names what has it.
+    pub(super) fn weak_spot(self, subject: &str, change: &str) -> WeakSpot {
+        let (_, label, consequence) = WEAK_SPOTS[self as usize];
+        let severity = match self {
+            SingleCopy => Severity::OneReplica,
+            MinIsrAboveCopies | MinIsrOne | UncleanElection => Severity::LosesRecords,
+            OneRack | TooManyInARack | NoSpareCopy | NoneToSpareNow => Severity::StopsWrites,
+        };
+        WeakSpot::new(severity, format!("{label} for {subject}: {consequence}."), change)
+    }
+}
 
 impl Planner {
     pub(crate) fn weak_spots(&self, cluster: &Cluster) -> Result<Draft<'_>, String> {
         let mut answer = Answer::new("Are there weak spots?");
-        let (mut reasons, mut plan) = (Vec::new(), Plan::new(&self.layout, cluster));
+        let (mut spots, mut plan) = (Vec::new(), Plan::new(&self.layout, cluster));
         let describes = self.layout.describes;
         let all = Vec::from_iter(0..if describes == Describes::Producer { 0 } else { self.positions.len() });
-        let mut found_spots = Vec::new();
-        for (spot, label, consequence) in WEAK_SPOTS {
-            let found = self.with_weak_spot(cluster, spot, &all)?;
+        let mut kinds = Vec::new();
+        for (kind, label, _) in WEAK_SPOTS {
+            let found = self.with_weak_spot(cluster, kind, &all)?;
             if found.is_empty() {
                 continue;
             }
-            found_spots.push(spot);
-            let topics = match &self.layout.topics[..] {
-                [only] if only.made_up && only.name == "example" => "topics with these defaults".into(),
-                _ if matches!(spot, SingleCopy | MinIsrAboveCopies | NoSpareCopy) && !self.are_whole_topics(&found) => {
-                    self.list(&found)
-                }
-                _ => self.list_topics(&self.topics_of(&found)),
-            };
-            let mut reason = format!("{label} for {topics}: {consequence}.");
-            match (describes == Describes::State).then(|| self.remedy(&plan, spot, &found)).flatten() {
-                Some(remedied) => plan = remedied,
-                None if spot == OneRack => reason += " Fixing this requires a running broker in another rack.",
-                None if spot == TooManyInARack => reason += " Fixing this requires running brokers in more racks.",
-                None if matches!(spot, NoneToSpareNow | UncleanElection) => {}
-                None if reasons.iter().any(|earlier: &String| earlier.ends_with(SAFE_SETTINGS)) => {}
-                None => reason += SAFE_SETTINGS,
+            kinds.push(kind);
+            if describes == Describes::State {
+                let remedied = self.remedy(&plan, kind, &found);
+                spots.push(self.weak_partitions(kind, &found, remedied.is_some()));
+                plan = remedied.unwrap_or(plan);
+            } else {
+                spots.extend(self.weak_settings(cluster, kind, &found));
             }
-            reasons.push(reason);
             answer.add_finding(Tone::Warning, label, self.names(&found));
         }
         // The rules above only explain. What a run shows is a weak spot even if none of them applies.
-        if found_spots.is_empty() && !all.is_empty() {
+        if kinds.is_empty() && !all.is_empty() {
             let harmed = self.harmed_by_one_broker(cluster)?;
             let label = "One broker is enough to lose records or stop writes";
-            reasons.extend((!harmed.is_empty()).then(|| format!("{label} in {}.", self.list(&harmed))));
+            let change = "Ask what happens if each of their brokers is gone, to see the cause and the steps.";
+            let weak_spot =
+                || WeakSpot::new(Severity::LosesRecords, format!("{label} in {}.", self.list(&harmed)), change);
+            spots.extend((!harmed.is_empty()).then(weak_spot));
             answer.add_finding(Tone::Warning, label, self.names(&harmed));
         }
-        reasons.extend(self.weak_quorum(cluster)?);
+        spots.extend(self.weak_quorum(cluster)?);
         if let racks @ [_, ..] = &self.rack_losses(cluster)?.ending_the_quorum[..] {
             let who = if self.layout.quorum.voters.len() == 1 {
                 "The only controller is"
             } else {
                 "Too many controllers are"
             };
-            reasons.push(format!(
-                "{who} in rack {}, so the quorum loses its majority if that rack fails. Three voters in three racks \
-                 would be safe.",
-                racks.join(" and in rack ")
-            ));
+            let racks = racks.join(" and in rack ");
+            let problem = format!("{who} in rack {racks}, so the quorum loses its majority if that rack fails.");
+            spots.push(WeakSpot::new(Severity::StopsWrites, problem, "Run three voters in three racks."));
         }
         if !cluster.has_working_majority() {
-            reasons.push(format!("The controllers currently have no majority. {WITHOUT_MAJORITY}"));
+            let problem = format!("The controllers currently have no majority. {WITHOUT_MAJORITY}");
+            spots.push(WeakSpot::new(Severity::Outage, problem, "Bring back the voters that are down or behind."));
         }
-        reasons.extend(self.weak_defaults(&found_spots));
-        reasons.extend(self.storage_hazard().map(|hazard| format!("{} {}", hazard.explanation, hazard.remedy)));
-        reasons.extend(super::hazards::beside_the_partitions(&self.layout));
-        reasons.extend(self.weak_producer()?);
-        match reasons.len() {
+        spots.extend(self.weak_defaults(&kinds));
+        spots.extend(self.storage_hazard().map(|hazard| hazard.weak_spot(Severity::Storage)));
+        spots.extend(super::hazards::beside_the_partitions(&self.layout));
+        spots.extend(self.weak_producer()?);
+        spots.sort_by_key(|spot| spot.severity);
+        match spots.len() {
             0 => answer.conclude(
                 Tone::Good,
                 "None found.",
                 "Every partition requires at least two replicas to acknowledge a write, and has one to spare.",
             ),
-            n => answer.conclude(Tone::Warning, format!("Yes, {}.", count(n, "kind")), reasons.join(" ")),
+            n => answer.conclude(Tone::Warning, format!("Yes, {}.", count(n, "kind")), ""),
         }
-        let notes = self.layout.notes.iter().filter(|note| note.about == About::Weakest && !reasons.is_empty());
+        let notes = self.layout.notes.iter().filter(|note| note.about == About::Weakest && !spots.is_empty());
         notes.for_each(|note| answer.add_sentence(format!("See {}", note.text)));
+        answer.weak_spots = spots;
         if !self.layout.library().is_simulated() {
             answer.add_sentence(format!("The producer uses {}, which wasn't simulated.", self.layout.library().title));
         }
         let rack_doubt = self.rack_doubt(cluster.partitions(), "have");
         self.warn_of_advised_placement(&mut answer, cluster, &plan)?;
         Ok(Draft { plan: Some(plan), rack_doubt, ..Draft::new(answer) })
-    }
-
-    /// The brokers' defaults that would give a new topic a weak spot, unless some topic has that one already.
-    fn weak_defaults(&self, found: &[WeakSpot]) -> Vec<String> {
-        let reason = |default: &paste::basis::Basis| {
-            let spot = match (default.fact, default.value.as_str()) {
-                (Fact::Copies, "1") => SingleCopy,
-                (Fact::MinIsr, "1") => MinIsrOne,
-                (Fact::UncleanElection, "true") => UncleanElection,
-                _ => return None,
-            };
-            let (_, label, consequence) =
-                WEAK_SPOTS.into_iter().find(|(known, ..)| *known == spot && !found.contains(known))?;
-            let line = default.line?;
-            Some(format!("{label} for any topic created with the brokers' default (line {line}): {consequence}."))
-        };
-        // A minimum of 1 is no further weak spot of a topic that has one copy.
-        let is_covered = |fact: Fact| {
-            fact != Fact::Copies && self.layout.describes == Describes::Settings && found.contains(&SingleCopy)
-        };
-        self.layout.defaults.iter().filter(|default| !is_covered(default.fact)).filter_map(reason).collect()
-    }
-
-    fn are_whole_topics(&self, partitions: &[usize]) -> bool {
-        let sizes = self.topics_of(partitions).into_iter().map(|topic| self.layout.topics[topic].partitions.len());
-        sizes.sum::<usize>() == partitions.len()
     }
 
     /// Adds the weak spots that the `moved` partitions have `after` a reassignment, and did not have `before`.
@@ -187,7 +166,7 @@ impl Planner {
         before: &Cluster,
         plan: &Plan<'_>,
     ) -> Result<(), String> {
-        let is_about_racks = |(spot, ..): &(WeakSpot, _, _)| matches!(spot, OneRack | TooManyInARack);
+        let is_about_racks = |(spot, ..): &(Kind, _, _)| matches!(spot, OneRack | TooManyInARack);
         for (spot, label, consequence) in WEAK_SPOTS.into_iter().filter(is_about_racks) {
             let found = self.newly_weak(before, plan.cluster(), spot, &plan.cluster().changed_since(before))?;
             if !found.is_empty() {
@@ -202,7 +181,7 @@ impl Planner {
         &self,
         before: &Cluster,
         after: &Cluster,
-        spot: WeakSpot,
+        spot: Kind,
         partitions: &[usize],
     ) -> Result<Vec<usize>, String> {
         let mut found = self.with_weak_spot(after, spot, partitions)?;
@@ -214,7 +193,7 @@ impl Planner {
     }
 
     /// Those of the partitions that have the weak spot. Both lists are in ascending order.
-    fn with_weak_spot(&self, cluster: &Cluster, spot: WeakSpot, partitions: &[usize]) -> Result<Vec<usize>, String> {
+    fn with_weak_spot(&self, cluster: &Cluster, spot: Kind, partitions: &[usize]) -> Result<Vec<usize>, String> {
         let mut found = partitions.to_vec();
         found.retain(|index| self.has_weak_spot(&cluster.partition(*index), spot));
         if spot == TooManyInARack && !found.is_empty() {
@@ -270,7 +249,7 @@ impl Planner {
 
     /// Whether the partition has the weak spot. A partition that is being reassigned is judged by its target replicas.
     /// For `TooManyInARack` this only picks the candidates, and `with_weak_spot` lets a run decide.
-    fn has_weak_spot(&self, partition: &Partition<'_>, spot: WeakSpot) -> bool {
+    fn has_weak_spot(&self, partition: &Partition<'_>, spot: Kind) -> bool {
         let state = &partition.state;
         let (min_isr, copies) = (state.settings.min_isr, state.staying().count());
         match spot {
@@ -299,7 +278,7 @@ impl Planner {
 
     /// Extends the plan with steps that remove the weak spot from the `found` partitions. `None` if the steps fail,
     /// leave the weak spot in place, or do harm.
-    fn remedy<'a>(&self, plan: &Plan<'a>, spot: WeakSpot, found: &[usize]) -> Option<Plan<'a>> {
+    fn remedy<'a>(&self, plan: &Plan<'a>, spot: Kind, found: &[usize]) -> Option<Plan<'a>> {
         let still_weak = |plan: &Plan<'_>| self.with_weak_spot(plan.cluster(), spot, found);
         let remedied = plan.then(|plan| {
             let found = still_weak(plan)?;

@@ -1,22 +1,28 @@
-//! The changes that lead to the recommended settings, each in the form in which the user has given that setting.
+//! The changes that lead to the recommended settings, each under a key that the user's own text would take.
 
 use std::fmt;
+use std::rc::Rc;
 
 use paste::basis::Fact;
+use paste::clients::Library;
 use paste::delivery::{DELIVERY_TIMEOUT, RETRIES};
-use paste::facts::MIN_ISR;
-use paste::notation::Definition;
+use paste::facts::{ACKS, MIN_ISR};
+use paste::layout::Layout;
+use paste::notation::{Definition, Edit, EditPosition, Notations};
 use replication::base::config::ProducerConfig;
+use scenario::delivery::Shortfall;
 use serde::Serialize;
+use simulation::ledger::durability::Durability;
 
 use super::LossCase;
-use super::trial::Case;
+use crate::instruction::{for_brokers, for_producers, in_positions, unknown_key};
 use crate::settings::UNCLEAN_ELECTION;
 
-pub(super) const REPLICATION_FACTOR: &str = "replication.factor";
+pub(crate) const REPLICATION_FACTOR: &str = "replication.factor";
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
 pub struct SettingChange {
     #[cfg_attr(
         feature = "typescript",
@@ -27,9 +33,12 @@ pub struct SettingChange {
     pub value: String,
     /// @internal
     pub place: Place,
-    /// What to write there. Absent if the change takes a reassignment, or the removal of a line.
+    /// What to write. Empty if the key is unknown, or if the change takes a reassignment or the removal of a line.
     /// @internal
-    pub line: Option<String>,
+    pub edits: Vec<Edit>,
+    /// It isn't known how the user's framework, image or chart takes this setting.
+    /// @internal
+    pub is_key_unknown: bool,
 }
 
 /// Where a setting is changed.
@@ -47,91 +56,136 @@ pub enum Place {
 
 /// How the user has given the settings.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Form {
+pub(crate) struct Form {
     pub definition: Definition,
-    /// How the lines for the producer's acks and its delivery timeout begin, up to their values.
-    pub acks_key: Option<String>,
-    pub timeout_key: Option<String>,
-    /// The same for its retries, if removing that line would not be enough.
-    pub retries_key: Option<String>,
+    notations: Rc<Notations>,
+    /// `None` without a paste. The producer is then one of the engine's.
+    library: Option<&'static Library>,
 }
 
 impl Form {
-    fn change(&self, name: &'static str, value: String) -> SettingChange {
-        let with_key = |key: &Option<String>| format!("{}{value}", key.clone().unwrap_or(format!("{name}=")));
-        let (place, line) = match (name, self.definition) {
-            ("acks", _) => (Place::Producer, Some(with_key(&self.acks_key))),
-            (DELIVERY_TIMEOUT, _) => (Place::Producer, Some(with_key(&self.timeout_key))),
-            (RETRIES, _) => (Place::Producer, self.retries_key.as_ref().map(|key| format!("{key}{value}"))),
-            (_, Definition::BrokerDefaults(notation)) => {
-                let default = Fact::Copies.setting().filter(|_| name == REPLICATION_FACTOR).unwrap_or(name);
-                (Place::BrokerDefaults, Some(notation.line(default, &value)))
-            }
-            (REPLICATION_FACTOR, Definition::Resource) => (Place::TopicResource, Some(format!("replicas: {value}"))),
-            (_, Definition::Resource) => (Place::TopicResource, Some(format!("{name}: {value}"))),
-            (REPLICATION_FACTOR, Definition::Listing) => (Place::Topic, None),
-            // A topic has no setting for its replication factor.
-            (REPLICATION_FACTOR, _) => (Place::Topic, Some(format!("--replication-factor {value}"))),
-            _ => (Place::Topic, Some(with_key(&None))),
-        };
-        SettingChange { name, value, place, line }
+    pub fn of(layout: &Layout, definition: Definition) -> Form {
+        Form { definition, notations: layout.notations.clone(), library: Some(layout.library()) }
     }
 
-    /// The changes that lead to the recommended settings. In this order, the replicas are there before a higher minimum
-    /// needs them, and the minimum can be met before acks=all makes it count.
-    pub fn missing_recommendations(&self, case: &Case) -> Vec<SettingChange> {
-        let (given, safe) = (case.durability, case.durability.recommended());
-        let retries =
-            |enough| if self.retries_key.is_some() { enough } else { ProducerConfig::default().retries.into() };
+    /// `given` is the setting's present value.
+    fn topic_change(&self, name: &'static str, given: &str, value: String) -> SettingChange {
+        let on_brokers = Fact::Copies.setting().filter(|_| name == REPLICATION_FACTOR).unwrap_or(name);
+        let anywhere = |text: String| vec![Edit { text, position: EditPosition::Anywhere }];
+        let (place, edits) = match (name, self.definition) {
+            (_, Definition::BrokerDefaults) => {
+                (Place::BrokerDefaults, self.notations.for_brokers(on_brokers, given, &value))
+            }
+            (REPLICATION_FACTOR, Definition::Resource) => {
+                (Place::TopicResource, anywhere(format!("replicas: {value}")))
+            }
+            (_, Definition::Resource) => (Place::TopicResource, anywhere(format!("{name}: {value}"))),
+            (REPLICATION_FACTOR, Definition::Listing) => (Place::Topic, Vec::new()),
+            (_, Definition::Listing) => (Place::Topic, anywhere(format!("{name}={value}"))),
+            (_, Definition::Settings) => {
+                // A topic has no setting for its replication factor.
+                let key = if name == REPLICATION_FACTOR { "--replication-factor ".into() } else { format!("{name}=") };
+                let own = self.notations.for_topics(on_brokers, given, &value);
+                (Place::Topic, own.unwrap_or_else(|| anywhere(key + &value)))
+            }
+        };
+        let is_key_unknown = edits.is_empty() && self.definition != Definition::Listing;
+        SettingChange { name, value, place, edits, is_key_unknown }
+    }
+
+    fn producer_change(&self, name: &'static str, value: String, library: &Library) -> SettingChange {
+        if name == RETRIES && library.retries_by_default() {
+            let value = ProducerConfig::default().retries.to_string();
+            return SettingChange { name, value, place: Place::Producer, edits: Vec::new(), is_key_unknown: false };
+        }
+        let edits = self.notations.for_producers(name, &value, library);
+        SettingChange { name, value, place: Place::Producer, is_key_unknown: edits.is_empty(), edits }
+    }
+
+    /// The changes that give a topic the recommended settings. In this order, the replicas are there before a higher
+    /// minimum needs them.
+    pub fn topic_changes(&self, given: Durability) -> Vec<SettingChange> {
+        let safe = given.recommended();
         let all = [
-            (REPLICATION_FACTOR, (given.replicas != safe.replicas).then(|| safe.replicas.to_string())),
-            (MIN_ISR, (given.min_isr != safe.min_isr).then(|| safe.min_isr.to_string())),
-            (UNCLEAN_ELECTION, (given.has_unclean_election != safe.has_unclean_election).then(|| "false".into())),
-            ("acks", (given.acks != safe.acks).then(|| "all".into())),
-            (RETRIES, case.shortfall.retries.map(|enough| retries(enough).to_string())),
-            (DELIVERY_TIMEOUT, case.shortfall.delivery_timeout.map(|enough| enough.to_string())),
+            (REPLICATION_FACTOR, given.replicas.to_string(), safe.replicas.to_string()),
+            (MIN_ISR, given.min_isr.to_string(), safe.min_isr.to_string()),
+            (UNCLEAN_ELECTION, given.has_unclean_election.to_string(), safe.has_unclean_election.to_string()),
         ];
-        all.into_iter().filter_map(|(name, value)| Some(self.change(name, value?))).collect()
+        let needed = all.into_iter().filter(|(_, given, value)| given != value);
+        needed.map(|(name, given, value)| self.topic_change(name, &given, value)).collect()
+    }
+
+    /// The same for the producer, whose library is `client` unless a paste has named one.
+    pub fn producer_changes(&self, has_weak_acks: bool, shortfall: Shortfall, client: &Library) -> Vec<SettingChange> {
+        let all = [
+            (ACKS, has_weak_acks.then(|| "all".into())),
+            (RETRIES, shortfall.retries.map(|enough| enough.to_string())),
+            (DELIVERY_TIMEOUT, shortfall.delivery_timeout.map(|enough| enough.to_string())),
+        ];
+        let library = self.library.unwrap_or(client);
+        all.into_iter().filter_map(|(name, value)| Some(self.producer_change(name, value?, library))).collect()
     }
 }
 
 impl SettingChange {
-    /// Writes the instruction that `highwater find-loss` prints. `given` has the settings before the change.
-    pub(super) fn write(&self, f: &mut fmt::Formatter<'_>, given: &LossCase) -> fmt::Result {
-        let (line, value) = (self.line.as_deref().unwrap_or_default(), &self.value);
-        let instruction = match (self.name, self.place) {
-            (RETRIES, _) if self.line.is_none() => format!(
-                "Remove retries={} from every producer. By default, the Java client and librdkafka retry until the \
-                 delivery timeout.",
-                given.value(RETRIES).unwrap_or_default()
-            ),
-            (_, Place::Producer) => format!("Set {line} on every producer."),
+    /// What to do, in sentences.
+    pub(crate) fn instruction(&self) -> String {
+        let SettingChange { name, value, edits, .. } = self;
+        let line = edits.first().map_or("", |edit| &edit.text);
+        let needs_brokers = format!("That needs at least {value} brokers");
+        let on_topic = || match edits.first().map(|edit| edit.position) {
+            Some(EditPosition::InLine { .. }) => in_positions(edits, ""),
+            _ if self.is_key_unknown => unknown_key(&format!("Set the topic's {name} to {value}")),
+            _ => format!("Set {line} on the topic."),
+        };
+        match (*name, self.place) {
+            (RETRIES, _) if edits.is_empty() && !self.is_key_unknown => {
+                "Remove the limit on retries from every producer. By default, the Java client and librdkafka retry \
+                 until the delivery timeout."
+                    .into()
+            }
+            (_, Place::Producer) => for_producers(name, value, edits),
             (REPLICATION_FACTOR, Place::BrokerDefaults) => format!(
-                "Set {line} on every broker and controller. That needs at least {value} brokers, and applies only to \
-                 new topics. Existing topics need a reassignment."
+                "{} {needs_brokers}, and applies only to new topics. Existing topics need a reassignment.",
+                for_brokers(Fact::Copies.setting().unwrap_or(name), value, edits)
             ),
             // Source: ActivationRecordsGenerator.recordsForEmptyLog.
             (MIN_ISR, Place::BrokerDefaults) => format!(
-                "Set {line} on every broker and controller, once the existing topics have more than {value} replicas. \
-                 It also applies to __consumer_offsets, so offsets.topic.replication.factor must be above {value}. A \
-                 running cluster with eligible leader replicas also needs it set with kafka-configs --entity-default."
+                "{} Do so only once every topic has more than {value} replicas, including __consumer_offsets \
+                 (offsets.topic.replication.factor). A running cluster with eligible leader replicas also needs it set \
+                 with kafka-configs --entity-default.",
+                for_brokers(name, value, edits)
             ),
-            (_, Place::BrokerDefaults) => format!("Set {line} on every broker and controller."),
-            (REPLICATION_FACTOR, Place::TopicResource) => format!(
-                "Set {line} in the KafkaTopic's spec. That needs at least {value} brokers, and Cruise Control for an \
-                 existing topic."
-            ),
-            (REPLICATION_FACTOR, _) => format!(
-                "Raise the replication factor to {value}. That needs at least {value} brokers, and a reassignment for \
-                 an existing topic."
-            ),
-            (name, place) => {
-                let place = if place == Place::Topic { "on the topic" } else { "in the KafkaTopic's config" };
-                let when = if name == MIN_ISR { format!(", once {value} replicas are in sync") } else { String::new() };
-                format!("Set {line} {place}{when}.")
+            (_, Place::BrokerDefaults) => for_brokers(name, value, edits),
+            (REPLICATION_FACTOR, Place::TopicResource) => {
+                format!(
+                    "Set {line} in the KafkaTopic's spec. {needs_brokers}, and Cruise Control for an existing topic."
+                )
             }
-        };
-        writeln!(f, "  - {instruction}")?;
+            (REPLICATION_FACTOR, _) => {
+                let change = match edits.first().map(|edit| edit.position) {
+                    Some(EditPosition::InLine { .. }) => in_positions(edits, ""),
+                    _ => format!("Raise the replication factor to {value}."),
+                };
+                format!("{change} {needs_brokers}, and a reassignment for an existing topic.")
+            }
+            (_, place) => {
+                let change = match place {
+                    Place::TopicResource => format!("Set {line} in the KafkaTopic's config."),
+                    _ => on_topic(),
+                };
+                if *name == MIN_ISR {
+                    format!("{change} Do so only once {value} replicas are in sync.")
+                } else {
+                    change
+                }
+            }
+        }
+    }
+
+    /// Writes the instruction that `highwater find-loss` prints. `given` has the settings before the change.
+    pub(super) fn write(&self, f: &mut fmt::Formatter<'_>, given: &LossCase) -> fmt::Result {
+        writeln!(f, "  - {}", self.instruction())?;
         // Kafka caps the minimum at the number of replicas, including those that are still being added.
         // Source: Partition.effectiveMinIsr.
         if self.name == REPLICATION_FACTOR && given.min_isr() > given.copies {

@@ -7,6 +7,7 @@ use simulation::ledger::loss::Cause;
 
 use super::change::{REPLICATION_FACTOR, SettingChange};
 use super::reading::Reading;
+use super::recommendation::missing_recommendations;
 use super::start::start_of;
 use super::story::{self, Occasion, Progress, RecordState, WrittenRun};
 use super::trial::{Event, Trial};
@@ -141,7 +142,7 @@ impl LossCheck {
     /// Plays the attack of `lost` against the recommended settings. `None` if it has those already.
     fn fix_for(&self, lost: &Trial) -> Result<Option<(Fix, LossSearch)>, String> {
         let Some(configuration) = &lost.case.configuration else { return Ok(None) };
-        let mut changes = configuration.form.missing_recommendations(&lost.case);
+        let mut changes = missing_recommendations(&lost.case);
         changes.sort_by_key(|change| ORDER_OF_CHANGES.iter().position(|name| *name == change.name));
         if changes.is_empty() {
             return Ok(None);

@@ -16,13 +16,14 @@ use replication::base::librdkafka::{CLIENT_SETTING, ClientLibrary, Property};
 use replication::base::rule::Rule;
 use replication::base::version::{KafkaVersion, VERSION_SETTING};
 use replication::quorum::image::ELR_FEATURE;
+use scenario::delivery::Probes;
 use simulation::world::World;
 
 use super::LossRequest;
 use super::change::{Form, REPLICATION_FACTOR, SettingChange};
 use super::reading::Reading;
 use super::start::{MAX_COPIES, producers, user_partitions};
-use crate::producer::{Probes, client_of, producer_config, producer_settings, retries_key, startable};
+use crate::producer::{client_of, producer_config, producer_settings, startable};
 use crate::settings::{
     FLUSH_MESSAGES, UNCLEAN_ELECTION, allows_unclean_election, keep_modelled_settings, modelled_version,
 };
@@ -162,13 +163,6 @@ impl Configuration {
         let mut settings = producer_settings(&layout);
         settings.insert("acks".into(), acks.into());
         settings.retain(|name, _| name != IDEMPOTENCE || acks == "all");
-        let timeout_key = layout.delivery.timeout.as_ref().map(|timeout| timeout.key.clone());
-        let form = Form {
-            acks_key: layout.acks_key.clone(),
-            timeout_key,
-            retries_key: retries_key(&layout),
-            ..Form::default()
-        };
         let probes = Rc::<Probes>::default();
         let configuration = |topic: &Topic, partition: &Partition| Configuration {
             topic: topic.name.clone(),
@@ -184,7 +178,7 @@ impl Configuration {
             uses_zookeeper: layout.uses_zookeeper,
             alike_topics: Vec::new(),
             subjects: Rc::default(),
-            form: Form { definition: topic.definition, ..form.clone() },
+            form: Form::of(&layout, topic.definition),
             earlier_records: &[],
         };
         Ok(distinct(partitions.map(|(topic, partition)| (configuration(topic, partition), partition.number))))
@@ -394,8 +388,8 @@ fn read_layout(text: &str, choices: &Choices) -> Result<Layout, String> {
     Ok(layout)
 }
 
-/// Merges configurations that differ only in topic name, broker ids and `max.message.bytes`. Each comes with the number
-/// of its partition.
+/// Merges configurations that differ only in topic name, broker ids and `max.message.bytes`, and that are changed in
+/// the same place. Each comes with the number of its partition.
 fn distinct(all: impl Iterator<Item = (Configuration, i32)>) -> Vec<Configuration> {
     let (mut kept, mut indexes) = (Vec::<Configuration>::new(), BTreeMap::new());
     // By topic, and by the index of a kept configuration, the partitions that it stands for.
@@ -404,7 +398,8 @@ fn distinct(all: impl Iterator<Item = (Configuration, i32)>) -> Vec<Configuratio
         let on_controllers = one.replicas.iter().filter(|id| one.combined_controllers.contains(id)).count();
         let mut settings = one.topic_settings.clone();
         settings.remove("max.message.bytes");
-        let index = *indexes.entry((one.replicas.len(), on_controllers, settings)).or_insert(kept.len());
+        let index =
+            *indexes.entry((one.replicas.len(), on_controllers, settings, one.form.definition)).or_insert(kept.len());
         members.entry(one.topic.clone()).or_default().entry(index).or_default().push(partition);
         match kept.get_mut(index) {
             None => kept.push(one),

@@ -74,7 +74,7 @@ impl Reading {
             (confirmation::rests_on(layout, &main), confirmation::checks(layout, &main));
         self.unsimulated_client = Some(layout.library()).filter(|it| !it.is_simulated()).map(|it| it.title);
         (self.volatility, self.stray_logs) = (layout.volatility, layout.stray_logs.clone());
-        self.other_weak_spots = hazards::beside_the_partitions(layout);
+        self.other_weak_spots = hazards::beside_the_partitions(layout).iter().map(ToString::to_string).collect();
         self.is_strimzi = layout.manager == Manager::Strimzi;
         self.facts.retain(|basis| basis.fact != Fact::Storage || request.depends_on_storage());
         if self.volatility.is_some() && request.depends_on_storage() {

@@ -8,9 +8,11 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 use paste::basis::{Fact, Volatility};
+use paste::clients::Library;
 use paste::facts::StrayLogs;
 use paste::words::list;
 use replication::base::config::Acks;
+use replication::base::librdkafka::CLIENT_SETTING;
 use replication::base::version::{KafkaVersion, VERSION_SETTING};
 use serde::Serialize;
 use simulation::ledger::durability::SAFE_MIN_ISR;
@@ -36,7 +38,7 @@ pub enum Weakness {
     NoSpareReplica,
     /// The producer has no retries, or too few for a failover.
     NoRetries,
-    /// The delivery timeout can end before the producer has switched to a new leader.
+    /// The delivery timeout can end before a failed leader has been replaced, or a stuck follower has left the ISR.
     ShortDeliveryTimeout,
     /// The setting is on, but this version ignores it.
     DormantUncleanElection,
@@ -63,6 +65,15 @@ pub struct Recommendation {
     pub stray_logs: Option<StrayLogs>,
 }
 
+/// The changes that lead to the recommended settings. In this order, the minimum can be met before acks=all makes it
+/// count.
+pub(super) fn missing_recommendations(case: &Case) -> Vec<SettingChange> {
+    let form = case.configuration.as_ref().map(|it| it.form.clone()).unwrap_or_default();
+    let client = case.summary.value(CLIENT_SETTING).and_then(Library::named).unwrap_or(Library::java());
+    let of_producer = form.producer_changes(case.durability.acks != Acks::All, case.shortfall, client);
+    [form.topic_changes(case.durability), of_producer].concat()
+}
+
 /// One recommendation for each combination of settings, the weakest first.
 pub(super) fn recommendations(starts: &[Trial], reading: &Reading) -> Vec<Recommendation> {
     let mut all = Vec::<Recommendation>::new();
@@ -71,7 +82,11 @@ pub(super) fn recommendations(starts: &[Trial], reading: &Reading) -> Vec<Recomm
         let topics = [&case.topic].into_iter().chain(&start.case.alike_topics).cloned();
         let configuration = start.case.configuration.as_ref();
         let subjects = configuration.map_or_else(|| topics.clone().collect(), |it| it.subjects.to_vec());
-        match all.iter_mut().find(|known| (known.case.copies, &known.case.settings) == (case.copies, &case.settings)) {
+        let changes = missing_recommendations(&start.case);
+        let is_alike = |known: &&mut Recommendation| {
+            (known.case.copies, &known.case.settings, &known.changes) == (case.copies, &case.settings, &changes)
+        };
+        match all.iter_mut().find(is_alike) {
             Some(known) => {
                 known.topics.extend(topics);
                 known.subjects.extend(subjects);
@@ -80,10 +95,7 @@ pub(super) fn recommendations(starts: &[Trial], reading: &Reading) -> Vec<Recomm
                 case: case.clone(),
                 topics: topics.collect(),
                 weaknesses: weaknesses(&start.case, reading.volatility.is_some()),
-                changes: configuration
-                    .map(|it| it.form.clone())
-                    .unwrap_or_default()
-                    .missing_recommendations(&start.case),
+                changes,
                 subjects,
                 volatility: reading.volatility,
                 stray_logs: reading.stray_logs.clone(),
@@ -161,12 +173,12 @@ impl Weakness {
                 "min.insync.replicas leaves no replica to spare, so every restart stops acks=all writes."
             }
             Weakness::NoRetries => {
-                "The producer has too few retries to outlast the failure of a leader, so sends fail. No acknowledged \
+                "The producer has too few retries to outlast the failure of a broker, so sends fail. No acknowledged \
                  record is lost."
             }
             Weakness::ShortDeliveryTimeout => {
-                "The delivery timeout can end before the producer has switched to a new leader, so sends fail. No \
-                 acknowledged record is lost."
+                "The delivery timeout can end before a failed leader has been replaced or a stuck follower has left the \
+                 ISR, so sends fail. No acknowledged record is lost."
             }
             Weakness::DormantUncleanElection => {
                 "This version ignores the unclean election setting in KRaft mode, but after an upgrade it can lose \

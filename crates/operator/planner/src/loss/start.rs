@@ -8,11 +8,12 @@ use paste::basis::Fact;
 use paste::delivery::{DELIVERY_TIMEOUT, REQUEST_TIMEOUT, RETRIES, SOCKET_TIMEOUT};
 use paste::facts::MIN_ISR;
 use replication::base::config::{ProcessConfig, ProducerConfig};
-use replication::base::id::{ClientId, NodeId, RecordId, TopicPartition};
+use replication::base::id::{ClientId, RecordId, TopicPartition};
 use replication::base::librdkafka::{CLIENT_SETTING, ClientLibrary};
 use replication::base::time::{Micros, Millis};
 use replication::base::version::{KafkaVersion, VERSION_SETTING};
 use replication::quorum::image::ELR_FEATURE;
+use scenario::delivery::{FailureTimers, Probes, Shortfall};
 use scenario::editing::{is_imported, is_plain_story};
 use scenario::language::command::{Command, Group};
 use scenario::runner::{Runner, run};
@@ -26,7 +27,6 @@ use super::configuration::Configuration;
 use super::reading::Reading;
 use super::trial::{Case, Trial};
 use super::{LossCase, LossRequest, LossSource};
-use crate::producer::{Probes, Shortfall};
 use crate::settings::{FLUSH_MESSAGES, UNCLEAN_ELECTION};
 
 /// The largest replication factor that is searched. The number of states grows steeply with it.
@@ -210,8 +210,8 @@ fn add_trials(
 ) -> Result<(), String> {
     let cluster = &world.cluster;
     let Some(image) = cluster.metadata() else { return Ok(()) };
-    let controllers = cluster.controllers().filter_map(|id| cluster.slot(NodeId::Controller(id)));
-    let session = controllers.map(|slot| slot.config.controller().session_timeout.0).max().unwrap_or_default();
+    let timers = FailureTimers::of(cluster);
+    let session = timers.session_timeout.0;
     if session > MAX_SESSION_TIMEOUT_MS {
         return Err(format!(
             "broker.session.timeout.ms is {session}; the search supports at most {MAX_SESSION_TIMEOUT_MS}."
@@ -226,7 +226,7 @@ fn add_trials(
             let configuration = configuration.map(|all| all.with_producer(&cluster.clients[usize::from(producer.0)]));
             let given = configuration.as_ref().and_then(Configuration::producer).unwrap_or_else(|| config.clone());
             let retries_each_connection = configuration.as_ref().is_some_and(|it| it.retries_each_connection);
-            let shortfall = probes.shortfall(&given, retries_each_connection, Millis(session))?;
+            let shortfall = probes.shortfall(&given, retries_each_connection, timers)?;
             let topic_config = image.topic_config(partition.topic);
             let case = Case {
                 index: trials.len(),

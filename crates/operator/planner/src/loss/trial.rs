@@ -14,6 +14,7 @@ use replication::log::log::Log;
 use replication::log::record::Payload;
 use replication::message::application::{Command, RecordToSend};
 use replication::message::{Connection, Purpose};
+use scenario::delivery::Shortfall;
 use scenario::unclean_election::time_to_unclean_election;
 use simulation::act::{Direction, LinkSelector, Operation, StepInput};
 use simulation::chooser::by_seed;
@@ -29,7 +30,6 @@ use simulation::world::World;
 
 use super::configuration::Configuration;
 use super::{FaultKind, InjectedFault, LossCase};
-use crate::producer::Shortfall;
 
 /// The key of the record that the search tries to lose.
 pub(super) const KEY: &str = "paid";

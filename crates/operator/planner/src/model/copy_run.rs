@@ -21,10 +21,9 @@ use replication::log::record_batch::RecordBatch;
 use replication::message::Request;
 use replication::message::application::Command;
 use replication::message::produce::ProduceRequest;
+use scenario::engine_run::EngineRun;
 use simulation::act::{Device, Operation};
 use simulation::restore::{GivenPartition, GivenTopic, WRITER, phases};
-
-use super::engine_run::EngineRun;
 
 /// One record just fills a fetch of `replica.fetch.max.bytes`, as the many small batches of a real log do.
 const RECORD_BYTES: u32 = 1_048_400;
@@ -156,7 +155,7 @@ struct CopyRun {
 impl CopyRun {
     /// A cluster in which the lagging replica is held back: it does not fetch until it is released.
     fn start() -> Result<CopyRun, String> {
-        let mut engine = EngineRun::new();
+        let mut engine = EngineRun::default();
         engine.operate(Operation::AddController { id: ControllerId(0), config: ControllerConfig::default() });
         for id in [LEADER, LAGGING, IN_SYNC] {
             engine.operate(Operation::AddBroker { id, config: BrokerConfig::default() });

@@ -3,10 +3,9 @@
 use replication::base::config::ControllerConfig;
 use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{ControllerId, NodeId};
+use scenario::engine_run::EngineRun;
 use simulation::act::Operation;
 use simulation::raft::Setup;
-
-use super::engine_run::EngineRun;
 
 #[derive(Clone, Debug)]
 pub(super) struct Quorum {
@@ -19,7 +18,7 @@ impl Quorum {
     /// Starts a quorum that the first voter leads.
     pub fn start(voters: Vec<i32>, config: &ControllerConfig) -> Result<Quorum, String> {
         let ids = Vec::from_iter((0..voters.len() as i32).map(ControllerId));
-        let mut engine = EngineRun::new();
+        let mut engine = EngineRun::default();
         engine.operate(Operation::FormatQuorum(Box::new(Setup {
             voters: ids.clone(),
             first_leader: ControllerId(0),

@@ -18,11 +18,11 @@ use replication::message::admin::{
     AlterConfigsRequest, ElectLeadersRequest, ElectionType, NamedPartition, UnregisterBrokerRequest,
 };
 use replication::message::reassignment::{AlterPartitionReassignmentsRequest, ReassignablePartition};
+use scenario::engine_run::EngineRun;
 use scenario::printed::reassignment::refused;
 use simulation::act::Operation;
 use simulation::restore::{GivenPartition, GivenTopic, phases};
 
-use super::engine_run::EngineRun;
 use crate::settings::{FLUSH_MESSAGES, UNCLEAN_ELECTION};
 
 /// Each kind of partition costs runs of the engine. Real clusters have dozens of kinds, whatever their size.
@@ -210,7 +210,7 @@ impl Samples {
     }
 
     fn empty_cluster(&self, brokers: usize) -> Result<EngineRun, String> {
-        let mut engine = EngineRun::new();
+        let mut engine = EngineRun::default();
         engine.operate(Operation::AddController { id: CONTROLLER, config: self.controller.clone() });
         (0..brokers as Slot).for_each(|slot| self.add_broker(&mut engine, slot));
         engine.settle()?;

@@ -51,7 +51,8 @@ impl Comparison<'_> {
             if self.layout.describes == Describes::State {
                 answer.add_sentence(format!("If {if_good}: {}", good.verdict));
             }
-            answer.add_sentence(format!("If {if_bad}: {} {}", bad.verdict, bad.reason));
+            answer.add_sentence(format!("If {if_bad}: {} {}", bad.verdict, bad.reason).trim_end());
+            answer.weak_spots.clone_from(&bad.weak_spots);
             answer.findings.clone_from(&bad.findings);
         } else if let Some(&other) = differing.first() {
             let premise = format!(

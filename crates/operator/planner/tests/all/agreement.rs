@@ -188,7 +188,7 @@ fn advice_about_records_does_not_hide_the_internal_topics() {
         );
     }
     let advice = decide(&file.replace("=2", "=1"), pasted(&SUPPLIED)).weakest.to_string();
-    assert!(advice.contains("offsets.topic.replication.factor must be above 2"), "{advice}");
+    assert!(advice.contains("more than 2 replicas, including __consumer_offsets"), "{advice}");
 }
 
 #[test]

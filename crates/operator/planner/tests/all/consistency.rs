@@ -17,7 +17,7 @@ use crate::decision::pasted;
 use crate::random::Random;
 
 /// Each text in a folder beside this one, and each sample of the `paste` crate, with its path.
-fn stored_pastes() -> Vec<(String, String)> {
+pub fn stored_pastes() -> Vec<(String, String)> {
     let entries = |folder: &Path| std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
     let folders = entries(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests")).chain([crate::FORMS.into()]);
     let mut files = Vec::from_iter(folders.flat_map(|folder| Vec::from_iter(entries(&folder))));

@@ -12,7 +12,7 @@ use crate::decision::{decide, pasted};
 use crate::random::Random;
 
 const CLIENTS: [&str; 2] = ["java", "librdkafka"];
-const FAILURES: [&str; 4] = ["crash b1", "power-loss b1", "stop b1", "isolate b1"];
+const FAILURES: [&str; 5] = ["crash b1", "power-loss b1", "stop b1", "isolate b1", "cut b1-b3"];
 const OTHER_SEEDS: u64 = 5;
 
 fn is_approved(client: &str, producer: &[String]) -> bool {
@@ -20,7 +20,7 @@ fn is_approved(client: &str, producer: &[String]) -> bool {
     decide(&text, pasted(&[(Fact::Client, client), (Fact::UncleanElection, "false")])).verdict == Verdict::Keep
 }
 
-/// Whether every record is acknowledged, if the leader fails during 20 s of traffic. The seed also shifts that moment.
+/// Whether every record is acknowledged, if a broker fails during 20 s of traffic. The seed also shifts that moment.
 fn delivers(client: &str, producer: &[String], failure: &str, seed: u64) -> bool {
     let runner = crate::run(&format!(
         "cluster brokers=3 seed={seed}\ntopic orders assignment=1,2,3 min.insync.replicas=2\n\
@@ -56,7 +56,7 @@ fn no_approved_producer_fails_a_send_that_the_defaults_deliver() {
     for (index, client) in (0..).zip(CLIENTS) {
         let delivered =
             Vec::from_iter(situations.clone().filter(|(failure, seed)| delivers(client, &[], failure, *seed)));
-        assert!(delivered.len() >= 15, "the defaults of {client} deliver only {delivered:?}");
+        assert!(delivered.len() >= 20, "the defaults of {client} deliver only {delivered:?}");
         for seed in (index..seeds().unwrap_or(8)).step_by(CLIENTS.len()) {
             let producer = random_producer(client, &mut Random::new(seed));
             if is_approved(client, &producer) {

@@ -4,12 +4,13 @@ use paste::basis::{Basis, Fact, Origin, RestsOn, SAFE_COPIES, SAFE_MIN_ISR, Vola
 use paste::choices::{CaughtUp, Choices, Controllers, NewTopic};
 use paste::facts::StrayLogs;
 use paste::layout::{Broker, Note, NoteKind};
+use paste::notation::{Edit, EditPosition};
 use replication::base::config::{ProducerConfig, TopicConfig};
 use replication::base::version::KafkaVersion;
 use serde_json::json;
 use ts_rs::{Config, TS};
 
-use planner::answer::{Answer, Fault, Finding, Hint, Outcome, Question, Step, StepKind, Target, Tone};
+use planner::answer::{Answer, Fault, Finding, Hint, Outcome, Question, Step, StepKind, Target, Tone, WeakSpot};
 use planner::loss::change::{Place, SettingChange};
 use planner::loss::check::{AttackAct, AttackRun, AttackStep, CheckReport, Fix, LossCause};
 use planner::loss::decision::{Decision, IncidentRow, IncidentRuns, Verdict};
@@ -128,6 +129,9 @@ fn the_typescript_types_are_those_of_the_planner() {
         Phase::decl,
         Progress::decl,
         Place::decl,
+        Edit::decl,
+        EditPosition::decl,
+        WeakSpot::decl,
         Volatility::decl,
         RestsOn::decl,
         StrayLogs::decl,

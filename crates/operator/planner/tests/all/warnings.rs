@@ -36,7 +36,14 @@ fn weaknesses(text: &str) -> Vec<Weakness> {
 }
 
 fn lines_to_change(text: &str) -> Vec<String> {
-    report(text).recommendations.remove(0).changes.into_iter().filter_map(|change| change.line).collect()
+    report(text)
+        .recommendations
+        .remove(0)
+        .changes
+        .into_iter()
+        .flat_map(|change| change.edits)
+        .map(|edit| edit.text)
+        .collect()
 }
 
 #[test]
@@ -44,7 +51,7 @@ fn without_retries_a_clean_restart_fails_a_send() {
     let decision = decide(&input("no-retries"), pasted(&[]));
     assert_eq!((decision.verdict, &decision.warnings[..]), (Verdict::Change, &[][..]));
     assert_eq!(decision.weakest.weaknesses, [Weakness::NoRetries]);
-    assert!(decision.weakest.to_string().contains("Remove retries=0"));
+    assert!(decision.weakest.to_string().contains("Remove the limit on retries"));
     let restart = &decision.incidents[0];
     assert_eq!((restart.given, restart.changed), (Some(IncidentOutcome::Fails), Some(IncidentOutcome::Kept)));
     assert!(decision.incidents.iter().all(|row| row.given != Some(IncidentOutcome::Lost)));
@@ -137,11 +144,11 @@ fn the_delivery_timeout_has_to_cover_the_linger_time() {
 /// A leader without power closes no connection, so the producer waits for its request to time out.
 #[test]
 fn a_delivery_timeout_has_to_outlast_a_request_to_a_leader_without_power() {
-    for (timeout, is_too_short) in [(15_000, true), (25_000, false)] {
-        let producer = format!("delivery.timeout.ms={timeout} request.timeout.ms=15000 linger.ms=0");
+    for (timeout, is_too_short) in [(60_000, true), (90_000, false)] {
+        let producer = format!("delivery.timeout.ms={timeout} request.timeout.ms=60000 linger.ms=0");
         run(&format!(
             "cluster brokers=3\ntopic orders assignment=1,2,3\nproducer shop {producer}\nproduce orders a from=shop\n\
-             run 2s\npower-loss b1\nproduce orders b from=shop\nrun 20s\nexpect shop failed={}",
+             run 2s\npower-loss b1\nproduce orders b from=shop\nrun 70s\nexpect shop failed={}",
             u8::from(is_too_short)
         ));
         let text = SAFE.to_string() + &producer.replace(' ', "\n");
@@ -321,7 +328,7 @@ fn ordinary_safe_pastes_are_kept() {
     let producer = "bootstrap.servers=k:9092\nkey.serializer=a.B\nacks=all\n";
     let brokers = SAFE.replace("acks=all\n", "");
     for text in [
-        format!("{SAFE}retries=3\ndelivery.timeout.ms=30000\nrequest.timeout.ms=10000\nlinger.ms=5"),
+        format!("{SAFE}retries=10\ndelivery.timeout.ms=60000\nrequest.timeout.ms=10000\nlinger.ms=5"),
         format!("# producer.properties\n{producer}\n# server.properties\n{brokers}log.dirs=/var/lib/kafka"),
         format!("{brokers}{producer}retries=2147483647"),
         format!("{SAFE}log.dir = /tmp/kafka-logs\nlog.dirs = /data/tmp"),
@@ -376,7 +383,7 @@ fn a_change_has_the_form_of_the_paste() {
         (bitnami, &["KAFKA_CFG_MIN_INSYNC_REPLICAS=2"]),
         ("kind: Kafka\nspec:\n  kafka:\n    config:\n      default.replication.factor: 3", &["min.insync.replicas: 2"]),
         (resource, &["replicas: 3", "min.insync.replicas: 2"]),
-        ("replication.factor=2\nmin.insync.replicas=2", &["--replication-factor 3"]),
+        ("replication.factor=2\nmin.insync.replicas=2", &["replication.factor=3"]),
         (&(healthy() + "spring.kafka.producer.acks=1"), &["spring.kafka.producer.acks=all"]),
         (&format!("{SAFE}KAFKA_PRODUCER_DELIVERY_TIMEOUT_MS=5000"), &["KAFKA_PRODUCER_DELIVERY_TIMEOUT_MS=120000"]),
         (

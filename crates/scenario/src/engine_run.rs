@@ -23,13 +23,15 @@ const SETTLE_TIMEOUT: Micros = Micros(600_000_000);
 
 /// A `World` is a cluster with an account of what became of each record. Only the cluster is kept up to date here.
 #[derive(Clone, Debug)]
-pub(super) struct EngineRun(World);
+pub struct EngineRun(World);
 
-impl EngineRun {
-    pub fn new() -> EngineRun {
+impl Default for EngineRun {
+    fn default() -> EngineRun {
         EngineRun(World::new(SEED))
     }
+}
 
+impl EngineRun {
     pub fn cluster(&self) -> &Cluster {
         &self.0.cluster
     }

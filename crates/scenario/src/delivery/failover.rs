@@ -1,11 +1,11 @@
-//! Plays a producer through the failure of its leader, to see how long a send stalls and whether the retries last.
+//! Plays a producer through the failure of its leader or of a follower, to see how long a send stalls and whether the
+//! retries last.
 //!
-//! The moments are the unluckiest that were found. The leader fails where the controller takes longest to notice, and
-//! the producer's random waits end just too early to learn of the new leader, or else last as long as they can.
+//! The moments are the unluckiest that were found. A broker fails where the controller or the leader takes longest to
+//! notice, and the producer's random waits end just too early to learn of the new leader, or else last as long as they can.
 
 use std::sync::Arc;
 
-use paste::facts::MIN_ISR;
 use replication::base::config::{Acks, BrokerConfig, ControllerConfig, ProducerConfig};
 use replication::base::id::{BrokerId, ClientId, ControllerId, NodeId, RecordId};
 use replication::base::time::{Micros, Millis, SimTime};
@@ -20,7 +20,8 @@ use simulation::event::StepKind;
 use simulation::ledger::durability::SAFE_MIN_ISR;
 use simulation::restore::{GivenPartition, GivenTopic, phases};
 
-use super::engine_run::EngineRun;
+use super::FailureTimers;
+use crate::engine_run::EngineRun;
 
 const TOPIC: &str = "failover";
 const CONTROLLER: ControllerId = ControllerId(0);
@@ -32,9 +33,11 @@ const HEARTBEATS: usize = 9;
 const MOMENT: Micros = Micros(50_000);
 /// A stall is followed no further. It is above the longest request timeout that is read from a paste.
 const HORIZON: Micros = Micros(1_200_000_000);
+/// With a longer `replica.lag.time.max.ms`, a stall would outlast the horizon.
+const MAX_LAG_TIME: Millis = Millis(800_000);
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Failover {
+pub(super) struct Failover {
     /// From the failure to the election of the next leader.
     pub election: Millis,
     /// From `send()` to its acknowledgement, with unlimited retries and no delivery timeout.
@@ -64,8 +67,8 @@ struct Run {
 }
 
 impl Failover {
-    pub fn of(producer: &ProducerConfig, session_timeout: Millis) -> Result<Failover, String> {
-        let (start, election) = Run::start(producer, session_timeout)?.at_worst_moment();
+    pub fn of(producer: &ProducerConfig, timers: FailureTimers) -> Result<Failover, String> {
+        let (start, election) = Run::start(producer, timers)?.at_worst_moment();
         let (mut longest_stall, mut runs_out_of_retries) = (Micros(0), false);
         for failure in [Operation::Crash(NodeId::Broker(LEADER)), Operation::PowerLoss(LEADER)] {
             for moment in [Moment::InFlightAtFailure, Moment::AfterFailure, Moment::BeforeElection] {
@@ -79,8 +82,13 @@ impl Failover {
         let others = BROKERS[1..].iter().map(|id| NodeId::Broker(*id)).chain([NodeId::Controller(CONTROLLER)]);
         let cuts =
             Vec::from_iter(others.map(|other| Operation::Cut(LinkSelector::both(NodeId::Broker(LEADER), other))));
-        let mut run = start;
+        let mut run = start.clone();
         run.stall(&cuts, Moment::AfterFailure, election, longest_stall);
+        runs_out_of_retries |= run.has_failed();
+        // A follower that can't fetch still heartbeats, so every write waits until the leader drops it from the ISR.
+        let mut run = start.after_isr_check();
+        let cut = Operation::Cut(LinkSelector::both(NodeId::Broker(LEADER), NodeId::Broker(BROKERS[2])));
+        longest_stall = longest_stall.max(run.stall(&[cut], Moment::AfterFailure, Micros(0), HORIZON));
         let millis = |time: Micros| Millis(time.0.div_ceil(1_000) as i64);
         Ok(Failover {
             election: millis(election),
@@ -92,14 +100,17 @@ impl Failover {
 
 impl Run {
     /// Both producers have sent a record, and so are connected to the leader.
-    fn start(producer: &ProducerConfig, session_timeout: Millis) -> Result<Run, String> {
-        let mut engine = EngineRun::new();
+    fn start(producer: &ProducerConfig, timers: FailureTimers) -> Result<Run, String> {
+        let FailureTimers { session_timeout, replica_lag_time_max } = timers;
+        let mut engine = EngineRun::default();
         let config = ControllerConfig { session_timeout, ..ControllerConfig::default() };
         engine.operate(Operation::AddController { id: CONTROLLER, config });
         // A broker has to heartbeat several times in each session.
         let defaults = BrokerConfig::default();
         let heartbeat_interval = defaults.heartbeat_interval.min(Millis((session_timeout.0 / 2).max(1)));
-        let config = BrokerConfig { heartbeat_interval, ..defaults };
+        // A broker doesn't start if a fetch may wait for longer than a follower may lag.
+        let replica_lag_time_max = replica_lag_time_max.max(defaults.replica_fetch_wait_max).min(MAX_LAG_TIME);
+        let config = BrokerConfig { heartbeat_interval, replica_lag_time_max, ..defaults };
         BROKERS.into_iter().for_each(|id| engine.operate(Operation::AddBroker { id, config: config.clone() }));
         engine.settle()?;
         let partition = GivenPartition {
@@ -108,7 +119,7 @@ impl Run {
             isr: BROKERS.into(),
             ..Default::default()
         };
-        let configs = vec![(MIN_ISR.into(), SAFE_MIN_ISR.to_string())];
+        let configs = vec![("min.insync.replicas".into(), SAFE_MIN_ISR.to_string())];
         let topic = GivenTopic { name: TOPIC.into(), configs, partitions: vec![partition] };
         for phase in phases(engine.cluster(), &[topic], &[]) {
             phase.into_iter().for_each(|operation| engine.operate(operation));
@@ -151,7 +162,19 @@ impl Run {
         worst
     }
 
-    /// Fails the leader, and returns how long the producer with unlimited retries waits for its result.
+    /// The run once the followers have fetched again after one of the leader's checks of the ISR. Those are half of
+    /// `replica.lag.time.max.ms` apart, so a follower that stops now passes two more, and stays for 1.5 times that long.
+    /// Source: ReplicaManager.startup; Partition.maybeShrinkIsr.
+    fn after_isr_check(mut self) -> Run {
+        while !matches!(
+            self.step(),
+            StepKind::TimerFired { node: NodeId::Broker(LEADER), timer: Timer::IsrExpiration, .. }
+        ) {}
+        self.run_until(BrokerConfig::default().replica_fetch_wait_max.micros() + MOMENT, |_| false);
+        self
+    }
+
+    /// Causes the failure, and returns how long the producer with unlimited retries waits for its result.
     fn stall(&mut self, failure: &[Operation], moment: Moment, election: Micros, horizon: Micros) -> Micros {
         self.election_at = self.now() + election;
         let fail = |run: &mut Run| failure.iter().for_each(|operation| run.engine.operate(operation.clone()));

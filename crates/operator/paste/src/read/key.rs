@@ -1,0 +1,146 @@
+//! The keys of an application's configuration files in one form, whether they are written as properties, as nested YAML
+//! or as environment variables.
+
+use std::collections::BTreeSet;
+
+use super::assignment::{MAX_KEY_BYTES, without_lead};
+use super::client_file::begins_file;
+use super::document::Document;
+use super::manifest::variable;
+use super::yaml::{Content, Node};
+use super::{Line, place, values};
+use crate::notation::{Syntax, Template};
+
+/// A key that starts like this is complete, wherever a manifest has it.
+const WHOLE_KEYS: [&str; 5] = ["spring.", "mp.", "producer.", "config.storage.", "offset.storage."];
+
+pub(super) struct Key {
+    /// With dots, and without a profile of Quarkus. That of a variable is in lower case.
+    pub name: String,
+    pub value: String,
+    pub line: usize,
+    /// The first line of the file that it seems to be in.
+    pub file: usize,
+    pub is_variable: bool,
+    syntax: Syntax,
+    /// Such as `%prod.`.
+    profile_prefix: String,
+    /// For each of its nested keys: where that begins in `name`, and its line.
+    parts: Vec<(usize, usize)>,
+}
+
+#[derive(Default)]
+pub(super) struct Keys {
+    pub all: Vec<Key>,
+    /// The files that configure a client directly, and the settings that one has logged.
+    pub client_files: BTreeSet<usize>,
+}
+
+fn is_variable(name: &str) -> bool {
+    name.contains('_') && name.chars().all(|c| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_')
+}
+
+impl Key {
+    /// `path` has each nested key with its line.
+    fn new(path: &[(&str, usize)], value: &str, file: usize, syntax: Syntax) -> Option<Key> {
+        let &(last, line) = path.last()?;
+        let is_variable = is_variable(last);
+        let is_whole = is_variable || WHOLE_KEYS.iter().any(|start| last.starts_with(start)) && !is_root(path[0].0);
+        let (mut name, mut profile_prefix, mut parts) = (String::new(), String::new(), Vec::new());
+        for &(mut part, line) in &path[if is_whole { path.len() - 1 } else { 0 }..] {
+            if name.is_empty() && part.starts_with('%') {
+                let Some((profile, rest)) = part.split_once('.') else { continue };
+                (profile_prefix, part) = (format!("{profile}."), rest);
+            }
+            name.extend((!name.is_empty()).then_some('.'));
+            parts.push((name.len(), line));
+            if name.len() + part.len() > MAX_KEY_BYTES {
+                return None;
+            }
+            // Spring takes a name with dots in brackets.
+            name += &part.trim_matches(['[', ']']).replace(".[", ".").replace('[', ".");
+        }
+        if is_variable {
+            name = name.to_ascii_lowercase().replace('_', ".");
+        }
+        let value = values::beginning(value).trim_matches([' ', '\t', '"', '\'', '\\']).into();
+        Some(Key { name, value, line, file, is_variable, syntax, profile_prefix, parts })
+    }
+
+    /// How many of its nested keys `other` has too, not counting the last.
+    pub fn shared_depth(&self, other: &str) -> usize {
+        self.parts.iter().rposition(|(start, _)| other.starts_with(&self.name[..*start])).unwrap_or(0)
+    }
+
+    /// How to write the key `other` beside this one, and above which line. `None` if both would have to share a line.
+    pub fn neighbour(&self, other: &str) -> Option<(Template, usize)> {
+        let depth = self.shared_depth(other);
+        let &(start, line) = self.parts.get(depth)?;
+        let key = match self.is_variable {
+            true => other.to_ascii_uppercase().replace('.', "_").replace('-', ""),
+            false => format!("{}{}", self.profile_prefix, &other[start..]),
+        };
+        let is_inline = depth > 0 && self.parts[depth - 1].1 == line;
+        (!is_inline).then(|| (self.syntax.template(&key), line))
+    }
+}
+
+/// Whether a framework's keys begin with this one.
+fn is_root(key: &str) -> bool {
+    key.starts_with('%') || ["spring", "mp", "kafka", "quarkus"].contains(&key.split('.').next().unwrap_or_default())
+}
+
+impl Keys {
+    /// `lines` are those that are left once the documents have been taken out.
+    pub fn of(lines: &[Line], documents: &[Document]) -> Keys {
+        let (mut keys, mut file) = (Keys::default(), 0);
+        for line in lines {
+            if begins_file(line) {
+                file = line.number;
+                let names_client =
+                    phrases!(["producer.properties", "client.properties", "Config values:"]).any_in(&line.text);
+                keys.client_files.extend(names_client.then_some(file));
+            }
+            let text = without_lead(values::beginning(&line.text));
+            let Some(sign) = text.find(['=', ':']).filter(|_| !line.commented) else { continue };
+            let (name, value) = (text[..sign].trim_end(), text[sign + 1..].split(" #").next().unwrap_or_default());
+            // Source code assigns to plain names too, but not right after a key.
+            let follows_key =
+                keys.all.last().is_some_and(|key| key.line + 1 == line.number && !text.ends_with([',', ';']));
+            let is_key = !name.contains([' ', '\t', '('])
+                && (name.contains(['.', '_']) || place::is_property(text) || follows_key);
+            let syntax = if text[sign..].starts_with(':') { Syntax::Yaml } else { Syntax::Property };
+            keys.all.extend(is_key.then(|| Key::new(&[(name, line.number)], value, file, syntax)).flatten());
+        }
+        for Document { root, syntax } in documents {
+            keys.add_nested(root, &mut Vec::new(), root.line, *syntax);
+        }
+        keys
+    }
+
+    fn add_nested<'a>(&mut self, node: &'a Node, path: &mut Vec<(&'a str, usize)>, file: usize, syntax: Syntax) {
+        if let Some((name, value)) = variable(node) {
+            return self.all.extend(Key::new(&[(name.text(), name.line)], value.text(), file, Syntax::Kubernetes));
+        }
+        match &node.content {
+            Content::Text(value) => self.all.extend(Key::new(path, value, file, syntax)),
+            Content::List(items) => {
+                for item in items {
+                    match item.text().split_once('=') {
+                        Some((name, value)) => {
+                            self.all.extend(Key::new(&[(name, item.line)], value, file, Syntax::Property))
+                        }
+                        None => self.add_nested(item, path, file, syntax),
+                    }
+                }
+            }
+            Content::Map(entries) => {
+                for (key, value) in entries {
+                    path.push((key.text(), key.line));
+                    self.add_nested(value, path, file, syntax);
+                    path.pop();
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,53 @@
+//! Puts edits into words: what to write, and where it goes.
+
+use paste::notation::{Edit, EditPosition};
+use paste::words::{agree, list};
+
+/// For a change without a line to copy. `change` is a sentence without its full stop.
+pub(crate) fn unknown_key(change: &str) -> String {
+    format!(
+        "{change}. Highwater doesn't know the key for that in your framework, image or chart, so see its documentation."
+    )
+}
+
+/// One sentence for each different text. `elsewhere` is the place of an edit that has no position.
+pub(crate) fn in_positions(edits: &[Edit], elsewhere: &str) -> String {
+    let line = |edit: &Edit| if let EditPosition::InLine { line } = edit.position { Some(line) } else { None };
+    let groups = edits.chunk_by(|one, other| one.text == other.text && line(one).and(line(other)).is_some());
+    let sentences = groups.map(|alike| {
+        let Edit { text, position } = &alike[0];
+        match position {
+            EditPosition::InLine { .. } => {
+                format!(
+                    "Set {text} in {} {}.",
+                    agree(alike.len(), "line", "lines"),
+                    list(alike.iter().filter_map(line))
+                )
+            }
+            EditPosition::AboveLine { line } => format!("Add {text} above line {line}."),
+            EditPosition::Environment => format!("Set {text} in the environment of every broker and controller."),
+            EditPosition::KafkaResource => format!("Set {text} under spec.kafka.config in the Kafka resource."),
+            EditPosition::Code => format!("Set {text} where your code creates the producer."),
+            EditPosition::Anywhere => format!("Set {text} {elsewhere}."),
+        }
+    });
+    Vec::from_iter(sentences).join(" ")
+}
+
+pub(crate) fn for_producers(setting: &str, value: &str, edits: &[Edit]) -> String {
+    match edits {
+        [] => unknown_key(&format!("Change the producer's {setting} to {value}")),
+        _ => in_positions(edits, "on every producer"),
+    }
+}
+
+pub(crate) fn for_brokers(setting: &str, value: &str, edits: &[Edit]) -> String {
+    const EVERY_NODE: &str = "on every broker and controller";
+    match edits.first().map(|edit| edit.position) {
+        None => unknown_key(&format!("Change {setting} to {value} {EVERY_NODE}")),
+        Some(EditPosition::InLine { .. } | EditPosition::AboveLine { .. }) => {
+            format!("{}, for every broker and controller.", in_positions(edits, EVERY_NODE).trim_end_matches('.'))
+        }
+        Some(_) => in_positions(edits, EVERY_NODE),
+    }
+}

@@ -1,0 +1,5 @@
+controller:
+  replicaCount: 3
+listeners:
+  client:
+    protocol: PLAINTEXT
