@@ -78,6 +78,15 @@ problem-failed = { SPELLED($records) } { $records ->
     [1] send
    *[other] sends
 } from { NODE($producer) }{ problem-adverb } failed with { AND($errors) }.
+problem-failed-stored = { $stored ->
+    [0] None of those records is in the log.
+    [1] One of those records was stored anyway, so sending it again would duplicate it.
+   *[other] { SPELLED($stored) } of those records were stored anyway, so sending them again would duplicate them.
+}
+problem-failed-all-stored = { $records ->
+    [1] The record was stored anyway, so sending it again would duplicate it.
+   *[other] Those records were all stored anyway, so sending them again would duplicate them.
+}
 problem-duplicated = { SPELLED($records) } { $records ->
     [1] record from { NODE($producer) } is
    *[other] records from { NODE($producer) } are
@@ -439,6 +448,15 @@ fix-lasting-change = { $added_brokers ->
 }
 fix-more-retries = To prevent this, remove retries={ $retries } from { NODE($producer) }. By default, a producer keeps
     retrying until its delivery timeout.
+fix-longer-timeout = To prevent this, raise { $setting } on { NODE($producer) } from { $from } to { $to }. That is long
+    enough to outlast the failure of any one broker.
+fix-too-few-brokers = To fix this, add { $missing ->
+    [1] a broker
+   *[other] { $missing } brokers
+}. In a test cluster, you can instead lower { $setting } to { $brokers }{ $has_minimum ->
+    [true] , keep transaction.state.log.min.isr no higher than that,
+   *[false] { "" }
+} and restart the brokers.
 fix-missed-election = { $was_requested ->
     [true] A requested election
    *[false] An election

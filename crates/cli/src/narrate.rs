@@ -70,6 +70,13 @@ pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
         }
         print_changes(&captions.pop().map_or_else(Vec::new, |(_, last)| last.changes));
     }
+    // Only now is it settled which of the failed records are in the log.
+    view.seek(timeline.end.position);
+    let failures = explain::why::failed_sends(&mut view);
+    if !failures.is_empty() {
+        outln!("\n{}  end", format_time(timeline.end.time));
+        print_changes(&failures);
+    }
     Ok(())
 }
 

@@ -14,7 +14,7 @@ mod summary;
 use replication::base::id::RecordId;
 use serde::Serialize;
 use simulation::cluster::Cluster;
-use view::problem::Problem;
+use view::problem::{Problem, ProblemKind};
 use view::record::name::Names;
 use view::session::SessionView;
 use view::why::delivery::DeliveryFact;
@@ -91,6 +91,13 @@ pub fn ask_all(view: &mut SessionView, questions: Vec<Question>) -> Vec<(Questio
 /// Removes the questions whose answer at the session's position is that nothing has happened.
 pub fn drop_uneventful(view: &SessionView, questions: &mut Vec<SuggestedQuestion>) {
     questions.retain(|suggested| !has_no_event(view.session().history(), &suggested.question));
+}
+
+/// For each producer that has failed a send: how many, why, and how many of those records are in the log by now.
+pub fn failed_sends(view: &mut SessionView) -> Vec<Message> {
+    let problems = view.problems();
+    let failed = problems.list.iter().filter(|problem| problem.kind == ProblemKind::FailedSends);
+    failed.map(|problem| crate::problem::statement(view.session().history().world(), problem)).collect()
 }
 
 /// The sentence for a fact, outside an answer.

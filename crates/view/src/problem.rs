@@ -21,6 +21,7 @@ use replication::base::map::Map;
 use replication::base::set::Set;
 use replication::base::sort::sort_by_key;
 use replication::base::time::{Micros, SimTime};
+use scenario::delivery::Probes;
 use scenario::session::Session;
 use simulation::act::DelayPlace;
 use simulation::cluster::Cluster;
@@ -230,6 +231,7 @@ pub(crate) struct Reader {
     losses: LossReader,
     failures: FailureReader,
     pub long_waits: LongWaits,
+    pub probes: Probes,
     newest: Option<(Position, Arc<Problems>)>,
     /// What was found for the start of a loss and the settings that the ledger suggests for it.
     preventions: Vec<(SimTime, Vec<Vec<Setting>>, Prevention)>,
@@ -242,8 +244,8 @@ impl Reader {
     }
 
     fn with(baseline: Arc<Baseline>) -> Reader {
-        let (losses, failures, long_waits, preventions) = Default::default();
-        Reader { baseline, faults: None, losses, failures, long_waits, newest: None, preventions }
+        let (losses, failures, long_waits, probes, preventions) = Default::default();
+        Reader { baseline, faults: None, losses, failures, long_waits, probes, newest: None, preventions }
     }
 
     /// Must be called when the run has changed.
@@ -285,7 +287,7 @@ impl Reader {
             }
             list.push(problem);
         }
-        list.extend(self.failures.read(world).chain(send::duplicates(history, index)));
+        list.extend(self.failures.read(history).chain(send::duplicates(history, index)));
         sort_by_key(&mut list, |problem| (problem.kind, problem.since));
         self.newest.insert((history.position(), Arc::new(Problems { list, faults, losses }))).1.clone()
     }

@@ -49,6 +49,7 @@ use crate::ledger::Ledger;
 use crate::ledger::read::{TrafficTotals, ledger};
 use crate::long_wait::WaitPeriod;
 use crate::problem::loss::{Loss, Prevention};
+use crate::problem::weak_setting::WeakSetting;
 use crate::problem::{self, Problem, Problems};
 use crate::record::name::Names;
 use crate::remedy::cache::Remedies;
@@ -422,6 +423,11 @@ impl SessionView {
     /// The result of `try_out` for a loss. That plays the run again, so it is called once until the run changes.
     pub fn prevention(&mut self, loss: &Loss, try_out: fn(&Session, &Loss) -> Prevention) -> Prevention {
         self.problems.prevention(loss, &|| try_out(&self.session, loss))
+    }
+
+    /// The setting that has let one of the current problems happen.
+    pub fn weak_setting(&self, problem: &Problem) -> Option<WeakSetting> {
+        WeakSetting::behind(problem, self.session.history().world(), &self.problems.probes)
     }
 
     /// The periods of long waits that have ended after a position, up to the current one.

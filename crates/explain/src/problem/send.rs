@@ -12,9 +12,20 @@ use crate::message::sentences;
 pub(super) fn failed(world: &World, problem: &Problem, failures: &Failures, adverb: Option<&str>) -> Message {
     let (producer, records) = (name::node(&world.cluster, problem.processes[0]), problem.records);
     let statement = message!("problem-failed", producer, records, errors = failures.errors, adverb);
-    match failures.setting {
-        Some(setting) => followed_by(statement, message!("why-gave-up", producer, setting)),
-        None => statement,
+    let cause = failures.setting.map(|setting| message!("why-gave-up", producer, setting).about_its_arguments());
+    // For a single send that wasn't stored, the steps of an answer say so.
+    let stored = (failures.stored > 0 || records > 1).then(|| stored(failures, records));
+    match Vec::from_iter([statement].into_iter().chain(cause).chain(stored)) {
+        mut all if all.len() == 1 => all.remove(0),
+        all => sentences(&all),
+    }
+}
+
+/// How many of the failed records are in the log all the same.
+fn stored(Failures { stored, .. }: &Failures, records: u32) -> Message {
+    match *stored == records {
+        true => message!("problem-failed-all-stored", records),
+        false => message!("problem-failed-stored", stored),
     }
 }
 

@@ -35,9 +35,8 @@ pub fn fix(view: &mut SessionView, question: &Question) -> Option<Fix> {
 pub fn poll_fix(view: &mut SessionView, question: &Question) -> Poll<Option<Fix>> {
     use ProblemKind::{Duplicates, FailedSends, NoInternalTopic};
     let behind = view.problems_behind(question);
-    // The statements of these problems name the setting behind them, and there is no fault to undo.
-    let needs_none = |kind| matches!(kind, NoInternalTopic | Duplicates);
-    let can_advise = |it: &&Problem| !needs_none(it.kind) && view.session().attempt().is_none();
+    // The statement of a duplicate names the setting behind it, and there is no fault to undo.
+    let can_advise = |it: &&Problem| it.kind != Duplicates && view.session().attempt().is_none();
     let Some(problem) = behind.first().filter(can_advise) else { return Poll::Ready(None) };
     if let Some(lost) = problem.losses().last() {
         let has_outage = behind.iter().any(|it| it.kind.is_outage());
@@ -45,16 +44,16 @@ pub fn poll_fix(view: &mut SessionView, question: &Question) -> Poll<Option<Fix>
         fix.sentences.insert(0, prevention(view, lost));
         return Poll::Ready(Some(fix));
     }
-    if problem.kind == FailedSends {
+    if matches!(problem.kind, FailedSends | NoInternalTopic) {
         let mut fix = Fix::default();
-        lasting::complete(&mut fix.sentences, view.session().history().world(), problem, /* is_fixed */ true);
+        lasting::complete(&mut fix.sentences, view, problem, /* is_fixed */ true);
         return Poll::Ready((!fix.sentences.is_empty()).then_some(fix));
     }
     let is_general = matches!(question, Question::Problem { .. }) || problem.kind.is_wait();
     let (remedy, world) = (ready!(advice::for_problem(view, problem, is_general)), view.session().history().world());
     Poll::Ready(remedy.map(|remedy| {
         let mut sentences = advice::sentences(world, &remedy, problem);
-        lasting::complete(&mut sentences, world, problem, remedy.effects().is_some());
+        lasting::complete(&mut sentences, view, problem, remedy.effects().is_some());
         Fix { sentences, suggestion: remedy.plan.map(|plan| advice::suggestion(world, &plan)) }
     }))
 }

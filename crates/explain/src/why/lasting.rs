@@ -8,12 +8,14 @@ use simulation::world::World;
 use view::name;
 use view::problem::Problem;
 use view::problem::weak_setting::{MissedElection, WeakSetting};
+use view::session::SessionView;
 
 use crate::Message;
 
 /// Completes the sentences about a problem's remedy. `is_fixed`: one of them says how the problem ends.
-pub(super) fn complete(sentences: &mut Vec<Message>, world: &World, problem: &Problem, is_fixed: bool) {
-    let (weak, lost_quorum) = (WeakSetting::behind(problem, world), lost_quorum(world).filter(|_| !is_fixed));
+pub(super) fn complete(sentences: &mut Vec<Message>, view: &SessionView, problem: &Problem, is_fixed: bool) {
+    let world = view.session().history().world();
+    let (weak, lost_quorum) = (view.weak_setting(problem), lost_quorum(world).filter(|_| !is_fixed));
     // Without a fault, the setting is all that is wrong.
     if lost_quorum.is_some() || weak.is_some() && problem.causes.is_empty() {
         sentences.retain(|sentence| sentence.id != "fix-unknown");
@@ -28,6 +30,18 @@ pub(super) fn complete(sentences: &mut Vec<Message>, world: &World, problem: &Pr
         let (id, given, cause) = match weak {
             WeakSetting::TooFewRetries { producer, retries } => {
                 return message!("fix-more-retries", producer = name::node(&world.cluster, producer), retries);
+            }
+            WeakSetting::ShortDeliveryTimeout { producer, setting, given, enough } => {
+                // As texts, so that they appear without separators, as a configuration file needs them.
+                let (producer, from, to) =
+                    (name::node(&world.cluster, producer), given.to_string(), enough.to_string());
+                return message!("fix-longer-timeout", producer, setting, from, to);
+            }
+            WeakSetting::TooFewBrokers { setting, replication_factor, brokers } => {
+                let missing = replication_factor - brokers as i32;
+                // Source: TransactionLogConfig.TRANSACTIONS_TOPIC_MIN_ISR_CONFIG.
+                let has_minimum = setting.starts_with("transaction.");
+                return message!("fix-too-few-brokers", missing, setting, brokers, has_minimum);
             }
             WeakSetting::TooFewReplicas { partition, given } => (partition, given, "replicas"),
             WeakSetting::MinIsrTooHigh { partition, given } if given.min_isr > given.replicas => {

@@ -1,11 +1,12 @@
 //! The setting that has let a problem happen, and will let it happen again once the fault has been undone.
 //!
-//! The values to use are the ledger's `durability`, which *Check* recommends too. A loss has its own advice, which
-//! `explain` tries on a replay.
+//! The values to use are those of the ledger's `durability` and of `scenario::delivery`, which *Check* recommends too. A
+//! loss has its own advice, which `explain` tries on a replay.
 
 use replication::base::config::{Acks, ProcessConfig};
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use scenario::delivery::{FailureTimers, Probes};
 use simulation::cluster::Cluster;
 use simulation::ground_truth::causes::FailedSend;
 use simulation::ledger::durability::Durability;
@@ -29,21 +30,47 @@ pub enum WeakSetting {
         producer: NodeId,
         retries: i32,
     },
+    /// The producer's delivery timeout doesn't outlast the failure of one broker. The values are in milliseconds.
+    ShortDeliveryTimeout {
+        producer: NodeId,
+        setting: &'static str,
+        given: i64,
+        enough: i64,
+    },
+    /// `setting` gives an internal topic more replicas than the cluster has brokers.
+    TooFewBrokers {
+        setting: &'static str,
+        replication_factor: i32,
+        brokers: usize,
+    },
 }
 
 impl WeakSetting {
     /// Of several partitions, the first that has such a setting stands for the others.
-    pub fn behind(problem: &Problem, world: &World) -> Option<WeakSetting> {
+    pub(crate) fn behind(problem: &Problem, world: &World, probes: &Probes) -> Option<WeakSetting> {
+        if let Detail::InternalTopic { setting, replication_factor, brokers, .. } = problem.detail {
+            return Some(WeakSetting::TooFewBrokers { setting, replication_factor, brokers });
+        }
         let failure = newest_failure(problem, world);
         if problem.kind.is_past() && failure.is_none() {
             return None;
         }
         let of_topic = problem.partitions.iter().find_map(|id| of_partition(&world.cluster, *id, failure));
-        of_topic.or_else(|| {
-            let producer = NodeId::Client(failure.filter(|it| it.setting == Some("retries"))?.first.producer);
-            let ProcessConfig::Producer(config) = &world.cluster.slot(producer)?.config.process else { return None };
-            Some(WeakSetting::TooFewRetries { producer, retries: config.retries })
-        })
+        of_topic.or_else(|| of_producer(&world.cluster, failure?, probes))
+    }
+}
+
+fn of_producer(cluster: &Cluster, failure: &FailedSend, probes: &Probes) -> Option<WeakSetting> {
+    let producer = NodeId::Client(failure.first.producer);
+    let ProcessConfig::Producer(config) = &cluster.slot(producer)?.config.process else { return None };
+    match failure.setting? {
+        "retries" => Some(WeakSetting::TooFewRetries { producer, retries: config.retries }),
+        setting if setting == config.delivery_timeout_setting() => {
+            let timers = FailureTimers::of(cluster);
+            let enough = probes.shortfall(config, /* retries_each_connection */ false, timers).ok()?.delivery_timeout?;
+            Some(WeakSetting::ShortDeliveryTimeout { producer, setting, given: config.delivery_timeout.0, enough })
+        }
+        _ => None,
     }
 }
 
