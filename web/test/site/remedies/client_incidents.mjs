@@ -199,6 +199,13 @@ export const CLIENT_INCIDENTS = {
       return { each, byHand: { 'use-acks-all'() {} }, isCured: () => delivers(c) };
     },
   },
+  'min-isr-has-no-effect#4': {
+    replicas: 1,
+    cause(c) {
+      c.withSecondFault(() => c.do('config topic payments min.insync.replicas=2', 'run 1s'));
+      return { isCured: () => c.partition().isr.length === 3 && c.partition().minInsyncReplicas === 2 };
+    },
+  },
 
   'not-leader-or-follower#1': {
     cause(c) {
@@ -576,6 +583,26 @@ export const CLIENT_INCIDENTS = {
         // The test's second consumer starts at the beginning of the log.
         mayRepeat: ({ partition }) => partition === 'payments-0',
       };
+    },
+  },
+  'records-read-twice#5': {
+    cause(c) {
+      c.withSecondFault(() => {}, HEALED);
+      const cutFollower = () => {
+        const { leader, isr } = c.partition();
+        c.do(`cut b${leader}-b${isr.find((id) => id !== leader)}`);
+      };
+      c.do('producer hasty request.timeout.ms=1000 delivery.timeout.ms=2000');
+      c.do('produce payments key=early partition=0 from=hasty', 'run 2s');
+      c.until(() => !c.partition().underReplicated);
+      cutFollower();
+      c.do('produce payments key=failed partition=0 from=hasty', 'run until hasty failed=1', 'heal all');
+      assert.ok(c.until(() => recordOf(c, 'failed')?.fate === 'committed'));
+      const isCured = () => {
+        cutFollower();
+        return delivers(c, 'careful', () => c.do('run 3s', 'heal all'));
+      };
+      return { values: { offset: 0 }, byHand: { 'wait-longer': newProducer(c, '') }, isCured };
     },
   },
 
