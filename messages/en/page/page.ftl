@@ -14,7 +14,6 @@ destinations =
     .play = Play
     .learn = Learn
     .check = Check
-    .troubleshoot = Troubleshoot
     .docs = Docs
 siteMenu = Menu
 skipToContent = Skip to content
@@ -102,9 +101,10 @@ inspect = Inspect
 allPartitions = All partitions
 cluster = Cluster
 findLoss = Would our settings lose a record?
-# The switch between that page and "Your cluster".
+# The switch between that page, "Your cluster" and the runbooks.
 whatToCheck = What to check
 yourSettings = Your settings
+runbooks = Runbooks
 secondOpinion = This is a second opinion from a model of Kafka, not a test of your cluster.
 testedOnKafka = What has been tested on a real cluster
 settings = Settings

@@ -27,7 +27,6 @@ site-not-found-description = The link may be out of date or mistyped. Try search
 
 ## Runbooks
 
-site-runbooks = Runbooks
 site-runbooks-title = What is wrong with your Kafka cluster?
 site-runbooks-description = Each runbook starts from a symptom and explains whether your data is at risk, how to find
     the cause, and how to fix it.

@@ -10,12 +10,11 @@ close = Cerrar
 navigation = Navegación principal
 # en: 76aabc50
 freePlay = Modo libre
-# en: e702d4cb
+# en: 37734fd1
 destinations =
     .play = Jugar
     .learn = Aprender
     .check = Comprobar
-    .troubleshoot = Diagnosticar
     .docs = Docs
 # en: 7416ca8a
 siteMenu = Menú
@@ -136,6 +135,8 @@ findLoss = ¿Perderían nuestros ajustes un registro?
 whatToCheck = Qué comprobar
 # en: adba9a1b
 yourSettings = Tus ajustes
+# en: 94887107
+runbooks = Guías
 # en: aa3a19de
 secondOpinion = Esto es una segunda opinión de un modelo de Kafka, no una prueba de tu clúster.
 # en: f4e41cc3

@@ -147,8 +147,6 @@ site-not-copied = Pulsa Ctrl+C o ⌘C
 site-not-found-title = No hay ninguna página en esta dirección
 # en: c7ef4d98
 site-not-found-description = El enlace puede ser antiguo o estar mal escrito. Busca lo que necesitabas.
-# en: 94887107
-site-runbooks = Guías
 # en: 8cfaa42d
 site-runbooks-title = ¿Qué le pasa a tu Kafka?
 # en: 7ac677a5

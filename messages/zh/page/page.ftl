@@ -10,12 +10,11 @@ close = 关闭
 navigation = 主导航
 # en: 76aabc50
 freePlay = 自由探索
-# en: e702d4cb
+# en: 37734fd1
 destinations =
     .play = 探索
     .learn = 学习
     .check = 检查
-    .troubleshoot = 排障
     .docs = 文档
 # en: 7416ca8a
 siteMenu = 菜单
@@ -133,6 +132,8 @@ findLoss = 我们的设置会丢记录吗？
 whatToCheck = 检查什么
 # en: adba9a1b
 yourSettings = 你的设置
+# en: 94887107
+runbooks = 排障
 # en: aa3a19de
 secondOpinion = 这是 Kafka 模型给出的参考意见，不是对你的集群的测试。
 # en: f4e41cc3

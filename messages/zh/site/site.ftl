@@ -142,8 +142,6 @@ site-not-copied = 请按 Ctrl+C 或 ⌘C
 site-not-found-title = 这个地址没有页面
 # en: c7ef4d98
 site-not-found-description = 链接可能已过时或有拼写错误。请搜索你要找的内容。
-# en: 94887107
-site-runbooks = 排障
 # en: 8cfaa42d
 site-runbooks-title = 你的 Kafka 出了什么问题？
 # en: 7ac677a5

@@ -224,7 +224,7 @@ export class CheckPage implements Driver {
     const isBusy = error === null && this.#answered !== this.#inquiry;
     const { verdict = nothing, body = nothing, hasLink = false } = (error === null && this.#answerView(form)) || {};
     return html`<div class="check-question">
-        ${level ? nothing : checkTabs(words, 'yourSettings', send)}${closeButton(words, close)}
+        ${level ? nothing : checkTabs(words, 'yourSettings', this.root.host, send)}${closeButton(words, close)}
         <h2 id="check-title" tabindex="-1">${level ? labels.levelTitle : pageLabels(words).findLoss}</h2>
         ${level ? html`<p class="quiet">${labels.task}</p>` : summary}
         <div class="check-form">${settingsForm(form)}</div>

@@ -144,10 +144,11 @@ export class ClusterPage {
       this.#savedInput = analysis.input;
       this.#hasSavingFailed = !saveInput(analysis.storableText, analysis.input.choices);
     }
+    const tabs = checkTabs(words, 'yourCluster', this.#pageHost, (intent) => this.#store.send(intent));
     const hadFocus = this.#root.activeElement !== null;
     render(
       html`<section class="cluster" aria-label=${labels.name} aria-busy=${isBusy}>
-          ${shownAnalysis === null ? checkTabs(words, 'yourCluster', (intent) => this.#store.send(intent)) : nothing}
+          ${shownAnalysis === null ? tabs : nothing}
           ${this.#hasSavingFailed ? html`<p class="paste-warnings" role="alert">${labels.notSaved}</p>` : nothing}
           ${
             shownAnalysis === null

@@ -80,7 +80,6 @@ function siteLinks(state: State, send: Send, pages: Pages): TemplateResult {
     ${link('play', home, toFreePlay(state))}
     ${link('learn', sitePage(words, 'learn/'))}
     ${pages.flatMap((route) => pageLink(route) ?? [])}
-    ${link('troubleshoot', sitePage(words, 'runbooks/'))}
     ${link('docs', 'manual/')}
   </nav>`;
 }
