@@ -158,7 +158,9 @@ function settingSteps(words: Words, change: SettingChange, given: LossCase): Ste
   const labels = findLossLabels(words);
   const [place, cost] = [placeOf(words, change, given), costOf(words, change, given)];
   if (change.edits.length === 0) {
-    return [{ task: actionOf(words, change), place: change.isKeyUnknown ? `${labels.keyUnknown} ${place}` : place, cost }];
+    return [
+      { task: actionOf(words, change), place: change.isKeyUnknown ? `${labels.keyUnknown} ${place}` : place, cost },
+    ];
   }
   const stepOf = ({ text, position }: Edit, index: number): Step => {
     if (position.kind === 'anywhere') return { line: text, place, cost };

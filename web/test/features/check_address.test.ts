@@ -65,7 +65,7 @@ test('of a paste, the address gets the settings, but no name and no assumption t
     case: { topic: 'secret', copies: 3, settings: ['acks=1', 'min.insync.replicas=2', 'kafka=3.9'] },
     topics: ['secret'],
     weaknesses: ['ephemeral-storage', 'acks-one'],
-    changes: [{ name: 'acks', value: 'all', place: 'producer', line: 'acks=all' }],
+    changes: [{ name: 'acks', value: 'all', place: 'producer', edits: [], isKeyUnknown: true }],
     subjects: ['secret'],
     volatility: 'ephemeral-volume',
     strayLogs: null,

@@ -52,7 +52,10 @@ test('a default of the brokers is given as their line, with what existing topics
 
 test('each line says where it goes, and an unknown key gets nothing to copy', () => {
   const stepsWith = (edits: Edit[]) =>
-    stepsFor({ changes: [{ name: 'acks', value: 'all', place: 'producer', edits, isKeyUnknown: edits.length === 0 }] }, {});
+    stepsFor(
+      { changes: [{ name: 'acks', value: 'all', place: 'producer', edits, isKeyUnknown: edits.length === 0 }] },
+      {},
+    );
   const edits: Edit[] = [
     { text: 'acks: all', position: { kind: 'in-line', line: 9 } },
     { text: 'acks: all', position: { kind: 'above-line', line: 11 } },

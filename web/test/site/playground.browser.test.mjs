@@ -99,6 +99,22 @@ test('both headers have the same five destinations in each language, and a phone
   await page.close();
 });
 
+test('Check is the one entry for your settings, your cluster and the runbooks', async () => {
+  const { page } = await openPage(site, laptop);
+  await page.goto(`${top}?check`);
+  await page.locator('.check-tabs').getByRole('link', { name: 'Runbooks' }).click();
+  await page.locator('.site-header [aria-current]').getByText('Check').waitFor();
+  assert.deepEqual(await page.locator('.site-header .site-menu nav a').allTextContents(), [
+    'Play',
+    'Learn',
+    'Check',
+    'Docs',
+  ]);
+  await page.locator('.tabs').getByRole('link', { name: 'Your cluster' }).click();
+  await page.locator('.cluster .check-tabs').getByRole('link', { name: 'Runbooks' }).waitFor();
+  await page.close();
+});
+
 test('the first Tab finds a link that skips the header', async () => {
   const { page } = await openPage(site, laptop);
   for (const [address, content] of [

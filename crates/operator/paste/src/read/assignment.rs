@@ -2,16 +2,12 @@
 
 use std::ops::Range;
 
+use super::values::without_lead;
 use super::{Reader, client};
 use crate::notation::{Assignment, EditPosition, Holder, Notation, Syntax, Template};
 
 /// No key is longer, even with a framework's prefix.
 pub(super) const MAX_KEY_BYTES: usize = 250;
-
-/// The line without what introduces a variable in a list, a command, a shell script or a Dockerfile.
-pub(super) fn without_lead(text: &str) -> &str {
-    ["- ", "-e ", "export ", "ENV "].iter().find_map(|lead| text.strip_prefix(lead)).unwrap_or(text)
-}
 
 /// The template of the setting whose name begins at `start`. It is the whole line only if that has nothing else, so
 /// that no other part of a paste is ever repeated.

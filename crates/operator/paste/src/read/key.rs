@@ -3,10 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use super::assignment::{MAX_KEY_BYTES, without_lead};
+use super::assignment::MAX_KEY_BYTES;
 use super::client_file::begins_file;
 use super::document::Document;
 use super::manifest::variable;
+use super::values::without_lead;
 use super::yaml::{Content, Node};
 use super::{Line, place, values};
 use crate::notation::{Syntax, Template};

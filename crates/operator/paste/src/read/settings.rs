@@ -1,8 +1,8 @@
 //! Settings: server.properties, kafka-configs output, the environment of a container, YAML, a broker's start-up log.
 
-use super::assignment::without_lead;
 use super::mention::squeeze;
 use super::nodes::{Description, NodeSettings};
+use super::values::without_lead;
 use super::{Reader, values};
 use crate::basis::Fact;
 use crate::facts::{Form, Quorum, Source, TRANSACTION_SETTINGS};

@@ -40,6 +40,11 @@ pub(super) fn beginning(text: &str) -> &str {
     &text[..text.floor_char_boundary(1_000)]
 }
 
+/// The line without what introduces a variable in a list, a command, a shell script or a Dockerfile.
+pub(super) fn without_lead(text: &str) -> &str {
+    ["- ", "-e ", "export ", "ENV "].iter().find_map(|lead| text.strip_prefix(lead)).unwrap_or(text)
+}
+
 /// The text without the blanks, quotes and angle brackets before a value.
 fn unquoted(text: &str) -> &str {
     // Python 2 prints u'orders', Ruby :topic=>"orders".
