@@ -260,7 +260,8 @@ test('the edits of 0.4.0 follow marks that have other headlines now, whenever th
     'other 7 crash b2 no-leader': 'other 7 crash b2 more-lost',
   };
   /** @param {string[]} keys */
-  const marksOf = (...keys) => keys.map((key) => ({ key, sentences: [{ id: `narration-${key.split(' ').at(-1)}` }] }));
+  const marksOf = (...keys) =>
+    keys.map((key) => ({ key, headline: [{ id: `narration-${key.split(' ').at(-1)}` }], text: [] }));
   const [old = '', ...others] = Object.keys(renamed);
   const marks = Object.fromEntries([old, ...others].map((key) => [key, { headline: key }]));
   const storage = newStorage(JSON.stringify({ marks, range: { moment: `7 ${old}`, first: 'h start', last: old } }));

@@ -7,6 +7,7 @@ import type { Store } from '../../../src/model/store/store';
 import type { FigureMark, FigureStory } from '../../../types/explain';
 import type { FigureRequest, RecordedFigure } from '../../workers/figure_requests';
 import type { FigureEdits } from './edits';
+import { withMarkFor } from './former_keys';
 
 /** A proposal has no more captions than this, unless they are all the story's own. */
 const PROPOSED_MARKS = 10;
@@ -115,14 +116,21 @@ export class FigureDraft {
       const narrated = { headline: headline.map(words.say).join(' '), text: text.map(words.say).join(' ') };
       return { ...mark, key: `${storyHash} ${key}`, proposed: written ? words.caption(written) : narrated };
     });
-    this.edits.migrate(
-      found.map(({ key, headline, text }) => ({ key: `${storyHash} ${key}`, sentences: [...headline, ...text] })),
-    );
+    const isMigrated = this.edits.migrate(found.map((mark) => ({ ...mark, key: `${storyHash} ${mark.key}` })));
+    const run = {
+      endOfAct: (from: number) => (timeline.acts.find((act) => act.position > from) ?? this.onScreen.end).position,
+      timeAt: (position: number) => this.store.read((run) => run.timeAt(position)),
+    };
+    for (const key of this.edits.captionsWithoutMark) this.marks = withMarkFor(key, this.marks, run);
     const stored = this.edits.range;
     const indexOf = (key?: string) => this.marks.findIndex((mark) => mark.key === key);
     const chosen = { first: indexOf(stored?.first), last: indexOf(stored?.last) };
     this.#isRangeChosen = stored?.moment === this.#moment && chosen.first >= 0 && chosen.last >= 0;
     this.range = this.#isRangeChosen ? chosen : proposedRange(this.marks, this.onScreen);
+    // An earlier release may have had fewer marks, so that its proposal reached further back.
+    const firstTyped = this.marks.findIndex(({ key }) => this.edits.isTyped(key));
+    const isCutOff = isMigrated && !this.#isRangeChosen && firstTyped >= 0 && firstTyped < this.range.first;
+    if (isCutOff && this.range.first - firstTyped <= PROPOSED_MARKS / 2) this.moveEnd('first', firstTyped);
   }
 }
 

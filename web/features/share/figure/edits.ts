@@ -1,7 +1,7 @@
 // What a writer has changed in a figure. It outlives the dialog and, on the full page, a reload.
 
 import type { TabStorage } from '../../../src/model/saved/tab_storage';
-import { type NamedMark, successorOf } from './former_keys';
+import { type NamedMark, successors } from './former_keys';
 
 const STORAGE_KEY = 'figure';
 /** Drafts without this field are from before 0.8.0, whose marks had other keys. */
@@ -43,23 +43,46 @@ export class FigureEdits {
     return [...this.#marks.keys(), ...(range ? [range.first, range.last, range.moment.replace(/^\d+ /, '')] : [])];
   }
 
-  /** Moves what an earlier release stored for a mark that has another key now. `marks` are those of the run. */
-  migrate(marks: readonly NamedMark[]): void {
+  /**
+   * Moves what an earlier release stored for a mark that has another key now. `marks` are those of the run. Returns
+   * whether any of it belongs to this run.
+   */
+  migrate(marks: readonly NamedMark[]): boolean {
+    if (this.#oldKeys.size === 0) return false;
+    const stored = [...this.#oldKeys].filter((key) => this.#marks.has(key));
+    const free = marks.filter(({ key }) => !this.#marks.has(key) || this.#oldKeys.has(key));
+    const moved = successors(stored, this.captionsWithoutMark, free);
     const range = this.#range;
-    const missing = [...this.#oldKeys].filter((old) => !marks.some(({ key }) => key === old));
-    // A mark that says the same is given out first. Only then does what a writer has typed take any mark of its act.
-    for (const [old, isStrict] of [true, false].flatMap((isStrict) => missing.map((old) => [old, isStrict] as const))) {
-      const { headline, text } = this.of(old);
-      if (!this.#oldKeys.has(old) || (!isStrict && (headline ?? text) === undefined)) continue;
-      const free = marks.filter(({ key }) => !this.#marks.has(key));
-      const key = successorOf(old, this.#marks.has(old) ? free : marks, isStrict);
-      if (!key) continue;
-      this.#oldKeys.delete(old);
-      for (const part of ['moment', 'first', 'last'] as const)
-        if (range?.[part].endsWith(old)) range[part] = range[part].slice(0, -old.length) + key;
-      if (this.#marks.has(old)) this.change(key, this.of(old));
-      else this.#save();
+    for (const part of ['moment', 'first', 'last'] as const) {
+      const old = [...this.#oldKeys].find((key) => range?.[part].endsWith(key));
+      const key = old && (moved.get(old) ?? successors([old], [], marks).get(old));
+      if (range && old && key) range[part] = range[part].slice(0, -old.length) + key;
     }
+    const edits = [...moved].map(([old, key]) => [key, this.of(old)] as const);
+    for (const old of moved.keys()) {
+      this.#oldKeys.delete(old);
+      this.#marks.delete(old);
+    }
+    for (const [key, edit] of edits) {
+      // An old edit that had this key has no mark any more, so it needs a key of its own.
+      if (this.#oldKeys.delete(key) && this.#marks.has(key)) {
+        this.#marks.set(`${key}-former`, this.of(key));
+        this.#oldKeys.add(`${key}-former`);
+      }
+      this.#marks.set(key, edit);
+    }
+    this.#save();
+    return moved.size > 0;
+  }
+
+  /** The keys of the captions that a writer typed in an earlier release, and that no mark has taken over. */
+  get captionsWithoutMark(): string[] {
+    return [...this.#oldKeys].filter((key) => this.isTyped(key));
+  }
+
+  isTyped(key: string): boolean {
+    const { headline, text } = this.of(key);
+    return (headline ?? text) !== undefined;
   }
 
   of(key: string): MarkEdit {

@@ -5,8 +5,8 @@ import type { Sentence } from '../../../types/explain';
 
 export interface NamedMark {
   key: string;
-  /** The proposed headline, and then its text. */
-  sentences: readonly Sentence[];
+  headline: readonly Sentence[];
+  text: readonly Sentence[];
 }
 
 const NO_LEADER = ['crashed-leader', 'no-new-leader', 'dead-leader'];
@@ -31,13 +31,13 @@ const SUCCESSORS: Record<string, string[]> = {
   'steady-dropped-from-isr': LEFT_ISR,
   'all-in-sync': ['joined-isr'],
   'joined-isr': ['all-in-sync'],
-  'steady-back': BACK,
   'back-in-sync': ['steady-back'],
   'cuts-tail': ['truncated'],
   'cuts-resent-tail': ['truncated'],
   holders: ['held-up'],
   'has-left': ['held-up'],
   safe: ['replicating', 'resent'],
+  'steady-back': BACK,
   'power-loss': ['wiped'],
   'lose-disk': ['wiped'],
   lost: LOST,
@@ -48,14 +48,58 @@ const SUCCESSORS: Record<string, string[]> = {
   'no-leader': LOST,
 };
 
-const actOf = (key: string) => key.replace(/ \S+$/, '');
+export const actOf = (key: string) => key.replace(/ \S+$/, '');
 const nameOf = (sentence: Sentence) => (typeof sentence === 'string' ? '' : sentence.id.replace(/^\w+-/, ''));
 
-/** The key of the first of these marks that says the same. Unless it `isStrict`, the act's last mark will do. */
-export function successorOf(oldKey: string, marks: readonly NamedMark[], isStrict: boolean): string | undefined {
+/** The first of these marks that says what a mark with this key said. */
+function sayingTheSame(oldKey: string, marks: readonly NamedMark[], part: 'headline' | 'text') {
   const name = oldKey.slice(actOf(oldKey).length + 1).replace(/-\d+$/, '');
   const names = [name, ...(SUCCESSORS[name] ?? [])];
-  const ofAct = marks.filter(({ key }) => actOf(key) === actOf(oldKey));
-  const found = ofAct.find(({ sentences }) => sentences.some((sentence) => names.includes(nameOf(sentence))));
-  return (isStrict ? found : (found ?? ofAct.at(-1)))?.key;
+  return marks.find((mark) => mark[part].some((sentence) => names.includes(nameOf(sentence))));
+}
+
+/**
+ * Today's key for each old one that has a place among these marks. No two get the same. The keys that a writer has
+ * `typed` a caption for take any mark of their act that is left.
+ */
+export function successors(oldKeys: readonly string[], typed: readonly string[], marks: readonly NamedMark[]) {
+  const found = new Map<string, string>();
+  const has = (key: string) => marks.some((mark) => mark.key === key);
+  const rules: ((old: string, free: NamedMark[]) => NamedMark | undefined)[] = [
+    // "Some time later" was the last mark of its act.
+    (old, free) => (old.endsWith(' later') ? free.at(-1) : undefined),
+    // If a numbered series has become shorter, its keys may name other moments now.
+    (old, free) => free.find(({ key }) => key === old && (has(`${old}-2`) || !oldKeys.includes(`${old}-2`))),
+    (old, free) => sayingTheSame(old, free, 'headline'),
+    (old, free) => sayingTheSame(old, free, 'text'),
+    (old, free) => (typed.includes(old) ? free.at(-1) : undefined),
+  ];
+  for (const rule of rules) {
+    for (const old of oldKeys.filter((key) => !found.has(key))) {
+      const taken = new Set(found.values());
+      const mark = rule(
+        old,
+        marks.filter(({ key }) => actOf(key) === actOf(old) && !taken.has(key)),
+      );
+      if (mark) found.set(old, mark.key);
+    }
+  }
+  return found;
+}
+
+/** Adds a mark for a caption whose act has none left, halfway through the act's last stretch. */
+export function withMarkFor<Mark extends { key: string; id: string; position: number; time: number }>(
+  key: string,
+  marks: readonly Mark[],
+  run: { endOfAct(position: number): number; timeAt(position: number): number },
+): readonly Mark[] {
+  const ofAct = marks.filter((mark) => actOf(mark.key) === actOf(key));
+  const before = ofAct.at(-2) ?? ofAct[0];
+  if (!before) return marks;
+  const index = marks.indexOf(before) + 1;
+  const end = Math.min(marks[index]?.position ?? Number.POSITIVE_INFINITY, run.endOfAct(before.position));
+  const position = Math.floor((before.position + end) / 2);
+  if (position <= before.position) return marks;
+  const time = Math.max(before.time, run.timeAt(position));
+  return marks.toSpliced(index, 0, { ...before, key, id: `${before.id}-at-${position}`, position, time });
 }

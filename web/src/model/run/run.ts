@@ -93,6 +93,10 @@ export class Run extends ReadableRun {
     return firstActToUndo(this.#loaded.record, this.timeline);
   }
 
+  timeAt(position: number): number {
+    return this.session.board(position, emptyViewport).time;
+  }
+
   /**
    * A place that was stored, perhaps by a version that took another number of steps. Its time decides, and its position
    * only among the steps of that time.
@@ -100,9 +104,8 @@ export class Run extends ReadableRun {
   placeOfStored({ position, time }: Place): Place {
     const { end } = this.timeline;
     if (this.failedLine !== null && time >= end.time) return end;
-    const timeAt = (position: number) => this.session.board(position, emptyViewport).time;
-    const isTooLate = position > end.position || timeAt(position) > time;
-    const isTooEarly = position < end.position && timeAt(position + 1) < time;
+    const isTooLate = position > end.position || this.timeAt(position) > time;
+    const isTooEarly = position < end.position && this.timeAt(position + 1) < time;
     return { position: isTooLate || isTooEarly ? this.positionAtTime(time) : position, time };
   }
 
