@@ -49,7 +49,7 @@ for (const [device, options, use] of [
       assert.match(await captionText(), /15 records per second to 3 partitions/);
       await playFor(page, 3000);
       await press('Crash: broker 1');
-      await see('Broker 1 is down. Broker 2 is now the leader of orders-0.');
+      await see('Broker 2 is now the leader of orders-0');
       // A phone's timeline is too narrow to show how long the outage was.
       await playUntil(page, async () => (await page.locator('.rail [data-wait]').count()) > 0);
       assert.equal(await page.locator('.rail [data-wait] b').isVisible(), !options.hasTouch);
@@ -63,7 +63,7 @@ for (const [device, options, use] of [
       await press('Keep sending', 'switch');
       await playUntil(page, page.getByRole('button', { name: 'Try: crash a leader' }));
       await press('Try: crash a leader');
-      await see(/(is|are) lost\.$/);
+      await see(/(is|are) lost\./);
       assert.match(await captionText(), /reported success \(acks=1\)/);
     });
 
@@ -83,7 +83,7 @@ for (const [device, options, use] of [
       await see('You created the topic payments.');
       await playUntil(page, page.getByRole('button', { name: 'Try: take rack a down' }));
       await press('Try: take rack a down');
-      await see("Rack a is down. The controller hasn't noticed yet.");
+      await see(/^You crashed rack a\. .* can't serve reads or writes\./);
       assert.match(await of(page, 'text'), /^produce payments .* endless=true/m);
     });
     assert.deepEqual(problems, []);

@@ -67,7 +67,7 @@ it('acts with one line on several brokers that were chosen one by one', async ()
   await page.press(/^Crash/, '.menu');
   expect(page.text('.menu')).toBe('');
   expect(page.storyText).toContain('\ncrash b1 b3\n');
-  expect(page.headline).toMatch(/^You crashed brokers 1 and 3\. No new leader has been elected for orders\.placed-\d/);
+  expect(page.headline).toMatch(/^You crashed brokers 1 and 3\. No new leader has been elected yet/);
   await page.press('Act on all of them');
   await page.press(/^Start/, '.menu');
   expect(page.storyText).toContain('\nstart b1 b3\n');

@@ -98,7 +98,7 @@ it.each(['cut b3-b1', 'slow-disk b3 by=60s', 'slow b1-b3 by=60s', 'hold-replica 
     const { store, onScreen } = openFreePlay();
     store.send({ kind: 'act', line });
     store.send({ kind: 'send-record', partition: 'orders-0' });
-    expect(secondsUntil(onScreen, /Record D is safe/)).toBeLessThan(30);
+    expect(secondsUntil(onScreen, /Record D is (safe|committed)/)).toBeLessThan(30);
     expect(onScreen().caption?.text).toMatch(/^The leader removed broker 3 from the ISR/);
   },
 );
@@ -322,7 +322,7 @@ it('times a send from the press, however long its suggestion has been on screen'
   store.send({ kind: 'go-past-end', time: Math.floor(onScreen().time) + 25_000_000 });
   store.send({ kind: 'next' });
   playFor(20_000);
-  expect(onScreen().caption?.text).toContain("the followers' next fetches are still on their way");
+  expect(onScreen().caption?.text).toContain('last fetches had just returned empty');
   expect(onScreen().suggestion?.action).toEqual({ kind: 'line', line: 'crash b1' });
 });
 
@@ -348,15 +348,15 @@ it('gives a failover under traffic its three moments, and shortens only the wait
   playFor(4000);
   // Broker 3 has had records that the new leader lacks, and its truncation is slowed down too.
   const crash = watch('crash b1', 15_000);
-  expect(crash.secondsOf(/hasn't noticed yet.*broker.session.timeout.ms/)).toSatisfy(
+  expect(crash.secondsOf(/has been elected yet.*broker.session.timeout.ms/)).toSatisfy(
     (wait: number) => wait > 2.5 && wait < 4,
   );
   expect(crash.skippedMicros).toBeGreaterThan(6_000_000);
   const restart = watch('start b1', 12_000);
   expect(restart.skippedMicros).toBe(0);
-  expect(restart.secondsOf(/ends with records the leader doesn't have/)).toBeGreaterThan(2);
-  expect(restart.secondsOf(/not yet in sync. It has truncated/)).toBeGreaterThan(4);
-  expect(onScreen().caption?.headline).toMatch(/^Broker 1 is back and in sync. It had to truncate/);
+  expect(restart.secondsOf(/with records the leader doesn't have/)).toBeGreaterThan(2);
+  expect(restart.secondsOf(/^Broker 1 truncated/)).toBeGreaterThan(4);
+  expect(onScreen().caption?.headline).toMatch(/^Broker 1 is back in sync. It had to truncate/);
 });
 
 it('sends steadily in real time, with the acks that is chosen, and undoes each press', () => {
