@@ -1,5 +1,5 @@
 //! Reads JSON, with Kafka's error messages for a value of the wrong shape. Those quote the value with its fields in the
-//! order written. crates/README.md says what `serde_json` would cost the engine.
+//! order written. crates/README.md says why the engine doesn't use `serde_json`.
 //!
 //! Source: Json, JsonValue, DecodeJson; RFC 8259.
 
