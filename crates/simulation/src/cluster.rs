@@ -12,6 +12,7 @@ mod capacity;
 mod directories;
 mod fault;
 mod feed;
+mod flight;
 mod power;
 mod queries;
 mod quorum;

@@ -8,6 +8,7 @@
 //! index of the run for the timeline.
 
 mod checkpoints;
+mod feeds;
 mod sends;
 
 use std::sync::Arc;
@@ -18,8 +19,9 @@ use replication::base::set::Set;
 use replication::base::time::SimTime;
 
 use self::checkpoints::Checkpoints;
-pub use self::sends::Origin;
+use self::feeds::Feeds;
 use self::sends::Sends;
+pub use self::sends::{Origin, SendArguments};
 use crate::act::StepInput;
 use crate::chooser::scripted;
 use crate::diff::StateBefore;
@@ -65,6 +67,7 @@ pub struct History {
     /// Keyed by the position before the step. Every action runs on a clone of the history, so they are shared.
     choices: Map<Position, Arc<Choice>>,
     sends: Sends,
+    feeds: Feeds,
     checkpoints: Checkpoints,
     /// Cached state at the end of the run, while the current position is elsewhere.
     at_end: Option<World>,
@@ -92,6 +95,7 @@ impl History {
             notes: StepNotes::default(),
             choices: Map::new(),
             sends: Sends::default(),
+            feeds: Feeds::default(),
             before_target: None,
             before_seek: None,
             before_moments: None,
@@ -175,6 +179,13 @@ impl History {
         self.sends.origin(record, position, |at| self.choices.get(&at).map(|choice| &choice.act))
     }
 
+    /// What the application passed to `send()` for a record that has been sent by the current position. This is known
+    /// even if no log has the record.
+    pub fn send_arguments(&self, record: RecordId) -> Option<SendArguments> {
+        let listed = self.origin_of(record, self.position()).and_then(|origin| origin.arguments());
+        listed.or_else(|| Some(SendArguments::of_feed(self.feeds.stretch_of(record)?, record)))
+    }
+
     /// The position of the newest act so far that has sent records, or started to send them at a rate.
     pub fn newest_send(&self) -> Option<Position> {
         self.sends.newest_before(self.position())
@@ -214,6 +225,7 @@ impl History {
         if position < self.end {
             self.discard_after(position);
         }
+        self.feeds.record(&self.world.cluster, &choice.act);
         if !choice.is_default() {
             self.sends.record(position, &choice.act);
             self.choices.insert(position, Arc::new(choice));
@@ -380,6 +392,7 @@ impl History {
     fn discard_after(&mut self, position: Position) {
         self.choices.split_off(&position);
         self.sends.truncate(position);
+        self.feeds.truncate(position);
         self.checkpoints.truncate(position);
         for kept in [&mut self.before_target, &mut self.before_seek, &mut self.before_moments, &mut self.at_end] {
             kept.take_if(|world| world.cluster.steps > position);

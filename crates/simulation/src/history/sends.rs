@@ -3,12 +3,15 @@
 //! A producer numbers its records in the order in which it gets them (`RecordId::n`). An explicit send carries the
 //! numbers of its records. A *feed*, which sends at a rate, takes the numbers that are left between them.
 
+use std::sync::Arc;
+
 use replication::base::id::{ClientId, RecordId};
 use replication::base::map::Map;
-use replication::log::record::Record;
+use replication::log::record::{Payload, Record};
 use replication::message::Request;
 use replication::message::application::{Command, RecordToSend};
 
+use super::feeds::Stretch;
 use crate::act::{Operation, StepInput};
 use crate::event::Position;
 use crate::feed::Feed;
@@ -36,12 +39,60 @@ impl Origin<'_> {
     pub fn key(&self) -> Option<String> {
         self.source.key(self.id, self.index)
     }
+
+    /// `None` if a feed sent the record, because the acts do not tell which feed that was.
+    pub fn arguments(&self) -> Option<SendArguments> {
+        let index = self.index as usize;
+        let (topic, partition, payload) = match self.source {
+            Source::Send(topic, records) => (Some(topic), records[index].partition, &records[index].payload),
+            Source::Raw(records) => (None, None, &records[index].payload),
+            Source::Feed(_) => return None,
+        };
+        Some(SendArguments::new(self.position, topic, partition, payload, self.id))
+    }
+}
+
+/// What an application passed to `send()`.
+#[derive(Clone, Debug, Default)]
+pub struct SendArguments {
+    /// The number of steps before the act that sent it. In a feed, the records that follow each other share one.
+    pub position: Position,
+    /// `None` in a raw request, whose batch names the partition.
+    pub topic: Option<Arc<str>>,
+    /// `None` unless the application chose one.
+    pub partition: Option<i32>,
+    pub key: Option<Arc<str>>,
+    pub value: Option<Arc<str>>,
+}
+
+impl SendArguments {
+    fn new(
+        position: Position,
+        topic: Option<&Arc<str>>,
+        partition: Option<i32>,
+        payload: &Payload,
+        id: RecordId,
+    ) -> Self {
+        SendArguments {
+            position,
+            topic: topic.cloned(),
+            partition,
+            key: payload.key_of(id),
+            value: payload.value_of(id),
+        }
+    }
+
+    pub(super) fn of_feed(stretch: &Stretch, id: RecordId) -> Self {
+        let mut payload = stretch.feed.payload.clone();
+        payload.renumber(id, stretch.number_of(id.n));
+        SendArguments::new(stretch.position, Some(&stretch.feed.topic), stretch.feed.partition, &payload, id)
+    }
 }
 
 /// How an act sends records: by `send()` calls, in a batch of a raw Produce request, or as a stream at a rate.
 #[derive(Clone, Copy, Debug)]
 enum Source<'a> {
-    Send(&'a [RecordToSend]),
+    Send(&'a Arc<str>, &'a [RecordToSend]),
     Raw(&'a [Record]),
     Feed(&'a Feed),
 }
@@ -50,7 +101,7 @@ impl Source<'_> {
     /// The first record's number. `None` for a feed, whose records get theirs only when they are due.
     fn first(self) -> Option<u64> {
         match self {
-            Source::Send(records) => records.first().map(|record| record.id.n.into()),
+            Source::Send(_, records) => records.first().map(|record| record.id.n.into()),
             Source::Raw(records) => records.first().map(|record| record.id.n.into()),
             Source::Feed(_) => None,
         }
@@ -58,7 +109,7 @@ impl Source<'_> {
 
     fn count(self) -> u64 {
         match self {
-            Source::Send(records) => records.len() as u64,
+            Source::Send(_, records) => records.len() as u64,
             Source::Raw(records) => records.len() as u64,
             Source::Feed(feed) => feed.left,
         }
@@ -67,7 +118,7 @@ impl Source<'_> {
     /// The key of the record `id`, which is at `index` in this source.
     fn key(self, id: RecordId, index: u64) -> Option<String> {
         match self {
-            Source::Send(records) => records.get(index as usize).and_then(|it| it.payload.key_of(it.id)),
+            Source::Send(_, records) => records.get(index as usize).and_then(|it| it.payload.key_of(it.id)),
             Source::Raw(records) => records.get(index as usize).and_then(Record::key),
             Source::Feed(feed) => {
                 let mut payload = feed.payload.clone();
@@ -85,8 +136,8 @@ fn source_of(input: &StepInput, index: usize) -> Option<(ClientId, Source<'_>)> 
     let StepInput::Operate(operation) = input else { return None };
     match operation {
         Operation::Feed { client, feed } if index == 0 => Some((*client, Source::Feed(feed))),
-        Operation::Command { client, command: Command::Send { records, .. } } if index == 0 => {
-            Some((*client, Source::Send(records)))
+        Operation::Command { client, command: Command::Send { topic, records } } if index == 0 => {
+            Some((*client, Source::Send(topic, records)))
         }
         Operation::Command { client, command: Command::Request { request, .. } } => {
             let Request::Produce(produce) = &**request else { return None };

@@ -12,7 +12,6 @@ use replication::base::epoch::{BrokerEpoch, LeaderEpoch};
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, CorrelationId, TopicPartition};
 use replication::base::offset::Offset;
-use replication::base::set::Set;
 use replication::base::time::SimTime;
 use replication::log::record_batch::{RecordBatch, TransactionResult};
 use replication::message::fetch::Reader;
@@ -94,7 +93,7 @@ fn message(
     if parts.is_empty() && has_hidden_parts && !is_selected {
         return None;
     }
-    let (transfer, is_stalled) = transfer(cluster, link, packet, envelope);
+    let transfer = transfer(cluster, link, packet, envelope);
     let bytes = (transfer.is_some() || has_sized_record(&envelope.body)).then(|| envelope.body.record_bytes());
     let (sender, receiver) = (envelope.sender(), envelope.receiver());
     Some(MessageView {
@@ -104,7 +103,7 @@ fn message(
         from: name::node(cluster, sender),
         to: name::node(cluster, receiver),
         sent_at: clock.time(packet.sent_at),
-        deliver_at: (!held && !is_stalled).then(|| clock.time(packet.arrives_at)),
+        deliver_at: (!held && !cluster.awaits_bandwidth(link, envelope)).then(|| clock.time(packet.arrives_at)),
         bytes,
         transfer,
         held,
@@ -115,41 +114,31 @@ fn message(
     })
 }
 
-/// The progress of a message's records through limited networks and disks, and whether the message is not moving. Only
-/// the first message in each direction of a connection is transferred; the others wait behind it.
-fn transfer(cluster: &Cluster, link: &Link, packet: &Packet, envelope: &Envelope) -> (Option<TransferView>, bool) {
-    let ends = [envelope.sender(), envelope.receiver()];
-    if ends.iter().filter_map(|node| node.broker()).all(|broker| cluster.limits(broker) == Default::default()) {
-        return (None, false);
+/// The progress of a message's records through limited networks and disks. Only the first message in each direction of a
+/// connection is transferred; the others wait behind it.
+fn transfer(cluster: &Cluster, link: &Link, packet: &Packet, envelope: &Envelope) -> Option<TransferView> {
+    if !cluster.has_limited_bandwidth(envelope) {
+        return None;
     }
     let direction = if matches!(envelope.body, Body::Request(_)) { Direction::Request } else { Direction::Response };
     let (bytes, current) = (envelope.body.record_bytes(), cluster.transfer(link.connection, direction));
-    let is_first =
-        link.pipe(direction).packets.front().is_some_and(
-            |first| matches!(&first.content, Content::Message(it) if it.correlation == envelope.correlation),
-        );
-    // A link is muted while the receiver reads no further request, because it has yet to answer one.
-    let is_queued = direction == Direction::Request && link.is_muted() || !is_first;
     let queued = (bytes > 0).then_some(TransferView { progress: 0, bytes_left: bytes, rate: 0, bottleneck: None });
     // The share of the message's time in flight that has passed at some time, in thousandths.
     let share_at =
         |at: SimTime| (1000 * at.since(packet.sent_at).0 / packet.arrives_at.since(packet.sent_at).0.max(1)).min(1000);
     match current {
-        Some(status) if is_first => {
+        Some(status) if link.is_first(direction, envelope) => {
             // Progress is the fraction of bytes transferred, scaled to the share of the flight that the transfer takes.
             let at_last_byte = status.time_left.map_or(1000, |left| share_at(cluster.now + left));
             let progress = (at_last_byte * bytes.saturating_sub(status.bytes_left) / bytes.max(1)) as u32;
             let bottleneck = transfer_bottleneck(cluster, &status);
-            (
-                Some(TransferView { progress, bytes_left: status.bytes_left, rate: status.rate, bottleneck }),
-                status.rate == 0,
-            )
+            Some(TransferView { progress, bytes_left: status.bytes_left, rate: status.rate, bottleneck })
         }
         // An earlier message is being transferred.
-        Some(_) => (queued, true),
-        None if is_queued => (queued, bytes > 0),
+        Some(_) => queued,
+        None if link.is_queued(direction, envelope) => queued,
         // All bytes are transferred, and only the latency remains.
-        None => (queued.map(|it| TransferView { progress: share_at(cluster.now) as u32, bytes_left: 0, ..it }), false),
+        None => queued.map(|it| TransferView { progress: share_at(cluster.now) as u32, bytes_left: 0, ..it }),
     }
 }
 
@@ -288,9 +277,7 @@ impl PartCollector<'_> {
                 }
             }
             Body::Response(Response::Fetch(fetch)) => {
-                let mut named = Set::new();
                 for answer in &fetch.partitions {
-                    named.insert(answer.partition);
                     let Some(part) = self.add(answer.partition, answer.error) else { continue };
                     part.base_offset = answer.records.first().map(|batch| batch.base_offset.0);
                     part.leader_epoch = answer.records.last().map(|batch| batch.leader_epoch.0);
@@ -300,11 +287,8 @@ impl PartCollector<'_> {
                         add_records(part, batch);
                     }
                 }
-                // An incremental response omits the unchanged partitions of its fetch session, but answers for them
-                // too.
-                let Some(session) = cluster.fetch_session(envelope.connection) else { return };
-                for partition in session.partitions().keys().filter(|id| !named.contains(*id)) {
-                    self.add(*partition, fetch.error);
+                for partition in cluster.omitted_partitions(envelope.connection, fetch) {
+                    self.add(partition, fetch.error);
                 }
             }
             Body::Request(Request::AlterPartition(alter)) => {

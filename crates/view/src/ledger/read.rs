@@ -14,14 +14,11 @@ use replication::base::rule::Rule;
 use replication::base::set::Set;
 use replication::base::time::SimTime;
 use replication::base::version::{KafkaVersion, VERSION_SETTING};
-use replication::log::record::Payload;
-use replication::message::Request;
-use replication::message::application::{Command, SendError};
+use replication::message::application::SendError;
 use replication::quorum::image::MetadataImage;
-use simulation::act::{Operation, StepInput};
 use simulation::cluster::Cluster;
 use simulation::ground_truth::{BatchTruth, FinalResult, LossCause as RemovedBy, Outcome, Sender, Traffic, appends};
-use simulation::history::History;
+use simulation::history::{History, SendArguments};
 use simulation::ledger::loss::{Cause, LossExplanation, Setting};
 use simulation::ledger::{self as facts, Fate as FactFate, Ledger as Facts, Removal};
 use simulation::txn;
@@ -62,13 +59,13 @@ pub fn ledger(history: &History, clock: Clock, newest: usize, before: &TrafficTo
             shown.push(*entry);
         }
     }
-    let arguments_by_record = send_arguments(history, shown.iter().map(|entry| entry.id).collect());
+    let arguments = |id| history.origin_of(id, history.position())?.arguments();
     Ledger {
         position: world.cluster.steps,
         counts,
         folded: counts.sent - shown.len() as u32,
         folded_harmed: harmed.saturating_sub(MAX_HARMED_ROWS) as u32,
-        rows: shown.iter().map(|entry| reader.row(entry, arguments_by_record.get(&entry.id))).collect(),
+        rows: shown.iter().map(|entry| reader.row(entry, arguments(entry.id))).collect(),
         costs: reader.costs(before),
     }
 }
@@ -83,14 +80,6 @@ struct Entry<'a> {
     /// The leader has it at more than one offset.
     is_duplicated: bool,
     transaction: Option<txn::Outcome>,
-}
-
-/// What the application handed to `send()`.
-#[derive(Clone, Default)]
-struct SendArguments {
-    topic: Option<Arc<str>>,
-    key: Option<Arc<str>>,
-    value: Option<Arc<str>>,
 }
 
 struct LedgerReader<'a> {
@@ -145,10 +134,10 @@ impl<'a> LedgerReader<'a> {
         entries
     }
 
-    fn row(&self, entry: &Entry<'a>, text: Option<&SendArguments>) -> LedgerRow {
+    fn row(&self, entry: &Entry<'a>, text: Option<SendArguments>) -> LedgerRow {
         let (world, id) = (self.facts.world, entry.id);
         let batch = entry.batch;
-        let text = text.cloned().unwrap_or_default();
+        let text = text.unwrap_or_default();
         let index_in_batch = world.truth.index_in_batch(id);
         let partition = batch.and_then(|batch| batch.partition);
         let cleaning = batch.and_then(|batch| self.facts.cleaning(batch, index_in_batch));
@@ -376,41 +365,6 @@ fn counts(entries: &[Entry<'_>]) -> LedgerCounts {
         counts.lost_though_promised += u32::from(promised && entry.fate == FactFate::Lost);
     }
     counts
-}
-
-/// The topic, key and value that were passed to `send()` for these records.
-fn send_arguments(history: &History, ids: Set<RecordId>) -> Map<RecordId, SendArguments> {
-    let mut arguments_by_record = Map::new();
-    for choice in history.choices().range(..history.position()).map(|(_, choice)| choice) {
-        let StepInput::Operate(Operation::Command { command, .. }) = &choice.act else {
-            continue;
-        };
-        let mut add = |id, topic: Option<&Arc<str>>, payload: &Payload| {
-            if ids.contains(&id) {
-                let text =
-                    SendArguments { topic: topic.cloned(), key: payload.key_of(id), value: payload.value_of(id) };
-                arguments_by_record.insert(id, text);
-            }
-        };
-        match command {
-            Command::Send { topic, records } => {
-                for record in records {
-                    add(record.id, Some(topic), &record.payload);
-                }
-            }
-            Command::Request { request, .. } => {
-                if let Request::Produce(produce) = &**request {
-                    for (_, batch) in &produce.batches {
-                        for record in batch.records.iter() {
-                            add(record.id, None, &record.payload);
-                        }
-                    }
-                }
-            }
-            Command::Txn(_) | Command::Group(_) | Command::Assign { .. } | Command::Save { .. } => {}
-        }
-    }
-    arguments_by_record
 }
 
 fn fate(fate: FactFate) -> Fate {
