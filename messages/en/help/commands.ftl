@@ -49,6 +49,7 @@ argument-produce-count = how many records to send; `{"{"}n{"}"}` in the key or v
     number; default: 1
 argument-produce-first = the number of the first record; default: 0
 argument-produce-digits = pads `{"{"}n{"}"}` with leading zeros to this width
+argument-produce-literal = if true, `{"{"}n{"}"}` in the key or value is ordinary text; default: false
 argument-produce-rate = records per second; default: all at once
 argument-produce-endless = with rate=, keeps sending until `rate PRODUCER 0` pauses it or 100,000 records have been
     sent; default: false

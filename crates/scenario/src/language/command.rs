@@ -372,6 +372,8 @@ pub struct Records {
     pub first: i64,
     /// Numbers are padded with zeros to this width.
     pub digits: u8,
+    /// `{n}` is ordinary text.
+    pub is_literal: bool,
     /// The size of each value in bytes, if it is not that of its text.
     pub size: Option<u64>,
 }
@@ -389,8 +391,8 @@ impl Records {
     /// Key and value of each record.
     pub fn texts(&self) -> impl Iterator<Item = (Option<String>, Option<String>)> {
         (self.first..self.first + self.count).map(|n| {
-            let numbered = |text: &Option<String>| text.as_ref().map(|text| numbered(text, n, self.digits));
-            (numbered(&self.key), numbered(&self.value))
+            let filled = |text: &String| if self.is_literal { text.clone() } else { numbered(text, n, self.digits) };
+            (self.key.as_ref().map(filled), self.value.as_ref().map(filled))
         })
     }
 }

@@ -1,8 +1,8 @@
 //! Splits a line of a story into words, each with its column.
 //!
 //! Words are separated by blanks. `key=value` is one word. Double quotes hold blanks together, anywhere in a word; within
-//! them `\"` is a quote, `\\` a backslash, `\t` a tab and `\n` a line break. A `#` at the beginning of a word starts a
-//! comment.
+//! them `\"` is a quote, `\\` a backslash, `\t` a tab, `\n` a line break and `\u000d` the character with this hexadecimal
+//! code. A `#` at the beginning of a word starts a comment.
 //!
 //! Curly and single quotes count as quotes only around a whole word or value, so that `it's` stays as it is.
 
@@ -43,7 +43,17 @@ impl Token {
 
 /// A text as a quoted word of a story.
 pub fn in_quotes(text: &str) -> String {
-    format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\"").replace('\t', "\\t").replace('\n', "\\n"))
+    let mut word = String::from('"');
+    for c in text.chars() {
+        match c {
+            '\\' | '"' => word.extend(['\\', c]),
+            '\t' => word.push_str("\\t"),
+            '\n' => word.push_str("\\n"),
+            _ if c.is_control() => word.push_str(&format!("\\u{:04x}", u32::from(c))),
+            _ => word.push(c),
+        }
+    }
+    word + "\""
 }
 
 /// Characters that editors and web pages leave in a text unseen: byte order mark, zero-width blanks, soft hyphen, Ctrl-Z.
@@ -100,9 +110,14 @@ fn read_word(line: u32, characters: &[char], start: usize) -> Result<Token, Stor
                 Some((_, '\\')) => '\\',
                 Some((_, 't')) => '\t',
                 Some((_, 'n')) => '\n',
+                Some((_, 'u')) if let Some(coded) = coded_character(&characters[index + 2..]) => {
+                    rest.nth(3);
+                    coded
+                }
                 Some((_, quote)) if DOUBLE_QUOTES.contains(&quote) => '"',
                 _ => {
-                    let expected = "inside quotes, a backslash must be followed by a quote, another backslash, t or n";
+                    let expected = "inside quotes, a backslash must be followed by a quote, another backslash, t, n, \
+                                    or u and the four hexadecimal digits of a character";
                     return Err(StoryError::new(Code::BadValue, at, "\\", expected));
                 }
             }),
@@ -118,6 +133,11 @@ fn read_word(line: u32, characters: &[char], start: usize) -> Result<Token, Stor
         }
     }
     Ok(token)
+}
+
+/// The character whose code is in the first four hexadecimal digits.
+fn coded_character(digits: &[char]) -> Option<char> {
+    char::from_u32(digits.get(..4)?.iter().try_fold(0, |code, digit| Some(16 * code + digit.to_digit(16)?))?)
 }
 
 /// The index of the quote that closes the one at `opening`; `None` if that is no quote or is never closed.

@@ -96,7 +96,10 @@ impl Runner {
         let first = RecordId { producer: id, n: self.history.world().cluster.sent_by(id) };
         let payload = records.payload(records.key.as_deref(), records.value.as_deref()).with_headers(headers.collect());
         // All records share this payload. `{n}` in its key and value counts up from `records.first`.
-        let payload = Arc::new(payload.numbered_from(first, records.first, records.digits));
+        let payload = Arc::new(match records.is_literal {
+            true => payload,
+            false => payload.numbered_from(first, records.first, records.digits),
+        });
         if let Some(every) = produce.every {
             // A feed makes the application send the records one by one, at this interval.
             let (next, left) = (records.first, records.count as u64);

@@ -35,6 +35,8 @@ fn every_mistake_has_its_code_and_place() {
     let table: &[(&str, Code, u32)] = &[
         ("say a \"b", Code::UnclosedQuote, 7),
         ("say a \u{7}", Code::ControlCharacter, 7),
+        (r#"say a "\u00d""#, Code::BadValue, 8),
+        (r#"say a "\ud800""#, Code::BadValue, 8),
         ("explode b1", Code::UnknownCommand, 1),
         ("crash", Code::MissingArgument, 1),
         ("say only-an-id", Code::MissingArgument, 5),

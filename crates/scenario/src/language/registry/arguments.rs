@@ -134,6 +134,7 @@ pub fn records(args: &mut Args<'_>) -> Result<Records, StoryError> {
         count: args.number("count").unwrap_or(1),
         first: args.number("first").unwrap_or(0),
         digits: args.number("digits").unwrap_or(1) as u8,
+        is_literal: args.bool("literal") == Some(true),
     };
     if records.value.is_none() && !is_tombstone {
         let expected = "expected a key or a value, such as k1 or value=v1";

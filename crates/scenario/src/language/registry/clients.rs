@@ -128,6 +128,7 @@ const PRODUCE: Spec = Spec {
         RECORD_COUNT,
         RECORD_FIRST,
         optional("digits", count(1, 18), "argument-produce-digits"),
+        optional("literal", Kind::Bool, "argument-produce-literal"),
         optional("rate", count(1, limits::RATE), "argument-produce-rate"),
         optional("endless", Kind::Bool, "argument-produce-endless"),
         optional("from", Kind::Name, "argument-produce-from"),
