@@ -210,14 +210,8 @@ impl Runner {
 
     /// Takes one step for the line at `at`. All steps of a story pass here, so this is where the limits apply.
     pub fn advance(&mut self, input: &StepInput, at: SourceLocation) -> Result<Step, StoryError> {
+        self.check_limits(at)?;
         let world = self.history.world();
-        if world.cluster.steps >= limits::STEPS || world.cluster.now.0 > limits::MODEL_TIME {
-            let found = format!("{} steps, {}", world.cluster.steps, print_duration(world.cluster.now.0));
-            let (steps, seconds) = (limits::STEPS, limits::MODEL_TIME / 1_000_000);
-            let expected =
-                format!("a run has at most {steps} steps and {seconds} s, including its set-up before `begin`");
-            return Err(StoryError::new(Code::RunTooLong, at, found, expected));
-        }
         if self.budget.spend(&world.cluster).is_err() {
             let found = format!("it was stopped after {} steps", world.cluster.steps);
             let expected = "start it yourself to play it anyway";
@@ -231,6 +225,19 @@ impl Runner {
             self.check_cleaner(node, at)?;
         }
         Ok(step)
+    }
+
+    /// Fails if the run may not take another step.
+    pub(crate) fn check_limits(&self, at: SourceLocation) -> Outcome {
+        let world = self.history.world();
+        if world.cluster.steps >= limits::STEPS || world.cluster.now.0 > limits::MODEL_TIME {
+            let found = format!("{} steps, {}", world.cluster.steps, print_duration(world.cluster.now.0));
+            let (steps, seconds) = (limits::STEPS, limits::MODEL_TIME / 1_000_000);
+            let expected =
+                format!("a run has at most {steps} steps and {seconds} s, including its set-up before `begin`");
+            return Err(StoryError::new(Code::RunTooLong, at, found, expected));
+        }
+        Ok(())
     }
 
     fn check_cleaner(&self, broker: NodeId, at: SourceLocation) -> Outcome {

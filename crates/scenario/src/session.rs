@@ -25,6 +25,7 @@ mod caption_ends;
 pub mod console;
 pub mod loader;
 pub mod playable;
+mod timed;
 pub mod user_actions;
 
 /// Steps that one call of `extend_by` or `extend_to_position` takes at most.
@@ -190,10 +191,14 @@ impl Session {
 
     /// The position itself or, if it lies among the steps of a line that changes the cluster, the end of that line.
     fn between_lines(&self, position: Position) -> Position {
+        self.unfinished_act(position).map_or(position, |executed| executed.to.position)
+    }
+
+    /// The line that changes the cluster and has taken only some of its steps at a position.
+    fn unfinished_act(&self, position: Position) -> Option<&ExecutedLine> {
         let executed = self.executed();
         let unfinished = executed.get(executed.partition_point(|executed| executed.to.position <= position));
-        let within = unfinished.filter(|executed| executed.line.group.acts() && executed.from.position < position);
-        within.map_or(position, |executed| executed.to.position)
+        unfinished.filter(|executed| executed.line.group.acts() && executed.from.position < position)
     }
 
     /// Extends the run by at most `micros` of model time and `STEPS_AT_ONCE` steps. Returns the new end.
@@ -224,6 +229,15 @@ impl Session {
 
     /// The run as a story: the original text, as far as the run follows it, and then the user's actions.
     pub fn text(&mut self) -> String {
+        let last_wait = self.run_to_line(self.runner.history.end());
+        let mut lines = self.lines();
+        lines.extend(last_wait.as_deref());
+        lines.push("");
+        lines.join("\n")
+    }
+
+    /// The lines of `text`, without a wait after the last one that ran.
+    fn lines(&self) -> Vec<&str> {
         let executed = &self.runner.executed;
         let (scripted, user_lines) = executed.split_at(executed.partition_point(|executed| !executed.is_user_action));
         // How many lines of the original text to keep: all if every command ran, else up to the last one that did.
@@ -232,18 +246,20 @@ impl Session {
         } else {
             scripted.last().map_or(0, |executed| executed.line.at.line as usize)
         };
-        let mut lines: Vec<_> = text_lines(&self.script).into_iter().map(String::from).collect();
+        let mut lines = text_lines(&self.script);
         lines.truncate(kept);
-        lines.extend(user_lines.iter().map(|executed| executed.line.text.clone()));
-        let end = self.runner.history.end();
-        lines.extend(self.run_to_line(end));
-        lines.push(String::new());
-        lines.join("\n")
+        lines.extend(user_lines.iter().map(|executed| executed.line.text.as_str()));
+        lines
+    }
+
+    /// Where the last executed line ended.
+    fn end_of_lines(&self) -> Mark {
+        self.runner.executed.last().map_or(Mark { position: 0, time: 0 }, |executed| executed.to)
     }
 
     /// The `run to` line that leads from the last executed line to a position; `None` if that line ended there.
     fn run_to_line(&mut self, position: Position) -> Option<String> {
-        let last = self.runner.executed.last().map_or(Mark { position: 0, time: 0 }, |executed| executed.to);
+        let last = self.end_of_lines();
         if position <= last.position {
             return None;
         }
@@ -266,7 +282,7 @@ impl Session {
     }
 
     /// Goes to a position and forgets what lies ahead.
-    fn go_back(&mut self, position: Position) {
+    fn forget_after(&mut self, position: Position) {
         let runner = &mut self.runner;
         runner.history.cut_at(position);
         let kept = runner.executed.partition_point(|executed| executed.to.position <= position);
@@ -282,10 +298,14 @@ impl Session {
         let declared = &self.declared;
         self.runner.context.labels.retain(|name, _| declared.labels.contains(name));
         self.runner.context.requests.retain(|request| request.at < position);
-        // Record the way from the last remaining line to this position, so that the session's text reproduces it.
+    }
+
+    /// Like `forget_after`, and records the way from the last remaining line, so that the session's text reproduces it.
+    fn go_back(&mut self, position: Position) {
+        self.forget_after(position);
         if let Some(text) = self.run_to_line(position) {
             let line = line(1, &text, &mut self.declared).ok().flatten().expect("it was just written");
-            let from = self.runner.executed.last().map_or(Mark { position: 0, time: 0 }, |executed| executed.to);
+            let from = self.end_of_lines();
             let (to, is_user_action, printed) = (self.runner.mark(), true, None);
             self.runner.executed.push(ExecutedLine {
                 line: Arc::new(line),

@@ -44,15 +44,23 @@ impl PartialEq for dyn Toolbox {
 
 impl Eq for dyn Toolbox {}
 
-/// For lines that this crate writes itself. With it, the call of a tool is an unknown command.
-pub(crate) const NO_TOOLS: Tools = &NoTools;
+/// For lines that this crate writes itself, and for programs without the tools. With it, calling a tool is an error.
+pub const NO_TOOLS: Tools = &NoTools;
 
 #[derive(Debug)]
 struct NoTools;
 
 impl Toolbox for NoTools {
-    fn parse<'a>(&self, _: &'a str) -> Option<Result<(CommandLine, &'a str), CommandError>> {
-        None
+    fn parse<'a>(&self, line: &'a str) -> Option<Result<(CommandLine, &'a str), CommandError>> {
+        let is_tool = |word: &str| {
+            let name = word.rsplit(['/', '\\']).next().unwrap_or(word);
+            name.starts_with("kafka-") || matches!(name, "kcat" | "kafkacat")
+        };
+        // Without a flag or a script's ending, such a word is a topic, or the story command `kafka-transactions`.
+        let looks_like_a_call = [" -", ".sh", ".bat"].iter().any(|mark| line.contains(mark));
+        let message = "Kafka's command-line tools work only in the playground and in the highwater command".into();
+        let error = CommandError { message, is_not_modelled: false };
+        (looks_like_a_call && line.split_whitespace().any(is_tool)).then_some(Err(error))
     }
 
     fn misplaced_flag(&self, _: &CommandLine) -> Option<(String, String)> {
