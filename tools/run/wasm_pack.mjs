@@ -1,5 +1,6 @@
 // @ts-check
-// Runs `wasm-pack test --headless BROWSER crates/bindings` with the pinned wasm-pack, which it builds if needed.
+// Runs `wasm-pack test --headless BROWSER CRATE` with the pinned wasm-pack, which it builds if needed. The default
+// crate is crates/bindings. If the first argument is `build`, it runs `wasm-pack build` instead.
 
 import { delimiter, dirname } from 'node:path';
 import { chromedriver } from './browser.mjs';
@@ -11,7 +12,9 @@ await script(() => {
   // wasm-pack looks for the drivers and for wasm-bindgen on PATH.
   const drivers = [chromedriver(), process.env.GECKODRIVER].flatMap((file) => (file ? [dirname(file)] : []));
   const PATH = [testRunnerFolder(), ...drivers, process.env.PATH].join(delimiter);
+  const given = process.argv.slice(2);
+  const crate = given.some((arg) => arg.startsWith('crates/')) ? [] : ['crates/bindings'];
   // With `--nocapture` the runner prints each test's name before it runs it.
-  const args = ['test', '--headless', ...process.argv.slice(2), 'crates/bindings', '--', '--nocapture'];
-  must(wasmTool('wasm-pack'), args, { PATH });
+  const test = ['test', '--headless', ...given, ...crate, '--', '--nocapture'];
+  must(wasmTool('wasm-pack'), given[0] === 'build' ? given : test, { PATH });
 });

@@ -2,12 +2,12 @@
 //!
 //! The published command line comes with the test runner and its HTTP stack, which take most of the time to compile.
 
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Context, Result, bail};
 use wasm_bindgen_cli_support::Bindgen;
 
 fn main() -> Result<()> {
     let mut bindgen = Bindgen::new();
-    bindgen.web(true)?.typescript(true).omit_default_module_path(false);
+    bindgen.typescript(true).omit_default_module_path(false);
     let mut out_dir = None;
     let mut args = std::env::args().skip(1);
     while let Some(arg) = args.next() {
@@ -17,7 +17,17 @@ fn main() -> Result<()> {
                 println!("wasm-bindgen {}", env!("CARGO_PKG_VERSION"));
                 return Ok(());
             }
-            "--target" => ensure!(value()? == "web", "only --target web is supported"),
+            "--target" => match value()?.as_str() {
+                "web" => _ = bindgen.web(true)?,
+                "bundler" => _ = bindgen.bundler(true)?,
+                "nodejs" => _ = bindgen.nodejs(true)?,
+                "no-modules" => _ = bindgen.no_modules(true)?,
+                "deno" => _ = bindgen.deno(true)?,
+                other => bail!("--target {other} is not supported"),
+            },
+            "--typescript" => _ = bindgen.typescript(true),
+            "--no-typescript" => _ = bindgen.typescript(false),
+            "--debug" => _ = bindgen.debug(true),
             "--out-dir" => out_dir = Some(value()?),
             "--out-name" => _ = bindgen.out_name(&value()?),
             "--experimental-reset-state-function" => _ = bindgen.reset_state_function(true),
