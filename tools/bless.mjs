@@ -10,6 +10,7 @@ await script(async () => {
   setUpChromium();
   must('cargo', ['run', '--quiet', '-p', 'cli', '--', 'bless']);
   must('cargo', ['test', '--quiet', '-p', 'view', '--lib'], { BLESS: '1' });
+  must('cargo', ['test', '--quiet', '-p', 'library', '--lib', 'typescript'], { BLESS: '1' });
   must('cargo', ['test', '--quiet', '-p', 'explain', '--test', 'all', 'typescript'], { BLESS: '1' });
   must('cargo', ['test', '--quiet', '-p', 'planner', '--test', 'planner', 'generated'], { BLESS: '1' });
   must('cargo', ['test', '--quiet', '-p', 'lab', '--test', 'conformance'], { BLESS: '1' });

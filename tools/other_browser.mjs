@@ -51,6 +51,7 @@ await script(() => {
   build();
   const steps = {
     Bindings: ['tools/run/wasm_pack.mjs', ...wasmPackOptions],
+    Library: ['tools/run/wasm_pack.mjs', ...wasmPackOptions, 'crates/library'],
     Journeys: vitest('webdriver'),
   };
   const failed = [];

@@ -39,7 +39,11 @@ const PLAYGROUND = {
   lint: LINT,
   build: { 'build:playground': 'node tools/build.mjs --core' },
   // wasm-pack's runner has a time limit, so it ends before the browser tests start.
-  compile: { 'wasm:bindings': 'node tools/run/wasm_pack.mjs --chrome', 'rust:compile': PLAYGROUND_RUST.compile },
+  compile: {
+    'wasm:bindings': 'node tools/run/wasm_pack.mjs --chrome',
+    'wasm:library': 'node tools/run/wasm_pack.mjs --chrome crates/library',
+    'rust:compile': PLAYGROUND_RUST.compile,
+  },
   afterBuild: PAGE_TYPES,
   afterCompile: PLAYGROUND_RUST.tests,
   afterBoth: {
@@ -75,6 +79,7 @@ const CHECK = {
   build: { 'build:engine': 'node tools/build.mjs --quick --engine-only' },
   compile: {
     'rust:view_types': 'BLESS=1 cargo test --locked --quiet -p view --lib typescript',
+    'rust:library_types': 'BLESS=1 cargo test --locked --quiet -p library --lib typescript',
     'rust:other_types':
       'BLESS=1 cargo test --locked --quiet -p explain -p planner --test all --test planner typescript',
   },
@@ -141,7 +146,7 @@ await script(async () => {
   const names = suites.flatMap(namesIn);
   setup({ tests: true });
   if (names.some((name) => /^(wasm|browser):/.test(name))) setUpChromium({ driver: true });
-  if (names.includes('wasm:bindings')) process.env.HIGHWATER_TEST_TOOLS = '1';
+  if (names.some((name) => name.startsWith('wasm:'))) process.env.HIGHWATER_TEST_TOOLS = '1';
   // A build machine compiles once, so it would never read the incremental cache.
   if (process.env.CI) process.env.CARGO_INCREMENTAL = '0';
 

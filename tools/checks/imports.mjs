@@ -11,7 +11,7 @@ import { files, place, read, report } from './files.mjs';
 
 const crates = order(
   '{byte_size help} < {replication paste allocator} < {simulation kafka_settings} < printed < scenario < ' +
-    'kafka_tools < {fuzzer planner} < view < explain < {bindings planner_bindings loss_bindings lab} < ' +
+    '{kafka_tools library} < {fuzzer planner} < view < explain < {bindings planner_bindings loss_bindings lab} < ' +
     'real_kafka < cli < highwater',
 );
 const replication = order(

@@ -2,7 +2,7 @@
 // Checks that a runner finds every test, because a test that nothing runs would look like one that passes.
 
 import { basename, dirname } from 'node:path';
-import { crates } from '../run/rust_tests.mjs';
+import { crates, PLAYGROUND_RUST } from '../run/rust_tests.mjs';
 import { files, read, report } from './files.mjs';
 
 /** What vitest.config.mjs and playwright.config.mjs include between them. */
@@ -16,6 +16,7 @@ const sources = files('crates').filter((file) => file.endsWith('.rs'));
 function isRunByCargo(file) {
   const manifest = file.replace(/\/(src|tests)\/.*/, '/Cargo.toml');
   const targets = crates.find(({ manifest_path }) => manifest_path.endsWith(manifest))?.targets ?? [];
+  if (file.startsWith('crates/library/src/')) return 'rust:library' in PLAYGROUND_RUST.tests;
   if (file.includes('/src/')) return targets.some(({ kind, test }) => test && kind.includes('lib'));
   if (targets.some(({ src_path, test }) => test && src_path.endsWith(file))) return true;
   const parent = [`${dirname(file)}.rs`, `${dirname(file)}/main.rs`].find((one) => sources.includes(one));

@@ -17,8 +17,11 @@ export const crates = metadata ? JSON.parse(metadata).packages : [];
 const NOT_THE_PLAYGROUND = /^crates\/(cli|operator|conformance)\//;
 /** These tests take most of the time of the playground's crates, so `npm test` leaves them out too. */
 const SLOW_MODULE = 'narration::';
-/** The bindings are tested as WebAssembly. `highwater` in tools/install builds the same program as crates/cli. */
-const NOT_NATIVE = ['highwater', 'bindings', 'planner_bindings', 'loss_bindings'];
+/**
+ * The bindings are tested as WebAssembly, and the library has a step of its own. `highwater` in tools/install builds
+ * the same program as crates/cli.
+ */
+const NOT_NATIVE = ['highwater', 'bindings', 'library', 'planner_bindings', 'loss_bindings'];
 /** Cargo.toml optimises these for the integration tests. Optimising their own tests would take minutes. */
 const OPTIMISED = ['replication', 'simulation', 'scenario'];
 
@@ -51,6 +54,7 @@ export const PLAYGROUND_RUST = {
   tests: {
     'rust:playground': `${test} ${playgroundTests} --examples -- --skip ${SLOW_MODULE}`,
     'rust:replication': unoptimised('replication'),
+    'rust:library': `${test} --locked --lib -p library`,
   },
 };
 

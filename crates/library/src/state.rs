@@ -1,0 +1,143 @@
+//! What `state()` returns. These doc comments also become those of the TypeScript types.
+
+mod read;
+
+use serde::Serialize;
+
+pub use self::read::read;
+use crate::arguments::Acks;
+
+#[derive(Serialize, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct State {
+    /// In milliseconds since the end of the set-up, like all times.
+    pub time: f64,
+    pub brokers: Vec<Broker>,
+    pub partitions: Vec<Partition>,
+    /// The Produce and Fetch requests and responses in flight.
+    pub messages: Vec<Message>,
+    /// The newest records that were passed to any producer, oldest first.
+    pub sends: Vec<SentRecord>,
+}
+
+#[derive(Serialize, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Broker {
+    pub id: i32,
+    #[cfg_attr(test, ts(type = r#""starting" | "running" | "fenced" | "stopping" | "paused" | "down""#))]
+    pub state: &'static str,
+}
+
+#[derive(Serialize, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Partition {
+    pub topic: String,
+    pub partition: i32,
+    /// As the controller has it, like the epoch and the ISR. A crashed broker stays the leader until it is fenced.
+    pub leader: Option<i32>,
+    pub leader_epoch: i32,
+    /// The brokers of the in-sync replicas.
+    pub isr: Vec<i32>,
+    /// In the order of the assignment.
+    pub replicas: Vec<Replica>,
+}
+
+#[derive(Serialize, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Replica {
+    pub broker: i32,
+    /// What this broker believes. It is `offline` while the broker is down, or knows of no leader.
+    #[cfg_attr(test, ts(type = r#""leader" | "follower" | "offline""#))]
+    pub role: &'static str,
+    /// The offset that the next record will get.
+    pub log_end_offset: i64,
+    /// This broker knows that the offsets below it are committed. `null` while the broker is down.
+    pub high_watermark: Option<i64>,
+    /// The newest records on its disk, oldest first.
+    pub records: Vec<LogRecord>,
+}
+
+#[derive(Serialize, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct LogRecord {
+    pub offset: i64,
+    pub key: Option<String>,
+    /// `null` in a tombstone, and in the marker that ends a transaction.
+    pub value: Option<String>,
+    /// The epoch of the leader that appended it.
+    pub leader_epoch: i32,
+}
+
+#[derive(Serialize, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Message {
+    #[cfg_attr(test, ts(type = r#""Produce" | "Fetch""#))]
+    pub api: &'static str,
+    pub is_response: bool,
+    /// A process as stories name it: `b1` for broker 1, or a client's name.
+    pub from: String,
+    pub to: String,
+    pub sent_at: f64,
+    /// `null` while something holds it up, such as a cut link or an earlier request.
+    pub arrives_at: Option<f64>,
+    pub parts: Vec<MessagePart>,
+}
+
+#[derive(Serialize, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct MessagePart {
+    pub topic: String,
+    pub partition: i32,
+    /// The offset that a Fetch request asks for. `null` in other messages.
+    pub fetch_offset: Option<i64>,
+    /// How many records it carries.
+    pub records: usize,
+}
+
+#[derive(Serialize, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct SentRecord {
+    pub topic: String,
+    /// `null` until the producer has sent it, unless you chose one.
+    pub partition: Option<i32>,
+    /// Where a leader has appended it. `null` if none has.
+    pub offset: Option<i64>,
+    pub key: Option<String>,
+    pub value: Option<String>,
+    pub acks: Acks,
+    /// What the producer has told its application.
+    pub result: SendResult,
+    /// Kafka's name of the error, such as `NOT_ENOUGH_REPLICAS` or `TimeoutException`, if the send has failed with one.
+    pub error: Option<&'static str>,
+    /// What has really become of the record, which no producer can know.
+    pub fate: Fate,
+}
+
+#[derive(Serialize, PartialEq, Debug)]
+#[serde(rename_all = "kebab-case")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub enum SendResult {
+    Pending,
+    Acknowledged,
+    Failed,
+    /// With acks=0 there is no acknowledgement.
+    Sent,
+}
+
+/// The fates of `simulation::ledger`, which defines them.
+#[derive(Serialize, PartialEq, Debug)]
+#[serde(rename_all = "kebab-case")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub enum Fate {
+    Waiting,
+    Uncommitted,
+    Committed,
+    Undecided,
+    NotStored,
+    Lost,
+}
