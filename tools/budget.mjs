@@ -19,6 +19,7 @@ const sections = [
   'bytes',
   'step',
   'engine',
+  'library',
   'cli',
   'start',
   'actions',

@@ -3,8 +3,8 @@
 // any path.
 //
 // --quick        builds the engine incrementally and with little optimisation
-// --engine-only  leaves dist as it is
-// --core         builds the playground alone: no site, no planner and no search for a lost record
+// --engine-only  leaves dist as it is. With --core, it builds no module but the page's
+// --core         builds the playground and the library: no site, no planner and no search for a lost record
 // --keep-core    completes a dist that is being served, without emptying it first
 // --no-site      builds the playground as the npm package has it, without the site's pages
 // --previews     adds the pictures that a chat shows for a link to a page
@@ -13,7 +13,7 @@ import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { compileModules, finishModules } from './build/modules.mjs';
 import { stampPlayground } from './build/playground_stamp.mjs';
-import { BUILD_PLAYGROUND, BUILD_WORKERS } from './build/site/playground_files.mjs';
+import { BUILD_LIBRARY, BUILD_PLAYGROUND, BUILD_WORKERS } from './build/site/playground_files.mjs';
 import { must, script } from './run/command.mjs';
 import { setup } from './run/setup.mjs';
 
@@ -49,12 +49,13 @@ function buildImports(options) {
   writeImports(options);
 }
 
-/** Builds all three modules and dist. The options are those of the command line. */
+/** Builds all modules and dist. The options are those of the command line. */
 export function build({ quick = false, site = true, previews = false, keepCore = false } = {}) {
   buildImports({ quick });
   if (site) return writeSite({ previews, keepCore });
   writePlayground();
   must(node, BUILD_WORKERS);
+  must(node, BUILD_LIBRARY);
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
@@ -64,10 +65,11 @@ if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
     const modules = { quick: has('quick'), core: has('core') };
     const keepCore = has('keep-core');
     setup();
-    if (has('engine-only')) return buildImports(modules);
+    if (has('engine-only')) return buildImports({ ...modules, library: !modules.core });
     if (modules.core) {
       buildImports(modules);
       writePlayground();
+      must(node, BUILD_LIBRARY);
       stampPlayground();
     } else {
       build({ quick: modules.quick, site: !has('no-site'), previews: has('previews'), keepCore });

@@ -4,6 +4,7 @@
 import { chmodSync, cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { libraryTypes } from './build/library_types.mjs';
 import { packageDocs } from './build/package_docs.mjs';
 import { addressFields } from './build/published.mjs';
 import { copyPlayground } from './build/site/playground_files.mjs';
@@ -31,6 +32,7 @@ export function assemblePackage() {
   copyPlayground(folder);
   const sources = { 'web/package': '.', LICENSE: 'LICENSE' };
   for (const [from, to] of Object.entries(sources)) cpSync(join(root, from), join(folder, to), { recursive: true });
+  writeFileSync(join(folder, 'highwater-library.d.ts'), libraryTypes());
   for (const { name, text } of packageDocs()) writeFileSync(join(folder, name), text);
   writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
   for (const config of ['web/one_file.config.mjs', 'web/cli.config.mjs']) {

@@ -34,8 +34,8 @@ function sayNotBuiltYet({ url }, response, next) {
 }
 
 await script(async () => {
-  await setupWhile(() => compileModules({ core: true }));
-  writeImports({ core: true, bare: true });
+  await setupWhile(() => compileModules({ core: true, library: false }));
+  writeImports({ core: true, library: false, bare: true });
   writePlayground({ bare: true });
   const { preview } = await import('vite');
   const configurePreviewServer = ({ middlewares }) => void middlewares.use(redirectToFolder).use(sayNotBuiltYet);

@@ -29,6 +29,7 @@ function pathOf(link) {
   if (file === '' || /^\w+:/.test(file)) return link;
   if (file === '../site/learn/essay.en.md') return `/learn/${hash}`;
   if (file === '../crates/conformance/lab/conformance.html') return `/conformance.html${hash}`;
+  if (file === '../web/examples/three_logs.html') return '/three_logs.html';
   if (file === 'README.md') return `/manual/${hash}`;
   return manualFiles.includes(file) ? `/manual/${basename(file, '.md').toLowerCase()}/${hash}` : null;
 }

@@ -7,7 +7,10 @@
  */
 export const WORKERS = ['planner', 'loss'];
 
-/** A module's file, and the stamps of the steps that build it. @param {string} name `engine`, or one of `WORKERS`. */
+/**
+ * A module's file, and the stamps of the steps that build it.
+ * @param {string} name `engine`, `library`, or one of `WORKERS`.
+ */
 export const moduleFiles = (name) => ({
   module: `web/engine/${name}_bg.wasm`,
   builtStamp: `web/engine/.${name}-built-from`,

@@ -8,6 +8,7 @@ const MOVED = {
   'README.md': 'manual.md',
   'embedding.md': 'README.md',
   '../crates/conformance/lab/conformance.html': 'conformance.html',
+  '../web/examples/three_logs.html': 'three_logs.html',
   '../CHANGELOG.md': 'CHANGELOG.md',
 };
 const PICTURE = /^!\[.*\n\n/gm;

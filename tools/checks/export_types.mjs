@@ -1,5 +1,5 @@
 // @ts-check
-// Every parameter and result of the three WebAssembly modules has a TypeScript type. wasm-bindgen declares a `JsValue`
+// Every parameter and result of the WebAssembly modules has a TypeScript type. wasm-bindgen declares a `JsValue`
 // as `any` unless the export names its type. A misspelt name would be `any` too, because `tsc` skips declaration files.
 //
 // The recorded types of the workers' modules must be those of the last build. `BLESS=1` records them first.
@@ -11,7 +11,7 @@ import { read, report } from './files.mjs';
 if (process.env.BLESS) WORKERS.forEach(recordTypes);
 
 report([
-  ...['engine', ...WORKERS].flatMap((name) => problems(`web/engine/${name}.d.ts`)),
+  ...['engine', 'library', ...WORKERS].flatMap((name) => problems(`web/engine/${name}.d.ts`)),
   ...WORKERS.filter((name) => !hasRecordedTypes(name)).map(
     (name) => `${recordedTypes(name)} is out of date; \`npm run check\` writes it`,
   ),

@@ -5,7 +5,7 @@ import { basename, dirname, join, resolve, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
 
 const CHECKED_FILES = '**/*.{story,md,markdown,mdx,qmd,html,htm,adoc,rst}';
-const PACKAGE_PAGES = ['index.html', 'gallery.html', 'conformance.html'];
+const PACKAGE_PAGES = ['index.html', 'gallery.html', 'conformance.html', 'three_logs.html'];
 const GLOB_OPTIONS = { absolute: true, ignore: ['**/node_modules/**'] };
 
 /** Each file once. A pattern that begins with `!` leaves files out. Throws if another one matches nothing. */

@@ -7,17 +7,19 @@
 // - on_demand: each file that comes later; a browser test shows that the first picture does without them
 // - other_on_demand: the ceiling for each later file that has none of its own
 // - all_on_demand: the later files together, without WebAssembly
+// - library: the library's script and module, which the page does not download
 //
 // Reels and xz files are compressed already, and count as they are. The scripts of translations, which English readers
 // do not download, are not counted.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { root } from '../../run/command.mjs';
 
 /** The reel that an element asks for by default. */
 const FIRST_STORY = 'the_life_of_a_batch';
+const LIBRARY = ['highwater-library.js', 'highwater-library.wasm'];
 
 /**
  * A script and all that it imports statically.
@@ -37,7 +39,7 @@ export function downloads(folder = root) {
   const dist = join(folder, 'dist');
   const idle = withImports(dist, 'highwater-playground.js');
   const first = [...new Set([...idle, ...withImports(dist, 'highwater-playground.mounted.js')])];
-  const files = readdirSync(dist).filter((file) => /\.(js|css|wasm|xz|ftl)$/.test(file));
+  const files = readdirSync(dist).filter((file) => /\.(js|css|wasm|xz|ftl)$/.test(file) && !LIBRARY.includes(file));
   const prefixes = files.flatMap((file) => file.match(/^.*\.[a-z]{2}_(?=first\.js$)/) ?? []);
   const shipped = files.filter((file) => !prefixes.some((prefix) => file.startsWith(prefix)));
   const reels = readdirSync(join(dist, 'stories')).filter((file) => file.endsWith('.reel'));
@@ -63,13 +65,14 @@ function measure(folder = root) {
     idle: total(idle),
     largest_reel: Math.max(...reels.map(size)),
     all_on_demand: total(onDemand.filter((file) => !file.includes('.wasm'))),
+    library: total(LIBRARY.filter((file) => existsSync(join(folder, 'dist', file)))),
     on_demand: Object.fromEntries(onDemand.map((file) => [file, size(file)])),
   };
 }
 
 /** @param {import('../../budget.mjs').Build} build */
 export async function figures({ folder }) {
-  const { first_picture, idle, largest_reel, all_on_demand, on_demand } = measure(folder);
+  const { first_picture, idle, largest_reel, all_on_demand, library, on_demand } = measure(folder);
   /** @param {string} what @param {number} bytes */
   const figure = (what, bytes, target = '') => ({ what, value: bytes / 1024, unit: 'KiB', target });
   return [
@@ -77,6 +80,7 @@ export async function figures({ folder }) {
     figure('element out of sight', idle, '≤ 5 KiB'),
     figure("largest story's reel", largest_reel, '≤ 30 KiB'),
     figure('all later scripts', all_on_demand),
+    figure('the library: script and module', library, '≤ half of highwater-playground.wasm'),
     ...Object.entries(on_demand).map(([file, bytes]) => figure(`on demand: ${file}`, bytes)),
   ];
 }

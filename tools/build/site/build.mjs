@@ -20,7 +20,13 @@ import { root, runNode, script } from '../../run/command.mjs';
 import { filesAt, once } from '../../run/stamp.mjs';
 import { writeLabelModules } from '../../translations/label_modules.mjs';
 import { hasOnlyCurrentPlayground } from '../playground_stamp.mjs';
-import { BUILD_PLAYGROUND, BUILD_WORKERS, ORIGINAL_PAGES, PLAYGROUND_PAGES } from './playground_files.mjs';
+import {
+  BUILD_LIBRARY,
+  BUILD_PLAYGROUND,
+  BUILD_WORKERS,
+  ORIGINAL_PAGES,
+  PLAYGROUND_PAGES,
+} from './playground_files.mjs';
 
 const CACHE = 'target/site';
 const CONTENT_SCRIPT = `${CACHE}/script/main.js`;
@@ -112,7 +118,10 @@ await script(async () => {
   writeLabelModules();
   const bundle = [...BUILD_PLAYGROUND, ...(values['keep-core'] ? ['--no-emptyOutDir'] : [])];
   const core = hasOnlyCurrentPlayground() ? Promise.resolve() : runNode(bundle);
-  await Promise.all([core.then(() => runNode(BUILD_WORKERS)), prepareContent(previews)]);
+  await Promise.all([
+    core.then(() => runNode(BUILD_WORKERS)).then(() => runNode(BUILD_LIBRARY)),
+    prepareContent(previews),
+  ]);
   for (const page of PLAYGROUND_PAGES) cpSync(join(root, 'dist', page), join(ORIGINAL_PAGES, page));
   // Eleventy reads its options from the environment. The file is there so that a change of them counts as an input.
   process.env.HIGHWATER_PREVIEWS = String(previews);

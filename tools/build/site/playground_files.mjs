@@ -10,6 +10,8 @@ const VITE_BUILD = ['node_modules/vite/bin/vite.js', 'build', '--logLevel=warn']
 export const BUILD_PLAYGROUND = [...VITE_BUILD, '--config=web/vite.config.mjs'];
 /** This adds the planner and the search for a lost record. */
 export const BUILD_WORKERS = [...VITE_BUILD, '--config=web/workers.config.mjs'];
+/** This adds the library and its example. */
+export const BUILD_LIBRARY = [...VITE_BUILD, '--config=web/library.config.mjs'];
 
 /** The site replaces these: the gallery by links to its new places, and the others by versions with its header. */
 export const PLAYGROUND_PAGES = ['index.html', 'gallery.html', 'conformance.html'];

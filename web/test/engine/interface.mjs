@@ -12,6 +12,8 @@ const DECLARATION_FILES = {
   loss: 'web/engine/loss.d.ts',
   package: 'web/package/highwater-playground.d.ts',
   'package/check': 'web/package/check.d.ts',
+  'package/engine': 'web/package/highwater-library.d.ts',
+  library: 'web/engine/library.d.ts',
 };
 
 /** The files with the types of the modules' results and requests, which are generated from Rust. */
@@ -39,6 +41,7 @@ export function interfaceLines(read = (/** @type {string} */ file) => (existsSyn
       exportsOf(read(file)).map((declaration) => `${module}: ${declaration}`),
     ),
     ...fieldLines(read),
+    ...fieldsOf(read('crates/library/src/types.d.ts')).map((line) => `library: ${line}`),
     ...Object.keys(exports).map((path) => `package entry: ${path}`),
     ...Object.keys(bin).map((name) => `command: ${name}`),
     ...Object.keys(scripts).map((name) => `npm script: ${name}`),

@@ -250,9 +250,10 @@ const notOfThePage =
 const ofTranslation = /playground\.[a-z]{2}_|^stories\/\w+\.[a-z]{2}$/;
 /** The build's id is read only after another download has failed. The site's tests cover that. */
 const afterFailure = /\.build\.txt$/;
+const ofLibrary = /^highwater-library\./;
 const pageFiles = () =>
   playgroundFiles().filter((file) =>
-    [notOfThePage, ofTranslation, afterFailure].every((pattern) => !pattern.test(file)),
+    [notOfThePage, ofTranslation, afterFailure, ofLibrary].every((pattern) => !pattern.test(file)),
   );
 
 test('the drawing of a quorum comes on demand, and the search for a lost record only with that search', () => {

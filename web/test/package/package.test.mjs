@@ -16,6 +16,7 @@ import { shell } from '../docs/tools.mjs';
 import { linksOf } from './links.mjs';
 import { check, command, element, fence, folderWith, installed, project } from './project.mjs';
 // These share the installed package, which takes a while to make.
+import './library.mjs';
 import './playable.mjs';
 import './recordings.mjs';
 import './sites.mjs';
@@ -251,7 +252,7 @@ test('copy brings every file of the playground and no page of the site, and over
   assert.deepEqual(copied, [...playgroundFiles(), 'stories', 'LICENSE'].sort());
   assert.deepEqual(
     copied.filter((file) => /\.(html|png|xml)$/.test(file)),
-    ['conformance.html', 'gallery.html', 'index.html'],
+    ['conformance.html', 'gallery.html', 'index.html', 'three_logs.html'],
   );
   assert.equal(readFileSync(join(cwd, 'a/b/index.html'), 'utf8'), readFileSync('index.html', 'utf8'));
 });

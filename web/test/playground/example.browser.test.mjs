@@ -1,44 +1,47 @@
 // @ts-check
-// web/examples/three_logs.html, served in the way that its comment says.
+// web/examples/three_logs.html, as the site and the package have it. It imports the library as a plain module.
 
 import assert from 'node:assert/strict';
-import { preview } from 'vite';
 import { openPage } from '../browser/site.mjs';
-import { onTestFinished, test } from '../browser/test.mjs';
+import { site, test } from '../browser/test.mjs';
 
-test('the example keeps a record that was sent with acks=all, and loses one with acks=1', async ({ context }) => {
-  const server = await preview({
-    configFile: false,
-    build: { outDir: 'web' },
-    preview: { host: '127.0.0.1', port: 0 },
-  });
-  onTestFinished(() => server.close());
+test("the example's instructions lose a record at a slow pace, and rewinding saves it", async ({ context }) => {
   // This clock belongs to the whole context, so the warm one would have to be replaced afterwards.
   const { page, problems } = await openPage(context);
-  // A record is lost only if no fetch waits for it at the leader, so no real time may pass, even while the page loads.
   await page.clock.install({ time: 0 });
   await page.clock.pauseAt(3_600_000);
-  await page.goto(`${server.resolvedUrls?.local[0]}examples/three_logs.html`);
-  await page.getByText('Broker 1 (leader)').waitFor();
-  /** @param {string} button @param {number} seconds */
-  const pressAndWait = async (button, seconds) => {
-    await page.getByRole('button', { name: button }).dispatchEvent('click');
+  await page.goto(`${site.address}three_logs.html`);
+  await page.locator('#brokers button').first().waitFor();
+  /** @param {string} name @param {number} seconds */
+  const pressAndWait = async (name, seconds) => {
+    await page.getByText(name, { exact: true }).dispatchEvent('click');
     await page.clock.runFor(1000 * seconds);
   };
   const rows = () =>
     page.locator('#picture > g').evaluateAll((all) => all.map((row) => row.textContent.trim().replace(/\s+/g, ' ')));
+  const status = async () => (await page.locator('#status').textContent()) ?? '';
 
-  await pressAndWait('Send a record', 8);
+  await pressAndWait('Send a record', 6);
   assert.deepEqual([await page.locator('.committed').count(), await page.locator('.fetch').count()], [6, 2]);
 
-  await page.getByLabel('and wait for').selectOption('1');
-  await pressAndWait('Send a record', 0.3);
-  await pressAndWait('Crash broker 1', 14);
-  assert.deepEqual(await rows(), ['Broker 1 (down) 1 2 3', 'Broker 2 (leader) 1 2', 'Broker 3 (follower) 1 2']);
-  assert.equal(await page.locator('#status').textContent(), 'Leader: 2. In-sync replicas: 2, 3.');
+  await pressAndWait('Cut the links between brokers', 4);
+  await page.getByLabel('acks').selectOption('1');
+  await pressAndWait('Send a record', 4);
+  await pressAndWait('Crash broker 1', 12);
+  assert.deepEqual(await rows(), ['Broker 1 offline 1 2 3', 'Broker 2 leader 1 2', 'Broker 3 follower 1 2']);
+  assert.match(await status(), /Leader: 2\. In sync: 2, 3\. Record 3: acknowledged, lost\./);
+  assert.equal(await page.locator('.lost').count(), 1);
 
-  await pressAndWait('Start broker 1', 12);
-  assert.equal((await rows())[0], 'Broker 1 (follower) 1 2');
-  assert.equal(await page.locator('#results').textContent(), 'Sent: 3. Reported as successful: 3. Failed: 0. Lost: 1.');
+  await pressAndWait('Cut the links between brokers', 1);
+  await pressAndWait('Start broker 1', 8);
+  assert.equal((await rows())[0], 'Broker 1 follower 1 2');
+
+  // Back to after the send and before the crash, when the links were cut.
+  await page.getByLabel('Rewind').fill('12000');
+  await page.clock.runFor(100);
+  assert.match(await status(), /^12 s\. Leader: 1\..*acknowledged, uncommitted/);
+  assert.ok(await page.locator('#cut').isChecked());
+  await pressAndWait('Cut the links between brokers', 8);
+  assert.deepEqual(await rows(), ['Broker 1 leader 1 2 3', 'Broker 2 follower 1 2 3', 'Broker 3 follower 1 2 3']);
   assert.deepEqual(problems, []);
 });

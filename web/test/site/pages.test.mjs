@@ -34,7 +34,9 @@ test('each page has a title and a description of its own, an icon, and a link to
       seen.set(text, address);
     }
     assert.match(title, /Kafka/, address);
-    for (const file of ['assets/icon.svg', 'conformance.html']) assert.ok(links.includes(top + file), address);
+    // The library's example is a file to copy, so it has no part of the site around it.
+    const frame = address === `${top}three_logs.html` ? [] : ['assets/icon.svg', 'conformance.html'];
+    for (const file of frame) assert.ok(links.includes(top + file), address);
     assert.equal(new Set(ids).size, ids.length, `${address} repeats an id`);
   }
 });

@@ -1,0 +1,18 @@
+// The types of `highwater-playground/engine`. library.md describes it.
+
+// In the package, this line is replaced by the generated types.
+import type { Cluster } from '../engine/library.js';
+
+export interface ClusterOptions {
+  /**
+   * The URL or the bytes of highwater-library.wasm, or its path in Node. By default the file is beside the script. Once
+   * the module has loaded, this is ignored.
+   */
+  wasm?: string | { href: string } | ArrayBuffer | ArrayBufferView | undefined;
+}
+
+/**
+ * Loads the WebAssembly module, if that has not been done yet, and plays a story to its end. The default story has
+ * three brokers, and the topic `orders` with one partition, a replica on each broker and `min.insync.replicas=2`.
+ */
+export function createCluster(story?: string, options?: ClusterOptions): Promise<Cluster>;

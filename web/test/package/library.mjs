@@ -1,0 +1,35 @@
+// @ts-check
+// `highwater-playground/engine` as it is installed: one program in Node, under `tsc --strict`, and built by Vite.
+
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { test } from 'vitest';
+import { shell } from '../docs/tools.mjs';
+import { folderWith, installed } from './project.mjs';
+
+const [, program = ''] = readFileSync(join(installed, 'library.md'), 'utf8').match(/^```js\n(.*?)^```/ms) ?? [];
+
+test("the library's first example runs in Node", () => {
+  assert.equal(shell('node lose.mjs', folderWith({ 'lose.mjs': program })), '2 acknowledged lost\n');
+});
+
+test("the library's types pass a strict check without those of the DOM or of Node, and catch mistakes", () => {
+  const typed = `${program}
+    declare const console: { log(...values: unknown[]): void };
+    export const state: import('highwater-playground/engine').State = cluster.state({ records: 1 });
+    // @ts-expect-error
+    cluster.produce('orders', 'A', { acks: 2 });
+    // @ts-expect-error
+    sends[0].fate === 'gone';`;
+  const cwd = folderWith({ 'lose.mts': typed });
+  shell(`"${resolve('node_modules/.bin/tsc')}" --strict --noEmit --module nodenext --lib es2022 lose.mts`, cwd);
+});
+
+test("Vite publishes the library's module with the program", () => {
+  const cwd = folderWith({ 'index.html': '<script type="module" src="./lose.js"></script>', 'lose.js': program });
+  assert.equal(shell(`"${resolve('node_modules/.bin/vite')}" build --logLevel warn 2>&1`, cwd), '');
+  const assets = readdirSync(join(cwd, 'dist/assets'));
+  const [script = '', module = '?'] = ['.js', '.wasm'].map((ending) => assets.find((name) => name.endsWith(ending)));
+  assert.ok(readFileSync(join(cwd, 'dist/assets', script), 'utf8').includes(module));
+});
