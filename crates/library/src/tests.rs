@@ -1,5 +1,7 @@
 //! Native tests of `Run`, which needs no JavaScript. `examples.rs` tests the class itself.
 
+#![expect(clippy::float_arithmetic, reason = "the calls take times as floats")]
+
 mod random_calls;
 
 use scenario::language::limits;
@@ -24,7 +26,7 @@ fn send(run: &mut Run, value: &str) {
 /// The message of a call that must fail and change nothing.
 fn mistake<E: ToString>(run: &mut Run, call: impl FnOnce(&mut Run) -> Result<(), E>) -> String {
     let before = (now(run), run.story().unwrap());
-    let message = call(run).err().expect("the call fails").to_string();
+    let message = call(run).expect_err("the call fails").to_string();
     assert!((now(run), run.story().unwrap()) == before, "{message}");
     message
 }

@@ -1,7 +1,5 @@
 //! Seeded sequences of calls, and what must hold for every one of them.
 
-#![expect(clippy::float_arithmetic, reason = "the calls take times as floats")]
-
 use replication::base::time::SimTime;
 use scenario::session::Session;
 use scenario::tools::NO_TOOLS;
