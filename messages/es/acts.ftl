@@ -1,5 +1,7 @@
 # en: 64de62e5
 narration-request-refused = La petición fue rechazada.
+# en: 2cc03b96
+narration-request-error = El error fue { $error }.
 # en: e47c427d
 narration-unanswered = La petición no tuvo respuesta.
 # en: 146be9c1
@@ -24,6 +26,11 @@ narration-other-text = Desde aquí difiere de la historia.
 narration-crash = Tumbaste { NODE($nodes) }.
 # en: 3b9f1f6a
 narration-crash-text = No se avisa a nadie. El controlador excluye a un broker cuando acaba su sesión, broker.session.timeout.ms después del último latido.
+# en: 3ceae04f
+narration-fenced-text = { COUNT($nodes) ->
+    [1] El controlador ha excluido al broker, así que no hay liderazgo que traspasar.
+   *[other] El controlador ha excluido a los brokers, así que no hay liderazgo que traspasar.
+}
 # en: 98eae536
 narration-stop = Detuviste { NODE($nodes) }: apagado controlado.
 # en: 77b3bdf1
@@ -114,10 +121,13 @@ narration-links-of = desde y hacia { NODE($node) }
 narration-all-links = en todas partes
 # en: c01771bc
 narration-cut = Cortaste la red { $link }.
-# en: f2297521
-narration-cut-text = No se avisa a nadie. Lo enviado espera hasta que se repare el corte o se cierre la conexión.
+# en: e7f3432d
+narration-cut-text = No se avisa a ninguno de los dos lados. No pasa ningún mensaje hasta que se repare el corte.
 # en: 81fb651d
 narration-heal = Reparaste la red { $link }.
+# en: 777c0d10
+narration-heal-text = El modelo entrega de inmediato los mensajes en espera. El TCP real esperaría a su próxima
+    retransmisión.
 # en: 85309203
 narration-goes-on = Se entregan los mensajes que esperaban.
 # en: 9f7ee859

@@ -302,8 +302,11 @@ narration-config-broker-text = Un límite de velocidad solo se aplica a las rép
 narration-move-throttle = La copia está limitada a { $rate }, hasta que se verifique el traslado.
 # en: baaaad3a
 narration-throttle-not-set = El traslado no empezó.
-# en: 8f4c67a5
-narration-throttle-not-set-why = La herramienta fija primero el límite en cada broker del traslado, y no obtuvo respuesta desde { broker-list }. El mismo traslado sin límite se salta ese paso.
+# en: f5b49288
+narration-throttle-not-set-why = La herramienta fija primero el límite en cada broker del traslado, y no obtuvo
+    respuesta desde { broker-list }.
+# en: b6f66010
+narration-without-throttle = La misma reasignación sin límite se salta ese paso.
 # en: ff907b7a
 narration-verify = Verificaste el traslado.
 # en: f3e038c2

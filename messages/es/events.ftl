@@ -292,8 +292,9 @@ event-process-stopped = { SUBJECT($node) } se detuvo.
 event-process-paused = { SUBJECT($node) } se pausó, como en una recolección de basura larga. Conserva su estado y no atiende mensajes.
 # en: 99856438
 event-process-resumed = { SUBJECT($node) } se reanudó. Lee lo que espera en sus sockets antes de que salten sus temporizadores vencidos.
-# en: 6ea14b88
-event-link-cut = Se cortó la conexión desde { NODE($from) } hacia { NODE($to) }. Los mensajes esperan hasta que se repare o se cierre.
+# en: 56f7fb42
+event-link-cut = Se cortó la conexión desde { NODE($from) } hacia { NODE($to) }. Los mensajes quedan atascados hasta
+    que se repare.
 # en: cffcf8f4
 event-link-healed = Se reparó la conexión desde { NODE($from) } hacia { NODE($to) }.
 # en: dbdb4a42

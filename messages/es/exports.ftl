@@ -71,8 +71,8 @@ figure-cluster = { $partitions ->
 }
 # en: 3ef1562c
 figure-later = Un rato después.
-# en: 2d3cca4a
-figure-crashed-leader = { narration-of-partition }El líder se ha caído y aún no hay otro.
+# en: 2af9b5f4
+figure-crashed-leader = { narration-of-partition }El líder se ha caído.
 # en: bbacb49c
 figure-crash = Caída: { NODE($nodes) }.
 # en: 9ac36290

@@ -12,8 +12,8 @@ narration-for-partition = { $partition ->
 }
 # en: 36158ac5
 narration-process = { NODE($node) }
-# en: 831b5fae
-narration-error = { error-explained }
+# en: c07f1785
+narration-error = El error fue { $error }.
 # en: fe219170
 narration-error-detail = { $error }: { $detail }
 # en: 9a258019
@@ -32,84 +32,151 @@ narration-awaited = { COUNT($brokers) ->
     [0] El controlador espera a una copia que pueda liderar.
    *[other] El controlador espera al broker { JOIN($brokers, separator: " o ") }.
 }
-# en: 525948e1
+# en: a30c8e5e
 narration-elr-crashed = { COUNT($brokers) ->
-    [1] El broker { $brokers } cayó: saldrá de las réplicas elegibles (ELR) cuando vuelva.
-   *[other] Los brokers { AND($brokers) } cayeron: cada uno saldrá de las réplicas elegibles (ELR) cuando vuelva.
-} Si no queda ninguna, se elige al último líder.
+    [1] El broker { $brokers } cayó, así que saldrá de las réplicas elegibles (ELR) cuando vuelva.
+   *[other] Los brokers { AND($brokers) } cayeron, así que cada uno saldrá de las réplicas elegibles (ELR) cuando
+        vuelva.
+}
+# en: 46daad53
+narration-last-known-leader-rule = Cuando el ELR queda vacío, se elige al último líder conocido.
 # en: 5638f859
 narration-dropped-from-elr = { narration-of-partition }El broker { $broker } volvió, pero no puede liderar.
-# en: d6e34eda
-narration-dropped-from-elr-why = No se detuvo limpiamente y pudo perder registros, así que salió de las réplicas elegibles (ELR).
-# en: 45f42249
-narration-crashed-leader = { narration-of-partition }Tumbaste al líder. Aún no hay otro.
+# en: 349b3d90
+narration-dropped-from-elr-why = El broker { $broker } no se detuvo limpiamente y pudo perder registros, así que salió
+    de las réplicas elegibles (ELR).
+# en: 7d3cca60
+narration-crashed-leader = { narration-of-partition }Tumbaste al líder.
+# en: 66e47abe
+narration-no-new-leader = Aún no se ha elegido un nuevo líder.
 # en: b8e5042a
 narration-no-controller = Solo el controlador puede nombrar uno, y no está en marcha.
-# en: b5f5c4d3
-narration-elected-unclean = No estaba sincronizado: es una elección no limpia, y lo que le falte se pierde.
-# en: ecd0f1c9
-narration-elected-last-known = De ninguna copia se sabía que estuviera completa, así que se eligió al último líder. Lo que le falte se pierde.
-# en: 7d107dfe
-narration-elected-preferred = Es el líder preferido, el primero de la asignación.
-# en: 549002c7
-narration-elected-from-elr = No estaba sincronizado, pero seguía siendo elegible, porque no se había confirmado nada
-    sin él.
+# en: 59b26de5
+narration-elected-unclean = Fue una elección no limpia, porque no había ninguna réplica sincronizada disponible.
+# en: c261343b
+narration-elected-last-known = No constaba que ninguna réplica estuviera completa, así que se eligió al último líder
+    conocido.
+# en: 46c325c4
+narration-elected-preferred = El broker { $broker } es el líder preferido, la primera réplica de la asignación.
+# en: 95e91573
+narration-elected-from-elr = El broker { $broker } no estaba sincronizado, pero seguía siendo elegible, porque no se
+    había confirmado nada sin él.
 # en: b8eb36e7
 narration-turn-to-it = { $has_followers ->
     [true] Seguidores, productores y consumidores acuden a él.
    *[false] Productores y consumidores acuden a él.
 }
-# en: 3bb1ce86
-narration-nothing-lost = Tiene todos los registros que estaban a salvo, así que no se pierde nada. { $has_followers ->
-    [true] Seguidores y clientes acuden a él.
-   *[false] Los clientes acuden a él.
-}
+# en: a7e3c26d
+narration-nothing-lost = No se perdió nada.
 # en: 79846543
 narration-brokers-are = { COUNT($brokers) ->
     [1] El broker { $brokers } está
    *[other] Los brokers { AND($brokers) } están
 }
+# en: 9d0ba094
+narration-under-min-isr = { $count ->
+    [1] { $partition ->
+        [none] La partición{ problem-adverb } tiene
+       *[other] { $partition }{ problem-adverb } tiene
+    }
+   *[other] { SPELLED($count) } particiones{ problem-internal }{ problem-adverb } tienen
+} muy pocas réplicas sincronizadas para escribir con acks=all.
 # en: d71e561c
 narration-too-few = { $holds_high_watermark ->
     [false] Hay menos de { $needed } copias sincronizadas (min.insync.replicas): acks=all se rechaza.
    *[true] Hay menos de { $needed } copias sincronizadas (min.insync.replicas): acks=all se rechaza y el high watermark se detiene.
 }
+# en: e4b562d5
+narration-min-isr-out-of-reach = min.insync.replicas={ $configured } supera el factor de replicación de
+    { $partition }, que es { $replicas }, y esta versión de Kafka no lo limita a ese valor.
 # en: 7893bbb8
 narration-unnoticed = { narration-of-partition }{ narration-brokers-are } fuera de servicio, pero aún en el ISR.
 # en: 35af4bba
 narration-unnoticed-why = Confirmar un registro requiere todas las réplicas del ISR, y el controlador no saca a una hasta que expira su sesión.
 # en: acd305fa
 narration-left-isr = { narration-for-partition }{ narration-brokers-are } ahora fuera del ISR.
-# en: 830d4fcb
-narration-lagged = El líder dejó fuera del ISR { broker-list }, tras { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms).
+# en: 4f321948
+narration-left-isrs = { COUNT($brokers) ->
+    [1] El broker { $brokers } ya no está sincronizado en { $partitions } particiones.
+   *[other] Los brokers { AND($brokers) } ya no están sincronizados, lo que afecta a { $partitions } particiones.
+}
+# en: d7aa54d9
+narration-lagged = { $is_one_leader ->
+    [true] El líder dejó
+   *[false] Los líderes dejaron
+} fuera del ISR { broker-list }, tras { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms).
 # en: e856397f
 narration-writing-goes-on = El líder solo espera a las copias sincronizadas (el ISR), así que se sigue escribiendo.
-# en: 235fd491
-narration-all-in-sync = { narration-of-partition }Todas las copias están sincronizadas.
+# en: 993cd8d4
+narration-all-in-sync = Todas las réplicas están sincronizadas.
 # en: 37e3cbbf
 narration-any-could-lead = Cualquiera podría liderar.
-# en: 404f24b3
-narration-joined-isr = { narration-for-partition }{ narration-brokers-are } ya en el ISR.
+# en: 407dce79
+narration-joined-isr = { $is_everywhere ->
+    [true] { narration-brokers-are } ya en el ISR.
+   *[false] { narration-brokers-are } ya en el ISR de algunas particiones.
+}
 # en: 4015f226
 narration-keeps-leading = El broker { $leader } sigue liderando.
 # en: 6556a339
 narration-back = El broker { $broker } volvió.
-# en: 030e94b2
+# en: 92d30428
 narration-registers = { $has_old_session ->
-    [true] Se registra en el controlador, una vez acabada su sesión anterior.
-   *[false] Se registra en el controlador y conoce su papel.
+    [true] El broker { $broker } no puede volver a registrarse hasta que venza su sesión anterior.
+   *[false] El broker { $broker } se registra en el controlador para conocer su papel.
 }
-# en: e53d0dcf
-narration-back-with-tail = { narration-of-partition }{ $alone ->
-    [true] El broker { $broker } volvió, con una cola que el líder nunca tuvo.
-   *[false] El broker { $broker } volvió, con una cola que el líder no tiene.
+# en: d7cd9325
+narration-back-with-tail = { narration-of-partition }El broker { $broker } volvió, con registros que el líder no tiene.
+# en: 672033bb
+narration-leader-decides = Manda el log del líder, aunque el de un seguidor sea más largo.
+# en: c42fae52
+narration-back-as-follower = El broker { $broker } volvió como seguidor.
+# en: 5ceac8e2
+narration-back-in-sync = El broker { $broker } vuelve a estar sincronizado.
+# en: cccfc79a
+narration-truncated = { COUNT($brokers) ->
+    [1] { $is_resent ->
+        [true] El productor había reenviado { narration-lesson-records }, y el broker { $brokers } truncó su copia
+            antigua.
+       *[false] El broker { $brokers } truncó { narration-lesson-records } para coincidir con el líder.
+    }
+   *[other] Los brokers { AND($brokers) } truncaron sus logs donde diferían del log del líder.
 }
-# en: ce22c04f
-narration-leader-decides = Manda el log del líder, no el más largo. Luego copia lo que le falta.
-# en: f08fa708
-narration-back-as-follower = { narration-of-partition }El broker { $broker } volvió, como seguidor.
-# en: ad63e806
-narration-back-in-sync = { narration-for-partition }El broker { $broker } vuelve a estar sincronizado.
+# en: cef12d40
+narration-truncated-no-loss = No es una pérdida, porque el reintento del productor llegó al nuevo líder.
+# en: 8863e843
+narration-gone-for-good = El registro { $name } ya se ha perdido para siempre.
+# en: 65ee4c11
+narration-wiped = { $by_power_loss ->
+    [true] { COUNT($nodes) ->
+        [1] { SUBJECT($nodes) } sufrió un corte de luz y perdió { narration-wiped-records }.
+       *[other] { SUBJECT($nodes) } sufrieron un corte de luz y perdieron { narration-wiped-records }.
+    }
+   *[false] { COUNT($nodes) ->
+        [1] { SUBJECT($nodes) } perdió un disco, y con él { narration-wiped-records }.
+       *[other] { SUBJECT($nodes) } perdieron sus discos, y con ellos { narration-wiped-records }.
+    }
+}
+# en: 887dabea
+narration-wiped-records = { $is_named ->
+    [true] { $records ->
+        [1] el registro { $name }
+        [2] los registros { $name } y { $last_name }
+       *[other] los registros de { $name } a { $last_name }
+    }
+   *[false] { $records ->
+        [none] registros de varias réplicas
+       *[other] { n-records }
+    }
+}
+# en: 8e058a20
+narration-wiped-why = { $by_power_loss ->
+    [true] { $are_kept ->
+        [true] Es el peor caso, en el que nada había llegado al disco, pero otras réplicas aún tienen los registros.
+       *[false] Es el peor caso, en el que nada había llegado al disco.
+    }
+   *[false] Otras réplicas aún tienen los registros.
+}
 # en: eb56cda6
 narration-sets-out = Tu registro va camino del líder.
 # en: 03694773
@@ -118,9 +185,9 @@ narration-under-way = Se está escribiendo el registro { $name }.
 narration-not-written-yet = El líder aún no tiene tu registro.
 # en: 22395f28
 narration-at-former-leader = Tu registro está atascado en una petición al broker { $broker }, que no lidera.
-# en: afe6efa2
-narration-waits-for-former-leader = El productor espera a que el broker { $broker } responda o se cierre la conexión,
-    durante un máximo de { DURATION($timeout) } ({ $setting }). Solo entonces puede probar con el líder.
+# en: a9a9f76b
+narration-waits-for-former-leader = El productor espera hasta { DURATION($timeout) } ({ $setting }) a que responda el
+    broker { $broker } antes de probar con el líder.
 # en: 91fd601b
 narration-waits-for = { $acks ->
     [0] Con acks=0, el productor no espera a nadie.
@@ -131,8 +198,8 @@ narration-waits-for = { $acks ->
 narration-turned-away = Un broker lo rechazó, así que el productor busca al líder y reintenta.
 # en: 98f976bb
 narration-in-producer = Sigue esperando en el productor.
-# en: 94f157c0
-narration-last-answer = Su última respuesta fue { error-explained }
+# en: 1dcf1311
+narration-last-answer = El último intento falló con { $error }.
 # en: 44bd3715
 narration-leader-obstacle = { $obstacle ->
     [cut] El productor está aislado del líder, el broker { $broker }.
@@ -146,18 +213,31 @@ narration-holders = { COUNT($brokers) ->
     [1] Solo el broker { $brokers } tiene el registro { $name }.
    *[other] Los brokers { AND($brokers) } tienen el registro { $name }.
 }
-# en: c8e21b74
-narration-waits-for-followers = Con acks=all, el productor espera a que los seguidores lo copien.
-# en: 68fc7a8e
-narration-answers-at-once = Con acks=1, el líder responde enseguida, sin esperar a una copia.
+# en: fd96a0ca
+narration-held-up = { $is_acknowledged ->
+    [true] El registro { $name } recibió el ack, pero el líder aún no puede confirmarlo.
+   *[false] El líder tiene el registro { $name }, pero aún no puede confirmarlo.
+}
+# en: aefd0d45
+narration-waits-for-followers = Con acks=all, el productor espera a que los seguidores copien el registro.
+# en: d4112f6a
+narration-answers-at-once = Con acks=1, el líder da el ack de un registro sin esperar a los seguidores.
+# en: 2c949838
+narration-at-risk = Con acks={ $acks }, el productor ya terminó, así que el registro se pierde si el broker { $broker }
+    cae ahora.
 # en: e0926d0d
 narration-has-left = El registro { $name } salió del líder, pero ningún seguidor lo tiene aún.
-# en: 58380b4f
-narration-left-in-response = Viaja en la respuesta a un fetch.
+# en: 267511e7
+narration-left-in-response = { $was_awaited ->
+    [true] Ya había un fetch en espera en el líder, así que el registro salió enseguida en la respuesta.
+   *[false] El registro viaja en la respuesta a un fetch.
+}
 # en: 0019a9ec
 narration-acknowledged-and-left = El registro { $name } tiene el ack, y ya va hacia { broker-list }.
-# en: 05538407
-narration-left-in-time = Un fetch lo pidió a tiempo, así que llegará aunque el broker { $broker } caiga ahora.
+# en: 86218057
+narration-left-in-time = Un fetch pidió el registro a tiempo, así que llegará aunque el broker { $broker } caiga ahora.
+# en: 2ae8c30e
+narration-at-risk-until-committed = En el recuento sigue en riesgo hasta que se confirme.
 # en: 518a5625
 narration-left-but-at-risk = Si el broker { $broker } cae ahora, el registro se pierde igualmente, porque el próximo líder
     no lo tendrá.
@@ -165,8 +245,11 @@ narration-left-but-at-risk = Si el broker { $broker } cae ahora, el registro se 
 narration-done-without-copy = Con acks={ $acks }, el productor ya terminó, aunque ningún seguidor tiene aún el registro.
 # en: 99e7997a
 narration-stands-still = Hay muy pocas copias sincronizadas: el high watermark se detiene, y ningún consumidor puede leerlo.
-# en: 0fb5ce4f
-narration-counts-on = No está a salvo mientras el líder aún espere por { broker-list }.
+# en: e73c920f
+narration-counts-on = { COUNT($brokers) ->
+    [1] El líder aún espera al broker { $brokers }, que está caído.
+   *[other] El líder aún espera a los brokers { AND($brokers) }, que están caídos.
+}
 # en: 2c02760c
 narration-follower-obstacle = { $obstacle ->
     [cut] El líder espera al broker { $broker }, que está aislado de él.
@@ -205,8 +288,8 @@ narration-safe-why = { $deleted ->
 }
 # en: 88be5b46
 narration-answer-gets-lost = La próxima respuesta al productor se perderá en el camino.
-# en: 108c6d63
-narration-resent = El registro { $name } está a salvo, pero el productor no lo sabe.
+# en: af1c5e38
+narration-resent = El registro { $name } está confirmado, pero el productor aún no lo sabe.
 # en: 1d2c1014
 narration-resent-why = No llegó respuesta, así que el productor reenvía el registro.
 # en: f9d67aa9
@@ -226,15 +309,18 @@ narration-duplicated = { $records ->
     }
    *[other] { narration-lost-count } registros de { $partition } están duplicados.
 }
-# en: fb2577e6
-narration-duplicated-why = { SUBJECT($producer) } no recibió el ack y reintentó. No es idempotente, así que el líder no distingue
-    un reintento de un registro nuevo.
+# en: 10ae91af
+narration-duplicated-why = { SUBJECT($producer) } no recibió el ack y reintentó, y sin idempotencia el líder no
+    distingue un reintento de un registro nuevo.
 # en: 57eb9a16
 narration-overtaken = El orden en { $partition } ha cambiado: el registro { $name } está detrás de { $later }, que se
     envió después.
-# en: 376eaca0
-narration-overtaken-why = Se escribió antes un lote posterior. { SUBJECT($producer) } no es idempotente, así que el líder no
-    comprueba el orden.
+# en: a5277141
+narration-overtaken-why = Se escribió antes un lote posterior, y el líder no comprueba el orden porque
+    { NODE($producer) } no es idempotente.
+# en: 853a2324
+narration-sequence-not-checked = { SUBJECT($producer) } es idempotente, pero la comprobación del número de secuencia no
+    detectó este lote.
 # en: 467bba22
 narration-refused = { narration-of-partition }Rechazado: hay muy pocas copias sincronizadas.
 # en: d9d58aab
@@ -250,6 +336,13 @@ narration-send-failed = El envío de tu registro ha fallado.
 narration-gave-up = El productor abandonó tu registro.
 # en: 7d3e6fea
 narration-gave-up-why = Ningún intento tuvo éxito a tiempo, así que informa de un fallo a su aplicación.
+# en: 29d84d67
+narration-failed-but-readable = El envío del registro { $name } falló, y aun así los consumidores ya pueden leerlo.
+# en: 8de8748c
+narration-resending-duplicates = Un envío fallido puede estar en el log de todos modos, así que repetirlo crearía un
+    duplicado.
+# en: cdef288c
+narration-failed-but-stored = El registro { $name } está en el log aunque su envío falló, así que aún puede confirmarse.
 # en: 5274a027
 narration-no-leader-for-record = No hay líder que acepte tu registro.
 # en: b6c4233c
@@ -274,16 +367,31 @@ narration-lost-count = { $exact ->
     [true] { $records }
    *[false] al menos { $records }
 }
-# en: a7acfc37
-narration-records-lost = { narration-for-partition }Se perdieron { $records } registros.
+# en: 8814677c
+narration-records-lost = { $records ->
+    [1] { narration-for-partition }Se perdió un registro.
+   *[other] { narration-for-partition }Se perdieron { $records } registros.
+}
 # en: 2dee7cfb
 narration-lost-differently = Se perdieron de distintas maneras.
-# en: 87ae2fbd
-narration-only-it-had = Solo lo tenía el broker { $broker }.
+# en: d510ca85
+narration-lost-with-rule-off = El broker { $leader } pasó a ser el líder aunque le faltaban registros, porque una de las
+    reglas de seguridad de Kafka está desactivada en esta ejecución.
+# en: 731d71de
+narration-only-it-had = Solo el broker { $broker } tenía el registro.
 # en: 9b949ca9
 narration-never-finds-out = { $acks ->
     [0] Con acks=0, el productor nunca se entera.
    *[other] El productor informó de éxito (acks={ $acks }), y nunca se entera.
+}
+# en: 102337c7
+narration-restored = { $is_named ->
+    [true] El registro { $name } se había perdido, pero volvió porque el nuevo líder, el broker { $broker }, aún lo
+        tenía.
+   *[false] { $records ->
+        [1] Volvió un registro perdido, porque el nuevo líder, el broker { $broker }, aún lo tenía.
+       *[other] Volvieron { $records } registros perdidos, porque el nuevo líder, el broker { $broker }, aún los tenía.
+    }
 }
 # en: 9f17882d
 narration-sends-failed = Han fallado envíos de { NODE($producer) } con { $error }.
@@ -443,10 +551,14 @@ narration-steady-sync = { $in_sync ->
 # en: 23ec5f57
 narration-steady-not-eligible = Al broker { $broker } pueden faltarle registros, así que el controlador espera al broker
     { JOIN($brokers, separator: " o ") }.
-# en: 28a8b6a6
-narration-steady-new-leaders = { $partitions } particiones tienen un líder nuevo.
-# en: e8c68fbd
-narration-steady-still-waiting = Las escrituras siguen esperando.
+# en: 29a538fd
+narration-steady-new-leaders = { $partitions } particiones cambiaron de líder.
+# en: b8f972ca
+narration-steady-still-waiting = { $adverb ->
+    [of-others] Otras escrituras siguen esperando.
+    [earlier] Las escrituras anteriores siguen esperando.
+   *[none] Las escrituras siguen esperando.
+}
 # en: 3afe576c
 narration-steady-partitions = { $partitions ->
     [1] una partición
@@ -480,10 +592,13 @@ narration-lesson-at-risk = { $acks ->
     [0] Con acks=0, { $name } se da por enviado, pero solo lo tiene el broker { $broker }.
    *[other] Con acks={ $acks }, { $name } recibió el ack, pero solo lo tiene el broker { $broker }.
 }
-# en: 2143e505
-narration-lesson-no-push = { $are_under_way ->
-    [true] Un líder solo responde a un fetch, y los próximos aún van en camino.
-   *[false] Un líder solo responde a un fetch, y ningún seguidor ha pedido aún el registro.
+# en: 5da2d857
+narration-lesson-no-push = { $were_empty ->
+    [true] Los últimos fetch de los seguidores acababan de volver vacíos, y un líder solo responde a un fetch.
+   *[false] { $are_under_way ->
+        [true] Un líder solo responde a un fetch, y los próximos aún van en camino.
+       *[false] Un líder solo responde a un fetch, y ningún seguidor ha pedido aún el registro.
+    }
 }
 # en: c6f3e2c7
 narration-lesson-crash-loses = Si el broker { $broker } cae ahora, el registro se pierde.
@@ -570,6 +685,8 @@ narration-session-runs = { $has_successor ->
 }
 # en: 248c3bd4
 narration-elected = { narration-of-partition }Ahora lidera el broker { $broker }, en la época { $epoch }.
+# en: e67b9e14
+narration-elected-but-down = { narration-of-partition }El broker { $broker } fue elegido líder, pero también está caído.
 # en: 26f2e677
 narration-others-keep-leaders = { $partitions ->
     [1] Cada partición tiene su líder, así que la otra conserva el suyo.
@@ -579,13 +696,11 @@ narration-others-keep-leaders = { $partitions ->
 narration-starts-lower = El high watermark del nuevo líder parte del último valor que conocía, pero los registros confirmados siguen a salvo.
 # en: 2546a167
 narration-back-with-resent-tail = { narration-for-partition }El broker { $broker } volvió, con su copia antigua de lo que el productor reenvió.
-# en: 4faabff5
-narration-logs-part = Ahora sigue al broker { $leader }. Su primer fetch incluye la época de su último registro, lo que muestra que sus logs se separan en el offset { $offset }.
-# en: dc4b0f34
-narration-catches-up = { $leader ->
-    [none] Otros brokers lideran todas sus particiones.
-   *[other] Lidera el broker { $leader }.
-} Un seguidor vuelve al ISR cuando su fetch muestra que se puso al día.
+# en: 0d532f1e
+narration-logs-part = El primer fetch del broker { $broker } al broker { $leader } incluye la época de su último
+    registro, lo que revela que sus logs se separan en el offset { $offset }.
+# en: 1e0ab46b
+narration-catches-up = Un seguidor vuelve al ISR cuando sus fetch muestran que se puso al día.
 # en: 1a7ad177
 narration-leads-nothing = El broker { $broker } no lidera ninguna partición hasta que una elección de líder preferido le devuelva una.
 # en: 5d8f8a6c
@@ -598,8 +713,11 @@ narration-own-producer = Cada valor de acks tiene su propio productor, y este a�
 narration-redirected = El broker { $broker } rechazó la escritura porque ya no es el líder.
 # en: 18c36c3c
 narration-redirected-text = Es algo normal. El productor encuentra por sí mismo al nuevo líder y reintenta.
-# en: 5e3ba0e3
-narration-replicating = El registro { $name } se está replicando, pero aún no está confirmado.
+# en: 1e983a30
+narration-replicating = { $is_acknowledged ->
+    [true] El registro { $name } se está replicando, pero aún no está confirmado.
+   *[false] El registro { $name } llegó a un seguidor, pero aún no ha recibido el ack.
+}
 # en: 2d0d37c3
 narration-fetch-tells = Los seguidores lo obtienen del líder. Su siguiente fetch le dice al líder que ya lo tienen.
 # en: c6c8b39c

@@ -69,9 +69,10 @@ problem-no-internal-topic = { $topic } no se puede crear: { $setting } es { $rep
         [one] { $brokers } broker
        *[other] { $brokers } brokers
     }.
-# en: 30f6f58d
+# en: 0dbf18bb
 problem-writes = { $adverb ->
     [of-others] Otras escrituras
+    [earlier] Las escrituras anteriores con acks=all
    *[none] Las escrituras
 }{ $count ->
     [0] { "" }
@@ -361,6 +362,17 @@ fix-lasting-change = { $added_brokers ->
 # en: e2894b2f
 fix-more-retries = Para evitarlo, quita retries={ $retries } en { NODE($producer) }. Por defecto, un productor reintenta
     hasta que vence su plazo de entrega.
+# en: 5473f99e
+fix-longer-timeout = Para evitarlo, sube { $setting } de { $from } a { $to } en { NODE($producer) }. Ese tiempo basta
+    para superar el fallo de un broker cualquiera.
+# en: cc09c193
+fix-too-few-brokers = Para arreglarlo, añade { $missing ->
+    [1] un broker
+   *[other] { $missing } brokers
+}. En un clúster de pruebas, otra opción es bajar { $setting } a { $brokers }{ $has_minimum ->
+    [true] , mantener transaction.state.log.min.isr en ese valor o por debajo,
+   *[false] { "" }
+} y reiniciar los brokers.
 # en: 354204fe
 fix-missed-election = { $was_requested ->
     [true] Una elección solicitada
@@ -495,6 +507,17 @@ problem-failed = { $records ->
     [1] Un envío{ problem-adverb } falló
    *[other] { $records } envíos{ problem-adverb } fallaron
 } en { NODE($producer) } con { AND($errors) }.
+# en: 0d46222b
+problem-failed-stored = { $stored ->
+    [0] Ninguno de esos registros está en el log.
+    [1] Uno de esos registros se guardó de todos modos, así que reenviarlo lo duplicaría.
+   *[other] { SPELLED($stored) } de esos registros se guardaron de todos modos, así que reenviarlos los duplicaría.
+}
+# en: a0859db3
+problem-failed-all-stored = { $records ->
+    [1] El registro se guardó de todos modos, así que reenviarlo lo duplicaría.
+   *[other] Todos esos registros se guardaron igualmente, así que reenviarlos los duplicaría.
+}
 # en: 63edd778
 problem-duplicated = { $records ->
     [1] Un registro que envió { NODE($producer) }{ problem-adverb } está duplicado

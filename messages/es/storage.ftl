@@ -58,8 +58,9 @@ narration-change-directory-failed = { SUBJECT($node) } dejó { $path } fuera de 
 narration-change-directory-unreported = { SUBJECT($node) } empezó a apagarse: no pudo informar del fallo de su directorio de logs dentro de log.dir.failure.timeout.ms.
 # en: 05cb59c0
 narration-change-directory-changed = { SUBJECT($node) } trasladó { $partitions } a { $path }.
-# en: 25f85370
-narration-change-compacted = { SUBJECT($node) } compactó su log de { $partitions }; los registros restantes conservan sus offsets.
+# en: d1288a60
+narration-change-compacted = { SUBJECT($node) } compactó su log de { $partitions }, cuyos registros restantes conservan
+    sus offsets.
 # en: a9ebf5d2
 narration-change-tombstone-missed = { SUBJECT($node) } conservó la clave borrada { $key } en { $partitions }: su líder había eliminado el tombstone tras delete.retention.ms, antes de que se copiara.
 # en: 701894b9

@@ -209,10 +209,11 @@ why-answers-in-order = { SUBJECT($node) } lee { $api } cuando haya respondido a 
 why-link-slow-by = La conexión desde { NODE($from) } hacia { NODE($to) } es lenta: cada mensaje tarda { DURATION($by) } más.
 # en: a0aae9cb
 why-link-slow = La conexión desde { NODE($from) } hacia { NODE($to) } es lenta.
-# en: 6c1b5c3e
-why-link-cut = La conexión desde { NODE($from) } hacia { NODE($to) } está cortada: lo enviado espera hasta que se repare, o hasta que un lado se rinda.
-# en: 821bb13f
-why-stays-stuck = Los mensajes de esa conexión quedan atascados hasta que se repare o un extremo desista.
+# en: 596c8a5f
+why-link-cut = La conexión desde { NODE($from) } hacia { NODE($to) } está cortada, así que no pasa ningún mensaje hasta
+    que se repare.
+# en: d4ace2d3
+why-stays-stuck = Los mensajes de esa conexión quedan atascados hasta que se repare.
 # en: 87858745
 why-link-held = La conexión desde { NODE($from) } hacia { NODE($to) } está retenida: no llega nada hasta que se suelte.
 # en: 8ade2468
