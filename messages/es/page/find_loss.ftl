@@ -239,7 +239,7 @@ moreTopics = { $count } más
 othersToChange = Otros topics o productores necesitan los cambios indicados más abajo.
 # en: fc765f94
 nothingToChange = ningún ajuste que cambiar
-# en: b59a7aba
+# en: 8167f140
 weaknesses =
     .one-replica = Con una réplica, un disco averiado pierde todos los registros.
     .acks-zero = Con acks=0, un registro se da por enviado antes de llegar a un broker.
@@ -248,10 +248,10 @@ weaknesses =
     .unclean-election = Una elección no limpia puede escoger un líder al que le faltan registros con ack.
     .rule-off = Una de las reglas de seguridad de Kafka está desactivada.
     .no-spare-replica = No sobra ninguna réplica, así que cada reinicio detiene las escrituras con acks=all.
-    .no-retries = El productor tiene muy pocos reintentos para superar el fallo de un líder, y los envíos fallan. No se
+    .no-retries = El productor tiene muy pocos reintentos para superar el fallo de un broker, y los envíos fallan. No se
         pierde ningún registro con ack.
-    .short-delivery-timeout = El plazo de entrega puede vencer antes de que el productor pase a un nuevo líder, y los
-        envíos fallan.
+    .short-delivery-timeout = El plazo de entrega puede vencer antes de que se sustituya a un líder caído o de que un
+        seguidor atascado salga del ISR, y los envíos fallan.
     .dormant-unclean-election = Esta versión ignora el ajuste de elección no limpia en modo KRaft, pero con ZooKeeper o
         tras actualizar puede perder registros.
 # en: b92ba757
@@ -287,6 +287,18 @@ places =
     .minimum = En el topic, con { $value } réplicas ya sincronizadas.
     .topic = En el topic.
     .producer = En cada productor que escribe en el topic.
+# en: 128d51b5
+positions =
+    .in-line = En la línea { $line }.
+    .above-line = Añádelo encima de la línea { $line }, con el mismo formato.
+    .environment = Entre las variables del contenedor.
+    .kafka-resource = Dentro de spec.kafka.config.
+    .code = Donde tu código crea el productor.
+# en: 6ee3041b
+changeSetting = Cambia { $name } a { $value }
+# en: 3fc6aaff
+keyUnknown = Highwater no conoce la clave de este ajuste en tu framework, imagen o chart, así que consulta su
+    documentación.
 # en: 0634be5b
 useVolumes = Usa volúmenes persistentes
 # en: c6997e99

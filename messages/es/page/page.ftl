@@ -52,6 +52,8 @@ computingRun = Calculando la ejecución…
 stopComputing = Parar
 # en: d5abff57
 cannotPlayEmbed = Este ejemplo no se puede reproducir
+# en: 0a380c07
+retrying = No se pudo cargar este ejemplo. La página seguirá intentándolo.
 # en: 16a18b03
 notKafka = Esto ya no es Kafka.
 # en: 2c22103e
@@ -75,6 +77,10 @@ skipTo = Saltar a: { $what }
 tryThis = Prueba: { $what }
 # en: 6d7d4888
 watch = Observa lo que pasa…
+# en: 7da0ff62
+yourTurn = Ahora te toca a ti
+# en: 3e3eb1dc
+storySummary = Resumen
 # en: 68dd19dd
 nextStory = Otra historia
 # en: 3b5e4c1f
@@ -135,7 +141,7 @@ findLoss = ¿Perderían nuestros ajustes un registro?
 whatToCheck = Qué comprobar
 # en: adba9a1b
 yourSettings = Tus ajustes
-# en: 94887107
+# en: 1dd55fc6
 runbooks = Guías
 # en: aa3a19de
 secondOpinion = Esto es una segunda opinión de un modelo de Kafka, no una prueba de tu clúster.
@@ -209,12 +215,13 @@ noWebAssembly =
     .title = Este navegador no ejecuta WebAssembly.
     .text = El clúster lo simula un módulo WebAssembly. Cualquier navegador reciente lo ejecuta, salvo que lo prohíban
         sus ajustes o la política de seguridad de contenido de esta página: la política necesita 'wasm-unsafe-eval'.
-# en: ec763dee
+# en: 40f097d6
 engineDidNotLoad =
     .title = No se pudo cargar el motor.
-    .text = Causa: { $detail }. Revisa la conexión y vuelve a intentarlo. Si la página es tuya: sirve
-        highwater-playground.wasm y los demás archivos junto al script o, con un bundler, importa
-        'highwater-playground/inline'.
+    .text = Causa: { $detail }. Revisa la conexión y vuelve a intentarlo.
+# en: 16cd3c6c
+servingTheEngine = Si el sitio es tuyo, sirve highwater-playground.wasm y los demás archivos desde la misma carpeta que
+    el script, o importa 'highwater-playground/inline' si usas un bundler.
 # en: ecfc0dea
 storyUnknown =
     .title = No hay ninguna historia llamada { $name }.

@@ -89,6 +89,13 @@ onlyLocal = Esta dirección solo funciona en tu equipo. Tus lectores necesitan u
 # en: f1b7dd38
 noHost = La dirección no incluye el servidor, así que solo funciona en un sitio que sirva estos archivos. Para una
     wiki externa, escribe la URL completa en la configuración de tu sitio, aquí abajo.
+# en: 5dfe1b5c
+controls = Qué pueden hacer los lectores
+# en: 607c209a
+controlChoices =
+    .play = Pueden enviar y tumbar
+    .minimal = Solo la barra de tiempo
+    .all = El simulador completo
 # en: 3c626d6f
 withScript = Empezar el código con el script que lo reproduce (una vez por página)
 # en: f85e9cf5

@@ -245,8 +245,8 @@ ackTimeKind =
     .last = última
     .median = mediana
     .oldest = en curso
-# en: df1201a1
-scale = Solo la red va lenta. Los plazos de Kafka son reales.
+# en: 0fc765dc
+scale = La red es lenta, pero los plazos de Kafka son reales.
 # en: c07fc8c2
 scaleOfTimes =
     .last = Últimas esperas, con red lenta.

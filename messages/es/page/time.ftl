@@ -35,6 +35,8 @@ stepOf = { $step } de { $steps }
 speed = Velocidad
 # en: 29e12019
 slowMotion = El tiempo va { $factor } veces más lento.
+# en: 85d8a3d5
+slowMotionAndScale = Va { $factor } veces más lento, con una red lenta y los plazos reales de Kafka.
 # en: e24916e3
 writesCurve = { $withAcks0 ->
     [true] Azul: escrituras con ack por segundo, o enviadas con acks=0.
