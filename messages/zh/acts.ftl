@@ -1,5 +1,7 @@
 # en: 64de62e5
 narration-request-refused = 请求被拒绝了。
+# en: 2cc03b96
+narration-request-error = 错误是 { $error }。
 # en: e47c427d
 narration-unanswered = 请求没有得到响应。
 # en: 146be9c1
@@ -24,6 +26,11 @@ narration-other-text = 从这里起，它与故事不同。
 narration-crash = 你让 { NODE($nodes) } 崩溃了。
 # en: 3b9f1f6a
 narration-crash-text = 没有谁得到通知。Broker 的会话结束时，即最后一次心跳的 broker.session.timeout.ms 之后，控制器会隔离它。
+# en: 3ceae04f
+narration-fenced-text = { COUNT($nodes) ->
+    [1] 控制器已隔离这个 Broker，所以没有 Leader 身份需要转移。
+   *[other] 控制器已隔离这些 Broker，所以没有 Leader 身份需要转移。
+}
 # en: 98eae536
 narration-stop = 你停止了 { NODE($nodes) }：受控关闭。
 # en: 77b3bdf1
@@ -102,10 +109,12 @@ narration-links-of = { NODE($node) } 与外界之间
 narration-all-links = 所有节点之间
 # en: c01771bc
 narration-cut = 你切断了 { $link }的网络。
-# en: f2297521
-narration-cut-text = 没有谁得到通知。发出的消息会一直等待，直到网络修复或连接关闭。
+# en: e7f3432d
+narration-cut-text = 双方都不会得到通知。连接恢复之前，任何消息都无法通过。
 # en: 81fb651d
 narration-heal = 你修复了 { $link }的网络。
+# en: 777c0d10
+narration-heal-text = 模型会立即送达所有等待中的消息。真实的 TCP 要等到下一次重传。
 # en: 85309203
 narration-goes-on = 等待中的消息继续传递。
 # en: 9f7ee859

@@ -279,8 +279,10 @@ narration-config-broker-text = 限流只作用于被其主题列为限流对象�
 narration-move-throttle = 复制被限流在 { $rate }，直到迁移经过验证。
 # en: baaaad3a
 narration-throttle-not-set = 迁移没有开始。
-# en: 8f4c67a5
-narration-throttle-not-set-why = 工具先在迁移涉及的每个 Broker 上设置限流，但没有得到 { broker-list } 的响应。同样的迁移如果不限流，就会跳过这一步。
+# en: f5b49288
+narration-throttle-not-set-why = 工具先在迁移涉及的每个 Broker 上设置限流，但没有得到 { broker-list } 的响应。
+# en: b6f66010
+narration-without-throttle = 同样的重分配如果不限流，就会跳过这一步。
 # en: ff907b7a
 narration-verify = 你验证了迁移。
 # en: f3e038c2

@@ -263,8 +263,8 @@ event-process-stopped = { SUBJECT($node) } 停止了。
 event-process-paused = { SUBJECT($node) } 暂停了，就像长时间的垃圾回收。它保留状态，但不处理消息。
 # en: 99856438
 event-process-resumed = { SUBJECT($node) } 恢复了。它先读取套接字中等待的消息，再触发过期的定时器。
-# en: 6ea14b88
-event-link-cut = 从 { NODE($from) } 到 { NODE($to) } 的连接被切断。消息会等到它修复或关闭。
+# en: 56f7fb42
+event-link-cut = 从 { NODE($from) } 到 { NODE($to) } 的连接被切断。消息会一直卡住，直到连接修复。
 # en: cffcf8f4
 event-link-healed = 从 { NODE($from) } 到 { NODE($to) } 的连接已修复。
 # en: dbdb4a42

@@ -65,8 +65,8 @@ figure-isr = { COUNT($brokers) ->
 figure-cluster = { $brokers } 个 Broker 上有 { $partitions } 个分区。
 # en: 3ef1562c
 figure-later = 过了一会儿。
-# en: 2d3cca4a
-figure-crashed-leader = { narration-of-partition }Leader 崩溃了，新 Leader 尚未产生。
+# en: 2af9b5f4
+figure-crashed-leader = { narration-of-partition }Leader 崩溃了。
 # en: bbacb49c
 figure-crash = { SUBJECT($nodes) } 崩溃了。
 # en: 9ac36290

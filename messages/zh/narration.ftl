@@ -12,8 +12,8 @@ narration-for-partition = { $partition ->
 }
 # en: 36158ac5
 narration-process = { NODE($node) }
-# en: 831b5fae
-narration-error = { error-explained }
+# en: c07f1785
+narration-error = 错误是 { $error }。
 # en: fe219170
 narration-error-detail = { $error }：{ $detail }
 # en: 9a258019
@@ -27,77 +27,136 @@ narration-awaited = { COUNT($brokers) ->
     [0] 控制器在等待一个可以当选的副本。
    *[other] 控制器在等待 Broker { JOIN($brokers, separator: " 或 ") }。
 }
-# en: 525948e1
-narration-elr-crashed = Broker { AND($brokers) } 崩溃了：回来时会退出有资格当选的副本集合（ELR）。ELR 空了以后，最后一任 Leader 当选。
+# en: a30c8e5e
+narration-elr-crashed = Broker { AND($brokers) } 崩溃了，所以回来时会退出有资格当选的副本集合（ELR）。
+# en: 46daad53
+narration-last-known-leader-rule = ELR 空了以后，已知的最后一任 Leader 当选。
 # en: 5638f859
 narration-dropped-from-elr = { narration-of-partition }Broker { $broker } 回来了，但不能当选。
-# en: d6e34eda
-narration-dropped-from-elr-why = 它没有正常停止，可能丢了记录，所以已退出有资格当选的副本集合（ELR）。
-# en: 45f42249
-narration-crashed-leader = { narration-of-partition }你让 Leader 崩溃了。新 Leader 尚未指定。
+# en: 349b3d90
+narration-dropped-from-elr-why = Broker { $broker } 没有正常关闭，可能丢了记录，所以已退出有资格当选的副本集合（ELR）。
+# en: 7d3cca60
+narration-crashed-leader = { narration-of-partition }你让 Leader 崩溃了。
+# en: 66e47abe
+narration-no-new-leader = 新 Leader 尚未选出。
 # en: b8e5042a
 narration-no-controller = 只有控制器能指定 Leader，而它没有在运行。
-# en: b5f5c4d3
-narration-elected-unclean = 它没有同步：这是 Unclean 选举，它缺少的记录都丢失了。
-# en: ecd0f1c9
-narration-elected-last-known = 没有哪个副本确知是完整的，所以最后一任 Leader 当选。它缺少的记录都丢失了。
-# en: 7d107dfe
-narration-elected-preferred = 它是首选 Leader，排在分配列表首位。
-# en: 549002c7
-narration-elected-from-elr = 它不在 ISR 中，但仍有资格当选，因为没有任何记录在缺少它的情况下被提交。
+# en: 59b26de5
+narration-elected-unclean = 这是一次 Unclean 选举，因为没有可用的同步副本。
+# en: c261343b
+narration-elected-last-known = 没有哪个副本确知是完整的，所以已知的最后一任 Leader 当选。
+# en: 46c325c4
+narration-elected-preferred = Broker { $broker } 是首选 Leader，即分配列表中的第一个副本。
+# en: 95e91573
+narration-elected-from-elr = Broker { $broker } 不在 ISR 中，但仍有资格当选，因为没有任何记录在缺少它的情况下被提交。
 # en: b8eb36e7
 narration-turn-to-it = { $has_followers ->
     [true] Follower、生产者和消费者都转向它。
    *[false] 生产者和消费者都转向它。
 }
-# en: 3bb1ce86
-narration-nothing-lost = 它拥有所有已安全的记录，因此没有任何丢失。{ $has_followers ->
-    [true] Follower 和客户端都转向它。
-   *[false] 客户端都转向它。
-}
+# en: a7e3c26d
+narration-nothing-lost = 没有丢失任何记录。
 # en: 79846543
 narration-brokers-are = Broker { AND($brokers) }
+# en: 9d0ba094
+narration-under-min-isr = { $count ->
+    [1] { $partition ->
+        [none] 该分区的
+       *[other] { $partition } 的
+    }
+   *[other] { $count } 个分区{ problem-internal }的
+}同步副本{ problem-adverb }太少，无法接受 acks=all 写入。
 # en: d71e561c
 narration-too-few = { $holds_high_watermark ->
     [false] 同步副本少于 { $needed } 个（min.insync.replicas）：acks=all 被拒绝。
    *[true] 同步副本少于 { $needed } 个（min.insync.replicas）：acks=all 被拒绝，高水位停止前进。
 }
+# en: e4b562d5
+narration-min-isr-out-of-reach = min.insync.replicas={ $configured } 高于 { $partition } 的副本因子 { $replicas }，而这个版本的 Kafka 不会把它限制在副本因子以内。
 # en: 7893bbb8
 narration-unnoticed = { narration-of-partition }{ narration-brokers-are } 已宕机，但仍被算作同步。
 # en: 35af4bba
 narration-unnoticed-why = 提交一条记录需要所有同步副本，而控制器要等会话过期才会移除其中一个。
 # en: acd305fa
 narration-left-isr = { narration-for-partition }{ narration-brokers-are } 不再同步。
-# en: 830d4fcb
-narration-lagged = { broker-list } 已有 { DURATION($limit) } 没有追上（replica.lag.time.max.ms），被 Leader 移出了 ISR。
+# en: 4f321948
+narration-left-isrs = { COUNT($brokers) ->
+    [1] Broker { $brokers } 在 { $partitions } 个分区上不再同步。
+   *[other] Broker { AND($brokers) } 不再同步，影响到 { $partitions } 个分区。
+}
+# en: d7aa54d9
+narration-lagged = { $is_one_leader ->
+    [true] { broker-list } 没能在 { DURATION($limit) } 内追上（replica.lag.time.max.ms），被 Leader 移出了 ISR。
+   *[false] { broker-list } 没能在 { DURATION($limit) } 内追上（replica.lag.time.max.ms），被各个 Leader 移出了 ISR。
+}
 # en: e856397f
 narration-writing-goes-on = Leader 只等待同步副本（ISR），所以写入照常进行。
-# en: 235fd491
-narration-all-in-sync = { narration-of-partition }每个副本都是同步的。
+# en: 993cd8d4
+narration-all-in-sync = 所有副本都是同步的。
 # en: 37e3cbbf
 narration-any-could-lead = 它们都可以担任 Leader。
-# en: 404f24b3
-narration-joined-isr = { narration-for-partition }{ narration-brokers-are } 现在已同步。
+# en: 407dce79
+narration-joined-isr = { $is_everywhere ->
+    [true] { narration-brokers-are } 现在已同步。
+   *[false] { narration-brokers-are } 现在已在部分分区上同步。
+}
 # en: 4015f226
 narration-keeps-leading = Broker { $leader } 仍是 Leader。
 # en: 6556a339
 narration-back = Broker { $broker } 回来了。
-# en: 030e94b2
+# en: 92d30428
 narration-registers = { $has_old_session ->
-    [true] 旧会话结束后，它会向控制器注册。
-   *[false] 它向控制器注册，并得知自己的角色。
+    [true] 旧会话到期之前，Broker { $broker } 无法重新注册。
+   *[false] Broker { $broker } 向控制器注册，以得知自己的角色。
 }
-# en: e53d0dcf
-narration-back-with-tail = { narration-of-partition }{ $alone ->
-    [true] Broker { $broker } 回来了，日志尾部是 Leader 从未有过的记录。
-   *[false] Broker { $broker } 回来了，日志尾部是 Leader 没有的记录。
+# en: d7cd9325
+narration-back-with-tail = { narration-of-partition }Broker { $broker } 回来了，带着 Leader 没有的记录。
+# en: 672033bb
+narration-leader-decides = 以 Leader 的日志为准，即使 Follower 的日志更长。
+# en: c42fae52
+narration-back-as-follower = Broker { $broker } 以 Follower 身份回来了。
+# en: 5ceac8e2
+narration-back-in-sync = Broker { $broker } 重新同步了。
+# en: cccfc79a
+narration-truncated = { COUNT($brokers) ->
+    [1] { $is_resent ->
+        [true] 生产者已重发{ narration-lesson-records }，Broker { $brokers } 截断了自己原有的那一份。
+       *[false] 为了与 Leader 保持一致，Broker { $brokers } 截断了{ narration-lesson-records }。
+    }
+   *[other] Broker { AND($brokers) } 截断了各自日志中与 Leader 不一致的部分。
 }
-# en: ce22c04f
-narration-leader-decides = 以 Leader 的日志为准，而不是最长的日志。随后它会拉取缺少的记录。
-# en: f08fa708
-narration-back-as-follower = { narration-of-partition }Broker { $broker } 以 Follower 身份回来了。
-# en: ad63e806
-narration-back-in-sync = { narration-for-partition }Broker { $broker } 重新同步了。
+# en: cef12d40
+narration-truncated-no-loss = 这不算丢失，因为生产者的重试已到达新 Leader。
+# en: 8863e843
+narration-gone-for-good = 记录 { $name } 现在永久丢失了。
+# en: 65ee4c11
+narration-wiped = { $by_power_loss ->
+    [true] { SUBJECT($nodes) } 断电，因此失去了{ narration-wiped-records }。
+   *[false] { COUNT($nodes) ->
+        [1] { SUBJECT($nodes) } 丢了一块磁盘，因此失去了{ narration-wiped-records }。
+       *[other] { SUBJECT($nodes) } 丢了各自的磁盘，因此失去了{ narration-wiped-records }。
+    }
+}
+# en: 887dabea
+narration-wiped-records = { $is_named ->
+    [true] { $records ->
+        [1] 记录 { $name }
+        [2] 记录 { $name } 和 { $last_name }
+       *[other] 记录 { $name } 到 { $last_name }
+    }
+   *[false] { $records ->
+        [none] 多个副本中的记录
+       *[other] { " " }{ n-records }
+    }
+}
+# en: 8e058a20
+narration-wiped-why = { $by_power_loss ->
+    [true] { $are_kept ->
+        [true] 这是最坏的情况，即什么都还没写到磁盘上，但其他副本仍有这些记录。
+       *[false] 这是最坏的情况，即什么都还没写到磁盘上。
+    }
+   *[false] 其他副本仍有这些记录。
+}
 # en: eb56cda6
 narration-sets-out = 你的记录正发往 Leader。
 # en: 03694773
@@ -106,8 +165,8 @@ narration-under-way = 正在写入记录 { $name }。
 narration-not-written-yet = Leader 还没有你的记录。
 # en: 22395f28
 narration-at-former-leader = 你的记录卡在发给 Broker { $broker } 的请求中，而它不是 Leader。
-# en: afe6efa2
-narration-waits-for-former-leader = 生产者会等到 Broker { $broker } 响应或连接关闭，最长 { DURATION($timeout) }（{ $setting }）。之后才能尝试 Leader。
+# en: a9a9f76b
+narration-waits-for-former-leader = 生产者会等待 Broker { $broker } 响应，最长 { DURATION($timeout) }（{ $setting }），之后才尝试 Leader。
 # en: 91fd601b
 narration-waits-for = { $acks ->
     [0] 使用 acks=0，生产者谁也不等。
@@ -118,8 +177,8 @@ narration-waits-for = { $acks ->
 narration-turned-away = 一个 Broker 拒绝了它，所以生产者查找 Leader 并重试。
 # en: 98f976bb
 narration-in-producer = 它还在生产者里等待。
-# en: 94f157c0
-narration-last-answer = 它得到的最后一个响应是 { error-explained }
+# en: 1dcf1311
+narration-last-answer = 最后一次尝试失败，错误是 { $error }。
 # en: 44bd3715
 narration-leader-obstacle = { $obstacle ->
     [cut] 生产者与 Leader（Broker { $broker }）的连接断了。
@@ -133,26 +192,38 @@ narration-holders = { COUNT($brokers) ->
     [1] 只有 Broker { $brokers } 有记录 { $name }。
    *[other] Broker { AND($brokers) } 有了记录 { $name }。
 }
-# en: c8e21b74
-narration-waits-for-followers = 使用 acks=all，生产者要等到 Follower 拉取了它。
-# en: 68fc7a8e
-narration-answers-at-once = 使用 acks=1，Leader 立即响应，不等待其他副本。
+# en: fd96a0ca
+narration-held-up = { $is_acknowledged ->
+    [true] 记录 { $name } 已确认，但 Leader 还不能提交它。
+   *[false] Leader 已有记录 { $name }，但还不能提交它。
+}
+# en: aefd0d45
+narration-waits-for-followers = 使用 acks=all，生产者要等到各 Follower 都拉取了这条记录。
+# en: d4112f6a
+narration-answers-at-once = 使用 acks=1，Leader 不等待 Follower 就确认记录。
+# en: 2c949838
+narration-at-risk = 使用 acks={ $acks }，生产者已认为发送完成，所以如果 Broker { $broker } 现在崩溃，记录就会丢失。
 # en: e0926d0d
 narration-has-left = 记录 { $name } 已离开 Leader，但还没有 Follower 收到。
-# en: 58380b4f
-narration-left-in-response = 它正随一个拉取响应传输。
+# en: 267511e7
+narration-left-in-response = { $was_awaited ->
+    [true] 已有一个拉取请求在 Leader 上等待，所以记录立即随响应发出了。
+   *[false] 记录正随一个拉取响应传输。
+}
 # en: 0019a9ec
 narration-acknowledged-and-left = 记录 { $name } 已确认，且正发往 { broker-list }。
-# en: 05538407
-narration-left-in-time = 拉取请求来得及时，所以即使 Broker { $broker } 现在崩溃，它也会送达。
+# en: 86218057
+narration-left-in-time = 拉取请求来得及时，所以即使 Broker { $broker } 现在崩溃，记录也会送达。
+# en: 2ae8c30e
+narration-at-risk-until-committed = 在提交之前，计数仍把它算作有风险。
 # en: 518a5625
 narration-left-but-at-risk = 如果 Broker { $broker } 现在崩溃，记录仍会丢失，因为下一任 Leader 不会有它。
 # en: 86913d84
 narration-done-without-copy = 使用 acks={ $acks }，生产者已经完事，尽管还没有 Follower 有这条记录。
 # en: 99e7997a
 narration-stands-still = 同步副本太少：高水位停止前进，没有消费者能读到它。
-# en: 0fb5ce4f
-narration-counts-on = 只要 Leader 还在等 { broker-list }，它就还不安全。
+# en: e73c920f
+narration-counts-on = Leader 还在等待已宕机的 { broker-list }。
 # en: 2c02760c
 narration-follower-obstacle = { $obstacle ->
     [cut] Leader 在等 Broker { $broker }，而两者的连接断了。
@@ -191,8 +262,8 @@ narration-safe-why = { $deleted ->
 }
 # en: 88be5b46
 narration-answer-gets-lost = 发给生产者的下一个响应将在途中丢失。
-# en: 108c6d63
-narration-resent = 记录 { $name } 安全了，但生产者不知道。
+# en: af1c5e38
+narration-resent = 记录 { $name } 已提交，但生产者还不知道。
 # en: 1d2c1014
 narration-resent-why = 没有收到响应，所以生产者重发这条记录。
 # en: f9d67aa9
@@ -212,12 +283,14 @@ narration-duplicated = { $records ->
     }
    *[other] { $partition } 中有 { narration-lost-count } 条记录重复了。
 }
-# en: fb2577e6
-narration-duplicated-why = { SUBJECT($producer) } 没有收到确认，于是重试。它不是幂等的，因此 Leader 无法区分重试和新记录。
+# en: 10ae91af
+narration-duplicated-why = { SUBJECT($producer) } 没有收到确认，于是重试，而没有幂等性，Leader 就无法区分重试和新记录。
 # en: 57eb9a16
 narration-overtaken = { $partition } 中的顺序变了：记录 { $name } 排在了更晚发送的 { $later } 之后。
-# en: 376eaca0
-narration-overtaken-why = 更晚的批次先被写入。{ SUBJECT($producer) } 不是幂等的，因此 Leader 不检查顺序。
+# en: a5277141
+narration-overtaken-why = 更晚的批次先被写入，而 { NODE($producer) } 不是幂等的，所以 Leader 不检查顺序。
+# en: 853a2324
+narration-sequence-not-checked = { SUBJECT($producer) } 是幂等的，但序列号检查没有拦住这个批次。
 # en: 467bba22
 narration-refused = { narration-of-partition }被拒绝：同步副本太少。
 # en: d9d58aab
@@ -230,6 +303,12 @@ narration-send-failed = 你的记录发送失败了。
 narration-gave-up = 生产者放弃了你的记录。
 # en: 7d3e6fea
 narration-gave-up-why = 没有一次尝试及时成功，所以它向应用报告失败。
+# en: 29d84d67
+narration-failed-but-readable = 记录 { $name } 发送失败，但消费者现在却能读到它。
+# en: 8de8748c
+narration-resending-duplicates = 发送失败的记录仍可能在日志中，所以再次发送会造成重复。
+# en: cdef288c
+narration-failed-but-stored = 记录 { $name } 虽然发送失败，却已在日志中，所以仍可能被提交。
 # en: 5274a027
 narration-no-leader-for-record = 没有 Leader 来接收你的记录。
 # en: b6c4233c
@@ -254,16 +333,26 @@ narration-lost-count = { $exact ->
     [true] { $records }
    *[false] 至少 { $records }
 }
-# en: a7acfc37
+# en: 8814677c
 narration-records-lost = { narration-for-partition }{ $records } 条记录丢失了。
 # en: 2dee7cfb
 narration-lost-differently = 它们丢失的原因各不相同。
-# en: 87ae2fbd
-narration-only-it-had = 只有 Broker { $broker } 有过它。
+# en: d510ca85
+narration-lost-with-rule-off = Broker { $leader } 缺少记录却成了 Leader，因为这次运行关闭了 Kafka 的一条安全规则。
+# en: 731d71de
+narration-only-it-had = 只有 Broker { $broker } 有过这条记录。
 # en: 9b949ca9
 narration-never-finds-out = { $acks ->
     [0] 使用 acks=0，生产者永远不会知道。
    *[other] 生产者报告了成功（acks={ $acks }），它永远不会知道。
+}
+# en: 102337c7
+narration-restored = { $is_named ->
+    [true] 记录 { $name } 曾经丢失，现在又回来了，因为新 Leader（Broker { $broker }）上还有它。
+   *[false] { $records ->
+        [1] 一条丢失的记录回来了，因为新 Leader（Broker { $broker }）上还有它。
+       *[other] { $records } 条丢失的记录回来了，因为新 Leader（Broker { $broker }）上还有它们。
+    }
 }
 # en: 9f17882d
 narration-sends-failed = { NODE($producer) } 有发送因 { $error } 而失败。
@@ -412,10 +501,14 @@ narration-steady-sync = { $in_sync ->
 }
 # en: 23ec5f57
 narration-steady-not-eligible = Broker { $broker } 可能缺少记录，因此控制器在等待 Broker { JOIN($brokers, separator: " 或 ") }。
-# en: 28a8b6a6
+# en: 29a538fd
 narration-steady-new-leaders = { $partitions } 个分区有了新的 Leader。
-# en: e8c68fbd
-narration-steady-still-waiting = 写入仍在等待。
+# en: b8f972ca
+narration-steady-still-waiting = { $adverb ->
+    [of-others] 其他写入仍在等待。
+    [earlier] 之前的写入仍在等待。
+   *[none] 写入仍在等待。
+}
 # en: 3afe576c
 narration-steady-partitions = { $partitions } 个分区
 # en: 4e93a92c
@@ -443,10 +536,13 @@ narration-lesson-at-risk = { $acks ->
     [0] 使用 acks=0，记录 { $name } 算作已发送，但只有 Broker { $broker } 有它。
    *[other] 使用 acks={ $acks }，记录 { $name } 已确认，但只有 Broker { $broker } 有它。
 }
-# en: 2143e505
-narration-lesson-no-push = { $are_under_way ->
-    [true] Leader 不能推送，而 Follower 的下一次拉取还在途中。
-   *[false] Leader 不能推送，而还没有 Follower 来拉取这条记录。
+# en: 5da2d857
+narration-lesson-no-push = { $were_empty ->
+    [true] Follower 的上一次拉取刚刚返回了空结果，而 Leader 不能推送。
+   *[false] { $are_under_way ->
+        [true] Leader 不能推送，而 Follower 的下一次拉取还在途中。
+       *[false] Leader 不能推送，而还没有 Follower 来拉取这条记录。
+    }
 }
 # en: c6f3e2c7
 narration-lesson-crash-loses = 如果 Broker { $broker } 现在崩溃，记录就会丢失。
@@ -529,19 +625,18 @@ narration-session-runs = { $has_successor ->
 }
 # en: 248c3bd4
 narration-elected = { narration-of-partition }现在 Broker { $broker } 是 Leader，epoch 为 { $epoch }。
+# en: e67b9e14
+narration-elected-but-down = { narration-of-partition }Broker { $broker } 当选为 Leader，但它也已宕机。
 # en: 26f2e677
 narration-others-keep-leaders = 每个分区各有自己的 Leader，所以其余 { $partitions } 个分区的 Leader 不变。
 # en: 505bf4f6
 narration-starts-lower = 新 Leader 的高水位从它最后得知的值开始，但已提交的记录仍然安全。
 # en: 2546a167
 narration-back-with-resent-tail = { narration-for-partition }Broker { $broker } 回来了，带着生产者已重发记录的旧副本。
-# en: 4faabff5
-narration-logs-part = 它现在跟随 Broker { $leader }。它的第一次拉取带有最后一条记录的 epoch，由此发现两者的日志在偏移量 { $offset } 分叉。
-# en: dc4b0f34
-narration-catches-up = { $leader ->
-    [none] 它的所有分区都由其他 Broker 担任 Leader。
-   *[other] Broker { $leader } 是 Leader。
-}Follower 的拉取表明它已追上后，它才重新加入 ISR。
+# en: 0d532f1e
+narration-logs-part = Broker { $broker } 第一次向 Broker { $leader } 拉取时带上了自己最后一条记录的 epoch，由此发现两者的日志在偏移量 { $offset } 分叉。
+# en: 1e0ab46b
+narration-catches-up = Follower 的拉取表明它已追上后，它就重新加入 ISR。
 # en: 1a7ad177
 narration-leads-nothing = 在首选 Leader 选举把分区交还之前，Broker { $broker } 不是任何分区的 Leader。
 # en: 5d8f8a6c
@@ -554,8 +649,11 @@ narration-own-producer = 每种 acks 设置都有各自的生产者，而这一�
 narration-redirected = Broker { $broker } 已不是 Leader，所以拒绝了这次写入。
 # en: 18c36c3c
 narration-redirected-text = 这很正常。生产者会自己找到新的 Leader 并重试。
-# en: 5e3ba0e3
-narration-replicating = 记录 { $name } 正在复制，但还没有提交。
+# en: 1e983a30
+narration-replicating = { $is_acknowledged ->
+    [true] 记录 { $name } 正在复制，但还没有提交。
+   *[false] 记录 { $name } 已到达一个 Follower，但还没有得到确认。
+}
 # en: 2d0d37c3
 narration-fetch-tells = Follower 从 Leader 拉取它。它们的下一次拉取会告诉 Leader 自己已有这条记录。
 # en: c6c8b39c

@@ -65,13 +65,14 @@ problem-under-replicated = { $count ->
 }{ problem-because }
 # en: 2c51ed13
 problem-no-internal-topic = 无法创建 { $topic }：{ $setting } 是 { $replication_factor }，但集群只有 { $brokers } 个 Broker。
-# en: 30f6f58d
+# en: 0dbf18bb
 problem-writes = { $count ->
     [0] { "" }
     [1] { problem-partitions } 的
    *[other] { problem-partitions }的
 }{ $adverb ->
     [of-others] 其他写入
+    [earlier] 早先 acks=all 写入
    *[none] 写入
 }
 # en: 21ff5194
@@ -334,6 +335,13 @@ fix-lasting-change = { $added_brokers ->
 }
 # en: e2894b2f
 fix-more-retries = 要避免这种情况，请删除 { NODE($producer) } 的 retries={ $retries }。默认情况下，生产者会一直重试到投递超时。
+# en: 5473f99e
+fix-longer-timeout = 要避免这种情况，请把 { NODE($producer) } 的 { $setting } 从 { $from } 调高到 { $to }。这足以撑过任何一个 Broker 的故障。
+# en: cc09c193
+fix-too-few-brokers = 要解决这个问题，请增加 { $missing } 个 Broker。在测试集群中，也可以把 { $setting } 调低到 { $brokers }{ $has_minimum ->
+    [true] ，并让 transaction.state.log.min.isr 不高于这个值
+   *[false] { "" }
+}，然后重启各 Broker。
 # en: 354204fe
 fix-missed-election = { $was_requested ->
     [true] 一次手动发起的选举
@@ -438,6 +446,17 @@ problem-attempts-left = 再有 { $attempts } 次尝试失败，生产者就会�
 problem-stuck-reassignment = { problem-partitions } 的重分配永远无法完成，因为 { broker-list } 同时被添加和移除。
 # en: 93de193c
 problem-failed = { NODE($producer) } { problem-adverb }有 { $records } 次发送失败，错误是 { AND($errors) }。
+# en: 0d46222b
+problem-failed-stored = { $stored ->
+    [0] 这些记录都不在日志中。
+    [1] 其中一条记录仍被存了下来，所以再次发送会造成重复。
+   *[other] 其中 { $stored } 条记录仍被存了下来，所以再次发送会造成重复。
+}
+# en: a0859db3
+problem-failed-all-stored = { $records ->
+    [1] 这条记录仍被存了下来，所以再次发送会造成重复。
+   *[other] 这些记录仍然全都被存了下来，所以再次发送会造成重复。
+}
 # en: 63edd778
 problem-duplicated = { NODE($producer) } { problem-adverb }有 { $records } 条记录在 { problem-partitions } 中重复。
 # en: a50c00e6

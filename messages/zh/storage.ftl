@@ -55,8 +55,8 @@ narration-change-directory-failed = { SUBJECT($node) } 将 { $path } 连同其�
 narration-change-directory-unreported = { SUBJECT($node) } 开始关闭：它没能在 log.dir.failure.timeout.ms 内报告日志目录故障。
 # en: 05cb59c0
 narration-change-directory-changed = { SUBJECT($node) } 把 { $partitions } 迁到了 { $path }。
-# en: 25f85370
-narration-change-compacted = { SUBJECT($node) } 压实了它的 { $partitions } 日志；其余记录的偏移量不变。
+# en: d1288a60
+narration-change-compacted = { SUBJECT($node) } 压实了它的 { $partitions } 日志，其余记录的偏移量不变。
 # en: a9ebf5d2
 narration-change-tombstone-missed = { SUBJECT($node) } 在 { $partitions } 中保留了已删除的键 { $key }：墓碑还没被复制，它的 Leader 就在 delete.retention.ms 之后将其移除了。
 # en: 701894b9

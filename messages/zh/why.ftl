@@ -194,10 +194,10 @@ why-answers-in-order = { SUBJECT($node) } 响应了这个连接上的前一个�
 why-link-slow-by = 从 { NODE($from) } 到 { NODE($to) } 的连接很慢：每条消息多花 { DURATION($by) }。
 # en: a0aae9cb
 why-link-slow = 从 { NODE($from) } 到 { NODE($to) } 的连接很慢。
-# en: 6c1b5c3e
-why-link-cut = 从 { NODE($from) } 到 { NODE($to) } 的连接被切断：发出的消息会等到它修复，或一方放弃。
-# en: 821bb13f
-why-stays-stuck = 该连接上的消息会一直卡住，直到连接恢复或一方放弃。
+# en: 596c8a5f
+why-link-cut = 从 { NODE($from) } 到 { NODE($to) } 的连接被切断，所以恢复之前任何消息都无法通过。
+# en: d4ace2d3
+why-stays-stuck = 该连接上的消息会一直卡住，直到连接恢复。
 # en: 87858745
 why-link-held = 从 { NODE($from) } 到 { NODE($to) } 的连接被扣留：放行之前什么也不会到达。
 # en: 8ade2468
