@@ -201,7 +201,7 @@ moreTopics = 另外 { $count } 个
 othersToChange = 其他主题或生产者所需的修改列在下方。
 # en: fc765f94
 nothingToChange = 无需修改配置
-# en: b59a7aba
+# en: 8167f140
 weaknesses =
     .one-replica = 只有一个副本时，一块磁盘损坏就会丢失所有记录。
     .acks-zero = acks=0 时，记录还没到达任何 Broker 就算发送成功。
@@ -210,8 +210,8 @@ weaknesses =
     .unclean-election = Unclean 选举可能选出缺少已确认记录的 Leader。
     .rule-off = Kafka 的一条安全规则已被关闭。
     .no-spare-replica = 没有富余的副本，每次重启都会中断 acks=all 写入。
-    .no-retries = 生产者的重试次数太少，撑不过一次 Leader 故障，导致发送失败。已确认的记录不会丢失。
-    .short-delivery-timeout = 投递超时可能在生产者切换到新 Leader 之前到期，导致发送失败。
+    .no-retries = 生产者的重试次数太少，撑不过一次 Broker 故障，导致发送失败。已确认的记录不会丢失。
+    .short-delivery-timeout = 投递超时可能在故障的 Leader 被替换或卡住的 Follower 退出 ISR 之前到期，导致发送失败。
     .dormant-unclean-election = 此版本在 KRaft 模式下忽略 Unclean 选举配置，但使用 ZooKeeper 或升级后可能丢失记录。
 # en: b92ba757
 otherCause = 四项主要配置都正确，但在下面的运行中，另一项配置导致写入中断或记录丢失。
@@ -237,6 +237,17 @@ places =
     .minimum = 有 { $value } 个同步副本后，在主题上设置。
     .topic = 在主题上设置。
     .producer = 在写入该主题的每个生产者上设置。
+# en: 128d51b5
+positions =
+    .in-line = 在第 { $line } 行。
+    .above-line = 以相同的格式加在第 { $line } 行上方。
+    .environment = 在容器的环境变量中。
+    .kafka-resource = 在 spec.kafka.config 下。
+    .code = 在你的代码创建生产者的地方。
+# en: 6ee3041b
+changeSetting = 把 { $name } 改为 { $value }
+# en: 3fc6aaff
+keyUnknown = Highwater 不知道这项配置在你的框架、镜像或 Chart 中的键名，请查阅其文档。
 # en: 0634be5b
 useVolumes = 使用持久卷
 # en: c6997e99

@@ -52,6 +52,8 @@ computingRun = 正在计算运行…
 stopComputing = 停止
 # en: d5abff57
 cannotPlayEmbed = 无法播放此示例
+# en: 0a380c07
+retrying = 这个示例未能加载。页面会继续重试。
 # en: 16a18b03
 notKafka = 这已经不是 Kafka 了。
 # en: 2c22103e
@@ -72,6 +74,10 @@ skipTo = 跳到：{ $what }
 tryThis = 试试：{ $what }
 # en: 6d7d4888
 watch = 看看会发生什么…
+# en: 7da0ff62
+yourTurn = 现在轮到你了
+# en: 3e3eb1dc
+storySummary = 摘要
 # en: 68dd19dd
 nextStory = 下个故事
 # en: 3b5e4c1f
@@ -132,7 +138,7 @@ findLoss = 我们的设置会丢记录吗？
 whatToCheck = 检查什么
 # en: adba9a1b
 yourSettings = 你的设置
-# en: 94887107
+# en: 1dd55fc6
 runbooks = 排障
 # en: aa3a19de
 secondOpinion = 这是 Kafka 模型给出的参考意见，不是对你的集群的测试。
@@ -201,10 +207,12 @@ panelMissing = 页面的这一部分未能加载。你的操作都已保留，�
 noWebAssembly =
     .title = 此浏览器不能运行 WebAssembly。
     .text = 集群由 WebAssembly 模块模拟。较新的浏览器都能运行它，除非浏览器设置或本页的内容安全策略禁止：策略中需要 'wasm-unsafe-eval'。
-# en: ec763dee
+# en: 40f097d6
 engineDidNotLoad =
     .title = 引擎未能加载。
-    .text = 原因：{ $detail }。请检查网络后重试。如果这是你的页面：请把 highwater-playground.wasm 和其他文件放在脚本旁边，或在使用打包工具时导入 'highwater-playground/inline'。
+    .text = 原因：{ $detail }。请检查网络后重试。
+# en: 16cd3c6c
+servingTheEngine = 如果这是你的站点，请把 highwater-playground.wasm 和其他文件放在脚本所在的文件夹中，或在使用打包工具时导入 'highwater-playground/inline'。
 # en: ecfc0dea
 storyUnknown =
     .title = 没有名为 { $name } 的故事。

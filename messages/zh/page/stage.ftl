@@ -241,8 +241,8 @@ ackTimeKind =
     .last = 上次等待
     .median = 中位数
     .oldest = 已等待
-# en: df1201a1
-scale = 只有网络被放慢，Kafka 的超时是真实的。
+# en: 0fc765dc
+scale = 网络很慢，但 Kafka 的超时是真实的。
 # en: c07fc8c2
 scaleOfTimes =
     .last = 上次等待时间，网络已放慢。

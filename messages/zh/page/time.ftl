@@ -35,6 +35,8 @@ stepOf = { $step } / { $steps }
 speed = 速度
 # en: 29e12019
 slowMotion = 时间放慢了 { $factor } 倍。
+# en: 85d8a3d5
+slowMotionAndScale = 以 { $factor } 倍慢放显示，网络很慢，Kafka 的超时是真实的。
 # en: e24916e3
 writesCurve = { $withAcks0 ->
     [true] 蓝色：每秒得到确认或以 acks=0 发出的写入。
