@@ -78,6 +78,8 @@ argument-produce-count = cuántos registros; `{"{"}n{"}"}` en la clave y el valo
 argument-produce-first = número del primer registro; por defecto: 0
 # en: da87ae66
 argument-produce-digits = rellena `{"{"}n{"}"}` con ceros a la izquierda hasta este ancho
+# en: 0e5ad727
+argument-produce-literal = con true, `{"{"}n{"}"}` en la clave o el valor es texto normal; por defecto: false
 # en: 4b3aec6c
 argument-produce-rate = registros por segundo; por defecto: todos de una vez
 # en: ad6b80c4
