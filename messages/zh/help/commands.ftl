@@ -73,6 +73,8 @@ argument-produce-count = 记录条数；键和值中的 `{"{"}n{"}"}` 是每条�
 argument-produce-first = 第一条记录的编号；默认：0
 # en: da87ae66
 argument-produce-digits = 用前导零把 `{"{"}n{"}"}` 补到此宽度
+# en: 0e5ad727
+argument-produce-literal = true 表示键或值中的 `{"{"}n{"}"}` 是普通文本；默认：false
 # en: 4b3aec6c
 argument-produce-rate = 每秒记录数；默认：一次发完
 # en: ad6b80c4
