@@ -5,6 +5,8 @@
 
 use serde::Serialize;
 
+pub use crate::record::state::Safety;
+
 /// Something that went wrong with a record.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
@@ -81,17 +83,6 @@ pub struct SentRecordView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub refusal: Option<&'static str>,
-}
-
-#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub enum Safety {
-    /// It is committed.
-    Safe,
-    /// It is not committed, although a log has it or the producer has reported success.
-    AtRisk,
-    Lost,
 }
 
 /// The ledger's records of all producers. One that a log has or had, or that was reported as sent, is in exactly one of

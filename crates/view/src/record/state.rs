@@ -1,10 +1,9 @@
 //! The state of a record: what its producer has reported, and where the ledger finds it. The caption, the producer's
 //! card, the tally and the timeline all read this one value, so they can't contradict each other.
 
+use serde::Serialize;
 use simulation::ground_truth::BatchTruth;
 use simulation::ledger::{Fate, Ledger};
-
-use crate::board::Safety;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum SendState {
@@ -36,6 +35,17 @@ pub enum Storage {
         was_committed: bool,
     },
     Committed,
+}
+
+#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub enum Safety {
+    /// It is committed.
+    Safe,
+    /// It is not committed, although a log has it or the producer has reported success.
+    AtRisk,
+    Lost,
 }
 
 impl Storage {
