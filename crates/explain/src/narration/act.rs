@@ -82,7 +82,7 @@ pub fn confirmation(situation: &Situation<'_>) -> Option<Fact> {
     let fact = match situation.command() {
         // The harm that these acts have come to says more.
         Command::Produce(_)
-            if record::just_sent(situation).is_some()
+            if situation.just_sent().is_some()
                 && record::harm(situation).or_else(|| loss::lost(situation)).is_some() =>
         {
             return None;

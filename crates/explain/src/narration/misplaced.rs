@@ -9,7 +9,6 @@ use view::record::name::Names;
 
 use super::claim::Statement;
 use super::fact::{Fact, Role};
-use super::record;
 use super::situation::Situation;
 use crate::Message;
 
@@ -23,7 +22,7 @@ pub fn sentences(situation: &Situation<'_>) -> Vec<Message> {
 
 /// The first partition's duplicates. A busy cluster's caption has no room for single records.
 pub fn duplicates(situation: &Situation<'_>) -> Option<Fact> {
-    let is_told = record::just_sent(situation).is_some_and(|record| record.copies_at_leader > 1);
+    let is_told = situation.just_sent().is_some_and(|record| record.copies_at_leader > 1);
     let all = by_partition(situation, Misplaced::is_duplicated)
         .into_iter()
         .next()

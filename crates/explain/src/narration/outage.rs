@@ -155,6 +155,8 @@ fn fact(situation: &Situation<'_>, problem: &Problem, role: Role, outcome: Optio
     let cause = problem::cause(world, problem).filter(|_| !is_explained && !has_own_cause);
     why.extend(cause.map(|it| Statement::new(Shared::Cause, it)));
     why.retain(|_| !outcome.is_some_and(|it| it.keeps_text || it.says.claim == Claim::Record(Record::Refused)));
+    // The sentence about too few replicas has its reason in it, and the reader has seen the details before the act.
+    why.retain(|_| !is_old || problem.kind != UnderMinIsr && problem.obstacle() != Some(Obstacle::TooFewReplicas));
     let waits = matches!(problem.kind, DeadLeader | DeadFollower) && situation.has_controller();
     let signs: &[_] = match problem.kind {
         Offline | DeadLeader => &[Controller],

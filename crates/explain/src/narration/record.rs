@@ -1,12 +1,12 @@
 //! What has become of the record that the user sent, by the `SendState` that the producer's card and the tally show.
 //! The act is the last thing that a user or a story did to the cluster.
 
+mod since_act;
 mod uncommitted;
 mod unwritten;
 
 use replication::base::config::Acks;
 use replication::base::id::BrokerId;
-use scenario::language::command::Command;
 use scenario::language::sign::Sign::{HighWatermark, Isr, Producer};
 use simulation::ground_truth::Outcome as ProducerResult;
 use simulation::names::send_error;
@@ -26,18 +26,10 @@ use crate::message::acks_of;
 /// From this delay per append (µs) on, a disk is named as the cause of a wait at once.
 const SLOW_DISK_MICROS: i64 = 500_000;
 
-/// The user's record, if sending it is the current act.
-pub fn just_sent<'a>(situation: &'a Situation<'_>) -> Option<&'a SentRecord> {
-    let is_send = matches!(situation.command(), Command::Produce(_)) && situation.steady.is_none();
-    // A producer has a `state` only while it is down or paused.
-    let is_running = |name| situation.board.producers.iter().any(|it| it.node == name && it.state.is_none());
-    situation.single_record().filter(|record| is_send && is_running(record.producer.as_str()))
-}
-
 /// That the record is duplicated, or that its send has failed. `loss` tells of its loss.
 pub fn harm(situation: &Situation<'_>) -> Option<Fact> {
     let record = situation.single_record()?;
-    let (name, is_just_sent) = (&record.name, just_sent(situation).is_some());
+    let (name, is_just_sent) = (&record.name, situation.just_sent().is_some());
     let fact = match (record.state, record.result()) {
         (Failed(Storage::Committed), _) if record.was_open_at_act(situation) => {
             Fact::new(Role::Harm, say!(Record::FailedButReadable, name)).because([say!(Rule::ResendingDuplicates)])
@@ -66,7 +58,7 @@ pub fn harm(situation: &Situation<'_>) -> Option<Fact> {
 
 /// The record's journey, which is told only after its send. If that `is_hurried`, its usual stations share a caption.
 pub fn outcome(situation: &Situation<'_>, is_hurried: bool) -> Option<Fact> {
-    let record = just_sent(situation).filter(|it| it.copies_at_leader <= 1)?;
+    let record = situation.just_sent().filter(|it| it.copies_at_leader <= 1)?;
     let partition = match &record.partition {
         // Its topic may have been deleted.
         Some(name) => Some(situation.partition(name)?),
@@ -162,7 +154,7 @@ fn committed(situation: &Situation<'_>, record: &SentRecord, partition: &Partiti
 /// After any other act, what has become of a record that was still on its way then. A timer says more than a wait.
 pub fn progress(situation: &Situation<'_>) -> Option<Fact> {
     let record =
-        situation.single_record().filter(|it| it.was_open_at_act(situation) && just_sent(situation).is_none())?;
+        situation.single_record().filter(|it| it.was_open_at_act(situation) && situation.just_sent().is_none())?;
     let name = &record.name;
     let says = match record.state {
         Acknowledged(_) if record.is_safe() => match record.wait_with_retries(situation) {

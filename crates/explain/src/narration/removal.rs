@@ -11,7 +11,6 @@ use view::name;
 use view::record::name::Names;
 
 use super::fact::{Fact, Lesson, Role};
-use super::restart;
 use super::situation::Situation;
 use crate::problem::{is_internal, with_whole_racks};
 
@@ -73,7 +72,7 @@ pub fn truncation(situation: &Situation<'_>) -> Option<Fact> {
         ],
         false => vec![says.clone()],
     };
-    let lesson = (restart::started(situation) == brokers).then(|| Lesson { headline, why: why.clone() });
+    let lesson = (situation.started_brokers() == brokers).then(|| Lesson { headline, why: why.clone() });
     let role = if situation.lost.is_empty() { Role::Harm } else { Role::Secondary };
     let fact = Fact { is_event: true, why, lesson, ..Fact::new(role, says) };
     Some(fact.in_partition(&situation.partition_name(all[0].partition)))

@@ -3,7 +3,6 @@
 
 use replication::base::id::{BrokerId, NodeId};
 use replication::base::offset::Offset;
-use scenario::language::command::Command;
 use scenario::language::sign::Sign::{Controller, Isr};
 use view::board::{ReplicaRole, ReplicaView};
 use view::event::consequence::{Kind, Reason};
@@ -16,25 +15,8 @@ use super::situation::{Situation, broker_of};
 use super::{election, isr, lesson, removal};
 use crate::problem::with_whole_racks;
 
-/// The running brokers that the act has started, as far as they have a replica of the user's topics.
-pub fn started(situation: &Situation<'_>) -> Vec<BrokerId> {
-    let ends = situation.world().truth.ends.iter().rev().take_while(|it| it.step > situation.act.from.position);
-    let is_started = |id: &BrokerId| match situation.command() {
-        Command::Start(_) => true,
-        Command::Roll { .. } => ends.clone().any(|it| it.node == NodeId::Broker(*id)),
-        _ => false,
-    };
-    let (all, brokers) = (situation.user_partitions(), situation.cluster().brokers().map(|(id, _)| id));
-    let has_replica = |id: &BrokerId| all.iter().any(|(_, it)| it.replicas.contains(id));
-    brokers
-        .filter(is_started)
-        .filter(|id| situation.names_broker(id.0) && !situation.is_down(id.0))
-        .filter(has_replica)
-        .collect()
-}
-
 pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
-    let (cluster, all) = (situation.cluster(), started(situation));
+    let (cluster, all) = (situation.cluster(), situation.started_brokers());
     let in_sync = all.iter().all(|id| situation.is_in_sync(*id));
     let back = || {
         let nodes = Vec::from_iter(all.iter().copied().map(NodeId::Broker));
@@ -66,7 +48,7 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
     } else {
         let is_follower = is_alone && own.all(|(_, it)| it.leader.is_some_and(|leader| leader != id));
         let says = if is_follower { say!(Restart::BackAsFollower, broker) } else { back() };
-        Fact { rule: (!in_sync).then(|| say!(Rule::CatchesUp)), ..Fact::outcome(says) }
+        Fact::outcome(says).because((!in_sync).then(|| say!(Rule::CatchesUp)))
     };
     Some(Fact { partition, ..fact }.with_signs(if in_sync { &[Isr] } else { &[] }))
 }

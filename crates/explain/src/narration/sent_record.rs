@@ -12,17 +12,13 @@ use simulation::act::Operation;
 use simulation::cluster::Cluster;
 use simulation::ground_truth::{BatchTruth, Outcome as ProducerResult, appends};
 use simulation::ledger::{self, Fate, Ledger};
-use view::board::PartitionView;
-use view::event::consequence::{Kind, Reason};
 use view::name;
 use view::record::name::Names;
 use view::record::state::{SendState, Storage};
 use view::session::SessionView;
 
 use super::narrated_acts::{NarratedActs, last_operation};
-use super::situation::Situation;
 use crate::departure::Departure;
-use crate::problem::in_seconds;
 
 /// A record that takes longer than this for one leg is late. In free play, a healthy follower takes up to 0.6 s.
 pub const LATE_AFTER: Micros = Micros(1_000_000);
@@ -153,20 +149,6 @@ impl SentRecord {
             && self.holders.len() > 1
     }
 
-    /// Whether it still lacked its commit or its result when the act began.
-    pub fn was_open_at_act(&self, situation: &Situation<'_>) -> bool {
-        let steps = self.batch.as_ref().and_then(|it| Some(it.committed?.1.max(it.result?.step)));
-        steps.is_none_or(|step| step > situation.act.from.position)
-    }
-
-    pub fn is_late(&self, situation: &Situation<'_>) -> bool {
-        situation
-            .world()
-            .truth
-            .record(self.id)
-            .is_some_and(|(it, _)| situation.cluster().now.since(it.sent_at) > LATE_AFTER)
-    }
-
     /// For a record without a result: whether an attempt has come to nothing.
     pub fn is_being_retried(&self, storage: Storage) -> bool {
         let is_repeated = self.batch.as_ref().is_some_and(|it| it.attempts > 1);
@@ -176,32 +158,6 @@ impl SentRecord {
     /// It has no result, its producer has sent it again, and no response to it has had an error.
     pub fn is_retried_without_answer(&self) -> bool {
         self.batch.as_ref().is_some_and(|it| it.attempts > 1 && it.result.is_none() && it.error_response.is_none())
-    }
-
-    /// The time from `send()` to its result in µs, if that took several attempts.
-    pub fn wait_with_retries(&self, situation: &Situation<'_>) -> Option<u64> {
-        let result = self.batch.as_ref().filter(|batch| batch.attempts > 1)?.result?;
-        let wait = result.at.since(situation.world().truth.record(self.id)?.0.sent_at);
-        Some(if wait > LATE_AFTER { in_seconds(wait.0) } else { wait.0 })
-    }
-
-    /// The network is set to drop the next message to its producer.
-    pub fn loses_answer(&self, situation: &Situation<'_>) -> bool {
-        let mut conditions = situation.cluster().network.conditions().iter();
-        self.result().is_none() && conditions.any(|(path, it)| it.lose && path.to == NodeId::Client(self.id.producer))
-    }
-
-    /// Why brokers have rejected its producer's requests for its partition since the act.
-    pub fn rejections<'a>(&self, situation: &'a Situation<'_>) -> impl Iterator<Item = &'a Reason> {
-        let (producer, partition) = (NodeId::Client(self.id.producer), self.batch.as_ref().and_then(|it| it.partition));
-        let all = partition.into_iter().flat_map(|id| situation.since(Kind::ProduceRefused, id));
-        all.filter(move |it| it.process == Some(producer)).map(|it| &it.reason)
-    }
-
-    /// A leader has rejected it for lack of in-sync replicas, and still would.
-    pub fn is_rejected(&self, situation: &Situation<'_>, partition: &PartitionView) -> bool {
-        let too_few = Reason::Error(ErrorCode::NotEnoughReplicas.name().into());
-        self.offset.is_none() && partition.under_min_isr && self.rejections(situation).any(|it| *it == too_few)
     }
 }
 

@@ -217,6 +217,14 @@ impl<'a> Situation<'a> {
         self.record.as_ref().filter(|record| !record.is_streamed)
     }
 
+    /// The user's record, if sending it is the current act.
+    pub fn just_sent(&self) -> Option<&SentRecord> {
+        let is_send = matches!(self.command(), Command::Produce(_)) && self.steady.is_none();
+        // A producer has a `state` only while it is down or paused.
+        let is_running = |name| self.board.producers.iter().any(|it| it.node == name && it.state.is_none());
+        self.single_record().filter(|record| is_send && is_running(record.producer.as_str()))
+    }
+
     /// The name of a batch's last record.
     pub fn last_name(&self, batch: &BatchTruth) -> String {
         Names::new(self.session.history()).of(self.world().truth.last_record_of(batch))
@@ -259,6 +267,23 @@ impl<'a> Situation<'a> {
     /// Whether the act names this broker.
     pub fn names_broker(&self, broker: i32) -> bool {
         self.processes.contains(&BrokerId(broker).to_string())
+    }
+
+    /// The running brokers that the act has started, as far as they have a replica of the user's topics.
+    pub fn started_brokers(&self) -> Vec<BrokerId> {
+        let ends = self.world().truth.ends.iter().rev().take_while(|it| it.step > self.act.from.position);
+        let is_started = |id: &BrokerId| match self.command() {
+            Command::Start(_) => true,
+            Command::Roll { .. } => ends.clone().any(|it| it.node == NodeId::Broker(*id)),
+            _ => false,
+        };
+        let (all, brokers) = (self.user_partitions(), self.cluster().brokers().map(|(id, _)| id));
+        let has_replica = |id: &BrokerId| all.iter().any(|(_, it)| it.replicas.contains(id));
+        brokers
+            .filter(is_started)
+            .filter(|id| self.names_broker(id.0) && !self.is_down(id.0))
+            .filter(has_replica)
+            .collect()
     }
 
     /// Whether an ISR below `min.insync.replicas` stops the high watermark, as it does from Kafka 3.7 on.

@@ -1,12 +1,9 @@
 //! What only steady sending has: its rate, and how long its writes have waited.
 
-use replication::base::id::{BrokerId, NodeId, TopicPartition};
-use replication::base::time::SimTime;
+use replication::base::id::{NodeId, TopicPartition};
 use replication::node::Node;
 use scenario::language::command::Command;
-use view::board::isr_exit::isr_exit;
 use view::problem::ProblemKind;
-use view::time::Clock;
 use view::timeline::act::new_topic;
 
 use super::fact::{Fact, Lesson, Role};
@@ -63,16 +60,4 @@ pub fn longest_wait(situation: &Situation<'_>) -> Option<Fact> {
     let wait = situation.long_waits.iter().map(|period| in_seconds(period.longest.0)).max()?;
     let is_over = situation.steady.is_some() && !situation.problems.open().any(|it| it.kind.is_wait());
     is_over.then(|| Fact::aside(say!(Traffic::Waited, wait)))
-}
-
-/// Whether every partition is waiting for a broker's session to end, or for a lag check. The page shortens that wait.
-pub fn has_standstill(situation: &Situation<'_>) -> bool {
-    let (cluster, clock) = (situation.cluster(), Clock { begin: SimTime(situation.session.begin().time) });
-    let is_blocked = |id: TopicPartition| {
-        let kinds = [ProblemKind::DeadLeader, ProblemKind::DeadFollower, ProblemKind::Blocked];
-        situation.problems.open().any(|it| kinds.contains(&it.kind) && it.partitions.contains(&id))
-    };
-    let ends = |id, member: &BrokerId| isr_exit(cluster, id, *member, clock).is_some_and(|exit| exit.at.is_some());
-    let all = situation.user_partitions();
-    !all.is_empty() && all.iter().all(|(id, it)| is_blocked(*id) && it.isr.iter().any(|member| ends(*id, member)))
 }

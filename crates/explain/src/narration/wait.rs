@@ -4,28 +4,29 @@
 //! This applies wherever the user decides what happens next: in free play, and in a story that they have taken over.
 
 use replication::base::error_code::ErrorCode;
-use replication::base::id::BrokerId;
+use replication::base::id::{BrokerId, TopicPartition};
 use replication::base::set::Set;
-use replication::base::time::Micros;
+use replication::base::time::{Micros, SimTime};
 use replication::node::Node;
 use scenario::free_play::is_free_play;
 use scenario::runner::ExecutedLine;
 use scenario::session::Session;
 use serde::Serialize;
 use view::awaited::{Awaited, AwaitedTimer, Effect, PartitionChanges, TimerKind};
+use view::board::isr_exit::isr_exit;
 use view::event::consequence::{Kind, Reason};
 use view::long_wait::LONG_WAIT;
 use view::name;
-use view::problem::Problem;
+use view::problem::{Problem, ProblemKind};
 use view::record::name::Names;
 use view::session::SessionView;
+use view::time::Clock;
 
 use super::claim::{Shared, Statement};
 use super::compose::Forecast;
 use super::fact::{Fact, Role};
 use super::sent_record::SentRecord;
 use super::situation::{Audience, Situation, narrated_acts};
-use super::traffic;
 use crate::Message;
 use crate::problem::{self, silence};
 
@@ -84,7 +85,7 @@ pub fn forecast(situation: &Situation<'_>, facts: &[Fact]) -> Forecast {
     });
     // Steady sending is played in real time, unless everything stands still.
     let waits = match situation.steady {
-        Some(_) => traffic::has_standstill(situation),
+        Some(_) => has_standstill(situation),
         None => timer.is_some() || facts.iter().any(|it| it.waits && it.role < Role::Health),
     };
     let is_shortened = waits && !is_offered && situation.audience == Audience::Page;
@@ -144,7 +145,7 @@ fn is_offered(situation: &Situation<'_>, Awaited { until, timer, effect }: &Awai
         return matches!(effect, Effect::Failed(_));
     }
     let is_session = timer.is_some_and(|timer| matches!(timer.kind, TimerKind::Session(_)));
-    let passes = matches!(effect, Effect::Partitions(_)) && (is_session || traffic::has_standstill(situation));
+    let passes = matches!(effect, Effect::Partitions(_)) && (is_session || has_standstill(situation));
     !passes && until.since(situation.cluster().now).0 > SHORT_WAIT_MICROS
 }
 
@@ -190,4 +191,16 @@ fn of_partitions(situation: &Situation<'_>, changes: &PartitionChanges) -> Messa
         None if !left_isr.is_empty() => message!("narration-timer-remove", brokers = name::numbers(left_isr)),
         None => message!("narration-timer-rejoin", brokers = name::numbers(joined_isr)),
     }
+}
+
+/// Whether every partition is waiting for a broker's session to end, or for a lag check. The page shortens that wait.
+fn has_standstill(situation: &Situation<'_>) -> bool {
+    let (cluster, clock) = (situation.cluster(), Clock { begin: SimTime(situation.session.begin().time) });
+    let is_blocked = |id: TopicPartition| {
+        let kinds = [ProblemKind::DeadLeader, ProblemKind::DeadFollower, ProblemKind::Blocked];
+        situation.problems.open().any(|it| kinds.contains(&it.kind) && it.partitions.contains(&id))
+    };
+    let ends = |id, member: &BrokerId| isr_exit(cluster, id, *member, clock).is_some_and(|exit| exit.at.is_some());
+    let all = situation.user_partitions();
+    !all.is_empty() && all.iter().all(|(id, it)| is_blocked(*id) && it.isr.iter().any(|member| ends(*id, member)))
 }

@@ -23,7 +23,7 @@ export class FigureEdits {
   readonly #marks = new Map<string, MarkEdit>();
   #range: ChosenRange | null = null;
   #run: string | null;
-  /** The keys that an earlier release stored. Each waits until its run is shared again, because only then can it be checked. */
+  /** The keys of earlier releases. Each waits until its run is shared again, because only then can it be checked. */
   readonly #oldKeys: Set<string>;
 
   constructor(private readonly storage: TabStorage) {

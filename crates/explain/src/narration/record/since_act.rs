@@ -1,0 +1,52 @@
+//! What the user's record has been through since the act.
+
+use replication::base::error_code::ErrorCode;
+use replication::base::id::NodeId;
+use view::board::PartitionView;
+use view::event::consequence::{Kind, Reason};
+
+use crate::narration::sent_record::{LATE_AFTER, SentRecord};
+use crate::narration::situation::Situation;
+use crate::problem::in_seconds;
+
+impl SentRecord {
+    /// Whether it still lacked its commit or its result when the act began.
+    pub fn was_open_at_act(&self, situation: &Situation<'_>) -> bool {
+        let steps = self.batch.as_ref().and_then(|it| Some(it.committed?.1.max(it.result?.step)));
+        steps.is_none_or(|step| step > situation.act.from.position)
+    }
+
+    pub fn is_late(&self, situation: &Situation<'_>) -> bool {
+        situation
+            .world()
+            .truth
+            .record(self.id)
+            .is_some_and(|(it, _)| situation.cluster().now.since(it.sent_at) > LATE_AFTER)
+    }
+
+    /// The time from `send()` to its result in µs, if that took several attempts.
+    pub fn wait_with_retries(&self, situation: &Situation<'_>) -> Option<u64> {
+        let result = self.batch.as_ref().filter(|batch| batch.attempts > 1)?.result?;
+        let wait = result.at.since(situation.world().truth.record(self.id)?.0.sent_at);
+        Some(if wait > LATE_AFTER { in_seconds(wait.0) } else { wait.0 })
+    }
+
+    /// The network is set to drop the next message to its producer.
+    pub fn loses_answer(&self, situation: &Situation<'_>) -> bool {
+        let mut conditions = situation.cluster().network.conditions().iter();
+        self.result().is_none() && conditions.any(|(path, it)| it.lose && path.to == NodeId::Client(self.id.producer))
+    }
+
+    /// Why brokers have rejected its producer's requests for its partition since the act.
+    pub fn rejections<'a>(&self, situation: &'a Situation<'_>) -> impl Iterator<Item = &'a Reason> {
+        let (producer, partition) = (NodeId::Client(self.id.producer), self.batch.as_ref().and_then(|it| it.partition));
+        let all = partition.into_iter().flat_map(|id| situation.since(Kind::ProduceRefused, id));
+        all.filter(move |it| it.process == Some(producer)).map(|it| &it.reason)
+    }
+
+    /// A leader has rejected it for lack of in-sync replicas, and still would.
+    pub fn is_rejected(&self, situation: &Situation<'_>, partition: &PartitionView) -> bool {
+        let too_few = Reason::Error(ErrorCode::NotEnoughReplicas.name().into());
+        self.offset.is_none() && partition.under_min_isr && self.rejections(situation).any(|it| *it == too_few)
+    }
+}
