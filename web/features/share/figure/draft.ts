@@ -119,7 +119,7 @@ export class FigureDraft {
     const isMigrated = this.edits.migrate(found.map((mark) => ({ ...mark, key: `${storyHash} ${mark.key}` })));
     const run = {
       endOfAct: (from: number) => (timeline.acts.find((act) => act.position > from) ?? this.onScreen.end).position,
-      timeAt: (position: number) => this.store.read((run) => run.timeAt(position)),
+      timeAt: (position: number) => this.store.read((run) => run.timeAt(position)) ?? 0,
     };
     for (const key of this.edits.captionsWithoutMark) this.marks = withMarkFor(key, this.marks, run);
     const stored = this.edits.range;
