@@ -211,10 +211,11 @@ function heightOfLine(cards: readonly Card[], room: Room, frame: Frame): number 
 
 /**
  * Below the picture, the controller's card may cost a line, so a story has it only if it matters. A reader who may
- * crash a broker needs it, and it must not come and go.
+ * crash a broker needs it, and it must not come and go. An overview needs that line for its tiles.
  */
 function needsController({ importance }: Card, { frame, hasButtons }: StagePlan): boolean {
-  if (hasButtons || frame.idleMessages || !modeOf(frame).followsCaptions) return true;
+  const mayCrash = hasButtons && frame.picture !== 'cluster';
+  if (mayCrash || frame.idleMessages || !modeOf(frame).followsCaptions) return true;
   return !!importance || isAnyCaptionAbout(frame, 'controller');
 }
 
