@@ -150,10 +150,10 @@ narration-wiped-records = { $is_named ->
 }
 narration-wiped-why = { $by_power_loss ->
     [true] { $are_kept ->
-        [true] This is the worst case, in which nothing had reached the disk, but other replicas still have the records.
+        [true] This is the worst case, in which nothing had reached the disk, but the records are still on another broker.
        *[false] This is the worst case, in which nothing had reached the disk.
     }
-   *[false] Other replicas still have the records.
+   *[false] The records are still on another broker.
 }
 
 ## The user's record. Its $name is its key, or a letter.
@@ -358,6 +358,7 @@ narration-lost-with-rule-off = Broker { $leader } became the leader with records
 narration-only-it-had = Only broker { $broker } had the record.
 narration-never-finds-out = { $acks ->
     [0] With acks=0, the producer will never find out.
+    [several] The producer reported success and will never find out.
    *[other] The producer reported success (acks={ $acks }) and will never find out.
 }
 narration-restored = { $is_named ->

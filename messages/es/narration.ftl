@@ -169,13 +169,13 @@ narration-wiped-records = { $is_named ->
        *[other] { n-records }
     }
 }
-# en: 8e058a20
+# en: 672c89b1
 narration-wiped-why = { $by_power_loss ->
     [true] { $are_kept ->
-        [true] Es el peor caso, en el que nada había llegado al disco, pero otras réplicas aún tienen los registros.
+        [true] Es el peor caso, en el que nada había llegado al disco, pero los registros siguen en otro broker.
        *[false] Es el peor caso, en el que nada había llegado al disco.
     }
-   *[false] Otras réplicas aún tienen los registros.
+   *[false] Los registros siguen en otro broker.
 }
 # en: eb56cda6
 narration-sets-out = Tu registro va camino del líder.
@@ -379,9 +379,10 @@ narration-lost-with-rule-off = El broker { $leader } pasó a ser el líder aunqu
     reglas de seguridad de Kafka está desactivada en esta ejecución.
 # en: 731d71de
 narration-only-it-had = Solo el broker { $broker } tenía el registro.
-# en: 9b949ca9
+# en: bcdf5c3a
 narration-never-finds-out = { $acks ->
     [0] Con acks=0, el productor nunca se entera.
+    [several] El productor informó de éxito, y nunca se entera.
    *[other] El productor informó de éxito (acks={ $acks }), y nunca se entera.
 }
 # en: 102337c7

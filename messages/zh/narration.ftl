@@ -149,13 +149,13 @@ narration-wiped-records = { $is_named ->
        *[other] { " " }{ n-records }
     }
 }
-# en: 8e058a20
+# en: 672c89b1
 narration-wiped-why = { $by_power_loss ->
     [true] { $are_kept ->
-        [true] 这是最坏的情况，即什么都还没写到磁盘上，但其他副本仍有这些记录。
+        [true] 这是最坏的情况，即什么都还没写到磁盘上，但这些记录仍在其他 Broker 上。
        *[false] 这是最坏的情况，即什么都还没写到磁盘上。
     }
-   *[false] 其他副本仍有这些记录。
+   *[false] 这些记录仍在其他 Broker 上。
 }
 # en: eb56cda6
 narration-sets-out = 你的记录正发往 Leader。
@@ -341,9 +341,10 @@ narration-lost-differently = 它们丢失的原因各不相同。
 narration-lost-with-rule-off = Broker { $leader } 缺少记录却成了 Leader，因为这次运行关闭了 Kafka 的一条安全规则。
 # en: 731d71de
 narration-only-it-had = 只有 Broker { $broker } 有过这条记录。
-# en: 9b949ca9
+# en: bcdf5c3a
 narration-never-finds-out = { $acks ->
     [0] 使用 acks=0，生产者永远不会知道。
+    [several] 生产者报告了成功，它永远不会知道。
    *[other] 生产者报告了成功（acks={ $acks }），它永远不会知道。
 }
 # en: 102337c7

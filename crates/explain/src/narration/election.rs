@@ -7,6 +7,7 @@ use replication::log::metadata_record::PartitionRegistration;
 use scenario::free_play::is_free_play;
 use scenario::language::command::Command;
 use scenario::language::sign::Sign::Preferred;
+use view::board::{PartitionView, ReplicaRole};
 use view::event::consequence::{Kind, Reason};
 use view::record::state::SendState;
 
@@ -75,14 +76,16 @@ fn of_partition(situation: &Situation<'_>, id: TopicPartition, reason: &Reason, 
     Some(fact.because(starts_lower).with_signs(if *reason == Reason::Preferred { &[Preferred] } else { &[] }))
 }
 
-/// That these elections have lost nothing, which is settled only once each new leader serves, and the user's record has
-/// its result. Otherwise it is empty.
+/// That these elections have lost nothing. That is settled once every partition has a leader that serves, the user's
+/// record has its result, and no former leader still acknowledges writes. Until then it is empty.
 fn nothing_lost(situation: &Situation<'_>, partitions: &[TopicPartition]) -> Vec<Statement> {
     let is_record_open = situation.single_record().is_some_and(|it| matches!(it.state, SendState::Pending(_)));
-    if is_record_open
-        || !situation.lost.is_empty()
-        || partitions.iter().any(|id| situation.cluster().acting_leader(*id).is_none())
-    {
+    let mut all = situation.user_partitions().into_iter().map(|(id, _)| id).chain(partitions.iter().copied());
+    let leaders = |it: &PartitionView| it.replicas.iter().filter(|it| it.role == ReplicaRole::Leader).count();
+    let may_lose = situation.steady.is_some_and(|sender| sender.acks != Acks::All)
+        && situation.shown_partitions().any(|it| leaders(it) > 1);
+    let lacks_leader = all.any(|id| situation.cluster().acting_leader(id).is_none());
+    if is_record_open || may_lose || lacks_leader || !situation.lost.is_empty() {
         return Vec::new();
     }
     let is_crash = matches!(situation.command(), Command::Crash(_) | Command::PowerLoss(_));

@@ -12,7 +12,7 @@ use super::claim::{Claim, Shared, Statement};
 use super::fact::{Fact, Lesson, Role};
 use super::removal;
 use super::situation::Situation;
-use crate::message::acks_of;
+use crate::message::{acks_arg, acks_of};
 use crate::problem::{self, silence};
 
 /// The deletion of a topic is no harm, and has its own sentence.
@@ -41,7 +41,10 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
     why.extend(silence::of_loss(situation.cluster(), newest).map(|it| Statement::new(Shared::Silence, it)));
     why.extend(total.filter(|_| is_named).map(|records| say!(Loss::LostInAll, records)));
     let promised = all.iter().rfind(|it| it.explanation.promised && it.newest.append.is_some());
-    let unaware = promised.and_then(|it| Some(say!(Loss::NeverFindsOut, acks = acks_of(it.newest.acks?))));
+    let acks = promised.and_then(|it| it.newest.acks);
+    let is_shared = all.iter().all(|it| it.newest.acks.is_none_or(|own| Some(own) == acks));
+    let unaware =
+        acks.map(|it| say!(Loss::NeverFindsOut, acks = if is_shared { acks_of(it) } else { acks_arg("several") }));
     let lesson = unaware.clone().filter(|_| situation.has_lessons());
     let lesson = lesson.map(|unaware| Lesson { headline: vec![says.clone(), unaware], why: why.clone() });
     Some(Fact { why, lesson, partition: name, keeps_text: true, ..Fact::new(Role::Harm, says) }.because(unaware))

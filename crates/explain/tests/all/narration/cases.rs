@@ -54,7 +54,7 @@ fn a_truncation_after_a_heal_is_told() {
 
 #[test]
 fn a_power_loss_says_which_records_went_and_who_still_has_them() {
-    let sentences = ["Broker 2 lost power, and with it records A to C.", "the worst case", "other replicas still have"];
+    let sentences = ["Broker 2 lost power, and with it records A to C.", "the worst case", "still on another broker"];
     assert_ends_with(User::new().acts("power-loss b2", 12), &sentences);
 }
 
@@ -127,4 +127,11 @@ fn a_lost_record_that_an_election_brings_back_is_told() {
     user.acts("crash b2 b3", 12).acts("start b1", 3).acts("elect unclean orders-0", 3);
     assert_ends_with(&user, &["Record E was lost, but it's back because the new leader, broker 1, still had it."]);
     assert_eq!(user.view.ledger(0).counts.lost, 0);
+}
+
+#[test]
+fn a_loss_of_records_with_different_acks_names_neither() {
+    let mut user = User::new();
+    user.acts("isolate b1", 0).sends("0", "0", 1).sends("0", "1", 15);
+    assert_ends_with(&user, &["Two records are lost.", "The producer reported success and will never find out."]);
 }

@@ -35,10 +35,17 @@ impl Checker<'_> {
                 lost.iter().all(|row| matches!(cause(row), LossCause::RuleOff { leader, .. } if leader == told))
             }
             OnlyItHad => past_and_present_holders(lost.first()?) == [broker_of(message)?.0].into(),
-            NeverFindsOut => lost.iter().any(|row| {
-                Some(&row.acks) == word(message, "acks").as_ref()
-                    && matches!(row.told, ProducerResult::Acknowledged { .. } | ProducerResult::Unasked { .. })
-            }),
+            NeverFindsOut => {
+                let acks = word(message, "acks")?;
+                let is_true = match &*acks {
+                    "several" => lost.iter().any(|row| row.acks != lost[0].acks),
+                    _ => lost.iter().all(|row| row.acks == acks),
+                };
+                is_true
+                    && lost.iter().any(|row| {
+                        matches!(row.told, ProducerResult::Acknowledged { .. } | ProducerResult::Unasked { .. })
+                    })
+            }
             Restored => {
                 let is_back = |row: &&LedgerRow| {
                     row.partition == self.partition_name
