@@ -63,8 +63,8 @@ for (const [device, options, use] of [
       await press('Keep sending', 'switch');
       await playUntil(page, page.getByRole('button', { name: 'Try: crash a leader' }));
       await press('Try: crash a leader');
-      await see(/(is|are) lost\./);
-      assert.match(await captionText(), /reported success \(acks=1\)/);
+      await see(/(is|are) lost\. The producer reported success \(acks=1\)/);
+      assert.match(await captionText(), /^Broker 1 crashed before the new leader/);
     });
 
     await test.step('a topic is added, and a rack goes down', async () => {

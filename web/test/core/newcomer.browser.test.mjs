@@ -88,10 +88,11 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
       assert.equal(await recordOn(page, 2, 3).count(), 0);
       for (const follower of [2, 3]) await within(8, recordOn(page, follower, 3));
       assert.equal(await committed(1, 3).count(), 0, 'the leader has not heard of the copies yet');
-      await within(7, committed(1, 3));
-      await within(0, headline(page, 'Record D is safe.'));
+      await within(3, committed(1, 3));
       assert.match(await rowOf(page, 1).getByRole('gridcell').ariaSnapshot(), /high watermark 4, log end offset 4/);
-      await isToldWithin(2, /D✓ written/);
+      // The record is called safe only once it is acknowledged, so the caption before that is held here.
+      await isToldWithin(6, /D✓ written/);
+      await within(0, headline(page, 'Record D is safe.'));
     });
 
     await test.step('five quick clicks are five committed records within 10 s', async () => {
