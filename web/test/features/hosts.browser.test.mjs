@@ -10,7 +10,7 @@ import { onTestFinished, site, test } from '../browser/test.mjs';
 
 /** From *Share* in 0.5.0, with its option only in the query. */
 const PUBLISHED_IFRAME = readFileSync('web/test/fixtures/published_iframe.txt', 'utf8');
-const MANUALS_IFRAME = readFileSync('docs/embedding.md', 'utf8').match(/^<iframe.*/m)?.[0] ?? '';
+const [PLAYABLE_IFRAME = '', STORY_IFRAME = ''] = readFileSync('docs/embedding.md', 'utf8').match(/^<iframe.*/gm) ?? [];
 
 /** @param {import('playwright-core').Page} page @param {string} format */
 async function shared(page, format) {
@@ -56,7 +56,10 @@ for (const [name, rules] of Object.entries(HOSTS)) {
     await openArticle(iframe);
     await frame.locator('.figure').getByRole('slider').press('End');
 
-    await openArticle(MANUALS_IFRAME);
+    await openArticle(PLAYABLE_IFRAME);
+    await frame.getByRole('button', { name: 'Send a record' }).waitFor();
+
+    await openArticle(STORY_IFRAME);
     await frame.locator('.playground.bare[aria-label*="Replication factor 1"] .time-bar').waitFor();
 
     await openArticle(PUBLISHED_IFRAME);
