@@ -12,7 +12,7 @@ use view::why::read::waits_for_old_session;
 
 use super::fact::Fact;
 use super::situation::{Situation, broker_of};
-use super::{election, isr, lesson, removal};
+use super::{capacity, election, isr, lesson, removal};
 use crate::problem::with_whole_racks;
 
 pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
@@ -48,7 +48,8 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
     } else {
         let is_follower = is_alone && own.all(|(_, it)| it.leader.is_some_and(|leader| leader != id));
         let says = if is_follower { say!(Restart::BackAsFollower, broker) } else { back() };
-        Fact::outcome(says).because((!in_sync).then(|| say!(Rule::CatchesUp)))
+        // A limit that slows the copying says more than the rule.
+        Fact::outcome(says).because((!in_sync && capacity::limits(situation).is_empty()).then(|| say!(Rule::CatchesUp)))
     };
     Some(Fact { partition, ..fact }.with_signs(if in_sync { &[Isr] } else { &[] }))
 }

@@ -48,7 +48,8 @@ fn at_any_moment_try_leads_to_a_loss_and_a_crash_that_loses_nothing_is_called_lu
             assert!(last_caption(&visitor).starts_with("With acks=1, record E is acknowledged, but only broker 1"));
             ways.insert("another");
         } else if !has_left {
-            assert!(last_caption(&visitor).contains("had just returned empty"), "{:#?}", visitor.captions);
+            let reasons = ["leader can't push", "had just returned empty"];
+            assert!(reasons.iter().any(|it| last_caption(&visitor).contains(it)), "{:#?}", visitor.captions);
             ways.insert("stuck");
         }
         assert_eq!(visitor.follows(), "lose-record", "{millis} ms");
