@@ -31,7 +31,9 @@ it('names the timeout of a send that will fail, and goes there only when asked',
   await page.send(SEND);
   await page.untilText('.caption-text', 'broker.session.timeout.ms), brokers 2 and 3 will be removed from the ISR.');
   await untilOffer(page);
-  expect(page.headline).toBe('Record D is stuck, and its send will time out.');
+  expect(page.headline).toBe(
+    'Record D is stuck, and its send will time out. The partition has too few in-sync replicas for acks=all writes.',
+  );
   expect(page.text('.caption-text')).toContain('2 min (delivery.timeout.ms), the producer will give up on record D.');
   await page.untilText('.caption .onward', /^Try: start broker/);
 
@@ -81,7 +83,7 @@ it('shortens the wait for a request timeout that ends well, without an offer', S
   const page = await open();
   await act(page, 'pause b1');
   await page.send(SEND);
-  await page.untilText('.caption-text', '30 s (request.timeout.ms)');
+  await page.untilText('.caption-text', '30 s without a response (request.timeout.ms)');
   expect(page.buttons('.caption')).not.toContain(OFFER);
   const startMs = elapsedMs();
   await page.until(() => page.shownRun.time > 30e6);

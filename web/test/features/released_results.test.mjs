@@ -9,7 +9,19 @@ import { currentResults, dataOf } from '../engine/results.mjs';
 const current = currentResults();
 const released = parseResults(releasedLines(RESULTS_FILE));
 
-for (const [sample, fields] of released) {
+/**
+ * The fields whose values a correction has changed. They must still be there. In this story, the controller reads the
+ * heartbeats that arrived during its pause, so it elects a leader 9 s later.
+ * @type {Record<string, RegExp>}
+ */
+const CORRECTED = {
+  writes_do_not_pass_through_the_controller:
+    /(position|time|At|[sS]ince|lagEnds|messages\.key|counts\.(committed|undecided)|fate|holds|readable|parts\.id)$/,
+};
+
+for (const [sample, all] of released) {
+  const isCorrected = (/** @type {string} */ path) => CORRECTED[sample]?.test(path) && current.get(sample)?.has(path);
+  const fields = new Map([...all].filter(([path]) => !isCorrected(path)));
   test(`the result of ${sample} has kept its data`, () => {
     assert.notEqual(fields.size, 0);
     assert.deepEqual(resultLinesNotIn(current, new Map([[sample, fields]])), []);

@@ -208,7 +208,7 @@ test('check names wrong attributes and values, and leaves those of HTML and of f
   assert.deepEqual(
     problems.map(({ file, message }) => `${file} ${message.replace(/, (or|learn).*/, '')}`),
     [
-      'wrong.md found controls="figures"; expected minimal, figure',
+      'wrong.md found controls="figures"; expected play, minimal, figure',
       'wrong.md found theme="drak"; expected light, dark',
       'wrong.md found lang="fr"; expected en, es, zh',
       'wrong.md found the attribute recordng; expected story, src',

@@ -27,7 +27,7 @@ test('a page names its own address, its translations and its preview in full, an
     `<link rel="canonical" href="${TOP}es/errors/NOT_ENOUGH_REPLICAS/">`,
     `hreflang="zh-Hans" href="${TOP}zh/errors/NOT_ENOUGH_REPLICAS/">`,
     `property="og:image" content="${TOP}previews/min_isr_refuses_before_the_append.png"`,
-    '<a href="../../../es/runbooks/"',
+    '<a href="../../../es/learn/"',
   ];
   for (const part of parts) assert.ok(page.includes(part), part);
 });
