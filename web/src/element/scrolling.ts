@@ -37,6 +37,9 @@ function drawInPhoneWindow(words: HTMLElement, stage: Element, isInUse: boolean,
   const box = words.getBoundingClientRect();
   const excess = box.height - Number.parseFloat(getComputedStyle(words).minHeight);
   scrollBy(0, keepsStage ? stage.getBoundingClientRect().top - top : Math.min(excess - scrollY, box.top));
+  // At the top of the page, no scrolling can make up for a shorter caption.
+  const [caption, risen] = [words.closest<HTMLElement>('.caption'), top - stage.getBoundingClientRect().top];
+  if (caption && isInUse && risen >= 1) caption.style.minHeight = `${caption.getBoundingClientRect().height + risen}px`;
 }
 
 /** Calls `draw`. An embed's caption that has outgrown its room keeps that height, until its width changes. */
