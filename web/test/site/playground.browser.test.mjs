@@ -76,7 +76,7 @@ test('the live stage takes over, the header links to the site, and Back returns 
   await page.close();
 });
 
-test('both headers have the same five destinations in each language, and a phone’s menu has them all', async () => {
+test('both headers have the same four destinations in each language, and a phone’s menu has them all', async () => {
   const { page } = await openPage(site, phone);
   /** @param {string} header */
   const linksOf = (header) =>
@@ -90,7 +90,7 @@ test('both headers have the same five destinations in each language, and a phone
     await page.goto(`${top}${code && `${code}/`}errors/`);
     await openMenu(page);
     const onSite = await linksOf('.site-header');
-    assert.deepEqual([onSite.length, onSite.every((parts) => parts.at(-1))], [1 + 5, true], code);
+    assert.deepEqual([onSite.length, onSite.every((parts) => parts.at(-1))], [1 + 4, true], code);
     await page.goto(top + (code && `?lang=${code}`));
     await shown(page);
     await openMenu(page);
