@@ -54,7 +54,7 @@ for (const [device, { options, use }] of Object.entries(devices)) {
     const role = (broker, words) => rowOf(page, broker).getByText(words);
     const isr = (brokers) => page.getByRole('img', { name: `in sync (ISR): brokers ${brokers} ·` });
     const openSettings = () => press(/(must be in sync|settings)\s▾$/);
-    const openLink = () => press(/^fetching offset \d+: Connection between broker 3 and broker 1(, fetch \d+)?$/);
+    const openLink = () => press(/^fetching offset \d+: Connection between broker 3 and broker 1(, .+)?$/);
     const closePopover = () => page.keyboard.press('Escape');
 
     await lesson('an acks=1 record is lost although the user hesitates for 20 s', async () => {
