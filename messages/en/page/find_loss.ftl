@@ -113,13 +113,14 @@ places =
     .broker-defaults = On every broker and controller.
     .producer = On every producer that writes to the topic.
 positions =
-    .in-line = In line { $line }.
+    .in-line = Replace the setting in line { $line } with this.
     .above-line = Add it above line { $line }, in the same form.
     .environment = Among the container’s variables.
     .kafka-resource = Under spec.kafka.config.
     .code = Where your code creates the producer.
 changeSetting = Change { $name } to { $value }
-keyUnknown = Highwater doesn’t know the key for this in your framework, image or chart, so see its documentation.
+keyUnknown = Highwater doesn’t know the key that your framework, container image or Helm chart uses for this setting.
+    Look it up in their documentation.
 addReplicas = Raise the replication factor to { $value }
 removeRetries = Remove the limit on retries
 moveLogs = Move the logs to a persistent disk

@@ -97,9 +97,9 @@ noHost = The URL has no host, so it works only on a site that serves these files
     full URL under “Set up your site”.
 controls = What readers can do
 controlChoices =
-    .play = Readers can send and crash
+    .play = Let readers send records and crash brokers
     .minimal = Show only the time bar
-    .all = The whole playground
+    .all = Show the whole playground
 withScript = Start the code with the script that plays it (needed once per page)
 
 ## Shown before a run with names from the user's real cluster is shared.

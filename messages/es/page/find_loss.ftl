@@ -287,18 +287,18 @@ places =
     .minimum = En el topic, con { $value } réplicas ya sincronizadas.
     .topic = En el topic.
     .producer = En cada productor que escribe en el topic.
-# en: 128d51b5
+# en: 6be55800
 positions =
-    .in-line = En la línea { $line }.
+    .in-line = Sustituye por esto el ajuste de la línea { $line }.
     .above-line = Añádelo encima de la línea { $line }, con el mismo formato.
     .environment = Entre las variables del contenedor.
     .kafka-resource = Dentro de spec.kafka.config.
     .code = Donde tu código crea el productor.
 # en: 6ee3041b
 changeSetting = Cambia { $name } a { $value }
-# en: 3fc6aaff
-keyUnknown = Highwater no conoce la clave de este ajuste en tu framework, imagen o chart, así que consulta su
-    documentación.
+# en: 4ae88d6d
+keyUnknown = Highwater no conoce la clave que tu framework, imagen de contenedor o chart de Helm usa para este ajuste.
+    Búscala en su documentación.
 # en: 0634be5b
 useVolumes = Usa volúmenes persistentes
 # en: c6997e99

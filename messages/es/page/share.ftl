@@ -91,11 +91,11 @@ noHost = La dirección no incluye el servidor, así que solo funciona en un siti
     wiki externa, escribe la URL completa en la configuración de tu sitio, aquí abajo.
 # en: 5dfe1b5c
 controls = Qué pueden hacer los lectores
-# en: 607c209a
+# en: 9314e40c
 controlChoices =
-    .play = Pueden enviar y tumbar
-    .minimal = Solo la barra de tiempo
-    .all = El simulador completo
+    .play = Permitir enviar registros y tumbar brokers
+    .minimal = Mostrar solo la barra de tiempo
+    .all = Mostrar el simulador completo
 # en: 3c626d6f
 withScript = Empezar el código con el script que lo reproduce (una vez por página)
 # en: f85e9cf5

@@ -237,17 +237,17 @@ places =
     .minimum = 有 { $value } 个同步副本后，在主题上设置。
     .topic = 在主题上设置。
     .producer = 在写入该主题的每个生产者上设置。
-# en: 128d51b5
+# en: 6be55800
 positions =
-    .in-line = 在第 { $line } 行。
+    .in-line = 用它替换第 { $line } 行的配置。
     .above-line = 以相同的格式加在第 { $line } 行上方。
     .environment = 在容器的环境变量中。
     .kafka-resource = 在 spec.kafka.config 下。
     .code = 在你的代码创建生产者的地方。
 # en: 6ee3041b
 changeSetting = 把 { $name } 改为 { $value }
-# en: 3fc6aaff
-keyUnknown = Highwater 不知道这项配置在你的框架、镜像或 Chart 中的键名，请查阅其文档。
+# en: 4ae88d6d
+keyUnknown = Highwater 不知道这项配置在你的框架、容器镜像或 Helm Chart 中的键名，请查阅其文档。
 # en: 0634be5b
 useVolumes = 使用持久卷
 # en: c6997e99

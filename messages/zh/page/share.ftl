@@ -88,11 +88,11 @@ onlyLocal = 这个地址只在你的电脑上有效。读者需要你站点上�
 noHost = 这个地址没有主机名，因此只在提供这些文件的站点上有效。如果 wiki 托管在别处，请在下面的站点设置中填写完整的 URL。
 # en: 5dfe1b5c
 controls = 读者可以做什么
-# en: 607c209a
+# en: 9314e40c
 controlChoices =
-    .play = 读者可以发送记录、制造崩溃
+    .play = 允许读者发送记录、让 Broker 崩溃
     .minimal = 只显示时间栏
-    .all = 完整的模拟器
+    .all = 显示完整的模拟器
 # en: 3c626d6f
 withScript = 在代码开头加上用于播放的脚本（每页一次即可）
 # en: f85e9cf5

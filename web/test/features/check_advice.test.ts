@@ -60,7 +60,7 @@ test('each line says where it goes, and an unknown key gets nothing to copy', ()
     { text: 'acks: all', position: { kind: 'in-line', line: 9 } },
     { text: 'acks: all', position: { kind: 'above-line', line: 11 } },
   ];
-  expect(stepsWith(edits)).toEqual([expect.stringContaining('In line 9'), expect.stringContaining('above line 11')]);
+  expect(stepsWith(edits)).toEqual([expect.stringContaining('in line 9'), expect.stringContaining('above line 11')]);
   expect(stepsWith([])).toEqual([expect.stringMatching(/^Change acks to all.*doesn’t know the key/s)]);
 });
 

@@ -142,7 +142,7 @@ for (const [name, body] of [
     await control(embed, 'Inspect').click();
     await control(embed, 'Share').click();
     await control(embed, 'iframe').click();
-    await embed.getByLabel('The whole playground').check();
+    await embed.getByLabel('Show the whole playground').check();
     await page.keyboard.press('Escape');
     await control(embed, 'Your cluster').click();
     await control(embed, 'Try an example').click();
