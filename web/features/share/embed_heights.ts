@@ -10,10 +10,10 @@ export type PlaygroundControls = 'play' | 'minimal' | 'all';
  * caption and the time bar. The stage's height is computed, because it depends on the cluster.
  */
 const RANGES = [
-  { width: 338, frame: 316 },
-  { width: 574, frame: 278 },
-  { width: 673, frame: 235 },
-  { width: 1050, frame: 200 },
+  { width: 338, controlsHeight: 316 },
+  { width: 574, controlsHeight: 278 },
+  { width: 673, controlsHeight: 235 },
+  { width: 1050, controlsHeight: 200 },
 ];
 const HEADER_PX = 46;
 /** A story's own captions usually need this much less than the room that is kept for the narration. */
@@ -23,5 +23,7 @@ export function embedHeights(frame: Frame, controls: PlaygroundControls): number
   const shown = { ...frame, canAct: controls !== 'minimal', hasTakenOver: controls === 'play' };
   const header = controls === 'all' ? HEADER_PX : 0;
   const saved = controls === 'play' || frame.isFreePlay ? 0 : STORY_SAVES_PX;
-  return RANGES.map(({ width, frame }) => header + frame - saved + embeddedStageHeight(atWidth(shown, width), width));
+  return RANGES.map(
+    ({ width, controlsHeight }) => header + controlsHeight - saved + embeddedStageHeight(atWidth(shown, width), width),
+  );
 }

@@ -66,11 +66,9 @@ export function embedOutput(form: Form, subject: Subject, format: EmbedFormat): 
 
 function controlsChoice({ words, choose }: Form, chosen: PlaygroundControls) {
   const labels = shareLabels(words);
-  const option = ([controls, label]: [
-    PlaygroundControls,
-    string,
-  ]) => html`<label class="share-check"><input type="radio"
-    name="controls" .checked=${controls === chosen} @change=${() => choose({ controls })} />${label}</label>`;
-  return html`<div class="share-choices" role="radiogroup"
-    aria-label=${labels.controls}>${optionsFromLabels(labels.controlChoices).map(option)}</div>`;
+  const options = optionsFromLabels(labels.controlChoices).map(
+    ([controls, label]) => html`<label class="share-check"><input type="radio" name="controls"
+      .checked=${controls === chosen} @change=${() => choose({ controls })} />${label}</label>`,
+  );
+  return html`<div class="share-choices" role="radiogroup" aria-label=${labels.controls}>${options}</div>`;
 }
