@@ -28,13 +28,13 @@ test("the example's instructions lose a record at a slow pace, and rewinding sav
   await page.getByLabel('acks').selectOption('1');
   await pressAndWait('Send a record', 4);
   await pressAndWait('Crash broker 1', 12);
-  assert.deepEqual(await rows(), ['Broker 1 offline 1 2 3', 'Broker 2 leader 1 2', 'Broker 3 follower 1 2']);
-  assert.match(await status(), /Leader: 2\. In sync: 2, 3\. Record 3: acknowledged, lost\./);
+  assert.deepEqual(await rows(), ['Broker 1 offline 0 1 2', 'Broker 2 leader 0 1', 'Broker 3 follower 0 1']);
+  assert.match(await status(), /Leader: 2\. In sync: 2, 3\. Record 2: acknowledged, lost\./);
   assert.equal(await page.locator('.lost').count(), 1);
 
   await pressAndWait('Cut the links between brokers', 1);
   await pressAndWait('Start broker 1', 8);
-  assert.equal((await rows())[0], 'Broker 1 follower 1 2');
+  assert.equal((await rows())[0], 'Broker 1 follower 0 1');
 
   // Back to after the send and before the crash, when the links were cut.
   await page.getByLabel('Rewind').fill('12000');
@@ -42,6 +42,6 @@ test("the example's instructions lose a record at a slow pace, and rewinding sav
   assert.match(await status(), /^12 s\. Leader: 1\..*acknowledged, uncommitted/);
   assert.ok(await page.locator('#cut').isChecked());
   await pressAndWait('Cut the links between brokers', 8);
-  assert.deepEqual(await rows(), ['Broker 1 leader 1 2 3', 'Broker 2 follower 1 2 3', 'Broker 3 follower 1 2 3']);
+  assert.deepEqual(await rows(), ['Broker 1 leader 0 1 2', 'Broker 2 follower 0 1 2', 'Broker 3 follower 0 1 2']);
   assert.deepEqual(problems, []);
 });
