@@ -10,7 +10,7 @@ export type PlaygroundControls = 'play' | 'minimal' | 'all';
  * caption and the time bar. The stage's height is computed, because it depends on the cluster.
  */
 const RANGES = [
-  { width: 338, controlsHeight: 316 },
+  { width: 338, controlsHeight: 318 },
   { width: 574, controlsHeight: 278 },
   { width: 673, controlsHeight: 235 },
   { width: 1050, controlsHeight: 200 },
