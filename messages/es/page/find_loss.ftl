@@ -287,11 +287,11 @@ places =
     .minimum = En el topic, con { $value } réplicas ya sincronizadas.
     .topic = En el topic.
     .producer = En cada productor que escribe en el topic.
-# en: 6be55800
+# en: 8b701cd0
 positions =
     .in-line = Sustituye por esto el ajuste de la línea { $line }.
     .above-line = Añádelo encima de la línea { $line }, con el mismo formato.
-    .environment = Entre las variables del contenedor.
+    .environment = Defínelo en el entorno del contenedor.
     .kafka-resource = Dentro de spec.kafka.config.
     .code = Donde tu código crea el productor.
 # en: 6ee3041b

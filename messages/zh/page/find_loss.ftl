@@ -237,11 +237,11 @@ places =
     .minimum = 有 { $value } 个同步副本后，在主题上设置。
     .topic = 在主题上设置。
     .producer = 在写入该主题的每个生产者上设置。
-# en: 6be55800
+# en: 8b701cd0
 positions =
     .in-line = 用它替换第 { $line } 行的配置。
     .above-line = 以相同的格式加在第 { $line } 行上方。
-    .environment = 在容器的环境变量中。
+    .environment = 在容器的环境变量中设置。
     .kafka-resource = 在 spec.kafka.config 下。
     .code = 在你的代码创建生产者的地方。
 # en: 6ee3041b
