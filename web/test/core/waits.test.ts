@@ -104,7 +104,7 @@ it('shows the last wait of single records, says so, and calls no timeout shorter
   const seconds = Number.parseFloat(formOf(page).texts('.st-price').at(-1) ?? '');
   expect(seconds).toSatisfy((wait: number) => wait >= 29 && wait <= 46);
   expect(formOf(page).text('.st-price-kind')).toBe('last wait');
-  expect(page.text('.scale-note')).toMatch(/slow.*Kafka’s .*timeouts/);
+  expect(page.text('.scale-note')).toBe('Shown 10× slower, on a slow network with Kafka’s real timeouts.');
   await page.send({ kind: 'keep-sending', isOn: true });
   playFor(3000);
   expect(formOf(page).text('.st-price-kind')).toBe('median');
