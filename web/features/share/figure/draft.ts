@@ -9,7 +9,7 @@ import type { FigureRequest, RecordedFigure } from '../../workers/figure_request
 import type { FigureEdits } from './edits';
 import { withMarkFor } from './former_keys';
 
-/** A proposal has no more captions than this, unless they are all the story's own. */
+/** A proposal has no more captions than this, unless they are all the story's own or it would lose a typed one. */
 const PROPOSED_MARKS = 10;
 /** In µs. A proposal that would last longer than `max` is cut down to the time around its last fault. */
 const PROPOSED_TIME = { max: 120e6, before: 30e6, after: 60e6 };
@@ -116,7 +116,7 @@ export class FigureDraft {
       const narrated = { headline: headline.map(words.say).join(' '), text: text.map(words.say).join(' ') };
       return { ...mark, key: `${storyHash} ${key}`, proposed: written ? words.caption(written) : narrated };
     });
-    const isMigrated = this.edits.migrate(found.map((mark) => ({ ...mark, key: `${storyHash} ${mark.key}` })));
+    this.edits.migrate(found.map((mark) => ({ ...mark, key: `${storyHash} ${mark.key}` })));
     const run = {
       endOfAct: (from: number) => (timeline.acts.find((act) => act.position > from) ?? this.onScreen.end).position,
       timeAt: (position: number) => this.store.read((run) => run.timeAt(position)) ?? 0,
@@ -126,21 +126,20 @@ export class FigureDraft {
     const indexOf = (key?: string) => this.marks.findIndex((mark) => mark.key === key);
     const chosen = { first: indexOf(stored?.first), last: indexOf(stored?.last) };
     this.#isRangeChosen = stored?.moment === this.#moment && chosen.first >= 0 && chosen.last >= 0;
-    this.range = this.#isRangeChosen ? chosen : proposedRange(this.marks, this.onScreen);
-    // An earlier release may have had fewer marks, so that its proposal reached further back.
-    const firstTyped = this.marks.findIndex(({ key }) => this.edits.isTyped(key));
-    const isCutOff = isMigrated && !this.#isRangeChosen && firstTyped >= 0 && firstTyped < this.range.first;
-    if (isCutOff && this.range.first - firstTyped <= PROPOSED_MARKS / 2) this.moveEnd('first', firstTyped);
+    this.range = this.#isRangeChosen ? chosen : proposedRange(this.marks, this.onScreen, this.edits);
   }
 }
 
-/** The marks that lead up to the moment on screen, or the whole story if the user has not acted in it. */
-function proposedRange(marks: readonly Mark[], { position, timeline }: ShownRun) {
+/**
+ * The marks that lead up to the moment on screen, or the whole story if the user has not acted in it. They reach back
+ * to the first caption that the writer has typed, perhaps in a release that had fewer marks.
+ */
+function proposedRange(marks: readonly Mark[], { position, timeline }: ShownRun, edits: FigureEdits) {
   const acts = timeline.acts.filter((act) => act.byHand && act.position <= position);
   const current = acts.length > 0 ? marks.findLastIndex((mark) => mark.position <= position) : -1;
   const last = current >= 0 ? current : marks.length - 1;
   if (current < 0 && timeline.captions.length > 1) return { first: 0, last };
-  const first = Math.max(0, last + 1 - PROPOSED_MARKS);
+  const first = marks.findIndex(({ key }, index) => index > last - PROPOSED_MARKS || edits.isTyped(key));
   const times = marks.slice(first, last + 1).map(({ time }) => time);
   const start = Math.min(...times);
   const end = Math.max(...times);

@@ -43,12 +43,9 @@ export class FigureEdits {
     return [...this.#marks.keys(), ...(range ? [range.first, range.last, range.moment.replace(/^\d+ /, '')] : [])];
   }
 
-  /**
-   * Moves what an earlier release stored for a mark that has another key now. `marks` are those of the run. Returns
-   * whether any of it belongs to this run.
-   */
-  migrate(marks: readonly NamedMark[]): boolean {
-    if (this.#oldKeys.size === 0) return false;
+  /** Moves what an earlier release stored for a mark that has another key now. `marks` are those of the run. */
+  migrate(marks: readonly NamedMark[]): void {
+    if (this.#oldKeys.size === 0) return;
     const stored = [...this.#oldKeys].filter((key) => this.#marks.has(key));
     const free = marks.filter(({ key }) => !this.#marks.has(key) || this.#oldKeys.has(key));
     const moved = successors(stored, this.captionsWithoutMark, free);
@@ -72,7 +69,6 @@ export class FigureEdits {
       this.#marks.set(key, edit);
     }
     this.#save();
-    return moved.size > 0;
   }
 
   /** The keys of the captions that a writer typed in an earlier release, and that no mark has taken over. */
