@@ -54,6 +54,29 @@ describe('free play', () => {
     for (const [caption, ms] of shownMs) expect(ms, caption).toBeGreaterThan(200 * caption.split(/\s+/).length);
   });
 
+  it.each(['stop b3', 'pause b1', 'isolate b1'])('lets no caption flash by under traffic after %s', async (line) => {
+    const page = await openFreePlay({ reducedMotion: false });
+    await page.send({ kind: 'keep-sending', isOn: true });
+    playFor(2000);
+    await page.send({ kind: 'act', line });
+    const shownMs = new Map<string, number>();
+    for (let ms = 0; ms < 8000; ms += 100) {
+      const caption = page.text('.caption-words').replace(/[\d.]+/g, '');
+      shownMs.set(caption, (shownMs.get(caption) ?? 0) + 100);
+      playFor(100);
+    }
+    expect(shownMs.size).toBeGreaterThan(1);
+    for (const [caption, ms] of [...shownMs].slice(0, -1)) expect(ms, caption).toBeGreaterThanOrEqual(1500);
+  });
+
+  it('keeps the caption of a controlled shutdown, although that takes only a moment', async () => {
+    const page = await openFreePlay({ reducedMotion: false });
+    await page.send({ kind: 'act', line: 'stop b3' });
+    playFor(4000);
+    expect(page.headline).toBe('You started a controlled shutdown of broker 3.');
+    await page.untilText('#headline', 'Broker 3 is no longer in sync.');
+  });
+
   it('ends that hold at any press', async () => {
     const page = await openFreePlay({ reducedMotion: false });
     await sendRecord(page);

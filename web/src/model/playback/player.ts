@@ -33,7 +33,7 @@ import {
 import type * as PastEnd from './play_past_end';
 import { type Direction, FrameScheduler, Playback } from './playback';
 import { nextStop } from './playback_plan';
-import { BRIEF_MS, isSameCaption, ReadingTime } from './reading_time';
+import { BRIEF_MS, isBeingRead, isSameCaption, ReadingTime } from './reading_time';
 import { pointAt, type SchedulePoint, type Segment, wallMsAt } from './schedule';
 import { offeredWaitEnd, shortenedWaitEnd, WAIT_OUT_MS } from './waits';
 
@@ -327,8 +327,8 @@ export class Player {
     if (!this.presenter.state.reducedMotion || isLast || point.segment.mode === 'hold') this.#showPoint(point);
     else this.#showWithReducedMotion(this.presenter.run, point, now);
     const isUnhurried = playing === 'forwards' && pace.kind === 'event' && speedFactor === 1 && fixedSpeed === null;
-    const isNarrated = lastFrame?.narration && !hasSeveralRecordsUnderWay(lastFrame.board);
-    if (isUnhurried && isNarrated && !isLast) this.#keepCaptionsReadable(lastFrame, furthestPosition, now);
+    if (isUnhurried && lastFrame && isBeingRead(lastFrame) && !isLast)
+      this.#keepCaptionsReadable(lastFrame, furthestPosition, now);
     const { shownRun } = this.presenter;
     // Pause once, when a short-lived suggestion appears. If the user presses Play, playback runs past it.
     const isUrgentSuggestionNew = shownRun?.suggestion?.pauses && !lastFrame?.suggestion?.pauses;
@@ -375,9 +375,10 @@ export class Player {
     if (run === null || shownRun === null) return;
     const merges = (since: number) => run.session?.captionsMerge(since, shownRun.position) ?? false;
     if (this.#reading.mustHold(lastFrame, shownRun, now, speedOf(state.pace), merges)) {
-      this.presenter.furthestPosition = furthestPosition;
-      this.presenter.showAt(lastFrame);
+      this.presenter.returnTo(lastFrame, furthestPosition);
     } else if (!isSameCaption(lastFrame.caption, shownRun.caption) && !shownRun.suggestion?.pauses) {
+      // Looking ahead would cost a second narration for each count that changes.
+      if (hasSeveralRecordsUnderWay(shownRun.board)) return;
       const point = this.#playback.pointAhead(BRIEF_MS);
       const next =
         point && run.frames.narration(run.positionAtTimeWithin(point.time, point.minPosition, point.maxPosition));

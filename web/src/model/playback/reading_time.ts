@@ -1,13 +1,17 @@
 // Gives a generated caption the time to be read: playback stands still just before the event that would replace it,
 // because a caption that stayed after it would be untrue. An author's caption has a hold in the schedule instead.
 
+import { narratedAct } from '../run/narration';
 import type { ShownRun } from '../store/state';
+import { hasSeveralRecordsUnderWay } from './free_play';
 import { MIN_HEADLINE_MS } from './pacing';
 
 /** A caption that lasts less than this on the schedule (ms) only leads up to the next one, and gives way to it. */
 export const BRIEF_MS = 150;
 /** About 250 words a minute. Bytes are counted, because a Chinese character says as much as three letters. */
 const READING_MS = { base: 1000, perByte: 30, max: 6500 };
+/** Under traffic a hold stops every record, so a caption gets only the time to take in its headline. */
+const GLANCE_MS = 1500;
 
 interface Sentences {
   headline: string;
@@ -19,6 +23,11 @@ const withoutFigures = (text = '') => text.replace(/[\d.]+/g, '');
 
 export const isSameCaption = (one: Sentences | null, other: Sentences | null): boolean =>
   one?.headline === other?.headline && withoutFigures(one?.text) === withoutFigures(other?.text);
+
+/** Under traffic the figures of a headline keep changing too, as in "41 records are lost." */
+const isSameButForFigures = (one: Sentences | null, other: Sentences | null): boolean =>
+  withoutFigures(one?.headline) === withoutFigures(other?.headline) &&
+  withoutFigures(one?.text) === withoutFigures(other?.text);
 
 const sentencesOf = (text = '') => text.split(/(?<=[.?!]) |(?<=[。？！])/);
 
@@ -33,6 +42,16 @@ export function readingMs(caption: Sentences | null, before: Sentences | null): 
   const ms = READING_MS.base + READING_MS.perByte * new TextEncoder().encode(news.join('')).length;
   return Math.max(MIN_HEADLINE_MS, Math.min(READING_MS.max, ms));
 }
+
+/** The act that a frame's caption tells of, if it is a fault or another change that the user has made. */
+function usersChange({ timeline, position }: ShownRun) {
+  const act = narratedAct(timeline, position);
+  return act?.byHand && act.moment?.kind === 'change' ? act : null;
+}
+
+/** Whether playback waits for a frame's caption. Under traffic, it does only after the user's change. */
+export const isBeingRead = (frame: ShownRun): boolean =>
+  frame.narration !== null && (!hasSeveralRecordsUnderWay(frame.board) || usersChange(frame) !== null);
 
 export class ReadingTime {
   /** The frame that first showed the caption on screen, when it did, and how long that takes to read. */
@@ -57,12 +76,16 @@ export class ReadingTime {
    */
   mustHold(last: ShownRun, next: ShownRun, now: number, speed: number, merges: (since: number) => boolean): boolean {
     this.#holdsUntilMs = 0;
-    if (this.#first === null || !isSameCaption(this.#first.frame.caption, last.caption))
+    const isBusy = hasSeveralRecordsUnderWay(last.board);
+    const isSame = isBusy ? isSameButForFigures : isSameCaption;
+    if (this.#first === null || !isSame(this.#first.frame.caption, last.caption))
       this.#first = { frame: last, atMs: now, readingMs: readingMs(last.caption, this.#read) };
-    if (isSameCaption(last.caption, next.caption)) return false;
+    if (isSame(last.caption, next.caption)) return false;
     const { frame, atMs } = this.#first;
-    if (Math.abs(next.wallMs - frame.wallMs) < BRIEF_MS || merges(frame.position)) return false;
-    const readAtMs = atMs + this.#first.readingMs / speed;
+    // The caption that answers a press is on screen already, so passing over it would only make it flash.
+    const isBrief = Math.abs(next.wallMs - frame.wallMs) < BRIEF_MS && usersChange(frame)?.time !== frame.time;
+    if (isBrief || merges(frame.position)) return false;
+    const readAtMs = atMs + Math.min(this.#first.readingMs, isBusy ? GLANCE_MS : Infinity) / speed;
     if (now < readAtMs) this.#holdsUntilMs = readAtMs;
     else this.#read = last.caption;
     return now < readAtMs;

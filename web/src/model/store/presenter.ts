@@ -204,6 +204,14 @@ export class Presenter {
       this.set({ announcement: `${headline} ${text}` });
   }
 
+  /** Takes back what has been shown since a frame. That keeps its narration, even one read at an earlier position. */
+  returnTo(frame: ShownRun, furthestPosition: number): void {
+    this.furthestPosition = furthestPosition;
+    this.state = { ...this.state, shownRun: frame };
+    this.#hasEarlierNarration = true;
+    this.showAt(frame);
+  }
+
   offers(suggestion: Suggestion): boolean {
     return !(this.state.isSelfContained && isPastShortTour(suggestion));
   }
