@@ -18,7 +18,7 @@ import { dentsOf, writesCurve } from './writes_curve';
  */
 const RAIL_WIDTHS_EM = [6, 14, 22, 28, 44, 62, 80];
 /** Generous widths, so that nothing has to be measured. */
-const NAME_EM = { perLetter: 0.6, perIdeograph: 1, gap: 0.8 };
+const NAME_EM = { perLetter: 0.6, perIdeograph: 1, gap: 1 };
 /** The rail shows at most this many of the latest shortened waits. */
 const MAX_WAITS = 120;
 /** In em: the least distance between two dots. */
@@ -128,7 +128,7 @@ export function placeNames<Moment extends { name: string; x: number }>(moments: 
   ];
   for (const moment of moments.filter(({ name }) => name !== '')) {
     const letterEm = (letter: string) => (letter >= '\u2e80' ? NAME_EM.perIdeograph : NAME_EM.perLetter);
-    const width = [...moment.name].reduce((sum, letter) => sum + letterEm(letter), NAME_EM.gap);
+    const width = [...moment.name].reduce((sum, letter) => sum + letterEm(letter), 0);
     const dot = moment.x * railEm;
     const centred = dot - width / 2;
     const isFree = (left: number) => taken.every((other) => other.right <= left || left <= other.left - width);
@@ -136,7 +136,7 @@ export function placeNames<Moment extends { name: string; x: number }>(moments: 
       .filter((left) => left <= dot && dot - width <= left && isFree(left))
       .sort((a, b) => Math.abs(a - centred) - Math.abs(b - centred));
     if (left === undefined) continue;
-    taken.push({ left, right: left + width });
+    taken.push({ left: left - NAME_EM.gap, right: left + width + NAME_EM.gap });
     shifts.set(moment, (dot - left) / width);
   }
   return shifts;

@@ -65,4 +65,10 @@ describe('the names on the timeline', () => {
     expect(beside).toBeLessThan(0.5);
     expect(between).toBeUndefined();
   });
+
+  it('keep a gap of 1 em, even if one ends at its dot and the next begins at its own', () => {
+    // The name takes 8.4 em of the rail's 60, so at the rail's end it can only lie left of its dot.
+    expect(shifts(1, (60 - 8.4 - 0.5) / 60)).toEqual([expect.closeTo(1), undefined]);
+    expect(shifts(1, (60 - 8.4 - 1.5) / 60)).toEqual([expect.closeTo(1), expect.closeTo(7.9 / 8.4)]);
+  });
 });
