@@ -197,9 +197,9 @@ ackTimeKind =
 scale = The network is slow, but Kafka’s timeouts are real.
 # The same on a narrow page, which has no heading above the times.
 scaleOfTimes =
-    .last = Last waits, on a slowed network.
-    .median = Median waits, on a slowed network.
-    .oldest = The wait so far. Timeouts are real.
+    .last = Last ack times, on a slow network.
+    .median = Median ack times, on a slow network.
+    .oldest = Above: the wait for an ack so far.
 waitFor = Each send waits for
 acks =
     .none = nobody

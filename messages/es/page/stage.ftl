@@ -247,11 +247,11 @@ ackTimeKind =
     .oldest = en curso
 # en: 0fc765dc
 scale = La red es lenta, pero los plazos de Kafka son reales.
-# en: c07fc8c2
+# en: 8cef5758
 scaleOfTimes =
-    .last = Últimas esperas, con red lenta.
-    .median = Espera mediana, con red lenta.
-    .oldest = Espera en curso. Plazos reales.
+    .last = Última espera del ack, con red lenta.
+    .median = Espera mediana del ack, con red lenta.
+    .oldest = Arriba: la espera actual del ack.
 # en: 4dc27b32
 waitFor = Cada envío espera a
 # en: 7f4688aa

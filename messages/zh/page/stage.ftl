@@ -243,11 +243,11 @@ ackTimeKind =
     .oldest = 已等待
 # en: 0fc765dc
 scale = 网络很慢，但 Kafka 的超时是真实的。
-# en: c07fc8c2
+# en: 8cef5758
 scaleOfTimes =
-    .last = 上次等待时间，网络已放慢。
-    .median = 等待中位数，网络已放慢。
-    .oldest = 已等待的时间。超时是真实的。
+    .last = 上次确认耗时，网络已放慢。
+    .median = 确认耗时中位数，网络已放慢。
+    .oldest = 上方是等待确认已用的时间。
 # en: 4dc27b32
 waitFor = 每次发送等待
 # en: 7f4688aa

@@ -7,9 +7,11 @@ import type { Store } from '../../src/model/store/store';
 import { pictureOf } from '../../src/model/subjects/picture';
 import { stageViewport } from '../../src/render/stage/viewport';
 import { atWidth, frameOf } from '../../src/scene/frame';
-import { bottom } from '../../src/scene/geometry';
+import { bottom, middle, right } from '../../src/scene/geometry';
 import { allShapes, type Shape } from '../../src/scene/shape';
+import { boardLabels } from '../../src/text/labels/board';
 import { runFrame } from '../fixtures/animation_frames';
+import { textOf } from '../fixtures/shapes';
 import { type BusyCluster, randomBusyCluster, startingClusters } from './busy_cluster';
 import { illegibleParts } from './legibility';
 import { nameOf, newStore, type Picture, picturesOf, picturesOn, type Screen, shownRunOf } from './picture';
@@ -265,6 +267,49 @@ it.each(startingClusters)('turning on Keep sending moves no control in $name', (
   for (let frame = 0; frame < 20; frame += 1) runFrame(FRAME_MS);
   expect(pictureOf(store.state)).toBe('tape');
   expect(places()).toEqual(before);
+  store.close();
+});
+
+it.each(startingClusters)('every broker shows the way to its menu in $name', ({ story }) => {
+  const store = newStore();
+  store.open({ text: story });
+  for (const picture of picturesOf(store))
+    for (const header of partsOf(picture.shapes, 'broker')) {
+      const hasButton = partsOf([header], 'others').length === 1;
+      const isOnlyId = /^\d\n▾$/.test(partsOf([header], 'who')[0]?.text ?? '');
+      const isTight = picture.screen.name === 'phone' && story !== startingClusters[0]?.story;
+      expect(hasButton || (isTight && isOnlyId), nameOf(picture)).toBe(true);
+    }
+  store.close();
+});
+
+it.each(startingClusters.slice(0, 2))(
+  'a phone calls a broker paused, even once it is fenced, in $name',
+  ({ story }) => {
+    const store = newStore();
+    store.open({ text: story });
+    store.send({ kind: 'keep-sending', isOn: true });
+    for (const lines of ['pause b1\nrun 1s', 'run 12s']) {
+      expect(store.act(lines)).toBeNull();
+      for (const picture of picturesOf(store).filter(({ screen }) => screen.name === 'phone'))
+        expect(textOf(partsOf(picture.shapes, 'state')), nameOf(picture)).toContain(
+          boardLabels(picture.frame.words).state.paused,
+        );
+    }
+    store.close();
+  },
+);
+
+it('the water reaches the line while a stale leader has another high watermark', () => {
+  const store = newStore();
+  store.open({ text: startingClusters[0]?.story ?? '' });
+  // The followers have D, but broker 1 never learns that.
+  expect(store.act('produce orders D\nrun 450ms\nisolate b1\nrun 15s')).toBeNull();
+  for (const { frame, shapes } of picturesOf(store)) {
+    expect(frame.board.partitions[0]?.replicas.map(({ highWatermark }) => highWatermark)).toEqual([3, 4, 4]);
+    const [water, line] = ['water', 'watermark'].map((part) => partsOf(shapes, part)[0]?.rect ?? expect.fail(part));
+    expect(water && right(water)).toBeCloseTo(line ? middle(line).x : Number.NaN);
+  }
   store.close();
 });
 

@@ -20,7 +20,8 @@ import { captionHighlights } from './subjects';
 
 /** In em. */
 const BUTTONS = { verb: 5, start: 9 };
-const OTHERS = { usual: { width: 2.75, gap: 0.4 }, narrow: { width: 1.72, gap: 0.2 } };
+export const OTHERS = { usual: { width: 2.75, gap: 0.4 }, narrow: { width: 1.72, gap: 0.2 } };
+export type OthersButton = typeof OTHERS.usual;
 /** `gap` is between the texts and the buttons. */
 const HEADER = { padding: 1, narrowPadding: 0.4, end: 0.15, gap: 0.3 };
 const NAME_SIZE = 1.12;
@@ -31,8 +32,13 @@ export function outlineLook({ standing, named }: ReplicaView, isShort: boolean):
 }
 
 /** What is wrong with a broker's process. A story shows that as a badge, which in free play would be too loud. */
-export function stateNotes(frame: Frame, { id }: BrokerView): Note[] {
-  const notes = shownNotes(frame, describedBroker(frame, id)?.state);
+export function stateNotes(frame: Frame, { id, state }: BrokerView): Note[] {
+  // Where a list such as "paused, fenced" doesn't fit, the state of the process alone may.
+  const brief = state === 'down' || state === 'running' ? [] : [boardLabels(frame.words).state[state]];
+  const notes = shownNotes(frame, describedBroker(frame, id)?.state).map((note) => ({
+    ...note,
+    wordings: [...new Set([...note.wordings, ...brief])],
+  }));
   return modeOf(frame).followsCaptions ? notes : notes.map((note) => ({ ...note, look: 'fault', startsLine: true }));
 }
 
@@ -75,7 +81,7 @@ export function brokerButtons(
   words: Words,
   broker: BrokerView,
   area: Rect,
-  others: typeof OTHERS.usual | null,
+  others: OthersButton | null,
   type: Typography,
   mayWrap = true,
 ): Shape[] {

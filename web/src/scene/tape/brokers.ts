@@ -21,11 +21,10 @@ import type { Cell, PlacedTape } from './placed';
 import { hasRoleInHeader } from './row_words';
 
 const GAP = 0.4;
-const MIN_OTHERS_WIDTH = 2;
 
 function headerShape(plan: StagePlan, broker: BrokerView, role: Note[], row: Rect, layout: TapeLayout): Shape {
   const { frame, hasButtons } = plan;
-  const { em, small, header, headerWidth, headerPadding, buttonWidth, rowPadding } = layout;
+  const { em, small, header, headerWidth, headerPadding, buttonWidth, others, rowPadding } = layout;
   const notes = stateNotes(frame, broker);
   const fullName = boardLabels(frame.words).broker(broker);
   const description = [fullName, ...notes.map(({ wordings }) => wordings[0])].join(', ');
@@ -72,7 +71,9 @@ function headerShape(plan: StagePlan, broker: BrokerView, role: Note[], row: Rec
 
   const usualLook = broker.state === 'down' ? 'faded' : 'strong';
   const look = isUnsaid ? 'fault' : usualLook;
-  const id = `${broker.id}${isUnsaid ? `\n${SYMBOLS.trouble}` : ''}`;
+  // Without a button for the menu, the id shows that it opens one, as a rack's name does.
+  const menuSign = hasButtons && others === null ? '\n▾' : '';
+  const id = `${broker.id}${isUnsaid ? `\n${SYMBOLS.trouble}` : menuSign}`;
   const name: Shape = {
     ...(header === 'id'
       ? { part: 'who', rect: { ...inner, width: textWidth }, look, text: id, fontSize, align: 'middle' }
@@ -80,10 +81,7 @@ function headerShape(plan: StagePlan, broker: BrokerView, role: Note[], row: Rec
     ...selectableBroker(frame, broker, description, isUnsaid),
   };
   const isHighlighted = captionHighlights(frame, broker.node) && header !== 'id';
-  const others = { width: (buttonArea.width - buttonWidth) / em - GAP, gap: GAP };
-  const buttons = hasButtons
-    ? brokerButtons(frame.words, broker, buttonArea, others.width >= MIN_OTHERS_WIDTH ? others : null, layout, false)
-    : [];
+  const buttons = hasButtons ? brokerButtons(frame.words, broker, buttonArea, others, layout, false) : [];
   const children = [...(isHighlighted ? [glow(name.rect, 3)] : []), name, ...shapes, ...buttons];
   return { part: 'broker', rect, children, attributes: { role: 'rowheader' } };
 }

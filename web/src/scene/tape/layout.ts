@@ -10,6 +10,7 @@ import { LINE_HEIGHT } from '../../tokens/looks';
 import { hasRoomForLogs } from '../frame';
 import { bottom, clamp, type Rect, sum } from '../geometry';
 import { modeOf } from '../mode';
+import { OTHERS, type OthersButton } from '../parts/broker_rows';
 import type { Composer } from '../parts/composer';
 import { LOG_ROWS, logsLayout } from '../parts/log_rows';
 import type { Room, StageLayout, StagePlan } from '../parts/plan';
@@ -60,7 +61,10 @@ export interface TapeLayout extends StageLayout {
   /** A broker's name stands above its buttons, or beside them, or is only its id, or is as beside lettered logs. */
   header: 'lettered' | 'stacked' | 'beside' | 'id';
   headerPadding: number;
+  /** Of all its buttons, where they stand beside the name. */
   buttonWidth: number;
+  /** In em: the button that opens a broker's menu. Null where even a header with only the id has no room for it. */
+  others: OthersButton | null;
 }
 
 /** What differs between a stage with cards beside the brokers, and one with cards below them. */
@@ -75,7 +79,7 @@ const FOOT = 1.55;
 export const ROW = { min: 2.5, withRole: 4.6, ofMany: 3.6, max: 8.6, paddingPx: 2 };
 /** More brokers than this are many. */
 const FEW_BROKERS = 4;
-const HEADER = { padding: 0.8, tightPadding: 0.3, buttonPadding: 0.6, roomyButton: 4.4, more: 2.75, gap: 0.4 };
+const HEADER = { padding: 0.8, tightPadding: 0.3, buttonPadding: 0.6, roomyButton: 4.4, gap: 0.4 };
 export const NAME_SIZE = 1.06;
 /** A column is roomy from `roomy`, and narrow below `narrow`. `starless` is too narrow for the names of brokers. */
 const COLUMN = { roomy: 12, starless: 6, narrow: 5.2 };
@@ -187,6 +191,7 @@ function inPlaceOfLogs(logs: StageLayout, plan: StagePlan): TapeLayout {
     header: 'lettered',
     headerPadding: (format === 'narrow' ? HEADER.tightPadding : HEADER.padding) * em,
     buttonWidth: 0,
+    others: null,
     rackWidth: 0,
     columns: [],
   };
@@ -203,22 +208,27 @@ function headerOf({ frame, brokers, partitions, hasButtons }: StagePlan, row: Om
   const gap = hasButtons ? HEADER.gap * em : 0;
   const name = widestOf(names, type, NAME_SIZE * em) + 1;
   const id = widestOf([...brokers.map(({ id }) => `${id}`), '0'], type) + 2 * HEADER.tightPadding * em;
-  const option = (header: TapeLayout['header'], padding: number, buttonWidth: number, content: number) => ({
-    header,
-    headerPadding: padding * em,
-    buttonWidth,
-    headerWidth: Math.ceil(content + 2 * padding * em),
-  });
+  const idWidth = (buttons: number) =>
+    Math.max(id + buttons + 2, measure(overviewLabels(words).told.at(-1) ?? '', small) + em);
+  const option = (header: TapeLayout['header'], padding: number, verbWidth: number, others: OthersButton | null) => {
+    const buttons = verbWidth + (hasButtons && others ? (others.gap + others.width) * em : 0);
+    const content = header === 'stacked' ? Math.max(name, buttons) : name + gap + buttons;
+    const headerWidth = Math.ceil(header === 'id' ? idWidth(buttons) : content + 2 * padding * em);
+    return { header, headerPadding: padding * em, buttonWidth: buttons, others, headerWidth };
+  };
   const canStack = hasButtons && row.height >= buttonHeight(em) + LINE_HEIGHT * em + 4 * ROW.paddingPx;
   const stacked = [
-    option('stacked', HEADER.padding, roomy, Math.max(name, roomy + gap + HEADER.more * em)),
-    option('stacked', HEADER.tightPadding, Math.max(tight, name), Math.max(tight, name)),
+    option('stacked', HEADER.padding, roomy, OTHERS.usual),
+    option('stacked', HEADER.tightPadding, tight, OTHERS.narrow),
   ];
-  const options = [...(canStack ? stacked : []), option('beside', HEADER.padding, roomy, name + gap + roomy)];
+  const options = [
+    ...(canStack ? stacked : []),
+    option('beside', HEADER.padding, roomy, OTHERS.narrow),
+    option('id', 0, tight, OTHERS.narrow),
+  ];
   const columnWidth = (headerWidth: number) => (row.width - headerWidth) / partitions.length;
   return (
-    options.find(({ headerWidth }) => columnWidth(headerWidth) >= COLUMN.starless * em) ??
-    option('id', 0, tight, Math.max(id + tight + 2, measure(overviewLabels(words).told.at(-1) ?? '', small) + em))
+    options.find(({ headerWidth }) => columnWidth(headerWidth) >= COLUMN.starless * em) ?? option('id', 0, tight, null)
   );
 }
 
