@@ -12,34 +12,37 @@ const WORDS_OF_FREE_PLAY = '[data-has-switch]:not([data-many-rows]) .caption-wor
 /** After a tap, `:hover` stays on its target. */
 const STAGE_IN_USE = '.board:hover:has(.st-verb)';
 
+/** Takes back the heights that `drawKeepingStage` has set. */
+function releaseHeights(...elements: (HTMLElement | null | undefined)[]): void {
+  for (const element of elements) element?.removeAttribute('style');
+}
+
 /**
- * Calls `draw` so that a new caption doesn't move the full page's stage. A shorter caption keeps the height of the last
- * one, and a longer one lengthens the page and pushes the header up.
+ * Calls `draw` so that a new caption doesn't move the full page's stage. A longer caption lengthens the page and pushes
+ * the header up. A shorter one brings the header back, and then keeps the height that is left.
  */
 function drawKeepingStage(page: HTMLElement, caption: HTMLElement, stage: Element, draw: () => void): void {
   const { top, height } = stage.getBoundingClientRect();
-  caption.style.minHeight = `${caption.getBoundingClientRect().height}px`;
   draw();
+  releaseHeights(page, caption);
+  const risen = top - (stage.getBoundingClientRect().top + scrollY);
+  if (risen > 0) caption.style.minHeight = `${caption.getBoundingClientRect().height + risen}px`;
   const taken = height - stage.getBoundingClientRect().height;
-  if (taken > 0) page.style.minHeight = `calc(100dvh + ${page.offsetHeight + taken - innerHeight}px)`;
+  const excess = page.getBoundingClientRect().height + taken - innerHeight;
+  if (taken > 0) page.style.minHeight = `calc(100dvh + ${excess}px)`;
   scrollBy(0, stage.getBoundingClientRect().top - top);
 }
 
 /**
- * Calls `draw` so that a new caption doesn't move free play's stage on a phone, where the window just reaches from the
- * header to the producer's results. A caption that outgrows its room pushes the header up, as far as that leaves the
- * headline in sight, and a shorter one brings the header back. A stage that `isInUse` stays in place in any case.
+ * Calls `draw` in free play on a phone, where the window just reaches from the header to the producer's results. A
+ * caption that outgrows its room pushes the header up, as far as that leaves the headline in sight, and a shorter one
+ * brings the header back.
  */
-function drawInPhoneWindow(words: HTMLElement, stage: Element, isInUse: boolean, draw: () => void): void {
-  const { top } = stage.getBoundingClientRect();
-  const keepsStage = isInUse || words.getBoundingClientRect().top < -1;
+function drawInPhoneWindow(words: HTMLElement, draw: () => void): void {
   draw();
   const box = words.getBoundingClientRect();
   const excess = box.height - Number.parseFloat(getComputedStyle(words).minHeight);
-  scrollBy(0, keepsStage ? stage.getBoundingClientRect().top - top : Math.min(excess - scrollY, box.top));
-  // At the top of the page, no scrolling can make up for a shorter caption.
-  const [caption, risen] = [words.closest<HTMLElement>('.caption'), top - stage.getBoundingClientRect().top];
-  if (caption && isInUse && risen >= 1) caption.style.minHeight = `${caption.getBoundingClientRect().height + risen}px`;
+  scrollBy(0, Math.min(excess - scrollY, box.top));
 }
 
 /** Calls `draw`. An embed's caption that has outgrown its room keeps that height, until its width changes. */
@@ -80,23 +83,23 @@ export function drawAndScroll(root: ShadowRoot, before: State, state: State, dra
   const isNewCaption = before.shownRun?.caption !== shownRun?.caption || before.draft !== state.draft;
   const page = isNewPage || isNewCaption ? root.querySelector<HTMLElement>('.full-page') : null;
   const caption = page?.querySelector<HTMLElement>('.caption');
-  const stage = isNewCaption && !isNewPage ? root.querySelector(STAGE_IN_USE) : null;
   const words = isNewPage ? null : page?.querySelector<HTMLElement>(WORDS_OF_FREE_PLAY);
-  const narrowStage = words && page?.querySelector('.st-stage[data-format=narrow]');
-  if (words && narrowStage) {
-    drawInPhoneWindow(words, narrowStage, stage !== null, () => {
-      for (const kept of [page, caption]) kept?.removeAttribute('style');
-      draw();
-    });
-    revealOffer(root);
-    return;
-  }
+  const phoneStage = words && page?.querySelector('.st-stage[data-format=narrow]');
+  const isScrolledPast = words && phoneStage && words.getBoundingClientRect().top < -1;
+  const stageInUse = isNewCaption && !isNewPage ? root.querySelector(STAGE_IN_USE) : null;
+  const stage = isScrolledPast ? phoneStage : stageInUse;
   if (page && caption && stage) {
     drawKeepingStage(page, caption, stage, draw);
     revealOffer(root);
     return;
   }
-  if (isNewPage || !page?.matches(':hover')) for (const kept of [page, caption]) kept?.removeAttribute('style');
+  if (words && phoneStage) {
+    releaseHeights(page, caption);
+    drawInPhoneWindow(words, draw);
+    revealOffer(root);
+    return;
+  }
+  if (isNewPage || !page?.matches(':hover')) releaseHeights(page, caption);
   const isAnotherStory = before.story !== state.story;
   const ofEmbed = isAnotherStory || isNewCaption ? root.querySelector<HTMLElement>('.embed .caption') : null;
   if (isAnotherStory) ofEmbed?.removeAttribute('style');

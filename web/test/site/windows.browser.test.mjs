@@ -106,6 +106,31 @@ for (const [name, device] of Object.entries({ laptop, phone }))
       assert.ok(changes.includes(1) && changes.includes(-1), `${heights}`);
     }));
 
+test('on a laptop, a shorter caption brings back the header that a longer one has pushed up', () =>
+  atHome(laptop, async (page) => {
+    const words = page.locator('.caption-words');
+    await words.evaluate((element) => element.style.setProperty('max-width', '30em'));
+    await untilLaidOut(page);
+    const place = (await control(page, 'Crash: broker 3').boundingBox())?.y;
+    await control(page, 'Crash: broker 1').click();
+    await playUntil(page, async () => !(await isInViewport(page.locator('.header'))));
+    await playUntil(page, () => isInViewport(page.locator('.header')));
+    await untilLaidOut(page);
+    assert.ok(Math.abs(Number((await control(page, 'Crash: broker 3').boundingBox())?.y) - Number(place)) <= 1);
+  }));
+
+test('a phone keeps the caption of three racks in sight, however far the reader has scrolled for Send', () =>
+  atHome(phone, async (page) => {
+    await control(page, '3 racks').tap();
+    await page.getByRole('switch', { name: 'Keep sending' }).tap();
+    await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
+    await control(page, 'Crash: broker 6').tap();
+    await playUntil(page, page.locator('#headline').getByText('You crashed'));
+    await untilLaidOut(page);
+    for (const part of ['.caption-words', '[data-broker="6"]', '.st-tally', '.st-sender'])
+      assert.ok(await isInViewport(page.locator(part)), part);
+  }));
+
 test('on a phone, longer captions do not push the headline and the offer to wait out of sight', () =>
   atHome(phone, async (page) => {
     await control(page, '3 logs').tap();
