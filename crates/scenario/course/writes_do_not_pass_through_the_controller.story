@@ -37,7 +37,7 @@ say resumed "The controller resumes, and reads what is waiting in its sockets." 
 focus c1
 run until b2.orders-0 role=leader
 settle
-say elected "The controller resumes and elects broker 2." "Only the controller can change a partition's leader. It did so once broker 1's session had expired."
+say elected "The controller elects broker 2." "Only the controller can change a partition's leader. It did so once broker 1's session had expired."
 focus c1 orders-0
 expect orders-0 leader=2 hw=2
 run 20ms

@@ -32,7 +32,7 @@ say resumed "The controller resumes, and reads what is waiting in its sockets." 
 focus c1
 run until b2.orders.placed-0 role=leader
 settle
-say elected "The controller resumes and elects broker 2." "Only the controller can change a partition's leader. It did so once broker 1's session had expired."
+say elected "The controller elects broker 2." "Only the controller can change a partition's leader. It did so once broker 1's session had expired."
 focus c1 orders.placed-0
 expect orders.placed-0 leader=2 hw=2
 run 20ms
@@ -65,5 +65,5 @@ run 20ms
   26.046426  c1 fences b1
   26.046759  b3 is follower of orders.placed-0 in epoch 1: leo 2, hw 2
   26.046806  b2 is leader of orders.placed-0 in epoch 1: leo 2, hw 2
-  26.046806    -- The controller resumes and elects broker 2.
+  26.046806    -- The controller elects broker 2.
   26.047120  b2 hears that b3 is at 2 of orders.placed-0 (knew -1)
