@@ -150,7 +150,10 @@ impl LossReader {
             let (ledger, mut new) = (Ledger::new(history.world(), history.track()), Vec::new());
             for loss in now.iter() {
                 let is_new = |(batch, _): &(u32, u32)| before.is_none_or(|it| !it.contains(&(loss.producer, *batch)));
-                add(&mut new, &ledger, loss.producer, &Vec::from_iter(loss.batches.iter().copied().filter(is_new)));
+                let mut batches = Vec::from_iter(loss.batches.iter().copied().filter(is_new));
+                // The tally's index lists the newest batches before the older ones.
+                sort_by_key(&mut batches, |(batch, _)| *batch);
+                add(&mut new, &ledger, loss.producer, &batches);
             }
             (now.clone(), in_order(new))
         };
