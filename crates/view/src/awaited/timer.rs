@@ -64,8 +64,8 @@ fn of_request(cluster: &Cluster, node: NodeId, timer: Timer, at: SimTime) -> Opt
     producer.client().connections().values().find_map(|connection| {
         let request = connection.in_flight.iter().find(|it| Timer::RequestTimeout(it.correlation) == timer)?;
         let kind = match connection.state {
-            // That timeout has a random jitter.
-            ConnectionState::Connecting => TimerKind::Other,
+            // The first timeout has a random jitter, and the second counts from when the connection was accepted.
+            ConnectionState::Connecting | ConnectionState::CheckingApiVersions => TimerKind::Other,
             _ => TimerKind::Response(at.since(request.sent_at)),
         };
         Some(AwaitedTimer { setting: request.timeout_setting, kind })
