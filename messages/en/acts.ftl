@@ -28,8 +28,8 @@ narration-fenced-text = { COUNT($nodes) ->
 }
 narration-stop = You started a controlled shutdown of { NODE($nodes) }.
 narration-stop-text = { COUNT($nodes) ->
-    [1] Before the broker exits, it asks the controller to move leadership to other in-sync replicas.
-   *[other] Before the brokers exit, they ask the controller to move leadership to other in-sync replicas.
+    [1] Before the broker exits, it asks the controller to take it out of the ISR and to hand over any leadership.
+   *[other] Before the brokers exit, they ask the controller to take them out of the ISR and to hand over any leadership.
 }
 narration-start = You started { NODE($nodes) }.
 narration-start-text = { COUNT($nodes) ->
@@ -66,10 +66,10 @@ narration-lose-disk-text = { COUNT($nodes) ->
 } That only works if a leader still has the records.
 narration-isolate = You isolated { NODE($nodes) }.
 narration-isolate-text = { COUNT($nodes) ->
-    [1] The broker can't reach other brokers or any controller, but clients can still reach it. If it was a leader, it
-        still acts as one, so watch what happens to the records it receives.
-   *[other] The brokers can't reach other brokers or any controller, but clients can still reach them. Any that were
-        leaders still act as leaders, so watch what happens to the records they receive.
+    [1] Only clients can reach the broker, and its other messages are stopped even if they were on their way. If it was
+        a leader, it still acts as one, so watch what happens to the records it receives.
+   *[other] Only clients can reach the brokers, and their other messages are stopped even if they were on their way. Any
+        that were leaders still act as leaders, so watch what happens to the records they receive.
 }
 narration-slow-disk = { $by ->
     [0] Disk speed on { NODE($nodes) } is back to normal.

@@ -41,6 +41,10 @@ narration-dropped-from-elr-why = Broker { $broker } didn't shut down cleanly and
     the eligible leader replicas (ELR).
 narration-crashed-leader = You crashed the leader{ narration-of-partition }.
 narration-no-new-leader = No new leader has been elected yet.
+narration-leader-paused = { $count ->
+    [1] The leader{ narration-of-partition } is paused, so it serves no reads or writes.
+   *[other] { SPELLED($count) } partitions can't be read or written while their leader is paused.
+}
 narration-session-runs = { $has_successor ->
     [true] The controller will elect an in-sync replica once the leader's session expires without a heartbeat.
    *[false] The leader's heartbeats have stopped, and the controller is waiting for its session to expire.
@@ -109,7 +113,7 @@ narration-keeps-leading = Broker { $leader } is still the leader.
 narration-back = Broker { $broker } is back.
 narration-registers = { $has_old_session ->
     [true] Broker { $broker } can't register again until its old session expires.
-   *[false] Broker { $broker } registers with the controller to find out its role.
+   *[false] The controller has yet to register broker { $broker } and give it a role.
 }
 narration-back-with-tail = Broker { $broker } is back, with records the leader{ narration-of-partition } doesn't have.
 narration-back-with-resent-tail = Broker { $broker } is back, with its old copy of what the producer
@@ -131,21 +135,21 @@ narration-truncated = { COUNT($brokers) ->
 narration-truncated-no-loss = That isn't a loss, because the producer's retry reached the new leader.
 narration-gone-for-good = Record { $name } is now gone for good.
 narration-wiped = { $by_power_loss ->
-    [true] { SUBJECT($nodes) } lost power, and with it { narration-wiped-records }.
+    [true] { SUBJECT($nodes) } lost power, which erased { narration-wiped-records }.
    *[false] { COUNT($nodes) ->
-        [1] { SUBJECT($nodes) } lost a disk, and with it { narration-wiped-records }.
-       *[other] { SUBJECT($nodes) } lost their disks, and with them { narration-wiped-records }.
+        [1] { SUBJECT($nodes) } lost a disk, which held { narration-wiped-records }.
+       *[other] { SUBJECT($nodes) } lost their disks, which held { narration-wiped-records }.
     }
 }
 narration-wiped-records = { $is_named ->
     [true] { $records ->
-        [1] record { $name }
-        [2] records { $name } and { $last_name }
-       *[other] records { $name } to { $last_name }
+        [1] its copy of record { $name }
+        [2] its copy of records { $name } and { $last_name }
+       *[other] its copy of records { $name } to { $last_name }
     }
    *[false] { $records ->
-        [none] records from several replicas
-       *[other] { n-records }
+        [none] copies of some records
+       *[other] its copy of { n-records }
     }
 }
 narration-wiped-why = { $by_power_loss ->
@@ -351,8 +355,14 @@ narration-records-lost = { $records ->
     [1] One record{ narration-for-partition } is lost.
    *[other] { SPELLED($records) } records{ narration-for-partition } are lost.
 }
+narration-being-lost = Records{ narration-for-partition } are being lost.
 narration-lost-because = { CAPITALIZE($because) }.
-narration-lost-differently = They were lost in different ways.
+narration-lost-differently = { $because ->
+    [none] They were lost in different ways.
+   *[other] They were lost in different ways, { $records } of them because { $because }.
+}
+narration-lost-to-last-known = No replica was known to be complete, so the controller elected the last known
+    leader, broker { $broker }, although its copy had been erased.
 narration-lost-with-rule-off = Broker { $leader } became the leader with records missing, because one of Kafka's safety
     rules is switched off in this run.
 narration-only-it-had = Only broker { $broker } had the record.
@@ -542,6 +552,7 @@ narration-steady-still-waiting = { $adverb ->
     [earlier] Earlier writes are still waiting.
    *[none] Writes are still waiting.
 }
+narration-backlog = The brokers and the producer need a moment to learn of the change and clear the backlog.
 narration-steady-partitions = { $partitions ->
     [1] 1 partition
    *[other] { $partitions } partitions
@@ -605,7 +616,7 @@ narration-lesson-recovered = { $are_both ->
    *[false] { narration-brokers-are } back in sync, and record { $name } is safe.
 }
 narration-lesson-traffic = { $acks ->
-    [all] Under traffic, acks=all makes each write wait, but puts none at risk.
+    [all] Under traffic, acks=all makes each write wait, but doesn't put it at risk.
    *[other] With acks={ $acks }, writes are quicker, but the newest ones are at risk.
 }
 narration-lesson-one-new-leader = Each partition has its own leader, and only { $partition } needed a new one.

@@ -303,8 +303,8 @@ problem-silent-connect = Broker { $broker } has no power, so { NODE($client) } k
     { $setting } expires.
 problem-knows-only = { SUBJECT($client) } has only { broker-list } in its metadata, so it can't ask another broker for
     the new leader.
-problem-silent-acks-0 = Broker { $broker } lost power without closing its connections, so { NODE($client) } won't notice
-    until it refreshes its metadata ({ $setting }).
+problem-silent-acks-0 = Broker { $broker } lost power without closing its connections, so { NODE($client) } keeps
+    sending to it until it refreshes its metadata ({ $setting }).
 
 ## Fixes, which follow "Try:" or "To fix this,".
 

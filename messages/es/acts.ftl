@@ -33,10 +33,10 @@ narration-fenced-text = { COUNT($nodes) ->
 }
 # en: 98eae536
 narration-stop = Detuviste { NODE($nodes) }: apagado controlado.
-# en: 77b3bdf1
+# en: 1c3fcc0f
 narration-stop-text = { COUNT($nodes) ->
-    [1] Antes de irse, pide al controlador que pase sus liderazgos a otras copias sincronizadas.
-   *[other] Antes de irse, piden al controlador que pase sus liderazgos a otras copias sincronizadas.
+    [1] Antes de irse, pide al controlador que lo saque del ISR y traspase sus liderazgos, si los tiene.
+   *[other] Antes de irse, piden al controlador que los saque del ISR y traspase sus liderazgos, si los tienen.
 }
 # en: a0156e54
 narration-start = Iniciaste { NODE($nodes) }.
@@ -84,10 +84,10 @@ narration-lose-disk-text = { COUNT($nodes) ->
 } Para eso hace falta un líder que aún tenga los registros.
 # en: 7a7cc9a5
 narration-isolate = Aislaste { NODE($nodes) }.
-# en: a38a0ae8
+# en: 7e8fb794
 narration-isolate-text = { COUNT($nodes) ->
-    [1] No llega a otros brokers ni a un controlador; los clientes aún llegan a él. Si lideraba, sigue actuando como líder:
-   *[other] No llegan a otros brokers ni a un controlador; los clientes aún llegan a ellos. Donde lideraban, siguen actuando como líderes:
+    [1] Solo los clientes llegan a él, y sus demás mensajes se detienen aunque ya estuvieran en camino. Si lideraba, sigue actuando como líder:
+   *[other] Solo los clientes llegan a ellos, y sus demás mensajes se detienen aunque ya estuvieran en camino. Donde lideraban, siguen actuando como líderes:
 } mira qué pasa con los registros que se envían allí.
 # en: b853f85c
 narration-slow-disk = { $by ->

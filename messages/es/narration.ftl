@@ -49,6 +49,11 @@ narration-dropped-from-elr-why = El broker { $broker } no se detuvo limpiamente 
 narration-crashed-leader = { narration-of-partition }Tumbaste al líder.
 # en: 66e47abe
 narration-no-new-leader = Aún no se ha elegido un nuevo líder.
+# en: b6661505
+narration-leader-paused = { $count ->
+    [1] { narration-of-partition }El líder está en pausa, así que no atiende lecturas ni escrituras.
+   *[other] No se puede leer ni escribir en { $count } particiones mientras su líder esté en pausa.
+}
 # en: b8e5042a
 narration-no-controller = Solo el controlador puede nombrar uno, y no está en marcha.
 # en: 59b26de5
@@ -120,10 +125,10 @@ narration-joined-isr = { $is_everywhere ->
 narration-keeps-leading = El broker { $leader } sigue liderando.
 # en: 6556a339
 narration-back = El broker { $broker } volvió.
-# en: 92d30428
+# en: 99d1650d
 narration-registers = { $has_old_session ->
     [true] El broker { $broker } no puede volver a registrarse hasta que venza su sesión anterior.
-   *[false] El broker { $broker } se registra en el controlador para conocer su papel.
+   *[false] El controlador aún tiene que registrar el broker { $broker } y darle un papel.
 }
 # en: d7cd9325
 narration-back-with-tail = { narration-of-partition }El broker { $broker } volvió, con registros que el líder no tiene.
@@ -146,7 +151,7 @@ narration-truncated = { COUNT($brokers) ->
 narration-truncated-no-loss = No es una pérdida, porque el reintento del productor llegó al nuevo líder.
 # en: 8863e843
 narration-gone-for-good = El registro { $name } ya se ha perdido para siempre.
-# en: 65ee4c11
+# en: f04ece98
 narration-wiped = { $by_power_loss ->
     [true] { COUNT($nodes) ->
         [1] { SUBJECT($nodes) } sufrió un corte de luz y perdió { narration-wiped-records }.
@@ -157,16 +162,16 @@ narration-wiped = { $by_power_loss ->
        *[other] { SUBJECT($nodes) } perdieron sus discos, y con ellos { narration-wiped-records }.
     }
 }
-# en: 887dabea
+# en: 26785320
 narration-wiped-records = { $is_named ->
     [true] { $records ->
-        [1] el registro { $name }
-        [2] los registros { $name } y { $last_name }
-       *[other] los registros de { $name } a { $last_name }
+        [1] su copia del registro { $name }
+        [2] su copia de los registros { $name } y { $last_name }
+       *[other] su copia de los registros de { $name } a { $last_name }
     }
    *[false] { $records ->
-        [none] registros de varias réplicas
-       *[other] { n-records }
+        [none] copias de algunos registros
+       *[other] su copia de { n-records }
     }
 }
 # en: 672c89b1
@@ -372,8 +377,15 @@ narration-records-lost = { $records ->
     [1] { narration-for-partition }Se perdió un registro.
    *[other] { narration-for-partition }Se perdieron { $records } registros.
 }
-# en: 2dee7cfb
-narration-lost-differently = Se perdieron de distintas maneras.
+# en: 3752cda6
+narration-being-lost = { narration-for-partition }Se están perdiendo registros.
+# en: da37e5c5
+narration-lost-differently = { $because ->
+    [none] Se perdieron de distintas maneras.
+   *[other] Se perdieron de distintas maneras, { $records } de ellos porque { $because }.
+}
+# en: d218fdc3
+narration-lost-to-last-known = No constaba que ninguna réplica estuviera completa, así que el controlador eligió al último líder conocido, el broker { $broker }, aunque su copia se había borrado.
 # en: d510ca85
 narration-lost-with-rule-off = El broker { $leader } pasó a ser el líder aunque le faltaban registros, porque una de las
     reglas de seguridad de Kafka está desactivada en esta ejecución.
@@ -560,6 +572,8 @@ narration-steady-still-waiting = { $adverb ->
     [earlier] Las escrituras anteriores siguen esperando.
    *[none] Las escrituras siguen esperando.
 }
+# en: 69a6d157
+narration-backlog = Los brokers y el productor necesitan un momento para enterarse del cambio y despachar lo acumulado.
 # en: 3afe576c
 narration-steady-partitions = { $partitions ->
     [1] una partición
@@ -638,9 +652,9 @@ narration-lesson-recovered = { $are_both ->
     [true] Ambos seguidores están de nuevo en el ISR, y { $name } está a salvo.
    *[false] { narration-brokers-are } de nuevo en el ISR, y { $name } está a salvo.
 }
-# en: 8dd82196
+# en: ff689ac1
 narration-lesson-traffic = { $acks ->
-    [all] Con tráfico, acks=all hace esperar cada escritura, pero no arriesga ninguna.
+    [all] Con tráfico, acks=all hace esperar cada escritura, pero no la arriesga.
    *[other] Con acks={ $acks } se escribe más rápido, pero lo más reciente corre peligro.
 }
 # en: 2f11df33

@@ -113,8 +113,8 @@ problem-silent-request = El broker { $broker } se quedó sin luz sin cerrar sus 
 problem-silent-connect = El broker { $broker } no tiene luz, así que { NODE($client) } sigue intentando conectarse hasta que vence { $setting }.
 # en: 3520b2ae
 problem-knows-only = { SUBJECT($client) } solo tiene { broker-list } en sus metadatos, así que no puede preguntar a otro broker por el nuevo líder.
-# en: 8b19d8dc
-problem-silent-acks-0 = El broker { $broker } se quedó sin luz sin cerrar sus conexiones, así que { NODE($client) } no lo notará hasta que actualice sus metadatos ({ $setting }).
+# en: ab4768ae
+problem-silent-acks-0 = El broker { $broker } se quedó sin luz sin cerrar sus conexiones, así que { NODE($client) } sigue enviándole registros hasta que actualice sus metadatos ({ $setting }).
 # en: f6fa55a6
 problem-oldest = El registro más antiguo lleva { DURATION($age) } esperando.
 # en: ecb94224

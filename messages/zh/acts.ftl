@@ -33,10 +33,10 @@ narration-fenced-text = { COUNT($nodes) ->
 }
 # en: 98eae536
 narration-stop = 你停止了 { NODE($nodes) }：受控关闭。
-# en: 77b3bdf1
+# en: 1c3fcc0f
 narration-stop-text = { COUNT($nodes) ->
-    [1] 退出之前，它会请求控制器把 Leader 身份移交给其他同步副本。
-   *[other] 退出之前，它们会请求控制器把 Leader 身份移交给其他同步副本。
+    [1] 退出之前，它会请求控制器把它移出 ISR，并移交它可能担任的 Leader 身份。
+   *[other] 退出之前，它们会请求控制器把它们移出 ISR，并移交它们可能担任的 Leader 身份。
 }
 # en: a0156e54
 narration-start = 你启动了 { NODE($nodes) }。
@@ -72,10 +72,10 @@ narration-lose-disk = { SUBJECT($nodes) } 的磁盘丢失了，什么都没剩�
 narration-lose-disk-text = 再次启动后，一切都得从 Leader 复制。这需要一个仍有这些记录的 Leader。
 # en: 7a7cc9a5
 narration-isolate = 你孤立了 { NODE($nodes) }。
-# en: a38a0ae8
+# en: 7e8fb794
 narration-isolate-text = { COUNT($nodes) ->
-    [1] 它连不上其他 Broker 和控制器；客户端仍能连上它。如果它原来是 Leader，它仍会以 Leader 身份行事：
-   *[other] 它们连不上其他 Broker 和控制器；客户端仍能连上它们。原来是 Leader 的仍会以 Leader 身份行事：
+    [1] 只有客户端还能连上它；它的其他消息即使已在途中也会被拦下。如果它原来是 Leader，它仍会以 Leader 身份行事：
+   *[other] 只有客户端还能连上它们；它们的其他消息即使已在途中也会被拦下。原来是 Leader 的仍会以 Leader 身份行事：
 }看看发往那里的记录会怎样。
 # en: b853f85c
 narration-slow-disk = { $by ->

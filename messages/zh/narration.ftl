@@ -39,6 +39,11 @@ narration-dropped-from-elr-why = Broker { $broker } 没有正常关闭，可能�
 narration-crashed-leader = { narration-of-partition }你让 Leader 崩溃了。
 # en: 66e47abe
 narration-no-new-leader = 新 Leader 尚未选出。
+# en: b6661505
+narration-leader-paused = { $count ->
+    [1] { narration-of-partition }Leader 已暂停，因此不处理读写。
+   *[other] { $count } 个分区的 Leader 已暂停，因此无法读写。
+}
 # en: b8e5042a
 narration-no-controller = 只有控制器能指定 Leader，而它没有在运行。
 # en: 59b26de5
@@ -104,10 +109,10 @@ narration-joined-isr = { $is_everywhere ->
 narration-keeps-leading = Broker { $leader } 仍是 Leader。
 # en: 6556a339
 narration-back = Broker { $broker } 回来了。
-# en: 92d30428
+# en: 99d1650d
 narration-registers = { $has_old_session ->
     [true] 旧会话到期之前，Broker { $broker } 无法重新注册。
-   *[false] Broker { $broker } 向控制器注册，以得知自己的角色。
+   *[false] 控制器还需要注册 Broker { $broker } 并为它分配角色。
 }
 # en: d7cd9325
 narration-back-with-tail = { narration-of-partition }Broker { $broker } 回来了，带着 Leader 没有的记录。
@@ -129,7 +134,7 @@ narration-truncated = { COUNT($brokers) ->
 narration-truncated-no-loss = 这不算丢失，因为生产者的重试已到达新 Leader。
 # en: 8863e843
 narration-gone-for-good = 记录 { $name } 现在永久丢失了。
-# en: 65ee4c11
+# en: f04ece98
 narration-wiped = { $by_power_loss ->
     [true] { SUBJECT($nodes) } 断电，因此失去了{ narration-wiped-records }。
    *[false] { COUNT($nodes) ->
@@ -137,16 +142,16 @@ narration-wiped = { $by_power_loss ->
        *[other] { SUBJECT($nodes) } 丢了各自的磁盘，因此失去了{ narration-wiped-records }。
     }
 }
-# en: 887dabea
+# en: 26785320
 narration-wiped-records = { $is_named ->
     [true] { $records ->
-        [1] 记录 { $name }
-        [2] 记录 { $name } 和 { $last_name }
-       *[other] 记录 { $name } 到 { $last_name }
+        [1] 记录 { $name } 的副本
+        [2] 记录 { $name } 和 { $last_name } 的副本
+       *[other] 记录 { $name } 到 { $last_name } 的副本
     }
    *[false] { $records ->
-        [none] 多个副本中的记录
-       *[other] { " " }{ n-records }
+        [none] 部分记录的副本
+       *[other] { " " }{ n-records }的副本
     }
 }
 # en: 672c89b1
@@ -335,8 +340,15 @@ narration-lost-count = { $exact ->
 }
 # en: 8814677c
 narration-records-lost = { narration-for-partition }{ $records } 条记录丢失了。
-# en: 2dee7cfb
-narration-lost-differently = 它们丢失的原因各不相同。
+# en: 3752cda6
+narration-being-lost = { narration-for-partition }记录正在不断丢失。
+# en: da37e5c5
+narration-lost-differently = { $because ->
+    [none] 它们丢失的原因各不相同。
+   *[other] 它们丢失的原因各不相同，其中 { $records } 条是因为：{ $because }。
+}
+# en: d218fdc3
+narration-lost-to-last-known = 没有哪个副本确知是完整的，所以控制器选出了已知的最后一任 Leader，即 Broker { $broker }，尽管它的副本已被抹掉。
 # en: d510ca85
 narration-lost-with-rule-off = Broker { $leader } 缺少记录却成了 Leader，因为这次运行关闭了 Kafka 的一条安全规则。
 # en: 731d71de
@@ -510,6 +522,8 @@ narration-steady-still-waiting = { $adverb ->
     [earlier] 之前的写入仍在等待。
    *[none] 写入仍在等待。
 }
+# en: 69a6d157
+narration-backlog = Broker 和生产者需要一点时间来得知变化并处理积压。
 # en: 3afe576c
 narration-steady-partitions = { $partitions } 个分区
 # en: 4e93a92c
@@ -581,9 +595,9 @@ narration-lesson-recovered = { $are_both ->
     [true] 两个 Follower 都重新同步了，记录 { $name } 安全了。
    *[false] { narration-brokers-are } 重新同步了，记录 { $name } 安全了。
 }
-# en: 8dd82196
+# en: ff689ac1
 narration-lesson-traffic = { $acks ->
-    [all] 有流量时，acks=all 让每次写入都等待，但都没有风险。
+    [all] 有流量时，acks=all 让每次写入都等待，但不会让它有风险。
    *[other] 使用 acks={ $acks }，写入更快，但最新的写入有风险。
 }
 # en: 2f11df33

@@ -110,8 +110,8 @@ problem-silent-request = Broker { $broker } 断电时没有关闭连接，因此
 problem-silent-connect = Broker { $broker } 已断电，因此 { NODE($client) } 会一直尝试连接，直到 { $setting } 到期。
 # en: 3520b2ae
 problem-knows-only = { SUBJECT($client) } 的元数据中只有 { broker-list }，因此无法向其他 Broker 询问新的 Leader。
-# en: 8b19d8dc
-problem-silent-acks-0 = Broker { $broker } 断电时没有关闭连接，因此 { NODE($client) } 要到刷新元数据时才会察觉（{ $setting }）。
+# en: ab4768ae
+problem-silent-acks-0 = Broker { $broker } 断电时没有关闭连接，因此 { NODE($client) } 会继续向它发送，直到刷新元数据（{ $setting }）。
 # en: f6fa55a6
 problem-oldest = 最早的记录已等待 { DURATION($age) }。
 # en: ecb94224

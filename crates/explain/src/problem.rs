@@ -21,7 +21,7 @@ use view::problem::{Detail, Problem, ProblemKind};
 
 use self::fault::clauses;
 pub use self::fault::{fix, fix_after, listed, with_whole_racks};
-pub use self::loss::the_only_way;
+pub use self::loss::main_way;
 use crate::Message;
 
 /// A headline names at most this many faults, after those of one kind have been joined. Other sentences have more room.

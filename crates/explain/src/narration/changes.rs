@@ -83,24 +83,11 @@ fn open_problems(situation: &Situation<'_>) -> Vec<Message> {
 /// themselves, so no other fact tells of them.
 pub fn of_storage(situation: &Situation<'_>) -> Option<Fact> {
     use Kind::*;
-    let is_told = |kind| {
-        matches!(
-            kind,
-            DirectoryFailed
-                | DirectoryUnreported
-                | DirectoryChanged
-                | AutoCreated
-                | AutoCreationRefused
-                | TombstoneMissed
-                | MarkerMissed
-                | Compacted
-        )
-    };
-    let first = situation.consequences.iter().find(|one| is_told(one.kind))?;
-    Some(Fact::aside(Statement::new(
-        Shared::Change,
-        sentence(situation, first, &first.partition.into_iter().collect()),
-    )))
+    let directories = [DirectoryFailed, DirectoryUnreported, DirectoryChanged];
+    let topics = [AutoCreated, AutoCreationRefused, TombstoneMissed, MarkerMissed, Compacted];
+    let first = situation.consequences.iter().find(|it| directories.contains(&it.kind) || topics.contains(&it.kind))?;
+    let message = sentence(situation, first, &first.partition.into_iter().collect());
+    Some(Fact::aside(Statement::new(Shared::Change, message)))
 }
 
 /// The records lost since the act: one sentence for each partition and cause.

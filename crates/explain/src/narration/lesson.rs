@@ -36,15 +36,14 @@ pub fn of_safe_record(situation: &Situation<'_>, safe: &Fact) -> Option<Lesson> 
     let lagged = situation.since(Kind::LeftIsr, id).filter(|it| matches!(it.reason, Reason::Lagged(_)));
     let lagged = lagged.filter(|it| it.position <= step).filter_map(broker_of);
     let brokers = Vec::from_iter(lagged.filter(|broker| !partition.isr.contains(broker)));
-    let (lesson, removal) = if wait > LONG_WAIT && !brokers.is_empty() {
-        (say!(Lesson::Waited, wait = in_seconds(wait.0), brokers), super::isr::lagged(situation))
+    let lesson = if wait > LONG_WAIT && !brokers.is_empty() {
+        say!(Lesson::Waited, wait = in_seconds(wait.0), brokers)
     } else if partition.assigned.iter().all(|broker| record.holders.contains(broker)) {
-        (say!(Lesson::Fetched, followers = partition.assigned.len() - 1), None)
+        say!(Lesson::Fetched, followers = partition.assigned.len() - 1)
     } else {
         return None;
     };
-    let why = removal.map(|it| it.says).into_iter().chain(safe.why.clone()).collect();
-    Some(Lesson { headline: vec![safe.says.clone(), lesson], why })
+    Some(Lesson { headline: vec![safe.says.clone(), lesson], why: safe.why.clone() })
 }
 
 /// For an election in one partition: what became of the user's record, or else that the others weren't affected.

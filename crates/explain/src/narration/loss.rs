@@ -4,7 +4,8 @@
 use replication::base::offset::Offset;
 use simulation::ground_truth::BatchTruth;
 use simulation::ledger::loss::Cause;
-use view::event::consequence::Kind;
+use view::event::consequence::{Kind, Reason};
+use view::long_wait::LONG_WAIT;
 use view::problem::loss::{self, Loss};
 use view::problem::{Problem, ProblemKind};
 
@@ -27,6 +28,7 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
     // The tally counts the whole run.
     let total = situation.problems.loss().map(|all| all.records).filter(|total| *total > records);
     let says = match total {
+        _ if is_ongoing(situation, newest) => say!(Loss::BeingLost, partition = only),
         _ if is_named => say!(Loss::RecordLost, name = situation.last_name(&newest.newest)),
         Some(total) => say!(Loss::MoreLost, records, total),
         None if situation.has_tape() => {
@@ -34,11 +36,9 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
         }
         None => say!(Loss::RecordsLost, records, partition = only),
     };
-    let mut why = vec![match only_holder(situation, newest).filter(|_| is_named) {
-        Some(broker) => say!(Loss::OnlyItHad, broker),
-        None => cause(&lost),
-    }];
-    why.extend(silence::of_loss(situation.cluster(), newest).map(|it| Statement::new(Shared::Silence, it)));
+    let silence = silence::of_loss(situation.cluster(), newest).map(|it| Statement::new(Shared::Silence, it));
+    let holder = only_holder(situation, newest).filter(|_| is_named).map(|broker| say!(Loss::OnlyItHad, broker));
+    let mut why = Vec::from_iter(silence.into_iter().chain([holder.unwrap_or_else(|| cause(situation, &lost))]));
     why.extend(total.filter(|_| is_named).map(|records| say!(Loss::LostInAll, records)));
     let promised = all.iter().rfind(|it| it.explanation.promised && it.newest.append.is_some());
     let acks = promised.and_then(|it| it.newest.acks);
@@ -50,11 +50,23 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
     Some(Fact { why, lesson, partition: name, keeps_text: true, ..Fact::new(Role::Harm, says) }.because(unaware))
 }
 
-fn cause(lost: &Problem) -> Statement {
-    let all = lost.losses();
-    match (problem::the_only_way(lost), &all[0].explanation.cause) {
-        (Some(because), _) => say!(Loss::LostBecause, because),
-        (None, first) if all.iter().any(|it| it.explanation.cause != *first) => say!(Loss::LostDifferently),
+/// Whether steady sending is still feeding the loss. A count would then trail the tally, which is drawn more often.
+fn is_ongoing(situation: &Situation<'_>, loss: &Loss) -> bool {
+    let is_doomed = matches!(loss.explanation.cause, Cause::NeverAppended { .. } | Cause::DeposedLeader { .. });
+    let is_recent = loss.newest.sent_at.is_some_and(|at| situation.cluster().now.since(at) < LONG_WAIT);
+    is_doomed && is_recent && situation.steady.is_some()
+}
+
+fn cause(situation: &Situation<'_>, lost: &Problem) -> Statement {
+    let (all, (records, because)) = (lost.losses(), problem::main_way(lost).unzip());
+    let first = &all[0].explanation.cause;
+    let election = all[0].partition.and_then(|id| situation.since(Kind::Elected, id).last());
+    let last_known = first.leader_after_disk_fault().zip(election.filter(|it| it.reason == Reason::LastKnownLeader));
+    let is_uniform = all.iter().all(|it| it.explanation.cause == *first);
+    match (last_known.filter(|_| is_uniform && all[0].explanation.was_copy_passed_over), first) {
+        (Some((broker, _)), _) => say!(Loss::LostToLastKnown, broker = broker.0),
+        _ if records == Some(lost.records) => say!(Loss::LostBecause, because),
+        _ if !is_uniform => say!(Loss::LostDifferently, records, because),
         (None, Cause::RuleOff { leader, .. }) => say!(Loss::LostWithRuleOff, leader = leader.0),
         (None, rare) => {
             Statement::new(Shared::LedgerCause, crate::loss::cause(&view::ledger::read::cause(rare.clone())))

@@ -6,6 +6,7 @@ use replication::base::time::Micros;
 use scenario::language::sign::Sign::{Controller, Isr};
 use simulation::cluster::End;
 use simulation::world::World;
+use view::board::ProcessState;
 use view::name;
 use view::problem::Problem;
 use view::problem::ProblemKind::{self, *};
@@ -25,38 +26,50 @@ const SWITCH_TIME: Micros = Micros(4_000_000);
 pub fn facts(situation: &Situation<'_>, earlier: &[Fact]) -> Vec<Fact> {
     let has_harm = earlier.iter().any(|it| it.role == Role::Harm);
     let outcome = earlier.iter().find(|it| it.role == Role::Outcome);
-    let (mut all, mut worse) = (Vec::<Fact>::new(), Vec::<&Problem>::new());
+    let (mut all, mut worse, mut passing) = (Vec::<Fact>::new(), Vec::<&Problem>::new(), None);
     for problem in situation.problems.open().filter(|it| it.kind <= Blocked) {
         // `record::progress` says that the user's record is being retried.
         let is_passing = is_passing(situation, problem);
-        let is_users_retry = is_passing && problem.records == 1 && is_users_wait(situation, problem);
-        if is_users_retry || worse.iter().any(|other| follows_from(problem, other)) {
+        let is_users = problem.records == 1 && is_users_wait(situation, problem);
+        if is_users && (is_passing || problem.kind == Rejected) || worse.iter().any(|it| follows_from(problem, it)) {
             continue;
         }
         // Beside a harm, the outcome may not be in the headline.
         let is_told = outcome.is_some_and(|it| !has_harm && tells(situation, it, problem))
             || problem.kind == Halted && problem.since.0 >= situation.act.from.time;
-        let role = if all.iter().any(|it| it.role == Role::Outage) { Role::Secondary } else { Role::Outage };
         match (is_told, is_passing) {
             // The user's record speaks only for its own partition.
             (true, _) => worse.extend((problem.obstacle() != Some(Obstacle::TooFewReplicas)).then_some(problem)),
-            // Beside another outage, that writes are waiting is no news.
-            (_, true) if !all.is_empty() => {}
-            (_, true) => {
-                let says = say!(Traffic::StillWaiting, adverb = whose_wait(situation, problem));
-                all.push(Fact::new(if has_harm { Role::Aside } else { Role::Secondary }, says));
-            }
+            (_, true) => passing = passing.or(Some(problem)),
             _ => {
-                all.push(fact(situation, problem, role, outcome, has_harm));
+                all.push(fact(situation, problem, outcome, has_harm));
                 worse.push(problem);
             }
         }
     }
+    all.extend(paused_leaders(situation, &worse));
+    all.iter_mut().skip(1).for_each(|it| it.role = Role::Secondary);
+    // Beside another outage, that writes are waiting is no news.
+    if let Some(problem) = passing.filter(|_| all.is_empty()) {
+        let says = say!(Traffic::StillWaiting, adverb = whose_wait(situation, problem));
+        let role = if has_harm { Role::Aside } else { Role::Secondary };
+        all.push(Fact { rule: Some(say!(Rule::Backlog)), ..Fact::new(role, says) });
+    }
     let lesser = situation.problems.open().next().filter(|_| all.is_empty() && outcome.is_none());
-    all.extend(
-        lesser.filter(|it| it.kind > Blocked).map(|problem| fact(situation, problem, Role::Health, None, has_harm)),
-    );
-    all
+    let lesser = lesser.filter(|it| it.kind > Blocked).map(|it| fact(situation, it, None, has_harm));
+    all.into_iter().chain(lesser.map(|it| Fact { role: Role::Health, ..it })).collect()
+}
+
+/// The partitions whose leader is paused, unless the problems that are `told` name that cause for all of them.
+fn paused_leaders(situation: &Situation<'_>, told: &[&Problem]) -> Option<Fact> {
+    let is_paused = |id: BrokerId| situation.broker_state(id.0) == ProcessState::Paused;
+    let all =
+        Vec::from_iter(situation.user_partitions().into_iter().filter(|(_, it)| it.leader.is_some_and(is_paused)));
+    let names_pause = |it: &Problem| it.kind == Blocked || it.obstacle() == Some(Obstacle::Leader);
+    let (id, _) = all.iter().find(|(id, _)| !told.iter().any(|it| names_pause(it) && it.partitions.contains(id)))?;
+    let name = situation.partition_name(*id);
+    let says = say!(Partition::LeaderPaused, count = all.len(), partition = situation.name_if_needed(&name));
+    Some(Fact::new(Role::Outage, says).in_partition(&name))
 }
 
 /// Whether a reader who knows of the `worse` problem has no need to be told of this one.
@@ -120,7 +133,7 @@ pub fn is_switching(world: &World) -> bool {
     elections.any(|it| it.leader.is_some() && world.cluster.now.since(it.at) < SWITCH_TIME)
 }
 
-fn fact(situation: &Situation<'_>, problem: &Problem, role: Role, outcome: Option<&Fact>, has_harm: bool) -> Fact {
+fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>, has_harm: bool) -> Fact {
     let (world, count) = (situation.world(), problem.partitions.len());
     let only = problem.partitions.first().copied().filter(|_| count == 1);
     let name = only.map(|id| situation.partition_name(id));
@@ -164,7 +177,7 @@ fn fact(situation: &Situation<'_>, problem: &Problem, role: Role, outcome: Optio
         UnderMinIsr => &[Isr],
         _ => &[],
     };
-    Fact { why, lesson, waits, partition: name, ..Fact::new(role, says) }.with_signs(signs)
+    Fact { why, lesson, waits, partition: name, ..Fact::new(Role::Outage, says) }.with_signs(signs)
 }
 
 /// The causes of a problem. Brokers that are down are named together, or the others would seem to be running.

@@ -20,7 +20,7 @@ use super::claim::{Claim, Record};
 use super::fact::{Fact, Role};
 use super::sent_record::SentRecord;
 use super::situation::Situation;
-use super::{lesson, misplaced, pace, placement};
+use super::{isr, lesson, misplaced, pace, placement};
 use crate::message::acks_of;
 
 /// From this delay per append (µs) on, a disk is named as the cause of a wait at once.
@@ -143,6 +143,7 @@ fn committed(situation: &Situation<'_>, record: &SentRecord, partition: &Partiti
     let at_leader = partition.replicas.iter().find(|replica| Some(replica.broker) == partition.leader);
     let deleted = at_leader.zip(record.offset).is_some_and(|(replica, offset)| offset < replica.log_start_offset);
     let safe = Fact::outcome(say!(Record::Safe, name, deleted, alone = record.holders.len() == 1))
+        .because(isr::lagged(situation).map(|it| it.says))
         .because(placement::capped_minimum(situation, partition))
         .because(
             (record.state.storage() == Some(Storage::Committed)).then(|| say!(Record::SafeWhy, deleted, everywhere)),

@@ -10,6 +10,7 @@ use simulation::ledger::loss::Cause;
 use view::name;
 use view::record::name::Names;
 
+use super::claim::Statement;
 use super::fact::{Fact, Lesson, Role};
 use super::situation::Situation;
 use crate::problem::{is_internal, with_whole_racks};
@@ -38,6 +39,11 @@ fn removed<'a>(situation: &Situation<'a>, is_wanted: fn(LossCause) -> bool) -> O
         || Some((name(newest.batches.first()?.records.first()?)?, name(newest.batches.last()?.records.last()?)?));
     let names = (all.len() == 1 && !situation.has_tape()).then(ends).flatten();
     Some(Removed { records: (brokers.len() == 1).then(|| all.iter().map(count).sum()), brokers, names, all })
+}
+
+/// Beside a loss, a removal stays out of the headline, where the two would read as the same records.
+fn fact(situation: &Situation<'_>, says: Statement) -> Fact {
+    Fact { is_event: true, ..Fact::new(if situation.lost.is_empty() { Role::Harm } else { Role::Secondary }, says) }
 }
 
 pub fn truth_of(situation: &Situation<'_>, batch: &RecordBatch) -> Option<BatchTruth> {
@@ -73,18 +79,15 @@ pub fn truncation(situation: &Situation<'_>) -> Option<Fact> {
         false => vec![says.clone()],
     };
     let lesson = (situation.started_brokers() == brokers).then(|| Lesson { headline, why: why.clone() });
-    let role = if situation.lost.is_empty() { Role::Harm } else { Role::Secondary };
-    let fact = Fact { is_event: true, why, lesson, ..Fact::new(role, says) };
-    Some(fact.in_partition(&situation.partition_name(all[0].partition)))
+    Some(Fact { why, lesson, ..fact(situation, says) }.in_partition(&situation.partition_name(all[0].partition)))
 }
 
 /// What a power loss or a lost disk has taken from the logs. If that has lost records, their loss names the cause.
 pub fn wipe(situation: &Situation<'_>) -> Option<Fact> {
-    if situation.lost.iter().any(|it| matches!(it.explanation.cause, Cause::Unflushed { .. } | Cause::DiskLost { .. }))
-    {
-        return None;
-    }
-    let Removed { all, brokers, records, names } = removed(situation, |cause| cause != LossCause::Truncation)?;
+    let mut causes = situation.lost.iter().map(|it| &it.explanation.cause);
+    let is_told = causes.any(|it| matches!(it, Cause::Unflushed { .. } | Cause::DiskLost { .. }));
+    let Removed { all, brokers, records, names } =
+        removed(situation, |cause| cause != LossCause::Truncation).filter(|_| !is_told)?;
     let nodes =
         with_whole_racks(situation.cluster(), &Vec::from_iter(brokers.iter().copied().map(NodeId::Broker)), true);
     let (by_power_loss, is_named) = (all[0].cause == LossCause::PowerLoss, names.is_some());
@@ -97,7 +100,7 @@ pub fn wipe(situation: &Situation<'_>) -> Option<Fact> {
     let are_kept = all.iter().all(is_kept);
     let why = (by_power_loss || are_kept).then(|| say!(Removal::WipedWhy, by_power_loss, are_kept));
     let says = say!(Removal::Wiped, nodes, by_power_loss, records, is_named, name, last_name);
-    let mut fact = Fact { is_event: true, ..Fact::new(Role::Harm, says) }.because(why);
+    let mut fact = fact(situation, says).because(why);
     fact.subjects.processes.extend(brokers.iter().map(BrokerId::to_string));
     Some(fact.with_signs(if by_power_loss { &[Disks] } else { &[] }))
 }

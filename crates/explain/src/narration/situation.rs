@@ -117,16 +117,8 @@ impl<'a> Situation<'a> {
         let cluster = &view.session().history().world().cluster;
         let mut open = relevant_partitions(cluster, &processes, &consequences);
         open.extend(record.as_ref().and_then(|record| record.partition.clone()));
-        let board = view.board(
-            position,
-            &Viewport {
-                records: 0,
-                routine_messages: false,
-                max_fields: 0,
-                open_partitions: open,
-                ..Viewport::default()
-            },
-        );
+        let bare = Viewport { records: 0, routine_messages: false, max_fields: 0, ..Viewport::default() };
+        let board = view.board(position, &Viewport { open_partitions: open, ..bare });
         // The acts are read again, because the calls above borrowed `view` mutably.
         let session = view.session();
         let acts = narrated_acts(session, audience);

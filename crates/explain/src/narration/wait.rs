@@ -98,15 +98,8 @@ pub fn for_playback(situation: &Situation<'_>) -> Option<NarratedWait> {
         Some(awaited) => (awaited.until, is_offered(situation, awaited)),
         None => {
             let cluster = is_free_play(situation.session).then(|| situation.cluster())?;
-            (
-                cluster
-                    .slots
-                    .keys()
-                    .filter_map(|client| silence::holding_up(cluster, *client))
-                    .map(|it| it.until)
-                    .min()?,
-                false,
-            )
+            let waits = cluster.slots.keys().filter_map(|client| silence::holding_up(cluster, *client));
+            (waits.map(|it| it.until).min()?, false)
         }
     };
     Some(NarratedWait { until: until.0 as i64 - situation.session.begin().time as i64, is_offered })
@@ -130,12 +123,8 @@ pub fn stranded_producer(situation: &Situation<'_>, problem: &Problem) -> Option
     let knows_only =
         problem::knows_no_broker(situation.world(), problem).map(|it| Statement::new(Shared::KnowsNoBroker, it));
     let (cluster, &client) = (situation.cluster(), problem.processes.first().filter(|_| problem.kind.is_wait())?);
-    knows_only.or_else(|| {
-        Some(Statement::new(
-            Shared::Silence,
-            silence::sentence(cluster, client, &silence::holding_up(cluster, client)?),
-        ))
-    })
+    let silent = || Some(silence::sentence(cluster, client, &silence::holding_up(cluster, client)?));
+    knows_only.or_else(|| Some(Statement::new(Shared::Silence, silent()?)))
 }
 
 /// A wait that ends in a failure is never shortened unasked. Nor is that of a tape while other tapes advance, or while

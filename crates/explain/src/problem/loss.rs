@@ -21,12 +21,12 @@ const MAX_WAYS: usize = 3;
 pub(super) fn how_lost(problem: &Problem) -> Option<Message> {
     let share = |(records, because): (u32, Message)| message!("problem-share", records, because);
     let shares = || Some(message!("problem-shares", all = Vec::from_iter(ways(problem)?.into_iter().map(share))));
-    the_only_way(problem).or_else(shares)
+    main_way(problem).filter(|(records, _)| *records == problem.records).map(|(_, because)| because).or_else(shares)
 }
 
-/// The clause, if all records were lost in the same way.
-pub fn the_only_way(problem: &Problem) -> Option<Message> {
-    ways(problem)?.pop().filter(|(records, _)| *records == problem.records).map(|(_, because)| because)
+/// How many records were lost in the most common way, and the clause for it.
+pub fn main_way(problem: &Problem) -> Option<(u32, Message)> {
+    ways(problem)?.into_iter().max_by_key(|(records, _)| *records)
 }
 
 /// A clause for each way, with its number of records.

@@ -62,7 +62,7 @@ const STEPS: &[(&str, &str, &str)] = &[
     (
         "keep-sending",
         "keep sending with acks=all",
-        "Under traffic, acks=all makes each write wait, but puts none at risk.",
+        "Under traffic, acks=all makes each write wait, but doesn't put it at risk.",
     ),
     ("switch-to-acks-1", "switch to acks=1", "With acks=1, writes are quicker, but the newest ones are at risk."),
     (

@@ -17,11 +17,8 @@ impl SentRecord {
     }
 
     pub fn is_late(&self, situation: &Situation<'_>) -> bool {
-        situation
-            .world()
-            .truth
-            .record(self.id)
-            .is_some_and(|(it, _)| situation.cluster().now.since(it.sent_at) > LATE_AFTER)
+        let sent_at = situation.world().truth.record(self.id).map(|(it, _)| it.sent_at);
+        sent_at.is_some_and(|at| situation.cluster().now.since(at) > LATE_AFTER)
     }
 
     /// The time from `send()` to its result in µs, if that took several attempts.

@@ -54,7 +54,8 @@ fn a_truncation_after_a_heal_is_told() {
 
 #[test]
 fn a_power_loss_says_which_records_went_and_who_still_has_them() {
-    let sentences = ["Broker 2 lost power, and with it records A to C.", "the worst case", "still on another broker"];
+    let sentences =
+        ["Broker 2 lost power, which erased its copy of records A to C.", "the worst case", "still on another broker"];
     assert_ends_with(User::new().acts("power-loss b2", 12), &sentences);
 }
 
@@ -76,7 +77,10 @@ fn the_election_of_the_last_known_leader_says_what_it_has_lost() {
         user
     };
     assert_ends_with(&after_all_were_down("crash b1"), &["the last known leader was elected. Nothing was lost."]);
-    assert_ends_with(&after_all_were_down("power-loss b1"), &["Three records are lost."]);
+    assert_ends_with(
+        &after_all_were_down("power-loss b1"),
+        &["Three records are lost.", "elected the last known leader, broker 1, although its copy had been erased"],
+    );
 }
 
 #[test]
@@ -134,4 +138,19 @@ fn a_loss_of_records_with_different_acks_names_neither() {
     let mut user = User::new();
     user.acts("isolate b1", 0).sends("0", "0", 1).sends("0", "1", 15);
     assert_ends_with(&user, &["Two records are lost.", "The producer reported success and will never find out."]);
+}
+
+#[test]
+fn a_loss_that_is_still_growing_has_no_count_and_says_why_it_goes_on() {
+    let mut user = User::new();
+    user.keeps_sending(Some("0"), 2).acts("power-loss b1", 15);
+    user.assert_last_caption("Records are being lost. With acks=0, the producer will never find out. |");
+    assert_ends_with(&user, &["keeps sending to it until it refreshes its metadata", "which erased its copy of"]);
+}
+
+#[test]
+fn a_paused_leader_is_told_beside_a_dead_one() {
+    let mut user = User::of(CLUSTERS[1]);
+    user.acts("pause b2", 1).acts("lose-disk b3", 1);
+    assert_ends_with(&user, &["orders-2 can't serve reads or writes.", "The leader of orders-1 is paused"]);
 }

@@ -3,11 +3,13 @@
 
 use replication::base::id::NodeId;
 use view::board::{RecordMark, Safety, SendResult};
+use view::ledger::{LedgerRow, LossCause};
 
 use super::claims::Checker;
 use super::english;
 
 const OF_NO_LEADER: [&str; 4] = ["no leader", "No new leader", "can't serve", "for a leader"];
+const OF_PAUSED_LEADER: [&str; 3] = ["paused", "waiting for the leader", "can't be committed"];
 const OF_TOO_FEW: [&str; 5] = ["too few", "Too few", "lack of in-sync", "more in-sync", "ewer than"];
 const OF_NO_CONTROLLER: [&str; 6] =
     ["controller is down", "no active controller", "majority", "No controller", "vote", "won the"];
@@ -45,13 +47,14 @@ fn owed(checker: &Checker<'_>) -> Vec<(&'static str, &'static [&'static str])> {
     };
     let is_running =
         |id| cluster.slot(NodeId::Controller(id)).is_some_and(|slot| slot.node().is_some() && !slot.paused);
-    let all: [(_, _, &[_]); 7] = [
+    let is_paused = |id| cluster.slot(NodeId::Broker(id)).is_some_and(|slot| slot.paused && slot.node().is_some());
+    let all: [(_, _, &[_]); 8] = [
         (checker.lost.iter().any(|row| has_user_partition(&row.partition)), "a loss", &[" lost"]),
         (has_removal("truncation"), "a truncation", &["truncate"]),
         (
             has_removal("power-loss") || has_removal("disk-loss"),
             "a wiped log",
-            &["and with it", "and with them", "is lost", "are lost"],
+            &["which erased", "which held", "is lost", "are lost", "being lost"],
         ),
         (
             checker.applications.iter().any(|it| it.kind == "send-failed"),
@@ -64,18 +67,27 @@ fn owed(checker: &Checker<'_>) -> Vec<(&'static str, &'static [&'static str])> {
             "too few in-sync replicas",
             &OF_TOO_FEW,
         ),
+        (partitions.iter().any(|(_, it)| it.leader.is_some_and(is_paused)), "a paused leader", &OF_PAUSED_LEADER),
         (!cluster.controllers().any(is_running), "a missing controller", &OF_NO_CONTROLLER),
     ];
     all.into_iter().filter(|(applies, ..)| *applies).map(|(_, what, words)| (what, words)).collect()
 }
 
-fn contradictions(Checker { board, narration, .. }: &Checker<'_>, caption: &str) -> Vec<String> {
+fn contradictions(Checker { board, narration, lost, time, .. }: &Checker<'_>, caption: &str) -> Vec<String> {
     let (mut wrong, caption) = (Vec::new(), caption.replace("Record", "record"));
     let mut expect = |words: &str, holds: bool| {
         wrong.extend((caption.contains(words) && !holds).then(|| format!("contradicted: {words}")))
     };
     expect("Nothing was lost.", board.tally.unwrap().lost == 0);
     expect("so nothing was lost", board.tally.unwrap().lost == 0);
+    // The tally is drawn more often than the caption, so a count that is still rising would trail it.
+    let is_rising = |row: &&LedgerRow| {
+        let cause = &row.loss.as_ref().unwrap().cause;
+        time - row.sent_at < 500_000
+            && matches!(cause, LossCause::NeverAppended { .. } | LossCause::DeposedLeader { .. })
+    };
+    let newest = lost.iter().copied().max_by_key(|row| row.sent_at);
+    expect("records are lost", board.sending.is_none() || !newest.as_ref().is_some_and(is_rising));
     let is_rejected = caption.split(". ").any(|it| it.starts_with("Writes") && it.contains("being rejected"));
     expect("being rejected", !is_rejected || board.sending.as_ref().is_none_or(|it| it.acks == "all"));
     let card = narration.record.as_ref().and_then(|sent| {

@@ -19,7 +19,7 @@ const SECOND: i64 = 1_000_000;
 fn the_same_crash_is_told_with_acks_all_and_with_acks_1() {
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("all"), 4).assert_captions(&[
-        "Under traffic, acks=all makes each write wait, but puts none at risk. | The producer is sending 15 records per \
+        "Under traffic, acks=all makes each write wait, but doesn't put it at risk. | The producer is sending 15 records per \
          second to 3 partitions. With acks=all, the producer waits for every in-sync replica.",
     ]);
     user.takes_suggestion("crash broker 1", 25).assert_last_caption(
@@ -216,8 +216,11 @@ fn the_losses_of_an_isolated_leader_are_told_as_the_tally_counts_them() {
     user.view.seek(user.position);
     assert_eq!(ENGLISH.format(&suggest(&mut user.view).unwrap().words), "reconnect broker 1");
     user.position = user.view.extend_by(8_000_000).end.position;
+    assert_eq!(english(&user.narration().headline[..1]), "Records for orders-0 are being lost.");
+    user.acts("heal all", 8);
     let lost = user.view.board(user.position, &Viewport::default()).tally.unwrap().lost;
-    assert_eq!(english(&user.narration().headline[..1]), format!("{lost} records are lost."));
+    let headline = english(&user.narration().headline);
+    assert!(headline.contains(&format!("lost, making {lost} in total.")), "{headline}");
 }
 
 #[test]

@@ -25,7 +25,36 @@ impl Checker<'_> {
             LostInAll => number(message, "records")? == total,
             NothingLost => total == 0,
             NothingMoreLost => total > 0 && self.lost.is_empty(),
-            LostDifferently => lost.iter().any(|row| cause(row) != cause(lost[0])),
+            BeingLost => {
+                use ProducerResult::{Acknowledged, Unasked};
+                let is_recent = |row: &&LedgerRow| match row.told {
+                    Acknowledged { at, .. } | Unasked { at, .. } => self.time - at < 2_000_000,
+                    _ => true,
+                };
+                let partition = word(message, "partition");
+                self.board.sending.is_some()
+                    && lost.iter().any(is_recent)
+                    && lost.iter().all(|it| partition.is_none() || it.partition == partition)
+            }
+            LostToLastKnown => {
+                let (broker, election) = (broker_of(message)?, self.facts_in_partition("elected").last()?);
+                let is_erased = |row: &&LedgerRow| {
+                    row.removed.iter().any(|it| it.broker == broker.0 && it.by != RemovalCause::Truncation)
+                };
+                election.reasons.iter().any(|it| it == "last-known-leader")
+                    && election.node == Some(broker.to_string())
+                    && lost.iter().all(is_erased)
+            }
+            LostDifferently => {
+                let has_its_share = match message.arg("because")? {
+                    Arg::Message(clause) => {
+                        let alike = lost.iter().filter(|row| is_lost_as_told(clause, &cause(row)));
+                        (1..=alike.count() as i64).contains(&number(message, "records")?)
+                    }
+                    _ => true,
+                };
+                has_its_share && lost.iter().any(|row| cause(row) != cause(lost[0]))
+            }
             LostBecause => {
                 let Arg::Message(clause) = message.arg("because")? else { return None };
                 lost.iter().all(|row| is_lost_as_told(clause, &cause(row)))

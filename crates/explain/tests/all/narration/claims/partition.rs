@@ -65,6 +65,11 @@ impl Checker<'_> {
                 is_controller_running && word(message, "has_successor")? == has_successor.to_string()
             }
             NoController => !is_controller_running,
+            LeaderPaused => {
+                let is_paused = |id| !self.is_down(id) && cluster.slot(NodeId::Broker(id)).unwrap().paused;
+                let all = self.user_partitions().into_iter().filter(|(_, it)| it.leader.is_some_and(is_paused));
+                is_paused(leader()?) && all.count() as i64 == number(message, "count")?
+            }
             OthersKeepLeaders => {
                 let others = self.user_partitions().into_iter().map(|(name, _)| Some(name));
                 let others = Vec::from_iter(others.filter(|name| *name != self.partition_name));
