@@ -448,8 +448,8 @@ fix-lasting-change = { $added_brokers ->
 }
 fix-more-retries = To prevent this, remove retries={ $retries } from { NODE($producer) }. By default, a producer keeps
     retrying until its delivery timeout.
-fix-longer-timeout = To prevent this, raise { $setting } on { NODE($producer) } from { $from } to { $to }. That is long
-    enough to outlast the failure of any one broker.
+fix-longer-timeout = To outlast the failure of any one broker, raise { $setting } on { NODE($producer) } from
+    { $from } to { $to }.
 fix-too-few-brokers = To fix this, add { $missing ->
     [1] a broker
    *[other] { $missing } brokers

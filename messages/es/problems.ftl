@@ -362,9 +362,8 @@ fix-lasting-change = { $added_brokers ->
 # en: e2894b2f
 fix-more-retries = Para evitarlo, quita retries={ $retries } en { NODE($producer) }. Por defecto, un productor reintenta
     hasta que vence su plazo de entrega.
-# en: 5473f99e
-fix-longer-timeout = Para evitarlo, sube { $setting } de { $from } a { $to } en { NODE($producer) }. Ese tiempo basta
-    para superar el fallo de un broker cualquiera.
+# en: 7806b154
+fix-longer-timeout = Para superar el fallo de un broker cualquiera, sube { $setting } de { $from } a { $to } en { NODE($producer) }.
 # en: cc09c193
 fix-too-few-brokers = Para arreglarlo, añade { $missing ->
     [1] un broker

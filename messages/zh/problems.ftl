@@ -335,8 +335,8 @@ fix-lasting-change = { $added_brokers ->
 }
 # en: e2894b2f
 fix-more-retries = 要避免这种情况，请删除 { NODE($producer) } 的 retries={ $retries }。默认情况下，生产者会一直重试到投递超时。
-# en: 5473f99e
-fix-longer-timeout = 要避免这种情况，请把 { NODE($producer) } 的 { $setting } 从 { $from } 调高到 { $to }。这足以撑过任何一个 Broker 的故障。
+# en: 7806b154
+fix-longer-timeout = 要撑过任何一个 Broker 的故障，请把 { NODE($producer) } 的 { $setting } 从 { $from } 调高到 { $to }。
 # en: cc09c193
 fix-too-few-brokers = 要解决这个问题，请增加 { $missing } 个 Broker。在测试集群中，也可以把 { $setting } 调低到 { $brokers }{ $has_minimum ->
     [true] ，并让 transaction.state.log.min.isr 不高于这个值

@@ -73,7 +73,8 @@ pub fn ask_all(view: &mut SessionView, questions: Vec<Question>) -> Vec<(Questio
     for question in questions {
         let problems = view.problems_behind(&question);
         let causes = relevance::causes(view, &question, problems.first());
-        if matches!(&causes[..], [only] if only.fact.is_uneventful()) {
+        let has_failed_sends = problems.iter().any(|it| it.kind == ProblemKind::FailedSends);
+        if !has_failed_sends && matches!(&causes[..], [only] if only.fact.is_uneventful()) {
             continue;
         }
         let Answer { title, mut summary, chain } = in_full(view, &question, &problems, &causes);
