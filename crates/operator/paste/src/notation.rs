@@ -137,6 +137,14 @@ impl Syntax {
 }
 
 impl Template {
+    /// An entry for another setting, if this is one of a map in source code that has Kafka's names, as `'acks': 1` is.
+    /// The value is a string, because each language spells a boolean in its own way.
+    fn entry_beside(&self, setting: &str, value: &str) -> Option<String> {
+        let quote = self.before.chars().next().filter(|first| self.is_code && matches!(first, '"' | '\''))?;
+        let (_, sign) = self.before[1..].split_once(quote).filter(|(key, _)| !key.contains(char::is_uppercase))?;
+        Some(format!("{quote}{setting}{quote}{}{quote}{value}{quote}", sign.trim_end_matches(['"', '\''])))
+    }
+
     fn with(&self, value: &str) -> String {
         let Template { before, after, .. } = self;
         // Some versions of Compose reject a boolean as the value of a variable.
@@ -157,9 +165,13 @@ impl Notation {
 
     /// The line that gives one of Kafka's settings this value.
     pub fn line(self, setting: &str, value: &str) -> String {
-        let as_variable = |prefix| format!("{prefix}{}", setting.to_uppercase().replace('.', "_"));
-        self.syntax.template(&self.variable_prefix.map_or(setting.into(), as_variable)).with(value)
+        self.syntax.template(&self.variable_prefix.map_or(setting.into(), |it| variable(it, setting))).with(value)
     }
+}
+
+/// The environment variable by which an image with this prefix sets one of Kafka's settings.
+pub(crate) fn variable(prefix: &str, setting: &str) -> String {
+    prefix.to_string() + &setting.to_uppercase().replace('.', "_")
 }
 
 impl Assignment {
@@ -248,8 +260,11 @@ impl Notations {
             }));
         }
         if edits.is_empty() {
-            let position = if library.is_simulated() { EditPosition::Anywhere } else { EditPosition::Code };
-            edits.extend(client_line().map(|text| Edit { text, position }));
+            let own = self.assignments.iter().filter(|it| it.holder == Holder::Producer && library.is_simulated());
+            let entry = own.filter_map(|it| it.template.as_ref()).find_map(|it| it.entry_beside(setting, value));
+            let is_code = entry.is_some() || !library.is_simulated();
+            let position = if is_code { EditPosition::Code } else { EditPosition::Anywhere };
+            edits.extend(client_line().map(|line| Edit { text: entry.unwrap_or(line), position }));
         }
         edits
     }

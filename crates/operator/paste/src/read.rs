@@ -90,6 +90,7 @@ struct Line {
     commented: bool,
     /// The column at which `text` begins.
     indent: usize,
+    is_indented_with_tab: bool,
     /// It is what is left of a configuration file, so it is no warning if nothing understands it.
     is_in_document: bool,
     /// Its length before `unwrap` joined further lines to it, if it did.
@@ -179,6 +180,7 @@ pub fn read(text: &str) -> Result<Facts, String> {
     terraform::extract(&mut lines, &mut reader.facts);
     let mut documents = json::extract(&mut lines)?.into_iter().peekable();
     group::extract(&mut lines, &mut reader.facts);
+    let stray_tabs = document::keys_after_stray_tabs(&lines);
     let files = document::extract(&mut lines)?;
     client_file::extract(&mut lines, &mut reader.facts);
     if producer_keys::may_have_keys(&text) {
@@ -202,6 +204,9 @@ pub fn read(text: &str) -> Result<Facts, String> {
     reader.is_in_start_up_log = false;
     // A file has the desired state, and comes last so that it can be compared with what tools have printed.
     files.iter().for_each(|file| reader.document(file));
+    for line in stray_tabs {
+        reader.unreadable_because(line, "a tab in its indentation; YAML allows only spaces");
+    }
     reader.end_broker_file();
     reader.end_nodes();
     reader.end_notation(/* has_documents */ !files.is_empty());

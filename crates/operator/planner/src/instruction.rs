@@ -6,7 +6,8 @@ use paste::words::{agree, list};
 /// For a change without a line to copy. `change` is a sentence without its full stop.
 pub(crate) fn unknown_key(change: &str) -> String {
     format!(
-        "{change}. Highwater doesn't know the key for that in your framework, image or chart, so see its documentation."
+        "{change}. Highwater doesn't know the key that your framework, container image or Helm chart uses for this setting. \
+         Look it up in their documentation."
     )
 }
 

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::framework::{Framework, STREAM};
 use super::key::Key;
 use super::mention::squeeze;
+use super::profile::Profiles;
 
 #[derive(Default)]
 pub(super) struct Channel<'a> {
@@ -25,13 +26,33 @@ impl<'a> Channel<'a> {
     fn is_input(&self) -> bool {
         let has = |start: &str| self.keys.iter().any(|(_, attribute)| attribute.starts_with(start));
         let words = super::mention::words(self.name.unwrap_or_default());
-        let says = |wanted: [&str; 2]| words.iter().any(|word| wanted.contains(&word.as_str()));
-        !has("producer.") && !says(["out", "output"]) && (has("consumer.") || has("group") || says(["in", "input"]))
+        let says = |wanted: &str| words.iter().any(|word| word == wanted);
+        // As in `orders-in-0`, but not in `sign-in-events`.
+        let ends_with_in = words.iter().rfind(|word| word.parse::<u32>().is_err()).is_some_and(|word| word == "in");
+        let is_output = has("producer.") || says("out") || says("output");
+        !is_output && (has("consumer.") || has("group") || says("input") || ends_with_in)
+    }
+
+    /// Whether it certainly doesn't belong to the Kafka Streams binder, which has keys of its own for its producers.
+    fn has_plain_binder(&self) -> bool {
+        self.values("binder").any(|name| name == "kafka")
+            || self.keys.iter().any(|(_, own)| own.starts_with("producer.configuration."))
+    }
+
+    /// Whether it has no connector, or one only for some profiles. Quarkus then attaches it to Kafka.
+    fn lacks_connector(&self, profiles: &Profiles) -> bool {
+        let shared = Vec::from_iter(self.keys.iter().filter(|(key, _)| profiles.at(key.line).is_empty()));
+        self.values("connector").next().is_none()
+            || !shared.is_empty() && shared.iter().all(|(_, own)| *own != "connector")
     }
 }
 
 /// The channels that write to Kafka, by their squeezed names. Empty if the text only has channels that don't.
-pub(super) fn channels<'a>(framework: Framework, keys: &'a [Key]) -> BTreeMap<String, Channel<'a>> {
+pub(super) fn channels<'a>(
+    framework: Framework,
+    keys: &'a [Key],
+    profiles: &Profiles,
+) -> BTreeMap<String, Channel<'a>> {
     let mut all = BTreeMap::<String, Channel<'a>>::new();
     for key in keys {
         let Some((name, attribute)) = framework.channel_of(key) else { continue };
@@ -40,9 +61,11 @@ pub(super) fn channels<'a>(framework: Framework, keys: &'a [Key]) -> BTreeMap<St
         channel.keys.push((key, attribute));
     }
     if framework == Framework::CloudStream {
-        // That binder doesn't use these keys for its producers.
         if keys.iter().any(|key| key.name.starts_with("spring.cloud.stream.kafka.streams.")) {
-            return BTreeMap::new();
+            all.retain(|_, channel| channel.has_plain_binder());
+            if all.is_empty() {
+                return all;
+            }
         }
         // An application can also send through a binding that its file doesn't name.
         all.retain(|_, channel| !channel.is_input());
@@ -58,9 +81,9 @@ pub(super) fn channels<'a>(framework: Framework, keys: &'a [Key]) -> BTreeMap<St
         let named = channel.values("binder").next().or(default_binder.map(|key| key.value.as_str()));
         channel.binder = named.map(squeeze).or(only_binder.cloned()).filter(|_| framework == Framework::CloudStream);
         let binder_type = channel.binder.as_ref().map(|name| binders.get(name).copied().unwrap_or(name));
-        let connectors = Vec::from_iter(channel.values("connector"));
-        let may_be_kafka = |connector: &&str| connector.contains("kafka") || connector.contains("${");
-        binder_type != Some("rabbit") && (connectors.is_empty() || connectors.iter().any(may_be_kafka))
+        let may_be_kafka = |connector: &str| connector.contains("kafka") || connector.contains("${");
+        binder_type != Some("rabbit")
+            && (channel.lacks_connector(profiles) || channel.values("connector").any(may_be_kafka))
     });
     all
 }

@@ -74,6 +74,7 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
                 text: text.into(),
                 commented,
                 indent,
+                is_indented_with_tab: part.chars().take_while(|c| c.is_whitespace()).any(|c| c == '\t'),
                 is_in_document: false,
                 unjoined_length: None,
                 owner: Owner::Any,

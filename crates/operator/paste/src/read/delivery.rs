@@ -47,7 +47,7 @@ fn setting_named(name: &str) -> Option<&'static str> {
         ["config", "configuration", "conf", "cfg", "properties", "props", "settings", "options", "override"];
     let is_producer_s = match owner.iter().rfind(|word| !containers.contains(word)) {
         None | Some(&"producer" | &"kafka" | &"binder") => true,
-        Some(_) => has(&["outgoing"]) || matches!(setting, DELIVERY_TIMEOUT | MESSAGE_TIMEOUT),
+        Some(_) => has(&["outgoing", "producers"]) || matches!(setting, DELIVERY_TIMEOUT | MESSAGE_TIMEOUT),
     };
     (is_producer_s && !has(&["consumer", "admin"])).then_some(setting)
 }
@@ -141,7 +141,9 @@ impl Reader {
             let template = match key {
                 // The setting may also be inside the value, as in an address. Then the key is another one's.
                 Some(key) => {
-                    (start == 0 && endings.any_in(&key.before) || key.before.contains(written)).then(|| key.clone())
+                    // YAML may nest the parts of a name, so that the key is only its last one.
+                    let is_own = start == 0 && (endings.any_in(&key.before) || key.before.starts_with("ms:"));
+                    (is_own || key.before.contains(written)).then(|| key.clone())
                 }
                 None => template_of_number(text, start, written.len()),
             };

@@ -45,6 +45,15 @@ pub(super) fn extract(lines: &mut [Line]) -> Result<Vec<Document>, String> {
     Ok(documents)
 }
 
+/// The line numbers of keys that are indented with a tab beside one that has spaces. Their level can't be known.
+pub(super) fn keys_after_stray_tabs(lines: &[Line]) -> Vec<usize> {
+    let is_key = |line: &Line| !line.commented && has_key(&line.text);
+    let has_spaces = |line: &Line| is_key(line) && line.indent > 0 && !line.is_indented_with_tab;
+    let is_beside_spaces = |at: usize| lines[at.saturating_sub(1)..].iter().take(3).any(has_spaces);
+    let with_tab = lines.iter().enumerate().filter(|(_, line)| line.is_indented_with_tab && is_key(line));
+    with_tab.filter(|(at, _)| is_beside_spaces(*at)).map(|(_, line)| line.number).collect()
+}
+
 /// Whether the line begins an object that is no entry of a log.
 fn begins_json(text: &str) -> bool {
     let Some(inside) = text.strip_prefix('{').map(str::trim_start) else { return false };

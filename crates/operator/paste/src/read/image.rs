@@ -106,7 +106,7 @@ impl Image {
 
     /// The variable by which it sets one of Kafka's settings.
     pub fn variable(&self, setting: &str) -> String {
-        self.prefix.to_string() + &setting.to_uppercase().replace('.', "_")
+        crate::notation::variable(self.prefix, setting)
     }
 
     pub fn reads(&self, variable: &str, setting: &str) -> bool {

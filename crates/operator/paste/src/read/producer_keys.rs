@@ -88,7 +88,7 @@ impl ProducerKeys {
         let meant = Vec::from_iter(keys.all.iter().filter_map(|key| Some((key, meant_setting(key)?))));
         let used = Framework::ALL.into_iter().filter(|it| keys.all.iter().any(|key| it.is_shown_by(key)));
         for (index, framework) in used.enumerate() {
-            let survey = Survey { framework, keys, profiles, channels: channels(framework, &keys.all) };
+            let survey = Survey { framework, keys, profiles, channels: channels(framework, &keys.all, profiles) };
             facts.notations.is_producer_wrapped = true;
             found.has_no_kafka_channel |= framework == Framework::SmallRye && survey.channels.is_empty();
             for setting in SETTINGS {

@@ -73,6 +73,8 @@ fn code_gets_a_line_in_its_own_language() {
     ] {
         assert_edits(code, "acks", &[(line, position)]);
     }
+    let python = "from confluent_kafka import Producer\np = Producer({\n    'acks': 'all',\n})";
+    plan(python, "weak-spots").says(&["Set 'enable.idempotence': 'true' where your code creates the producer."]);
     assert_edits(
         "output.kafka:\n  hosts: [k]\n  required_acks: 1",
         "acks",
@@ -93,6 +95,20 @@ fn an_unknown_key_gets_nothing_to_copy() {
     assert_edits("kgo.RecordDeliveryTimeout(5 * time.Second),", "delivery.timeout.ms", &[]);
     let own_key = service("shop/kafka") + "\n      KAFKA_DEFAULT_REPLICATION_FACTOR: 1";
     assert_edits(&own_key, "replication.factor", &[("KAFKA_DEFAULT_REPLICATION_FACTOR: 3", InLine { line: 6 })]);
+}
+
+#[test]
+fn a_limit_is_read_under_a_named_producer_and_rewritten_in_nested_yaml() {
+    let micronaut = "kafka.producers.default.acks=all\nkafka.producers.default.retries=0";
+    plan(micronaut, "weak-spots").exits(1).says(&["retries"]);
+    let nested = "spring:\n  kafka:\n    producer:\n      properties:\n        delivery:\n          timeout:\n            ms: 40000";
+    plan(nested, "weak-spots").says(&["ms: 120000", "line 7"]).omits(&["doesn't know the key"]);
+}
+
+#[test]
+fn a_tab_among_the_spaces_of_a_yaml_file_is_named() {
+    let text = input("a-comment-after-the-separator.yml").replace("      acks", "\tacks");
+    plan(&text, "weak-spots").says(&["line 4", "a tab"]);
 }
 
 #[test]
@@ -145,6 +161,9 @@ fn the_weakest_channel_decides() {
         (QUARKUS, format!("{channel}a.acks=all\n%prod.{channel}b.acks=all"), "all"),
         (QUARKUS, format!("{channel}a.acks=all\n{channel}b.acks=all\n{channel}c.connector=smallrye-amqp"), "all"),
         (QUARKUS, "kafka.enable.idempotence=true".into(), "1"),
+        (QUARKUS, format!("kafka.acks=all\n{channel}c.acks=0\n%test.{channel}c.connector=smallrye-in-memory"), "0"),
+        (STREAM, format!("{binding}acks=0\nspring.cloud.stream.kafka.streams.binder.application-id=a"), "0"),
+        (STREAM, format!("{binding}acks=all\nspring.cloud.stream.bindings.sign-in-events.destination=b"), "1"),
         (STREAM, "# application-prod.properties\nspring.kafka.producer.acks=all".into(), "1"),
         (STREAM, format!("{binder}requiredAcks=all"), "all"),
         (STREAM, format!("{binder}required-acks=all\nspring.kafka.producer.acks=1"), "1"),
