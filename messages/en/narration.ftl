@@ -118,8 +118,8 @@ narration-registers = { $has_old_session ->
 narration-back-with-tail = Broker { $broker } is back, with records the leader{ narration-of-partition } doesn't have.
 narration-back-with-resent-tail = Broker { $broker } is back, with its old copy of what the producer
     resent{ narration-for-partition }.
-narration-logs-part = Broker { $broker }'s first fetch from broker { $leader } includes the epoch of its last record, which
-    reveals that their logs diverge at offset { $offset }.
+narration-logs-part = Broker { $broker } now follows broker { $leader }, and its first fetch includes the epoch of its last
+    record, which reveals that their logs diverge at offset { $offset }.
 narration-leader-decides = The leader's log wins, even if a follower's is longer.
 narration-back-as-follower = Broker { $broker } is back as a follower.
 narration-catches-up = A follower rejoins the ISR once its fetches show it has caught up.

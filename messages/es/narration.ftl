@@ -711,9 +711,8 @@ narration-others-keep-leaders = { $partitions ->
 narration-starts-lower = El high watermark del nuevo líder parte del último valor que conocía, pero los registros confirmados siguen a salvo.
 # en: 2546a167
 narration-back-with-resent-tail = { narration-for-partition }El broker { $broker } volvió, con su copia antigua de lo que el productor reenvió.
-# en: 0d532f1e
-narration-logs-part = El primer fetch del broker { $broker } al broker { $leader } incluye la época de su último
-    registro, lo que revela que sus logs se separan en el offset { $offset }.
+# en: b324474b
+narration-logs-part = El broker { $broker } sigue ahora al broker { $leader }, y su primer fetch incluye la época de su último registro, lo que revela que sus logs divergen en el offset { $offset }.
 # en: 1e0ab46b
 narration-catches-up = Un seguidor vuelve al ISR cuando sus fetch muestran que se puso al día.
 # en: 1a7ad177

@@ -648,8 +648,8 @@ narration-others-keep-leaders = 每个分区各有自己的 Leader，所以其�
 narration-starts-lower = 新 Leader 的高水位从它最后得知的值开始，但已提交的记录仍然安全。
 # en: 2546a167
 narration-back-with-resent-tail = { narration-for-partition }Broker { $broker } 回来了，带着生产者已重发记录的旧副本。
-# en: 0d532f1e
-narration-logs-part = Broker { $broker } 第一次向 Broker { $leader } 拉取时带上了自己最后一条记录的 epoch，由此发现两者的日志在偏移量 { $offset } 分叉。
+# en: b324474b
+narration-logs-part = Broker { $broker } 现在跟随 Broker { $leader }，它的第一次拉取带有其最后一条记录的 epoch，由此可知两者的日志在偏移量 { $offset } 处分叉。
 # en: 1e0ab46b
 narration-catches-up = Follower 的拉取表明它已追上后，它就重新加入 ISR。
 # en: 1a7ad177
