@@ -30,6 +30,8 @@ narration-awaited = { COUNT($brokers) ->
     [0] The controller is waiting for an eligible replica.
    *[other] The controller is waiting for broker { JOIN($brokers, separator: " or ") }.
 }
+narration-election-pending = Broker { $broker }, the last known leader, is running again, but the controller may not
+    hold an election until its next periodic check.
 narration-elr-crashed = { COUNT($brokers) ->
     [1] Broker { $brokers } crashed, so it will be dropped from the eligible leader replicas (ELR) when it returns.
    *[other] Brokers { AND($brokers) } crashed, so each will be dropped from the eligible leader replicas (ELR) when it
@@ -359,7 +361,7 @@ narration-being-lost = Records{ narration-for-partition } are being lost.
 narration-lost-because = { CAPITALIZE($because) }.
 narration-lost-differently = { $because ->
     [none] They were lost in different ways.
-   *[other] They were lost in different ways, { $records } of them because { $because }.
+   *[other] They were lost in different ways, but mainly because { $because }.
 }
 narration-lost-to-last-known = No replica was known to be complete, so the controller elected the last known
     leader, broker { $broker }, although its copy had been erased.

@@ -32,6 +32,8 @@ narration-awaited = { COUNT($brokers) ->
     [0] El controlador espera a una copia que pueda liderar.
    *[other] El controlador espera al broker { JOIN($brokers, separator: " o ") }.
 }
+# en: 6b474e08
+narration-election-pending = El broker { $broker }, el último líder conocido, vuelve a funcionar, pero puede que el controlador no convoque una elección hasta su próxima comprobación periódica.
 # en: a30c8e5e
 narration-elr-crashed = { COUNT($brokers) ->
     [1] El broker { $brokers } cayó, así que saldrá de las réplicas elegibles (ELR) cuando vuelva.
@@ -379,10 +381,10 @@ narration-records-lost = { $records ->
 }
 # en: 3752cda6
 narration-being-lost = { narration-for-partition }Se están perdiendo registros.
-# en: da37e5c5
+# en: 3f26eeb7
 narration-lost-differently = { $because ->
     [none] Se perdieron de distintas maneras.
-   *[other] Se perdieron de distintas maneras, { $records } de ellos porque { $because }.
+   *[other] Se perdieron de distintas maneras, pero sobre todo porque { $because }.
 }
 # en: d218fdc3
 narration-lost-to-last-known = No constaba que ninguna réplica estuviera completa, así que el controlador eligió al último líder conocido, el broker { $broker }, aunque su copia se había borrado.

@@ -27,6 +27,8 @@ narration-awaited = { COUNT($brokers) ->
     [0] 控制器在等待一个可以当选的副本。
    *[other] 控制器在等待 Broker { JOIN($brokers, separator: " 或 ") }。
 }
+# en: 6b474e08
+narration-election-pending = 已知的最后一任 Leader，即 Broker { $broker }，已恢复运行，但控制器可能要到下一次定期检查时才举行选举。
 # en: a30c8e5e
 narration-elr-crashed = Broker { AND($brokers) } 崩溃了，所以回来时会退出有资格当选的副本集合（ELR）。
 # en: 46daad53
@@ -342,10 +344,10 @@ narration-lost-count = { $exact ->
 narration-records-lost = { narration-for-partition }{ $records } 条记录丢失了。
 # en: 3752cda6
 narration-being-lost = { narration-for-partition }记录正在不断丢失。
-# en: da37e5c5
+# en: 3f26eeb7
 narration-lost-differently = { $because ->
     [none] 它们丢失的原因各不相同。
-   *[other] 它们丢失的原因各不相同，其中 { $records } 条是因为：{ $because }。
+   *[other] 它们丢失的原因各不相同，但主要是因为：{ $because }。
 }
 # en: d218fdc3
 narration-lost-to-last-known = 没有哪个副本确知是完整的，所以控制器选出了已知的最后一任 Leader，即 Broker { $broker }，尽管它的副本已被抹掉。

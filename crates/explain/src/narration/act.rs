@@ -79,15 +79,11 @@ pub fn crashed_leader(situation: &Situation<'_>) -> Option<Fact> {
 /// Confirms the act. After a few seconds, it gives way to a problem that has another cause.
 pub fn confirmation(situation: &Situation<'_>) -> Option<Fact> {
     let is_accepted = matches!(response(situation), Some(Answer::Response(_)));
+    let has = |harm: fn(&Situation<'_>) -> Option<Fact>| harm(situation).or_else(|| loss::lost(situation)).is_some();
     let fact = match situation.command() {
         // The harm that these acts have come to says more.
-        Command::Produce(_)
-            if situation.just_sent().is_some()
-                && record::harm(situation).or_else(|| loss::lost(situation)).is_some() =>
-        {
-            return None;
-        }
-        Command::PowerLoss(_) | Command::LoseDisk(_) if removal::wipe(situation).is_some() => return None,
+        Command::Produce(_) if situation.just_sent().is_some() && has(record::harm) => return None,
+        Command::PowerLoss(_) | Command::LoseDisk(_) if has(removal::wipe) => return None,
         Command::Admin(admin) => of_request(situation, admin, is_accepted),
         command => of_process(situation, command)
             .or_else(|| of_link(situation, command))
@@ -277,7 +273,8 @@ fn of_link(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
 
 fn of_client(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
     let node = situation.processes.first();
-    let stopped = || Fact::with_text(say!(Act::SteadyStopped), say!(Rule::SteadyStoppedText));
+    let rule = situation.board.tally.filter(|it| it.states.waiting > 0).map(|_| say!(Rule::SteadyStoppedText));
+    let stopped = || Fact { rule, ..Fact::outcome(say!(Act::SteadyStopped)) };
     // Steady sending can reach its record limit while the line that started it is still the last act.
     let has_run_out = || view::steady::has_run_out(situation.session);
     Some(match command {

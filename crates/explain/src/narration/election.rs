@@ -24,6 +24,13 @@ pub fn awaited(PartitionRegistration { isr, elr, last_known_elr, .. }: &Partitio
     [isr, elr, last_known_elr].into_iter().find(|brokers| !brokers.is_empty()).unwrap_or(isr)
 }
 
+/// That the last known leader was unfenced before it could be elected, so that nothing has triggered the election since.
+pub fn pending(situation: &Situation<'_>, record: &PartitionRegistration) -> Option<Statement> {
+    let broker = record.last_known_elr.first().filter(|_| record.isr.is_empty() && record.elr.is_empty())?;
+    let is_active = situation.cluster().metadata()?.is_active(*broker) && !situation.is_down(broker.0);
+    is_active.then(|| say!(Partition::ElectionPending, broker = broker.0))
+}
+
 /// The partitions of the user's topics, or of the internal ones, whose leader has been elected since the act.
 pub fn outcome(situation: &Situation<'_>, of_internal_topics: bool) -> Option<Fact> {
     let (cluster, mut elections) = (situation.cluster(), Map::new());

@@ -28,7 +28,7 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
     // The tally counts the whole run.
     let total = situation.problems.loss().map(|all| all.records).filter(|total| *total > records);
     let says = match total {
-        _ if is_ongoing(situation, newest) => say!(Loss::BeingLost, partition = only),
+        _ if records > 1 && is_ongoing(situation, newest) => say!(Loss::BeingLost, partition = only),
         _ if is_named => say!(Loss::RecordLost, name = situation.last_name(&newest.newest)),
         Some(total) => say!(Loss::MoreLost, records, total),
         None if situation.has_tape() => {
@@ -66,7 +66,7 @@ fn cause(situation: &Situation<'_>, lost: &Problem) -> Statement {
     match (last_known.filter(|_| is_uniform && all[0].explanation.was_copy_passed_over), first) {
         (Some((broker, _)), _) => say!(Loss::LostToLastKnown, broker = broker.0),
         _ if records == Some(lost.records) => say!(Loss::LostBecause, because),
-        _ if !is_uniform => say!(Loss::LostDifferently, records, because),
+        _ if !is_uniform => say!(Loss::LostDifferently, because),
         (None, Cause::RuleOff { leader, .. }) => say!(Loss::LostWithRuleOff, leader = leader.0),
         (None, rare) => {
             Statement::new(Shared::LedgerCause, crate::loss::cause(&view::ledger::read::cause(rare.clone())))

@@ -210,6 +210,7 @@ fn reasons(situation: &Situation<'_>, problem: &Problem, only: Option<TopicParti
         (Offline, Some(it)) if it.isr.is_empty() && !it.elr.is_empty() && it.elr.iter().all(has_crashed) => {
             vec![say!(Partition::ElrCrashed, brokers = name::numbers(&it.elr)), say!(Rule::LastKnownLeaderRule)]
         }
+        (Offline, Some(it)) if let Some(pending) = election::pending(situation, it) => vec![pending],
         (Offline, Some(it)) => {
             vec![say!(Rule::LeaderlessWhy), say!(Partition::Awaited, brokers = name::numbers(election::awaited(it)))]
         }

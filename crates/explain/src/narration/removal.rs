@@ -64,12 +64,8 @@ pub fn truncation(situation: &Situation<'_>) -> Option<Fact> {
         |it: &BatchTruth| situation.ledger.fate(it) == Fate::Lost && situation.ledger.holders(it).count() == 0;
     let is_gone = name.is_some() && truth_of(situation, &all[0].batches[0]).as_ref().is_some_and(is_gone);
     let (is_named, broker) = (name.is_some(), brokers[0].0);
-    let why = match is_resent {
-        true => vec![say!(Removal::NoLoss)],
-        false => {
-            [say!(Rule::LeaderDecides)].into_iter().chain(is_gone.then(|| say!(Removal::GoneForGood, name))).collect()
-        }
-    };
+    let mut why = vec![if is_resent { say!(Removal::NoLoss) } else { say!(Rule::LeaderDecides) }];
+    why.extend(is_gone.then(|| say!(Removal::GoneForGood, name)));
     let says = say!(Removal::Truncated, brokers = name::numbers(&brokers), name, is_named, records, is_resent);
     let headline = match records.is_some() && situation.is_in_sync(brokers[0]) {
         true => vec![

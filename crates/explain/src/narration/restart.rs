@@ -63,6 +63,9 @@ fn not_eligible(situation: &Situation<'_>, started: BrokerId) -> Option<Fact> {
     })?;
     let (name, broker, brokers) = (situation.partition_name(id), started.0, name::numbers(election::awaited(record)));
     let fact = match situation.since(Kind::LeftElr, id).find(|it| broker_of(it) == Some(broker)) {
+        _ if let Some(pending) = election::pending(situation, record) => {
+            Fact::outcome(say!(Restart::Back, broker)).because([pending])
+        }
         Some(dropped) => {
             Fact::outcome(say!(Restart::DroppedFromElr, partition = situation.name_if_needed(&name), broker))
                 .because((dropped.reason == Reason::Restarted).then(|| say!(Restart::DroppedFromElrWhy, broker)))

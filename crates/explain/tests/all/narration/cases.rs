@@ -154,3 +154,19 @@ fn a_paused_leader_is_told_beside_a_dead_one() {
     user.acts("pause b2", 1).acts("lose-disk b3", 1);
     assert_ends_with(&user, &["orders-2 can't serve reads or writes.", "The leader of orders-1 is paused"]);
 }
+
+#[test]
+fn a_timer_leaves_room_for_the_cause_of_a_loss() {
+    let mut user = User::of(CLUSTERS[1]);
+    user.keeps_sending(Some("1"), 2).acts("power-loss b1", 1).acts("isolate b2", 14);
+    let mut losses = user.captions.iter().filter(|it| it.contains("lost.")).peekable();
+    assert!(losses.peek().is_some() && losses.all(|it| it.contains("cut off")), "{:#?}", user.captions);
+}
+
+/// Broker 1 is unfenced before it has reported its new disk, and no later event triggers an election.
+#[test]
+fn the_controller_is_not_said_to_wait_for_a_broker_that_is_running() {
+    let mut user = User::new();
+    user.acts("crash b2 b3", 12).acts("lose-disk b1", 12).acts("start b1\nstart b2\nstart b3", 8);
+    assert_ends_with(&user, &["Broker 1, the last known leader, is running again", "next periodic check"]);
+}

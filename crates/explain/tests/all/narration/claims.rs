@@ -20,7 +20,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use explain::narration::Narration;
-use explain::narration::claim::{Claim, Loss, Partition, Record, Statement};
+use explain::narration::claim::{Claim, Loss, Partition, Record, Shared, Statement};
 use explain::{Arg, Message};
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::log::metadata_record::PartitionRegistration;
@@ -247,6 +247,19 @@ impl Checker<'_> {
         };
         if self.lost.iter().any(|row| is_user_partition(&row.partition)) && !headline.iter().any(is_loss) {
             return Some("the headline does not tell the loss".into());
+        }
+        let is_cause = |claim| {
+            use Loss::{LostBecause, LostDifferently, LostToLastKnown, LostWithRuleOff, OnlyItHad};
+            matches!(
+                claim,
+                Claim::Loss(LostBecause | LostDifferently | LostToLastKnown | LostWithRuleOff | OnlyItHad)
+                    | Claim::Shared(Shared::LedgerCause)
+            )
+        };
+        let has_cause =
+            self.said(is_cause).is_some() || self.narration.text.iter().any(|it| it.id == "problem-silent-acks-0");
+        if headline.iter().any(is_loss) && self.said(|it| matches!(it, Claim::Wait(_))).is_some() && !has_cause {
+            return Some("a timer stands in place of the loss's cause".into());
         }
         let has_failed_over = self
             .facts

@@ -103,7 +103,7 @@ fn why_tells_of_the_records_that_an_isolated_leader_loses() {
     let mut user = User::of(CLUSTERS[2]);
     user.keeps_sending(Some("0"), 1).acts("isolate rack=c", 12);
     let lost = user.board().tally.unwrap().lost;
-    user.assert_last_caption(&format!("{lost} records are lost. With acks=0, the producer will never find out. |"));
+    user.assert_last_caption("Records are being lost. With acks=0, the producer will never find out. |");
     let why = user.presses_why();
     assert!(
         why.starts_with(&format!("{lost} records were lost")) && why.contains("brokers 5 and 6, were cut off"),

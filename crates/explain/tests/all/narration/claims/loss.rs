@@ -46,14 +46,16 @@ impl Checker<'_> {
                     && lost.iter().all(is_erased)
             }
             LostDifferently => {
-                let has_its_share = match message.arg("because")? {
+                let count =
+                    |is_wanted: &dyn Fn(&LossCause) -> bool| lost.iter().filter(|it| is_wanted(&cause(it))).count();
+                let is_main = match message.arg("because")? {
                     Arg::Message(clause) => {
-                        let alike = lost.iter().filter(|row| is_lost_as_told(clause, &cause(row)));
-                        (1..=alike.count() as i64).contains(&number(message, "records")?)
+                        let told = count(&|it| is_lost_as_told(clause, it));
+                        lost.iter().all(|row| count(&|it| *it == cause(row)) <= told)
                     }
                     _ => true,
                 };
-                has_its_share && lost.iter().any(|row| cause(row) != cause(lost[0]))
+                is_main && lost.iter().any(|row| cause(row) != cause(lost[0]))
             }
             LostBecause => {
                 let Arg::Message(clause) = message.arg("because")? else { return None };

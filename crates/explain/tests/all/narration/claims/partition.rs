@@ -51,7 +51,12 @@ impl Checker<'_> {
             Awaited => {
                 let it = record()?;
                 let first = [&it.isr, &it.elr, &it.last_known_elr].into_iter().find(|all| !all.is_empty());
-                first.map_or(brokers.is_empty(), |all| *all == brokers)
+                let is_running = |id: &BrokerId| !self.is_down(*id) && cluster.metadata().unwrap().is_active(*id);
+                first.map_or(brokers.is_empty(), |all| *all == brokers) && !brokers.iter().any(is_running)
+            }
+            ElectionPending => {
+                let (it, broker) = (record()?, broker()?);
+                it.leader.is_none() && it.last_known_elr == [broker] && cluster.metadata()?.is_active(broker)
             }
             ElrCrashed => {
                 let has_crashed = |broker: &BrokerId| {

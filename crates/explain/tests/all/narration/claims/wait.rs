@@ -1,7 +1,7 @@
 //! Checks what a narration says about a wait, by letting the run go on.
 
 use explain::narration::Narration;
-use explain::narration::claim::{Claim, Wait};
+use explain::narration::claim::{Claim, Record, Wait};
 use explain::{Arg, Message};
 use replication::base::id::BrokerId;
 use simulation::world::World;
@@ -21,9 +21,10 @@ const TIMERS: [(&str, i64); 5] = [
     ("max.block.ms", 60_000),
 ];
 
-/// The sentence that says what will happen at the end of the wait.
+/// The sentence that says what will happen at the end of the wait. A stuck record has one even without a timer.
 pub fn forecast(narration: &Narration) -> Option<&Message> {
-    narration.statements.iter().find(|it| matches!(it.claim, Claim::Wait(_))).map(|it| &it.message)
+    let is_forecast = |claim| matches!(claim, Claim::Wait(_) | Claim::Record(Record::Stuck));
+    narration.statements.iter().rfind(|it| is_forecast(it.claim)).map(|it| &it.message)
 }
 
 /// Whether the run, left alone up to the end of the wait, does what the narration has said. A change that
@@ -56,7 +57,7 @@ pub fn comes_true(view: &SessionView, narration: &Narration, may_be_undone: bool
     let brokers = Vec::from_iter(words(effect, "brokers").iter().map(|id| BrokerId(id.parse().unwrap())));
     let acknowledged = |world: &World| world.truth.senders.values().map(|it| it.acknowledged).sum::<u32>();
     match &*effect.id {
-        "narration-timer-fail" => {
+        "narration-timer-fail" | "narration-stuck" => {
             wait.is_offered && later.truth.causes.failed_sends.len() > earlier.truth.causes.failed_sends.len()
         }
         "narration-timer-retry" | "narration-timer-then-retry" => acknowledged(&later) > acknowledged(&earlier),
