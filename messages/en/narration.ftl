@@ -584,7 +584,7 @@ narration-lesson-at-risk = { $acks ->
    *[other] With acks={ $acks }, record { $name } is acknowledged, but only broker { $broker } has it.
 }
 narration-lesson-no-push = { $were_empty ->
-    [true] The followers' last fetches had just returned empty, so the record has to wait for their next ones.
+    [true] A leader can't push, and the followers' last fetches came just too early for this record.
    *[false] { $are_under_way ->
         [true] A leader can't push, and the followers' next fetches are still on their way.
        *[false] A leader can't push, and no follower has asked for the record yet.

@@ -609,9 +609,9 @@ narration-lesson-at-risk = { $acks ->
     [0] Con acks=0, { $name } se da por enviado, pero solo lo tiene el broker { $broker }.
    *[other] Con acks={ $acks }, { $name } recibió el ack, pero solo lo tiene el broker { $broker }.
 }
-# en: 35e7fd95
+# en: 4c5f8f71
 narration-lesson-no-push = { $were_empty ->
-    [true] Los últimos fetch de los seguidores acababan de volver vacíos, así que el registro tiene que esperar a los siguientes.
+    [true] Un líder solo responde a un fetch, y los últimos llegaron justo antes que este registro.
    *[false] { $are_under_way ->
         [true] Un líder solo responde a un fetch, y los próximos aún van en camino.
        *[false] Un líder solo responde a un fetch, y ningún seguidor ha pedido aún el registro.

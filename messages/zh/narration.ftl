@@ -553,9 +553,9 @@ narration-lesson-at-risk = { $acks ->
     [0] 使用 acks=0，记录 { $name } 算作已发送，但只有 Broker { $broker } 有它。
    *[other] 使用 acks={ $acks }，记录 { $name } 已确认，但只有 Broker { $broker } 有它。
 }
-# en: 35e7fd95
+# en: 4c5f8f71
 narration-lesson-no-push = { $were_empty ->
-    [true] Follower 的上一次拉取刚刚返回了空结果，所以这条记录要等它们的下一次拉取。
+    [true] Leader 不能推送，而 Follower 的上一次拉取刚好比这条记录早了一点。
    *[false] { $are_under_way ->
         [true] Leader 不能推送，而 Follower 的下一次拉取还在途中。
        *[false] Leader 不能推送，而还没有 Follower 来拉取这条记录。

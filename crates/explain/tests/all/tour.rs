@@ -126,7 +126,7 @@ fn the_tour_has_single_records_then_traffic_then_partitions() {
     }
     let captions_of = |name: &str| &pressed.iter().find(|(it, _)| name_of(it) == name).unwrap().1;
     let told = |name| captions_of(name).join("\n");
-    assert!(told("acknowledge-early").contains("last fetches had just returned empty"), "{pressed:#?}");
+    assert!(told("acknowledge-early").contains("last fetches came just too early"), "{pressed:#?}");
     assert!(told("await-acknowledgement").contains("Broker 1 rejected the write because it's no longer the leader."));
     for all in ["await-acknowledgement", "retry", "restart-after-retry", "drop-follower"].map(told) {
         assert!(["stuck", "gone for good", "still waiting"].iter().all(|it| !all.contains(it)), "{all}");

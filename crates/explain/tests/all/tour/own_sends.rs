@@ -48,8 +48,7 @@ fn at_any_moment_try_leads_to_a_loss_and_a_crash_that_loses_nothing_is_called_lu
             assert!(last_caption(&visitor).starts_with("With acks=1, record E is acknowledged, but only broker 1"));
             ways.insert("another");
         } else if !has_left {
-            let reasons = ["leader can't push", "had just returned empty"];
-            assert!(reasons.iter().any(|it| last_caption(&visitor).contains(it)), "{:#?}", visitor.captions);
+            assert!(last_caption(&visitor).contains("leader can't push"), "{:#?}", visitor.captions);
             ways.insert("stuck");
         }
         assert_eq!(visitor.follows(), "lose-record", "{millis} ms");
