@@ -110,7 +110,8 @@ impl<'a> Container<'a> {
     }
 
     fn has_role(&self, role: &str) -> Option<bool> {
-        self.variables.iter().find(|(_, name, _)| name == "process.roles").map(|(.., roles)| roles.contains(role))
+        let (.., roles) = self.variables.iter().find(|(_, name, _)| name == "process.roles")?;
+        Some(roles.to_ascii_lowercase().contains(role))
     }
 
     fn has_other_settings(&self, mounts: &[Mount<'_>]) -> bool {

@@ -181,7 +181,7 @@ impl Reader {
                 }
             }
             ("broker.rack", _) => self.properties.rack = Some(value),
-            ("process.roles", _) => self.properties.node.roles = Some(value),
+            ("process.roles", _) => self.properties.node.roles = Some(value.to_ascii_lowercase()),
             ("controller.quorum.voters", _) => {
                 let voters = value.trim_start_matches('[').split(',').filter_map(values::number).collect();
                 if self.facts.quorums.is_empty() {
@@ -202,7 +202,7 @@ impl Reader {
     /// Records the broker that the file described, unless its process is only a controller.
     pub(super) fn end_broker_file(&mut self) {
         let BrokerFile { id, rack, node } = std::mem::take(&mut self.properties);
-        let is_broker = node.roles.as_ref().is_none_or(|roles| roles.trim_matches(['[', ']']) != "controller");
+        let is_broker = node.has_role("broker") || !node.has_role("controller");
         self.nodes.extend((node.name.is_some() || node.roles.is_some()).then_some(node));
         if let Some(id) = id.filter(|_| is_broker) {
             let broker = self.facts.broker(id);

@@ -106,6 +106,13 @@ fn a_limit_is_read_under_a_named_producer_and_rewritten_in_nested_yaml() {
 }
 
 #[test]
+fn the_letter_case_of_a_role_changes_nothing() {
+    let text = input("no-effect-is-false.yml");
+    let shouted = text.replace("ROLES: controller", "ROLES: CONTROLLER");
+    assert!(shouted != text && plan(&shouted, "weak-spots").text == plan(&text, "weak-spots").text);
+}
+
+#[test]
 fn a_tab_among_the_spaces_of_a_yaml_file_is_named() {
     let text = input("a-comment-after-the-separator.yml").replace("      acks", "\tacks");
     plan(&text, "weak-spots").says(&["line 4", "a tab"]);
