@@ -83,8 +83,8 @@ narration-close = You closed { NODE($nodes) }.
 narration-client-text = Anything the client has already written or committed is unaffected.
 narration-crash-producer-text = Unsent records exist only in the producer's memory, so they disappear with it. No
     failure is reported for them.
-narration-controller-text = Records don't pass through the controllers, but leaders and ISRs can't change without an
-    active controller.
+narration-controller-text = Records don't pass through the controllers. The active one elects leaders and approves
+    every change of an ISR.
 
 ## Connections. $link is one of the first three messages.
 

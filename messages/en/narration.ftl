@@ -374,10 +374,13 @@ narration-never-finds-out = { $acks ->
    *[other] The producer reported success (acks={ $acks }) and will never find out.
 }
 narration-restored = { $is_named ->
-    [true] Record { $name } was lost, but it's back because the new leader, broker { $broker }, still had it.
+    [true] Record { $name } was lost, but it's back because the new { problem-leaders }, { broker-list },
+        still had it.
    *[false] { $records ->
-        [1] One lost record is back, because the new leader, broker { $broker }, still had it.
-       *[other] { SPELLED($records) } lost records are back, because the new leader, broker { $broker }, still had them.
+        [1] One lost record is back, because the new { problem-leaders }, { broker-list },
+        still had it.
+       *[other] { SPELLED($records) } lost records are back, because the new { problem-leaders }, { broker-list },
+            still had them.
     }
 }
 narration-sends-failed = Sends from { NODE($producer) } have failed with { $error }.

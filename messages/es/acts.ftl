@@ -105,8 +105,8 @@ narration-close = Cerraste { NODE($nodes) }.
 narration-client-text = Lo que escribió o guardó queda como está.
 # en: c64ca866
 narration-crash-producer-text = Los registros que un productor aún no ha enviado solo están en su memoria, y desaparecen con él. No se informa de ningún fallo.
-# en: eac117bb
-narration-controller-text = Los registros no pasan por un controlador, pero sin uno activo no cambia ningún líder ni ISR.
+# en: bdf56d65
+narration-controller-text = Los registros no pasan por un controlador. El activo elige a los líderes y aprueba cada cambio de un ISR.
 # en: bed2ef0f
 narration-link = { $both_ways ->
     [true] entre { NODE($from) } y { NODE($to) }

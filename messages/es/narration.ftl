@@ -399,13 +399,12 @@ narration-never-finds-out = { $acks ->
     [several] El productor informó de éxito, y nunca se entera.
    *[other] El productor informó de éxito (acks={ $acks }), y nunca se entera.
 }
-# en: 102337c7
+# en: 6c414ad1
 narration-restored = { $is_named ->
-    [true] El registro { $name } se había perdido, pero volvió porque el nuevo líder, el broker { $broker }, aún lo
-        tenía.
+    [true] El registro { $name } se había perdido, pero volvió porque seguía en el nuevo líder, { broker-list }.
    *[false] { $records ->
-        [1] Volvió un registro perdido, porque el nuevo líder, el broker { $broker }, aún lo tenía.
-       *[other] Volvieron { $records } registros perdidos, porque el nuevo líder, el broker { $broker }, aún los tenía.
+        [1] Volvió un registro perdido, porque seguía en el nuevo líder, { broker-list }.
+       *[other] Volvieron { $records } registros perdidos, porque seguían en { broker-list }, ahora al mando.
     }
 }
 # en: 9f17882d

@@ -93,8 +93,8 @@ narration-close = 你关闭了 { NODE($nodes) }。
 narration-client-text = 它已写入或保存的内容保持不变。
 # en: c64ca866
 narration-crash-producer-text = 生产者还没发出的记录只在它的内存里，会随它一起消失，也不会报告失败。
-# en: eac117bb
-narration-controller-text = 记录不经过控制器，但没有活跃控制器，Leader 和 ISR 都不会变更。
+# en: bdf56d65
+narration-controller-text = 记录不经过控制器。活跃控制器负责选举 Leader，并批准 ISR 的每次变更。
 # en: bed2ef0f
 narration-link = { $both_ways ->
     [true] { NODE($from) } 与 { NODE($to) } 之间

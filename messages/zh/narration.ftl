@@ -361,12 +361,12 @@ narration-never-finds-out = { $acks ->
     [several] 生产者报告了成功，它永远不会知道。
    *[other] 生产者报告了成功（acks={ $acks }），它永远不会知道。
 }
-# en: 102337c7
+# en: 6c414ad1
 narration-restored = { $is_named ->
-    [true] 记录 { $name } 曾经丢失，现在又回来了，因为新 Leader（Broker { $broker }）上还有它。
+    [true] 记录 { $name } 曾经丢失，现在又回来了，因为新 Leader（{ broker-list }）上还有它。
    *[false] { $records ->
-        [1] 一条丢失的记录回来了，因为新 Leader（Broker { $broker }）上还有它。
-       *[other] { $records } 条丢失的记录回来了，因为新 Leader（Broker { $broker }）上还有它们。
+        [1] 一条丢失的记录回来了，因为新 Leader（{ broker-list }）上还有它。
+       *[other] { $records } 条丢失的记录回来了，因为新 Leader（{ broker-list }）上还有它们。
     }
 }
 # en: 9f17882d

@@ -48,11 +48,11 @@ pub fn compose(mut facts: Vec<Fact>, forecast: Forecast) -> Caption {
         None => Vec::from_iter(facts.iter().map(|fact| told(fact, &fact.says))),
     };
 
-    // What is owed displaces the timer, and the timer displaces everything but the cause of a loss.
-    let has_loss = facts.iter().any(|fact| fact.role == Role::Harm && fact.keeps_text);
+    // What is owed displaces the timer, and the timer displaces all but one reason that has to be kept.
+    let keeps_reason = facts.iter().any(|fact| fact.keeps_text && !fact.why.is_empty());
     let (owed, others): (Vec<_>, Vec<_>) = rest.iter().partition(|fact| fact.is_owed());
     let mut ending = Vec::from_iter(owed.iter().take(MAX_SENTENCES).map(|fact| told(fact, &fact.says)));
-    let room = MAX_SENTENCES.saturating_sub(ending.len() + usize::from(has_loss));
+    let room = MAX_SENTENCES.saturating_sub(ending.len() + usize::from(keeps_reason));
     ending.extend(forecast.timer.into_iter().take(room));
     // Each sentence has a depth, so that both facts of a headline get their first reason before either gets its second.
     let mut details = Vec::new();

@@ -1,11 +1,14 @@
 //! The records that have been lost since the act, which is the last thing that a user or a story did to the cluster,
 //! and those that an election has brought back.
 
+use replication::base::id::{BrokerId, TopicPartition};
 use replication::base::offset::Offset;
+use replication::base::set::Set;
 use simulation::ground_truth::BatchTruth;
 use simulation::ledger::loss::Cause;
 use view::event::consequence::{Kind, Reason};
 use view::long_wait::LONG_WAIT;
+use view::name;
 use view::problem::loss::{self, Loss};
 use view::problem::{Problem, ProblemKind};
 
@@ -58,7 +61,8 @@ fn is_ongoing(situation: &Situation<'_>, loss: &Loss) -> bool {
 }
 
 fn cause(situation: &Situation<'_>, lost: &Problem) -> Statement {
-    let (all, (records, because)) = (lost.losses(), problem::main_way(lost).unzip());
+    let (records, because) = problem::main_way(lost).filter(|(records, _)| 2 * records > lost.records).unzip();
+    let all = lost.losses();
     let first = &all[0].explanation.cause;
     let election = all[0].partition.and_then(|id| situation.since(Kind::Elected, id).last());
     let last_known = first.leader_after_disk_fault().zip(election.filter(|it| it.reason == Reason::LastKnownLeader));
@@ -85,22 +89,24 @@ fn only_holder(Situation { ledger, .. }: &Situation<'_>, loss: &Loss) -> Option<
     is_alone.then_some(appended_by.0)
 }
 
-/// Lost records that a later leader had. They are the last in its log from before its election.
+/// Lost records that later leaders had.
 pub fn restored(situation: &Situation<'_>) -> Option<Fact> {
-    situation.consequences.iter().rev().filter(|it| it.kind == Kind::Elected).find_map(|election| {
-        let (id, truth) = (election.partition?, &situation.world().truth);
-        let (leader, _) = situation.ledger.acting_leader(id)?;
-        let (start, log) =
-            (truth.partitions.get(&id)?.leaderships.last()?.start_offset?, situation.cluster().log(leader, id)?);
-        let before = |offset: Offset| log.batch_at(Offset(offset.0 - 1));
-        let earlier = std::iter::successors(before(start), |batch| before(batch.base_offset));
-        let is_back = |batch: &BatchTruth| {
-            situation.ledger.comeback(batch).is_some_and(|it| it.position > situation.act.from.position)
-        };
-        let back = Vec::from_iter(earlier.filter_map(|batch| removal::truth_of(situation, batch)).take_while(is_back));
-        let (name, records) = (situation.last_name(back.first()?), back.iter().map(|it| it.records).sum::<u32>());
-        let says =
-            say!(Loss::Restored, name, records, is_named = records == 1 && !situation.has_tape(), broker = leader.0);
-        Some(Fact::new(Role::Harm, says).in_partition(&situation.partition_name(id)))
-    })
+    let elected = situation.consequences.iter().filter(|it| it.kind == Kind::Elected).filter_map(|it| it.partition);
+    let all = Vec::from_iter(Set::from_iter(elected).into_iter().filter_map(|id| brought_back(situation, id)));
+    let (brokers, batches) = (Set::from_iter(all.iter().map(|it| it.0)), all.iter().flat_map(|it| &it.1));
+    let (newest, records) = (batches.clone().next()?, batches.map(|it| it.records).sum::<u32>());
+    let (name, is_named) = (situation.last_name(newest), records == 1 && !situation.has_tape());
+    let says = say!(Loss::Restored, name, records, is_named, brokers = name::numbers(&brokers));
+    Some(Fact::new(Role::Harm, says).in_partition(&situation.partition_name(newest.partition?)))
+}
+
+/// A partition's leader, and the batches that it has brought back. They are its last ones from before its election.
+fn brought_back(situation: &Situation<'_>, id: TopicPartition) -> Option<(BrokerId, Vec<BatchTruth>)> {
+    let (leader, _) = situation.ledger.acting_leader(id)?;
+    let start = situation.world().truth.partitions.get(&id)?.leaderships.last()?.start_offset?;
+    let before = |offset: Offset| situation.cluster().log(leader, id)?.batch_at(Offset(offset.0 - 1));
+    let earlier = std::iter::successors(before(start), |batch| before(batch.base_offset));
+    let is_back = |it: &_| situation.ledger.comeback(it).is_some_and(|it| it.position > situation.act.from.position);
+    let back = Vec::from_iter(earlier.filter_map(|batch| removal::truth_of(situation, batch)).take_while(is_back));
+    (!back.is_empty()).then_some((leader, back))
 }

@@ -145,8 +145,9 @@ fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>, ha
     let adverb = whose_wait(situation, problem).or(is_old.then_some("still"));
     let is_crash = |it: &Fact| matches!(it.says.claim, Claim::Act(Act::CrashedLeader | Act::Crash));
     let has_crashed_it = outcome.is_some_and(|it| is_crash(it) && it.partition == name);
+    let has_stale_leader = |id| world.cluster.brokers().any(|(broker, _)| world.cluster.leading(broker, id).is_some());
     let says = match problem.kind {
-        Offline if count == 1 && !is_old => say!(Partition::Leaderless, partition),
+        Offline if !is_old && only.is_some_and(|id| !has_stale_leader(id)) => say!(Partition::Leaderless, partition),
         DeadLeader if count == 1 && has_crashed_it && !has_harm => say!(Partition::NoNewLeader),
         DeadFollower => isr::unnoticed(situation, problem),
         UnderMinIsr => {

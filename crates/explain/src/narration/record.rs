@@ -100,7 +100,7 @@ pub fn outcome(situation: &Situation<'_>, is_hurried: bool) -> Option<Fact> {
     );
     let fact = match &situation.awaited {
         Some(Awaited { effect: Effect::Failed(all), timer: Some(_), .. }) if is_place && all.contains(&record.id) => {
-            Fact { says: say!(Record::Stuck, name), ..station }
+            Fact { says: say!(Record::Stuck, name), keeps_text: true, ..station }
         }
         _ if is_hurried && pace::is_usual(&station) => {
             Fact::outcome(say!(Record::UnderWay, name)).because([say!(Record::WaitsFor, acks)])

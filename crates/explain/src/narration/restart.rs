@@ -62,16 +62,15 @@ fn not_eligible(situation: &Situation<'_>, started: BrokerId) -> Option<Fact> {
         it.leader.is_none() && it.replicas.contains(&started) && is_passed_over(election::awaited(it))
     })?;
     let (name, broker, brokers) = (situation.partition_name(id), started.0, name::numbers(election::awaited(record)));
+    let back = Fact::outcome(say!(Restart::Back, broker));
     let fact = match situation.since(Kind::LeftElr, id).find(|it| broker_of(it) == Some(broker)) {
-        _ if let Some(pending) = election::pending(situation, record) => {
-            Fact::outcome(say!(Restart::Back, broker)).because([pending])
-        }
+        _ if let Some(pending) = election::pending(situation, record) => back.because([pending]),
         Some(dropped) => {
             Fact::outcome(say!(Restart::DroppedFromElr, partition = situation.name_if_needed(&name), broker))
                 .because((dropped.reason == Reason::Restarted).then(|| say!(Restart::DroppedFromElrWhy, broker)))
                 .because([say!(Partition::Awaited, brokers)])
         }
-        None => Fact::outcome(say!(Restart::Back, broker)).because([say!(Restart::NotEligible, broker, brokers)]),
+        None => back.because([say!(Restart::NotEligible, broker, brokers)]),
     };
     Some(Fact { keeps_text: true, ..fact }.with_signs(&[Controller]).in_partition(&name))
 }

@@ -271,11 +271,8 @@ impl<'a> Situation<'a> {
         };
         let (all, brokers) = (self.user_partitions(), self.cluster().brokers().map(|(id, _)| id));
         let has_replica = |id: &BrokerId| all.iter().any(|(_, it)| it.replicas.contains(id));
-        brokers
-            .filter(is_started)
-            .filter(|id| self.names_broker(id.0) && !self.is_down(id.0))
-            .filter(has_replica)
-            .collect()
+        let is_named = |id: &BrokerId| self.names_broker(id.0) && !self.is_down(id.0);
+        brokers.filter(|id| is_started(id) && is_named(id) && has_replica(id)).collect()
     }
 
     /// Whether an ISR below `min.insync.replicas` stops the high watermark, as it does from Kafka 3.7 on.

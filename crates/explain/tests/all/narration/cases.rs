@@ -4,6 +4,7 @@
 use scenario::free_play::CLUSTERS;
 use view::board::RecordMark;
 
+use super::random_acts::lost_records;
 use super::user::User;
 use super::{english, narration_at};
 
@@ -169,4 +170,31 @@ fn the_controller_is_not_said_to_wait_for_a_broker_that_is_running() {
     let mut user = User::new();
     user.acts("crash b2 b3", 12).acts("lose-disk b1", 12).acts("start b1\nstart b2\nstart b3", 8);
     assert_ends_with(&user, &["Broker 1, the last known leader, is running again", "next periodic check"]);
+}
+
+#[test]
+fn records_that_come_back_in_several_partitions_are_counted_together() {
+    let mut user = User::of(CLUSTERS[1]);
+    user.acts("config topic orders unclean.leader.election.enable=true", 1).acts("crash b2", 12);
+    user.keeps_sending(Some("1"), 1).acts("isolate b3", 14).keeps_sending(None, 1).acts("crash b1", 12);
+    let before = lost_records(&user.view);
+    user.acts("heal all", 8);
+    let back = before.difference(&lost_records(&user.view)).count();
+    // Broker 3 led two partitions for the 14 s of its isolation, and each got 5 records a second.
+    assert!(back > 100, "{back}");
+    assert_ends_with(&user, &[&format!("{back} lost records are back")]);
+}
+
+#[test]
+fn nothing_is_called_unwritable_while_a_stale_leader_accepts_writes() {
+    let mut user = User::new();
+    user.keeps_sending(Some("1"), 1).acts("isolate b1", 12).acts("crash b2 b3", 12);
+    assert_ends_with(&user, &["orders-0 has no leader."]);
+}
+
+#[test]
+fn a_stuck_record_keeps_its_reason_beside_two_outages() {
+    let mut user = User::of(CLUSTERS[1]);
+    user.acts("pause c1\ncrash b3", 1).sends("1", "all", 3);
+    assert_ends_with(&user, &["is stuck", "waiting for broker 3, which is down"]);
 }

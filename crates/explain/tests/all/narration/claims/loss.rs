@@ -79,13 +79,18 @@ impl Checker<'_> {
             }
             Restored => {
                 let is_back = |row: &&LedgerRow| {
-                    row.partition == self.partition_name
-                        && row.fate != Fate::Lost
-                        && self.were_lost.contains(&(row.producer.clone(), row.n))
+                    row.fate != Fate::Lost && self.were_lost.contains(&(row.producer.clone(), row.n))
                 };
                 let back = Vec::from_iter(self.ledger.rows.iter().filter(is_back));
+                let leader =
+                    |row: &&LedgerRow| self.cluster().registration(self.id_of(row.partition.as_ref()?)?)?.leader;
+                // While a leader hasn't taken over, it is too early to say that its records are back.
+                let is_acting = |row: &&LedgerRow| {
+                    row.partition.as_ref().and_then(|it| self.cluster().acting_leader(self.id_of(it)?)).is_some()
+                };
+                let back = Vec::from_iter(back.into_iter().filter(is_acting));
                 back.len() as i64 == number(message, "records")?
-                    && self.partition()?.1.leader == broker_of(message)
+                    && BTreeSet::from_iter(back.iter().filter_map(leader)) == BTreeSet::from_iter(brokers_of(message))
                     && (!is_set(message, "is_named") || back[0].name == word(message, "name")?)
             }
         })

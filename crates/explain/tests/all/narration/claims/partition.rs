@@ -47,7 +47,11 @@ impl Checker<'_> {
             brokers.iter().all(|id| self.facts.iter().any(|it| it.kind == kind && it.node == Some(id.to_string())))
         };
         Some(match claim {
-            Leaderless => leader().is_none() && record().is_some(),
+            // A broker that still takes itself for the leader accepts writes.
+            Leaderless => {
+                let id = id()?;
+                leader().is_none() && cluster.brokers().all(|(broker, _)| cluster.leading(broker, id).is_none())
+            }
             Awaited => {
                 let it = record()?;
                 let first = [&it.isr, &it.elr, &it.last_known_elr].into_iter().find(|all| !all.is_empty());
