@@ -38,7 +38,7 @@ pub(super) struct NodeSettings {
 
 impl NodeSettings {
     /// Without `process.roles`, a node is a broker.
-    fn has_role(&self, role: &str) -> bool {
+    pub fn has_role(&self, role: &str) -> bool {
         self.roles.as_deref().unwrap_or("broker").contains(role)
     }
 
