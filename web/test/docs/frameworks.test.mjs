@@ -28,8 +28,13 @@ for (const [bundler, command] of Object.entries(bundlers)) {
       // A bundle has no recordings beside it, so the engine plays the story.
       const tolerated = lacksEngine ? /\/stories\/|\.wasm/ : /\/stories\//;
       return visit(join(project, 'dist'), { tolerated }, async (page, address) => {
+        if (lacksEngine) {
+          // The reader sees that something is missing, and the site's author finds the remedy in the console.
+          const hint = page.waitForEvent('console', (line) => line.text().includes("'highwater-playground/inline'"));
+          await Promise.all([hint, page.goto(address)]);
+          return page.getByRole('alert').getByText('The engine could not be loaded.').waitFor();
+        }
         await page.goto(address);
-        if (lacksEngine) return page.getByRole('alert').getByText("import 'highwater-playground/inline'").waitFor();
         await playsAStep(page.locator('highwater-playground'));
         await page.getByRole('button', { name: 'Open in full' }).click();
         await page.locator(':fullscreen').getByRole('button', { name: 'Your cluster' }).click();

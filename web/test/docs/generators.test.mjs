@@ -207,6 +207,8 @@ for (const form of ['highwater-playground.js', 'highwater-playground.inline.js']
       await playsAStep(element);
       await element.getByRole('tab', { name: 'Produce' }).click();
       await element.getByRole('button', { name: 'Send', exact: true }).click();
+      // In a text column, the Produce tab has no room for the events.
+      await element.getByRole('tab', { name: 'Events' }).click();
       await element
         .locator('.log')
         .getByText(/appended/)
@@ -224,7 +226,7 @@ test('plain HTML with the files on another origin, which has no type for the eng
   const elsewhere = readFileSync(join(project, 'second.html'), 'utf8').replace('src="', `src="${other.address}`);
   writeFileSync(join(project, 'elsewhere.html'), elsewhere);
   await visit(project, {}, async (page, address) => {
-    const engine = page.waitForResponse(`${other.address}highwater/highwater-playground.extras.wasm`);
+    const engine = page.waitForResponse(`${other.address}highwater/highwater-playground.wasm.xz`);
     await page.goto(`${address}elsewhere.html`);
     await Promise.all([engine, playsAStep(page.locator('highwater-playground'))]);
   });
