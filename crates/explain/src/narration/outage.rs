@@ -30,8 +30,8 @@ pub fn facts(situation: &Situation<'_>, earlier: &[Fact]) -> Vec<Fact> {
     for problem in situation.problems.open().filter(|it| it.kind <= Blocked) {
         // `record::progress` says that the user's record is being retried.
         let is_passing = is_passing(situation, problem);
-        let is_users = problem.records == 1 && is_users_wait(situation, problem);
-        if is_users && (is_passing || problem.kind == Rejected) || worse.iter().any(|it| follows_from(problem, it)) {
+        let is_users_retry = is_passing && problem.records == 1 && is_users_wait(situation, problem);
+        if is_users_retry || worse.iter().any(|other| follows_from(problem, other)) {
             continue;
         }
         // Beside a harm, the outcome may not be in the headline.
