@@ -142,7 +142,7 @@ impl Reader {
                 // The setting may also be inside the value, as in an address. Then the key is another one's.
                 Some(key) => {
                     // YAML may nest the parts of a name, so that the key is only its last one.
-                    let is_own = start == 0 && (endings.any_in(&key.before) || key.before.starts_with("ms:"));
+                    let is_own = start == 0 && words(written).pop().is_some_and(|it| words(&key.before).contains(&it));
                     (is_own || key.before.contains(written)).then(|| key.clone())
                 }
                 None => template_of_number(text, start, written.len()),
