@@ -6,7 +6,7 @@ use std::rc::Rc;
 use super::image::{self, Image};
 use super::manifest::{Runner, Subject, variable};
 use super::mention::words;
-use super::nodes::{Description, NodeSettings};
+use super::nodes::{Description, NodeSettings, Roles};
 use super::yaml::Node;
 use super::{Reader, log_directory, settings, values};
 use crate::basis::{Fact, Volatility};
@@ -109,9 +109,9 @@ impl<'a> Container<'a> {
         Some(Notation::of(self.prefix.or(first_variable)?, syntax, EditPosition::Environment))
     }
 
-    fn has_role(&self, role: &str) -> Option<bool> {
-        let (.., roles) = self.variables.iter().find(|(_, name, _)| name == "process.roles")?;
-        Some(roles.to_ascii_lowercase().contains(role))
+    fn roles(&self) -> Roles {
+        let variable = self.variables.iter().find(|(_, name, _)| name == "process.roles");
+        variable.map_or(Roles::BROKER, |(.., value)| Roles::parse(value))
     }
 
     fn has_other_settings(&self, mounts: &[Mount<'_>]) -> bool {
@@ -279,9 +279,9 @@ impl Reader {
         mounts: &[Mount<'_>],
         is_pod: bool,
     ) -> Subject {
-        let is_broker = container.has_role("broker") != Some(false);
+        let Roles { is_broker, is_controller } = container.roles();
         self.add_brokers(if is_broker { count } else { 0 });
-        if container.has_role("controller") == Some(true) {
+        if is_controller {
             self.add_controllers(count, is_broker, container.node.line, container.image.is_some());
         }
         let needs_all_settings = container.image.is_some_and(Image::drops_defaults_for_variables)

@@ -5,7 +5,7 @@ use super::assignment::MAX_KEY_BYTES;
 use super::document::Document;
 use super::image::Image;
 use super::mention::{Meaning, Mention, is_label, squeeze};
-use super::nodes::Description;
+use super::nodes::{Description, Roles};
 use super::owner::Owner;
 use super::settings::{self, BrokerFile, Scope};
 use super::statement::Written;
@@ -81,12 +81,12 @@ impl Reader {
                     // A chart gives the settings of its section `broker` to the brokers alone, and the others to the controllers too.
                     let is_broker_section = key.text() == "broker" && has_controllers;
                     let outer_file = is_broker_section
-                        .then(|| std::mem::replace(&mut self.properties, BrokerFile::with_roles("broker")));
+                        .then(|| std::mem::replace(&mut self.properties, BrokerFile::with_roles(Roles::BROKER)));
                     self.entry(key, value, self.syntax, path, own.as_ref().unwrap_or(subject));
                     if let Some(outer_file) = outer_file {
                         self.end_broker_file();
                         self.properties = outer_file;
-                        self.properties.node.roles = Some("broker,controller".into());
+                        self.properties.node.roles = Some(Roles::COMBINED);
                     }
                 }
                 if matches!(own, Some(Subject::Brokers(_))) {
@@ -251,7 +251,7 @@ impl Reader {
         match subject {
             Subject::Brokers(Runner::Strimzi | Runner::Image(_)) => is_in_force,
             Subject::Brokers(Runner::Unknown) => {
-                node.description == Description::Container || node.roles.as_deref() != Some("broker")
+                node.description == Description::Container || node.roles != Some(Roles::BROKER)
             }
             _ => true,
         }

@@ -23,14 +23,30 @@ pub(super) enum Description {
     Section,
 }
 
+/// A value of `process.roles`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) struct Roles {
+    pub is_broker: bool,
+    pub is_controller: bool,
+}
+
+impl Roles {
+    pub const BROKER: Roles = Roles { is_broker: true, is_controller: false };
+    pub const COMBINED: Roles = Roles { is_broker: true, is_controller: true };
+
+    pub fn parse(value: &str) -> Roles {
+        let value = value.to_ascii_lowercase();
+        Roles { is_broker: value.contains("broker"), is_controller: value.contains("controller") }
+    }
+}
+
 /// What one file, container or section says about its own process.
 #[derive(Default)]
 pub(super) struct NodeSettings {
     pub description: Description,
     /// With the line that has it. `None` if the settings are not those of one particular node.
     pub name: Option<(String, usize)>,
-    /// Its `process.roles`.
-    pub roles: Option<String>,
+    pub roles: Option<Roles>,
     /// It may get further settings from a place that the text doesn't show.
     pub may_inherit: bool,
     pub values: Vec<(Fact, Statement)>,
@@ -38,12 +54,16 @@ pub(super) struct NodeSettings {
 
 impl NodeSettings {
     /// Without `process.roles`, a node is a broker.
-    pub fn has_role(&self, role: &str) -> bool {
-        self.roles.as_deref().unwrap_or("broker").contains(role)
+    pub fn is_broker(&self) -> bool {
+        self.roles.is_none_or(|roles| roles.is_broker)
+    }
+
+    pub fn is_controller(&self) -> bool {
+        self.roles.is_some_and(|roles| roles.is_controller)
     }
 
     fn is_kraft_broker(&self) -> bool {
-        self.roles.as_ref().is_some_and(|roles| roles.contains("broker"))
+        self.roles.is_some_and(|roles| roles.is_broker)
     }
 
     fn statements(&self, fact: Fact) -> impl Iterator<Item = &Statement> {
@@ -71,8 +91,8 @@ impl Reader {
             self.facts.deployment.combined_controllers == 0 && !nodes.iter().any(NodeSettings::is_kraft_broker);
         for (fact, default) in DEFAULTS {
             for description in [Description::Properties, Description::Container, Description::Section] {
-                for role in ["broker", "controller"] {
-                    let is_peer = |it: &&NodeSettings| it.description == description && it.has_role(role);
+                for has_role in [NodeSettings::is_broker, NodeSettings::is_controller] {
+                    let is_peer = |it: &&NodeSettings| it.description == description && has_role(it);
                     let peers = Vec::from_iter(nodes.iter().filter(is_peer).filter(|node| node.name.is_some()));
                     compare_peers(&mut self.facts, fact, default, &peers);
                 }
@@ -139,7 +159,7 @@ fn compare_peers(facts: &mut Facts, fact: Fact, default: &str, peers: &[&NodeSet
 fn compare_roles(facts: &mut Facts, fact: Fact, nodes: &[NodeSettings]) {
     let Some(&(Source::Static, line)) = fact.setting().and_then(|name| facts.sources.get(name)) else { return };
     let (controllers, brokers): (Vec<_>, Vec<_>) =
-        nodes.iter().filter(|node| node.roles.is_some()).partition(|node| node.has_role("controller"));
+        nodes.iter().filter(|node| node.roles.is_some()).partition(|node| node.is_controller());
     let having = |nodes: &[&NodeSettings]| nodes.iter().filter(|node| node.sets(fact)).count();
     let is_on_brokers_only =
         having(&controllers) == 0 && brokers.iter().flat_map(|node| node.statements(fact)).any(|it| it.line == line);

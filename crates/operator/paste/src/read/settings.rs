@@ -1,7 +1,7 @@
 //! Settings: server.properties, kafka-configs output, the environment of a container, YAML, a broker's start-up log.
 
 use super::mention::squeeze;
-use super::nodes::{Description, NodeSettings};
+use super::nodes::{Description, NodeSettings, Roles};
 use super::values::without_lead;
 use super::{Reader, values};
 use crate::basis::Fact;
@@ -48,8 +48,8 @@ pub(super) struct BrokerFile {
 }
 
 impl BrokerFile {
-    pub fn with_roles(roles: &str) -> BrokerFile {
-        let node = NodeSettings { roles: Some(roles.into()), ..NodeSettings::default() };
+    pub fn with_roles(roles: Roles) -> BrokerFile {
+        let node = NodeSettings { roles: Some(roles), ..NodeSettings::default() };
         BrokerFile { node, ..BrokerFile::default() }
     }
 
@@ -181,7 +181,7 @@ impl Reader {
                 }
             }
             ("broker.rack", _) => self.properties.rack = Some(value),
-            ("process.roles", _) => self.properties.node.roles = Some(value.to_ascii_lowercase()),
+            ("process.roles", _) => self.properties.node.roles = Some(Roles::parse(&value)),
             ("controller.quorum.voters", _) => {
                 let voters = value.trim_start_matches('[').split(',').filter_map(values::number).collect();
                 if self.facts.quorums.is_empty() {
@@ -202,7 +202,7 @@ impl Reader {
     /// Records the broker that the file described, unless its process is only a controller.
     pub(super) fn end_broker_file(&mut self) {
         let BrokerFile { id, rack, node } = std::mem::take(&mut self.properties);
-        let is_broker = node.has_role("broker") || !node.has_role("controller");
+        let is_broker = node.is_broker() || !node.is_controller();
         self.nodes.extend((node.name.is_some() || node.roles.is_some()).then_some(node));
         if let Some(id) = id.filter(|_| is_broker) {
             let broker = self.facts.broker(id);
