@@ -20,8 +20,11 @@ const MAX_WAYS: usize = 3;
 /// to explain has one of the rare causes, which only the ledger's sentence covers.
 pub(super) fn how_lost(problem: &Problem) -> Option<Message> {
     let share = |(records, because): (u32, Message)| message!("problem-share", records, because);
-    let shares = || Some(message!("problem-shares", all = Vec::from_iter(ways(problem)?.into_iter().map(share))));
-    main_way(problem).filter(|(records, _)| *records == problem.records).map(|(_, because)| because).or_else(shares)
+    let ways = ways(problem)?;
+    Some(match &ways[..] {
+        [(records, because)] if *records == problem.records => because.clone(),
+        _ => message!("problem-shares", all = Vec::from_iter(ways.into_iter().map(share))),
+    })
 }
 
 /// How many records were lost in the most common way, and the clause for it.

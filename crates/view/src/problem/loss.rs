@@ -10,7 +10,7 @@ use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
 use replication::base::map::Map;
 use replication::base::set::Set;
-use replication::base::sort::sort_by_key;
+use replication::base::sort::{sort, sort_by_key};
 use replication::base::time::SimTime;
 use replication::message::Purpose;
 use simulation::ground_truth::BatchTruth;
@@ -37,7 +37,7 @@ pub struct Loss {
     /// The newest of its batches, and how that was lost.
     pub newest: BatchTruth,
     pub explanation: LossExplanation,
-    /// The index of each batch among its producer's, and its number of records.
+    /// The index of each batch among its producer's, and its number of records. The oldest comes first.
     batches: Vec<(u32, u32)>,
 }
 
@@ -150,9 +150,7 @@ impl LossReader {
             let (ledger, mut new) = (Ledger::new(history.world(), history.track()), Vec::new());
             for loss in now.iter() {
                 let is_new = |(batch, _): &(u32, u32)| before.is_none_or(|it| !it.contains(&(loss.producer, *batch)));
-                let mut batches = Vec::from_iter(loss.batches.iter().copied().filter(is_new));
-                // The tally's index lists the newest batches before the older ones.
-                sort_by_key(&mut batches, |(batch, _)| *batch);
+                let batches = Vec::from_iter(loss.batches.iter().copied().filter(is_new));
                 add(&mut new, &ledger, loss.producer, &batches);
             }
             (now.clone(), in_order(new))
@@ -179,6 +177,8 @@ impl Known {
 }
 
 fn in_order(mut losses: Vec<Loss>) -> Losses {
+    // The tally's index lists the newest batches before the older ones.
+    losses.iter_mut().for_each(|loss| sort(&mut loss.batches));
     sort_by_key(&mut losses, |loss| (loss.last_at, loss.newest.sent_at, loss.newest.first));
     losses.into_iter().map(Arc::new).collect()
 }
