@@ -9,6 +9,12 @@ import { inspectLabels } from '../../src/text/labels/inspect';
 import type { Explanation } from './dock_state';
 import { answerContent } from './why';
 
+/**
+ * The presses that have opened the popover. Its `toggle` event comes a task after Escape has closed it, and a new
+ * answer in between must not open it again.
+ */
+const answered = new WeakSet<object>();
+
 export function whyPopover(
   { words, answerAt, userQuestion }: State,
   explanation: Explanation,
@@ -26,7 +32,8 @@ export function whyPopover(
   const follow = (popover: HTMLElement) => {
     if (answerAt === null || question === null) popover.togglePopover(false);
     else if (popover.matches(':popover-open')) placeNear(popover, answerAt);
-    else openPopoverAt(popover, answerAt);
+    else if (!answered.has(answerAt)) openPopoverAt(popover, answerAt);
+    if (answerAt && question) answered.add(answerAt);
   };
   // Another link may have opened it again by the time that it reports having closed.
   const onToggle = ({ target }: Event) => (target as Element).matches(':popover-open') || close();

@@ -3,7 +3,7 @@
 // tried with one font and one language. `HIGHWATER_OVERLAP=all` tries every combination.
 
 import assert from 'node:assert/strict';
-import { playFor } from '../browser/clock.mjs';
+import { playFor, playUntil } from '../browser/clock.mjs';
 import { laptop } from '../browser/controls.mjs';
 import { useFont } from '../browser/fonts.mjs';
 import { clippedFormTexts, overlappingTexts } from '../browser/overlaps.mjs';
@@ -117,6 +117,25 @@ test('a Why link answers in a popover and moves nothing, and leads to the tab', 
   await popover.getByRole('button', { name: 'Open the Why tab' }).click();
   assert.equal(await page.locator('#why-title').textContent(), title);
   assert.deepEqual([await popover.isVisible(), problems], [false, []]);
+});
+
+test('a Why popover stays closed if its answer changes before it has reported closing', async () => {
+  const { page } = await openPage(site, laptop);
+  await page.goto(site.address);
+  await waitForEngine(page);
+  await press(page, '.st-keep-sending');
+  await press(page, verbOf(1, 'crash'));
+  await playUntil(page, page.locator('.st-why'));
+  await page.locator('.st-why').first().click();
+  const popover = page.locator('.why-popover');
+  await popover.locator('.why-answer').waitFor();
+  const isOpen = await popover.evaluate(async (/** @type {HTMLElement} */ element) => {
+    element.hidePopover();
+    // These frames all come before the task of the `toggle` event.
+    for (let frames = 0; frames < 100; frames++) await Reflect.get(globalThis, 'nextFrame')(100);
+    return element.matches(':popover-open');
+  });
+  assert.equal(isOpen, false);
 });
 
 test('a fetch arrow responds to the pointer, and opens its popover there', async () => {
