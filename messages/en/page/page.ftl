@@ -62,6 +62,7 @@ tourStep = { $part ->
 # For a fix that is too long for the button. `theFix` spells it out below the caption.
 tryFix = Try: the suggested fix
 theFix = Suggested fix: { $steps }.
+applyFix = Apply this fix
 watch = Watch what happens…
 # In the place of *Try*, once an embed's tour has ended.
 yourTurn = Now it's your turn

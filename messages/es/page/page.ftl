@@ -103,6 +103,8 @@ tourStep = { $part ->
 tryFix = Prueba: la solución sugerida
 # en: a47a8f13
 theFix = Solución sugerida: { $steps }.
+# en: 4dbfaf32
+applyFix = Aplicar esta solución
 # en: ba4d2f91
 acksChosen = El próximo registro se envía con acks={ $acks }.
 # en: c1c5861f

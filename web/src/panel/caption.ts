@@ -104,6 +104,7 @@ export function nextButton(state: StateWithRun, hasSite: boolean, send: Send, is
   const { words, shownRun } = state;
   const suggestion = isLive(shownRun) ? shownRun.suggestion : null;
   if (suggestion?.action.kind === 'essay') return endOfTour(state, hasSite, send);
+  if (isCompact && shownRun.isFreePlay && detailsOfFix(state) !== '') return fixPopover(state, send);
   const waitsOut = !isLive(shownRun) && offersWait(state);
   const label = waitsOut ? pageLabels(words).waitOut : nextButtonLabel(state);
   const cue = label === null ? watchCue(state, isCompact) : null;
@@ -155,11 +156,26 @@ const isTooLong = (words: Words, { step, action, words: steps }: Suggestion): bo
   step === undefined && action.kind === 'line' && words.say(steps).length > MAX_LETTERS_ON_TRY;
 
 /** The steps of a fix that don't fit on *Try*, and the reason for a risky one. */
-function aboutSuggestion({ words, shownRun }: StateWithRun): OptionalTemplate {
+function detailsOfFix({ words, shownRun }: StateWithRun): string {
   const suggestion = isLive(shownRun) ? shownRun.suggestion : null;
-  if (suggestion === null) return nothing;
+  if (suggestion === null) return '';
   const steps = isTooLong(words, suggestion) ? [pageLabels(words).theFix({ steps: words.say(suggestion.words) })] : [];
-  const text = [...steps, ...(suggestion.reason ?? []).map(words.say)].join(' ');
+  return [...steps, ...(suggestion.reason ?? []).map(words.say)].join(' ');
+}
+
+/** On a phone, a fix's details would push *Send* out of sight. So *Try* shows them, with a button that applies it. */
+function fixPopover(state: StateWithRun, send: Send): TemplateResult {
+  return html`<button type="button" class="primary onward"
+    popovertarget="fix"><span>${nextButtonLabel(state)}</span></button>
+    <div id="fix" class="changes" popover>
+      <p>${detailsOfFix(state)}</p>
+      <button type="button" class="primary" popovertarget="fix"
+        @click=${() => send({ kind: 'next' })}>${pageLabels(state.words).applyFix}</button>
+    </div>`;
+}
+
+function aboutSuggestion(state: StateWithRun): OptionalTemplate {
+  const text = detailsOfFix(state);
   return text === '' ? nothing : html`<p class="about-suggestion" role="status">${text}</p>`;
 }
 

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { setViewport } from '../browser/chromium.mjs';
 import { playFor, playUntil } from '../browser/clock.mjs';
-import { broker, control, entry, laptop, phone } from '../browser/controls.mjs';
+import { broker, control, entry, laptop, phone, unfold } from '../browser/controls.mjs';
 import { of, withBorrowedPage } from '../browser/site.mjs';
 import { site, test } from '../browser/test.mjs';
 import { isInViewport, scrollToTop } from '../browser/visibility.mjs';
@@ -165,9 +165,32 @@ for (const [name, device] of Object.entries({ laptop, phone }))
         await entry(page, id === 1 ? /^Pause/ : /^Crash/).click();
         await playFor(page, 13_000);
       }
-      await playUntil(page, page.getByText(/^Suggested fix: .*, then trigger an unclean election/));
+      const steps = page.getByText(/^Suggested fix: .*, then trigger an unclean election/);
+      await playUntil(page, async () => (await steps.count()) > 0);
+      if (device === phone) await suggestion.tap();
+      await steps.filter({ visible: true }).waitFor();
       assert.deepEqual(await place(), usual);
     }));
+
+test('on a phone, a long fix leaves Send and acks in sight, and is shown before it is applied', () =>
+  atHome(phone, async (page) => {
+    // The last known leader loses its disk, so another broker has to be started and elected before it.
+    for (const id of [3, 2, 1]) {
+      await broker(page, id).tap();
+      if (id === 1) await unfold(page);
+      await entry(page, id === 1 ? /^Wipe/ : /^Crash/).tap();
+      await playFor(page, 13_000);
+    }
+    await playUntil(page, control(page, 'Try: the suggested fix'));
+    await untilLaidOut(page);
+    for (const part of ['#headline', '.st-send', '.st-acks']) assert.ok(await isInViewport(page.locator(part)), part);
+    await control(page, 'Try: the suggested fix').tap();
+    assert.ok(await isInViewport(page.locator('#fix')));
+    assert.match(`${await page.locator('#headline').textContent()}`, /no leader/);
+    await control(page, 'Apply this fix').tap();
+    await playUntil(page, page.locator('[data-broker="2"]:not([data-state=down])'));
+    assert.ok(await page.locator('#fix').isHidden());
+  }));
 
 /**
  * Runs in the page: the controls that scrolling the window doesn't uncover, and the parts with their own scroll bar.
