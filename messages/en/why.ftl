@@ -136,7 +136,10 @@ why-records-lost = { $record ->
         [1] One record was lost
        *[other] { SPELLED($records) } records were lost
     }
-   *[other] { CAPITALIZE($record) } was lost
+   *[other] { $records ->
+        [1] { CAPITALIZE($record) } was lost
+       *[other] { CAPITALIZE($record) } is one of several records that were lost
+    }
 }{ problem-because }
 why-newest-lost = Here is what happened to the most recent of the lost records.
 why-kept-with = Using { fix-settings } would have prevented this, because { $reason }

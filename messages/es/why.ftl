@@ -117,13 +117,16 @@ why-lost-when = El registro se perdió hace { DURATION($ago) }{ $committed ->
     [true] , aunque estaba confirmado.
    *[false] { "." }
 }
-# en: e58903a4
+# en: 2869bd82
 why-records-lost = { $record ->
     [none] { $records ->
         [1] Se perdió un registro
        *[other] Se perdieron { $records } registros
     }
-   *[other] Se perdió { $record }
+   *[other] { $records ->
+        [1] Se perdió { $record }
+       *[other] Se perdieron varios registros (entre ellos { $record })
+    }
 }{ problem-because }
 # en: 587c456b
 why-newest-lost = Estos pasos siguen al último de los registros perdidos.

@@ -111,13 +111,16 @@ why-lost-when = 记录在 { DURATION($ago) } 前丢失{ $committed ->
     [true] ，尽管它当时已提交。
    *[false] 。
 }
-# en: e58903a4
+# en: 2869bd82
 why-records-lost = { $record ->
     [none] { $records ->
         [1] 丢失了 1 条记录
        *[other] 丢失了 { $records } 条记录
     }
-   *[other] { $record } 已丢失
+   *[other] { $records ->
+        [1] { $record } 已丢失
+       *[other] { $record } 等多条记录已丢失
+    }
 }{ problem-because }
 # en: 587c456b
 why-newest-lost = 以下步骤追踪最近丢失的那条记录。

@@ -48,7 +48,7 @@ pub(super) fn sentences(
         // Further waits are details of the first, and anything else is another matter.
         let adverb = (index > 0 && !(has_waits && problem.kind.is_wait())).then_some("also");
         let mut statement = if problem.kind.is_loss() {
-            message!("why-records-lost", record = record.filter(|_| records == 1), records, because)
+            message!("why-records-lost", record, records, because)
         } else {
             // The question about a missing replica has stated the effect.
             let causes =
