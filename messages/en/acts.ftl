@@ -65,11 +65,15 @@ narration-lose-disk-text = { COUNT($nodes) ->
    *[other] After a restart, the brokers have to copy everything from the leaders.
 } That only works if a leader still has the records.
 narration-isolate = You isolated { NODE($nodes) }.
-narration-isolate-text = { COUNT($nodes) ->
-    [1] Only clients can reach the broker, and its other messages are stopped even if they were on their way. If it was
-        a leader, it still acts as one, so watch what happens to the records it receives.
-   *[other] Only clients can reach the brokers, and their other messages are stopped even if they were on their way. Any
-        that were leaders still act as leaders, so watch what happens to the records they receive.
+narration-isolate-text = { $is_running ->
+    [false] A broker that is down stays isolated when it starts again, until you reconnect it.
+   *[true] { COUNT($nodes) ->
+        [1] Only clients can reach the broker, and its
+       *[other] Only clients can reach the brokers, and their
+    } other messages are stopped even if they were on their way.{ $leads ->
+        [true] { " " }An isolated leader still acts as one, so watch what happens to the records it receives.
+       *[false] { "" }
+    }
 }
 narration-slow-disk = { $by ->
     [0] Disk speed on { NODE($nodes) } is back to normal.

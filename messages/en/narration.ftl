@@ -18,7 +18,10 @@ narration-error-detail = Error { $error }: “{ $detail }”
 
 ## Leadership
 
-narration-leaderless = There is no leader{ narration-for-partition }, so nothing can be written or read.
+narration-leaderless = { $partition ->
+    [none] There is no leader, so nothing can be written or read.
+   *[other] { $partition } has no leader, so it can't be written or read.
+}
 narration-leaderless-why = No available replica is known to have every committed record.
 narration-single-copies = { $partitions ->
     [one] { SPELLED($partitions) } partition has its only replica on { broker-list }, so no other broker can take it
@@ -33,9 +36,10 @@ narration-awaited = { COUNT($brokers) ->
 narration-election-pending = Broker { $broker }, the last known leader, is running again, but the controller may not
     hold an election until its next periodic check.
 narration-elr-crashed = { COUNT($brokers) ->
-    [1] Broker { $brokers } crashed, so it will be dropped from the eligible leader replicas (ELR) when it returns.
-   *[other] Brokers { AND($brokers) } crashed, so each will be dropped from the eligible leader replicas (ELR) when it
-        returns.
+    [1] Broker { $brokers } didn't shut down cleanly, so it will be dropped from the eligible leader replicas (ELR)
+        when it returns.
+   *[other] Brokers { AND($brokers) } didn't shut down cleanly, so each will be dropped from the eligible leader
+        replicas (ELR) when it returns.
 }
 narration-last-known-leader-rule = Once the ELR is empty, the last known leader is elected.
 narration-dropped-from-elr = Broker { $broker } is back, but isn't eligible to be leader{ narration-of-partition }.
@@ -48,8 +52,8 @@ narration-leader-paused = { $count ->
    *[other] { SPELLED($count) } partitions can't be read or written while their leader is paused.
 }
 narration-session-runs = { $has_successor ->
-    [true] The controller will elect an in-sync replica once the leader's session expires without a heartbeat.
-   *[false] The leader's heartbeats have stopped, and the controller is waiting for its session to expire.
+    [true] The controller will elect an in-sync replica once broker { $broker }'s session expires without a heartbeat.
+   *[false] Broker { $broker }'s heartbeats have stopped, and the controller is waiting for its session to expire.
 }
 narration-no-controller = Only the controller can elect a leader, and it isn't running.
 narration-elected = Broker { $broker } is now the leader{ narration-of-partition }, in epoch { $epoch }.
@@ -113,9 +117,12 @@ narration-keeps-leading = Broker { $leader } is still the leader.
 ## A broker that has been restarted, and records that have gone from a log
 
 narration-back = Broker { $broker } is back.
-narration-registers = { $has_old_session ->
-    [true] Broker { $broker } can't register again until its old session expires.
-   *[false] The controller has yet to register broker { $broker } and give it a role.
+narration-registers = { $is_cut_off ->
+    [true] Broker { $broker } can't rejoin the cluster while it's cut off from the controller.
+   *[false] { $has_old_session ->
+        [true] Broker { $broker } can't register again until its old session expires.
+       *[false] Broker { $broker } has to register with the controller to find out its role.
+    }
 }
 narration-back-with-tail = Broker { $broker } is back, with records the leader{ narration-of-partition } doesn't have.
 narration-back-with-resent-tail = Broker { $broker } is back, with its old copy of what the producer
@@ -132,9 +139,12 @@ narration-truncated = { COUNT($brokers) ->
         [true] Broker { $brokers } truncated its old copy of { narration-lesson-records }, which the producer had resent.
        *[false] Broker { $brokers } truncated { narration-lesson-records } to match the leader.
     }
-   *[other] Brokers { AND($brokers) } truncated their logs where they differed from the leader's.
+   *[other] Brokers { AND($brokers) } truncated { $internal ->
+        [true] the logs of an internal topic
+       *[false] their logs
+    } where they differed from the leader's.
 }
-narration-truncated-no-loss = That isn't a loss, because the producer's retry reached the new leader.
+narration-truncated-no-loss = The truncation isn't a loss, because the producer's retry reached the new leader.
 narration-gone-for-good = Record { $name } is now gone for good.
 narration-wiped = { $by_power_loss ->
     [true] { SUBJECT($nodes) } lost power, which erased { narration-wiped-records }.
@@ -143,23 +153,32 @@ narration-wiped = { $by_power_loss ->
        *[other] { SUBJECT($nodes) } lost their disks, which held { narration-wiped-records }.
     }
 }
-narration-wiped-records = { $is_named ->
-    [true] { $records ->
-        [1] its copy of record { $name }
-        [2] its copy of records { $name } and { $last_name }
-       *[other] its copy of records { $name } to { $last_name }
-    }
-   *[false] { $records ->
-        [none] copies of some records
-       *[other] its copy of { n-records }
+narration-wiped-records = { $internal ->
+    [true] only records of an internal topic
+   *[false] { $is_named ->
+        [true] { $records ->
+            [1] its copy of record { $name }
+            [2] its copy of records { $name } and { $last_name }
+           *[other] its copy of records { $name } to { $last_name }
+        }
+       *[false] { $records ->
+            [none] copies of some records
+           *[other] its copy of { n-records }
+        }
     }
 }
 narration-wiped-why = { $by_power_loss ->
     [true] { $are_kept ->
-        [true] This is the worst case, in which nothing had reached the disk, but the records are still on another broker.
+        [true] This is the worst case, in which nothing had reached the disk, but { $is_single ->
+            [true] the record is
+           *[false] the records are
+        } still on another broker.
        *[false] This is the worst case, in which nothing had reached the disk.
     }
-   *[false] The records are still on another broker.
+   *[false] { $is_single ->
+        [true] The record is
+       *[false] The records are
+    } still on another broker.
 }
 
 ## The user's record. Its $name is its key, or a letter.
@@ -168,6 +187,7 @@ narration-sets-out = Your record is on its way to the leader.
 narration-under-way = Record { $name } is being written.
 narration-not-written-yet = The leader doesn't have your record yet.
 narration-at-former-leader = Your record is stuck in a request to broker { $broker }, which isn't the leader.
+narration-sent-astray = Your record was sent to broker { $broker }, which is no longer the leader.
 narration-waits-for-former-leader = The producer waits up to { DURATION($timeout) } ({ $setting }) for broker { $broker } to
     respond before it tries the leader.
 narration-outdated-leader = The producer still thinks broker { $broker } is the leader.
@@ -304,7 +324,7 @@ narration-undecided-why = { $has_result ->
     [true] The record survives only if the next leader has it.
    *[false] The record survives if the next leader has it, or if the producer resends it.
 }
-narration-safe-now = Record { $name }, which was in flight, is now safe.
+narration-safe-now = Record { $name } is now safe.
 narration-not-safe-yet = Record { $name } isn't safe yet.
 narration-still-has-it = Your record hasn't been acknowledged, so the producer still has it and is retrying.
 narration-safe-after-retry = The producer's retry succeeded, so record { $name } is safe after a wait of
@@ -332,7 +352,13 @@ narration-timer-offline = { $count ->
    *[other] { $count } partitions
 } will be left without a leader
 narration-timer-elect = { broker-list } will be elected
-narration-timer-remove = { broker-list } will be removed from the ISR
+narration-timer-remove = { $is_partial ->
+    [true] { broker-list } will be removed from the ISR wherever { COUNT($brokers) ->
+        [1] it lags
+       *[other] they lag
+    }
+   *[false] { broker-list } will be removed from the ISR
+}
 narration-timer-rejoin = { broker-list } will fetch again and rejoin the ISR
 narration-timer-retry = the producer will try again
 narration-timer-fail = { $name ->
@@ -357,11 +383,18 @@ narration-records-lost = { $records ->
     [1] One record{ narration-for-partition } is lost.
    *[other] { SPELLED($records) } records{ narration-for-partition } are lost.
 }
+narration-unacknowledged-lost = { $is_named ->
+    [true] Record { $name } is lost, but it was
+   *[false] { $records ->
+        [1] One record is lost, but it was
+       *[other] { $records } records are lost, but they were
+    }
+} never acknowledged.
 narration-being-lost = Records{ narration-for-partition } are being lost.
 narration-lost-because = { CAPITALIZE($because) }.
 narration-lost-differently = { $because ->
-    [none] They were lost in different ways.
-   *[other] They were lost in different ways, but mainly because { $because }.
+    [none] The records were lost in different ways.
+   *[other] The records were lost in different ways, but mainly because { $because }.
 }
 narration-lost-to-last-known = No replica was known to be complete, so the controller elected the last known
     leader, broker { $broker }, although its copy had been erased.
@@ -608,9 +641,12 @@ narration-lesson-truncated = { $is_resent ->
     [true] It truncated its old copy of { narration-lesson-records }, which the producer had resent.
    *[false] It had to truncate { narration-lesson-records } to match the new leader.
 }
-narration-lesson-records = { $is_named ->
-    [true] record { $name }
-   *[false] { n-records }
+narration-lesson-records = { $internal ->
+    [true] { n-records } of an internal topic
+   *[false] { $is_named ->
+        [true] record { $name }
+       *[false] { n-records }
+    }
 }
 narration-lesson-leads-later = It's only a follower for now, but Kafka will make it a leader again within
     { DURATION($interval) }.

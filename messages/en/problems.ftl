@@ -201,7 +201,7 @@ problem-leaders = { COUNT($brokers) ->
     [1] leader
    *[other] leaders
 }
-problem-leaders-replaced = the { problem-leaders }, { broker-list }, { $state ->
+problem-leaders-replaced = the old { problem-leaders }, { broker-list }, { $state ->
     [crashed] crashed
     [power-lost] lost power
     [down] went down

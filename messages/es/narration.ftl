@@ -16,8 +16,11 @@ narration-process = { NODE($node) }
 narration-error = El error fue { $error }.
 # en: fe219170
 narration-error-detail = { $error }: { $detail }
-# en: 9a258019
-narration-leaderless = { narration-for-partition }Nadie lidera. No se puede escribir ni leer.
+# en: f09b4505
+narration-leaderless = { $partition ->
+    [none] Nadie lidera, así que no se puede escribir ni leer.
+   *[other] { $partition } no tiene líder, así que no admite escrituras ni lecturas.
+}
 # en: 87fcf0c6
 narration-leaderless-why = De ninguna copia disponible se sabe que tenga todos los registros a salvo.
 # en: ad8ef066
@@ -34,10 +37,10 @@ narration-awaited = { COUNT($brokers) ->
 }
 # en: 6b474e08
 narration-election-pending = El broker { $broker }, el último líder conocido, vuelve a funcionar, pero puede que el controlador no convoque una elección hasta su próxima comprobación periódica.
-# en: a30c8e5e
+# en: 6c33ac09
 narration-elr-crashed = { COUNT($brokers) ->
-    [1] El broker { $brokers } cayó, así que saldrá de las réplicas elegibles (ELR) cuando vuelva.
-   *[other] Los brokers { AND($brokers) } cayeron, así que cada uno saldrá de las réplicas elegibles (ELR) cuando
+    [1] El broker { $brokers } no se apagó limpiamente, así que saldrá de las réplicas elegibles (ELR) cuando vuelva.
+   *[other] Los brokers { AND($brokers) } no se apagaron limpiamente, así que cada uno saldrá de las réplicas elegibles (ELR) cuando
         vuelva.
 }
 # en: 46daad53
@@ -127,10 +130,13 @@ narration-joined-isr = { $is_everywhere ->
 narration-keeps-leading = El broker { $leader } sigue liderando.
 # en: 6556a339
 narration-back = El broker { $broker } volvió.
-# en: 99d1650d
-narration-registers = { $has_old_session ->
-    [true] El broker { $broker } no puede volver a registrarse hasta que venza su sesión anterior.
-   *[false] El controlador aún tiene que registrar el broker { $broker } y darle un papel.
+# en: 467d2278
+narration-registers = { $is_cut_off ->
+    [true] El broker { $broker } no puede volver al clúster mientras esté incomunicado con el controlador.
+   *[false] { $has_old_session ->
+        [true] El broker { $broker } no puede volver a registrarse hasta que venza su sesión anterior.
+       *[false] El broker { $broker } tiene que registrarse en el controlador para saber su papel.
+    }
 }
 # en: d7cd9325
 narration-back-with-tail = { narration-of-partition }El broker { $broker } volvió, con registros que el líder no tiene.
@@ -140,17 +146,20 @@ narration-leader-decides = Manda el log del líder, aunque el de un seguidor sea
 narration-back-as-follower = El broker { $broker } volvió como seguidor.
 # en: 5ceac8e2
 narration-back-in-sync = El broker { $broker } vuelve a estar sincronizado.
-# en: cccfc79a
+# en: 943d5c35
 narration-truncated = { COUNT($brokers) ->
     [1] { $is_resent ->
         [true] El productor había reenviado { narration-lesson-records }, y el broker { $brokers } truncó su copia
             antigua.
        *[false] El broker { $brokers } truncó { narration-lesson-records } para coincidir con el líder.
     }
-   *[other] Los brokers { AND($brokers) } truncaron sus logs donde diferían del log del líder.
+   *[other] Los brokers { AND($brokers) } truncaron { $internal ->
+        [true] sus logs de un topic interno
+       *[false] sus logs
+    } donde diferían del log del líder.
 }
-# en: cef12d40
-narration-truncated-no-loss = No es una pérdida, porque el reintento del productor llegó al nuevo líder.
+# en: bbcecf66
+narration-truncated-no-loss = El truncado no es una pérdida, porque el reintento del productor llegó al nuevo líder.
 # en: 8863e843
 narration-gone-for-good = El registro { $name } ya se ha perdido para siempre.
 # en: f04ece98
@@ -164,25 +173,34 @@ narration-wiped = { $by_power_loss ->
        *[other] { SUBJECT($nodes) } perdieron sus discos, y con ellos { narration-wiped-records }.
     }
 }
-# en: 26785320
-narration-wiped-records = { $is_named ->
-    [true] { $records ->
-        [1] su copia del registro { $name }
-        [2] su copia de los registros { $name } y { $last_name }
-       *[other] su copia de los registros de { $name } a { $last_name }
-    }
-   *[false] { $records ->
-        [none] copias de algunos registros
-       *[other] su copia de { n-records }
+# en: 67a6772b
+narration-wiped-records = { $internal ->
+    [true] solo registros de un topic interno
+   *[false] { $is_named ->
+        [true] { $records ->
+            [1] su copia del registro { $name }
+            [2] su copia de los registros { $name } y { $last_name }
+           *[other] su copia de los registros de { $name } a { $last_name }
+        }
+       *[false] { $records ->
+            [none] copias de algunos registros
+           *[other] su copia de { n-records }
+        }
     }
 }
-# en: 672c89b1
+# en: b8a8edb9
 narration-wiped-why = { $by_power_loss ->
     [true] { $are_kept ->
-        [true] Es el peor caso, en el que nada había llegado al disco, pero los registros siguen en otro broker.
+        [true] Es el peor caso, en el que nada había llegado al disco, pero { $is_single ->
+            [true] el registro sigue
+           *[false] los registros siguen
+        } en otro broker.
        *[false] Es el peor caso, en el que nada había llegado al disco.
     }
-   *[false] Los registros siguen en otro broker.
+   *[false] { $is_single ->
+        [true] El registro sigue
+       *[false] Los registros siguen
+    } en otro broker.
 }
 # en: eb56cda6
 narration-sets-out = Tu registro va camino del líder.
@@ -192,6 +210,8 @@ narration-under-way = Se está escribiendo el registro { $name }.
 narration-not-written-yet = El líder aún no tiene tu registro.
 # en: 22395f28
 narration-at-former-leader = Tu registro está atascado en una petición al broker { $broker }, que no lidera.
+# en: 4be314ec
+narration-sent-astray = Tu registro se envió al broker { $broker }, que ya no lidera.
 # en: a9a9f76b
 narration-waits-for-former-leader = El productor espera hasta { DURATION($timeout) } ({ $setting }) a que responda el
     broker { $broker } antes de probar con el líder.
@@ -363,8 +383,8 @@ narration-undecided-why = { $has_result ->
     [true] Solo sobrevive si el próximo líder lo tiene.
    *[false] Sobrevive si el próximo líder lo tiene, o si el productor lo reenvía.
 }
-# en: 562fc633
-narration-safe-now = El registro { $name }, que iba en camino, ya está a salvo.
+# en: 483be599
+narration-safe-now = El registro { $name } ya está a salvo.
 # en: d5649696
 narration-not-safe-yet = El registro { $name } aún no está a salvo.
 # en: 7289729d
@@ -379,12 +399,20 @@ narration-records-lost = { $records ->
     [1] { narration-for-partition }Se perdió un registro.
    *[other] { narration-for-partition }Se perdieron { $records } registros.
 }
+# en: b4ee3ace
+narration-unacknowledged-lost = { $is_named ->
+    [true] El registro { $name } se perdió
+   *[false] { $records ->
+        [1] Se perdió un registro
+       *[other] Se perdieron { $records } registros
+    }
+}, pero el productor nunca informó de éxito.
 # en: 3752cda6
 narration-being-lost = { narration-for-partition }Se están perdiendo registros.
-# en: 3f26eeb7
+# en: 8fc92e32
 narration-lost-differently = { $because ->
-    [none] Se perdieron de distintas maneras.
-   *[other] Se perdieron de distintas maneras, pero sobre todo porque { $because }.
+    [none] Los registros se perdieron de distintas maneras.
+   *[other] Los registros se perdieron de distintas maneras, pero sobre todo porque { $because }.
 }
 # en: d218fdc3
 narration-lost-to-last-known = No constaba que ninguna réplica estuviera completa, así que el controlador eligió al último líder conocido, el broker { $broker }, aunque su copia se había borrado.
@@ -638,10 +666,13 @@ narration-lesson-truncated = { $is_resent ->
     [true] Truncó { narration-lesson-records }, que el productor ya había reenviado.
    *[false] Tuvo que truncar { narration-lesson-records } para igualar al nuevo líder.
 }
-# en: 2fe4e488
-narration-lesson-records = { $is_named ->
-    [true] el registro { $name }
-   *[false] { n-records }
+# en: ee9db49f
+narration-lesson-records = { $internal ->
+    [true] { n-records } de un topic interno
+   *[false] { $is_named ->
+        [true] el registro { $name }
+       *[false] { n-records }
+    }
 }
 # en: 4de88caf
 narration-lesson-leads-later = Por ahora es seguidor, pero Kafka volverá a hacerlo líder en { DURATION($interval) } o menos.
@@ -694,10 +725,10 @@ narration-misplaced = En { $partition } hay { narration-lost-count } { $records 
 narration-change-duplicated = { narration-misplaced } por duplicado.
 # en: 272cefa3
 narration-change-overtaken = { narration-misplaced } fuera de orden.
-# en: 3219b79e
+# en: b34fada2
 narration-session-runs = { $has_successor ->
-    [true] El controlador elegirá una réplica sincronizada cuando la sesión del líder caduque sin latidos.
-   *[false] El controlador no recibe sus latidos, y espera a que acabe su sesión.
+    [true] El controlador elegirá una réplica sincronizada cuando la sesión del broker { $broker } caduque sin latidos.
+   *[false] El controlador no recibe latidos del broker { $broker }, y espera a que acabe su sesión.
 }
 # en: 248c3bd4
 narration-elected = { narration-of-partition }Ahora lidera el broker { $broker }, en la época { $epoch }.
@@ -763,8 +794,11 @@ narration-timer-offline = { $count ->
 } sin líder
 # en: 446d74fd
 narration-timer-elect = el liderazgo quedará en { broker-list }
-# en: ac65d7c0
-narration-timer-remove = el ISR dejará fuera { broker-list }
+# en: ec921d9d
+narration-timer-remove = { $is_partial ->
+    [true] el ISR dejará fuera { broker-list } en las particiones con retraso
+   *[false] el ISR dejará fuera { broker-list }
+}
 # en: 625b71aa
 narration-timer-rejoin = se reanudará el fetch y el ISR recuperará { broker-list }
 # en: 2c4221a4

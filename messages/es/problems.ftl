@@ -186,8 +186,8 @@ problem-leaders = { COUNT($brokers) ->
     [1] el líder
    *[other] los líderes
 }
-# en: 7f78dd23
-problem-leaders-replaced = { problem-leaders }, { broker-list }, { problem-was } { $state ->
+# en: d03a75f2
+problem-leaders-replaced = { problem-leaders } de antes, { broker-list }, { problem-was } { $state ->
     [crashed] fuera de servicio por una caída
     [power-lost] sin luz
     [down] fuera de servicio

@@ -16,8 +16,11 @@ narration-process = { NODE($node) }
 narration-error = 错误是 { $error }。
 # en: fe219170
 narration-error-detail = { $error }：{ $detail }
-# en: 9a258019
-narration-leaderless = { narration-for-partition }没有 Leader。既不能写，也不能读。
+# en: f09b4505
+narration-leaderless = { $partition ->
+    [none] 没有 Leader，既不能写，也不能读。
+   *[other] { $partition } 没有 Leader，因此该分区无法读写。
+}
 # en: 87fcf0c6
 narration-leaderless-why = 可用的副本中，没有哪个确知拥有全部安全的记录。
 # en: ad8ef066
@@ -29,8 +32,8 @@ narration-awaited = { COUNT($brokers) ->
 }
 # en: 6b474e08
 narration-election-pending = 已知的最后一任 Leader，即 Broker { $broker }，已恢复运行，但控制器可能要到下一次定期检查时才举行选举。
-# en: a30c8e5e
-narration-elr-crashed = Broker { AND($brokers) } 崩溃了，所以回来时会退出有资格当选的副本集合（ELR）。
+# en: 6c33ac09
+narration-elr-crashed = Broker { AND($brokers) } 没有正常关闭，所以回来时会退出有资格当选的副本集合（ELR）。
 # en: 46daad53
 narration-last-known-leader-rule = ELR 空了以后，已知的最后一任 Leader 当选。
 # en: 5638f859
@@ -111,10 +114,13 @@ narration-joined-isr = { $is_everywhere ->
 narration-keeps-leading = Broker { $leader } 仍是 Leader。
 # en: 6556a339
 narration-back = Broker { $broker } 回来了。
-# en: 99d1650d
-narration-registers = { $has_old_session ->
-    [true] 旧会话到期之前，Broker { $broker } 无法重新注册。
-   *[false] 控制器还需要注册 Broker { $broker } 并为它分配角色。
+# en: 467d2278
+narration-registers = { $is_cut_off ->
+    [true] 与控制器的连接中断期间，Broker { $broker } 无法重新加入集群。
+   *[false] { $has_old_session ->
+        [true] 旧会话到期之前，Broker { $broker } 无法重新注册。
+       *[false] Broker { $broker } 需要向控制器注册，才能得知自己的角色。
+    }
 }
 # en: d7cd9325
 narration-back-with-tail = { narration-of-partition }Broker { $broker } 回来了，带着 Leader 没有的记录。
@@ -124,16 +130,19 @@ narration-leader-decides = 以 Leader 的日志为准，即使 Follower 的日�
 narration-back-as-follower = Broker { $broker } 以 Follower 身份回来了。
 # en: 5ceac8e2
 narration-back-in-sync = Broker { $broker } 重新同步了。
-# en: cccfc79a
+# en: 943d5c35
 narration-truncated = { COUNT($brokers) ->
     [1] { $is_resent ->
         [true] 生产者已重发{ narration-lesson-records }，Broker { $brokers } 截断了自己原有的那一份。
        *[false] 为了与 Leader 保持一致，Broker { $brokers } 截断了{ narration-lesson-records }。
     }
-   *[other] Broker { AND($brokers) } 截断了各自日志中与 Leader 不一致的部分。
+   *[other] Broker { AND($brokers) } 截断了{ $internal ->
+        [true] 各自的内部主题日志
+       *[false] 各自日志
+    }中与 Leader 不一致的部分。
 }
-# en: cef12d40
-narration-truncated-no-loss = 这不算丢失，因为生产者的重试已到达新 Leader。
+# en: bbcecf66
+narration-truncated-no-loss = 这次截断不算丢失，因为生产者的重试已到达新 Leader。
 # en: 8863e843
 narration-gone-for-good = 记录 { $name } 现在永久丢失了。
 # en: f04ece98
@@ -144,25 +153,28 @@ narration-wiped = { $by_power_loss ->
        *[other] { SUBJECT($nodes) } 丢了各自的磁盘，因此失去了{ narration-wiped-records }。
     }
 }
-# en: 26785320
-narration-wiped-records = { $is_named ->
-    [true] { $records ->
-        [1] 记录 { $name } 的副本
-        [2] 记录 { $name } 和 { $last_name } 的副本
-       *[other] 记录 { $name } 到 { $last_name } 的副本
-    }
-   *[false] { $records ->
-        [none] 部分记录的副本
-       *[other] { " " }{ n-records }的副本
+# en: 67a6772b
+narration-wiped-records = { $internal ->
+    [true] 内部主题的部分记录
+   *[false] { $is_named ->
+        [true] { $records ->
+            [1] 记录 { $name } 的副本
+            [2] 记录 { $name } 和 { $last_name } 的副本
+           *[other] 记录 { $name } 到 { $last_name } 的副本
+        }
+       *[false] { $records ->
+            [none] 部分记录的副本
+           *[other] { " " }{ n-records }的副本
+        }
     }
 }
-# en: 672c89b1
+# en: b8a8edb9
 narration-wiped-why = { $by_power_loss ->
     [true] { $are_kept ->
-        [true] 这是最坏的情况，即什么都还没写到磁盘上，但这些记录仍在其他 Broker 上。
+        [true] 这是最坏的情况，即什么都还没写到磁盘上，但记录仍在其他 Broker 上。
        *[false] 这是最坏的情况，即什么都还没写到磁盘上。
     }
-   *[false] 这些记录仍在其他 Broker 上。
+   *[false] 记录仍在其他 Broker 上。
 }
 # en: eb56cda6
 narration-sets-out = 你的记录正发往 Leader。
@@ -172,6 +184,8 @@ narration-under-way = 正在写入记录 { $name }。
 narration-not-written-yet = Leader 还没有你的记录。
 # en: 22395f28
 narration-at-former-leader = 你的记录卡在发给 Broker { $broker } 的请求中，而它不是 Leader。
+# en: 4be314ec
+narration-sent-astray = 你的记录发给了 Broker { $broker }，而它已不是 Leader。
 # en: a9a9f76b
 narration-waits-for-former-leader = 生产者会等待 Broker { $broker } 响应，最长 { DURATION($timeout) }（{ $setting }），之后才尝试 Leader。
 # en: 91fd601b
@@ -329,8 +343,8 @@ narration-undecided-why = { $has_result ->
     [true] 只有下一任 Leader 拥有它，它才能保留。
    *[false] 如果下一任 Leader 拥有它，或生产者重新发送，它就能保留。
 }
-# en: 562fc633
-narration-safe-now = 之前在途的记录 { $name } 现在安全了。
+# en: 483be599
+narration-safe-now = 记录 { $name } 现在安全了。
 # en: d5649696
 narration-not-safe-yet = 记录 { $name } 还不安全。
 # en: 7289729d
@@ -342,12 +356,17 @@ narration-lost-count = { $exact ->
 }
 # en: 8814677c
 narration-records-lost = { narration-for-partition }{ $records } 条记录丢失了。
+# en: b4ee3ace
+narration-unacknowledged-lost = { $is_named ->
+    [true] 记录 { $name } 丢失了
+   *[false] { $records } 条记录丢失了
+}，但生产者从未收到确认。
 # en: 3752cda6
 narration-being-lost = { narration-for-partition }记录正在不断丢失。
-# en: 3f26eeb7
+# en: 8fc92e32
 narration-lost-differently = { $because ->
-    [none] 它们丢失的原因各不相同。
-   *[other] 它们丢失的原因各不相同，但主要是因为：{ $because }。
+    [none] 这些记录丢失的原因各不相同。
+   *[other] 这些记录丢失的原因各不相同，但主要是因为：{ $because }。
 }
 # en: d218fdc3
 narration-lost-to-last-known = 没有哪个副本确知是完整的，所以控制器选出了已知的最后一任 Leader，即 Broker { $broker }，尽管它的副本已被抹掉。
@@ -583,10 +602,13 @@ narration-lesson-truncated = { $is_resent ->
     [true] 它截断了原有的{ narration-lesson-records }，生产者此前已重发。
    *[false] 为了与新 Leader 一致，它截断了{ narration-lesson-records }。
 }
-# en: 2fe4e488
-narration-lesson-records = { $is_named ->
-    [true] 记录 { $name }
-   *[false] { " " }{ n-records }
+# en: ee9db49f
+narration-lesson-records = { $internal ->
+    [true] 内部主题的 { n-records }
+   *[false] { $is_named ->
+        [true] 记录 { $name }
+       *[false] { " " }{ n-records }
+    }
 }
 # en: 4de88caf
 narration-lesson-leads-later = 它暂时只是 Follower，但 Kafka 会在 { DURATION($interval) } 内让它重新担任 Leader。
@@ -635,10 +657,10 @@ narration-misplaced = { $partition } 中有 { narration-lost-count } 条记录
 narration-change-duplicated = { narration-misplaced }重复。
 # en: 272cefa3
 narration-change-overtaken = { narration-misplaced }乱序。
-# en: 3219b79e
+# en: b34fada2
 narration-session-runs = { $has_successor ->
-    [true] Leader 的会话因没有心跳而过期后，控制器会选出一个同步副本。
-   *[false] 控制器收不到它的心跳，会一直等到它的会话结束。
+    [true] Broker { $broker } 的会话因没有心跳而过期后，控制器会选出一个同步副本。
+   *[false] 控制器收不到 Broker { $broker } 的心跳，会一直等到它的会话结束。
 }
 # en: 248c3bd4
 narration-elected = { narration-of-partition }现在 Broker { $broker } 是 Leader，epoch 为 { $epoch }。
@@ -701,8 +723,11 @@ narration-timer-offline = { $count ->
 }
 # en: 446d74fd
 narration-timer-elect = { broker-list } 将当选
-# en: ac65d7c0
-narration-timer-remove = { broker-list } 将被移出 ISR
+# en: ec921d9d
+narration-timer-remove = { $is_partial ->
+    [true] { broker-list } 将在其落后的分区中被移出 ISR
+   *[false] { broker-list } 将被移出 ISR
+}
 # en: 625b71aa
 narration-timer-rejoin = { broker-list } 将重新拉取并回到 ISR
 # en: 2c4221a4

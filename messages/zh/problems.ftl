@@ -174,8 +174,8 @@ problem-leaders = { COUNT($brokers) ->
     [1] Leader
    *[other] 各 Leader
 }
-# en: 7f78dd23
-problem-leaders-replaced = { problem-leaders }（{ broker-list }）{ problem-was }{ $state ->
+# en: d03a75f2
+problem-leaders-replaced = 原来的 { problem-leaders }（{ broker-list }）{ problem-was }{ $state ->
     [crashed] 崩溃
     [power-lost] 断电
     [down] 宕机

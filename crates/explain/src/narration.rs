@@ -41,7 +41,7 @@ use serde::Serialize;
 use view::session::SessionView;
 use view::timeline::subjects::Subjects;
 
-use self::claim::{Claim, Statement};
+use self::claim::{Claim, Lesson, Record, Statement};
 use self::compose::{Caption, compose};
 use self::fact::{Fact, Role};
 pub use self::situation::Audience;
@@ -151,7 +151,7 @@ fn facts(situation: &Situation<'_>, is_hurried: bool) -> Vec<Fact> {
         removal::wipe(situation),
     ];
     let mut facts = Vec::from_iter(harms.into_iter().flatten());
-    facts.extend(outcome(situation, is_hurried));
+    facts.extend(outcome(situation, &facts, is_hurried));
     let outages = outage::facts(situation, &facts);
     let asides = asides(situation, facts.iter().find(|it| it.role == Role::Outcome));
     facts.into_iter().chain(outages).chain(asides).collect()
@@ -159,7 +159,7 @@ fn facts(situation: &Situation<'_>, is_hurried: bool) -> Vec<Fact> {
 
 /// What the act has led to: for an act on a client, what that client does. Otherwise the election, or else the newest
 /// change of an ISR, or else the act itself.
-fn outcome(situation: &Situation<'_>, is_hurried: bool) -> Option<Fact> {
+fn outcome(situation: &Situation<'_>, harms: &[Fact], is_hurried: bool) -> Option<Fact> {
     lesson::end_of_tour(situation)
         .or_else(|| txn::outcome(situation))
         .or_else(|| group::outcome(situation))
@@ -178,7 +178,7 @@ fn outcome(situation: &Situation<'_>, is_hurried: bool) -> Option<Fact> {
         .or_else(|| raft::active_controller(situation))
         .or_else(|| election::outcome(situation, /* of_internal_topics */ true))
         .or_else(|| traffic::outcome(situation))
-        .or_else(|| act::confirmation(situation))
+        .or_else(|| act::confirmation(situation, harms))
 }
 
 /// What else has happened, for the text.
@@ -192,7 +192,9 @@ fn asides(situation: &Situation<'_>, outcome: Option<&Fact>) -> Vec<Fact> {
         all.extend(wait::silence(situation));
         all.extend(isr::lagged(situation));
         all.extend(election::outcome(situation, /* of_internal_topics */ false).map(Fact::into_aside));
-        all.extend(record::progress(situation));
+        let is_repeated =
+            |it: &Fact| it.says.claim == Record::SafeNow.into() && claim == Some(Lesson::Recovered.into());
+        all.extend(record::progress(situation).filter(|it| !is_repeated(it)));
         all.extend(traffic::longest_wait(situation));
     }
     all.extend(capacity::limits(situation));

@@ -17,12 +17,13 @@ use simulation::act::{Operation, StepInput};
 use simulation::observe::MomentKind;
 use view::event::consequence::Kind;
 use view::name;
+use view::problem::ProblemKind;
 
-use super::claim::{Act, Claim, Shared, Statement};
+use super::claim::{Act, Claim, Removal, Shared, Statement};
 use super::fact::{Fact, Role};
 use super::narrated_acts::last_operation;
 use super::situation::{Audience, Situation};
-use super::{loss, outage, placement, rack, record, removal};
+use super::{outage, placement, rack};
 use crate::event::act::{altered_settings, configured_settings, device, link, on_directory};
 use crate::message::{acks_arg, acks_of};
 use crate::{Arg, Subject, ToArg, amount};
@@ -77,13 +78,12 @@ pub fn crashed_leader(situation: &Situation<'_>) -> Option<Fact> {
 }
 
 /// Confirms the act. After a few seconds, it gives way to a problem that has another cause.
-pub fn confirmation(situation: &Situation<'_>) -> Option<Fact> {
+pub fn confirmation(situation: &Situation<'_>, harms: &[Fact]) -> Option<Fact> {
     let is_accepted = matches!(response(situation), Some(Answer::Response(_)));
-    let has = |harm: fn(&Situation<'_>) -> Option<Fact>| harm(situation).or_else(|| loss::lost(situation)).is_some();
+    if harms.iter().any(|harm| speaks_for_act(situation, harm)) {
+        return None;
+    }
     let fact = match situation.command() {
-        // The harm that these acts have come to says more.
-        Command::Produce(_) if situation.just_sent().is_some() && has(record::harm) => return None,
-        Command::PowerLoss(_) | Command::LoseDisk(_) if has(removal::wipe) => return None,
         Command::Admin(admin) => of_request(situation, admin, is_accepted),
         command => of_process(situation, command)
             .or_else(|| of_link(situation, command))
@@ -92,6 +92,17 @@ pub fn confirmation(situation: &Situation<'_>) -> Option<Fact> {
     let fact = done(situation, fact.unwrap_or_else(|| of_cluster(situation)));
     let role = if outage::outlasts_act(situation) { Role::Aside } else { Role::Outcome };
     Some(Fact { role, keeps_text: situation.is_just_after_act(), ..fact })
+}
+
+/// Whether the act has come to this harm, which then says more than a confirmation.
+fn speaks_for_act(situation: &Situation<'_>, harm: &Fact) -> bool {
+    let is_wipe = matches!(situation.command(), Command::PowerLoss(_) | Command::LoseDisk(_));
+    match harm.says.claim {
+        Claim::Record(_) => situation.just_sent().is_some(),
+        Claim::Removal(Removal::Wiped) => is_wipe,
+        Claim::Loss(_) | Claim::Problem(ProblemKind::Lost) => is_wipe || situation.just_sent().is_some(),
+        _ => false,
+    }
 }
 
 /// The fact as an event of the act's processes. A figure's reader hasn't done what the stage has buttons for.
@@ -143,9 +154,7 @@ fn throttle_not_set(situation: &Situation<'_>) -> Option<Fact> {
         let cluster = situation.cluster();
         let current =
             cluster.registration(cluster.partition_named(&entry.partition.topic, entry.partition.partition)?)?;
-        for broker in current.replicas.iter().chain(entry.replicas.as_deref().unwrap_or_default()) {
-            unanswered.insert(*broker);
-        }
+        unanswered.extend(current.replicas.iter().chain(entry.replicas.as_deref().unwrap_or_default()).copied());
     }
     for (_, choice) in history.choices().range(act.from.position..act.to.position) {
         let StepInput::Operate(Operation::Command { command: ClientCommand::Request { tag, request, .. }, .. }) =
@@ -198,7 +207,7 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
         Command::LoseDisk(_) => {
             (say!(Act::LoseDisk, nodes = capitalised_targets()), say!(Rule::LoseDiskText, nodes), &[])
         }
-        Command::Isolate(_) => (say!(Act::Isolate, nodes = targets), say!(Rule::IsolateText, nodes), &[Controller]),
+        Command::Isolate(_) => (say!(Act::Isolate, nodes = targets), of_isolation(situation), &[Controller]),
         Command::SlowDisk { per_append: by, .. } => {
             (say!(Act::SlowDisk, nodes = targets, by), say!(Rule::SlowText, by), &[])
         }
@@ -226,7 +235,7 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
         command,
         Command::Stop(_) | Command::Roll { .. } | Command::Pause(_) | Command::PowerLoss(_) | Command::LoseDisk(_)
     );
-    let named = Vec::from_iter(situation.board.brokers.iter().map(|it| it.id).filter(|id| situation.names_broker(*id)));
+    let named = Vec::from_iter(situation.named_brokers().map(|id| id.0));
     let single_copies = (takes_away && situation.act.line.racks.is_empty())
         .then(|| placement::single_copies(situation, &named))
         .flatten();
@@ -246,6 +255,14 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
         (_, true) => Fact::with_text(headline, say!(Rule::ClientText)),
         _ => Fact::with_text(headline, say!(Rule::ControllerText)).with_signs(&[Controller]),
     })
+}
+
+/// What isolation does depends on whether the brokers are running, and on whether they lead.
+fn of_isolation(situation: &Situation<'_>) -> Statement {
+    let running = || situation.named_brokers().filter(|id| !situation.is_down(id.0));
+    let is_led = |partition| running().any(|id| situation.cluster().leading(id, partition).is_some());
+    let leads = situation.user_partitions().into_iter().any(|(id, _)| is_led(id));
+    say!(Act::IsolateText, nodes = situation.processes, is_running = running().next().is_some(), leads)
 }
 
 /// Whether the processes of a power loss were down already, so that it has left no connection open.

@@ -11,7 +11,7 @@ use view::name;
 use view::why::delivery;
 
 use super::claim::{Claim, Txn};
-use super::fact::{Fact, Role};
+use super::fact::{Fact, Role, grouped};
 use super::situation::Situation;
 use super::{record, txn};
 use crate::{Message, why};
@@ -30,15 +30,9 @@ fn deliveries<'a>(situation: &Situation<'a>) -> impl Iterator<Item = &'a Irregul
 
 /// One sentence for the failed sends of each producer, partition, error and limit, and then those about consumers.
 pub fn sentences(situation: &Situation<'_>) -> Vec<Message> {
-    let mut groups: Vec<Vec<&FailedSend>> = Vec::new();
-    for failed in failed_sends(situation) {
-        let key = |it: &FailedSend| (it.first.producer, it.partition, send_error(it.error), it.setting);
-        match groups.iter_mut().find(|group| key(group[0]) == key(failed)) {
-            Some(group) => group.push(failed),
-            None => groups.push(vec![failed]),
-        }
-    }
-    let mut all = Vec::from_iter(groups.iter().rev().map(|group| failures(situation, group)));
+    let key = |it: &FailedSend| (it.first.producer, it.partition, send_error(it.error), it.setting);
+    let groups = grouped(failed_sends(situation).map(|it| (key(it), it)));
+    let mut all = Vec::from_iter(groups.iter().rev().map(|(_, group)| failures(situation, group)));
     all.extend(delivery::summary(situation.cluster(), deliveries(situation)).iter().rev().map(why::sentence));
     all
 }

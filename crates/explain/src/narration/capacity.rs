@@ -10,7 +10,7 @@ use view::event::consequence::{Kind, Reason};
 use view::process::as_broker;
 
 use super::claim::Statement;
-use super::fact::{Fact, Role};
+use super::fact::{Fact, Role, grouped};
 use super::placement;
 use super::situation::{Situation, broker_of};
 use crate::{amount, bottleneck};
@@ -73,8 +73,7 @@ fn backlogs(situation: &Situation<'_>, partition: &PartitionView) -> Vec<Stateme
     if situation.partition_id(partition).and_then(|id| situation.cluster().acting_leader(id)).is_none() {
         return Vec::new();
     }
-    // The limit and whether they fall further behind, with the followers.
-    let mut groups: Vec<((Bottleneck, bool), Vec<i32>)> = Vec::new();
+    let mut limited = Vec::new();
     for replica in partition.replicas.iter().filter(|replica| replica.role == ReplicaRole::Follower) {
         let Some(BacklogView { bottleneck: Some(limit), outlook, .. }) = &replica.backlog else { continue };
         // The bottleneck comes from a run ahead, which may see a throttle that its broker does not have yet.
@@ -86,13 +85,8 @@ fn backlogs(situation: &Situation<'_>, partition: &PartitionView) -> Vec<Stateme
             BottleneckKind::FollowerThrottle => rate(Side::Follower),
             _ => Some(limit.limit),
         };
-        if current != Some(limit.limit) {
-            continue;
-        }
-        let key = (*limit, *outlook == Outlook::NotCatchingUp);
-        match groups.iter_mut().find(|(known, _)| *known == key) {
-            Some((_, brokers)) => brokers.push(replica.broker),
-            None => groups.push((key, vec![replica.broker])),
+        if current == Some(limit.limit) {
+            limited.push(((*limit, *outlook == Outlook::NotCatchingUp), replica.broker));
         }
     }
     let sentence = |((limit, falls_behind), brokers): ((Bottleneck, bool), Vec<i32>)| {
@@ -102,7 +96,7 @@ fn backlogs(situation: &Situation<'_>, partition: &PartitionView) -> Vec<Stateme
             false => say!(Capacity::Copying, brokers, partition, limit),
         }
     };
-    groups.into_iter().map(sentence).collect()
+    grouped(limited).into_iter().map(sentence).collect()
 }
 
 /// What limits the records that are now being transferred from one process to another, if that takes at least 50 ms.

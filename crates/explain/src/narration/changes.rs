@@ -11,7 +11,7 @@ use view::problem::ProblemKind;
 use view::problem::loss::Loss;
 
 use super::claim::{Shared, Statement};
-use super::fact::Fact;
+use super::fact::{Fact, grouped};
 use super::situation::{Audience, Situation};
 use super::{act, application, misplaced};
 use crate::{Message, problem};
@@ -32,12 +32,7 @@ pub fn list(situation: &Situation<'_>) -> Vec<Message> {
                 == (one.kind, one.process, one.other, &one.reason, one.partition.is_some())
         };
         match groups.iter().position(|(first, _)| is_alike(first)) {
-            Some(index) => {
-                let (_, partitions) = &mut groups[index];
-                if let Some(partition) = one.partition {
-                    partitions.insert(partition);
-                }
-            }
+            Some(index) => groups[index].1.extend(one.partition),
             None if groups.len() < MAX_SENTENCES => groups.push((one, one.partition.into_iter().collect())),
             None => unlisted += 1,
         }
@@ -92,17 +87,9 @@ pub fn of_storage(situation: &Situation<'_>) -> Option<Fact> {
 
 /// The records lost since the act: one sentence for each partition and cause.
 fn losses(situation: &Situation<'_>) -> Vec<Message> {
-    // The newest loss of each partition and cause, and how many records are lost so.
-    let mut groups: Vec<(&Loss, u32)> = Vec::new();
-    for loss in situation.lost.iter().rev() {
-        let is_alike =
-            |known: &Loss| (known.partition, &known.explanation.cause) == (loss.partition, &loss.explanation.cause);
-        match groups.iter_mut().find(|(known, _)| is_alike(known)) {
-            Some((_, records)) => *records += loss.records,
-            None => groups.push((loss, loss.records)),
-        }
-    }
-    let sentence = |(loss, records): (&Loss, u32)| {
+    let groups = grouped(situation.lost.iter().rev().map(|it| ((it.partition, &it.explanation.cause), &**it)));
+    let sentence = |(_, alike): (_, Vec<&Loss>)| {
+        let (loss, records) = (alike[0], alike.iter().map(|it| it.records).sum::<u32>());
         let (partition, name) =
             (loss.partition.map(|id| situation.partition_name(id)), situation.last_name(&loss.newest));
         let cause = crate::loss::cause(&view::ledger::read::cause(loss.explanation.cause.clone()));

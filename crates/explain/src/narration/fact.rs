@@ -102,3 +102,15 @@ impl Fact {
         matches!(self.role, Role::Harm | Role::Outage | Role::Secondary)
     }
 }
+
+/// The values of each key, for one sentence each. Keys and values stay in the order in which they first appear.
+pub fn grouped<K: PartialEq, V>(entries: impl IntoIterator<Item = (K, V)>) -> Vec<(K, Vec<V>)> {
+    let mut groups: Vec<(K, Vec<V>)> = Vec::new();
+    for (key, value) in entries {
+        match groups.iter_mut().find(|(known, _)| *known == key) {
+            Some((_, values)) => values.push(value),
+            None => groups.push((key, vec![value])),
+        }
+    }
+    groups
+}

@@ -65,7 +65,9 @@ pub fn of_election(
         Some(Lesson { headline, why: vec![elected.clone(), detail] })
     };
     record.and_then(|record| luck(situation, record, elected).or_else(|| retry(record))).or_else(|| {
-        let why = vec![elected.clone(), others_keep_leaders.filter(|_| situation.has_lessons())?.clone()];
+        let mut others = situation.user_partitions().into_iter().filter(|(other, _)| *other != id);
+        let is_first = situation.has_lessons() && others.all(|(_, it)| it.leader.as_ref() == it.replicas.first());
+        let why = vec![elected.clone(), others_keep_leaders.filter(|_| is_first)?.clone()];
         let partition = situation.partition_name(id);
         Some(Lesson { headline: vec![say!(Lesson::OneNewLeader, partition)], why })
     })

@@ -30,9 +30,11 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
     let is_named = records == 1 && (is_users || !situation.has_tape());
     // The tally counts the whole run.
     let total = situation.problems.loss().map(|all| all.records).filter(|total| *total > records);
+    let (was_promised, last) = (all.iter().any(|it| it.explanation.promised), situation.last_name(&newest.newest));
     let says = match total {
+        _ if !was_promised => say!(Loss::UnacknowledgedLost, records, is_named, name = last),
         _ if records > 1 && is_ongoing(situation, newest) => say!(Loss::BeingLost, partition = only),
-        _ if is_named => say!(Loss::RecordLost, name = situation.last_name(&newest.newest)),
+        _ if is_named => say!(Loss::RecordLost, name = last),
         Some(total) => say!(Loss::MoreLost, records, total),
         None if situation.has_tape() => {
             Statement::new(Claim::Problem(ProblemKind::Lost), problem::effect(world, &lost))
@@ -42,7 +44,7 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
     let silence = silence::of_loss(situation.cluster(), newest).map(|it| Statement::new(Shared::Silence, it));
     let holder = only_holder(situation, newest).filter(|_| is_named).map(|broker| say!(Loss::OnlyItHad, broker));
     let mut why = Vec::from_iter(silence.into_iter().chain([holder.unwrap_or_else(|| cause(situation, &lost))]));
-    why.extend(total.filter(|_| is_named).map(|records| say!(Loss::LostInAll, records)));
+    why.extend(total.filter(|_| is_named || !was_promised).map(|records| say!(Loss::LostInAll, records)));
     let promised = all.iter().rfind(|it| it.explanation.promised && it.newest.append.is_some());
     let acks = promised.and_then(|it| it.newest.acks);
     let is_shared = all.iter().all(|it| it.newest.acks.is_none_or(|own| Some(own) == acks));

@@ -1,14 +1,13 @@
 //! What the narration says about records that a retry has duplicated or put out of order since the act, which is the
 //! last thing that a user or a story did to the cluster.
 
-use replication::base::id::{NodeId, RecordId};
+use replication::base::id::NodeId;
 use view::event::consequence::finds_all_misplaced;
 use view::ledger::misplaced::{Misplaced, is_numbered};
 use view::name;
-use view::record::name::Names;
 
 use super::claim::Statement;
-use super::fact::{Fact, Role};
+use super::fact::{Fact, Role, grouped};
 use super::situation::Situation;
 use crate::Message;
 
@@ -57,24 +56,14 @@ fn is_overtaken(misplaced: &Misplaced) -> bool {
 
 /// The wanted batches, in one list for each partition.
 fn by_partition<'a>(situation: &'a Situation<'_>, is_wanted: fn(&Misplaced) -> bool) -> Vec<Vec<&'a Misplaced>> {
-    let mut groups: Vec<Vec<&Misplaced>> = Vec::new();
-    for one in situation.misplaced.iter().filter(|one| is_wanted(one)) {
-        match groups.iter_mut().find(|group| group[0].batch.partition == one.batch.partition) {
-            Some(group) => group.push(one),
-            None => groups.push(vec![one]),
-        }
-    }
-    groups
+    let wanted = situation.misplaced.iter().filter(|it| is_wanted(it));
+    grouped(wanted.map(|it| (it.batch.partition, it))).into_iter().map(|(_, all)| all).collect()
 }
 
 /// The partition, the name of the first record, and the number of records.
 fn summary(situation: &Situation<'_>, all: &[&Misplaced]) -> (Option<String>, String, u32) {
     let partition = all[0].batch.partition.map(|id| situation.partition_name(id));
-    (partition, name_of(situation, all[0].batch.first), all.iter().map(|one| one.batch.records).sum())
-}
-
-fn name_of(situation: &Situation<'_>, record: RecordId) -> String {
-    Names::new(situation.session.history()).of(record)
+    (partition, situation.name_of(all[0].batch.first), all.iter().map(|one| one.batch.records).sum())
 }
 
 fn duplicated(situation: &Situation<'_>, all: &[&Misplaced]) -> Statement {
@@ -92,7 +81,7 @@ fn overtaken(situation: &Situation<'_>, all: &[&Misplaced]) -> Option<Statement>
         let exact = finds_all_misplaced(situation.session.history());
         return Some(say!(Misplacement::ChangeOvertaken, partition, records, exact));
     }
-    Some(say!(Misplacement::Overtaken, partition, name, later = name_of(situation, later)))
+    Some(say!(Misplacement::Overtaken, partition, name, later = situation.name_of(later)))
 }
 
 /// The batch's producer, and whether it is idempotent.

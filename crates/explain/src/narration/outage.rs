@@ -2,11 +2,13 @@
 //! too few in-sync replicas are one too.
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::sort::sort_by_key;
 use replication::base::time::Micros;
 use scenario::language::sign::Sign::{Controller, Isr};
 use simulation::cluster::End;
 use simulation::world::World;
 use view::board::ProcessState;
+use view::event::consequence::Kind::{Created, Elected, Leaderless, LeftIsr};
 use view::name;
 use view::problem::Problem;
 use view::problem::ProblemKind::{self, *};
@@ -49,6 +51,8 @@ pub fn facts(situation: &Situation<'_>, earlier: &[Fact]) -> Vec<Fact> {
     }
     all.extend(paused_leaders(situation, &worse));
     all.iter_mut().skip(1).for_each(|it| it.role = Role::Secondary);
+    // If they don't all fit, a wait is the one to leave out, because the tally shows it too.
+    sort_by_key(&mut all, |it| it.says.claim == Claim::Problem(Stalled));
     // Beside another outage, that writes are waiting is no news.
     if let Some(problem) = passing.filter(|_| all.is_empty()) {
         let says = say!(Traffic::StillWaiting, adverb = whose_wait(situation, problem));
@@ -74,11 +78,12 @@ fn paused_leaders(situation: &Situation<'_>, told: &[&Problem]) -> Option<Fact> 
 
 /// Whether a reader who knows of the `worse` problem has no need to be told of this one.
 fn follows_from(problem: &Problem, worse: &Problem) -> bool {
-    let lacks_leader =
-        matches!(worse.kind, Offline | DeadLeader) && problem.partitions.iter().all(|id| worse.partitions.contains(id));
+    let is_covered = || problem.partitions.iter().all(|id| worse.partitions.contains(id));
+    let lacks_leader = matches!(worse.kind, Offline | DeadLeader) && is_covered();
     match problem.kind {
         Rejected | Stalled => lacks_leader || worse.kind.is_wait() || problem::follows_from(problem, worse),
         UnderMinIsr => lacks_leader || worse.obstacle() == Some(Obstacle::TooFewReplicas),
+        Blocked if worse.kind == UnderMinIsr => is_covered(),
         DeadFollower | Blocked => !worse.partitions.is_empty(),
         _ => false,
     }
@@ -110,10 +115,11 @@ fn is_users_wait(situation: &Situation<'_>, problem: &Problem) -> bool {
 /// that. The details then change too quickly to be read.
 fn is_passing(situation: &Situation<'_>, problem: &Problem) -> bool {
     let has = |kind| situation.problems.of_kind(kind).is_some();
+    let short = situation.problems.of_kind(UnderMinIsr).map_or(&[][..], |it| &it.partitions);
     let is_after_failover =
         problem.causes.iter().all(|fault| fault.kind == FaultKind::Down) && is_switching(situation.world());
     match problem.obstacle() {
-        Some(Obstacle::TooFewReplicas) => !has(UnderMinIsr),
+        Some(Obstacle::TooFewReplicas) => !problem.partitions.iter().any(|id| short.contains(id)),
         Some(Obstacle::Follower) => is_after_failover && !has(DeadFollower) && !has(DeadLeader),
         Some(Obstacle::FormerLeader | Obstacle::LeaderNotReady) => is_after_failover && !has(DeadLeader),
         Some(Obstacle::None) => is_aftermath(problem),
@@ -138,10 +144,8 @@ fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>, ha
     let only = problem.partitions.first().copied().filter(|_| count == 1);
     let name = only.map(|id| situation.partition_name(id));
     let partition = name.as_ref().and_then(|name| situation.name_if_needed(name));
-    let is_of_act = |it: &_| situation.has_caused(it);
     // "Still" keeps an outage that was there before from reading as the act's result.
-    let is_old =
-        outcome.is_some() && problem.since.0 <= situation.act.from.time && !problem.causes.iter().any(is_of_act);
+    let is_old = outcome.is_some() && predates_act(situation, problem);
     let adverb = whose_wait(situation, problem).or(is_old.then_some("still"));
     let is_crash = |it: &Fact| matches!(it.says.claim, Claim::Act(Act::CrashedLeader | Act::Crash));
     let has_crashed_it = outcome.is_some_and(|it| is_crash(it) && it.partition == name);
@@ -165,7 +169,7 @@ fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>, ha
         .flatten();
     let lesson =
         faults.map(|it| Lesson { headline: vec![Statement::new(Shared::Faults, it), says.clone()], why: why.clone() });
-    let is_explained = !problem.causes.is_empty() && problem.causes.iter().all(is_of_act);
+    let is_explained = !problem.causes.is_empty() && problem.causes.iter().all(|it| situation.has_caused(it));
     let cause = problem::cause(world, problem).filter(|_| !is_explained && !has_own_cause);
     why.extend(cause.map(|it| Statement::new(Shared::Cause, it)));
     why.retain(|_| !outcome.is_some_and(|it| it.keeps_text || it.says.claim == Claim::Record(Record::Refused)));
@@ -179,6 +183,14 @@ fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>, ha
         _ => &[],
     };
     Fact { why, lesson, waits, partition: name, ..Fact::new(Role::Outage, says) }.with_signs(signs)
+}
+
+/// A problem is dated by its oldest fault or record, but an election or a smaller ISR since then makes it a new one.
+fn predates_act(situation: &Situation<'_>, problem: &Problem) -> bool {
+    let all = situation.consequences.iter().filter(|it| matches!(it.kind, Created | Elected | Leaderless | LeftIsr));
+    problem.since.0 <= situation.act.from.time
+        && !problem.causes.iter().any(|it| situation.has_caused(it))
+        && !all.filter_map(|it| it.partition).any(|id| problem.partitions.contains(&id))
 }
 
 /// The causes of a problem. Brokers that are down are named together, or the others would seem to be running.
@@ -217,7 +229,8 @@ fn reasons(situation: &Situation<'_>, problem: &Problem, only: Option<TopicParti
         }
         (DeadLeader, _) if !situation.has_controller() => vec![say!(Partition::NoController)],
         (DeadLeader, Some(it)) if !situation.has_timer() && it.leader.is_some_and(|it| situation.is_down(it.0)) => {
-            vec![say!(Partition::SessionRuns, has_successor = it.isr.iter().any(|it| !situation.is_down(it.0)))]
+            let has_successor = it.isr.iter().any(|it| !situation.is_down(it.0));
+            vec![say!(Partition::SessionRuns, has_successor, broker = it.leader.map(|it| it.0))]
         }
         (DeadFollower, _) if !situation.has_timer() => vec![say!(Rule::UnnoticedWhy)],
         _ if problem.kind == UnderMinIsr || problem.obstacle() == Some(Obstacle::TooFewReplicas) => {

@@ -23,22 +23,22 @@ struct Removed<'a> {
     records: Option<i64>,
     /// The first and the last record, if they are lettered and come from one log.
     names: Option<(String, String)>,
+    internal: bool,
 }
 
 /// Removals from the user's topics hide those from the internal ones, which the stage doesn't draw.
 fn removed<'a>(situation: &Situation<'a>, is_wanted: fn(LossCause) -> bool) -> Option<Removed<'a>> {
     let since_act = situation.world().truth.losses.iter().rev().take_while(|it| it.step > situation.act.from.position);
     let mut all = Vec::from_iter(since_act.filter(|it| is_wanted(it.cause) && !it.batches.is_empty()).map(|it| &**it));
-    if all.iter().any(|it| !is_internal(situation.cluster(), it.partition)) {
-        all.retain(|it| !is_internal(situation.cluster(), it.partition));
-    }
+    let internal = all.iter().all(|it| is_internal(situation.cluster(), it.partition));
+    all.retain(|it| internal || !is_internal(situation.cluster(), it.partition));
     let (newest, brokers) = (*all.first()?, Vec::from_iter(Set::from_iter(all.iter().map(|it| it.broker))));
     let count = |it: &&Removal| it.from.0 - it.batches[0].base_offset.max(it.to).0;
     let name = |record| Names::new(situation.session.history()).of_record(record);
     let ends =
         || Some((name(newest.batches.first()?.records.first()?)?, name(newest.batches.last()?.records.last()?)?));
     let names = (all.len() == 1 && !situation.has_tape()).then(ends).flatten();
-    Some(Removed { records: (brokers.len() == 1).then(|| all.iter().map(count).sum()), brokers, names, all })
+    Some(Removed { records: (brokers.len() == 1).then(|| all.iter().map(count).sum()), brokers, names, all, internal })
 }
 
 /// Beside a loss, a removal stays out of the headline, where the two would read as the same records.
@@ -57,7 +57,7 @@ pub fn is_at_leader(situation: &Situation<'_>, batch: &RecordBatch) -> bool {
 }
 
 pub fn truncation(situation: &Situation<'_>) -> Option<Fact> {
-    let Removed { all, brokers, records, names } = removed(situation, |cause| cause == LossCause::Truncation)?;
+    let Removed { all, brokers, records, names, internal } = removed(situation, |it| it == LossCause::Truncation)?;
     let is_resent = all.iter().flat_map(|it| &it.batches).all(|batch| is_at_leader(situation, batch));
     let name = names.map(|(first, _)| first).filter(|_| records == Some(1));
     let is_gone =
@@ -66,11 +66,12 @@ pub fn truncation(situation: &Situation<'_>) -> Option<Fact> {
     let (is_named, broker) = (name.is_some(), brokers[0].0);
     let mut why = vec![if is_resent { say!(Removal::NoLoss) } else { say!(Rule::LeaderDecides) }];
     why.extend(is_gone.then(|| say!(Removal::GoneForGood, name)));
-    let says = say!(Removal::Truncated, brokers = name::numbers(&brokers), name, is_named, records, is_resent);
+    let says =
+        say!(Removal::Truncated, brokers = name::numbers(&brokers), name, is_named, records, is_resent, internal);
     let headline = match records.is_some() && situation.is_in_sync(brokers[0]) {
         true => vec![
             say!(Restart::BackInSync, broker),
-            say!(Removal::HadToTruncate, broker, name, is_named, records, is_resent),
+            say!(Removal::HadToTruncate, broker, name, is_named, records, is_resent, internal),
         ],
         false => vec![says.clone()],
     };
@@ -82,7 +83,7 @@ pub fn truncation(situation: &Situation<'_>) -> Option<Fact> {
 pub fn wipe(situation: &Situation<'_>) -> Option<Fact> {
     let mut causes = situation.lost.iter().map(|it| &it.explanation.cause);
     let is_told = causes.any(|it| matches!(it, Cause::Unflushed { .. } | Cause::DiskLost { .. }));
-    let Removed { all, brokers, records, names } =
+    let Removed { all, brokers, records, names, internal } =
         removed(situation, |cause| cause != LossCause::Truncation).filter(|_| !is_told)?;
     let nodes =
         with_whole_racks(situation.cluster(), &Vec::from_iter(brokers.iter().copied().map(NodeId::Broker)), true);
@@ -94,8 +95,9 @@ pub fn wipe(situation: &Situation<'_>) -> Option<Fact> {
         last.is_some_and(|batch| situation.ledger.holders(&batch).next().is_some())
     };
     let are_kept = all.iter().all(is_kept);
-    let why = (by_power_loss || are_kept).then(|| say!(Removal::WipedWhy, by_power_loss, are_kept));
-    let says = say!(Removal::Wiped, nodes, by_power_loss, records, is_named, name, last_name);
+    let why = (by_power_loss || are_kept)
+        .then(|| say!(Removal::WipedWhy, by_power_loss, are_kept, is_single = records == Some(1)));
+    let says = say!(Removal::Wiped, nodes, by_power_loss, records, is_named, name, last_name, internal);
     let mut fact = fact(situation, says).because(why);
     fact.subjects.processes.extend(brokers.iter().map(BrokerId::to_string));
     Some(fact.with_signs(if by_power_loss { &[Disks] } else { &[] }))

@@ -7,6 +7,7 @@ use scenario::language::sign::Sign::{Controller, Isr};
 use view::board::{ReplicaRole, ReplicaView};
 use view::event::consequence::{Kind, Reason};
 use view::name;
+use view::problem::fault::FaultKind;
 use view::problem::health::is_unregistered;
 use view::why::read::waits_for_old_session;
 
@@ -30,7 +31,10 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
         it.role == ReplicaRole::Offline && it.storage.as_ref().is_none_or(|it| it.failed_dir.is_none())
     };
     if is_unregistered(cluster, id) || !in_sync && replicas.any(lacks_role) {
-        let why = say!(Restart::Registers, broker, has_old_session = waits_for_old_session(situation.world(), id));
+        let faults = situation.problems.faults.silencing(cluster, id, cluster.now);
+        let is_cut_off = faults.iter().any(|it| matches!(it.kind, FaultKind::Isolated | FaultKind::Cut));
+        let has_old_session = waits_for_old_session(situation.world(), id);
+        let why = say!(Restart::Registers, broker, is_cut_off, has_old_session);
         let says = if is_alone { say!(Restart::Back, broker) } else { back() };
         return Some(Fact::outcome(says).because([why]).with_signs(&[Controller]));
     }
@@ -46,10 +50,11 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
         Fact { lesson, rule: isr::keeps_leading(situation), ..Fact::outcome(says) }
             .because(why.then(|| say!(Restart::LeadsNothing, broker)))
     } else {
-        let is_follower = is_alone && own.all(|(_, it)| it.leader.is_some_and(|leader| leader != id));
+        let is_follower = is_alone && own.clone().all(|(_, it)| it.leader.is_some_and(|leader| leader != id));
         let says = if is_follower { say!(Restart::BackAsFollower, broker) } else { back() };
         // A limit that slows the copying says more than the rule.
-        Fact::outcome(says).because((!in_sync && capacity::limits(situation).is_empty()).then(|| say!(Rule::CatchesUp)))
+        let needs_rule = !in_sync && own.any(|(_, it)| it.leader.is_some()) && capacity::limits(situation).is_empty();
+        Fact::outcome(says).because(needs_rule.then(|| say!(Rule::CatchesUp)))
     };
     Some(Fact { partition, ..fact }.with_signs(if in_sync { &[Isr] } else { &[] }))
 }

@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use replication::base::coordinator::is_internal_topic;
-use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
 use replication::base::rule::Rule;
 use replication::base::sort::sort_by_key;
 use replication::log::metadata_record::PartitionRegistration;
@@ -26,6 +26,7 @@ use view::ledger::misplaced::Misplaced;
 use view::long_wait::WaitPeriod;
 use view::name;
 use view::problem::fault::Fault;
+use view::problem::health::is_unregistered;
 use view::problem::loss::Loss;
 use view::problem::{ProblemKind, Problems};
 use view::record::name::Names;
@@ -194,9 +195,11 @@ impl<'a> Situation<'a> {
         all.filter_map(|id| Some((*id, self.cluster().registration(*id)?))).collect()
     }
 
-    /// Whether a broker is in the ISR of all those partitions that it has a replica of.
+    /// Whether a broker is in the ISR of all those partitions that it has a replica of. Until a restarted broker has
+    /// registered, those places are its old process's.
     pub fn is_in_sync(&self, broker: BrokerId) -> bool {
-        self.user_partitions().iter().all(|(_, it)| it.isr.contains(&broker) || !it.replicas.contains(&broker))
+        !is_unregistered(self.cluster(), broker)
+            && self.user_partitions().iter().all(|(_, it)| it.isr.contains(&broker) || !it.replicas.contains(&broker))
     }
 
     /// The consequences of one kind in a partition since the act, in order.
@@ -217,15 +220,23 @@ impl<'a> Situation<'a> {
         self.single_record().filter(|record| is_send && is_running(record.producer.as_str()))
     }
 
+    pub fn name_of(&self, record: RecordId) -> String {
+        Names::new(self.session.history()).of(record)
+    }
+
     /// The name of a batch's last record.
     pub fn last_name(&self, batch: &BatchTruth) -> String {
-        Names::new(self.session.history()).of(self.world().truth.last_record_of(batch))
+        self.name_of(self.world().truth.last_record_of(batch))
     }
 
     /// Whether the act has brought this fault about.
     pub fn has_caused(&self, fault: &Fault) -> bool {
         let is_named = |id: &NodeId| self.processes.contains(&name::node(self.cluster(), *id));
         fault.since.0 >= self.act.from.time && fault.nodes.iter().any(is_named)
+    }
+
+    pub fn do_writes_wait(&self) -> bool {
+        self.problems.open().any(|it| it.kind.is_wait())
     }
 
     pub fn has_controller(&self) -> bool {
@@ -261,6 +272,10 @@ impl<'a> Situation<'a> {
         self.processes.contains(&BrokerId(broker).to_string())
     }
 
+    pub fn named_brokers(&self) -> impl Iterator<Item = BrokerId> {
+        self.cluster().brokers().map(|(id, _)| id).filter(|id| self.names_broker(id.0))
+    }
+
     /// The running brokers that the act has started, as far as they have a replica of the user's topics.
     pub fn started_brokers(&self) -> Vec<BrokerId> {
         let ends = self.world().truth.ends.iter().rev().take_while(|it| it.step > self.act.from.position);
@@ -269,10 +284,9 @@ impl<'a> Situation<'a> {
             Command::Roll { .. } => ends.clone().any(|it| it.node == NodeId::Broker(*id)),
             _ => false,
         };
-        let (all, brokers) = (self.user_partitions(), self.cluster().brokers().map(|(id, _)| id));
+        let all = self.user_partitions();
         let has_replica = |id: &BrokerId| all.iter().any(|(_, it)| it.replicas.contains(id));
-        let is_named = |id: &BrokerId| self.names_broker(id.0) && !self.is_down(id.0);
-        brokers.filter(|id| is_started(id) && is_named(id) && has_replica(id)).collect()
+        self.named_brokers().filter(|id| is_started(id) && !self.is_down(id.0) && has_replica(id)).collect()
     }
 
     /// Whether an ISR below `min.insync.replicas` stops the high watermark, as it does from Kafka 3.7 on.

@@ -58,6 +58,5 @@ fn partitions_sent_to(situation: &Situation<'_>) -> Vec<TopicPartition> {
 /// How long writes have waited, once they no longer do. It is rounded like the labels on the timeline.
 pub fn longest_wait(situation: &Situation<'_>) -> Option<Fact> {
     let wait = situation.long_waits.iter().map(|period| in_seconds(period.longest.0)).max()?;
-    let is_over = situation.steady.is_some() && !situation.problems.open().any(|it| it.kind.is_wait());
-    is_over.then(|| Fact::aside(say!(Traffic::Waited, wait)))
+    (situation.steady.is_some() && !situation.do_writes_wait()).then(|| Fact::aside(say!(Traffic::Waited, wait)))
 }

@@ -4,7 +4,7 @@
 //! This applies wherever the user decides what happens next: in free play, and in a story that they have taken over.
 
 use replication::base::error_code::ErrorCode;
-use replication::base::id::{BrokerId, TopicPartition};
+use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::set::Set;
 use replication::base::time::{Micros, SimTime};
 use replication::node::Node;
@@ -18,7 +18,6 @@ use view::event::consequence::{Kind, Reason};
 use view::long_wait::LONG_WAIT;
 use view::name;
 use view::problem::{Problem, ProblemKind};
-use view::record::name::Names;
 use view::session::SessionView;
 use view::time::Clock;
 
@@ -110,11 +109,12 @@ pub fn silence(situation: &Situation<'_>) -> Option<Fact> {
     silent_wait(situation).map(|(fact, _)| fact)
 }
 
-/// A producer's wait comes before a consumer's. The second value is the timeout's setting.
+/// A producer's wait, and its timeout's setting. A consumer's is told only if it can't be taken for why writes wait.
 fn silent_wait(situation: &Situation<'_>) -> Option<(Fact, &'static str)> {
     let cluster = situation.cluster();
     let waits = cluster.slots.keys().filter_map(|&client| Some((client, silence::holding_up(cluster, client)?)));
-    let (client, wait) = waits.min_by_key(|(client, _)| !matches!(cluster.node(*client), Some(Node::Producer(_))))?;
+    let is_consumer = |(client, _): &(NodeId, _)| !matches!(cluster.node(*client), Some(Node::Producer(_)));
+    let (client, wait) = waits.min_by_key(is_consumer).filter(|it| !(is_consumer(it) && situation.do_writes_wait()))?;
     Some((Fact::aside(Statement::new(Shared::Silence, silence::sentence(cluster, client, &wait))), wait.setting))
 }
 
@@ -148,11 +148,11 @@ fn sentence(situation: &Situation<'_>, AwaitedTimer { setting, kind }: AwaitedTi
         TimerKind::Other => ("other", None),
     };
     let effect = match effect {
-        Effect::Partitions(changes) => of_partitions(situation, changes),
+        Effect::Partitions(changes) => of_partitions(situation, changes, kind),
         Effect::Acknowledged => message!("narration-timer-retry"),
         Effect::Failed(records) => {
             let named = records.first().filter(|_| records.len() == 1 && !situation.has_tape());
-            let name = named.map(|id| Names::new(situation.session.history()).of(*id));
+            let name = named.map(|id| situation.name_of(*id));
             let has_failed =
                 records.first().is_some_and(|first| problem::has_failed_sends(situation.world(), first.producer));
             message!("narration-timer-fail", name, has_failed)
@@ -162,11 +162,13 @@ fn sentence(situation: &Situation<'_>, AwaitedTimer { setting, kind }: AwaitedTi
 }
 
 /// The most important of the changes.
-fn of_partitions(situation: &Situation<'_>, changes: &PartitionChanges) -> Message {
+fn of_partitions(situation: &Situation<'_>, changes: &PartitionChanges, timer: TimerKind) -> Message {
     let PartitionChanges { leaders, left_isr, joined_isr } = changes;
     let offline = Vec::from_iter(leaders.iter().filter(|(_, (_, after))| after.is_none()).map(|(id, _)| *id));
     let deposed: Set<BrokerId> = leaders.values().filter_map(|(before, _)| *before).collect();
     let elected: Set<BrokerId> = leaders.values().filter_map(|(_, after)| *after).collect();
+    // A fenced broker leaves every ISR, but a lagging one only some.
+    let is_partial = matches!(timer, TimerKind::Lag(_)) && situation.user_partitions().len() > 1;
     match offline.first() {
         Some(first) => {
             message!("narration-timer-offline", count = offline.len(), partition = situation.partition_name(*first))
@@ -177,7 +179,9 @@ fn of_partitions(situation: &Situation<'_>, changes: &PartitionChanges) -> Messa
             message!("narration-timer-replace", brokers = name::numbers(&deposed), count = leaders.len(), partition)
         }
         None if !elected.is_empty() => message!("narration-timer-elect", brokers = name::numbers(&elected)),
-        None if !left_isr.is_empty() => message!("narration-timer-remove", brokers = name::numbers(left_isr)),
+        None if !left_isr.is_empty() => {
+            message!("narration-timer-remove", brokers = name::numbers(left_isr), is_partial)
+        }
         None => message!("narration-timer-rejoin", brokers = name::numbers(joined_isr)),
     }
 }

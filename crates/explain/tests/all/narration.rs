@@ -5,6 +5,7 @@ pub mod claims;
 mod completeness;
 mod figures;
 mod free_play;
+mod implications;
 pub mod menus;
 pub mod off_the_tour;
 mod omissions;

@@ -12,7 +12,7 @@ export interface NamedMark {
 const NO_LEADER = ['crashed-leader', 'no-new-leader', 'dead-leader'];
 const LEFT_ISR = ['left-isr', 'left-isrs'];
 const ELECTED = ['elected', 'steady-new-leaders', 'elected-but-down'];
-const LOST = ['lost', 'more-lost', 'record-lost', 'records-lost', 'being-lost'];
+const LOST = ['lost', 'more-lost', 'record-lost', 'records-lost', 'being-lost', 'unacknowledged-lost'];
 const BACK = ['back-in-sync', 'back-as-follower', 'back-with-tail', 'back'];
 
 /** The sentences that may have taken the place of one that releases up to 0.7.0 named a mark after. */

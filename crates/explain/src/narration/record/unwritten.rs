@@ -38,6 +38,12 @@ pub fn fact(situation: &Situation<'_>, record: &SentRecord, leader: Option<i32>)
             .because(why)
             .with_signs(&[Producer]);
     }
+    // With acks=0, the producer is done with the request, so the record will never be sent to the new leader.
+    let sent_to = record.batch.as_ref().and_then(|it| it.sent_to).filter(|_| record.state.is_acknowledged());
+    if let Some(BrokerId(broker)) = sent_to.filter(|it| leader.is_some_and(|leader| leader != it.0)) {
+        let why = say!(Record::SentOnce, acks = acks_of(record.acks));
+        return Fact::outcome(say!(Record::SentAstray, broker)).because([why]);
+    }
     let blocked = leader.and_then(|leader| obstacle_to(situation, record, leader));
     let says = if is_late || blocked.is_some() { say!(Record::NotWrittenYet) } else { say!(Record::SetsOut) };
     let rejection = record.batch.as_ref().and_then(|batch| batch.error_response).map(|it| match it.error {

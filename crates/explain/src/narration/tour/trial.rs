@@ -108,8 +108,8 @@ impl Trial<'_> {
         })
     }
 
-    /// Whether the record has not left its leader, and crashing that now leads to another goal. A step that only
-    /// prepares the next one checks that too, or else it would be offered for ever.
+    /// Whether the record has not left its leader, and crashing that now leads to another goal. A send that only sets
+    /// up a crash needs this check, or it would be offered again and again when the crash can't reach its goal.
     pub fn crash_of_only_holder_leads_to(&self, goal: fn(&Trial<'_>) -> bool) -> bool {
         let uncommitted = self.batch().filter(|batch| batch.committed.is_none());
         uncommitted.and_then(|batch| run::stuck_at(&self.ledger(), &batch)).is_some_and(|leader| {

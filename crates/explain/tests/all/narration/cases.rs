@@ -198,3 +198,41 @@ fn a_stuck_record_keeps_its_reason_beside_two_outages() {
     user.acts("pause c1\ncrash b3", 1).sends("1", "all", 3);
     assert_ends_with(&user, &["is stuck", "waiting for broker 3, which is down"]);
 }
+
+/// Only broker 1 ever has D, and the new leader rejects each retry until the send times out.
+#[test]
+fn a_loss_with_acks_all_says_that_nothing_was_acknowledged() {
+    User::new()
+        .acts("crash b3\nisolate b1\nproduce orders value=order from=producer\nrun 1s\ncrash b1", 125)
+        .assert_last_caption("Record D is lost, but it was never acknowledged.");
+}
+
+#[test]
+fn an_outage_that_an_election_has_caused_is_not_called_old() {
+    User::new()
+        .acts("crash b2\nrun 1s\nstop b1", 2)
+        .assert_last_caption("Broker 2 was elected leader, but it's down too. orders-0 can't serve reads or writes. |");
+}
+
+#[test]
+fn an_isolated_broker_that_is_started_says_why_it_stays_out() {
+    User::new()
+        .acts("crash b2\nrun 12s\nisolate b2", 1)
+        .assert_last_caption("You isolated broker 2. | A broker that is down stays isolated")
+        .acts("start b2", 5)
+        .assert_last_caption("Broker 2 is back. | Broker 2 can't rejoin the cluster while it's cut off");
+}
+
+/// Broker 1 has no replica of orders-4, which is the only partition on both broker 2 and broker 5.
+#[test]
+fn one_partition_with_too_few_replicas_does_not_hide_that_others_are_blocked() {
+    let sentences = ["orders-4 still has too few", "New records in 3 partitions can't be committed."];
+    assert_ends_with(User::of(CLUSTERS[2]).acts("crash b2 b5\nrun 12s\nisolate b1", 1), &sentences);
+}
+
+#[test]
+fn a_record_with_acks_0_in_a_former_leaders_socket_is_not_expected_at_the_new_one() {
+    User::new().acts("pause b1", 1).sends("0", "0", 12).assert_last_caption(
+        "Your record was sent to broker 1, which is no longer the leader. | With acks=0, the producer won't resend",
+    );
+}

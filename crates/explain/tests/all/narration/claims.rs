@@ -241,8 +241,9 @@ impl Checker<'_> {
         let is_loss = |claim: &Claim| {
             matches!(
                 claim,
-                Claim::Loss(Loss::RecordLost | Loss::RecordsLost | Loss::MoreLost | Loss::BeingLost)
-                    | Claim::Problem(ProblemKind::Lost)
+                Claim::Loss(
+                    Loss::RecordLost | Loss::RecordsLost | Loss::MoreLost | Loss::BeingLost | Loss::UnacknowledgedLost
+                ) | Claim::Problem(ProblemKind::Lost)
             )
         };
         if self.lost.iter().any(|row| is_user_partition(&row.partition)) && !headline.iter().any(is_loss) {

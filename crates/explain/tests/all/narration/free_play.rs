@@ -28,7 +28,7 @@ fn a_record_a_failover_and_a_restart_are_told_step_by_step() {
         "Broker 2 is now the leader, in epoch 1. | Nothing was lost.",
     ]);
     user.takes_suggestion("start broker 1 again", 5).assert_captions(&[
-        "Broker 1 is back. | The controller has yet to register broker 1 and give it a role.",
+        "Broker 1 is back. | Broker 1 has to register with the controller to find out its role.",
         "Broker 1 is back as a follower. | A follower rejoins the ISR once its fetches show it has caught up.",
         "Broker 1 is back in sync. | Broker 2 is still the leader.",
     ]);

@@ -98,7 +98,7 @@ fn contradictions(Checker { board, narration, lost, time, .. }: &Checker<'_>, ca
             (format!("record {}", card.name), matches!(card.result, SendResult::Written | SendResult::Sent));
         let is_safe = is_done && card.safety == Some(Safety::Safe) && !card.is_at_risk;
         expect(&format!("{record} is safe"), is_safe);
-        expect(&format!("{record}, which was in flight, is now safe"), is_safe);
+        expect(&format!("{record} is now safe"), is_safe);
         expect(&format!("{record} isn't safe"), !is_safe);
         expect(&format!("{record} is being replicated"), !is_safe);
         expect(&format!("whether {record} will survive"), !is_safe && card.mark != Some(RecordMark::Lost));

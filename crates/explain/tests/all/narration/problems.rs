@@ -394,7 +394,7 @@ fn a_question_about_a_stall_is_not_answered_with_a_loss() {
     user.keeps_sending(Some("1"), 1).acts("cut b2-b3", 0).acts("isolate b1", 15);
     let mut asks = |about| user.asks(&Question::Problem { about, node: None });
     assert!(
-        asks(Concern::Worst).contains("records were lost because the leader, broker 1, was cut off"),
+        asks(Concern::Worst).contains("records were lost because the old leader, broker 1, was cut off"),
         "{}",
         asks(Concern::Worst)
     );
@@ -580,4 +580,13 @@ fn a_lower_minimum_is_not_said_to_resume_writes_that_never_stopped() {
         let advice = fix(&mut user.view, &Question::Problem { about: Concern::Worst, node: None }).unwrap();
         assert!(english(&advice.sentences).contains(words), "{}", english(&advice.sentences));
     }
+}
+
+/// Two producers lose their records, so a count of those that share the record's producer would contradict the tally.
+#[test]
+fn the_answer_about_one_lost_record_names_it_and_gives_no_partial_count() {
+    let mut user = User::new();
+    user.acts("isolate b1", 0).sends("0", "0", 1).sends("0", "1", 1).sends("0", "1", 12);
+    let why = user.presses_why();
+    assert!(why.starts_with("Record F is one of several records that were lost because broker 1 was cut off"), "{why}");
 }

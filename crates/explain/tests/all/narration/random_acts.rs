@@ -22,6 +22,7 @@ use view::story::command::CommandListing;
 use super::claims::wait::{comes_true, forecast};
 use super::claims::{Checker, short_id, words};
 use super::figures::wrong_figures;
+use super::implications::false_implications;
 use super::menus::{Dice, IMPATIENT, offered, random_act};
 use super::omissions::omissions;
 use super::oracle::{Oracle, is_stopping};
@@ -293,7 +294,7 @@ pub fn check_act(
 ) -> Result<(), String> {
     // The tests of the tour follow the suggestions of free play.
     let is_by_user = view.session().acts().any(|act| act.is_user_action) && !is_free_play(view.session());
-    view.seek(from);
+    let problems_before = view.board(from, &Viewport { records: 0, ..Viewport::default() }).problems;
     let time_of =
         |view: &SessionView| (view.session().history().world().cluster.now.0 - view.session().begin().time) as i64;
     let (act_time, mut were_lost) = (time_of(view), lost_before.clone());
@@ -351,6 +352,7 @@ pub fn check_act(
         };
         let mut problems = checker.problems();
         problems.extend(omissions(&checker));
+        problems.extend(false_implications(&checker, &problems_before));
         let narrated = [&narration.headline, &narration.text, &narration.changes].map(|part| english(part)).join(" | ");
         if line.contains(' ') && narrated.contains(line) {
             problems.push("it shows the story line".into());

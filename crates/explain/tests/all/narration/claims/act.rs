@@ -4,6 +4,7 @@ use explain::Message;
 use explain::narration::claim::{self, Claim};
 use replication::base::config::ProcessConfig;
 use replication::message::Api;
+use simulation::queries::Role;
 
 use super::capacity::gives_limit;
 use super::{Checker, brokers_of, is_set, number, word, words};
@@ -44,6 +45,14 @@ impl Checker<'_> {
                 let limits = cluster.limits(id);
                 gives_limit(message, "rate", if self.line.contains("only=disk") { limits.disk } else { limits.network })
             }),
+            IsolateText => {
+                let replicas = self
+                    .user_partitions()
+                    .into_iter()
+                    .flat_map(|(name, _)| named().filter_map(move |id| cluster.replica(id, self.id_of(&name)?)));
+                is_set(message, "is_running") == named().any(|id| !self.is_down(id))
+                    && is_set(message, "leads") == replicas.map(|it| it.role).any(|role| role == Role::Leader)
+            }
             FencedText => named().all(|id| cluster.metadata().is_some_and(|it| it.brokers[&id].fenced)),
             CapacityText => named().any(|id| gives_limit(message, "size", cluster.capacity(id))),
             ProduceUnreplicated => of_topic(&topic()?).iter().all(|it| it.replicas.len() == 1),

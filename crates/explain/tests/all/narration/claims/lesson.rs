@@ -1,5 +1,7 @@
 //! Checks the lessons of free play, and what is said about steady sending.
 
+use std::collections::BTreeMap;
+
 use explain::Message;
 use explain::narration::claim;
 use replication::base::id::NodeId;
@@ -77,14 +79,6 @@ impl Checker<'_> {
     pub(super) fn of_traffic(&self, claim: claim::Traffic, message: &Message) -> Option<bool> {
         use claim::Traffic::*;
         let sending = self.board.sending.as_ref();
-        let mut waits = self.ledger.rows.iter().filter_map(|row| match row.told {
-            ProducerResult::Nothing => Some((false, self.time - row.sent_at)),
-            ProducerResult::Acknowledged { at, .. }
-            | ProducerResult::Unasked { at, .. }
-            | ProducerResult::Failed { at, .. }
-            | ProducerResult::TimedOut { at, .. } => (at >= self.act_time).then_some((true, at - row.sent_at)),
-            _ => None,
-        });
         // How many of the user's partitions the sending producer has in its metadata.
         let known = || {
             let sender = view::steady::sender(self.cluster())?.producer;
@@ -98,11 +92,32 @@ impl Checker<'_> {
             UnknownPartitions => number(message, "partitions")? == self.user_partitions().len() as i64 - known()?,
             Acks => word(message, "acks")? == sending?.acks,
             Luck => word(message, "acks")? == sending?.acks && sending?.acks != "all" && self.lost.is_empty(),
-            StillWaiting => waits.any(|(has_ended, wait)| !has_ended && wait > 0),
-            Waited => {
-                let longest = waits.filter(|(has_ended, _)| *has_ended).map(|(_, wait)| wait).max()?;
-                (longest - number(message, "wait")?).abs() <= 500_000
+            StillWaiting => {
+                self.ledger.rows.iter().any(|row| row.told == ProducerResult::Nothing && row.sent_at < self.time)
             }
+            Waited => (self.longest_wait()? - number(message, "wait")?).abs() <= 500_000,
         })
+    }
+
+    /// The longest wait of the stalls that have ended since the act. A stall is a chain of one producer's overlapping
+    /// waits of over 2 s, as on the timeline, so its longest wait may have ended before the act.
+    fn longest_wait(&self) -> Option<i64> {
+        use ProducerResult::*;
+        let mut waits = Vec::from_iter(self.ledger.rows.iter().filter_map(|row| match row.told {
+            Acknowledged { at, .. } | Unasked { at, .. } | Failed { at, .. } | TimedOut { at, .. } => {
+                (at - row.sent_at > 2_000_000).then_some((at, row.sent_at, &row.producer))
+            }
+            _ => None,
+        }));
+        waits.sort();
+        let (mut stalled_since, mut longest) = (BTreeMap::new(), None);
+        for (end, start, producer) in waits.into_iter().rev() {
+            let since = stalled_since.entry(producer).or_insert(self.act_time);
+            if end >= *since {
+                *since = start.min(*since);
+                longest = longest.max(Some(end - start));
+            }
+        }
+        longest
     }
 }

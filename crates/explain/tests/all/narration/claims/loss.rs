@@ -22,6 +22,11 @@ impl Checker<'_> {
                     && lost.iter().all(|it| partition.is_none() || it.partition == partition)
             }
             MoreLost => (number(message, "records")?, number(message, "total")?) == (lost.len() as i64, total),
+            UnacknowledgedLost => {
+                !self.has_lost_acknowledged()
+                    && lost.len() as i64 == number(message, "records")?
+                    && (!is_set(message, "is_named") || lost[0].name == word(message, "name")?)
+            }
             LostInAll => number(message, "records")? == total,
             NothingLost => total == 0,
             NothingMoreLost => total > 0 && self.lost.is_empty(),
@@ -72,10 +77,7 @@ impl Checker<'_> {
                     "several" => lost.iter().any(|row| row.acks != lost[0].acks),
                     _ => lost.iter().all(|row| row.acks == acks),
                 };
-                is_true
-                    && lost.iter().any(|row| {
-                        matches!(row.told, ProducerResult::Acknowledged { .. } | ProducerResult::Unasked { .. })
-                    })
+                is_true && self.has_lost_acknowledged()
             }
             Restored => {
                 let is_back = |row: &&LedgerRow| {
@@ -151,6 +153,11 @@ impl Checker<'_> {
             }
             WipedWhy => !is_set(message, "are_kept") || rows.iter().all(is_held),
         })
+    }
+
+    pub fn has_lost_acknowledged(&self) -> bool {
+        use ProducerResult::{Acknowledged, Unasked};
+        self.harmed().iter().any(|row| matches!(row.told, Acknowledged { .. } | Unasked { .. }))
     }
 
     /// The records lost since the act, except with their topic.

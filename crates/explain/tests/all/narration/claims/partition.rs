@@ -8,6 +8,7 @@ use simulation::cluster::End;
 use simulation::queries::Role;
 
 use super::{Checker, broker_of, brokers_of, is_set, number, word};
+use crate::narration::implications::is_cut_off_from_controller;
 
 impl Checker<'_> {
     pub(super) fn of_partition(&self, claim: claim::Partition, message: &Message) -> Option<bool> {
@@ -71,7 +72,9 @@ impl Checker<'_> {
             }
             SessionRuns => {
                 let has_successor = record()?.isr.iter().any(|member| !self.is_down(*member));
-                is_controller_running && word(message, "has_successor")? == has_successor.to_string()
+                is_controller_running
+                    && broker_of(message) == leader()
+                    && word(message, "has_successor")? == has_successor.to_string()
             }
             NoController => !is_controller_running,
             LeaderPaused => {
@@ -184,6 +187,7 @@ impl Checker<'_> {
                 };
                 is_back()? && log.batches_from(Offset(offset)).all(|batch| is_at_leader(batch.records[0].id))
             }
+            Registers if is_set(message, "is_cut_off") => is_back()? && is_cut_off_from_controller(self, broker()?),
             Registers => {
                 let mut own = cluster
                     .partitions()

@@ -116,7 +116,9 @@ impl Checker<'_> {
 
     pub fn is_not_at_former_leader(&self) -> bool {
         let leader = self.partition().and_then(|(_, record)| record.leader);
-        self.request_of_record().zip(leader).is_none_or(|((to, _), leader)| to == leader)
+        // With acks=0, the producer keeps no request.
+        let sent_for_good = self.batch().filter(|it| it.result.is_some()).and_then(|it| it.sent_to);
+        self.request_of_record().map(|(to, _)| to).or(sent_for_good).zip(leader).is_none_or(|(to, leader)| to == leader)
     }
 
     /// Reads the leader's log from its start.

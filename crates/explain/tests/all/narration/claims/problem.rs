@@ -1,5 +1,7 @@
 //! Checks the sentences about the cluster's problems and faults against its state, without the list of problems.
 
+use std::collections::BTreeSet;
+
 use explain::narration::claim::Shared;
 use explain::{Arg, Message};
 use replication::base::id::{BrokerId, NodeId};
@@ -48,9 +50,13 @@ impl Checker<'_> {
                 .as_ref()
                 .map(|it| &it.acks)
                 .filter(|_| word(message, "adverb").is_none_or(|it| it == "still"));
-            let mut waiting = self.ledger.rows.iter().filter(|row| row.told == ProducerResult::Nothing);
-            number(message, "count");
-            self.has_waited(micros) && waiting.any(|row| acks.is_none_or(|acks| row.acks == *acks))
+            let waiting = || self.ledger.rows.iter().filter(|row| row.told == ProducerResult::Nothing);
+            // The ledger has no partition for a record that hasn't been sent yet.
+            let known = BTreeSet::from_iter(waiting().filter_map(|row| row.partition.as_ref()));
+            let partitions = known.len() + waiting().filter(|row| row.partition.is_none()).count();
+            number(message, "count") <= Some(partitions as i64)
+                && self.has_waited(micros)
+                && waiting().any(|row| acks.is_none_or(|acks| row.acks == *acks))
         };
         let has_ended = |broker| self.has_ended(broker);
         let internal = image.partitions.keys().filter(|id| !image.is_user_topic(id.topic)).count() as i64;

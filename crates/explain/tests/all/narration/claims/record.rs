@@ -89,6 +89,9 @@ impl Checker<'_> {
             WaitsForFollowers => has_no_result()? && self.row()?.acks == "all",
             AnswersAtOnce => has_no_result()? && self.row()?.acks == "1",
             WillSendOnce => has_no_result()? && self.row()?.acks == "0",
+            SentAstray => {
+                has_succeeded()? && self.batch()?.sent_to == broker_of(message) && leader()? != broker_of(message)?
+            }
             SentOnce => has_succeeded()?,
             Duplicate => at_leader()? as i64 == number(message, "count")? && is_named()?,
             AnswerGetsLost => {
@@ -227,7 +230,7 @@ impl Checker<'_> {
         })
     }
 
-    fn batch(&self) -> Option<simulation::ground_truth::BatchTruth> {
+    pub(super) fn batch(&self) -> Option<simulation::ground_truth::BatchTruth> {
         let id = RecordId { producer: self.cluster().client_named(&self.row()?.producer)?, n: self.row()?.n };
         Some(self.world.truth.record(id)?.1?.into_owned())
     }
