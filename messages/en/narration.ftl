@@ -127,8 +127,8 @@ narration-registers = { $is_cut_off ->
 narration-back-with-tail = Broker { $broker } is back, with records the leader{ narration-of-partition } doesn't have.
 narration-back-with-resent-tail = Broker { $broker } is back, with its old copy of what the producer
     resent{ narration-for-partition }.
-narration-logs-part = Broker { $broker } now follows broker { $leader }, and its first fetch includes the epoch of its last
-    record, which reveals that their logs diverge at offset { $offset }.
+narration-logs-part = Broker { $broker } now follows broker { $leader }, and the epoch in its first fetch shows that their
+    logs diverge at offset { $offset }.
 narration-leader-decides = The leader's log wins, even if a follower's is longer.
 narration-back-as-follower = Broker { $broker } is back as a follower.
 narration-catches-up = A follower rejoins the ISR once its fetches show it has caught up.
@@ -145,7 +145,10 @@ narration-truncated = { COUNT($brokers) ->
     } where they differed from the leader's.
 }
 narration-truncated-no-loss = The truncation isn't a loss, because the producer's retry reached the new leader.
-narration-gone-for-good = Record { $name } is now gone for good.
+narration-gone-for-good = { $is_named ->
+    [true] Record { $name } is now gone for good.
+   *[false] What was truncated is now gone for good.
+}
 narration-wiped = { $by_power_loss ->
     [true] { SUBJECT($nodes) } lost power, which erased { narration-wiped-records }.
    *[false] { COUNT($nodes) ->
@@ -620,7 +623,7 @@ narration-lesson-at-risk = { $acks ->
    *[other] With acks={ $acks }, record { $name } is acknowledged, but only broker { $broker } has it.
 }
 narration-lesson-no-push = { $were_empty ->
-    [true] A leader can't push, and the followers' last fetches came just too early for this record.
+    [true] A leader can't push, and the followers' last fetches returned empty, so they have to ask again.
    *[false] { $are_under_way ->
         [true] A leader can't push, and the followers' next fetches are still on their way.
        *[false] A leader can't push, and no follower has asked for the record yet.
@@ -657,7 +660,7 @@ narration-lesson-recovered = { $are_both ->
    *[false] { narration-brokers-are } back in sync, and record { $name } is safe.
 }
 narration-lesson-traffic = { $acks ->
-    [all] Under traffic, acks=all makes each write wait, but doesn't put it at risk.
+    [all] Under traffic, acks=all makes each write wait, but puts none at risk.
    *[other] With acks={ $acks }, writes are quicker, but the newest ones are at risk.
 }
 narration-lesson-one-new-leader = Each partition has its own leader, and only { $partition } needed a new one.

@@ -160,8 +160,11 @@ narration-truncated = { COUNT($brokers) ->
 }
 # en: bbcecf66
 narration-truncated-no-loss = El truncado no es una pérdida, porque el reintento del productor llegó al nuevo líder.
-# en: 8863e843
-narration-gone-for-good = El registro { $name } ya se ha perdido para siempre.
+# en: 8dd3c70d
+narration-gone-for-good = { $is_named ->
+    [true] El registro { $name } ya se ha perdido para siempre.
+   *[false] Lo truncado ha desaparecido para siempre.
+}
 # en: f04ece98
 narration-wiped = { $by_power_loss ->
     [true] { COUNT($nodes) ->
@@ -636,9 +639,9 @@ narration-lesson-at-risk = { $acks ->
     [0] Con acks=0, { $name } se da por enviado, pero solo lo tiene el broker { $broker }.
    *[other] Con acks={ $acks }, { $name } recibió el ack, pero solo lo tiene el broker { $broker }.
 }
-# en: 4c5f8f71
+# en: e2e4d5a8
 narration-lesson-no-push = { $were_empty ->
-    [true] Un líder solo responde a un fetch, y los últimos llegaron justo antes que este registro.
+    [true] Un líder solo responde a un fetch: los últimos volvieron vacíos, y los próximos van en camino.
    *[false] { $are_under_way ->
         [true] Un líder solo responde a un fetch, y los próximos aún van en camino.
        *[false] Un líder solo responde a un fetch, y ningún seguidor ha pedido aún el registro.
@@ -684,7 +687,7 @@ narration-lesson-recovered = { $are_both ->
     [true] Ambos seguidores están de nuevo en el ISR, y { $name } está a salvo.
    *[false] { narration-brokers-are } de nuevo en el ISR, y { $name } está a salvo.
 }
-# en: ff689ac1
+# en: 8dd82196
 narration-lesson-traffic = { $acks ->
     [all] Con tráfico, acks=all hace esperar cada escritura, pero no la arriesga.
    *[other] Con acks={ $acks } se escribe más rápido, pero lo más reciente corre peligro.
@@ -743,8 +746,8 @@ narration-others-keep-leaders = { $partitions ->
 narration-starts-lower = El high watermark del nuevo líder parte del último valor que conocía, pero los registros confirmados siguen a salvo.
 # en: 2546a167
 narration-back-with-resent-tail = { narration-for-partition }El broker { $broker } volvió, con su copia antigua de lo que el productor reenvió.
-# en: b324474b
-narration-logs-part = El broker { $broker } sigue ahora al broker { $leader }, y su primer fetch incluye la época de su último registro, lo que revela que sus logs divergen en el offset { $offset }.
+# en: f8b5e8e4
+narration-logs-part = El broker { $broker } sigue ahora al broker { $leader }, y la época de su primer fetch revela que sus logs divergen en el offset { $offset }.
 # en: 1e0ab46b
 narration-catches-up = Un seguidor vuelve al ISR cuando sus fetch muestran que se puso al día.
 # en: 1a7ad177

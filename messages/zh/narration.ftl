@@ -143,8 +143,11 @@ narration-truncated = { COUNT($brokers) ->
 }
 # en: bbcecf66
 narration-truncated-no-loss = 这次截断不算丢失，因为生产者的重试已到达新 Leader。
-# en: 8863e843
-narration-gone-for-good = 记录 { $name } 现在永久丢失了。
+# en: 8dd3c70d
+narration-gone-for-good = { $is_named ->
+    [true] 记录 { $name } 现在永久丢失了。
+   *[false] 被截断的记录已永久消失。
+}
 # en: f04ece98
 narration-wiped = { $by_power_loss ->
     [true] { SUBJECT($nodes) } 断电，因此失去了{ narration-wiped-records }。
@@ -572,9 +575,9 @@ narration-lesson-at-risk = { $acks ->
     [0] 使用 acks=0，记录 { $name } 算作已发送，但只有 Broker { $broker } 有它。
    *[other] 使用 acks={ $acks }，记录 { $name } 已确认，但只有 Broker { $broker } 有它。
 }
-# en: 4c5f8f71
+# en: e2e4d5a8
 narration-lesson-no-push = { $were_empty ->
-    [true] Leader 不能推送，而 Follower 的上一次拉取刚好比这条记录早了一点。
+    [true] Leader 不能推送：Follower 的上一次拉取返回为空，下一次还在途中。
    *[false] { $are_under_way ->
         [true] Leader 不能推送，而 Follower 的下一次拉取还在途中。
        *[false] Leader 不能推送，而还没有 Follower 来拉取这条记录。
@@ -619,7 +622,7 @@ narration-lesson-recovered = { $are_both ->
     [true] 两个 Follower 都重新同步了，记录 { $name } 安全了。
    *[false] { narration-brokers-are } 重新同步了，记录 { $name } 安全了。
 }
-# en: ff689ac1
+# en: 8dd82196
 narration-lesson-traffic = { $acks ->
     [all] 有流量时，acks=all 让每次写入都等待，但不会让它有风险。
    *[other] 使用 acks={ $acks }，写入更快，但最新的写入有风险。
@@ -672,8 +675,8 @@ narration-others-keep-leaders = 每个分区各有自己的 Leader，所以其�
 narration-starts-lower = 新 Leader 的高水位从它最后得知的值开始，但已提交的记录仍然安全。
 # en: 2546a167
 narration-back-with-resent-tail = { narration-for-partition }Broker { $broker } 回来了，带着生产者已重发记录的旧副本。
-# en: b324474b
-narration-logs-part = Broker { $broker } 现在跟随 Broker { $leader }，它的第一次拉取带有其最后一条记录的 epoch，由此可知两者的日志在偏移量 { $offset } 处分叉。
+# en: f8b5e8e4
+narration-logs-part = Broker { $broker } 现在跟随 Broker { $leader }，从它第一次拉取所带的 epoch 可知，两者的日志在偏移量 { $offset } 处分叉。
 # en: 1e0ab46b
 narration-catches-up = Follower 的拉取表明它已追上后，它就重新加入 ISR。
 # en: 1a7ad177

@@ -41,7 +41,7 @@ use serde::Serialize;
 use view::session::SessionView;
 use view::timeline::subjects::Subjects;
 
-use self::claim::{Claim, Lesson, Record, Statement};
+use self::claim::{Claim, Lesson, Record, Restart, Statement};
 use self::compose::{Caption, compose};
 use self::fact::{Fact, Role};
 pub use self::situation::Audience;
@@ -192,9 +192,12 @@ fn asides(situation: &Situation<'_>, outcome: Option<&Fact>) -> Vec<Fact> {
         all.extend(wait::silence(situation));
         all.extend(isr::lagged(situation));
         all.extend(election::outcome(situation, /* of_internal_topics */ false).map(Fact::into_aside));
-        let is_repeated =
-            |it: &Fact| it.says.claim == Record::SafeNow.into() && claim == Some(Lesson::Recovered.into());
-        all.extend(record::progress(situation).filter(|it| !is_repeated(it)));
+        all.extend(record::progress(situation).filter(|it| match claim {
+            Some(Claim::Lesson(Lesson::Recovered)) => it.says.claim != Record::SafeNow.into(),
+            // The retry is worth mentioning once the broker can help it.
+            Some(Claim::Restart(Restart::Back | Restart::BackAsFollower)) => it.says.claim != Record::StillHasIt.into(),
+            _ => true,
+        }));
         all.extend(traffic::longest_wait(situation));
     }
     all.extend(capacity::limits(situation));

@@ -322,7 +322,7 @@ it('times a send from the press, however long its suggestion has been on screen'
   store.send({ kind: 'go-past-end', time: Math.floor(onScreen().time) + 25_000_000 });
   store.send({ kind: 'next' });
   playFor(20_000);
-  expect(onScreen().caption?.text).toContain('last fetches came just too early');
+  expect(onScreen().caption?.text).toContain('last fetches returned empty');
   expect(onScreen().suggestion?.action).toEqual({ kind: 'line', line: 'crash b1' });
 });
 

@@ -12,6 +12,7 @@ use view::record::name::Names;
 
 use super::claim::Statement;
 use super::fact::{Fact, Lesson, Role};
+use super::isr;
 use super::situation::Situation;
 use crate::problem::{is_internal, with_whole_racks};
 
@@ -58,24 +59,26 @@ pub fn is_at_leader(situation: &Situation<'_>, batch: &RecordBatch) -> bool {
 
 pub fn truncation(situation: &Situation<'_>) -> Option<Fact> {
     let Removed { all, brokers, records, names, internal } = removed(situation, |it| it == LossCause::Truncation)?;
-    let is_resent = all.iter().flat_map(|it| &it.batches).all(|batch| is_at_leader(situation, batch));
+    let batches = || all.iter().flat_map(|it| &it.batches);
+    let is_resent = batches().all(|batch| is_at_leader(situation, batch));
     let name = names.map(|(first, _)| first).filter(|_| records == Some(1));
     let is_gone =
         |it: &BatchTruth| situation.ledger.fate(it) == Fate::Lost && situation.ledger.holders(it).count() == 0;
-    let is_gone = name.is_some() && truth_of(situation, &all[0].batches[0]).as_ref().is_some_and(is_gone);
+    let is_gone = batches().all(|batch| truth_of(situation, batch).as_ref().is_some_and(is_gone));
     let (is_named, broker) = (name.is_some(), brokers[0].0);
     let mut why = vec![if is_resent { say!(Removal::NoLoss) } else { say!(Rule::LeaderDecides) }];
-    why.extend(is_gone.then(|| say!(Removal::GoneForGood, name)));
+    why.extend(is_gone.then(|| say!(Removal::GoneForGood, name, is_named)));
     let says =
         say!(Removal::Truncated, brokers = name::numbers(&brokers), name, is_named, records, is_resent, internal);
-    let headline = match records.is_some() && situation.is_in_sync(brokers[0]) {
-        true => vec![
-            say!(Restart::BackInSync, broker),
-            say!(Removal::HadToTruncate, broker, name, is_named, records, is_resent, internal),
-        ],
-        false => vec![says.clone()],
+    // A restarted broker's truncation is told twice: first with its reason, and then with its result.
+    let lesson = if records.is_some() && situation.is_in_sync(brokers[0]) {
+        let had_to = say!(Removal::HadToTruncate, broker, name, is_named, records, is_resent, internal);
+        let why = why.last().cloned().into_iter().chain(isr::keeps_leading(situation)).collect();
+        Lesson { headline: vec![say!(Restart::BackInSync, broker), had_to], why }
+    } else {
+        Lesson { headline: vec![says.clone()], why: vec![why[0].clone(), say!(Rule::CatchesUp)] }
     };
-    let lesson = (situation.started_brokers() == brokers).then(|| Lesson { headline, why: why.clone() });
+    let lesson = (situation.started_brokers() == brokers).then_some(lesson);
     Some(Fact { why, lesson, ..fact(situation, says) }.in_partition(&situation.partition_name(all[0].partition)))
 }
 

@@ -44,11 +44,11 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
     let partitions = situation.user_partitions();
     let mut own = partitions.iter().filter(|(_, it)| it.replicas.contains(&id));
     let partition = own.clone().next().map(|(id, _)| situation.partition_name(*id));
+    let why = (is_alone && leads_nothing(situation, id)).then(|| say!(Restart::LeadsNothing, broker));
     let fact = if in_sync && is_alone {
-        let (says, why) = (say!(Restart::BackInSync, broker), leads_nothing(situation, id));
-        let lesson = lesson::no_leadership(situation, &says).filter(|_| why);
+        let says = say!(Restart::BackInSync, broker);
+        let lesson = lesson::no_leadership(situation, &says).filter(|_| why.is_some());
         Fact { lesson, rule: isr::keeps_leading(situation), ..Fact::outcome(says) }
-            .because(why.then(|| say!(Restart::LeadsNothing, broker)))
     } else {
         let is_follower = is_alone && own.clone().all(|(_, it)| it.leader.is_some_and(|leader| leader != id));
         let says = if is_follower { say!(Restart::BackAsFollower, broker) } else { back() };
@@ -56,7 +56,7 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
         let needs_rule = !in_sync && own.any(|(_, it)| it.leader.is_some()) && capacity::limits(situation).is_empty();
         Fact::outcome(says).because(needs_rule.then(|| say!(Rule::CatchesUp)))
     };
-    Some(Fact { partition, ..fact }.with_signs(if in_sync { &[Isr] } else { &[] }))
+    Some(Fact { partition, ..fact }.because(why).with_signs(if in_sync { &[Isr] } else { &[] }))
 }
 
 /// Why a broker that is back doesn't lead one of its partitions that has no leader.

@@ -62,7 +62,7 @@ const STEPS: &[(&str, &str, &str)] = &[
     (
         "keep-sending",
         "keep sending with acks=all",
-        "Under traffic, acks=all makes each write wait, but doesn't put it at risk.",
+        "Under traffic, acks=all makes each write wait, but puts none at risk.",
     ),
     ("switch-to-acks-1", "switch to acks=1", "With acks=1, writes are quicker, but the newest ones are at risk."),
     (
@@ -126,7 +126,7 @@ fn the_tour_has_single_records_then_traffic_then_partitions() {
     }
     let captions_of = |name: &str| &pressed.iter().find(|(it, _)| name_of(it) == name).unwrap().1;
     let told = |name| captions_of(name).join("\n");
-    assert!(told("acknowledge-early").contains("last fetches came just too early"), "{pressed:#?}");
+    assert!(told("acknowledge-early").contains("last fetches returned empty"), "{pressed:#?}");
     assert!(told("await-acknowledgement").contains("Broker 1 rejected the write because it's no longer the leader."));
     for all in ["await-acknowledgement", "retry", "restart-after-retry", "drop-follower"].map(told) {
         assert!(["stuck", "gone for good", "still waiting"].iter().all(|it| !all.contains(it)), "{all}");

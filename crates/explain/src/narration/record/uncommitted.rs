@@ -119,7 +119,9 @@ fn exposure(
 fn no_fetch(situation: &Situation<'_>, partition: &PartitionView, departure: Departure<'_>) -> Option<Statement> {
     let mut followers = partition.replicas.iter().filter(|it| !it.is_recorded_leader);
     let are_under_way = first_fetch_arrival(situation.cluster(), departure.partition).is_some();
-    let were_empty = are_under_way && followers.all(|it| it.leader_knows == Some(departure.offset));
+    // That detail matters only where the timing has put a record at risk.
+    let is_at_risk = situation.single_record()?.state.is_acknowledged();
+    let were_empty = is_at_risk && are_under_way && followers.all(|it| it.leader_knows == Some(departure.offset));
     departure.awaits_fetch().then(|| say!(Record::NoPush, are_under_way, were_empty))
 }
 

@@ -110,7 +110,7 @@ fn the_captions_say_why_one_record_leaves_at_once_and_another_does_not() {
     let mut user = User::new();
     user.acts("run 300ms\nproduce orders value=v", 3);
     assert!(user.captions.concat().contains("A fetch was already waiting at the leader"), "{:#?}", user.captions);
-    assert_ends_with(user.takes_suggestion("send one with acks=1", 3), &["last fetches came just too early"]);
+    assert_ends_with(user.takes_suggestion("send one with acks=1", 3), &["last fetches returned empty"]);
 }
 
 #[test]

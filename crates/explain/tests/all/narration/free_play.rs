@@ -36,7 +36,7 @@ fn a_record_a_failover_and_a_restart_are_told_step_by_step() {
         "Record E is lost. The producer reported success (acks=1) and will never find out. | Only broker 2 had the record. Broker 1 is now the leader, in epoch 2.",
     );
     user.takes_suggestion("start broker 2 again", 5)
-        .assert_last_caption("Broker 2 is back in sync. It had to truncate record E to match the new leader. | The leader's log wins, even if a follower's is longer. Record E is now gone for good.");
+        .assert_last_caption("Broker 2 is back in sync. It had to truncate record E to match the new leader. | Record E is now gone for good. Broker 1 is still the leader.");
     assert!(user.changes().contains(&"Broker 2 truncated offset 4 from orders-0 to match the leader's log.".into()));
 }
 

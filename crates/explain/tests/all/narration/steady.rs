@@ -19,7 +19,7 @@ const SECOND: i64 = 1_000_000;
 fn the_same_crash_is_told_with_acks_all_and_with_acks_1() {
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("all"), 4).assert_captions(&[
-        "Under traffic, acks=all makes each write wait, but doesn't put it at risk. | The producer is sending 15 records per \
+        "Under traffic, acks=all makes each write wait, but puts none at risk. | The producer is sending 15 records per \
          second to 3 partitions. With acks=all, the producer waits for every in-sync replica.",
     ]);
     user.takes_suggestion("crash broker 1", 25).assert_last_caption(
@@ -59,7 +59,7 @@ fn four_presses_show_both_latencies_a_loss_and_its_truncation() {
     let [standstill] = user.view.timeline(0).steady.unwrap().standstills[..] else { panic!("one is expected") };
     assert!((7 * SECOND..12 * SECOND).contains(&(standstill.to - standstill.from)), "{standstill:?}");
     user.takes_suggestion("start broker 1 again", 4);
-    for words in ["with records the leader doesn't have", "Broker 1 truncated", "is back as a follower"] {
+    for words in ["with records the leader doesn't have", "Broker 1 truncated", "A follower rejoins the ISR"] {
         assert!(user.captions.iter().any(|caption| caption.contains(words)), "{:#?}", user.captions);
     }
     let board = user.view.board(user.position, &Viewport::default());
