@@ -42,6 +42,9 @@ function modulesWithin() {
   return {
     name: 'modules-within',
     load(id) {
+      // Otherwise this script, if it is served as highwater-playground.js, would request the engine that it contains.
+      if (id.endsWith('/web/src/engine/early_download.ts'))
+        return 'export const startedDownloads = new Map(); export function requestEngineEarly() {}';
       if (!id.endsWith('/web/src/engine/wasm_modules.ts')) return undefined;
       const exports = Object.entries(moduleByFunction).map(([functionName, module]) => {
         const bytes = readFileSync(`${top}web/engine/${module}_bg.wasm`);
