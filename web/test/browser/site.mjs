@@ -158,6 +158,14 @@ export function of(page, what) {
   return page.evaluate((what) => document.querySelector('highwater-playground')[what], what);
 }
 
+/**
+ * The page's own address. `page.url()` is Playwright's copy, which learns of a `history` call only some time after it.
+ * @param {import('playwright-core').Page} page
+ */
+export async function addressOf(page) {
+  return new URL(await page.evaluate(() => location.href));
+}
+
 /** Waits until the element shows a story that can be played. */
 export function shown(page, nth = 0) {
   return page.locator('highwater-playground .time-bar').nth(nth).waitFor();

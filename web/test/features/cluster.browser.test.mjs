@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import axe from 'axe-core';
-import { of, openEmbed, shown, withPage } from '../browser/site.mjs';
+import { addressOf, of, openEmbed, shown, withPage } from '../browser/site.mjs';
 import { site, test } from '../browser/test.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -162,7 +162,7 @@ test('pasted names reach a link only after the page has asked', () =>
     await answered(page);
     await button(page, 'Play this answer').click();
     await page.waitForFunction(() => history.state?.privateLink);
-    assert.equal(new URL(page.url()).hash, '');
+    assert.equal((await addressOf(page)).hash, '');
     await page.reload();
     await shown(page);
     assert.match(await of(page, 'text'), /given topic billing/);

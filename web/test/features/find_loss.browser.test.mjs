@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { seriousViolations } from '../browser/accessibility.mjs';
 import { playUntil } from '../browser/clock.mjs';
 import { control, headline, laptop, openTool } from '../browser/controls.mjs';
-import { of, openEmbed, openPage, waitForEngine } from '../browser/site.mjs';
+import { addressOf, of, openEmbed, openPage, waitForEngine } from '../browser/site.mjs';
 import { site, test } from '../browser/test.mjs';
 
 /** @import { Page } from 'playwright-core' */
@@ -19,7 +19,7 @@ const choose = (page, group, name) => control(page.getByRole('group', { name: gr
 /** @param {Page} page @param {string | RegExp} words */
 const answerHas = (page, words) => page.locator('.check-answer[aria-busy=false]').getByText(words).first().waitFor();
 /** @param {Page} page */
-const query = (page) => new URL(page.url()).search;
+const query = async (page) => (await addressOf(page)).search;
 
 test('the page opens with its answer, plays both runs, and keeps the settings in its address', async () => {
   const { page, problems } = await openPage(site, still);
@@ -53,7 +53,7 @@ test('the page opens with its answer, plays both runs, and keeps the settings in
   await choose(page, 'Replication factor', '2');
   await answerHas(page, 'every restart stops acks=all writes');
   const settings = 'replication.factor=2&min.insync.replicas=2&unclean.leader.election.enable=false&acks=all';
-  assert.equal(query(page), `?check&${settings}`);
+  assert.equal(await query(page), `?check&${settings}`);
   await page.reload();
   await answerHas(page, '--replication-factor 3');
 
@@ -62,7 +62,7 @@ test('the page opens with its answer, plays both runs, and keeps the settings in
   await control(page, 'Open this run').first().click();
   await headline(page, 'A disk dies.').waitFor();
   assert.match(await of(page, 'text'), /^lose-disk b1$.*^expect producer acknowledged=4 lost=0$/ms);
-  assert.equal(query(page), '');
+  assert.equal(await query(page), '');
   await page.goBack();
   await page.getByText(SEARCH).click();
   await answerHas(page, 'The shortest attack takes one crash and one power loss.');
@@ -103,7 +103,7 @@ test('the stage and a paste are searched, and only their settings reach the addr
 
   await check('default.replication.factor=3\nmin.insync.replicas=2\nunclean.leader.election.enable=false');
   await answerHas(page, 'One more value is needed.');
-  assert.doesNotMatch(query(page), /acks/);
+  assert.doesNotMatch(await query(page), /acks/);
   assert.equal(await page.locator('.check [data-outcome]').count(), 0);
   await control(page.locator('.check-ask'), 'all').click();
   await answerHas(page, 'No problem found in this file.');
@@ -127,7 +127,7 @@ test('the stage and a paste are searched, and only their settings reach the addr
 
   await control(page.locator('.check'), 'Close').click();
   await page.locator('.board').waitFor();
-  assert.equal(query(page), '');
+  assert.equal(await query(page), '');
   await page.close();
   assert.deepEqual(problems, []);
 });
@@ -141,7 +141,7 @@ test('a paste that cannot be read leaves the settings, and Undo returns to their
   await page.locator('.check textarea').fill('see you at lunch');
   await control(page, 'Check this text').click();
   await answerHas(page, 'No answer is available.');
-  assert.equal(query(page), settings);
+  assert.equal(await query(page), settings);
   await control(page.locator('.check-answer'), 'Undo').click();
   await answerHas(page, 'Change 2 settings.');
   await page.close();

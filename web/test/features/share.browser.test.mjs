@@ -6,7 +6,7 @@ import { GifReader } from 'omggif';
 import { PNG } from 'pngjs';
 import { seriousViolations } from '../browser/accessibility.mjs';
 import { control, crashBroker, laptop, slider } from '../browser/controls.mjs';
-import { of, openEmbed, openPage, shown, withBorrowedPage, withPage } from '../browser/site.mjs';
+import { addressOf, of, openEmbed, openPage, shown, withBorrowedPage, withPage } from '../browser/site.mjs';
 import { site, test } from '../browser/test.mjs';
 
 const clipboard = { ...laptop, permissions: ['clipboard-read', 'clipboard-write'] };
@@ -46,7 +46,7 @@ test('a copied link opens in another page at the same moment, with the same dige
     await share(page, 'Link');
     const link = await copy(page, 'Copy link');
     assert.ok(link.startsWith(`${site.address}#v1.`), link);
-    assert.equal(new URL(page.url()).hash, new URL(link).hash, 'the address is the link that was taken');
+    assert.equal((await addressOf(page)).hash, new URL(link).hash, 'the address is the link that was taken');
     const here = [await of(page, 'position'), await of(page, 'digest')];
     const { page: other, problems } = await openPage(site, laptop);
     await other.goto(link);

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { playFor } from '../browser/clock.mjs';
 import { broker, control, crashBroker, laptop, slider, withDetails } from '../browser/controls.mjs';
-import { of, openEmbed, openPage, shown, waitForEngine } from '../browser/site.mjs';
+import { addressOf, of, openEmbed, openPage, shown, waitForEngine } from '../browser/site.mjs';
 import { site, test } from '../browser/test.mjs';
 import { hostWithoutRestart, loadShare } from '../engine/share.mjs';
 import { startEngine } from '../engine/shipped.mjs';
@@ -124,7 +124,7 @@ test('a run that takes long is played when one has agreed to it', async () => {
     await trouble(page).getByText('This link takes a long time to play.').waitFor();
     await page.getByRole('button', { name: 'Play it anyway' }).click();
     await page.locator('.ov-strip:not([hidden]), .st-tile').first().waitFor();
-    assert.equal(new URL(page.url()).hash, link);
+    assert.equal((await addressOf(page)).hash, link);
   });
 });
 

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { loadAxe } from '../browser/accessibility.mjs';
-import { openPage, shown, waitForEngine } from '../browser/site.mjs';
+import { addressOf, openPage, shown, waitForEngine } from '../browser/site.mjs';
 import { site, test } from '../browser/test.mjs';
 
 let top = '';
@@ -72,7 +72,7 @@ test('a former anchor of the manual leads to its section, and an ordinary addres
   const { page, problems } = await openPage(site, { viewport: laptop, driven: true });
   await page.goto(`${top}manual/compatibility/`);
   assert.equal(await page.getByRole('link', { name: 'This section has moved.' }).count(), 0);
-  assert.equal(page.url(), `${top}manual/compatibility/`);
+  assert.equal((await addressOf(page)).href, `${top}manual/compatibility/`);
   await page.goto(`${top}manual/console/#differences-from-kafka`);
   await page.waitForURL(`${top}manual/console-reference/#differences-from-kafka`);
   assert.deepEqual(problems, []);

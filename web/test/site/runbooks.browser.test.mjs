@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { runbookFiles } from '../../../site/runbooks/files.mjs';
 import { laptop } from '../browser/controls.mjs';
-import { openPage } from '../browser/site.mjs';
+import { addressOf, openPage } from '../browser/site.mjs';
 import { site, test } from '../browser/test.mjs';
 
 let top = '';
@@ -53,7 +53,7 @@ test('a figure plays without the engine, a command is copied, and a paste opens 
   await page.getByRole('button', { name: 'Abrir en Tu clúster' }).click();
   const tab = await opened;
   await tab.locator('.cluster-page').getByText('parcels').first().waitFor();
-  assert.equal(new URL(tab.url()).searchParams.get('lang'), 'es');
+  assert.equal((await addressOf(tab)).searchParams.get('lang'), 'es');
   const stored = () => JSON.stringify([{ ...sessionStorage }, { ...localStorage }]);
   await tab.waitForFunction(() => JSON.stringify({ ...sessionStorage }).includes('parcels'));
   assert.doesNotMatch((await page.evaluate(stored)) + (await tab.evaluate(stored)), /hunter2/);

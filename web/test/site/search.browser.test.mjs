@@ -2,7 +2,7 @@
 // The page of the site's search. search.test.ts checks the ranking.
 
 import assert from 'node:assert/strict';
-import { openPage } from '../browser/site.mjs';
+import { addressOf, openPage } from '../browser/site.mjs';
 import { site, test } from '../browser/test.mjs';
 
 let top = '';
@@ -63,7 +63,7 @@ test("the header's field searches in the page's language, and the query stays in
   await openSearch(`zh/search/?q=${encodeURIComponent('磁盘满了怎么办')}`);
   assert.equal(await page.locator('#results a').first().getAttribute('href'), `${top}zh/runbooks/disk-full/`);
   await page.getByRole('searchbox').fill('<b>acks');
-  assert.equal(new URL(page.url()).searchParams.get('q'), '<b>acks');
+  assert.equal((await addressOf(page)).searchParams.get('q'), '<b>acks');
   assert.deepEqual(problems, []);
 });
 
