@@ -108,7 +108,7 @@ pub fn number(message: &Message, name: &str) -> Option<i64> {
     word(message, name).and_then(|word| word.parse().ok())
 }
 
-fn is_set(message: &Message, name: &str) -> bool {
+pub fn is_set(message: &Message, name: &str) -> bool {
     message.arg(name) == Some(&Arg::Bool(true))
 }
 

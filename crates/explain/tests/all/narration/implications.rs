@@ -1,14 +1,14 @@
-//! A sentence can have the right figures and yet mislead. This reads a caption in English, and checks what a visitor
-//! would take its words to imply.
+//! A sentence can have the right figures and yet mislead. This checks what a visitor would take each claim to imply.
 
+use explain::Arg;
 use explain::narration::claim::Loss::{MoreLost, RecordLost, RecordsLost};
-use explain::narration::claim::{Claim, Partition, Statement};
+use explain::narration::claim::{Act, Claim, Lesson, Partition, Removal, Restart, Rule, Shared, Statement, Wait};
 use replication::base::id::{BrokerId, NodeId};
 use replication::message::Purpose;
 use simulation::network::Path;
 use view::board::{ProblemKind, ProblemView};
 
-use super::claims::{Checker, number, word};
+use super::claims::{Checker, is_set, number, short_id, word};
 use super::english;
 
 /// The sentences that imply something false. `before` has the problems that were open when the act began.
@@ -18,39 +18,52 @@ pub fn false_implications(checker: &Checker<'_>, before: &[ProblemView]) -> Vec<
 }
 
 fn implies_truth(checker: &Checker<'_>, Statement { claim, message, .. }: &Statement) -> bool {
-    let (sentence, partitions) = (english(std::slice::from_ref(message)), checker.user_partitions());
-    let says = |words| sentence.contains(words);
-    if says("nothing can be written") {
-        partitions.iter().all(|(_, it)| it.leader.is_none())
-    } else if says("the leader's session") || says("The leader's heartbeats") {
-        partitions.len() <= 1
-    } else if says("of lag") && says("will be removed from the ISR.") {
+    let (partitions, named) = (checker.user_partitions(), word(message, "partition"));
+    match claim {
+        // Without a name, it says that nothing at all can be written.
+        Claim::Partition(Partition::Leaderless) if named.is_none() => partitions.iter().all(|it| it.1.leader.is_none()),
         // Unlike a fencing, a lag check removes a broker only where it lags.
-        partitions.len() <= 1
-    } else if matches!(claim, Claim::Loss(RecordLost | RecordsLost | MoreLost) | Claim::Problem(ProblemKind::Lost)) {
+        Claim::Wait(Wait::Timer) if word(message, "timer").unwrap() == "lag" && partitions.len() > 1 => {
+            let Some(Arg::Message(effect)) = message.arg("effect") else { return false };
+            short_id(effect) != "timer-remove" || is_set(effect, "is_partial")
+        }
         // Otherwise acks=all would seem to have broken its promise.
-        checker.has_lost_acknowledged()
-    } else if says("without closing its connections") && english(&checker.narration.headline).contains("Writes") {
-        checker.board.producers.iter().any(|it| Some(&it.node) == word(message, "client").as_ref())
-    } else if says("once its fetches show") {
-        partitions.iter().any(|(_, it)| it.leader.is_some())
-    } else if says("needed a new one") {
-        let mut others = partitions.iter().filter(|(name, _)| !says(name));
-        others.all(|(_, it)| it.leader == it.replicas.first().copied())
-    } else if says("Only clients can reach") {
-        checker.cluster().brokers().any(|(id, _)| checker.names(&id.to_string()) && !checker.is_down(id))
-    } else if says("has to register") || says("can't register again") {
-        !is_cut_off_from_controller(checker, BrokerId(number(message, "broker").unwrap() as i32))
-    } else if matches!(claim, Claim::Removal(_)) && (says("truncate") || says("which erased") || says("which held")) {
+        Claim::Loss(RecordLost | RecordsLost | MoreLost) | Claim::Problem(ProblemKind::Lost) => {
+            checker.has_lost_acknowledged()
+        }
+        // Below a headline about writes, a consumer's wait would read as their cause.
+        Claim::Shared(Shared::Silence) if is_about_writes(checker) => {
+            checker.board.producers.iter().any(|it| Some(&it.node) == word(message, "client").as_ref())
+        }
+        Claim::Rule(Rule::CatchesUp) => partitions.iter().any(|(_, it)| it.leader.is_some()),
+        Claim::Lesson(Lesson::OneNewLeader) => {
+            let mut others = partitions.iter().filter(|(name, _)| Some(name) != named.as_ref());
+            others.all(|(_, it)| it.leader == it.replicas.first().copied())
+        }
+        // It says that clients can reach the broker.
+        Claim::Act(Act::IsolateText) if is_set(message, "is_running") => {
+            checker.cluster().brokers().any(|(id, _)| checker.names(&id.to_string()) && !checker.is_down(id))
+        }
+        // The broker seems about to register.
+        Claim::Restart(Restart::Registers) if !is_set(message, "is_cut_off") => {
+            !is_cut_off_from_controller(checker, BrokerId(number(message, "broker").unwrap() as i32))
+        }
         // The stage draws only the user's records.
-        let mut removals = checker.facts.iter().filter(|it| it.kind == "truncated");
-        let has_own = removals.any(|it| {
-            (it.reasons == ["truncation"]) == says("truncate") && !it.partition.as_ref().unwrap().starts_with("__")
-        });
-        has_own != says("internal topic")
-    } else {
-        true
+        Claim::Removal(removal @ (Removal::Truncated | Removal::HadToTruncate | Removal::Wiped)) => {
+            let mut removals = checker.facts.iter().filter(|it| it.kind == "truncated");
+            let has_own = removals.any(|it| {
+                (it.reasons == ["truncation"]) == (*removal != Removal::Wiped)
+                    && !it.partition.as_ref().unwrap().starts_with("__")
+            });
+            has_own != english(std::slice::from_ref(message)).contains("internal topic")
+        }
+        _ => true,
     }
+}
+
+fn is_about_writes(Checker { narration, .. }: &Checker<'_>) -> bool {
+    let headline = &narration.statements[..narration.headline.len()];
+    headline.iter().any(|it| matches!(it.claim, Claim::Problem(ProblemKind::Blocked | ProblemKind::Rejected)))
 }
 
 pub fn is_cut_off_from_controller(checker: &Checker<'_>, broker: BrokerId) -> bool {
