@@ -41,7 +41,7 @@ use serde::Serialize;
 use view::session::SessionView;
 use view::timeline::subjects::Subjects;
 
-use self::claim::{Claim, Lesson, Record, Restart, Statement};
+use self::claim::{Claim, Statement};
 use self::compose::{Caption, compose};
 use self::fact::{Fact, Role};
 pub use self::situation::Audience;
@@ -183,8 +183,7 @@ fn outcome(situation: &Situation<'_>, harms: &[Fact], is_hurried: bool) -> Optio
 
 /// What else has happened, for the text.
 fn asides(situation: &Situation<'_>, outcome: Option<&Fact>) -> Vec<Fact> {
-    let claim = outcome.map(|it| it.says.claim);
-    if matches!(claim, Some(Claim::Txn(_) | Claim::Group(_) | Claim::Quorum(_))) {
+    if outcome.is_some_and(|it| matches!(it.says.claim, Claim::Txn(_) | Claim::Group(_) | Claim::Quorum(_))) {
         return Vec::new();
     }
     let mut all = Vec::from_iter(rack::placement(situation));
@@ -192,12 +191,7 @@ fn asides(situation: &Situation<'_>, outcome: Option<&Fact>) -> Vec<Fact> {
         all.extend(wait::silence(situation));
         all.extend(isr::lagged(situation));
         all.extend(election::outcome(situation, /* of_internal_topics */ false).map(Fact::into_aside));
-        all.extend(record::progress(situation).filter(|it| match claim {
-            Some(Claim::Lesson(Lesson::Recovered)) => it.says.claim != Record::SafeNow.into(),
-            // The retry is worth mentioning once the broker can help it.
-            Some(Claim::Restart(Restart::Back | Restart::BackAsFollower)) => it.says.claim != Record::StillHasIt.into(),
-            _ => true,
-        }));
+        all.extend(record::progress(situation));
         all.extend(traffic::longest_wait(situation));
     }
     all.extend(capacity::limits(situation));

@@ -3,7 +3,7 @@
 use replication::base::sort::sort_by_key;
 use view::timeline::subjects::Subjects;
 
-use super::claim::{Claim, Restart, Statement};
+use super::claim::{Claim, Statement};
 use super::fact::{Fact, Role};
 
 /// A headline has at most this many sentences. So has the text below it.
@@ -28,6 +28,8 @@ pub struct Forecast {
 
 /// There must be at least one fact.
 pub fn compose(mut facts: Vec<Fact>, forecast: Forecast) -> Caption {
+    let covered = Vec::from_iter(facts.iter().filter_map(|fact| fact.covers));
+    facts.retain(|fact| !covered.contains(&fact.says.claim));
     sort_by_key(&mut facts, |fact| fact.role);
     // However much harm there is, the headline also has the worst outage.
     if let Some(index @ 2..) = facts.iter().position(|fact| fact.role == Role::Outage) {
@@ -60,9 +62,7 @@ pub fn compose(mut facts: Vec<Fact>, forecast: Forecast) -> Caption {
         let why = lesson.as_ref().map_or(&fact.why, |lesson| &lesson.why);
         details.extend(why.iter().map(|it| told(fact, it)).enumerate());
     }
-    // A lesson's reasons say more than that a restarted broker is a follower again.
-    let is_implied = |fact: &Fact| lesson.is_some() && fact.says.claim == Claim::Restart(Restart::BackAsFollower);
-    let depth = |fact: &Fact| if fact.role == Role::Outcome && !is_implied(fact) { 0 } else { usize::MAX };
+    let depth = |fact: &Fact| if fact.role == Role::Outcome { 0 } else { usize::MAX };
     details.extend(others.iter().map(|fact| (depth(fact), told(fact, &fact.says))));
     sort_by_key(&mut details, |(depth, _)| *depth);
     let mut text = Vec::new();

@@ -3,7 +3,7 @@
 use scenario::language::sign::Sign;
 use view::timeline::subjects::Subjects;
 
-use super::claim::Statement;
+use super::claim::{Claim, Statement};
 use crate::Arg;
 
 /// The most important first. A caption owes the reader every fact down to `Secondary`, except the `Outcome`.
@@ -34,6 +34,8 @@ pub struct Fact {
     /// Kafka's rule behind it. This is a whole text, of one or two sentences, for when there is nothing else to say.
     pub rule: Option<Statement>,
     pub lesson: Option<Lesson>,
+    /// Another fact with this claim would add nothing, and is left out.
+    pub covers: Option<Claim>,
     pub partition: Option<String>,
     /// What the stage highlights: processes, and signs (details such as the ISR or the high watermark).
     pub subjects: Subjects,
@@ -63,8 +65,8 @@ impl Fact {
                 }
             }
         }
-        let (why, rule, lesson, partition) = Default::default();
-        Fact { role, says, why, rule, lesson, partition, subjects, is_event: false, waits: false, keeps_text: false }
+        let (why, rule, lesson, covers, partition, is_event, waits, keeps_text) = Default::default();
+        Fact { role, says, why, rule, lesson, covers, partition, subjects, is_event, waits, keeps_text }
     }
 
     pub fn outcome(says: Statement) -> Fact {

@@ -13,7 +13,7 @@ use view::event::consequence::{Kind, Reason};
 use view::long_wait::LONG_WAIT;
 use view::record::state::{SendState, Storage};
 
-use super::claim::{Shared, Statement};
+use super::claim::{Record, Shared, Statement};
 use super::fact::{Fact, Lesson};
 use super::sent_record::SentRecord;
 use super::situation::{Situation, broker_of};
@@ -98,7 +98,8 @@ pub fn recovery(situation: &Situation<'_>) -> Option<Fact> {
         && !partition.under_min_isr;
     let are_both = brokers.len() == 2 && partition.assigned.len() == 3;
     let says = say!(Lesson::Recovered, brokers, are_both, name = record.name);
-    has_waited.then(|| Fact::outcome(says).in_partition(&partition.name))
+    has_waited
+        .then(|| Fact { covers: Some(Record::SafeNow.into()), ..Fact::outcome(says) }.in_partition(&partition.name))
 }
 
 /// For the act that starts steady sending in a healthy cluster or changes its acks, but not for a change of its rate.

@@ -10,7 +10,7 @@ use simulation::ledger::loss::Cause;
 use view::name;
 use view::record::name::Names;
 
-use super::claim::Statement;
+use super::claim::{Restart, Statement};
 use super::fact::{Fact, Lesson, Role};
 use super::isr;
 use super::situation::Situation;
@@ -70,16 +70,19 @@ pub fn truncation(situation: &Situation<'_>) -> Option<Fact> {
     why.extend(is_gone.then(|| say!(Removal::GoneForGood, name, is_named)));
     let says =
         say!(Removal::Truncated, brokers = name::numbers(&brokers), name, is_named, records, is_resent, internal);
+    let fact = fact(situation, says.clone()).in_partition(&situation.partition_name(all[0].partition));
+    if situation.started_brokers() != brokers {
+        return Some(fact.because(why));
+    }
     // A restarted broker's truncation is told twice: first with its reason, and then with its result.
     let lesson = if records.is_some() && situation.is_in_sync(brokers[0]) {
         let had_to = say!(Removal::HadToTruncate, broker, name, is_named, records, is_resent, internal);
         let why = why.last().cloned().into_iter().chain(isr::keeps_leading(situation)).collect();
         Lesson { headline: vec![say!(Restart::BackInSync, broker), had_to], why }
     } else {
-        Lesson { headline: vec![says.clone()], why: vec![why[0].clone(), say!(Rule::CatchesUp)] }
+        Lesson { headline: vec![says], why: vec![why[0].clone(), say!(Rule::CatchesUp)] }
     };
-    let lesson = (situation.started_brokers() == brokers).then_some(lesson);
-    Some(Fact { why, lesson, ..fact(situation, says) }.in_partition(&situation.partition_name(all[0].partition)))
+    Some(Fact { why, lesson: Some(lesson), covers: Some(Restart::BackAsFollower.into()), ..fact })
 }
 
 /// What a power loss or a lost disk has taken from the logs. If that has lost records, their loss names the cause.

@@ -11,6 +11,7 @@ use view::problem::fault::FaultKind;
 use view::problem::health::is_unregistered;
 use view::why::read::waits_for_old_session;
 
+use super::claim::{Record, Statement};
 use super::fact::Fact;
 use super::situation::{Situation, broker_of};
 use super::{capacity, election, isr, lesson, removal};
@@ -36,7 +37,7 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
         let has_old_session = waits_for_old_session(situation.world(), id);
         let why = say!(Restart::Registers, broker, is_cut_off, has_old_session);
         let says = if is_alone { say!(Restart::Back, broker) } else { back() };
-        return Some(Fact::outcome(says).because([why]).with_signs(&[Controller]));
+        return Some(returning(says).because([why]).with_signs(&[Controller]));
     }
     if let Some(fact) = all.iter().find_map(|id| not_eligible(situation, *id).or_else(|| with_tail(situation, *id))) {
         return Some(fact);
@@ -54,9 +55,14 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
         let says = if is_follower { say!(Restart::BackAsFollower, broker) } else { back() };
         // A limit that slows the copying says more than the rule.
         let needs_rule = !in_sync && own.any(|(_, it)| it.leader.is_some()) && capacity::limits(situation).is_empty();
-        Fact::outcome(says).because(needs_rule.then(|| say!(Rule::CatchesUp)))
+        if in_sync { Fact::outcome(says) } else { returning(says) }.because(needs_rule.then(|| say!(Rule::CatchesUp)))
     };
     Some(Fact { partition, ..fact }.because(why).with_signs(if in_sync { &[Isr] } else { &[] }))
+}
+
+/// A producer's retry is worth mentioning only once the broker can help it.
+fn returning(says: Statement) -> Fact {
+    Fact { covers: Some(Record::StillHasIt.into()), ..Fact::outcome(says) }
 }
 
 /// Why a broker that is back doesn't lead one of its partitions that has no leader.
