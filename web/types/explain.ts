@@ -39,6 +39,11 @@ isQuick: boolean,
  */
 isQueueing: boolean, 
 /**
+ * It says that records are being lost, without a count, and so stays true while the tally rises.
+ * @internal
+ */
+isLossOngoing?: boolean, 
+/**
  * @internal
  */
 wait?: NarratedWait, };

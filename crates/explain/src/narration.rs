@@ -41,7 +41,7 @@ use serde::Serialize;
 use view::session::SessionView;
 use view::timeline::subjects::Subjects;
 
-use self::claim::{Claim, Statement};
+use self::claim::{Claim, Loss, Statement};
 use self::compose::{Caption, compose};
 use self::fact::{Fact, Role};
 pub use self::situation::Audience;
@@ -80,6 +80,11 @@ pub struct Narration {
     /// Playback should hurry, because records queue behind an earlier request.
     #[serde(rename = "isQueueing")]
     pub is_queueing: bool,
+    /// It says that records are being lost, without a count, and so stays true while the tally rises.
+    /// @internal
+    #[serde(rename = "isLossOngoing", skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_loss_ongoing: bool,
     /// @internal
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
@@ -123,6 +128,7 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
     Some(Narration {
         headline: messages(&headline),
         text: messages(&text),
+        is_loss_ongoing: headline.iter().any(|it| it.claim == Loss::BeingLost.into()),
         statements: [headline, text].concat(),
         subjects,
         // Steady sending shows the whole cluster.

@@ -50,3 +50,22 @@ it('at a steady pace the caption is read twice a second and after each act, and 
   expectExactCaption();
   store.close();
 });
+
+it.each(['isolate b1', 'power-loss b1'])('a count of lost records never trails the tally: %s', (fault) => {
+  const store = new Store(englishWords, hostWithoutRestart(engine), () => {});
+  const onScreen = () => store.state.shownRun as ShownRun;
+  const sends = `produce t k from=p\nrun 1s\n${fault}\nproduce t k{n} count=300 rate=20 from=p`;
+  store.open({ text: `cluster brokers=3\ntopic t assignment=1,2,3\nproducer p acks=0\nbegin\n${sends}` });
+  store.send({ kind: 'pace', pace: { kind: 'steady', rate: 1 } });
+  store.send({ kind: 'play', direction: 'forwards' });
+  const counts = new Set<string>();
+  while (onScreen().time < 14_000_000) {
+    runFrame(50);
+    const [, count] = onScreen().caption?.headline.match(/(\d+) records are lost/) ?? [];
+    if (count === undefined) continue;
+    expect(Number(count)).toBe(onScreen().board.tally?.lost);
+    counts.add(count);
+  }
+  expect(counts.size).toBeGreaterThan(1);
+  store.close();
+});

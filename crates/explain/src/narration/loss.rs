@@ -6,6 +6,8 @@ use replication::base::offset::Offset;
 use replication::base::set::Set;
 use simulation::ground_truth::BatchTruth;
 use simulation::ledger::loss::Cause;
+use simulation::queries::Role::Leader;
+use view::board::ProcessState;
 use view::event::consequence::{Kind, Reason};
 use view::long_wait::LONG_WAIT;
 use view::name;
@@ -55,9 +57,16 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
     Some(Fact { why, lesson, partition: name, keeps_text: true, ..Fact::new(Role::Harm, says) }.because(unaware))
 }
 
-/// Whether steady sending is still feeding the loss. A count would then trail the tally, which is drawn more often.
+/// Whether steady sending is still feeding the loss. A count would then be out of date before it is read.
 fn is_ongoing(situation: &Situation<'_>, loss: &Loss) -> bool {
-    let is_doomed = matches!(loss.explanation.cause, Cause::NeverAppended { .. } | Cause::DeposedLeader { .. });
+    let is_doomed = match (&loss.explanation.cause, loss.partition) {
+        // A leader that hasn't heard of the election goes on appending.
+        (Cause::NotCopied { appended_by, .. }, Some(id)) => {
+            situation.cluster().replica(*appended_by, id).is_some_and(|it| it.role == Leader)
+                && situation.broker_state(appended_by.0) == ProcessState::Fenced
+        }
+        (cause, _) => matches!(cause, Cause::NeverAppended { .. } | Cause::DeposedLeader { .. }),
+    };
     let is_recent = loss.newest.sent_at.is_some_and(|at| situation.cluster().now.since(at) < LONG_WAIT);
     is_doomed && is_recent && situation.steady.is_some()
 }

@@ -41,7 +41,9 @@ function narrationKey({ timeline, groups, board, position, wallMs }: Shown, move
 }
 
 /** Whether a frame may keep the narration of the one before. It is read anew when the movement ends. */
-export function narrationHolds(before: Shown, now: Shown, movement: Movement): boolean {
+export function narrationHolds(before: ShownRun, now: Shown, movement: Movement): boolean {
+  // The caption's count of lost records must be the one beside it.
+  if (before.board.tally?.lost !== now.board.tally?.lost && !before.narration?.isLossOngoing) return false;
   const key = narrationKey(now, movement);
   return key !== null && before.timeline === now.timeline && key === narrationKey(before, movement);
 }

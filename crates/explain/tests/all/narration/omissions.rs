@@ -1,12 +1,13 @@
 //! Reads a caption in English, as a visitor does. It must tell every loss, truncation, failed send and outage, and must
 //! not contradict the producer's card or the tally.
 
-use replication::base::id::NodeId;
+use replication::base::id::{BrokerId, NodeId};
 use view::board::{RecordMark, Safety, SendResult};
 use view::ledger::{LedgerRow, LossCause};
 
 use super::claims::Checker;
 use super::english;
+use super::implications::is_cut_off_from_controller;
 
 const OF_NO_LEADER: [&str; 4] = ["no leader", "No new leader", "can't serve", "for a leader"];
 const OF_PAUSED_LEADER: [&str; 3] = ["paused", "waiting for the leader", "can't be committed"];
@@ -73,18 +74,28 @@ fn owed(checker: &Checker<'_>) -> Vec<(&'static str, &'static [&'static str])> {
     all.into_iter().filter(|(applies, ..)| *applies).map(|(_, what, words)| (what, words)).collect()
 }
 
-fn contradictions(Checker { board, narration, lost, time, .. }: &Checker<'_>, caption: &str) -> Vec<String> {
+/// Such a broker doesn't learn that it has been replaced, and so goes on accepting records.
+fn is_isolated_and_running(checker: &Checker<'_>, broker: BrokerId) -> bool {
+    let slot = checker.cluster().slot(NodeId::Broker(broker)).unwrap();
+    slot.node().is_some() && !slot.paused && is_cut_off_from_controller(checker, broker)
+}
+
+fn contradictions(checker: &Checker<'_>, caption: &str) -> Vec<String> {
+    let Checker { board, narration, lost, time, .. } = checker;
     let (mut wrong, caption) = (Vec::new(), caption.replace("Record", "record"));
     let mut expect = |words: &str, holds: bool| {
         wrong.extend((caption.contains(words) && !holds).then(|| format!("contradicted: {words}")))
     };
     expect("Nothing was lost.", board.tally.unwrap().lost == 0);
     expect("so nothing was lost", board.tally.unwrap().lost == 0);
-    // The tally is drawn more often than the caption, so a count that is still rising would trail it.
+    // A count that is still rising would be out of date before anybody has read it.
     let is_rising = |row: &&LedgerRow| {
-        let cause = &row.loss.as_ref().unwrap().cause;
         time - row.sent_at < 500_000
-            && matches!(cause, LossCause::NeverAppended { .. } | LossCause::DeposedLeader { .. })
+            && match row.loss.as_ref().unwrap().cause {
+                LossCause::NeverAppended { .. } | LossCause::DeposedLeader { .. } => true,
+                LossCause::NotCopied { appended_by, .. } => is_isolated_and_running(checker, BrokerId(appended_by)),
+                _ => false,
+            }
     };
     let newest = lost.iter().copied().max_by_key(|row| row.sent_at);
     expect("records are lost", board.sending.is_none() || !newest.as_ref().is_some_and(is_rising));
