@@ -11,10 +11,18 @@ use super::obstacle;
 use crate::message::acks_of;
 use crate::narration::claim::{Shared, Statement};
 use crate::narration::fact::Fact;
-use crate::narration::sent_record::SentRecord;
+use crate::narration::sent_record::{LATE_AFTER, SentRecord};
 use crate::narration::situation::Situation;
 use crate::narration::{capacity, wait};
 use crate::problem;
+
+/// The request with the record, whose response the producer waits for.
+struct Request {
+    broker: i32,
+    is_late: bool,
+    /// What ends that wait, if another broker leads by now.
+    limit: Statement,
+}
 
 /// It is on its way only while nothing is known to stop it.
 pub fn fact(situation: &Situation<'_>, record: &SentRecord, leader: Option<i32>) -> Fact {
@@ -23,17 +31,20 @@ pub fn fact(situation: &Situation<'_>, record: &SentRecord, leader: Option<i32>)
     let stranded = own_wait.and_then(|it| wait::stranded_producer(situation, it));
     let cause =
         own_wait.and_then(|it| problem::cause(situation.world(), it)).map(|it| Statement::new(Shared::Cause, it));
-    let former = at_former_leader(situation, record, leader);
+    let former = request_of(situation, record).filter(|it| leader.is_some_and(|leader| leader != it.broker));
     if !record.holders.is_empty() {
         let holders = Fact::outcome(say!(Record::Holders, brokers = record.holders, name = record.name));
-        return holders.because([say!(Record::NotAtLeader)]).because(former.map(|(_, why)| why));
+        return holders.because([say!(Record::NotAtLeader)]).because(former.map(|it| it.limit));
     }
     if let Some(fact) = leader.filter(|_| !is_late).and_then(|leader| finds_leader(situation, record, leader)) {
         return fact;
     }
-    if let Some((broker, why)) = former {
+    if let Some(Request { broker, is_late, limit }) = former {
+        if !is_late && responds(situation, record, broker) {
+            return Fact::outcome(say!(Record::SentAstray, broker));
+        }
         // The timer's sentence has the timeout too.
-        let why = stranded.into_iter().chain((!situation.has_timer()).then_some(why)).chain(cause);
+        let why = stranded.into_iter().chain((!situation.has_timer()).then_some(limit)).chain(cause);
         return Fact { waits: true, ..Fact::outcome(say!(Record::AtFormerLeader, broker)) }
             .because(why)
             .with_signs(&[Producer]);
@@ -67,9 +78,13 @@ pub fn obstacle_to(situation: &Situation<'_>, record: &SentRecord, broker: i32) 
     Some(say!(Record::LeaderObstacle, broker, obstacle = obstacle(situation, &record.producer, broker, "client")?))
 }
 
+fn responds(situation: &Situation<'_>, record: &SentRecord, broker: i32) -> bool {
+    !situation.is_down(broker) && obstacle_to(situation, record, broker).is_none()
+}
+
 /// A producer finds a new leader in the usual way: it tries the old one, which rejects the write.
 fn finds_leader(situation: &Situation<'_>, record: &SentRecord, leader: i32) -> Option<Fact> {
-    let responds = |broker| !situation.is_down(broker) && obstacle_to(situation, record, broker).is_none();
+    let responds = |broker| responds(situation, record, broker);
     let broker = record.former_leader(situation.cluster()).filter(|it| responds(*it) && responds(leader))?;
     let (says, rule) = match record.batch.as_ref().and_then(|batch| batch.error_response) {
         Some(_) => (say!(Record::Redirected, broker), say!(Rule::RedirectedText)),
@@ -91,8 +106,7 @@ fn has_any_producer_switched(situation: &Situation<'_>, record: &SentRecord, lea
     })
 }
 
-/// The broker that has the record in a request, how long that request can wait in all (µs), and the setting for that.
-fn request_of(situation: &Situation<'_>, record: &SentRecord) -> Option<(i32, u64, &'static str)> {
+fn request_of(situation: &Situation<'_>, record: &SentRecord) -> Option<Request> {
     let slot = situation.cluster().slot(NodeId::Client(record.id.producer))?;
     let Node::Producer(producer) = slot.node()? else { return None };
     let RecordState::InFlight { to, since, .. } = producer.record_state(record.id)? else { return None };
@@ -100,11 +114,7 @@ fn request_of(situation: &Situation<'_>, record: &SentRecord) -> Option<(i32, u6
     let timeouts = producer.client().connections().get(&to)?.in_flight.iter().filter_map(|request| {
         Some((slot.timers.get(&Timer::RequestTimeout(request.correlation))?.at, request.timeout_setting))
     });
-    timeouts.min().map(|(end, setting)| (to.0, end.since(since).0, setting))
-}
-
-/// The broker whose response the producer waits for, if another one leads by now, and what ends that wait.
-fn at_former_leader(situation: &Situation<'_>, record: &SentRecord, leader: Option<i32>) -> Option<(i32, Statement)> {
-    let (broker, timeout, setting) = request_of(situation, record)?;
-    (leader? != broker).then(|| (broker, say!(Record::WaitsForFormerLeader, broker, timeout, setting)))
+    let (end, setting) = timeouts.min()?;
+    let limit = say!(Record::WaitsForFormerLeader, broker = to.0, timeout = end.since(since).0, setting);
+    Some(Request { broker: to.0, is_late: situation.cluster().now.since(since) > LATE_AFTER, limit })
 }

@@ -236,3 +236,12 @@ fn a_record_with_acks_0_in_a_former_leaders_socket_is_not_expected_at_the_new_on
         "Your record was sent to broker 1, which is no longer the leader. | With acks=0, the producer won't resend",
     );
 }
+
+/// The first attempt uses a connection from before the power loss. The second reaches broker 2, which rejects it.
+#[test]
+fn a_retry_that_a_former_leader_is_about_to_reject_is_not_stuck() {
+    let mut user = User::new();
+    user.acts("stop b1\nrun 5s\npower-loss b2\nrun 12s\npower-loss b3\nrun 12s\nstart b2 b3\nrun 5s\nstart b1", 5);
+    user.sends("0", "all", 8).assert_last_caption("Record D is safe");
+    assert!(!user.captions.concat().contains("stuck"), "{:#?}", user.captions);
+}

@@ -90,7 +90,8 @@ impl Checker<'_> {
             AnswersAtOnce => has_no_result()? && self.row()?.acks == "1",
             WillSendOnce => has_no_result()? && self.row()?.acks == "0",
             SentAstray => {
-                has_succeeded()? && self.batch()?.sent_to == broker_of(message) && leader()? != broker_of(message)?
+                let to = if has_succeeded()? { self.batch()?.sent_to? } else { self.request_of_record()?.0 };
+                broker_of(message)? == to && leader()? != to
             }
             SentOnce => has_succeeded()?,
             Duplicate => at_leader()? as i64 == number(message, "count")? && is_named()?,
