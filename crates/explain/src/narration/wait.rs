@@ -114,7 +114,8 @@ fn silent_wait(situation: &Situation<'_>) -> Option<(Fact, &'static str)> {
     let cluster = situation.cluster();
     let waits = cluster.slots.keys().filter_map(|&client| Some((client, silence::holding_up(cluster, client)?)));
     let is_consumer = |(client, _): &(NodeId, _)| !matches!(cluster.node(*client), Some(Node::Producer(_)));
-    let (client, wait) = waits.min_by_key(is_consumer).filter(|it| !(is_consumer(it) && situation.do_writes_wait()))?;
+    let is_blocked = situation.do_writes_wait() || situation.problems.open().any(|it| it.kind == ProblemKind::Blocked);
+    let (client, wait) = waits.min_by_key(is_consumer).filter(|it| !(is_consumer(it) && is_blocked))?;
     Some((Fact::aside(Statement::new(Shared::Silence, silence::sentence(cluster, client, &wait))), wait.setting))
 }
 

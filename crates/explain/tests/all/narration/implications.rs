@@ -2,7 +2,9 @@
 
 use explain::Arg;
 use explain::narration::claim::Loss::{MoreLost, RecordLost, RecordsLost};
-use explain::narration::claim::{Act, Claim, Lesson, Partition, Removal, Restart, Rule, Shared, Statement, Wait};
+use explain::narration::claim::{
+    Act, Claim, Lesson, Partition, Removal, Restart, Rule, Shared, Statement, Traffic, Wait,
+};
 use replication::base::id::{BrokerId, NodeId};
 use replication::message::Purpose;
 use simulation::network::Path;
@@ -62,8 +64,11 @@ fn implies_truth(checker: &Checker<'_>, Statement { claim, message, .. }: &State
 }
 
 fn is_about_writes(Checker { narration, .. }: &Checker<'_>) -> bool {
+    use ProblemKind::*;
     let headline = &narration.statements[..narration.headline.len()];
-    headline.iter().any(|it| matches!(it.claim, Claim::Problem(ProblemKind::Blocked | ProblemKind::Rejected)))
+    headline.iter().any(|it| {
+        matches!(it.claim, Claim::Problem(Blocked | Rejected | Stalled) | Claim::Traffic(Traffic::StillWaiting))
+    })
 }
 
 pub fn is_cut_off_from_controller(checker: &Checker<'_>, broker: BrokerId) -> bool {
