@@ -56,7 +56,8 @@ function drawKeepingCaption(caption: HTMLElement, draw: () => void): void {
 
 /** The offer to wait may be the only way on, so a caption that has it is brought back if it is partly out of sight. */
 function revealOffer(root: ShadowRoot): void {
-  const caption = root.querySelector('.full-page .wait-offer')?.closest('.caption')?.getBoundingClientRect();
+  const offer = [...root.querySelectorAll('.full-page .wait-offer')].find((one) => one.clientHeight > 0);
+  const caption = offer?.closest('.caption-words, .caption')?.getBoundingClientRect();
   if (caption && caption.top < 0 && caption.bottom > 0) scrollBy(0, caption.top);
 }
 
@@ -81,12 +82,14 @@ export function drawAndScroll(root: ShadowRoot, before: State, state: State, dra
   const { shownRun } = state;
   const isNewPage = before.shownRun !== null && (pageOf(before) !== pageOf(state) || hasOpenedStory(before, state));
   const isNewCaption = before.shownRun?.caption !== shownRun?.caption || before.draft !== state.draft;
+  const isNewHeadline = before.shownRun?.caption?.headline !== shownRun?.caption?.headline;
   const page = isNewPage || isNewCaption ? root.querySelector<HTMLElement>('.full-page') : null;
   const caption = page?.querySelector<HTMLElement>('.caption');
   const words = isNewPage ? null : page?.querySelector<HTMLElement>(WORDS_OF_FREE_PLAY);
   const phoneStage = words && page?.querySelector('.st-stage[data-format=narrow]');
   const isScrolledPast = words && phoneStage && words.getBoundingClientRect().top < -1;
   const stageInUse = isNewCaption && !isNewPage ? root.querySelector(STAGE_IN_USE) : null;
+  if (words && isNewHeadline) words.scrollTop = 0;
   const stage = isScrolledPast ? phoneStage : stageInUse;
   if (page && caption && stage) {
     drawKeepingStage(page, caption, stage, draw);
@@ -111,7 +114,6 @@ export function drawAndScroll(root: ShadowRoot, before: State, state: State, dra
     root.host.scrollTop = 0;
     scrollBy(0, page.getBoundingClientRect().top);
   }
-  const isNewHeadline = before.shownRun?.caption?.headline !== shownRun?.caption?.headline;
   // The stage is drawn after the page.
   if (shownRun && ((isNewHeadline && !stage) || before.hasTakenOver !== state.hasTakenOver))
     requestAnimationFrame(() => followCaption(root, shownRun));

@@ -25,7 +25,7 @@ import { withTerms } from './terms';
 /** The essay's figure in which the reader chooses the moment of the crash. */
 const ESSAY = 'learn/#figure-leader-dies';
 /** *Try* has room for two short lines. A fix that needs more is spelled out below the caption. */
-const MAX_LETTERS_ON_TRY = 36;
+const MAX_LETTERS_ON_TRY = 41;
 
 interface Page {
   /** An embed with only caption, stage and time bar. */
@@ -53,6 +53,7 @@ export function caption(state: StateWithRun, { isMinimal, isFullPage, hasSite }:
     <div class="caption-words">
       <h2 id="headline" tabindex="-1">${headline}</h2>
       <p class="caption-text">${guard([text], () => withTerms(words, text))}</p>
+      ${isFullPage && shownRun.isFreePlay && offersWait(state) ? waitButton(words, send, 'after-text') : nothing}
       ${isFullPage && answer ? html`<p class="story-answer">${answer}</p>` : nothing}
     </div>
     <div class="caption-way">
@@ -104,7 +105,8 @@ export function nextButton(state: StateWithRun, hasSite: boolean, send: Send, is
   const { words, shownRun } = state;
   const suggestion = isLive(shownRun) ? shownRun.suggestion : null;
   if (suggestion?.action.kind === 'essay') return endOfTour(state, hasSite, send);
-  if (isCompact && shownRun.isFreePlay && detailsOfFix(state) !== '') return fixPopover(state, send);
+  const details = isCompact && shownRun.isFreePlay && detailsOfFix(state);
+  if (details) return fixPopover(state, details, send);
   const waitsOut = !isLive(shownRun) && offersWait(state);
   const label = waitsOut ? pageLabels(words).waitOut : nextButtonLabel(state);
   const cue = label === null ? watchCue(state, isCompact) : null;
@@ -153,7 +155,9 @@ function watchCue({ words, playing, skipNotice, shownRun }: StateWithRun, isComp
 
 /** The steps of the tour are worded to fit. */
 const isTooLong = (words: Words, { step, action, words: steps }: Suggestion): boolean =>
-  step === undefined && action.kind === 'line' && words.say(steps).length > MAX_LETTERS_ON_TRY;
+  step === undefined &&
+  action.kind === 'line' &&
+  pageLabels(words).tryThis({ what: words.say(steps) }).length > MAX_LETTERS_ON_TRY;
 
 /** The steps of a fix that don't fit on *Try*, and the reason for a risky one. */
 function detailsOfFix({ words, shownRun }: StateWithRun): string {
@@ -164,11 +168,11 @@ function detailsOfFix({ words, shownRun }: StateWithRun): string {
 }
 
 /** On a phone, a fix's details would push *Send* out of sight. So *Try* shows them, with a button that applies it. */
-function fixPopover(state: StateWithRun, send: Send): TemplateResult {
+function fixPopover(state: StateWithRun, details: string, send: Send): TemplateResult {
   return html`<button type="button" class="primary onward"
     popovertarget="fix"><span>${nextButtonLabel(state)}</span></button>
     <div id="fix" class="changes" popover>
-      <p>${detailsOfFix(state)}</p>
+      <p>${details}</p>
       <button type="button" class="primary" popovertarget="fix"
         @click=${() => send({ kind: 'next' })}>${pageLabels(state.words).applyFix}</button>
     </div>`;
@@ -198,6 +202,10 @@ function nextButtonLabel({ words, shownRun, story }: StateWithRun): string | nul
 const offersWait = ({ shownRun, skipNotice }: StateWithRun): boolean =>
   offeredWaitEnd(shownRun) !== null && skipNotice?.waitMicros == null;
 
+/** The style sheet shows one of its two places. On a phone, the row of links scrolls away with the header. */
+const waitButton = (words: Words, send: Send, place: 'suggestion' | 'after-text') =>
+  button(pageLabels(words).waitOut, () => send({ kind: 'wait-out' }), `plain wait-offer ${place}`);
+
 /**
  * Beside *Try*, this offers to wait for a timeout. While paused, it may instead resume playback that a suggestion has
  * paused, or skip to the story's first act on a process, such as a crash.
@@ -206,8 +214,7 @@ function secondaryButton(state: StateWithRun, send: Send): OptionalTemplate {
   const { words, shownRun, playing } = state;
   const labels = pageLabels(words);
   const { timeline, position, suggestion } = shownRun;
-  if (isLive(shownRun) && offersWait(state))
-    return button(labels.waitOut, () => send({ kind: 'wait-out' }), 'plain suggestion wait-offer');
+  if (isLive(shownRun) && offersWait(state)) return waitButton(words, send, 'suggestion');
   if (playing !== null) return nothing;
   if (suggestion?.pauses)
     return button(labels.letItCopy, () => send({ kind: 'play', direction: 'forwards' }), 'plain suggestion');

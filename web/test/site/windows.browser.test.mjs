@@ -7,6 +7,7 @@ import { playFor, playUntil } from '../browser/clock.mjs';
 import { broker, control, entry, laptop, phone, unfold } from '../browser/controls.mjs';
 import { of, withBorrowedPage } from '../browser/site.mjs';
 import { site, test } from '../browser/test.mjs';
+import { followTry } from '../browser/tour.mjs';
 import { isInViewport, scrollToTop } from '../browser/visibility.mjs';
 
 /** @import { Page } from 'playwright-core' */
@@ -142,7 +143,7 @@ test('on a phone, longer captions do not push the headline and the offer to wait
     }
     await playUntil(page, page.getByText('will start to give up on records'));
     await untilLaidOut(page);
-    for (const part of ['#headline', '.wait-offer']) assert.ok(await isInViewport(page.locator(part)), part);
+    for (const part of ['#headline', '.wait-offer:visible']) assert.ok(await isInViewport(page.locator(part)), part);
   }));
 
 for (const [name, device] of Object.entries({ laptop, phone }))
@@ -156,7 +157,8 @@ for (const [name, device] of Object.entries({ laptop, phone }))
       // A long caption scrolls the page to keep the stage in place. On a laptop the button scrolls with the caption.
       const place = async () => {
         const box = (await suggestion.boundingBox()) ?? assert.fail('there is no suggestion');
-        return { ...box, y: box.y + (device === laptop ? await page.evaluate(() => scrollY) : 0) };
+        // The browser rounds the end of a scrolled page to a whole pixel.
+        return { ...box, y: Math.round(box.y) + (device === laptop ? await page.evaluate(() => scrollY) : 0) };
       };
       const usual = await place();
       // Only broker 3 has the newest records, so it has to be started and elected before broker 1 resumes.
@@ -171,6 +173,28 @@ for (const [name, device] of Object.entries({ laptop, phone }))
       await steps.filter({ visible: true }).waitFor();
       assert.deepEqual(await place(), usual);
     }));
+
+for (const language of ['en', 'es'])
+  for (const sending of ['.st-send', '.st-keep-sending'])
+    test(`on a phone, the longest captions leave the producer's results in sight: ${language}, ${sending}`, () =>
+      atHome(
+        phone,
+        async (page) => {
+          const crash = (/** @type {number} */ id) => `[data-broker="${id}"] .st-verb`;
+          for (const target of [crash(3), crash(2), sending, crash(1)]) {
+            await page.locator(target).first().tap();
+            for (let seconds = 0; seconds < 16; seconds += 2) {
+              await playFor(page, 2000);
+              await untilLaidOut(page);
+              assert.deepEqual((await followTry(page.locator('highwater-playground'), 0)).hidden, []);
+              assert.ok(await isInViewport(page.locator('.st-keep-sending, .wait-offer:visible')));
+            }
+          }
+          await page.locator('.wait-offer:visible').tap();
+          await page.locator('.wait-offer:visible').waitFor({ state: 'hidden' });
+        },
+        `?lang=${language}`,
+      ));
 
 test('on a phone, a long fix leaves Send and acks in sight, and is shown before it is applied', () =>
   atHome(phone, async (page) => {
