@@ -157,8 +157,7 @@ for (const [name, device] of Object.entries({ laptop, phone }))
       // A long caption scrolls the page to keep the stage in place. On a laptop the button scrolls with the caption.
       const place = async () => {
         const box = (await suggestion.boundingBox()) ?? assert.fail('there is no suggestion');
-        // The browser rounds the end of a scrolled page to a whole pixel.
-        return { ...box, y: Math.round(box.y) + (device === laptop ? await page.evaluate(() => scrollY) : 0) };
+        return { ...box, y: box.y + (device === laptop ? await page.evaluate(() => scrollY) : 0) };
       };
       const usual = await place();
       // Only broker 3 has the newest records, so it has to be started and elected before broker 1 resumes.
@@ -169,7 +168,8 @@ for (const [name, device] of Object.entries({ laptop, phone }))
       }
       const steps = page.getByText(/^Suggested fix: .*, then trigger an unclean election/);
       await playUntil(page, async () => (await steps.count()) > 0);
-      if (device === phone) await suggestion.tap();
+      // A locator's tap may first scroll the page to its end, which a finger doesn't.
+      if (device === phone) await page.touchscreen.tap(usual.x + usual.width / 2, usual.y + usual.height / 2);
       await steps.filter({ visible: true }).waitFor();
       assert.deepEqual(await place(), usual);
     }));
