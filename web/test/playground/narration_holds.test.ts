@@ -15,9 +15,13 @@ await englishWords.loadMessages();
 
 /** A story without captions, and so narrated, in which nobody has switched on *Keep sending*. */
 function openBusyStory() {
-  const store = new Store(englishWords, hostWithoutRestart(engine), () => {});
   const sends = 'produce t k{n} count=300 rate=100 from=p\nrun 2s\ncrash b3\nrun 1s';
-  store.open({ text: `cluster brokers=3\ntopic t partitions=3 replication-factor=3\nproducer p\nbegin\n${sends}` });
+  return openStory(`cluster brokers=3\ntopic t partitions=3 replication-factor=3\nproducer p\nbegin\n${sends}`);
+}
+
+function openStory(text: string) {
+  const store = new Store(englishWords, hostWithoutRestart(engine), () => {});
+  store.open({ text });
   const session = store.read((run: Run) => run.session) ?? expect.fail('no session');
   const onScreen = () => store.state.shownRun as ShownRun;
   const expectExactCaption = () => expect(onScreen().narration).toEqual(session.narration(onScreen().position));
@@ -52,10 +56,9 @@ it('at a steady pace the caption is read twice a second and after each act, and 
 });
 
 it.each(['isolate b1', 'power-loss b1'])('a count of lost records never trails the tally: %s', (fault) => {
-  const store = new Store(englishWords, hostWithoutRestart(engine), () => {});
-  const onScreen = () => store.state.shownRun as ShownRun;
   const sends = `produce t k from=p\nrun 1s\n${fault}\nproduce t k{n} count=300 rate=20 from=p`;
-  store.open({ text: `cluster brokers=3\ntopic t assignment=1,2,3\nproducer p acks=0\nbegin\n${sends}` });
+  const text = `cluster brokers=3\ntopic t assignment=1,2,3\nproducer p acks=0\nbegin\n${sends}`;
+  const { store, onScreen } = openStory(text);
   store.send({ kind: 'pace', pace: { kind: 'steady', rate: 1 } });
   store.send({ kind: 'play', direction: 'forwards' });
   const counts = new Set<string>();

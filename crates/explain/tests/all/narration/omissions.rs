@@ -46,8 +46,7 @@ fn owed(checker: &Checker<'_>) -> Vec<(&'static str, &'static [&'static str])> {
         (cluster.registration(id).unwrap().isr.len() as i32)
             < cluster.metadata().unwrap().effective_min_insync_replicas(id)
     };
-    let is_running =
-        |id| cluster.slot(NodeId::Controller(id)).is_some_and(|slot| slot.node().is_some() && !slot.paused);
+    let has_controller = cluster.controllers().any(|id| is_running(checker, NodeId::Controller(id)));
     let is_paused = |id| cluster.slot(NodeId::Broker(id)).is_some_and(|slot| slot.paused && slot.node().is_some());
     let all: [(_, _, &[_]); 8] = [
         (checker.lost.iter().any(|row| has_user_partition(&row.partition)), "a loss", &[" lost"]),
@@ -69,15 +68,18 @@ fn owed(checker: &Checker<'_>) -> Vec<(&'static str, &'static [&'static str])> {
             &OF_TOO_FEW,
         ),
         (partitions.iter().any(|(_, it)| it.leader.is_some_and(is_paused)), "a paused leader", &OF_PAUSED_LEADER),
-        (!cluster.controllers().any(is_running), "a missing controller", &OF_NO_CONTROLLER),
+        (!has_controller, "a missing controller", &OF_NO_CONTROLLER),
     ];
     all.into_iter().filter(|(applies, ..)| *applies).map(|(_, what, words)| (what, words)).collect()
 }
 
+fn is_running(checker: &Checker<'_>, node: NodeId) -> bool {
+    checker.cluster().slot(node).is_some_and(|slot| slot.node().is_some() && !slot.paused)
+}
+
 /// Such a broker doesn't learn that it has been replaced, and so goes on accepting records.
 fn is_isolated_and_running(checker: &Checker<'_>, broker: BrokerId) -> bool {
-    let slot = checker.cluster().slot(NodeId::Broker(broker)).unwrap();
-    slot.node().is_some() && !slot.paused && is_cut_off_from_controller(checker, broker)
+    is_running(checker, NodeId::Broker(broker)) && is_cut_off_from_controller(checker, broker)
 }
 
 fn contradictions(checker: &Checker<'_>, caption: &str) -> Vec<String> {
