@@ -30,7 +30,7 @@ const PAGE_TYPES = { 'web:types': 'npx tsc --project web' };
 const OTHER_TYPES = {
   'web:test_types': 'npx tsc --project web/test/browser',
   'web:package_types': 'npx tsc --project web/cli',
-  'web:site_types': 'npx tsc --project site',
+  'web:site_types': 'npx tsc --project extras/site',
 };
 const EXPORT_TYPES = 'node tools/checks/export_types.mjs';
 

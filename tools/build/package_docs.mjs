@@ -1,13 +1,13 @@
 // @ts-check
 // The manual as the npm package has it: all pages in one folder, with the page on embedding as the README.
 
-import { manualFiles, manualText } from '../../site/manual/sources.mjs';
+import { manualFiles, manualText } from '../../extras/site/manual/sources.mjs';
 
 /** The links that lead elsewhere in the package than in the repository. @type {Record<string, string>} */
 const MOVED = {
   'README.md': 'manual.md',
   'embedding.md': 'README.md',
-  '../crates/conformance/lab/conformance.html': 'conformance.html',
+  '../extras/conformance/lab/conformance.html': 'conformance.html',
   '../web/examples/three_logs.html': 'three_logs.html',
   '../CHANGELOG.md': 'CHANGELOG.md',
 };

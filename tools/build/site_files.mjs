@@ -9,7 +9,7 @@ import { root } from '../run/command.mjs';
 
 const COPIED = {
   'index.html': 'index.html',
-  'conformance.html': 'crates/conformance/lab/conformance.html',
+  'conformance.html': 'extras/conformance/lab/conformance.html',
   'highwater-playground.wasm': 'web/engine/engine_bg.wasm',
 };
 

@@ -4,13 +4,13 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { manualSources } from '../../site/manual/sources.mjs';
+import { manualSources } from '../../extras/site/manual/sources.mjs';
 import { root } from '../run/command.mjs';
 import { files, place, read, report } from './files.mjs';
 
 const pages = ['README.md', ...manualSources];
 const { scripts } = JSON.parse(read('package.json'));
-const crates = files('crates')
+const crates = files('crates', 'extras')
   .filter((file) => file.endsWith('/Cargo.toml'))
   .map(dirname);
 

@@ -10,7 +10,7 @@ report(
     const glossary = `messages/${code}/glossary.md`;
     const rules = rulesOf(read(glossary));
     // language.json lists the words that readers may search for.
-    const texts = files(`messages/${code}/`, `site/*.${code}.md`).filter(
+    const texts = files(`messages/${code}/`, `extras/site/*.${code}.md`).filter(
       (file) => file !== glossary && !file.endsWith('/language.json'),
     );
     return texts.flatMap((file) =>

@@ -50,11 +50,11 @@ const web = order(
 const webImports = typeScriptImports(files('web/src/', 'web/features/').filter((file) => /\.(ts|css)$/.test(file)));
 // A test of a lower layer may play a whole run to get its input.
 const outsideTests = (imports) => imports.filter(({ isInTest }) => !isInTest);
-const simulationImports = outsideTests(rustImports('simulation'));
+const simulationImports = outsideTests(rustImports('crates/simulation'));
 
 report([
   ...betweenCrates(),
-  ...insideCrate(replication, rustImports('replication')),
+  ...insideCrate(replication, rustImports('crates/replication')),
   ...insideCrate(simulation, simulationImports),
   ...insideWeb(),
   ...insideScene(),
@@ -62,11 +62,11 @@ report([
   ...fromWebToTools(),
   ...cycles(webImports),
   ...cycles(simulationImports),
-  ...cycles(outsideTests(rustImports('view'))),
-  ...cycles(rustImports('explain')),
-  ...cycles(rustImports('fuzzer')),
-  ...cycles(rustImports('operator/paste').filter(({ from }) => from.startsWith('read::'))),
-  ...cycles(rustImports('conformance/real_kafka')),
+  ...cycles(outsideTests(rustImports('crates/view'))),
+  ...cycles(rustImports('crates/explain')),
+  ...cycles(rustImports('crates/fuzzer')),
+  ...cycles(rustImports('extras/operator/paste').filter(({ from }) => from.startsWith('read::'))),
+  ...cycles(rustImports('extras/conformance/real_kafka')),
 ]);
 
 /** Maps each layer to its rank. */
@@ -81,7 +81,7 @@ function violation(ranks, from, to) {
 }
 
 function isExtra(path) {
-  return /^crates\/(operator|conformance)\//.test(posix.relative(root, path));
+  return posix.relative(root, path).startsWith('extras/');
 }
 
 function betweenCrates() {
@@ -214,7 +214,7 @@ function typeScriptImports(sources) {
  * @returns {Import[]}
  */
 function rustImports(crate) {
-  const top = `crates/${crate}/src/`;
+  const top = `${crate}/src/`;
   const sources = files(top).filter((file) => file.endsWith('.rs') && file !== `${top}lib.rs`);
   const moduleOf = (file) =>
     file

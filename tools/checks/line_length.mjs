@@ -12,7 +12,7 @@ const generatedPaths = read('.gitattributes').match(/^\S+(?= linguist-generated$
 const generated = new Set(files(...generatedPaths));
 
 report(
-  files('web/', 'tools/', 'site/', 'crates/conformance/kafka/')
+  files('web/', 'tools/', 'extras/site/', 'extras/conformance/kafka/')
     .filter((file) => /\.(ts|mjs|js|css)$/.test(file) && !generated.has(file))
     .flatMap(longLines),
 );

@@ -10,7 +10,7 @@ const WEB_TEST = /^web\/test\/(?:(?!docs\/|release\/|webdriver\/)\w+\/\w+\.test\
 
 const strayWebTests = files().filter((file) => /\.(test|spec)\.\w+$/.test(file) && !WEB_TEST.test(file));
 
-const sources = files('crates').filter((file) => file.endsWith('.rs'));
+const sources = files('crates', 'extras').filter((file) => file.endsWith('.rs'));
 
 /** @param {string} file @returns {boolean} */
 function isRunByCargo(file) {

@@ -14,7 +14,7 @@ const metadata = output('cargo', ['metadata', '--no-deps', '--format-version=1']
 export const crates = metadata ? JSON.parse(metadata).packages : [];
 
 /** `npm test` leaves out the crates in these folders. */
-const NOT_THE_PLAYGROUND = /^crates\/(cli|operator|conformance)\//;
+const NOT_THE_PLAYGROUND = /^(crates\/cli|extras)\//;
 /** These tests take most of the time of the playground's crates, so `npm test` leaves them out too. */
 const SLOW_MODULE = 'narration::';
 /**

@@ -1,9 +1,10 @@
 // @ts-check
-// The state of each translated section of the runbooks and reference pages. site/outline.mjs explains their stamps.
+// The state of each translated section of the runbooks and reference pages. extras/site/outline.mjs explains their
+// stamps.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { counterparts, outlineFile, stampOf } from '../../site/outline.mjs';
-import { allStems } from '../../site/runbooks/files.mjs';
+import { counterparts, outlineFile, stampOf } from '../../extras/site/outline.mjs';
+import { allStems } from '../../extras/site/runbooks/files.mjs';
 
 /** @param {string} stem @param {string} code */
 function sectionsOf(stem, code) {

@@ -1,4 +1,4 @@
-// The planner's types. Written by `npm run bless` from crates/operator/planner; do not edit.
+// The planner's types. Written by `npm run bless` from extras/operator/planner; do not edit.
 
 export type Choices = { 
 /**

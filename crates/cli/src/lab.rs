@@ -27,20 +27,20 @@ pub struct Args {
 enum LabCommand {
     /// Run a story on a real cluster, check its expectations there, and compare Kafka with the engine
     Run {
-        /// A story file, or the name of a shipped story or of one in crates/conformance/lab/stories
+        /// A story file, or the name of a shipped story or of one in extras/conformance/lab/stories
         #[arg(value_hint = ValueHint::FilePath)]
         story: String,
     },
     /// Compare the engine with existing recordings; needs neither Java nor Maven
     Compare {
-        /// A recording's file, or its name in crates/conformance/lab/recordings
+        /// A recording's file, or its name in extras/conformance/lab/recordings
         #[arg(value_name = "RECORDING", required = true, value_hint = ValueHint::FilePath)]
         recordings: Vec<String>,
         /// List every difference, not only the first ones
         #[arg(long)]
         all: bool,
     },
-    /// Record stories on real clusters into crates/conformance/lab/recordings, which the tests compare with the engine
+    /// Record stories on real clusters into extras/conformance/lab/recordings, which the tests compare with the engine
     Record(record::Args),
     /// Rerun the recorded stories with another version or client, and compare; resumes where the last run stopped
     Replay(replay::Args),

@@ -2,10 +2,10 @@
 // Builds dist: the playground, and around it the site's pages. Each step of the site keeps its result in target/site,
 // and is skipped if its inputs have not changed. The first two run side by side, and beside Vite.
 //
-// 1. site/content plays every story in the engine, and draws its stills. It does the same for the figures of the
+// 1. extras/site/content plays every story in the engine, and draws its stills. It does the same for the figures of the
 //    essay, and for the examples of runbooks and settings.
 // 2. With `--previews`, it also draws the pictures for chats.
-// 3. Eleventy writes the pages from that, from site/ and from the manual's Markdown.
+// 3. Eleventy writes the pages from that, from extras/site and from the manual's Markdown.
 //
 // With `--keep-core`, dist is not emptied, because `npm start` is serving the playground from it.
 // `HIGHWATER_SITE_URL` is the address at which dist will be published, if that is known.
@@ -14,8 +14,8 @@ import { cpSync, linkSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { build } from 'vite';
-import { siteAddress } from '../../../site/addresses.mjs';
-import { manualSources } from '../../../site/manual/sources.mjs';
+import { siteAddress } from '../../../extras/site/addresses.mjs';
+import { manualSources } from '../../../extras/site/manual/sources.mjs';
 import { root, runNode, script } from '../../run/command.mjs';
 import { filesAt, once } from '../../run/stamp.mjs';
 import { writeLabelModules } from '../../translations/label_modules.mjs';
@@ -30,10 +30,10 @@ import {
 
 const CACHE = 'target/site';
 const CONTENT_SCRIPT = `${CACHE}/script/main.js`;
-const WRITE_PAGES = ['node_modules/@11ty/eleventy/cmd.cjs', '--config=site/eleventy.config.mjs', '--quiet'];
+const WRITE_PAGES = ['node_modules/@11ty/eleventy/cmd.cjs', '--config=extras/site/eleventy.config.mjs', '--quiet'];
 /** Files and folders. */
 const PAGE_INPUTS = [
-  'site',
+  'extras/site',
   ...manualSources,
   'package.json',
   'messages',
@@ -49,7 +49,7 @@ const PAGE_INPUTS = [
   `${CACHE}/client`,
 ];
 
-const bundleContent = () => build({ configFile: join(root, 'site/content/vite.config.mjs'), logLevel: 'warn' });
+const bundleContent = () => build({ configFile: join(root, 'extras/site/content/vite.config.mjs'), logLevel: 'warn' });
 
 function bundleScripts() {
   return build({
@@ -62,7 +62,7 @@ function bundleScripts() {
       target: 'es2022',
       rolldownOptions: {
         checks: { bundlerTimings: false },
-        input: { search: 'site/search/main.ts', page: 'site/client/main.ts' },
+        input: { search: 'extras/site/search/main.ts', page: 'extras/site/client/main.ts' },
         output: { entryFileNames: '[name].js' },
       },
     },
@@ -86,8 +86,8 @@ async function prepareContent(withPreviews) {
   const part = (name, ...texts) => step(name, [...inputs, ...texts], [CONTENT_SCRIPT, name, `${CACHE}/${name}`]);
   await Promise.all([
     part('content'),
-    part('figures', 'site/learn'),
-    part('examples', 'site/runbooks/texts', 'site/reference'),
+    part('figures', 'extras/site/learn'),
+    part('examples', 'extras/site/runbooks/texts', 'extras/site/reference'),
     withPreviews && part('previews'),
   ]);
 }

@@ -1,5 +1,6 @@
 // The header: the main navigation, Help and Share. The CSS class `way` gives a button the header's flat look.
-// On the site (`hasSite`) it links to the other pages, like site/_includes/header.njk. Elsewhere it opens dialogs.
+// On the site (`hasSite`) it links to the other pages, like extras/site/_includes/header.njk. Elsewhere it opens
+// dialogs.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';

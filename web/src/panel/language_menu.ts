@@ -1,4 +1,4 @@
-// The menu of languages in the site's header, like site/_includes/languages.njk.
+// The menu of languages in the site's header, like extras/site/_includes/languages.njk.
 
 import { html, nothing } from 'lit/html.js';
 import { storeLanguage } from '../model/saved/language';

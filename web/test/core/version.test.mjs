@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'vitest';
-import { manualSources } from '../../../site/manual/sources.mjs';
+import { manualSources } from '../../../extras/site/manual/sources.mjs';
 import { startEngine } from '../engine/shipped.mjs';
 
 const read = (/** @type {string} */ file) => readFileSync(file, 'utf8');

@@ -12,7 +12,7 @@ import { site, test } from '../browser/test.mjs';
 
 const laptop = { viewport: { width: 1366, height: 650 }, permissions: ['clipboard-read', 'clipboard-write'] };
 /** @param {string} file */
-const form = (file) => readFileSync(`crates/operator/paste/tests/forms/${file}`, 'utf8');
+const form = (file) => readFileSync(`extras/operator/paste/tests/forms/${file}`, 'utf8');
 /** Broker 3 is late in billing-1 only. */
 const cluster = `k1:9092 (id: 1 rack: east)
 k2:9092 (id: 2 rack: east)
@@ -110,7 +110,7 @@ test('the page opens with the paste box and an answered example, and reads files
     await inSight(page.locator('.sample').getByText('Not yet.'));
     assert.equal(await page.locator('.collect code').isVisible(), false);
 
-    const text = readFileSync('crates/operator/planner/tests/pastes/03-later-shrink.txt', 'utf8');
+    const text = readFileSync('extras/operator/planner/tests/pastes/03-later-shrink.txt', 'utf8');
     const buffer = Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le');
     await page.getByLabel('Open a file').setInputFiles({ name: 'paste.txt', mimeType: 'text/plain', buffer });
     const warning = await inSight(page.locator('.paste-warnings').getByText('orders-0 (line 5)'));

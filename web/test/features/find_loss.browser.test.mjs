@@ -1,5 +1,5 @@
 // @ts-check
-// "Would our settings lose a record?" as a person uses it. What the search finds is tested in crates/operator/planner.
+// "Would our settings lose a record?" as a person uses it. What the search finds is tested in extras/operator/planner.
 
 import assert from 'node:assert/strict';
 import { seriousViolations } from '../browser/accessibility.mjs';

@@ -5,7 +5,7 @@ import reportSource from '../../../crates/explain/src/sweep.rs?raw';
 import ANSWER_LOST from '../../../crates/scenario/tests/sweeps/answer_lost.story?raw';
 import LEADER_DIES from '../../../crates/scenario/tests/sweeps/leader_dies.story?raw';
 import TOO_FEW_COPIES from '../../../crates/scenario/tests/sweeps/too_few_copies.story?raw';
-import ESSAY from '../../../site/learn/essay.en.md?raw';
+import ESSAY from '../../../extras/site/learn/essay.en.md?raw';
 import { sweepStill } from '../../cli/sweep_still';
 import { axisOf, outcomeSpans } from '../../features/figures/sweep/axis';
 import { recordSweep, recordSweepInSlices } from '../../features/figures/sweep/record';

@@ -26,7 +26,7 @@ function storiesWithSweeps() {
   const fenced = [
     'docs/reference/story-language.md',
     'docs/embedding.md',
-    ...globSync('site/learn/essay.en.md'),
+    ...globSync('extras/site/learn/essay.en.md'),
   ].flatMap((path) =>
     [...read(path).matchAll(/^```highwater.*\n([^`]*)^```/gm)].map(([, text = ''], index) => ({
       name: `${path}, story ${index + 1}`,

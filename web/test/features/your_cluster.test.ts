@@ -1,7 +1,7 @@
 // The page "Your cluster" on the real planner: what it shows of a paste, and what its controls change.
 
 import { describe, expect, it, vi } from 'vitest';
-import readings from '../../../crates/operator/paste/tests/forms/readings.json';
+import readings from '../../../extras/operator/paste/tests/forms/readings.json';
 import { serve } from '../../features/workers/planner_service';
 import { analysisView } from '../../features/your_cluster/answers';
 import { builderForm } from '../../features/your_cluster/builder';
@@ -15,13 +15,13 @@ import { plannerModule } from '../fixtures/planner_in_node.mjs';
 import { partsOf } from '../fixtures/shapes';
 import { View } from '../fixtures/view';
 
-const files = import.meta.glob<string>('../../../crates/operator/{paste/tests/forms,planner/tests/pastes}/*', {
+const files = import.meta.glob<string>('../../../extras/operator/{paste/tests/forms,planner/tests/pastes}/*', {
   query: '?raw',
   import: 'default',
 });
-const form = (name: string) => files[`../../../crates/operator/paste/tests/forms/${name}`]?.() ?? expect.unreachable();
+const form = (name: string) => files[`../../../extras/operator/paste/tests/forms/${name}`]?.() ?? expect.unreachable();
 const example = (name: string) =>
-  files[`../../../crates/operator/planner/tests/pastes/${name}.txt`]?.() ?? expect.unreachable();
+  files[`../../../extras/operator/planner/tests/pastes/${name}.txt`]?.() ?? expect.unreachable();
 
 /** Broker 3 is late in billing-1 only. */
 const CLUSTER = `k1:9092 (id: 1 rack: east)

@@ -182,19 +182,19 @@ for (const { name, files, head = '', base, passing } of [
 }
 
 test('every claim in the figures of the essay holds, and its translations have the same stories', async () => {
-  const { stories, problems } = await check('site/learn/essay.en.md');
+  const { stories, problems } = await check('extras/site/learn/essay.en.md');
   assert.deepEqual([stories, problems], [23, []]);
   const texts = /^(say \S+|when ".*?") .*|^(sweep|mark|compare|verb) ".*?"|^(option) ".*"/gm;
   /** The fences without the texts that readers see. @param {string} code */
   const fences = (code) =>
-    fromMarkdown(readFileSync(`site/learn/essay.${code}.md`, 'utf8'))
+    fromMarkdown(readFileSync(`extras/site/learn/essay.${code}.md`, 'utf8'))
       .children.filter((node) => node.type === 'code')
       .map(({ meta, value }) => `${meta}\n${value.replace(texts, '$1$2$3')}`);
   for (const code of ['es', 'zh']) assert.deepEqual(fences(code), fences('en'));
 });
 
 test('every claim in the runbooks and the figures of settings holds', async () => {
-  const { stories, problems } = await check(['site/runbooks/texts', 'site/reference']);
+  const { stories, problems } = await check(['extras/site/runbooks/texts', 'extras/site/reference']);
   assert.deepEqual(problems, []);
   assert.ok(stories > 40);
 });

@@ -12,8 +12,9 @@ Object.assign(process.env, { HIGHWATER_SITE_URL: 'https://example.org/highwater'
 /** The content of each page but those of stories and the essay, which are slow to make, by its path. */
 async function renderPages() {
   /** @param {{ ignores: Set<string> }} eleventy */
-  const config = ({ ignores }) => void ignores.add('site/stories/**').add('site/learn/**').add('site/search/doc*');
-  const eleventy = new Eleventy(undefined, undefined, { configPath: 'site/eleventy.config.mjs', config });
+  const config = ({ ignores }) =>
+    void ignores.add('extras/site/stories/**').add('extras/site/learn/**').add('extras/site/search/doc*');
+  const eleventy = new Eleventy(undefined, undefined, { configPath: 'extras/site/eleventy.config.mjs', config });
   /** @type {{ url: string, content: string }[]} */
   const pages = await eleventy.toJSON();
   return new Map(pages.map(({ url, content }) => [url, content]));

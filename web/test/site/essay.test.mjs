@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { afterAll, test } from 'vitest';
-import { figureFences } from '../../../site/learn/fences.mjs';
+import { figureFences } from '../../../extras/site/learn/fences.mjs';
 import { course } from '../../../tools/build/course.mjs';
 import { share } from '../engine/page_in_node.mjs';
 import { startEngine } from '../engine/shipped.mjs';
@@ -12,7 +12,7 @@ import { startEngine } from '../engine/shipped.mjs';
 afterAll(() => share.close());
 
 const engine = startEngine();
-const essay = readFileSync('site/learn/essay.en.md', 'utf8');
+const essay = readFileSync('extras/site/learn/essay.en.md', 'utf8');
 const fences = figureFences(essay);
 /** @param {string} name */
 const storyOf = (name) => fences.find((fence) => fence.name === name)?.text ?? assert.fail(name);

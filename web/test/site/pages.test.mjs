@@ -104,7 +104,7 @@ test('every anchor of the released manual is still a heading, or forwards to one
 
 test('each guide is linked from its group of stories', () => {
   const links = pages.get(`${top}stories/`)?.links ?? [];
-  for (const file of readdirSync('site/stories/guides'))
+  for (const file of readdirSync('extras/site/stories/guides'))
     assert.ok(links.includes(`${top}manual/${file.replace('.md', '/')}`), file);
 });
 

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { onTestFinished, test } from 'vitest';
-import { parseOutline, stampOf, withTranslation } from '../../../site/outline.mjs';
+import { parseOutline, stampOf, withTranslation } from '../../../extras/site/outline.mjs';
 import { startEngine } from '../fixtures/engine_in_node.mjs';
 import { BROKER_INCIDENTS } from './remedies/broker_incidents.mjs';
 import { CLIENT_INCIDENTS } from './remedies/client_incidents.mjs';

@@ -4,10 +4,10 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { afterAll, test } from 'vitest';
-import { outlineFile } from '../../../site/outline.mjs';
-import { commandsIn, filledIn, onlyReads, placeholdersIn } from '../../../site/runbooks/commands.mjs';
-import { allStems } from '../../../site/runbooks/files.mjs';
-import { runbooksIn } from '../../../site/runbooks/runbooks.mjs';
+import { outlineFile } from '../../../extras/site/outline.mjs';
+import { commandsIn, filledIn, onlyReads, placeholdersIn } from '../../../extras/site/runbooks/commands.mjs';
+import { allStems } from '../../../extras/site/runbooks/files.mjs';
+import { runbooksIn } from '../../../extras/site/runbooks/runbooks.mjs';
 import { causes } from './remedies/reader.mjs';
 import { Terminal } from './remedies/terminal.mjs';
 

@@ -2,7 +2,7 @@
 // A reader's way through a runbook.
 
 import assert from 'node:assert/strict';
-import { runbookFiles } from '../../../site/runbooks/files.mjs';
+import { runbookFiles } from '../../../extras/site/runbooks/files.mjs';
 import { laptop } from '../browser/controls.mjs';
 import { addressOf, openPage } from '../browser/site.mjs';
 import { site, test } from '../browser/test.mjs';

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'vitest';
-import { runbookFiles } from '../../../site/runbooks/files.mjs';
+import { runbookFiles } from '../../../extras/site/runbooks/files.mjs';
 
 /** The markup of each cause. @param {string} path */
 const causesAt = (path) =>

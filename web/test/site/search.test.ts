@@ -5,8 +5,8 @@
 import { expect, it } from 'vitest';
 import errorCodes from '../../../crates/replication/src/base/error_code.rs?raw';
 import index from '../../../dist/assets/search.en.json?raw';
-import questions from '../../../site/search/questions.md?raw';
-import { type SearchData, siteSearch } from '../../../site/search/ranking';
+import questions from '../../../extras/site/search/questions.md?raw';
+import { type SearchData, siteSearch } from '../../../extras/site/search/ranking';
 import learners from '../fixtures/learner_searches.json';
 import searches from '../fixtures/site_searches.json';
 import symptoms from '../fixtures/symptom_searches.json';

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 // @ts-expect-error: a script without types.
-import { pathIn, siteAddress, topFrom, withLinksFrom } from '../../../site/addresses.mjs';
+import { pathIn, siteAddress, topFrom, withLinksFrom } from '../../../extras/site/addresses.mjs';
 
 it.each([
   ['https://example.org', 'https://example.org/'],

@@ -1,7 +1,7 @@
 //! What the playground is for, shown through the exports that a page calls: `open` a story, `act` at a position, and
 //! read the `board` at any position.
 //!
-//! The expected values are Kafka's. Each test names the recording in `crates/conformance/lab/recordings` in which a
+//! The expected values are Kafka's. Each test names the recording in `extras/conformance/lab/recordings` in which a
 //! real cluster does the same.
 
 use js_sys::{Array, JSON};

@@ -211,7 +211,7 @@ mod tests {
 
     /// A real recording whose last leader epoch and partition epoch are raised by these amounts.
     fn recording_with_raised_epochs(leader_epoch: i32, partition_epoch: i32) -> Recording {
-        let text = include_str!("../../../conformance/lab/recordings/the_life_of_a_batch.jsonl");
+        let text = include_str!("../../../../extras/conformance/lab/recordings/the_life_of_a_batch.jsonl");
         let mut recording = Recording::parse(text).expect("a recording");
         let partition = recording.lines.iter_mut().rev().find_map(|line| match line {
             Line::Snapshot(snapshot) => snapshot.partitions.values_mut().next(),

@@ -9,11 +9,11 @@ use real_kafka::error::{LabError, LabResult};
 use crate::input::read_story;
 
 /// The folder of recordings: what a real Kafka did in each story.
-pub const RECORDINGS: &str = "crates/conformance/lab/recordings";
+pub const RECORDINGS: &str = "extras/conformance/lab/recordings";
 /// Stories with a fault under steady traffic, and their recordings.
-pub const STEADY_RUNS: &str = "crates/conformance/lab/steady";
+pub const STEADY_RUNS: &str = "extras/conformance/lab/steady";
 /// Stories written only for the comparison with Kafka.
-const LAB_STORIES: &str = "crates/conformance/lab/stories";
+const LAB_STORIES: &str = "extras/conformance/lab/stories";
 /// Stories that the tests run on the engine.
 const CASES: &str = "crates/scenario/cases";
 

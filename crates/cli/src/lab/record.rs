@@ -30,7 +30,7 @@ const MAX_CLUSTERS: usize = 4;
 
 #[derive(clap::Args)]
 pub struct Args {
-    /// Story files, or the names of shipped stories or of stories in crates/conformance/lab/stories
+    /// Story files, or the names of shipped stories or of stories in extras/conformance/lab/stories
     #[arg(value_name = "STORY", required_unless_present = "all", value_hint = clap::ValueHint::FilePath)]
     stories: Vec<String>,
     /// Record every story that has a recording, twice

@@ -110,7 +110,8 @@ fn the_manual_names_every_command() {
 #[test]
 fn pasted_forms_are_imported_and_planned_from_files_and_in_utf_16() {
     // A form is a sample of what a user may paste: the output of Kafka's tools.
-    let forms = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../operator/paste/tests/forms")).unwrap();
+    let forms =
+        std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../extras/operator/paste/tests/forms")).unwrap();
     for form in forms.flatten().filter(|form| form.file_name().to_string_lossy().starts_with(char::is_numeric)) {
         let (path, text) = (form.path(), std::fs::read_to_string(form.path()).unwrap());
         let windows = format!("\u{feff}{text}").replace('\n', "\r\n").replace('\t', "\u{a0} ");
@@ -169,7 +170,7 @@ fn the_commands_on_the_other_pages_of_the_manual_run() {
         "#,
     );
     let top = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."));
-    let folders = ["docs", "docs/reference", "site/stories/guides"].map(|name| top.join(name));
+    let folders = ["docs", "docs/reference", "extras/site/stories/guides"].map(|name| top.join(name));
     let entries = folders.iter().flat_map(|path| std::fs::read_dir(path).unwrap().flatten());
     for page in entries.filter(|entry| entry.path().is_file()) {
         let text = std::fs::read_to_string(page.path()).unwrap();

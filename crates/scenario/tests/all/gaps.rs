@@ -19,12 +19,13 @@ use simulation::group::members_of;
 use simulation::invariant::check_all;
 use simulation::world::World;
 
-const DIVERGENT_TAIL: &str = "scenario/cases/a_leader_is_elected_with_a_divergent_tail_among_deleted_records";
-const REUSED_OFFSETS: &str = "scenario/cases/a_follower_that_truncated_deleted_records_leads_and_reuses_their_offsets";
+const DIVERGENT_TAIL: &str = "crates/scenario/cases/a_leader_is_elected_with_a_divergent_tail_among_deleted_records";
+const REUSED_OFFSETS: &str =
+    "crates/scenario/cases/a_follower_that_truncated_deleted_records_leads_and_reuses_their_offsets";
 
-/// Runs a story with `more_lines` appended. `name` is its path below `crates/`, without the extension.
+/// Runs a story with `more_lines` appended. `name` is its path from the top of the repository, without the extension.
 fn run_story_file(name: &str, more_lines: &str) -> Runner {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../{name}.story"));
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../../{name}.story"));
     let text = fs::read_to_string(path).unwrap_or_else(|error| panic!("{name}: {error}")) + more_lines;
     run(&Story::parse(&text, TOOLS).unwrap()).unwrap_or_else(|error| panic!("{name}: {error}"))
 }
@@ -41,34 +42,42 @@ fn each_gap_is_reached_by_its_story_and_is_not_reported() {
     // Whether a partition has hit the gap that the story stands for.
     type IsOpen = fn(Gaps) -> bool;
     let stories: [(&str, IsOpen); 18] = [
-        ("conformance/lab/stories/compaction_lets_a_shorter_log_into_the_isr", |gaps| gaps.counted_across_gap),
-        ("conformance/lab/stories/compaction_hides_where_a_follower_diverges", |gaps| gaps.hidden_epoch_start),
-        ("conformance/lab/stories/compaction_leaves_a_truncated_log_ending_in_a_gap", |gaps| gaps.ended_in_gap),
+        ("extras/conformance/lab/stories/compaction_lets_a_shorter_log_into_the_isr", |gaps| gaps.counted_across_gap),
+        ("extras/conformance/lab/stories/compaction_hides_where_a_follower_diverges", |gaps| gaps.hidden_epoch_start),
+        ("extras/conformance/lab/stories/compaction_leaves_a_truncated_log_ending_in_a_gap", |gaps| gaps.ended_in_gap),
         (DIVERGENT_TAIL, |gaps| gaps.divergent_deleted_tail),
         (REUSED_OFFSETS, |gaps| gaps.divergent_deleted_tail),
-        ("scenario/cases/a_leader_restarts_with_a_log_start_above_all_that_is_committed", |gaps| gaps.stale_log_start),
-        ("scenario/cases/a_restarted_coordinator_rejoins_the_isr_with_a_hole_in_its_log", |gaps| gaps.reused_offsets),
-        ("scenario/cases/reused_offsets_leave_two_members_with_one_partition", |gaps| gaps.reused_offsets),
-        ("conformance/lab/stories/a_replica_restarts_with_a_high_watermark_from_before_a_loss", |gaps| {
+        ("crates/scenario/cases/a_leader_restarts_with_a_log_start_above_all_that_is_committed", |gaps| {
+            gaps.stale_log_start
+        }),
+        ("crates/scenario/cases/a_restarted_coordinator_rejoins_the_isr_with_a_hole_in_its_log", |gaps| {
+            gaps.reused_offsets
+        }),
+        ("crates/scenario/cases/reused_offsets_leave_two_members_with_one_partition", |gaps| gaps.reused_offsets),
+        ("extras/conformance/lab/stories/a_replica_restarts_with_a_high_watermark_from_before_a_loss", |gaps| {
             gaps.stale_checkpoint
         }),
-        ("scenario/cases/a_leader_elected_again_in_its_sleep_counts_what_a_follower_has_cut_off", |gaps| {
+        ("crates/scenario/cases/a_leader_elected_again_in_its_sleep_counts_what_a_follower_has_cut_off", |gaps| {
             gaps.stale_follower_state
         }),
-        ("scenario/cases/deleted_records_that_come_back_without_epochs_fork_the_log", |gaps| gaps.lost_epochs),
-        ("scenario/cases/a_restarted_coordinator_writes_over_offsets_that_it_lost", |gaps| gaps.reused_offsets),
-        ("conformance/lab/stories/a_former_replica_added_while_fenced_is_elected_with_nothing", |gaps| {
+        ("crates/scenario/cases/deleted_records_that_come_back_without_epochs_fork_the_log", |gaps| gaps.lost_epochs),
+        ("crates/scenario/cases/a_restarted_coordinator_writes_over_offsets_that_it_lost", |gaps| gaps.reused_offsets),
+        ("extras/conformance/lab/stories/a_former_replica_added_while_fenced_is_elected_with_nothing", |gaps| {
             gaps.trusted_while_added
         }),
-        ("scenario/cases/a_second_reassignment_makes_a_former_replica_eligible_again", |gaps| gaps.trusted_while_added),
-        ("conformance/lab/stories/a_cancelled_move_puts_a_fenced_broker_into_the_isr", |gaps| gaps.reverted_to_fenced),
-        ("scenario/cases/a_leader_that_dropped_its_proposal_commits_without_the_new_member", |gaps| {
+        ("crates/scenario/cases/a_second_reassignment_makes_a_former_replica_eligible_again", |gaps| {
+            gaps.trusted_while_added
+        }),
+        ("extras/conformance/lab/stories/a_cancelled_move_puts_a_fenced_broker_into_the_isr", |gaps| {
+            gaps.reverted_to_fenced
+        }),
+        ("crates/scenario/cases/a_leader_that_dropped_its_proposal_commits_without_the_new_member", |gaps| {
             gaps.committed_without_candidate
         }),
-        ("scenario/cases/a_leader_that_missed_a_raised_min_isr_commits_without_the_elr", |gaps| {
+        ("crates/scenario/cases/a_leader_that_missed_a_raised_min_isr_commits_without_the_elr", |gaps| {
             gaps.committed_without_candidate
         }),
-        ("scenario/cases/a_follower_proposed_without_a_broker_epoch_joins_with_an_empty_disk", |gaps| {
+        ("crates/scenario/cases/a_follower_proposed_without_a_broker_epoch_joins_with_an_empty_disk", |gaps| {
             gaps.lost_while_proposed
         }),
     ];
@@ -85,7 +94,7 @@ fn each_gap_is_reached_by_its_story_and_is_not_reported() {
 
 #[test]
 fn an_exemption_ends_when_the_replicas_are_in_sync_again() {
-    let name = "scenario/cases/a_leader_that_missed_a_raised_min_isr_commits_without_the_elr";
+    let name = "crates/scenario/cases/a_leader_that_missed_a_raised_min_isr_commits_without_the_elr";
     for (more_lines, expected) in [("", true), ("release all\nsettle\n", false)] {
         let history = run_story_file(name, more_lines).history;
         let partition = history.world().cluster.partition_named("t", 0).unwrap();
@@ -127,7 +136,8 @@ fn a_divergent_tail_among_deleted_records_is_an_exemption_from_the_election_unti
 
 #[test]
 fn records_are_out_of_order_only_if_their_leader_had_deleted_the_later_one_and_knew_no_sequence() {
-    let history = run_story_file("scenario/cases/a_retry_is_written_after_a_later_record_that_was_deleted", "").history;
+    let history =
+        run_story_file("crates/scenario/cases/a_retry_is_written_after_a_later_record_that_was_deleted", "").history;
     let with_log_start = |offset| {
         violated_with(history.world(), |tracked| tracked.unchecked_sequences[0].log_start_offset = Offset(offset))
     };
@@ -146,7 +156,7 @@ fn a_leader_that_knows_a_deleted_producer_is_not_excused_for_its_order() {
 
 #[test]
 fn a_dead_brokers_loss_is_disregarded_only_for_its_divergent_tail() {
-    let name = "scenario/cases/a_dead_broker_loses_a_record_that_an_unclean_election_dropped";
+    let name = "crates/scenario/cases/a_dead_broker_loses_a_record_that_an_unclean_election_dropped";
     let mut world = run_story_file(name, "").history.world().clone();
     assert_eq!(check_all(&world), []);
     // The leader loses offset 0, which outlived the exemption, and no loss of its own is recorded.
@@ -160,7 +170,7 @@ fn a_dead_brokers_loss_is_disregarded_only_for_its_divergent_tail() {
 
 #[test]
 fn a_hole_in_a_log_keeps_its_partition_exempt_until_that_copy_is_replaced() {
-    let name = "scenario/cases/a_restarted_coordinator_rejoins_the_isr_with_a_hole_in_its_log";
+    let name = "crates/scenario/cases/a_restarted_coordinator_rejoins_the_isr_with_a_hole_in_its_log";
     for (more_lines, expected) in [("run 60s\n", true), ("lose-disk b2\nstart b2\nrun 60s\n", false)] {
         let mut history = run_story_file(name, more_lines).history;
         let partition = history.world().cluster.partition_named("__consumer_offsets", 0).unwrap();
@@ -171,7 +181,8 @@ fn a_hole_in_a_log_keeps_its_partition_exempt_until_that_copy_is_replaced() {
 
 #[test]
 fn reused_offsets_leave_two_members_with_one_partition() {
-    let history = run_story_file("scenario/cases/reused_offsets_leave_two_members_with_one_partition", "").history;
+    let history =
+        run_story_file("crates/scenario/cases/reused_offsets_leave_two_members_with_one_partition", "").history;
     let cluster = &history.world().cluster;
     let shard = cluster.group_shard(cluster.partition_named("__consumer_offsets", 0).unwrap()).unwrap();
     let members = members_of(&shard.latest.groups["g"].membership);
@@ -181,14 +192,14 @@ fn reused_offsets_leave_two_members_with_one_partition() {
 /// No exemption covers this gap, because the fuzzer does not let the producers of transactions expire.
 #[test]
 fn a_transaction_that_is_not_reopened_is_reported() {
-    let name = "conformance/lab/stories/a_replica_whose_producers_have_expired_does_not_reopen_a_transaction";
+    let name = "extras/conformance/lab/stories/a_replica_whose_producers_have_expired_does_not_reopen_a_transaction";
     let violations = run_story_file(name, "").history.check();
     assert_eq!(violations.first().map(|(_, violation)| violation.invariant), Some("I-27"));
 }
 
 #[test]
 fn a_consumer_ahead_of_the_high_watermark_spins() {
-    let name = "scenario/cases/a_consumer_ahead_of_the_high_watermark_fetches_without_a_pause";
+    let name = "crates/scenario/cases/a_consumer_ahead_of_the_high_watermark_fetches_without_a_pause";
     let steps_of_a_second = |before: &str| {
         run_story_file(name, &format!("{before}run 1s\n")).history.end() - run_story_file(name, before).history.end()
     };
@@ -198,9 +209,11 @@ fn a_consumer_ahead_of_the_high_watermark_spins() {
 
 #[test]
 fn a_stale_checkpoint_is_no_exemption_until_it_is_loaded() {
-    let mut history =
-        run_story_file("conformance/lab/stories/a_replica_restarts_with_a_high_watermark_from_before_a_loss", "")
-            .history;
+    let mut history = run_story_file(
+        "extras/conformance/lab/stories/a_replica_restarts_with_a_high_watermark_from_before_a_loss",
+        "",
+    )
+    .history;
     let partition = history.world().cluster.partition_named("t", 0).unwrap();
     // Whether the partition is exempt after each step. Without repetitions, that shows two separate exemptions.
     let mut states = Vec::new();

@@ -91,7 +91,7 @@ fn every_setting_has_the_default_bounds_and_notation_of_its_definition() {
         for setting in settings.iter().filter(|setting| !FEATURES.contains(&setting.name)) {
             let (name, kafka) = (setting.name, Definition::of(scope, setting.name));
             // A story has to switch the first on, and a broker without the others leaves them to the controller
-            // (site/stories/guides/storage.md).
+            // (extras/site/stories/guides/storage.md).
             let is_unset =
                 ["auto.create.topics.enable", "num.partitions", "default.replication.factor"].contains(&name);
             let default = if is_unset && setting.scope == "broker" { "" } else { kafka.default };

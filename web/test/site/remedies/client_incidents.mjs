@@ -484,7 +484,7 @@ export const CLIENT_INCIDENTS = {
           .replicas.every(({ logStartOffset, logEndOffset }) => logStartOffset < logEndOffset);
       };
       assert.ok(!survives('early'));
-      // The model has no LogAppendTime. crates/conformance/kafka/real_runbooks runs that command.
+      // The model has no LogAppendTime. extras/conformance/kafka/real_runbooks runs that command.
       return { values: { topic: 'events' }, byHand: { 'fix-timestamps'() {} }, isCured: () => survives('late') };
     },
   },

@@ -1,13 +1,13 @@
 // @ts-check
 // Plays one incident: causes its symptom, follows a remedy, and has the engine judge the result (`scenario::remedy`).
 
-import { commandsIn } from '../../../../site/runbooks/commands.mjs';
+import { commandsIn } from '../../../../extras/site/runbooks/commands.mjs';
 import { Cluster, Harm } from './cluster.mjs';
 import { Reader } from './reader.mjs';
 import { bringBack, rowsOf, startOthers } from './steps.mjs';
 
-/** @import { Step, Text } from '../../../../site/outline.mjs' */
-/** @import { Command } from '../../../../site/runbooks/commands.mjs' */
+/** @import { Step, Text } from '../../../../extras/site/outline.mjs' */
+/** @import { Command } from '../../../../extras/site/runbooks/commands.mjs' */
 /** @import { LedgerRow, RemedyVerdict } from '../../../types/view' */
 
 /**

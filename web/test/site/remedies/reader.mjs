@@ -3,13 +3,13 @@
 // the page. steps.mjs has what the prose of a step tells the reader to decide or to do by hand.
 
 import assert from 'node:assert/strict';
-import { commandsIn, filledIn } from '../../../../site/runbooks/commands.mjs';
-import { runbooksIn } from '../../../../site/runbooks/runbooks.mjs';
+import { commandsIn, filledIn } from '../../../../extras/site/runbooks/commands.mjs';
+import { runbooksIn } from '../../../../extras/site/runbooks/runbooks.mjs';
 import { Harm } from './cluster.mjs';
 import { STEPS } from './steps.mjs';
 
-/** @import { Step, Text } from '../../../../site/outline.mjs' */
-/** @import { Command } from '../../../../site/runbooks/commands.mjs' */
+/** @import { Step, Text } from '../../../../extras/site/outline.mjs' */
+/** @import { Command } from '../../../../extras/site/runbooks/commands.mjs' */
 
 /** By `runbook#number`. */
 export const causes = new Map(

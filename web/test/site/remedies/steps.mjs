@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 
-/** @import { Step } from '../../../../site/outline.mjs' */
+/** @import { Step } from '../../../../extras/site/outline.mjs' */
 /** @import { Reader } from './reader.mjs' */
 /** @typedef {ReturnType<typeof rowsOf>[number]} Row */
 
@@ -174,7 +174,7 @@ export const STEPS = {
     assert.ok(milliseconds > 168 * 3_600_000, 'The example lowers the default retention.');
     reader.run(step, 0, { milliseconds });
   },
-  // The model cannot remove one replica's directory. crates/conformance/kafka/real_runbooks follows this step.
+  // The model cannot remove one replica's directory. extras/conformance/kafka/real_runbooks follows this step.
   'drop-replica': (reader, step) => reader.run(step),
   'elect-empty'(reader, step) {
     for (const { topic, partition } of listedWithBroker(reader, step).filter(

@@ -1,7 +1,7 @@
 //! Tests of follower fetches, log divergence and truncation. LEO is the log end offset and HW the high watermark; `3@2`
 //! means that leader epoch 3 starts at offset 2.
 //!
-//! A recording is the saved result of a story on a real Kafka, in `crates/conformance/lab/recordings`.
+//! A recording is the saved result of a story on a real Kafka, in `extras/conformance/lab/recordings`.
 
 use std::sync::Arc;
 

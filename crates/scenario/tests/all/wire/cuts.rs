@@ -140,7 +140,13 @@ fn files(folder: &str, ending: &str) -> Vec<(String, String)> {
 /// Every story, level and figure that heals a link, with where it is.
 fn lessons_that_heal() -> Vec<(String, String)> {
     let mut all = [files("crates/scenario/stories", ".story"), files("crates/scenario/course", ".story")].concat();
-    for folder in ["site/learn", "site/runbooks/texts", "site/reference", "site/stories/guides", "docs"] {
+    for folder in [
+        "extras/site/learn",
+        "extras/site/runbooks/texts",
+        "extras/site/reference",
+        "extras/site/stories/guides",
+        "docs",
+    ] {
         let pages =
             files(folder, ".md").into_iter().filter(|(name, _)| !name.ends_with(".es.md") && !name.ends_with(".zh.md"));
         for (name, page) in pages {

@@ -139,8 +139,8 @@ fn slowed_figures(path: &str) -> Vec<String> {
 #[test]
 fn no_message_dies_in_a_figure() {
     let pages = [
-        "site/learn/essay.en.md",
-        "site/reference/settings.en.md",
+        "extras/site/learn/essay.en.md",
+        "extras/site/reference/settings.en.md",
         "docs/embedding.md",
         "docs/reference/story-language.md",
     ];
@@ -162,7 +162,8 @@ fn no_message_dies_in_the_readme() {
 /// The window opens when the leader appends D, and closes when the next fetch takes D away, 240 ms before D arrives.
 #[test]
 fn the_window_of_the_essay_ends_when_the_record_leaves() {
-    let figure = slowed_figures("site/learn/essay.en.md").into_iter().find(|it| it.contains("\"Leader crashes\""));
+    let figure =
+        slowed_figures("extras/site/learn/essay.en.md").into_iter().find(|it| it.contains("\"Leader crashes\""));
     let sweep = Sweep::of(&Story::parse(&figure.unwrap(), TOOLS).unwrap()).unwrap().unwrap();
     let acks_1 = &sweep.bars[1];
     let to_ms = |micros: u64| (micros + 500) / 1_000;
@@ -176,7 +177,7 @@ fn the_window_of_the_essay_ends_when_the_record_leaves() {
 #[test]
 fn the_essay_marks_the_end_of_each_red_bar() {
     for language in ["en", "es", "zh"] {
-        let figure = slowed_figures(&format!("site/learn/essay.{language}.md"))
+        let figure = slowed_figures(&format!("extras/site/learn/essay.{language}.md"))
             .into_iter()
             .find(|it| it.contains("The leader crashes at any moment"));
         let sweep = Sweep::of(&Story::parse(&figure.unwrap(), TOOLS).unwrap()).unwrap().unwrap();

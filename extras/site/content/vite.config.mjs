@@ -1,0 +1,21 @@
+// @ts-check
+// Node 20 cannot import TypeScript, so the code that plays and draws the stories is bundled first.
+
+import { defineConfig } from 'vite';
+import { root } from '../../../tools/run/command.mjs';
+import { translations } from '../../../tools/translations/build.mjs';
+
+// The dictionaries of the reels are not needed.
+const { generateBundle: _, ...languageModules } = translations();
+
+export default defineConfig({
+  root,
+  publicDir: false,
+  plugins: [/** @type {import('vite').Plugin} */ (languageModules)],
+  build: {
+    ssr: 'extras/site/content/main.ts',
+    outDir: 'target/site/script',
+    target: 'node20',
+    rolldownOptions: { checks: { bundlerTimings: false } },
+  },
+});

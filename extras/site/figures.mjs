@@ -1,0 +1,51 @@
+// @ts-check
+// Writes a figure as the public element. Its fallback content is a still picture and the captions, which
+// extras/site/content/figures.ts has prepared.
+
+import { readFileSync } from 'node:fs';
+import MarkdownIt from 'markdown-it';
+import { figureFence } from './learn/fences.mjs';
+
+/** @import { Figures } from './content/content' */
+
+const { escapeHtml } = new MarkdownIt().utils;
+
+/** Those of the essay, and those of runbooks and settings. @type {Figures[] | undefined} */
+let prepared;
+
+/** @param {string} name @param {string} lang */
+export function preparedFigure(name, lang) {
+  prepared ??= ['figures', 'examples'].map((step) =>
+    JSON.parse(readFileSync(`target/site/${step}/figures.json`, 'utf8')),
+  );
+  const [figure, ...others] = prepared.flatMap((figures) => figures[lang]?.[name] ?? figures.en?.[name] ?? []);
+  if (figure === undefined || others.length > 0)
+    throw new Error(`Expected exactly one figure called ${name} in the essay, the runbooks and the settings.`);
+  return figure;
+}
+
+/** @param {string} name @param {string} lang */
+export function figureHtml(name, lang) {
+  const { story, recording, still, captions } = preparedFigure(name, lang);
+  const items = captions.map(({ headline, text, isShown }) => {
+    const content = `<b>${escapeHtml(headline)}</b> ${escapeHtml(text)}`;
+    return isShown ? `<li class="shown">${content}</li>` : `<li>${content}</li>`;
+  });
+  return [
+    `<figure id="figure-${name}">`,
+    `<highwater-playground controls="figure" lang="${lang}" recording="${recording}">`,
+    `<script type="text/x-highwater">\n${story}</script>`,
+    `<div class="still" role="img" aria-label="${escapeHtml(still.description)}">${still.wide}${still.narrow}</div>`,
+    items.length > 0 ? `<ol class="captions">${items.join('')}</ol>` : '',
+    '</highwater-playground></figure>\n',
+  ].join('');
+}
+
+/** A plug-in of markdown-it, for the fences of figures. @param {MarkdownIt} md */
+export function figures({ renderer: { rules } }) {
+  const { fence: plainFence } = rules;
+  rules.fence = (tokens, index, options, page, renderer) => {
+    const fence = figureFence(tokens[index] ?? { info: '', content: '' });
+    return fence ? figureHtml(fence.name, page.lang) : `${plainFence?.(tokens, index, options, page, renderer)}`;
+  };
+}
