@@ -57,11 +57,12 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
     if (store.state.currentBranch === currentBranch) history.pushPaste(store.state.page);
   };
 
-  const showPage = async (store: Store) => {
+  const showPage = async (store: Store, before: State) => {
     if (writeTimer !== undefined) startWrite(store);
     await lastWrite;
     const { page } = store.state;
-    if (page !== null && !levelOf(page)) history.showPage(page);
+    const hasClosedSomething = before.whatIf !== null || Boolean(levelOf(before.page));
+    if (page !== null && !levelOf(page)) history.showPage(page, hasClosedSomething);
   };
 
   return (store: Store, before: State): void => {
@@ -76,16 +77,18 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
     if (!host.hasAttribute('fragment') || history.isOpening || shownRun === null) return void cancelWrite();
     if (page?.route.address) {
       const level = levelOf(page);
-      if (!level && hasAddressChanged) void showPage(store);
+      if (!level && hasAddressChanged) void showPage(store, before);
       else if (level && !levelOf(before.page)) history.pushStory(null, level);
       return void cancelWrite();
     }
-    const hasNewEntry = hasAddressChanged || needsHistoryEntry(before, state);
-    if (hasNewEntry) {
-      cancelWrite();
-      // A story that the page has made from a paste has a title.
-      history.pushStory(story?.name ?? null, story?.level, showsPaste(before.page) && story?.title === '');
-    }
+    // A page that is a level has the level's address, so to leave it is to leave a story.
+    const hasLeftStory = needsHistoryEntry(before, state) || (hasAddressChanged && Boolean(levelOf(before.page)));
+    const hasNewEntry = hasLeftStory || hasAddressChanged;
+    if (hasNewEntry) cancelWrite();
+    // A story that the page has made from a paste has a title.
+    const isPasted = showsPaste(before.page) && story?.title === '';
+    if (hasLeftStory) history.pushStory(story?.name ?? null, story?.level, isPasted);
+    else if (hasAddressChanged) history.leavePage(story?.name ?? null, story?.level);
     // The id ties this history entry to the work that is saved for a reload.
     const needsEntryId = store.isFullPage && hasWork(state) && !history.entryState.entryId;
     if (needsEntryId) history.updateEntryState({ entryId: randomId() });

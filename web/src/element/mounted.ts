@@ -237,9 +237,9 @@ export class MountedPlayground implements MountedElement {
     if (page !== null) this.#queuedIntents.push(pageIntent(page.route, page.request));
   }
 
-  /** Closes what a paste has opened. The run stays as it is, and the editor keeps its text. */
+  /** Shows the entry's page, or else closes what covers the run. The run stays, and the editor keeps its text. */
   readonly #returnToRun = (): void => {
-    const page = this.#history.rememberedPage;
+    const page = this.#history.addressedPage ?? this.#history.rememberedPage;
     if (this.store?.state.failedStory) this.send({ kind: 'details', open: false });
     this.send({ kind: 'dismiss' });
     this.send(page === null ? { kind: 'show-run' } : pageIntent(page.route, page.request));

@@ -1,7 +1,7 @@
 // Reads and writes the address of the full page, which is an element with the attribute `fragment`; for an embed it
 // does nothing. Each story gets an entry in the browser's history, so Reload, Back and Forward show what the address
-// says. Within a story, the entry's fragment is replaced by a link (`#v1.…`) to the moment shown. A paste gets an
-// entry too, so that Back returns to the run that it has covered.
+// says. Within a story, the entry's fragment is replaced by a link (`#v1.…`) to the moment shown. A paste and a
+// page with an address get an entry too. Such entries share the run that they cover, so Back returns to it as it is.
 
 import type { OpenPage } from '../model/store/page';
 import { fieldsRemembering, pageAt, pageRememberedIn, withoutPage } from './pages';
@@ -22,6 +22,13 @@ function plainAddress(): URL {
   return address;
 }
 
+function storyAddress(name: string | null, level?: string): URL {
+  const address = plainAddress();
+  if (name !== null) address.searchParams.set('story', name);
+  if (level) address.searchParams.set('learn', level);
+  return address;
+}
+
 /**
  * Kept in `history.state` rather than in the address, so that nobody copies it by accident. The pages' routes add their
  * own fields.
@@ -36,7 +43,7 @@ interface EntryState {
   entryId?: string | null;
   /** Whether a paste has started this entry. */
   isPaste?: boolean;
-  /** Shared by a paste's entry and the one before it, because both show the same run. */
+  /** Shared by the entries that show or cover the same run. */
   sharedRunId?: string | null;
 }
 
@@ -46,8 +53,6 @@ interface Listeners {
   /** The user has gone to another entry of the run on screen. */
   onReturnToRun(): void;
 }
-
-const NOT_A_PASTE: EntryState = { isPaste: false, sharedRunId: null };
 
 export const randomId = () => Math.random().toString(36).slice(2);
 
@@ -61,7 +66,7 @@ export class PageHistory {
    */
   readonly #mirroredParameters: readonly string[];
   #address = new URL(location.href);
-  /** The `sharedRunId` of the run on screen. It is null unless a paste has given that run a second entry. */
+  /** The `sharedRunId` of the run on screen. It is null unless a paste or a page has given that run a second entry. */
   #sharedRunId: string | null = null;
 
   constructor(element: HTMLElement, listeners: Listeners, signal: AbortSignal) {
@@ -102,29 +107,41 @@ export class PageHistory {
    * A story that `isPasted` takes over the entry of its paste.
    */
   pushStory(name: string | null, level?: string, isPasted = false): void {
-    const address = plainAddress();
-    if (name !== null) address.searchParams.set('story', name);
-    if (level) address.searchParams.set('learn', level);
     const method = isPasted && this.entryState.isPaste ? 'replaceState' : 'pushState';
-    const state = { ...NOT_A_PASTE, ...fieldsRemembering(null), privateLink: null, entryId: null };
+    const state = { ...fieldsRemembering(null), isPaste: false, sharedRunId: null, privateLink: null, entryId: null };
     this.#sharedRunId = null;
-    this.#write(method, address, state);
+    this.#write(method, storyAddress(name, level), state);
   }
 
   /** Starts an entry for a paste, with the address of the run. */
   pushPaste(page: OpenPage | null): void {
-    this.#sharedRunId ??= randomId();
-    this.updateEntryState({ sharedRunId: this.#sharedRunId });
-    this.#write('pushState', new URL(location.href), { ...fieldsRemembering(page), isPaste: true });
+    this.#pushForSameRun(new URL(location.href), { ...fieldsRemembering(page), isPaste: true });
   }
 
-  /** A page with an address gets one entry, which follows its request. The entry keeps the id of the run behind it. */
-  showPage({ route, request }: OpenPage): void {
+  /**
+   * A page with an address gets one entry, which follows its request. With `mustReopen`, the page has closed something
+   * that only the previous entry's address brings back.
+   */
+  showPage({ route, request }: OpenPage, mustReopen: boolean): void {
     if (route.address === undefined) return;
     const address = route.address.write(plainAddress().href, request);
-    const state = { ...NOT_A_PASTE, ...fieldsRemembering(null) };
-    this.#sharedRunId = null;
-    this.#write(this.addressedPage?.route === route ? 'replaceState' : 'pushState', address, state);
+    const state = { isPaste: false, ...fieldsRemembering(null) };
+    if (this.addressedPage?.route === route) this.#write('replaceState', address, state);
+    else if (mustReopen) {
+      this.#sharedRunId = null;
+      this.#write('pushState', address, { ...state, sharedRunId: null });
+    } else this.#pushForSameRun(address, state);
+  }
+
+  /** Starts an entry for the run that a page with an address has covered. The arguments are those of `pushStory`. */
+  leavePage(name: string | null, level?: string): void {
+    if (this.addressedPage !== null) this.#pushForSameRun(storyAddress(name, level), {});
+  }
+
+  #pushForSameRun(address: URL, state: EntryState): void {
+    this.#sharedRunId ??= randomId();
+    this.updateEntryState({ sharedRunId: this.#sharedRunId });
+    this.#write('pushState', address, state);
   }
 
   replaceLink(link: string): void {

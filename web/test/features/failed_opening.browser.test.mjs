@@ -119,6 +119,38 @@ test('Back from Check returns to the run, also if Check was pressed right after 
     await assertRunIsShown();
   }));
 
+test('the run is kept behind Check and Your cluster, whichever way the user returns to it', () =>
+  withRun(laptop, async (page, assertRunIsShown) => {
+    const openBothPages = async () => {
+      await page.locator('.header').getByText('Check', { exact: true }).click();
+      await page.waitForURL(/[?&]check/);
+      await control(page.locator('.check'), 'Your cluster').click();
+      await page.locator('.cluster-page textarea').waitFor();
+      await page.goBack();
+      await page.locator('.check textarea').waitFor();
+    };
+    await openBothPages();
+    await page.goBack();
+    await assertRunIsShown();
+    await openBothPages();
+    await control(page, 'Free play').click();
+    await assertRunIsShown();
+  }));
+
+test("Back from Check returns to a level's moves", async () => {
+  const { page, problems } = await openPage(site, { ...laptop });
+  await page.goto(`${site.address}?learn=lose_with_acks_1`);
+  await waitForEngine(page);
+  await control(page.locator('.lesson'), /Crash broker 2/).click();
+  await page.locator('.header').getByText('Check', { exact: true }).click();
+  await page.waitForURL(/[?&]check/);
+  await page.goBack();
+  await page.locator('.lesson .goal').first().waitFor();
+  assert.match(await of(page, 'text'), /^crash b2$/m);
+  assert.deepEqual(problems, []);
+  await page.close();
+});
+
 test('a failed paste does not discard what was typed into the editor', () =>
   withRun(laptop, async (page) => {
     await openTool(page, 'Story text');
