@@ -51,7 +51,7 @@ function cli() {
  * @param {Record<string, string>} files from the path in the checkout to the path in the folder
  */
 function stage(name, files) {
-  for (const [from, to] of Object.entries({ ...files, LICENSE: 'LICENSE' }))
+  for (const [from, to] of Object.entries({ ...files, LICENSE: 'LICENSE', NOTICE: 'NOTICE' }))
     cpSync(resolve(root, from), join(staging, name, to), { recursive: true });
   return name;
 }

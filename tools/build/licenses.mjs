@@ -78,7 +78,7 @@ function withText(notice) {
   return { ...notice, text: `${owner}\n\n${readFileSync(join(root, 'tools/build/mit_terms.txt'), 'utf8').trim()}` };
 }
 
-/** Our own licence and then the others. Packages with the same text share it. @param {Notice[]} notices */
+/** Our own notice and licence, and then the others. Packages with the same text share it. @param {Notice[]} notices */
 export function noticesText(notices) {
   /** @type {Map<string | undefined, string[]>} */
   const namesByText = new Map();
@@ -86,7 +86,7 @@ export function noticesText(notices) {
     const heading = `${name} ${version}`.trim();
     namesByText.set(text, [...(namesByText.get(text) ?? []), `${heading} (${identifier})`]);
   }
-  const own = `Highwater\n\n${readFileSync(join(root, 'LICENSE'), 'utf8').trimEnd()}`;
+  const own = ['NOTICE', 'LICENSE'].map((file) => readFileSync(join(root, file), 'utf8').trimEnd()).join('\n\n');
   const others = [...namesByText].map(([text, names]) => `${names.join('\n')}\n\n${text}`);
   return `${[own, ...others].join(`\n\n${RULE}\n\n`)}\n`.replaceAll('\r\n', '\n');
 }

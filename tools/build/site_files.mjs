@@ -1,5 +1,5 @@
 // @ts-check
-// The files of the site that the bundler does not write: pages, the engine's module and reels.
+// The files of the site that the bundler does not write: pages, the notice, the engine's module and reels.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,6 +10,7 @@ import { root } from '../run/command.mjs';
 const COPIED = {
   'index.html': 'index.html',
   'conformance.html': 'extras/conformance/lab/conformance.html',
+  NOTICE: 'NOTICE',
   'highwater-playground.wasm': 'web/engine/engine_bg.wasm',
 };
 

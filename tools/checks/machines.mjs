@@ -2,7 +2,8 @@
 
 import { files, place, read, report } from './files.mjs';
 
-const text = /\.(rs|toml|lock|mjs|ts|json|jsonl|md|njk|html|css|story|svg|txt|py|xml)$|(^|\/)(\.\w+|LICENSE|run)$/;
+const text =
+  /\.(rs|toml|lock|mjs|ts|json|jsonl|md|njk|html|css|story|svg|txt|py|xml)$|(^|\/)(\.\w+|LICENSE|NOTICE|run)$/;
 // Kafka's default for log.dirs, and the value in its sample configuration, are the same on every machine.
 const forbidden = [
   {

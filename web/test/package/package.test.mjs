@@ -457,6 +457,8 @@ test('the site, the one-file script and highwater.html carry the notices of what
   const crates = ['wasm-bindgen', 'serde', 'talc', 'regex-lite', 'The Rust standard library'];
   const script = readFileSync(join(installed, 'highwater-playground.inline.js'), 'utf8');
   const site = readFileSync(join(installed, 'LICENSES.txt'), 'utf8');
+  const kafkaNotice = readFileSync('NOTICE', 'utf8');
+  assert.match(kafkaNotice, /Apache Kafka\s+Copyright \d+ The Apache Software Foundation/);
   // The one-file forms hold the engine with gzip, and so have no xz decoder.
   assert.match(site, /^xz-decompress .*Igalia/ms);
   const bundled = [...packages.filter((name) => name !== 'xz-decompress'), ...crates];
@@ -465,5 +467,7 @@ test('the site, the one-file script and highwater.html carry the notices of what
     assert.deepEqual(missing, []);
     // The owners that the packages' own files name.
     for (const owner of ['Google LLC', 'Alex Crichton']) assert.ok(notices.includes(owner), owner);
+    assert.ok(notices.includes(kafkaNotice));
   }
+  for (const folder of ['dist', installed]) assert.equal(readFileSync(join(folder, 'NOTICE'), 'utf8'), kafkaNotice);
 });

@@ -8,6 +8,7 @@ import { shell, story, version } from './downloads.mjs';
 test('the command line unpacks and runs', () => {
   shell(`tar -xzf highwater-${version}-*.tar.gz --strip-components=1`);
   assert.match(shell('cat LICENSE'), /Apache License/);
+  assert.match(shell('cat NOTICE'), /Copyright \d+ The Apache Software Foundation/);
   assert.match(shell('cat LICENSES.txt'), /^kafka-protocol \d/m);
   assert.equal(shell('./highwater --version'), `highwater ${version}\n`);
   assert.match(shell('./highwater run the_life_of_a_batch'), /of model time/);
