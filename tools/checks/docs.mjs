@@ -8,7 +8,7 @@ import { manualSources } from '../../extras/site/manual/sources.mjs';
 import { root } from '../run/command.mjs';
 import { files, place, read, report } from './files.mjs';
 
-const pages = ['README.md', ...manualSources];
+const pages = ['README.md', 'extras/README.md', ...manualSources];
 const { scripts } = JSON.parse(read('package.json'));
 const crates = files('crates', 'extras')
   .filter((file) => file.endsWith('/Cargo.toml'))

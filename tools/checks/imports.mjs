@@ -1,5 +1,5 @@
-// Checks that a layer imports only layers before it, that the core keeps apart from the optional parts, and that no
-// files or modules import each other in a cycle.
+// Checks that a layer imports only layers before it, that the core keeps apart from the optional features and the
+// extras, and that no files or modules import each other in a cycle.
 //
 // The orders are those of docs/architecture.md, crates/README.md and docs/front-end.md. Layers in one pair of braces
 // have the same rank, and do not import each other.
