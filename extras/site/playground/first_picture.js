@@ -1,7 +1,7 @@
 // Runs in the site's index.html, before the first paint.
 {
   const url = new URL(location);
-  // The header's link to Your cluster. The playground keeps in the history entry that this panel is open.
+  // The site's link to Your cluster. The playground keeps in the history entry that this panel is open.
   if (url.searchParams.has('cluster')) {
     url.searchParams.delete('cluster');
     history.replaceState({ ...history.state, clusterOpen: true }, '', url);

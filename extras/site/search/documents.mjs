@@ -88,6 +88,24 @@ function runbookDocuments({ lang, title, lead, keywords, described, related, lin
   ];
 }
 
+/** The pages of Check, which the header does not lead to. @param {string} lang @returns {SearchDocument[]} */
+function checkDocuments(lang) {
+  const pages = [
+    { path: '/?check', name: 'yourSettings', title: 'findLoss', summary: 'site-check-description' },
+    { path: '/?cluster', name: 'yourCluster', title: 'site-paste-title', summary: 'site-cluster-description' },
+    { path: '/runbooks/', name: 'runbooks', title: 'runbooks', summary: 'site-runbooks-description' },
+    { path: '/errors/', name: 'site-errors', title: 'site-errors-title', summary: 'site-errors-description' },
+    { path: '/settings/', name: 'settings', title: 'site-settings-title', summary: 'site-settings-description' },
+  ];
+  return pages.map(({ path, name, title, summary }) => ({
+    kind: 'check',
+    path: pathIn(path, lang),
+    title: say(title, lang),
+    summary: say(summary, lang),
+    described: [say(name, lang), ...(path === '/?check' ? [say('check', lang)] : [])],
+  }));
+}
+
 /**
  * Each definition leads to the first chapter that uses the term more than in passing, or else to the page that uses it
  * most.
@@ -146,6 +164,7 @@ export function searchData(lang, { runbooks, stories, errors, settings }) {
   const documents = [
     ...pages,
     ...essay,
+    ...checkDocuments(lang),
     ...termDocuments(lang, essay, pages),
     ...manual.pages.flatMap(({ isForContributors, ...page }) =>
       chaptersOf('manual', page).map((chapter) => ({ ...chapter, isForContributors })),

@@ -10,7 +10,7 @@ import { tokenizer } from './wording';
 export type { Vocabulary };
 
 export interface SearchDocument {
-  kind: 'runbook' | 'story' | 'error' | 'setting' | 'term' | 'essay' | 'manual';
+  kind: 'runbook' | 'story' | 'error' | 'setting' | 'term' | 'essay' | 'manual' | 'check';
   /** From the site's top. */
   path: string;
   title: string;

@@ -162,3 +162,6 @@ site-kind-error = Error
 site-kind-setting = Setting
 site-kind-essay = Learn
 site-kind-manual = Manual
+site-kind-check = Check
+site-check-description = Paste your configuration to see whether it can lose a record, and what to change.
+site-cluster-description = Paste the output of Kafka’s tools to see what is at risk and what a restart would do.

@@ -10,12 +10,13 @@ close = Cerrar
 navigation = Navegación principal
 # en: 76aabc50
 freePlay = Modo libre
-# en: 37734fd1
+# en: 2b13e195
 destinations =
     .play = Jugar
     .learn = Aprender
-    .check = Comprobar
     .docs = Docs
+# en: c5527144
+check = Comprobar
 # en: 7416ca8a
 siteMenu = Menú
 # en: a10e47b8

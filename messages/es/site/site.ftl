@@ -137,6 +137,12 @@ site-kind-setting = Ajuste
 site-kind-essay = Aprender
 # en: 3f68b3f7
 site-kind-manual = Manual (en inglés)
+# en: 6e3402d8
+site-kind-check = Comprobar
+# en: 0a3547c4
+site-check-description = Pega tu configuración para ver si puede perder un registro y qué conviene cambiar.
+# en: edb8a246
+site-cluster-description = Pega la salida de las herramientas de Kafka para ver qué está en riesgo y qué haría un reinicio.
 # en: fe3d1a70
 site-copy = Copiar
 # en: d898e207

@@ -10,12 +10,13 @@ close = 关闭
 navigation = 主导航
 # en: 76aabc50
 freePlay = 自由探索
-# en: 37734fd1
+# en: 2b13e195
 destinations =
     .play = 探索
     .learn = 学习
-    .check = 检查
     .docs = 文档
+# en: c5527144
+check = 检查
 # en: 7416ca8a
 siteMenu = 菜单
 # en: a10e47b8

@@ -132,6 +132,12 @@ site-kind-setting = 设置
 site-kind-essay = 学习
 # en: 3f68b3f7
 site-kind-manual = 手册（英文）
+# en: 6e3402d8
+site-kind-check = 检查
+# en: 0a3547c4
+site-check-description = 粘贴你的配置，看看它是否会丢失消息，以及应该改什么。
+# en: edb8a246
+site-cluster-description = 粘贴 Kafka 工具的输出，看看哪里有风险，以及重启会有什么后果。
 # en: fe3d1a70
 site-copy = 复制
 # en: d898e207

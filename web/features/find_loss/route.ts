@@ -3,7 +3,7 @@
 import { loadCheckFirst } from '../../src/engine/module_order';
 import type { PageFeatureOf } from '../../src/panel/page_feature';
 import { pageLabels } from '../../src/text/labels/page';
-import { CHECK, type CheckRequest, checkSettingsIn, withCheckSettings } from './address';
+import { type CheckRequest, checkSettingsIn, withCheckSettings } from './address';
 
 declare module '../../src/model/store/page' {
   interface PageRequests {
@@ -15,11 +15,10 @@ const load = async () => (await import('./find_loss')).CheckPage;
 
 export const checkPage: PageFeatureOf<'check'> = {
   name: 'check',
-  button: { label: (words) => pageLabels(words).destinations.check, place: 2, request: {} },
-  destination: 'check',
+  button: { label: (words) => pageLabels(words).check, place: 2, request: {} },
+  destination: 'docs',
   title: (words) => pageLabels(words).findLoss,
   address: {
-    parameter: CHECK,
     read(address) {
       const settings = checkSettingsIn(address);
       return settings && { settings };

@@ -13,7 +13,7 @@ declare module '../../src/model/store/page' {
 export const clusterPage: PageFeatureOf<'yourCluster'> = {
   name: 'yourCluster',
   button: { label: (words) => pageLabels(words).yourCluster, place: 3, request: true },
-  destination: 'check',
+  destination: 'docs',
   // The site's `?cluster` sets this field too. The paste itself stays out of the history.
   remembered: { field: 'clusterOpen', write: () => true, read: (value) => (value ? true : null) },
   hasMadeStory: (title, words) => title === pageLabels(words).yourCluster,

@@ -74,13 +74,9 @@ function siteLinks(state: State, send: Send, pages: Pages): TemplateResult {
       @click=${onClick}>${labels.destinations[destination]}</a>`;
   };
   const home = words.language ? `./?lang=${words.language.code}` : './';
-  const pageLink = (route: PageRoute) =>
-    route.address &&
-    link(route.destination, `${home}${words.language ? '&' : '?'}${route.address.parameter}`, toPage(route));
   return html`<nav aria-label=${labels.navigation}>
     ${link('play', home, toFreePlay(state))}
     ${link('learn', sitePage(words, 'learn/'))}
-    ${pages.flatMap((route) => pageLink(route) ?? [])}
     ${link('docs', 'manual/')}
   </nav>`;
 }
@@ -97,10 +93,15 @@ function skipHeader(event: Event): void {
   content?.focus();
 }
 
-const searchForm = (words: Words) => html`<form role="search" action=${sitePage(words, 'search/')}>
-  <input type="search" name="q" aria-label=${pageLabels(words).search}
-    placeholder=${pageLabels(words).searchPlaceholder}
-    autocapitalize="off" spellcheck="false" /></form>`;
+function siteSearch(words: Words): TemplateResult {
+  const { search, searchPlaceholder } = pageLabels(words);
+  return html`<button type="button" class="search-button" popovertarget="site-search" aria-label=${search}>
+    <svg viewBox="0 0 24 24" width="24" aria-hidden="true"><path d="M15 15a6 6 0 1 0-.01.01L20 20" /></svg>
+    <span>${search}</span></button>
+    <form class="site-search" id="site-search" popover role="search" action=${sitePage(words, 'search/')}>
+    <input type="search" name="q" aria-label=${search} placeholder=${searchPlaceholder}
+      autofocus autocapitalize="off" spellcheck="false" /></form>`;
+}
 
 const siteMenuButton = (words: Words) => html`<button type="button" class="site-menu-button" popovertarget="site-menu"
   aria-label=${pageLabels(words).siteMenu}>
@@ -114,7 +115,7 @@ function headerContent(state: State, send: Send, hasSite: boolean, pages: Pages)
     title=${labels.comparedWithKafka}>${labels.tagline}</a>`;
   const title = html`<span class="story-title">${hasTitle ? state.story?.title : nothing}</span>`;
   const siteMenu = () => html`<div class="site-menu" id="site-menu" popover
-    >${siteLinks(state, send, pages)}${title}${searchForm(words)}</div>`;
+    >${siteLinks(state, send, pages)}${title}${siteSearch(words)}</div>`;
   return html`<div class="header" part="header" ?data-site=${hasSite}>
     ${hasSite ? html`<a class="skip" href="#content" @click=${skipHeader}>${labels.skipToContent}</a>` : nothing}
     <h1 class="brand">

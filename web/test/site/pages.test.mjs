@@ -140,7 +140,7 @@ test('the page for a missing file has links that hold at any depth', () => {
 
 test('stories are under Learn, and a page of the manual lists only those for its own readers', () => {
   const current = (/** @type {string} */ path) => sourceOf(path).match(/aria-current="page">(.*?)</)?.[1];
-  assert.deepEqual(['stories/', STORY, 'runbooks/'].map(current), ['Learn', 'Learn', 'Check']);
+  assert.deepEqual(['stories/', STORY, 'runbooks/'].map(current), ['Learn', 'Learn', 'Docs']);
   assert.match(sourceOf('learn/'), /class="byline">.*stories\/">Stories</);
   assert.doesNotMatch(sourceOf('runbooks/'), /stories\/">Stories</);
   const listed = (/** @type {string} */ name) => {

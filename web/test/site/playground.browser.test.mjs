@@ -61,11 +61,11 @@ test('the live stage takes over, the header links to the site, and Back returns 
 
   await page.locator('.st-send').click();
   const text = await of(page, 'text');
-  await link(page, 'Check').click();
-  await page.locator('.header [aria-current]').getByText('Check').waitFor();
   await link(page, 'Play').click();
   assert.equal(await of(page, 'text'), text);
-  await page.getByRole('searchbox').fill('acks');
+  assert.equal(await page.getByRole('searchbox').count(), 0);
+  await control(page, 'Search the site').click();
+  await page.keyboard.type('acks');
   await page.keyboard.press('Enter');
   await page.waitForURL(`${top}search/?q=acks`);
   await page.locator('#results a').first().waitFor();
@@ -76,7 +76,7 @@ test('the live stage takes over, the header links to the site, and Back returns 
   await page.close();
 });
 
-test('both headers have the same four destinations in each language, and a phone’s menu has them all', async () => {
+test('both headers have the same three destinations in each language, and a phone’s menu has them all', async () => {
   const { page } = await openPage(site, phone);
   /** @param {string} header */
   const linksOf = (header) =>
@@ -90,7 +90,7 @@ test('both headers have the same four destinations in each language, and a phone
     await page.goto(`${top}${code && `${code}/`}errors/`);
     await openMenu(page);
     const onSite = await linksOf('.site-header');
-    assert.deepEqual([onSite.length, onSite.every((parts) => parts.at(-1))], [1 + 4, true], code);
+    assert.deepEqual([onSite.length, onSite.every((parts) => parts.at(-1))], [1 + 3, true], code);
     await page.goto(top + (code && `?lang=${code}`));
     await shown(page);
     await openMenu(page);
@@ -99,17 +99,14 @@ test('both headers have the same four destinations in each language, and a phone
   await page.close();
 });
 
-test('Check is the one entry for your settings, your cluster and the runbooks', async () => {
+test("Check's pages are reached from the footer, and belong to Docs", async () => {
   const { page } = await openPage(site, laptop);
-  await page.goto(`${top}?check`);
+  await page.goto(`${top}stories/`);
+  await page.locator('.site-footer').getByRole('link', { name: 'Check' }).click();
+  await page.locator('.header [aria-current]').getByText('Docs').waitFor();
   await page.locator('.check-tabs').getByRole('link', { name: 'Runbooks' }).click();
-  await page.locator('.site-header [aria-current]').getByText('Check').waitFor();
-  assert.deepEqual(await page.locator('.site-header .site-menu nav a').allTextContents(), [
-    'Play',
-    'Learn',
-    'Check',
-    'Docs',
-  ]);
+  await page.locator('.site-header [aria-current]').getByText('Docs').waitFor();
+  assert.deepEqual(await page.locator('.site-header .site-menu nav a').allTextContents(), ['Play', 'Learn', 'Docs']);
   await page.locator('.tabs').getByRole('link', { name: 'Your cluster' }).click();
   await page.locator('.cluster .check-tabs').getByRole('link', { name: 'Runbooks' }).waitFor();
   await page.close();
@@ -149,12 +146,10 @@ test("a story's page opens it in the playground, whose title follows it and whos
   await page.close();
 });
 
-test('on a phone the header has name, search and docs, and Your cluster opens from any page', async () => {
+test('on a phone the header has name, search and docs, and Docs leads to Check', async () => {
   const { page } = await openPage(site, phone);
   await page.goto(`${top}manual/`);
-  await openMenu(page);
-  await page.locator('.site-header').getByRole('link', { name: 'Check' }).click();
-  await page.locator('.header [aria-current]').getByText('Check').waitFor({ state: 'attached' });
+  await page.locator('main').getByRole('link', { name: 'Your settings', exact: true }).click();
   await control(page, 'Your cluster').click();
   await page.locator('.cluster-page textarea').waitFor();
   await openMenu(page);
@@ -162,10 +157,14 @@ test('on a phone the header has name, search and docs, and Your cluster opens fr
   await shown(page);
   assert.equal((await page.locator('.header').boundingBox())?.height, 44);
   await openMenu(page);
-  for (const part of [page.locator('.header h1'), page.getByRole('searchbox'), link(page, 'Docs')]) {
+  /** @param {import('playwright-core').Locator} part */
+  const assertIsWhole = async (part) => {
     const { x = 0, width = 0 } = (await part.boundingBox()) ?? {};
     assert.ok(width >= 44 && x + width <= phone.viewport.width);
-  }
+  };
+  for (const part of [page.locator('.header h1'), link(page, 'Docs')]) await assertIsWhole(part);
+  await control(page, 'Search the site').click();
+  await assertIsWhole(page.locator('.site-search :focus'));
   await page.close();
 });
 

@@ -56,6 +56,17 @@ it('a symptom leads to its own cause, and not to one that shares its words', () 
   expect(linksFor('Write data when one broker goes down').slice(0, 3)).toContain('runbooks/offline-partition/#cause-1');
 });
 
+it('a symptom is not taken for its opposite', () => {
+  const onlyAcksAllFails = ['acks=1 works but acks=all stops any message being published', 'acks=all fails, acks=1 ok'];
+  for (const query of onlyAcksAllFails) expect(firstThree(query), query).toContain('runbooks/not-enough-replicas/');
+  expect(linksFor('kafka topics empty after pod restart')[0]).toBe('runbooks/records-missing/#cause-5');
+});
+
+it("Check's pages are found by their names", () => {
+  const pages = { check: '?check', 'check my settings': '?check', 'your cluster': '?cluster', runbooks: 'runbooks/' };
+  for (const [query, page] of Object.entries(pages)) expect(firstThree(query), query).toContain(page);
+});
+
 it('each story and each chapter of the essay has questions, and each list of questions has a page', () => {
   const pages = data.documents.filter(({ kind }) => kind === 'story' || kind === 'essay');
   const withQuestions = pages.flatMap(({ path, described }) => (described?.length ? path : []));

@@ -59,8 +59,6 @@ export interface PageRoute<Request = unknown> {
 }
 
 export interface PageAddress<Request> {
-  /** The query parameter that opens the page. */
-  parameter: string;
   /** Null if the address is not that of the page. */
   read(address: URL): Request | null;
   /** The address with this request, or with null without the page. Its other parameters stay. */
