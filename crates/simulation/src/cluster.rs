@@ -439,14 +439,6 @@ impl Cluster {
         }
     }
 
-    /// Resets a connection: messages that have not arrived are lost, and both sides are notified.
-    pub(crate) fn reset(&mut self, id: LinkId) {
-        let (now, step) = (self.now, self.steps);
-        self.note_received(id);
-        self.network.link_mut(id).reset(now, step);
-        self.reschedule_link(id);
-    }
-
     fn fire_timer<W: Observer>(
         &mut self,
         node: NodeId,
@@ -529,6 +521,10 @@ impl Cluster {
                 self.network.link_for(connection, !is_admin_client)
             }
         };
+        // A response unmutes the connection. The requests that have arrived meanwhile stay in the socket until they are read.
+        if direction == Direction::Response && !self.network.link(id).requests.packets.is_empty() {
+            self.note_received(id);
+        }
         let disk_delay = self.append_time(&envelope);
         let (now, step) = (self.now, self.steps);
         self.network.link_mut(id).send(envelope, now, disk_delay, step);

@@ -11,7 +11,7 @@
 //! A cut is a black hole. TCP retransmits, so messages arrive after healing unless either side has closed the
 //! connection. Closing drops what the closing side had not received and, unless it is orderly, what it had sent and
 //! is not yet on the wire (see `cluster::wire`). A machine that loses power closes nothing (see `power`). What has
-//! reached a paused process is safe from all of these (see `cluster::socket`).
+//! reached the receiver's socket is safe from a cut and from the sender's death (see `cluster::socket`).
 //!
 //! Simplified: connecting takes no time beyond the first request; a request to a process that is down is refused. Bandwidth
 //! is limited only where a broker has been given a rate (see `bandwidth`). Linux retransmits at growing intervals, and goes
@@ -140,7 +140,7 @@ pub struct Pipe {
     pub due: Option<(SimTime, u64)>,
     /// The first packet has reached a paused process and waits in its socket buffer.
     pub in_socket: bool,
-    /// How many of the first packets are known to have reached the receiver's socket while it was paused. They count
+    /// How many of the first packets are known to have reached the receiver's socket while it wasn't reading. They count
     /// until the receiver has read them. `Cluster::note_received` brings this up to date.
     pub(crate) received: u32,
     pub(crate) transfer: TransferState,
@@ -170,6 +170,8 @@ pub struct Packet {
     pub sent_in_step: u64,
     /// Where it spends its latency. A later `slow` changes neither the latency nor its place.
     pub place: DelayPlace,
+    /// The last part of its way, which stands for the time that slow disks take to append its records.
+    pub disk_delay: Micros,
 }
 
 impl Packet {
@@ -190,6 +192,17 @@ pub enum Content {
     Retransmission,
     /// No packet, but the time at which the process that opened the connection gives up on the handshake.
     SetupTimeout,
+}
+
+/// The time that a packet takes at its receiver, on top of its latency.
+#[derive(Clone, Copy)]
+struct Handling {
+    service: Micros,
+    disk_delay: Micros,
+}
+
+impl Handling {
+    const NONE: Handling = Handling { service: Micros(0), disk_delay: Micros(0) };
 }
 
 impl Pipe {
@@ -236,8 +249,9 @@ impl Pipe {
     }
 
     /// Queues a packet with a latency of `delay`, behind the earlier ones.
-    fn push(&mut self, content: Content, now: SimTime, delay: Micros, service: Micros, sent_in_step: u64) {
-        let arrives_at = (now + delay).max(self.last_arrival) + service;
+    fn push(&mut self, content: Content, now: SimTime, delay: Micros, handling: Handling, sent_in_step: u64) {
+        let Handling { service, disk_delay } = handling;
+        let arrives_at = (now + delay).max(self.last_arrival) + service + disk_delay;
         self.last_arrival = arrives_at;
         let place = match content {
             Content::Message(_) => self.condition.place,
@@ -246,7 +260,7 @@ impl Pipe {
             Content::Closed => self.packets.back().map_or(self.condition.place, |last| last.place),
             Content::Retransmission | Content::SetupTimeout => DelayPlace::Sender,
         };
-        self.packets.push_back(Packet { content, sent_at: now, arrives_at, sent_in_step, place });
+        self.packets.push_back(Packet { content, sent_at: now, arrives_at, sent_in_step, place, disk_delay });
     }
 
     /// No further packet arrives before this time.
@@ -347,9 +361,9 @@ impl Link {
         self.latency + self.pipe(direction).condition.slow.unwrap_or(Micros(0))
     }
 
-    fn push(&mut self, direction: Direction, content: Content, now: SimTime, service: Micros, sent_in_step: u64) {
+    fn push(&mut self, direction: Direction, content: Content, now: SimTime, handling: Handling, sent_in_step: u64) {
         let delay = self.delay(direction);
-        self.pipe_mut(direction).push(content, now, delay, service, sent_in_step);
+        self.pipe_mut(direction).push(content, now, delay, handling, sent_in_step);
     }
 
     /// Queues a message, or drops it if its connection is gone. `disk_delay` is the latency that slow disks add.
@@ -369,8 +383,8 @@ impl Link {
                 if expects_response(&envelope) {
                     self.unanswered.push(Unanswered { correlation: envelope.correlation, delivered: false });
                 }
-                let service = self.service + disk_delay;
-                self.push(direction, Content::Message(envelope), now, service, sent_in_step);
+                let handling = Handling { service: self.service, disk_delay };
+                self.push(direction, Content::Message(envelope), now, handling, sent_in_step);
             }
             Direction::Response => {
                 let Some(index) = self.index_of_unanswered(envelope.correlation) else { return };
@@ -379,7 +393,8 @@ impl Link {
                 if let Some(next) = self.requests.packets.front_mut() {
                     next.arrives_at = next.arrives_at.max(now + self.service);
                 }
-                self.push(direction, Content::Message(envelope), now, disk_delay, sent_in_step);
+                let handling = Handling { disk_delay, ..Handling::NONE };
+                self.push(direction, Content::Message(envelope), now, handling, sent_in_step);
             }
         }
     }
@@ -450,7 +465,7 @@ impl Link {
         }
         self.unanswered.clear();
         if (self.open || on_the_wire > 0) && !self.pipe(outgoing).ends_closed() {
-            self.push(outgoing, Content::Closed, now, Micros(0), sent_in_step);
+            self.push(outgoing, Content::Closed, now, Handling::NONE, sent_in_step);
         }
         if by_client {
             self.open = false;
@@ -464,7 +479,7 @@ impl Link {
         let (requests, responses) = (self.requests.count_kept(), self.responses.count_kept());
         self.close_keeping(requests, self.connection.to, false, responses, now, sent_in_step);
         if (was_open || requests > 0) && !self.outage().is_off() && !self.requests.ends_closed() {
-            self.push(Direction::Request, Content::Closed, now, Micros(0), sent_in_step);
+            self.push(Direction::Request, Content::Closed, now, Handling::NONE, sent_in_step);
         }
     }
 

@@ -8,7 +8,8 @@
 //!
 //! Differs: where Kafka scans brokers from a random start, the lowest id wins among equals, because a run must be
 //! repeatable. TCP's own handshake is no message: a connection counts as accepted when ApiVersions gets its response,
-//! or lies in the socket of a paused broker. Idle connections are not closed.
+//! or lies in the socket of a paused broker. Idle connections are not closed. A request times out exactly on time,
+//! whereas Java's producer looks for timeouts only after a sleep, which each new batch restarts.
 //!
 //! Source: NetworkClient, ClusterConnectionStates, InFlightRequests; KIP-899, KIP-1102.
 

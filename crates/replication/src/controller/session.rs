@@ -5,6 +5,7 @@
 //! expires, also after a clean shutdown, which is why a quick restart is rejected for a while.
 //!
 //! Differs: expired entries are removed in the order of broker ids; Kafka uses the arbitrary order of a hash map.
+//! After a pause, the waiting heartbeats are read before the overdue check; in Kafka the two race.
 //!
 //! Source: BrokerHeartbeatTracker; KIP-631, KAFKA-18062.
 

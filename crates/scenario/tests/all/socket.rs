@@ -1,4 +1,4 @@
-//! A message that has reached a paused process stays in its socket, whatever then happens to the sender or the link.
+//! A message that has reached a paused or busy process stays in its socket, whatever then happens to the sender or the link.
 //!
 //! Source: observed on 4.3.1 for a timeout and a crash (`cases/a_paused_*`); `docs/trust.md` describes the measurement. The
 //! rest follows from TCP: the receiver's kernel has acknowledged the data, so the sender's side has no more say in it.
@@ -99,4 +99,58 @@ fn a_record_whose_only_copy_is_in_a_socket_is_not_lost() {
     let in_socket = "pause b2 b3; produce t B from=p; run 1s; power-loss b1; expect p acknowledged=2 lost=0";
     play(&format!("{in_socket}; resume b2 b3; run 15s; expect t-0 log=A,B; expect p lost=0"));
     play(&format!("{in_socket}; crash b2; expect p lost=0; crash b3; expect p lost=1"));
+}
+
+/// B waits for a paused follower, so the leader has yet to read C, D and E.
+const BUSY_LEADER: &str = "producer q acks=all; produce t W from=q; settle; pause b3; produce t B from=q; run 50ms; \
+                           produce t C from=q; run 50ms; produce t D from=q; run 50ms; produce t E from=q; run 50ms; \
+                           expect b1.t-0 log=A,W,B";
+
+/// Source: Selector.pollSelectionKeys; observed on 4.3.1.
+#[test]
+fn a_busy_leader_serves_two_requests_of_a_dead_producer() {
+    play(&format!("{BUSY_LEADER}; crash q; run 1s; resume b3; run 3s; expect t-0 log=A,W,B,C"));
+}
+
+#[test]
+fn behind_a_cut_no_reset_stops_a_busy_leader() {
+    for end in ["run 0s", "crash q"] {
+        play(&format!("{BUSY_LEADER}; cut q-b1; {end}; run 1s; resume b3; run 3s; expect t-0 log=A,W,B,C,D,E"));
+    }
+}
+
+#[test]
+fn a_busy_leader_reads_nothing_more_from_a_connection_that_was_reset() {
+    play(&format!("{BUSY_LEADER}; reset q>b1; crash q; run 1s; resume b3; run 3s; expect t-0 log=A,W,B"));
+}
+
+#[test]
+fn a_request_stays_in_the_socket_between_the_response_and_the_next_read() {
+    play(&format!("{BUSY_LEADER}; resume b3; run until b1.t-0 hw=3; crash q; run 1s; expect b1.t-0@3 key=C"));
+}
+
+/// Source: ReplicaManager.appendRecords.
+#[test]
+fn a_leader_finishes_a_slow_append_whatever_becomes_of_the_producer_and_the_link() {
+    for (delay, fault) in delays_and_faults("p>b1") {
+        for disk in ["run 0s", "slow-disk b1 by=0s"] {
+            play(&format!(
+                "{delay}; slow-disk b1 by=2s; produce t B from=p; run 1s; {disk}; {fault}; crash p; run 500ms; \
+                 expect b1.t-0 log=A; run 1s; expect b1.t-0 log=A,B"
+            ));
+        }
+    }
+}
+
+#[test]
+fn a_slow_append_begins_when_the_request_arrives_and_ends_with_its_broker() {
+    let on_its_way = "slow p>b1 by=240ms; produce t B from=p; run 100ms";
+    for lines in [format!("slow-disk b1 by=2s; {on_its_way}"), format!("{on_its_way}; slow-disk b1 by=2s")] {
+        play(&format!("{lines}; crash p; run 5s; expect t-0 log=A"));
+    }
+    for death in DEATHS {
+        play(&format!(
+            "slow-disk b1 by=2s; produce t B from=p; run 1s; crash p; {death} b1; start b1; run 30s; expect t-0 log=A"
+        ));
+    }
 }

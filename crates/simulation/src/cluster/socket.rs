@@ -1,31 +1,45 @@
-//! What has reached a paused process stays in its socket.
+//! What has reached a process that isn't reading stays in its socket.
 //!
-//! A pause stops the process, but its kernel goes on receiving and acknowledging data. The process reads that data when it
-//! resumes, whatever has happened to the sender or the link since. Only the receiver's own end discards it.
+//! A paused process reads nothing, and a running server reads no request of a connection until it has responded to the
+//! one before. Their kernels go on receiving and acknowledging data. The process reads that data later, whatever has
+//! happened to the sender or the link since, unless it finds out first that it can't write its responses.
+//!
+//! A slow disk adds its time to the way of the Produce request. For that last part of its way, the request counts as
+//! received too, because a leader finishes an append that it has begun.
 //!
 //! Only the first packet of a pipe is scheduled, so no step marks the arrival of those behind it. They are counted
 //! instead, just before anything happens that could stop or drop them.
 //!
-//! Simplified: the socket's buffer never fills.
+//! Simplified: the socket's buffer never fills. A server reads the second request of a closed connection at the close,
+//! and not after its response to the first. The requests behind a slow append are dropped with their connection, and so
+//! is a Fetch response that a follower is appending.
 //!
-//! Source: observed on 4.3.1; `docs/trust.md` describes the measurement.
+//! Source: SocketServer, Selector.pollSelectionKeys, ReplicaManager.appendRecords; observed on 4.3.1, apart from the slow
+//! append. `docs/trust.md` describes the measurements.
 
 use crate::act::Direction;
 use crate::cluster::Cluster;
-use crate::network::{Content, LinkId, Packet, TransferState};
+use crate::network::{Content, Link, LinkId, Packet, TransferState};
 use replication::base::id::NodeId;
+use replication::base::time::Micros;
 
 impl Cluster {
-    /// How many of a pipe's first packets are in the socket of a receiver that is paused, or was when they got there.
+    /// How many of a pipe's first packets are in the socket of a receiver that wasn't reading when they got there.
     pub(crate) fn count_received(&self, id: LinkId, direction: Direction) -> usize {
         let link = self.network.link(id);
         let pipe = link.pipe(direction);
         let known = pipe.received as usize;
-        let is_paused = self.slot(link.receiver(direction)).is_some_and(|slot| slot.paused);
-        let is_first_still_due = known == 0 && pipe.due.is_some();
-        let is_half_open = direction == Direction::Request && link.outage().is_half_open();
+        let is_request = direction == Direction::Request;
         // `lose` drops the next packet instead of letting it arrive, and TCP delivers nothing behind that one.
-        if !is_paused || is_first_still_due || is_half_open || pipe.condition.lose {
+        if pipe.condition.lose || (is_request && link.outage().is_half_open()) {
+            return known;
+        }
+        let is_first_still_due = known == 0 && pipe.due.is_some();
+        if is_first_still_due {
+            return usize::from(is_request && self.is_appending_first_request(link));
+        }
+        let is_unread = self.is_paused(link.receiver(direction)) || (is_request && link.is_muted());
+        if !is_unread {
             return known;
         }
         let has_arrived = |(index, packet): &(usize, &Packet)| {
@@ -38,6 +52,16 @@ impl Cluster {
             is_complete && pipe.transfer != TransferState::Running && packet.arrives_at <= self.now
         };
         known + pipe.packets.iter().enumerate().take(pipe.count_unblocked()).skip(known).take_while(has_arrived).count()
+    }
+
+    /// Whether all that is left of the first request's way is the time that a slow disk has added.
+    fn is_appending_first_request(&self, link: &Link) -> bool {
+        let Some((first, (due_at, _))) = link.requests.packets.front().zip(link.requests.due) else { return false };
+        first.disk_delay > Micros(0) && due_at <= self.now + first.disk_delay && self.node(link.connection.to).is_some()
+    }
+
+    fn is_paused(&self, node: NodeId) -> bool {
+        self.slot(node).is_some_and(|slot| slot.paused)
     }
 
     /// Brings `Pipe::received` up to date in both directions of a link.
@@ -57,5 +81,33 @@ impl Cluster {
         for id in self.network.links_of(node) {
             self.note_received(id);
         }
+    }
+
+    /// How many of the packets in its socket a server still reads if the client closes the connection now. `None` if it
+    /// reads them all.
+    ///
+    /// Its first response draws a reset, and its second can't be written. It then closes the connection, so it never
+    /// reads the third unanswered request. Behind a cut, no reset comes.
+    pub(crate) fn count_read_after_close(&self, id: LinkId) -> Option<usize> {
+        let link = self.network.link(id);
+        if !link.one_at_a_time || link.requests.condition.cut || link.responses.condition.cut {
+            return None;
+        }
+        let third = link.unanswered.get(2)?.correlation;
+        let mut received = link.requests.packets.iter().take(link.requests.received as usize);
+        received.rposition(|packet| packet.message().is_some_and(|it| it.correlation == third))
+    }
+
+    /// Resets a connection: messages that have not arrived are lost, and both sides are notified.
+    pub(crate) fn reset(&mut self, id: LinkId) {
+        self.note_received(id);
+        let is_server_paused = self.is_paused(self.network.link(id).connection.to);
+        let link = self.network.link_mut(id);
+        // A server that is busy with a request can't write its response, so it reads no further request.
+        if link.is_muted() && !is_server_paused {
+            link.requests.received = 0;
+        }
+        link.reset(self.now, self.steps);
+        self.reschedule_link(id);
     }
 }

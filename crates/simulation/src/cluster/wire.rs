@@ -1,8 +1,8 @@
 //! Decides which messages have left their sender. Those arrive whatever happens to the sender afterwards.
 //!
 //! Only a message with a delay on the wire (`DelayPlace::Wire`) leaves before it arrives. It stays with its sender while it
-//! is held, behind a cut, not fully transferred, or queued behind a message that is. A message that waits in the socket of
-//! a paused process has left its sender too, whatever its delay (see `socket`).
+//! is held, behind a cut, not fully transferred, or queued behind a message that is. A message that waits in its
+//! receiver's socket has left its sender too, whatever its delay (see `socket`).
 //!
 //! Source: observed on 4.3.1, with a delay of 240 ms at the IP level. A Fetch response that had left the leader reached the
 //! follower after `kill -9`, even if no further packet left the leader's machine.
@@ -52,7 +52,12 @@ impl Cluster {
     /// Closes a connection from one side. See `Link::close`.
     pub(crate) fn close(&mut self, id: LinkId, by: NodeId, orderly: bool, sent_in_step: u64) {
         self.note_received(id);
-        let on_the_wire = self.count_on_the_wire(id, self.network.link(id).direction_from(by));
-        self.network.link_mut(id).close(by, orderly, on_the_wire, self.now, sent_in_step);
+        let outgoing = self.network.link(id).direction_from(by);
+        let still_read = match outgoing {
+            Direction::Request => self.count_read_after_close(id),
+            Direction::Response => None,
+        };
+        let kept = still_read.unwrap_or_else(|| self.count_on_the_wire(id, outgoing));
+        self.network.link_mut(id).close(by, orderly, kept, self.now, sent_in_step);
     }
 }

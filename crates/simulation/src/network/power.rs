@@ -13,7 +13,7 @@
 
 use replication::base::time::{Micros, SimTime};
 
-use super::{Content, Link, Packet, Pipe, TransferState, Unanswered};
+use super::{Content, Handling, Link, Packet, Pipe, TransferState, Unanswered};
 use crate::act::Direction;
 
 /// TCP's first wait before it retransmits data on a fast network, and before it repeats a handshake.
@@ -150,7 +150,7 @@ impl Link {
             *is_off = false;
             if let Some(since) = unacknowledged_since.filter(|_| requests.packets.is_empty()) {
                 let at = next_retransmission(since, DATA_RETRANSMISSION, now);
-                requests.push(Content::Retransmission, at, delay, Micros(0), sent_in_step);
+                requests.push(Content::Retransmission, at, delay, Handling::NONE, sent_in_step);
             }
             return;
         }
@@ -164,7 +164,7 @@ impl Link {
     /// The client has power again. The server drops the old connection, so that it is not taken for the next one.
     pub(crate) fn restore_client(&mut self, now: SimTime, sent_in_step: u64) {
         if (self.accepted || !self.requests.packets.is_empty()) && !self.requests.ends_closed() {
-            self.push(Direction::Request, Content::Closed, now, Micros(0), sent_in_step);
+            self.push(Direction::Request, Content::Closed, now, Handling::NONE, sent_in_step);
         }
     }
 
@@ -193,7 +193,7 @@ impl Link {
     }
 
     pub(crate) fn time_setup(&mut self, now: SimTime, time_left: Micros, sent_in_step: u64) {
-        self.responses.push(Content::SetupTimeout, now, time_left, Micros(0), sent_in_step);
+        self.responses.push(Content::SetupTimeout, now, time_left, Handling::NONE, sent_in_step);
     }
 
     /// The handshake is over. Returns whether its timeout was running.
