@@ -1,7 +1,8 @@
 //! Invariant I-06 (docs/reference/invariants.md): a broker acts as leader only if its own metadata says so, and then
-//! fetches from nobody. A follower fetches from at most one broker, and a running broker is registered.
+//! fetches from nobody. A follower fetches from at most one broker, and a running broker has applied its registration.
 
 use replication::base::id::{NodeId, TopicPartition};
+use replication::node::Node;
 
 use super::{Check, Invariant, Report};
 use crate::queries::{Role, fetches_from, image_of, is_running};
@@ -47,7 +48,13 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
             Role::Follower => report.expect(fetch_sources <= 1, &[broker], &facts),
             Role::Offline => {}
         }
-        let registered = image_of(node).is_some_and(|image| image.brokers.contains_key(&broker));
-        report.expect(!is_running(node) || registered, &[broker], &[]);
+        report.expect(!is_running(node) || has_applied_registration(node), &[broker], &[("applied_registration", 0)]);
     }
+}
+
+/// A broker can be unregistered while it runs, so its image need not have the registration any more. A broker epoch is
+/// the offset of that record.
+fn has_applied_registration(node: &Node) -> bool {
+    let Node::Broker(broker) = node else { return false };
+    image_of(node).zip(broker.lifecycle.broker_epoch).is_some_and(|(image, epoch)| epoch.0 < image.end_offset)
 }
