@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import * as planner from '../../engine/planner.js';
 import { RESULT_FILES, withoutInternalFields } from './interface.mjs';
+import { libraryResults } from './library_results.mjs';
 import { emptyViewport, startEngine } from './shipped.mjs';
 
 /** Together, their captions fill most fields of a board. */
@@ -64,6 +65,7 @@ function* sampleResults() {
     yield [Object.values(question).join(' '), ofPlanner(answer, 'Answer')];
   }
   cluster.free();
+  yield* libraryResults();
 }
 
 /** Wording may change, so the data of a sentence are its numbers, and names such as orders-0 or min.insync.replicas. */

@@ -227,18 +227,23 @@ test('a figure and a draft of 0.4.0 open whole', async () => {
   }
 });
 
-test.each(['0.5.0', '0.6.0', '0.7.0'])('a draft of %s keeps every caption that its writer typed', async (release) => {
-  const released = JSON.parse(readFileSync(`web/test/fixtures/released_figures/${release}.json`, 'utf8'));
-  const page = new Page();
-  await page.openLink(released.link.replace('index.html', ''));
-  const { story } = await checkFigure(page, draftOf(page, newStorage(Object.values(released.sessionStorage)[0])));
-  assert.deepEqual(story.match(/Our caption \d/g), released.markdown.match(/Our caption \d/g));
-});
+test.each(['0.5.0', '0.6.0', '0.7.0', '0.8.0'])(
+  'a draft of %s keeps every caption its writer typed',
+  async (release) => {
+    const released = JSON.parse(readFileSync(`web/test/fixtures/released_figures/${release}.json`, 'utf8'));
+    const page = new Page();
+    await page.openLink(released.link.replace('index.html', ''));
+    const { story } = await checkFigure(page, draftOf(page, newStorage(Object.values(released.sessionStorage)[0])));
+    assert.deepEqual(story.match(/Our caption \d/g), released.markdown.match(/Our caption \d/g));
+  },
+);
 
-/** @type {{ others: { link: string, draft: string }[] }} */
-const { others: draftsOf070 } = JSON.parse(readFileSync('web/test/fixtures/released_figures/0.7.0.json', 'utf8'));
+/** @type {{ link: string, draft: string }[]} */
+const otherDrafts = ['0.7.0', '0.8.0'].flatMap(
+  (release) => JSON.parse(readFileSync(`web/test/fixtures/released_figures/${release}.json`, 'utf8')).others,
+);
 
-test.each(draftsOf070)('draft %# of 0.7.0 keeps every caption, each at its own act', async ({ link, draft: json }) => {
+test.each(otherDrafts)('released draft %# keeps every caption, each at its own act', async ({ link, draft: json }) => {
   const page = new Page();
   await page.openLink(link.replace('index.html', ''));
   const draft = draftOf(page, newStorage(json));
