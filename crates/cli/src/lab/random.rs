@@ -1,17 +1,19 @@
 //! `highwater lab random`: runs generated stories on Kafka, and counts how many end as they do on the engine.
 //!
-//! Only a story's first try counts. Its recording, or the reason why the lab failed, is therefore saved and reused.
+//! Only a story's first try counts. Its result is therefore saved and reused, even if the lab couldn't finish the story.
+//! The recording is kept only if something differed.
 
-use std::fs;
+use std::fs::{self, OpenOptions};
+use std::io::{ErrorKind, Write};
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
-use lab::compare::with_engine;
-use lab::random::{ends_the_same, story};
-use lab::recording::Recording;
+use lab::random::first_try::{FirstTry, Outcome, RESULTS_FILE, Score};
+use lab::random::story;
 use real_kafka::error::{Context, LabError, LabResult};
 use real_kafka::record::{kafka, record};
 
-use super::files::{read_recording, save};
+use super::files::{RECORDINGS, read_recording, save};
 
 #[derive(clap::Args)]
 pub struct Args {
@@ -24,6 +26,9 @@ pub struct Args {
     /// Where to keep the results; a seed that has one is not run again
     #[arg(long, value_name = "FOLDER", default_value = "target/lab-random", value_hint = clap::ValueHint::DirPath)]
     into: PathBuf,
+    /// The commit that this program was built from, to be kept with each result [default: that of the checkout]
+    #[arg(long)]
+    commit: Option<String>,
     /// Print the seed's story instead of running it
     #[arg(long, conflicts_with = "count")]
     print: bool,
@@ -35,54 +40,80 @@ pub async fn random(args: &Args) -> LabResult<()> {
         return Ok(());
     }
     fs::create_dir_all(&args.into).context(args.into.display())?;
-    let (mut same, mut exact, mut failed) = (0, 0, 0);
+    let commit = args.commit.clone().or_else(commit_of_checkout);
+    let commit = commit.unwrap_or_else(|| concat!("v", env!("CARGO_PKG_VERSION")).into());
+    let mut tries = Vec::new();
     for seed in (u64::from(args.seed)..).take(args.count as usize) {
-        let compared = first_try(seed, &args.into).await?.and_then(|recording| {
-            let comparison = with_engine(&recording, None).map_err(|error| error.0)?;
-            Ok((ends_the_same(&recording).map_err(|error| error.0)?, comparison.differences))
-        });
-        match compared {
-            Ok((is_same, differences)) => {
-                same += u32::from(is_same);
-                exact += u32::from(differences.is_empty());
-                let ending = if is_same { "the same" } else { "differently" };
-                outln!("seed {seed}: ended {ending}; fields that differ: {}", differences.len());
-                if let Some(first) = differences.first() {
-                    outln!("  {first}");
-                }
-            }
-            Err(reason) => {
-                failed += 1;
-                outln!("seed {seed}: could not be run: {reason}");
-            }
+        let result = match saved_result(seed, &commit, &args.into)? {
+            Some(result) => result,
+            None => run(seed, &commit, &args.into).await?,
+        };
+        outln!("seed {seed}: {}", result.outcome);
+        if let Some(detail) = &result.detail {
+            outln!("  {detail}");
         }
+        tries.push(result);
     }
+    let Score { count, same_ending, exact, unfinished } = Score::of(&tries);
     outln!(
-        "{same} of {} ended with the same leaders, ISRs, logs and high watermarks; {exact} agreed in every field; \
-         {failed} could not be run",
-        args.count
+        "{same_ending} of {count} ended with the same leaders, ISRs, logs and high watermarks; {exact} agreed in every \
+         field; {unfinished} could not be run"
     );
-    match same == args.count {
+    match same_ending == count {
         true => Ok(()),
         false => Err(LabError(format!(
-            "list a seed's differences with `lab compare {}/seed_N.jsonl`, or delete its file there to run it again",
+            "list a seed's differences with `lab compare {}/seed_N.jsonl`. To run it again, choose another folder with --into",
             args.into.display()
         ))),
     }
 }
 
-/// The inner error is that of the story. The outer one, such as a missing Java, does not use up the first try.
-async fn first_try(seed: u64, folder: &Path) -> LabResult<Result<Recording, String>> {
-    let name = format!("seed_{seed}");
-    let [recorded, failed] = ["jsonl", "failed"].map(|extension| folder.join(&name).with_extension(extension));
-    if !recorded.exists() && !failed.exists() {
-        match record(&kafka().await?, &name, &story(seed)).await {
-            Ok(recording) => save(&recorded, &recording)?,
-            Err(LabError(reason)) => fs::write(&failed, reason).context(failed.display())?,
-        }
+/// Ends in `-dirty` if a tracked file has changed. `None` outside a checkout of Highwater.
+fn commit_of_checkout() -> Option<String> {
+    let mut git = Command::new("git");
+    let output = git.args(["describe", "--always", "--dirty", "--exclude=*"]).current_dir(RECORDINGS).output().ok()?;
+    output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_string())
+}
+
+fn recording_path(seed: u64, folder: &Path) -> PathBuf {
+    folder.join(format!("seed_{seed}.jsonl"))
+}
+
+/// The result of a seed that has been run. Before 0.9.0, the lab saved only the recording or the reason for its failure, so
+/// those are judged now.
+fn saved_result(seed: u64, commit: &str, folder: &Path) -> LabResult<Option<FirstTry>> {
+    let path = folder.join(RESULTS_FILE);
+    let text = match fs::read_to_string(&path) {
+        Err(error) if error.kind() == ErrorKind::NotFound => String::new(),
+        read => read.context(path.display())?,
+    };
+    let results = FirstTry::parse_all(&text).context(path.display())?;
+    if let Some(result) = results.into_iter().find(|result| result.seed == seed) {
+        return Ok(Some(result));
     }
-    match fs::read_to_string(failed) {
-        Ok(reason) => Ok(Err(reason)),
-        Err(_) => read_recording(&recorded).map(Ok),
+    let recorded = recording_path(seed, folder);
+    if let Ok(reason) = fs::read_to_string(recorded.with_extension("failed")) {
+        return Ok(Some(FirstTry::judge(seed, commit, Err(&reason))));
     }
+    let recording = recorded.exists().then(|| read_recording(&recorded)).transpose()?;
+    Ok(recording.map(|recording| FirstTry::judge(seed, commit, Ok(&recording))))
+}
+
+/// Runs a seed on Kafka and saves its result. An error, such as a missing Java, does not use up the first try.
+async fn run(seed: u64, commit: &str, folder: &Path) -> LabResult<FirstTry> {
+    let recorded = record(&kafka().await?, &format!("seed_{seed}"), &story(seed)).await;
+    let recording_path = recording_path(seed, folder);
+    // Saved before the engine replays it, so that a panic there can't erase the try.
+    if let Ok(recording) = &recorded {
+        save(&recording_path, recording)?;
+    }
+    let result = FirstTry::judge(seed, commit, recorded.as_ref().map_err(|LabError(reason)| reason.as_str()));
+    // A single append, so that several labs can share the folder.
+    let path = folder.join(RESULTS_FILE);
+    let file = OpenOptions::new().create(true).append(true).open(&path);
+    file.and_then(|mut file| file.write_all(result.print().as_bytes())).context(path.display())?;
+    if result.outcome == Outcome::Exact {
+        fs::remove_file(&recording_path).context(recording_path.display())?;
+    }
+    Ok(result)
 }

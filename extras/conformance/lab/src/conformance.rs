@@ -50,12 +50,14 @@ fn regression_tests(results: &[StoryResult]) -> usize {
     results.iter().filter(|result| !result.differs()).count()
 }
 
-/// The README's two sentences.
+/// The README's sentences.
 pub fn summary(steady: &[SteadyResult], trials: &Trials) -> String {
     let (agreeing, rows) = chart::score(steady);
     format!(
-        "{} With faults under steady traffic, the lost records, duplicates and longest wait agreed in {agreeing} of {rows} cases.",
-        trials.random.headline()
+        "{} With faults under traffic, the lost records, duplicates and longest wait agreed in {agreeing} of {rows} cases. {} {}",
+        trials.random.headline(),
+        chart::what_was_compared(steady),
+        trials.caveat
     )
 }
 

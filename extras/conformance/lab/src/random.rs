@@ -3,6 +3,8 @@
 //! A story has three brokers and two partitions. Each round performs one action, writes to both partitions, and lets
 //! every timeout expire. The generator never consults the engine, so it cannot favour stories that the engine gets right.
 
+pub mod first_try;
+
 use serde_json::{Value, json};
 use simulation::chooser::draw;
 

@@ -5,6 +5,7 @@
 //! Kafka must then lie in the range of those seeds, give or take a tolerance.
 
 use kafka_tools::TOOLS;
+use replication::base::config::{Acks, ProducerConfig};
 use replication::base::rule::Rule;
 use scenario::facts::read_fact;
 use scenario::language::command::{Command, Line};
@@ -26,6 +27,8 @@ const PHASE_STEP_MICROS: u64 = 15_000_000 / SEEDS;
 /// (`retry.backoff.max.ms` or `reconnect.backoff.max.ms`, 1 s plus 20% jitter), and so may a follower
 /// (`replica.fetch.backoff.ms`, 1 s).
 pub const TOLERANCE_MS: u64 = 1_200 + 1_000;
+/// The tolerance for duplicates. They come from the requests in flight at the fault, however long the outage lasts.
+const TOLERANCE_DUPLICATES: u64 = 1;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Measure {
@@ -78,7 +81,8 @@ fn bounds(values: &[u64]) -> [u64; 2] {
 #[derive(Clone, Debug)]
 pub struct Prediction {
     pub producer: String,
-    pub acks: String,
+    /// The producer's settings that decide about losses and duplicates, such as "acks=all, no idempotence".
+    pub settings: String,
     pub measure: Measure,
     /// One value for each seed.
     pub values: Vec<u64>,
@@ -89,13 +93,17 @@ pub struct Prediction {
 impl Prediction {
     pub fn allows(&self, kafka: u64) -> bool {
         let [least, most] = bounds(&self.values);
-        let tolerance = match self.measure {
-            Measure::LongestWait => TOLERANCE_MS,
-            // The records that are sent in that time. The cap keeps small counts meaningful: if no seed loses a
-            // record, Kafka must not lose one either.
-            _ => (TOLERANCE_MS * 1000 / self.interval_micros.max(1)).min(most),
+        let records = match self.measure {
+            Measure::LongestWait => return (least.saturating_sub(TOLERANCE_MS)..=most + TOLERANCE_MS).contains(&kafka),
+            // The records that are sent in the time by which a wait may differ.
+            Measure::Lost => TOLERANCE_MS * 1000 / self.interval_micros.max(1),
+            Measure::Duplicated => TOLERANCE_DUPLICATES,
         };
-        (least.saturating_sub(tolerance)..=most + tolerance).contains(&kafka)
+        // No tolerance bridges the gap between none and some. If no seed has any, Kafka must have none, and if every
+        // seed has some, Kafka must have some too.
+        let tolerance = records.min(most);
+        let fewest = least.saturating_sub(tolerance).max(least.min(1));
+        (fewest..=most + tolerance).contains(&kafka)
     }
 
     /// The value that the lab measured. There is none if a partition ended without a leader.
@@ -120,7 +128,7 @@ pub fn predict(header: &Header, without: Option<Rule>) -> Result<Vec<Prediction>
         {
             predictions.extend(Measure::ALL.map(|measure| Prediction {
                 producer: produce.from.name.clone(),
-                acks: produce.config.get("acks").unwrap_or_default(),
+                settings: settings(&produce.config),
                 measure,
                 values: Vec::new(),
                 interval_micros,
@@ -140,6 +148,18 @@ pub fn predict(header: &Header, without: Option<Rule>) -> Result<Vec<Prediction>
         }
     }
     Ok(predictions)
+}
+
+fn settings(config: &ProducerConfig) -> String {
+    let mut parts = vec![format!("acks={}", config.get("acks").unwrap_or_default())];
+    // With other acks, a producer is never idempotent.
+    if config.acks == Acks::All && !config.enable_idempotence {
+        parts.push("no idempotence".into());
+    }
+    if config.max_in_flight == 1 {
+        parts.push("one request in flight".into());
+    }
+    parts.join(", ")
 }
 
 fn play(story: &Story, header: &Header, seed: u64, without: Option<Rule>) -> Result<Runner, Unsupported> {

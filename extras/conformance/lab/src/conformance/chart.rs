@@ -24,6 +24,12 @@ impl SteadyResult {
         self.runs.iter().all(|run| prediction.on_kafka(run).is_some_and(|value| prediction.allows(value)))
     }
 
+    /// The values of each cell in a column, from both sides.
+    fn values_of(&self, measure: Measure) -> impl Iterator<Item = Vec<u64>> {
+        let column = self.predictions.iter().filter(move |prediction| prediction.measure == measure);
+        column.map(|prediction| [self.on_kafka(prediction), prediction.values.clone()].concat())
+    }
+
     /// The predictions for each producer.
     fn rows(&self) -> impl Iterator<Item = &[Prediction]> {
         self.predictions.chunks(Measure::ALL.len())
@@ -36,12 +42,25 @@ pub fn score(results: &[SteadyResult]) -> (usize, usize) {
     rows.fold((0, 0), |(agreeing, all), agrees| (agreeing + usize::from(agrees), all + 1))
 }
 
+/// How many rows had any loss, and how many any duplicate, on either side. Two zeros agree, but show little.
+pub fn what_was_compared(results: &[SteadyResult]) -> String {
+    let [losses, duplicates] = [Measure::Lost, Measure::Duplicated].map(|measure| {
+        let cells = results.iter().flat_map(|result| result.values_of(measure));
+        match cells.filter(|values| values.iter().any(|count| *count > 0)).count() {
+            0 => "none".to_string(),
+            count => count.to_string(),
+        }
+    });
+    format!("Of those cases, {losses} had a loss to compare, and {duplicates} had a duplicate.")
+}
+
 /// The chart, why some of its cases differ, and how they were measured.
 pub(super) fn section(results: &[SteadyResult], trials: &Trials) -> String {
     let (agreeing, rows) = score(results);
+    let compared = what_was_compared(results);
     let mut html = format!(
         "<p>We caused the same faults under steady traffic on a real Kafka cluster and in Highwater. The outcomes agree in \
-         {agreeing} of {rows} cases. Each dot is one run: <b class=\"kafka\">● Kafka</b> above, \
+         {agreeing} of {rows} cases. {compared} Each dot is one run: <b class=\"kafka\">● Kafka</b> above, \
          <b class=\"engine\">○ Highwater</b> below.</p>\n<table class=\"outcomes\">\n<thead><tr><th scope=\"col\">Producer</th>\
          <th scope=\"col\">Records lost</th><th scope=\"col\">Duplicates</th><th scope=\"col\">Longest wait</th></tr></thead>\n"
     );
@@ -49,7 +68,7 @@ pub(super) fn section(results: &[SteadyResult], trials: &Trials) -> String {
         let fault = escaped(result.runs[0].header.summary.trim_end_matches('.'));
         let _ = writeln!(html, "<tbody>\n<tr><th scope=\"rowgroup\" colspan=\"4\">{fault}</th></tr>");
         for row in result.rows() {
-            let _ = write!(html, "<tr><th scope=\"row\">acks={}</th>", escaped(&row[0].acks));
+            let _ = write!(html, "<tr><th scope=\"row\">{}</th>", escaped(&row[0].settings));
             html.extend(row.iter().map(|prediction| cell(result, prediction, largest(results, prediction.measure))));
             html.push_str("</tr>\n");
         }
@@ -62,9 +81,12 @@ pub(super) fn section(results: &[SteadyResult], trials: &Trials) -> String {
          <p>A record is lost if its producer reported success but the final leader's log doesn't have it. The wait runs from \
          <code>send()</code> to the result. Highwater ran each fault {SEEDS} times, at different points between two heartbeats \
          and two lag checks.</p>\n\
-         <p>A case agrees if every Kafka run is within {tolerance} of Highwater's range, which allows for one more retry by the \
-         producer and one by a follower. A count can be off by the number of records sent in that time, but never by more \
-         than Highwater's highest count. If Highwater loses nothing, Kafka must therefore lose nothing too. We set these tolerances before recording.</p>\n\
+         <p>A case agrees if the wait in every Kafka run is within {tolerance} of Highwater's range, which allows for one more retry by the \
+         producer and one by a follower. The lost records can be off by the number sent in that time, but never by more \
+         than Highwater's highest count. The duplicates can be off by one record. If Highwater never loses or duplicates \
+         anything, Kafka must not either, and if Highwater always does, so must every run on Kafka. We set the tolerances for \
+         waits and losses before recording. We added the one for duplicates and the last condition later, and judged every \
+         recording again.</p>\n\
          <p>The two networks fail differently. On the real cluster, <code>cut</code> and <code>isolate</code> close the \
          connections, so both sides notice at once. In the playground, and in Highwater's runs above, a cut is silent and \
          requests wait until they time out.</p>\n"
@@ -73,11 +95,7 @@ pub(super) fn section(results: &[SteadyResult], trials: &Trials) -> String {
 
 /// The end of a column's scale.
 fn largest(results: &[SteadyResult], measure: Measure) -> u64 {
-    let values = results.iter().flat_map(|result| {
-        let column = result.predictions.iter().filter(|prediction| prediction.measure == measure);
-        column.flat_map(|prediction| [result.on_kafka(prediction), prediction.values.clone()].concat())
-    });
-    values.max().unwrap_or(0)
+    results.iter().flat_map(|result| result.values_of(measure)).flatten().max().unwrap_or(0)
 }
 
 fn cell(result: &SteadyResult, prediction: &Prediction, largest: u64) -> String {

@@ -1,15 +1,19 @@
 //! What recordings cannot tell once the engine has been corrected: how it fared at the first try, and where it is known
-//! to differ. `trials.json` keeps that. Whoever runs a trial edits the file; a repeat never counts as a first try.
+//! to differ. `trials.json` keeps that, and the lab's own file has the result of each random story. Whoever runs a trial
+//! edits `trials.json`; a repeat never counts as a first try.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 
 use super::{escaped, prose};
+use crate::random::first_try::{FirstTry, Outcome, Score};
 
 #[derive(Deserialize, Clone, Debug)]
 #[serde(deny_unknown_fields)]
 pub struct Trials {
+    /// What a reader of the README's figures should know about earlier trials and corrections.
+    pub caveat: String,
     /// The cluster and the machine on which the steady runs were recorded.
     pub steady_conditions: String,
     /// One for each case that the chart marks.
@@ -59,43 +63,44 @@ pub struct RandomTrial {
     pub count: usize,
     /// Paragraphs about the stories and how they were run.
     pub method: Vec<String>,
-    /// How many agreed in every field along the way.
-    pub exact: usize,
-    /// The seeds that ended differently, each with the reason.
-    pub differed: BTreeMap<u64, String>,
-    /// The seeds that the lab could not run, each with the reason.
-    pub not_run: BTreeMap<u64, String>,
+    /// The cause of each seed's difference, or of the lab's failure to finish it.
+    pub causes: BTreeMap<u64, String>,
+    /// One for each seed, in order.
+    #[serde(skip)]
+    pub results: Vec<FirstTry>,
 }
 
 impl RandomTrial {
-    pub fn matched(&self) -> usize {
-        self.count - self.differed.len() - self.not_run.len()
+    pub fn score(&self) -> Score {
+        Score::of(&self.results)
     }
 
     pub(super) fn headline(&self) -> String {
+        let Score { count, same_ending, .. } = self.score();
         format!(
-            "Of {} random stories, {} ended with the same leaders, in-sync replicas, logs and high watermarks as on \
-             a real cluster at the first try.",
-            self.count,
-            self.matched()
+            "Of {count} random stories, each run once, {same_ending} ended with the same leaders, in-sync replicas, logs and \
+             high watermarks as on a real cluster."
         )
     }
 
     fn html(&self) -> String {
-        let RandomTrial { first_seed, count, exact, .. } = self;
-        let not_run = match self.not_run.len() {
-            0 => "The lab was able to run every story.".into(),
-            number => format!("Our test tool, the lab, failed to run {number}, and we count those as mismatches."),
+        let Score { count, same_ending, exact, unfinished } = self.score();
+        let unfinished = match unfinished {
+            0 => "The lab was able to finish every story.".into(),
+            number => format!("Our test tool, the lab, failed to finish {number}, and we count those as mismatches."),
         };
+        let commits = BTreeSet::from_iter(self.results.iter().map(|result| format!("`{}`", result.commit)));
         let mut html = format!(
-            "<h3>Random stories: {} of {count} ended the same</h3>\n<p>{} In {exact} of them, everything we compared along the way agreed too. \
-             {not_run} To repeat the trial, run <code>npm run lab -- random --seed {first_seed} --count {count}</code>.</p>\n",
-            self.matched(),
-            self.headline()
+            "<h3>Random stories: {same_ending} of {count} ended the same</h3>\n<p>{} In {exact} of them, everything we compared along the way agreed too. \
+             {unfinished} The trial ran on commit {}. To repeat it, run <code>npm run lab -- random --seed {} --count {count}</code>.</p>\n",
+            self.headline(),
+            prose(&Vec::from_iter(commits).join(" and ")),
+            self.first_seed
         );
         html.extend(self.method.iter().map(|paragraph| format!("<p>{}</p>\n", prose(paragraph))));
-        let others = self.differed.iter().chain(&self.not_run);
-        html + &definition_list(others.map(|(seed, why)| (format!("Seed {seed}"), why)))
+        let inexact = self.results.iter().filter(|result| result.outcome != Outcome::Exact);
+        let entry = |FirstTry { seed, outcome, .. }: &FirstTry| (format!("Seed {seed} {outcome}"), &self.causes[seed]);
+        html + &definition_list(inexact.map(entry))
     }
 }
 
@@ -118,6 +123,23 @@ impl Trial {
 }
 
 impl Trials {
+    /// Reads `trials.json` and the results of the random stories. Every seed of the trial needs exactly one result, and a
+    /// cause unless it agreed in every field.
+    pub fn parse(trials: &str, results: &str) -> Result<Trials, String> {
+        let mut trials: Trials = serde_json::from_str(trials).map_err(|error| error.to_string())?;
+        let random = &mut trials.random;
+        random.results = FirstTry::parse_all(results)?;
+        random.results.sort_by_key(|result| result.seed);
+        if !random.results.iter().map(|result| result.seed).eq((random.first_seed..).take(random.count)) {
+            return Err(format!("expected one result for each of {} seeds from {}", random.count, random.first_seed));
+        }
+        let inexact = Vec::from_iter(random.results.iter().filter(|it| it.outcome != Outcome::Exact).map(|it| it.seed));
+        if !random.causes.keys().eq(&inexact) {
+            return Err(format!("expected a cause for exactly these seeds: {inexact:?}"));
+        }
+        Ok(trials)
+    }
+
     pub(super) fn sections(&self) -> String {
         let trials = [self.random.html(), self.new_stories.html(), self.replays.html()];
         format!(

@@ -11,12 +11,21 @@ use crate::steady::STEADY;
 use crate::{RESULTS, results};
 
 const CRATE_DIR: &str = env!("CARGO_MANIFEST_DIR");
-/// The start of the README's summary line.
+/// The README's summary runs from these words to the end of their line.
 const SUMMARY_PREFIX: &str = "**Compared with Kafka:** ";
 
+/// A file of the repository, by its path from this crate.
+pub fn read(file: &str) -> String {
+    fs::read_to_string(Path::new(CRATE_DIR).join(file)).unwrap_or_else(|error| panic!("{file}: {error}"))
+}
+
+/// `docs/trust.md`, without the breaks between its lines.
+pub fn manual_on_one_line() -> String {
+    read("../../../docs/trust.md").replace('\n', " ")
+}
+
 pub fn trials() -> Trials {
-    let text = fs::read_to_string(Path::new(CRATE_DIR).join("trials.json")).expect("the file can be read");
-    serde_json::from_str(&text).expect("trials.json is valid")
+    Trials::parse(&read("trials.json"), &read("random/results.jsonl")).expect("the trials are complete")
 }
 
 /// Checks or, with `BLESS`, rewrites a file of the repository. `generate` maps its present text to the wanted one.
@@ -33,14 +42,12 @@ fn check_generated(file: &str, generate: impl Fn(&str) -> String) {
 
 #[test]
 fn page_and_readme_say_what_the_recordings_say() {
-    check_generated("extras/conformance/lab/conformance.html", |_| page(&RESULTS, &*STEADY, &trials()));
+    check_generated("extras/conformance/lab/conformance.html", |_| page(&RESULTS, &STEADY, &trials()));
     check_generated("README.md", |readme| {
-        assert!(readme.contains(SUMMARY_PREFIX), "the README has a line that begins with {SUMMARY_PREFIX}");
-        let line = |line: &str| match line.strip_prefix(SUMMARY_PREFIX) {
-            Some(_) => format!(
-                "{SUMMARY_PREFIX}{} [See how it is tested](docs/trust.md#how-it-is-tested).",
-                summary(&*STEADY, &trials())
-            ),
+        assert!(readme.contains(SUMMARY_PREFIX), "the README has a line with {SUMMARY_PREFIX}");
+        let summary = summary(&STEADY, &trials());
+        let line = |line: &str| match line.split_once(SUMMARY_PREFIX) {
+            Some((before, _)) => format!("{before}{SUMMARY_PREFIX}{summary} [Method](docs/trust.md#how-it-is-tested)."),
             None => line.into(),
         };
         readme.lines().map(|one| line(one) + "\n").collect()
@@ -53,17 +60,19 @@ fn the_manual_has_the_figures_of_the_trials() {
     let Trials { random, new_stories, replays, .. } = trials();
     let [written, replayed] =
         [new_stories, replays].map(|trial| (trial.matched.len(), trial.matched.len() + trial.differed.len()));
-    let (agreeing, cases) = chart::score(&*STEADY);
+    let (agreeing, cases) = chart::score(&STEADY);
     let wanted = [
-        format!("{} of {}", random.matched(), random.count),
+        format!("{} of {}", random.score().same_ending, random.count),
         format!("{} of {}", written.0, written.1),
         format!("{} of {}", replayed.0, replayed.1),
         format!("{agreeing} of {cases}"),
     ];
-    let manual = fs::read_to_string(format!("{CRATE_DIR}/../../../docs/trust.md")).expect("the manual");
+    let manual = read("../../../docs/trust.md");
     let table = manual.lines().skip_while(|line| !line.starts_with("| trial |")).take_while(|line| !line.is_empty());
     let last_cells = table.skip(2).filter_map(|row| row.trim_end_matches(" |").rsplit("| ").next());
     assert_eq!(Vec::from_iter(last_cells), wanted);
+    let compared = chart::what_was_compared(&STEADY);
+    assert!(manual_on_one_line().contains(&compared), "docs/trust.md should say: {compared}");
 }
 
 /// The essay is written by hand, in three languages.
@@ -71,11 +80,11 @@ fn the_manual_has_the_figures_of_the_trials() {
 fn the_essay_has_the_figure_of_the_first_tries() {
     let random = trials().random;
     for language in ["en", "es", "zh"] {
-        let essay = fs::read_to_string(format!("{CRATE_DIR}/../../site/learn/essay.{language}.md")).expect("the essay");
+        let essay = read(&format!("../../site/learn/essay.{language}.md"));
         let line = essay.lines().find(|line| line.contains("/conformance.html")).expect("it links to the page");
         let numbers =
             Vec::from_iter(line.split(|letter: char| !letter.is_ascii_digit()).filter_map(|word| word.parse().ok()));
-        assert!(numbers.contains(&random.count) && numbers.contains(&random.matched()), "{language}: {line}");
+        assert!(numbers.contains(&random.count) && numbers.contains(&random.score().same_ending), "{language}: {line}");
     }
 }
 

@@ -1,42 +1,86 @@
-//! Checks the published trial of random stories against its recordings.
+//! Checks the published trial of random stories against its files, and replays the recordings of earlier trials.
 
 use std::fs;
 use std::path::Path;
 
 use lab::compare::with_engine;
+use lab::conformance::trials::Trials;
 use lab::random::ends_the_same;
+use lab::random::first_try::{FirstTry, Outcome, Score};
 use lab::recording::{Line, Partition, Recording};
 
-use crate::page::trials;
+use crate::page::{self, trials};
 
-/// The first tries. Its folder `earlier` has other seeds that ended the same.
+/// The published trial. Its folder `earlier` has the recordings of earlier ones.
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/random");
 
 fn read(path: impl AsRef<Path>) -> Recording {
     Recording::parse(&fs::read_to_string(path).expect("a recording")).expect("a valid recording")
 }
 
-fn first_tries_that_matched() -> impl Iterator<Item = Recording> {
-    let trial = trials().random;
-    let seeds = (trial.first_seed..).take(trial.count);
-    let matched = seeds.filter(move |seed| !trial.differed.contains_key(seed) && !trial.not_run.contains_key(seed));
-    matched.map(|seed| read(format!("{FOLDER}/seed_{seed}.jsonl")))
+fn earlier(seed: u64) -> Recording {
+    read(format!("{FOLDER}/earlier/seed_{seed}.jsonl"))
 }
 
 #[test]
-fn the_seeds_that_matched_still_do() {
-    let earlier =
-        fs::read_dir(format!("{FOLDER}/earlier")).expect("a folder").map(|file| read(file.expect("a file").path()));
-    for recording in first_tries_that_matched().chain(earlier) {
+fn the_earlier_seeds_end_the_same() {
+    for file in fs::read_dir(format!("{FOLDER}/earlier")).expect("a folder") {
+        let recording = read(file.expect("a file").path());
         assert_eq!(ends_the_same(&recording), Ok(true), "{}", recording.header.story);
     }
+}
+
+#[test]
+fn a_seed_has_a_recording_if_it_differed() {
+    for FirstTry { seed, outcome, .. } in trials().random.results {
+        let has_recording = |folder| Path::new(&format!("{FOLDER}/{folder}/seed_{seed}.jsonl")).exists();
+        match outcome {
+            Outcome::Exact => assert!(!has_recording("."), "{seed}"),
+            Outcome::SameEnding | Outcome::DifferentEnding => {
+                assert!(has_recording(".") || has_recording("earlier"), "{seed}");
+            }
+            // There is one only if the story got to its end on Kafka.
+            Outcome::Unfinished => {}
+        }
+    }
+}
+
+#[test]
+fn a_trial_cannot_leave_out_a_seed_or_try_it_twice() {
+    let (text, results) = (page::read("trials.json"), page::read("random/results.jsonl"));
+    let (first, rest) = results.split_once('\n').expect("several results");
+    assert!(Trials::parse(&text, rest).is_err());
+    assert!(Trials::parse(&text, &format!("{results}{first}")).is_err());
+    assert!(Trials::parse(&text, &format!("{rest}{first}")).is_ok());
+}
+
+#[test]
+fn every_outcome_is_saved_and_an_unfinished_story_counts_as_a_mismatch() {
+    let exact = earlier(2001);
+    let [mut strayed, mut different] = [exact.clone(), exact.clone()];
+    partitions(&mut strayed).next().expect("a partition").leader += 1;
+    partitions(&mut different).last().expect("a partition").leader += 1;
+    let runs = [Ok(&exact), Ok(&strayed), Ok(&different), Err("no leader\nafter 30 s")];
+    let tries = runs.map(|run| FirstTry::judge(2001, "abc", run));
+    let outcomes = [Outcome::Exact, Outcome::SameEnding, Outcome::DifferentEnding, Outcome::Unfinished];
+    assert_eq!(tries.each_ref().map(|it| it.outcome), outcomes);
+    assert_eq!(Score::of(&tries), Score { count: 4, same_ending: 2, exact: 1, unfinished: 1 });
+    assert_eq!(FirstTry::parse_all(&String::from_iter(tries.iter().map(FirstTry::print))), Ok(tries.to_vec()));
+}
+
+/// The first partition of each snapshot.
+fn partitions(recording: &mut Recording) -> impl Iterator<Item = &mut Partition> {
+    recording.lines.iter_mut().filter_map(|line| match line {
+        Line::Snapshot(snapshot) => snapshot.partitions.values_mut().next(),
+        _ => None,
+    })
 }
 
 /// In each of these, an isolated leader asks in vain to shrink its ISR.
 #[test]
 fn a_request_on_a_cut_link_counts_on_neither_side() {
-    for seed in ["seed_2008", "seed_2026", "seed_2032", "seed_2038", "earlier/seed_1013"] {
-        let comparison = with_engine(&read(format!("{FOLDER}/{seed}.jsonl")), None).expect("the engine plays it");
+    for seed in [1013, 2008, 2026, 2032, 2038] {
+        let comparison = with_engine(&earlier(seed), None).expect("the engine plays it");
         assert!(comparison.differences.is_empty(), "{:?}", comparison.differences);
     }
 }
@@ -50,12 +94,8 @@ fn another_leader_isr_log_or_high_watermark_is_another_ending() {
         |partition| partition.on.values_mut().for_each(|replica| replica.hw = 99.into()),
     ];
     for edit in edits {
-        let mut recording = first_tries_that_matched().next().expect("a recording");
-        let last = recording.lines.iter_mut().rev().find_map(|line| match line {
-            Line::Snapshot(snapshot) => snapshot.partitions.values_mut().next(),
-            _ => None,
-        });
-        edit(last.expect("a partition"));
+        let mut recording = earlier(2001);
+        edit(partitions(&mut recording).last().expect("a partition"));
         assert_eq!(ends_the_same(&recording), Ok(false));
     }
 }

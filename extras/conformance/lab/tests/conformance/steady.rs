@@ -6,21 +6,22 @@ use std::sync::LazyLock;
 use lab::compare::with_engine;
 use lab::conformance::chart::SteadyResult;
 use lab::recording::{Line, Recording};
-use lab::steady::predict;
+use lab::steady::{Measure, Prediction, predict};
 
-use crate::page::trials;
+use crate::page::{manual_on_one_line, read, trials};
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/steady");
 /// In the order of the chart.
-const STORIES: [&str; 5] = ["crashed_leader", "frozen_leader", "isolated_leader", "cut_follower", "clean_stop"];
+const STORIES: &[&str] = &["crashed_leader", "frozen_leader", "isolated_leader", "cut_follower", "clean_stop"];
 /// The chart marks these, and `trials.json` explains them.
 const KNOWN_DIFFERENCES: &[&str] = &["crashed_leader, acks=0, records lost"];
 
-pub static STEADY: LazyLock<[SteadyResult; 5]> = LazyLock::new(|| {
-    STORIES.map(|story| {
+pub static STEADY: LazyLock<Vec<SteadyResult>> = LazyLock::new(|| {
+    let result = |story: &&str| {
         let runs = runs_of(story);
         SteadyResult { predictions: predict(&runs[0].header, None).expect("the engine plays it"), runs }
-    })
+    };
+    STORIES.iter().map(result).collect()
 });
 
 fn runs_of(story: &str) -> Vec<Recording> {
@@ -40,10 +41,18 @@ fn each_story_was_recorded_at_least_five_times_with_default_timers() {
     }
 }
 
+#[test]
+fn the_chart_leaves_out_no_recorded_story() {
+    for file in fs::read_dir(FOLDER).expect("a folder") {
+        let name = file.expect("a file").file_name().to_string_lossy().into_owned();
+        assert!(name.strip_suffix(".1.jsonl").is_none_or(|story| STORIES.contains(&story)), "{name}");
+    }
+}
+
 /// The cells of the chart in which a run on Kafka is outside the engine's range.
 fn differing_cells(story: &str, result: &SteadyResult) -> Vec<String> {
     let cells = result.predictions.iter().filter(|cell| !result.agrees(cell));
-    cells.map(|cell| format!("{story}, acks={}, {}", cell.acks, cell.measure.label())).collect()
+    cells.map(|cell| format!("{story}, {}, {}", cell.settings, cell.measure.label())).collect()
 }
 
 #[test]
@@ -64,6 +73,63 @@ fn a_power_loss_in_the_engine_agrees_with_a_frozen_leader_on_kafka() {
     header.steady_story = Some(without_power);
     let result = SteadyResult { predictions: predict(&header, None).expect("the engine plays it"), runs };
     assert_eq!(differing_cells("frozen_leader", &result), Vec::<String>::new());
+
+    let (lost, waits) = (cell(&result, "p0", Measure::Lost), Measure::LongestWait);
+    let waiting = [cell(&result, "p1", waits), cell(&result, "pall", waits)];
+    let on_kafka = waits.print_range(&waiting.map(|cell| result.on_kafka(cell)).concat());
+    let on_engine = waits.print_range(&waiting.map(|cell| cell.values.clone()).concat());
+    let row = format!(
+        "| acks=0 loses {} records in each of five runs. acks=1 and acks=all wait {on_kafka} | After a power loss, {} records and {on_engine} |",
+        Measure::Lost.print_range(&result.on_kafka(lost)),
+        Measure::Lost.print_range(&lost.values)
+    );
+    assert!(manual_on_one_line().contains(&row), "docs/trust.md should say: {row}");
+}
+
+fn cell<'a>(result: &'a SteadyResult, producer: &str, measure: Measure) -> &'a Prediction {
+    let mut cells = result.predictions.iter();
+    cells.find(|cell| cell.producer == producer && cell.measure == measure).expect("the story has that producer")
+}
+
+/// Changes what the lab measured for a producer.
+fn plant(run: &mut Recording, producer: &str, measure: Measure, count: u64) {
+    for line in &mut run.lines {
+        if let Line::Snapshot(snapshot) = line {
+            snapshot.facts.entry(producer.into()).or_default().insert(measure.fact().into(), count.to_string());
+        }
+    }
+}
+
+/// Source: observed on 4.3.1. In two runs, these producers had 2, 2, 1 and 0 duplicates.
+#[test]
+fn duplicates_may_differ_by_one_but_neither_appear_nor_vanish() {
+    // Any steady run can carry the planted counts.
+    let mut run = runs_of("clean_stop").remove(0);
+    run.header.steady_story = Some(read("steady/paused_leader.story"));
+    let predictions = predict(&run.header, None).expect("the engine plays it");
+    let mut result = SteadyResult { predictions, runs: vec![run] };
+    for (producer, settings, allowed) in [
+        ("p1", "acks=1", 1..=3),
+        ("pall", "acks=all, no idempotence", 1..=3),
+        ("pone", "acks=all, no idempotence, one request in flight", 1..=2),
+        ("pidem", "acks=all", 0..=0),
+    ] {
+        assert_eq!(cell(&result, producer, Measure::Duplicated).settings, settings);
+        for count in 0..=5 {
+            plant(&mut result.runs[0], producer, Measure::Duplicated, count);
+            let agrees = result.agrees(cell(&result, producer, Measure::Duplicated));
+            assert_eq!(agrees, allowed.contains(&count), "{producer} with {count}");
+        }
+    }
+}
+
+/// A clean stop costs acks=0 so few records that the tolerance alone would reach down to none.
+#[test]
+fn a_run_without_a_loss_differs_if_every_seed_has_one() {
+    let mut run = runs_of("clean_stop").remove(0);
+    plant(&mut run, "p0", Measure::Lost, 0);
+    let differences = with_engine(&run, None).expect("the engine plays it").differences;
+    assert_eq!(Vec::from_iter(differences.iter().map(|difference| &difference.field)), ["p0, records lost"]);
 }
 
 /// Kafka's runs stay as they were recorded. Only the engine gets the setting, in place of its default.
