@@ -60,6 +60,13 @@ impl Default for FailureTimers {
     }
 }
 
+/// How long one request to a frozen leader can wait, in milliseconds. The engine times a request out punctually, but the
+/// Java client looks for timeouts only after sleeping, and each new batch restarts that sleep. This is a bound and no
+/// measurement, so it needs no margin. Source: NetworkClient.poll, Sender.sendProducerData; observed on 4.3.1.
+fn longest_request(producer: &ProducerConfig) -> i64 {
+    if producer.is_librdkafka() { 0 } else { (2 * producer.request_timeout.0).min(UNLIMITED) }
+}
+
 /// The failures that have been played, by the producer and the timers. Many topics share one producer.
 #[derive(Clone, Debug, Default)]
 pub struct Probes(RefCell<Vec<(ProducerConfig, FailureTimers, Failover)>>);
@@ -96,7 +103,7 @@ impl Probes {
             true => with_margin(failover.election) / producer.retry_backoff.0.max(1) + 1,
             false => 0,
         };
-        let needed_time = with_margin(failover.longest_stall);
+        let needed_time = with_margin(failover.longest_stall).max(longest_request(producer));
         let enough_time = (needed_time as u64).next_multiple_of(MINUTE_MS) as i64;
         Ok(Shortfall {
             retries: (failover.runs_out_of_retries || retries < needed_retries)
