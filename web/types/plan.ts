@@ -301,11 +301,16 @@ spoiledBy: Incident | null,
  */
 otherWeakSpots: Array<string>, 
 /**
+ * Sentences that name the lines which keep safe settings from being approved.
+ * @internal
+ */
+doubts: Array<string>, 
+/**
  * A warning may change the result, so that finding no loss says nothing about the user's settings.
  */
 isInconclusive: boolean, 
 /**
- * Settings without a weakness may be approved. A doubt about the storage prevents that, even if it can't change
+ * Settings without a weakness may be approved. Each of the `doubts` prevents that, even if it can't change
  * the result of the search.
  * @internal
  */
@@ -480,7 +485,11 @@ confirmations: Array<Hint>,
 /**
  * @internal
  */
-otherWeakSpots: Array<string>, facts: Array<Basis>, warnings: Array<string>, notes: Array<string>, };
+otherWeakSpots: Array<string>, 
+/**
+ * @internal
+ */
+doubts: Array<string>, facts: Array<Basis>, warnings: Array<string>, notes: Array<string>, };
 
 export type Verdict = "keep" | "change" | "ask" | "unknown";
 

@@ -4,7 +4,6 @@ use std::process::ExitCode;
 
 use planner::basis::{Fact, RestsOn, strict_objection};
 use planner::confirmation::{NO_PROBLEM_IN_FILE, WHY_CONFIRM};
-use planner::loss::recommendation::Recommendation;
 use planner::loss::{FaultKind, LossOutcome, LossReport, LossRequest, LossSearch, LossSource, MAX_FAULTS};
 use planner::report::UNKNOWN;
 use scenario::editing::is_imported;
@@ -70,14 +69,14 @@ pub fn run(args: &Args) -> ExitCode {
     if let LossOutcome::Lost { story, .. } = &report.outcome {
         report.facts.iter().for_each(|basis| eprintln!("  | {basis}"));
         out!("{story}");
-        print_recommendations(&report);
+        print_verdict(&report);
         return ExitCode::FAILURE;
     }
     print_what_was_tried(args, &report);
-    print_recommendations(&report);
-    let objection = strict_objection(&report.facts).filter(|_| args.strict);
+    print_verdict(&report);
+    let objection = if args.strict { strict_objection(&report.facts) } else { None };
     objection.iter().for_each(|objection| eprintln!("{objection}"));
-    let is_unknown = report.is_inconclusive || !report.has_injected_fault || objection.is_some();
+    let is_unknown = is_in_doubt(&report) || !report.has_injected_fault || objection.is_some();
     if is_unknown { ExitCode::from(UNKNOWN) } else { ExitCode::SUCCESS }
 }
 
@@ -125,31 +124,87 @@ fn search(args: &Args) -> Result<LossReport, String> {
     }
 }
 
-fn print_recommendations(report: &LossReport) {
+/// What the settings get, apart from the result of the search.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Verdict {
+    Change,
+    /// They have no weakness, but something else in the input does.
+    OtherWeakSpot,
+    Unknown,
+    Keep,
+}
+
+impl Verdict {
+    fn of(report: &LossReport) -> Verdict {
+        let has_weakness = report.recommendations.iter().any(|one| !one.weaknesses.is_empty());
+        match () {
+            () if has_weakness || report.spoiled_by.is_some() => Verdict::Change,
+            () if !report.other_weak_spots.is_empty() => Verdict::OtherWeakSpot,
+            () if report.may_approve => Verdict::Keep,
+            () => Verdict::Unknown,
+        }
+    }
+}
+
+/// For settings without a weakness: what they survive, and what no setting can.
+fn limit_of_settings(report: &LossReport) -> Option<String> {
+    let LossOutcome::Lost { case, faults, .. } = &report.outcome else { return None };
+    let (faults, copies) = (faults.len(), report.cases[*case].copies);
+    (faults >= copies).then(|| {
+        format!(
+            "These settings kept the record in every run with fewer than {faults} faults. The story loses it with \
+             {faults}, and no setting rules that out, because {faults} faults can destroy all {copies} replicas."
+        )
+    })
+}
+
+fn print_verdict(report: &LossReport) {
     // Settings that may have been misread get no approval.
-    let shown =
-        Vec::from_iter(report.recommendations.iter().filter(|one| report.may_approve || !one.weaknesses.is_empty()));
-    let (weak, safe): (Vec<&Recommendation>, Vec<_>) =
-        shown.iter().copied().partition(|one| !one.weaknesses.is_empty());
-    weak.iter().for_each(|recommendation| eprint!("{recommendation}"));
-    if weak.is_empty() && !safe.is_empty() && !report.other_weak_spots.is_empty() {
-        eprintln!("The settings for these records need no change, but the cluster has another weak spot.");
-    } else if report.rests_on != RestsOn::File || !weak.is_empty() {
-        safe.iter().for_each(|recommendation| eprint!("{recommendation}"));
-    } else if !safe.is_empty() {
-        eprintln!("{NO_PROBLEM_IN_FILE} {CHECKED} {WHY_CONFIRM}");
-        for hint in &report.confirmations {
-            eprintln!("  - {}", hint.text);
-            hint.command.lines().for_each(|line| eprintln!("      {line}"));
+    let shown = report.recommendations.iter().filter(|one| report.may_approve || !one.weaknesses.is_empty());
+    let (advice, limit) = (String::from_iter(shown.map(ToString::to_string)), limit_of_settings(report));
+    let with_limit = |verdict: &str| limit.as_ref().map_or(verdict.into(), |limit| format!("{verdict} {limit}"));
+    match Verdict::of(report) {
+        Verdict::Change => eprint!("{advice}"),
+        Verdict::OtherWeakSpot if report.may_approve => {
+            eprintln!(
+                "{}",
+                with_limit("The settings for these records need no change, but there is another weak spot.")
+            )
+        }
+        Verdict::OtherWeakSpot => {}
+        // Without a loss, the first line of the output has said so.
+        Verdict::Unknown if !matches!(report.outcome, LossOutcome::Lost { .. }) => {}
+        Verdict::Unknown => {
+            eprintln!("Unknown. {} The story assumes safe values where the input leaves them open.", doubts(report))
+        }
+        Verdict::Keep if report.rests_on != RestsOn::File => eprintln!("{}", with_limit(advice.trim_end())),
+        Verdict::Keep => {
+            eprintln!("{}\n{CHECKED} {WHY_CONFIRM}", with_limit(NO_PROBLEM_IN_FILE));
+            for hint in &report.confirmations {
+                eprintln!("  - {}", hint.text);
+                hint.command.lines().for_each(|line| eprintln!("      {line}"));
+            }
         }
     }
     report.other_weak_spots.iter().for_each(|spot| eprintln!("Weak spot: {spot}"));
     if let Some(incident) = report.spoiled_by {
         eprintln!("The four main settings are right, but another one fails this incident: {}", incident.title());
     }
-    if !shown.is_empty() && !report.condition.is_empty() {
+    if !advice.is_empty() && !report.condition.is_empty() {
         eprintln!("This advice applies if {}.", report.condition);
     }
+}
+
+fn doubts(report: &LossReport) -> String {
+    match &report.doubts[..] {
+        [] => "The lines listed above could change the answer.".into(),
+        doubts => doubts.join(" "),
+    }
+}
+
+/// Whether finding no loss would pass for an all-clear that the input doesn't support.
+fn is_in_doubt(report: &LossReport) -> bool {
+    report.is_inconclusive || Verdict::of(report) == Verdict::Unknown
 }
 
 fn print_what_was_tried(args: &Args, report: &LossReport) {
@@ -159,9 +214,7 @@ fn print_what_was_tried(args: &Args, report: &LossReport) {
     let scope = format!("with up to {faults} ({})", Vec::from_iter(kinds).join(", "));
     match &report.condition[..] {
         _ if !report.has_injected_fault => outln!("Unknown. The search {scope} could not inject any fault."),
-        _ if report.is_inconclusive => {
-            outln!("Unknown. The search {scope} found nothing, but the lines listed above could change that.")
-        }
+        _ if is_in_doubt(report) => outln!("Unknown. The search {scope} found nothing. {}", doubts(report)),
         "" => outln!("No loss was found {scope}. This is not a proof."),
         condition => outln!("No loss was found {scope}, if {condition}. This is not a proof."),
     }

@@ -272,6 +272,16 @@ fn find_loss_tells_a_loss_from_none_and_from_an_error_by_its_status() {
         let (status, output) = highwater(&Vec::from_iter(arguments.split(' ')), paste.as_bytes());
         assert_eq!(status, Some(expected), "{paste}{options}: {output}");
     }
+    let sound = "default.replication.factor=3\nmin.insync.replicas=2\nacks=all\n";
+    let (status, output) = highwater(&["find-loss", "-", "--allow=lose-disk"], sound.as_bytes());
+    let verdict =
+        "No problem found in this file. These settings kept the record in every run with fewer than 3 faults.";
+    assert!(status == Some(1) && output.contains(verdict) && !output.contains("is lost after"), "{output}");
+    let open = format!("{sound}offsets.topic.replication.factor=${{N}}");
+    for (allowed, expected) in [("--allow=lose-disk", 1), ("--allow=isolate", 3)] {
+        let (status, output) = highwater(&["find-loss", "-", allowed], open.as_bytes());
+        assert!(status == Some(expected) && output.contains("Unknown.") && output.contains("Line 4"), "{output}");
+    }
     for wrong in [&["no.story"][..], &[], &["-", "--faults", "10"], &["-", "--allow", "fire"], &["-", "--fualts=1"]] {
         let (status, output) = highwater(&[&["find-loss"], wrong].concat(), b"");
         assert_eq!(status, Some(2), "{wrong:?}: {output}");

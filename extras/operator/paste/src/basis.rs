@@ -98,7 +98,7 @@ pub enum Volatility {
 impl Volatility {
     /// Whether a volume that the text doesn't show could keep the logs after all.
     pub(crate) fn may_be_mistaken(self) -> bool {
-        self >= Volatility::NoVolume
+        matches!(self, Volatility::NoVolume | Volatility::TemporaryFolder)
     }
 
     /// What happens to the logs, as a sentence.
@@ -238,7 +238,7 @@ impl Fact {
             Fact::Copies | Fact::MinIsr | Fact::OffsetsCopies => vec!["1", "2", "3", "4", "5"],
             Fact::InSync | Fact::UnreadLines => Vec::new(),
             Fact::UncleanElection => vec!["true", "false"],
-            Fact::TransactionLog => vec!["1/1", "2/2", "3/3", "2/1", "3/2", UNUSED],
+            Fact::TransactionLog => vec!["1/1", "2/1", "3/1", "2/2", "3/3", "3/2", UNUSED],
             Fact::Controllers => vec![COMBINED, SEPARATE],
             Fact::Storage => vec![EPHEMERAL, PERSISTENT],
             Fact::Client => LIBRARIES.iter().map(|library| library.name).collect(),
@@ -291,7 +291,8 @@ impl Fact {
     pub fn is_safe(self, value: &str) -> bool {
         match self {
             Fact::Copies | Fact::OffsetsCopies => self.safety(value) >= SAFE_COPIES,
-            Fact::TransactionLog => copies_and_minimum(value).is_none_or(|(copies, minimum)| copies > minimum),
+            Fact::TransactionLog => copies_and_minimum(value)
+                .is_none_or(|(copies, minimum)| (SAFE_MIN_ISR..copies.into()).contains(&minimum.into())),
             _ => value == self.safe_value(),
         }
     }

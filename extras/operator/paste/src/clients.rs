@@ -10,7 +10,7 @@ pub const JAVA: &str = "java";
 pub(crate) const JAVA_2: &str = "java-2";
 pub(crate) const JAVA_3_0: &str = "java-3.0";
 pub const LIBRDKAFKA: &str = "librdkafka";
-pub(crate) const CONNECT: &str = "connect";
+pub const CONNECT: &str = "connect";
 pub(crate) const SMALLRYE: &str = "smallrye";
 const SARAMA: &str = "sarama";
 
@@ -38,17 +38,14 @@ pub(crate) const SPRING_CLOUD_STREAM: &str = "spring-cloud-stream";
 
 pub static LIBRARIES: [Library; 15] = [
     // Source: KafkaBinderConfigurationProperties.requiredAcks. It sets only acks, and leaves idempotence to Java's producer.
+    // `read/producer_keys.rs` knows this and the next by their channels.
     Library {
         name: SPRING_CLOUD_STREAM,
-        title: "Spring Cloud Stream's Kafka binder",
+        title: "Spring Cloud Stream's Kafka binder before 5.0.2",
         family: JAVA,
         acks: "1",
         is_idempotent: true,
-        marks: &[
-            &["spring.cloud.stream", "-out-"],
-            &["spring.cloud.stream", "producer"],
-            &["spring.cloud.stream", "output"],
-        ],
+        marks: &[],
         constants: &[],
     },
     // Source: the outgoing attributes of the connector smallrye-kafka, which Quarkus uses.
@@ -58,7 +55,7 @@ pub static LIBRARIES: [Library; 15] = [
         family: JAVA,
         acks: "1",
         is_idempotent: true,
-        marks: &[&["mp.messaging.outgoing."], &["MP_MESSAGING_OUTGOING_"]],
+        marks: &[],
         constants: &[],
     },
     // Source: Worker.baseProducerConfigs.

@@ -23,6 +23,8 @@ pub struct Delivery {
     /// In milliseconds. librdkafka also calls it `message.timeout.ms`.
     pub timeout: Option<Limit>,
     pub request_timeout: Option<Limit>,
+    /// The highest request timeout, which can be the one that outlasts the delivery timeout.
+    pub longest_request_timeout: Option<Limit>,
     /// The producer has no delivery timeout.
     pub is_unlimited: bool,
     /// Its other waits, and its limit on requests in flight. Of several values for one of these, the highest counts.

@@ -8,7 +8,9 @@ use crate::clients::Library;
 use crate::delivery::Delivery;
 use crate::group::{Group, PartitionName};
 use crate::incident::Incident;
+use crate::internal_topic::is_less_safe;
 use crate::notation::Notations;
+use crate::unseen::Unseen;
 
 pub(crate) const ELR_FEATURE: &str = "eligible.leader.replicas.version";
 pub const TRANSACTION_SETTINGS: [&str; 2] =
@@ -49,6 +51,10 @@ pub struct Facts {
     pub statements: BTreeMap<Fact, Vec<Statement>>,
     /// The lines that mention a deciding fact and give no valid value, each with the name that mentions it.
     pub unsettled: BTreeMap<(Fact, usize), String>,
+    /// The facts that a line could change in a way that the text doesn't show.
+    pub unseen: BTreeMap<Fact, Unseen>,
+    /// The least safe value of each setting of `internal_topic::OTHERS`.
+    pub internal_settings: BTreeMap<&'static str, usize>,
     /// The lines whose value for a fact is only a hint; see `Origin`.
     pub hints: BTreeSet<(Fact, usize)>,
     /// By line, the fact whose value in force it leaves in doubt, and why its setting has no effect.
@@ -494,10 +500,10 @@ impl Facts {
         if old.is_some_and(|old| !old.eq_ignore_ascii_case(&value)) {
             self.repeated_settings.insert(name.clone());
         }
-        // Of the nodes' settings for the transaction log, the fewest replicas and the highest minimum count.
+        // Of the nodes' settings for the transaction log, the least safe counts.
         let is_milder = self.settings.get(&name).is_some_and(|old| {
             let (old, new) = (Fact::Copies.safety(old), Fact::Copies.safety(&value));
-            name == TRANSACTION_SETTINGS[0] && new > old || name == TRANSACTION_SETTINGS[1] && new < old
+            TRANSACTION_SETTINGS.contains(&name.as_str()) && is_less_safe(&name, old, new)
         });
         if self.sources.get(&name).is_none_or(|known| known.0 < source || known.0 == source && !is_milder) {
             self.sources.insert(name.clone(), (source, line));
@@ -513,7 +519,9 @@ impl Facts {
     /// Merges a row into what is known of the partition. A row that a tool listed wins over one from a log line,
     /// otherwise the later row wins.
     pub(crate) fn add_row(&mut self, topic: &str, partition: i32, new: Row) {
-        if let Some(command) = self.commands.last_mut().filter(|_| new.listed) {
+        if new.listed
+            && let Some(command) = self.commands.last_mut()
+        {
             command.brokers.extend(new.replicas.iter().flatten());
             if !command.topics.contains(topic) {
                 command.topics.insert(topic.into());

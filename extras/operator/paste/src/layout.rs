@@ -17,6 +17,7 @@ use crate::facts::{Manager, Quorum, Settings, StrayLogs, Symptom, Tools, Version
 use crate::group::{Group, PartitionName};
 use crate::incident::Incident;
 use crate::notation::{Definition, Notations};
+use crate::unseen::Unseen;
 use crate::words::count;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -51,6 +52,12 @@ pub struct Layout {
     pub basis: BTreeMap<Fact, Basis>,
     /// The facts that a line sets without effect, and whose value in force is unknown. Each has the first such line.
     pub set_in_vain: BTreeMap<Fact, usize>,
+    /// The facts whose value is safe, unless a line changes it in a way that the text doesn't show.
+    pub unseen: BTreeMap<Fact, Unseen>,
+    /// As in `Facts`.
+    pub internal_settings: BTreeMap<&'static str, usize>,
+    /// The brokers' files leave `min.insync.replicas` at 1, whatever their topics set.
+    pub lacks_default_min_isr: bool,
     /// `Some` if the value of `Fact::Storage` is ephemeral.
     pub volatility: Option<Volatility>,
     /// Where the logs are, if they are known to be on no volume.
@@ -150,7 +157,11 @@ pub enum Gap {
 impl Gap {
     /// Whether something is wrong with what the text has, as opposed to something that it lacks.
     pub fn is_flaw(self) -> bool {
-        self <= Gap::Errors
+        use Gap::*;
+        matches!(
+            self,
+            SecondCluster | Terraform | ControllerTimeout | UnreadablePlan | UnreadableRows | Contradiction | Errors
+        )
     }
 }
 

@@ -14,6 +14,7 @@ pub mod delivery;
 pub mod facts;
 pub mod group;
 pub mod incident;
+pub mod internal_topic;
 pub mod layout;
 pub mod limits;
 pub mod notation;
@@ -21,6 +22,7 @@ pub mod rate;
 mod read;
 mod resolve;
 pub mod shell;
+pub mod unseen;
 pub mod words;
 
 pub use read::{is_name_character, mask_credentials, read};

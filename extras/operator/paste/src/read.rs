@@ -8,6 +8,9 @@
 //! offered to the readers in turn. `statement` searches it for deciding facts, and `unread` accounts for the lines that
 //! none of them takes. At the end, `nodes`, `profile` and `producer_keys` find the values that only some nodes, profiles
 //! or channels have.
+//!
+//! `inclusion`, `setting_source`, `chart` and `framework_source` find the lines that refer to something that the text
+//! doesn't have (see `crate::unseen`), and `shown` knows what it does have.
 
 /// A regular expression that is compiled on first use.
 macro_rules! regex {
@@ -21,6 +24,7 @@ macro_rules! regex {
 mod assignment;
 mod brokers;
 mod channel;
+mod chart;
 mod clean;
 mod client;
 mod client_file;
@@ -33,8 +37,11 @@ mod document;
 mod failure;
 mod fields;
 mod framework;
+mod framework_source;
 mod group;
 mod image;
+mod inclusion;
+mod internal_topic;
 mod json;
 mod kaf;
 mod key;
@@ -45,6 +52,7 @@ mod log_entry;
 mod manifest;
 mod mention;
 mod metrics;
+mod mount;
 mod nodes;
 mod owner;
 mod place;
@@ -53,7 +61,9 @@ mod profile;
 mod prompt;
 mod rpk;
 mod secrets;
+mod setting_source;
 mod settings;
+mod shown;
 mod spelling;
 mod statement;
 mod story;
@@ -139,6 +149,9 @@ struct Reader {
     log_directories: log_directory::LogDirectories,
     /// What is behind the named volumes of the Compose file that is being read.
     volume_devices: Rc<BTreeMap<String, String>>,
+    shown: Rc<shown::Shown>,
+    /// The setting being read belongs to a job or a program that a file runs beside the brokers.
+    is_beside_brokers: bool,
     /// The line being read is a setting outside any document, written as in a properties file.
     is_property: bool,
     source_code: client::SourceCode,
@@ -181,11 +194,19 @@ pub fn read(text: &str) -> Result<Facts, String> {
     let mut documents = json::extract(&mut lines)?.into_iter().peekable();
     group::extract(&mut lines, &mut reader.facts);
     let stray_tabs = document::keys_after_stray_tabs(&lines);
+    inclusion::note_templates(&lines, &mut reader.facts);
     let files = document::extract(&mut lines)?;
+    for line in files.iter().filter_map(|file| file.skipped_line) {
+        let cause = "this isn't valid YAML, or uses an anchor that the input lacks, so settings may be missing.";
+        reader.facts.cannot_see_anything(line, cause);
+    }
+    reader.shown = Rc::new(shown::Shown::of(&lines, &files));
+    inclusion::note_loaded_files(&lines, &reader.shown, &mut reader.facts);
     client_file::extract(&mut lines, &mut reader.facts);
     if producer_keys::may_have_keys(&text) {
         let keys = key::Keys::of(&lines, &files);
         reader.producer_keys = producer_keys::ProducerKeys::of(&keys, &profiles, &mut reader.facts);
+        framework_source::note(&keys, &lines, &profiles, &mut reader.facts);
     }
     owner::mark(&mut lines);
     for line in unwrap::join(lines) {
@@ -201,6 +222,7 @@ pub fn read(text: &str) -> Result<Facts, String> {
     documents.for_each(|(number, document)| reader.json(number, &document));
     reader.end_row();
     reader.end_broker_file();
+    reader.end_properties();
     reader.is_in_start_up_log = false;
     // A file has the desired state, and comes last so that it can be compared with what tools have printed.
     files.iter().for_each(|file| reader.document(file));
@@ -282,7 +304,9 @@ impl Reader {
 
     /// A comment switches a setting off. But a root shell's prompt is `#` too, and requirements are often quoted.
     fn comment_line(&mut self, text: &str) {
-        self.certain_failure(text);
+        if failure::is_quoted_failure(text) {
+            self.certain_failure(text);
+        }
         if ["==", ">=", "~="].iter().any(|sign| text.contains(sign)) {
             self.note_library(text);
         }

@@ -16,6 +16,7 @@ mod rates;
 mod scope;
 mod second_cluster;
 mod software;
+mod unseen;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -77,6 +78,7 @@ pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
         quorum: quorum::latest(facts),
         groups: facts.groups.clone(),
         hanging: facts.hanging.clone(),
+        internal_settings: facts.internal_settings.clone(),
         ..Layout::default()
     };
     let mut resolver = Resolver {
@@ -104,6 +106,7 @@ pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
     resolver.find_doubts();
     resolver.drop_ignored_topics();
     resolver.decide_basis();
+    resolver.decide_unseen();
     Ok(resolver.finish())
 }
 

@@ -6,6 +6,7 @@ mod failure;
 pub(crate) mod hazards;
 mod health;
 mod impact_text;
+mod internal_topics;
 mod lag;
 mod node_loss;
 mod rack_loss;
@@ -16,14 +17,25 @@ mod weak_producer;
 mod weak_spots;
 mod weak_topics;
 
+use paste::layout::Layout;
+
 use crate::Planner;
-use crate::answer::{Answer, Fault, Target, Tone};
+use crate::answer::{Answer, Fault, Target, Tone, WeakSpot};
 use crate::model::cluster::Cluster;
 use crate::model::sample::StopKind;
 use crate::story::Scene;
 use crate::verdict::Draft;
 
 pub(crate) use controllers::WITHOUT_MAJORITY;
+
+/// The weak spots that need no run, and that the search for a lost record doesn't look for. With these, it gives an
+/// all-clear only where "Are there weak spots?" does, racks and the cluster's present state aside.
+pub(crate) fn weak_spots_outside_the_search(layout: &Layout) -> Vec<WeakSpot> {
+    let voters = layout.quorum.voters.len();
+    let quorum = matches!(voters, 1 | 2).then(|| node_loss::small_quorum(voters));
+    let of_topics = internal_topics::listed_weak_spots(layout).chain(weak_topics::weak_defaults(layout, &[]));
+    of_topics.chain(quorum).chain(weak_producer::lack_of_idempotence(layout)).collect()
+}
 
 impl Planner {
     /// Answers what a fault of a broker or rack would do. If the target is down, a stop or crash becomes the question

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use paste::basis::{Basis, Origin};
 pub use paste::basis::{Fact, RestsOn};
 use paste::layout::{Layout, Scope};
-use paste::words::full_list;
+use paste::words::{agree, full_list};
 
 /// The rows for those of the facts that bear on this cluster.
 pub(crate) fn table(layout: &Layout, facts: &[Fact]) -> Vec<Basis> {
@@ -16,7 +16,9 @@ pub(crate) fn table(layout: &Layout, facts: &[Fact]) -> Vec<Basis> {
         // The client matters only through its defaults.
         Fact::Client if is_assumed(Fact::Client) => needs_defaults,
         // A listing of all topics shows that it does not exist.
-        Fact::OffsetsCopies | Fact::TransactionLog if is_assumed(basis.fact) => {
+        Fact::OffsetsCopies | Fact::TransactionLog
+            if is_assumed(basis.fact) && !layout.unseen.contains_key(&basis.fact) =>
+        {
             layout.scope != Scope::AllTopics || !basis.fact.is_safe(&basis.value)
         }
         _ => true,
@@ -24,7 +26,11 @@ pub(crate) fn table(layout: &Layout, facts: &[Fact]) -> Vec<Basis> {
     // A listing settles the copies and their minimum. A line that was not understood may be about any other fact.
     let is_listed = |fact: &Fact| matches!(fact, Fact::Copies | Fact::MinIsr);
     let unread = (!facts.iter().all(is_listed)).then_some(&Fact::UnreadLines);
-    facts.iter().chain(unread).filter_map(|fact| layout.basis.get(fact)).filter(bears).cloned().collect()
+    let row = |basis: &Basis| match layout.unseen.get(&basis.fact) {
+        Some(unseen) => Basis { origin: Origin::Unknown, line: Some(unseen.line), ..basis.clone() },
+        None => basis.clone(),
+    };
+    facts.iter().chain(unread).filter_map(|fact| layout.basis.get(fact)).filter(bears).map(row).collect()
 }
 
 pub(crate) fn with_origin(table: &[Basis], origin: Origin) -> impl Iterator<Item = &Basis> {
@@ -41,15 +47,22 @@ pub(crate) fn conditional(verdict: &str, table: &[Basis]) -> String {
     condition(table).map_or(verdict.into(), |condition| format!("{}, if {condition}.", verdict.trim_end_matches('.')))
 }
 
-/// A sentence for each fact that a line mentions without settling it, or sets without effect.
+/// Sentences on the facts that a line mentions without settling them, could change unseen, or sets without effect.
 pub(crate) fn doubts(layout: &Layout, table: &[Basis]) -> Vec<String> {
+    let (unseen, unsettled): (Vec<_>, Vec<_>) =
+        with_origin(table, Origin::Unknown).partition(|basis| layout.unseen.contains_key(&basis.fact));
+    let lines = BTreeSet::from_iter(unseen.iter().filter_map(|basis| basis.line));
+    let unseen = lines.into_iter().map(|line| {
+        let facts = unseen.iter().filter(|basis| basis.line == Some(line)).map(|basis| subject(basis.fact));
+        format!("Because of line {line}, the input doesn't settle {}.", full_list(&Vec::from_iter(facts)))
+    });
     let doubt = |basis: &Basis| {
         format!("Line {} doesn't give a clear value for {}.", basis.line.unwrap_or_default(), subject(basis.fact))
     };
     let in_vain = set_in_vain(layout, table).map(|(fact, line)| {
         format!("Line {line} has no effect, and the input doesn't show the value in force for {}.", subject(fact))
     });
-    with_origin(table, Origin::Unknown).map(doubt).chain(in_vain).collect()
+    unsettled.into_iter().map(doubt).chain(unseen).chain(in_vain).collect()
 }
 
 /// The facts of the table that a line sets without effect, while their value in force is unknown. Each has that line.
@@ -69,8 +82,18 @@ pub(crate) fn request(layout: &Layout, table: &[Basis]) -> Option<String> {
     let unknown = with_origin(table, Origin::Unknown).map(|basis| basis.fact);
     let open = Vec::from_iter(BTreeSet::from_iter(unknown.chain(set_in_vain(layout, table).map(|(fact, _)| fact))));
     let names = full_list(&Vec::from_iter(open.iter().map(|fact| subject(*fact))));
-    (!open.is_empty())
-        .then(|| format!("Specify {names} in your input, in the table on the page, or with {}.", flags(&open)))
+    // Whatever the input says, what it doesn't show may override it.
+    let is_unseen = open.iter().any(|fact| layout.unseen.contains_key(fact));
+    let request = match is_unseen {
+        true => format!("Look up {names} on the running system, and answer on the page or with {}.", flags(&open)),
+        false => format!("Specify {names} in your input, in the table on the page, or with {}.", flags(&open)),
+    };
+    let values = Vec::from_iter(open.iter().map(|fact| fact.safe_value()));
+    match open.len() {
+        0 => None,
+        _ if open.contains(&Fact::Client) => Some(request),
+        n => Some(format!("{request} The safe {} {}.", agree(n, "value is", "values are"), full_list(&values))),
+    }
 }
 
 fn subject(fact: Fact) -> String {
@@ -78,6 +101,7 @@ fn subject(fact: Fact) -> String {
         Fact::Copies | Fact::OffsetsCopies | Fact::Controllers | Fact::Storage | Fact::Client => {
             format!("the {}", fact.name())
         }
+        Fact::TransactionLog => "the transaction log's replicas".into(),
         _ => fact.name().into(),
     }
 }

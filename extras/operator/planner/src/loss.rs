@@ -42,6 +42,10 @@ pub const MAX_FAULTS: usize = 9;
 pub(crate) const DECIDING_FACTS: [Fact; 6] =
     [Fact::Copies, Fact::MinIsr, Fact::UncleanElection, Fact::Storage, Fact::Client, Fact::Acks];
 
+/// The facts that the search doesn't depend on, but without which there is no all-clear.
+pub(crate) const OTHER_FACTS: [Fact; 4] =
+    [Fact::OffsetsCopies, Fact::TransactionLog, Fact::Controllers, Fact::Idempotence];
+
 /// What can happen to a broker, the mildest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -177,9 +181,12 @@ pub struct LossReport {
     /// What one failure can stop besides the producer's writes, such as consumer groups.
     /// @internal
     pub other_weak_spots: Vec<String>,
+    /// Sentences that name the lines which keep safe settings from being approved.
+    /// @internal
+    pub doubts: Vec<String>,
     /// A warning may change the result, so that finding no loss says nothing about the user's settings.
     pub is_inconclusive: bool,
-    /// Settings without a weakness may be approved. A doubt about the storage prevents that, even if it can't change
+    /// Settings without a weakness may be approved. Each of the `doubts` prevents that, even if it can't change
     /// the result of the search.
     /// @internal
     pub may_approve: bool,
@@ -246,11 +253,15 @@ impl LossSearch {
         Ok(LossSearch { spoiled_by: search.spoiling_incident()?, ..search })
     }
 
-    fn starting_with(starts: Vec<Trial>, reading: Reading, request: LossRequest) -> LossSearch {
+    fn starting_with(starts: Vec<Trial>, mut reading: Reading, request: LossRequest) -> LossSearch {
+        let recommendations = recommendations(&starts, &reading);
+        if recommendations.iter().all(|one| one.weaknesses.is_empty()) {
+            reading.other_weak_spots.append(&mut reading.remaining_weak_spots);
+        }
         let mut search = LossSearch {
             request,
             starts: starts.clone(),
-            recommendations: recommendations(&starts, &reading),
+            recommendations,
             comparison: OnceCell::new(),
             spoiled_by: None,
             reading,
@@ -289,7 +300,7 @@ impl LossSearch {
             if trial.is_lost_for_good() {
                 let (case, faults) = (trial.case.index, trial.faults().collect());
                 let trial = trial.repaired();
-                let written = story::write(&trial, Occasion::ShortestAttack)?;
+                let written = story::write(&trial, self.occasion_of(&trial))?;
                 self.result = Some(LossOutcome::Lost { case, faults, story: written.story.clone() });
                 self.loss = Some((trial, written));
             } else {
@@ -308,9 +319,11 @@ impl LossSearch {
             confirmations: self.reading.confirmations.clone(),
             spoiled_by: self.spoiled_by,
             other_weak_spots: self.reading.other_weak_spots.clone(),
+            doubts: self.reading.doubts.clone(),
             is_inconclusive: self.reading.is_inconclusive,
             may_approve: self.spoiled_by.is_none()
                 && !self.reading.is_inconclusive
+                && self.reading.doubts.is_empty()
                 && !self.reading.assumed.contains(&Fact::Storage),
             runs: self.runs,
             states: self.visited.len(),
@@ -318,6 +331,15 @@ impl LossSearch {
             outcome: self.result.clone().unwrap_or(progress),
             recommendations: self.recommendations.clone(),
         })
+    }
+
+    fn occasion_of(&self, lost: &Trial) -> Occasion {
+        let is_recommended = self.recommendations.iter().all(|one| one.weaknesses.is_empty());
+        // Losing the disk of each replica takes that many faults, whatever the settings are.
+        match is_recommended && lost.faults().count() >= lost.case.summary.copies {
+            true => Occasion::AttackOnRecommendedSettings,
+            false => Occasion::ShortestAttack,
+        }
     }
 
     fn next_move(&mut self) -> Option<Pending> {

@@ -11,6 +11,7 @@ use scenario::language::limits;
 use scenario::language::version::has_directories;
 
 use crate::advice::Action;
+use crate::loss::{DECIDING_FACTS, OTHER_FACTS};
 use crate::model::sample::StopKind;
 use crate::producer::{producer_settings, startable};
 
@@ -267,7 +268,7 @@ fn facts_without_a_command(layout: &Layout) -> String {
     let word = |fact: &Fact| {
         let state = match layout.origin(*fact)? {
             Origin::Unknown => "unknown",
-            _ if layout.set_in_vain.contains_key(fact) => "unknown",
+            _ if layout.set_in_vain.contains_key(fact) || layout.unseen.contains_key(fact) => "unknown",
             Origin::Assumed if *fact == Fact::Storage && layout.value(*fact) == EPHEMERAL => EPHEMERAL,
             Origin::Assumed | Origin::Tried => "assumed",
             Origin::Read | Origin::Chosen if *fact == Fact::Storage => layout.value(*fact),
@@ -277,7 +278,9 @@ fn facts_without_a_command(layout: &Layout) -> String {
         Some(format!(" {}={state}", fact.flag()))
     };
     let flaw = layout.gaps.iter().any(|gap| gap.is_flaw()).then(|| format!(" {FLAWED}"));
-    crate::loss::DECIDING_FACTS.iter().chain([&Fact::UnreadLines]).filter_map(word).chain(flaw).collect()
+    let words = DECIDING_FACTS.iter().chain([&Fact::UnreadLines]).filter_map(word);
+    let of_other_facts = OTHER_FACTS.iter().filter_map(word).filter(|word| word.ends_with("=unknown"));
+    words.chain(of_other_facts).chain(flaw).collect()
 }
 
 fn reassign_lines(moves: Vec<String>) -> String {

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use super::framework::{Framework, STREAM};
+use super::framework::{Framework, STREAM, STREAMS_BINDER};
 use super::key::Key;
 use super::mention::squeeze;
 use super::profile::Profiles;
+use crate::facts::ACKS;
 
 #[derive(Default)]
 pub(super) struct Channel<'a> {
@@ -34,8 +35,8 @@ impl<'a> Channel<'a> {
     }
 
     /// Whether it certainly doesn't belong to the Kafka Streams binder, which has keys of its own for its producers.
-    fn has_plain_binder(&self) -> bool {
-        self.values("binder").any(|name| name == "kafka")
+    fn has_plain_binder(&self, binders: &BTreeMap<String, &str>) -> bool {
+        self.values("binder").any(|name| binders.get(&squeeze(name)).copied().unwrap_or(name) == "kafka")
             || self.keys.iter().any(|(_, own)| own.starts_with("producer.configuration."))
     }
 
@@ -47,12 +48,12 @@ impl<'a> Channel<'a> {
     }
 }
 
-/// The channels that write to Kafka, by their squeezed names. Empty if the text only has channels that don't.
-pub(super) fn channels<'a>(
-    framework: Framework,
-    keys: &'a [Key],
-    profiles: &Profiles,
-) -> BTreeMap<String, Channel<'a>> {
+/// The types of the other binders of Spring Cloud Stream. The first three are those of Kafka Streams.
+const OTHER_BINDERS: [&str; 9] =
+    ["kstream", "ktable", "globalktable", "rabbit", "pubsub", "kinesis", "pulsar", "solace", "rocketmq"];
+
+/// Every channel that the keys name, by its squeezed name.
+fn named<'a>(framework: Framework, keys: &'a [Key]) -> BTreeMap<String, Channel<'a>> {
     let mut all = BTreeMap::<String, Channel<'a>>::new();
     for key in keys {
         let Some((name, attribute)) = framework.channel_of(key) else { continue };
@@ -60,9 +61,55 @@ pub(super) fn channels<'a>(
         channel.name.get_or_insert(name);
         channel.keys.push((key, attribute));
     }
+    all
+}
+
+/// If the keys configure both Kafka binders, and the plain one has no acks: the line of an output binding that could
+/// belong to either. Kafka Streams also takes the plain binder's `brokers`, so those show nothing.
+pub(super) fn binding_of_unknown_binder(keys: &[Key]) -> Option<usize> {
+    let of_streams =
+        String::from_iter(keys.iter().filter_map(|key| key.name.strip_prefix(STREAMS_BINDER)).map(squeeze));
+    let of_plain =
+        Vec::from_iter(keys.iter().filter_map(|key| key.name.strip_prefix("spring.cloud.stream.kafka.binder.")));
+    let has_acks = keys.iter().any(|key| Framework::CloudStream.reach(key, ACKS).is_some());
+    let functions = keys.iter().filter(|key| key.name.ends_with("function.definition"));
+    let has_several = { functions }.any(|key| key.value.contains(';'));
+    if of_streams.is_empty() || has_acks || of_plain.is_empty() || !has_several && of_plain == ["brokers"] {
+        return None;
+    }
+    let is_in_doubt = |(id, channel): &(String, Channel<'_>)| {
+        let function = id.rsplit_once("out").map_or(id.as_str(), |(function, _)| function);
+        let is_of_streams =
+            [format!("bindings{id}"), format!("functions{function}")].iter().any(|it| of_streams.contains(it));
+        !channel.is_input() && channel.values("binder").next().is_none() && !is_of_streams
+    };
+    // Each binding is searched for among all keys of Kafka Streams.
+    const MAX_BINDINGS: usize = 200;
+    let mut bindings = named(Framework::CloudStream, keys).into_iter().enumerate();
+    bindings
+        .find(|(index, binding)| *index == MAX_BINDINGS || is_in_doubt(binding))
+        .map(|(_, (_, it))| it.keys[0].0.line)
+}
+
+/// The channels that write to Kafka, by their squeezed names. Empty if the text only has channels that don't.
+pub(super) fn channels<'a>(
+    framework: Framework,
+    keys: &'a [Key],
+    profiles: &Profiles,
+) -> BTreeMap<String, Channel<'a>> {
+    let (mut all, binders) = (named(framework, keys), binder_types(keys));
     if framework == Framework::CloudStream {
-        if keys.iter().any(|key| key.name.starts_with("spring.cloud.stream.kafka.streams.")) {
-            all.retain(|_, channel| channel.has_plain_binder());
+        // The other binders have the same keys, so a file may be about one of them alone.
+        let names_other_binder = |key: &Key| {
+            let rest = key.name.strip_prefix(STREAM).or(key.name.strip_prefix("spring.")).unwrap_or_default();
+            OTHER_BINDERS.iter().any(|binder| rest.starts_with(binder))
+        };
+        let names_kafka = |key: &Key| key.name.contains("kafka") || key.value.contains("kafka");
+        if keys.iter().any(names_other_binder) && !keys.iter().any(names_kafka) {
+            return BTreeMap::new();
+        }
+        if keys.iter().any(|key| key.name.starts_with(STREAMS_BINDER)) {
+            all.retain(|_, channel| channel.has_plain_binder(&binders));
             if all.is_empty() {
                 return all;
             }
@@ -74,7 +121,6 @@ pub(super) fn channels<'a>(
         let keys = keys.iter().filter(|key| framework.is_shown_by(key)).map(|key| (key, "")).collect();
         all.insert(String::new(), Channel { keys, ..Channel::default() });
     }
-    let binders = binder_types(keys);
     let default_binder = keys.iter().find(|key| squeeze(&key.name) == "springcloudstreamdefaultbinder");
     let only_binder = binders.keys().next().filter(|_| binders.len() == 1);
     all.retain(|_, channel| {
@@ -82,7 +128,7 @@ pub(super) fn channels<'a>(
         channel.binder = named.map(squeeze).or(only_binder.cloned()).filter(|_| framework == Framework::CloudStream);
         let binder_type = channel.binder.as_ref().map(|name| binders.get(name).copied().unwrap_or(name));
         let may_be_kafka = |connector: &str| connector.contains("kafka") || connector.contains("${");
-        binder_type != Some("rabbit")
+        binder_type.is_none_or(|name| !OTHER_BINDERS.contains(&name))
             && (channel.lacks_connector(profiles) || channel.values("connector").any(may_be_kafka))
     });
     all

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Reader, failure, values};
 use crate::basis::Fact;
-use crate::clients::{JAVA, JAVA_2, JAVA_3_0, LIBRARIES, LIBRDKAFKA, Library, SMALLRYE, SPRING_CLOUD_STREAM};
+use crate::clients::{JAVA, JAVA_2, JAVA_3_0, LIBRARIES, LIBRDKAFKA, Library};
 
 /// How the names of settings begin that librdkafka has, and Java's producer and Kafka's brokers do not.
 /// Source: CONFIGURATION.md of librdkafka.
@@ -72,12 +72,9 @@ pub(super) struct SourceCode {
     constructors: Vec<usize>,
     pub acks_settings: Vec<usize>,
     /// The lines that set retries or a timeout to something other than a number. They matter only beside a producer.
-    pub unread_limits: Vec<(usize, String)>,
+    pub unread_limits: Vec<(usize, &'static str)>,
     /// The first line with one of `WRAPPER_MARKS`.
     wrapper: Option<usize>,
-    /// Spring Cloud Stream has the same keys for RabbitMQ, so a file may be about that alone.
-    names_rabbit_binder: bool,
-    names_kafka: bool,
     /// The lines that look like code and that no reader has taken. They are no warnings if the text has a producer.
     other_lines: Vec<(usize, String)>,
 }
@@ -183,8 +180,6 @@ impl Reader {
         if text.contains("Async") && regex!(r"\bAsync(?::| =)\s*true").is_match(text) {
             self.unsettle(Fact::Acks, "Async");
         }
-        self.source_code.names_rabbit_binder |= text.contains("cloud.stream.rabbit");
-        self.source_code.names_kafka |= text.contains("kafka");
         // Java's setting is `partitioner.class`.
         if text.starts_with("partitioner=") {
             self.source_code.own_name.get_or_insert(self.line);
@@ -223,13 +218,9 @@ impl Reader {
         let code = std::mem::take(&mut self.source_code);
         self.facts.has_java_before_4 = code.old_java().is_some();
         let libraries = &mut self.facts.libraries;
-        libraries.extend(LIBRARIES.iter().filter_map(|library| Some((library, code.line_of(library)?))));
-        if code.names_rabbit_binder && !code.names_kafka {
-            libraries.retain(|(library, _)| library.name != SPRING_CLOUD_STREAM);
-        }
-        if self.producer_keys.has_no_kafka_channel {
-            libraries.retain(|(library, _)| library.name != SMALLRYE);
-        }
+        let line_of =
+            |library: &Library| self.producer_keys.libraries.get(library.name).copied().or(code.line_of(library));
+        libraries.extend(LIBRARIES.iter().filter_map(|library| Some((library, line_of(library)?))));
         libraries.dedup_by_key(|(library, _)| library.family);
         if code.wrapper.is_some() {
             // The names of Java's serializers and settings do not tell which defaults the wrapper keeps.
@@ -250,7 +241,7 @@ impl Reader {
             self.facts.hints.extend(lines.map(|line| (Fact::Acks, line)));
         }
         if self.facts.has_producer() {
-            self.facts.unread.extend(code.unread_limits);
+            self.report_unread_limits(code.unread_limits);
             self.facts.irrelevant_lines += code.other_lines.len();
             return;
         }

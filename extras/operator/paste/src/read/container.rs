@@ -6,7 +6,10 @@ use std::rc::Rc;
 use super::image::{self, Image};
 use super::manifest::{Runner, Subject, variable};
 use super::mention::words;
+use super::mount::Mount;
 use super::nodes::{Description, NodeSettings, Roles};
+use super::setting_source::{IMAGE_SCRIPTS, SERVER_START, SettingSources};
+use super::shown::Shown;
 use super::yaml::Node;
 use super::{Reader, log_directory, settings, values};
 use crate::basis::{Fact, Volatility};
@@ -16,8 +19,6 @@ use crate::notation::{EditPosition, Notation, Syntax};
 /// The last part of the names of images that run a broker unless they are given a command.
 const BROKER_IMAGES: [&str; 6] =
     ["kafka", "kafka-native", "cp-kafka", "cp-server", "cp-enterprise-kafka", "confluent-local"];
-/// The scripts with which the known images start, and which read their variables.
-const IMAGE_SCRIPTS: [&str; 2] = ["/docker/run", "/scripts/kafka/run.sh"];
 
 struct Container<'a> {
     node: &'a Node,
@@ -31,33 +32,6 @@ struct Container<'a> {
     variables: Vec<(&'a str, String, String)>,
 }
 
-struct Mount<'a> {
-    path: &'a str,
-    /// Whether it outlasts the container. `None` if the file does not say.
-    lasts: Option<bool>,
-    /// The volume's name, or its path on the host.
-    source: &'a str,
-    line: usize,
-}
-
-impl Mount<'_> {
-    /// Whether it is a broker's properties file, or a folder that may have one. That of a client or an agent is not.
-    fn may_configure_broker(&self) -> bool {
-        let path = self.path.trim_end_matches('/');
-        let name = path.rsplit('/').next().unwrap_or_default();
-        let is_of_another = phrases!(["client", "producer", "consumer", "admin", "log4j", "jmx"]).any_in(name);
-        let is_folder = !name.contains('.') && (path.contains("config") || path == "/etc/kafka");
-        !is_of_another && (is_folder || name.ends_with(".properties"))
-    }
-
-    /// Whether it is no single file, such as `jaas.conf` or `docker.sock`, and no folder of settings or certificates.
-    fn may_hold_logs(&self) -> bool {
-        let name = self.path.rsplit('/').next().unwrap_or_default();
-        let is_file = name.rsplit_once('.').is_some_and(|(_, extension)| extension.starts_with(char::is_alphabetic));
-        !is_file && !self.path.starts_with("/etc/") && !["config", "secrets", "certs"].contains(&name)
-    }
-}
-
 /// Replaces each placeholder that has a default, such as `${LOG_DIRS:-/data}`, with that default.
 fn with_defaults(value: &str) -> Cow<'_, str> {
     regex!(r"\$\{\w+:?-([^}]*)\}").replace_all(value, "$1")
@@ -67,16 +41,21 @@ pub(super) fn is_broker_image(image: &str) -> bool {
     image::repository(image).rsplit('/').next().is_some_and(|name| BROKER_IMAGES.contains(&name))
 }
 
+/// The names and values in a container's environment. A value that comes from elsewhere is empty.
+pub(super) fn environment(node: &Node) -> impl Iterator<Item = (&str, &str)> {
+    let environment = node.any_of(&["environment", "env"]);
+    let entries = environment.into_iter().flat_map(Node::entries).map(|(name, value)| (name.text(), value.text()));
+    let items = environment.into_iter().flat_map(Node::items).map(|item| match variable(item) {
+        Some((name, value)) => (name.text(), value.text()),
+        None => item.text().split_once('=').unwrap_or((item.text(), "")),
+    });
+    entries.chain(items)
+}
+
 impl<'a> Container<'a> {
     /// `None` unless it runs a broker or a controller.
     fn of(node: &'a Node) -> Option<Container<'a>> {
-        let environment = node.any_of(&["environment", "env"]);
-        let entries = environment.into_iter().flat_map(Node::entries).map(|(name, value)| (name.text(), value.text()));
-        let items = environment.into_iter().flat_map(Node::items).filter_map(|item| match variable(item) {
-            Some((name, value)) => Some((name.text(), value.text())),
-            None => item.text().split_once('='),
-        });
-        let variables = Vec::from_iter(entries.chain(items).filter_map(|(variable, value)| {
+        let variables = Vec::from_iter(environment(node).filter_map(|(variable, value)| {
             settings::setting(&format!("{variable}={value}")).map(|(name, value)| (variable, name, value))
         }));
         // The same images also run Kafka's tools, with a command of their own.
@@ -88,11 +67,10 @@ impl<'a> Container<'a> {
         let image = &*with_defaults(node.text_at("image"));
         let starts_as_usual = commands.is_empty() || IMAGE_SCRIPTS.into_iter().any(runs);
         let is_broker = variables.iter().any(|(_, name, _)| settings::BROKER_SETTINGS.contains(&name.as_str()))
-            || is_broker_image(image) && (starts_as_usual || runs("kafka-server-start"));
+            || is_broker_image(image) && (starts_as_usual || runs(SERVER_START));
         let prefix = image::variable_prefix(image).filter(|_| starts_as_usual);
         let image = Image::named(image).filter(|_| starts_as_usual);
-        let starts_kafka =
-            node.any_of(&["image", "build"]).is_some() && (starts_as_usual || runs("kafka-server-start"));
+        let starts_kafka = node.any_of(&["image", "build"]).is_some() && (starts_as_usual || runs(SERVER_START));
         is_broker.then_some(Container { node, image, starts_kafka, prefix, variables })
     }
 
@@ -114,10 +92,6 @@ impl<'a> Container<'a> {
         variable.map_or(Roles::BROKER, |(.., value)| Roles::parse(value))
     }
 
-    fn has_other_settings(&self, mounts: &[Mount<'_>]) -> bool {
-        self.node.any_of(&["envfrom", "envfile"]).is_some() || mounts.iter().any(Mount::may_configure_broker)
-    }
-
     /// The line that moves the only log directory onto a volume. `None` if the volume has to move instead.
     fn line_to_use(&self, volume: &Mount<'_>, directories: &[String]) -> Option<String> {
         let image = self.image.filter(|_| directories.len() == 1)?;
@@ -129,18 +103,20 @@ impl<'a> Container<'a> {
     }
 
     /// The directories that have the logs, or for an unknown image those that look like it. Empty if none is known.
-    fn log_dirs(&self, mounts: &[Mount<'_>]) -> Vec<String> {
+    fn log_dirs(&self, mounts: &[Mount<'_>], sources: &SettingSources, shown: &Shown) -> Vec<String> {
         let setting = |wanted: &str| {
             let is_read = |variable| self.image.is_none_or(|image| image.reads(variable, wanted));
             self.variables.iter().find(|(variable, name, _)| name == wanted && is_read(variable))
         };
         let paths = mounts.iter().map(|mount| mount.path.trim_end_matches('/'));
-        let given = setting("log.dirs").or(setting("log.dir")).map(|(.., dirs)| with_defaults(dirs));
+        let given = setting("log.dirs").or(setting("log.dir")).map(|(.., dirs)| dirs.as_str());
+        let has_shown_file = sources.has_shown_file();
+        let given = given.or(if has_shown_file { shown.log_dirs() } else { None }).map(with_defaults);
         let mut dirs: Vec<&str> = match (given.as_deref(), self.image) {
             (Some(dirs), _) if dirs.contains(['$', '{']) || dirs.is_empty() => Vec::new(),
             (Some(dirs), _) => dirs.split(',').map(str::trim).collect(),
-            (None, Some(_)) if self.has_other_settings(mounts) => Vec::new(),
-            (None, Some(image)) => vec![image.default_log_dir(!self.variables.is_empty())],
+            (None, Some(_)) if sources.has_unseen_file() => Vec::new(),
+            (None, Some(image)) => vec![image.default_log_dir(!self.variables.is_empty() || has_shown_file)],
             (None, None) => paths.filter(|path| path.ends_with("/kafka/data") || *path == "/kafka").collect(),
         };
         let metadata = setting("metadata.log.dir").map(|(.., dir)| dir.as_str());
@@ -190,9 +166,14 @@ impl Reader {
             source: "",
             line: mount.line,
         });
-        let mounts = Vec::from_iter(volumes.chain(in_memory));
-        self.begin_node(name, &container, &mounts);
-        Some(self.add_containers(&container, 1, &mounts, /* is_pod */ false))
+        let files = service.items_at("configs").chain(service.items_at("secrets")).map(|file| Mount {
+            path: file.text_at("target"),
+            lasts: None,
+            source: "",
+            line: file.line,
+        });
+        let mounts = Vec::from_iter(volumes.chain(in_memory).chain(files));
+        Some(self.add_containers(name, &container, 1, &mounts, /* is_pod */ false))
     }
 
     /// A pod that is replaced keeps only its claims and the paths of its host.
@@ -213,11 +194,12 @@ impl Reader {
             let name = mount.text_at("name");
             let claim = spec.items_at("volumeclaimtemplates").find(|claim| claim.text_at("metadata.name") == name);
             let volume = claim.or(pod.items_at("volumes").find(|volume| volume.text_at("name") == name));
+            let source = volume.and_then(|volume| volume.any_of(&["hostpath.path", "configmap.name"]));
             let volume = volume.filter(|volume| volume.any_of(&["configmap", "secret", "projected"]).is_none());
             Mount {
                 path: mount.text_at("mountpath"),
                 lasts: volume.map(|volume| volume.any_of(&["emptydir", "ephemeral"]).is_none()),
-                source: volume.map_or("", |volume| volume.text_at("hostpath.path")),
+                source: source.map_or("", Node::text),
                 line: volume.unwrap_or(mount).line,
             }
         }));
@@ -225,32 +207,36 @@ impl Reader {
         if mounts.is_empty() && (!has_claims || container.starts_kafka) {
             self.doubt_storage(container.node.line, "a container without a volume");
         }
-        let count = spec.get("replicas").map_or(Ok(1), |count| count.text().parse()).unwrap_or(0);
-        self.begin_node(name, &container, &mounts);
-        Some(self.add_containers(&container, count, &mounts, /* is_pod */ true))
+        let count = spec.get("replicas").map_or(1, |count| self.node_count(count));
+        Some(self.add_containers(name, &container, count, &mounts, /* is_pod */ true))
     }
 
     /// The settings that follow are this container's. Without any variable for Kafka, it may be there for the tools.
-    fn begin_node(&mut self, name: &str, container: &Container<'_>, mounts: &[Mount<'_>]) {
+    fn begin_node(&mut self, name: &str, container: &Container<'_>, sources: &SettingSources) {
         self.end_broker_file();
         let name = values::name(name).map_or("a container".into(), |name| format!("{name:.60}"));
         self.properties.node = NodeSettings {
             description: Description::Container,
             name: (!container.variables.is_empty()).then_some((name, container.node.line)),
-            may_inherit: container.has_other_settings(mounts)
-                || !container.starts_kafka
-                || container.node.get("extends").is_some(),
+            may_inherit: sources.has_file() || !container.starts_kafka || container.node.get("extends").is_some(),
             ..NodeSettings::default()
         };
     }
 
     /// A container of Compose keeps its files when it restarts, and loses them when it is replaced.
-    fn logs_in_container(&mut self, container: &Container<'_>, directory: Option<&str>, mounts: &[Mount<'_>]) {
+    /// `directory` is the one of `all` that is on no volume.
+    fn logs_in_container(
+        &mut self,
+        container: &Container<'_>,
+        directory: Option<&str>,
+        all: &[String],
+        mounts: &[Mount<'_>],
+    ) {
         let is_for_data = |mount: &&Mount<'_>| mount.path.contains("data") || mount.path.ends_with("kafka");
         let mut lasting = mounts.iter().filter(|mount| mount.lasts == Some(true));
         let missed = lasting.find(is_for_data).filter(|_| container.image.is_some());
         if let Some(directory) = directory.filter(|_| self.facts.stray_logs.is_none()) {
-            let line = missed.and_then(|volume| container.line_to_use(volume, &container.log_dirs(mounts)));
+            let line = missed.and_then(|volume| container.line_to_use(volume, all));
             self.facts.stray_logs = Some(StrayLogs { directory: format!("{directory:.200}"), line });
         }
         if let Some(mount) = missed {
@@ -274,11 +260,18 @@ impl Reader {
 
     fn add_containers(
         &mut self,
+        name: &str,
         container: &Container<'_>,
         count: usize,
         mounts: &[Mount<'_>],
         is_pod: bool,
     ) -> Subject {
+        let settings = Vec::from_iter(container.variables.iter().map(|(_, name, _)| name.as_str()));
+        let has_settings = Fact::CHOOSABLE.iter().filter_map(|fact| fact.setting()).any(|it| settings.contains(&it));
+        let sources = SettingSources::of(container.node, container.image, has_settings, mounts, &self.shown);
+        let image_name = with_defaults(container.node.text_at("image"));
+        self.begin_node(name, container, &sources);
+        self.note_unseen_sources(container.node, &image_name, &settings, &sources);
         let Roles { is_broker, is_controller } = container.roles();
         self.add_brokers(if is_broker { count } else { 0 });
         if is_controller {
@@ -286,14 +279,13 @@ impl Reader {
         }
         let needs_all_settings = container.image.is_some_and(Image::drops_defaults_for_variables)
             && container.variables.is_empty()
-            && !container.has_other_settings(mounts);
+            && !sources.has_file();
         self.workload_notations.push(container.notation().filter(|_| !needs_all_settings));
-        self.facts.deployment.has_image_without_elr |=
-            image::is_without_elr(&with_defaults(container.node.text_at("image")));
-        let (image, dirs) = (container.image, container.log_dirs(mounts));
+        self.facts.deployment.has_image_without_elr |= image::is_without_elr(&image_name);
+        let (image, dirs) = (container.image, container.log_dirs(mounts, &sources, &self.shown));
         let declared = image.and_then(Image::declared_volume).filter(|_| !is_pod);
         let lasting = || mounts.iter().filter(|mount| mount.lasts == Some(true));
-        let mut is_proven = image.is_some() && !dirs.is_empty();
+        let mut is_on_volumes = !dirs.is_empty();
         let mut is_ephemeral = false;
         lasting().for_each(|mount| self.note_lasting_volume(mount.path));
         // Wherever the logs are, they need a volume.
@@ -301,7 +293,7 @@ impl Reader {
             let candidates = lasting().filter(|mount| mount.may_hold_logs());
             match candidates.min_by_key(|mount| log_directory::is_temporary(mount.source)) {
                 Some(best) => self.logs_on_volume(best),
-                None => self.logs_in_container(container, None, &[]),
+                None => self.logs_in_container(container, None, &dirs, &[]),
             }
         }
         for dir in &dirs {
@@ -314,18 +306,23 @@ impl Reader {
                 None if is_pod && mounts.is_empty() => (None, 0),
                 None if is_pod && image.is_some() => (Some(false), container.node.line),
                 None => {
-                    self.logs_in_container(container, Some(dir), mounts);
+                    self.logs_in_container(container, Some(dir), &dirs, mounts);
                     (None, 0)
                 }
             };
-            is_proven &= lasts == Some(true);
+            is_on_volumes &= lasts == Some(true);
             is_ephemeral |= lasts == Some(false);
             if let Some(lasts) = lasts.filter(|lasts| !lasts || image.is_some()) {
                 self.state_storage(lasts, line);
                 self.facts.hints.extend(image.is_none().then_some((Fact::Storage, line)));
             }
         }
-        self.facts.deployment.has_unproven_storage |= !is_proven;
+        self.facts.deployment.has_unproven_storage |= !is_on_volumes || image.is_none();
+        // A part of a definition leaves the volumes to the rest.
+        if !is_on_volumes && !sources.runs_a_tool() && container.node.any_of(&["image", "build"]).is_some() {
+            let cause = "the input doesn't show that this container keeps its logs on a lasting volume.";
+            self.facts.cannot_see([Fact::Storage], container.node.line, cause);
+        }
         let scratch = mounts.iter().find(|mount| mount.lasts == Some(false));
         if let Some(scratch) = scratch.filter(|_| !is_ephemeral && lasting().next().is_none()) {
             self.doubt_storage(scratch.line, if is_pod { "emptyDir" } else { "tmpfs" });

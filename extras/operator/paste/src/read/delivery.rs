@@ -83,7 +83,7 @@ fn number(text: &str) -> Option<i32> {
 }
 
 /// The template of the setting whose name is at `start` and has this length, if its value is a plain number.
-fn template_of_number(text: &str, start: usize, length: usize) -> Option<Template> {
+pub(super) fn template_of_number(text: &str, start: usize, length: usize) -> Option<Template> {
     let rest = values::beginning(&text[start + length..]);
     let value = assigned(rest)?;
     let digits = value.find(|c: char| !c.is_ascii_digit() && c != '_').unwrap_or(value.len());
@@ -109,7 +109,25 @@ fn is_for_another_process(setting: &str, written: &str, owner: Owner) -> bool {
     is_shared && !phrases!(any_case ["producer", "outgoing"]).any_in(written)
 }
 
+/// Whether the setting decides by itself how long a producer keeps trying.
+fn is_main(setting: &str) -> bool {
+    matches!(setting, RETRIES | DELIVERY_TIMEOUT | MESSAGE_TIMEOUT | REQUEST_TIMEOUT)
+}
+
 impl Reader {
+    /// Reports the limits that source code sets to something other than a number.
+    pub(super) fn report_unread_limits(&mut self, limits: Vec<(usize, &'static str)>) {
+        for (line, setting) in limits {
+            if is_main(setting) {
+                self.unreadable_because(line, format!("{setting} is not given as a number"));
+            } else {
+                self.facts
+                    .unread
+                    .insert(line, format!("{setting} is not given as a number, so its default is assumed"));
+            }
+        }
+    }
+
     /// Returns whether the text sets the retries or a timeout. `key` is how a document writes it.
     pub(super) fn read_delivery(&mut self, text: &str, key: Option<&Template>) -> bool {
         let endings = phrases!(any_case [
@@ -138,6 +156,10 @@ impl Reader {
             if !is_own {
                 continue;
             }
+            if is_main(setting) && regex!(r#"^['"\]\s=:]*\$\{"#).is_match(values::beginning(rest)) {
+                let explanation = format!("a variable can replace this {setting}. Give the value in force instead");
+                self.unreadable_because(self.line, explanation);
+            }
             let template = match key {
                 // The setting may also be inside the value, as in an address. Then the key is another one's.
                 Some(key) => {
@@ -152,6 +174,10 @@ impl Reader {
             self.assign(java_name, Holder::Producer, &value.to_string(), "", template.as_ref());
             let name = if start == 0 && place::is_property(text) { written } else { setting };
             let (delivery, limit) = (&mut self.facts.delivery, Limit { value, line: self.line, name: name.into() });
+            let longest = &mut delivery.longest_request_timeout;
+            if setting == REQUEST_TIMEOUT && longest.as_ref().is_none_or(|known| value > known.value) {
+                *longest = Some(limit.clone());
+            }
             let known = match setting {
                 RETRIES => &mut delivery.retries,
                 REQUEST_TIMEOUT => &mut delivery.request_timeout,
@@ -171,14 +197,15 @@ impl Reader {
     }
 
     /// A value such as `5s` or `${RETRIES}` in a file rules out an assurance. A name, as in `retries = MAX_RETRIES`, is
-    /// source code, and is only reported.
-    fn note_unread_limit(&mut self, setting: &str, assigned: &str, is_in_a_file: bool) {
-        let is_main = matches!(setting, RETRIES | DELIVERY_TIMEOUT | MESSAGE_TIMEOUT | REQUEST_TIMEOUT);
-        if is_main && is_in_a_file && assigned.starts_with(|first: char| first.is_ascii_digit() || first == '$') {
+    /// source code, and does so only if the text has a producer.
+    fn note_unread_limit(&mut self, setting: &'static str, assigned: &str, is_in_a_file: bool) {
+        if is_main(setting)
+            && is_in_a_file
+            && assigned.starts_with(|first: char| first.is_ascii_digit() || first == '$')
+        {
             self.unreadable_because(self.line, format!("{setting} needs a whole number"));
         } else if !assigned.is_empty() {
-            let explanation = format!("{setting} is not given as a number, so its default is assumed");
-            self.source_code.unread_limits.push((self.line, explanation));
+            self.source_code.unread_limits.push((self.line, setting));
         }
     }
 }

@@ -19,6 +19,8 @@ const MAX_RETRIED_BYTES: usize = 4 << 20;
 pub(super) struct Document {
     pub root: Rc<Node>,
     pub syntax: Syntax,
+    /// The first line that had to be skipped, and that may be more than one value.
+    pub skipped_line: Option<usize>,
 }
 
 /// Empties the lines of each document, and returns the documents. Fails if one is beyond a limit.
@@ -139,7 +141,7 @@ fn indents(lines: &[Line]) -> Vec<usize> {
 /// `None`, and the lines stay as they are, unless they are a configuration file.
 fn take_document(lines: &mut [Line], budget: &mut usize) -> Result<Option<Document>, String> {
     let (mut is_left, indents) = (block_lines(lines), indents(lines));
-    let (first, mut retried_bytes) = (lines[0].number, 0);
+    let (first, mut retried_bytes, mut skipped_line) = (lines[0].number, 0, None);
     for _ in 0..=MAX_SKIPPED_LINES {
         let mut text = String::new();
         for ((line, is_left), indent) in lines.iter().zip(&is_left).zip(&indents) {
@@ -166,10 +168,13 @@ fn take_document(lines: &mut [Line], budget: &mut usize) -> Result<Option<Docume
                     }
                 }
                 let syntax = if text.starts_with('{') { Syntax::Json } else { Syntax::Yaml };
-                return Ok(Some(Document { root, syntax }));
+                return Ok(Some(Document { root, syntax, skipped_line }));
             }
             Err(Problem::Syntax(index)) if is_left.get(index) == Some(&false) && retried_bytes < MAX_RETRIED_BYTES => {
                 is_left[index] = true;
+                if may_shape_document(&lines[index].text) {
+                    skipped_line.get_or_insert(lines[index].number);
+                }
                 retried_bytes += text.len();
             }
             Ok(_) | Err(Problem::Syntax(_)) => break,
@@ -178,6 +183,11 @@ fn take_document(lines: &mut [Line], budget: &mut usize) -> Result<Option<Docume
         }
     }
     Ok(None)
+}
+
+/// Whether a line opens a section or has an alias. The line readers can take any other by itself.
+fn may_shape_document(text: &str) -> bool {
+    regex!(r"^(?:- )?(?:[\w./<-]+:\s*(?:$|[*&\[])|\*\w)").is_match(values::beginning(text))
 }
 
 pub(super) fn too_large(line: usize) -> String {

@@ -128,16 +128,34 @@ pub(super) fn is_certain(text: &str) -> bool {
     let first = text.split([' ', ':']).next().unwrap_or_default();
     let is_logged =
         text.starts_with(|c: char| c.is_ascii_digit() || matches!(c, '[' | '%')) || log_level(first).is_some();
-    is_throwable(first) && first.chars().all(values::is_name_character) && !text.ends_with([';', '{', ','])
+    is_throwable(first)
+        && first.chars().all(values::is_name_character)
+        && !text.ends_with([';', '{', ','])
+        && !is_switch(text)
         || is_logged && matches!(log_level(text), Some("ERROR" | "FATAL"))
         || text.starts_with("Delivery failed")
         || text.starts_with("Active: failed")
 }
 
+/// Whether the line is a key with a boolean or a number, such as `StopOnError: false`.
+fn is_switch(text: &str) -> bool {
+    phrases!(["rror", "xception"]).any_in(text)
+        && regex!(r#"(?i)^[\w.-]+(?:error|exception) ?[:=] ?['"]?(?:true|false|\d+)['"]?(?: +#.*)?$"#)
+            .is_match(values::beginning(text))
+}
+
+/// Whether a comment may quote a failure. A title such as "Error handling" doesn't, nor does the bare name of a class.
+pub(super) fn is_quoted_failure(comment: &str) -> bool {
+    let is_title = comment.starts_with('E')
+        && regex!(r"^(?:Error|ERROR|Exception)(?: +[\w-]+){0,3}\W*$").is_match(values::beginning(comment));
+    comment.contains(' ') && !is_title
+}
+
 fn is_throwable(word: &str) -> bool {
+    // The name of a class has a capital, unlike a key such as `stopOnError`.
+    let is_class = word.rsplit('.').next().is_some_and(|name| name.starts_with(char::is_uppercase));
     // Python's libraries keep theirs in a module of that name.
-    word.ends_with("Exception")
-        || word.ends_with("Error")
+    is_class && (word.ends_with("Exception") || word.ends_with("Error"))
         || word.starts_with("kafka.errors.") && word.contains(char::is_uppercase)
 }
 
@@ -252,7 +270,7 @@ pub(super) fn is_error(text: &str) -> bool {
         ["performing controller activation", "no checkpointed highwatermark", "no meta.properties", "deprecated"];
     /// With these a user looks for errors.
     const SEARCHES: [&str; 4] = ["grep", "rg ", "journalctl ", "tail "];
-    if SEARCHES.iter().any(|search| text.starts_with(search)) || text.contains("grep ") {
+    if SEARCHES.iter().any(|search| text.starts_with(search)) || text.contains("grep ") || is_switch(text) {
         return false;
     }
     let no_error = regex!(r#"(?i)\berror(?:_?code)?['"]?\s*[:=]\s*['"]?(?:0|none|null|nil)\b"#);

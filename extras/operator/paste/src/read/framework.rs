@@ -28,6 +28,7 @@ pub(super) enum Target {
 
 pub(super) const OUTGOING: &str = "mp.messaging.outgoing.";
 pub(super) const STREAM: &str = "spring.cloud.stream.";
+pub(super) const STREAMS_BINDER: &str = "spring.cloud.stream.kafka.streams.";
 
 // The tables have what may precede a setting's name, in the spelling of `squeeze`, each with its precedence. `*` stands
 // for a channel.

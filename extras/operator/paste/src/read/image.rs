@@ -13,6 +13,10 @@ pub(super) struct Image {
     log_dir_without_variables: &'static str,
     /// Docker gives this path an anonymous volume, which hides any that is mounted further up.
     declared_volume: Option<&'static str>,
+    /// Where it looks for a `server.properties` that the user has mounted.
+    pub properties_files: &'static [&'static str],
+    /// With such a file, it ignores the variables. Otherwise they override the file.
+    pub prefers_its_file: bool,
 }
 
 const DATA: &str = "/var/lib/kafka/data";
@@ -27,7 +31,14 @@ static IMAGES: [Image; 4] = [
         log_dir: "/tmp/kafka-logs",
         log_dir_without_variables: COMBINED_LOGS,
         declared_volume: Some(DATA),
+        properties_files: &[
+            "/mnt/shared/config/server.properties",
+            "/etc/kafka/docker/server.properties",
+            "/opt/kafka/config/server.properties",
+        ],
+        prefers_its_file: false,
     },
+    // These two write their whole file from a template. Source: the script configure in confluentinc/kafka-images.
     Image {
         names: &["cp-kafka", "cp-server"],
         prefix: "KAFKA_",
@@ -35,6 +46,8 @@ static IMAGES: [Image; 4] = [
         log_dir: DATA,
         log_dir_without_variables: DATA,
         declared_volume: Some(DATA),
+        properties_files: &[],
+        prefers_its_file: false,
     },
     Image {
         names: &["confluent-local"],
@@ -43,8 +56,10 @@ static IMAGES: [Image; 4] = [
         log_dir: COMBINED_LOGS,
         log_dir_without_variables: COMBINED_LOGS,
         declared_volume: Some(DATA),
+        properties_files: &[],
+        prefers_its_file: false,
     },
-    // Source: kafka_create_alias_environment_variables in libkafka.sh.
+    // Source: kafka_create_alias_environment_variables and kafka_initialize in libkafka.sh.
     Image {
         names: &["bitnami/kafka", "bitnamilegacy/kafka"],
         prefix: "KAFKA_CFG_",
@@ -59,6 +74,12 @@ static IMAGES: [Image; 4] = [
         log_dir: "/bitnami/kafka/data",
         log_dir_without_variables: "/bitnami/kafka/data",
         declared_volume: None,
+        properties_files: &[
+            "/bitnami/kafka/config/server.properties",
+            "/opt/bitnami/kafka/config/server.properties",
+            "/opt/bitnami/kafka/conf/server.properties",
+        ],
+        prefers_its_file: true,
     },
 ];
 
@@ -84,6 +105,14 @@ pub(super) fn holds(mount: &str, directory: &str, declared: Option<&str>) -> boo
 pub(super) fn variable_prefix(image: &str) -> Option<&'static str> {
     let is_other = repository(image).ends_with("wurstmeister/kafka");
     Image::named(image).map(|known| known.prefix).or(is_other.then_some("KAFKA_"))
+}
+
+/// Whether the internal topics have one replica unless a variable says otherwise, as in Kafka's sample file.
+/// Source: kafka_initialize in Bitnami's libkafka.sh; wurstmeister's start-kafka.sh; configureDefaults of confluent-local.
+pub(super) fn has_sample_defaults(image: &str) -> bool {
+    ["bitnami/kafka", "bitnamilegacy/kafka", "wurstmeister/kafka", "confluent-local"]
+        .iter()
+        .any(|name| repository(image).ends_with(name))
 }
 
 /// Whether the image's tag names a Kafka before 4.1, in which a new cluster has no eligible leader replicas.

@@ -24,8 +24,8 @@ pub(super) struct Key {
     pub file: usize,
     pub is_variable: bool,
     syntax: Syntax,
-    /// Such as `%prod.`.
-    profile_prefix: String,
+    /// Such as `%prod.` or `--`.
+    prefix: String,
     /// For each of its nested keys: where that begins in `name`, and its line.
     parts: Vec<(usize, usize)>,
 }
@@ -45,13 +45,18 @@ impl Key {
     /// `path` has each nested key with its line.
     fn new(path: &[(&str, usize)], value: &str, file: usize, syntax: Syntax) -> Option<Key> {
         let &(last, line) = path.last()?;
+        // An argument of the application, or of Java.
+        if let Some(name) = last.strip_prefix("--").or(last.strip_prefix("-D")).filter(|name| is_root(name)) {
+            let key = Key::new(&[(name, line)], value, file, syntax)?;
+            return Some(Key { prefix: last[..2].into(), ..key });
+        }
         let is_variable = is_variable(last);
         let is_whole = is_variable || WHOLE_KEYS.iter().any(|start| last.starts_with(start)) && !is_root(path[0].0);
-        let (mut name, mut profile_prefix, mut parts) = (String::new(), String::new(), Vec::new());
+        let (mut name, mut prefix, mut parts) = (String::new(), String::new(), Vec::new());
         for &(mut part, line) in &path[if is_whole { path.len() - 1 } else { 0 }..] {
             if name.is_empty() && part.starts_with('%') {
                 let Some((profile, rest)) = part.split_once('.') else { continue };
-                (profile_prefix, part) = (format!("{profile}."), rest);
+                (prefix, part) = (format!("{profile}."), rest);
             }
             name.extend((!name.is_empty()).then_some('.'));
             parts.push((name.len(), line));
@@ -65,7 +70,7 @@ impl Key {
             name = name.to_ascii_lowercase().replace('_', ".");
         }
         let value = values::beginning(value).trim_matches([' ', '\t', '"', '\'', '\\']).into();
-        Some(Key { name, value, line, file, is_variable, syntax, profile_prefix, parts })
+        Some(Key { name, value, line, file, is_variable, syntax, prefix, parts })
     }
 
     /// How many of its nested keys `other` has too, not counting the last.
@@ -79,7 +84,7 @@ impl Key {
         let &(start, line) = self.parts.get(depth)?;
         let key = match self.is_variable {
             true => other.to_ascii_uppercase().replace('.', "_").replace('-', ""),
-            false => format!("{}{}", self.profile_prefix, &other[start..]),
+            false => format!("{}{}", self.prefix, &other[start..]),
         };
         let is_inline = depth > 0 && self.parts[depth - 1].1 == line;
         (!is_inline).then(|| (self.syntax.template(&key), line))
@@ -113,7 +118,7 @@ impl Keys {
             let syntax = if text[sign..].starts_with(':') { Syntax::Yaml } else { Syntax::Property };
             keys.all.extend(is_key.then(|| Key::new(&[(name, line.number)], value, file, syntax)).flatten());
         }
-        for Document { root, syntax } in documents {
+        for Document { root, syntax, .. } in documents {
             keys.add_nested(root, &mut Vec::new(), root.line, *syntax);
         }
         keys

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::mention::squeeze;
 use super::{Reader, values};
 use crate::basis::{Fact, Volatility};
+use crate::facts::Source;
 
 const TEMPORARY: [&[&str]; 6] =
     [&["tmp"], &["temp"], &["var", "tmp"], &["private", "tmp"], &["dev", "shm"], &["windows", "temp"]];
@@ -58,6 +59,28 @@ impl Reader {
             known.temporary.extend(temporary.map(|path| (path, self.line, is_single)));
         } else if paths(text).any(|path| is_in_temporary_folder(&path) || is_doubtful(&path)) {
             self.unsettle(Fact::Storage, name);
+        } else if regex!(r#"^['"]?(?:\$\w|\$\{[^:}]*\}|\$\{\w+:[^-]|\{\{|<%|%\w)"#).is_match(value) {
+            self.facts.cannot_see(
+                [Fact::Storage],
+                self.line,
+                "the input doesn't show which directory this stands for.",
+            );
+        }
+    }
+
+    /// A whole `server.properties` that doesn't set the directory has Kafka's default, unless its package or its command
+    /// has another. An excerpt says nothing. Source: ServerLogConfigs.LOG_DIR_DEFAULT.
+    pub(super) fn end_properties(&mut self) {
+        let has = |names: &[&str]| names.iter().any(|name| self.shown.sets(name));
+        let is_whole = has(&["node.id", "broker.id"]) && has(&["process.roles", "zookeeper.connect"]);
+        let listeners = self.facts.sources.get("listeners").filter(|(source, _)| *source == Source::Static);
+        if let Some(&(_, line)) = listeners
+            && is_whole
+            && self.shown.has_properties
+            && self.shown.log_dirs().is_none()
+        {
+            let cause = "this broker's file doesn't set log.dirs, and Kafka's default is in /tmp.";
+            self.facts.cannot_see([Fact::Storage], line, cause);
         }
     }
 

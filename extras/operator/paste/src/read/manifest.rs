@@ -10,7 +10,7 @@ use super::owner::Owner;
 use super::settings::{self, BrokerFile, Scope};
 use super::statement::Written;
 use super::yaml::{Content, Node};
-use super::{Reader, failure, place, spelling, values};
+use super::{Reader, chart, failure, internal_topic, place, spelling, values};
 use crate::basis::{EPHEMERAL, Fact};
 use crate::facts::{Form, TRANSACTION_SETTINGS};
 use crate::notation::{Holder, Syntax};
@@ -43,7 +43,7 @@ pub(super) fn variable(node: &Node) -> Option<(&Node, &Node)> {
 }
 
 impl Reader {
-    pub(super) fn document(&mut self, Document { root, syntax }: &Document) {
+    pub(super) fn document(&mut self, Document { root, syntax, .. }: &Document) {
         self.facts.forms.insert(Form::Settings);
         (self.owner, self.syntax, self.is_in_document) = (Owner::Any, *syntax, true);
         self.note_volume_devices(root);
@@ -68,7 +68,10 @@ impl Reader {
                     {
                         self.setting(path, self.syntax, text, subject)
                     }
-                    None => drop(self.read_mentions(text, None)),
+                    None => {
+                        self.is_beside_brokers = false;
+                        self.read_mentions(text, None);
+                    }
                 }
             }
             Content::List(items) => items.iter().for_each(|item| self.walk_document(item, path, subject)),
@@ -77,7 +80,16 @@ impl Reader {
                 let has_controllers = own == Some(Subject::Brokers(Runner::Unknown)) && !self.facts.uses_zookeeper;
                 // Compose's extensions only hold what the services merge in, and may override.
                 let is_compose = path.is_empty() && node.get("services").is_some();
-                for (key, value) in entries.iter().filter(|(key, _)| !(is_compose && key.text().starts_with("x-"))) {
+                let is_chart = self.is_chart(own.as_ref().unwrap_or(subject));
+                if !matches!(own.as_ref().unwrap_or(subject), Subject::Brokers(_)) {
+                    self.application(node);
+                }
+                for (key, value) in entries {
+                    if is_compose && key.text().starts_with("x-")
+                        || is_chart && chart::is_unused(node, key.text(), value)
+                    {
+                        continue;
+                    }
                     // A chart gives the settings of its section `broker` to the brokers alone, and the others to the controllers too.
                     let is_broker_section = key.text() == "broker" && has_controllers;
                     let outer_file = is_broker_section
@@ -94,6 +106,10 @@ impl Reader {
                 }
             }
         }
+    }
+
+    fn is_chart(&self, subject: &Subject) -> bool {
+        *subject == Subject::Brokers(Runner::Unknown) && self.properties.node.description != Description::Container
     }
 
     fn entry<'a>(
@@ -117,6 +133,7 @@ impl Reader {
             if let Some(mention) = mention.filter(|_| !has_switch && value.get("partitions").is_none()) {
                 self.take(mention, key.text(), None, None, key.text());
             }
+            internal_topic::setting_named(key.text()).into_iter().for_each(|it| self.doubt_internal_topic(it));
             self.walk_document(value, path, subject);
         }
         path.pop();
@@ -131,6 +148,7 @@ impl Reader {
         self.owner = if matches!(subject, Subject::Brokers(_)) { Owner::OtherProcess } else { Owner::Any };
         let template = (key.len() <= MAX_KEY_BYTES).then(|| syntax.template(key));
         self.read_delivery(&whole, template.as_ref());
+        self.read_internal_topics(&whole, template.as_ref(), /* is_printed */ false);
         self.note_library(&whole);
         self.note_manager(&quote);
         self.note_client_of(key);
@@ -139,7 +157,10 @@ impl Reader {
         if is_report && failure::is_error(&format!("{key}: {value}")) || value == "NotReady" {
             self.error(&quote);
         }
+        self.is_beside_brokers =
+            *subject == Subject::Other || self.is_chart(subject) && chart::is_beside_brokers(&path[..path.len() - 1]);
         let scope = match subject {
+            Subject::Brokers(_) if self.is_beside_brokers => None,
             Subject::Brokers(_) => Some(Scope::default()),
             Subject::Topic(name, _) => Some(Scope::Topic(name.clone())),
             Subject::Unknown if path.len() == 1 && key.contains('.') || key.starts_with("KAFKA_") => {

@@ -6,12 +6,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::channel::{Channel, channels};
-use super::framework::{Framework, Target};
+use super::framework::{Framework, STREAMS_BINDER, Target};
 use super::key::{Key, Keys};
 use super::mention::{squeeze, words};
 use super::profile::{Profiles, subject};
 use super::{Reader, settings};
 use crate::basis::Fact;
+use crate::clients::{JAVA, SMALLRYE, SPRING_CLOUD_STREAM};
 use crate::delivery::{DELIVERY_TIMEOUT, REQUEST_TIMEOUT, RETRIES};
 use crate::facts::{ACKS, Facts, IDEMPOTENCE, Weakest};
 use crate::notation::Omission;
@@ -37,13 +38,13 @@ pub(super) struct ProducerKeys {
     default_acks: Option<(Weakest, bool)>,
     /// By line, the channel whose own acks it sets, if there are several channels.
     channel_acks: BTreeMap<usize, (Framework, String)>,
-    /// All outgoing channels of SmallRye have another connector.
-    pub has_no_kafka_channel: bool,
+    /// The libraries that the channels use, each with the line of a channel.
+    pub libraries: BTreeMap<&'static str, usize>,
 }
 
 /// Whether the text may have a framework's keys. Most texts don't, and are spared the rest.
 pub(super) fn may_have_keys(text: &str) -> bool {
-    phrases!(["messaging", "MP_MESSAGING", "spring", "SPRING_", ".storage."]).any_in(text)
+    phrases!(["messaging", "MP_MESSAGING", "spring", "SPRING_", "quarkus", "QUARKUS_", ".storage."]).any_in(text)
 }
 
 /// The setting that a key is meant for, however it is spelt.
@@ -90,7 +91,7 @@ impl ProducerKeys {
         for (index, framework) in used.enumerate() {
             let survey = Survey { framework, keys, profiles, channels: channels(framework, &keys.all, profiles) };
             facts.notations.is_producer_wrapped = true;
-            found.has_no_kafka_channel |= framework == Framework::SmallRye && survey.channels.is_empty();
+            found.libraries.extend(survey.library());
             for setting in SETTINGS {
                 let own = meant.iter().filter(|(_, own)| *own == setting).map(|(key, _)| *key);
                 let passed = survey.judge(own, setting, &mut found);
@@ -101,6 +102,7 @@ impl ProducerKeys {
                 }
                 if setting == ACKS && framework.has_weak_acks() {
                     survey.note_acks(&passed, &lacking, &mut found);
+                    survey.note_unnamed_binding(&lacking, facts);
                 }
             }
         }
@@ -132,6 +134,34 @@ impl ProducerKeys {
 }
 
 impl<'a> Survey<'a> {
+    /// The library whose defaults the channels have, and a line that shows it.
+    fn library(&self) -> Option<(&'static str, usize)> {
+        let keys =
+            || self.channels.values().flat_map(|channel| channel.keys.iter().map(move |(key, _)| (channel, *key)));
+        let is_for_producer = |key: &Key| meant_setting(key) == Some(ACKS) || key.name.contains("producer");
+        match self.framework {
+            Framework::SmallRye => Some((SMALLRYE, keys().map(|(_, key)| key.line).min()?)),
+            Framework::CloudStream if self.channels.is_empty() => {
+                // Kafka Streams keeps the defaults of the Java client.
+                Some((JAVA, self.keys.all.iter().find(|key| key.name.starts_with(STREAMS_BINDER))?.line))
+            }
+            Framework::CloudStream => {
+                let binding = keys().filter(|(channel, _)| channel.name.is_some()).map(|(_, key)| key.line).min();
+                let other_sign = || self.keys.all.iter().find(|key| is_for_producer(key)).map(|key| key.line);
+                Some((SPRING_CLOUD_STREAM, binding.or_else(other_sign)?))
+            }
+            Framework::Connect | Framework::SpringBoot => None,
+        }
+    }
+
+    /// An application can send through a binding that its file doesn't name, and that has the binder's default.
+    fn note_unnamed_binding(&self, lacking: &[(&Channel<'a>, Vec<&'a Key>)], facts: &mut Facts) {
+        if let Some((_, keys)) = lacking.iter().find(|(channel, _)| channel.name.is_none()) {
+            let cause = "the input names no output binding, but any that the application has uses acks=1 by default.";
+            facts.cannot_see([Fact::Acks], keys[0].line, cause);
+        }
+    }
+
     /// Notes the effect of each key that is meant for the setting, and returns those that the framework passes on.
     fn judge(
         &self,
@@ -157,8 +187,10 @@ impl<'a> Survey<'a> {
         );
         // A Connect worker has its own use for the client's timeouts.
         let is_mistake = framework != Framework::Connect || fact_of(setting).is_some();
-        for key in self.ignored(others, setting).filter(|_| !self.channels.is_empty()) {
-            found.note(key.line, setting, Effect::None(is_mistake.then(|| reason.clone())));
+        if !self.channels.is_empty() {
+            for key in self.ignored(others, setting) {
+                found.note(key.line, setting, Effect::None(is_mistake.then(|| reason.clone())));
+            }
         }
         passed
     }

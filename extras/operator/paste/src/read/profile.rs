@@ -23,6 +23,8 @@ pub(super) struct Profiles {
     names: BTreeMap<String, usize>,
     /// By its first line, each part of the text and the profiles that it is for. None means all.
     parts: BTreeMap<usize, Vec<String>>,
+    /// The profiles that some part is for.
+    with_parts: BTreeSet<String>,
 }
 
 impl Profiles {
@@ -82,11 +84,23 @@ impl Profiles {
 
     fn add_part(&mut self, start: usize, names: Vec<String>, named_at: usize) {
         names.iter().for_each(|name| self.add_name(name.clone(), named_at));
+        self.with_parts.extend(names.iter().cloned());
         self.parts.insert(start, names);
     }
 
     pub fn names(&self) -> impl Iterator<Item = &String> {
         self.names.keys()
+    }
+
+    /// Whether the text has a part for each profile in a list. A placeholder can activate any, so the text must then have
+    /// some profile, and the placeholder's default.
+    pub fn shows_all(&self, list: &str) -> bool {
+        let has_part = |name: &String| name == DEFAULT || self.with_parts.contains(name);
+        let Some(placeholder) = list.strip_prefix("${").or(list.strip_prefix('@')) else {
+            return names_in(list).iter().all(has_part);
+        };
+        let default = placeholder.split_once(':').map_or("", |(_, default)| default.trim_end_matches('}'));
+        !self.with_parts.is_empty() && names_in(default).iter().all(has_part)
     }
 
     /// The profiles that the line is for. None means all.

@@ -170,6 +170,11 @@ impl Reader {
             let addresses = &mut self.facts.deployment.zookeeper_addresses;
             *addresses = value.split(',').count().max(*addresses);
         }
+        // The list need not have every voter, so it proves nothing.
+        if name == "controller.quorum.bootstrap.servers" && value.contains(':') && value.split(',').count() < 3 {
+            let cause = "this lists fewer than three controllers, and doesn't show whether there are more.";
+            self.facts.cannot_see([Fact::Controllers], self.line, cause);
+        }
         match (name.as_str(), &self.scope) {
             (_, _) if value == "null" => {}
             // A broker with ZooKeeper prints this.
@@ -183,7 +188,10 @@ impl Reader {
             ("broker.rack", _) => self.properties.rack = Some(value),
             ("process.roles", _) => self.properties.node.roles = Some(Roles::parse(&value)),
             ("controller.quorum.voters", _) => {
-                let voters = value.trim_start_matches('[').split(',').filter_map(values::number).collect();
+                let voters = Vec::from_iter(value.trim_start_matches('[').split(',').filter_map(values::number));
+                if voters.is_empty() && !matches!(value.as_str(), "" | "[]") {
+                    self.facts.cannot_see([Fact::Controllers], self.line, "this doesn't show who the voters are.");
+                }
                 if self.facts.quorums.is_empty() {
                     self.facts.quorums.push(Quorum { line: self.line, voters, ..Quorum::default() });
                 }

@@ -131,6 +131,7 @@ impl Reader {
     /// names, if the line is known to be a setting.
     pub(super) fn read_mentions(&mut self, line: &str, scope: Option<&Scope>) -> bool {
         let text = with_joined_names(significant_part(line));
+        self.read_internal_topics(&text, None, self.is_printed(line));
         let (mut is_mentioned, mut from, mut previous_name) = (self.note_library(&text), 0, "");
         let (is_log, is_joined) = (log_entry::is_entry(&text), text != significant_part(line));
         if let Some(copies) = copies_of_creation(&text) {
@@ -331,6 +332,7 @@ impl Reader {
             (Some(Scope::Brokers(_)), Fact::MinIsr | Fact::UncleanElection) => Holder::Brokers,
             // A sentence can't be changed, and creates nothing.
             _ if !written.is_some_and(|written| written.is_firm) && template.is_none() => return,
+            _ if self.is_beside_brokers => new_topic(name, quote).unwrap_or(Holder::NewTopic(None)),
             _ => new_topic(name, quote).unwrap_or(Holder::Unknown),
         };
         if holder == Holder::Producer {

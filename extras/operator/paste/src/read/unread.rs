@@ -25,7 +25,7 @@ impl Reader {
             || matches!(log_level(text), Some("TRACE" | "DEBUG" | "INFO")) && !log_entry::is_about_isr(text)
         {
             self.facts.irrelevant_lines += 1;
-        } else if looks_like_entry(text) {
+        } else if looks_like_entry(text) || is_loose_section(text) {
             self.unreadable(self.line, text);
         } else {
             self.not_understood(self.line, text);
@@ -53,6 +53,11 @@ impl Reader {
         let name = values::name(written).unwrap_or_default();
         self.unreadable_because(self.line, format!("{name:.60}; did you mean {meant}?"));
     }
+}
+
+/// A key that brings settings or volumes into a container, from a file that couldn't be parsed.
+fn is_loose_section(text: &str) -> bool {
+    ["<<:", "env_file:", "envFrom:", "volumes:", "volumeMounts:"].iter().any(|key| text.starts_with(key))
 }
 
 /// A profile, a key in one, or a key of a channel with a quoted name. Those that matter have been read by now.

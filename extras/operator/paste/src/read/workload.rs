@@ -2,7 +2,7 @@
 //! Strimzi's Kafka and KafkaNodePool, the values of a Helm chart, and in `container` those of Kubernetes and Compose.
 
 use super::Reader;
-use super::container::is_broker_image;
+use super::container::{environment, is_broker_image};
 use super::manifest::{Runner, Subject};
 use super::mention::squeeze;
 use super::nodes::Description;
@@ -44,6 +44,7 @@ impl Reader {
                 match node.get("spec.kafka") {
                     Some(kafka) => {
                         self.strimzi_storage(kafka);
+                        self.note_missing_node_pools(kafka);
                         self.add_brokers(kafka.text_at("replicas").parse().unwrap_or(0));
                         Some(Subject::Brokers(Runner::Strimzi))
                     }
@@ -80,6 +81,28 @@ impl Reader {
             self.end_broker_file();
         }
         Some(brokers.unwrap_or(Subject::Other))
+    }
+
+    /// For any map outside the brokers' part of a file, which may be the container of an application.
+    pub(super) fn application(&mut self, node: &Node) {
+        let variables = Vec::from_iter(environment(node).map(|(name, _)| name));
+        self.note_unseen_sources_of_producer(node, &variables);
+    }
+
+    /// The number of replicas of a workload. Zero if it is a placeholder.
+    pub(super) fn node_count(&mut self, count: &Node) -> usize {
+        count.text().parse().unwrap_or_else(|_| {
+            self.facts.cannot_see([Fact::Controllers], count.line, "this doesn't show how many nodes there are.");
+            0
+        })
+    }
+
+    /// A whole Kafka resource has listeners. Without storage of its own, it leaves the nodes to its pools.
+    fn note_missing_node_pools(&mut self, kafka: &Node) {
+        if kafka.get("listeners").is_some() && kafka.get("storage").is_none() && !self.shown.has_node_pools {
+            let cause = "this cluster has its storage and controllers in KafkaNodePools that the input doesn't show.";
+            self.facts.cannot_see([Fact::Storage, Fact::Controllers], kafka.line, cause);
+        }
     }
 
     /// Notes from any line that Strimzi runs the brokers: its API group, its operator's log, or its services' names.
@@ -119,12 +142,8 @@ impl Reader {
     fn node_pool(&mut self, spec: &Node) -> Option<Subject> {
         let has_role = |wanted| spec.items_at("roles").any(|role| role.text() == wanted);
         if let Some(count) = spec.get("replicas").filter(|_| has_role("controller")) {
-            self.add_controllers(
-                count.text().parse().unwrap_or(0),
-                has_role("broker"),
-                count.line,
-                /* is_in_force */ true,
-            );
+            let controllers = self.node_count(count);
+            self.add_controllers(controllers, has_role("broker"), count.line, /* is_in_force */ true);
         }
         if spec.get("roles").is_some() && !has_role("broker") {
             self.note_controller_storage(spec);
@@ -173,6 +192,7 @@ impl Reader {
         self.facts.uses_zookeeper |= values.text_at("zookeeper.enabled") == "true";
         self.add_zookeeper_servers(values.text_at("zookeeper.replicacount"));
         self.facts.deployment.has_unproven_storage = true;
+        self.note_unseen_in_chart(values);
         let count = |section: &Node| section.any_of(&["replicacount", "replicas", "brokers"])?.text().parse().ok();
         let (controller, broker) = (values.get("controller"), values.get("broker"));
         let mut sections = vec![(values, count(values))];

@@ -143,6 +143,11 @@ impl Node {
         })
     }
 
+    /// The line of a key of this map, which is written as `squeeze` gives it.
+    pub fn line_of(&self, wanted: &str) -> Option<usize> {
+        self.entries().iter().find(|(key, _)| squeeze(key.text()) == wanted).map(|(key, _)| key.line)
+    }
+
     /// The text at a path; empty if there is none.
     pub fn text_at(&self, path: &str) -> &str {
         self.get(path).map_or("", Node::text)

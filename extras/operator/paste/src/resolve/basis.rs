@@ -8,12 +8,11 @@ use std::collections::BTreeMap;
 use super::{Resolver, positive};
 use crate::basis::{Basis, EPHEMERAL, Fact, Origin, SAFE_COPIES, SAFE_MIN_ISR, UNUSED, Volatility};
 use crate::facts::{Source, TRANSACTION_SETTINGS, UNCLEAN_ELECTION, Version, Weakest};
+use crate::internal_topic::{OFFSETS, TRANSACTIONS};
 use crate::layout::NoteKind::{Conflict, NoEffect, NotUnderstood};
 use crate::layout::{About, Describes, Partition, Topic};
 use crate::words::{agree, count, list};
 
-const OFFSETS_TOPIC: &str = "__consumer_offsets";
-const TRANSACTION_TOPIC: &str = "__transaction_state";
 /// Of each fact. A file of several brokers repeats the same line for each.
 const QUOTED_MENTIONS: usize = 3;
 const TOPIC_FACTS: [Fact; 3] = [Fact::Copies, Fact::MinIsr, Fact::UncleanElection];
@@ -48,6 +47,11 @@ impl Resolver<'_> {
         if self.layout.describes == Describes::Settings {
             self.decide(Basis::supplied(Fact::InSync, Fact::InSync.safe_value(), Origin::Assumed));
         }
+        self.layout.lacks_default_min_isr = self.layout.describes == Describes::Settings
+            && self.facts.deployment.configures_brokers
+            && self.facts.default_min_isr.is_empty()
+            && !self.facts.mentions(Fact::MinIsr)
+            && !self.chosen.contains_key(&Fact::MinIsr);
         self.layout.notations = self.facts.notations.clone().into();
         self.decide_offsets_topic();
         self.decide_transaction_log();
@@ -92,11 +96,13 @@ impl Resolver<'_> {
         Basis { origin: if is_hint { Origin::Assumed } else { Origin::Read }, ..Basis::read(fact, value, line) }
     }
 
-    /// Like `in_line`, but the user's value replaces a hint, unless that would hide a warning.
+    /// Like `in_line`, but the user's value replaces a hint or what an unseen file may override, unless that would hide a
+    /// warning.
     pub(super) fn stated_or_confirmed(&self, fact: Fact, value: impl ToString, line: usize) -> Basis {
         let stated = self.in_line(fact, value, line);
-        let replaces =
-            |chosen: &Basis| stated.is_hint() && (fact.is_safe(&stated.value) || chosen.value == stated.value);
+        let is_open =
+            stated.is_hint() || self.facts.unseen.contains_key(&fact) && self.facts.file_lines.contains(&line);
+        let replaces = |chosen: &Basis| is_open && (fact.is_safe(&stated.value) || chosen.value == stated.value);
         self.chosen_basis(fact).filter(replaces).unwrap_or(stated)
     }
 
@@ -263,7 +269,7 @@ impl Resolver<'_> {
     /// The setting counts only when the topic is created, so a listing of it wins.
     fn decide_offsets_topic(&mut self) {
         let fact = Fact::OffsetsCopies;
-        let rows = self.facts.topics.get(OFFSETS_TOPIC).into_iter().flat_map(|topic| topic.rows.values());
+        let rows = self.facts.topics.get(OFFSETS.name).into_iter().flat_map(|topic| topic.rows.values());
         match rows.filter_map(|row| Some((row.replicas.as_ref()?.len(), row.line))).min() {
             Some((copies, line)) => self.decide(Basis::read(fact, copies, line)),
             None => self.decide_or_assume(fact, self.given(fact)),
@@ -273,9 +279,9 @@ impl Resolver<'_> {
     /// As for the offsets, a listing wins. That nobody uses transactions is something only the user can know.
     fn decide_transaction_log(&mut self) {
         let (facts, fact) = (self.facts, Fact::TransactionLog);
-        let rows = facts.topics.get(TRANSACTION_TOPIC).into_iter().flat_map(|topic| topic.rows.values());
+        let rows = facts.topics.get(TRANSACTIONS.name).into_iter().flat_map(|topic| topic.rows.values());
         if let Some((copies, line)) = rows.filter_map(|row| Some((row.replicas.as_ref()?.len(), row.line))).min() {
-            let minimum = self.min_isr_bases.get(TRANSACTION_TOPIC).map_or("1", |basis| &basis.value);
+            let minimum = self.min_isr_bases.get(TRANSACTIONS.name).map_or("1", |basis| &basis.value);
             return self.decide(Basis::read(fact, format!("{copies}/{minimum}"), line));
         }
         // A story's settings only size the topic for the stage.
@@ -299,7 +305,7 @@ impl Resolver<'_> {
             // A configuration of the brokers that leaves a setting out shows that Kafka's default is in force.
             let is_shown = |fact: &Fact| {
                 let is_of_producer = matches!(fact, Fact::Acks | Fact::Idempotence);
-                self.layout.origin(*fact) <= Some(Origin::Chosen)
+                matches!(self.layout.origin(*fact), None | Some(Origin::Read | Origin::Chosen))
                     || self.facts.deployment.configures_brokers && self.layout.is_default(*fact) && !is_of_producer
             };
             if let Some(fact) = fact.filter(|fact| !is_shown(fact)) {

@@ -3,7 +3,7 @@
 use super::Resolver;
 use crate::basis::{Basis, Fact, Origin};
 use crate::clients::{CONNECT, JAVA, JAVA_2, JAVA_3_0, KAFKA_GO_NEW_WRITER, KAFKA_PYTHON, LIBRDKAFKA, Library};
-use crate::delivery::{Delivery, LINGER, MAX_IN_FLIGHT, MAX_IN_FLIGHT_FOR_IDEMPOTENCE};
+use crate::delivery::{Delivery, JAVA_DELIVERY_TIMEOUT_MS, LINGER, MAX_IN_FLIGHT, MAX_IN_FLIGHT_FOR_IDEMPOTENCE};
 use crate::layout::NoteKind::{Assumed, Conflict, NotUnderstood};
 use crate::layout::{About, Gap};
 
@@ -70,7 +70,11 @@ impl Resolver<'_> {
         if !self.facts.has_producer() {
             return;
         }
-        let (given, is_java) = (self.facts.delivery.clone(), library.family == JAVA);
+        let (mut given, is_java) = (self.facts.delivery.clone(), library.family == JAVA);
+        // A request of the Java client can wait for twice its timeout.
+        let deadline = given.timeout.as_ref().map_or(JAVA_DELIVERY_TIMEOUT_MS, |limit| limit.value.into());
+        let too_long = given.longest_request_timeout.take().filter(|it| is_java && 2 * i64::from(it.value) > deadline);
+        given.request_timeout = too_long.or(given.request_timeout);
         // Another library may have no delivery timeout for its request timeout to conflict with.
         let has_timeout = is_java || library.name == LIBRDKAFKA || given.timeout.is_some();
         let is_usable = |milliseconds| has_timeout && (1..=MAX_REQUEST_TIMEOUT_MS).contains(&milliseconds);

@@ -99,7 +99,9 @@ fn a_file_describes_its_cluster_and_what_it_leaves_out_is_assumed() {
         for text in saved {
             let read = layout(&text);
             assert_eq!(basis(&read, &[Copies, MinIsr, OffsetsCopies, Storage]), expected, "{text}");
-            assert_eq!((read.brokers.len(), read.warnings().count()), (brokers, 0), "{text}\n{}", notes(&read));
+            // A template's directive is reported.
+            let warnings = usize::from(text.contains("{{-"));
+            assert_eq!((read.brokers.len(), read.warnings().count()), (brokers, warnings), "{text}\n{}", notes(&read));
         }
     }
 }

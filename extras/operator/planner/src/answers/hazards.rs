@@ -1,16 +1,14 @@
 //! Harm that the settings add to the stop of a broker, and that the pasted partitions do not show: a disk that does not
 //! come back, an internal topic that is not listed, and records that only a leader has.
 
-use paste::basis::{Fact, Origin, SAFE_COPIES, Volatility, copies_and_minimum};
-use paste::facts::TRANSACTION_SETTINGS;
+use paste::basis::Volatility;
 use paste::layout::{Describes, Layout, Scope};
-use paste::notation::Definition;
 use paste::words::count;
 use replication::base::coordinator::{OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC};
 
+use super::internal_topics::{self, SizedTopic};
 use crate::Planner;
 use crate::answer::{Answer, Fault, Outcome, Severity, Tone, WeakSpot};
-use crate::instruction::for_brokers;
 use crate::model::cluster::Cluster;
 
 pub(crate) struct Hazard {
@@ -37,14 +35,8 @@ pub(crate) fn beside_the_partitions(layout: &Layout) -> Vec<WeakSpot> {
         let change = "Add servers one at a time until there are three, each on a persistent disk.";
         WeakSpot::new(Severity::StopsWrites, problem, change)
     });
-    zookeeper.into_iter().chain(hazards.map(|hazard| hazard.weak_spot(Severity::StopsClients))).collect()
-}
-
-/// For a file of the brokers: how to give an internal topic the replicas that its minimum needs.
-fn more_replicas(layout: &Layout, setting: &str, given: usize, min_isr: usize) -> String {
-    let copies = SAFE_COPIES.max(min_isr + 1).to_string();
-    let change = for_brokers(setting, &copies, &layout.notations.for_brokers(setting, &given.to_string(), &copies));
-    format!("{change} That needs at least {copies} brokers, and a reassignment if the topic exists already.")
+    let hazards = hazards.map(|hazard| hazard.weak_spot(Severity::StopsClients));
+    zookeeper.into_iter().chain(hazards).chain(internal_topics::weak_spots(layout)).collect()
 }
 
 /// What an all-clear can't know about a ZooKeeper ensemble that the input names, but doesn't run.
@@ -56,27 +48,18 @@ pub(crate) fn zookeeper_doubt(layout: &Layout) -> Option<&'static str> {
         )
 }
 
-/// `None` also if the topic is listed, because the model then has its partitions.
 fn offsets_hazard(layout: &Layout) -> Option<Hazard> {
-    let is_given =
-        !layout.is_default(Fact::OffsetsCopies) && layout.origin(Fact::OffsetsCopies) != Some(Origin::Unknown);
-    let default_min_isr = layout.defaults.iter().find(|default| default.fact == Fact::MinIsr);
-    // Without a topic of its own, a file's minimum is the default, whatever its key.
-    let of_example = layout.topics.iter().find(|topic| topic.definition == Definition::BrokerDefaults);
-    let of_example =
-        of_example.filter(|_| layout.origin(Fact::MinIsr) != Some(Origin::Unknown)).map(|topic| topic.min_isr);
-    let min_isr = default_min_isr.and_then(|default| default.value.parse().ok()).or(of_example).unwrap_or(1);
-    let copies: usize =
-        layout.value(Fact::OffsetsCopies).parse().ok().filter(|_| is_given && !is_listed(layout, OFFSETS_TOPIC))?;
+    let topic = SizedTopic::offsets(layout)?;
+    let copies = topic.copies;
     let harm = if copies == 1 { "have no coordinator" } else { "be unable to commit" };
-    (copies <= min_isr).then(|| Hazard {
+    (!topic.has_spare_replica()).then(|| Hazard {
         headline: format!("consumer groups would {harm}"),
         explanation: format!(
             "If {OFFSETS_TOPIC} was created with offsets.topic.replication.factor={copies}, it has no replica to \
              spare. While a broker is down, the groups stored on it will {harm}."
         ),
-        remedy: match (layout.describes, Fact::OffsetsCopies.setting()) {
-            (Describes::Settings, Some(setting)) => more_replicas(layout, setting, copies, min_isr),
+        remedy: match layout.describes {
+            Describes::Settings => topic.change(layout),
             _ => "__consumer_offsets needs more replicas than its min.insync.replicas. Once it has them, add its \
                   kafka-topics --describe output to your input."
                 .into(),
@@ -86,8 +69,9 @@ fn offsets_hazard(layout: &Layout) -> Option<Hazard> {
 
 /// Source: TransactionStateManager.appendTransactionToLog, which writes with acks=all.
 fn transaction_hazard(layout: &Layout) -> Option<Hazard> {
-    let (copies, minimum) = copies_and_minimum(layout.value(Fact::TransactionLog))?;
-    (copies <= minimum && !is_listed(layout, TRANSACTION_STATE_TOPIC)).then(|| Hazard {
+    let topic = SizedTopic::transactions(layout)?;
+    let SizedTopic { copies, minimum, .. } = topic;
+    (!topic.has_spare_replica()).then(|| Hazard {
         headline: "transactions would stall".into(),
         explanation: format!(
             "With a replication factor of {copies} and transaction.state.log.min.isr={minimum}, \
@@ -95,19 +79,12 @@ fn transaction_hazard(layout: &Layout) -> Option<Hazard> {
              on it can't begin or commit."
         ),
         remedy: match layout.describes {
-            Describes::Settings => format!(
-                "{} If no client uses transactions, mark the log as unused instead (--transaction-log unused).",
-                more_replicas(layout, TRANSACTION_SETTINGS[0], copies.into(), minimum.into())
-            ),
+            Describes::Settings => topic.change(layout),
             _ => "Give the transaction log more replicas than its minimum ISR size, or mark it as unused \
                   (--transaction-log unused)."
                 .into(),
         },
     })
-}
-
-fn is_listed(layout: &Layout, topic: &str) -> bool {
-    layout.has_topic(topic) || layout.ignored_topics.iter().any(|name| name == topic)
 }
 
 impl Planner {
@@ -143,9 +120,11 @@ impl Planner {
             return Vec::new();
         }
         // A listing of all topics shows that no client has needed these topics yet.
-        let [offsets, transactions] = [offsets_hazard(&self.layout), transaction_hazard(&self.layout)]
-            .map(|hazard| hazard.filter(|_| self.layout.scope != Scope::AllTopics));
-        let storage = self.storage_hazard().filter(|_| fault != Fault::Gone);
+        let [offsets, transactions] = match self.layout.scope {
+            Scope::AllTopics => [None, None],
+            _ => [offsets_hazard(&self.layout), transaction_hazard(&self.layout)],
+        };
+        let storage = if fault == Fault::Gone { None } else { self.storage_hazard() };
         [storage, offsets, transactions, self.acks_hazard(cluster, nodes)].into_iter().flatten().collect()
     }
 

@@ -8,6 +8,16 @@ use crate::answer::{Severity, WeakSpot};
 use crate::model::cluster::Cluster;
 use crate::model::sample::StopKind;
 
+/// For one or two voters, all of which a majority needs.
+pub(super) fn small_quorum(voters: usize) -> WeakSpot {
+    let problem = format!(
+        "A quorum of {} has no controller to spare. While {} is down, no leader can be elected and no ISR can change.",
+        count(voters, "voter"),
+        agree(voters, "it", "one of them")
+    );
+    WeakSpot::new(Severity::StopsWrites, problem, "Run three controllers.")
+}
+
 impl Planner {
     /// The weak spot of a quorum that the loss of one voter stops.
     pub(super) fn weak_quorum(&self, cluster: &Cluster) -> Result<Option<WeakSpot>, String> {
@@ -15,17 +25,9 @@ impl Planner {
         for &voter in cluster.voters().iter().filter(|id| cluster.runs(**id) && cluster.has_working_majority()) {
             needed.extend(cluster.without(StopKind::DiskLoss, &[voter])?.1.loses_quorum.then_some(voter));
         }
-        let (voters, them) = (cluster.voters().len(), agree(needed.len(), "it", "one of them"));
+        let voters = cluster.voters().len();
         Ok((!needed.is_empty()).then(|| match voters {
-            1 | 2 => WeakSpot::new(
-                Severity::StopsWrites,
-                format!(
-                    "A quorum of {} has no controller to spare. While {them} is down, no leader can be elected and no \
-                     ISR can change.",
-                    count(voters, "voter")
-                ),
-                "Run three controllers.",
-            ),
+            1 | 2 => small_quorum(voters),
             _ => WeakSpot::new(
                 Severity::StopsWrites,
                 "The quorum has no controller to spare right now, so one more failure would stop all elections.",

@@ -3,6 +3,7 @@
 use paste::basis::Fact;
 use paste::delivery::RETRIES;
 use paste::facts::{ACKS, IDEMPOTENCE};
+use paste::layout::Layout;
 use paste::notation::Definition;
 use scenario::delivery::FailureTimers;
 
@@ -36,7 +37,7 @@ impl Planner {
         )?;
         let changes =
             Form::of(layout, Definition::default()).producer_changes(self.weak_acks().is_some(), shortfall, library);
-        Ok(changes.iter().map(|change| self.weak_spot_behind(change)).chain(self.lack_of_idempotence()).collect())
+        Ok(changes.iter().map(|change| self.weak_spot_behind(change)).chain(lack_of_idempotence(layout)).collect())
     }
 
     fn weak_spot_behind(&self, change: &SettingChange) -> WeakSpot {
@@ -54,30 +55,29 @@ impl Planner {
                 WeakSpot::new(Severity::Acks, problem, change.instruction())
             }
             RETRIES => {
-                let limit = layout.delivery.retries.as_ref().filter(|_| change.edits.is_empty());
+                let limit = if change.edits.is_empty() { layout.delivery.retries.as_ref() } else { None };
                 let place = limit.map_or(String::new(), |limit| format!(" See line {}.", limit.line));
                 WeakSpot::new(Severity::FailsSends, Weakness::NoRetries.describe(), change.instruction() + &place)
             }
             _ => WeakSpot::new(Severity::FailsSends, Weakness::ShortDeliveryTimeout.describe(), change.instruction()),
         }
     }
+}
 
-    fn lack_of_idempotence(&self) -> Option<WeakSpot> {
-        let (layout, library) = (&self.layout, self.layout.library());
-        let is_default = layout.is_default(Fact::Idempotence);
-        // A library that is idempotent by default gives that up for weaker acks, which have their own sentence.
-        let is_idempotent = layout.value(Fact::Idempotence) == "true" || is_default && library.is_idempotent;
-        if is_idempotent || layout.delivery.without_retries().is_some() {
-            return None;
-        }
-        let cause = match is_default {
-            true => format!("uses {}, which is not idempotent by default", library.title),
-            false => "is not idempotent".into(),
-        };
-        let mut change = match (
-            layout.delivery.too_many_in_flight(),
-            layout.notations.for_producers(IDEMPOTENCE, "true", library),
-        ) {
+pub(super) fn lack_of_idempotence(layout: &Layout) -> Option<WeakSpot> {
+    let library = layout.library();
+    let is_default = layout.is_default(Fact::Idempotence);
+    // A library that is idempotent by default gives that up for weaker acks, which have their own sentence.
+    let is_idempotent = layout.value(Fact::Idempotence) == "true" || is_default && library.is_idempotent;
+    if is_idempotent || layout.delivery.without_retries().is_some() {
+        return None;
+    }
+    let cause = match is_default {
+        true => format!("uses {}, which is not idempotent by default", library.title),
+        false => "is not idempotent".into(),
+    };
+    let mut change =
+        match (layout.delivery.too_many_in_flight(), layout.notations.for_producers(IDEMPOTENCE, "true", library)) {
             // Source: ProducerConfig.postProcessAndValidateIdempotenceConfigs.
             (Some(line), _) => {
                 format!("Lower the number of requests in flight to 5 in line {line}, and turn on idempotence.")
@@ -87,15 +87,14 @@ impl Planner {
             }
             (None, edits) => for_producers(IDEMPOTENCE, "true", &edits),
         };
-        if self.weak_acks().is_some() {
-            change += " An idempotent producer needs acks=all to start.";
-        }
-        // Source: rd_kafka_handle_idempotent_Produce_error.
-        if layout.uses_librdkafka() {
-            change += " The application must then handle the fatal error that librdkafka raises if a leader has lost \
-                the last acknowledged batch, because the only way to continue is to create a new producer.";
-        }
-        let problem = format!("The producer {cause}, so a retry can duplicate or reorder records.");
-        Some(WeakSpot::new(Severity::Duplicates, problem, change))
+    if !Fact::Acks.is_safe(layout.value(Fact::Acks)) {
+        change += " An idempotent producer needs acks=all to start.";
     }
+    // Source: rd_kafka_handle_idempotent_Produce_error.
+    if layout.uses_librdkafka() {
+        change += " The application must then handle the fatal error that librdkafka raises if a leader has lost \
+            the last acknowledged batch, because the only way to continue is to create a new producer.";
+    }
+    let problem = format!("The producer {cause}, so a retry can duplicate or reorder records.");
+    Some(WeakSpot::new(Severity::Duplicates, problem, change))
 }

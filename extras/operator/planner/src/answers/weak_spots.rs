@@ -112,7 +112,7 @@ impl Planner {
             let problem = format!("The controllers currently have no majority. {WITHOUT_MAJORITY}");
             spots.push(WeakSpot::new(Severity::Outage, problem, "Bring back the voters that are down or behind."));
         }
-        spots.extend(self.weak_defaults(&kinds));
+        spots.extend(super::weak_topics::weak_defaults(&self.layout, &kinds));
         spots.extend(self.storage_hazard().map(|hazard| hazard.weak_spot(Severity::Storage)));
         spots.extend(super::hazards::beside_the_partitions(&self.layout));
         spots.extend(self.weak_producer()?);

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use paste::basis::{Basis, Fact};
 use paste::facts::MIN_ISR;
-use paste::layout::Describes;
+use paste::layout::{Describes, Layout};
 use paste::notation::Definition;
 use replication::base::config::Acks;
 use simulation::ledger::durability::Durability;
@@ -56,7 +56,7 @@ impl Planner {
                     false => self.list_topics(&topics),
                 };
                 let given = Durability { replicas, min_isr, has_unclean_election, acks: Acks::All };
-                match self.change_for(kind, definition, given) {
+                match change_for(&self.layout, kind, definition, given) {
                     change if change.is_empty() => self.weak_partitions(kind, &partitions, /* has_steps */ false),
                     change => kind.weak_spot(&subject, &change),
                 }
@@ -64,49 +64,46 @@ impl Planner {
         weak_spots.collect()
     }
 
-    /// Empty if no setting of the topic removes this kind of weak spot.
-    fn change_for(&self, kind: Kind, definition: Definition, given: Durability) -> String {
-        let names: &[&str] = match kind {
-            MinIsrAboveCopies if given.replicas == 1 && given.recommended().min_isr == given.min_isr => {
-                return "Raising the replication factor fixes this too.".into();
-            }
-            SingleCopy => &[REPLICATION_FACTOR],
-            MinIsrAboveCopies | NoSpareCopy | MinIsrOne => &[REPLICATION_FACTOR, MIN_ISR],
-            UncleanElection => &[UNCLEAN_ELECTION],
-            OneRack | TooManyInARack | NoneToSpareNow => &[],
-        };
-        let changes = Form::of(&self.layout, definition).topic_changes(given);
-        let mut sentences =
-            Vec::from_iter(changes.iter().filter(|it| names.contains(&it.name)).map(|it| it.instruction()));
-        // With one replica, a minimum of 1 has no item of its own.
-        sentences.extend((kind == SingleCopy && given.min_isr == 1).then(|| format!("Then raise {MIN_ISR} to 2.")));
-        sentences.join(" ")
-    }
-
-    /// The brokers' defaults that would give a new topic a weak spot, unless some topic has that one already.
-    pub(super) fn weak_defaults(&self, found: &[Kind]) -> Vec<WeakSpot> {
-        let weak_spot = |default: &Basis| {
-            let safe =
-                Durability { replicas: 1, min_isr: 1, has_unclean_election: false, acks: Acks::All }.recommended();
-            let (kind, given) = match (default.fact, default.value.as_str()) {
-                (Fact::Copies, "1") => (SingleCopy, Durability { replicas: 1, ..safe }),
-                (Fact::MinIsr, "1") => (MinIsrOne, Durability { min_isr: 1, ..safe }),
-                (Fact::UncleanElection, "true") => (UncleanElection, Durability { has_unclean_election: true, ..safe }),
-                _ => return None,
-            };
-            let subject = format!("any topic created with the brokers' default (line {})", default.line?);
-            (!found.contains(&kind))
-                .then(|| kind.weak_spot(&subject, &self.change_for(kind, Definition::BrokerDefaults, given)))
-        };
-        // A minimum of 1 is no further weak spot of a topic that has one copy.
-        let is_covered = |fact: Fact| {
-            fact != Fact::Copies && self.layout.describes == Describes::Settings && found.contains(&SingleCopy)
-        };
-        self.layout.defaults.iter().filter(|default| !is_covered(default.fact)).filter_map(weak_spot).collect()
-    }
-
     fn are_whole_topics(&self, partitions: &[usize]) -> bool {
         let sizes = self.topics_of(partitions).into_iter().map(|topic| self.layout.topics[topic].partitions.len());
         sizes.sum::<usize>() == partitions.len()
     }
+}
+
+/// Empty if no setting of the topic removes this kind of weak spot.
+fn change_for(layout: &Layout, kind: Kind, definition: Definition, given: Durability) -> String {
+    let names: &[&str] = match kind {
+        MinIsrAboveCopies if given.replicas == 1 && given.recommended().min_isr == given.min_isr => {
+            return "Raising the replication factor fixes this too.".into();
+        }
+        SingleCopy => &[REPLICATION_FACTOR],
+        MinIsrAboveCopies | NoSpareCopy | MinIsrOne => &[REPLICATION_FACTOR, MIN_ISR],
+        UncleanElection => &[UNCLEAN_ELECTION],
+        OneRack | TooManyInARack | NoneToSpareNow => &[],
+    };
+    let changes = Form::of(layout, definition).topic_changes(given);
+    let mut sentences = Vec::from_iter(changes.iter().filter(|it| names.contains(&it.name)).map(|it| it.instruction()));
+    // With one replica, a minimum of 1 has no item of its own.
+    sentences.extend((kind == SingleCopy && given.min_isr == 1).then(|| format!("Then raise {MIN_ISR} to 2.")));
+    sentences.join(" ")
+}
+
+/// The brokers' defaults that would give a new topic a weak spot, unless some topic has that one already.
+pub(super) fn weak_defaults(layout: &Layout, found: &[Kind]) -> Vec<WeakSpot> {
+    let weak_spot = |default: &Basis| {
+        let safe = Durability { replicas: 1, min_isr: 1, has_unclean_election: false, acks: Acks::All }.recommended();
+        let (kind, given) = match (default.fact, default.value.as_str()) {
+            (Fact::Copies, "1") => (SingleCopy, Durability { replicas: 1, ..safe }),
+            (Fact::MinIsr, "1") => (MinIsrOne, Durability { min_isr: 1, ..safe }),
+            (Fact::UncleanElection, "true") => (UncleanElection, Durability { has_unclean_election: true, ..safe }),
+            _ => return None,
+        };
+        let subject = format!("any topic created with the brokers' default (line {})", default.line?);
+        (!found.contains(&kind))
+            .then(|| kind.weak_spot(&subject, &change_for(layout, kind, Definition::BrokerDefaults, given)))
+    };
+    // A minimum of 1 is no further weak spot of a topic that has one copy.
+    let is_covered =
+        |fact: Fact| fact != Fact::Copies && layout.describes == Describes::Settings && found.contains(&SingleCopy);
+    layout.defaults.iter().filter(|default| !is_covered(default.fact)).filter_map(weak_spot).collect()
 }

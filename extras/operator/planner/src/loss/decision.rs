@@ -54,6 +54,8 @@ pub struct Decision {
     pub confirmations: Vec<Hint>,
     /// @internal
     pub other_weak_spots: Vec<String>,
+    /// @internal
+    pub doubts: Vec<String>,
     pub facts: Vec<Basis>,
     pub warnings: Vec<String>,
     pub notes: Vec<String>,
@@ -137,6 +139,7 @@ impl LossSearch {
             rests_on: reading.rests_on(),
             confirmations: reading.confirmations.clone(),
             other_weak_spots: reading.other_weak_spots.clone(),
+            doubts: reading.doubts.clone(),
             facts: reading.all_facts.clone(),
             warnings: reading.warnings.clone(),
             notes: reading.notes.clone(),
@@ -191,7 +194,8 @@ impl LossSearch {
         let is_founded = |weakness: Weakness| !reading.guessed.iter().any(|fact| weakness.depends_on(*fact));
         // A fact that stays open although the reader has supplied it is not worth asking for again.
         let can_ask = reading.assumed.iter().any(|fact| !self.request.facts.contains_key(fact));
-        let is_open = reading.has_flaw || reading.is_inconclusive || !reading.assumed.is_empty();
+        let is_open =
+            reading.has_flaw || reading.is_inconclusive || !reading.assumed.is_empty() || !reading.doubts.is_empty();
         match () {
             () if self.weaknesses().any(is_founded) || self.spoiled_by.is_some() => Verdict::Change,
             () if can_ask && !reading.has_flaw => Verdict::Ask,

@@ -6,9 +6,9 @@ use paste::facts::{FROM_THE_PASTE, Manager, StrayLogs};
 use paste::layout::{Describes, Layout};
 
 use super::configuration::MAIN_SETTINGS;
-use super::{DECIDING_FACTS, LossRequest};
+use super::{DECIDING_FACTS, LossRequest, OTHER_FACTS};
 use crate::answer::Hint;
-use crate::answers::hazards;
+use crate::answers::{hazards, weak_spots_outside_the_search};
 use crate::settings::ZOOKEEPER_CAVEAT;
 use crate::{basis, confirmation};
 
@@ -23,7 +23,7 @@ pub(super) struct Reading {
     pub has_flaw: bool,
     /// Like `facts`, with those that the search does not depend on.
     pub all_facts: Vec<Basis>,
-    /// The main settings that are neither read nor chosen, and the storage if a line leaves it open.
+    /// The main settings that are neither read nor chosen, and any other fact that a line leaves open.
     pub assumed: Vec<Fact>,
     /// Those of them whose value is too arbitrary to advise a change on.
     pub guessed: Vec<Fact>,
@@ -35,6 +35,9 @@ pub(super) struct Reading {
     pub rests_on: RestsOn,
     pub confirmations: Vec<Hint>,
     pub other_weak_spots: Vec<String>,
+    /// Further ones, which are worth telling only in place of an all-clear.
+    pub remaining_weak_spots: Vec<String>,
+    pub doubts: Vec<String>,
     pub unsimulated_client: Option<&'static str>,
 }
 
@@ -62,11 +65,16 @@ impl Reading {
             }
         }
         let is_needed = |basis: &&Basis| match basis.fact {
-            Fact::Storage => basis.origin == Origin::Unknown,
-            fact => MAIN_SETTINGS.iter().any(|(main, _)| *main == fact) && basis.origin > Origin::Chosen,
+            Fact::Client => false,
+            fact if MAIN_SETTINGS.iter().any(|(main, _)| *main == fact) => {
+                !matches!(basis.origin, Origin::Read | Origin::Chosen)
+            }
+            _ => basis.origin == Origin::Unknown,
         };
-        self.assumed = self.facts.iter().filter(is_needed).map(|basis| basis.fact).collect();
-        self.all_facts = self.facts.clone();
+        let others = basis::table(layout, &OTHER_FACTS);
+        self.all_facts = self.facts.iter().chain(basis::with_origin(&others, Origin::Unknown)).cloned().collect();
+        self.assumed = self.all_facts.iter().filter(is_needed).map(|basis| basis.fact).collect();
+        self.doubts = basis::doubts(layout, &self.all_facts);
         self.brokers = layout.brokers.iter().all(|broker| !broker.made_up).then_some(layout.brokers.len());
         let is_main = |basis: &&Basis| MAIN_SETTINGS.iter().any(|(main, _)| *main == basis.fact);
         let main = Vec::from_iter(self.facts.iter().filter(is_main).cloned());
@@ -75,6 +83,7 @@ impl Reading {
         self.unsimulated_client = Some(layout.library()).filter(|it| !it.is_simulated()).map(|it| it.title);
         (self.volatility, self.stray_logs) = (layout.volatility, layout.stray_logs.clone());
         self.other_weak_spots = hazards::beside_the_partitions(layout).iter().map(ToString::to_string).collect();
+        self.remaining_weak_spots = weak_spots_outside_the_search(layout).iter().map(ToString::to_string).collect();
         self.is_strimzi = layout.manager == Manager::Strimzi;
         self.facts.retain(|basis| basis.fact != Fact::Storage || request.depends_on_storage());
         if self.volatility.is_some() && request.depends_on_storage() {
@@ -84,10 +93,9 @@ impl Reading {
         self.notes.extend(layout.uses_zookeeper.then(|| ZOOKEEPER_CAVEAT.into()));
         self.notes.extend(hazards::zookeeper_doubt(layout).map(String::from));
         self.warnings.extend(layout.warnings().map(ToString::to_string));
-        let request = basis::request(layout, &self.facts);
         self.has_flaw = layout.gaps.iter().any(|gap| gap.is_flaw());
-        self.is_inconclusive = request.is_some() || self.has_flaw;
-        self.warnings.extend(request);
+        self.is_inconclusive = basis::request(layout, &self.facts).is_some() || self.has_flaw;
+        self.warnings.extend(basis::request(layout, &self.all_facts));
     }
 
     /// Takes what the story of `highwater import` says about the paste behind it. Any other story says nothing.
@@ -109,7 +117,7 @@ impl Reading {
         let mut import = Reading::default();
         import.take_imported_story(story, request)?;
         (self.assumed, self.has_flaw, self.volatility) = (import.assumed, import.has_flaw, import.volatility);
-        (self.guessed, self.warnings) = (import.guessed, import.warnings);
+        (self.guessed, self.warnings, self.doubts) = (import.guessed, import.warnings, import.doubts);
         (self.rests_on, self.confirmations) = (import.rests_on, import.confirmations);
         Ok(())
     }

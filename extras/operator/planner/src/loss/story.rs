@@ -26,7 +26,9 @@ use super::trial::{Case, Event, KEY, RETRY_TIMEOUT, Trial};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Occasion {
     ShortestAttack,
-    /// That attack, against the recommended settings.
+    /// The shortest attack on settings that need no change.
+    AttackOnRecommendedSettings,
+    /// The shortest attack on weak settings, repeated against the recommended ones.
     RepeatedAttack,
     /// With its title.
     Incident(&'static str),
@@ -102,6 +104,11 @@ impl<'a> Writer<'a> {
         let faults = count(all_faults, "fault");
         let summary = match occasion {
             Occasion::Incident(title) => title.into(),
+            Occasion::AttackOnRecommendedSettings => format!(
+                "These settings survive {}. No setting survives every run with {all_faults}, and this is one that loses \
+                 a record.",
+                count(all_faults - 1, "fault")
+            ),
             _ if trial.is_lost() => format!("An acknowledged record is lost after {faults}."),
             _ if trial.is_acknowledged() => format!("An acknowledged record survives {faults}."),
             _ => format!("A record is not acknowledged during {faults}."),
@@ -134,7 +141,7 @@ impl<'a> Writer<'a> {
         );
         self.run_and_write("begin")?;
         match self.occasion {
-            Occasion::ShortestAttack => self.say(
+            Occasion::ShortestAttack | Occasion::AttackOnRecommendedSettings => self.say(
                 &format!("With these settings, {faults} can lose a record."),
                 &format!("{settings} The search found no way to lose one with fewer faults."),
             ),

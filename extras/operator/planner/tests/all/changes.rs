@@ -53,7 +53,7 @@ fn a_framework_whose_default_is_the_fault_gets_its_own_key() {
     assert_edits(&input("quarkus-in-compose.yml"), "acks", &[variable]);
     assert_edits(&input("cloud-stream.yml"), "acks", &[("required-acks: all", AboveLine { line: 16 })]);
     assert_edits(STREAM, "acks", &[("spring.cloud.stream.kafka.binder.required-acks=all", AboveLine { line: 1 })]);
-    let timeout = ("spring.kafka.producer.properties.delivery.timeout.ms=300000", AboveLine { line: 1 });
+    let timeout = ("spring.kafka.producer.properties.delivery.timeout.ms=420000", AboveLine { line: 1 });
     assert_edits(&input("spring-boot.properties"), "delivery.timeout.ms", &[timeout]);
 }
 

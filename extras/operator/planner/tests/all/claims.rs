@@ -138,7 +138,7 @@ fn a_value_is_read_only_where_it_reaches_its_process() {
         (service("shop/kafka", "KAFKA_MIN_INSYNC_REPLICAS"), "2 Assumed 6"),
         (
             service("apache/kafka\n    command: kafka-server-start.sh my.properties", "KAFKA_MIN_INSYNC_REPLICAS"),
-            "2 Assumed 7",
+            "2 Unknown 4",
         ),
         ("KAFKA_MIN_INSYNC_REPLICAS=2".into(), "2 Assumed 1"),
         ("data:\n  server.properties: |\n    min.insync.replicas=2".into(), "2 Assumed 3"),

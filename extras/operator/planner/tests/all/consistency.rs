@@ -124,7 +124,14 @@ const FORMATS: [fn(&Nodes) -> String; 3] = [
     as_properties,
 ];
 
-const SAFE: [&str; 3] = ["default.replication.factor=3", "min.insync.replicas=2", "offsets.topic.replication.factor=3"];
+/// Bitnami's image would give the internal topics one replica.
+const SAFE: [&str; 5] = [
+    "default.replication.factor=3",
+    "min.insync.replicas=2",
+    "offsets.topic.replication.factor=3",
+    "transaction.state.log.replication.factor=3",
+    "transaction.state.log.min.isr=2",
+];
 
 /// A listing or a file, and a producer. Most values are safe, so that many verdicts are all-clears.
 fn random_settings(random: &mut Random) -> String {
@@ -181,7 +188,7 @@ fn a_safe_setting_that_one_node_lacks_is_noticed() {
     for (format, count) in FORMATS.into_iter().zip([3, 4, 5]) {
         let safe = vec![Vec::from(SAFE.map(String::from)); count];
         assert_eq!(all_clears(&format(&safe)), (true, true), "{}", format(&safe));
-        // Kafka's default for the third setting is safe.
+        // Kafka's defaults for the other settings are safe.
         for (node, setting) in (0..count).flat_map(|node| [(node, 0), (node, 1)]) {
             let mut nodes = safe.clone();
             nodes[node].remove(setting);

@@ -344,7 +344,7 @@ fn kafka_3_9_loses_a_record_with_one_lost_disk_and_4_3_does_not() {
     };
     assert_eq!(fewest_for(settings, on("4.3")), None);
     let LossOutcome::Lost { story, .. } = search(settings, on("3.9")).outcome else { panic!("a record is lost") };
-    assert!(story.starts_with("# An acknowledged record is lost after 3 faults."), "{story}");
+    assert!(story.starts_with("# These settings survive 2 faults. No setting survives every run with 3"), "{story}");
     assert!(story.contains("differently with Kafka 4.3's eligible leader replicas."), "{story}");
     let notes = search(settings, LossRequest { faults: 0, ..on("3.9") }).notes;
     assert!(notes.contains(&"The search assumes Kafka 3.9, with the librdkafka producer.".into()), "{notes:?}");

@@ -33,6 +33,7 @@ mod round_trip;
 mod secrets;
 mod sizes;
 mod sound;
+mod unseen;
 mod warnings;
 
 use kafka_tools::TOOLS;

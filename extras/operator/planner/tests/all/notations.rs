@@ -160,7 +160,7 @@ const HARMLESS: [&str; 36] = [
     "app.callbacks=1\napp.racks=1\napp.fallbacks=0",
     "spring.kafka.listener.ack-count=1",
     "CONTROL_CENTER_REPLICATION_FACTOR: 1\nKSQL_KSQL_INTERNAL_TOPIC_REPLICAS: 1\nCONNECT_STATUS_STORAGE_REPLICATION_FACTOR: 1",
-    "transaction:\n  state:\n    log:\n      min:\n        isr: 1",
+    "transaction:\n  state:\n    log:\n      min:\n        isr: 2",
     "[2026-03-02 10:15:40,101] INFO Client environment:java.class.path=/opt/libs/kafka-clients-2.8.1.jar (zk.ZooKeeper)",
     "[2026-03-02 10:15:40,101] INFO Opening socket. Will not attempt to authenticate using SASL (unknown error)",
     "linger.ms=5",

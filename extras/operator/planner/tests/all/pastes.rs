@@ -15,7 +15,7 @@ pub fn input(file: &str) -> String {
 /// What a terminal shows, and the exit status.
 pub struct Printed {
     pub text: String,
-    status: u8,
+    pub status: u8,
 }
 
 /// `question` is an option without its dashes, and perhaps its value: `gone 4,5`.

@@ -1,5 +1,5 @@
 //! Advice survives a round trip. For every stored paste that gets a line to copy, this applies the line where the answer
-//! says, and asks again.
+//! says, and asks again, until the verdict stops changing.
 
 use paste::notation::{Edit, EditPosition};
 use planner::loss::FaultKind::Crash;
@@ -82,6 +82,14 @@ fn whole_key(lines: &[String], at: usize) -> String {
 struct File(Vec<(Option<usize>, String)>);
 
 impl File {
+    fn of(text: &str) -> File {
+        File((1..).map(Some).zip(text.lines().map(String::from)).chain([(Some(0), String::new())]).collect())
+    }
+
+    fn text(&self) -> String {
+        self.0.iter().map(|(_, line)| format!("{line}\n")).collect()
+    }
+
     fn index_of(&self, number: usize) -> usize {
         self.0.iter().position(|(own, _)| *own == Some(number)).unwrap()
     }
@@ -193,7 +201,7 @@ fn faults_of(text: &str, advice: &Recommendation) -> Option<Vec<String>> {
     let keys = Vec::from_iter((0..original.len()).map(|at| whole_key(&original, at)));
     let framework = FRAMEWORKS.iter().find(|(sign, _)| keys.iter().any(|key| key.starts_with(sign)));
     let image = IMAGES.iter().find(|(name, _)| text.contains(&format!("image: {name}")));
-    let mut file = File((1..).map(Some).zip(original).chain([(Some(0), String::new())]).collect());
+    let mut file = File::of(text);
     for (_, place, edit) in &offered {
         file.apply(edit, *place, &advice.topics);
         let lines = Vec::from_iter(file.0.iter().map(|(_, line)| line.clone()));
@@ -207,7 +215,7 @@ fn faults_of(text: &str, advice: &Recommendation) -> Option<Vec<String>> {
         };
         faults.extend((!is_documented).then(|| format!("nothing reads {}", edit.text)));
     }
-    let edited = String::from_iter(file.0.iter().map(|(_, line)| format!("{line}\n")));
+    let edited = file.text();
     let after = ask(&edited).unwrap();
     for again in after.recommendations.iter().filter(|again| again.topics.iter().any(|it| advice.topics.contains(it))) {
         let remaining = again.changes.iter().map(|change| change.name).chain(again.volatility.map(|_| "log.dirs"));
@@ -259,4 +267,81 @@ fn a_line_to_copy_removes_its_weak_spot_and_has_an_effect() {
     }
     println!("{followed} pieces of advice were followed");
     assert!(followed > 80 && faults.is_empty(), "{} faults in {followed}:\n{}", faults.len(), faults.join("\n"));
+}
+
+/// The lines to copy in the sentences of a weak spot that isn't one of the search's own.
+fn edits_in(weak_spot: &str) -> Vec<Edit> {
+    let edit = |sentence: &str| {
+        let places = [" in line ", " in lines ", " in the environment", " under spec.kafka.config", " on every "];
+        let (place, (text, rest)) = places.into_iter().find_map(|it| Some((it, sentence.split_once(it)?)))?;
+        let position = match place {
+            " in line " => EditPosition::InLine { line: rest.split([',', '.']).next()?.parse().ok()? },
+            " in the environment" => EditPosition::Environment,
+            " under spec.kafka.config" => EditPosition::KafkaResource,
+            _ => EditPosition::Anywhere,
+        };
+        Some(Edit { text: text.into(), position })
+    };
+    weak_spot.split(". Set ").skip(1).filter_map(|rest| edit(rest.split(". ").next()?)).collect()
+}
+
+/// The text with the first piece of advice that changes it. `None` if there is none.
+fn after_one_round(text: &str) -> Option<String> {
+    let report = ask(text)?;
+    let of_topics = report.recommendations.iter().map(|advice| {
+        (Vec::from_iter(edits(advice).into_iter().map(|(_, place, edit)| (place, edit))), &advice.topics[..])
+    });
+    let others = report.other_weak_spots.iter().map(|spot| {
+        let place = if spot.starts_with("The producer") { Place::Producer } else { Place::BrokerDefaults };
+        (Vec::from_iter(edits_in(spot).into_iter().map(|edit| (place, edit))), &[][..])
+    });
+    of_topics.chain(others).find_map(|(edits, topics)| {
+        let mut file = File::of(text.trim_end());
+        edits.iter().for_each(|(place, edit)| file.apply(edit, *place, topics));
+        Some(file.text()).filter(|edited| edited.trim_end() != text.trim_end())
+    })
+}
+
+/// A line that makes a file weak, found without the reader: one of Kafka's own settings with a value that is too low.
+fn weak_line(text: &str) -> Option<&str> {
+    const WEAK: [(&str, &[&str]); 6] = [
+        ("replicationfactor", &["1", "2"]),
+        ("minisr", &["1"]),
+        ("mininsyncreplicas", &["1"]),
+        ("uncleanleaderelectionenable", &["true"]),
+        ("logdirs", &["tmp"]),
+        ("acks", &["0", "1"]),
+    ];
+    text.lines().filter(|line| !line.trim_start().starts_with('#')).find(|line| {
+        let key = key_of(line);
+        let value = squeezed(&line.split_once(key).map_or("", |(_, value)| value).replace("-1", "default"));
+        let is_weak = |weak: &&str| value == *weak || *weak == "tmp" && value.starts_with(weak);
+        WEAK.iter().any(|(name, values)| squeezed(key).ends_with(name) && values.iter().any(is_weak))
+    })
+}
+
+/// Like Kafka's sample file, once it has three voters and a disk.
+const LIKE_THE_SAMPLE: &str = "process.roles=broker,controller\nnode.id=1\nlog.dirs=/srv/kafka\n\
+    controller.quorum.voters=1@a:9093,2@b:9093,3@c:9093\noffsets.topic.replication.factor=1\n\
+    share.coordinator.state.topic.replication.factor=1\nshare.coordinator.state.topic.min.isr=1\n\
+    transaction.state.log.replication.factor=1\ntransaction.state.log.min.isr=1\n";
+
+#[test]
+fn following_all_advice_ends_and_leaves_no_weak_line_behind_an_all_clear() {
+    const MAX_ROUNDS: usize = 12;
+    let (mut followed, mut cleared, mut faults) = (0, Vec::new(), Vec::new());
+    let sample = ("sample".to_string(), LIKE_THE_SAMPLE.to_string());
+    for (name, text) in stored_pastes().into_iter().chain(compose_files()).chain([sample]) {
+        let rounds = Vec::from_iter(std::iter::successors(Some(text), |text| after_one_round(text)).take(MAX_ROUNDS));
+        let [_, .., last] = &rounds[..] else { continue };
+        followed += 1;
+        faults.extend((rounds.len() == MAX_ROUNDS).then(|| format!("{name}: the advice doesn't end:\n{last}")));
+        if crate::pastes::plan(last, "weak-spots").status == 0 {
+            faults.extend(weak_line(last).map(|line| format!("{name}: an all-clear despite {line} in\n{last}")));
+            cleared.push(name);
+        }
+    }
+    println!("the advice for {followed} inputs was followed to its end, and {} got an all-clear", cleared.len());
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(followed > 80 && cleared.contains(&"sample".into()), "{followed} {cleared:?}");
 }

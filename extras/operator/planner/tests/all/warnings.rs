@@ -144,24 +144,25 @@ fn the_delivery_timeout_has_to_cover_the_linger_time() {
 /// A leader without power closes no connection, so the producer waits for its request to time out.
 #[test]
 fn a_delivery_timeout_has_to_outlast_a_request_to_a_leader_without_power() {
-    for (timeout, is_too_short) in [(60_000, true), (90_000, false)] {
+    // The engine times a request out punctually, but Kafka's producer can take twice as long.
+    for (timeout, fails, is_too_short) in [(60_000, true, true), (90_000, false, true), (120_000, false, false)] {
         let producer = format!("delivery.timeout.ms={timeout} request.timeout.ms=60000 linger.ms=0");
         run(&format!(
             "cluster brokers=3\ntopic orders assignment=1,2,3\nproducer shop {producer}\nproduce orders a from=shop\n\
              run 2s\npower-loss b1\nproduce orders b from=shop\nrun 70s\nexpect shop failed={}",
-            u8::from(is_too_short)
+            u8::from(fails)
         ));
         let text = SAFE.to_string() + &producer.replace(' ', "\n");
         assert_eq!(weaknesses(&text) == [Weakness::ShortDeliveryTimeout], is_too_short, "{text}");
         plan(&text, "weak-spots").exits(is_too_short.into());
     }
-    // A quarter more than the request's 5 min, in whole minutes.
+    // Twice the request's 5 min.
     for lines in ["request.timeout.ms=300000", "request.timeout.ms=300000\ndelivery.timeout.ms=120000"] {
         let text = format!("{SAFE}{lines}");
-        assert_eq!(lines_to_change(&text), ["delivery.timeout.ms=420000"]);
-        plan(&text, "weak-spots").exits(1).says(&["Set delivery.timeout.ms=420000"]);
+        assert_eq!(lines_to_change(&text), ["delivery.timeout.ms=600000"]);
+        plan(&text, "weak-spots").exits(1).says(&["Set delivery.timeout.ms=600000"]);
         let link = report(&text).cases[0].settings.join("\n") + "\nreplication.factor=3";
-        assert_eq!(decide(&link, as_on_the_page()).weakest.changes[0].value, "420000");
+        assert_eq!(decide(&link, as_on_the_page()).weakest.changes[0].value, "600000");
     }
 }
 
@@ -448,7 +449,8 @@ fn logs_that_do_not_last_are_a_weak_spot() {
         assert_eq!(recommendation.volatility, Some(volatility));
         assert!(recommendation.to_string().contains(advice), "{recommendation}");
         // Only the user can know of a volume that the text doesn't show.
-        ask(text, "weak-spots --storage persistent").exits((volatility == Volatility::MissedVolume).into());
+        ask(text, "weak-spots --storage persistent --offsets-copies 3 --transaction-log 3/2")
+            .exits((volatility == Volatility::MissedVolume).into());
     }
     assert_eq!(decide(&temporary, pasted(&[])).verdict, Verdict::Change);
     let doubtful = search(&format!("{SAFE}log.dirs=/mnt/ephemeral0"), request(LossSource::Paste, 0, &[Isolate]));

@@ -1,0 +1,82 @@
+//! What the sections in the values of a Helm chart mean for the brokers. Bitnami's chart gives the examples, but the
+//! rules go by the words in a key, because other charts have the same ideas under other names.
+
+use super::mention::{squeeze, words};
+use super::mount::Mount;
+use super::yaml::Node;
+use super::{Reader, image};
+use crate::basis::Fact;
+use crate::unseen::OF_BROKERS;
+
+/// The sections of jobs and programs that a chart runs beside the brokers, as `squeeze` gives them.
+const OTHER_SECTIONS: &str = "provisioning topic topics job jobs hooks schemaregistry connect kafkaconnect mirrormaker \
+    mirrormaker2 restproxy ui kafkaui exporter";
+/// Source: command and persistence.mountPath in Bitnami's values.yaml.
+const OWN_SCRIPT: &str = "/scripts/setup.sh";
+const DEFAULT_MOUNT_PATH: &str = "/bitnami/kafka";
+
+/// Whether a setting under these keys belongs to something other than the brokers.
+pub(super) fn is_beside_brokers(sections: &[&str]) -> bool {
+    sections.iter().map(|key| squeeze(key)).any(|key| OTHER_SECTIONS.split(' ').any(|other| other == key))
+}
+
+fn has_own_copies(topic: &Node) -> bool {
+    topic.get("replicationfactor").is_some()
+}
+
+/// Whether the chart doesn't use this entry of the map `parent`: a section that is switched off, or the default of a job
+/// whose topics all have their own value. Switching off the storage does have an effect.
+pub(super) fn is_unused(parent: &Node, key: &str, value: &Node) -> bool {
+    let key = squeeze(key);
+    let is_off = value.text_at("enabled").eq_ignore_ascii_case("false")
+        && !phrases!(["persist", "storage", "volume", "pvc"]).any_in(&key);
+    let topics = || parent.items_at("topics");
+    is_off || key == "replicationfactor" && topics().next().is_some() && topics().all(has_own_copies)
+}
+
+/// Whether the entry points to settings that the values don't have, or replaces the command that applies them.
+fn refers_elsewhere(key: &str, value: &Node) -> bool {
+    let words = words(key);
+    let has = |wanted: &str| words.iter().any(|word| wanted.split(' ').any(|it| it == word));
+    let text = value.text();
+    let is_empty = matches!(text, "" | "~" | "null" | "true" | "false") && value.children().next().is_none();
+    if is_empty || has("log log4j log4j2 logging jmx metrics jaas sasl tls ssl client kraft checksum") {
+        return false;
+    }
+    let is_about_settings = has("config configs configmap configuration properties overrides env");
+    // A text with `=` is the settings themselves.
+    let is_name = value.is_text() && !text.contains('=') && (words.len() > 1 || !has("env"));
+    let is_config_mount = |item: &Node| {
+        Mount { path: item.text_at("mountpath"), lasts: None, source: "", line: item.line }.may_configure_broker()
+    };
+    is_about_settings && !key.contains('.') && (is_name || has("from existing ref secret secrets file files"))
+        || has("command args entrypoint") && !has("provisioning") && !value.children().any(|it| it.text() == OWN_SCRIPT)
+        || has("mounts") && value.children().any(is_config_mount)
+}
+
+impl Reader {
+    /// Records what the values of a chart could change without showing it.
+    pub(super) fn note_unseen_in_chart(&mut self, values: &Node) {
+        let sections = ["controller", "broker", "kafka"].into_iter().filter_map(|name| values.get(name));
+        let sections = Vec::from_iter([values].into_iter().chain(sections));
+        for (key, value) in sections.iter().flat_map(|section| section.entries()) {
+            if refers_elsewhere(key.text(), value) {
+                let cause =
+                    "with this key, the chart takes the brokers' settings from a place that the input doesn't show.";
+                self.facts.cannot_see(OF_BROKERS, key.line, cause);
+            }
+        }
+        let job = values.get("provisioning").filter(|job| job.text_at("enabled") == "true" && !has_own_copies(job));
+        if let Some(topic) = job.and_then(|job| job.items_at("topics").find(|topic| !has_own_copies(topic))) {
+            let cause = "this topic gets the chart's default replication factor, and not that of the brokers.";
+            self.facts.cannot_see([Fact::Copies], topic.line, cause);
+        }
+        let paths = sections.iter().filter_map(|section| section.get("persistence.mountpath")).map(Node::text);
+        let paths = Vec::from_iter(paths.chain([DEFAULT_MOUNT_PATH]));
+        let is_on_volume = |directory: &str| paths.iter().any(|path| image::is_inside(directory.trim(), path));
+        if self.shown.log_dirs().is_some_and(|directories| !directories.split(',').all(is_on_volume)) {
+            let cause = "these values change log.dirs, but don't show that the chart mounts its volume there.";
+            self.facts.cannot_see([Fact::Storage], values.line, cause);
+        }
+    }
+}

@@ -1,0 +1,117 @@
+//! The keys of a framework that could change a producer's settings in a way that the text doesn't show: imports,
+//! profiles whose files are missing, and keys that aren't known.
+
+use std::collections::BTreeSet;
+
+use super::framework::Framework;
+use super::key::{Key, Keys};
+use super::mention::{Mention, squeeze, words};
+use super::profile::Profiles;
+use super::{Line, channel};
+use crate::basis::Fact;
+use crate::facts::Facts;
+use crate::unseen::OF_PRODUCERS;
+
+/// How the keys begin that add a source of configuration, as `squeeze` gives them.
+/// Source: Spring Boot's "Externalized Configuration"; Quarkus's "Configuration Reference Guide".
+const IMPORTS: [&str; 17] = [
+    "springconfigimport",
+    "springconfiglocation",
+    "springconfigadditionallocation",
+    "springconfigname",
+    "springapplicationjson",
+    "springcloudconfiguri",
+    "springcloudconfigdiscovery",
+    "springcloudconsulconfig",
+    "springcloudkubernetesconfig",
+    "springcloudnacosconfig",
+    "springcloudzookeeperconfig",
+    "apollobootstrap",
+    "quarkusconfiglocations",
+    "quarkusconsulconfig",
+    "quarkuskubernetesconfig",
+    "quarkusspringcloudconfig",
+    "smallryeconfiglocations",
+];
+const ACTIVATIONS: [&str; 5] =
+    ["springprofilesactive", "springprofilesinclude", "springprofilesdefault", "springprofilesgroup", "quarkusprofile"];
+
+/// A key under Spring's Kafka prefix that has one of these words is known, or is about something that no answer depends on.
+/// The maps `properties` and `configuration` go to Kafka's client, which ignores the names that it doesn't have.
+/// Source: KafkaProperties in Spring Boot 3.5; KafkaBinderConfigurationProperties and KafkaProducerProperties in Spring
+/// Cloud Stream 4.3.
+const UNDERSTOOD_WORDS: &str = "properties configuration acks retries idempotence timeout backoff linger flight \
+    replication replicas insync consumer consumers listener admin streams retry template dlq dlt group offset poll \
+    concurrency bootstrap bootstrapservers broker brokers server servers host port url zk client id topic topics \
+    partition partitions partitioner serializer deserializer serde schema registry json avro key header headers batch \
+    buffer size bytes compression security ssl sasl jaas username password certificate transaction transactional \
+    transactions interceptor metrics metadata observation health block sync";
+
+/// `lines` are those that are left once the documents have been taken out.
+pub(super) fn note(keys: &Keys, lines: &[Line], profiles: &Profiles, facts: &mut Facts) {
+    let set_by_variables = BTreeSet::from_iter(
+        keys.all.iter().filter(|key| key.is_variable).filter_map(|key| Some(Mention::of(&key.name)?.fact)),
+    );
+    let switched_off = keys.all.iter().filter(|key| key.value == "false");
+    let switched_off = Vec::from_iter(switched_off.filter_map(|key| key.name.strip_suffix("enabled")).take(100));
+    for key in keys.all.iter().filter(|key| !key.value.is_empty()) {
+        let name = squeeze(&key.name);
+        let begins = |starts: &[&str]| starts.iter().any(|start| name.starts_with(start));
+        let is_off = || switched_off.iter().any(|start| start.contains("config") && key.name.starts_with(start));
+        let cause = match () {
+            // Inline JSON is read like any other text.
+            () if begins(&IMPORTS) && !is_off() && !key.value.starts_with('{') => {
+                "this imports configuration that the input doesn't show, and that can override the producer's settings."
+            }
+            () if begins(&ACTIVATIONS) && !profiles.shows_all(&key.value) => {
+                "this activates a profile that the input doesn't show, and whose file can override the producer's settings."
+            }
+            () if name.starts_with("mpmessagingoutgoing") && name.ends_with("kafkaconfiguration") => {
+                "this channel takes its producer's settings from a bean in the application's code."
+            }
+            () if is_unknown(key) => {
+                let cause = "Highwater doesn't know this key, which the application may use to configure its producer.";
+                facts.cannot_see([Fact::Acks], key.line, cause);
+                continue;
+            }
+            () => continue,
+        };
+        // A variable wins over every file.
+        facts.cannot_see(OF_PRODUCERS.into_iter().filter(|fact| !set_by_variables.contains(fact)), key.line, cause);
+    }
+    if let Some(line) = channel::binding_of_unknown_binder(&keys.all) {
+        let cause = "the input doesn't say which binder this binding uses. Only that of Kafka Streams has acks=all.";
+        facts.cannot_see([Fact::Acks], line, cause);
+    }
+    note_keys_in_other_text(keys, lines, facts);
+}
+
+/// Whether the key is under one of Spring's prefixes for Kafka, and says nothing that is understood.
+fn is_unknown(key: &Key) -> bool {
+    let name = key.name.split_once(".environment.").map_or(key.name.as_str(), |(_, name)| name);
+    let Some(rest) = name.strip_prefix("spring.kafka.").or(name.strip_prefix("spring.cloud.stream.kafka.")) else {
+        return false;
+    };
+    // The name of a binding is the user's.
+    let rest = Framework::CloudStream.channel_of(key).map_or(rest, |(_, rest)| rest);
+    let is_understood = |word: &str| match key.is_variable {
+        // A variable joins the words of a key.
+        true => UNDERSTOOD_WORDS.split(' ').any(|known| word == known || known.len() > 3 && word.contains(known)),
+        false => UNDERSTOOD_WORDS.split(' ').any(|known| word == known),
+    };
+    !matches!(rest, "enabled" | "enable") && !words(rest).iter().any(|word| is_understood(word))
+}
+
+/// A channel in a command or in code isn't found as one, and yet may have its framework's default of acks=1.
+fn note_keys_in_other_text(keys: &Keys, lines: &[Line], facts: &mut Facts) {
+    if keys.all.iter().any(|key| Framework::ALL.into_iter().any(|it| it.has_weak_acks() && it.is_shown_by(key))) {
+        return;
+    }
+    let prefixes =
+        phrases!(["spring.cloud.stream.", "SPRING_CLOUD_STREAM_", "mp.messaging.outgoing.", "MP_MESSAGING_OUTGOING_"]);
+    let texts = lines.iter().filter(|line| !line.commented).map(|line| (line.number, &line.text));
+    let mut texts = texts.chain(keys.all.iter().map(|key| (key.line, &key.value)));
+    if let Some((line, _)) = texts.find(|(_, text)| prefixes.any_in(text)) {
+        facts.cannot_see([Fact::Acks], line, "this has the key of a framework whose producers use acks=1 by default.");
+    }
+}

@@ -1,0 +1,213 @@
+//! The places from which a container gets settings, besides its own variables: files of variables, mounted files, other
+//! services, its command and its image.
+
+use super::Reader;
+use super::image::{self, Image};
+use super::mention::{Mention, squeeze};
+use super::mount::Mount;
+use super::shown::Shown;
+use super::yaml::Node;
+use crate::basis::Fact;
+use crate::facts::TRANSACTION_SETTINGS;
+use crate::unseen::{OF_BROKERS, OF_PRODUCERS};
+
+/// The scripts with which the known images start, and which read their variables.
+pub(super) const IMAGE_SCRIPTS: [&str; 2] = ["/docker/run", "/scripts/kafka/run.sh"];
+/// The folders of those scripts and their templates.
+const SCRIPT_FOLDERS: [&str; 4] =
+    ["/etc/kafka/docker", "/etc/confluent/docker", "/opt/bitnami/scripts", "/docker-entrypoint-initdb.d"];
+pub(super) const SERVER_START: &str = "kafka-server-start";
+
+const VARIABLES: &str = "this adds variables that the input doesn't show.";
+const INHERITED: &str = "this takes settings or volumes from another service, which isn't followed.";
+const MOUNTED: &str = "this mount may have a server.properties that the input doesn't show.";
+const MOUNTED_AND_PREFERRED: &str = "with a mounted server.properties, this image ignores its variables.";
+const SCRIPT: &str = "this runs a script that could change any setting, and that the input doesn't show.";
+const STARTED_WITH_FILE: &str = "this starts the broker with a properties file that the input doesn't show.";
+const SAMPLE: &str = "this image gives Kafka's internal topics one replica, unless a variable changes that.";
+const UNKNOWN_IMAGE: &str =
+    "Highwater doesn't know this image. Many give Kafka's internal topics one replica by default.";
+
+struct SettingSource {
+    line: usize,
+    cause: &'static str,
+    /// The text has its contents too.
+    is_shown: bool,
+    /// It wins over the container's variables.
+    overrides: bool,
+    /// It is a file of settings, and no script or service.
+    is_file: bool,
+}
+
+impl SettingSource {
+    fn unseen(line: usize, cause: &'static str) -> SettingSource {
+        SettingSource { line, cause, is_shown: false, overrides: false, is_file: false }
+    }
+
+    fn file(line: usize, cause: &'static str, is_shown: bool) -> SettingSource {
+        SettingSource { line, cause, is_shown, overrides: false, is_file: true }
+    }
+}
+
+/// What a container runs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Program {
+    ImageScript,
+    Broker,
+    Tool,
+    Other,
+}
+
+pub(super) struct SettingSources {
+    /// All but its command and its image.
+    list: Vec<SettingSource>,
+    /// Its entrypoint, command and arguments, and the line of the first.
+    command: String,
+    command_line: usize,
+    program: Program,
+}
+
+/// The files and resources from which a container takes variables.
+fn of_variables(node: &Node, shown: &Shown) -> Vec<SettingSource> {
+    let source = |line, is_shown| SettingSource::file(line, VARIABLES, is_shown);
+    let file = node.line_of("envfile").map(|line| source(line, shown.has_variables));
+    let is_shown = |item: &Node| item.get("configmapref.name").is_some_and(|it| shown.config_maps.contains(it.text()));
+    let resources = node.items_at("envfrom").map(|item| source(item.line, is_shown(item)));
+    let base = node.line_of("extends").map(|line| SettingSource::unseen(line, INHERITED));
+    file.into_iter().chain(resources).chain(base).collect()
+}
+
+impl SettingSources {
+    /// `image` is `None` unless a known image starts as usual. `has_settings`: a variable sets a deciding fact.
+    pub fn of(node: &Node, image: Option<&Image>, has_settings: bool, mounts: &[Mount<'_>], shown: &Shown) -> Self {
+        let is_command = |key: &Node| ["entrypoint", "command", "args"].contains(&&*squeeze(key.text()));
+        let parts = Vec::from_iter(node.entries().iter().filter(|(key, _)| is_command(key)));
+        let command = Vec::from_iter(parts.iter().map(|(key, value)| shown.text_of(node, key, value))).join(" ");
+        let program = match () {
+            () if parts.is_empty() || IMAGE_SCRIPTS.iter().any(|it| command.contains(it)) => Program::ImageScript,
+            () if command.contains(SERVER_START) => Program::Broker,
+            () if phrases!(["kafka-topics", "kafka-configs", "kafka-acls", "cub "]).any_in(&command) => Program::Tool,
+            () => Program::Other,
+        };
+        let mounted = mounts.iter().filter_map(|mount| {
+            let is_shown = shown.has_properties || shown.config_maps.contains(mount.source);
+            let source = SettingSource::file(mount.line, MOUNTED, is_shown);
+            match image {
+                _ if SCRIPT_FOLDERS.iter().any(|it| image::is_inside(mount.path, it))
+                    && !mount.path.ends_with(".properties") =>
+                {
+                    Some(SettingSource { overrides: true, ..SettingSource::unseen(mount.line, SCRIPT) })
+                }
+                None => mount.may_configure_broker().then_some(source),
+                // The volume for the data may be above such a file too.
+                Some(image) if mount.covers(image.default_log_dir(/* has_variables */ true)) => None,
+                Some(image) if !image.properties_files.iter().any(|file| mount.covers(file)) => None,
+                Some(image) if image.prefers_its_file && has_settings => {
+                    Some(SettingSource {
+                        overrides: true,
+                        ..SettingSource::file(mount.line, MOUNTED_AND_PREFERRED, /* is_shown */ false)
+                    })
+                }
+                Some(_) => Some(source),
+            }
+        });
+        let borrowed = node.line_of("volumesfrom").map(|line| SettingSource::unseen(line, INHERITED));
+        let list = of_variables(node, shown).into_iter().chain(mounted).chain(borrowed).collect();
+        SettingSources { list, command, command_line: parts.first().map_or(0, |(key, _)| key.line), program }
+    }
+
+    pub fn has_file(&self) -> bool {
+        self.list.iter().any(|source| source.is_file)
+    }
+
+    pub fn has_shown_file(&self) -> bool {
+        self.list.iter().any(|source| source.is_shown)
+    }
+
+    pub fn has_unseen_file(&self) -> bool {
+        self.list.iter().any(|source| source.is_file && !source.is_shown)
+    }
+
+    pub fn runs_a_tool(&self) -> bool {
+        self.program == Program::Tool
+    }
+
+    /// Whether the command runs more than it shows: another script, or arguments from a variable.
+    fn runs_unseen_script(&self) -> bool {
+        let own = regex!(r"\S*(?:kafka-[\w-]+|/scripts/kafka/\w+)\.sh|\. +/etc/\w+/docker/\S+");
+        let other =
+            regex!(r#"\.sh\b|(?:^|[\s;&"'(])(?:source|eval|envsubst|\.) |--override[ =]+["']?\$|\.properties +\$"#);
+        self.program == Program::Other || other.is_match(&own.replace_all(&self.command, ""))
+    }
+}
+
+/// Whether the settings for which `is_set` holds decide the fact.
+fn is_decided(fact: Fact, is_set: &dyn Fn(&str) -> bool) -> bool {
+    match fact {
+        Fact::TransactionLog => TRANSACTION_SETTINGS.into_iter().all(is_set),
+        Fact::Storage => is_set("log.dirs"),
+        _ => fact.setting().is_some_and(is_set),
+    }
+}
+
+impl Reader {
+    /// Records what a broker's container could get from the sources that the text doesn't show. `variables` has the
+    /// settings in its own environment.
+    pub(super) fn note_unseen_sources(&mut self, node: &Node, name: &str, variables: &[&str], all: &SettingSources) {
+        if all.runs_a_tool() {
+            return;
+        }
+        let (shown, facts) = (&self.shown, &mut self.facts);
+        let has_shown_file = all.has_shown_file();
+        let left_open = |is_set: &dyn Fn(&str) -> bool| {
+            Vec::from_iter(OF_BROKERS.into_iter().filter(|fact| !is_decided(*fact, is_set)))
+        };
+        let is_in_command = |setting: &str| all.command.contains(&format!("{setting}="));
+        // Only the image's script turns variables into settings.
+        let is_own = |setting: &str| match all.program {
+            Program::Broker => is_in_command(setting),
+            _ => variables.contains(&setting),
+        };
+        for source in all.list.iter().filter(|source| !source.is_shown) {
+            facts.cannot_see(left_open(&|setting| is_own(setting) && !source.overrides), source.line, source.cause);
+        }
+        if all.runs_unseen_script() {
+            facts.cannot_see(OF_BROKERS, all.command_line, SCRIPT);
+        }
+        if all.program == Program::Broker {
+            if !has_shown_file && !shown.has_properties {
+                facts.cannot_see(left_open(&is_own), all.command_line, STARTED_WITH_FILE);
+            }
+            return;
+        }
+        if all.command.contains("LOG_DIR") {
+            facts.cannot_see([Fact::Storage], all.command_line, "this command may move the logs.");
+        }
+        let Some(line) = node.line_of("image").or(node.line_of("build")) else { return };
+        let cause = match Image::named(name) {
+            _ if image::has_sample_defaults(name) => SAMPLE,
+            None if !has_shown_file => UNKNOWN_IMAGE,
+            _ => return,
+        };
+        let is_set = |setting: &str| is_own(setting) || has_shown_file && shown.sets(setting);
+        let internal = [Fact::OffsetsCopies, Fact::TransactionLog];
+        facts.cannot_see(internal.into_iter().filter(|fact| !is_decided(*fact, &is_set)), line, cause);
+    }
+
+    /// The same for the container of an application whose variables configure a producer.
+    pub(super) fn note_unseen_sources_of_producer(&mut self, node: &Node, variables: &[&str]) {
+        let sets = |fact| variables.iter().any(|name| Mention::of(name).is_some_and(|it| it.fact == fact));
+        let prefixes = ["SPRING_KAFKA_", "SPRING_CLOUD_STREAM_", "MP_MESSAGING_"];
+        if !sets(Fact::Acks) && !variables.iter().any(|name| prefixes.iter().any(|it| name.starts_with(it))) {
+            return;
+        }
+        let is_config = |text: &str| regex!(r"/config/?(?::\w+)?$|/application[\w-]*\.(?:ya?ml|prop)").is_match(text);
+        let mounts = node.items_at("volumes").chain(node.items_at("volumemounts"));
+        let mounted = mounts
+            .filter(|mount| is_config(mount.any_of(&["mountpath", "target"]).unwrap_or(mount).text()))
+            .map(|mount| SettingSource::unseen(mount.line, "this mount may configure the producer."));
+        for source in of_variables(node, &self.shown).into_iter().chain(mounted).filter(|source| !source.is_shown) {
+            self.facts.cannot_see(OF_PRODUCERS.into_iter().filter(|fact| !sets(*fact)), source.line, source.cause);
+        }
+    }
+}

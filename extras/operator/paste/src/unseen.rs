@@ -1,0 +1,42 @@
+//! What a text refers to without showing it, such as an `env_file`, a mounted folder or an imported file.
+//!
+//! An all-clear needs every line that could affect it to be understood. So a reader that meets such a line records the
+//! facts that it could change. That changes no value, and so can't hide a weak spot. It only keeps a safe value from
+//! counting until the user, or the output of a tool, confirms it.
+
+use crate::basis::Fact;
+use crate::facts::Facts;
+
+/// The facts that the settings of a broker or controller decide.
+pub(crate) const OF_BROKERS: [Fact; 7] = [
+    Fact::Copies,
+    Fact::MinIsr,
+    Fact::UncleanElection,
+    Fact::OffsetsCopies,
+    Fact::TransactionLog,
+    Fact::Controllers,
+    Fact::Storage,
+];
+pub(crate) const OF_PRODUCERS: [Fact; 2] = [Fact::Acks, Fact::Idempotence];
+
+/// A line that could change a fact in a way that the text doesn't show.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub struct Unseen {
+    pub line: usize,
+    /// A sentence that begins in lower case.
+    pub cause: &'static str,
+}
+
+impl Facts {
+    /// For each fact, the first line to be recorded is the one that an answer names.
+    pub(crate) fn cannot_see(&mut self, facts: impl IntoIterator<Item = Fact>, line: usize, cause: &'static str) {
+        for fact in facts {
+            self.unseen.entry(fact).or_insert(Unseen { line, cause });
+        }
+    }
+
+    /// For a line that could set anything.
+    pub(crate) fn cannot_see_anything(&mut self, line: usize, cause: &'static str) {
+        self.cannot_see(OF_BROKERS.into_iter().chain(OF_PRODUCERS), line, cause);
+    }
+}

@@ -1,0 +1,313 @@
+//! An all-clear needs every line that could affect it to be understood, and an ordinary file still gets one. The files are
+//! in `tests/unseen` and `tests/all_clear`.
+
+use paste::basis::Fact;
+use paste::layout::Describes;
+use planner::Planner;
+use planner::answer::{Outcome, Question};
+use planner::loss::FaultKind::Crash;
+use planner::loss::decision::Verdict;
+use planner::loss::{LossSearch, LossSource};
+
+use crate::claims::ask;
+use crate::consistency::stored_pastes;
+use crate::decision::{decide, pasted};
+use crate::loss::request;
+use crate::pastes::plan;
+
+const ALL_SAFE: &str = "--copies 3 --min-isr 2 --unclean-election false --offsets-copies 3 --transaction-log 3/2 \
+                        --voters separate --storage persistent --acks all --idempotence true";
+
+/// The file in one of the folders whose path there begins like this.
+fn input(start: &str) -> String {
+    stored_pastes().into_iter().find(|(path, _)| path.contains(&format!("tests/{start}"))).unwrap().1
+}
+
+fn sound(name: &str) -> String {
+    input(&format!("all_clear/{name}"))
+}
+
+#[track_caller]
+fn edited(text: &str, old: &str, new: &str) -> String {
+    assert!(text.contains(old), "{old} is not in\n{text}");
+    text.replacen(old, new, 1)
+}
+
+/// What "Are there weak spots?" finds. Panics if the search for a lost record, which *Check* runs, finds something else.
+#[track_caller]
+fn verdict(text: &str) -> Option<Outcome> {
+    let outcome = Planner::new(text, &Default::default()).ok()?.answer(&Question::WeakSpots).ok()?.outcome;
+    let report = LossSearch::new(text, request(LossSource::Paste, 0, &[Crash])).ok()?.advance(0).ok()?;
+    // A producer's file says nothing about the topic, which the search then gives Kafka's default of 1.
+    let is_of_producer = report.facts.iter().any(|it| it.fact == Fact::MinIsr && it.is_default());
+    let mut changes = report.recommendations.iter().flat_map(|it| &it.changes);
+    let has_weak_spot = changes.any(|it| !is_of_producer || it.name != "min.insync.replicas")
+        || report.recommendations.iter().any(|it| it.volatility.is_some())
+        || !report.other_weak_spots.is_empty();
+    match outcome {
+        Outcome::Ok => assert!(report.may_approve && !has_weak_spot, "{text}\n{report:#?}"),
+        Outcome::Unknown => assert!(!report.may_approve || has_weak_spot, "{text}\n{report:#?}"),
+        Outcome::Harmful => assert!(has_weak_spot || is_of_producer, "{text}\n{report:#?}"),
+    }
+    Some(outcome)
+}
+
+/// The verdict names the first line that has `sign`, and the flag. With the values in force, there is an all-clear.
+#[track_caller]
+fn assert_unknown(text: &str, sign: &str, flag: &str) {
+    let line = 1 + text.lines().position(|line| line.contains(sign)).unwrap();
+    assert_eq!(verdict(text), Some(Outcome::Unknown), "{text}\n{}", plan(text, "weak-spots").text);
+    plan(text, "weak-spots").exits(3).says(&["Unknown.", &format!("ine {line}"), flag, "The safe value"]);
+    ask(text, &format!("weak-spots {ALL_SAFE}")).exits(0);
+}
+
+#[test]
+fn sound_files_get_an_all_clear() {
+    let mut all_clears = 0;
+    for (path, text) in stored_pastes() {
+        if path.contains("tests/all_clear/") {
+            plan(&text, "weak-spots").exits(0).omits(&["Not understood"]);
+            assert_eq!(verdict(&text), Some(Outcome::Ok), "{path}");
+        }
+        all_clears += usize::from(plan(&text, "weak-spots").status == 0);
+    }
+    println!("{all_clears} stored inputs get an all-clear");
+    assert!(all_clears >= 30, "{all_clears}");
+}
+
+/// KafkaDockerWrapper.prepareServerConfigs reads /mnt/shared/config, and no other folder.
+#[test]
+fn a_mounted_folder_is_not_assumed_to_move_the_logs() {
+    let text = input("unseen/a-");
+    assert_unknown(&text, "k1-conf:/mnt", "--storage");
+    let decision = decide(&text, pasted(&[(Fact::Acks, "all")]));
+    assert!(decision.verdict == Verdict::Ask && decision.assumed.contains(&Fact::Storage), "{decision:?}");
+    let safe = decision.assumed.iter().map(|fact| (*fact, fact.safe_value())).chain([(Fact::Acks, "all".into())]);
+    assert_eq!(
+        decide(&text, planner::loss::LossRequest { facts: safe.collect(), ..pasted(&[]) }).verdict,
+        Verdict::Keep
+    );
+    plan(&text.replace("/mnt/shared/config", "/opt/agent/config"), "weak-spots").exits(1).says(&["not on a volume"]);
+    // The mounted file settles it, either way.
+    let with_file = |line: &str| format!("{text}\n# server.properties\nlisteners=PLAINTEXT://:9092\n{line}");
+    assert_eq!(verdict(&with_file("log.dirs=/var/lib/kafka/data")), Some(Outcome::Ok));
+    assert_eq!(verdict(&with_file("")), Some(Outcome::Harmful));
+    assert_unknown(&planner::import(&text).unwrap(), "From the paste", "--storage");
+}
+
+#[test]
+fn a_container_s_other_sources_leave_its_settings_open() {
+    let (compose, environment) = (sound("compose-confluent"), "    environment:\n");
+    for (lines, flag) in [
+        ("env_file: kafka.env", "--unclean-election"),
+        ("extends: {file: base.yml, service: kafka}", "--unclean-election"),
+        ("volumes_from: [tools]", "--unclean-election"),
+        ("command: /scripts/start.sh", "--min-isr"),
+        ("command: sh -c 'source /run/extra && /etc/confluent/docker/run'", "--min-isr"),
+        ("command: kafka-server-start /etc/kafka/own.properties", "--min-isr"),
+        ("configs: [{source: start, target: /etc/confluent/docker/run}]", "--min-isr"),
+    ] {
+        assert_unknown(&edited(&compose, environment, &format!("    {lines}\n{environment}")), lines, flag);
+    }
+    assert_unknown(&edited(&compose, environment, &format!("{environment}      <<: *tuning\n")), "<<", "--min-isr");
+    let own_image = compose.replace("confluentinc/cp-kafka", "shop/kafka");
+    assert_eq!(verdict(&own_image), Some(Outcome::Ok));
+    assert_unknown(&own_image.replace("KAFKA_OFFSETS", "#"), "image", "--offsets-copies");
+    assert_unknown(&own_image.replace(":/var/lib/kafka/data", ":/mnt"), "image", "--storage");
+    let bitnami = sound("compose-bitnami");
+    let file = "      - ./kafka.properties:/bitnami/kafka/config/server.properties\n      - k1:";
+    assert_unknown(&edited(&bitnami, "      - k1:", file), "./kafka", "--min-isr");
+    let without_log = String::from_iter(bitnami.split_inclusive('\n').filter(|line| !line.contains("TRANSACTION")));
+    assert_unknown(&without_log, "image", "--transaction-log");
+    let pods = sound("statefulset-with-its-configmap");
+    assert_unknown(&edited(&pods, "name: kafka-env", "name: other"), "configMapRef", "--storage");
+    assert_unknown(&edited(&pods, "configMapRef", "secretRef"), "secretRef", "--storage");
+    let reference = "TRANSACTION_STATE_LOG_MIN_ISR\n              valueFrom: {configMapKeyRef: {name: a, key: b}}";
+    let script = sound("statefulset-with-a-script");
+    let text = edited(&script, "TRANSACTION_STATE_LOG_MIN_ISR\n              value: \"2\"", reference);
+    assert_unknown(&text, "LOG_MIN_ISR", "--transaction-log");
+    assert_unknown(&edited(&script, "exec /etc", "/scripts/tune.sh; exec /etc"), "command:", "--min-isr");
+}
+
+#[test]
+fn a_chart_or_a_resource_can_refer_to_what_is_not_shown() {
+    let chart = sound("chart-values");
+    for line in [
+        "existingConfigmap: kafka",
+        "extraEnvVarsSecret: tuning",
+        "extraEnvVarsCM: tuning",
+        "envFrom: [{configMapRef: {name: a}}]",
+        "command: [/start]",
+        "extraVolumeMounts: [{name: a, mountPath: /opt/bitnami/kafka/config}]",
+    ] {
+        assert_unknown(&edited(&chart, "controller:\n", &format!("controller:\n  {line}\n")), line, "--min-isr");
+    }
+    let topics = sound("chart-that-creates-topics").replace("    replicationFactor: 1\n", "");
+    assert_unknown(&edited(&topics, "        replicationFactor: 3\n", ""), "name: orders", "--copies");
+    let strimzi = sound("strimzi-with-node-pools");
+    assert_unknown(strimzi.split_once("---\n").unwrap().1, "version:", "--storage");
+}
+
+#[test]
+fn a_template_or_an_included_file_can_set_anything() {
+    let server = sound("kraft-server");
+    for line in ["{% for key in extra %}", "{{ extra_settings }}", "${EXTRA}", "include=/etc/kafka/site.properties"] {
+        assert_unknown(&format!("{server}{line}\n"), line, "--min-isr");
+    }
+    assert_unknown(&edited(&server, "/srv/kafka/a,/srv/kafka/b", "${DATA}"), "log.dirs", "--storage");
+    assert_unknown(&edited(&server, "log.dirs", "#log.dirs"), "listeners", "--storage");
+    assert_unknown(&edited(&server, "=1@k1:9093,2@k2:9093,3@k3:9093", "=${VOTERS}"), "voters", "--voters");
+    assert_unknown(&edited(&sound("dynamic-quorum"), ",k2:9093,k3:9093", ""), "bootstrap", "--voters");
+    let strimzi = sound("strimzi-with-node-pools");
+    assert_unknown(&format!("{strimzi}{{{{- toYaml .Values.extra | nindent 6 }}}}"), "toYaml", "--min-isr");
+    let labels = edited(&strimzi, "  name: shop\n", "  name: shop\n  labels:\n    {{- include \"labels\" . }}\n");
+    assert_eq!(verdict(&labels), Some(Outcome::Ok));
+}
+
+#[test]
+fn a_framework_can_import_what_is_not_shown() {
+    let spring = "spring.kafka.bootstrap-servers=k:9092\nspring.kafka.producer.acks=all\n";
+    for line in [
+        "spring.config.import=optional:configserver:",
+        "spring.cloud.config.uri=http://config:8888",
+        "spring.profiles.active=live",
+        "spring.profiles.active=${PROFILE}",
+        "spring.profiles.include=messaging",
+        "spring.kafka.producer.preset=fast",
+        "spring.kafka.producer.properties=${TUNING}",
+    ] {
+        assert_unknown(&format!("{spring}{line}"), line, "--acks");
+    }
+    for line in ["quarkus.config.locations=/etc/app", "mp.messaging.outgoing.invoices.kafka-configuration=tuned"] {
+        assert_unknown(&format!("{}{line}", sound("quarkus")), line, "--acks");
+    }
+    let container = "services:\n  app:\n    image: shop/app\n    env_file: .env\n    environment:\n      \
+                     SPRING_KAFKA_BOOTSTRAP_SERVERS: k:9092";
+    assert_unknown(container, "env_file", "--acks");
+    assert_unknown(
+        &edited(&sound("producer-in-java"), "producer =", "props.load(file);\nproducer ="),
+        "load",
+        "--acks",
+    );
+    for line in
+        ["spring.kafka.producer.retries=${RETRIES:1000}", "spring.kafka.properties.request.timeout.ms=${T:30000}"]
+    {
+        plan(&format!("{spring}{line}"), "weak-spots").exits(3).says(&["line 3"]);
+    }
+    let switched_off = format!("{spring}spring.cloud.consul.config.enabled=false");
+    assert_eq!(verdict(&switched_off), Some(Outcome::Ok));
+}
+
+#[test]
+fn unknown_never_replaces_a_weak_spot() {
+    let (mut compared, ending) = (0, "\n\n{% include 'more' %}\n");
+    for (path, text) in stored_pastes().into_iter().filter(|(_, text)| text.len() < 5_000) {
+        let spots = |text: &str| {
+            let answer = Planner::new(text, &Default::default()).ok()?.answer(&Question::WeakSpots).ok()?;
+            (answer.outcome == Outcome::Harmful).then_some(answer.weak_spots)
+        };
+        if let Some(before) = spots(&text) {
+            compared += 1;
+            assert_eq!(spots(&format!("{text}{ending}")), Some(before), "{path}");
+        }
+    }
+    assert!(compared > 50, "{compared}");
+    // Nor does the file's value hide the one that the user has looked up.
+    let open = sound("kraft-server") + ending;
+    for flag in ["copies 1", "min-isr 1", "unclean-election true", "offsets-copies 1", "transaction-log 3/1"] {
+        ask(&open, &format!("weak-spots --{flag}")).exits(1);
+    }
+}
+
+/// KafkaBinderConfigurationProperties.requiredAcks is 1. Kafka Streams sets no acks, so it has the Java client's.
+#[test]
+fn the_channels_decide_the_client() {
+    let (binding, streams) = (input("unseen/b-"), input("unseen/d-"));
+    for text in [binding.as_str(), binding.split_once('\n').unwrap().1, "SPRING_CLOUD_STREAM_BINDINGS_A_DESTINATION=a"]
+    {
+        plan(text, "weak-spots").exits(1).says(&["acks=1", "before 5.0.2"]);
+        assert_eq!(verdict(text), Some(Outcome::Harmful));
+    }
+    assert_eq!(verdict(&streams), Some(Outcome::Ok));
+    let with = |lines: &str| format!("{streams}spring.cloud.stream.{lines}");
+    assert_eq!(verdict(&with("kafka.streams.binder.configuration.acks=1")), Some(Outcome::Harmful));
+    assert_eq!(verdict(&with("bindings.enrich-out-0.binder=kafka")), Some(Outcome::Harmful));
+    assert_unknown(&with("kafka.binder.auto-create-topics=false"), "enrich-out-0", "--acks");
+    assert_unknown(&binding.replace("invoices-out", "invoices-in-0"), "invoices-in", "--acks");
+    let rabbit = "spring.rabbitmq.host=r\nspring.cloud.stream.bindings.a-out-0.destination=a";
+    plan(rabbit, "weak-spots").exits(2);
+}
+
+#[test]
+fn internal_topics_are_held_to_the_same_standard() {
+    let text = input("unseen/c-");
+    plan(&text, "weak-spots").exits(1).says(&["commit a transaction", "transaction.state.log.min.isr=2 in line 9"]);
+    ask(&text, "weak-spots --transaction-log unused").exits(0);
+    let (server, compose) = (sound("kraft-server"), sound("compose-confluent"));
+    let own_minimum = sound("strimzi-with-node-pools").replace("      min.insync.replicas: 2\n", "");
+    let listing = "Topic: a\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n\
+                   \tTopic: a\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\n";
+    let offsets = listing.replace(": a", ": __consumer_offsets").replace("replicas=2", "replicas=1");
+    for (text, topic) in [
+        (text.clone(), "__transaction_state"),
+        (edited(&compose, "LOG_MIN_ISR: 2", "LOG_MIN_ISR: 1"), "__transaction_state"),
+        (edited(&compose, "LOG_MIN_ISR: 2", "LOG_MIN_ISR: ${ISR:-1}"), "__transaction_state"),
+        (format!("{server}kafka-server-start.sh a --override transaction.state.log.min.isr=1"), "__transaction_state"),
+        (edited(&server, "state.topic.min.isr=2", "state.topic.min.isr=1"), "__share_group_state"),
+        (
+            edited(&server, "state.topic.replication.factor=3", "state.topic.replication.factor=1"),
+            "__share_group_state",
+        ),
+        (format!("{server}rlmm.config.remote.log.metadata.topic.replication.factor=1"), "__remote_log_metadata"),
+        (edited(&sound("connect-worker"), "factor=3", "factor=1"), "config topic"),
+        (format!("{own_minimum}---\n{}", sound("strimzi-topic")), "__consumer_offsets"),
+        (format!("{listing}{offsets}"), "__consumer_offsets"),
+    ] {
+        plan(&text, "weak-spots").exits(1).says(&[topic]);
+        assert_eq!(verdict(&text), Some(Outcome::Harmful));
+    }
+    assert_unknown(
+        &edited(&compose, "OFFSETS_TOPIC_REPLICATION_FACTOR: 3", "OFFSETS_TOPIC_REPLICATION_FACTOR: $N"),
+        "$N",
+        "--offsets",
+    );
+}
+
+#[test]
+fn a_job_s_key_is_not_offered_for_the_brokers() {
+    let text = input("unseen/e-");
+    plan(&text, "weak-spots").exits(1).says(&["default.replication.factor", "doesn't know the key"]).omits(&["Factor"]);
+    plan(&text.replace("enabled: false", "enabled: true"), "weak-spots")
+        .says(&["replicationFactor: 3 in line 9"])
+        .omits(&["in line 9, for every broker"]);
+}
+
+#[test]
+fn a_key_or_a_title_reports_no_error() {
+    let text = input("unseen/f-");
+    for comment in ["stopOnError: false", "FailOnException=true", "Error handling", "java.io.IOException: true"] {
+        plan(&text.replace("stopOnError: false", comment), "weak-spots").exits(0).omits(&["error"]);
+    }
+    plan("acks=all\nstopOnError: false", "weak-spots").omits(&["Error in the text"]);
+    plan("acks=all\n# java.io.IOException: No space left on device", "weak-spots").exits(3);
+}
+
+/// Observed on 4.3.1: with 60 s and 90 s, a send to a frozen leader failed in 2 of 2 runs.
+#[test]
+fn a_java_request_can_wait_twice_its_timeout() {
+    let text = input("unseen/g-");
+    plan(&text, "weak-spots").exits(1).says(&["delivery.timeout.ms=120000 in line 4"]);
+    for (timeout, expected) in [("119999", Outcome::Harmful), ("120000", Outcome::Ok)] {
+        assert_eq!(verdict(&text.replace("90000", timeout)), Some(expected));
+    }
+    assert_eq!(verdict(&format!("{text}request.timeout.ms=10000")), Some(Outcome::Harmful));
+    ask(&text, "weak-spots --client librdkafka --idempotence true").exits(0);
+}
+
+#[test]
+fn the_search_and_the_list_of_weak_spots_agree_about_every_stored_file() {
+    let is_file =
+        |text: &str| Planner::new(text, &Default::default()).is_ok_and(|it| it.layout().describes != Describes::State);
+    let verdicts = stored_pastes().into_iter().filter(|(_, text)| is_file(text)).filter_map(|(_, text)| verdict(&text));
+    assert!(verdicts.count() > 70);
+}
