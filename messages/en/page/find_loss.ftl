@@ -45,7 +45,10 @@ whyKeep = Every acknowledged record is on at least two brokers, and writes conti
 keepAssumes = This assumes persistent disks, working controllers, and producers that handle failed sends.
 keepWithoutElr = Without eligible leader replicas, the recommended settings don’t prevent the loss in the table either.
 noProblemInFile = No problem found in this file.
-otherWeakSpot = These settings need no change, but the cluster has another weak spot.
+otherWeakSpot = These settings need no change, but there is another weak spot.
+# Each of these two goes before a request, such as "One more value is needed."
+hasWeakSpot = There is a weak spot.
+isUnknown = Unknown.
 checkedInFile = The replication factor, min.insync.replicas, unclean leader election and acks were checked, as were any
     storage, retries and timeouts in it.
 whyConfirm = An image, a chart or a framework may not apply a file as it is written, so check the running system too:

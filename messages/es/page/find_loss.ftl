@@ -209,8 +209,12 @@ keepAssumes = Se suponen discos persistentes, controladores que funcionan y prod
 keepWithoutElr = Sin réplicas elegibles como líder, los ajustes recomendados tampoco evitan la pérdida de la tabla.
 # en: 85edebf9
 noProblemInFile = No se encontró ningún problema en este archivo.
-# en: fce206b4
-otherWeakSpot = Estos ajustes no necesitan cambios, pero el clúster tiene otro punto débil.
+# en: a3f5f718
+otherWeakSpot = Estos ajustes no necesitan cambios, pero hay otro punto débil.
+# en: 0ecb95f5
+hasWeakSpot = Hay un punto débil.
+# en: 9a596230
+isUnknown = No se sabe.
 # en: ab597236
 checkedInFile = Se comprobaron el factor de replicación, min.insync.replicas, la elección no limpia y acks, así como el
     almacenamiento, los reintentos y los plazos que figuren en él.

@@ -175,8 +175,12 @@ keepAssumes = 前提是磁盘持久、控制器正常，且生产者会处理发
 keepWithoutElr = 没有 ELR 时，推荐的配置也无法避免表中的丢失。
 # en: 85edebf9
 noProblemInFile = 这个文件中没有发现问题。
-# en: fce206b4
-otherWeakSpot = 这些配置无需修改，但集群还有别的薄弱点。
+# en: a3f5f718
+otherWeakSpot = 这些配置无需修改，但还有别的薄弱点。
+# en: 0ecb95f5
+hasWeakSpot = 存在薄弱点。
+# en: 9a596230
+isUnknown = 未知。
 # en: ab597236
 checkedInFile = 已检查副本因子、min.insync.replicas、Unclean 选举和 acks，以及文件中涉及的存储、重试和超时。
 # en: 5e31df1b

@@ -9,7 +9,7 @@ import { yourClusterLabels } from '../../src/text/labels/your_cluster';
 import type { Words } from '../../src/text/words';
 import type { Basis, Decision, Edit, Hint, LossCase, Recommendation, SettingChange, Weakness } from '../../types/plan';
 import { type Form, fieldLabel } from './form';
-import { DEFAULTS, FIELDS, isExample, settingsOfCase } from './question';
+import { DEFAULTS, FIELDS, isExample, OTHER_FIELDS, settingsOfCase } from './question';
 
 export type Answer = Form & { decision: Decision };
 
@@ -59,14 +59,22 @@ function allClear(words: Words, { restsOn, incidents, unsimulatedClient: client 
     : [labels.keep, labels.whyKeep, ...limits, labels.keepAssumes];
 }
 
+/** While values are missing: the verdict that `highwater plan --weak-spots` gives, unless that is an all-clear. */
+function findingSoFar(words: Words, { verdict, otherWeakSpots, doubts }: Decision): string {
+  const labels = findLossLabels(words);
+  if (otherWeakSpots.length > 0) return labels.hasWeakSpot;
+  return verdict === 'unknown' || doubts.length > 0 ? labels.isUnknown : '';
+}
+
 function verdictInWords(words: Words, decision: Decision) {
   const { verdict, weakest, others, assumed, restsOn, unsimulatedClient: client } = decision;
   const labels = findLossLabels(words);
   const say = (tone: string, headline: string, ...sentences: string[]) => ({ tone, headline, sentences });
   if (verdict === 'keep' && decision.otherWeakSpots.length > 0) return say('caution', labels.otherWeakSpot);
   if (verdict === 'keep') return say(restsOn === 'file' ? 'plain' : 'good', ...allClear(words, decision));
-  if (verdict === 'ask') return say('caution', labels.ask({ count: assumed.length }), labels.whyAsk);
-  if (verdict === 'unknown') return say('caution', labels.unknown, labels.whyUnknown);
+  const withFinding = (request: string) => `${findingSoFar(words, decision)} ${request}`.trim();
+  if (verdict === 'ask') return say('caution', withFinding(labels.ask({ count: assumed.length })), labels.whyAsk);
+  if (verdict === 'unknown') return say('caution', withFinding(labels.unknown), labels.whyUnknown);
   const causes = weakest.weaknesses.slice(0, MAX_CAUSES).map((weakness) => weaknessInWords(words, weakest, weakness));
   const isAboutAll = others.length === 0 && weakest.subjects.join() === weakest.case.topic;
   const othersToChange = others.some(({ changes }) => changes.length > 0);
@@ -92,7 +100,8 @@ export function adviceView(answer: Answer): TemplateResult {
   const changesOf = ({ changes }: Recommendation) => changes.map((change) => actionOf(words, change)).join(', ');
   const otherTopics = (other: Recommendation) => html`<li><b>${topicsInWords(words, other)}:</b>
     ${other.changes.length > 0 ? changesOf(other) : labels.nothingToChange}</li>`;
-  const warnings = [...decision.warnings, ...decision.otherWeakSpots];
+  const doubts = verdict === 'change' ? [] : decision.doubts;
+  const warnings = [...decision.otherWeakSpots, ...doubts, ...decision.warnings];
   const hasOthers = verdict === 'change' && decision.others.length > 0;
   return html`${misspelt ? misspeltNote : nothing}
     ${verdict === 'change' ? changeView(answer) : nothing}
@@ -111,10 +120,13 @@ function confirmationView({ words, decision }: Answer): TemplateResult {
 
 const assumedFields = ({ assumed }: Decision) => FIELDS.filter(({ fact }) => assumed.includes(fact));
 
-function questions({ words, decision, supply }: Answer): TemplateResult {
-  const fields = assumedFields(decision).map((field) =>
-    choiceField(fieldLabel(words, field), asOptions(field.values), [], (value) => supply(field, value)),
-  );
+function questions({ words, decision, request, supply }: Answer): TemplateResult {
+  const { names } = yourClusterLabels(words);
+  const others = request.source?.kind === 'paste' ? OTHER_FIELDS : [];
+  const fields = [
+    ...assumedFields(decision).map((field) => ({ ...field, label: fieldLabel(words, field) })),
+    ...others.filter(({ fact }) => decision.assumed.includes(fact)).map((it) => ({ ...it, label: names[it.fact] })),
+  ].map((field) => choiceField(field.label, asOptions(field.values), [], (value) => supply(field, value)));
   return html`<div class="check-ask">${fields}</div>`;
 }
 

@@ -185,7 +185,7 @@ export class CheckPage implements Driver {
       supply: ({ fact, name }, value) =>
         source?.kind === 'paste'
           ? this.#ask({ ...request, source: { ...source, facts: { ...source.facts, [fact]: value } } })
-          : set({ [name]: value }),
+          : name && set({ [name]: value }),
       paste: (content) => void this.#paste(content),
       useStage: () => this.#askAbout({ kind: 'stage' }),
     };

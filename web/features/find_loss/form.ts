@@ -6,7 +6,7 @@ import { asOptions, choiceButtons, choiceField, collapsible, type Options } from
 import { MAX_EDITABLE_CHARACTERS } from '../../src/text/file_text';
 import { findLossLabels } from '../../src/text/labels/find_loss';
 import type { Words } from '../../src/text/words';
-import type { FaultKind } from '../../types/plan';
+import type { Fact, FaultKind } from '../../types/plan';
 import { KAFKA_VERSIONS, PRODUCER_CLIENTS } from '../shared/software';
 import type { CheckRequest, CheckSettings } from './address';
 import { chosenSettings, DEFAULTS, FAULT_COUNTS, FAULT_KINDS, FIELDS, type Field } from './question';
@@ -21,7 +21,7 @@ export interface Form {
   /** Changes the limits of the search, and keeps its source. */
   limit(change: CheckSettings): void;
   /** Gives the value of an assumed fact. */
-  supply(field: Field, value: string): void;
+  supply(field: { fact: Fact; name?: Field['name'] }, value: string): void;
   paste(content: string | readonly Blob[]): void;
   useStage(): void;
 }

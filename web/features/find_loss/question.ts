@@ -32,6 +32,14 @@ export const FIELDS = [
 ] as const;
 export type Field = (typeof FIELDS)[number];
 
+/** The facts that a line of a paste can leave open, and that the address has no parameter for. */
+export const OTHER_FIELDS = [
+  { fact: 'offsets-copies', values: ['1', '2', '3'] },
+  { fact: 'transaction-log', values: ['1/1', '3/1', '3/2', 'unused'] },
+  { fact: 'controllers', values: ['separate', 'combined'] },
+  { fact: 'idempotence', values: ['false', 'true'] },
+] as const;
+
 export const LEVEL_START = {
   ...MAIN_DEFAULTS,
   'replication.factor': '1',
@@ -86,7 +94,8 @@ export function settingsOf({
   weakest,
   assumed,
 }: Pick<Decision, 'verdict' | 'weakest' | 'assumed'>): CheckSettings {
-  if (verdict === 'unknown') return {};
+  const lacksParameter = OTHER_FIELDS.some(({ fact }) => assumed.includes(fact));
+  if (verdict === 'unknown' || (verdict === 'ask' && lacksParameter)) return {};
   const isAssumed = (name: string) => FIELDS.some((field) => field.name === name && assumed.includes(field.fact));
   const isWeak = (name: string) => verdict === 'change' && weakest.changes.some((change) => change.name === name);
   const settings = keeping(settingsOfCase(weakest.case), (name) => !isAssumed(name) || isWeak(name));

@@ -80,6 +80,7 @@ test('of a paste, the address gets the settings, but no name and no assumption t
   expect(settingsOf({ verdict: 'unknown', weakest, assumed: [] })).toEqual({});
   const sound = { ...weakest, weaknesses: [], changes: [], volatility: null };
   expect(settingsOf({ verdict: 'ask', weakest: sound, assumed: ['storage'] }).storage).toBe('unknown');
+  expect(settingsOf({ verdict: 'ask', weakest: sound, assumed: ['transaction-log'] })).toEqual({});
 });
 
 test('the defaults do not pass for the choices of a reader whose only parameter is misspelt', () => {

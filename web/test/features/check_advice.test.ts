@@ -97,3 +97,20 @@ test('an all-clear that rests on a file says so, and gives the command that conf
   expect(shown('file')).toEqual(['No problem found in this file.', 'kafka-topics.sh --describe']);
   for (const restsOn of ['output', 'choices'] as const) expect(shown(restsOn)).toEqual(['Keep these settings.']);
 });
+
+test('a line that could change a setting makes the verdict "Unknown", unless there is a weak spot', () => {
+  const doubts = ["Because of line 4, the input doesn't settle the storage and idempotence."];
+  const shown = (otherWeakSpots: string[]) => {
+    const open = { verdict: 'ask', assumed: ['storage', 'idempotence'], doubts, otherWeakSpots };
+    const decision = { ...(defaultAnswer as unknown as Decision), ...open };
+    const answer = { words: englishWords, request: { source: { kind: 'paste', text: '' } }, decision } as Answer;
+    return new View(
+      () => html`${verdictView(answer)}${adviceView(answer)}`,
+      async () => {},
+    );
+  };
+  expect(shown([]).text('h3')).toBe('Unknown. 2 more values are needed.');
+  expect(shown([]).texts('.check-warning')).toEqual(doubts);
+  expect(shown([]).text('.check-ask')).toMatch(/ephemeral.*Idempotence/s);
+  expect(shown(['ZooKeeper has 1 server.']).text('h3')).toBe('There is a weak spot. 2 more values are needed.');
+});
