@@ -306,6 +306,11 @@ otherWeakSpots: Array<string>,
  */
 doubts: Array<string>, 
 /**
+ * Every weakness in the `recommendations` rests on a value that the input lacks, and that had to be guessed.
+ * @internal
+ */
+isAdviceGuessed: boolean, 
+/**
  * A warning may change the result, so that finding no loss says nothing about the user's settings.
  */
 isInconclusive: boolean, 

@@ -164,6 +164,15 @@ fn print_verdict(report: &LossReport) {
     let (advice, limit) = (String::from_iter(shown.map(ToString::to_string)), limit_of_settings(report));
     let with_limit = |verdict: &str| limit.as_ref().map_or(verdict.into(), |limit| format!("{verdict} {limit}"));
     match Verdict::of(report) {
+        Verdict::Change if report.is_advice_guessed => {
+            if report.other_weak_spots.is_empty() && (report.is_inconclusive || !report.doubts.is_empty()) {
+                eprintln!("Unknown. {}", doubts(report));
+            }
+            eprint!(
+                "The input doesn't show all of the topic's settings. This applies only if they have the \
+                values that the search assumed.\n{advice}"
+            );
+        }
         Verdict::Change => eprint!("{advice}"),
         Verdict::OtherWeakSpot if report.may_approve => {
             eprintln!(

@@ -110,6 +110,15 @@ test('the stage and a paste are searched, and only their settings reach the addr
   await answerHas(page, 'kafka-topics.sh --bootstrap-server localhost:9092 --describe');
   await answerHas(page, 'This is a second opinion from a model of Kafka');
 
+  await check(
+    'default.replication.factor=3\nmin.insync.replicas=2\nunclean.leader.election.enable=false\nacks=all\n' +
+      'transaction.state.log.min.isr=$ISR',
+  );
+  await answerHas(page, 'Unknown. One more value is needed.');
+  await answerHas(page, "Line 5 doesn't give a clear value");
+  await control(page.locator('.check-ask'), '3/1').click();
+  await answerHas(page, 'there is another weak spot.');
+
   await check('kind: KafkaNodePool\nspec:\n  replicas: 3\n  roles: [broker]\n  storage:\n    type: ephemeral');
   await answerHas(page, 'Switch to persistent storage');
   assert.doesNotMatch((await page.locator('.check-incidents').textContent()) ?? '✓', /✓/);

@@ -277,6 +277,8 @@ fn find_loss_tells_a_loss_from_none_and_from_an_error_by_its_status() {
     let verdict =
         "No problem found in this file. These settings kept the record in every run with fewer than 3 faults.";
     assert!(status == Some(1) && output.contains(verdict) && !output.contains("is lost after"), "{output}");
+    let (_, output) = highwater(&["find-loss", "-", "--faults=1"], b"acks=all");
+    assert!(output.contains("only if they have the values that the search assumed.\nRecommended"), "{output}");
     let open = format!("{sound}offsets.topic.replication.factor=${{N}}");
     for (allowed, expected) in [("--allow=lose-disk", 1), ("--allow=isolate", 3)] {
         let (status, output) = highwater(&["find-loss", "-", allowed], open.as_bytes());

@@ -184,6 +184,9 @@ pub struct LossReport {
     /// Sentences that name the lines which keep safe settings from being approved.
     /// @internal
     pub doubts: Vec<String>,
+    /// Every weakness in the `recommendations` rests on a value that the input lacks, and that had to be guessed.
+    /// @internal
+    pub is_advice_guessed: bool,
     /// A warning may change the result, so that finding no loss says nothing about the user's settings.
     pub is_inconclusive: bool,
     /// Settings without a weakness may be approved. Each of the `doubts` prevents that, even if it can't change
@@ -255,7 +258,7 @@ impl LossSearch {
 
     fn starting_with(starts: Vec<Trial>, mut reading: Reading, request: LossRequest) -> LossSearch {
         let recommendations = recommendations(&starts, &reading);
-        if recommendations.iter().all(|one| one.weaknesses.is_empty()) {
+        if !recommendations.iter().flat_map(|one| &one.weaknesses).any(|it| reading.shows(*it)) {
             reading.other_weak_spots.append(&mut reading.remaining_weak_spots);
         }
         let mut search = LossSearch {
@@ -320,6 +323,8 @@ impl LossSearch {
             spoiled_by: self.spoiled_by,
             other_weak_spots: self.reading.other_weak_spots.clone(),
             doubts: self.reading.doubts.clone(),
+            is_advice_guessed: self.weaknesses().next().is_some()
+                && !self.weaknesses().any(|it| self.reading.shows(it)),
             is_inconclusive: self.reading.is_inconclusive,
             may_approve: self.spoiled_by.is_none()
                 && !self.reading.is_inconclusive

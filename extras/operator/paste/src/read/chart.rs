@@ -52,6 +52,7 @@ fn refers_elsewhere(key: &str, value: &Node) -> bool {
     is_about_settings && !key.contains('.') && (is_name || has("from existing ref secret secrets file files"))
         || has("command args entrypoint") && !has("provisioning") && !value.children().any(|it| it.text() == OWN_SCRIPT)
         || has("mounts") && value.children().any(is_config_mount)
+        || has("init") && value.children().flat_map(|it| it.items_at("volumemounts")).any(is_config_mount)
 }
 
 impl Reader {

@@ -113,7 +113,12 @@ impl<'a> Container<'a> {
         let has_shown_file = sources.has_shown_file();
         let given = given.or(if has_shown_file { shown.log_dirs() } else { None }).map(with_defaults);
         let mut dirs: Vec<&str> = match (given.as_deref(), self.image) {
-            (Some(dirs), _) if dirs.contains(['$', '{']) || dirs.is_empty() => Vec::new(),
+            // A folder on a volume stays there, whatever its name is.
+            (Some(dirs), _) if dirs.contains(['$', '{']) || dirs.is_empty() => {
+                let parent = dirs.split(['$', '{']).next().and_then(|start| Some(start.rsplit_once('/')?.0));
+                let is_on_volume = |parent: &&str| !dirs.contains(',') && mounts.iter().any(|it| it.covers(parent));
+                parent.filter(is_on_volume).into_iter().collect()
+            }
             (Some(dirs), _) => dirs.split(',').map(str::trim).collect(),
             (None, Some(_)) if sources.has_unseen_file() => Vec::new(),
             (None, Some(image)) => vec![image.default_log_dir(!self.variables.is_empty() || has_shown_file)],
@@ -252,6 +257,21 @@ impl Reader {
         }
     }
 
+    /// The default of a placeholder can show a weak spot, but no safe value.
+    fn note_placeholders(&mut self, container: &Container<'_>) {
+        let line = container.node.line_of("environment").or(container.node.line_of("env")).unwrap_or_default();
+        for (_, name, _) in container.variables.iter().filter(|(.., value)| value.is_empty() || value.starts_with('$'))
+        {
+            match name.as_str() {
+                "log.dirs" => self.facts.cannot_see([Fact::Storage], line, log_directory::PLACEHOLDER),
+                "process.roles" => {
+                    self.facts.cannot_see([Fact::Controllers], line, "these variables don't show the node's roles.")
+                }
+                _ => {}
+            }
+        }
+    }
+
     fn logs_on_volume(&mut self, mount: &Mount<'_>) {
         if log_directory::is_temporary(&with_defaults(mount.source)) {
             self.facts.note_volatile_logs(Volatility::TemporaryFolder, mount.line);
@@ -272,6 +292,7 @@ impl Reader {
         let image_name = with_defaults(container.node.text_at("image"));
         self.begin_node(name, container, &sources);
         self.note_unseen_sources(container.node, &image_name, &settings, &sources);
+        self.note_placeholders(container);
         let Roles { is_broker, is_controller } = container.roles();
         self.add_brokers(if is_broker { count } else { 0 });
         if is_controller {

@@ -47,6 +47,10 @@ const UNDERSTOOD_WORDS: &str = "properties configuration acks retries idempotenc
     buffer size bytes compression security ssl sasl jaas username password certificate transaction transactional \
     transactions interceptor metrics metadata observation health block sync";
 
+/// Further words in the attributes of an outgoing channel. Source: KafkaConnector in SmallRye Reactive Messaging 4.28.
+const CHANNEL_WORDS: &str = "connector enabled merge broadcast cloud tracing propagate inflight lazy pooled tls \
+    address exchange queue routing durable destination";
+
 /// `lines` are those that are left once the documents have been taken out.
 pub(super) fn note(keys: &Keys, lines: &[Line], profiles: &Profiles, facts: &mut Facts) {
     let set_by_variables = BTreeSet::from_iter(
@@ -86,20 +90,31 @@ pub(super) fn note(keys: &Keys, lines: &[Line], profiles: &Profiles, facts: &mut
     note_keys_in_other_text(keys, lines, facts);
 }
 
-/// Whether the key is under one of Spring's prefixes for Kafka, and says nothing that is understood.
+/// Whether the key is under one of Spring's prefixes for Kafka or belongs to an outgoing channel, and says nothing that is understood.
 fn is_unknown(key: &Key) -> bool {
+    if let Some((_, attribute)) = Framework::SmallRye.channel_of(key) {
+        // A name with dots goes to Kafka's client.
+        let is_known = attribute.contains('.') || attribute.starts_with("waitFor") && key.value == "true";
+        let has_known_word = words(attribute).iter().any(|word| CHANNEL_WORDS.split(' ').any(|known| known == word));
+        return !key.is_variable && !is_known && !has_known_word && !is_understood(key, attribute);
+    }
     let name = key.name.split_once(".environment.").map_or(key.name.as_str(), |(_, name)| name);
     let Some(rest) = name.strip_prefix("spring.kafka.").or(name.strip_prefix("spring.cloud.stream.kafka.")) else {
         return false;
     };
     // The name of a binding is the user's.
     let rest = Framework::CloudStream.channel_of(key).map_or(rest, |(_, rest)| rest);
-    let is_understood = |word: &str| match key.is_variable {
+    !matches!(rest, "enabled" | "enable") && !is_understood(key, rest)
+}
+
+/// `rest` is the part of the key after its prefix.
+fn is_understood(key: &Key, rest: &str) -> bool {
+    let is_known = |word: &str| match key.is_variable {
         // A variable joins the words of a key.
         true => UNDERSTOOD_WORDS.split(' ').any(|known| word == known || known.len() > 3 && word.contains(known)),
         false => UNDERSTOOD_WORDS.split(' ').any(|known| word == known),
     };
-    !matches!(rest, "enabled" | "enable") && !words(rest).iter().any(|word| is_understood(word))
+    words(rest).iter().any(|word| is_known(word))
 }
 
 /// A channel in a command or in code isn't found as one, and yet may have its framework's default of acks=1.

@@ -32,11 +32,12 @@ pub(super) fn note_templates(lines: &[Line], facts: &mut Facts) {
 }
 
 fn cause_in(text: &str) -> Option<&'static str> {
-    let signs = phrases!(["{{", "{%", "<%", "${", "include", "source ", ".env", "valuesFrom", "valueFiles", "patches"]);
+    let signs =
+        phrases!(["{{", "{%", "<%", "$", "@", "include", "source ", ".env", "valuesFrom", "valueFiles", "patches"]);
     if !signs.any_in(text) {
         return None;
     }
-    let is_directive = regex!(r"^(?:- )?(?:\{\{|\{%|<%|\$\{[^}]*\}\s*(?:$|=))").is_match(text)
+    let is_directive = regex!(r"^(?:- )?(?:\{\{|\{%|<%|\$\{[^}]*\}\s*(?:$|=|: )|\$[A-Z_]+$|@[\w.]+@$)").is_match(text)
         && !regex!(r"^(?:\{\{-?\s*(?:/\*|end\b|else\b)|\{%-?\s*(?:end|else)|<%#)|^\{\{[^}]*\}\}[:/]\d").is_match(text);
     // A whole map of settings is a placeholder.
     let is_map = regex!(concat!(
@@ -59,8 +60,17 @@ fn cause_in(text: &str) -> Option<&'static str> {
 /// For the lines of commands and source code. A container's command is judged with the container.
 pub(super) fn note_loaded_files(lines: &[Line], shown: &Shown, facts: &mut Facts) {
     let of_brokers = phrases!(["kafka-server-start", "--env-file", "EnvironmentFile=", ":/mnt/shared/config"]);
-    let of_producers =
-        phrases!(["--producer.config", ".load(", ".putAll(", "buildProducerProperties(", ".GetSection(", ".Bind("]);
+    let of_producers = phrases!([
+        "--producer.config",
+        ".load(",
+        ".putAll(",
+        "buildProducerProperties(",
+        ".GetSection(",
+        ".Bind(",
+        "conf.update(",
+        "config.update(",
+        "...config",
+    ]);
     let outside = || lines.iter().filter(|line| !line.commented && !line.is_in_document);
     if !shown.has_properties
         && !shown.has_variables

@@ -10,6 +10,8 @@ use crate::facts::Source;
 const TEMPORARY: [&[&str]; 6] =
     [&["tmp"], &["temp"], &["var", "tmp"], &["private", "tmp"], &["dev", "shm"], &["windows", "temp"]];
 
+pub(super) const PLACEHOLDER: &str = "the input doesn't show which directory the placeholder in log.dirs stands for.";
+
 /// Whether a directory lasts depends on lines that may follow it.
 #[derive(Default)]
 pub(super) struct LogDirectories {
@@ -59,12 +61,8 @@ impl Reader {
             known.temporary.extend(temporary.map(|path| (path, self.line, is_single)));
         } else if paths(text).any(|path| is_in_temporary_folder(&path) || is_doubtful(&path)) {
             self.unsettle(Fact::Storage, name);
-        } else if regex!(r#"^['"]?(?:\$\w|\$\{[^:}]*\}|\$\{\w+:[^-]|\{\{|<%|%\w)"#).is_match(value) {
-            self.facts.cannot_see(
-                [Fact::Storage],
-                self.line,
-                "the input doesn't show which directory this stands for.",
-            );
+        } else if regex!(r#"^['"/]*(?:\$|\{\{|<%|[%@]\w)"#).is_match(value) {
+            self.facts.cannot_see([Fact::Storage], self.line, PLACEHOLDER);
         }
     }
 

@@ -138,7 +138,9 @@ impl<'a> Survey<'a> {
     fn library(&self) -> Option<(&'static str, usize)> {
         let keys =
             || self.channels.values().flat_map(|channel| channel.keys.iter().map(move |(key, _)| (channel, *key)));
-        let is_for_producer = |key: &Key| meant_setting(key) == Some(ACKS) || key.name.contains("producer");
+        let is_for_producer = |key: &Key| {
+            meant_setting(key) == Some(ACKS) || phrases!(["producer", "output", "stream.source"]).any_in(&key.name)
+        };
         match self.framework {
             Framework::SmallRye => Some((SMALLRYE, keys().map(|(_, key)| key.line).min()?)),
             Framework::CloudStream if self.channels.is_empty() => {

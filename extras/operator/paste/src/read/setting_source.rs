@@ -98,6 +98,7 @@ impl SettingSources {
                 {
                     Some(SettingSource { overrides: true, ..SettingSource::unseen(mount.line, SCRIPT) })
                 }
+                _ if mount.path.starts_with('$') => Some(source),
                 None => mount.may_configure_broker().then_some(source),
                 // The volume for the data may be above such a file too.
                 Some(image) if mount.covers(image.default_log_dir(/* has_variables */ true)) => None,

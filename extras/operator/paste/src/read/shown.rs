@@ -13,7 +13,8 @@ pub(super) struct Shown {
     pub has_properties: bool,
     pub has_variables: bool,
     pub config_maps: BTreeSet<String>,
-    pub has_node_pools: bool,
+    /// The roles of Strimzi's node pools.
+    pub pooled_roles: BTreeSet<String>,
     /// The values of each setting in those files, in ConfigMaps and in blocks of text.
     values: BTreeMap<String, BTreeSet<String>>,
     /// The lines of the blocks of text in documents, by their number.
@@ -36,7 +37,9 @@ impl Shown {
         shown.blocks = blocks.map(|line| (line.number, line.text.clone())).collect();
         let roots = documents.iter().map(|document| &*document.root);
         for resource in roots.flat_map(|root| [root].into_iter().chain(root.items_at("items"))) {
-            shown.has_node_pools |= resource.text_at("kind") == "KafkaNodePool";
+            if resource.text_at("kind") == "KafkaNodePool" {
+                shown.pooled_roles.extend(resource.items_at("spec.roles").map(|role| role.text().to_string()));
+            }
             if resource.text_at("kind") == "ConfigMap" {
                 shown.add_config_map(resource);
             }

@@ -99,9 +99,11 @@ impl Reader {
 
     /// A whole Kafka resource has listeners. Without storage of its own, it leaves the nodes to its pools.
     fn note_missing_node_pools(&mut self, kafka: &Node) {
-        if kafka.get("listeners").is_some() && kafka.get("storage").is_none() && !self.shown.has_node_pools {
-            let cause = "this cluster has its storage and controllers in KafkaNodePools that the input doesn't show.";
-            self.facts.cannot_see([Fact::Storage, Fact::Controllers], kafka.line, cause);
+        if kafka.get("listeners").is_some() && kafka.get("storage").is_none() {
+            let roles = [("broker", Fact::Storage), ("controller", Fact::Controllers)];
+            let missing = roles.into_iter().filter(|(role, _)| !self.shown.pooled_roles.contains(*role));
+            let cause = "this cluster has nodes in a KafkaNodePool that the input doesn't show.";
+            self.facts.cannot_see(missing.map(|(_, fact)| fact), kafka.line, cause);
         }
     }
 

@@ -167,7 +167,7 @@ impl LossSearch {
         self.comparison.get_or_init(compare).as_ref().map_err(String::clone)
     }
 
-    fn weaknesses(&self) -> impl Iterator<Item = Weakness> {
+    pub(super) fn weaknesses(&self) -> impl Iterator<Item = Weakness> {
         self.recommendations.iter().flat_map(|one| one.weaknesses.iter().copied())
     }
 
@@ -191,13 +191,12 @@ impl LossSearch {
 
     fn verdict(&self) -> Verdict {
         let reading = &self.reading;
-        let is_founded = |weakness: Weakness| !reading.guessed.iter().any(|fact| weakness.depends_on(*fact));
         // A fact that stays open although the reader has supplied it is not worth asking for again.
         let can_ask = reading.assumed.iter().any(|fact| !self.request.facts.contains_key(fact));
         let is_open =
             reading.has_flaw || reading.is_inconclusive || !reading.assumed.is_empty() || !reading.doubts.is_empty();
         match () {
-            () if self.weaknesses().any(is_founded) || self.spoiled_by.is_some() => Verdict::Change,
+            () if self.weaknesses().any(|it| reading.shows(it)) || self.spoiled_by.is_some() => Verdict::Change,
             () if can_ask && !reading.has_flaw => Verdict::Ask,
             () if is_open || self.weaknesses().next().is_some() => Verdict::Unknown,
             () => Verdict::Keep,

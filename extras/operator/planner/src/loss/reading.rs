@@ -6,6 +6,7 @@ use paste::facts::{FROM_THE_PASTE, Manager, StrayLogs};
 use paste::layout::{Describes, Layout};
 
 use super::configuration::MAIN_SETTINGS;
+use super::recommendation::Weakness;
 use super::{DECIDING_FACTS, LossRequest, OTHER_FACTS};
 use crate::answer::Hint;
 use crate::answers::{hazards, weak_spots_outside_the_search};
@@ -120,6 +121,11 @@ impl Reading {
         (self.guessed, self.warnings, self.doubts) = (import.guessed, import.warnings, import.doubts);
         (self.rests_on, self.confirmations) = (import.rests_on, import.confirmations);
         Ok(())
+    }
+
+    /// Whether the weakness rests on no guessed value.
+    pub fn shows(&self, weakness: Weakness) -> bool {
+        !self.guessed.iter().any(|fact| weakness.depends_on(*fact))
     }
 
     pub fn rests_on(&self) -> RestsOn {

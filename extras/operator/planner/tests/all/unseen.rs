@@ -114,6 +114,10 @@ fn a_container_s_other_sources_leave_its_settings_open() {
     assert_eq!(verdict(&own_image), Some(Outcome::Ok));
     assert_unknown(&own_image.replace("KAFKA_OFFSETS", "#"), "image", "--offsets-copies");
     assert_unknown(&own_image.replace(":/var/lib/kafka/data", ":/mnt"), "image", "--storage");
+    let (anchors, data) = (sound("compose-with-anchors"), "DIRS: /var/lib/kafka/data");
+    assert_unknown(&edited(&anchors, data, "DIRS: ${DIRS:-/var/lib/kafka/data}"), "    environment:", "--storage");
+    assert_eq!(verdict(&edited(&anchors, data, &format!("{data}/${{HOSTNAME}}"))), Some(Outcome::Ok));
+    assert_unknown(&edited(&anchors, "/opt/jmx/config:ro", "${TARGET}"), "TARGET", "--unclean-election");
     let bitnami = sound("compose-bitnami");
     let file = "      - ./kafka.properties:/bitnami/kafka/config/server.properties\n      - k1:";
     assert_unknown(&edited(&bitnami, "      - k1:", file), "./kafka", "--min-isr");
@@ -138,6 +142,7 @@ fn a_chart_or_a_resource_can_refer_to_what_is_not_shown() {
         "extraEnvVarsCM: tuning",
         "envFrom: [{configMapRef: {name: a}}]",
         "command: [/start]",
+        "initContainers: [{name: a, volumeMounts: [{name: b, mountPath: /config}]}]",
         "extraVolumeMounts: [{name: a, mountPath: /opt/bitnami/kafka/config}]",
     ] {
         assert_unknown(&edited(&chart, "controller:\n", &format!("controller:\n  {line}\n")), line, "--min-isr");
@@ -146,12 +151,20 @@ fn a_chart_or_a_resource_can_refer_to_what_is_not_shown() {
     assert_unknown(&edited(&topics, "        replicationFactor: 3\n", ""), "name: orders", "--copies");
     let strimzi = sound("strimzi-with-node-pools");
     assert_unknown(strimzi.split_once("---\n").unwrap().1, "version:", "--storage");
+    assert_unknown(&edited(&strimzi, "[controller, broker]", "[broker]"), "version:", "--voters");
 }
 
 #[test]
 fn a_template_or_an_included_file_can_set_anything() {
     let server = sound("kraft-server");
-    for line in ["{% for key in extra %}", "{{ extra_settings }}", "${EXTRA}", "include=/etc/kafka/site.properties"] {
+    for line in [
+        "{% for key in extra %}",
+        "{{ extra_settings }}",
+        "${EXTRA}",
+        "$EXTRA",
+        "@extra@",
+        "include=/etc/kafka/site.properties",
+    ] {
         assert_unknown(&format!("{server}{line}\n"), line, "--min-isr");
     }
     assert_unknown(&edited(&server, "/srv/kafka/a,/srv/kafka/b", "${DATA}"), "log.dirs", "--storage");
@@ -178,7 +191,12 @@ fn a_framework_can_import_what_is_not_shown() {
     ] {
         assert_unknown(&format!("{spring}{line}"), line, "--acks");
     }
-    for line in ["quarkus.config.locations=/etc/app", "mp.messaging.outgoing.invoices.kafka-configuration=tuned"] {
+    for line in [
+        "quarkus.config.locations=/etc/app",
+        "mp.messaging.outgoing.invoices.kafka-configuration=tuned",
+        "mp.messaging.outgoing.invoices.preset=fast",
+        "mp.messaging.outgoing.invoices.waitForWriteCompletion=${WAIT}",
+    ] {
         assert_unknown(&format!("{}{line}", sound("quarkus")), line, "--acks");
     }
     let container = "services:\n  app:\n    image: shop/app\n    env_file: .env\n    environment:\n      \
@@ -223,8 +241,12 @@ fn unknown_never_replaces_a_weak_spot() {
 #[test]
 fn the_channels_decide_the_client() {
     let (binding, streams) = (input("unseen/b-"), input("unseen/d-"));
-    for text in [binding.as_str(), binding.split_once('\n').unwrap().1, "SPRING_CLOUD_STREAM_BINDINGS_A_DESTINATION=a"]
-    {
+    for text in [
+        binding.as_str(),
+        binding.split_once('\n').unwrap().1,
+        "SPRING_CLOUD_STREAM_BINDINGS_A_DESTINATION=a",
+        "spring.cloud.stream.output-bindings=a",
+    ] {
         plan(text, "weak-spots").exits(1).says(&["acks=1", "before 5.0.2"]);
         assert_eq!(verdict(text), Some(Outcome::Harmful));
     }
