@@ -971,7 +971,12 @@ export type AckTime = { acks: '1' | 'all',
  */
 median: number | null, 
 /**
- * In µs, of the newest record that has been acknowledged or has failed.
+ * Like `median`, without the time that a new producer took to find the leader.
+ * @internal
+ */
+typical: number | null, 
+/**
+ * In µs, of the newest record that has been acknowledged or has failed, also without that time.
  * @internal
  */
 last: number | null, 
@@ -1515,7 +1520,12 @@ suffix?: string,
 /**
  * Present if it stands in for another producer, and shares that one's name.
  */
-acks?: string, };
+acks?: string, 
+/**
+ * Present if the user has started it by sending with other acks: the producer whose card it shares.
+ * @internal
+ */
+copyOf?: string, };
 
 export type ClientRole = "producer" | "consumer";
 
@@ -1861,7 +1871,12 @@ rate?: number,
 /**
  * A topic that must be among those sent to, if the cluster has too many to send to all.
  */
-topic?: string, } | { "kind": "add-topic" } | { "kind": "add-broker" } | { "kind": "wait-until", micros: number, } | { "kind": "slow-connection", from: string, to: string, millis: number, } | { "kind": "switch-rule", name: string, isOn: boolean, } | { "kind": "configure", scope: ConfigScope, owner: string, name: string, value: string, } | { "kind": "run-tool", command: string, topic: string | null, option: string, } | { "kind": "print-client", client: string, option: string, };
+topic?: string, 
+/**
+ * As in `RecordsToSend`.
+ * @internal
+ */
+from?: string, } | { "kind": "add-topic" } | { "kind": "add-broker" } | { "kind": "wait-until", micros: number, } | { "kind": "slow-connection", from: string, to: string, millis: number, } | { "kind": "switch-rule", name: string, isOn: boolean, } | { "kind": "configure", scope: ConfigScope, owner: string, name: string, value: string, } | { "kind": "run-tool", command: string, topic: string | null, option: string, } | { "kind": "print-client", client: string, option: string, };
 
 export type RecordsToSend = { topic: string, 
 /**
@@ -1880,7 +1895,17 @@ rate: string,
 /**
  * The size of each value, such as `500KB`. May be empty.
  */
-size: string, };
+size: string, 
+/**
+ * The producer to send from, or with other acks its copy. Without it, one with these acks is preferred.
+ * @internal
+ */
+from?: string, 
+/**
+ * With true, a record without a key gets a letter that no other record has as its name.
+ * @internal
+ */
+needsLetter?: boolean, };
 
 export type CommandListing = { 
 /**

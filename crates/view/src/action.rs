@@ -29,7 +29,7 @@ pub use self::form::FormFieldView;
 pub use self::free_play::without_last_partition;
 pub use self::line::{LineTemplate, line};
 pub use self::menu::{Connection, Direction, MenuEntry, MenuSection, MenuView, Target, menu};
-pub use self::produce::{RecordsToSend, producer_for};
+pub use self::produce::RecordsToSend;
 pub use self::request::{Action, action_lines};
 use crate::board::read::{board, remove_closed_clients};
 use crate::board::viewport::Viewport;

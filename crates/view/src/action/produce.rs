@@ -1,5 +1,6 @@
 //! The lines behind the produce form and the stage's *Send* button.
 
+use replication::base::set::Set;
 use scenario::language::command::Command;
 use scenario::runner::ExecutedLine;
 use serde::Deserialize;
@@ -7,6 +8,7 @@ use serde::Deserialize;
 use super::line::{named, quoted};
 use super::{Context, sending};
 use crate::board::{Board, ProducerView};
+use crate::record::name::letters;
 
 /// See `RecordsToSend::partition`.
 const BY_KEY: &str = "by-key";
@@ -15,6 +17,7 @@ const MAX_COUNTER_DIGITS: usize = 18;
 
 /// The fields of the produce form, as typed. They are not checked until the line runs.
 #[derive(Deserialize, Clone, PartialEq, Debug, Default)]
+#[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RecordsToSend {
     pub topic: String,
@@ -31,6 +34,16 @@ pub struct RecordsToSend {
     pub rate: String,
     /// The size of each value, such as `500KB`. May be empty.
     pub size: String,
+    /// The producer to send from, or with other acks its copy. Without it, one with these acks is preferred.
+    /// @internal
+    #[serde(default)]
+    #[cfg_attr(test, ts(optional))]
+    pub from: Option<String>,
+    /// With true, a record without a key gets a letter that no other record has as its name.
+    /// @internal
+    #[serde(default)]
+    #[cfg_attr(test, ts(optional))]
+    pub needs_letter: Option<bool>,
 }
 
 impl RecordsToSend {
@@ -39,23 +52,28 @@ impl RecordsToSend {
     }
 }
 
-/// An existing producer to send from: one in a transaction (if acks=all), else an ordinary one, preferably with these
-/// acks.
-pub fn producer_for<'a>(board: &'a Board, acks: &str) -> Option<&'a str> {
+/// An existing producer to send from: one in a transaction (if acks=all), else the one that is asked for, else an
+/// ordinary one, preferably with these acks.
+fn producer_for<'a>(board: &'a Board, RecordsToSend { acks, from, .. }: &'a RecordsToSend) -> Option<&'a str> {
     // A producer has a `state` only while it is down or paused.
     let mut running = board.producers.iter().filter(|producer| producer.state.is_none());
     let is_in_transaction = |producer: &&ProducerView| {
         acks == "all" && producer.transaction.as_ref().is_some_and(|it| it.state == Some("in-transaction"))
     };
+    let asked_for = |from: &'a str| {
+        let copy = board.producers.iter().find(|producer| producer.node == sending::copy_name(from, acks));
+        copy.map_or(from, |copy| copy.node.as_str())
+    };
     running
         .find(is_in_transaction)
         .map(|producer| producer.node.as_str())
+        .or_else(|| from.as_deref().map(asked_for))
         .or_else(|| sending::ordinary_producer(board, acks))
 }
 
 /// With `loses_answer`, the network drops the leader's response.
 pub(super) fn lines(context: Context<'_>, records: &RecordsToSend, loses_answer: bool) -> String {
-    let producer = producer_for(context.board, &records.acks);
+    let producer = producer_for(context.board, records);
     let mut lines = sending::read_new_partitions(context, &records.topic);
     lines.extend(producer.into_iter().flat_map(|producer| sending::restart_if_outdated(context, producer)));
     let leader = context.partition(&records.partition_name()).and_then(|partition| partition.leader);
@@ -64,8 +82,14 @@ pub(super) fn lines(context: Context<'_>, records: &RecordsToSend, loses_answer:
     }
     lines.push(match records.partition == BY_KEY {
         true => produce_line(&with_key(context, records), producer),
+        false if records.needs_letter == Some(true) && records.key.is_empty() => {
+            produce_line(&RecordsToSend { key: unused_letter(context), ..records.clone() }, producer)
+        }
         false => produce_line(records, producer),
     });
+    if let (Some(producer), Some(_)) = (producer, &records.from) {
+        lines.extend(sending::delay_new_copy(context, producer, &records.acks));
+    }
     lines.join("\n")
 }
 
@@ -78,6 +102,23 @@ fn with_key(Context { session, board }: Context<'_>, records: &RecordsToSend) ->
     let earlier = session.acts().filter(|act| act.from.position < board.position).filter(is_keyed_send).count();
     let key = if records.key.is_empty() { format!("k{}", earlier + 1) } else { records.key.clone() };
     RecordsToSend { key, partition: String::new(), ..records.clone() }
+}
+
+/// The first name of A, B, C, … that no earlier record has, either as its key or because it has no key.
+fn unused_letter(Context { session, board }: Context<'_>) -> String {
+    let (mut keys, mut number) = (Set::new(), 0);
+    for act in session.acts().filter(|act| act.from.position < board.position) {
+        let Command::Produce(produce) = &act.line.command else { continue };
+        match produce.records.key.as_deref().map(str::trim) {
+            // An endless stream would take all short names.
+            None | Some("") if !produce.is_endless => number += produce.records.count as u64,
+            key => keys.extend(key.map(String::from)),
+        }
+    }
+    while keys.contains(&letters(number)) {
+        number += 1;
+    }
+    letters(number)
 }
 
 /// Without a producer, the line uses the story's default one.
@@ -132,7 +173,7 @@ mod tests {
             count: count.into(),
             rate: rate.into(),
             headers: headers.into(),
-            size: String::new(),
+            ..RecordsToSend::default()
         };
         assert_eq!(produce_line(&records, None), expected);
     }

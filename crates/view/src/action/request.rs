@@ -31,6 +31,10 @@ pub enum Action {
         /// A topic that must be among those sent to, if the cluster has too many to send to all.
         #[cfg_attr(test, ts(optional))]
         topic: Option<String>,
+        /// As in `RecordsToSend`.
+        /// @internal
+        #[cfg_attr(test, ts(optional))]
+        from: Option<String>,
     },
     /// Free play's *+ topic* and *+ broker*.
     AddTopic,
@@ -79,8 +83,8 @@ pub fn action_lines(session: &Session, clock: Clock, action: &Action) -> Option<
     };
     Some(match action {
         Action::KeepSending { acks: None, .. } => with_board(&stream::stop)?,
-        Action::KeepSending { acks: Some(acks), rate, topic } => {
-            with_board(&|context| stream::keep_sending(context, acks, *rate, topic.as_deref()))?
+        Action::KeepSending { acks: Some(acks), rate, topic, from } => {
+            with_board(&|context| stream::keep_sending(context, acks, *rate, topic.as_deref(), from.as_deref()))?
         }
         Action::AddTopic => with_board(&growth::add_topic)?,
         Action::AddBroker => with_board(&growth::add_broker)?,

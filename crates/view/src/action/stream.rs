@@ -2,6 +2,7 @@
 //!
 //! Streams are paused and resumed, never ended, so that switching on and off leaves none behind.
 
+use replication::base::config::ProcessConfig;
 use replication::base::id::{ClientId, NodeId};
 use scenario::free_play::TOPIC;
 use scenario::language::command::Command;
@@ -10,6 +11,7 @@ use simulation::cluster::Cluster;
 
 use super::line::quoted;
 use super::{Context, sending};
+use crate::board::ProducerView;
 use crate::name;
 use crate::steady::{self, SteadySender};
 
@@ -35,6 +37,7 @@ pub(super) fn keep_sending(
     acks: &str,
     rate: Option<u32>,
     wanted_topic: Option<&str>,
+    from: Option<&str>,
 ) -> Option<String> {
     let cluster = context.cluster();
     let rate = rate.map(|rate| rate.min(limits::RATE as u32) as usize);
@@ -47,7 +50,7 @@ pub(super) fn keep_sending(
     }
     let mut lines = pause_lines(cluster);
     lines.extend(sending::read_new_partitions(context, TOPIC));
-    let (producer, preparation) = choose_producer(context, acks);
+    let (producer, preparation) = choose_producer(context, acks, from);
     // A producer that is started now has no streams, and one with other acks only lends its settings to a copy.
     let own = cluster.client_named(&producer).filter(|id| preparation.is_empty() && has_acks(cluster, *id, acks));
     let resumed = own.map_or_else(Vec::new, |id| topics_of(cluster, id));
@@ -56,6 +59,9 @@ pub(super) fn keep_sending(
     lines.extend(preparation);
     let rate = rate.unwrap_or_else(|| chosen_rate(context));
     lines.extend(stream_lines(context, &producer, acks, rate, resumed.len(), &added));
+    if from.is_some() {
+        lines.extend(sending::delay_new_copy(context, &producer, acks));
+    }
     Some(lines.join("\n"))
 }
 
@@ -103,21 +109,26 @@ fn share(rate: usize, streams: usize) -> usize {
 
 /// The producer for the `produce` lines, and the lines that start or restart it. It is one of the story's if possible, so
 /// that its settings apply. `rate` acts on all that a producer sends, so one that is busy with a counted batch is left
-/// alone.
-fn choose_producer(context: Context<'_>, acks: &str) -> (String, Vec<String>) {
+/// alone. With `from`, only that producer and its copy are considered.
+fn choose_producer(context: Context<'_>, acks: &str, from: Option<&str>) -> (String, Vec<String>) {
     let cluster = context.cluster();
     let is_busy = |id| cluster.feeds.values().any(|active| active.client == id && !active.feed.is_endless);
     let mut free = context.board.producers.iter().filter(|producer| {
         let is_ordinary = producer.state.is_none() && producer.transaction.is_none();
-        is_ordinary && cluster.client_named(&producer.node).is_some_and(|id| !is_busy(id))
+        let is_wanted =
+            from.is_none_or(|from| producer.node == from || producer.node == sending::copy_name(from, acks));
+        is_ordinary && is_wanted && cluster.client_named(&producer.node).is_some_and(|id| !is_busy(id))
     });
     if let Some(producer) = free.clone().find(|producer| producer.acks == acks) {
         return (producer.node.clone(), sending::restart_if_outdated(context, &producer.node));
     }
     // A `produce` line with other acks starts a copy of its producer. If the copy existed and were fit, it would have been
     // found above. Only Java's client turns idempotence off by itself to suit the acks.
-    let can_be_copied = |node: &str| cluster.client_named(&format!("{node}-acks-{acks}")).is_none();
-    if let Some(producer) = free.find(|producer| producer.client.is_none() && can_be_copied(&producer.node)) {
+    let can_be_copied = |node: &str| cluster.client_named(&sending::copy_name(node, acks)).is_none();
+    let suits_any_acks = |producer: &ProducerView| {
+        producer.client.is_none() || from.is_some() && !is_idempotent(cluster, &producer.node)
+    };
+    if let Some(producer) = free.find(|producer| suits_any_acks(producer) && can_be_copied(&producer.node)) {
         return (producer.node.clone(), Vec::new());
     }
     let name = match cluster.client_named("producer") {
@@ -167,6 +178,11 @@ fn topics_of(cluster: &Cluster, producer: ClientId) -> Vec<String> {
 
 fn has_acks(cluster: &Cluster, producer: ClientId, acks: &str) -> bool {
     steady::acks_of(cluster, producer).is_some_and(|own| name::acks(own) == acks)
+}
+
+fn is_idempotent(cluster: &Cluster, producer: &str) -> bool {
+    let slot = cluster.client_named(producer).and_then(|id| cluster.slot(NodeId::Client(id)));
+    slot.is_some_and(|slot| matches!(&slot.config.process, ProcessConfig::Producer(it) if it.enable_idempotence))
 }
 
 fn client_name(cluster: &Cluster, client: ClientId) -> String {

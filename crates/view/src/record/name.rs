@@ -119,7 +119,7 @@ fn from_key(key: &str) -> Option<String> {
 }
 
 /// A to Z, then AA, AB and so on, like the columns of a spreadsheet.
-fn letters(number: u64) -> String {
+pub(crate) fn letters(number: u64) -> String {
     let mut name = if number < 26 { String::new() } else { letters(number / 26 - 1) };
     name.push(char::from(b'A' + (number % 26) as u8));
     name

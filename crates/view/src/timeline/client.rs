@@ -1,8 +1,8 @@
 //! What the page calls the producers and consumers of a run.
 //!
 //! acks is fixed for a producer, so an application that changes it needs another one. Free play declares one for each
-//! value, and a `produce` line with other acks starts one. To the reader they are all the same "producer". Any other
-//! client has the name that its story gives it.
+//! value, and a `produce` line with other acks starts one. To the reader they are all the same "producer". So is a copy
+//! that the user's own send has started, whatever the producer is called. Any other client has the name that its story gives it.
 
 use replication::base::config::ProcessConfig;
 use scenario::free_play::is_free_play;
@@ -33,6 +33,11 @@ pub struct ClientName {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub acks: Option<&'static str>,
+    /// Present if the user has started it by sending with other acks: the producer whose card it shares.
+    /// @internal
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub copy_of: Option<String>,
 }
 
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
@@ -52,10 +57,13 @@ pub(super) fn names(session: &Session, cluster: &Cluster) -> Vec<ClientName> {
             _ => return None,
         };
         let node = name::node(cluster, *id);
-        let acks = stand_in_acks(session, &node);
-        let name = if acks.is_some() { word.to_string() } else { node.clone() };
+        let copy = users_copy(session, &node);
+        let original = copy.map_or(node.as_str(), |(original, _)| original);
+        let acks = copy.map(|(_, acks)| acks).or_else(|| stand_in_acks(session, &node));
+        let name = if stand_in_acks(session, original).is_some() { word } else { original }.to_string();
+        let copy_of = copy.map(|(original, _)| original.to_string());
         let suffix = name.strip_prefix(word).filter(|suffix| is_generated_suffix(suffix)).map(String::from);
-        Some(ClientName { node, role, name, suffix, acks })
+        Some(ClientName { node, role, name, suffix, acks, copy_of })
     });
     clients.collect()
 }
@@ -63,8 +71,18 @@ pub(super) fn names(session: &Session, cluster: &Cluster) -> Vec<ClientName> {
 /// The acks for which a producer stands in. `None` if an author has declared it, whatever its name.
 fn stand_in_acks(session: &Session, node: &str) -> Option<&'static str> {
     let (_, acks) = STAND_INS.iter().find(|(name, _)| *name == node)?;
-    let starts_it = |command: &Command| matches!(command, Command::Produce(it) if it.from.new && it.from.name == node);
-    (is_free_play(session) || session.acts().any(|act| starts_it(&act.line.command))).then_some(acks)
+    (is_free_play(session) || session.acts().any(|act| starts(&act.line.command, node))).then_some(acks)
+}
+
+/// For a copy that a `produce` line of the user has started: the producer that it was made from, and its own acks.
+fn users_copy<'a>(session: &Session, node: &'a str) -> Option<(&'a str, &'static str)> {
+    let (original, acks) = node.rsplit_once("-acks-")?;
+    let acks = ["0", "1", "all"].into_iter().find(|value| *value == acks)?;
+    session.acts().any(|act| act.is_user_action && starts(&act.line.command, node)).then_some((original, acks))
+}
+
+fn starts(command: &Command, producer: &str) -> bool {
+    matches!(command, Command::Produce(it) if it.from.new && it.from.name == producer)
 }
 
 fn is_generated_suffix(suffix: &str) -> bool {

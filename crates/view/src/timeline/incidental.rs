@@ -26,9 +26,15 @@ pub fn is_incidental(lines: &[ExecutedLine], index: usize) -> bool {
         links(command).is_some_and(|it| ends(it).iter().any(is_stand_in))
             && before.clone().next().is_some_and(|earlier| discriminant(earlier) == discriminant(command))
     };
+    let is_of_new_copy = |links: &LinksName| match before.clone().find_map(started_producer) {
+        Some(name) if name.contains("-acks-") => ends(links).contains(&&NodeName::Client(name.to_string())),
+        _ => false,
+    };
     match main_command(&lines[index].line) {
         // What is done to a link of free play's producer is repeated for those with other acks.
         command if repeats_for_stand_in(command) && is_free_play(lines) => true,
+        // A producer's copy with other acks gets the delays of the original.
+        Slow { links, .. } if is_of_new_copy(links) => true,
         // A new process is slowed down like the others, and a healed link gets its usual delay again.
         Slow { links, by, .. } if *by <= MAX_USUAL_DELAY => {
             before.find(|it| !matches!(it, Slow { .. })).is_some_and(|it| match it {
@@ -58,6 +64,13 @@ pub fn is_free_play(lines: &[ExecutedLine]) -> bool {
         .iter()
         .find(|it| matches!(it.line.command, Command::Say { .. }))
         .is_some_and(|it| it.line.text.starts_with("say free-play "))
+}
+
+fn started_producer(command: &Command) -> Option<&str> {
+    match command {
+        Command::Produce(produce) if produce.from.new => Some(&produce.from.name),
+        _ => None,
+    }
 }
 
 fn ends(links: &LinksName) -> Vec<&NodeName> {

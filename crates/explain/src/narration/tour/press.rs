@@ -80,7 +80,8 @@ impl Run<'_> {
     }
 
     pub fn keep_sending(&self, acks: &'static str) -> Option<Press> {
-        let lines = self.lines_of(&Request::KeepSending { acks: Some(acks.into()), rate: None, topic: None })?;
+        let lines =
+            self.lines_of(&Request::KeepSending { acks: Some(acks.into()), rate: None, topic: None, from: None })?;
         Some(Press { action: Action::KeepSending { acks }, lines, record: None })
     }
 

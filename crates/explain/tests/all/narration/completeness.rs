@@ -87,7 +87,7 @@ impl BusyRun {
 
     fn change_of_acks(&mut self) -> Option<String> {
         let acks = Some(self.dice.word(&["0", "1", "1", "all", "all"]).to_string());
-        self.view.action_lines(&Action::KeepSending { acks, rate: None, topic: None })
+        self.view.action_lines(&Action::KeepSending { acks, rate: None, topic: None, from: None })
     }
 
     fn act(&mut self, lines: &str) -> bool {

@@ -44,9 +44,12 @@ impl Visit {
         let brokers = self.view.session().history().world().cluster.brokers().count();
         let [one, other] = [(); 2].map(|()| 1 + self.dice.index_below(brokers) as i32);
         match next {
-            Move::Send if self.has_traffic => {
-                self.view.action_lines(&Action::KeepSending { acks: Some(acks.into()), rate: None, topic: None })
-            }
+            Move::Send if self.has_traffic => self.view.action_lines(&Action::KeepSending {
+                acks: Some(acks.into()),
+                rate: None,
+                topic: None,
+                from: None,
+            }),
             Move::Send => {
                 let (topic, partition, value, acks) = ("orders".into(), "0".into(), "v".into(), acks.into());
                 let records = RecordsToSend { topic, partition, value, acks, ..RecordsToSend::default() };

@@ -117,7 +117,7 @@ fn why_tells_of_the_records_that_an_isolated_leader_loses() {
 fn after_two_losses_why_says_what_is_still_wrong_and_has_the_fix_of_try() {
     let mut user = User::of(CLUSTERS[1]);
     // At this rate, some record is always on its way to each leader.
-    let request = Request::KeepSending { acks: Some("0".into()), rate: Some(60), topic: None };
+    let request = Request::KeepSending { acks: Some("0".into()), rate: Some(60), topic: None, from: None };
     user.requests(&request, 2).acts("crash b3", 13).acts("crash b2", 13);
     let fix = ENGLISH.format(&user.suggestion().words);
     let why = user.asks(&WORST);

@@ -283,7 +283,7 @@ fn sending(user: &mut User) -> Option<(String, u64)> {
 }
 
 fn at_rate(acks: &str, rate: u32) -> Request {
-    Request::KeepSending { acks: Some(acks.into()), rate: Some(rate), topic: None }
+    Request::KeepSending { acks: Some(acks.into()), rate: Some(rate), topic: None, from: None }
 }
 
 /// A user who takes a story over at its end.
@@ -345,7 +345,7 @@ fn a_storys_own_stream_is_played_as_a_story_until_the_user_takes_charge() {
 fn a_cluster_with_many_topics_sends_to_the_one_in_view_and_keeps_the_rate() {
     let topics = Vec::from_iter((0..40).map(|n| format!("topic t{n} assignment=1,2,3")));
     let mut user = after_story(&topics.join("\n"));
-    let request = Request::KeepSending { acks: Some("all".into()), rate: None, topic: Some("t39".into()) };
+    let request = Request::KeepSending { acks: Some("all".into()), rate: None, topic: Some("t39".into()), from: None };
     assert!(user.lines_of(&request).contains("produce t39 "));
     user.requests(&request, 1).assert_last_caption("The producer is sending 15 records per second to 15 partitions.");
 }

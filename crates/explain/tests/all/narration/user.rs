@@ -92,7 +92,10 @@ impl User {
     }
 
     pub fn keeps_sending(&mut self, acks: Option<&str>, seconds: u64) -> &mut User {
-        self.requests(&Request::KeepSending { acks: acks.map(String::from), rate: None, topic: None }, seconds)
+        self.requests(
+            &Request::KeepSending { acks: acks.map(String::from), rate: None, topic: None, from: None },
+            seconds,
+        )
     }
 
     #[track_caller]

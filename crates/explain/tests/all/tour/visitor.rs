@@ -152,6 +152,11 @@ impl Visitor {
     }
 
     pub fn lines_to_keep_sending(&self, acks: Option<&str>) -> Option<String> {
-        self.view.action_lines(&Request::KeepSending { acks: acks.map(String::from), rate: None, topic: None })
+        self.view.action_lines(&Request::KeepSending {
+            acks: acks.map(String::from),
+            rate: None,
+            topic: None,
+            from: None,
+        })
     }
 }
