@@ -30,6 +30,7 @@ verbs =
     .restore = Restore speed
 # A broker's buttons, where there is little room.
 shortVerbs =
+    .crash = Crash
     .start = Start
     .resume = Run
     .reconnect = Heal

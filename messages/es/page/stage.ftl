@@ -31,8 +31,9 @@ verbs =
     .release = Soltar
     .repair = Reparar
     .restore = Restaurar
-# en: c872c817
+# en: 69b58ad6
 shortVerbs =
+    .crash = Tirar
     .start = Inic.
     .resume = Ir
     .reconnect = Unir

@@ -30,8 +30,9 @@ verbs =
     .release = 放行
     .repair = 修复磁盘
     .restore = 恢复速度
-# en: c872c817
+# en: 69b58ad6
 shortVerbs =
+    .crash = 崩溃
     .start = 启动
     .resume = 恢复
     .reconnect = 重连

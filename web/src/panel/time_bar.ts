@@ -8,7 +8,6 @@ import { isLive, isSendingSteadily, SLOW_MOTION, speedUpFactor } from '../model/
 import { EVENT_SPEEDS, type Pace, STEADY_RATES } from '../model/playback/pacing';
 import type { Direction } from '../model/playback/playback';
 import { isChallenge } from '../model/playback/playback_plan';
-import { lastUserAct } from '../model/run/branch';
 import type { Intent, Send } from '../model/store/intent';
 import type { State } from '../model/store/state';
 import { hasOverview, offersOverview } from '../model/subjects/picture';
@@ -37,7 +36,7 @@ export function timeBar(
   const labels = pageLabels(words);
   // A minimal embed has no dock, so there *Inspect* opens the lanes.
   const isExpanded = isMinimal ? lanesOpen : state.sideOpen;
-  const hasUserActed = lastUserAct(shownRun.timeline) !== undefined;
+  const hasUserActed = state.actToUndo !== null;
   const isSelfContained = state.isSelfContained && !state.story?.level && !isChallenge(shownRun);
   const hasStart = isSelfContained || (!isMinimal && shownRun.isFreePlay);
   const canStartOver = hasStart && (hasUserActed || state.branches.length > 1);

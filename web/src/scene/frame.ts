@@ -44,6 +44,7 @@ export interface Frame extends FromRun, LessonStage, Pick<State, 'words' | (type
   /** Whether the user may act on the cluster. False in an embed with `controls="minimal"`. */
   canAct: boolean;
   acks: Acks;
+  acksAtTakeOver?: State['acksAtTakeOver'];
   queuedSending?: State['queuedSending'];
   /** Whether CSS transitions are on: only while playing, never while scrubbing. */
   animates: boolean;
@@ -121,6 +122,7 @@ const PICTURE_INPUTS = [
   'caption',
   'canAct',
   'acks',
+  'acksAtTakeOver',
   'queuedSending',
   'animates',
   'skipsWait',

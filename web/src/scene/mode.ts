@@ -43,7 +43,19 @@ const FREE_PLAY: typeof STORY = {
   isForNewcomers: true,
 };
 
-export const modeOf = ({ isFreePlay }: { isFreePlay: boolean }): typeof STORY => (isFreePlay ? FREE_PLAY : STORY);
+/** A story that a playable embed has handed over to its reader. */
+const HANDED_OVER: typeof STORY = { ...STORY, isHandsOn: true, keepsCardSizes: true };
+
+export function modeOf({
+  isFreePlay,
+  acksAtTakeOver,
+}: {
+  isFreePlay: boolean;
+  acksAtTakeOver?: unknown;
+}): typeof STORY {
+  if (isFreePlay) return FREE_PLAY;
+  return acksAtTakeOver ? HANDED_OVER : STORY;
+}
 
 /** Whether the engine's notes for free play are shown, in place of those for a story. */
 export const hasFreePlayNotes = (frame: { isFreePlay: boolean }): boolean => modeOf(frame) === FREE_PLAY;

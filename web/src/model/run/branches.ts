@@ -3,7 +3,7 @@
 // their memory in the engine, and are replayed from their story and acts when needed. Undo makes a temporary branch, a
 // prefix, by cutting a copy of the run short. `presenter` holds the run on screen and the page's state.
 
-import type { Place } from '../../../types/view';
+import type { ActView, Place } from '../../../types/view';
 import type { PrecomputedAct } from '../../engine/reel';
 import type { BranchFields, SavedBranches } from '../saved/saved_work';
 import type { Presenter } from '../store/presenter';
@@ -47,6 +47,8 @@ export class Branches {
   #redoStack: number[] = [];
   /** The ids of the restored branches that have not been shown yet. Their positions may be those of another version. */
   #unvisited = new Set<number>();
+  /** The user's acts that came with the run, as from a link. In a playable embed they are its author's. */
+  #givenActs: readonly ActView[] = [];
 
   constructor(
     private readonly presenter: Presenter,
@@ -59,6 +61,7 @@ export class Branches {
    */
   begin(run: AnyRun, story: StoryMetadata | null, options?: { keepsPrevious: boolean }): BranchState {
     this.leave(options);
+    if (!options?.keepsPrevious) this.#givenActs = run.timeline.acts.filter(({ byHand }) => byHand);
     const isDuplicate = (branch: BranchRecord) =>
       isUnchangedStory(branch) && isSameStory(branch.story, story) && branch.run.story === run.story;
     const duplicate = lastUserAct(run.timeline) === undefined ? this.#all.find(isDuplicate) : undefined;
@@ -141,6 +144,14 @@ export class Branches {
     return isSameStoryShown && target.at.time !== time ? time : 0;
   }
 
+  /** The first act that `undo` removes. A playable embed's reader can't remove those of its author. */
+  get actToUndo(): ActView | undefined {
+    const act = this.#current?.run.actToUndo;
+    // Positions change when the run is played again with other settings.
+    const isGiven = this.#givenActs.some(({ time, line }) => time === act?.time && line === act.line);
+    return isGiven && this.presenter.state.isSelfContained ? undefined : act;
+  }
+
   /**
    * The id of the parent branch, if the last action is the one that forked from it, so that `undo` returns there. Else
    * null.
@@ -171,7 +182,7 @@ export class Branches {
   /** Goes to just before the last action. The run with that action is kept as a branch. */
   undo(): Destination | null {
     const branch = this.#current;
-    const act = branch?.run.actToUndo;
+    const act = this.actToUndo;
     if (branch === null || act === undefined) return null;
     const place = { position: act.position - 1, time: act.time };
     const parent = this.#find(this.undoTarget);
@@ -266,7 +277,7 @@ export class Branches {
       branches: branches.sort((a, b) => a.id - b.id),
       currentBranch: current?.id ?? null,
       comparedBranch: lastOfSameStory?.id ?? null,
-      actToUndo: current?.run.actToUndo ?? null,
+      actToUndo: this.actToUndo ?? null,
       branchToRedo: this.#redoStack.at(-1) ?? null,
     };
   }

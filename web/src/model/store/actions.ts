@@ -18,6 +18,7 @@ import { type OpenResult, prepareRun, type SliceRunner } from '../run/slices';
 import type { SavedBranch, SavedWork } from '../saved/saved_work';
 import { type Acks, type Draft, produceRequest, singleRecordDraft } from '../subjects/draft';
 import { partitionId } from '../subjects/partition_name';
+import { senderOf } from '../subjects/sender';
 import { ActPlayer } from './act_player';
 import { openingTab } from './dock';
 import type { Intent } from './intent';
@@ -45,7 +46,16 @@ export class Actions extends ActPlayer {
     if (partition === undefined) return;
     // Playback has paused for this very record, so it also pauses when the record can be lost.
     if (suggestion?.pauses && suggestion.action.kind === 'send') this.player.pausesAtSuggestion = true;
-    this.produce(singleRecordDraft(this.presenter.state.draft, partition, intent), intent.losesAnswer);
+    const { draft, acksAtTakeOver } = this.presenter.state;
+    const own = acksAtTakeOver && { needsLetter: true, ...this.#readersProducer() };
+    this.produce(singleRecordDraft({ ...draft, ...own }, partition, intent), intent.losesAnswer);
+  }
+
+  /** In a playable embed with a story, the same producer sends for the reader whatever the acks. */
+  #readersProducer(): { from: string } | undefined {
+    const { shownRun, acksAtTakeOver } = this.presenter.state;
+    const sender = shownRun && acksAtTakeOver && senderOf(shownRun.board, shownRun.timeline.clients, acksAtTakeOver);
+    return sender ? { from: sender.node } : undefined;
   }
 
   /**
@@ -70,7 +80,8 @@ export class Actions extends ActPlayer {
   keepSending(acks: Acks | null, rate?: number): void {
     const { words, shownRun } = this.presenter;
     const topic = shownRun && partitionId(shownRun.timeline, this.presenter.partitionInView() ?? '')?.topic;
-    const lines = this.linesOf({ kind: 'keep-sending', acks, ...(rate && { rate }), ...(topic && { topic }) });
+    const options = { ...(rate && { rate }), ...(topic && { topic }), ...this.#readersProducer() };
+    const lines = this.linesOf({ kind: 'keep-sending', acks, ...options });
     if (lines === undefined) return;
     this.actInSlices(lines, (error) => {
       if (error === null) this.playAfterAct();
@@ -191,7 +202,8 @@ export class Actions extends ActPlayer {
    * branch.
    */
   undo(): void {
-    if (!this.sliceRunner.cancelAction()) this.#switchBranch(this.branches.undoTarget, () => this.branches.undo());
+    if (this.sliceRunner.cancelAction() || this.branches.actToUndo === undefined) return;
+    this.#switchBranch(this.branches.undoTarget, () => this.branches.undo());
   }
 
   redo(): void {

@@ -26,7 +26,7 @@ import type { Direction } from '../playback/playback';
 import type { PlaybackPlan } from '../playback/playback_plan';
 import type { Branch, StoryMetadata } from '../run/branch';
 import type { LaneRows } from '../run/lanes';
-import type { Draft } from '../subjects/draft';
+import type { Acks, Draft } from '../subjects/draft';
 import type { Entity } from '../subjects/entity';
 import type { FormValues } from '../subjects/form_values';
 import type { MenuTarget } from '../subjects/target';
@@ -120,6 +120,11 @@ export class State {
   isSelfContained = false;
   /** The reader has asked for the stage's buttons, which a story hides until then or until the first act. */
   hasTakenOver = false;
+  /**
+   * In a playable embed with a story: the acks in use when the reader took over. They choose the producer that sends
+   * for the reader from then on. Null elsewhere, and in a lesson.
+   */
+  acksAtTakeOver: Acks | null = null;
   selected: Entity | null = null;
   /** Brokers and controllers selected in addition to `selected`, so that one act applies to all. */
   alsoSelected: readonly Entity[] = [];

@@ -68,10 +68,14 @@ export class StorePart {
 
   /** Sets the initial values of the produce form, whose content is the draft. */
   protected prefillDraft(): void {
-    const { draft, shownRun } = this.presenter.state;
-    // Free play leaves the key empty, because records without a key are labelled with letters there.
-    const key = shownRun?.isFreePlay ? '' : 'ord-1045';
+    const { draft, shownRun, isSelfContained, story } = this.presenter.state;
     const acks = acksInUse(shownRun?.board) ?? 'all';
-    this.presenter.set({ draft: { ...draft, key, value: 'OrderPlaced', acks } });
+    const isHandedOver = isSelfContained && !shownRun?.isFreePlay && !shownRun?.lesson && !story?.level;
+    // Where the reader acts from the start, the key stays empty, and records are named with letters.
+    const key = shownRun?.isFreePlay || isHandedOver ? '' : 'ord-1045';
+    this.presenter.set({
+      draft: { ...draft, key, value: 'OrderPlaced', acks },
+      acksAtTakeOver: isHandedOver ? acks : null,
+    });
   }
 }

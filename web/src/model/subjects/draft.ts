@@ -6,8 +6,11 @@ import { partitionNumbersOf, userTopicsOf } from './partition_name';
 
 export type Acks = '0' | '1' | 'all';
 
-/** It names no producer, because the engine chooses one when the records are sent. */
-export interface Draft extends Omit<RecordsToSend, 'partition' | 'acks' | 'size'> {
+/** What a playable embed with a story adds to its reader's record. */
+export type ReadersOptions = Pick<RecordsToSend, 'from' | 'needsLetter'>;
+
+/** It names no producer, because one is chosen when the records are sent. */
+export interface Draft extends Omit<RecordsToSend, 'partition' | 'acks' | 'size' | keyof ReadersOptions> {
   partition: 'auto' | number | string;
   acks: Acks;
   size?: string;
@@ -28,11 +31,11 @@ export function fitDraft(draft: Draft, timeline: Timeline): Draft {
  * record without a key, so there it gets one.
  */
 export function singleRecordDraft(
-  draft: Draft,
+  draft: Draft & ReadersOptions,
   { topic, partition, replicas }: PartitionView,
   { acks = draft.acks, byKey = false }: { acks?: Acks; byKey?: boolean },
 ): Draft {
-  const needsKey = draft.key === '' && replicas.some(({ storage }) => storage?.isCompacted);
+  const needsKey = draft.key === '' && !draft.needsLetter && replicas.some(({ storage }) => storage?.isCompacted);
   const key = needsKey ? 'k1' : draft.key;
   return { ...draft, key, topic, partition: byKey ? 'by-key' : partition, acks, count: '', rate: '', headers: '' };
 }

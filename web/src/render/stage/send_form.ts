@@ -38,8 +38,7 @@ export function sendForm({ plan, form, plan: { frame }, layout }: StageScene, se
   const keepSending = html`<button type="button" class="st-keep-sending" role="switch" aria-checked=${isOn}
     title=${labels.keepSendingHint} @click=${() => send({ kind: 'keep-sending', isOn: !isOn })}
     >${labels.keepSending}</button>`;
-  return html`<div class="st-sender" ?data-inline=${layout.format !== 'wide' && rect.height < 2 * height}
-    ?data-compact=${form.isCompact}
+  return html`<div class="st-sender"
     ${styled(`left:${rect.x}px;top:${rect.y}px;width:${rect.width}px;height:${rect.height}px`)}>
     <div class="st-sending">
       <button type="button" class="st-send" ${styled(`height:${height}px`)}

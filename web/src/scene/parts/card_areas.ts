@@ -46,8 +46,8 @@ const WIDTH_BESIDE = { figure: 10, min: 11.5, max: 15, share: 0.17, longLines: 1
 const VOTER_WIDTH = { min: 19, max: 26, share: 0.33 };
 /** The width that the brokers keep beside a quorum that the story is about. */
 const BESIDE_QUORUM = { plain: 19, withButtons: 22 };
-/** `inlineForm` has room for the whole form in one line, and `compactForm` for all of it but *Keep sending*. */
-const WIDTH_BELOW = { min: 8.2, inlineForm: 33, compactForm: 25.5 };
+/** `inlineForm` has room for the whole form in one line. A phone has *Keep sending* beside the notes. */
+const WIDTH_BELOW = { min: 8.2, inlineForm: 33 };
 /**
  * The least height of the cards that are never left out of a column. `otherProducers` add a heading to the tally, and a
  * line with their card or their count.
@@ -148,14 +148,6 @@ function senderWidth(cards: readonly Card[], { width, em }: Room, frame: Frame):
   return ((width / em) * shareOf(cards.filter(isSender))) / shareOf(cards);
 }
 
-/** On a phone, *Keep sending* may move beside the card's notes, which brings those into sight with the brokers. */
-export const hasCompactForm = ({ mayCompactForm = false }: Card, cardWidthEm: number): boolean =>
-  mayCompactForm && cardWidthEm >= WIDTH_BELOW.compactForm && cardWidthEm < WIDTH_BELOW.inlineForm;
-
-/** Below the picture, the choices of acks stand beside the send button if its card is wide enough. */
-export const formLines = (card: Card, cardWidthEm: number): number =>
-  cardWidthEm >= WIDTH_BELOW.inlineForm || hasCompactForm(card, cardWidthEm) ? 1 : 2;
-
 /** On a short stage the last lines may be out of sight, so the most important come first. */
 function linesOf(cards: Card[], room: Room, frame: Frame): Card[][] {
   const { format, width, em, isShort } = room;
@@ -205,7 +197,7 @@ function heightOfLine(cards: readonly Card[], room: Room, frame: Frame): number 
   };
   const height = Math.max(...cards.flatMap((card) => [heightOf(card), heightWithTally(card, room, frame)]));
   const ownButtons = Number(form ? hasOwnButtons(form) : cards.some(hasOwnButtons));
-  const buttonLines = (form ? formLines(form, senderWidth(cards, room, frame)) : 0) + ownButtons;
+  const buttonLines = Number(form !== undefined) + ownButtons;
   return height * em + buttonLines * (buttonHeight(em) + BUTTON_GAP * em);
 }
 
@@ -238,9 +230,11 @@ export function cardsBelow(
   const ofLines = { ...room, width: width - forMembers };
   const lines = linesOf(shown, ofLines, frame).map((cards) => ({ cards, height: heightOfLine(cards, ofLines, frame) }));
   const voterTop = (index: number) => (HEADING_LINE + index * (HEIGHT_BELOW.voter + CARD_GAP / 2)) * em;
+  // Only the first line has arrows. On a phone the send button takes that line, and its arrow is on the left.
+  const hasRightArrow = format !== 'narrow' || !lines[0]?.cards.some(hasForm);
   return {
     left: margin,
-    right: Math.max(margin, forMembers),
+    right: Math.max(hasRightArrow ? margin : 0, forMembers),
     above: voters.length === 0 ? 0 : voterTop(voters.length) + CARD_GAP * em,
     below: sum(lines.map(({ height }) => height)) + Math.max(0, lines.length - 1) * CARD_GAP * em,
     lineCount: lines.length,

@@ -10,7 +10,7 @@ import type { Words } from '../../text/words';
 import { bottom, clamp, inflate, type Rect, right, sum } from '../geometry';
 import { allot } from '../importance';
 import { fitsIn, fittingWording } from '../typesetting';
-import { formLines, hasCompactForm, hasForm, isSender, keepsCardSizes, widthShare } from './card_areas';
+import { hasForm, isSender, keepsCardSizes, widthShare } from './card_areas';
 import { withSessions } from './controller';
 import { membersHeights, placeMembers, withoutMembers } from './members';
 import { DENSE_FLOW, flow, type Note, PRIORITY } from './notes';
@@ -42,7 +42,7 @@ const LEGEND_GAP = 0.6;
 const MAX_SNAP = 2.5;
 /** In em: the most that a tally takes at the right of a card. */
 const TALLY_WIDTH = 20;
-/** In em: what *Keep sending* takes beside the notes, below a compact form. stage.css places it there. */
+/** In em: what *Keep sending* takes beside the notes on a phone. stage.css places it there. */
 const SWITCH_WIDTH = 7.2;
 /** With more rows than this, the tally comes before the send form, so that it is in sight together with them. */
 const MAX_ROWS_WITH_FORM_FIRST = 3;
@@ -214,7 +214,8 @@ function withSpeech(card: Card, messageNotesOf: MessageNotes): Card {
 }
 
 /** If a title such as "producer → orders-0" is too wide, its second part becomes the card's first note. */
-function withTitleThatFits(card: Card, { width }: Rect, layout: StageLayout): Card {
+function withTitleThatFits(card: Card, { width: whole }: Rect, layout: StageLayout): Card {
+  const width = whole - (layout.format === 'narrow' && hasForm(card) ? SWITCH_WIDTH * layout.em : 0);
   const available = width - 2 * paddingOf(layout) - (card.popover ? CARD_SIZE.more * layout.em + 2 : 0);
   if (card.shortTitle === undefined || layout.measure(card.title, layout.small, true) < available) return card;
   const { title, detail } = card.shortTitle;
@@ -245,11 +246,7 @@ export function placeCards(plan: StagePlan, layout: StageLayout, messageNotesOf:
   const cards = areas.flatMap(({ placed }) => placed.map((card) => withMembers(card, plan.frame.words, layout)));
   const omittedCards = areas.flatMap(({ omitted }) => (omitted.cards.length > 0 ? omitted : []));
   const sender = cards.find(hasForm);
-  const isCompact =
-    sender !== undefined && layout.format === 'narrow' && hasCompactForm(sender, sender.rect.width / layout.em);
-  const form = sender?.sendsTo
-    ? { rect: divideCard(sender, layout).formAt, partition: sender.sendsTo, isCompact }
-    : null;
+  const form = sender?.sendsTo ? { rect: divideCard(sender, layout).formAt, partition: sender.sendsTo } : null;
   return { plan, layout, cards, omittedCards, form, grids: [], panels: [], arrows: [], freeStretches: [] };
 }
 
@@ -276,10 +273,7 @@ export function divideCard(card: PlacedCard, layout: StageLayout) {
       rest,
     };
   }
-  const widthEm = rect.width / em;
-  const ofForm =
-    formLines(card, widthEm + Number(format === 'medium') * CARD_GAP) * (buttonHeight(em) + BUTTON_GAP * em) -
-    BUTTON_GAP * em;
+  const ofForm = buttonHeight(em);
   const end = padded.y + ofForm + ofTally;
   const rest = { ...rect, y: end, height: bottom(rect) - end };
   if (format === 'narrow') {
@@ -289,7 +283,6 @@ export function divideCard(card: PlacedCard, layout: StageLayout) {
     // The producer's arrow passes it in the margin.
     const x = Math.max(inner.x, Math.min(body.x, em));
     const tallyAt = { ...rect, x, width: right(inner) - x };
-    if (!hasCompactForm(card, widthEm)) return { frame, formAt, tallyAt, tallyLines, rest };
     const y = bottom(formAt);
     const besideSwitch = { x: rect.x, y, width: rect.width - SWITCH_WIDTH * em, height: bottom(rect) - y };
     return { frame, formAt, tallyAt, tallyLines, rest: besideSwitch };

@@ -3,6 +3,7 @@
 import type { ListedRecord } from '../../../types/explain';
 import type { ConsumerView, LayerName, PartitionView, ProducerView, RawClientView } from '../../../types/view';
 import { isSendingSteadily } from '../../model/playback/free_play';
+import { originalOf, senderOf } from '../../model/subjects/sender';
 import { boardLabels } from '../../text/labels/board';
 import { stageLabels } from '../../text/labels/stage';
 import { processName } from '../../text/process_name';
@@ -37,6 +38,12 @@ function listedRecords({ frame, partitions }: Scope, node: string): ListedRecord
 
 /** A card that stands for several producers has each record's `acks`. */
 type CardRecord = ListedRecord & { acks?: string };
+
+/** The records that these producers list, in the order in which they were sent. */
+const recordsInOrder = (scope: Scope, producers: readonly ProducerView[]) =>
+  producers
+    .flatMap(({ node, acks }) => listedRecords(scope, node).map((record) => ({ ...record, acks })))
+    .sort((a, b) => (a.act ?? 0) - (b.act ?? 0));
 
 /** The wordings of a record's result, the longest first. */
 function labelsOf(frame: Frame, { result, suffixes = [], look, acks = frame.acks }: CardRecord): string[] {
@@ -108,14 +115,11 @@ function recordNotes(frame: Frame, listed: readonly CardRecord[], unlisted: numb
   return [{ wordings: [stageLabels(frame.words).earlierRecords({ count: unlisted })], startsLine: true }, ...notes];
 }
 
-/** Counts a client's records that are not `listed`. A record that a consumer has missed is not one of its records. */
-const unlistedCount = (frame: Frame, node: string, listed: readonly ListedRecord[]) =>
-  !profileOf(frame).isComplete || frame.picture === 'tape'
-    ? 0
-    : Math.max(0, (describedClient(frame, node)?.recordCount ?? 0) - listed.filter(({ isMissed }) => !isMissed).length);
-
-function listNotes(frame: Frame, node: string, listed: readonly ListedRecord[]): Note[] {
-  return recordNotes(frame, listed, unlistedCount(frame, node, listed));
+/** Counts the records of clients that are not `listed`. One that a consumer has missed is not one of its records. */
+function unlistedCount(frame: Frame, clients: readonly { node: string }[], listed: readonly ListedRecord[]): number {
+  if (!profileOf(frame).isComplete || frame.picture === 'tape') return 0;
+  const count = sum(clients.map(({ node }) => describedClient(frame, node)?.recordCount ?? 0));
+  return Math.max(0, count - listed.filter(({ isMissed }) => !isMissed).length);
 }
 
 /** The records that a consumer has read from these partitions, or will never see. A tape's have no names to list. */
@@ -133,7 +137,7 @@ export function readNotes(scope: Scope, node: string): Note[] {
   const listed = listedRecords(scope, node).filter(
     ({ isMissed, name }) => !(isMissed && isPastLoss(frame, partitions, name)),
   );
-  return listed.length > 0 ? listNotes(frame, node, listed) : [];
+  return listed.length > 0 ? recordNotes(frame, listed, unlistedCount(frame, [{ node }], listed)) : [];
 }
 
 /** The brokers that a client uses for these partitions, according to its own metadata. */
@@ -164,24 +168,29 @@ const MANY_PRODUCERS = 8;
 export const isBriefProducer = (frame: Frame, node: string): boolean =>
   frame.board.producers.length > MANY_PRODUCERS && !captionHighlights(frame, node);
 
-function producerCard(scope: Scope, { node, state }: ProducerView): Card {
+/** The card of a producer, and of the copies with other acks that the reader has started. */
+function producerCard(scope: Scope, producer: ProducerView): Card {
   const { frame } = scope;
+  const { board, timeline } = frame;
+  const { node, state } = producer;
+  const all = board.producers.filter((other) => originalOf(board, timeline.clients, other) === producer);
   const isBrief = isBriefProducer(frame, node);
-  const listed = listedRecords(scope, node).filter(
-    (record, index, { length }) => !isBrief || index === length - 1 || isTroubled(record),
-  );
+  const told = all.length > 1 ? recordsInOrder(scope, all) : listedRecords(scope, node);
+  const listed = told.filter((record, index, { length }) => !isBrief || index === length - 1 || isTroubled(record));
   const timed = ({ timedResult, ...record }: ListedRecord) =>
     timedResult ? { ...record, result: { ...record.result, wordings: [timedResult] } } : record;
   const { isComplete, tellsTime, producerShare } = profileOf(frame);
   const kept = listed.filter(({ isOfSetUp }) => isComplete || !isOfSetUp);
   const records = tellsTime ? kept.map(timed) : kept;
+  const unlisted = unlistedCount(frame, all, records);
+  const { node: inUse } = all.find(({ acks }) => acks === frame.acks) ?? producer;
   return {
     kind: 'producer',
-    nodes: [node],
+    nodes: all.map((each) => each.node),
     title: processName(frame.words, node),
     entity: { kind: 'producer', node },
-    notes: [...shownNotes(frame, describedClient(frame, node)?.notes), ...listNotes(frame, node, records)],
-    ...brokersUsedBy(scope, node, partitionsWrittenBy(scope, node)),
+    notes: [...shownNotes(frame, describedClient(frame, inUse)?.notes), ...recordNotes(frame, records, unlisted)],
+    ...brokersUsedBy(scope, inUse, partitionsWrittenBy(scope, inUse)),
     reservedLines: producerLines(frame),
     isDown: state === 'down',
     widthShare: producerShare,
@@ -224,16 +233,14 @@ function mergedCard(scope: Scope, producers: ProducerView[]): Card {
   const { frame, partitions, hasButtons } = scope;
   const { words } = frame;
   const labels = stageLabels(words);
-  const told = producers
-    .flatMap(({ node, acks }) => listedRecords(scope, node).map((record) => ({ ...record, node, acks })))
-    .filter(({ isOfSetUp }) => !isOfSetUp)
-    .sort((a, b) => (a.act ?? 0) - (b.act ?? 0));
+  const listed = recordsInOrder(scope, producers);
+  const told = listed.filter(({ isOfSetUp }) => !isOfSetUp);
   const last = told.at(-1);
   const isSteady = isSendingSteadily(frame.board);
-  const unlisted = producers.map(({ node }) => unlistedCount(frame, node, listedRecords(scope, node)));
+  const unlisted = unlistedCount(frame, producers, listed);
   const acks = !hasButtons && last?.acks;
   // Records that are sent steadily pass too quickly to be read, and the tally counts them.
-  const results = isSteady ? recordNotes(frame, told.filter(isTroubled), 0) : recordNotes(frame, told, sum(unlisted));
+  const results = isSteady ? recordNotes(frame, told.filter(isTroubled), 0) : recordNotes(frame, told, unlisted);
   // The link follows the newest result, which it asks about, and gets its room after that and the last lost record.
   const newest = results.findLastIndex(({ chips }) => chips);
   const { priority: ofNewest = PRIORITY.usual } = results[newest] ?? {};
@@ -262,11 +269,13 @@ function mergedCard(scope: Scope, producers: ProducerView[]): Card {
   };
 }
 
-/** The producer of a story that Send is likeliest to use: a running one without transactions, with the chosen acks. */
-function likeliestSender({ board: { producers }, acks }: Frame): ProducerView | undefined {
-  const running = producers.filter(({ state }) => state === undefined);
-  const ordinary = running.filter(({ transaction }) => transaction === undefined);
-  return ordinary.find((producer) => producer.acks === acks) ?? ordinary[0] ?? running[0];
+/**
+ * The producer of a story that Send is likeliest to use. In a playable embed it doesn't follow the choice of acks, and
+ * a transactional one keeps a card of its own.
+ */
+function likeliestSender({ board, timeline, acks, acksAtTakeOver }: Frame): ProducerView | undefined {
+  const ordinary = senderOf(board, timeline.clients, acksAtTakeOver ?? acks);
+  return acksAtTakeOver ? ordinary : (ordinary ?? board.producers.find(({ state }) => state === undefined));
 }
 
 /** Gives a producer's card the send button, and says where that sends to if there is a choice. */
@@ -275,10 +284,10 @@ function withSendButton(scope: Scope, card: Card): Card {
   const labels = stageLabels(frame.words);
   const partition = sendTarget(scope);
   if (partition === undefined) return card;
-  const why = card.entity === null ? [] : whyNotes(frame, listedRecords(scope, card.nodes[0] ?? '').at(-1));
+  const producers = frame.board.producers.filter(({ node }) => card.nodes.includes(node));
+  const why = card.entity === null ? [] : whyNotes(frame, recordsInOrder(scope, producers).at(-1));
   const popover = sendPopover(scope, partition);
-  const mayCompactForm = modeOf(scope.frame).isHandsOn && scope.partitions.length === 1;
-  const sender = { ...card, notes: [...card.notes, ...why], sendsTo: partition.name, mayCompactForm, popover };
+  const sender = { ...card, notes: [...card.notes, ...why], sendsTo: partition.name, popover };
   if (userPartitions(frame).length <= 1) return sender;
   const isByKey = isSendingSteadily(frame.board) || sendsByKey(frame);
   const wordings = isByKey ? labels.byKey : labels.toPartition({ partition: partition.name });
@@ -314,7 +323,7 @@ function consumerCard(scope: Scope, consumer: ConsumerView): Card {
   const { words } = frame;
   const { node, state } = consumer;
   const listed = readNotes(scope, node);
-  const count = unlistedCount(frame, node, []);
+  const count = unlistedCount(frame, [consumer], []);
   const wasDeleted = consumer.partitions.every(({ partition }) => frame.board.deletedPartitions?.includes(partition));
   const earlier =
     stageLabels(words)[wasDeleted && frame.board.deletedPartitions ? 'readBeforeDeletion' : 'readElsewhere'];
@@ -368,7 +377,9 @@ function producerCards(scope: Scope): Card[] {
   // Beside the raw client that a figure is about, a producer of the set-up would be a second, empty card.
   const isIdle = ({ nodes: [node = ''] }: Card) =>
     !profileOf(frame).isComplete && raw.length > 0 && listedRecords(scope, node).every(({ isOfSetUp }) => isOfSetUp);
-  const others = producers.filter((producer) => producer !== sender && !merged.includes(producer));
+  const others = producers.filter(
+    (it) => it !== sender && !merged.includes(it) && originalOf(frame.board, frame.timeline.clients, it) === it,
+  );
   return [
     ...first.map((card) => (canSend ? withSendButton(scope, card) : card)),
     ...others.map((producer) => producerCard(scope, producer)).filter((card) => !isIdle(card)),

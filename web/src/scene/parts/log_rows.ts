@@ -2,7 +2,7 @@
 // play's logs takes the same rows, so that no button moves. Constants are in em.
 
 import type { PartitionView } from '../../../types/view';
-import { sum } from '../geometry';
+import { clamp, sum } from '../geometry';
 import { modeOf } from '../mode';
 import { profileOf } from '../profile';
 import type { Column, Room, StageLayout, StagePlan } from './plan';
@@ -18,6 +18,8 @@ const TAPE_HEADROOM = 0.45;
 const MAX_MARK_LINES = { wide: { usual: 4, short: 1 }, medium: { usual: 4, short: 3 }, narrow: { usual: 3, short: 1 } };
 /** A row's header has the broker's name. */
 const HEADER_WIDTH = { narrow: 5.6, narrowWithButtons: 7.25, stacked: 7, withButtons: 9.6 };
+/** In a phone's column of text, the buttons narrow down to `header`, so that the log keeps a width of `log`. */
+const SQUEEZED = { header: 5.9, log: 17.5 };
 /** Buttons can stand beside the name in a row of `minRow`. They widen its header by one of the other two. */
 const BUTTONS_BESIDE = { minRow: 39, stacked: 4.6, inline: 6.1 };
 /** The height for a broker's name and notes above its buttons. */
@@ -120,7 +122,8 @@ function rowFormOf({ format, em, lineHeight, width }: Room, plan: StagePlan) {
   const { frame, partitions, hasButtons, diskLines } = plan;
   const inlineHeader = profileOf(frame).inlineHeaderWidth * em;
   const isInline = partitions.length <= 1 && diskLines === 0 && width >= inlineHeader + COLUMN_WIDTH.inline * em;
-  const ofNarrow = hasButtons ? HEADER_WIDTH.narrowWithButtons : HEADER_WIDTH.narrow;
+  const withButtons = clamp(width / em - SQUEEZED.log, SQUEEZED.header, HEADER_WIDTH.narrowWithButtons);
+  const ofNarrow = hasButtons ? withButtons : HEADER_WIDTH.narrow;
   const ofOthers = hasButtons ? HEADER_WIDTH.withButtons : HEADER_WIDTH.stacked;
   return {
     isInline,

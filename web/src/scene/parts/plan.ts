@@ -48,8 +48,6 @@ export interface Card {
   members?: Member[];
   /** If this card holds the send button, the partition that it sends to. */
   sendsTo?: string;
-  /** Its notes are brief enough to have *Keep sending* beside them. */
-  mayCompactForm?: boolean;
   popover?: Popover;
   /** Each button runs its `line` of the story language. */
   buttons?: { label: string; description: string; line: string }[];
@@ -274,7 +272,7 @@ export interface PlacedStage {
   arrows: readonly Arrow[];
   cards: readonly PlacedCard[];
   /** The place of the send button with its choice of acks, which only the page draws. */
-  form: { rect: Rect; partition: string; isCompact: boolean } | null;
+  form: { rect: Rect; partition: string } | null;
   /** For each column that is too short for its cards: the hidden cards, and the place for their count. */
   omittedCards: readonly { cards: Card[]; rect: Rect }[];
   /** The stretches of the rows' width that no arrow or message crosses. */

@@ -24,17 +24,13 @@ export function priceOf(frame: Frame, acks: Acks) {
     return board.ackTimes || chosen === '0'
       ? { text: labels.noWait, description: labels.noWait, isStalled: false }
       : undefined;
-  const {
-    median = null,
-    last = median,
-    waitingSince = null,
-  } = board.ackTimes?.find((time) => time.acks === acks) ?? {};
+  const { typical = null, last = null, waitingSince = null } = board.ackTimes?.find((time) => time.acks === acks) ?? {};
   if (waitingSince !== null) {
     const seconds = Math.floor((board.time - waitingSince) / 1e6);
     return { text: labels.waitingFor({ seconds }), description: labels.oldestWaiting({ seconds }), isStalled: true };
   }
   const isMedian = kindOf(frame) === 'median';
-  const wait = isMedian ? median : last;
+  const wait = isMedian ? typical : last;
   if (wait === null) return undefined;
   // A third digit would never stand still.
   const micros = Number(wait.toPrecision(2));

@@ -45,7 +45,11 @@ export const isRemoved = (compaction: CompactionView | undefined, from: number, 
   !compaction.survivors.some((offset) => offset >= from && offset < to);
 
 /** A `cut` divides a fold in two, so that a line can be drawn there. */
-function spansOf({ start, end }: LogToFold, cells: readonly number[], cuts: readonly number[]): Span[] {
+export function spansOf(
+  { start, end }: Pick<LogToFold, 'start' | 'end'>,
+  cells: readonly number[],
+  cuts: readonly number[],
+): Span[] {
   const edges = [...new Set([start, ...cells.flatMap((cell) => [cell, cell + 1]), ...cuts, end])].sort((a, b) => a - b);
   return edges
     .slice(0, -1)

@@ -39,6 +39,8 @@ export const COLUMN_PADDING = 0.45;
 const FOLD = { minWidth: 1.6, padding: 0.3, wordPadding: 0.8 };
 /** How many of the newest records are searched for one that the caption names. */
 const MAX_RECORDS_BACK = 64;
+/** Where the reader acts, a log keeps this many of its newest records in sight. */
+export const NEWEST_IN_SIGHT = 3;
 /** A label such as "commit" becomes a tick if the log would otherwise show fewer cells than this. */
 const MIN_CELLS_WITH_LONG_LABELS = 5;
 
@@ -155,6 +157,17 @@ function importantOffsets(frame: Frame, { name, replicas }: PartitionView, focus
   ];
 }
 
+/** The offset of the newest record that is at risk, unless it is too old to be asked for. */
+export function newestAtRisk(frame: Frame, { name, replicas }: PartitionView): number | undefined {
+  const ends = replicas.flatMap(({ broker, logEndOffset }) => {
+    const described = describedReplica(frame, name, broker);
+    const index = described.records.findLastIndex(({ from }) => recordLook(frame, described, from) === 'atRisk');
+    const end = described.records[index + 1]?.from ?? logEndOffset;
+    return index >= 0 && logEndOffset - end < MAX_RECORDS_BACK ? end : [];
+  });
+  return ends.length > 0 ? Math.max(...ends) - 1 : undefined;
+}
+
 /** What compaction has left of the logs together. A record keeps its cell for as long as any replica has it. */
 function compactionOf({ replicas }: PartitionView): CompactionView | undefined {
   const longest = Math.max(...replicas.map(({ logEndOffset }) => logEndOffset));
@@ -195,6 +208,9 @@ function contentOf(partition: PartitionView, frame: Frame, layout: StageLayout) 
   const foldWidth = fold(length);
   const focused = frame.focus.flatMap((item) => (item.startsWith(`${name}@`) ? Number(item.split('@')[1]) : []));
   const recent = focused.filter((offset) => offset < endOffset && offset >= endOffset - MAX_RECORDS_BACK);
+  const newest = Array.from({ length: NEWEST_IN_SIGHT }, (_, index) => endOffset - 1 - index);
+  const ofReader = modeOf(frame).isHandsOn ? [newestAtRisk(frame, partition) ?? [], newest].flat() : [];
+  recent.push(...ofReader.filter((offset) => offset >= startOffset));
   const wanted = importantOffsets(frame, partition, recent);
   // The record that matters most may need a fold on each side.
   const [first = startOffset] = wanted;

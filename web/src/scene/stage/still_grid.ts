@@ -3,29 +3,36 @@
 //
 // Each row keeps a line above its cells and one below them. Those have the notes that find no room beside the log, and
 // the band of epochs.
+//
+// The one exception is on a phone, where few records fit. The newest record that is at risk keeps its cell there, and
+// the cells narrow to make room for it.
 
 import type { PartitionView } from '../../../types/view';
 import type { Frame } from '../frame';
-import { clamp } from '../geometry';
+import { clamp, sum } from '../geometry';
 import { modeOf } from '../mode';
 import { describedPartition } from '../parts/described';
 import type { Column, Grid, StageLayout, StagePlan } from '../parts/plan';
 import { CELL, CELL_GAP } from './cell';
+import { spansOf } from './folds';
 import {
   bandOf,
   COLUMN_PADDING,
   foldWidthOf,
   logHeight,
+  NEWEST_IN_SIGHT,
   NOTES_WIDTH,
+  newestAtRisk,
   offsetsOf,
   placeColumns,
   truncatedRecords,
 } from './grid';
+import type { Columns, LogInRoom } from './tight_cells';
 
 /** A wide column has room for this many offsets. A single log's are the tour's records, and the slot after them. */
 const OFFSETS = { single: 8, ofSeveral: 4 };
-/** In em. Only a column that could not otherwise hold a fold, a record and the slot goes below `least`. */
-const STEP = { tight: 1.6, least: 2.7, most: 3.95 };
+/** In em. Only a column that could not otherwise hold its folds, its records and the slot goes below `least`. */
+const STEP = { tight: 1.6, legible: 1.8, least: 2.7, most: 3.95 };
 /** In multiples of the small font size: notes stay beside the log for as long as it leaves them this width. */
 const MIN_NOTES_WIDTH = 7.5;
 /** In em. */
@@ -50,6 +57,33 @@ function isReconciling(frame: Frame, partition: PartitionView): boolean {
   );
 }
 
+/**
+ * The columns with a folded record in a cell of its own. The line of the high watermark stays between two of them. If
+ * the cells would become illegible, the oldest of the others are folded.
+ */
+function withCellAt(
+  offset: number,
+  { folded, step: usualStep, gap }: Columns,
+  committed: number,
+  { logWidth, slots }: Pick<LogInRoom, 'logWidth' | 'slots'>,
+  layout: StageLayout,
+): Columns {
+  const log = { start: folded[0]?.from ?? 0, end: folded.at(-1)?.to ?? 0 };
+  const cuts = [clamp(committed, log.start, log.end)];
+  for (const newest = folded.flatMap(({ from, isFold }) => (isFold ? [] : from)); ; newest.shift()) {
+    const spans = spansOf(log, [offset, ...newest], cuts);
+    const foldWidths = spans.map(({ from, to, isFold }) => (isFold ? foldWidthOf(to - from, layout) : 0));
+    const step = Math.min(usualStep, (logWidth - sum(foldWidths)) / (1 + newest.length + slots));
+    if (step >= STEP.legible * layout.em || newest.length <= 1)
+      return {
+        folded: spans.map((span, index) => ({ ...span, width: foldWidths[index] || step })),
+        step,
+        slotStep: step,
+        gap,
+      };
+  }
+}
+
 export function stillGrid(column: Column, { frame }: StagePlan, layout: StageLayout): Grid {
   const { partition, x, width } = column;
   const { em, small, lineHeight: line, corridor, isInline, format, rowPadding, columns } = layout;
@@ -63,9 +97,13 @@ export function stillGrid(column: Column, { frame }: StagePlan, layout: StageLay
   const hasTrunk = !partition.isDeleted && inner - corridor >= leastFold + 2 * STEP.tight * em;
   const logWidth = inner - (hasTrunk ? corridor : 0);
   const slots = Number(hasTrunk);
+  const isOnPhone = format === 'narrow' && columns.length === 1;
   const step = Math.min(
     clamp(logWidth / OFFSETS[columns.length > 1 ? 'ofSeveral' : 'single'], STEP.least * em, STEP.most * em),
     (logWidth - leastFold) / (1 + slots),
+    isOnPhone
+      ? Math.max(STEP.legible * em, (logWidth - 2 * foldWidthOf(99, layout)) / (NEWEST_IN_SIGHT + slots))
+      : width,
   );
   const gap = Math.max(CELL_GAP.minPx, CELL_GAP.share * step - 1);
   const free = isInline && !hasLines ? rowHeight - 2 * rowPadding : rowHeight - 2 * margin;
@@ -92,13 +130,16 @@ export function stillGrid(column: Column, { frame }: StagePlan, layout: StageLay
   const folds = edges.slice(1).map((to, index) => ({ from: edges[index] ?? start, to, isFold: true }));
   const folded = first > start ? folds.map((fold) => ({ ...fold, width: foldsWidth(first) / folds.length })) : [];
   for (let from = first; from < end; from += 1) folded.push({ from, to: from + 1, isFold: false, width: step });
-  const grid = placeColumns(column, { folded, step, slotStep: step, gap }, end, hasTrunk, layout);
+  const usual = { folded, step, slotStep: step, gap };
+  const atRisk = (isOnPhone ? newestAtRisk(frame, partition) : undefined) ?? end;
+  const shown = atRisk < first ? withCellAt(atRisk, usual, committed, { logWidth, slots }, layout) : usual;
+  const grid = placeColumns(column, shown, end, hasTrunk, layout);
 
   const besideTrunk = x + width - grid.xOf(end + 1) - corridor;
   const band = hasLines ? (bandOf(frame) ?? (isReconciling(frame, partition) ? 'epochs' : null)) : null;
   return {
     ...grid,
-    recordsNeeded: end - first + 1,
+    recordsNeeded: end - Math.min(first, atRisk) + 1,
     cellTop,
     cellHeight,
     band,
