@@ -66,6 +66,8 @@ applyFix = Apply this fix
 watch = Watch what happens…
 # In the place of *Try*, once an embed's tour has ended.
 yourTurn = Now it's your turn
+# Ends a caption that is cut short on a phone, and opens all of it.
+moreOfCaption = … more
 # Opens the question that a story answers, and the answer.
 storySummary = Summary
 nextStory = Next story

@@ -80,6 +80,8 @@ tryThis = Prueba: { $what }
 watch = Observa lo que pasa…
 # en: 7da0ff62
 yourTurn = Ahora te toca a ti
+# en: c1944476
+moreOfCaption = … más
 # en: 3e3eb1dc
 storySummary = Resumen
 # en: 68dd19dd

@@ -77,6 +77,8 @@ tryThis = 试试：{ $what }
 watch = 看看会发生什么…
 # en: 7da0ff62
 yourTurn = 现在轮到你了
+# en: c1944476
+moreOfCaption = …更多
 # en: 3e3eb1dc
 storySummary = 摘要
 # en: 68dd19dd

@@ -7,8 +7,6 @@ import { hasOpenedStory, type ShownRun, type State } from '../model/store/state'
 const pageOf = ({ story, page, whatIf }: State) =>
   [story?.title, page?.route.name, typeof page?.request === 'string' && page.request, whatIf === null].join();
 
-/** With more rows, the page has to be scrolled anyway. */
-const WORDS_OF_FREE_PLAY = '[data-has-switch]:not([data-many-rows]) .caption-words';
 /** After a tap, `:hover` stays on its target. */
 const STAGE_IN_USE = '.board:hover:has(.st-verb)';
 
@@ -33,18 +31,6 @@ function drawKeepingStage(page: HTMLElement, caption: HTMLElement, stage: Elemen
   scrollBy(0, stage.getBoundingClientRect().top - top);
 }
 
-/**
- * Calls `draw` in free play on a phone, where the window just reaches from the header to the producer's results. A
- * caption that outgrows its room pushes the header up, as far as that leaves the headline in sight, and a shorter one
- * brings the header back.
- */
-function drawInPhoneWindow(words: HTMLElement, draw: () => void): void {
-  draw();
-  const box = words.getBoundingClientRect();
-  const excess = box.height - Number.parseFloat(getComputedStyle(words).minHeight);
-  scrollBy(0, Math.min(excess - scrollY, box.top));
-}
-
 /** Calls `draw`. An embed's caption that has outgrown its room keeps that height, until its width changes. */
 function drawKeepingCaption(caption: HTMLElement, draw: () => void): void {
   const { width } = getComputedStyle(caption);
@@ -56,8 +42,8 @@ function drawKeepingCaption(caption: HTMLElement, draw: () => void): void {
 
 /** The offer to wait may be the only way on, so a caption that has it is brought back if it is partly out of sight. */
 function revealOffer(root: ShadowRoot): void {
-  const offer = [...root.querySelectorAll('.full-page .wait-offer')].find((one) => one.clientHeight > 0);
-  const caption = offer?.closest('.caption-words, .caption')?.getBoundingClientRect();
+  const offer = root.querySelector('.full-page .suggestion.wait-offer');
+  const caption = offer?.clientHeight ? offer.closest('.caption')?.getBoundingClientRect() : undefined;
   if (caption && caption.top < 0 && caption.bottom > 0) scrollBy(0, caption.top);
 }
 
@@ -85,20 +71,9 @@ export function drawAndScroll(root: ShadowRoot, before: State, state: State, dra
   const isNewHeadline = before.shownRun?.caption?.headline !== shownRun?.caption?.headline;
   const page = isNewPage || isNewCaption ? root.querySelector<HTMLElement>('.full-page') : null;
   const caption = page?.querySelector<HTMLElement>('.caption');
-  const words = isNewPage ? null : page?.querySelector<HTMLElement>(WORDS_OF_FREE_PLAY);
-  const phoneStage = words && page?.querySelector('.st-stage[data-format=narrow]');
-  const isScrolledPast = words && phoneStage && words.getBoundingClientRect().top < -1;
-  const stageInUse = isNewCaption && !isNewPage ? root.querySelector(STAGE_IN_USE) : null;
-  if (words && isNewHeadline) words.scrollTop = 0;
-  const stage = isScrolledPast ? phoneStage : stageInUse;
+  const stage = isNewCaption && !isNewPage ? root.querySelector(STAGE_IN_USE) : null;
   if (page && caption && stage) {
     drawKeepingStage(page, caption, stage, draw);
-    revealOffer(root);
-    return;
-  }
-  if (words && phoneStage) {
-    releaseHeights(page, caption);
-    drawInPhoneWindow(words, draw);
     revealOffer(root);
     return;
   }

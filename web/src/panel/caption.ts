@@ -20,7 +20,7 @@ import { sitePage } from '../text/site_pages';
 import type { Words } from '../text/words';
 import { captionRoom, isNarrated } from './caption_room';
 import { button, type OptionalTemplate, type StateWithRun } from './controls';
-import { withTerms } from './terms';
+import { showNote, withTerms } from './terms';
 
 /** The essay's figure in which the reader chooses the moment of the crash. */
 const ESSAY = 'learn/#figure-leader-dies';
@@ -47,16 +47,23 @@ export function caption(state: StateWithRun, { isMinimal, isFullPage, hasSite }:
   const openWhatIf = () => send({ kind: 'what-if', whatIf: { change, time: 'fault' } });
   const whatIf = change === null ? labels.whatIf : labels.whatIfAcksAll;
   const answer = shownRun.nextAction === 'story' && !isMinimal ? answerToStory(state) : null;
+  const isPlayed = shownRun.isFreePlay || (state.isSelfContained && !shownRun.lesson);
+  // Free play's first caption is a `say` line too, but the page's own.
+  const isAuthors = shown === null || (shownRun.caption?.id ?? 'free-play') !== 'free-play';
   return html`<section class="caption" part="caption" aria-labelledby="headline"
-    ?data-narrated=${!isFullPage && isNarrated(state)}>
+    ?data-narrated=${!isFullPage && isNarrated(state)} ?data-played=${isPlayed} ?data-authors=${isAuthors}>
     ${isFullPage ? nothing : captionRoom(state)}
-    <div class="caption-words">
-      <h2 id="headline" tabindex="-1">${headline}</h2>
-      <p class="caption-text">${guard([text], () => withTerms(words, text))}</p>
-      ${isFullPage && shownRun.isFreePlay && offersWait(state) ? waitButton(words, send, 'after-text') : nothing}
+    <div class="caption-words" @click=${showWholeCaption}>
+      <div class="caption-lines">
+        <h2 id="headline" tabindex="-1">${headline}</h2>
+        <p class="caption-text">${guard([text], () => withTerms(words, text))}</p>
+        ${isPlayed ? html`<div class="caption-overflow">${moreButton(words)}</div>` : nothing}
+      </div>
       ${isFullPage && answer ? html`<p class="story-answer">${answer}</p>` : nothing}
     </div>
+    ${isFullPage && shownRun.isFreePlay && offersWait(state) ? waitButton(words, send, 'after-text') : nothing}
     <div class="caption-way">
+      ${state.isSelfContained && shownRun.isFreePlay && detailsOfFix(state) ? fixButton(state) : nothing}
       ${nextButton(state, hasSite, send)}
       <div class="caption-links">
         ${secondaryButton(state, send)}${changesPopover(words, shownRun)}
@@ -66,6 +73,20 @@ export function caption(state: StateWithRun, { isMinimal, isFullPage, hasSite }:
     </div>
     ${aboutSuggestion(state)}${sendingLimitNote(state) ?? idleStopNote(state, send)}
   </section>`;
+}
+
+/** The style sheet shows it only while the words are cut short. */
+const moreButton = (words: Words) =>
+  html`<button type="button" class="plain caption-more" aria-label=${pageLabels(words).moreOfCaption}></button>`;
+
+/** A tap on words that are cut short opens them over the stage. They stay there even if the run goes on. */
+function showWholeCaption({ target, currentTarget }: Event): void {
+  const box = currentTarget as HTMLElement;
+  const isCutShort = box.querySelector('.caption-more')?.checkVisibility();
+  if (!isCutShort || (target as Element).matches('.term')) return;
+  const [headline = '', text = ''] = [...box.querySelectorAll('h2, p')].map(({ textContent }) => textContent ?? '');
+  const { left, top, width } = box.getBoundingClientRect();
+  showNote(box, headline, text, { left, top, right: left, bottom: top - 8 }, width);
 }
 
 /** Whether free play has lost a record of a producer with acks=0 or acks=1. */
@@ -167,10 +188,13 @@ function detailsOfFix({ words, shownRun }: StateWithRun): string {
   return [...steps, ...(suggestion.reason ?? []).map(words.say)].join(' ');
 }
 
+const fixButton = (state: StateWithRun) =>
+  html`<button type="button" class="primary onward"
+    popovertarget="fix"><span>${nextButtonLabel(state)}</span></button>`;
+
 /** On a phone, a fix's details would push *Send* out of sight. So *Try* shows them, with a button that applies it. */
 function fixPopover(state: StateWithRun, details: string, send: Send): TemplateResult {
-  return html`<button type="button" class="primary onward"
-    popovertarget="fix"><span>${nextButtonLabel(state)}</span></button>
+  return html`${fixButton(state)}
     <div id="fix" class="changes" popover>
       <p>${details}</p>
       <button type="button" class="primary" popovertarget="fix"

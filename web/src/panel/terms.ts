@@ -1,6 +1,7 @@
 // Marks up running text: it underlines glossary terms, which open their definitions, and renders inline code.
 
 import { html, type TemplateResult } from 'lit/html.js';
+import type { ScreenRect } from '../model/store/intent';
 import { definitionOf, headingOf, markTerms, type Term } from '../text/glossary';
 import type { Words } from '../text/words';
 import { controlRect, placeNear } from './controls';
@@ -25,17 +26,23 @@ export function glossaryButton(words: Words, label: string, term: Term): Templat
   const showDefinition = (event: Event) => {
     if (event instanceof KeyboardEvent && event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
-    const popover = ((event.target as Node).getRootNode() as ShadowRoot).getElementById('definition') as HTMLElement;
-    (popover.querySelector('strong') as HTMLElement).textContent = headingOf(words, term);
-    (popover.querySelector('p') as HTMLElement).textContent = definitionOf(words, term);
-    popover.showPopover();
-    placeNear(popover, controlRect(event));
+    showNote(event.target as Node, headingOf(words, term), definitionOf(words, term), controlRect(event));
   };
   // A span, because a button cannot wrap across lines and would allow a line break before a following comma.
   return html`<span class="term" role="button" tabindex="0" title=${definitionOf(words, term)} @click=${showDefinition}
     @keydown=${showDefinition}>${label}</span>`;
 }
 
-/** The one popover that all terms share. The page draws it once, and `glossaryButton` fills it. */
+/** Fills the popover of the element that `source` is in, and opens it at `anchor`. `width` is in px. */
+export function showNote(source: Node, heading: string, text: string, anchor: ScreenRect, width?: number): void {
+  const popover = (source.getRootNode() as ShadowRoot).getElementById('definition') as HTMLElement;
+  (popover.querySelector('strong') as HTMLElement).textContent = heading;
+  (popover.querySelector('p') as HTMLElement).textContent = text;
+  popover.style.minWidth = width ? `${width}px` : '';
+  popover.showPopover();
+  placeNear(popover, anchor);
+}
+
+/** The one popover that all terms share with a caption that is cut short. The page draws it once. */
 export const definitionPopover = html`<div id="definition" class="definition" popover
   role="note"><strong></strong><p></p></div>`;

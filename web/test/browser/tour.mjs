@@ -6,8 +6,9 @@
 /**
  * Presses the button that continues so many times, and after each press plays until it is back or the tour has ended.
  * A story's button never goes, so there it `waitsForPause`.
- * `layouts` has each arrangement of the element and its brokers that was seen, and `hidden` what a phone's window did
- * not show of the producer's card.
+ * `layouts` has each arrangement of the element and its brokers that was seen, and `stageTops` each distance of the
+ * stage from the element's top. `hidden` has what a phone's window did not show of the headline, the brokers and the
+ * producer's card. More than four brokers leave no room for that card.
  * @param {Locator} element
  * @param {number} presses
  */
@@ -23,6 +24,8 @@ export function followTry(element, presses, { waitsForPause = false } = {}) {
       const layouts = new Set();
       /** @type {Set<string>} */
       const hidden = new Set();
+      /** @type {Set<number>} */
+      const stageTops = new Set();
       const headlines = [];
       const look = () => {
         const box = host.getBoundingClientRect();
@@ -30,9 +33,12 @@ export function followTry(element, presses, { waitsForPause = false } = {}) {
         const brokers = rows.map(({ top, height }) => [top - box.top, height].map(Math.round));
         layouts.add(JSON.stringify({ height: Math.round(box.height), brokers }));
         const end = Math.min(innerHeight, root.querySelector('.time-bar')?.getBoundingClientRect().top ?? 0);
-        for (const part of all('#headline, .st-send, .st-acks, .st-client[data-kind=producer] .st-result')) {
+        stageTops.add(Math.round((root.querySelector('.board')?.getBoundingClientRect().top ?? 0) - box.top));
+        const card = rows.length > 4 ? [] : all('.st-send, .st-acks, .st-client[data-kind=producer] .st-result');
+        for (const part of [...all('#headline, .st-row, .after-text'), ...card]) {
           const { top, bottom } = part.getBoundingClientRect();
-          if (top < -1 || bottom > end + 1)
+          const cut = part.closest('.caption-words')?.getBoundingClientRect().bottom ?? end;
+          if (top < -1 || bottom > Math.min(end, cut) + 1)
             hidden.add(`${part.textContent?.trim()}: ${root.querySelector('.caption-words')?.textContent}`);
         }
       };
@@ -53,6 +59,7 @@ export function followTry(element, presses, { waitsForPause = false } = {}) {
       return {
         headlines,
         layouts: [...layouts].map((layout) => JSON.parse(layout)),
+        stageTops: [...stageTops],
         hidden: [...hidden],
         isOver: isOver(),
       };

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { loadAxe } from '../browser/accessibility.mjs';
 import { playFor, playUntil } from '../browser/clock.mjs';
-import { control, laptop, phone } from '../browser/controls.mjs';
+import { control, laptop } from '../browser/controls.mjs';
 import { of, openEmbed, openPage, shown, waitForEngine } from '../browser/site.mjs';
 import { site, test } from '../browser/test.mjs';
 import { followTry } from '../browser/tour.mjs';
@@ -175,21 +175,3 @@ for (const [what, markup, files, ready] of [
     await page.locator(ready).waitFor();
     assert.equal(await control(page, 'Try again').count(), 0);
   });
-
-test('a phone shows Send, acks and what the producer was told throughout the tour of 1 log', async () => {
-  const { page } = await openPage(site, phone);
-  await page.goto(site.address);
-  await waitForEngine(page);
-  const sendAt = async () => Math.round((await page.locator('.st-send').boundingBox()).y);
-  const place = await sendAt();
-  assert.deepEqual((await followTry(first(page), 11)).hidden, []);
-
-  // The long captions of a larger cluster leave no room behind.
-  await control(page, '3 racks').tap();
-  for (const id of [1, 4]) await control(page, `Crash: broker ${id}`).tap();
-  await playFor(page, 8000);
-  await control(page, '1 log').dispatchEvent('click');
-  await page.locator('.st-row').nth(3).waitFor({ state: 'detached' });
-  assert.deepEqual((await followTry(first(page), 1)).hidden, []);
-  assert.ok(Math.abs((await sendAt()) - place) <= 1);
-});

@@ -84,28 +84,27 @@ test('a phone keeps the tally and the Why link in three racks, and has Undo and 
     assert.match(await of(page, 'text'), /endless=true/);
   }));
 
-for (const [name, device] of Object.entries({ laptop, phone }))
-  test(`on a ${name}, neither a longer nor a shorter caption moves the button under the pointer`, () =>
-    atHome(device, async (page) => {
-      // In a narrow column and without reserved room, each caption has its own height.
-      await page.locator('.caption-words').evaluate((words) => {
-        words.style.cssText = 'min-height: 0; max-width: 18em';
-      });
+test('on a laptop, neither a longer nor a shorter caption moves the button under the pointer', () =>
+  atHome(laptop, async (page) => {
+    // In a narrow column and without reserved room, each caption has its own height.
+    await page.locator('.caption-words').evaluate((words) => {
+      words.style.cssText = 'min-height: 0; max-width: 18em';
+    });
+    await untilLaidOut(page);
+    const heightOfWords = async () => Number((await page.locator('.caption-words').boundingBox())?.height);
+    const places = async () => (await control(page, 'Crash: broker 3').boundingBox())?.y;
+    const place = Number(await places());
+    const heights = [await heightOfWords()];
+    await control(page, 'Crash: broker 1').click();
+    for (let seconds = 0; seconds < 12; seconds += 1) {
+      await playFor(page, 1000);
       await untilLaidOut(page);
-      const heightOfWords = async () => Number((await page.locator('.caption-words').boundingBox())?.height);
-      const places = async () => (await control(page, 'Crash: broker 3').boundingBox())?.y;
-      const place = Number(await places());
-      const heights = [await heightOfWords()];
-      await control(page, 'Crash: broker 1').click();
-      for (let seconds = 0; seconds < 12; seconds += 1) {
-        await playFor(page, 1000);
-        await untilLaidOut(page);
-        heights.push(await heightOfWords());
-        assert.ok(Math.abs(Number(await places()) - place) <= 1, `after ${seconds} s`);
-      }
-      const changes = heights.map((height, index) => Math.sign(height - (heights[index - 1] ?? height)));
-      assert.ok(changes.includes(1) && changes.includes(-1), `${heights}`);
-    }));
+      heights.push(await heightOfWords());
+      assert.ok(Math.abs(Number(await places()) - place) <= 1, `after ${seconds} s`);
+    }
+    const changes = heights.map((height, index) => Math.sign(height - (heights[index - 1] ?? height)));
+    assert.ok(changes.includes(1) && changes.includes(-1), `${heights}`);
+  }));
 
 test('on a laptop, a shorter caption brings back the header that a longer one has pushed up', () =>
   atHome(laptop, async (page) => {
@@ -181,6 +180,7 @@ for (const language of ['en', 'es'])
         phone,
         async (page) => {
           const crash = (/** @type {number} */ id) => `[data-broker="${id}"] .st-verb`;
+          await scrollToTop(page.locator('.caption'));
           for (const target of [crash(3), crash(2), sending, crash(1)]) {
             await page.locator(target).first().tap();
             for (let seconds = 0; seconds < 16; seconds += 2) {
