@@ -7,7 +7,7 @@
 
 use std::sync::Arc;
 
-use super::{Partition, PartitionContext};
+use super::{Leader, Partition, PartitionContext};
 use crate::base::config::Acks;
 use crate::base::error_code::ErrorCode;
 use crate::base::offset::Offset;
@@ -71,21 +71,14 @@ impl Partition {
         }
     }
 
-    /// The checks before an append, in Kafka's order. Only acks=all checks min ISR, against the ISR that the
-    /// controller last confirmed.
+    /// The checks before an append, in Kafka's order.
     /// Source: Partition.appendRecordsToLeader; UnifiedLog.analyzeAndValidateRecords; LogValidator.validateBatch.
     pub fn may_append(&self, batch: &RecordBatch, origin: AppendOrigin, acks: Acks) -> Result<(), Why> {
         let partition = self.id;
         let Some(leader) = self.as_leader() else {
             return Err(self.not_leader());
         };
-        if acks == Acks::All && self.is_under_min_isr(leader) {
-            return Err(Why::NotEnoughReplicas {
-                partition,
-                isr: leader.isr_state.isr().iter().copied().collect(),
-                min_insync_replicas: self.effective_min_insync_replicas(leader),
-            });
-        }
+        self.check_min_isr(leader, acks)?;
         // A client may not write markers, and an idempotent producer must give a sequence number.
         let is_malformed = match batch.control {
             Some(_) => origin == AppendOrigin::Client,
@@ -109,6 +102,19 @@ impl Partition {
             return Ok(());
         };
         Err(Why::Rejected { partition, error })
+    }
+
+    /// Only acks=all checks min ISR, against the ISR that the controller last confirmed.
+    /// Source: Partition.appendRecordsToLeader.
+    pub fn check_min_isr(&self, leader: &Leader, acks: Acks) -> Result<(), Why> {
+        if acks == Acks::All && self.is_under_min_isr(leader) {
+            return Err(Why::NotEnoughReplicas {
+                partition: self.id,
+                isr: leader.isr_state.isr().iter().copied().collect(),
+                min_insync_replicas: self.effective_min_insync_replicas(leader),
+            });
+        }
+        Ok(())
     }
 
     /// The fetched batches that a follower appends: those before the first of a later epoch than it knows, which might

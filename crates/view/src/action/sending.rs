@@ -79,8 +79,16 @@ pub(super) fn current_producer(context: Context<'_>) -> Option<ClientId> {
 /// which its keys would otherwise reach only after `metadata.max.age.ms`. One that still has records to deliver is left
 /// alone.
 pub(super) fn restart_if_outdated(context: Context<'_>, producer: &str) -> Vec<String> {
+    match is_outdated(context, producer) {
+        true => vec![format!("close {producer}"), format!("start {producer}")],
+        false => Vec::new(),
+    }
+}
+
+/// Whether a send from this producer restarts it first.
+pub(super) fn is_outdated(context: Context<'_>, producer: &str) -> bool {
     let World { cluster, truth, .. } = context.session.history().world();
-    let is_outdated = || {
+    let needs_restart = || {
         let id = cluster.client_named(producer)?;
         let Node::Producer(process) = cluster.node(NodeId::Client(id))? else { return None };
         let is_idle = truth.senders.get(&id).is_some_and(|it| it.completed as usize == it.records.len())
@@ -92,10 +100,7 @@ pub(super) fn restart_if_outdated(context: Context<'_>, producer: &str) -> Vec<S
         });
         Some(is_idle && process.txn().is_none() && has_missed)
     };
-    match context.is_free_play() && is_outdated() == Some(true) {
-        true => vec![format!("close {producer}"), format!("start {producer}")],
-        false => Vec::new(),
-    }
+    context.is_free_play() && needs_restart() == Some(true)
 }
 
 /// The lines that bring steady sending to a partition that is being added. A record that names it makes the producer

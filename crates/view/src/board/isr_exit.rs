@@ -48,10 +48,7 @@ pub fn will_be_fenced(cluster: &Cluster, broker: BrokerId) -> bool {
 
 /// Whether a leader can have its ISR changed: it is running, and its AlterPartition requests reach a working controller.
 pub fn can_change_isr(cluster: &Cluster, leader: BrokerId) -> bool {
-    let from = NodeId::Broker(leader);
-    let reaches =
-        |to| !is_blocked(&cluster.network.condition_of(Path { from, to, purpose: Some(Purpose::AlterPartition) }));
-    running(cluster, from).is_some() && running_controller(cluster).is_some_and(|(to, _)| reaches(to))
+    reaches_controller(cluster, leader, Purpose::AlterPartition)
 }
 
 /// Ordered by which comes first.
@@ -69,26 +66,47 @@ impl Removal {
 
 /// `None` while the broker's heartbeats get through.
 fn fencing(cluster: &Cluster, broker: BrokerId) -> Option<Removal> {
-    let node = NodeId::Broker(broker);
-    let is_stopped = running(cluster, node).is_none();
-    let Some((to, slot)) = running_controller(cluster) else {
-        return is_stopped.then_some(Removal::AwaitsController);
-    };
+    if running_controller(cluster).is_none() {
+        return running(cluster, NodeId::Broker(broker)).is_none().then_some(Removal::AwaitsController);
+    }
+    let session = session(cluster, broker)?;
+    (session.is_overdue || !sends_heartbeats(cluster, broker)).then_some(Removal::At(session.fenced_at))
+}
+
+/// What becomes of a broker's session if no further heartbeat arrives.
+pub(super) struct BrokerSession {
+    pub ends: SimTime,
+    /// The time of the check that finds it expired.
+    pub fenced_at: SimTime,
+    /// A heartbeat should have come long ago. That is also so for a broker that has restarted, and cannot register
+    /// until its old session ends.
+    pub is_overdue: bool,
+}
+
+/// `None` if no working controller has a session for this broker.
+pub(super) fn session(cluster: &Cluster, broker: BrokerId) -> Option<BrokerSession> {
+    let (_, slot) = running_controller(cluster)?;
     let (Node::Controller(controller), config) = (slot.node()?, slot.config.controller()) else { return None };
     let epoch = cluster.metadata()?.brokers.get(&broker)?.broker_epoch;
     let last_contact = controller.sessions().last_contact(broker, epoch)?;
-    let heartbeats = cluster.network.condition_of(Path { from: node, to, purpose: Some(Purpose::Heartbeat) });
-    // This also finds a broker that has restarted, and cannot register until its old session ends.
-    let is_overdue = last_contact + cluster.slot(node)?.config.broker().heartbeat_interval + LONG_WAIT < cluster.now;
-    if !(is_stopped || is_blocked(&heartbeats) || is_overdue) {
-        return None;
-    }
-    let session_ends = last_contact + config.session_timeout;
-    if config.version.ties_session_to_fencing() {
-        return Some(Removal::At(session_ends));
-    }
-    let next_check = slot.timers.get(&Timer::FenceStaleBroker)?.at;
-    Some(Removal::At(first_after(next_check, config.session_check_interval(), session_ends)))
+    let interval = cluster.slot(NodeId::Broker(broker))?.config.broker().heartbeat_interval;
+    let ends = last_contact + config.session_timeout;
+    let fenced_at = match config.version.ties_session_to_fencing() {
+        true => ends,
+        false => first_after(slot.timers.get(&Timer::FenceStaleBroker)?.at, config.session_check_interval(), ends),
+    };
+    Some(BrokerSession { ends, fenced_at, is_overdue: last_contact + interval + LONG_WAIT < cluster.now })
+}
+
+/// Whether a broker is running, and its heartbeats can reach a working controller.
+pub(crate) fn sends_heartbeats(cluster: &Cluster, broker: BrokerId) -> bool {
+    reaches_controller(cluster, broker, Purpose::Heartbeat)
+}
+
+fn reaches_controller(cluster: &Cluster, broker: BrokerId, purpose: Purpose) -> bool {
+    let from = NodeId::Broker(broker);
+    let reaches = |to| !is_blocked(&cluster.network.condition_of(Path { from, to, purpose: Some(purpose) }));
+    running(cluster, from).is_some() && running_controller(cluster).is_some_and(|(to, _)| reaches(to))
 }
 
 /// `None` while the follower keeps up, and while its leader is not running.
@@ -134,15 +152,15 @@ fn usual_lag(cluster: &Cluster, leader: BrokerId, follower: BrokerId) -> Option<
     Some(Micros(2 * (slot.slow_disk.0 + ways.iter().filter_map(|way| way.slow).map(|delay| delay.0).sum::<u64>())))
 }
 
-fn is_blocked(condition: &Condition) -> bool {
+pub(crate) fn is_blocked(condition: &Condition) -> bool {
     condition.cut || condition.held
 }
 
-fn running_controller(cluster: &Cluster) -> Option<(NodeId, &Slot)> {
+pub(super) fn running_controller(cluster: &Cluster) -> Option<(NodeId, &Slot)> {
     let id = if cluster.quorum.is_some() { cluster.working_controller() } else { cluster.controllers().next() };
     id.map(NodeId::Controller).and_then(|id| Some((id, running(cluster, id)?)))
 }
 
-fn running(cluster: &Cluster, node: NodeId) -> Option<&Slot> {
+pub(crate) fn running(cluster: &Cluster, node: NodeId) -> Option<&Slot> {
     cluster.slot(node).filter(|slot| slot.process.is_some() && !slot.paused)
 }
