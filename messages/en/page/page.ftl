@@ -53,12 +53,12 @@ next = Next: { $what }
 skipTo = Skip to: { $what }
 tryThis = Try: { $what }
 tryStory = Try: a story
-# The place of a step in its part of the tour. On a phone it stands in the button, so keep the names short.
-tourStep = { $part ->
-    [records] Records
-    [traffic] Traffic
-   *[partitions] Partitions
-} { $number }/{ $count }
+# The place of a step in its part of the tour. It shares a line with two links, so keep it short.
+tourStep = Part { $part ->
+    [records] 1
+    [traffic] 2
+   *[partitions] 3
+}, step { $number } of { $count }
 # For a fix that is too long for the button. `theFix` spells it out below the caption.
 tryFix = Try: the suggested fix
 theFix = Suggested fix: { $steps }.

@@ -24,9 +24,14 @@ scrubber = Position in the run
 stepNumber = step { $steps }
 stepOf = { $step } of { $steps }
 speed = Speed
-slowMotion = Slowed down { $factor }×.
-# The same, once the page shows how long writes have waited, and has the room.
-slowMotionAndScale = Shown { $factor }× slower, on a slow network with Kafka’s real timeouts.
+# The speed of free play, compared with real time. Its control has room for about eleven letters.
+realSpeed = { $factor ->
+    [1] real time
+   *[other] { $isSlower ->
+        [true] { $factor }× slower
+       *[false] { $factor }× faster
+    }
+}
 writesCurve = { $withAcks0 ->
     [true] Blue: writes acknowledged (or sent with acks=0) per second.
    *[false] Blue: writes acknowledged per second.

@@ -96,12 +96,12 @@ letItCopy = Dejar copiar
 waitOut = Esperar el plazo
 # en: 660cc30f
 tryStory = Prueba: una historia
-# en: d9acedd6
-tourStep = { $part ->
-    [records] Registros
-    [traffic] Tráfico
-   *[partitions] Particiones
-} { $number }/{ $count }
+# en: 02cd53e5
+tourStep = Parte { $part ->
+    [records] 1
+    [traffic] 2
+   *[partitions] 3
+}, paso { $number }/{ $count }
 # en: 0daa95c4
 tryFix = Prueba: la solución sugerida
 # en: a47a8f13

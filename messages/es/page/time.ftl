@@ -33,10 +33,14 @@ stepNumber = paso { $steps }
 stepOf = { $step } de { $steps }
 # en: e9ace68f
 speed = Velocidad
-# en: 29e12019
-slowMotion = El tiempo va { $factor } veces más lento.
-# en: 85d8a3d5
-slowMotionAndScale = Va { $factor } veces más lento, con una red lenta y los plazos reales de Kafka.
+# en: e043b046
+realSpeed = { $factor ->
+    [1] tiempo real
+   *[other] { $isSlower ->
+        [true] { $factor }× más lento
+       *[false] { $factor }× más rápido
+    }
+}
 # en: e24916e3
 writesCurve = { $withAcks0 ->
     [true] Azul: escrituras con ack por segundo, o enviadas con acks=0.

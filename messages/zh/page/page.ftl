@@ -93,12 +93,12 @@ letItCopy = 让它复制
 waitOut = 等到超时
 # en: 660cc30f
 tryStory = 试试：看一个故事
-# en: d9acedd6
-tourStep = { $part ->
-    [records] 记录
-    [traffic] 流量
-   *[partitions] 分区
-} { $number }/{ $count }
+# en: 02cd53e5
+tourStep = 第 { $part ->
+    [records] 1
+    [traffic] 2
+   *[partitions] 3
+} 部分，第 { $number }/{ $count } 步
 # en: 0daa95c4
 tryFix = 试试：建议的修复方法
 # en: a47a8f13

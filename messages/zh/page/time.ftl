@@ -33,10 +33,14 @@ stepNumber = 第 { $steps } 步
 stepOf = { $step } / { $steps }
 # en: e9ace68f
 speed = 速度
-# en: 29e12019
-slowMotion = 时间放慢了 { $factor } 倍。
-# en: 85d8a3d5
-slowMotionAndScale = 以 { $factor } 倍慢放显示，网络很慢，Kafka 的超时是真实的。
+# en: e043b046
+realSpeed = { $factor ->
+    [1] 实时
+   *[other] { $isSlower ->
+        [true] 放慢 { $factor } 倍
+       *[false] 加快 { $factor } 倍
+    }
+}
 # en: e24916e3
 writesCurve = { $withAcks0 ->
     [true] 蓝色：每秒得到确认或以 acks=0 发出的写入。

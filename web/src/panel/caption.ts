@@ -118,7 +118,7 @@ function answerPopover(words: Words, answer: TemplateResult): TemplateResult {
 
 /**
  * In a story this plays to the next stop, or to the end of a wait that is on offer. In free play it carries out the
- * engine's suggestion, if there is one. A button that `isCompact` has the number of the tour's step in place of "Try:".
+ * engine's suggestion, if there is one. A button that `isCompact` tells only screen readers the tour's step.
  *
  * Free play suggests nothing while an act is taking effect. The button then stays, disabled, and so keeps the focus.
  */
@@ -133,13 +133,10 @@ export function nextButton(state: StateWithRun, hasSite: boolean, send: Send, is
   const cue = label === null ? watchCue(state, isCompact) : null;
   if (label === null && cue === null) return nothing;
   const step = isCompact ? suggestion?.step : undefined;
-  const shown = suggestion && step ? words.say(suggestion.words) : (label ?? cue);
-  // The count is a mark in front of the words, so that the words alone are what a voice user has to say.
   const count = step ? stepCount(words, step) : nothing;
   return html`<button type="button" class=${cue === null ? 'primary onward' : 'watch-cue quiet'}
-    aria-label=${step ? label : nothing} aria-description=${count} aria-disabled=${cue === null ? nothing : 'true'}
-    @click=${() => cue === null && send({ kind: waitsOut ? 'wait-out' : 'next' })}><span
-    data-step=${count}>${shown}</span></button>`;
+    aria-description=${count} aria-disabled=${cue === null ? nothing : 'true'}
+    @click=${() => cue === null && send({ kind: waitsOut ? 'wait-out' : 'next' })}><span>${label ?? cue}</span></button>`;
 }
 
 /** The tour ends with a link to the essay. Only the site has that, so elsewhere the stories take its place. */

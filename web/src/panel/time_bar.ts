@@ -9,7 +9,7 @@ import { EVENT_SPEEDS, type Pace, STEADY_RATES } from '../model/playback/pacing'
 import type { Direction } from '../model/playback/playback';
 import { isChallenge } from '../model/playback/playback_plan';
 import type { Intent, Send } from '../model/store/intent';
-import type { State } from '../model/store/state';
+import type { ShownRun, State } from '../model/store/state';
 import { hasOverview, offersOverview } from '../model/subjects/picture';
 import { pageLabels } from '../text/labels/page';
 import { stageLabels } from '../text/labels/stage';
@@ -55,7 +55,7 @@ export function timeBar(
     onDemand(isMinimal, ({ stageLegend }) => guard([], () => stageLegend(words))),
   ];
   // The controls are redrawn only when these change. Expanded, they show the clock, so every new state counts.
-  const controlInputs = [playing, isLive(shownRun), state.pace, isExpanded && state];
+  const controlInputs = [playing, baseSlowdown(shownRun), state.pace, isExpanded && state];
   const onward = nextButton(state, hasSite, send, /* isCompact */ true);
   return html`<section class="time-bar ${isExpanded ? 'expanded' : ''} ${lanesOpen ? 'lanes-open' : ''}" part="time-bar"
     aria-label=${timeLabels(words).timeBar}
@@ -94,11 +94,8 @@ export function timeBar(
  * Play, with the speed in free play and Back in a story. Expanded, there are also single steps, reverse play, every
  * pace and the clock.
  */
-function playbackControls(
-  { words, shownRun, playing, pace }: StateWithRun,
-  isExpanded: boolean,
-  send: Send,
-): TemplateResult {
+function playbackControls(state: StateWithRun, isExpanded: boolean, send: Send): TemplateResult {
+  const { words, shownRun, playing } = state;
   const labels = timeLabels(words);
   const control = (name: Icon, label: string, intent: Intent, className = '') =>
     iconButton(name, label, () => send(intent), `control ${className}`);
@@ -107,14 +104,14 @@ function playbackControls(
       ? control('pause', labels.pause, { kind: 'pause' }, name)
       : control(name, label, { kind: 'play', direction }, name);
   const playButton = playOrPause('forwards', 'play', labels.play);
-  if (!isExpanded && isLive(shownRun)) return html`${playButton}${paceSelector(words, pace, send, { isShort: true })}`;
+  if (!isExpanded && isLive(shownRun)) return html`${playButton}${paceSelector(state, send, { isShort: true })}`;
   if (!isExpanded) return html`${control('stepBack', labels.back, { kind: 'back' })}${playButton}`;
   return html`${control('start', labels.start, { kind: 'start' }, 'start')}
     ${control('stepBack', labels.stepBack, { kind: 'step', by: -1 })}
     ${playOrPause('backwards', 'backwards', labels.playBackwards)}
     ${playButton}
     ${control('step', labels.step, { kind: 'step', by: 1 })}
-    ${paceSelector(words, pace, send)}
+    ${paceSelector(state, send)}
     <output class="clock" aria-live="off">${formatSeconds(shownRun.time)} s<span
       class="quiet"
         > ${labels.stepNumber({ steps: shownRun.position - shownRun.timeline.begin.position })}</span></output>`;
@@ -124,7 +121,7 @@ function playbackControls(
  * Event pace gives each event time to be seen. Steady pace plays a fixed amount of model time per second. The short
  * form has only the speeds of event pace, while that is chosen.
  */
-function paceSelector(words: Words, pace: Pace, send: Send, { isShort = false } = {}): TemplateResult {
+function paceSelector({ words, pace, shownRun }: StateWithRun, send: Send, { isShort = false } = {}): TemplateResult {
   const labels = timeLabels(words);
   const choose = (event: Event) => {
     const [kind, value] = inputValue(event).split(' ');
@@ -133,10 +130,13 @@ function paceSelector(words: Words, pace: Pace, send: Send, { isShort = false } 
   };
   const currentFactor = pace.kind === 'event' ? pace.speed : pace.rate;
   const hasOnlySpeeds = isShort && pace.kind === 'event';
+  const slowdown = baseSlowdown(shownRun);
+  const nameOf = (kind: Pace['kind'], number: number) =>
+    kind === 'event' && slowdown !== null ? speedName(words, slowdown / number) : labels.paceOption({ kind, number });
   const option = (kind: Pace['kind'], factor: number) =>
     html`<option value="${kind} ${factor}"
       .selected=${pace.kind === kind && factor === currentFactor}
-        >${hasOnlySpeeds ? `${factor}×` : labels.paceOption({ kind, number: factor })}</option>`;
+        >${nameOf(kind, factor)}</option>`;
   const speeds = EVENT_SPEEDS.map((speed) => option('event', speed));
   if (hasOnlySpeeds)
     return html`<span class="pace"><select class="speed" aria-label=${labels.speed} title=${labels.speed}
@@ -148,25 +148,31 @@ function paceSelector(words: Words, pace: Pace, send: Send, { isShort = false } 
     </select></label>`;
 }
 
-/**
- * The line below the timeline. Free play's slow network lengthens a healthy write, but no timeout, which a wide page
- * says once there are times to read. In slow motion, one sentence covers both, so that they can't seem to disagree.
- */
-function timeNotes(state: StateWithRun): TemplateResult {
-  const { words, shownRun } = state;
-  const labels = timeLabels(words);
-  const factor = slowMotionFactor(state);
-  const scale = factor === null ? stageLabels(words).scale : labels.slowMotionAndScale({ factor });
-  const scaleNote = html`<p class="scale-note" ?data-has-speed=${factor !== null}>${scale}</p>`;
-  return html`${shownRun.isFreePlay && shownRun.board.ackTimes ? scaleNote : nothing}<p
-    class="fold-note">${factor === null ? playbackNote(state) : labels.slowMotion({ factor })}</p>`;
+/** How many times slower than real time a live run plays at the usual speed. Null for a story, which has no one ratio. */
+function baseSlowdown(shownRun: ShownRun): number | null {
+  if (!isLive(shownRun)) return null;
+  return isSendingSteadily(shownRun.board) ? 1 : SLOW_MOTION / speedUpFactor(shownRun);
 }
 
-/** How many times slower than real time free play runs. Null if it doesn't, or if there is something else to say. */
-function slowMotionFactor({ shownRun, pace, skipNotice }: StateWithRun): number | null {
-  if (!shownRun.isFreePlay || isSendingSteadily(shownRun.board) || pace.kind === 'steady' || skipNotice) return null;
-  const factor = Math.round((10 * SLOW_MOTION) / (pace.speed * speedUpFactor(shownRun))) / 10;
-  return factor > 1 ? factor : null;
+/** Such as "10× slower", compared with real time. */
+function speedName(words: Words, slowdown: number): string {
+  const factor = Math.round(10 * Math.max(slowdown, 1 / slowdown)) / 10;
+  return timeLabels(words).realSpeed({ factor, isSlower: slowdown > 1 });
+}
+
+/**
+ * The line below the timeline. Free play's slow network lengthens a healthy write, but no timeout, which a wide page
+ * says once there are times to read. The style sheet shows the speed here only where it hides the control for it.
+ */
+function timeNotes(state: StateWithRun): TemplateResult {
+  const { words, shownRun, pace } = state;
+  const scaleNote = html`<p class="scale-note">${stageLabels(words).scale}</p>`;
+  const slowdown = pace.kind === 'event' && baseSlowdown(shownRun);
+  const speedNote = slowdown
+    ? html`<span class="speed-note">${speedName(words, slowdown / pace.speed)}</span>`
+    : nothing;
+  return html`${shownRun.isFreePlay && shownRun.board.ackTimes ? scaleNote : nothing}<p
+    class="fold-note">${playbackNote(state) || speedNote}</p>`;
 }
 
 /** A shortened wait, a burst of similar events, what the curve of steady sending shows, or the story's step. */

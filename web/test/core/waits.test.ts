@@ -104,7 +104,7 @@ it('shows the last wait of single records, says so, and calls no timeout shorter
   const seconds = Number.parseFloat(formOf(page).texts('.st-price').at(-1) ?? '');
   expect(seconds).toSatisfy((wait: number) => wait >= 29 && wait <= 46);
   expect(formOf(page).text('.st-price-kind')).toBe('last wait');
-  expect(page.text('.scale-note')).toBe('Shown 10× slower, on a slow network with Kafka’s real timeouts.');
+  expect(page.text('.scale-note')).toBe('The network is slow, but Kafka’s timeouts are real.');
   await page.send({ kind: 'keep-sending', isOn: true });
   playFor(3000);
   expect(formOf(page).text('.st-price-kind')).toBe('median');
@@ -182,14 +182,18 @@ it('carries out a send during a restart once the broker is back', SLOW, async ()
   await page.until(() => page.shownRun.board.tally?.states.safe === 4);
 });
 
-it('says in one sentence that both playback and the network are slow', SLOW, async () => {
+it('names each speed by its ratio to real time, and no note states another', SLOW, async () => {
   const page = await open();
+  const speeds = () => page.texts('.speed option');
+  expect(speeds()).toEqual(['40× slower', '20× slower', '10× slower', '5× slower', '2.5× slower']);
   await page.send(SEND);
   await page.until(() => page.shownRun.board.ackTimes);
-  expect(page.text('.scale-note')).toBe('Shown 10× slower, on a slow network with Kafka’s real timeouts.');
+  expect(page.text('.scale-note')).toBe('The network is slow, but Kafka’s timeouts are real.');
+  // Only a phone shows this, in place of the control.
+  expect(page.text('.speed-note')).toBe('10× slower');
   await page.send({ kind: 'keep-sending', isOn: true });
   playFor(1000);
-  expect(page.text('.scale-note')).toBe('The network is slow, but Kafka’s timeouts are real.');
+  expect(speeds()).toEqual(['4× slower', '2× slower', 'real time', '2× faster', '4× faster']);
 });
 
 it('names only the brokers of a rack that was isolated', SLOW, async () => {
