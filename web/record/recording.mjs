@@ -44,7 +44,7 @@ export function withText(value, format) {
  * @param {(message: any) => string} format
  */
 export function explainedFrame(session, position, partitions, format) {
-  const board = session.board(position, wholeBoard(partitions));
+  const board = session.board(position, { ...wholeBoard(partitions), outlook: true });
   const why = Object.fromEntries(
     board.partitions.map(({ name }) => [name, session.answerAt(position, { kind: 'high-watermark', partition: name })]),
   );

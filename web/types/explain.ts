@@ -452,7 +452,17 @@ tapeIsrs?: Array<Isr>,
  * If the board has at most three tapes: the role of each of their replicas, in their order.
  * @internal
  */
-tapeRoles?: Array<Array<Note>>, clients: Array<ClientCard>, groups: Array<GroupCard>, 
+tapeRoles?: Array<Array<Note>>, 
+/**
+ * For the replicas that are drawn, while an election is in sight. Empty unless the viewport asks for the outlook.
+ * @internal
+ */
+prospects?: Array<ProspectNotes>, 
+/**
+ * For the partitions in which the minimum ISR stops a write. Empty unless the viewport asks for the outlook.
+ * @internal
+ */
+admissions?: Array<Admission>, clients: Array<ClientCard>, groups: Array<GroupCard>, 
 /**
  * The controllers of a quorum.
  */
@@ -690,6 +700,26 @@ coordinator?: Note,
  * Gauges of what it still has to copy, and of how fast it does.
  */
 backlog: Array<Note>, recordSize?: Note, internals: Array<Note>, };
+
+export type ProspectNotes = { partition: string, broker: number, 
+/**
+ * It could be elected, and so is outlined.
+ */
+isCandidate: boolean, 
+/**
+ * Replaces `ReplicaNotes::role`. The first note is the prospect.
+ */
+role: Array<Note>, 
+/**
+ * The prospect for screen readers.
+ */
+spoken: Arg, 
+/**
+ * When a preferred replica will take over.
+ */
+handover?: Note, };
+
+export type Admission = { partition: string, accepted: Array<string>, rejected: Array<string>, };
 
 export type RecordRun = { from: number, look: Look, 
 /**

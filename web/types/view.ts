@@ -2166,7 +2166,12 @@ omitsContents?: boolean,
 /**
  * Leave out the connections that are slowed no more than all those of free play are.
  */
-omitsUsualDelays?: boolean, };
+omitsUsualDelays?: boolean, 
+/**
+ * Also describe who can lead next, and which writes the minimum ISR stops.
+ * @internal
+ */
+outlook?: boolean, };
 
 export type Question = { "kind": "record", partition: string, offset: number, } | { "kind": "readable", consumer: string, partition: string, offset: number, } | { "kind": "acknowledgement", producer: string, n: number, } | { "kind": "loss", producer: string, n: number, } | { "kind": "high-watermark", partition: string, broker?: number, } | { "kind": "leadership", partition: string, } | { "kind": "membership", partition: string, broker: number, } | { "kind": "parked", key: string, } | { "kind": "message", key: string, } | { "kind": "producer", node: string, } | { "kind": "consumer", node: string, } | { "kind": "last-stable-offset", partition: string, } | { "kind": "transaction", producer: string, } | { "kind": "session", broker: number, } | { "kind": "metadata", broker: number, } | { "kind": "refusal", position: number, } | { "kind": "last-refusal", node: string, } | { "kind": "quorum" } | { "kind": "controller", node: string, } | { "kind": "lag", group: string, partition: string, } | { "kind": "rebalance", group: string, } | { "kind": "commit", consumer: string, } | { "kind": "delivery", consumer: string, } | { "kind": "group-delivery", group: string, } | { "kind": "backlog", partition: string, broker: number, } | { "kind": "reassignment", partition: string, } | { "kind": "disk", broker: number, } | { "kind": "retention", partition: string, } | { "kind": "duplicate", producer: string, n: number, } | { "kind": "order", producer: string, n: number, } | { "kind": "latency", producer: string, n?: number, } | { "kind": "writes", partition: string, } | { "kind": "placement", partition: string, broker?: number, } | { "kind": "throttle", partition: string, broker: number, } | { "kind": "problem", about: Concern, node?: string, };
 

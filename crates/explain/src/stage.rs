@@ -19,6 +19,7 @@ mod log;
 mod mark;
 mod metric;
 mod note;
+mod outlook;
 mod partition;
 mod quorum;
 mod replica;
@@ -38,6 +39,7 @@ pub use self::group::{GroupCard, MemberNotes};
 pub use self::log::{Hole, RecordRun, Truncation};
 pub use self::mark::{Mark, MarkKind};
 pub use self::note::{BarPart, Chip, Countdown, Detail, Look, Note, Stress};
+pub use self::outlook::{Admission, ProspectNotes};
 pub use self::partition::{Isr, IsrToken, Lag, PartitionNotes, Water};
 pub use self::quorum::VoterNotes;
 pub use self::replica::ReplicaNotes;
@@ -75,6 +77,16 @@ pub struct Stage {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Vec<Note>>>", optional))]
     pub tape_roles: Vec<Vec<Note>>,
+    /// For the replicas that are drawn, while an election is in sight. Empty unless the viewport asks for the outlook.
+    /// @internal
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<ProspectNotes>>", optional))]
+    pub prospects: Vec<ProspectNotes>,
+    /// For the partitions in which the minimum ISR stops a write. Empty unless the viewport asks for the outlook.
+    /// @internal
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Admission>>", optional))]
+    pub admissions: Vec<Admission>,
     pub clients: Vec<ClientCard>,
     pub groups: Vec<GroupCard>,
     /// The controllers of a quorum.
@@ -104,12 +116,15 @@ fn describe(view: &SessionView, board: &Board, viewport: &Viewport) -> Stage {
     let has_tape = |partition: &PartitionView| with_tapes.iter().any(|it| it.name == partition.name);
     let drawn = Vec::from_iter(board.partitions.iter().filter(|it| is_open(it) || has_tape(it)));
     let with_roles = if with_tapes.len() <= MAX_TAPES_WITH_ROLES { &with_tapes[..] } else { &[] };
+    let with_outlook = if viewport.outlook { &drawn[..] } else { &[] };
     Stage {
         busy_partitions: board.partitions.iter().filter(is_busy).map(|partition| partition.name.clone()).collect(),
         brokers: board.brokers.iter().map(|broker| broker::describe(cluster, board, broker)).collect(),
         partitions: board.partitions.iter().filter(is_open).map(|it| partition::describe(world, board, it)).collect(),
         tape_isrs: with_tapes.iter().copied().map(partition::isr).collect(),
         tape_roles: with_roles.iter().flat_map(|it| partition::roles(cluster, board, it)).collect(),
+        prospects: with_outlook.iter().flat_map(|it| outlook::of_replicas(cluster, board, it, view.clock())).collect(),
+        admissions: if viewport.outlook { outlook::admissions(view.session(), board) } else { Vec::new() },
         clients: client::cards(view.session(), board, &drawn),
         groups: board.groups.iter().flatten().map(|group| group::card(board, group)).collect(),
         voters: quorum::voters(board),

@@ -18,6 +18,7 @@ mod create_partitions;
 mod directory;
 mod election;
 mod election_schedule;
+pub mod election_trial;
 mod fencing;
 #[cfg(test)]
 mod harness;

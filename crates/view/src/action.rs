@@ -5,6 +5,7 @@
 //! `scenario::language::menu`), and evaluated here against a board. Nothing here changes a run: the page hands the line
 //! that the user chose back to the session.
 
+mod admission;
 mod clients;
 mod condition;
 mod controls;
@@ -24,6 +25,7 @@ use scenario::language::menu::MenuTarget;
 use scenario::session::Session;
 use simulation::cluster::Cluster;
 
+pub use self::admission::{Admission, admissions};
 pub use self::controls::add_controls;
 pub use self::form::FormFieldView;
 pub use self::free_play::without_last_partition;

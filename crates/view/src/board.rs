@@ -23,6 +23,7 @@ mod record;
 pub(crate) mod record_status;
 pub(crate) mod send;
 pub mod storage;
+pub mod succession;
 pub(crate) mod tally;
 pub mod tape;
 mod txn;

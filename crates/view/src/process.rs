@@ -62,6 +62,13 @@ pub fn as_broker(slot: &Slot) -> Option<&Broker> {
     }
 }
 
+/// Whether a broker's process is up, but is not the incarnation that the controller has registered.
+pub(crate) fn is_unregistered(cluster: &Cluster, broker: BrokerId) -> bool {
+    let Some(process) = cluster.slot(NodeId::Broker(broker)).and_then(as_broker) else { return false };
+    let registration = cluster.metadata().and_then(|image| image.brokers.get(&broker));
+    registration.is_none_or(|known| known.incarnation != process.lifecycle.incarnation)
+}
+
 /// A partition's state in a broker's process. `None` if the broker is down or does not host it.
 pub fn hosted_partition(cluster: &Cluster, broker: BrokerId, id: TopicPartition) -> Option<&Partition> {
     let slot = cluster.slots.get(&NodeId::Broker(broker))?;

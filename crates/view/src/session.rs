@@ -439,6 +439,10 @@ impl SessionView {
         self.session.history_mut().seek(position);
     }
 
+    pub fn clock(&self) -> Clock {
+        self.clock
+    }
+
     pub fn session(&self) -> &Session {
         &self.session
     }

@@ -39,6 +39,8 @@ meanings =
         min.insync.replicas.
     .outOfSync = A replica that is running but out of sync. If too few replicas are in sync, the leader’s outline turns
         amber as well.
+    .mayLead = A replica that can be elected while the leader is silent or missing, or a preferred leader that is in
+        sync and waiting to take over.
     .gauge = A timer, the load on a bandwidth-limited network, or the rates at which a log is being written and
         replicated.
     .disk = A disk and its replicas, shaded to show how full it is. A cross means it has failed or is full.

@@ -56,6 +56,20 @@ named = still leader
 leaderInOldEpoch = ★ leader, still in epoch { $epoch }
 down = down
 
+# These take the place of a replica's role while an election is in sight.
+canLead = can lead
+canLeadOnReturn = can lead once it’s back
+    .short = can lead
+cannotLead = can’t lead
+preferredLeader = preferred leader
+    .short = preferred
+# The time until the controller next moves leadership back to preferred replicas.
+leadsIn = leads at the next check, in { $seconds } s
+    .short = leads in { $seconds } s
+    .shorter = in { $seconds } s
+noRebalancing = automatic rebalancing is off
+    .short = no rebalancing
+
 # By how the process ended. `halted` (its disk is full) gives no reason, because the disk’s box shows it.
 downBy =
     .stopped = down: stopped
@@ -190,7 +204,14 @@ waitingFor = { $seconds } s…
 oldestWaiting = The oldest record has been waiting for { $seconds } s.
 medianAckTime = Median time from send to acknowledgement: { DURATION($micros) }.
 lastAckTime = The last record waited { DURATION($micros) } for its result.
-# Stands above those times. It has room for about nine letters.
+# These take the place of those times while the ISR is below its minimum. They have room for eight letters.
+admission =
+    .accepted = accepted
+    .rejected = rejected
+aboutAdmission =
+    .accepted = Accepted: the minimum ISR only applies to acks=all.
+    .rejected = Rejected: too few replicas are in sync.
+# Stands above the times. It has room for about nine letters.
 ackTimeKind =
     .last = last wait
     .median = median

@@ -1,6 +1,6 @@
 # en: 25347b30
 title = Leyenda
-# en: 02ccc144
+# en: 2e393603
 meanings =
     .safe = Un registro confirmado. Su nombre es su clave o una letra, y la regla de arriba da su offset.
     .unsafe = En espera: está guardado aquí, pero aún no está confirmado ni tiene su ack.
@@ -15,6 +15,7 @@ meanings =
     .isr = Las réplicas sincronizadas (ISR) están dentro del recinto, y las demás, fuera. El mínimo es
         min.insync.replicas.
     .outOfSync = Una réplica en marcha, pero no sincronizada. Si hay muy pocas sincronizadas, el contorno del líder también es ámbar.
+    .mayLead = Una réplica que puede ser elegida mientras el líder calla o falta, o un líder preferido que está sincronizado y espera su turno.
     .gauge = Un temporizador, el uso de una red limitada, o las tasas a las que se escribe y se copia un log.
     .split = Una división de la red. Un recuadro sombreado alrededor de brokers es un rack.
     .fold = Un pliegue: estos registros no se dibujan. Es rojo si se han perdido, y discontinuo si la compactación los ha eliminado.

@@ -66,6 +66,31 @@ named = nombrado líder
 leaderInOldEpoch = ★ líder, aún en época { $epoch }
 # en: 17e9e154
 down = caído
+# en: ffc7c53f
+canLead = elegible
+# en: eba16fd0
+canLeadOnReturn = elegible cuando vuelva
+    .short = elegible
+# en: 25f607a7
+cannotLead = no elegible
+# en: 7586b9ec
+preferredLeader = líder preferido
+    .short = preferido
+# en: 2d630ba5
+leadsIn = liderará tras la próxima revisión, en { $seconds } s
+    .short = lidera en { $seconds } s
+    .shorter = en { $seconds } s
+# en: 2f7b2888
+noRebalancing = rebalanceo automático desactivado
+    .short = sin rebalanceo
+# en: 33753cad
+admission =
+    .accepted = acepta
+    .rejected = rechaza
+# en: e096eb2b
+aboutAdmission =
+    .accepted = El líder lo acepta: el mínimo del ISR solo se aplica a acks=all.
+    .rejected = El líder lo rechaza: hay muy pocas réplicas sincronizadas.
 # en: e641aab6
 downBy =
     .stopped = caído: parado

@@ -65,6 +65,31 @@ named = 已被指定为 Leader
 leaderInOldEpoch = ★ Leader，仍在 epoch { $epoch }
 # en: 17e9e154
 down = 宕机
+# en: ffc7c53f
+canLead = 可当选
+# en: eba16fd0
+canLeadOnReturn = 恢复后可当选
+    .short = 可当选
+# en: 25f607a7
+cannotLead = 不可当选
+# en: 7586b9ec
+preferredLeader = 首选 Leader
+    .short = 首选
+# en: 2d630ba5
+leadsIn = { $seconds } s 后的下次检查时当选
+    .short = { $seconds } s 后当选
+    .shorter = { $seconds } s 后
+# en: 2f7b2888
+noRebalancing = 自动重平衡已关闭
+    .short = 不自动重平衡
+# en: 33753cad
+admission =
+    .accepted = 接受
+    .rejected = 拒绝
+# en: e096eb2b
+aboutAdmission =
+    .accepted = 接受：ISR 下限只约束 acks=all。
+    .rejected = 拒绝：同步副本太少。
 # en: e641aab6
 downBy =
     .stopped = 宕机：已停止

@@ -166,9 +166,12 @@ export function clipToViewport({ stage, ...board }: DescribedBoard, viewport: Vi
         parts: message.parts.map((part) => omitUnless(hasRecords, ['names'], part)),
         fields: message.key === viewport.selectedMessage ? message.fields : message.fields.slice(0, maxFields),
       })),
-    ...(stage && hasRecords && { stage: withLogsOf(stage, showsLog, tapes) }),
+    ...(stage &&
+      hasRecords && { stage: withLogsOf(viewport.outlook ? stage : withoutOutlook(stage), showsLog, tapes) }),
   };
 }
+
+const withoutOutlook = ({ prospects: _, admissions: __, ...stage }: Stage): Stage => stage;
 
 function withLogsOf(stage: Stage, showsLog: (partition: string) => boolean, tapes: string[]): Stage {
   const isDrawn = (partition: string) => showsLog(partition) || tapes.includes(partition);

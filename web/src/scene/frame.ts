@@ -162,6 +162,7 @@ export function viewportOf(
     selectedMessage,
     records: recordCount,
     landmarks: true,
+    outlook: true,
     routineMessages: true,
     maxFields: TOOLTIP_FIELDS,
   };

@@ -12,6 +12,8 @@ const PAGE = {
   isComplete: true,
   /** It has room for bars, for the ISR on the controller's card, and for a quorum as its centre. */
   hasDetail: true,
+  /** It says who can lead next, and which writes the minimum ISR stops. */
+  hasOutlook: true,
   /** It says how much time has passed, and how long a write took. */
   tellsTime: true,
   /** What the page lets one inspect is spelt out instead: heartbeats, the way of each message, and the two lags. */
@@ -35,6 +37,7 @@ export const FIGURE: typeof PAGE = {
   assumesTerms: false,
   isComplete: false,
   hasDetail: false,
+  hasOutlook: false,
   tellsTime: false,
   spellsOut: true,
   hasRoomyCards: false,

@@ -32,7 +32,7 @@ export function brokerStateLabel(words: Words, { state, fenced, slowDisk }: Brok
  * A replica's description for screen readers, as sentences. `leaderKnows` is a follower's log end offset as the leader
  * knows it.
  */
-export function describeReplica({ plan: { frame }, partition, replica, described, broker }: Panel): string {
+export function describeReplica({ plan: { frame }, partition, replica, described, prospect, broker }: Panel): string {
   const { words } = frame;
   const labels = boardLabels(words);
   const { leaderEpoch, membership, divergesAt } = replica;
@@ -47,6 +47,7 @@ export function describeReplica({ plan: { frame }, partition, replica, described
   const consumers = consumerPositionsOn(frame.board, partition, replica);
   return [
     `${name}: ${states.join(', ')}, ${labels.membership[membership]}.`,
+    prospect && `${prospect.description}.`,
     labels.offsetsDescription(replica),
     frame.diskLayer && labels.flushedDescription({ offset: replica.flushed }),
     divergesAt !== null && labels.divergenceDescription({ offset: divergesAt }),

@@ -1,5 +1,5 @@
-// Counts down between two steps of the run: to the end of a broker's session, or to a lagging follower's removal from
-// the ISR. The engine says which countdowns there are. Times are in µs.
+// Counts down between two steps of the run: to the end of a broker's session, to a lagging follower's removal from the
+// ISR, or to a preferred leader election. The engine says which countdowns there are. Times are in µs.
 
 import type { Countdown, DescribedBoard } from '../../types/explain';
 import { clamp } from './geometry';
@@ -16,6 +16,7 @@ export function countdownSeconds({ stage, tapes }: DescribedBoard, time: number)
   const ofReplicas = stage?.partitions.flatMap(({ replicas }) => replicas.flatMap(({ lag }) => lag)) ?? [];
   const ofTapes =
     tapes?.partitions.flatMap(({ replicas }) => replicas.flatMap(({ isrExit }) => isrExit?.at ?? [])) ?? [];
-  const ofNotes = [...ofBrokers, ...ofReplicas].flatMap(({ countdown }) => countdown?.until ?? []);
+  const handovers = stage?.prospects?.flatMap(({ handover }) => handover ?? []) ?? [];
+  const ofNotes = [...ofBrokers, ...ofReplicas, ...handovers].flatMap(({ countdown }) => countdown?.until ?? []);
   return [...ofNotes, ...ofTapes].map((until) => secondsLeft({ until }, time));
 }

@@ -88,6 +88,7 @@ export const boxLooks = {
   lag: { fill: 'card', colour: 'warning', bold: true },
   lossLabel: { fill: 'card', colour: 'error', bold: true },
   countdown: { fill: 'card', stroke: 'warning', colour: 'warning', bold: true },
+  prospect: { fill: 'card', colour: 'ink' },
   lagWhileDown: { fill: 'raised', colour: 'quiet' },
 
   isr: { fill: 'water 18% card', stroke: 'accent' },

@@ -73,7 +73,7 @@ it.each(storyNames)(
     expectEqual(reelFrames.text(), engineSession.text(), name);
     // The viewport says how much of a board to return. This one asks for every partition's log, and for idle messages.
     const open = timeline.partitions;
-    const request = { ...viewport, openPartitions: open, records: 24, routineMessages: true };
+    const request = { ...viewport, openPartitions: open, records: 24, routineMessages: true, outlook: true };
     const stageAt = (session: { board(...request: Parameters<Session['board']>): DescribedBoard }, position: number) =>
       session.board(position, { ...request, records: 1000, maxFields: 1000 }).stage;
     for (const { position, time } of reel.frames) {

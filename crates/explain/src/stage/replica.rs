@@ -155,11 +155,27 @@ fn membership_notes(view: &ReplicaView, has_crashed: bool) -> Vec<Note> {
 }
 
 fn role_notes(replica: Replica<'_>) -> Vec<Note> {
-    let Replica { board, partition, view, .. } = replica;
     let mut notes = role(replica);
+    notes.extend(role_details(replica, false));
+    notes
+}
+
+/// A prospect takes the place of the role. Only a stale leader keeps that too, since it still takes writes.
+pub(super) fn role_with_prospect(replica: Replica<'_>, prospect: Note) -> Vec<Note> {
+    let mut notes = vec![prospect];
+    if replica.view.role_status == RoleStatus::BelievesToLead {
+        notes.extend(role(replica));
+    }
+    notes.extend(role_details(replica, true));
+    notes
+}
+
+/// What follows the role. A prospect already says whether the replica is eligible or preferred.
+fn role_details(replica: Replica<'_>, has_prospect: bool) -> Vec<Note> {
+    let Replica { board, partition, view, .. } = replica;
     // A broker that has not stopped cleanly drops out of the ELR when it returns.
     let ended = super::broker_by_id(board, view.broker).and_then(|broker| broker.ended);
-    notes.extend(membership_notes(view, ended.is_some_and(|ended| ended != ProcessEnd::Stopped)));
+    let mut notes = membership_notes(view, ended.is_some_and(|ended| ended != ProcessEnd::Stopped));
     if view.adding {
         notes.push(Note::fault(label!("board.adding")));
     }
@@ -170,7 +186,7 @@ fn role_notes(replica: Replica<'_>) -> Vec<Note> {
         if partition.last_known_elr.contains(&view.broker) {
             notes.push(Note::fault(label!("stage.ledLast")).when(Detail::KnowsElr));
         }
-        if !view.in_elr {
+        if !view.in_elr && !has_prospect {
             notes.push(Note::new(Look::Anomalous, IMPORTANT, label!("stage.notEligible")).when(Detail::KnowsElr));
         }
     }
@@ -184,7 +200,7 @@ fn role_notes(replica: Replica<'_>) -> Vec<Note> {
     if let Some(epoch) = view.diverging_epoch {
         notes.push(subject(label!("stage.lastEpoch", epoch), Detail::Epochs));
     }
-    if view.preferred {
+    if view.preferred && !has_prospect {
         notes.push(subject(label!("board.preferred"), Detail::AboutPreferred));
     }
     notes

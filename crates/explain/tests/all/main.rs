@@ -11,6 +11,7 @@ mod inspector;
 mod ledger;
 mod moments;
 mod narration;
+mod outlook;
 mod stories;
 mod tour;
 mod typescript;

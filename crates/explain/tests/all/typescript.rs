@@ -88,6 +88,8 @@ fn declarations() -> String {
         explain::stage::Mark,
         explain::stage::MarkKind,
         explain::stage::ReplicaNotes,
+        explain::stage::ProspectNotes,
+        explain::stage::Admission,
         explain::stage::RecordRun,
         explain::stage::Truncation,
         explain::stage::ClientCard,

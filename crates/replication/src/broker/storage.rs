@@ -34,7 +34,7 @@ pub struct LogRecovery {
 
 /// The broker epoch that the last run left in its marker; unknown (-1) after an unclean stop.
 /// Source: LogManager.readBrokerEpochFromCleanShutdownFiles.
-pub(super) fn previous_broker_epoch(disk: &Disk) -> BrokerEpoch {
+pub fn previous_broker_epoch(disk: &Disk) -> BrokerEpoch {
     disk.clean_shutdown.filter(|_| disk.dirs.all.iter().all(|dir| !dir.is_broken)).unwrap_or(BrokerEpoch::UNKNOWN)
 }
 

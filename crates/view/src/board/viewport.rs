@@ -78,6 +78,11 @@ pub struct Viewport {
     #[serde(default)]
     #[cfg_attr(test, ts(as = "Option<bool>", optional))]
     pub omits_usual_delays: bool,
+    /// Also describe who can lead next, and which writes the minimum ISR stops.
+    /// @internal
+    #[serde(default)]
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub outlook: bool,
 }
 
 impl Viewport {
@@ -121,6 +126,7 @@ impl Default for Viewport {
             brief_producers: Vec::new(),
             omits_contents: false,
             omits_usual_delays: false,
+            outlook: false,
         }
     }
 }

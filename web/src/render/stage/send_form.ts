@@ -7,7 +7,7 @@ import { isSendingSteadily } from '../../model/playback/free_play';
 import type { Send } from '../../model/store/intent';
 import type { Acks } from '../../model/subjects/draft';
 import type { StageScene } from '../../scene/parts/composer';
-import { priceKind, priceOf } from '../../scene/parts/price';
+import { priceKind, remarkOnChoice } from '../../scene/parts/price';
 import { offersSteadySending, sendsByKey } from '../../scene/parts/selection';
 import { buttonHeight } from '../../scene/parts/sizes';
 import { acksNames } from '../../text/board';
@@ -22,14 +22,14 @@ export function sendForm({ plan, form, plan: { frame }, layout }: StageScene, se
   const { rect, partition } = form;
   const height = buttonHeight(layout.em);
   const choice = (acks: Acks) => {
-    const price = priceOf(frame, acks);
+    const price = remarkOnChoice(frame, acks);
     // The time keeps changing, so it describes the choice and is no part of its name.
     return html`<label ?data-chosen=${acks === frame.acks} ?data-priced=${!!price?.description}>
       <input type="radio" name="stage-acks" aria-describedby="stage-price-${acks}" .checked=${live(acks === frame.acks)}
         @change=${() => send({ kind: 'draft', change: { acks } })} />
       <b>${labels.acks[acksNames[acks]]}</b> <span>${boardLabels(words).acks({ acks })}</span>
       <i class="st-price" aria-hidden="true" title=${price?.description ?? nothing} ?data-stalled=${price?.isStalled}
-        >${price?.text ?? nothing}</i>
+        data-verdict=${price?.verdict ?? nothing}>${price?.text ?? nothing}</i>
     </label><i id="stage-price-${acks}" hidden>${price?.description}</i>`;
   };
   const kind = priceKind(frame);

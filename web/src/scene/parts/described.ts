@@ -103,11 +103,13 @@ function wordedNote(frame: Frame, note: engine.Note): Note {
     };
   }
   const seconds = secondsLeft(countdown, frame.time);
+  const share = remainingShare(countdown, countdown.until - 1e6 * seconds);
   const labels = seconds === 0 && countdown.over !== undefined ? [countdown.over] : wordings;
   return {
     ...plain,
     priority: plain.priority + LEAD.countdown,
     wordings: labels.flatMap((label) => worded(frame, label, { seconds })),
-    bar: [{ share: remainingShare(countdown, countdown.until - 1e6 * seconds), look: 'faultBar' }],
+    // Only the time that a fault has left drains away in a bar.
+    ...(look === 'fault' && { bar: [{ share, look: 'faultBar' }] }),
   };
 }

@@ -7,7 +7,7 @@
 //
 // An `Extension` adds what few clusters have, such as racks or groups. The page loads it only when it is needed.
 
-import type { Fetch, MarkKind, ReplicaNotes } from '../../../types/explain';
+import type { Fetch, MarkKind, ProspectNotes, ReplicaNotes } from '../../../types/explain';
 import type { BrokerView, LinkState, PartitionView, Question, ReplicaView } from '../../../types/view';
 import type { Entity } from '../../model/subjects/entity';
 import type { LabelFiles } from '../../text/engine_label';
@@ -227,6 +227,13 @@ export interface Grid extends Column {
   xOf(offset: number): number;
 }
 
+/** What the next election holds for a replica. `description` is for screen readers. */
+export interface Prospect extends Pick<ProspectNotes, 'isCandidate'> {
+  role: Note[];
+  handover: Note[];
+  description: string;
+}
+
 /** A replica with its place: its broker's row, and its partition's columns. */
 export interface Panel {
   plan: StagePlan;
@@ -235,6 +242,7 @@ export interface Panel {
   partition: PartitionView;
   replica: ReplicaView;
   described: ReplicaNotes;
+  prospect: Prospect | undefined;
   /** The records that the replica has just truncated. They stay for a moment after its log's end. */
   truncated: NonNullable<ReplicaView['cut']>;
   row: Rect;

@@ -1,19 +1,39 @@
-// The price of each choice of acks: how long its records wait for their acknowledgements.
+// The price of each choice of acks: how long its records wait for their acknowledgements. While the ISR is below its
+// minimum, whether they are accepted at all takes the place of that.
 
 import { isSendingSteadily } from '../../model/playback/free_play';
 import type { Acks } from '../../model/subjects/draft';
 import { stageLabels } from '../../text/labels/stage';
 import type { Frame } from '../frame';
 import { modeOf } from '../mode';
+import { admissionOf } from './outlook';
+
+interface ChoiceRemark {
+  text: string;
+  description: string;
+  isStalled?: boolean;
+  verdict?: 'accepted' | 'rejected';
+}
 
 /** A stream has a median. Single records are too few and too unlike for one, so they show the last wait. */
 const kindOf = ({ board }: Frame) => (isSendingSteadily(board) || board.tapes ? 'median' : 'last');
 
+const isBelowMinimum = (frame: Frame) => admissionOf(frame, 'all') === 'rejected';
+
 /** What the times are, once there are any. That goes by the chosen acks, whose oldest record may still be waiting. */
 export function priceKind(frame: Frame) {
   const { ackTimes } = frame.board;
+  if (isBelowMinimum(frame)) return undefined;
   const isWaiting = ackTimes?.some(({ acks, waitingSince }) => acks === frame.acks && waitingSince !== null);
   return ackTimes && (isWaiting ? 'oldest' : kindOf(frame));
+}
+
+/** What stands beside a choice of acks. */
+export function remarkOnChoice(frame: Frame, acks: Acks): ChoiceRemark | undefined {
+  if (!isBelowMinimum(frame)) return priceOf(frame, acks);
+  const labels = stageLabels(frame.words);
+  const verdict = admissionOf(frame, acks);
+  return verdict && { text: labels.admission[verdict], description: labels.aboutAdmission[verdict], verdict };
 }
 
 /** Returns undefined for a choice that has not been used. acks=0 is priced as soon as another choice is. */

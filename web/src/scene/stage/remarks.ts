@@ -21,9 +21,9 @@ const MAX_LOST_CHIPS = 2;
 const notesAt = ({ plan, grid }: Panel, notes: readonly (engine.Note | undefined)[] = []) =>
   shownNotes(plan.frame, notes, { isInSight: (offset) => isInSight(grid, offset) });
 
-/** The role, and the details that follow it. */
+/** The role or the prospect that takes its place, and the details that follow. */
 export const roleNotes = (panel: Panel): Note[] =>
-  isLayerDrawn(panel.plan.frame, 'roles') ? notesAt(panel, panel.described.role) : [];
+  isLayerDrawn(panel.plan.frame, 'roles') ? (panel.prospect?.role ?? notesAt(panel, panel.described.role)) : [];
 
 export function outcomeNotes(panel: Panel): Note[] {
   const { plan, described, truncated } = panel;
@@ -95,6 +95,7 @@ export function statusNotes(panel: Panel, arrow: Arrow | undefined): Note[] {
   const { words, internals } = plan.frame;
   const endsOutOfSight = replica.records.length > 0 && !isInSight(grid, replica.logEndOffset - 1);
   return [
+    ...(panel.prospect?.handover ?? []),
     // Internals has the high watermark among the other offsets.
     ...notesAt(panel, [...described.lag, internals ? undefined : described.ownWatermark]),
     ...notesOf([endsOutOfSight && stageLabels(words).endsOutOfSight({ offset: replica.logEndOffset })]),

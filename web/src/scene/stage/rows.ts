@@ -40,14 +40,14 @@ export function rowCards({ plan, layout, panels }: PlacedStage, areDown: boolean
   });
 }
 
-/** The outline of a leader or of an eligible leader replica, and the tint of one that runs but is not in the ISR. */
-function standingShapes({ plan: { frame }, layout, broker, partition, replica, row, grid }: Panel): Shape[] {
+/** The outline of a leader or of a replica that may lead, and the tint of one that runs but is not in the ISR. */
+function standingShapes({ plan: { frame }, layout, broker, partition, replica, prospect, row, grid }: Panel): Shape[] {
   const isr = isLayerDrawn(frame, 'isr') ? describedPartition(frame, partition.name)?.isr : undefined;
   const rect = layout.columns.length === 1 ? row : columnRect(grid, row, layout);
   const token = isr?.tokens.find((each) => each.broker === broker.id);
   const isOut = broker.state !== 'down' && token !== undefined && token.look !== 'inSync';
   const shapes: Shape[] = isOut ? [{ part: 'out-of-sync', rect, look: 'outOfSyncTint', corners: 'card' }] : [];
-  const mayLead = token?.look === 'eligible' && isShown(frame, 'knows-elr');
+  const mayLead = prospect?.isCandidate ?? (token?.look === 'eligible' && isShown(frame, 'knows-elr'));
   // Its broker runs, so the row does not show that it is offline.
   if (replica.storage?.failedDir && broker.state !== 'down')
     shapes.push({ part: 'offline', rect, look: 'downCard', corners: 'card' });

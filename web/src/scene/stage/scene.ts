@@ -13,6 +13,7 @@ import { headingControls } from '../parts/heading_controls';
 import { LOG_ROWS, logsLayout } from '../parts/log_rows';
 import { shorterPlans, stagePlan } from '../parts/make_plan';
 import { memberPaths } from '../parts/members';
+import { prospectOf } from '../parts/outlook';
 import type { Grid, Panel, StageLayout, StagePlan } from '../parts/plan';
 import { messageNotesOf } from '../parts/speech';
 import { frameHeights } from '../parts/stage_frame';
@@ -50,9 +51,9 @@ export function stageScene(plan: StagePlan, layout: StageLayout): StageScene {
       if (replica === undefined) return [];
       const described = describedReplica(plan.frame, partition.name, broker.id);
       const truncated = truncatedRecords(plan.frame, partition, replica);
-      return [
-        { plan, layout, broker, partition, replica, described, truncated, grid, row: layout.rows[index] as Rect },
-      ];
+      const prospect = prospectOf(plan.frame, partition.name, broker.id);
+      const row = layout.rows[index] as Rect;
+      return [{ plan, layout, broker, partition, replica, described, prospect, truncated, grid, row }];
     }),
   );
   const speech = messageNotesOf(plan);

@@ -104,11 +104,15 @@ function cellShape({ column, tape }: PlacedTape, row: Rect, description: string,
   };
 }
 
-function describeCell({ plan, partition }: PlacedTape, { view, replica, labels }: Cell): string {
+function describeCell({ plan, partition }: PlacedTape, { view, replica, labels, prospect }: Cell): string {
   const { words, hidesForecasts } = plan.frame;
   const lost = replica.lost > 0 && !hidesForecasts ? [overviewLabels(words).holdsLost({ count: replica.lost })] : [];
-  const news = labels.flatMap(({ part, wordings }) => (part === 'behind' || part === 'name' ? [] : wordings[0]));
-  return [describeTile(words, { partition, replica: view }), ...lost, ...news].join('; ');
+  const news = labels.flatMap(({ part, wordings }) =>
+    ['behind', 'name', 'prospect'].includes(part) ? [] : wordings[0],
+  );
+  return [describeTile(words, { partition, replica: view }), ...lost, ...news, prospect?.description ?? []]
+    .flat()
+    .join('; ');
 }
 
 export function brokerRows(plan: StagePlan, tapes: readonly PlacedTape[], layout: TapeLayout): Shape[] {

@@ -84,6 +84,12 @@ function labelShape(label: RowLabel, strip: Strip, row: Rect, inkEnd: number, la
     const y = (bottom(band) + bottom(row)) / 2;
     return tag(column.line + 3, y) ?? tag(column.start, y, [...wordings, ...lastResorts]);
   }
+  // A prospect may stay for minutes, so it keeps to the edge, and covers no marks.
+  if (part === 'prospect') {
+    const shape = tag(column.line + 2, middle(band).y);
+    const x = end - (shape?.rect.width ?? 0);
+    return shape && x >= inkEnd ? { ...shape, rect: { ...shape.rect, x } } : undefined;
+  }
   // A replica that has truncated is fetching again, so the room after its marks comes and goes.
   const isFetchingAgain = part === 'just-truncated';
   const x = (part === 'name' ? inkEnd : Math.max(column.line, inkEnd)) + 2;

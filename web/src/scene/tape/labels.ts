@@ -8,6 +8,7 @@ import type { BoxLook } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { sum } from '../geometry';
 import { sessionNoteOf } from '../parts/controller';
+import type { Prospect } from '../parts/plan';
 import { secondsLeft } from '../timer';
 import { numerals } from '../typesetting';
 import { endOf } from './strip';
@@ -43,6 +44,12 @@ export function countdownLabels(frame: Frame, { broker, isrExit }: TapeReplica, 
   const seconds = secondsLeft({ until: at }, time);
   const wordings = isrExit ? overviewLabels(words).leavesIsr({ seconds }) : stageLabels(words).session({ seconds });
   return [{ ...style, wordings, lastResorts: numerals(seconds) }];
+}
+
+/** A row that has a line for its role says its prospect there, and here only when it will take over. */
+export function prospectLabels(prospect: Prospect | undefined, hasRole: boolean): RowLabel[] {
+  const [note] = (hasRole ? prospect?.handover : prospect?.role) ?? [];
+  return note ? [{ part: 'prospect', look: 'prospect', wordings: note.wordings }] : [];
 }
 
 /** The most important first. The row shows one, and screen readers get all. */

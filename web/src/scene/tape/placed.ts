@@ -6,9 +6,10 @@ import type { Rect } from '../geometry';
 import { faultyLinks, linkState } from '../message';
 import { shownNotes, stageOf } from '../parts/described';
 import type { Note } from '../parts/notes';
-import type { StagePlan } from '../parts/plan';
+import { prospectOf } from '../parts/outlook';
+import type { Prospect, StagePlan } from '../parts/plan';
 import { isLayerDrawn } from '../parts/subjects';
-import { countdownLabels, type RowLabel, rowLabels } from './labels';
+import { countdownLabels, prospectLabels, type RowLabel, rowLabels } from './labels';
 import { type Column, ROW, type TapeLayout } from './layout';
 
 /** A replica in its broker's row. */
@@ -25,6 +26,7 @@ export interface Cell {
   labels: RowLabel[];
   /** Empty if there are more than three tapes, or several whose rows are too low for it. */
   role: Note[];
+  prospect: Prospect | undefined;
 }
 
 export interface PlacedTape {
@@ -59,12 +61,16 @@ export function placeTapes(plan: StagePlan, layout: TapeLayout, countedDown: rea
       const fault = source ? linkState(links, source.node, broker.node, 'fetch') : null;
       const isFetching = source !== undefined && !(fault || isSilent(source) || isSilent(broker) || replica.isHeldBack);
       const isInIsr = partition.isr.includes(broker.id);
+      const prospect = prospectOf(frame, partition.name, broker.id);
+      const ownRole = roles?.[views.indexOf(view)];
+      const role = (ownRole && prospect?.role.filter(({ part }) => part === 'role')) ?? shownNotes(frame, ownRole);
       const labels = [
         ...countdownLabels(frame, replica, countedDown.includes(broker.id)),
         ...rowLabels(frame, tape, replica, view, isInIsr),
+        ...prospectLabels(prospect, role.length > 0),
       ];
-      const role = shownNotes(frame, roles?.[views.indexOf(view)]);
-      return [{ broker, replica, view, row: layout.rows[row] as Rect, isInIsr, fault, isFetching, labels, role }];
+      const rect = layout.rows[row] as Rect;
+      return [{ broker, replica, view, row: rect, isInIsr, fault, isFetching, labels, role, prospect }];
     });
     return { plan, layout, tape, partition, isr: stageOf(frame).tapeIsrs?.[tapes.indexOf(tape)], column, cells };
   });

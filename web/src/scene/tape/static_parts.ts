@@ -40,7 +40,7 @@ export function guideShape({ partition, column, layout: { told, foot } }: Placed
   return { part: 'guide', key: partition.name, rect, look: 'lineBar' };
 }
 
-/** Below the marks: the water, the leader's outline, and the tint of a replica that runs but is not in the ISR. */
+/** Below the marks: the water, the outlines of who leads and may lead, and the tint of a running replica out of sync. */
 export function waterShapes(placed: PlacedTape): Shape[] {
   const { partition, column, cells, layout } = placed;
   const { em, tapes } = layout;
@@ -56,8 +56,8 @@ export function waterShapes(placed: PlacedTape): Shape[] {
   });
   const outOfSync = cells.filter(({ broker, isInIsr }) => !isInIsr && broker.state !== 'down');
   const tints = outOfSync.map(({ row }): Shape => ({ ...boxIn(row), part: 'out-of-sync', look: 'outOfSyncTint' }));
-  const outlines = cells.flatMap(({ view, row, role }): Shape[] => {
-    const look = outlineLook(view, underMinIsr);
+  const outlines = cells.flatMap(({ view, row, role, prospect }): Shape[] => {
+    const look = outlineLook(view, underMinIsr) ?? (prospect?.isCandidate && 'mayLead');
     if (!look) return [];
     const outline: Shape = { ...boxIn(row), part: 'outline', look };
     // A former leader may not have heard of the election yet. It keeps its dashed outline, but not the star.
