@@ -1,32 +1,18 @@
 // Free play's lettered logs: they stand still whatever the reader does, they draw why things happen, and they forget a
 // loss that is over.
 
-import { expect, it, onTestFinished } from 'vitest';
-import { FREE_PLAY_CLUSTERS } from '../../src/model/playback/free_play';
+import { expect, it } from 'vitest';
 import { bottom, inflate, overlaps, type Rect, rectAround, right } from '../../src/scene/geometry';
 import { notesOf } from '../../src/scene/parts/notes';
 import type { Shape } from '../../src/scene/shape';
 import { cellRect } from '../../src/scene/stage/grid';
 import { panelTexts } from '../../src/scene/stage/panel_texts';
-import { englishWords } from '../../src/text/words';
 import { seeded } from '../engine/random.mjs';
 import { partsOf, textOf } from '../fixtures/shapes';
+import { freePlay, rowOf } from './free_play';
 import { illegibleParts } from './legibility';
-import { nameOf, newStore, type Picture, picturesOf, untilComputed } from './picture';
+import { nameOf, type Picture } from './picture';
 
-/** Returns a function that acts, and gives the pictures on a laptop, a tablet and a phone. */
-function freePlay(cluster = 0) {
-  const store = newStore();
-  onTestFinished(() => store.close());
-  store.open({ text: FREE_PLAY_CLUSTERS[cluster] ?? '' });
-  return async (lines: string) => {
-    expect(store.act(lines.replaceAll('; ', '\n')), lines).toBeNull();
-    await untilComputed(store);
-    return picturesOf(store, { inLanguages: [englishWords] }) as [Picture, Picture, Picture];
-  };
-}
-
-const rowOf = ({ shapes }: Picture, broker: number) => partsOf(shapes, 'row').filter(({ key }) => key === broker);
 const textsOf = (shapes: Shape[], part: string) => partsOf(shapes, part).map((shape) => textOf([shape]));
 
 /** Broker 1 has acknowledged D at offset 3, and crashed before it was copied. Broker 2 leads in epoch 1. */
@@ -196,4 +182,31 @@ it.each([
   expect(/lag limit in/.test(textOf(rowOf(laptop, 3)))).toBe(isRemoved);
   const [later] = await after('run 50s');
   expect(later.frame.board.partitions[0]?.isr.includes(3)).toBe(!isRemoved);
+});
+
+const HASTY_SEND = 'produce orders value=v from=producer-acks-1; run 400ms';
+/** Five records are committed, and the isolated broker 1 has acknowledged F and G after it lost its followers. */
+const STALE_LEADER = `produce orders value=v count=2; run 2s; isolate b1; ${HASTY_SEND}; ${HASTY_SEND}; run 12s`;
+
+it('says "lost" below the lost records, and never below committed ones', async () => {
+  const after = freePlay();
+  for (const lines of [STALE_LEADER, 'crash b1; run 1s'])
+    for (const picture of await after(lines)) {
+      const row = rowOf(picture, 1);
+      const [note] = partsOf(row, 'note').filter(({ text }) => text?.startsWith('lost'));
+      const [firstLost] = partsOf(row, 'record').filter(({ look }) => look === 'lost');
+      expect(note?.rect.x, nameOf(picture)).toBeGreaterThanOrEqual((firstLost?.rect.x ?? Number.NaN) - 1);
+    }
+});
+
+it('lists a waiting record on the producer’s card before old losses and failures', async () => {
+  const after = freePlay();
+  const expectListed = (pictures: Picture[], name: string) => {
+    for (const picture of pictures)
+      expect(textsOf(partsOf(picture.shapes, 'client').slice(0, 1), 'chip'), nameOf(picture)).toContain(name);
+  };
+  expectListed(await after(`${STALE_LEADER}; crash b3; run 12s; produce orders value=v; run 1s`), 'H');
+  expectListed(await after(HASTY_SEND), 'H');
+  // By now H has failed.
+  expectListed(await after('run 125s; produce orders value=v; run 50ms'), 'J');
 });

@@ -13,6 +13,7 @@ import { boardLabels } from '../../src/text/labels/board';
 import { runFrame } from '../fixtures/animation_frames';
 import { textOf } from '../fixtures/shapes';
 import { type BusyCluster, randomBusyCluster, startingClusters } from './busy_cluster';
+import { freePlay } from './free_play';
 import { illegibleParts } from './legibility';
 import { nameOf, newStore, type Picture, picturesOf, picturesOn, type Screen, shownRunOf } from './picture';
 import screens from './screens.json';
@@ -328,4 +329,13 @@ it('a single record has its name on a tape, and is amber among lettered cells wh
   const names = partsAfter('produce orders y\nrun 200ms', 'name');
   expect(names.map(({ key, text }) => `${key} ${text}`)).toEqual(['told ◂ y', '1 ◂ y']);
   store.close();
+});
+
+it.each([1, 2])('a count of lost records cuts no partition’s name short: cluster %i', async (cluster) => {
+  const stream = 'produce orders key=k{n} rate=30 endless=true from=producer-acks-1; run 2s';
+  for (const picture of await freePlay(cluster)(`${stream}; isolate b1; run 14s`)) {
+    const names = partsOf(picture.shapes, 'partition').map(({ text }) => text);
+    expect(partsOf(picture.shapes, 'lost'), nameOf(picture)).not.toEqual([]);
+    expect(names.join(' '), nameOf(picture)).toMatch(/^(orders-\d ?)+$|^(\d ?)+$/);
+  }
 });

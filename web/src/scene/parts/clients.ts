@@ -36,13 +36,18 @@ function listedRecords({ frame, partitions }: Scope, node: string): ListedRecord
   return listed.filter(({ result }) => isNoteShown(frame, result, { partitions }));
 }
 
-/** A card that stands for several producers has each record's `acks`. */
-type CardRecord = ListedRecord & { acks?: string };
+/** A card that stands for several producers has each record's `acks`, and knows if it still has no result. */
+type CardRecord = ListedRecord & { acks?: string; isPending?: boolean };
+
+const isPending = (told: ProducerView['told'], { name }: ListedRecord) =>
+  !!told?.some((sent) => sent.name === name && (sent.result === 'waiting' || sent.result === 'retrying'));
 
 /** The records that these producers list, in the order in which they were sent. */
 const recordsInOrder = (scope: Scope, producers: readonly ProducerView[]) =>
   producers
-    .flatMap(({ node, acks }) => listedRecords(scope, node).map((record) => ({ ...record, acks })))
+    .flatMap(({ node, acks, told }) =>
+      listedRecords(scope, node).map((record) => ({ ...record, acks, isPending: isPending(told, record) })),
+    )
     .sort((a, b) => (a.act ?? 0) - (b.act ?? 0));
 
 /** The wordings of a record's result, the longest first. */
@@ -81,7 +86,11 @@ function recordNotes(frame: Frame, listed: readonly CardRecord[], unlisted: numb
   }
   // The count of unlisted records stands before chips that have no result, or the usual one.
   const isUsual = runs[0]?.[0]?.result.look === undefined;
+  // Free play goes on after a loss or a failure. Neither may take the place of a record that is still waiting.
+  const { outlivesLosses } = modeOf(frame);
+  const pending = outlivesLosses ? runs.filter((run) => run.some((record) => record.isPending)) : [];
   const notes = runs.flatMap((run, index): Note | Note[] => {
+    const isCurrent = pending.includes(run) || run === runs.at(-1);
     const chips = run.map(({ name, look, isAtRisk, epoch }) => ({
       name,
       look: isAtRisk ? ('atRisk' as const) : look,
@@ -96,7 +105,8 @@ function recordNotes(frame: Frame, listed: readonly CardRecord[], unlisted: numb
     const note = { part: 'result', chips, look, earlier: index === 0 && isUsual ? unlisted : 0 };
     const wordings = error === undefined ? labels : [`${label} ${error}`, error];
     // Of the runs with one error, the newest keeps its name in sight.
-    if (error !== undefined && runs.findLast(([first]) => first?.error === error) === run) {
+    const isNewestWithError = error !== undefined && runs.findLast(([first]) => first?.error === error) === run;
+    if (isNewestWithError && (isCurrent || pending.length === 0)) {
       const priority = ERROR_PRIORITY + recency;
       if (!modeOf(frame).keepsCardSizes) return { ...note, wordings, priority, isError: true };
       // Free play's card doesn't grow. With the error as a note of its own, both fit into the lines that it has.
@@ -104,12 +114,11 @@ function recordNotes(frame: Frame, listed: readonly CardRecord[], unlisted: numb
       return [{ ...note, wordings: [label], priority: ERROR_PRIORITY - 0.5 + recency }, name];
     }
     const importance = Math.max(Number(look !== 'quiet') * IMPORTANCE.trouble, ...chips.map((chip) => chip.importance));
-    // Free play goes on after a loss, which must not take the place of the newest result.
-    const { outlivesLosses } = modeOf(frame);
-    const isNews = outlivesLosses && run === runs.at(-1);
+    const isNews = outlivesLosses && isCurrent;
     const priority = PRIORITY.important + (isNews ? IMPORTANCE.named : importance) + recency;
     // Only this card still names a lost record there, and the tally below it counts all the others.
-    return { ...note, wordings, priority, outweighsCount: outlivesLosses && chips[0]?.look === 'lost' };
+    const outweighsCount = pending.includes(run) || (outlivesLosses && chips[0]?.look === 'lost');
+    return { ...note, wordings, priority, outweighsCount };
   });
   if (isUsual || unlisted === 0) return notes;
   return [{ wordings: [stageLabels(frame.words).earlierRecords({ count: unlisted })], startsLine: true }, ...notes];
@@ -244,7 +253,8 @@ function mergedCard(scope: Scope, producers: ProducerView[]): Card {
   // The link follows the newest result, which it asks about, and gets its room after that and the last lost record.
   const newest = results.findLastIndex(({ chips }) => chips);
   const { priority: ofNewest = PRIORITY.usual } = results[newest] ?? {};
-  const { priority: ofLoss = ofNewest } = results.findLast(({ outweighsCount }) => outweighsCount) ?? {};
+  const { priority: ofLoss = ofNewest } =
+    results.findLast(({ outweighsCount, chips }) => outweighsCount && chips?.[0]?.look === 'lost') ?? {};
   const priority = Math.min(ofNewest, ofLoss, PRIORITY.pinned) - 0.01;
   const why = whyNotes(frame, last).map((note) => ({ ...note, priority, outweighsCount: ofLoss < ofNewest }));
   const notes = [

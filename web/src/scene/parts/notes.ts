@@ -45,6 +45,8 @@ export interface Note extends Pick<Partial<Shape>, 'part' | 'attributes' | 'inte
   isLarge?: boolean;
   /** Whether the note is set as a badge, which is a filled box, if there is space. See stress.ts. */
   isStressed?: boolean;
+  /** It is about the records from this offset on, so below a log it starts at that record. */
+  startsAt?: number | undefined;
   /** The question that pressing the note asks *Why*. */
   question?: Question;
   /** The filled parts of its bar, with shares from 0 to 1. A gauge's text is inside its bar, and other text above. */

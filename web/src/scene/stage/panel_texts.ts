@@ -37,8 +37,26 @@ function withoutChip(note: Note): Note {
   return { ...note, chips: [], isLarge: false, wordings };
 }
 
+/**
+ * Sets the note that has a record of its own below that record, on the first line of `box`. Further left, "lost" would
+ * seem to be said of committed records. Returns what that leaves of the box.
+ */
+function belowItsRecord({ grid, layout }: Panel, notes: readonly Note[], box: Rect) {
+  const { lineHeight: height, em } = layout;
+  const note = notes.find(({ startsAt }) => startsAt !== undefined);
+  if (note?.startsAt === undefined) return { note, shapes: [], rest: box };
+  const x = grid.xOf(note.startsAt) + grid.gap / 2;
+  const { shapes } = flow([note], { ...box, x, width: right(box) - x, height: Math.min(height, box.height) }, layout);
+  const hasSecondLine = box.height >= 2 * height;
+  const rest = hasSecondLine
+    ? { y: box.y + height, height: box.height - height }
+    : { width: x - GAP.edge * em - box.x };
+  return { note, shapes, rest: shapes.length > 0 ? { ...box, ...rest } : box };
+}
+
 /** Sets the role above the cells, and the other notes below them. */
-function stackedNotes({ plan, grid, row, layout, replica }: Panel, role: Note[], notes: readonly Note[]): Flow {
+function stackedNotes(panel: Panel, role: Note[], all: readonly Note[]): Flow {
+  const { plan, grid, row, layout, replica } = panel;
   const box = textBox(grid, row, layout);
   const line = layout.lineHeight;
   const { keepsNoteLines } = modeOf(plan.frame);
@@ -46,8 +64,11 @@ function stackedNotes({ plan, grid, row, layout, replica }: Panel, role: Note[],
   const above = { ...box, y: clamp(box.y, top - line - GAP.role * layout.em, top - line), height: line };
   const y = top + grid.cellHeight + grid.bandHeight + (keepsNoteLines ? 2 : 4);
   // The thin bar under a countdown may reach into the row's padding, and so may the line that free play keeps.
-  const ofBar = notes.some(({ bar }) => bar) ? Math.max(2, layout.rowPadding - 1) : 2;
-  const below = { ...box, y, height: bottom(box) + (keepsNoteLines ? layout.rowPadding : ofBar) - y };
+  const ofBar = all.some(({ bar }) => bar) ? Math.max(2, layout.rowPadding - 1) : 2;
+  const belowCells = { ...box, y, height: bottom(box) + (keepsNoteLines ? layout.rowPadding : ofBar) - y };
+  const anchored = belowItsRecord(panel, keepsNoteLines ? all : [], belowCells);
+  const notes = all.filter((note) => note !== anchored.note);
+  const below = anchored.rest;
   // A figure's rows are so short that a countdown would never fit with its bar.
   const sameLine = ({ bar, ...note }: Note): Note => ({
     ...note,
@@ -70,15 +91,19 @@ function stackedNotes({ plan, grid, row, layout, replica }: Panel, role: Note[],
   const withChips = leftOver.some(({ chips }) => chips?.length === 1) ? afterRole(leftOver, true) : undefined;
   const { shapes, omitted } = withChips?.omitted.length === 0 ? withChips : afterRole(leftOver.map(withoutChip), false);
   // In free play, notes stand at the end of their log, where the records are that they speak of.
-  const end = Math.min(right(box), grid.xOf(replica.logEndOffset) + grid.step / 2);
-  const atLogEnd = (all: Shape[]) => {
-    const shift = keepsNoteLines ? Math.max(0, end - Math.max(...all.map(({ rect }) => right(rect)))) : 0;
-    return movedBy(all, shift);
+  const atLogEnd = (some: Shape[], within: Rect) => {
+    const end = Math.min(right(within), grid.xOf(replica.logEndOffset) + grid.step / 2);
+    const shift = keepsNoteLines ? Math.max(0, end - Math.max(...some.map(({ rect }) => right(rect)))) : 0;
+    return movedBy(some, shift);
   };
   return {
-    shapes: [...(layout.isInline ? atLogEnd(shapes) : shapes), ...atLogEnd(rest.shapes)],
+    shapes: [
+      ...(layout.isInline ? atLogEnd(shapes, box) : shapes),
+      ...atLogEnd(rest.shapes, below),
+      ...anchored.shapes,
+    ],
     height: box.height,
-    omitted,
+    omitted: anchored.note && anchored.shapes.length === 0 ? [...omitted, anchored.note] : omitted,
   };
 }
 

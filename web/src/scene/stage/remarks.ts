@@ -27,7 +27,7 @@ export const roleNotes = (panel: Panel): Note[] =>
 
 export function outcomeNotes(panel: Panel): Note[] {
   const { plan, described, truncated } = panel;
-  const tail = truncated.length > 0 ? described.truncation?.notes : described.tail;
+  const tail = truncated.length > 0 ? notesAt(panel, described.truncation?.notes) : tailNotes(panel);
   // Free play goes on after a loss, so the record is shown only in the logs that still have it.
   const outcomes = notesAt(panel, described.outcomes).filter(
     ({ part }) => part !== 'loss' || !modeOf(plan.frame).outlivesLosses,
@@ -35,7 +35,15 @@ export function outcomeNotes(panel: Panel): Note[] {
   const all = outcomes.map((note) => (note.part === 'loss' ? lossNote(panel, note) : note));
   // Below a rejected record, which is in no log, a note about the log's end would seem to be about that record.
   const hasRejection = all.some(({ part }) => part === 'refusal');
-  return hasRejection ? [...notesAt(panel, tail), ...all] : [...all, ...notesAt(panel, tail)];
+  return hasRejection ? [...tail, ...all] : [...all, ...tail];
+}
+
+/** The note on records that the leader lacks belongs at the first of them that is in sight. */
+function tailNotes(panel: Panel): Note[] {
+  const { replica, described, grid } = panel;
+  const doomed = described.records.find(({ doom }) => doom);
+  const first = doomed && replica.records.find(({ offset }) => offset >= doomed.from && isInSight(grid, offset));
+  return notesAt(panel, described.tail).map((note) => ({ ...note, startsAt: first?.offset }));
 }
 
 /**

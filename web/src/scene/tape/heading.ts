@@ -33,7 +33,17 @@ const TAG_ROOM = 2;
 const ROOMY_WIDTH = 12;
 const TAG_GAP_PX = 3;
 
-/** The full names if all fit, and otherwise numbers, after a short form of the topic if there are several. */
+const lostOf = ({ plan: { frame }, tape }: PlacedTape) =>
+  tape.lost > 0 && !frame.hidesForecasts ? lostWordings(frame.words, tape.lost) : [];
+
+/** In px: the least that a count of lost records takes after a name. */
+const roomFor = ([, count]: readonly string[], layout: TapeLayout) =>
+  count === undefined ? 0 : tagWidth(count, layout) + TAG_GAP_PX + 1;
+
+/**
+ * The full names if all fit beside their counts of lost records. Otherwise numbers, after a short form of the topic if
+ * there are several.
+ */
 function columnNames(tapes: readonly PlacedTape[], layout: TapeLayout) {
   const { em, small, measure } = layout;
   const topics = [...new Set(tapes.map(({ partition }) => partition.topic))];
@@ -42,10 +52,11 @@ function columnNames(tapes: readonly PlacedTape[], layout: TapeLayout) {
     ({ partition: { topic, partition } }) => `${topics.length > 1 ? abbreviations.get(topic) : ''}${partition}`,
   );
   const fitAll = (size: number, spare: number) =>
-    tapes.every(
-      ({ partition, column }) =>
-        measure(partition.name, size, true) + spare * em <= nameEnd(column, layout) - column.start,
-    );
+    tapes.every((placed) => {
+      const { partition, column } = placed;
+      const after = Math.max(spare * em, roomFor(lostOf(placed), layout));
+      return measure(partition.name, size, true) + after <= nameEnd(column, layout) - column.start;
+    });
   return { short, fontSize: fitAll(em, 2 * TAG_ROOM) ? em : small, areWhole: fitAll(small, GAP) };
 }
 
@@ -90,9 +101,7 @@ function columnPlaces(
   const end = nameEnd(column, layout);
   // After a bare number, "✕ 2 lost" would read as a product.
   const wordings = short === undefined ? lost : lost.slice(1);
-  // The count of lost records matters more than the name in full.
-  const reserved = lost[1] === undefined ? 0 : tagWidth(lost[1], layout) + TAG_GAP_PX;
-  const text = short ?? shorten(partition.name, fitsIn(end - column.start - reserved - 1, layout, true, fontSize));
+  const text = short ?? partition.name;
   const width = layout.measure(text, fontSize, true) + 1;
   const x = column.start + width + (column.isNarrow ? 0 : TAG_GAP_PX);
   const tag = tagShape('lost', 'lostCount', wordings, { x, y: y + height / 2 }, end - x, layout);
@@ -167,7 +176,7 @@ export function headingShapes(plan: StagePlan, tapes: readonly PlacedTape[], lay
   const { areWhole, short, fontSize } = columnNames(tapes, layout);
   const sole = soleHeading(plan, layout);
   const headings = tapes.map((placed, index): Shape => {
-    const lost = placed.tape.lost > 0 && !frame.hidesForecasts ? lostWordings(frame.words, placed.tape.lost) : [];
+    const lost = lostOf(placed);
     const places = sole
       ? solePlaces(sole, lost, layout)
       : columnPlaces(placed, areWhole ? undefined : short[index], fontSize, lost);
