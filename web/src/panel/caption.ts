@@ -136,7 +136,8 @@ export function nextButton(state: StateWithRun, hasSite: boolean, send: Send, is
   const count = step ? stepCount(words, step) : nothing;
   return html`<button type="button" class=${cue === null ? 'primary onward' : 'watch-cue quiet'}
     aria-description=${count} aria-disabled=${cue === null ? nothing : 'true'}
-    @click=${() => cue === null && send({ kind: waitsOut ? 'wait-out' : 'next' })}><span>${label ?? cue}</span></button>`;
+    @click=${() => cue === null && send({ kind: waitsOut ? 'wait-out' : 'next' })}><span
+    >${label ?? cue}</span></button>`;
 }
 
 /** The tour ends with a link to the essay. Only the site has that, so elsewhere the stories take its place. */

@@ -148,7 +148,7 @@ function paceSelector({ words, pace, shownRun }: StateWithRun, send: Send, { isS
     </select></label>`;
 }
 
-/** How many times slower than real time a live run plays at the usual speed. Null for a story, which has no one ratio. */
+/** How many times slower than real time a live run plays at the usual speed. Null for a story, whose pace varies. */
 function baseSlowdown(shownRun: ShownRun): number | null {
   if (!isLive(shownRun)) return null;
   return isSendingSteadily(shownRun.board) ? 1 : SLOW_MOTION / speedUpFactor(shownRun);

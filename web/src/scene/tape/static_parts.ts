@@ -40,7 +40,7 @@ export function guideShape({ partition, column, layout: { told, foot } }: Placed
   return { part: 'guide', key: partition.name, rect, look: 'lineBar' };
 }
 
-/** Below the marks: the water, the outlines of who leads and may lead, and the tint of a running replica out of sync. */
+/** Below the marks: the water, the outlines of who leads or may lead, and the tint of a replica out of sync. */
 export function waterShapes(placed: PlacedTape): Shape[] {
   const { partition, column, cells, layout } = placed;
   const { em, tapes } = layout;
