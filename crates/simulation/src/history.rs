@@ -10,6 +10,7 @@
 mod checkpoints;
 mod feeds;
 mod sends;
+mod timed;
 
 use std::sync::Arc;
 
