@@ -33,6 +33,11 @@ pub trait Toolbox: Debug + Sync {
 
     /// Runs the tool to its end. `files` are the names and contents of the files that it may read.
     fn run(&self, command: &CommandLine, host: &mut dyn Host, files: &[(&str, &str)]) -> Output;
+
+    /// Why no tool can run, in a program without them.
+    fn why_unavailable(&self) -> Option<&'static str> {
+        None
+    }
 }
 
 /// A toolbox has no state, so it does not make two stories differ.
@@ -58,8 +63,7 @@ impl Toolbox for NoTools {
         };
         // Without a flag or a script's ending, such a word is a topic, or the story command `kafka-transactions`.
         let looks_like_a_call = [" -", ".sh", ".bat"].iter().any(|mark| line.contains(mark));
-        let message = "Kafka's command-line tools work only in the playground and in the highwater command".into();
-        let error = CommandError { message, is_not_modelled: false };
+        let error = CommandError { message: self.why_unavailable()?.into(), is_not_modelled: false };
         (looks_like_a_call && line.split_whitespace().any(is_tool)).then_some(Err(error))
     }
 
@@ -73,6 +77,10 @@ impl Toolbox for NoTools {
 
     fn run(&self, _: &CommandLine, _: &mut dyn Host, _: &[(&str, &str)]) -> Output {
         Output { chunks: Vec::new(), status: 1 }
+    }
+
+    fn why_unavailable(&self) -> Option<&'static str> {
+        Some("Kafka's command-line tools work only in the playground and in the highwater command")
     }
 }
 

@@ -44,7 +44,7 @@ impl Runner {
         }
     }
 
-    fn quoted_line(&self) -> String {
+    pub(super) fn quoted_line(&self) -> String {
         match self.line_text.char_indices().nth(QUOTED_CHARACTERS) {
             Some((end, _)) => format!("`{}…`", &self.line_text[..end]),
             None => format!("`{}`", self.line_text),

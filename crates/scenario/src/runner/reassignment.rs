@@ -13,7 +13,7 @@ use super::kafka_tool::printed_text;
 use super::{Outcome, Runner};
 use crate::facts::NamedRequest;
 use crate::language::command::AdminRequest;
-use crate::language::error::{SourceLocation, StoryError};
+use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::value::PartitionName;
 use crate::tools::{Action, CommandLine, Output};
 
@@ -26,6 +26,7 @@ impl Runner {
         rate: u64,
         at: SourceLocation,
     ) -> Outcome {
+        self.check_has_tool(at)?;
         let mut plan = Vec::new();
         for entry in &request.partitions {
             let name = PartitionName { topic: entry.partition.topic.to_string(), partition: entry.partition.partition };
@@ -51,7 +52,7 @@ impl Runner {
         // The reassignment is the tool's last request, unless the tool failed before it. Its answer is found by its
         // tag.
         let was_sent = last_action.is_some_and(|action| action.line.starts_with("reassign"));
-        let tag = self.context.requests.last().filter(|_| was_sent).and_then(|request| request.tag);
+        let tag = self.context.requests.last().and_then(|request| if was_sent { request.tag } else { None });
         let text = output.stdout() + &output.stderr();
         if output.status != 0 {
             self.note_tool_error(&(output.stderr() + &output.stdout()));
@@ -69,6 +70,7 @@ impl Runner {
         preserve_throttles: bool,
         at: SourceLocation,
     ) -> Result<String, StoryError> {
+        self.check_has_tool(at)?;
         let mut plan = plan.to_vec();
         for (name, replicas) in &mut plan {
             if replicas.is_empty()
@@ -80,6 +82,13 @@ impl Runner {
         }
         let flags = if preserve_throttles { "--verify --preserve-throttles" } else { "--verify" };
         self.run_reassign_tool(flags, &plan, at).map(|(output, _)| printed_text(&output))
+    }
+
+    /// Fails in a program without the tools, even if the line has `as=`.
+    fn check_has_tool(&self, at: SourceLocation) -> Outcome {
+        let Some(reason) = self.tools.why_unavailable() else { return Ok(()) };
+        let reason = format!("it needs kafka-reassign-partitions, but {reason}");
+        Err(StoryError::new(Code::ToolArguments, at, self.quoted_line(), reason))
     }
 
     /// Runs the tool with the plan's JSON in place of a file name. Returns its output and the last story line that it

@@ -6,10 +6,11 @@
 use replication::base::time::SimTime;
 
 use super::Session;
+use crate::language::command::Command;
 use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::limits;
 use crate::language::value::print_duration;
-use crate::runner::Mark;
+use crate::runner::{ExecutedLine, Mark};
 use crate::story::text_lines;
 
 /// The longest `run to` line, for which the text must always have room.
@@ -18,13 +19,29 @@ const LAST_LINE: &str = "run to 3599.999999s";
 impl Session {
     /// Takes every step that is due by `time`. If that would exceed a limit of the run, nothing changes.
     pub fn extend_to_time(&mut self, time: u64) -> Result<(), StoryError> {
+        // Each action leaves room in the text for one more wait, but the story itself may not.
+        if self.executed().last().is_some_and(|last| !last.is_user_action && last.to.time < time) {
+            self.check_room()?;
+        }
         let end = self.runner.history.end();
         self.runner.history.seek(end);
         // No step is taken at `time + 1`, so none is spent on only moving the clock.
         self.runner.queue_run_to(time + 1, Some(0))?;
-        // The `run to` line of this wait will need one more step.
-        let outcome = self.runner.resume(u64::MAX).and_then(|_| self.runner.check_limits(SourceLocation::START));
-        outcome.inspect_err(|_| self.forget_after(end))
+        let mut outcome = self.runner.resume(u64::MAX).map(drop);
+        // If the clock is short of `time`, the `run to` line of this wait will need one more step.
+        if outcome.is_ok() && (self.runner.mark().time < time || time > limits::MODEL_TIME) {
+            outcome = self.runner.check_limits(SourceLocation::START);
+        }
+        let Err(error) = outcome else { return Ok(()) };
+        let stopped = self.runner.mark();
+        self.forget_after(end);
+        if stopped.position < limits::STEPS {
+            return Err(error);
+        }
+        let since_begin = print_duration(stopped.time - self.begin().time);
+        let found = format!("the limit of {} steps is reached at {since_begin}", limits::STEPS);
+        let expected = "the set-up counts too, and a cluster with fewer brokers or less traffic takes fewer steps";
+        Err(StoryError::new(Code::RunTooLong, SourceLocation::START, found, expected))
     }
 
     /// Runs story lines at `time`, which the run has been extended to. If one fails, or the text would get too long to
@@ -74,8 +91,17 @@ impl Session {
     }
 
     fn play_line(&mut self, number: u32, text: &str) -> Result<(), StoryError> {
+        let index = self.executed().len();
         self.replay_line(number, text)?;
-        self.runner.resume(u64::MAX).map(drop)
+        self.runner.resume(u64::MAX)?;
+        // kafka-consumer-groups only prints its errors, and the caller doesn't see what a line prints.
+        match self.executed().get(index) {
+            Some(ExecutedLine { line, tool_error: Some(cause), .. }) if matches!(line.command, Command::Group(_)) => {
+                let cause = cause.trim_start_matches("Error: ");
+                Err(StoryError::new(Code::NotPossible, line.at, format!("run `{}`", line.text), cause))
+            }
+            _ => Ok(()),
+        }
     }
 
     /// Fails unless the text, with one more wait, is within the limits of a story.
