@@ -21,8 +21,10 @@ export default defineConfig({
     emptyOutDir: false,
     target: 'es2022',
     lib: { entry: 'web/library/index.ts', formats: ['es'], fileName: () => 'highwater-library.js' },
+    // Node prints the line that has thrown, which in a minified script is the whole script.
+    minify: false,
     // Without our `@vite-ignore`, a user's Vite finds the module and publishes it.
-    rolldownOptions: { output: { minify: true, comments: { annotation: false } } },
+    rolldownOptions: { output: { comments: { annotation: false, jsdoc: false } } },
   },
   plugins: [
     noAddressInGlue(),

@@ -3,22 +3,21 @@
 
 import init, { Cluster } from '../engine/library.js';
 import type * as declared from '../package/highwater-library';
+import { explainUseAfterFree } from './freed';
 
 type Source = NonNullable<declared.ClusterOptions['wasm']>;
 type NodeProcess = { getBuiltinModule?(name: string): { readFile(path: string | URL): Promise<Uint8Array> } };
 
-let loading: Promise<unknown> | undefined;
+explainUseAfterFree(Cluster);
+
+/** The attempts in progress, by address or bytes. A download that hangs must not hold up a call with another source. */
+const attempts = new Map<unknown, Promise<unknown>>();
+/** Set by the first attempt that has a module. A second instance would replace the memory of the existing clusters. */
+let instance: Promise<unknown> | undefined;
 
 export const createCluster: typeof declared.createCluster = async (story, options) => {
   const wasm = wasmOption(options ?? {});
-  loading ??= load(wasm).catch((cause) => {
-    // The next call may have better luck, or a better address.
-    loading = undefined;
-    const from = isAddress(wasm) ? ` from ${wasm}` : '';
-    const advice = 'Pass the URL or the bytes of highwater-library.wasm as the option wasm.';
-    throw new Error(`The engine could not be loaded${from} (${cause}). ${advice}`, { cause });
-  });
-  await loading;
+  await (instance ?? load(wasm));
   return new Cluster(story);
 };
 
@@ -34,11 +33,47 @@ function wasmOption(options: declared.ClusterOptions): Source {
   throw new Error('wasm must be a URL or bytes');
 }
 
-async function load(wasm: Source): Promise<unknown> {
+function load(wasm: Source): Promise<unknown> {
+  const key = isAddress(wasm) ? `${wasm}` : wasm;
+  // After a failure, the next call may have better luck, or a better address.
+  const attempt = attempts.get(key) ?? instantiate(wasm).finally(() => attempts.delete(key));
+  attempts.set(key, attempt);
+  return attempt;
+}
+
+async function instantiate(wasm: Source): Promise<void> {
+  try {
+    const module = await compile(wasm);
+    instance ??= init({ module_or_path: module });
+  } catch (cause) {
+    if (instance === undefined) throw loadError(wasm, cause);
+  }
+  await instance.catch((cause) => {
+    // It was some other WebAssembly module.
+    instance = undefined;
+    throw loadError(wasm, cause);
+  });
+}
+
+async function compile(wasm: Source): Promise<WebAssembly.Module> {
+  if (!isAddress(wasm)) return WebAssembly.compile(wasm as BufferSource);
   // Node's `fetch` can't read files. An `import` of its file system would make bundlers warn.
   const files = (globalThis as { process?: NodeProcess }).process?.getBuiltinModule?.('node:fs/promises');
-  if (files === undefined || !isAddress(wasm) || /^(https?|data|blob):/.test(`${wasm}`))
-    return init({ module_or_path: wasm as string | URL | BufferSource });
-  const path = `${wasm}`.startsWith('file:') ? new URL(wasm) : wasm;
-  return init({ module_or_path: (await files.readFile(path)) as BufferSource });
+  if (files !== undefined && !/^(https?|data|blob):/.test(`${wasm}`))
+    return compile(await files.readFile(`${wasm}`.startsWith('file:') ? new URL(wasm) : wasm));
+  const response = await fetch(wasm);
+  const type = response.headers.get('content-type');
+  if (!response.ok) throw new Error(`status ${response.status}`);
+  // Some servers answer a request for a missing file with their start page.
+  if (type?.startsWith('text/html')) throw new Error('the server sent a web page instead');
+  return type === 'application/wasm' ? WebAssembly.compileStreaming(response) : compile(await response.arrayBuffer());
+}
+
+function loadError(wasm: Source, cause: unknown): Error {
+  const from = isAddress(wasm) ? ` from ${wasm}` : '';
+  // Vite still moves this script into its cache if a dependency imports it, or `optimizeDeps.include` names it.
+  const advice = from.endsWith('/deps/highwater-library.wasm')
+    ? "Add optimizeDeps: { exclude: ['highwater-playground'] } to Vite's configuration."
+    : 'Pass the URL or the bytes of highwater-library.wasm as the option wasm.';
+  return new Error(`The engine could not be loaded${from} (${cause}). ${advice}`, { cause });
 }

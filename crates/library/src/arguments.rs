@@ -1,19 +1,17 @@
 //! The arguments of the calls, and how they are read from JavaScript. Their types admit only valid values.
 
-use js_sys::{Array, Object};
+use js_sys::Reflect;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use wasm_bindgen::{JsCast, JsError, JsValue};
+use wasm_bindgen::prelude::*;
 
 // What an argument must be, as its error says it.
 pub const TEXT: &str = "a string";
 pub const TIME: &str = "a finite number of milliseconds ≥ 0";
 pub const BROKER_ID: &str = "a broker's ID, such as 1";
+const EVENT_TYPE: &str = "'message', 'append', 'truncate', 'high-watermark', 'leader', 'isr', 'broker' or 'read'";
 
-/// Each option's name, and what it must be.
-type Expected = &'static [(&'static str, &'static str)];
-
-#[derive(Deserialize, Default, Debug)]
+#[derive(Default, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields = nullable))]
 pub struct ProduceOptions {
     /// By default the record has no key.
@@ -25,11 +23,17 @@ pub struct ProduceOptions {
 }
 
 impl ProduceOptions {
-    pub const EXPECTED: Expected =
-        &[("key", TEXT), ("partition", "a partition's number, such as 0"), ("acks", "0, 1 or 'all'")];
+    pub fn read(options: JsValue) -> Result<Self, JsValue> {
+        let [key, partition, acks] = properties(["key", "partition", "acks"], &options)?;
+        Ok(ProduceOptions {
+            key: read("key", TEXT, key)?,
+            partition: read("partition", "a partition's number, such as 0", partition)?,
+            acks: read("acks", "0, 1 or 'all'", acks)?,
+        })
+    }
 }
 
-#[derive(Deserialize, Default, Debug)]
+#[derive(Default, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields = nullable))]
 pub struct StateOptions {
     /// An earlier time to look at. The default is now.
@@ -41,7 +45,56 @@ pub struct StateOptions {
 }
 
 impl StateOptions {
-    pub const EXPECTED: Expected = &[("at", TIME), ("records", "an integer ≥ 0, or Infinity")];
+    pub fn read(options: JsValue) -> Result<Self, JsValue> {
+        let [at, records] = properties(["at", "records"], &options)?;
+        Ok(StateOptions {
+            at: read("at", TIME, at)?,
+            records: read("records", "an integer ≥ 0, or Infinity", records)?,
+        })
+    }
+}
+
+#[derive(Default, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields = nullable))]
+pub struct EventsOptions {
+    /// The start of the period, which is included. The default is 0.
+    #[cfg_attr(test, ts(as = "Option<f64>"))]
+    pub since: Option<Millis>,
+    /// The end of the period, which is left out. By default the period includes the present.
+    #[cfg_attr(test, ts(as = "Option<f64>"))]
+    pub before: Option<Millis>,
+    /// By default all types are listed, including any that a later release adds.
+    #[cfg_attr(test, ts(optional, type = r#"ReadonlyArray<ClusterEvent["type"]> | null"#))]
+    pub types: Option<Vec<EventType>>,
+}
+
+impl EventsOptions {
+    pub fn read(options: JsValue) -> Result<Self, JsValue> {
+        let [since, before, types] = properties(["since", "before", "types"], &options)?;
+        let types = if types.is_null_or_undefined() {
+            None
+        } else if types.is_array() {
+            let each = array_from(&types)?.into_iter().map(|item| read("each of types", EVENT_TYPE, item));
+            Some(each.collect::<Result<_, _>>()?)
+        } else {
+            return Err(mistake("types", "an array, such as ['leader']", &types));
+        };
+        Ok(EventsOptions { since: read("since", TIME, since)?, before: read("before", TIME, before)?, types })
+    }
+}
+
+/// The `type` of a `ClusterEvent`.
+#[derive(Deserialize, Clone, Copy, PartialEq, Debug)]
+#[serde(rename_all = "kebab-case")]
+pub enum EventType {
+    Message,
+    Append,
+    Truncate,
+    HighWatermark,
+    Leader,
+    Isr,
+    Broker,
+    Read,
 }
 
 /// A finite time that is not negative.
@@ -107,34 +160,44 @@ impl From<Acks> for NumberOrText {
     }
 }
 
-/// Reads one argument. Serde's own message speaks of Rust's types, so it is replaced.
-pub fn read<T: DeserializeOwned>(name: &str, expected: &str, value: JsValue) -> Result<T, JsError> {
-    serde_wasm_bindgen::from_value(value.clone()).map_err(|_| mistake(name, expected, &value))
+// These can run the caller's getters. Without `catch`, an exception would skip Rust's destructors, and leave the
+// cluster borrowed for good.
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(catch, js_namespace = Object, js_name = keys)]
+    fn object_keys(object: &JsValue) -> Result<Vec<String>, JsValue>;
+
+    #[wasm_bindgen(catch, js_namespace = Array, js_name = from)]
+    fn array_from(array: &JsValue) -> Result<Vec<JsValue>, JsValue>;
 }
 
-/// Reads an object of options, which may be left out.
-pub fn read_options<T: DeserializeOwned + Default>(known: Expected, options: JsValue) -> Result<T, JsError> {
+/// Reads a string or a number. Serde's own message speaks of Rust's types, so it is replaced.
+pub fn read<T: DeserializeOwned>(name: &str, expected: &str, value: JsValue) -> Result<T, JsValue> {
+    // Serde would look into an object, and not catch what its getters throw.
+    let is_primitive = !value.is_object() && !value.is_function();
+    let found = if is_primitive { serde_wasm_bindgen::from_value(value.clone()).ok() } else { None };
+    found.ok_or_else(|| mistake(name, expected, &value))
+}
+
+/// The values of these properties in an object of options, which has no others and may be left out.
+fn properties<const N: usize>(names: [&str; N], options: &JsValue) -> Result<[JsValue; N], JsValue> {
+    let mut values = [JsValue::UNDEFINED; N];
     if options.is_null_or_undefined() {
-        return Ok(T::default());
+        return Ok(values);
     }
     if !options.is_object() || options.is_array() {
-        return Err(mistake("options", "an object", &options));
+        return Err(mistake("options", "an object", options));
     }
-    // serde-wasm-bindgen ignores unknown fields, and doesn't say which field is wrong. So each is first read alone.
-    for entry in Object::entries(options.unchecked_ref()) {
-        let entry: Array = entry.unchecked_into();
-        let name = entry.get(0).as_string().unwrap_or_default();
-        let Some((_, expected)) = known.iter().find(|(known, _)| *known == name) else {
-            let names = Vec::from_iter(known.iter().map(|(name, _)| *name)).join(", ");
-            return Err(JsError::new(&format!("unknown option {name}; the options are {names}")));
-        };
-        let alone = Object::from_entries(&Array::of1(&entry)).unwrap_or_default();
-        serde_wasm_bindgen::from_value::<T>(alone.into()).map_err(|_| mistake(&name, expected, &entry.get(1)))?;
+    if let Some(unknown) = object_keys(options)?.iter().find(|key| !names.contains(&key.as_str())) {
+        return Err(JsError::new(&format!("unknown option {unknown}; the options are {}", names.join(", "))).into());
     }
-    read("options", "an object with valid options", options)
+    for (value, name) in values.iter_mut().zip(names) {
+        *value = Reflect::get(options, &name.into())?;
+    }
+    Ok(values)
 }
 
-fn mistake(name: &str, expected: &str, value: &JsValue) -> JsError {
+fn mistake(name: &str, expected: &str, value: &JsValue) -> JsValue {
     let found = match (value.as_string(), value.as_f64()) {
         (Some(text), _) => format!("'{}'", String::from_iter(text.chars().take(40))),
         (_, Some(number)) => number.to_string().replace("inf", "Infinity"),
@@ -143,5 +206,5 @@ fn mistake(name: &str, expected: &str, value: &JsValue) -> JsError {
         _ if value.is_array() => "an array".into(),
         _ => format!("a value of type {}", value.js_typeof().as_string().unwrap_or_default()),
     };
-    JsError::new(&format!("{name} must be {expected}, but is {found}"))
+    JsError::new(&format!("{name} must be {expected}, but is {found}")).into()
 }

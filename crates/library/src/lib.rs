@@ -6,6 +6,8 @@
 //! | `arguments.rs` | reads JavaScript's values, and names the one that is wrong |
 //! | `run.rs` | the clock and the actions, in plain Rust |
 //! | `state.rs` | what `state()` returns |
+//! | `events.rs` | what `events()` returns |
+//! | `mistake.rs` | what a call throws |
 //! | `examples.rs` | the class at work, as tests in a browser |
 //!
 //! ```sh
@@ -14,20 +16,24 @@
 //! ```
 
 mod arguments;
+mod events;
 #[cfg(all(test, target_arch = "wasm32"))]
 mod examples;
+mod mistake;
 mod run;
 mod state;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
+use std::cell::RefCell;
+
 // Linking this crate installs its allocator.
 use allocator as _;
+use js_sys::{Array, JSON};
 use serde::Serialize;
-use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 
-use crate::arguments::{BROKER_ID, ProduceOptions, StateOptions, TEXT, TIME, read, read_options};
+use crate::arguments::{BROKER_ID, EventsOptions, ProduceOptions, StateOptions, TEXT, TIME, read};
 use crate::run::Run;
 
 /// The types of options and results, which a test in `tests.rs` generates from the Rust types.
@@ -39,69 +45,94 @@ const TYPES: &str = include_str!("types.d.ts");
 /// A mistake throws an `Error`, and changes nothing.
 #[wasm_bindgen]
 #[derive(Debug)]
-pub struct Cluster(Run);
+pub struct Cluster(RefCell<Run>);
 
 // Each argument is a `JsValue`, because wasm-bindgen would coerce a value of the wrong type instead of rejecting it.
+// Reading an option can run a getter that calls the cluster, so the run is borrowed only after the arguments are read.
 #[wasm_bindgen]
 impl Cluster {
     /// Plays a story to its end. The default story has three brokers and the topic `orders`.
     #[wasm_bindgen(constructor)]
-    pub fn new(#[wasm_bindgen(unchecked_optional_param_type = "string")] story: JsValue) -> Result<Cluster, JsError> {
+    pub fn new(#[wasm_bindgen(unchecked_optional_param_type = "string")] story: JsValue) -> Result<Cluster, JsValue> {
         console_error_panic_hook::set_once();
         let story: Option<String> = read("story", TEXT, story)?;
-        Ok(Cluster(Run::new(story.as_deref().unwrap_or(run::DEFAULT_STORY))?))
+        Ok(Cluster(RefCell::new(Run::new(story.as_deref().unwrap_or(run::DEFAULT_STORY))?)))
     }
 
     /// Passes one record to a producer. It is sent as time passes, and `state().sends` has its result.
     pub fn produce(
-        &mut self,
+        &self,
         #[wasm_bindgen(unchecked_param_type = "string")] topic: JsValue,
         #[wasm_bindgen(unchecked_param_type = "string")] value: JsValue,
         #[wasm_bindgen(unchecked_optional_param_type = "ProduceOptions")] options: JsValue,
-    ) -> Result<(), JsError> {
+    ) -> Result<(), JsValue> {
         let topic: String = read("topic", TEXT, topic)?;
         let value: String = read("value", TEXT, value)?;
-        Ok(self.0.produce(&topic, &value, &read_options(ProduceOptions::EXPECTED, options)?)?)
+        let options = ProduceOptions::read(options)?;
+        Ok(self.0.borrow_mut().produce(&topic, &value, &options)?)
     }
 
     /// Kills a broker's process. Its logs stay on its disk.
-    pub fn crash(&mut self, #[wasm_bindgen(unchecked_param_type = "number")] broker: JsValue) -> Result<(), JsError> {
-        Ok(self.0.crash(read("broker", BROKER_ID, broker)?)?)
+    pub fn crash(&self, #[wasm_bindgen(unchecked_param_type = "number")] broker: JsValue) -> Result<(), JsValue> {
+        let broker = read("broker", BROKER_ID, broker)?;
+        Ok(self.0.borrow_mut().crash(broker)?)
     }
 
     /// Starts a broker that is down.
-    pub fn start(&mut self, #[wasm_bindgen(unchecked_param_type = "number")] broker: JsValue) -> Result<(), JsError> {
-        Ok(self.0.start(read("broker", BROKER_ID, broker)?)?)
+    pub fn start(&self, #[wasm_bindgen(unchecked_param_type = "number")] broker: JsValue) -> Result<(), JsValue> {
+        let broker = read("broker", BROKER_ID, broker)?;
+        Ok(self.0.borrow_mut().start(broker)?)
     }
 
     /// Runs lines of the story language, such as `isolate b1`. If one fails, none has any effect.
-    pub fn act(&mut self, #[wasm_bindgen(unchecked_param_type = "string")] lines: JsValue) -> Result<(), JsError> {
-        Ok(self.0.act(&read::<String>("lines", TEXT, lines)?)?)
+    pub fn act(&self, #[wasm_bindgen(unchecked_param_type = "string")] lines: JsValue) -> Result<(), JsValue> {
+        let lines: String = read("lines", TEXT, lines)?;
+        Ok(self.0.borrow_mut().act(&lines)?)
     }
 
     /// Lets exactly this much time pass.
-    pub fn advance(&mut self, #[wasm_bindgen(unchecked_param_type = "number")] ms: JsValue) -> Result<(), JsError> {
-        Ok(self.0.advance(read("ms", TIME, ms)?)?)
+    pub fn advance(&self, #[wasm_bindgen(unchecked_param_type = "number")] ms: JsValue) -> Result<(), JsValue> {
+        let ms = read("ms", TIME, ms)?;
+        Ok(self.0.borrow_mut().advance(ms)?)
     }
 
     /// The cluster as plain data, now or at an earlier time.
     #[wasm_bindgen(unchecked_return_type = "State")]
     pub fn state(
-        &mut self,
+        &self,
         #[wasm_bindgen(unchecked_optional_param_type = "StateOptions")] options: JsValue,
-    ) -> Result<JsValue, JsError> {
-        let state = self.0.state(&read_options(StateOptions::EXPECTED, options)?)?;
-        // With this serializer `None` becomes `null`, so that a state survives `JSON.stringify`.
-        Ok(state.serialize(&Serializer::json_compatible())?)
+    ) -> Result<JsValue, JsValue> {
+        let options = StateOptions::read(options)?;
+        Ok(to_js(&self.0.borrow_mut().state(&options)?))
+    }
+
+    /// What happened in a period, oldest first. The period includes `since`, and leaves out `before`.
+    #[wasm_bindgen(unchecked_return_type = "ClusterEvent[]")]
+    pub fn events(
+        &self,
+        #[wasm_bindgen(unchecked_optional_param_type = "EventsOptions")] options: JsValue,
+    ) -> Result<JsValue, JsValue> {
+        let options = EventsOptions::read(options)?;
+        let events = Array::new();
+        self.0.borrow_mut().events(&options, &mut |event| {
+            events.push(&to_js(&event));
+        })?;
+        Ok(events.into())
     }
 
     /// Goes back to `state({ at })`, and forgets what followed.
-    pub fn rewind(&mut self, #[wasm_bindgen(unchecked_param_type = "number")] at: JsValue) -> Result<(), JsError> {
-        Ok(self.0.rewind(read("at", TIME, at)?)?)
+    pub fn rewind(&self, #[wasm_bindgen(unchecked_param_type = "number")] at: JsValue) -> Result<(), JsValue> {
+        let at = read("at", TIME, at)?;
+        Ok(self.0.borrow_mut().rewind(at)?)
     }
 
     /// The run so far as a story, which the playground and the command line play with the same outcome.
-    pub fn story(&self) -> Result<String, JsError> {
-        Ok(self.0.story()?)
+    pub fn story(&self) -> Result<String, JsValue> {
+        Ok(self.0.borrow().story()?)
     }
+}
+
+/// JavaScript's parser builds objects faster than a call into JavaScript for each field does.
+fn to_js(data: &impl Serialize) -> JsValue {
+    JSON::parse(&serde_json::to_string(data).unwrap_throw()).unwrap_throw()
 }

@@ -2,17 +2,18 @@
 
 #![expect(clippy::float_arithmetic, reason = "JavaScript's times are floats, which become whole microseconds here")]
 
-use std::fmt;
-
 use replication::base::time::SimTime;
-use scenario::language::error::{Code, StoryError};
+use scenario::language::error::Code;
 use scenario::language::limits;
 use scenario::language::token::in_quotes;
 use scenario::session::Session;
 use scenario::story::{Story, split_recorded};
 use scenario::tools::NO_TOOLS;
+use simulation::world::World;
 
-use crate::arguments::{Acks, Count, Millis, ProduceOptions, StateOptions};
+use crate::arguments::{Acks, Count, EventsOptions, Millis, ProduceOptions, StateOptions};
+use crate::events::{self, ClusterEvent};
+use crate::mistake::Mistake;
 use crate::state::{self, State};
 
 pub const DEFAULT_STORY: &str = "cluster brokers=3\ntopic orders assignment=1,2,3 min.insync.replicas=2";
@@ -27,6 +28,8 @@ pub struct Run {
     now: u64,
     /// The fraction of a microsecond by which `now` was rounded. It makes 60 frames of 1000 / 60 ms exactly one second.
     remainder: f64,
+    /// The world at the start of the last period that `events` has listed. The next one usually starts soon after it.
+    period_start: Option<World>,
 }
 
 impl Run {
@@ -38,7 +41,7 @@ impl Run {
         let mut session = Session::open(&script, NO_TOOLS)?;
         let now = session.end().time;
         session.extend_to_time(now)?;
-        Ok(Run { session, now, remainder: 0.0 })
+        Ok(Run { session, now, remainder: 0.0, period_start: None })
     }
 
     pub fn produce(&mut self, topic: &str, value: &str, options: &ProduceOptions) -> Result<(), Mistake> {
@@ -77,8 +80,8 @@ impl Run {
     /// Runs a line that the caller has not seen, so an error has no line and column.
     fn act_for_caller(&mut self, line: &str) -> Result<(), Mistake> {
         self.now = self.session.act_at_time(self.now, line).map_err(|error| match error.code {
-            Code::LineTooLong => Mistake(format!("key and value are too long for a story; {}", error.expected)),
-            _ => Mistake(error.message()),
+            Code::LineTooLong => Mistake::InCall(format!("key and value are too long for a story; {}", error.expected)),
+            _ => Mistake::InCall(error.message()),
         })?;
         Ok(())
     }
@@ -88,18 +91,22 @@ impl Run {
         // The cast saturates.
         let micros = exact.round() as u64;
         let until = self.now.saturating_add(micros);
-        let outcome = if until > limits::MODEL_TIME {
-            Err(format!("this run ends at {}, one hour after its set-up began", self.in_ms(limits::MODEL_TIME)))
-        } else {
-            self.session.extend_to_time(until).map_err(|error| error.expected.clone())
-        };
-        outcome.map_err(|limit| Mistake(format!("ms is too large at the time {}; {limit}", self.in_ms(self.now))))?;
+        if until > limits::MODEL_TIME {
+            let (end, now) = (self.in_ms(limits::MODEL_TIME), self.in_ms(self.now));
+            let limit = "the limit of one hour, including the set-up, is reached";
+            return Err(Mistake::InCall(format!("{limit} at the time {end}; the time is {now}")));
+        }
+        self.session.extend_to_time(until).map_err(|error| match error.code {
+            // What was found names the limit.
+            Code::RunTooLong => Mistake::InCall(format!("{}; {}", error.found, error.expected)),
+            _ => Mistake::InCall(error.message()),
+        })?;
         (self.now, self.remainder) = (until, exact - micros as f64);
         Ok(())
     }
 
     pub fn state(&mut self, options: &StateOptions) -> Result<State, Mistake> {
-        let time = options.at.map_or(Ok(self.now), |at| self.past_time(at))?;
+        let time = options.at.map_or(Ok(self.now), |at| self.past_time("at", at))?;
         let history = self.session.history_mut();
         // Both are free if the history is there already. Otherwise they replay from the nearest checkpoint.
         if time == self.now {
@@ -111,11 +118,27 @@ impl Run {
         Ok(state::read(self.session.history(), SimTime(time), records, &|SimTime(time)| self.in_ms(time)))
     }
 
+    /// Passes each event of the period to `visit`. If there are too many, it fails, possibly after passing some.
+    pub fn events(&mut self, options: &EventsOptions, visit: &mut dyn FnMut(ClusterEvent)) -> Result<(), Mistake> {
+        let since = self.past_time("since", options.since.unwrap_or(Millis(0.0)))?;
+        let before = options.before.map_or(u64::MAX, |before| self.session_time(before));
+        if before < since {
+            return Err(Mistake::InCall(format!("before must be at least since, which is {}", self.in_ms(since))));
+        }
+        let history = self.session.history();
+        let start = history.world_before(SimTime(since), self.period_start.take());
+        let period =
+            events::Period { history, start: &start, before: SimTime(before), types: options.types.as_deref() };
+        let outcome = period.read(&|SimTime(time)| self.in_ms(time), visit);
+        self.period_start = Some(start);
+        outcome
+    }
+
     pub fn rewind(&mut self, at: Millis) -> Result<(), Mistake> {
-        let time = self.past_time(at)?;
+        let time = self.past_time("at", at)?;
         let undone = self.session.undo_to_time(time);
-        undone.map_err(|error| Mistake(format!("at is in the middle of an action; {}", error.message())))?;
-        (self.now, self.remainder) = (time, 0.0);
+        undone.map_err(|error| Mistake::InCall(format!("at is in the middle of an action; {}", error.message())))?;
+        (self.now, self.remainder, self.period_start) = (time, 0.0, None);
         Ok(())
     }
 
@@ -123,11 +146,17 @@ impl Run {
         Ok(self.session.text_at_time(self.now)?)
     }
 
-    /// The session's time for the argument `at`.
-    fn past_time(&self, Millis(at): Millis) -> Result<u64, Mistake> {
-        let time = self.session.begin().time.saturating_add((at * MICROS_PER_MS).round() as u64);
+    /// The session's time for one of the caller's.
+    fn session_time(&self, Millis(ms): Millis) -> u64 {
+        self.session.begin().time.saturating_add((ms * MICROS_PER_MS).round() as u64)
+    }
+
+    /// The same for an argument that must not be in the future.
+    fn past_time(&self, name: &str, ms: Millis) -> Result<u64, Mistake> {
+        let time = self.session_time(ms);
         if time > self.now {
-            return Err(Mistake(format!("at must not be in the future; the time is {}", self.in_ms(self.now))));
+            let now = self.in_ms(self.now);
+            return Err(Mistake::InCall(format!("{name} must not be in the future; the time is {now}")));
         }
         Ok(time)
     }
@@ -143,21 +172,3 @@ fn word(text: &str) -> String {
     let is_plain = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-_".contains(&byte));
     if is_plain { text.into() } else { in_quotes(text) }
 }
-
-/// The message of an error. Since this is a `std::error::Error`, `?` turns it into a `JsError`.
-#[derive(Debug)]
-pub struct Mistake(String);
-
-impl From<StoryError> for Mistake {
-    fn from(error: StoryError) -> Self {
-        Mistake(error.to_string())
-    }
-}
-
-impl fmt::Display for Mistake {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
-    }
-}
-
-impl std::error::Error for Mistake {}

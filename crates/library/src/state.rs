@@ -1,13 +1,16 @@
 //! What `state()` returns. These doc comments also become those of the TypeScript types.
 
+mod parts;
 mod read;
 
 use serde::Serialize;
 
-pub use self::read::read;
+pub use self::parts::parts;
+pub use self::read::{InMs, read, text};
 use crate::arguments::Acks;
 
 #[derive(Serialize, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct State {
     /// In milliseconds since the end of the set-up, like all times.
@@ -18,6 +21,9 @@ pub struct State {
     pub messages: Vec<Message>,
     /// The newest records that were passed to any producer, oldest first.
     pub sends: Vec<SentRecord>,
+    /// How many records have been passed to producers. If `sends` is shorter, the option `records` has cut it.
+    pub send_count: usize,
+    pub consumers: Vec<Consumer>,
 }
 
 #[derive(Serialize, PartialEq, Debug)]
@@ -39,6 +45,10 @@ pub struct Partition {
     pub leader_epoch: i32,
     /// The brokers of the in-sync replicas.
     pub isr: Vec<i32>,
+    /// The brokers of the eligible leader replicas, which have left the ISR but still have every committed record.
+    pub elr: Vec<i32>,
+    /// The `min.insync.replicas` in effect. Except in Kafka 3.6, that is at most the number of replicas.
+    pub min_in_sync_replicas: i32,
     /// In the order of the assignment.
     pub replicas: Vec<Replica>,
 }
@@ -97,9 +107,12 @@ pub struct MessagePart {
     pub fetch_offset: Option<i64>,
     /// How many records it carries.
     pub records: usize,
+    /// Kafka's name of the error in a response, such as `NOT_LEADER_OR_FOLLOWER`. `null` if there is none.
+    pub error: Option<&'static str>,
 }
 
 #[derive(Serialize, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SentRecord {
     pub topic: String,
@@ -116,6 +129,14 @@ pub struct SentRecord {
     pub error: Option<&'static str>,
     /// What has really become of the record, which no producer can know.
     pub fate: Fate,
+    /// The producer's name, as `from` and `to` have it in a message.
+    pub producer: String,
+    /// When it was passed to the producer. It is negative if that was during the set-up.
+    pub sent_at: f64,
+    /// When it got its result. `null` while it is pending.
+    pub finished_at: Option<f64>,
+    /// How often it is in the log of the partition's `leader`. More than one is a duplicate.
+    pub copies: usize,
 }
 
 #[derive(Serialize, PartialEq, Debug)]
@@ -140,4 +161,28 @@ pub enum Fate {
     Undecided,
     NotStored,
     Lost,
+}
+
+#[derive(Serialize, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Consumer {
+    pub name: String,
+    /// Its `group.id`.
+    pub group: Option<String>,
+    /// The partitions that are assigned to it. There are none while it is down.
+    pub partitions: Vec<ConsumerPartition>,
+}
+
+#[derive(Serialize, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct ConsumerPartition {
+    pub topic: String,
+    pub partition: i32,
+    /// The next offset that it will read. `null` while it is finding out where to start.
+    pub position: Option<i64>,
+    /// The offset that its group has stored. `null` without a group, or before the first commit.
+    pub committed_offset: Option<i64>,
+    /// The broker that it fetches from, which can be a follower. `null` while it knows of none.
+    pub broker: Option<i32>,
 }

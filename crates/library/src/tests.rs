@@ -2,12 +2,18 @@
 
 #![expect(clippy::float_arithmetic, reason = "the calls take times as floats")]
 
+mod events;
 mod random_calls;
+mod random_events;
 
+use scenario::catalog::STORIES;
+use scenario::language::error::Code;
 use scenario::language::limits;
 use ts_rs::{Config, TS};
 
 use crate::arguments::*;
+use crate::events::{ClusterEvent, ReadRecord};
+use crate::mistake::Mistake;
 use crate::run::{DEFAULT_STORY, Run};
 use crate::state::*;
 
@@ -21,6 +27,13 @@ fn now(run: &mut Run) -> State {
 
 fn send(run: &mut Run, value: &str) {
     run.produce("orders", value, &ProduceOptions::default()).unwrap();
+}
+
+fn events(run: &mut Run, since: f64, before: Option<f64>, types: Option<&[EventType]>) -> Vec<ClusterEvent> {
+    let options = EventsOptions { since: Some(Millis(since)), before: before.map(Millis), types: types.map(Vec::from) };
+    let mut events = Vec::new();
+    run.events(&options, &mut |event| events.push(event)).unwrap();
+    events
 }
 
 /// The message of a call that must fail and change nothing.
@@ -69,6 +82,43 @@ fn calling_a_tool_is_an_error_that_says_so() {
 }
 
 #[test]
+fn a_line_that_needs_the_reassignment_tool_says_so() {
+    let mut run = default_run();
+    let throttled = "reassign orders-0 replicas=1,2 throttle=1MB/s";
+    for line in [throttled, &format!("{throttled} as=move"), "reassign verify orders-0"] {
+        let message = mistake(&mut run, |run| run.act(&format!("crash b3\n  {line}")));
+        assert!(message.starts_with("line 2, column 3: cannot run `reassign"), "{message}");
+        assert!(message.contains("it needs kafka-reassign-partitions"), "{message}");
+    }
+    run.act("say hello \"Hello\"\ndescribe orders\nreassign orders-0 replicas=1,2 as=move\nsettle\nprint move")
+        .unwrap();
+}
+
+#[test]
+fn an_error_that_kafka_consumer_groups_only_prints_is_thrown() {
+    let mut run = default_run();
+    run.act("consumer reader group.id=billing\nsubscribe orders by=reader\nrun 10s").unwrap();
+    let message = mistake(&mut run, |run| run.act("groups reset-offsets billing orders to=earliest execute=true"));
+    assert!(message.contains("only be reset if the group 'billing' is inactive"), "{message}");
+    assert!(mistake(&mut run, |run| run.act("groups delete billing")).contains("cannot run `groups delete billing`"));
+}
+
+#[test]
+fn every_shipped_story_plays_or_needs_a_tool() {
+    for story in STORIES {
+        // Each story checks its own outcome with `expect` lines.
+        let needs_tool = story.text.lines().any(|line| {
+            line.starts_with("reassign") && (line.contains("throttle=") || line.starts_with("reassign verify"))
+        });
+        match Run::new(story.text) {
+            Ok(_) => assert!(!needs_tool, "{}", story.name),
+            Err(Mistake::InStory(error)) if needs_tool && error.code == Code::ToolArguments => {}
+            Err(error) => panic!("{}: {error}", story.name),
+        }
+    }
+}
+
+#[test]
 fn a_line_that_takes_time_is_not_cut_in_two() {
     let mut run = default_run();
     run.act("roll b1").unwrap();
@@ -79,8 +129,8 @@ fn a_line_that_takes_time_is_not_cut_in_two() {
 #[test]
 fn a_run_stays_within_the_limits_of_a_story() {
     let mut run = Run::new("cluster brokers=1\ntopic orders").unwrap();
-    assert!(mistake(&mut run, |run| run.advance(Millis(3_600_000.0))).starts_with("ms is too large"));
-    assert!(mistake(&mut run, |run| run.advance(Millis(f64::MAX))).starts_with("ms is too large"));
+    assert!(mistake(&mut run, |run| run.advance(Millis(3_600_000.0))).starts_with("the limit of one hour"));
+    assert!(mistake(&mut run, |run| run.advance(Millis(f64::MAX))).starts_with("the limit of one hour"));
 
     let produce = |length| move |run: &mut Run| run.produce("orders", &"v".repeat(length), &ProduceOptions::default());
     assert!(mistake(&mut run, produce(limits::LINE_CHARACTERS)).starts_with("key and value are too long"));
@@ -91,15 +141,28 @@ fn a_run_stays_within_the_limits_of_a_story() {
     run.act(&"run 0s\n".repeat(limits::LINES - 9)).unwrap();
     run.advance(Millis(1.0)).unwrap();
     assert!(mistake(&mut run, |run| run.crash(1)).starts_with("the story is too long"));
-    assert_eq!(now(&mut Run::new(&run.story().unwrap()).unwrap()), now(&mut run));
+    let mut full = Run::new(&run.story().unwrap()).unwrap();
+    assert_eq!(now(&mut full), now(&mut run));
+    // Its last wait is now a line of the story, which leaves no room for another.
+    assert!(mistake(&mut full, |run| run.advance(Millis(1.0))).starts_with("the story is too long"));
 }
 
 #[test]
-fn a_wait_that_takes_too_many_steps_changes_nothing() {
+fn a_run_can_reach_the_limit_on_steps_but_not_pass_it() {
     // Followers that never wait fetch more than a thousand times a second.
     let mut run = Run::new("cluster brokers=3 replica.fetch.wait.max.ms=0\ntopic orders assignment=1,2,3").unwrap();
     let message = mistake(&mut run, |run| run.advance(Millis(600_000.0)));
-    assert!(message.starts_with("ms is too large") && message.contains("1000000 steps"), "{message}");
+    let (seconds, _) =
+        message.strip_prefix("the limit of 1000000 steps is reached at ").unwrap().split_once('s').unwrap();
+
+    // The last microsecond that can be reached.
+    run.advance(Millis(1000.0 * seconds.parse::<f64>().unwrap() - 1.0)).unwrap();
+    while run.advance(Millis(0.001)).is_ok() {}
+    assert_eq!(now(&mut Run::new(&run.story().unwrap()).unwrap()), now(&mut run));
+
+    let mut built = 0;
+    let message = run.events(&EventsOptions::default(), &mut |_| built += 1).unwrap_err().to_string();
+    assert!(message.starts_with("one call returns at most 100,000 events") && built == 0, "{message}");
 }
 
 #[test]
@@ -114,17 +177,18 @@ fn logs_and_sends_have_the_newest_records() {
     };
     assert_eq!(values(Some(Count(3))), ["a149", "b0", "b1"]);
     assert_eq!([None, Some(Count(0)), Some(Count(usize::MAX))].map(|count| values(count).len()), [100, 0, 152]);
+    assert_eq!(now(&mut run).send_count, 152);
 }
 
 #[test]
 fn a_send_whose_producer_has_crashed_is_not_pending() {
     let mut run = default_run();
     send(&mut run, "A");
-    run.act("crash producer\nstart producer").unwrap();
+    run.act("run 2ms\ncrash producer\nstart producer").unwrap();
     send(&mut run, "B");
     assert_eq!(
-        Vec::from_iter(now(&mut run).sends.into_iter().map(|it| it.result)),
-        [SendResult::Failed, SendResult::Pending]
+        Vec::from_iter(now(&mut run).sends.into_iter().map(|it| (it.result, it.sent_at, it.finished_at))),
+        [(SendResult::Failed, 0.0, Some(2.0)), (SendResult::Pending, 2.0, None)]
     );
 }
 
@@ -137,7 +201,7 @@ fn the_typescript_types_are_current() {
         ($($type:ty),*) => { $(expected += &format!("export {}\n\n", <$type>::decl(&config));)* };
     }
     declare!(Acks, ProduceOptions, StateOptions, State, Broker, Partition, Replica, LogRecord, Message, MessagePart);
-    declare!(SentRecord, SendResult, Fate);
+    declare!(SentRecord, SendResult, Fate, Consumer, ConsumerPartition, EventsOptions, ClusterEvent, ReadRecord);
     // wasm-bindgen indents by the braces at the ends of lines, so each field and each brace gets a line of its own.
     let spread = |line: &str| match line.starts_with(" *") {
         true => format!("{line}\n"),

@@ -1,6 +1,6 @@
 // @ts-check
 // The library in Node, as a page uses it: ten simulated minutes with `advance` and `state` in each frame, and a send
-// each second. Times are processor time.
+// each second. The same run is then repeated with each frame's `events`. Times are processor time.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,32 +16,45 @@ let instances = 0;
 export async function figures({ folder }) {
   if (!existsSync(join(folder, 'dist/highwater-library.wasm'))) return [];
   const [smooth, coarse] = [await play(folder, 60), await play(folder, 6)];
-  const [third = Number.NaN, tenth = Number.NaN] = [smooth.frameMs[2], smooth.frameMs[9]];
+  const withEvents = smooth.hasEvents ? (await play(folder, 60, true)).frameMs : [];
   return [
-    { what: 'a frame in the third minute', value: third, unit: 'ms' },
-    { what: 'a frame in the tenth minute', value: tenth, unit: 'ms' },
-    { what: 'tenth minute / third minute', value: tenth / third, unit: '', target: '≤ 2' },
+    ...frameFigures('', smooth.frameMs),
+    ...frameFigures(', with events', withEvents),
     { what: "the module's memory, 6 frames a second", value: coarse.megabytes, unit: 'MB' },
     { what: "the module's memory, 60 frames a second", value: smooth.megabytes, unit: 'MB', grown: true },
     { what: 'lines of the story for each send', value: smooth.lines / (60 * MINUTES), unit: '', target: 'about 2' },
   ];
 }
 
+/** None if the build was not measured, because it has no `events`. @param {string} variant @param {number[]} frameMs */
+function frameFigures(variant, frameMs) {
+  const [third, tenth] = [frameMs[2], frameMs[9]];
+  if (third === undefined || tenth === undefined) return [];
+  return [
+    { what: `a frame in the third minute${variant}`, value: third, unit: 'ms' },
+    { what: `a frame in the tenth minute${variant}`, value: tenth, unit: 'ms' },
+    { what: `tenth minute / third minute${variant}`, value: tenth / third, unit: '', target: '≤ 2' },
+  ];
+}
+
 /** @param {string} folder @param {number} framesPerSecond */
-async function play(folder, framesPerSecond) {
+async function play(folder, framesPerSecond, listsEvents = false) {
   // A fresh instance, because the memory of a used one never shrinks. Only the glue gives access to that memory.
   /** @type {Library} */
   const library = await import(`${pathToFileURL(join(folder, 'web/engine/library.js'))}?${instances++}`);
   const { memory } = library.initSync({ module: readFileSync(join(folder, 'dist/highwater-library.wasm')) });
   const cluster = new library.Cluster();
+  let since = 0;
   const playMinute = () => {
     for (let frame = 0; frame < 60 * framesPerSecond; frame++) {
       if (frame % framesPerSecond === 0) cluster.produce('orders', `record-${frame}`);
       cluster.advance(1000 / framesPerSecond);
-      cluster.state();
+      const { time } = cluster.state();
+      if (listsEvents) cluster.events({ since, before: time });
+      since = time;
     }
   };
   const frameMs = Array.from({ length: MINUTES }, () => timed(playMinute).ms / (60 * framesPerSecond));
   const megabytes = memory.buffer.byteLength / 1e6;
-  return { frameMs, megabytes, lines: cluster.story().trimEnd().split('\n').length };
+  return { frameMs, megabytes, hasEvents: 'events' in cluster, lines: cluster.story().trimEnd().split('\n').length };
 }

@@ -21,7 +21,14 @@ test("the library's types pass a strict check without those of the DOM or of Nod
     // @ts-expect-error
     cluster.produce('orders', 'A', { acks: 2 });
     // @ts-expect-error
-    sends[0].fate === 'gone';`;
+    sends[0].fate === 'gone';
+    for (const event of cluster.events({ since: 0, types: ['read', 'leader'] as const })) {
+      if (event.type === 'read') event.records[0]?.offset.toFixed();
+      // @ts-expect-error
+      if (event.type === 'leader') event.isr;
+    }
+    // @ts-expect-error
+    cluster.events({ types: ['election'] });`;
   const cwd = folderWith({ 'lose.mts': typed });
   shell(`"${resolve('node_modules/.bin/tsc')}" --strict --noEmit --module nodenext --lib es2022 lose.mts`, cwd);
 });

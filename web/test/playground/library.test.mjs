@@ -4,7 +4,9 @@
 
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -31,9 +33,10 @@ const printedBy = (code) =>
 
 test("the manual's examples print what their comments say, and the README has the first", () => {
   const examples = examplesOf('docs/library.md');
-  assert.equal(examples.length, 3);
+  assert.equal(examples.length, 6);
   for (const code of examples) {
-    const comments = [...code.matchAll(/console\.log.* \/\/ (.*)/g)].map(([, comment]) => `${comment}\n`);
+    // What a loop prints is in comments of their own, after it.
+    const comments = [...code.matchAll(/(?:console\.log.* |^)\/\/ (.*)/gm)].map(([, comment]) => `${comment}\n`);
     assert.equal(printedBy(code), comments.join(''));
   }
   const [first = ''] = examples;
@@ -46,8 +49,46 @@ test('the only export is createCluster, and a call after free() throws', async (
   assert.deepEqual(Object.keys(library), ['createCluster']);
   const [freed, other] = await Promise.all([library.createCluster(), library.createCluster()]);
   freed.free();
-  for (const call of [() => freed.state(), () => freed.advance(1), () => freed.story()]) assert.throws(call, Error);
+  for (const call of [() => freed.state(), () => freed.advance(1), () => freed.events(), () => freed.free()])
+    assert.throws(call, /this cluster has been released with free\(\)/);
   assert.equal(other.state().time, 0);
+});
+
+test("an option's getter can call the cluster or throw, and the cluster goes on working", async () => {
+  const cluster = await (await freshLibrary()).createCluster();
+  cluster.advance(5);
+  /** @type {(object: object, name: string, get: () => unknown) => any} */
+  const withGetter = (object, name, get) => Object.defineProperty(object, name, { get, enumerable: true });
+  assert.equal(cluster.state(withGetter({}, 'at', () => cluster.state().time - 1)).time, 4);
+  const fail = () => assert.fail('from the getter');
+  assert.throws(() => cluster.state(withGetter({}, 'at', fail)), /from the getter/);
+  assert.throws(() => cluster.events({ types: withGetter([], '0', fail) }), /from the getter/);
+  assert.throws(() => cluster.events(new Proxy({}, { ownKeys: fail })), /from the getter/);
+  assert.throws(() => cluster.produce('orders', 'A', { acks: withGetter({}, 'x', fail) }), /acks must be/);
+  assert.equal(cluster.state().sendCount, 0);
+  cluster.free();
+});
+
+test('an uncaught mistake prints a few lines, and not the whole script', () => {
+  const input = `import { createCluster } from '${SCRIPT}'; (await createCluster()).crash(9);`;
+  const { stderr } = spawnSync(process.execPath, ['--input-type=module'], { input, encoding: 'utf8' });
+  const length = stderr.indexOf('unknown broker b9');
+  assert.ok(length >= 0 && length < 500, stderr);
+});
+
+test("a download that hangs doesn't hold up a call with bytes, or replace its module later", async () => {
+  const bytes = readFileSync(MODULE);
+  const server = createServer().listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
+  const { createCluster } = await freshLibrary();
+  const waiting = createCluster(undefined, { wasm: `http://127.0.0.1:${port}/` });
+  const [, response] = await once(server, 'request');
+  const cluster = await createCluster(undefined, { wasm: bytes });
+  cluster.advance(7);
+  response.writeHead(200, { 'content-type': 'application/wasm', connection: 'close' }).end(bytes);
+  assert.deepEqual([(await waiting).state().time, cluster.state().time], [0, 7]);
 });
 
 test('the module can be a path, a URL or bytes, and a failed load can be repeated', async () => {
@@ -62,7 +103,13 @@ test('the module can be a path, a URL or bytes, and a failed load can be repeate
   await assert.rejects(createCluster(undefined, { wams: bytes }), /unknown option wams/);
   // @ts-expect-error
   await assert.rejects(createCluster(undefined, { wasm: 5 }), /wasm must be a URL or bytes/);
-  await assert.rejects(createCluster('cluster brokers=3\ncrash b4'), { name: 'Error', message: /^line 2, column 7/ });
+  await assert.rejects(createCluster('cluster brokers=3\ncrash b4'), {
+    name: 'Error',
+    message: /^line 2, column 7/,
+    code: 'unknown-broker',
+    line: 2,
+    column: 7,
+  });
 });
 
 /** @param {import('../../engine/library').Cluster} cluster @param {(below: number) => number} random */

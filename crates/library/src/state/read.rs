@@ -2,15 +2,17 @@
 
 use std::sync::Arc;
 
-use replication::base::config;
+use replication::base::config::{self, ProcessConfig};
 use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
+use replication::base::map::Map;
 use replication::base::sort::sort_by_key;
 use replication::base::time::SimTime;
 use replication::log::log::Log;
 use replication::log::metadata_record::PartitionRegistration;
-use replication::message::{Body, Request, Response};
+use replication::message::{Api, Body};
+use scenario::facts;
 use simulation::cluster::Cluster;
-use simulation::ground_truth::{Outcome, ProcessEnd, appends};
+use simulation::ground_truth::{Append, BatchTruth, Outcome, ProcessEnd, appends};
 use simulation::history::{History, SendArguments};
 use simulation::ledger::{self, Ledger};
 use simulation::names::{self, Label};
@@ -19,13 +21,12 @@ use simulation::network::{Link, Packet};
 use super::*;
 
 /// Converts a time of the simulation to the caller's.
-type InMs<'a> = &'a dyn Fn(SimTime) -> f64;
+pub type InMs<'a> = &'a dyn Fn(SimTime) -> f64;
 
 /// The state at `now`, when the history's latest step is the one at its current position.
 pub fn read(history: &History, now: SimTime, records: usize, in_ms: InMs<'_>) -> State {
     let cluster = &history.world().cluster;
-    let broker =
-        |(id, _): (BrokerId, _)| Broker { id: id.0, state: scenario::facts::state(cluster, NodeId::Broker(id)) };
+    let broker = |(id, _): (BrokerId, _)| Broker { id: id.0, state: facts::state(cluster, NodeId::Broker(id)) };
     let registrations = cluster.metadata().into_iter().flat_map(|image| &image.partitions);
     let mut messages = Vec::new();
     for link in cluster.network.links() {
@@ -43,7 +44,9 @@ pub fn read(history: &History, now: SimTime, records: usize, in_ms: InMs<'_>) ->
         brokers: cluster.brokers().map(broker).collect(),
         partitions: registrations.map(|(id, registration)| partition(cluster, *id, registration, records)).collect(),
         messages,
-        sends: newest_sends(history, records).into_iter().filter_map(|sent| send(&ledger, sent)).collect(),
+        sends: newest_sends(history, records).into_iter().filter_map(|sent| send(&ledger, sent, in_ms)).collect(),
+        send_count: history.world().truth.senders.values().map(|sender| sender.records.len()).sum(),
+        consumers: consumers(cluster, now),
     }
 }
 
@@ -59,12 +62,15 @@ fn partition(cluster: &Cluster, id: TopicPartition, registration: &PartitionRegi
             records: log.map_or_else(Vec::new, |log| newest_records(log, records)),
         }
     };
+    let configured = cluster.metadata().map_or(1, |image| image.topic_config(id.topic).min_insync_replicas);
     Partition {
         topic: id.topic.label(cluster),
         partition: id.partition,
         leader: registration.leader.map(|leader| leader.0),
         leader_epoch: registration.leader_epoch.0,
         isr: registration.isr.iter().map(|broker| broker.0).collect(),
+        elr: registration.elr.iter().map(|broker| broker.0).collect(),
+        min_in_sync_replicas: cluster.rules.version.effective_min_isr(configured, registration.replicas.len() as i32),
         replicas: registration.replicas.iter().map(replica).collect(),
     }
 }
@@ -88,30 +94,9 @@ fn newest_records(log: &Log, count: usize) -> Vec<LogRecord> {
 /// `None` unless the packet is a Produce or a Fetch, or the response to one.
 fn message(cluster: &Cluster, link: &Link, packet: &Packet, is_held_up: bool, in_ms: InMs<'_>) -> Option<Message> {
     let envelope = packet.message()?;
-    let part = |id: TopicPartition, records: usize| MessagePart {
-        topic: id.topic.label(cluster),
-        partition: id.partition,
-        fetch_offset: None,
-        records,
-    };
-    let parts = match &envelope.body {
-        Body::Request(Request::Produce(produce)) => {
-            produce.batches.iter().map(|(id, batch)| part(*id, batch.kept_count())).collect()
-        }
-        Body::Response(Response::Produce(produce)) => {
-            produce.partitions.iter().map(|it| part(it.partition, 0)).collect()
-        }
-        Body::Request(Request::Fetch(fetch)) => {
-            let asked = cluster.fetched_partitions(link.connection, fetch).into_iter();
-            asked.map(|it| MessagePart { fetch_offset: Some(it.fetch_offset.0), ..part(it.partition, 0) }).collect()
-        }
-        Body::Response(Response::Fetch(fetch)) => {
-            let named = fetch.partitions.iter();
-            let named = named.map(|it| part(it.partition, it.records.iter().map(|batch| batch.kept_count()).sum()));
-            named.chain(cluster.omitted_partitions(link.connection, fetch).into_iter().map(|id| part(id, 0))).collect()
-        }
-        _ => return None,
-    };
+    if !matches!(envelope.body.api(), Api::Produce | Api::Fetch) {
+        return None;
+    }
     Some(Message {
         api: envelope.body.api().name(),
         is_response: matches!(envelope.body, Body::Response(_)),
@@ -119,7 +104,7 @@ fn message(cluster: &Cluster, link: &Link, packet: &Packet, is_held_up: bool, in
         to: envelope.receiver().label(cluster),
         sent_at: in_ms(packet.sent_at),
         arrives_at: (!is_held_up && !cluster.awaits_bandwidth(link, envelope)).then(|| in_ms(packet.arrives_at)),
-        parts,
+        parts: parts(cluster, envelope),
     })
 }
 
@@ -143,7 +128,7 @@ fn newest_sends(history: &History, count: usize) -> Vec<Sent> {
     sends.split_off(sends.len().saturating_sub(count))
 }
 
-fn send(ledger: &Ledger<'_>, Sent { id, arguments, .. }: Sent) -> Option<SentRecord> {
+fn send(ledger: &Ledger<'_>, Sent { id, at, arguments }: Sent, in_ms: InMs<'_>) -> Option<SentRecord> {
     let world = ledger.world;
     // The records of a batch share their result and their fate. A record gets its batch when the producer sends it.
     let (record, batch) = world.truth.record(id)?;
@@ -156,13 +141,17 @@ fn send(ledger: &Ledger<'_>, Sent { id, arguments, .. }: Sent) -> Option<SentRec
         config::Acks::Invalid(number) => Acks(number),
     };
     let is_later_end = |end: &ProcessEnd| end.node == NodeId::Client(id.producer) && end.step > arguments.position;
-    let outcome = batch.and_then(|batch| batch.result).map(|result| result.outcome);
+    let final_result = batch.and_then(|batch| batch.result);
+    let outcome = final_result.map(|result| result.outcome);
+    let finished_at = final_result
+        .map(|result| result.at)
+        .or_else(|| world.truth.ends.iter().find(|end| is_later_end(end)).map(|end| end.at));
     let (result, error) = match outcome {
         Some(Outcome::Acknowledged { .. } | Outcome::Unknown) if acks == Acks(0) => (SendResult::Sent, None),
         Some(Outcome::Acknowledged { .. }) => (SendResult::Acknowledged, None),
         Some(Outcome::Failed(error)) => (SendResult::Failed, Some(names::send_error(error))),
         Some(Outcome::Rejected(error)) => (SendResult::Failed, Some(error.name())),
-        None if !world.truth.ends.iter().any(is_later_end) => (SendResult::Pending, None),
+        None if finished_at.is_none() => (SendResult::Pending, None),
         // The client or its connection has ended, so no result will ever come.
         Some(Outcome::Unknown) | None => (SendResult::Failed, None),
     };
@@ -187,9 +176,49 @@ fn send(ledger: &Ledger<'_>, Sent { id, arguments, .. }: Sent) -> Option<SentRec
             ledger::Fate::NotStored => Fate::NotStored,
             ledger::Fate::Lost => Fate::Lost,
         },
+        producer: id.producer.label(&world.cluster),
+        sent_at: in_ms(at),
+        finished_at: finished_at.map(in_ms),
+        copies: batch.and_then(|batch| copies(&world.cluster, batch, id, record.index_in_batch)).unwrap_or(0),
     })
 }
 
-fn text(shared: Option<Arc<str>>) -> Option<String> {
+/// How often the leader's log has a record, even if that broker is down. `None` if there is no such log.
+fn copies(cluster: &Cluster, batch: &BatchTruth, id: RecordId, index_in_batch: u32) -> Option<usize> {
+    let partition = batch.partition?;
+    let leader = cluster.registration(partition)?.leader?;
+    let log_start = cluster.log(leader, partition)?.log_start_offset();
+    let is_there = |append: &&Append| {
+        let offset = append.base_offset + i64::from(index_in_batch);
+        // A retry can get the offset that a lost attempt had, so the epoch must match too.
+        offset >= log_start
+            && facts::record_at(cluster, leader, partition, offset)
+                .is_some_and(|(stored, record)| record.id == id && stored.leader_epoch == append.epoch)
+    };
+    Some(appends(batch).filter(is_there).count())
+}
+
+fn consumers(cluster: &Cluster, now: SimTime) -> Vec<Consumer> {
+    let (mut consumers, mut groups) = (Vec::new(), Map::new());
+    for (id, slot) in &cluster.slots {
+        let (NodeId::Client(client), ProcessConfig::Consumer(config)) = (*id, &slot.config.process) else { continue };
+        let name = config.group_id.as_deref();
+        let group = name.and_then(|name| groups.entry(name).or_insert_with(|| cluster.group(name)).as_ref());
+        let mut partitions = Vec::new();
+        if let Some(process) = cluster.consumer(client) {
+            partitions.extend(process.assigned().iter().map(|(named, assigned)| ConsumerPartition {
+                topic: named.topic.to_string(),
+                partition: named.partition,
+                position: assigned.position().map(|position| position.offset.0),
+                committed_offset: group.and_then(|group| group.offsets.get(named)).map(|committed| committed.offset.0),
+                broker: process.reads_from(named, now).map(|broker| broker.0),
+            }));
+        }
+        consumers.push(Consumer { name: client.label(cluster), group: name.map(String::from), partitions });
+    }
+    consumers
+}
+
+pub fn text(shared: Option<Arc<str>>) -> Option<String> {
     shared.as_deref().map(String::from)
 }

@@ -7,7 +7,7 @@ use simulation::chooser::draw;
 
 use super::*;
 
-const SEEDS: u64 = 200;
+pub const SEEDS: u64 = 200;
 const CALLS: usize = 30;
 
 const STORIES: [&str; 3] = [
@@ -52,13 +52,17 @@ const PIECES: [&str; 22] = [
     "🙂",
 ];
 
-struct Random {
+pub struct Random {
     seed: u64,
     drawn: u64,
 }
 
 impl Random {
-    fn below(&mut self, bound: usize) -> usize {
+    pub fn new(seed: u64) -> Self {
+        Random { seed, drawn: 0 }
+    }
+
+    pub fn below(&mut self, bound: usize) -> usize {
         self.drawn += 1;
         draw(self.seed, &self.drawn, 0, bound as u64 - 1) as usize
     }
@@ -74,7 +78,7 @@ fn whole_state(run: &mut Run, at: Option<f64>) -> State {
 
 /// Makes a seed's calls, with each wait split into this many frames.
 fn play(seed: u64, frames: u32) -> Run {
-    let mut random = Random { seed, drawn: 0 };
+    let mut random = Random::new(seed);
     let mut run = Run::new(STORIES[random.below(STORIES.len())]).unwrap();
     // The last state that was seen at each time.
     let mut seen = vec![whole_state(&mut run, None)];
@@ -137,6 +141,19 @@ fn the_story_repeats_the_run_and_frames_change_nothing() {
 
         for record in state.partitions.iter().flat_map(|it| &it.replicas).flat_map(|it| &it.records) {
             assert!(state.sends.iter().any(|sent| (&sent.key, &sent.value) == (&record.key, &record.value)), "{story}");
+        }
+        assert_eq!(state.send_count, state.sends.len());
+        for sent in &state.sends {
+            assert_eq!(sent.finished_at.is_none(), sent.result == SendResult::Pending, "{story}");
+        }
+        for partition in &state.partitions {
+            let leader = partition.replicas.iter().find(|replica| Some(replica.broker) == partition.leader);
+            let sends = state.sends.iter().filter(|sent| sent.partition == Some(partition.partition));
+            assert_eq!(
+                sends.map(|sent| sent.copies).sum::<usize>(),
+                leader.map_or(0, |it| it.records.len()),
+                "{story}"
+            );
         }
         fates.extend(state.sends.into_iter().map(|sent| sent.fate));
     }
