@@ -21,27 +21,44 @@ test("the example's instructions lose a record at a slow pace, and rewinding sav
     page.locator('#picture > g').evaluateAll((all) => all.map((row) => row.textContent.trim().replace(/\s+/g, ' ')));
   const status = async () => (await page.locator('#status').textContent()) ?? '';
 
-  await pressAndWait('Send a record', 6);
-  assert.deepEqual([await page.locator('.committed').count(), await page.locator('.fetch').count()], [6, 2]);
+  await pressAndWait('Send a record', 8);
+  assert.deepEqual([await page.locator('rect.committed').count(), await page.locator('.fetch').count()], [8, 3]);
 
   await pressAndWait('Cut the links between brokers', 4);
   await page.getByLabel('acks').selectOption('1');
   await pressAndWait('Send a record', 4);
   await pressAndWait('Crash broker 1', 12);
-  assert.deepEqual(await rows(), ['Broker 1 offline 0 1 2', 'Broker 2 leader 0 1', 'Broker 3 follower 0 1']);
-  assert.match(await status(), /Leader: 2\. In sync: 2, 3\. Record 2: acknowledged, lost\./);
+  assert.deepEqual(await rows(), [
+    'Broker 1 offline A B C',
+    'Broker 2 leader A B',
+    'Broker 3 follower, fetching 2 A B',
+    'Consumer fetching 2 A B',
+  ]);
+  assert.match(await status(), /Leader: 2\. In sync: 2, 3 \(the minimum is 2\)\. Record C: acknowledged, lost\./);
   assert.equal(await page.locator('.lost').count(), 1);
 
   await pressAndWait('Cut the links between brokers', 1);
   await pressAndWait('Start broker 1', 8);
-  assert.equal((await rows())[0], 'Broker 1 follower 0 1');
+  assert.equal((await rows())[0], 'Broker 1 follower, fetching 2 A B');
 
   // Back to after the send and before the crash, when the links were cut.
-  await page.getByLabel('Rewind').fill('12000');
+  await page.getByLabel('Rewind').fill('14000');
   await page.clock.runFor(100);
-  assert.match(await status(), /^12 s\. Leader: 1\..*acknowledged, uncommitted/);
+  assert.match(await status(), /^14 s\. Leader: 1\..*acknowledged, uncommitted/);
   assert.ok(await page.locator('#cut').isChecked());
   await pressAndWait('Cut the links between brokers', 8);
-  assert.deepEqual(await rows(), ['Broker 1 leader 0 1 2', 'Broker 2 follower 0 1 2', 'Broker 3 follower 0 1 2']);
+  assert.deepEqual(await rows(), [
+    'Broker 1 leader A B C',
+    'Broker 2 follower, fetching 3 A B C',
+    'Broker 3 follower, fetching 3 A B C',
+    'Consumer fetching 3 A B C',
+  ]);
+
+  // Below the minimum, a record that every in-sync replica has is not committed, so the consumer doesn't get it.
+  await pressAndWait('Crash broker 2', 0);
+  await pressAndWait('Crash broker 3', 12);
+  await pressAndWait('Send a record', 4);
+  assert.match(await status(), /In sync: 1 \(below the minimum of 2\)\. Record D: acknowledged, uncommitted/);
+  assert.equal((await rows())[3], 'Consumer fetching 3 A B C');
   assert.deepEqual(problems, []);
 });
