@@ -13,7 +13,7 @@ import { setupAdvice } from './setup_advice';
  * Not copied: the README, of which site generators would make a page, and what a site does not need, such as types and
  * tools.
  */
-const NOT_SERVED = /^(cli|node_modules|package\.json|custom-elements\.json)$|\.(md|d\.ts|inline\.js|tgz)$/;
+const NOT_SERVED = /^(cli|node_modules|package\.json|custom-elements\.json)$|\.(md|d\.ts|inline\.js|dev\.jsx|tgz)$/;
 
 /** Without a folder, this finds the one that the site publishes. */
 export function copy(given: string | undefined): void {
