@@ -177,7 +177,7 @@ fn outcome(situation: &Situation<'_>, harms: &[Fact], is_hurried: bool) -> Optio
         .or_else(|| restart::outcome(situation).filter(|_| matches!(situation.command(), Command::Roll { .. })))
         .or_else(|| election::outcome(situation, /* of_internal_topics */ false))
         .or_else(|| restart::outcome(situation))
-        .or_else(|| act::rejection(situation))
+        .or_else(|| act::rejection::fact(situation))
         .or_else(|| act::crashed_leader(situation))
         .or_else(|| isr::crashed_follower(situation))
         .or_else(|| isr::newest_change(situation))

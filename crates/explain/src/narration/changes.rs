@@ -39,7 +39,7 @@ pub fn list(situation: &Situation<'_>) -> Vec<Message> {
     }
     sort_by_key(&mut groups, |(first, _)| (first.position, first.kind));
     let mut all = Vec::from_iter(groups.iter().map(|(first, partitions)| sentence(situation, first, partitions)));
-    if let Some((outcome, printed)) = act::tool_error(situation) {
+    if let Some((outcome, printed)) = act::rejection::tool_error(situation) {
         all.push(message!("narration-change-tool-failed", outcome = outcome.message, printed));
     }
     if unlisted > 0 {

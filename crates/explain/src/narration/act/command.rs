@@ -1,0 +1,226 @@
+//! What an act on processes, links, clients or the cluster does, and what to watch.
+
+use replication::base::id::BrokerId;
+use scenario::language::command::Command;
+use scenario::language::group::GroupCommand;
+use scenario::language::raft::QuorumCommand;
+use scenario::language::sign::Sign::{Controller, Disks, SavedOffsets};
+use scenario::language::txn::TxnCommand;
+use simulation::act::DirectoryAct;
+use view::name;
+
+use crate::event::act::{configured_settings, device, link, on_directory};
+use crate::message::{acks_arg, acks_of};
+use crate::narration::claim::{Shared, Statement};
+use crate::narration::fact::Fact;
+use crate::narration::situation::Situation;
+use crate::narration::{placement, rack};
+use crate::{Arg, Subject, ToArg, amount};
+
+pub fn fact(situation: &Situation<'_>) -> Fact {
+    let command = situation.command();
+    of_process(situation, command)
+        .or_else(|| of_link(situation, command))
+        .or_else(|| of_client(situation, command))
+        .unwrap_or_else(|| of_cluster(situation))
+}
+
+/// The fact of an act on processes, such as a crash. `None` for other commands, as in `of_link` and `of_client`.
+fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
+    // `nodes` lists every process. `targets`, for headlines, has "rack a" in place of the brokers of a named rack.
+    let (nodes, targets) = (&situation.processes, rack::targets(situation, /* starts_sentence */ false));
+    let capitalised_targets = || rack::targets(situation, /* starts_sentence */ true);
+    let kinds = Vec::from_iter(situation.processes.iter().map(|node| Subject::process(node)));
+    let is_broker = kinds.iter().any(|kind| matches!(kind, Subject::Broker { .. }));
+    let is_client = kinds.iter().all(|kind| matches!(kind, Subject::Client { .. }));
+    let (headline, broker_text, signs): (_, _, &[_]) = match command {
+        Command::Crash(_) => (say!(Act::Crash, nodes = targets), say!(Rule::CrashText, nodes), &[Controller]),
+        Command::Stop(_) if is_client => (say!(Act::Close, nodes), say!(Rule::ClientText), &[]),
+        Command::Stop(_) => (say!(Act::Stop, nodes = targets), say!(Rule::StopText, nodes), &[Controller]),
+        Command::Start(_) => (say!(Act::Start, nodes = targets), say!(Rule::StartText, nodes), &[]),
+        Command::Roll { .. } => (say!(Act::Roll, nodes = targets), say!(Rule::RollText, nodes), &[]),
+        Command::Pause(_) => (say!(Act::Pause, nodes = targets), say!(Rule::PauseText, nodes), &[Controller]),
+        Command::Resume(_) => (say!(Act::Resume, nodes = targets), say!(Rule::ResumeText, nodes), &[]),
+        Command::PowerLoss(_) => (
+            say!(Act::PowerLoss, nodes = capitalised_targets()),
+            match had_ended_before(situation) {
+                true => say!(Rule::PowerLossWhenDownText),
+                false => say!(Rule::PowerLossText),
+            },
+            &[Disks],
+        ),
+        Command::LoseDisk(_) => {
+            (say!(Act::LoseDisk, nodes = capitalised_targets()), say!(Rule::LoseDiskText, nodes), &[])
+        }
+        Command::Isolate(_) => (say!(Act::Isolate, nodes = targets), of_isolation(situation), &[Controller]),
+        Command::SlowDisk { per_append: by, .. } => {
+            (say!(Act::SlowDisk, nodes = targets, by), say!(Rule::SlowText, by), &[])
+        }
+        Command::Bandwidth { rate, network, disk, .. } => {
+            let (device, rate) = (device(*network, *disk), rate.map(amount::rate));
+            (say!(Act::Bandwidth, nodes = targets, device, rate), say!(Act::BandwidthText, rate), &[])
+        }
+        Command::Capacity { bytes, .. } => {
+            let size = bytes.map(amount::bytes);
+            (say!(Act::Capacity, nodes = targets, size), say!(Act::CapacityText, size), &[])
+        }
+        Command::Directory { path, act, .. } => {
+            let text = match act {
+                DirectoryAct::Fail | DirectoryAct::Resize(_) => say!(Rule::DirectoryText),
+                DirectoryAct::Repair => say!(Rule::RepairDiskText),
+                DirectoryAct::Replace => say!(Rule::ReplaceDiskText),
+            };
+            (Statement::new(Shared::Directory, on_directory(nodes, path, *act)), text, &[])
+        }
+        Command::Split(sides) => return Some(rack::split(situation, sides)),
+        _ => return None,
+    };
+    // A crash's outage counts these partitions, and an act on a rack gets its own sentence about the placement.
+    let takes_away = matches!(
+        command,
+        Command::Stop(_) | Command::Roll { .. } | Command::Pause(_) | Command::PowerLoss(_) | Command::LoseDisk(_)
+    );
+    let named = Vec::from_iter(situation.named_brokers().map(|id| id.0));
+    let single_copies = (takes_away && situation.act.line.racks.is_empty())
+        .then(|| placement::single_copies(situation, &named))
+        .flatten();
+    let ends_producer = matches!(command, Command::Crash(_))
+        && situation.board.producers.iter().any(|producer| nodes.contains(&producer.node));
+    let is_fenced = |id: &i32| {
+        situation.cluster().metadata().and_then(|it| it.brokers.get(&BrokerId(*id))).is_some_and(|it| it.fenced)
+    };
+    // The texts of these acts foretell a fencing or a handover.
+    let is_moot = matches!(command, Command::Crash(_) | Command::Stop(_) | Command::Pause(_))
+        && named.len() == nodes.len()
+        && named.iter().all(is_fenced);
+    Some(match (is_broker, is_client) {
+        (true, _) if is_moot => Fact::with_text(headline, say!(Act::FencedText, nodes)).because(single_copies),
+        (true, _) => Fact::with_text(headline, broker_text).because(single_copies).with_signs(signs),
+        (_, true) if ends_producer => Fact::with_text(headline, say!(Rule::CrashProducerText)),
+        (_, true) => Fact::with_text(headline, say!(Rule::ClientText)),
+        _ => Fact::with_text(headline, say!(Rule::ControllerText)).with_signs(&[Controller]),
+    })
+}
+
+/// What isolation does depends on whether the brokers are running, and on whether they lead.
+fn of_isolation(situation: &Situation<'_>) -> Statement {
+    let running = || situation.named_brokers().filter(|id| !situation.is_down(id.0));
+    let is_led = |partition| running().any(|id| situation.cluster().leading(id, partition).is_some());
+    let leads = situation.user_partitions().into_iter().any(|(id, _)| is_led(id));
+    say!(Act::IsolateText, nodes = situation.processes, is_running = running().next().is_some(), leads)
+}
+
+/// Whether the processes of a power loss were down already, so that it has left no connection open.
+fn had_ended_before(situation: &Situation<'_>) -> bool {
+    let cluster = situation.cluster();
+    let mut named = cluster.slots.keys().filter(|id| situation.processes.contains(&name::node(cluster, **id)));
+    named.all(|id| cluster.node(*id).is_none() && !cluster.has_no_power(*id))
+}
+
+fn of_link(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
+    let link = link(&situation.act.line, &situation.processes, &|ends| {
+        rack::with_racks(situation, ends, /* starts_sentence */ false).to_arg()
+    })?;
+    Some(match command {
+        Command::Cut(_) => Fact::with_text(say!(Act::Cut, link), say!(Rule::CutText)),
+        Command::Heal(_) => Fact::with_text(say!(Act::Heal, link), say!(Rule::HealText)),
+        Command::Slow { by, .. } => Fact::with_text(say!(Act::Slow, link, by), say!(Rule::SlowText, by)),
+        Command::Release(_) => Fact::with_text(say!(Act::Release, link), say!(Rule::GoesOn)),
+        Command::Step { count, .. } => Fact::with_text(say!(Act::Step, link, count), say!(Rule::StepText)),
+        Command::Lose(_) => Fact::with_text(say!(Act::Lose, link), say!(Rule::ResetText)),
+        Command::Reset(_) => Fact::with_text(say!(Act::Reset, link), say!(Rule::ResetText)),
+        _ => Fact::with_text(say!(Act::Hold, link), say!(Rule::HoldText)),
+    })
+}
+
+fn of_client(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
+    let node = situation.processes.first();
+    let rule = situation.board.tally.filter(|it| it.states.waiting > 0).map(|_| say!(Rule::SteadyStoppedText));
+    let stopped = || Fact { rule, ..Fact::outcome(say!(Act::SteadyStopped)) };
+    // Steady sending can reach its record limit while the line that started it is still the last act.
+    let has_run_out = || view::steady::has_run_out(situation.session);
+    Some(match command {
+        Command::Producer { config, .. } => {
+            // `linger` is in ms, and sentences take durations in µs.
+            let text = say!(Act::AddProducerText, linger = config.linger.0 * 1000);
+            Fact::with_text(say!(Act::AddProducer, node, acks = acks_of(config.acks)), text)
+        }
+        Command::Consumer { .. } => Fact::with_text(say!(Act::AddConsumer, node), say!(Rule::AddConsumerText)),
+        Command::Produce(produce) if produce.is_endless && has_run_out() => stopped(),
+        Command::Produce(produce) => {
+            let sender = situation.board.producers.iter().find(|producer| Some(&producer.node) == node);
+            let acks = sender.map_or_else(|| acks_of(produce.config.acks), |sender| acks_arg(&sender.acks));
+            let (topic, count, every) = (&produce.topic, produce.records.count, produce.every);
+            let text = match acks != Arg::Number(0) && placement::is_unreplicated(situation, topic) {
+                true => say!(Act::ProduceUnreplicated, topic),
+                false => say!(Act::ProduceText, acks),
+            };
+            if produce.is_endless {
+                return Some(Fact::with_text(say!(Act::Rate, node, every), text));
+            }
+            Fact::with_text(say!(Act::Produce, topic, count, every, acks), text)
+        }
+        Command::Rate { every: None, .. } if view::steady::is_live(situation.session) => stopped(),
+        Command::Rate { every: Some(_), .. } if has_run_out() => stopped(),
+        Command::Rate { every, .. } => Fact::with_text(say!(Act::Rate, node, every), say!(Act::RateText, every)),
+        Command::Consume { partition, .. } => {
+            Fact::with_text(say!(Act::Consume, node, name = partition.to_string()), say!(Rule::ConsumeText))
+        }
+        Command::Commit { .. } | Command::Group(GroupCommand::Commit { .. }) => {
+            Fact::with_text(say!(Act::Commit, node), say!(Rule::CommitText)).with_signs(&[SavedOffsets])
+        }
+        Command::Group(GroupCommand::ResetOffsets(reset)) => {
+            Fact::with_text(say!(Act::ResetOffsets, group = reset.group), say!(Rule::EmptyGroupText))
+        }
+        Command::Group(GroupCommand::Delete { group }) => {
+            Fact::with_text(say!(Act::DeleteGroup, group), say!(Rule::EmptyGroupText))
+        }
+        Command::Txn(TxnCommand::AbortHanging { .. } | TxnCommand::ForceTerminate { .. }) => {
+            Fact::with_text(say!(Act::AbortByTool), say!(Rule::AbortByToolText))
+        }
+        _ => return None,
+    })
+}
+
+/// The fact of any act that the other `of_` functions do not cover.
+fn of_cluster(situation: &Situation<'_>) -> Fact {
+    let starts_sentence = matches!(situation.command(), Command::HoldReplica { .. });
+    let node = rack::targets(situation, starts_sentence);
+    match situation.command() {
+        Command::AddBroker { .. } => Fact::with_text(say!(Act::AddBroker, node), say!(Rule::AddBrokerText)),
+        Command::Quorum(QuorumCommand::AddController { .. }) => {
+            Fact::with_text(say!(Act::AddBroker, node), say!(Rule::AddControllerText))
+        }
+        Command::Quorum(QuorumCommand::ChangeVoter { add, .. }) => {
+            Fact::with_text(say!(Act::ChangeVoter, node, add), say!(Rule::ChangeVoterText))
+        }
+        Command::Quorum(QuorumCommand::Alias { name, .. }) => {
+            Fact::with_text(say!(Act::Alias, node, name), say!(Rule::AliasText))
+        }
+        Command::HoldReplica { partition, held, .. } => {
+            let name = partition.as_ref().map(ToString::to_string);
+            Fact::with_text(say!(Act::HoldReplica, node, name, held), say!(Rule::HoldReplicaText, held))
+        }
+        Command::Retention { partition, below, .. } => {
+            let headline = say!(Act::Retention, node, name = partition.to_string(), below);
+            Fact::with_text(headline, say!(Rule::RetentionText))
+        }
+        Command::Configure { settings, .. } => {
+            let settings = configured_settings(settings);
+            Fact::with_text(say!(Act::Configure, node, settings), say!(Rule::ConfigureText))
+        }
+        Command::Rule { rule, on } => {
+            Fact::with_text(say!(Act::Rule, rule = rule.name(), on), say!(Rule::RuleText, on))
+        }
+        Command::Request { .. } => Fact::with_text(say!(Act::Request, node), say!(Rule::RequestText)),
+        Command::VerifyReassignment { preserve_throttles, .. } => {
+            Fact::with_text(say!(Act::Verify), say!(Rule::VerifyText, preserve_throttles))
+        }
+        Command::KafkaTool => {
+            let program = situation.act.line.tool.as_ref().map(|tool| tool.program());
+            Fact::with_text(say!(Act::Tool, program), say!(Rule::ToolText))
+        }
+        // Lines that only a story has, and those of groups and transactions, which have facts of their own.
+        _ => Fact::with_text(say!(Act::Other), say!(Rule::OtherText)),
+    }
+}
