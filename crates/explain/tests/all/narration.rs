@@ -12,6 +12,7 @@ mod omissions;
 mod oracle;
 mod problems;
 pub mod random_acts;
+mod reported;
 mod steady;
 mod user;
 mod waits;

@@ -14,6 +14,7 @@ mod partition;
 mod placement;
 mod problem;
 mod record;
+mod rule;
 pub mod wait;
 
 use std::cell::RefCell;
@@ -23,9 +24,11 @@ use explain::narration::Narration;
 use explain::narration::claim::{Claim, Loss, Partition, Record, Shared, Statement};
 use explain::{Arg, Message};
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::time::Micros;
 use replication::log::metadata_record::PartitionRegistration;
 use replication::message::Api;
 use scenario::language::value::duration;
+use simulation::act::StepInput;
 use simulation::cluster::Cluster;
 use simulation::world::World;
 use view::board::{Board, ProblemKind};
@@ -39,6 +42,8 @@ use super::oracle::Fact;
 #[derive(Clone)]
 pub struct Checker<'a> {
     pub world: &'a World,
+    /// The cluster before the act.
+    pub before: &'a Cluster,
     pub board: &'a Board,
     /// Since the story's begin, in µs.
     pub time: i64,
@@ -305,6 +310,21 @@ impl Checker<'_> {
             || self.line.contains(process) && process.len() > 2
     }
 
+    /// The brokers that the act's line names.
+    fn named_brokers(&self) -> impl Iterator<Item = BrokerId> {
+        self.cluster().brokers().map(|(id, _)| id).filter(|id| self.names(&id.to_string()))
+    }
+
+    /// The first state within this time in which something is true, if nobody acts any more.
+    fn left_alone(&self, micros: u64, is_wanted: impl Fn(&World) -> bool) -> Option<World> {
+        let (mut world, until) = (self.world.clone(), self.cluster().now + Micros(micros));
+        while !is_wanted(&world) {
+            world.cluster.next_due_at().filter(|due| *due <= until)?;
+            world.act(&StepInput::Due);
+        }
+        Some(world)
+    }
+
     /// The facts of a kind in the sentence's partition.
     fn facts_in_partition(&self, kind: &'static str) -> impl Iterator<Item = &&Fact> {
         self.facts.iter().filter(move |fact| fact.kind == kind && fact.partition == self.partition_name)
@@ -355,8 +375,7 @@ impl Checker<'_> {
             Claim::Quorum(it) => self.of_quorum(it, message),
             Claim::Problem(it) => self.of_problem(it, message),
             Claim::Shared(it) => self.of_shared(it, message),
-            // A rule says nothing about this run. If it has a number, that must be one of the act's line.
-            Claim::Rule(_) => Some(true),
+            Claim::Rule(it) => self.of_rule(it, message),
         }
     }
 

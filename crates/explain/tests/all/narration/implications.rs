@@ -2,9 +2,7 @@
 
 use explain::Arg;
 use explain::narration::claim::Loss::{MoreLost, RecordLost, RecordsLost};
-use explain::narration::claim::{
-    Act, Claim, Lesson, Partition, Removal, Restart, Rule, Shared, Statement, Traffic, Wait,
-};
+use explain::narration::claim::{Act, Claim, Lesson, Partition, Removal, Restart, Shared, Statement, Traffic, Wait};
 use replication::base::id::{BrokerId, NodeId};
 use replication::message::Purpose;
 use simulation::network::Path;
@@ -37,7 +35,6 @@ fn implies_truth(checker: &Checker<'_>, Statement { claim, message, .. }: &State
         Claim::Shared(Shared::Silence) if is_about_writes(checker) => {
             checker.board.producers.iter().any(|it| Some(&it.node) == word(message, "client").as_ref())
         }
-        Claim::Rule(Rule::CatchesUp) => partitions.iter().any(|(_, it)| it.leader.is_some()),
         Claim::Lesson(Lesson::OneNewLeader) => {
             let mut others = partitions.iter().filter(|(name, _)| Some(name) != named.as_ref());
             others.all(|(_, it)| it.leader == it.replicas.first().copied())

@@ -11,7 +11,7 @@ use view::timeline::incidental::is_incidental;
 
 use super::menus::Dice;
 use super::oracle::Oracle;
-use super::random_acts::{Act, Coverage, check_act, lost_records, seeds_or};
+use super::random_acts::{Act, Coverage, SAMPLED_POSITIONS, check_act, lost_records, seeds_or};
 
 /// The entries of the menus that a visitor picks. A repeated one is picked more often.
 const FAULTS: [&str; 12] =
@@ -112,7 +112,7 @@ impl Visit {
         self.position = end;
         // The page plays a restart from its beginning.
         let acted = if command == "roll" { from + 1 } else { acted };
-        let act = Act { command, line, from, acted, end, lost_before };
+        let act = Act { command, line, from, acted, end, lost_before, samples: SAMPLED_POSITIONS };
         check_act(&mut self.view, &act, &self.oracle, &mut self.dice, coverage, None)
     }
 }

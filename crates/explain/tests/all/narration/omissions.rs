@@ -1,13 +1,17 @@
 //! Reads a caption in English, as a visitor does. It must tell every loss, truncation, failed send and outage, and must
 //! not contradict the producer's card or the tally.
 
+use explain::narration::claim::{Claim, Partition};
 use replication::base::id::{BrokerId, NodeId};
-use view::board::{RecordMark, Safety, SendResult};
-use view::ledger::{LedgerRow, LossCause};
+use replication::log::metadata_record::PartitionRegistration;
+use replication::message::Purpose;
+use view::board::{ProblemKind, RecordMark, Safety, SendResult};
+use view::ledger::{LedgerRow, LossCause, ProducerResult};
 
-use super::claims::Checker;
+use super::claims::{Checker, number};
 use super::english;
 use super::implications::is_cut_off_from_controller;
+use super::oracle::Fact;
 
 const OF_NO_LEADER: [&str; 4] = ["no leader", "No new leader", "can't serve", "for a leader"];
 const OF_PAUSED_LEADER: [&str; 3] = ["paused", "waiting for the leader", "can't be committed"];
@@ -21,7 +25,19 @@ pub fn omissions(checker: &Checker<'_>) -> Vec<String> {
     let owed = owed(checker);
     // A caption has four sentences.
     let untold = owed.iter().filter(|(_, words)| owed.len() <= 4 && !words.iter().any(|word| caption.contains(word)));
-    untold.map(|(what, _)| format!("untold: {what}")).chain(contradictions(checker, &caption)).collect()
+    let mut all = Vec::from_iter(untold.map(|(what, _)| *what));
+    // These are part of a sentence, or need room that is only left in a caption with few things to tell.
+    let is_committed = |row: &&LedgerRow| row.acks == "all" && matches!(row.told, ProducerResult::Acknowledged { .. });
+    if checker.harmed().iter().any(is_committed) && !checker.narration.is_loss_ongoing {
+        all.extend((!caption.contains("committed with acks=all")).then_some("a loss of committed records"));
+    }
+    if owed.len() <= 2 && (1..blocked_partitions(checker)).contains(&counted_partitions(checker)) {
+        all.push("some blocked partitions");
+    }
+    if owed.iter().all(|(what, _)| *what == "a truncation") && has_passed_over_longer_log(checker) {
+        all.extend((!caption.contains("first live member")).then_some("why the shorter log won"));
+    }
+    all.iter().map(|what| format!("untold: {what}")).chain(contradictions(checker, &caption)).collect()
 }
 
 /// Each thing that must be told, with the words of which one must be in the caption.
@@ -48,7 +64,7 @@ fn owed(checker: &Checker<'_>) -> Vec<(&'static str, &'static [&'static str])> {
     };
     let has_controller = cluster.controllers().any(|id| is_running(checker, NodeId::Controller(id)));
     let is_paused = |id| cluster.slot(NodeId::Broker(id)).is_some_and(|slot| slot.paused && slot.node().is_some());
-    let all: [(_, _, &[_]); 8] = [
+    let all: [(_, _, &[_]); 10] = [
         (checker.lost.iter().any(|row| has_user_partition(&row.partition)), "a loss", &[" lost"]),
         (has_removal("truncation"), "a truncation", &["truncate"]),
         (
@@ -68,9 +84,63 @@ fn owed(checker: &Checker<'_>) -> Vec<(&'static str, &'static [&'static str])> {
             &OF_TOO_FEW,
         ),
         (partitions.iter().any(|(_, it)| it.leader.is_some_and(is_paused)), "a paused leader", &OF_PAUSED_LEADER),
+        (
+            checker.readable_failures().iter().any(|row| row.committed_at > Some(checker.act_time)),
+            "a failed send that has become readable",
+            &["can now read"],
+        ),
+        // The cause of a loss or of a halt matters more.
+        (
+            checker.lost.is_empty()
+                && checker.facts.iter().all(|it| it.kind != "halted")
+                && !checker.piling_up().is_empty(),
+            "writes that are accepted below the minimum",
+            &["still accepted"],
+        ),
         (!has_controller, "a missing controller", &OF_NO_CONTROLLER),
     ];
     all.into_iter().filter(|(applies, ..)| *applies).map(|(_, what, words)| (what, words)).collect()
+}
+
+/// How many of the user's partitions can't commit, although all their in-sync replicas are up.
+fn blocked_partitions(checker: &Checker<'_>) -> i64 {
+    let is_blocked = |it: &PartitionRegistration| {
+        let Some(leader) = it.leader.map(NodeId::Broker) else { return false };
+        let mut members = it.isr.iter().copied().map(NodeId::Broker);
+        !it.isr.iter().any(|it| checker.is_down(*it))
+            && members.any(|it| {
+                !is_running(checker, it) || it != leader && !checker.cluster().can_talk(it, leader, Purpose::Fetch)
+            })
+    };
+    checker.user_partitions().iter().filter(|(_, it)| is_blocked(it)).count() as i64
+}
+
+/// How many partitions the caption says are in trouble, or 0 if it has no sentence on waiting writes.
+fn counted_partitions(checker: &Checker<'_>) -> i64 {
+    let all = &checker.narration.statements;
+    let counts = all.iter().filter_map(|it| match it.claim {
+        Claim::Problem(_) | Claim::Partition(Partition::LeaderPaused | Partition::UnderMinIsr) => {
+            number(&it.message, "count")
+        }
+        Claim::Record(_) => Some(1),
+        _ => None,
+    });
+    if all.iter().any(|it| it.claim == Claim::Problem(ProblemKind::Stalled)) { counts.sum() } else { 0 }
+}
+
+/// Whether the caption tells of an election whose winner has since made another in-sync replica truncate its log.
+fn has_passed_over_longer_log(checker: &Checker<'_>) -> bool {
+    let has_truncated = |election: &Fact, broker: &BrokerId| {
+        let mut later =
+            checker.facts.iter().filter(|it| it.position > election.position && it.reasons == ["truncation"]);
+        later.any(|it| it.partition == election.partition && it.node == Some(broker.to_string()))
+    };
+    let (headline, text) = checker.narration.statements.split_at(checker.narration.headline.len());
+    let has_room = !text.iter().any(|it| matches!(it.claim, Claim::Wait(_)));
+    headline.iter().filter(|it| has_room && it.claim == Partition::Elected.into()).any(|told| {
+        let election = checker.facts.iter().rfind(|it| it.kind == "elected" && it.partition == told.partition);
+        election.is_some_and(|it| it.longer_logs.iter().any(|broker| has_truncated(it, broker)))
+    })
 }
 
 fn is_running(checker: &Checker<'_>, node: NodeId) -> bool {

@@ -35,6 +35,8 @@ pub struct Fact {
     pub reasons: Vec<String>,
     /// The first offset and the number of records that went from a log.
     pub offsets: Option<(i64, i64)>,
+    /// For an election: the members of the ISR that had a longer log than the winner.
+    pub longer_logs: Vec<BrokerId>,
 }
 
 /// Collects the changes that the narration must report after one act.
@@ -147,6 +149,7 @@ impl Oracle {
             other: None,
             reasons: Vec::new(),
             offsets: None,
+            longer_logs: Vec::new(),
         });
         self.facts.last_mut().unwrap()
     }
@@ -178,7 +181,16 @@ impl Oracle {
             };
             let (position, partition) = (after.steps, partition.map(|id| name::partition(after.metadata(), id)));
             let offsets = Some((0, records as i64));
-            let fact = Fact { position, kind, node: Some(node), partition, other: None, reasons, offsets };
+            let fact = Fact {
+                position,
+                kind,
+                node: Some(node),
+                partition,
+                other: None,
+                reasons,
+                offsets,
+                longer_logs: Vec::new(),
+            };
             self.applications.extend((records > 0).then_some(fact));
         }
     }
@@ -375,6 +387,9 @@ impl Oracle {
             let kind = if new.leader.is_some() { "elected" } else { "leaderless" };
             let fact = self.add(after, kind, new.leader.map(NodeId::Broker), Some(id));
             (fact.other, fact.reasons) = (old.leader.map(|leader| leader.0), reasons);
+            let end = |broker| after.log(broker, id).map(|log| log.log_end_offset());
+            let is_longer = |it: &&BrokerId| Some(**it) != old.leader && end(**it) > new.leader.and_then(end);
+            fact.longer_logs = new.isr.iter().filter(is_longer).copied().collect();
         }
         for broker in old.isr.iter().filter(|broker| !new.isr.contains(broker)) {
             let reasons = reasons_to_leave(self, *broker);

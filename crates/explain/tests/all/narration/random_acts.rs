@@ -18,6 +18,7 @@ use view::board::{ProblemKind, ProblemView};
 use view::ledger::{Fate, LedgerRow, ProducerResult};
 use view::session::SessionView;
 use view::story::command::CommandListing;
+use view::timeline::incidental::is_incidental;
 
 use super::claims::wait::{comes_true, forecast};
 use super::claims::{Checker, short_id, words};
@@ -36,7 +37,7 @@ const WAITS_MILLIS: [u64; 8] = [5, 120, 250, 1_500, 1_500, 11_000, 11_000, 48_00
 const API_TIMEOUT_MILLIS: u64 = 60_000;
 /// How many random positions are checked after an act, besides the ends of the act and of the wait. A position is a
 /// number of steps into the run.
-const SAMPLED_POSITIONS: usize = 16;
+pub const SAMPLED_POSITIONS: usize = 16;
 /// One seed in this many also plays a story of the fuzzer, of this length in µs before its faults are healed.
 const SEEDS_PER_FUZZER_STORY: u64 = 5;
 const FUZZER_STORY_MICROS: u64 = 30_000_000;
@@ -229,7 +230,8 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: O
             (end, oracle) = (view.extend_by(1000 * API_TIMEOUT_MILLIS).end.position, before);
             oracle.watch(view.session().history(), position, end);
         }
-        let act = Act { command: &command, line: &line, from: position, acted, end, lost_before };
+        let act =
+            Act { command: &command, line: &line, from: position, acted, end, lost_before, samples: SAMPLED_POSITIONS };
         check_act(view, &act, &oracle, dice, coverage, fault)?;
         coverage.commands.insert(command);
         (position, last_line) = (end, line);
@@ -252,22 +254,35 @@ fn play_fuzzer_story(seed: u64, coverage: &mut Coverage) -> Result<(), String> {
     };
     let story = fuzzer::story(seed, &options);
     let view = &mut SessionView::open(&story).unwrap_or_else(|error| panic!("{story}\n{}", error.message));
+    check_story(view, &story, dice, coverage, [ACTS_PER_FUZZER_STORY, SAMPLED_POSITIONS])
+}
+
+/// Checks about `checked_acts` of the acts of a story, each at `samples` positions.
+pub fn check_story(
+    view: &mut SessionView,
+    story: &str,
+    dice: &mut Dice,
+    coverage: &mut Coverage,
+    [checked_acts, samples]: [usize; 2],
+) -> Result<(), String> {
     let (begin, last) = (view.session().begin().position, view.session().history().end());
-    let acts = Vec::from_iter(view.session().acts().filter(|act| act.from.position >= begin).cloned());
+    let lines = view.session().executed();
+    let all = lines.iter().enumerate().filter(|(_, it)| it.line.group.acts() && it.from.position >= begin);
+    let acts = Vec::from_iter(all.map(|(index, act)| (act.clone(), is_incidental(lines, index))));
     let mut oracle = Oracle::default();
-    oracle.watch(view.session().history(), 0, acts.first().map_or(0, |first| first.from.position));
-    for (index, act) in acts.iter().enumerate() {
-        let (from, end) = (act.from.position, acts.get(index + 1).map_or(last, |next| next.from.position));
+    oracle.watch(view.session().history(), 0, acts.first().map_or(0, |(first, _)| first.from.position));
+    for (index, (act, is_incidental)) in acts.iter().enumerate() {
+        let (from, end) = (act.from.position, acts.get(index + 1).map_or(last, |(next, _)| next.from.position));
         oracle.watch(view.session().history(), from, end);
-        if from < end && dice.index_below(acts.len()) < ACTS_PER_FUZZER_STORY {
+        if from < end && dice.index_below(acts.len()) < checked_acts && !is_incidental {
             view.seek(from);
             let line_number = act.line.at.line as usize;
             let (command, line) = (view::timeline::act::command_name(&act.line), &act.line.text);
-            let act =
-                Act { command, line, from, acted: act.to.position.min(end), end, lost_before: lost_records(view) };
+            let (acted, lost_before) = (act.to.position.min(end), lost_records(view));
+            let act = Act { command, line, from, acted, end, lost_before, samples };
             let story_so_far = || Vec::from_iter(story.lines().take(line_number)).join("\n");
             check_act(view, &act, &oracle, dice, coverage, None)
-                .map_err(|problem| format!("fuzzer's {problem}\n{}", story_so_far()))?;
+                .map_err(|problem| format!("story's {problem}\n{}", story_so_far()))?;
         }
     }
     Ok(())
@@ -281,12 +296,14 @@ pub struct Act<'a> {
     pub acted: u64,
     pub end: u64,
     pub lost_before: BTreeSet<(String, u32)>,
+    /// How many random positions to check. With more than usual, the answers to "why?" are also checked at the end.
+    pub samples: usize,
 }
 
 /// Checks the narration at sampled positions after an act, and the answers to "why?" at one of them.
 pub fn check_act(
     view: &mut SessionView,
-    &Act { command, line, from, acted, end, ref lost_before }: &Act<'_>,
+    &Act { command, line, from, acted, end, ref lost_before, samples }: &Act<'_>,
     oracle: &Oracle,
     dice: &mut Dice,
     coverage: &mut Coverage,
@@ -295,6 +312,7 @@ pub fn check_act(
     // The tests of the tour follow the suggestions of free play.
     let is_by_user = view.session().acts().any(|act| act.is_user_action) && !is_free_play(view.session());
     let problems_before = view.board(from, &Viewport { records: 0, ..Viewport::default() }).problems;
+    let before = view.session().history().world().cluster.clone();
     let time_of =
         |view: &SessionView| (view.session().history().world().cluster.now.0 - view.session().begin().time) as i64;
     let (act_time, mut were_lost) = (time_of(view), lost_before.clone());
@@ -306,7 +324,7 @@ pub fn check_act(
     let moments = view.session().history().track().moments_from(acted).take_while(|it| it.position <= end);
     let mut positions =
         Vec::from_iter(moments.map(|moment| moment.position).chain(oracle.facts.iter().map(|fact| fact.position)));
-    positions = (0..SAMPLED_POSITIONS).filter_map(|_| dice.pick(&positions)).chain([acted, end]).collect();
+    positions = (0..samples).filter_map(|_| dice.pick(&positions)).chain([acted, end]).collect();
     let (asked_at, story, mut forecasts) = (dice.pick(&positions), view.text(), BTreeMap::new());
     for at in BTreeSet::from_iter(positions).into_iter().filter(|at| *at > from) {
         let mut narration = narration_at(view, at);
@@ -329,6 +347,7 @@ pub fn check_act(
         };
         let checker = Checker {
             world,
+            before: &before,
             board: &board,
             time: time_of(view),
             narration: &narration,
@@ -358,7 +377,7 @@ pub fn check_act(
             problems.push("it shows the story line".into());
         }
         // A falsified narration changes neither the answers nor the suggestions, which the main test has checked.
-        if Some(at) == asked_at && fault.is_none() {
+        if (Some(at) == asked_at || at == end && samples > SAMPLED_POSITIONS) && fault.is_none() {
             problems.extend(wrong_figures(view, &mut coverage.facts));
         }
         // An urgent suggestion is always tried. The ordinary one is tried at the end of one wait in six.

@@ -17,8 +17,7 @@ impl Checker<'_> {
             commands.contains(&self.command) && self.has_names_of_line(message) && !self.is_unanswered
         };
         let headline = || self.said(|it| matches!(it, Claim::Act(_)));
-        // The brokers that the act's line names.
-        let named = || cluster.brokers().map(|(id, _)| id).filter(|id| self.names(&id.to_string()));
+        let named = || self.named_brokers();
         let of_topic = |topic: &str| {
             let all = self.user_partitions().into_iter();
             Vec::from_iter(all.filter(|(name, _)| name.rsplit_once('-').unwrap().0 == topic).map(|(_, it)| it))

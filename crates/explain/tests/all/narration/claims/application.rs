@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use explain::Message;
 use explain::narration::claim::Application;
+use view::ledger::{Fate, LedgerRow, ProducerResult};
 
 use super::{Checker, number, short_id, word};
 
@@ -34,6 +35,18 @@ impl Checker<'_> {
             Application::ReceivedAgain => has("received-again", "consumer"),
             Application::Skipped => self.narration.changes.iter().any(|it| it.id == "why-skipped"),
         })
+    }
+
+    /// The records that consumers can read although their sends have failed, if one of the two has happened since the
+    /// act.
+    pub fn readable_failures(&self) -> Vec<&LedgerRow> {
+        let is_wanted = |row: &&LedgerRow| match row.told {
+            ProducerResult::Failed { at, .. } | ProducerResult::TimedOut { at, .. } => {
+                row.fate == Fate::Committed && !row.has_expired && row.committed_at.max(Some(at)) >= Some(self.act_time)
+            }
+            _ => false,
+        };
+        self.ledger.rows.iter().filter(is_wanted).collect()
     }
 
     pub(super) fn has_failed_by(&self, setting: &str) -> bool {

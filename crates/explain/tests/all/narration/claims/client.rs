@@ -2,7 +2,8 @@
 
 use explain::Message;
 use explain::narration::claim;
-use replication::base::id::NodeId;
+use replication::base::config::GroupProtocol;
+use replication::base::id::{NodeId, TopicPartition};
 use replication::node::Node;
 use simulation::txn;
 
@@ -46,8 +47,21 @@ impl Checker<'_> {
             NoMember => group().is_some() && is_listed() != Some(true),
             SpareMember => is_listed()? && owned()?.is_empty(),
             MemberReads => is_listed()? && owned()? == words(message, "owns"),
-            // These state a rule.
-            NoCoordinatorText | SilentMemberText | RebalanceText | SpareMemberText | MemberReadsText => true,
+            NoCoordinatorText => {
+                word(message, "stored_in") == group()?.partition.map(|id| view::name::partition(cluster.metadata(), id))
+            }
+            SilentMemberText => {
+                let client = member()?;
+                word(message, "silence") == word(headline, "silence")
+                    && group()?.members.iter().any(|it| it.id.client == client)
+            }
+            RebalanceText => (word(message, "protocol")? == "classic") == (group()?.protocol == GroupProtocol::Classic),
+            SpareMemberText => {
+                let owned = Vec::from_iter(group()?.members.into_iter().flat_map(|it| it.assigned));
+                owned.iter().all(|one| owned.iter().filter(|other| *other == one).count() == 1)
+            }
+            // No fault and no setting makes this false.
+            MemberReadsText => true,
         })
     }
 
@@ -60,6 +74,12 @@ impl Checker<'_> {
         let transaction = || {
             let mut named = self.board.producers.iter().filter(|it| self.names(&it.node));
             txn::describe(cluster, &named.find_map(|it| it.transaction.as_ref())?.id)
+        };
+        let session = || {
+            txn::session(
+                cluster,
+                self.process(&word(self.said(|it| matches!(it, claim::Claim::Txn(_)))?, "node")?)?.client()?,
+            )
         };
         let coordinated = || Some(transaction()?.metadata.state.name());
         let has_timed_out = || self.facts.iter().any(|fact| fact.kind == "txn-timed-out");
@@ -87,10 +107,28 @@ impl Checker<'_> {
             Ending => state()?.ends_with("ing") || coordinated()?.starts_with("Prepare"),
             Committed => coordinated()? == "CompleteCommit",
             Aborted => coordinated()? == "CompleteAbort",
-            // These state a rule.
-            RepeatText | ExceptionText | InitText | FailedText | EndingText | CommittedText | AbortedText
-            | ReadyText => true,
+            RepeatText => session()?.to_repeat()?.method() == word(message, "method")?,
+            ExceptionText => session()?.state.name() == word(message, "state")?,
+            FailedText => session()?.state.error().is_some(),
+            ReadyText => session()?.state.name() == "ready" && session()?.to_repeat().is_none(),
+            CommittedText => match word(message, "held") {
+                Some(name) => self.last_stable_offset(self.id_of(&name)?).is_some(),
+                None => self
+                    .user_partitions()
+                    .iter()
+                    .all(|it| self.last_stable_offset(self.id_of(&it.0).unwrap()).is_none()),
+            },
+            // No fault and no setting makes these false.
+            InitText | EndingText | AbortedText => true,
         })
+    }
+
+    /// The leader's last stable offset, if a transaction keeps that below its high watermark.
+    pub(super) fn last_stable_offset(&self, id: TopicPartition) -> Option<i64> {
+        let (leader, replica) = self.cluster().acting_leader(id)?;
+        let log = self.cluster().log(leader, id)?;
+        let stable = view::process::hosted_partition(self.cluster(), leader, id)?.last_stable_offset(log);
+        (stable < replica.high_watermark).then_some(stable.0)
     }
 
     pub(super) fn of_quorum(&self, claim: claim::Quorum, message: &Message) -> Option<bool> {
@@ -129,8 +167,9 @@ impl Checker<'_> {
                 cluster.active_controller() == controller() && self.facts.iter().any(|it| it.kind == "controller")
             }
             OnlyControllerText => voters() == 1,
-            // These state a rule.
-            OnlyControllerDownText | WonText | ProspectiveText | NoCommitText => true,
+            OnlyControllerDownText | NoCommitText => cluster.working_controller().is_none(),
+            // No fault and no setting makes these false.
+            WonText | ProspectiveText => true,
         })
     }
 }

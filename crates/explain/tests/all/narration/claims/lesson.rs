@@ -4,8 +4,12 @@ use std::collections::BTreeMap;
 
 use explain::Message;
 use explain::narration::claim;
-use replication::base::id::NodeId;
+use replication::base::config;
+use replication::base::id::{NodeId, TopicPartition};
+use replication::base::offset::Offset;
+use replication::message::Purpose;
 use replication::node::Node;
+use simulation::world::World;
 use view::ledger::{Fate, LedgerRow, ProducerResult};
 
 use super::{Checker, broker_of, brokers_of, is_set, number, word};
@@ -97,6 +101,29 @@ impl Checker<'_> {
             }
             Waited => (self.longest_wait()? - number(message, "wait")?).abs() <= 500_000,
         })
+    }
+
+    /// The partitions with too few in-sync replicas whose leader has appended records of the steady producer, and goes
+    /// on doing so.
+    pub fn piling_up(&self) -> Vec<TopicPartition> {
+        let cluster = self.cluster();
+        let Some(sender) = view::steady::sender(cluster).filter(|it| self.has_tape && it.acks != config::Acks::All)
+        else {
+            return Vec::new();
+        };
+        let is_piling_up = |id: TopicPartition| {
+            let (leader, replica) = cluster.acting_leader(id)?;
+            let is_short = cluster.registration(id)?.isr.len() < self.min_isr(id);
+            let last = cluster.log(leader, id)?.batch_at(Offset(replica.log_end_offset.0 - 1))?;
+            let is_reached = cluster.can_talk(NodeId::Client(sender.producer), NodeId::Broker(leader), Purpose::Client);
+            let has_grown = |world: &World| {
+                world.cluster.log(leader, id).is_some_and(|log| log.log_end_offset() > replica.log_end_offset)
+            };
+            (is_short && is_reached && last.records[0].id.producer == sender.producer)
+                .then(|| self.left_alone(5_000_000, has_grown))?
+        };
+        let all = self.user_partitions().into_iter().filter_map(|(name, _)| self.id_of(&name));
+        all.filter(|id| is_piling_up(*id).is_some()).collect()
     }
 
     /// The longest wait of the stalls that have ended since the act. A stall is a chain of one producer's overlapping

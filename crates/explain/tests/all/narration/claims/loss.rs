@@ -73,9 +73,11 @@ impl Checker<'_> {
             OnlyItHad => past_and_present_holders(lost.first()?) == [broker_of(message)?.0].into(),
             NeverFindsOut => {
                 let acks = word(message, "acks")?;
+                // The visitor hasn't chosen the acks with which free play's set-up has sent its records.
+                let is_of_set_up = self.board.free_play.is_some() && lost.iter().all(|row| row.sent_at < 0);
                 let is_true = match &*acks {
-                    "several" => lost.iter().any(|row| row.acks != lost[0].acks),
-                    _ => lost.iter().all(|row| row.acks == acks),
+                    "several" => is_of_set_up || lost.iter().any(|row| row.acks != lost[0].acks),
+                    _ => !is_of_set_up && lost.iter().all(|row| row.acks == acks),
                 };
                 is_true && self.has_lost_acknowledged()
             }
@@ -161,7 +163,7 @@ impl Checker<'_> {
     }
 
     /// The records lost since the act, except with their topic.
-    pub(super) fn harmed(&self) -> Vec<&LedgerRow> {
+    pub fn harmed(&self) -> Vec<&LedgerRow> {
         self.lost.iter().copied().filter(|row| row.loss.as_ref().unwrap().cause != LossCause::TopicDeleted).collect()
     }
 }

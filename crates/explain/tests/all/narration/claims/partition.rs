@@ -4,6 +4,7 @@ use explain::Message;
 use explain::narration::claim;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
+use replication::base::rule::Rule;
 use simulation::cluster::End;
 use simulation::queries::Role;
 
@@ -22,12 +23,7 @@ impl Checker<'_> {
         let elected_as = |reason: &str| {
             self.facts_in_partition("elected").last().is_some_and(|fact| fact.reasons.iter().any(|it| it == reason))
         };
-        let is_controller_running = cluster.controllers().any(|id| {
-            let slot = cluster.slot(NodeId::Controller(id)).unwrap();
-            slot.node().is_some()
-                && !slot.paused
-                && (cluster.quorum.is_none() || cluster.active_controller() == Some(id))
-        });
+        let is_controller_running = self.is_controller_running();
         // The user's partitions in which this has happened to one of the brokers, and still holds.
         let changed = |kind: &str, is_in_isr: bool, reason: Option<&str>| {
             let mut all = self.user_partitions();
@@ -57,7 +53,9 @@ impl Checker<'_> {
                 let it = record()?;
                 let first = [&it.isr, &it.elr, &it.last_known_elr].into_iter().find(|all| !all.is_empty());
                 let is_running = |id: &BrokerId| !self.is_down(*id) && cluster.metadata().unwrap().is_active(*id);
-                first.map_or(brokers.is_empty(), |all| *all == brokers) && !brokers.iter().any(is_running)
+                first.map_or(brokers.is_empty(), |all| *all == brokers)
+                    && !brokers.iter().any(is_running)
+                    && !self.may_elect_uncleanly(id()?)
             }
             ElectionPending => {
                 let (it, broker) = (record()?, broker()?);
@@ -68,7 +66,9 @@ impl Checker<'_> {
                     let end = self.world.truth.ends.iter().rfind(|ended| ended.node == NodeId::Broker(*broker));
                     self.is_down(*broker) && end.is_some_and(|ended| ended.end != End::Stopped)
                 };
-                record()?.elr == brokers && brokers.iter().all(has_crashed)
+                record()?.elr == brokers
+                    && brokers.iter().all(has_crashed)
+                    && cluster.rules.on(Rule::UncleanShutdownLeavesElr)
             }
             SessionRuns => {
                 let has_successor = record()?.isr.iter().any(|member| !self.is_down(*member));
@@ -165,6 +165,7 @@ impl Checker<'_> {
             |id: BrokerId| matches!(self.command, "start" | "roll") && self.names(&id.to_string()) && !self.is_down(id);
         let is_back = || Some(is_started(broker()?));
         Some(match claim {
+            DroppedFromElr | NotEligible if self.may_elect_uncleanly(id()?) => false,
             DroppedFromElr => happened("left-elr", broker()?) && leader().is_none() && !self.is_down(broker()?),
             LeadsNothing => {
                 let all = self.user_partitions();
@@ -218,6 +219,16 @@ impl Checker<'_> {
                 self.first_difference(id()?, broker()?, leader()?) == number(message, "offset")
                     && number(message, "leader")? == i64::from(leader()?.0)
             }
+        })
+    }
+
+    pub(super) fn is_controller_running(&self) -> bool {
+        let cluster = self.cluster();
+        cluster.controllers().any(|id| {
+            let slot = cluster.slot(NodeId::Controller(id)).unwrap();
+            slot.node().is_some()
+                && !slot.paused
+                && (cluster.quorum.is_none() || cluster.active_controller() == Some(id))
         })
     }
 

@@ -9,6 +9,7 @@ use replication::log::metadata_record::PartitionRegistration;
 use replication::node::Node;
 use simulation::cluster::End;
 use simulation::network::Condition;
+use simulation::world::World;
 use view::board::ProblemKind;
 use view::ledger::{Fate, ProducerResult};
 use view::name;
@@ -151,7 +152,9 @@ impl Checker<'_> {
                 links.any(|it| it.connection.to == broker && it.unanswered.is_empty() != awaits_response)
                     && match &*message.id {
                         "problem-silent-request" => {
-                            number(message, "timeout")? > 0 && ends.any(|ended| ended.end == End::PowerLost)
+                            number(message, "timeout")? > 0
+                                && ends.any(|ended| ended.end == End::PowerLost)
+                                && (is_off || !self.is_reset_in_time(client, broker.broker()?)?)
                         }
                         _ => is_off && ends.next()?.end == End::PowerLost,
                     }
@@ -181,6 +184,13 @@ impl Checker<'_> {
             }
         };
         Some(holds && self.has_faults_of(message))
+    }
+
+    /// Whether a broker that has its power back ends a client's wait before the request times out.
+    fn is_reset_in_time(&self, client: NodeId, broker: BrokerId) -> Option<bool> {
+        let wait = self.cluster().silent_waits(client).into_iter().find(|it| it.broker == broker)?;
+        let is_over = |world: &World| world.cluster.silent_waits(client).iter().all(|it| it.broker != broker);
+        Some(self.left_alone(wait.until.since(self.cluster().now).0.saturating_sub(1), is_over).is_some())
     }
 
     fn has_faults_of(&self, message: &Message) -> bool {
@@ -258,7 +268,7 @@ impl Checker<'_> {
             }
             "problem-shutting-down" => {
                 let broker = BrokerId(number(clause, "broker")? as i32);
-                cluster.metadata()?.brokers[&broker].in_controlled_shutdown
+                cluster.metadata()?.brokers[&broker].in_controlled_shutdown && !self.is_down(broker)
             }
             "problem-unregistered" => self.has_restarted(BrokerId(number(clause, "broker")? as i32)),
             "problem-log-recovery" => {

@@ -5,12 +5,17 @@ use std::collections::BTreeSet;
 use explain::Message;
 use explain::narration::claim;
 use replication::base::id::{BrokerId, NodeId, RecordId};
+use replication::client::producer::RecordState;
 use replication::node::Node;
-use simulation::ground_truth::appends;
+use simulation::ground_truth::{BatchTruth, appends};
+use simulation::world::World;
 use view::board::{MessageKind, MessageView};
 use view::ledger::{Fate, ProducerResult};
 
 use super::{Checker, Fact, broker_of, brokers_of, is_set, number, word, words};
+
+/// The defaults of `max.block.ms` and `delivery.timeout.ms` together.
+const LONGEST_SEND_MICROS: u64 = 181_000_000;
 
 impl Checker<'_> {
     pub(super) fn of_record(&self, claim: claim::Record, message: &Message) -> Option<bool> {
@@ -76,19 +81,24 @@ impl Checker<'_> {
             InProducer => has_no_result()? && self.request_of_record().is_none(),
             SendFailed => matches!(told()?, ProducerResult::Failed { .. }),
             UndecidedWhy => word(message, "has_result")? == (!has_no_result()?).to_string(),
-            SetsOut => self.time - self.row()?.sent_at <= 1_000_000 && self.is_not_at_former_leader(),
+            SetsOut => {
+                self.time - self.row()?.sent_at <= 1_000_000
+                    && self.is_not_at_former_leader()
+                    && !self.lacks_leader()?
+            }
             NotWrittenYet => holders().is_none_or(|all| all.is_empty()) && self.is_not_at_former_leader(),
             AtFormerLeader | WaitsForFormerLeader => {
                 let (to, timeout) = self.request_of_record()?;
                 number(message, "broker")? == i64::from(to.0)
                     && leader()? != to
                     && number(message, "timeout").is_none_or(|told| told == timeout)
+                    && !self.is_responding(to)
             }
-            KeepsTrying => has_no_result()?,
+            KeepsTrying => has_no_result()? && self.gives_up_as_told(message),
             StillHasIt => has_no_result()? && cluster.node(self.process(&self.row()?.producer)?).is_some(),
             WaitsForFollowers => has_no_result()? && self.row()?.acks == "all",
             AnswersAtOnce => has_no_result()? && self.row()?.acks == "1",
-            WillSendOnce => has_no_result()? && self.row()?.acks == "0",
+            WillSendOnce => has_no_result()? && self.row()?.acks == "0" && self.gives_up_as_told(message),
             SentAstray => {
                 let to = if has_succeeded()? { self.batch()?.sent_to? } else { self.request_of_record()?.0 };
                 broker_of(message)? == to && leader()? != to
@@ -171,7 +181,12 @@ impl Checker<'_> {
             }
             SafeWhy => {
                 let is_everywhere = self.partition()?.1.isr.iter().all(|it| holders().unwrap().contains(it));
-                (is_set(message, "deleted") || is_committed()?) && (is_everywhere || !is_set(message, "everywhere"))
+                let offset = self.row()?.places.last()?.offset;
+                let is_unstable = self.last_stable_offset(self.partition()?.0).is_some_and(|it| it <= offset);
+                is_set(message, "deleted")
+                    || is_committed()?
+                        && (is_everywhere || !is_set(message, "everywhere"))
+                        && is_set(message, "is_unstable") == is_unstable
             }
             Replicating if is_set(message, "is_acknowledged") => {
                 holders()?.len() > 1 && has_succeeded()? && self.row()?.committed_at.is_none() && is_named()?
@@ -231,15 +246,53 @@ impl Checker<'_> {
         })
     }
 
-    pub(super) fn batch(&self) -> Option<simulation::ground_truth::BatchTruth> {
-        let id = RecordId { producer: self.cluster().client_named(&self.row()?.producer)?, n: self.row()?.n };
-        Some(self.world.truth.record(id)?.1?.into_owned())
+    fn record_id(&self) -> Option<RecordId> {
+        Some(RecordId { producer: self.cluster().client_named(&self.row()?.producer)?, n: self.row()?.n })
+    }
+
+    pub(super) fn batch(&self) -> Option<BatchTruth> {
+        self.batch_in(self.world)
+    }
+
+    pub(super) fn batch_in(&self, world: &World) -> Option<BatchTruth> {
+        Some(world.truth.record(self.record_id()?)?.1?.into_owned())
+    }
+
+    /// Whether the user's record is in its producer, which doesn't know the broker that leads its partition.
+    fn lacks_leader(&self) -> Option<bool> {
+        let id = self.record_id()?;
+        let Node::Producer(producer) = self.cluster().node(NodeId::Client(id.producer))? else { return None };
+        Some(match producer.record_state(id) {
+            Some(RecordState::Queued { partition, .. }) => {
+                let believed = producer.client().metadata.snapshot().leader(partition);
+                believed.is_none() || believed != self.cluster().registration(partition).and_then(|it| it.leader)
+            }
+            Some(RecordState::NotCalledYet | RecordState::WaitsForMetadata { .. }) => true,
+            Some(RecordState::InFlight { .. }) | None => false,
+        })
+    }
+
+    /// Whether a broker's response is on its way, and ends the attempt with the user's record when it arrives.
+    fn is_responding(&self, broker: BrokerId) -> bool {
+        let (from, producer) = (broker.to_string(), self.row().map(|row| &row.producer));
+        let outcome = |world: &World| self.batch_in(world).map(|it| (it.result, it.error_response));
+        let mut responses = self.board.messages.iter().filter(|it| it.kind == MessageKind::ProduceAnswer);
+        responses.any(|it| it.from == from && Some(&it.to) == producer)
+            && self.left_alone(100_000, |it| outcome(it) != outcome(self.world)).is_some()
+    }
+
+    /// If the producer is going to give up on the user's record, the sentence must name the limit. A record that gets
+    /// metadata within `max.block.ms` has `delivery.timeout.ms` from then on.
+    fn gives_up_as_told(&self, message: &Message) -> bool {
+        let told = word(message, "setting");
+        let end = self.left_alone(LONGEST_SEND_MICROS, |it| self.batch_in(it).is_some_and(|it| it.result.is_some()));
+        let limit = end.and_then(|it| it.truth.causes.failure_of(&self.batch_in(&it)?)?.setting);
+        limit.is_none_or(|limit| limit == "retries" || told.is_some_and(|told| told == limit || told == "max.block.ms"))
     }
 
     /// Where the logs of a partition hold the user's record, found by reading them.
     fn copies(&self) -> Option<Vec<(BrokerId, i64)>> {
-        let row = self.row()?;
-        let wanted = RecordId { producer: self.cluster().client_named(&row.producer)?, n: row.n };
+        let wanted = self.record_id()?;
         let mut copies = Vec::new();
         for (broker, log) in self.cluster().logs(self.partition()?.0) {
             for batch in log.batches_from(log.log_start_offset()) {

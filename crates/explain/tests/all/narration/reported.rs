@@ -1,0 +1,48 @@
+//! Runs in which a caption was once false or incomplete, checked far more densely than the random ones. The command
+//! line's tests read the same stories, and look for the right sentence.
+
+use view::session::SessionView;
+
+use super::menus::Dice;
+use super::random_acts::{Coverage, check_story};
+use crate::catalog::read;
+
+const SAMPLED_POSITIONS: usize = 100;
+const STORIES: [&str; 17] = [
+    "a_producer_looks_for_the_leader",
+    "a_stale_leader_acknowledges",
+    "acks_1_below_the_minimum",
+    "committed_records_are_lost",
+    "a_pause_stalls_three_partitions",
+    "an_earlier_failed_send_becomes_readable",
+    "the_lag_check_removes_a_dead_follower",
+    "any_replica_that_returns_is_elected",
+    "only_the_controller_reads_the_setting",
+    "a_producer_without_a_leader_gives_up",
+    "a_commit_behind_another_transaction",
+    "a_shrinking_reassignment",
+    "a_shorter_log_wins_an_election",
+    "a_new_leaders_high_watermark_is_lower",
+    "a_backoff_is_not_a_wait_for_a_response",
+    "a_restarted_broker_resets_at_once",
+    "stopped_brokers_are_not_shutting_down",
+];
+
+/// A story that was saved from free play has the visitor's acts after its caption.
+fn open(story: &str) -> SessionView {
+    let Some((caption, _)) = story.split_once("\nrun to ") else { return SessionView::open(story).unwrap() };
+    let mut view = SessionView::open(caption).unwrap();
+    view.act(view.session().begin().position, &story[caption.len()..]).unwrap();
+    view
+}
+
+#[test]
+fn every_caption_is_true_and_complete() {
+    let failures = Vec::from_iter(STORIES.iter().filter_map(|name| {
+        let view = &mut open(&read(&format!("crates/cli/tests/answers/{name}.story")));
+        let result =
+            check_story(view, "", &mut Dice::new(0), &mut Coverage::default(), [usize::MAX, SAMPLED_POSITIONS]);
+        result.err().map(|problem| format!("{name}: {problem}"))
+    }));
+    assert!(failures.is_empty(), "{}", failures.join("\n\n"));
+}
