@@ -63,6 +63,13 @@ it('a lost record is in the log that has it, and after its truncation only with 
   expect(textOf([producer as Shape])).toMatch(/D .*lost with acks=1 E ✓ written .* 1 lost/);
 });
 
+it("the producer's card doesn't blame the acks with which the set-up has sent its records", async () => {
+  const [{ shapes }] = await freePlay()('power-loss b1 b2 b3; run 12s; start b1 b2 b3; run 15s');
+  const card = textOf(partsOf(shapes, 'client').slice(0, 1));
+  expect(card).toMatch(/lost/);
+  expect(card).not.toMatch(/with acks=[01]/);
+});
+
 it("the producer's card keeps a lost record, however wide the later results are", async () => {
   const after = freePlay();
   await after(`produce orders value=v; run 2s; ${LOSS}; start b1; run 10s`);

@@ -42,11 +42,19 @@ type CardRecord = ListedRecord & { acks?: string; isPending?: boolean };
 const isPending = (told: ProducerView['told'], { name }: ListedRecord) =>
   !!told?.some((sent) => sent.name === name && (sent.result === 'waiting' || sent.result === 'retrying'));
 
+/** The visitor hasn't chosen the acks with which the set-up has sent a record, so its loss doesn't name them. */
+function withChosenAcks(record: ListedRecord, { acks, told }: ProducerView): CardRecord {
+  return told?.some(({ act, sentAt }) => act === (record.act ?? 0) && sentAt < 0) ? record : { ...record, acks };
+}
+
 /** The records that these producers list, in the order in which they were sent. */
 const recordsInOrder = (scope: Scope, producers: readonly ProducerView[]) =>
   producers
-    .flatMap(({ node, acks, told }) =>
-      listedRecords(scope, node).map((record) => ({ ...record, acks, isPending: isPending(told, record) })),
+    .flatMap((producer) =>
+      listedRecords(scope, producer.node).map((record) => ({
+        ...withChosenAcks(record, producer),
+        isPending: isPending(producer.told, record),
+      })),
     )
     .sort((a, b) => (a.act ?? 0) - (b.act ?? 0));
 
