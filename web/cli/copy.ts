@@ -8,6 +8,7 @@ import { isCopy } from './files';
 import { generatorsAbove, publishes } from './generators';
 import { folderFor, notPublished, sitesOfProject } from './public_folder';
 import { setupAdvice } from './setup_advice';
+import { print, printError } from './terminal';
 
 /**
  * Not copied: the README, of which site generators would make a page, and what a site does not need, such as types and
@@ -27,14 +28,14 @@ export function copy(given: string | undefined): void {
   const publisher = candidates.find((site) => publishes(site, path));
   const [site] = candidates;
   const published = publisher === undefined ? '' : `, which ${publisher.name} publishes`;
-  console.log(`Copied the playground to ${folder}${published}.`);
+  print(`Copied the playground to ${folder}${published}.`);
   if (site !== undefined && publisher === undefined) {
-    console.error(`Warning: ${notPublished(site, path, cwd)}.`);
+    printError(`Warning: ${notPublished(site, path, cwd)}.`);
     return;
   }
   if (site === undefined && !isPlain)
-    console.log('No known site generator was found here, so check that your site publishes it.');
-  console.log(`\n${setupAdvice(publisher, path)}`);
+    print('No known site generator was found here, so check that your site publishes it.');
+  print(`\n${setupAdvice(publisher, path)}`);
 }
 
 /** Whether this folder is served as it is. A bundler's project has an index.html too, but publishes only `public`. */

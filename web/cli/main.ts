@@ -8,6 +8,7 @@ import { check } from './check';
 import { copy } from './copy';
 import { PICTURE_HELP } from './picture_help';
 import { PLAN_HELP, plan } from './plan';
+import { print, printError } from './terminal';
 
 const HELP = `Usage:
   highwater-playground check [--update] [--strict] [--base PATH] PATTERN...
@@ -45,8 +46,8 @@ async function main(): Promise<number> {
     },
   });
   const [command, firstArgument, ...moreArguments] = positionals;
-  if (values.version) console.log(version);
-  else if (values.help || command === 'help') console.log(HELP);
+  if (values.version) print(version);
+  else if (values.help || command === 'help') print(HELP);
   else if (command === 'check' && firstArgument !== undefined)
     return checkAndReport([firstArgument, ...moreArguments], values);
   else if (command === 'record' && firstArgument !== undefined)
@@ -68,21 +69,20 @@ async function checkAndReport(
   const count = (n: number, singular: string, plural = `${singular}s`) => `${n} ${n === 1 ? singular : plural}`;
   const marked = warnings.map((warning) => ({ ...warning, message: `warning: ${warning.message}` }));
   for (const { file, line, column, message } of [...skipped, ...marked, ...problems])
-    console.log(`${file}:${line}:${column}: ${message}`);
-  for (const file of updated) console.log(`${file}: updated`);
+    print(`${file}:${line}:${column}: ${message}`);
+  for (const file of updated) print(`${file}: updated`);
   const found = count(problems.length, 'problem') + (marked.length > 0 ? `, ${count(marked.length, 'warning')}` : '');
-  console.log(`${count(stories, 'story', 'stories')} in ${count(files, 'file')}, ${found}`);
+  print(`${count(stories, 'story', 'stories')} in ${count(files, 'file')}, ${found}`);
   if (problems.length > 0) return 1;
   if (stories === 0) {
-    console.log('Expected a ```highwater fence, a <highwater-playground> or a .story file.');
+    print('Expected a ```highwater fence, a <highwater-playground> or a .story file.');
     return 1;
   }
-  if (update && updated.length === 0)
-    console.log('Nothing to update. To record a story in a page, end it with a --- line.');
+  if (update && updated.length === 0) print('Nothing to update. To record a story in a page, end it with a --- line.');
   return 0;
 }
 
 process.exitCode = await main().catch((error: Error) => {
-  console.error(error.message);
+  printError(error.message);
   return 2;
 });

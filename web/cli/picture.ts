@@ -28,6 +28,7 @@ import { PICTURE_HELP } from './picture_help';
 import { loadStory } from './picture_story';
 import { Rasteriser } from './rasteriser';
 import { renderSweep } from './sweep_picture';
+import { print, printError } from './terminal';
 
 const stringOption = { type: 'string' } as const;
 const options = {
@@ -123,7 +124,7 @@ export async function pictureCommand(args: string[]): Promise<number> {
     sweep = namesNoMoment ? recordSweep(engine, text) : null;
   } catch (error) {
     if (!isStoryError(error)) throw error;
-    console.error(`${source}:${line + error.line}:${error.column}: ${error.reason}`);
+    printError(`${source}:${line + error.line}:${error.column}: ${error.reason}`);
     return 1;
   }
   const camera = new RunCamera(engine, run, title);
@@ -131,7 +132,7 @@ export async function pictureCommand(args: string[]): Promise<number> {
   const file = await drawFile(subject, sweep, request);
   mkdirSync(dirname(request.out), { recursive: true });
   writeFileSync(request.out, file);
-  console.log(`${request.out}: ${Math.ceil(file.length / 1000)} KB`);
+  print(`${request.out}: ${Math.ceil(file.length / 1000)} KB`);
   return 0;
 }
 
@@ -203,7 +204,7 @@ async function drawFile(
       : await encodeGif(englishWords, frames, { theme, width, rasterise, onProgress: printProgress });
   const missing = rasteriser.findMissingCharacters(drawnCharacters);
   if (missing.length > 0)
-    console.error(`No font has ${missing.slice(0, 20).join(' ')}, so they appear as boxes. Add one with --font FILE.`);
+    printError(`No font has ${missing.slice(0, 20).join(' ')}, so they appear as boxes. Add one with --font FILE.`);
   return file;
 }
 

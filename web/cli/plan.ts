@@ -8,6 +8,7 @@ import { initSync, plan as runPlanner } from '../engine/planner.js';
 import { packageUrl } from '../src/engine/package_url';
 import { decodeText } from '../src/text/file_text';
 import type { PlanReport, PlanRequest } from '../types/plan';
+import { escaped } from './terminal';
 
 export const PLAN_HELP = `  highwater-playground plan [FILE...] [QUESTION] [--ignore-topic PATTERN] [--json] [--full]
       Reads output from Kafka's tools (from standard input if no file is given), and answers one question or all.
@@ -69,12 +70,12 @@ export async function plan(args: string[]): Promise<number> {
   );
   initSync({ module: readFileSync(new URL(packageUrl('../highwater-playground.planner.wasm'))) });
   const report: PlanReport = JSON.parse(runPlanner(JSON.stringify(values), text, isReadable));
-  process.stderr.write(report.stderr);
+  process.stderr.write(escaped(report.stderr));
   // A command such as `head` may close the pipe early. That is ignored, so that the exit status still gives the answer.
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') throw error;
   });
-  process.stdout.write(report.stdout);
+  process.stdout.write(escaped(report.stdout));
   return report.status;
 }
 

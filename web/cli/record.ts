@@ -14,6 +14,7 @@ import { recordStory } from './recorder';
 import { nameForPage, type RecordingName } from './recording_names';
 import { SourceFile } from './source_file';
 import { directAddress, isRemoteOrComputed, resolveStorySrc, servedFile } from './story_src';
+import { print } from './terminal';
 
 interface Job {
   /** The file that has the story. */
@@ -37,9 +38,9 @@ const placeOf = (path: string, lineIndex: number) => `${relative('.', path)}:${l
 /** Resolves to the exit status. */
 export async function record(patterns: readonly string[], base?: string): Promise<number> {
   const { jobs, namings, notes } = new Plan(findAllFiles(patterns, process.cwd()), base);
-  for (const note of notes) console.log(note);
+  for (const note of notes) print(note);
   if (jobs.size === 0 && notes.length === 0) {
-    console.log('Expected a .story file, or a <highwater-playground> with a story of its own.');
+    print('Expected a .story file, or a <highwater-playground> with a story of its own.');
     return 1;
   }
   const engine = startEngine();
@@ -53,14 +54,14 @@ export async function record(patterns: readonly string[], base?: string): Promis
     } catch (error) {
       if (error instanceof WebAssembly.RuntimeError) throw error;
       const { line, reason } = isStoryError(error) ? error : { line: 1, reason: (error as Error).message };
-      console.log(`${placeOf(path, story.line + line - 1)}: ${isOptional ? 'not recorded: ' : ''}${reason}`);
+      print(`${placeOf(path, story.line + line - 1)}: ${isOptional ? 'not recorded: ' : ''}${reason}`);
       if (!isOptional) status = 1;
       continue;
     }
     mkdirSync(dirname(out), { recursive: true });
     writeFileSync(out, content);
     written.add(out);
-    console.log(`${relative('.', out)}: ${Math.ceil(content.length / 1000)} KB`);
+    print(`${relative('.', out)}: ${Math.ceil(content.length / 1000)} KB`);
   }
   writeNames(namings.filter(({ file }) => written.has(file)));
   return status;
@@ -73,7 +74,7 @@ function writeNames(namings: readonly Naming[]): void {
   for (const [page, addresses] of byPage) {
     page.write(recordingEdits(page, addresses));
     const attributes = [...addresses.values()].map((address) => `recording="${address}"`);
-    console.log(`${relative('.', page.path)}: set ${attributes.join(', ')}`);
+    print(`${relative('.', page.path)}: set ${attributes.join(', ')}`);
   }
 }
 

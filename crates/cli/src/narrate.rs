@@ -7,6 +7,7 @@ use view::board::viewport::Viewport;
 use view::session::SessionView;
 
 use crate::input::read_story;
+use crate::output::on_one_line;
 use crate::play::{StoryArgs, parse};
 
 /// The most moments (steps worth showing) that are narrated after one act. Of more, evenly spaced ones are chosen,
@@ -22,7 +23,8 @@ pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
     let mut timeline = view.timeline(/* from position */ 0);
     timeline.acts.retain(|act| act.is_incidental.is_none());
     let catalog = Catalog::english();
-    let print_changes = |all: &[Message]| all.iter().for_each(|it| outln!("{:12}- {}", "", catalog.format(it)));
+    let sentence = |message: &Message| on_one_line(&catalog.format(message));
+    let print_changes = |all: &[Message]| all.iter().for_each(|it| outln!("{:12}- {}", "", sentence(it)));
     if timeline.acts.is_empty() {
         view.seek(timeline.end.position);
         match &changes_since_begin(&mut view)[..] {
@@ -33,8 +35,7 @@ pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
             }
         }
     }
-    let format_all =
-        |messages: &[Message]| Vec::from_iter(messages.iter().map(|message| catalog.format(message))).join(" ");
+    let format_all = |messages: &[Message]| Vec::from_iter(messages.iter().map(sentence)).join(" ");
     for (index, act) in timeline.acts.iter().enumerate() {
         outln!("{}{}  {}", if index == 0 { "" } else { "\n" }, format_time(act.time), act.line);
         let last = timeline.acts.get(index + 1).map_or(timeline.end.position, |next| next.position - 1);

@@ -11,6 +11,7 @@ use view::timeline::{Place, TimelinePart};
 use view::why::{Concern, Question};
 
 use crate::input::read_story;
+use crate::output::on_one_line;
 use crate::play::parse;
 use crate::suggestions::unknown_name_error;
 
@@ -65,10 +66,14 @@ pub fn run(args: &Args) -> Result<(), String> {
     let answers = ask_all(&mut session, questions);
     for (question, answer) in &answers {
         let partition = explain::why::partition_of(question).map_or(String::new(), |name| format!("{name}: "));
-        outln!("\n{partition}{}", catalog.format(&answer.title));
+        outln!("\n{partition}{}", on_one_line(&catalog.format(&answer.title)));
         if let Some((cause, details)) = answer.summary.split_first() {
             let fix = fix(&mut session, question).map_or_else(Vec::new, |fix| fix.sentences);
-            [cause].into_iter().chain(&fix).chain(details).for_each(|it| outln!("  {}", catalog.format(it)));
+            [cause]
+                .into_iter()
+                .chain(&fix)
+                .chain(details)
+                .for_each(|it| outln!("  {}", on_one_line(&catalog.format(it))));
         }
         let has_both = !answer.summary.is_empty() && !answer.chain.is_empty();
         if has_both {
@@ -86,7 +91,7 @@ pub fn run(args: &Args) -> Result<(), String> {
 /// Prints one cause a line. A step's `branches` are causes that hold at the same time, and become items of a list.
 fn print_chain(catalog: &Catalog, chain: &[Step], first_indent: &str, indent: &str) {
     for (index, step) in chain.iter().enumerate() {
-        outln!("{}{}", if index == 0 { first_indent } else { indent }, catalog.format(&step.message));
+        outln!("{}{}", if index == 0 { first_indent } else { indent }, on_one_line(&catalog.format(&step.message)));
         for branch in &step.branches {
             print_chain(catalog, branch, &format!("{indent}- "), &format!("{indent}  "));
         }

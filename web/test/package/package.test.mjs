@@ -88,6 +88,15 @@ test('quoted, commented and excluded examples are not run', async () => {
   assert.deepEqual([stories, problems, skipped.length], [1, [], 1]);
 });
 
+test('control characters are printed as escapes', () => {
+  const cwd = folderWith({ 'a.story': `${story}\n\x1b[2J\n` });
+  for (const args of [['check', 'a.story'], ['record', 'a.story'], ['picture', 'a.story'], ['\x1b[2J']]) {
+    const { stdout, stderr } = command(cwd, ...args);
+    assert.match(stdout + stderr, /\\u001b\[2J/, args[0]);
+    assert.ok(!(stdout + stderr).includes('\x1b'), args[0]);
+  }
+});
+
 test('attributes that lead nowhere fail, and a story file is run once', async () => {
   const good = ['src="a%20b.story" at="two"', 'src="/c.story" at="3ms"', 'story="replication_factor_one"'];
   const bad = ['src="none.story"', 'story="none"', 'src="a b.story" at="three"', 'link="#v1.cut"'];

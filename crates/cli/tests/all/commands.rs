@@ -289,3 +289,23 @@ fn find_loss_tells_a_loss_from_none_and_from_an_error_by_its_status() {
         assert_eq!(status, Some(2), "{wrong:?}: {output}");
     }
 }
+
+#[test]
+fn control_characters_are_printed_as_escapes() {
+    let story =
+        "cluster brokers=1\ntopic orders\nbegin\nproduce orders key=\"\\u001b[2J\\n\\u009b\" value=\"\x07\"\nrun 1s\n";
+    let wrong = "cluster brokers=1\n\x1b[2J\n";
+    for (arguments, input) in [
+        (&["explain", "-"][..], story),
+        (&["why", "-", "orders-0", "0"], story),
+        (&["why", "-", "\x1b[2J"], story),
+        (&["run", "-"], wrong),
+        (&["check", "\x1b[2J.story"], ""),
+        (&["\x1b[2J"], ""),
+    ] {
+        let (_, output) = highwater(arguments, input.as_bytes());
+        let has_control = output.chars().any(|it| it.is_control() && it != '\n');
+        assert!(!has_control && (output.contains("\\u001b[2J") || input.is_empty()), "{arguments:?}: {output:?}");
+    }
+    assert!(highwater(&["explain", "-"], story.as_bytes()).1.contains("\\u001b[2J\\u000a\\u009b"));
+}
