@@ -48,14 +48,14 @@ narration-pause-text = This is what a long GC pause looks like. { COUNT($nodes) 
 }
 narration-resume = You resumed { NODE($nodes) }.
 narration-resume-text = { COUNT($nodes) ->
-    [1] The broker's metadata dates from before the pause. Watch how it finds out what has changed.
-   *[other] The brokers' metadata dates from before the pause. Watch how they find out what has changed.
+    [1] The broker resumes with its metadata from before the pause. Watch how it finds out what has changed.
+   *[other] The brokers resume with their metadata from before the pause. Watch how they find out what has changed.
 }
 narration-power-loss = { SUBJECT($nodes) } lost power, so any unflushed records are gone.
-narration-power-loss-text = Kafka rarely flushes to disk, and relies on replication for durability. Unlike a crash, a
-    power loss closes no connections, so clients have to wait for a timeout.
-narration-power-loss-when-down-text = Kafka rarely flushes to disk, and relies on replication for durability. The
-    process had already closed its connections, so nothing changes for clients.
+narration-power-loss-text = By default, Kafka rarely flushes to disk, and relies on replication for durability. Unlike
+    a crash, a power loss closes no connections, so clients have to wait for a timeout.
+narration-power-loss-when-down-text = By default, Kafka rarely flushes to disk, and relies on replication for
+    durability. The process had already closed its connections, so nothing changes for clients.
 narration-lose-disk = { COUNT($nodes) ->
     [1] { SUBJECT($nodes) } lost its disk and all the data on it.
    *[other] { SUBJECT($nodes) } lost their disks and all the data on them.
@@ -105,7 +105,7 @@ narration-cut = You cut the network { $link }.
 narration-cut-text = Neither side is notified. Nothing gets through until the link is restored.
 narration-heal = You healed the network { $link }.
 narration-heal-text = The model delivers any waiting messages at once. Real TCP would wait for its next retransmission.
-narration-goes-on = Any waiting messages are now delivered.
+narration-goes-on = Any waiting messages are now delivered, unless the link is also cut.
 narration-slow = { $by ->
     [0] Messages { $link } are no longer delayed.
    *[other] Messages { $link } now take { DURATION($by) } longer.
@@ -154,7 +154,10 @@ narration-rate-text = { $every ->
    *[other] Watch whether the replicas can keep up.
 }
 narration-consume = You told { NODE($node) } to read { $name }.
-narration-consume-text = A consumer can only read up to the high watermark.
+narration-consume-text = { $reads_committed ->
+    [true] A read_committed consumer can only read up to the last stable offset.
+   *[false] A consumer can only read up to the high watermark.
+}
 narration-commit = You asked { NODE($node) } to commit its offset.
 narration-commit-text = It can resume from there after a restart. A group's commit takes effect once it's replicated in
     __consumer_offsets.
@@ -223,9 +226,25 @@ narration-min-isr-text = { $holds_high_watermark ->
         the replication factor is lower, every replica must be in sync.
 }
 narration-config-text = Each broker applies the change once it has fetched the new metadata.
+narration-config-controller-text = { $is_ignored ->
+    [true] The KRaft controller of this Kafka version accepts the setting, but ignores it.
+   *[false] Only the controller reads this setting, when it has to elect a leader.
+}
 narration-move = You asked to move { $name } to { broker-list }.
 narration-move-several = You asked to move { $count } partitions.
-narration-move-text = The new replicas copy the log first. Once they're in the ISR, the old ones are removed.
+narration-move-text = { $adds ->
+    [true] { $removes ->
+        [true] The new replicas copy the log first. { $waits_for_kept ->
+            [true] The reassignment removes the old ones once the new replicas and those it keeps are in the ISR.
+           *[false] Once they're in the ISR, the old ones are removed.
+        }
+       *[false] The new replicas copy the log, and then join the ISR.
+    }
+   *[false] { $waits_for_kept ->
+        [true] There are no new replicas. The reassignment waits until every replica it keeps is in the ISR.
+       *[false] There are no new replicas, so nothing has to be copied.
+    }
+}
 narration-moved = Partition { $name } is now on { broker-list }.
 narration-moved-text = The reassignment is complete. The first replica is the preferred leader.
 narration-not-moved = Partition { $name } was already on { broker-list }.
@@ -233,7 +252,7 @@ narration-nothing-moved = Nothing was moved.
 narration-log-dirs-ignored = The plan's log_dirs are not modelled, because each broker here has only one disk.
 narration-cancel-move = You asked to cancel the reassignment of { $name }.
 narration-cancel-several = You asked to cancel the reassignment of { $count } partitions.
-narration-cancel-move-text = The new replicas are removed, and the original ones stay.
+narration-cancel-move-text = Any new replicas are removed, and the original ones stay.
 
 ## The rest of the cluster
 
@@ -354,8 +373,10 @@ narration-txn-failed-text = It can't be committed.
 narration-txn-ending = { SUBJECT($node) } is ending its transaction.
 narration-txn-ending-text = The coordinator records the decision first, and then has a marker written to each partition.
 narration-txn-committed = The transaction has been committed.
-narration-txn-committed-text = No consumers are blocked. A commit marker takes up one offset in each partition that the
-    transaction wrote to.
+narration-txn-committed-text = { $held ->
+    [none] No consumers are blocked.
+   *[other] However, read_committed consumers of { $held } still have to wait for an unfinished transaction.
+} A commit marker takes up one offset in each partition that the transaction wrote to.
 narration-txn-aborted = The transaction has been aborted.
 narration-txn-aborted-text = The aborted records stay in the log, but read_committed consumers skip them.
 narration-txn-ready = { SUBJECT($node) } is ready.

@@ -273,8 +273,8 @@ narration-rack-replicas = { $partitions ->
 narration-rack-too-few = Without { broker-list }, { $partition } loses { $inside } of its { $replicas } replicas,
     leaving fewer than the { $needed } that acks=all requires (min.insync.replicas).
 narration-split = You split the network, with { NODE($side) } on one side and { NODE($other) } on the other.
-narration-split-text = No traffic gets through between the two sides. A process that isn't on either side can still
-    reach both.
+narration-split-text = No traffic gets through between the two sides. A process that isn't on either side isn't
+    affected.
 narration-split-controller = { COUNT($brokers) ->
     [0] The split doesn't cut any broker off from { NODE($node) }, the active controller.
    *[other] { CAPITALIZE(broker-list) } can't reach { NODE($node) }, the active controller.

@@ -33,6 +33,10 @@ narration-awaited = { COUNT($brokers) ->
     [0] The controller is waiting for an eligible replica.
    *[other] The controller is waiting for broker { JOIN($brokers, separator: " or ") }.
 }
+narration-any-replica = { $is_running ->
+    [true] Unclean elections are allowed, so the controller will elect a running replica at its next periodic check.
+   *[false] Unclean elections are allowed, so the controller will elect any replica that returns.
+}
 narration-election-pending = Broker { $broker }, the last known leader, is running again, but the controller may not
     hold an election until its next periodic check.
 narration-elr-crashed = { COUNT($brokers) ->
@@ -63,6 +67,8 @@ narration-elected-last-known = No replica was known to be complete, so the last 
 narration-elected-from-elr = Broker { $broker } wasn't in sync, but it was still eligible to lead, because nothing had been
     committed without it.
 narration-elected-preferred = Broker { $broker } is the preferred leader, the first replica in the assignment.
+narration-shorter-log-won = Broker { $broker } had a shorter log{ narration-for-partition } than { broker-list }, but the
+    first live member of the ISR in the assignment wins.
 narration-others-keep-leaders = { $partitions ->
     [1] Leadership is per partition, so the other one keeps its leader.
    *[other] Leadership is per partition, so the other { $partitions } keep their leaders.
@@ -95,7 +101,8 @@ narration-too-few = { $holds_high_watermark ->
 narration-min-isr-out-of-reach = min.insync.replicas={ $configured } is higher than the replication factor of
     { $partition }, which is { $replicas }, and this version of Kafka doesn't cap it.
 narration-unnoticed = { narration-brokers-are } down, but still in the ISR{ narration-of-partition }.
-narration-unnoticed-why = Committing a record takes every in-sync replica, and the controller only removes one when its session expires.
+narration-unnoticed-why = Committing a record takes every in-sync replica, and a dead one stays in the ISR until its
+    session expires or the leader's lag check removes it.
 narration-left-isr = { narration-brokers-are } no longer in sync{ narration-for-partition }.
 narration-left-isrs = { COUNT($brokers) ->
     [1] Broker { $brokers } is no longer in sync for { $partitions } partitions.
@@ -187,12 +194,14 @@ narration-wiped-why = { $by_power_loss ->
 ## The user's record. Its $name is its key, or a letter.
 
 narration-sets-out = Your record is on its way to the leader.
+narration-looks-for-leader = The producer is looking for the leader.
 narration-under-way = Record { $name } is being written.
 narration-not-written-yet = The leader doesn't have your record yet.
 narration-at-former-leader = Your record is stuck in a request to broker { $broker }, which isn't the leader.
 narration-sent-astray = Your record was sent to broker { $broker }, which is no longer the leader.
 narration-waits-for-former-leader = The producer waits up to { DURATION($timeout) } ({ $setting }) for broker { $broker } to
     respond before it tries the leader.
+narration-stale-leader-acknowledges = The stale leader, broker { $broker }, is acknowledging the record anyway.
 narration-outdated-leader = The producer still thinks broker { $broker } is the leader.
 narration-outdated-leader-text = Producers aren't told about elections. They find out from a rejected write or from
     fresh metadata.
@@ -273,9 +282,14 @@ narration-safe = { $deleted ->
 }
 narration-safe-why = { $deleted ->
     [true] The leader's log now starts at a later offset.
-   *[false] { $everywhere ->
-        [true] Every in-sync replica has the record, so the high watermark has moved past it and consumers can read it.
-       *[false] The high watermark has moved past the record, so consumers can read it.
+   *[false] { $is_unstable ->
+        [true] The high watermark has moved past the record, but read_committed consumers still have to wait for an
+            earlier transaction.
+       *[false] { $everywhere ->
+            [true] Every in-sync replica has the record, so the high watermark has moved past it and consumers can read
+                it.
+           *[false] The high watermark has moved past the record, so consumers can read it.
+        }
     }
 }
 narration-answer-gets-lost = The next response to the producer will be lost in transit.
@@ -315,12 +329,17 @@ narration-keeps-retrying = Nothing was written, and the producer keeps retrying.
 narration-send-failed = The producer failed to send your record.
 narration-gave-up = The producer has given up on your record.
 narration-gave-up-why = No attempt succeeded in time, so the producer reports a failure to the application.
-narration-failed-but-readable = The send of record { $name } failed, yet consumers can now read it.
+narration-failed-but-readable = { $is_named ->
+    [true] The send of record { $name } failed, yet consumers can now read it.
+   *[false] Consumers can now read records whose sends had failed.
+}
 narration-resending-duplicates = A failed send can still be in the log, so sending it again would create a duplicate.
 narration-failed-but-stored = Record { $name } is in the log, although its send failed, so it may still be committed.
 narration-no-leader-for-record = There is no leader to accept your record.
-narration-keeps-trying = The producer holds on to the record and retries until a leader responds.
-narration-will-send-once = With acks=0, the producer sends the record only once and won't notice if it doesn't arrive.
+narration-keeps-trying = { $setting ->
+    [none] The producer holds on to the record until it finds a leader.
+   *[other] The producer holds on to the record while it looks for a leader, but gives up when { $setting } expires.
+}
 narration-sent-once = With acks={ $acks }, the producer won't resend the record.
 narration-undecided = It's too early to tell whether record { $name } will survive.
 narration-undecided-why = { $has_result ->
@@ -386,6 +405,23 @@ narration-records-lost = { $records ->
     [1] One record{ narration-for-partition } is lost.
    *[other] { SPELLED($records) } records{ narration-for-partition } are lost.
 }
+# $committed of the $records were sent with acks=all. $is_more: others were lost before.
+narration-committed-lost = { $is_named ->
+    [true] Record { $name } is lost, although it was
+   *[false] { SPELLED($records) }{ $is_more ->
+        [true] { " " }more
+       *[false] { "" }
+    } { $records ->
+        [1] record{ narration-for-partition } is lost, although it was
+       *[other] records{ narration-for-partition } are lost, { $is_all ->
+            [true] although they were
+           *[false] { $committed ->
+                [1] including one that was
+               *[other] including { $committed } that were
+            }
+        }
+    }
+} committed with acks=all.
 narration-unacknowledged-lost = { $is_named ->
     [true] Record { $name } is lost, but it was
    *[false] { $records ->
@@ -577,6 +613,14 @@ narration-steady = The producer is sending { $rate ->
    *[other] { " " }to { $partitions } partitions.
 }
 narration-steady-acks = The producer is using acks={ $acks }.
+# $broker is none if the partitions have different leaders.
+narration-steady-unprotected = With acks={ $acks }, writes to { problem-partitions } are still accepted, { $is_alone ->
+    [true] { $broker ->
+        [none] but only their leader has them.
+       *[other] but only broker { $broker } has them.
+    }
+   *[false] although too few replicas are in sync.
+}
 narration-steady-back = { COUNT($nodes) ->
     [1] { SUBJECT($nodes) } is back { narration-steady-sync }.
    *[other] { SUBJECT($nodes) } are back { narration-steady-sync }.

@@ -162,9 +162,11 @@ why-sender-gone = The process of { NODE($producer) } that sent the record has ex
 
 why-high-watermark-is-smallest = The high watermark is the lowest log end offset among the replicas the leader waits
     for, currently brokers { AND($brokers) }. As far as the leader knows, their log end offsets are { AND($positions) }.
-why-high-watermark-does-not-go-back = The high watermark doesn't move backwards, so it will stay at { $high_watermark }
-    until brokers { AND($brokers) } have each passed that offset. These are their log end offsets, as far as the leader
-    knows: { $positions }.
+why-high-watermark-started-lower = The high watermark was { $committed } and is now { $high_watermark }, because a new
+    leader starts from the last value it knew. The records below offset { $committed } are still committed.
+why-high-watermark-does-not-go-back = This leader never lowers its high watermark, so it will stay at
+    { $high_watermark } until brokers { AND($brokers) } have each passed that offset. These are their log end offsets,
+    as far as the leader knows: { $positions }.
 why-high-watermark-frozen = The high watermark is stuck at { $high_watermark } because the ISR contains only
     { $members ->
     [1] broker { $isr }
@@ -253,7 +255,7 @@ why-connection-half-open = { SUBJECT($to) } lost power without closing the conne
     be no response.
 why-connection-unanswered = { SUBJECT($to) } has no power, so it neither accepts nor refuses the connection from
     { NODE($from) }.
-why-connection-reset = { SUBJECT($to) } has restarted, and will reset the connection when TCP next retransmits on it.
+why-connection-reset = { SUBJECT($to) } has restarted, and will reset the connection when the next packet arrives on it.
     { SUBJECT($from) } will find out within { DURATION($arrives_in) }.
 why-gives-up = { SUBJECT($node) } will time out and close the connection in { DURATION($ends_in) } ({ $setting }).
 why-tries-again = { $setting ->
@@ -762,6 +764,8 @@ why-txn-ongoing = The producer hasn't committed or aborted yet. The transaction 
     that.
 why-txn-timed-out = The transaction has exceeded transaction.timeout.ms. The coordinator will abort it at its next
     check, provided it can write to __transaction_state.
+why-txn-aborted-on-timeout = The coordinator, broker { $coordinator }, aborted the transaction because it had been open
+    for longer than { DURATION($limit) } (transaction.timeout.ms).
 why-txn-marker-pending = { $commits ->
     [true] The coordinator, broker { $coordinator }, has decided to commit.
    *[false] The coordinator, broker { $coordinator }, has decided to abort.
@@ -911,6 +915,7 @@ why-spent-until-append = waiting for the leader to append it
 why-spent-replicating = waiting to be replicated and committed (acks=all)
 why-spent-until-election = waiting for a new leader to be elected
 why-spent-until-retry = waiting for the producer to resend it to the new leader
+why-spent-backing-off = backing off in the producer after a failed attempt (retry.backoff.ms)
 why-spent-until-answer = waiting for a response to reach the producer
 why-awaited-producer-id = The producer had to get a producer ID first.
 why-awaited-metadata = The producer had to fetch the topic's metadata first.
@@ -959,6 +964,7 @@ why-auto-created = { SUBJECT($client) } asked for the topic before it existed, s
 why-assigned-before-run = The assignment wasn't set by any request in this run, so there is no record of who chose it.
 why-replicas-stay = Kafka never moves replicas automatically, even when a broker fails or is added. Moving one requires
     a reassignment.
+why-not-replaced = Kafka doesn't replace the replicas of a broker that is down, unless you reassign them.
 why-on-fenced-broker = Broker { $broker } is fenced but still registered, so it keeps its replicas. It can even be
     assigned new ones if there aren't enough other brokers.
 why-only-replica = The only replica of { $partition } is on broker { $broker } (replication factor 1), so no other

@@ -132,7 +132,7 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
         statements: [headline, text].concat(),
         subjects,
         // Steady sending shows the whole cluster.
-        partition: partition.filter(|_| situation.steady.is_none()),
+        partition: if situation.steady.is_none() { partition } else { None },
         changes: changes::list(situation),
         record: situation.record.as_ref().map(|it| SentId { producer: it.producer.clone(), n: it.id.n }),
         is_quick: is_hurried && is_about_record || urgent.is_none() && pace::is_brief_request(situation),
@@ -148,6 +148,7 @@ fn facts(situation: &Situation<'_>, is_hurried: bool) -> Vec<Fact> {
         loss::lost(situation),
         loss::restored(situation),
         record::harm(situation),
+        application::readable(situation),
         application::failure(situation),
         capacity::halt(situation),
         raft::halt(situation),
@@ -158,7 +159,8 @@ fn facts(situation: &Situation<'_>, is_hurried: bool) -> Vec<Fact> {
     ];
     let mut facts = Vec::from_iter(harms.into_iter().flatten());
     facts.extend(outcome(situation, &facts, is_hurried));
-    let outages = outage::facts(situation, &facts);
+    let mut outages = outage::facts(situation, &facts);
+    outages.extend(traffic::unprotected(situation, &facts));
     let asides = asides(situation, facts.iter().find(|it| it.role == Role::Outcome));
     facts.into_iter().chain(outages).chain(asides).collect()
 }
@@ -166,6 +168,7 @@ fn facts(situation: &Situation<'_>, is_hurried: bool) -> Vec<Fact> {
 /// What the act has led to: for an act on a client, what that client does. Otherwise the election, or else the newest
 /// change of an ISR, or else the act itself.
 fn outcome(situation: &Situation<'_>, harms: &[Fact], is_hurried: bool) -> Option<Fact> {
+    let is_roll = matches!(situation.command(), Command::Roll { .. });
     lesson::end_of_tour(situation)
         .or_else(|| txn::outcome(situation))
         .or_else(|| group::outcome(situation))
@@ -174,7 +177,7 @@ fn outcome(situation: &Situation<'_>, harms: &[Fact], is_hurried: bool) -> Optio
         .or_else(|| raft::without_controller(situation))
         .or_else(|| capacity::recovery(situation))
         // A broker's return is newer than the election at its shutdown.
-        .or_else(|| restart::outcome(situation).filter(|_| matches!(situation.command(), Command::Roll { .. })))
+        .or_else(|| if is_roll { restart::outcome(situation) } else { None })
         .or_else(|| election::outcome(situation, /* of_internal_topics */ false))
         .or_else(|| restart::outcome(situation))
         .or_else(|| act::rejection::fact(situation))
@@ -218,6 +221,7 @@ pub fn captions_merge(view: &mut SessionView, earlier: u64, later: u64) -> bool 
         view.seek(position);
         Some((view.session().history().world().cluster.now, narrate(view, Audience::Page)?))
     };
-    let both = caption_at(earlier).zip(caption_at(later)).filter(|_| earlier <= later);
-    both.is_some_and(|((since, first), (now, second))| second.merges_with(&first, now.since(since).0 as i64))
+    let both = caption_at(earlier).zip(caption_at(later));
+    earlier <= later
+        && both.is_some_and(|((since, first), (now, second))| second.merges_with(&first, now.since(since).0 as i64))
 }

@@ -11,14 +11,17 @@ mod relevance;
 mod repeats;
 mod summary;
 
-use replication::base::id::RecordId;
+use replication::base::id::{NodeId, RecordId};
 use serde::Serialize;
 use simulation::cluster::Cluster;
-use view::problem::{Problem, ProblemKind};
+use simulation::txn;
+use view::problem::send::Failures;
+use view::problem::{Detail, Problem, ProblemKind};
 use view::record::name::Names;
 use view::session::SessionView;
 use view::why::delivery::DeliveryFact;
 use view::why::read::has_no_event;
+use view::why::transaction::TxnFact;
 use view::why::{Cause, Fact, Question};
 
 use crate::{Message, records};
@@ -106,7 +109,19 @@ pub(crate) fn sentence(fact: &Fact) -> Message {
     cause::message(fact, &Records::default())
 }
 
-fn in_full(view: &SessionView, question: &Question, problems: &[Problem], chain: &[Cause]) -> Answer {
+/// The timeout of its transaction, if that has made a producer's sends fail. The problem only has the error.
+fn transaction_timeout(view: &mut SessionView, problem: &Problem) -> Option<Message> {
+    let Detail::Failures(Failures { newest, .. }) = problem.detail else { return None };
+    let cluster = &view.session().history().world().cluster;
+    txn::transactional_id(cluster, newest.producer)?;
+    let producer = view::name::node(cluster, NodeId::Client(newest.producer));
+    let chain = view.why(&Question::Acknowledgement { producer, n: newest.n });
+    let mut all = chain.iter().chain(chain.iter().flat_map(|it| &it.branches).flat_map(|it| &it.chain));
+    all.find(|it| matches!(it.fact, Fact::Transaction { fact: TxnFact::TimedOut { .. } })).map(|it| sentence(&it.fact))
+}
+
+fn in_full(view: &mut SessionView, question: &Question, problems: &[Problem], chain: &[Cause]) -> Answer {
+    let timeout = problems.iter().find_map(|problem| transaction_timeout(view, problem));
     let history = view.session().history();
     let names = Names::new(history).for_sentences();
     let own = match question {
@@ -126,7 +141,8 @@ fn in_full(view: &SessionView, question: &Question, problems: &[Problem], chain:
     let title =
         problems.first().and_then(|problem| question::heading_of_summary(question, problem.kind, first, &records));
     let record = own.map(|_| records.own());
-    let summary = summary::sentences(history.world(), question, record.as_ref(), problems, &answer.chain);
+    let mut summary = summary::sentences(history.world(), question, record.as_ref(), problems, &answer.chain);
+    summary.extend(timeout);
     let rewinds = chain.iter().filter_map(|cause| how_to_read_skipped(&cause.fact, &history.world().cluster));
     answer.chain.extend(rewinds.take(1).map(|message| Step { message, branches: Vec::new() }));
     Answer { title: title.unwrap_or(answer.title), summary, chain: answer.chain }
@@ -184,7 +200,7 @@ struct Records<'a> {
 impl Records<'_> {
     /// The phrase for the record at an offset of `partition`, by default the question's.
     fn at(&self, partition: Option<&String>, offset: i64) -> Message {
-        let partition = partition.or(self.partition).filter(|_| !self.is_past);
+        let partition = if self.is_past { None } else { partition.or(self.partition) };
         let name = partition.and_then(|partition| self.run?.0.at(partition, offset));
         records::at(name.as_slice(), offset, 1)
     }

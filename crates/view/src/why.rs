@@ -233,6 +233,8 @@ pub enum Phase {
     UntilElection,
     /// From that election until the new leader appended it again.
     UntilRetry,
+    /// After a failed attempt, until `retry.backoff.ms` allowed the next.
+    BackingOff,
     /// Until the producer had its result.
     UntilAnswer,
 }

@@ -89,7 +89,7 @@ test('quoted, commented and excluded examples are not run', async () => {
 });
 
 test('control characters are printed as escapes', () => {
-  const cwd = folderWith({ 'a.story': `${story}\n\x1b[2J\n` });
+  const cwd = folderWith({ 'a.story': `${story}\ncrash "\\u001b[2J"\n` });
   for (const args of [['check', 'a.story'], ['record', 'a.story'], ['picture', 'a.story'], ['\x1b[2J']]) {
     const { stdout, stderr } = command(cwd, ...args);
     assert.match(stdout + stderr, /\\u001b\[2J/, args[0]);

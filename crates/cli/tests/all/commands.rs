@@ -292,9 +292,8 @@ fn find_loss_tells_a_loss_from_none_and_from_an_error_by_its_status() {
 
 #[test]
 fn control_characters_are_printed_as_escapes() {
-    let story =
-        "cluster brokers=1\ntopic orders\nbegin\nproduce orders key=\"\\u001b[2J\\n\\u009b\" value=\"\x07\"\nrun 1s\n";
-    let wrong = "cluster brokers=1\n\x1b[2J\n";
+    let story = "cluster brokers=1\ntopic orders\nbegin\nproduce orders key=\"\\u001b[2J\\n\\u009b\" value=v\nrun 1s\n";
+    let wrong = "cluster brokers=1\ncrash \"\\u001b[2J\"\n";
     for (arguments, input) in [
         (&["explain", "-"][..], story),
         (&["why", "-", "orders-0", "0"], story),

@@ -1,6 +1,6 @@
-# Record D times out on the leader, and is committed after later records were sent.
+# Record E times out on the leader, and is committed after later records were sent.
 # ask: explain
-# must: The send of record D failed, yet consumers can now read it
+# must: The send of record E failed, yet consumers can now read it
 # Free play: one partition with three copies, on a network slowed until one sees messages travel.
 cluster brokers=3
 topic orders assignment=1,2,3 min.insync.replicas=2

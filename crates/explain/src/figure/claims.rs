@@ -50,8 +50,10 @@ fn facts_of(claim: Claim) -> &'static [&'static str] {
         Claim::Record(Holders) | Claim::Removal(_) => &["leo"],
         Claim::Record(AtRisk | DoneWithoutCopy | LeftButAtRisk) => &["acknowledged"],
         Claim::Loss(_) | Claim::Problem(ProblemKind::Lost) => &["lost"],
-        Claim::Record(GaveUp | SendFailed | FailedButReadable | FailedButStored)
-        | Claim::Application(Application::TimedOut | Application::SendsFailed) => &["failed"],
+        Claim::Record(GaveUp | SendFailed | FailedButStored)
+        | Claim::Application(Application::TimedOut | Application::SendsFailed | Application::FailedButReadable) => {
+            &["failed"]
+        }
         Claim::Record(Duplicate | WrittenOnce) | Claim::Misplacement(Misplacement::Duplicated) => &["duplicated"],
         _ => &[],
     }

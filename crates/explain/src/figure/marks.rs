@@ -184,7 +184,8 @@ fn is_superseded(earlier: &Narrated, later: &Narrated, is_steady: bool) -> bool 
         return earlier.act.time == later.act.time;
     }
     let (was, is) = (headline_claims(&earlier.narration), headline_claims(&later.narration));
-    let is_under_way = was.iter().any(|it| matches!(it, Claim::Record(Record::SetsOut | Record::UnderWay)));
+    let is_under_way =
+        was.iter().any(|it| matches!(it, Claim::Record(Record::LooksForLeader | Record::SetsOut | Record::UnderWay)));
     micros == 0 || old == new || is_under_way || is_steady && was == is || micros < BRIEF && old[0] == new[0]
 }
 

@@ -42,7 +42,9 @@ pub fn confirmation(situation: &Situation<'_>, harms: &[Fact]) -> Option<Fact> {
     };
     let fact = done(situation, fact.unwrap_or_else(|| command::fact(situation)));
     let role = if outage::outlasts_act(situation) { Role::Aside } else { Role::Outcome };
-    Some(Fact { role, keeps_text: situation.is_just_after_act(), ..fact })
+    // Without a controller, an act may have nothing to foretell. The text then says why there is none.
+    let has_text = fact.rule.is_some() || situation.has_controller();
+    Some(Fact { role, keeps_text: has_text && situation.is_just_after_act(), ..fact })
 }
 
 /// Whether the act has come to this harm, which then says more than a confirmation.

@@ -3,9 +3,14 @@
 //!
 //! The list of changes has the figures. The caption has none, so that it stays the same while they grow.
 
+use std::borrow::Cow;
+
 use replication::base::id::NodeId;
+use scenario::language::sign::Sign::Producer;
+use simulation::ground_truth::BatchTruth;
 use simulation::ground_truth::causes::FailedSend;
 use simulation::ground_truth::delivery::{IrregularDelivery, Irregularity};
+use simulation::ledger::Fate;
 use simulation::names::send_error;
 use view::name;
 use view::why::delivery;
@@ -62,14 +67,36 @@ fn failures(situation: &Situation<'_>, group: &[&FailedSend]) -> Message {
     )
 }
 
-/// That sends have failed, unless the fact of the user's record or of their transaction says so.
+/// The batches that consumers can read although their sends have failed, if one of the two has happened since the act.
+/// The newest failure comes first.
+fn readable_batches<'a>(situation: &'a Situation<'_>) -> impl Iterator<Item = Cow<'a, BatchTruth>> {
+    let (truth, ledger) = (&situation.world().truth, &situation.ledger);
+    truth.causes.failed_sends.iter().rev().filter_map(move |failed| {
+        let batch = truth.record(failed.first)?.1?;
+        let is_new = batch.committed?.1.max(failed.when.step) > situation.act.from.position;
+        (is_new && ledger.fate(&batch) == Fate::Committed && !ledger.has_expired(&batch)).then_some(batch)
+    })
+}
+
+pub fn readable(situation: &Situation<'_>) -> Option<Fact> {
+    let mut all = readable_batches(situation);
+    let batch = all.next()?;
+    let is_users = situation.single_record().is_some_and(|it| it.id == batch.first);
+    let is_named = batch.records == 1 && all.next().is_none() && (is_users || !situation.has_tape());
+    let says = say!(Application::FailedButReadable, is_named, name = is_named.then(|| situation.last_name(&batch)));
+    let fact = Fact::new(Role::Harm, says).because([say!(Rule::ResendingDuplicates)]).with_signs(&[Producer]);
+    Some(fact.in_partition(&situation.partition_name(batch.partition?)))
+}
+
+/// That sends have failed, unless `readable`, the fact of the user's record or that of their transaction says so.
 pub fn failure(situation: &Situation<'_>) -> Option<Fact> {
     let newest = failed_sends(situation).next()?;
     let is_single = failed_sends(situation).take(2).map(|failed| failed.records).sum::<u32>() == 1;
-    if is_single
-        && situation.single_record().is_some_and(|it| it.id == newest.first)
-        && record::harm(situation).is_some()
-    {
+    let is_told = || {
+        readable_batches(situation).next().is_some_and(|it| it.first == newest.first)
+            || situation.single_record().is_some_and(|it| it.id == newest.first) && record::harm(situation).is_some()
+    };
+    if is_single && is_told() {
         return None;
     }
     if txn::outcome(situation).is_some_and(|it| matches!(it.says.claim, Claim::Txn(Txn::Exception | Txn::Failed))) {

@@ -166,6 +166,7 @@ claims! {
     Partition {
         AllInSync = "narration-all-in-sync",
         AnyCouldLead = "narration-any-could-lead",
+        AnyReplica = "narration-any-replica",
         Awaited = "narration-awaited",
         Elected = "narration-elected",
         ElectedButDown = "narration-elected-but-down",
@@ -187,6 +188,7 @@ claims! {
         NoNewLeader = "narration-no-new-leader",
         OthersKeepLeaders = "narration-others-keep-leaders",
         SessionRuns = "narration-session-runs",
+        ShorterLogWon = "narration-shorter-log-won",
         StartsLower = "narration-starts-lower",
         TooFew = "narration-too-few",
         TurnToIt = "narration-turn-to-it",
@@ -221,7 +223,6 @@ claims! {
         CrashLoses = "narration-lesson-crash-loses",
         DoneWithoutCopy = "narration-done-without-copy",
         Duplicate = "narration-duplicate",
-        FailedButReadable = "narration-failed-but-readable",
         FailedButStored = "narration-failed-but-stored",
         FailedWith = "narration-error",
         FollowerObstacle = "narration-follower-obstacle",
@@ -240,6 +241,7 @@ claims! {
         LeftButAtRisk = "narration-left-but-at-risk",
         LeftInResponse = "narration-left-in-response",
         LeftInTime = "narration-left-in-time",
+        LooksForLeader = "narration-looks-for-leader",
         NoLeaderForRecord = "narration-no-leader-for-record",
         NoPush = "narration-lesson-no-push",
         NotAtLeader = "narration-not-at-leader",
@@ -260,6 +262,7 @@ claims! {
         SentAstray = "narration-sent-astray",
         SentOnce = "narration-sent-once",
         SetsOut = "narration-sets-out",
+        StaleLeaderAcknowledges = "narration-stale-leader-acknowledges",
         StandsStill = "narration-stands-still",
         StillHasIt = "narration-still-has-it",
         Stuck = "narration-stuck",
@@ -272,13 +275,13 @@ claims! {
         WaitsFor = "narration-waits-for",
         WaitsForFollowers = "narration-waits-for-followers",
         WaitsForFormerLeader = "narration-waits-for-former-leader",
-        WillSendOnce = "narration-will-send-once",
         WrittenOnce = "narration-written-once",
         WrittenOnceWhy = "narration-written-once-why",
     }
     /// Lost records.
     Loss {
         BeingLost = "narration-being-lost",
+        CommittedLost = "narration-committed-lost",
         LostBecause = "narration-lost-because",
         LostDifferently = "narration-lost-differently",
         LostInAll = "problem-lost-in-all",
@@ -315,6 +318,7 @@ claims! {
     }
     /// What producers and consumers have reported to their applications.
     Application {
+        FailedButReadable = "narration-failed-but-readable",
         ReceivedAgain = "narration-received-again",
         SendsFailed = "narration-sends-failed",
         Skipped = "narration-skipped",
@@ -327,6 +331,7 @@ claims! {
         Sending = "narration-steady",
         StillWaiting = "narration-steady-still-waiting",
         UnknownPartitions = "narration-steady-unknown-partitions",
+        Unprotected = "narration-steady-unprotected",
         Waited = "narration-steady-waited",
     }
     /// What an experiment has shown.
@@ -432,7 +437,7 @@ claims! {
         Won = "narration-won",
         WonText = "narration-won-text",
     }
-    /// A rule of Kafka, or what to watch. It says nothing about this run, so there is nothing to check.
+    /// A rule of Kafka, or what to watch. The tests check that it applies, if a fault or a setting can make it false.
     Rule {
         AbortByToolText = "narration-abort-by-tool-text",
         AddBrokerText = "narration-add-broker-text",
@@ -447,6 +452,7 @@ claims! {
         ClientText = "narration-client-text",
         CommitText = "narration-commit-text",
         ConfigBrokerText = "narration-config-broker-text",
+        ConfigControllerText = "narration-config-controller-text",
         ConfigText = "narration-config-text",
         ConfigureText = "narration-configure-text",
         ConsumeText = "narration-consume-text",

@@ -3,10 +3,12 @@
 use replication::base::config::Acks;
 use replication::base::id::{BrokerId, TopicPartition};
 use replication::base::map::Map;
+use replication::base::rule::Rule;
 use replication::log::metadata_record::PartitionRegistration;
 use scenario::free_play::is_free_play;
 use scenario::language::command::Command;
 use scenario::language::sign::Sign::Preferred;
+use simulation::ground_truth::LossCause;
 use view::board::{PartitionView, ReplicaRole};
 use view::event::consequence::{Kind, Reason};
 use view::record::state::SendState;
@@ -24,11 +26,52 @@ pub fn awaited(PartitionRegistration { isr, elr, last_known_elr, .. }: &Partitio
     [isr, elr, last_known_elr].into_iter().find(|brokers| !brokers.is_empty()).unwrap_or(isr)
 }
 
-/// That the last known leader was unfenced before it could be elected, so that nothing has triggered the election since.
-pub fn pending(situation: &Situation<'_>, record: &PartitionRegistration) -> Option<Statement> {
-    let broker = record.last_known_elr.first().filter(|_| record.isr.is_empty() && record.elr.is_empty())?;
-    let is_active = situation.cluster().metadata()?.is_active(*broker) && !situation.is_down(broker.0);
-    is_active.then(|| say!(Partition::ElectionPending, broker = broker.0))
+/// What will give a partition a leader, if the controller isn't waiting for the `awaited` brokers. Either it may elect
+/// any replica, or the last known leader was unfenced before it could be elected, and nothing has triggered the election
+/// since. Source: PartitionChangeBuilder.electAnyLeader.
+pub fn pending(situation: &Situation<'_>, id: TopicPartition) -> Option<Statement> {
+    let cluster = situation.cluster();
+    let (image, record) = (cluster.metadata()?, cluster.registration(id)?);
+    let is_active = |broker: &BrokerId| image.is_active(*broker) && !situation.is_down(broker.0);
+    let is_enabled =
+        image.topic_config(id.topic).unclean_leader_election && cluster.rules.version.obeys_unclean_election_setting();
+    match record.last_known_elr.first() {
+        Some(broker) if record.isr.is_empty() && record.elr.is_empty() && is_active(broker) => {
+            Some(say!(Partition::ElectionPending, broker = broker.0))
+        }
+        _ if is_enabled || !cluster.rules.on(Rule::UncleanElectionNeedsConsent) => {
+            Some(say!(Partition::AnyReplica, is_running = record.replicas.iter().any(is_active)))
+        }
+        _ => None,
+    }
+}
+
+/// If a partition's leader was elected since the act although other members of the ISR had longer logs: the sentence
+/// that says why, and those members. Source: PartitionChangeBuilder.electAnyLeader.
+pub fn shorter_log(situation: &Situation<'_>, id: TopicPartition) -> Option<(Statement, Vec<BrokerId>)> {
+    let (cluster, election) = (situation.cluster(), situation.since(Kind::Elected, id).last()?);
+    let points = &situation.session.history().track().lanes().get(&id)?.leaders;
+    let elected = points.iter().rfind(|it| it.position <= election.position)?;
+    let leader = elected.leader.filter(|it| cluster.registration(id).is_some_and(|now| now.leader == Some(*it)))?;
+    let leaderships = &situation.world().truth.partitions.get(&id)?.leaderships;
+    let start = leaderships.iter().rfind(|it| it.epoch == elected.leader_epoch)?.start_offset;
+    let end = start.or_else(|| Some(cluster.log(leader, id)?.log_end_offset()))?;
+    let was_longer = |broker: &BrokerId| {
+        let tail = cluster.log(*broker, id).and_then(|log| log.batch_at(end));
+        let mut later = situation.since(Kind::Truncated, id).filter(|it| it.position > election.position);
+        tail.is_some_and(|batch| batch.leader_epoch < elected.leader_epoch)
+            || later.any(|it| {
+                broker_of(it) == Some(broker.0)
+                    && matches!(it.reason, Reason::Removed { cause: LossCause::Truncation, .. })
+            })
+    };
+    let rivals = elected.isr.iter().copied().filter(|it| *it != leader && Some(*it) != election.other);
+    let (longer, name) = (Vec::from_iter(rivals.filter(was_longer)), situation.partition_name(id));
+    if longer.is_empty() || election.reason == Reason::Preferred {
+        return None;
+    }
+    let (brokers, partition) = (view::name::numbers(&longer), situation.name_if_needed(&name));
+    Some((say!(Partition::ShorterLogWon, broker = leader.0, brokers, partition), longer))
 }
 
 /// The partitions of the user's topics, or of the internal ones, whose leader has been elected since the act.
@@ -47,7 +90,10 @@ pub fn outcome(situation: &Situation<'_>, of_internal_topics: bool) -> Option<Fa
         partitions => {
             let is_unclean = elections.values().all(|it| **it == Reason::Unclean);
             let says = say!(Partition::NewLeaders, partitions);
-            Fact::outcome(says).because(is_unclean.then(|| say!(Partition::ElectedUnclean))).because(nothing_lost)
+            Fact::outcome(says)
+                .because(is_unclean.then(|| say!(Partition::ElectedUnclean)))
+                .because(nothing_lost)
+                .because(elections.keys().find_map(|id| Some(shorter_log(situation, *id)?.0)))
         }
     };
     Some(Fact { is_event: true, ..fact }.in_partition(&situation.partition_name(first)))
@@ -76,10 +122,13 @@ fn of_partition(situation: &Situation<'_>, id: TopicPartition, reason: &Reason, 
     let is_lower = cluster.acting_leader(id).is_some_and(|(_, it)| Some(it.high_watermark) < committed);
     let is_routine = unusual.is_none() && situation.steady.is_none();
     let starts_lower = (is_routine && is_lower && !kept.is_empty()).then(|| say!(Partition::StartsLower));
-    let others = others_keep_leaders(situation, id).filter(|_| is_routine);
+    let others = if is_routine { others_keep_leaders(situation, id) } else { None };
     let lesson = lesson::of_election(situation, id, &says, others.as_ref(), starts_lower.as_ref());
     let rule = Some(say!(Partition::TurnToIt, has_followers = record.replicas.len() > 1));
-    let fact = Fact { lesson, rule, ..Fact::outcome(says) }.because(unusual).because(others).because(kept);
+    let fact = Fact { lesson, rule, ..Fact::outcome(says) }
+        .because(unusual.or_else(|| Some(shorter_log(situation, id)?.0)))
+        .because(others)
+        .because(kept);
     Some(fact.because(starts_lower).with_signs(if *reason == Reason::Preferred { &[Preferred] } else { &[] }))
 }
 

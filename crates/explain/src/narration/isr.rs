@@ -41,7 +41,7 @@ pub fn newest_change(situation: &Situation<'_>) -> Option<Fact> {
                 1 => say!(Partition::LeftIsr, partition, brokers),
                 partitions => say!(Partition::LeftIsrs, partitions, brokers),
             };
-            let has_outage = situation.problems.open().any(|it| it.kind <= ProblemKind::Blocked);
+            let has_outage = situation.problems.open().any(|it| it.kind.harms_writes());
             let why = lagged(situation).map(|it| it.says).into_iter();
             Fact { is_event: true, ..Fact::outcome(says) }
                 .because(why.chain((!has_outage).then(|| say!(Partition::WritingGoesOn))))
@@ -79,8 +79,8 @@ pub fn lagged(situation: &Situation<'_>) -> Option<Fact> {
 
 /// The outcome of a follower's crash, until the controller notices it.
 pub fn crashed_follower(situation: &Situation<'_>) -> Option<Fact> {
-    let is_crash = matches!(situation.command(), Command::Crash(_));
-    let problem = situation.problems.of_kind(ProblemKind::DeadFollower).filter(|_| is_crash)?;
+    let Command::Crash(_) = situation.command() else { return None };
+    let problem = situation.problems.of_kind(ProblemKind::DeadFollower)?;
     let why = (!situation.has_timer()).then(|| say!(Rule::UnnoticedWhy));
     let fact = Fact { waits: situation.has_controller(), ..Fact::outcome(unnoticed(situation, problem)) }.because(why);
     let fact =
@@ -93,8 +93,7 @@ pub fn unnoticed(situation: &Situation<'_>, problem: &Problem) -> Statement {
     let members =
         problem.partitions.iter().filter_map(|id| situation.cluster().registration(*id)).flat_map(|it| &it.isr);
     let brokers = name::numbers(&Set::from_iter(members.copied().filter(|it| situation.is_down(it.0))));
-    let name =
-        problem.partitions.first().filter(|_| problem.partitions.len() == 1).map(|id| situation.partition_name(*id));
+    let name = if let [id] = problem.partitions[..] { Some(situation.partition_name(id)) } else { None };
     say!(Partition::Unnoticed, partition = name.as_ref().and_then(|name| situation.name_if_needed(name)), brokers)
 }
 

@@ -1,9 +1,11 @@
 //! The records that have been lost since the act, which is the last thing that a user or a story did to the cluster,
 //! and those that an election has brought back.
 
+use replication::base::config::Acks;
 use replication::base::id::{BrokerId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::base::set::Set;
+use scenario::free_play::is_free_play;
 use simulation::ground_truth::BatchTruth;
 use simulation::ledger::loss::Cause;
 use simulation::queries::Role::Leader;
@@ -16,8 +18,8 @@ use view::problem::{Problem, ProblemKind};
 
 use super::claim::{Claim, Shared, Statement};
 use super::fact::{Fact, Lesson, Role};
-use super::removal;
 use super::situation::Situation;
+use super::{election, removal};
 use crate::message::{acks_arg, acks_of};
 use crate::problem::{self, silence};
 
@@ -27,15 +29,23 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
     let (world, newest) = (situation.world(), all.iter().max_by_key(|loss| loss.newest.sent_at)?);
     let lost = loss::problem(&all, world, &situation.problems.faults)?;
     let (name, records) = (newest.partition.map(|id| situation.partition_name(id)), lost.records);
-    let only = name.as_ref().filter(|_| lost.partitions.len() == 1).and_then(|name| situation.name_if_needed(name));
+    let only =
+        if lost.partitions.len() == 1 { name.as_ref().and_then(|it| situation.name_if_needed(it)) } else { None };
     let is_users = situation.single_record().is_some_and(|it| it.id == newest.newest.first);
     let is_named = records == 1 && (is_users || !situation.has_tape());
     // The tally counts the whole run.
     let total = situation.problems.loss().map(|all| all.records).filter(|total| *total > records);
     let (was_promised, last) = (all.iter().any(|it| it.explanation.promised), situation.last_name(&newest.newest));
+    // With acks=all, a record is acknowledged only once it is committed.
+    let with_all = all.iter().filter(|it| it.explanation.promised && it.newest.acks == Some(Acks::All));
+    let committed: u32 = with_all.map(|it| it.records).sum();
     let says = match total {
         _ if !was_promised => say!(Loss::UnacknowledgedLost, records, is_named, name = last),
         _ if records > 1 && is_ongoing(situation, newest) => say!(Loss::BeingLost, partition = only),
+        _ if committed > 0 => {
+            let (is_all, is_more) = (committed == records, total.is_some());
+            say!(Loss::CommittedLost, records, committed, is_all, is_more, is_named, name = last, partition = only)
+        }
         _ if is_named => say!(Loss::RecordLost, name = last),
         Some(total) => say!(Loss::MoreLost, records, total),
         None if situation.has_tape() => {
@@ -44,15 +54,23 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
         None => say!(Loss::RecordsLost, records, partition = only),
     };
     let silence = silence::of_loss(situation.cluster(), newest).map(|it| Statement::new(Shared::Silence, it));
-    let holder = only_holder(situation, newest).filter(|_| is_named).map(|broker| say!(Loss::OnlyItHad, broker));
-    let mut why = Vec::from_iter(silence.into_iter().chain([holder.unwrap_or_else(|| cause(situation, &lost))]));
-    why.extend(total.filter(|_| is_named || !was_promised).map(|records| say!(Loss::LostInAll, records)));
+    let mut why = Vec::from_iter(silence.into_iter().chain(passed_over_holder(situation, newest)));
+    why.push(match only_holder(situation, newest) {
+        Some(broker) if is_named => say!(Loss::OnlyItHad, broker),
+        _ => cause(situation, &lost),
+    });
+    if is_named || !was_promised || committed > 0 {
+        why.extend(total.map(|records| say!(Loss::LostInAll, records)));
+    }
     let promised = all.iter().rfind(|it| it.explanation.promised && it.newest.append.is_some());
     let acks = promised.and_then(|it| it.newest.acks);
     let is_shared = all.iter().all(|it| it.newest.acks.is_none_or(|own| Some(own) == acks));
+    // The visitor hasn't chosen the acks with which free play's set-up has sent its records.
+    let is_of_set_up = newest.newest.sent_at.is_some_and(|at| at.0 < situation.session.begin().time);
+    let is_to_blame = is_shared && !(is_of_set_up && is_free_play(situation.session));
     let unaware =
-        acks.map(|it| say!(Loss::NeverFindsOut, acks = if is_shared { acks_of(it) } else { acks_arg("several") }));
-    let lesson = unaware.clone().filter(|_| situation.has_lessons());
+        acks.map(|it| say!(Loss::NeverFindsOut, acks = if is_to_blame { acks_of(it) } else { acks_arg("several") }));
+    let lesson = if situation.has_lessons() { unaware.clone() } else { None };
     let lesson = lesson.map(|unaware| Lesson { headline: vec![says.clone(), unaware], why: why.clone() });
     Some(Fact { why, lesson, partition: name, keeps_text: true, ..Fact::new(Role::Harm, says) }.because(unaware))
 }
@@ -78,15 +96,23 @@ fn cause(situation: &Situation<'_>, lost: &Problem) -> Statement {
     let election = all[0].partition.and_then(|id| situation.since(Kind::Elected, id).last());
     let last_known = first.leader_after_disk_fault().zip(election.filter(|it| it.reason == Reason::LastKnownLeader));
     let is_uniform = all.iter().all(|it| it.explanation.cause == *first);
-    match (last_known.filter(|_| is_uniform && all[0].explanation.was_copy_passed_over), first) {
-        (Some((broker, _)), _) => say!(Loss::LostToLastKnown, broker = broker.0),
+    match (last_known, first) {
+        (Some((broker, _)), _) if is_uniform && all[0].explanation.was_copy_passed_over => {
+            say!(Loss::LostToLastKnown, broker = broker.0)
+        }
         _ if records == Some(lost.records) => say!(Loss::LostBecause, because),
         _ if !is_uniform => say!(Loss::LostDifferently, because),
-        (None, Cause::RuleOff { leader, .. }) => say!(Loss::LostWithRuleOff, leader = leader.0),
-        (None, rare) => {
-            Statement::new(Shared::LedgerCause, crate::loss::cause(&view::ledger::read::cause(rare.clone())))
-        }
+        (_, Cause::RuleOff { leader, .. }) => say!(Loss::LostWithRuleOff, leader = leader.0),
+        (_, rare) => Statement::new(Shared::LedgerCause, crate::loss::cause(&view::ledger::read::cause(rare.clone()))),
     }
+}
+
+/// Why the election didn't go to an in-sync replica that had the newest batch of a loss.
+fn passed_over_holder(situation: &Situation<'_>, loss: &Loss) -> Option<Statement> {
+    let (says, longer) = election::shorter_log(situation, loss.partition?)?;
+    let holders = situation.ledger.holders(&loss.newest).map(|(broker, ..)| broker);
+    let mut all = holders.chain(situation.ledger.removals(&loss.newest).into_iter().map(|it| it.broker));
+    all.any(|broker| longer.contains(&broker)).then_some(says)
 }
 
 /// The former leader, if no other broker ever had the newest batch of a loss.

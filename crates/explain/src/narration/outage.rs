@@ -1,7 +1,10 @@
 //! The open problems as facts. Every problem that keeps records from being written or committed is an outage here, so
 //! too few in-sync replicas are one too.
 
+use std::borrow::Cow;
+
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::rule::Rule;
 use replication::base::sort::sort_by_key;
 use replication::base::time::Micros;
 use scenario::language::sign::Sign::{Controller, Isr};
@@ -28,12 +31,12 @@ const SWITCH_TIME: Micros = Micros(4_000_000);
 pub fn facts(situation: &Situation<'_>, earlier: &[Fact]) -> Vec<Fact> {
     let has_harm = earlier.iter().any(|it| it.role == Role::Harm);
     let outcome = earlier.iter().find(|it| it.role == Role::Outcome);
-    let (mut all, mut worse, mut passing) = (Vec::<Fact>::new(), Vec::<&Problem>::new(), None);
-    for problem in situation.problems.open().filter(|it| it.kind <= Blocked) {
+    let (mut all, mut worse, mut passing) = (Vec::<Fact>::new(), Vec::<Cow<'_, Problem>>::new(), None);
+    for problem in situation.problems.open().filter(|it| it.kind.harms_writes()) {
         // `record::progress` says that the user's record is being retried.
         let is_passing = is_passing(situation, problem);
         let is_users_retry = is_passing && problem.records == 1 && is_users_wait(situation, problem);
-        if is_users_retry || worse.iter().any(|other| follows_from(problem, other)) {
+        if is_users_retry || is_implied(problem, &worse) {
             continue;
         }
         // Beside a harm, the outcome may not be in the headline.
@@ -41,10 +44,13 @@ pub fn facts(situation: &Situation<'_>, earlier: &[Fact]) -> Vec<Fact> {
             || problem.kind == Halted && problem.since.0 >= situation.act.from.time;
         match (is_told, is_passing) {
             // The user's record speaks only for its own partition.
-            (true, _) => worse.extend((problem.obstacle() != Some(Obstacle::TooFewReplicas)).then_some(problem)),
+            (true, _) => {
+                worse.extend((problem.obstacle() != Some(Obstacle::TooFewReplicas)).then_some(Cow::Borrowed(problem)))
+            }
             (_, true) => passing = passing.or(Some(problem)),
             _ => {
-                all.push(fact(situation, problem, outcome, has_harm));
+                let problem = with_other_waits(situation, problem, &worse);
+                all.push(fact(situation, &problem, outcome, has_harm));
                 worse.push(problem);
             }
         }
@@ -54,18 +60,38 @@ pub fn facts(situation: &Situation<'_>, earlier: &[Fact]) -> Vec<Fact> {
     // If they don't all fit, a wait is the one to leave out, because the tally shows it too.
     sort_by_key(&mut all, |it| it.says.claim == Claim::Problem(Stalled));
     // Beside another outage, that writes are waiting is no news.
-    if let Some(problem) = passing.filter(|_| all.is_empty()) {
+    if all.is_empty()
+        && let Some(problem) = passing
+    {
         let says = say!(Traffic::StillWaiting, adverb = whose_wait(situation, problem));
         let role = if has_harm { Role::Aside } else { Role::Secondary };
         all.push(Fact { rule: Some(say!(Rule::Backlog)), ..Fact::new(role, says) });
     }
-    let lesser = situation.problems.open().next().filter(|_| all.is_empty() && outcome.is_none());
-    let lesser = lesser.filter(|it| it.kind > Blocked).map(|it| fact(situation, it, None, has_harm));
-    all.into_iter().chain(lesser.map(|it| Fact { role: Role::Health, ..it })).collect()
+    if all.is_empty() && outcome.is_none() {
+        let lesser = situation.problems.open().next().filter(|it| !it.kind.harms_writes());
+        all.extend(lesser.map(|it| Fact { role: Role::Health, ..fact(situation, it, None, has_harm) }));
+    }
+    all
+}
+
+/// A caption has one sentence about waiting writes, so that must count the partitions with other obstacles too. A wait
+/// for more in-sync replicas stays apart, because its sentence also says that there are too few.
+fn with_other_waits<'a>(situation: &Situation<'_>, first: &'a Problem, worse: &[Cow<'_, Problem>]) -> Cow<'a, Problem> {
+    let can_join = |it: &Problem| it.kind == Stalled && it.obstacle() != Some(Obstacle::TooFewReplicas);
+    let others = Vec::from_iter(situation.problems.open().filter(|it| {
+        can_join(first)
+            && can_join(it)
+            && it.partitions.iter().any(|id| !first.partitions.contains(id))
+            && whose_wait(situation, it) == whose_wait(situation, first)
+            && !is_passing(situation, it)
+            && !is_implied(it, worse)
+    }));
+    let merged = if others.is_empty() { None } else { Problem::merged([first].into_iter().chain(others)) };
+    merged.map_or(Cow::Borrowed(first), Cow::Owned)
 }
 
 /// The partitions whose leader is paused, unless the problems that are `told` name that cause for all of them.
-fn paused_leaders(situation: &Situation<'_>, told: &[&Problem]) -> Option<Fact> {
+fn paused_leaders(situation: &Situation<'_>, told: &[Cow<'_, Problem>]) -> Option<Fact> {
     let is_paused = |id: BrokerId| situation.broker_state(id.0) == ProcessState::Paused;
     let all =
         Vec::from_iter(situation.user_partitions().into_iter().filter(|(_, it)| it.leader.is_some_and(is_paused)));
@@ -76,15 +102,21 @@ fn paused_leaders(situation: &Situation<'_>, told: &[&Problem]) -> Option<Fact> 
     Some(Fact::new(Role::Outage, says).in_partition(&name))
 }
 
-/// Whether a reader who knows of the `worse` problem has no need to be told of this one.
+/// Whether a reader who knows of the `worse` problems has no need to be told of this one.
+fn is_implied(problem: &Problem, worse: &[Cow<'_, Problem>]) -> bool {
+    match problem.kind {
+        Blocked => problem.partitions.iter().all(|id| worse.iter().any(|it| it.partitions.contains(id))),
+        _ => worse.iter().any(|other| follows_from(problem, other)),
+    }
+}
+
 fn follows_from(problem: &Problem, worse: &Problem) -> bool {
     let is_covered = || problem.partitions.iter().all(|id| worse.partitions.contains(id));
     let lacks_leader = matches!(worse.kind, Offline | DeadLeader) && is_covered();
     match problem.kind {
         Rejected | Stalled => lacks_leader || worse.kind.is_wait() || problem::follows_from(problem, worse),
         UnderMinIsr => lacks_leader || worse.obstacle() == Some(Obstacle::TooFewReplicas),
-        Blocked if worse.kind == UnderMinIsr => is_covered(),
-        DeadFollower | Blocked => !worse.partitions.is_empty(),
+        DeadFollower => !worse.partitions.is_empty(),
         _ => false,
     }
 }
@@ -141,7 +173,7 @@ pub fn is_switching(world: &World) -> bool {
 
 fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>, has_harm: bool) -> Fact {
     let (world, count) = (situation.world(), problem.partitions.len());
-    let only = problem.partitions.first().copied().filter(|_| count == 1);
+    let only = if let [id] = problem.partitions[..] { Some(id) } else { None };
     let name = only.map(|id| situation.partition_name(id));
     let partition = name.as_ref().and_then(|name| situation.name_if_needed(name));
     // "Still" keeps an outage that was there before from reading as the act's result.
@@ -170,11 +202,15 @@ fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>, ha
     let lesson =
         faults.map(|it| Lesson { headline: vec![Statement::new(Shared::Faults, it), says.clone()], why: why.clone() });
     let is_explained = !problem.causes.is_empty() && problem.causes.iter().all(|it| situation.has_caused(it));
-    let cause = problem::cause(world, problem).filter(|_| !is_explained && !has_own_cause);
-    why.extend(cause.map(|it| Statement::new(Shared::Cause, it)));
-    why.retain(|_| !outcome.is_some_and(|it| it.keeps_text || it.says.claim == Claim::Record(Record::Refused)));
+    if !is_explained && !has_own_cause {
+        why.extend(problem::cause(world, problem).map(|it| Statement::new(Shared::Cause, it)));
+    }
+    let has_no_room = outcome.is_some_and(|it| it.keeps_text || it.says.claim == Claim::Record(Record::Refused));
     // The sentence about too few replicas has its reason in it, and the reader has seen the details before the act.
-    why.retain(|_| !is_old || problem.kind != UnderMinIsr && problem.obstacle() != Some(Obstacle::TooFewReplicas));
+    let is_known = is_old && (problem.kind == UnderMinIsr || problem.obstacle() == Some(Obstacle::TooFewReplicas));
+    if has_no_room || is_known {
+        why.clear();
+    }
     let waits = matches!(problem.kind, DeadLeader | DeadFollower) && situation.has_controller();
     let signs: &[_] = match problem.kind {
         Offline | DeadLeader => &[Controller],
@@ -206,7 +242,7 @@ fn whose_wait(situation: &Situation<'_>, problem: &Problem) -> Option<&'static s
     let own = situation.steady.map(|it| it.producer).or(situation.single_record().map(|it| it.id.producer))?;
     let is_own = |it: &Problem| it.obstacle() == problem.obstacle() && it.processes.contains(&NodeId::Client(own));
     match problem.obstacle()? {
-        _ if situation.problems.open().any(is_own) => None,
+        _ if is_own(problem) || situation.problems.open().any(is_own) => None,
         Obstacle::TooFewReplicas | Obstacle::Follower if situation.steady.is_some() => Some("earlier"),
         _ => Some("of-others"),
     }
@@ -216,14 +252,16 @@ fn whose_wait(situation: &Situation<'_>, problem: &Problem) -> Option<&'static s
 fn reasons(situation: &Situation<'_>, problem: &Problem, only: Option<TopicPartition>) -> Vec<Statement> {
     let too_few = || isr::too_few(situation, *problem.partitions.first()?);
     let record = only.and_then(|id| situation.cluster().registration(id));
-    let has_crashed = |broker: &BrokerId| {
-        situation.is_down(broker.0) && situation.world().truth.last_end(NodeId::Broker(*broker)) != Some(End::Stopped)
+    let will_leave_elr = |broker: &BrokerId| {
+        situation.cluster().rules.on(Rule::UncleanShutdownLeavesElr)
+            && situation.is_down(broker.0)
+            && situation.world().truth.last_end(NodeId::Broker(*broker)) != Some(End::Stopped)
     };
     match (problem.kind, record) {
-        (Offline, Some(it)) if it.isr.is_empty() && !it.elr.is_empty() && it.elr.iter().all(has_crashed) => {
+        (Offline, _) if let Some(pending) = only.and_then(|id| election::pending(situation, id)) => vec![pending],
+        (Offline, Some(it)) if it.isr.is_empty() && !it.elr.is_empty() && it.elr.iter().all(will_leave_elr) => {
             vec![say!(Partition::ElrCrashed, brokers = name::numbers(&it.elr)), say!(Rule::LastKnownLeaderRule)]
         }
-        (Offline, Some(it)) if let Some(pending) = election::pending(situation, it) => vec![pending],
         (Offline, Some(it)) => {
             vec![say!(Rule::LeaderlessWhy), say!(Partition::Awaited, brokers = name::numbers(election::awaited(it)))]
         }
@@ -243,7 +281,7 @@ fn reasons(situation: &Situation<'_>, problem: &Problem, only: Option<TopicParti
 
 /// Whether the act's confirmation would hide a problem that the act doesn't explain.
 pub fn outlasts_act(situation: &Situation<'_>) -> bool {
-    let is_unexplained = |it: &Problem| match it.kind <= Blocked {
+    let is_unexplained = |it: &Problem| match it.kind.harms_writes() {
         true => !it.causes.iter().any(|fault| situation.has_caused(fault)),
         false => it.causes.iter().any(|fault| !fault.is_slowness() && fault.since.0 < situation.act.from.time),
     };

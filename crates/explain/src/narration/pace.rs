@@ -36,8 +36,10 @@ pub fn is_usual(station: &Fact) -> bool {
     let is_routine = |it: &Statement| {
         matches!(it.claim, Claim::Record(WaitsFor | LeftInResponse | WaitsForFollowers | DoneWithoutCopy | NoPush))
     };
-    matches!(station.says.claim, Claim::Record(SetsOut | Holders | OnlyCopy | WaitsAtLeader | HasLeft | Replicating))
-        && station.why.iter().all(is_routine)
+    matches!(
+        station.says.claim,
+        Claim::Record(LooksForLeader | SetsOut | Holders | OnlyCopy | WaitsAtLeader | HasLeft | Replicating)
+    ) && station.why.iter().all(is_routine)
 }
 
 /// Whether the act has sent a record that is still under way, and the user has sent one with the same acks before.

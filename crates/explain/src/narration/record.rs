@@ -5,14 +5,15 @@ mod since_act;
 mod uncommitted;
 mod unwritten;
 
-use replication::base::config::Acks;
 use replication::base::id::BrokerId;
 use scenario::language::sign::Sign::{HighWatermark, Isr, Producer};
 use simulation::ground_truth::Outcome as ProducerResult;
 use simulation::names::send_error;
+use simulation::txn;
 use view::awaited::{Awaited, Effect};
 use view::board::{LinkState, PartitionView, ProcessState};
 use view::ledger::misplaced::is_numbered;
+use view::problem::wait::send_limit;
 use view::record::state::SendState::{Acknowledged, Failed, Lost, Pending};
 use view::record::state::Storage;
 
@@ -26,14 +27,13 @@ use crate::message::acks_of;
 /// From this delay per append (µs) on, a disk is named as the cause of a wait at once.
 const SLOW_DISK_MICROS: i64 = 500_000;
 
-/// That the record is duplicated, or that its send has failed. `loss` tells of its loss.
+/// That the record is duplicated, or that its send has failed. `loss` tells of its loss, and `application` that it is
+/// readable after a failure.
 pub fn harm(situation: &Situation<'_>) -> Option<Fact> {
     let record = situation.single_record()?;
     let (name, is_just_sent) = (&record.name, situation.just_sent().is_some());
     let fact = match (record.state, record.result()) {
-        (Failed(Storage::Committed), _) if record.was_open_at_act(situation) => {
-            Fact::new(Role::Harm, say!(Record::FailedButReadable, name)).because([say!(Rule::ResendingDuplicates)])
-        }
+        (Failed(Storage::Committed), _) => return None,
         (Failed(storage), Some(ProducerResult::Failed(error))) if is_just_sent => {
             let failed =
                 situation.world().truth.causes.failed_sends.iter().rfind(|it| it.first.producer == record.id.producer);
@@ -74,10 +74,11 @@ pub fn outcome(situation: &Situation<'_>, is_hurried: bool) -> Option<Fact> {
             Fact::outcome(say!(Record::Undecided, name)).because([say!(Record::UndecidedWhy, has_result)])
         }
         _ if !has_leader(situation, record, partition) => {
-            Fact::outcome(say!(Record::NoLeaderForRecord)).because(match record.acks {
-                _ if has_result => Some(say!(Record::SentOnce, acks)),
-                Acks::None => Some(say!(Record::WillSendOnce)),
-                _ => (!situation.has_timer()).then(|| say!(Record::KeepsTrying)),
+            Fact::outcome(say!(Record::NoLeaderForRecord)).because(if has_result {
+                Some(say!(Record::SentOnce, acks))
+            } else {
+                let setting = send_limit(situation.cluster(), record.id);
+                (!situation.has_timer()).then(|| say!(Record::KeepsTrying, setting))
             })
         }
         (Pending(_), Some(partition)) if record.is_rejected(situation, partition) => {
@@ -142,14 +143,18 @@ fn committed(situation: &Situation<'_>, record: &SentRecord, partition: &Partiti
     let everywhere = partition.isr.iter().all(|broker| record.holders.contains(broker));
     let at_leader = partition.replicas.iter().find(|replica| Some(replica.broker) == partition.leader);
     let deleted = at_leader.zip(record.offset).is_some_and(|(replica, offset)| offset < replica.log_start_offset);
+    let holder = partition.leader.zip(situation.partition_id(partition));
+    let holder = holder.and_then(|(leader, id)| txn::holder(situation.cluster(), BrokerId(leader), id));
+    let is_unstable = holder.is_some_and(|it| Some(it.first_offset.0) <= record.offset);
     let safe = Fact::outcome(say!(Record::Safe, name, deleted, alone = record.holders.len() == 1))
         .because(isr::lagged(situation).map(|it| it.says))
         .because(placement::capped_minimum(situation, partition))
         .because(
-            (record.state.storage() == Some(Storage::Committed)).then(|| say!(Record::SafeWhy, deleted, everywhere)),
+            (record.state.storage() == Some(Storage::Committed))
+                .then(|| say!(Record::SafeWhy, deleted, everywhere, is_unstable)),
         );
-    Fact { lesson: lesson::of_safe_record(situation, &safe).filter(|_| record.is_safe()), ..safe }
-        .with_signs(&[HighWatermark])
+    let lesson = if record.is_safe() { lesson::of_safe_record(situation, &safe) } else { None };
+    Fact { lesson, ..safe }.with_signs(&[HighWatermark])
 }
 
 /// After any other act, what has become of a record that was still on its way then. A timer says more than a wait.

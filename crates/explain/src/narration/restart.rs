@@ -48,7 +48,7 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
     let why = (is_alone && leads_nothing(situation, id)).then(|| say!(Restart::LeadsNothing, broker));
     let fact = if in_sync && is_alone {
         let says = say!(Restart::BackInSync, broker);
-        let lesson = lesson::no_leadership(situation, &says).filter(|_| why.is_some());
+        let lesson = if why.is_some() { lesson::no_leadership(situation, &says) } else { None };
         Fact { lesson, rule: isr::keeps_leading(situation), ..Fact::outcome(says) }
     } else {
         let is_follower = is_alone && own.clone().all(|(_, it)| it.leader.is_some_and(|leader| leader != id));
@@ -75,7 +75,7 @@ fn not_eligible(situation: &Situation<'_>, started: BrokerId) -> Option<Fact> {
     let (name, broker, brokers) = (situation.partition_name(id), started.0, name::numbers(election::awaited(record)));
     let back = Fact::outcome(say!(Restart::Back, broker));
     let fact = match situation.since(Kind::LeftElr, id).find(|it| broker_of(it) == Some(broker)) {
-        _ if let Some(pending) = election::pending(situation, record) => back.because([pending]),
+        _ if let Some(pending) = election::pending(situation, id) => back.because([pending]),
         Some(dropped) => {
             Fact::outcome(say!(Restart::DroppedFromElr, partition = situation.name_if_needed(&name), broker))
                 .because((dropped.reason == Reason::Restarted).then(|| say!(Restart::DroppedFromElrWhy, broker)))

@@ -1,11 +1,15 @@
-//! What only steady sending has: its rate, and how long its writes have waited.
+//! What only steady sending has: its rate, its writes that pile up on a leader, and how long they have waited.
 
+use replication::base::config::Acks;
 use replication::base::id::{NodeId, TopicPartition};
+use replication::base::offset::Offset;
+use replication::message::Purpose;
 use replication::node::Node;
 use scenario::language::command::Command;
 use view::problem::ProblemKind;
 use view::timeline::act::new_topic;
 
+use super::claim::Traffic;
 use super::fact::{Fact, Lesson, Role};
 use super::situation::Situation;
 use super::{lesson, outage};
@@ -14,11 +18,11 @@ use crate::problem::in_seconds;
 
 /// The outcome of an act that starts steady sending or changes it.
 pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
-    let sends = matches!(situation.command(), Command::Produce(_) | Command::Rate { .. });
-    let sender = situation.steady.filter(|_| sends)?;
+    let (Command::Produce(_) | Command::Rate { .. }) = situation.command() else { return None };
+    let sender = situation.steady?;
     let acks = acks_of(sender.acks);
     let gives_way = outage::outlasts_act(situation);
-    if gives_way || situation.problems.open().any(|it| it.kind <= ProblemKind::Blocked) {
+    if gives_way || situation.problems.open().any(|it| it.kind.harms_writes()) {
         let role = if gives_way { Role::Aside } else { Role::Outcome };
         return Some(Fact { is_event: true, ..Fact::new(role, say!(Traffic::Acks, acks)) });
     }
@@ -42,6 +46,37 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
             .map(|it| Lesson { headline: vec![it], why: [says.clone()].into_iter().chain(why.clone()).collect() }),
     };
     Some(Fact { why, lesson, ..Fact::outcome(says) })
+}
+
+/// That the writes go on in partitions with too few in-sync replicas, because the minimum applies only to acks=all.
+/// Source: Partition.appendRecordsToLeader.
+pub fn unprotected(situation: &Situation<'_>, earlier: &[Fact]) -> Option<Fact> {
+    let sender = situation.steady.filter(|it| it.acks != Acks::All)?;
+    let (cluster, short) = (situation.cluster(), situation.problems.of_kind(ProblemKind::UnderMinIsr)?);
+    let Node::Producer(producer) = cluster.node(NodeId::Client(sender.producer))? else { return None };
+    let accepting_leader = |id: TopicPartition| {
+        let (leader, replica) = cluster.acting_leader(id)?;
+        let newest = cluster.log(leader, id)?.batch_at(Offset(replica.log_end_offset.0 - 1))?.records.first()?;
+        let is_reached = producer.client().metadata.snapshot().leader(id) == Some(leader)
+            && cluster.can_talk(NodeId::Client(sender.producer), NodeId::Broker(leader), Purpose::Client);
+        (is_reached && newest.id.producer == sender.producer).then_some((id, leader))
+    };
+    let sent_to = partitions_sent_to(situation).into_iter().filter(|id| short.partitions.contains(id));
+    let all = Vec::from_iter(sent_to.filter_map(accepting_leader));
+    let &(first, leader) = all.first()?;
+    // A follower outside the ISR may be fetching all the same.
+    let is_alone = all.iter().all(|&(id, leader)| {
+        let mut followers =
+            cluster.registration(id).into_iter().flat_map(|it| &it.replicas).filter(|it| **it != leader);
+        followers.all(|it| !cluster.can_talk(NodeId::Broker(*it), NodeId::Broker(leader), Purpose::Fetch))
+    });
+    let broker = all.iter().all(|it| it.1 == leader).then_some(leader.0);
+    let (acks, count, partition) = (acks_of(sender.acks), all.len(), situation.partition_name(first));
+    let says = say!(Traffic::Unprotected, acks, count, internal = 0, partition, is_alone, broker);
+    // The cause of a loss or of a halt matters more.
+    let gives_way = earlier.iter().any(|it| it.role == Role::Harm && it.keeps_text);
+    let role = if gives_way { Role::Aside } else { Role::Secondary };
+    Some(Fact { covers: Some(Traffic::Acks.into()), ..Fact::new(role, says) })
 }
 
 /// A large cluster has more topics than streams, and a stream may name its partition.

@@ -38,16 +38,17 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
     let cluster = situation.cluster();
     let session = cluster.client_named(node).and_then(|client| txn::session(cluster, client));
     // While a later call blocks, the last exception is past.
-    let exception = transaction.exception.as_ref().filter(|_| session.is_none_or(|it| it.blocked_in().is_none()));
+    let is_blocked = session.is_some_and(|it| it.blocked_in().is_some());
+    let exception = if is_blocked { None } else { transaction.exception.as_ref() };
     // `producer.state` is present only while the process is down or paused.
     let (headline, text) = match (producer.state, exception, transaction.state.unwrap_or_default()) {
         (Some(state), ..) => {
             (say!(Txn::Stopped, node, down = state == ProcessState::Down), say!(Txn::StoppedText, node, held))
         }
         (_, Some(exception), state) => {
-            let advice = match session.and_then(|it| it.to_repeat()).filter(|_| state != "fatal-error") {
-                Some(call) => say!(Txn::RepeatText, method = call.method()),
-                None => say!(Txn::ExceptionText, state),
+            let advice = match session.and_then(|it| it.to_repeat()) {
+                Some(call) if state != "fatal-error" => say!(Txn::RepeatText, method = call.method()),
+                _ => say!(Txn::ExceptionText, state),
             };
             (say!(Txn::Exception, node, exception), advice)
         }
@@ -63,7 +64,9 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
             (say!(Txn::Ending, node), say!(Txn::EndingText))
         }
         _ if coordinator_state == "CompleteCommit" && !has_called(TxnCall::Abort) => {
-            (say!(Txn::Committed), say!(Txn::CommittedText))
+            let is_held = |id| cluster.acting_leader(id).is_some_and(|it| txn::holder(cluster, it.0, id).is_some());
+            let blocked = situation.user_partitions().into_iter().find(|(id, _)| is_held(*id));
+            (say!(Txn::Committed), say!(Txn::CommittedText, held = blocked.map(|(id, _)| situation.partition_name(id))))
         }
         _ if coordinator_state == "CompleteAbort" && !has_called(TxnCall::Commit) => {
             (say!(Txn::Aborted), say!(Txn::AbortedText))

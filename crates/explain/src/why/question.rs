@@ -327,7 +327,7 @@ fn about_partition(board: &Board, name: &str, all: &mut Vec<Question>) {
 /// The question before its answer is known. With `name_partition` it says which partition it is about. `name` holds the
 /// name of the record at its offset, or is empty.
 fn title(question: &Question, name_partition: bool, name: &[String]) -> Message {
-    let partition = partition_of(question).filter(|_| name_partition);
+    let partition = if name_partition { partition_of(question) } else { None };
     match question {
         Question::Record { offset, .. } => message!("ask-record", record = records::at(name, *offset, 1)),
         Question::Readable { consumer, offset, .. } => {
@@ -426,7 +426,7 @@ pub(super) fn heading(question: &Question, first: Option<&Fact>, records: &Recor
         ) => {
             message!("asked-where-offset", record = records.at(None, *offset))
         }
-        (Q::Record { offset, .. }, Some(F::RecordUndecided { .. })) => {
+        (Q::Record { offset, .. }, Some(F::RecordUndecided { .. } | F::HighWatermarkStartedLower { .. })) => {
             message!("asked-whether-committed", record = records.at(None, *offset))
         }
         (Q::Record { offset, .. }, _) => message!("asked-not-committed", record = records.at(None, *offset)),

@@ -28,7 +28,10 @@ pub(super) fn causes(view: &mut SessionView, question: &Question, problem: Optio
     let mut causes = view.why(question).to_vec();
     let says_all_is_well = causes.first().is_some_and(|first| match first.fact {
         Fact::HighWatermarkAtLogEnd { .. } | Fact::Write { fact: WriteFact::WritesAccepted { .. } } => true,
-        Fact::BrokerIsUnfenced { .. } => problem.causes.iter().all(|fault| fault.kind > FaultKind::Isolated),
+        Fact::BrokerIsUnfenced { .. } => {
+            use FaultKind::{Down, Halted, Isolated, Paused};
+            !problem.causes.iter().any(|fault| matches!(fault.kind, Down | Halted | Paused | Isolated))
+        }
         _ => false,
     });
     if is_about_problem && says_all_is_well {
@@ -42,10 +45,12 @@ pub(super) fn causes(view: &mut SessionView, question: &Question, problem: Optio
         use LossCause::*;
         matches!(cause.fact, Fact::Lost { cause: RuleOff { .. } | TopicDeleted | MetadataLost, .. })
     });
-    causes.retain(|cause| match cause.fact {
+    // No acks would have saved a record that was committed, so a weak one must not seem to be the cause.
+    let was_committed = causes.iter().any(|cause| matches!(cause.fact, Fact::Lost { committed: true, .. }));
+    causes.retain(|cause| match &cause.fact {
         // The fix names the settings, and has tried them. They are those of the problem's newest record.
         Fact::KeptWith { .. } => !is_about_problem && problem.records > 1,
-        Fact::Promised { .. } => !is_beyond_acks,
+        Fact::Promised { acks } => !is_beyond_acks && (acks == "all" || !was_committed),
         _ => true,
     });
     causes

@@ -3,6 +3,7 @@
 use simulation::world::World;
 use view::ledger::LossCause;
 use view::ledger::read::cause;
+use view::problem::fault::FaultKind;
 use view::problem::{Problem, ProblemKind};
 use view::why::Question;
 
@@ -51,8 +52,8 @@ pub(super) fn sentences(
             message!("why-records-lost", record, records, because)
         } else {
             // The question about a missing replica has stated the effect.
-            let causes =
-                problem::causes(world, &problem.causes).filter(|_| matches!(question, Question::Membership { .. }));
+            let is_stated = matches!(question, Question::Membership { .. });
+            let causes = if is_stated { problem::causes(world, &problem.causes) } else { None };
             causes.unwrap_or_else(|| problem::sentence(world, &problem, because, adverb))
         };
         // Where the list has no cause, the steps or the ledger have.
@@ -73,6 +74,9 @@ pub(super) fn sentences(
         if has_unflushed_loss(&problem) && !earlier.iter().any(has_unflushed_loss) {
             all.push(message!("why-worst-case"));
         }
+        if keeps_replicas(world, &problem) && !earlier.iter().any(|it| keeps_replicas(world, it)) {
+            all.push(message!("why-not-replaced"));
+        }
         // The first wait stands for all of them.
         if !has_waits {
             all.extend(problem::of_wait(world, &problem));
@@ -81,6 +85,17 @@ pub(super) fn sentences(
         named.append(&mut problem.causes);
     }
     all
+}
+
+/// Whether a partition lacks the replica of a broker that is down, and that the controller has given up on. A reader
+/// may then expect Kafka to make a new one elsewhere.
+fn keeps_replicas(world: &World, problem: &Problem) -> bool {
+    use ProblemKind::{Fault, Halted, Rejected, UnderMinIsr, UnderReplicated};
+    let Some(image) = world.cluster.metadata() else { return false };
+    let down = problem.causes.iter().filter(|it| matches!(it.kind, FaultKind::Down | FaultKind::Halted));
+    let has_replica = |broker| image.partitions.values().any(|it| it.replicas.contains(&broker));
+    matches!(problem.kind, UnderReplicated | UnderMinIsr | Rejected | Halted | Fault)
+        && down.filter_map(|it| it.nodes[0].broker()).any(|it| !image.is_active(it) && has_replica(it))
 }
 
 fn has_unflushed_loss(problem: &Problem) -> bool {

@@ -93,10 +93,12 @@ impl Link {
         matches!(first.content, Content::SetupTimeout).then_some(first.arrives_at)
     }
 
-    /// When a retransmission will have got the client a reset from the restarted server, unless it sends before that.
+    /// When the client will have a reset from the restarted server. Any packet draws one, whether it is a new request or
+    /// a retransmission.
     pub fn reset_arrives_at(&self) -> Option<SimTime> {
-        let first = self.requests.packets.front().filter(|first| matches!(first.content, Content::Retransmission))?;
-        let is_possible = !self.outage().is_off() && !self.requests.is_blocked() && !self.responses.is_blocked();
+        let first = self.requests.packets.front()?;
+        let is_back = matches!(self.outage(), Outage::HalfOpen { is_off: false, .. });
+        let is_possible = is_back && !self.requests.is_blocked() && !self.responses.is_blocked();
         is_possible.then(|| first.arrives_at + self.delay(Direction::Response))
     }
 
@@ -148,7 +150,9 @@ impl Link {
         let requests = &mut self.requests;
         if let Outage::HalfOpen { is_off, unacknowledged_since } = &mut requests.outage {
             *is_off = false;
-            if let Some(since) = unacknowledged_since.filter(|_| requests.packets.is_empty()) {
+            if requests.packets.is_empty()
+                && let Some(since) = *unacknowledged_since
+            {
                 let at = next_retransmission(since, DATA_RETRANSMISSION, now);
                 requests.push(Content::Retransmission, at, delay, Handling::NONE, sent_in_step);
             }
@@ -189,7 +193,7 @@ impl Link {
     /// Since when a handshake has had no response from a server without power, unless its timeout is already running.
     pub(crate) fn untimed_setup(&self) -> Option<SimTime> {
         let is_untimed = self.outage() == Outage::Unreachable && self.responses.packets.is_empty();
-        Some(self.requests.packets.front().filter(|_| is_untimed)?.sent_at)
+        if is_untimed { Some(self.requests.packets.front()?.sent_at) } else { None }
     }
 
     pub(crate) fn time_setup(&mut self, now: SimTime, time_left: Micros, sent_in_step: u64) {

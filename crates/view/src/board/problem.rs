@@ -44,7 +44,14 @@ pub enum ProblemKind {
 impl ProblemKind {
     /// Whether part of the cluster is out of service.
     pub fn is_outage(self) -> bool {
-        (ProblemKind::Offline..=ProblemKind::Halted).contains(&self)
+        use ProblemKind::*;
+        matches!(self, Offline | NoController | DeadLeader | Rejected | Stalled | NoInternalTopic | Halted)
+    }
+
+    /// Whether it keeps records from being written or committed, or has just lost some.
+    pub fn harms_writes(self) -> bool {
+        use ProblemKind::*;
+        self.is_outage() || matches!(self, Lost | UnderMinIsr | DeadFollower | Blocked)
     }
 
     pub fn is_loss(self) -> bool {

@@ -62,7 +62,9 @@ pub fn behind(problem: &Problem, cluster: &Cluster) -> Vec<Delay> {
 
 fn is_shutting_down(cluster: &Cluster, broker: BrokerId) -> bool {
     let registration = cluster.metadata().and_then(|image| image.brokers.get(&broker));
-    registration.is_some_and(|it| it.in_controlled_shutdown) && !is_unregistered(cluster, broker)
+    // The controller keeps the flag after the process has exited, until the broker registers again.
+    let is_running = cluster.node(NodeId::Broker(broker)).is_some();
+    registration.is_some_and(|it| it.in_controlled_shutdown) && is_running && !is_unregistered(cluster, broker)
 }
 
 /// What limits the records that are on their way to this replica: from the leader, or for the leader from a producer.

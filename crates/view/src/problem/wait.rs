@@ -140,7 +140,9 @@ pub fn problems(world: &World, faults: &Faults, limit: Micros, only: Option<Topi
             }
             if let Detail::Wait(wait) = &mut problem.detail {
                 wait.errors.extend(errors.iter().copied());
-                wait.expiry = earliest(wait.expiry, expiry.filter(|_| !slot.paused));
+                if !slot.paused {
+                    wait.expiry = earliest(wait.expiry, *expiry);
+                }
                 wait.attempts_left = earliest(wait.attempts_left, *attempts_left);
                 add_new(&mut wait.further, partition.and_then(|id| context.on_whole_way(id)).unwrap_or_default());
             }
@@ -172,12 +174,25 @@ pub(crate) fn is_way_clear(world: &World, faults: &Faults, problem: &Problem) ->
         && problem.processes.iter().all(is_clear_for)
 }
 
+/// The setting that limits how long a record can still wait in its producer. `None` if it would wait for ever.
+pub fn send_limit(cluster: &Cluster, record: RecordId) -> Option<&'static str> {
+    let slot = cluster.slot(NodeId::Client(record.producer))?;
+    let (Node::Producer(producer), ProcessConfig::Producer(config)) = (slot.node()?, &slot.config.process) else {
+        return None;
+    };
+    let is_in_call = producer.calls().iter().any(|call| call.record.id == record);
+    if is_in_call && !config.is_librdkafka() {
+        return Some("max.block.ms");
+    }
+    (config.delivery_timeout < NO_TIMEOUT).then(|| config.delivery_timeout_setting())
+}
+
 fn pending(world: &World, producer: &Producer, config: &ProducerConfig) -> Map<Option<TopicPartition>, Pending> {
     let mut all = Map::new();
     if let Some(call) = producer.calls().front() {
         let records = producer.calls().len() as u32;
         let is_limited = !config.is_librdkafka() || config.delivery_timeout < NO_TIMEOUT;
-        let expiry = producer.metadata_deadline(config).filter(|_| is_limited);
+        let expiry = if is_limited { producer.metadata_deadline(config) } else { None };
         let (oldest, errors) = (call.record.id, Set::new());
         all.insert(None, Pending { oldest, records, sent_to: None, errors, expiry, attempts_left: None });
     }
@@ -261,7 +276,7 @@ impl<'a> Context<'a> {
         if to_leader.first().is_some_and(|fault| !fault.is_slowness()) {
             return Some((Obstacle::Leader, to_leader));
         }
-        let leading = cluster.leading(leader, id).filter(|_| self.acks == Some(Acks::All));
+        let leading = if self.acks == Some(Acks::All) { cluster.leading(leader, id) } else { None };
         if leading.as_ref().is_some_and(|leading| leading.under_min_isr) {
             return Some((Obstacle::TooFewReplicas, why_out_of_sync(cluster, faults, id, record)));
         }
@@ -307,7 +322,13 @@ impl<'a> Context<'a> {
 
     /// What stops the broker that the producer is asking for metadata, or all brokers if it can reach none.
     fn why_no_metadata(&self) -> Vec<&'a Fault> {
-        let stops = |broker| Vec::from_iter(self.on_way_to(broker).into_iter().filter(|it| it.kind <= FaultKind::Held));
+        let stops = |broker| {
+            Vec::from_iter(
+                self.on_way_to(broker)
+                    .into_iter()
+                    .filter(|it| !matches!(it.kind, FaultKind::BrokenDisk | FaultKind::HeldBack) && !it.is_slowness()),
+            )
+        };
         let mut connections = self.producer.client().connections().iter();
         let asked = connections.find(|(_, it)| it.in_flight.iter().any(|it| matches!(it.kind, RequestKind::Metadata)));
         let of_all = Vec::from_iter(self.cluster.brokers().map(|(broker, _)| stops(broker)));

@@ -131,7 +131,11 @@ facts! {
             say "why-high-watermark-is-smallest";
             with brokers = Vec::from_iter(counted.iter().map(|it| it.broker)), positions = counted;
         }
-        /// One of those replicas is below the high watermark, which never moves back.
+        /// An earlier leader's high watermark had reached `committed`, and this leader has those records.
+        HighWatermarkStartedLower { partition: String, high_watermark: i64, committed: i64 } => {
+            say "why-high-watermark-started-lower";
+        }
+        /// One of those replicas is below the high watermark, which a leader never lowers.
         HighWatermarkDoesNotGoBack { partition: String, high_watermark: i64, counted: Vec<ReplicaPosition> } => {
             say "why-high-watermark-does-not-go-back";
             with brokers = Vec::from_iter(counted.iter().map(|it| it.broker)), positions = counted;
@@ -515,7 +519,7 @@ facts! {
         ConnectionSilent { from: String, to: String, is_half_open: bool } => {
             say "why-connection-half-open" if *is_half_open, "why-connection-unanswered";
         }
-        /// A retransmission will get `from` a reset of its half-open connection in `arrives_in`.
+        /// Its next packet will get `from` a reset of its half-open connection in `arrives_in`.
         ConnectionReset { from: String, to: String, arrives_in: i64 } => { say "why-connection-reset"; }
         /// The process retries in `ends_in`. With `max`, the wait doubles after each failure, up to that setting.
         TriesAgain { node: String, setting: String, max: Option<String>, ends_in: i64 } => {

@@ -2,8 +2,9 @@
 //!
 //! The first facts come from the same functions by which brokers, controller and clients decide. The simulation's state
 //! (a message in flight, a cut link, a dead process, a timer) continues the chain to what will change the situation.
-//! Elections, rejections, retries, latencies, placements and deletions by retention are looked up in past steps, and
-//! the rates of a backlog come from a `Forecast`, a trial run ahead. Everything else is read from the current state.
+//! Elections, rejections, retries, latencies, placements, timeouts of transactions and deletions by retention are looked
+//! up in past steps, and the rates of a backlog come from a `Forecast`, a trial run ahead. Everything else is read from
+//! the current state.
 
 mod broker;
 mod capacity;
@@ -29,6 +30,7 @@ mod tests;
 #[cfg(test)]
 mod truth;
 mod txn;
+mod txn_timeout;
 mod watermark;
 
 use std::sync::Arc;
@@ -136,6 +138,8 @@ pub struct LookupCache {
     failed_attempt: Option<((RecordId, Position, bool), Option<retry::FailedAttempt>)>,
     /// The last answer about the latency of a record that has its result.
     latency: Option<(RecordId, Chain)>,
+    /// The last search for a transaction's timeout, by its producer and the newest step that it covered.
+    txn_timeout: Option<((ClientId, Position), Option<txn_timeout::Timeout>)>,
 }
 
 fn answer(history: &mut History, cache: &mut LookupCache, question: &Question) -> Option<Chain> {
@@ -156,6 +160,12 @@ fn answer(history: &mut History, cache: &mut LookupCache, question: &Question) -
                 WhyContext { forecast: forecast.as_deref(), ..WhyContext::of(world, world.cluster.metadata()?) };
             let mut chain = context.answer(question)?;
             add_deletion(history, question, &mut chain);
+            if let Question::Producer { node } | Question::Transaction { producer: node } = question
+                && txn_timeout::lacks_cause(&chain)
+            {
+                let (client, now) = (history.world().cluster.client_named(node)?, history.position());
+                chain.extend(txn_timeout::timeout(history, cache, client, now).unwrap_or_default());
+            }
             Some(chain)
         }
     }
@@ -378,7 +388,8 @@ impl<'a> WhyContext<'a> {
         let slot = self.cluster.slot(node)?;
         let state = process_state(slot, ProcessState::Running);
         let halt = || {
-            let (halted, because) = self.truth.last_halt(node).filter(|_| state == ProcessState::Down)?;
+            let (halted, because) =
+                if state == ProcessState::Down { self.truth.last_halt(node)? } else { return None };
             let (node, halted) = (self.node_name(node), self.node_name(halted));
             Some(Fact::ProcessHalted { node, halted, why: because.name().into() })
         };

@@ -17,6 +17,8 @@ facts! {
         }
         /// The transaction is open, and is aborted if it times out.
         Ongoing { times_out_in: i64 } => { say "why-txn-timed-out" if *times_out_in <= 0, "why-txn-ongoing"; }
+        /// The coordinator has aborted the transaction, because it had been open for longer than `limit`.
+        TimedOut { coordinator: i32, limit: i64 } => { say "why-txn-aborted-on-timeout"; }
         /// The transaction is decided, but its marker is not in this partition yet.
         MarkerPending { coordinator: i32, partition: String, commits: bool } => { say "why-txn-marker-pending"; }
         /// The marker is written, but is not below the high watermark yet.

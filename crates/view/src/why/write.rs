@@ -56,6 +56,7 @@ facts! {
                 Phase::Replicating => "why-spent-replicating",
                 Phase::UntilElection => "why-spent-until-election",
                 Phase::UntilRetry => "why-spent-until-retry",
+                Phase::BackingOff => "why-spent-backing-off",
                 Phase::UntilAnswer => "why-spent-until-answer",
             }
         }

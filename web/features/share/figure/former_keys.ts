@@ -12,10 +12,18 @@ export interface NamedMark {
 const NO_LEADER = ['crashed-leader', 'no-new-leader', 'dead-leader'];
 const LEFT_ISR = ['left-isr', 'left-isrs'];
 const ELECTED = ['elected', 'steady-new-leaders', 'elected-but-down'];
-const LOST = ['lost', 'more-lost', 'record-lost', 'records-lost', 'being-lost', 'unacknowledged-lost'];
+const LOST = [
+  'lost',
+  'more-lost',
+  'record-lost',
+  'records-lost',
+  'being-lost',
+  'unacknowledged-lost',
+  'committed-lost',
+];
 const BACK = ['back-in-sync', 'back-as-follower', 'back-with-tail', 'back'];
 
-/** The sentences that may have taken the place of one that releases up to 0.7.0 named a mark after. */
+/** The sentences that may have taken the place of one that releases up to 0.8.0 named a mark after. */
 const SUCCESSORS: Record<string, string[]> = {
   'crashed-leader': NO_LEADER,
   'crashed-several': NO_LEADER,
@@ -34,6 +42,8 @@ const SUCCESSORS: Record<string, string[]> = {
   'back-in-sync': ['steady-back'],
   'cuts-tail': ['truncated'],
   'cuts-resent-tail': ['truncated'],
+  'sets-out': ['looks-for-leader'],
+  'steady-acks': ['steady-unprotected'],
   holders: ['held-up'],
   'has-left': ['held-up'],
   safe: ['replicating', 'resent'],

@@ -1,6 +1,7 @@
 //! What an act on processes, links, clients or the cluster does, and what to watch.
 
-use replication::base::id::BrokerId;
+use replication::base::config::{Isolation, ProcessConfig};
+use replication::base::id::{BrokerId, NodeId};
 use scenario::language::command::Command;
 use scenario::language::group::GroupCommand;
 use scenario::language::raft::QuorumCommand;
@@ -86,15 +87,16 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
         .flatten();
     let ends_producer = matches!(command, Command::Crash(_))
         && situation.board.producers.iter().any(|producer| nodes.contains(&producer.node));
-    let is_fenced = |id: &i32| {
-        situation.cluster().metadata().and_then(|it| it.brokers.get(&BrokerId(*id))).is_some_and(|it| it.fenced)
-    };
+    // `None` for a broker that isn't registered.
+    let is_fenced = |id: &i32| Some(situation.cluster().metadata()?.brokers.get(&BrokerId(*id))?.fenced);
     // The texts of these acts foretell a fencing or a handover.
-    let is_moot = matches!(command, Command::Crash(_) | Command::Stop(_) | Command::Pause(_))
-        && named.len() == nodes.len()
-        && named.iter().all(is_fenced);
+    let foretells = matches!(command, Command::Crash(_) | Command::Stop(_) | Command::Pause(_));
+    let is_moot = foretells && named.len() == nodes.len() && named.iter().all(|id| is_fenced(id) == Some(true));
+    let will_not_happen = foretells && !named.iter().any(|id| is_fenced(id) == Some(false))
+        || (foretells || matches!(command, Command::Start(_))) && !situation.has_controller();
     Some(match (is_broker, is_client) {
         (true, _) if is_moot => Fact::with_text(headline, say!(Act::FencedText, nodes)).because(single_copies),
+        (true, _) if will_not_happen => Fact::outcome(headline).because(single_copies),
         (true, _) => Fact::with_text(headline, broker_text).because(single_copies).with_signs(signs),
         (_, true) if ends_producer => Fact::with_text(headline, say!(Rule::CrashProducerText)),
         (_, true) => Fact::with_text(headline, say!(Rule::ClientText)),
@@ -164,7 +166,13 @@ fn of_client(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
         Command::Rate { every: Some(_), .. } if has_run_out() => stopped(),
         Command::Rate { every, .. } => Fact::with_text(say!(Act::Rate, node, every), say!(Act::RateText, every)),
         Command::Consume { partition, .. } => {
-            Fact::with_text(say!(Act::Consume, node, name = partition.to_string()), say!(Rule::ConsumeText))
+            let cluster = situation.cluster();
+            let slot = node.and_then(|node| cluster.slot(NodeId::Client(cluster.client_named(node)?)));
+            let reads_committed = slot.is_some_and(|slot| {
+                matches!(&slot.config.process, ProcessConfig::Consumer(it) if it.isolation == Isolation::ReadCommitted)
+            });
+            let text = say!(Rule::ConsumeText, reads_committed);
+            Fact::with_text(say!(Act::Consume, node, name = partition.to_string()), text)
         }
         Command::Commit { .. } | Command::Group(GroupCommand::Commit { .. }) => {
             Fact::with_text(say!(Act::Commit, node), say!(Rule::CommitText)).with_signs(&[SavedOffsets])
@@ -187,6 +195,7 @@ fn of_cluster(situation: &Situation<'_>) -> Fact {
     let starts_sentence = matches!(situation.command(), Command::HoldReplica { .. });
     let node = rack::targets(situation, starts_sentence);
     match situation.command() {
+        Command::AddBroker { .. } if !situation.has_controller() => Fact::outcome(say!(Act::AddBroker, node)),
         Command::AddBroker { .. } => Fact::with_text(say!(Act::AddBroker, node), say!(Rule::AddBrokerText)),
         Command::Quorum(QuorumCommand::AddController { .. }) => {
             Fact::with_text(say!(Act::AddBroker, node), say!(Rule::AddControllerText))
@@ -199,7 +208,8 @@ fn of_cluster(situation: &Situation<'_>) -> Fact {
         }
         Command::HoldReplica { partition, held, .. } => {
             let name = partition.as_ref().map(ToString::to_string);
-            Fact::with_text(say!(Act::HoldReplica, node, name, held), say!(Rule::HoldReplicaText, held))
+            let rule = situation.has_controller().then(|| say!(Rule::HoldReplicaText, held));
+            Fact { rule, ..Fact::outcome(say!(Act::HoldReplica, node, name, held)) }
         }
         Command::Retention { partition, below, .. } => {
             let headline = say!(Act::Retention, node, name = partition.to_string(), below);

@@ -52,7 +52,10 @@ pub fn fact(situation: &Situation<'_>) -> Option<Fact> {
 /// That the act's tool has rejected the command or failed, and its error. `None` if it has not, or is still running.
 pub fn tool_error<'a>(situation: &Situation<'a>) -> Option<(Statement, &'a str)> {
     let act = situation.act;
-    let printed = act.tool_error.as_deref().filter(|_| situation.board.position >= act.to.position)?;
+    if situation.board.position < act.to.position {
+        return None;
+    }
+    let printed = act.tool_error.as_deref()?;
     let has_done_nothing = act.from.position == act.to.position;
     Some((if has_done_nothing { say!(Act::ToolRefused) } else { say!(Act::ToolFailed) }, printed))
 }

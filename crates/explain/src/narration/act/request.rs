@@ -2,7 +2,8 @@
 
 use replication::base::config::ConfigResource;
 use replication::message::Request;
-use replication::message::admin::ElectionType;
+use replication::message::admin::{AlterConfigsRequest, ElectionType};
+use replication::message::reassignment::AlterPartitionReassignmentsRequest;
 use scenario::language::command::AdminRequest;
 use scenario::language::sign::Sign::Preferred;
 use simulation::observe::MomentKind;
@@ -11,6 +12,7 @@ use view::name;
 
 use crate::amount;
 use crate::event::act::altered_settings;
+use crate::narration::claim::Statement;
 use crate::narration::fact::Fact;
 use crate::narration::situation::Situation;
 use crate::narration::{placement, rack};
@@ -21,8 +23,8 @@ pub fn fact(situation: &Situation<'_>, admin: &AdminRequest, done: bool) -> Opti
     let fact = match &admin.request {
         Request::CreateTopics(request) => {
             let topic = &*request.topics.first()?.name;
-            Fact::with_text(say!(Act::Topic, topic, done), say!(Rule::TopicText, done))
-                .because(placement::on_fenced_brokers(situation, topic).filter(|_| done))
+            let on_fenced = if done { placement::on_fenced_brokers(situation, topic) } else { None };
+            Fact::with_text(say!(Act::Topic, topic, done), say!(Rule::TopicText, done)).because(on_fenced)
         }
         Request::CreatePartitions(request) => {
             let headline = say!(Act::AddPartitions, topic = &*request.topic, count = request.count, done);
@@ -44,7 +46,7 @@ pub fn fact(situation: &Situation<'_>, admin: &AdminRequest, done: bool) -> Opti
             let (settings, nodes) = (altered_settings(request), rack::targets(situation, /* starts_sentence */ false));
             let text = match request.configs.iter().any(|(name, _)| name.ends_with(".throttled.rate")) {
                 true => say!(Rule::ConfigBrokerText),
-                false => say!(Rule::ConfigText),
+                false => who_applies(situation, request),
             };
             Fact::with_text(say!(Act::ConfigBroker, nodes, settings), text)
         }
@@ -56,7 +58,7 @@ pub fn fact(situation: &Situation<'_>, admin: &AdminRequest, done: bool) -> Opti
             let holds_high_watermark = situation.min_isr_holds_high_watermark();
             match is_min_isr {
                 true => Fact::with_text(headline, say!(Rule::MinIsrText, holds_high_watermark)),
-                false => Fact::with_text(headline, say!(Rule::ConfigText)),
+                false => Fact::with_text(headline, who_applies(situation, request)),
             }
         }
         Request::AlterPartitionReassignments(request) => match &request.partitions[..] {
@@ -72,13 +74,15 @@ pub fn fact(situation: &Situation<'_>, admin: &AdminRequest, done: bool) -> Opti
                     });
                 match has_moved {
                     true => moved(situation, &name, &brokers),
-                    false => Fact::with_text(say!(Act::Move, name, brokers), say!(Rule::MoveText)).because(throttle),
+                    false => Fact::with_text(say!(Act::Move, name, brokers), of_moves(situation, request, done))
+                        .because(throttle),
                 }
             }
             all if all.iter().all(|one| one.replicas.is_none()) => {
                 Fact::with_text(say!(Act::CancelSeveral, count = all.len()), say!(Rule::CancelMoveText))
             }
-            all => Fact::with_text(say!(Act::MoveSeveral, count = all.len()), say!(Rule::MoveText)).because(throttle),
+            all => Fact::with_text(say!(Act::MoveSeveral, count = all.len()), of_moves(situation, request, done))
+                .because(throttle),
         },
         _ => return None,
     };
@@ -86,6 +90,34 @@ pub fn fact(situation: &Situation<'_>, admin: &AdminRequest, done: bool) -> Opti
     let mut printed = situation.act.printed.iter().flat_map(|text| text.lines());
     let ignores_directories = printed.any(|line| line.starts_with('#') && line.contains("log_dirs"));
     Some(fact.because(ignores_directories.then(|| say!(Rule::LogDirsIgnored))))
+}
+
+/// Source: ConfigurationControlManager.uncleanLeaderElectionEnabledForTopic.
+fn who_applies(situation: &Situation<'_>, request: &AlterConfigsRequest) -> Statement {
+    if request.configs.iter().any(|(name, _)| &**name != "unclean.leader.election.enable") {
+        return say!(Rule::ConfigText);
+    }
+    say!(Rule::ConfigControllerText, is_ignored = !situation.cluster().rules.version.obeys_unclean_election_setting())
+}
+
+/// What the moves of a request still have to do. Source: PartitionReassignmentReplicas.maybeCompleteReassignment.
+fn of_moves(situation: &Situation<'_>, request: &AlterPartitionReassignmentsRequest, done: bool) -> Statement {
+    let cluster = situation.cluster();
+    let (mut adds, mut removes, mut waits_for_kept) = (false, false, false);
+    for entry in &request.partitions {
+        let id = cluster.partition_named(&entry.partition.topic, entry.partition.partition);
+        let (Some(target), Some(now)) = (&entry.replicas, id.and_then(|id| cluster.registration(id))) else { continue };
+        let new = target.iter().filter(|it| !now.replicas.contains(it) || now.adding_replicas.contains(it)).count();
+        let old = now.replicas.iter().filter(|it| !target.contains(it)).count();
+        adds |= new > 0;
+        removes |= old > 0;
+        waits_for_kept |=
+            old > 0 && new < target.len() && cluster.rules.version.reassignment_waits_for_kept_replicas(new < old);
+    }
+    if done && !adds && !removes && request.partitions.len() > 1 {
+        return say!(Rule::MovedText);
+    }
+    say!(Rule::MoveText, adds, removes, waits_for_kept)
 }
 
 /// Whether a broker has accepted the tool's request to move a log between its directories.

@@ -1,11 +1,16 @@
 //! The user's record while its leader doesn't have it.
 
-use replication::base::id::{BrokerId, NodeId};
+use replication::base::error_code::ErrorCode;
+use replication::base::id::{BrokerId, CorrelationId, NodeId};
 use replication::base::timer::Timer;
+use replication::client::network::connection_to;
 use replication::client::producer::RecordState;
+use replication::message::produce::ProduceResponse;
+use replication::message::{Body, Connection, Response};
 use replication::node::Node;
 use scenario::free_play::is_free_play;
 use scenario::language::sign::Sign::Producer;
+use simulation::cluster::Cluster;
 
 use super::obstacle;
 use crate::message::acks_of;
@@ -20,7 +25,9 @@ use crate::problem;
 struct Request {
     broker: i32,
     is_late: bool,
-    /// What ends that wait, if another broker leads by now.
+    /// The record's error code in the response, if that is on its way.
+    response: Option<ErrorCode>,
+    /// What ends the wait if no response comes.
     limit: Statement,
 }
 
@@ -34,13 +41,17 @@ pub fn fact(situation: &Situation<'_>, record: &SentRecord, leader: Option<i32>)
     let former = request_of(situation, record).filter(|it| leader.is_some_and(|leader| leader != it.broker));
     if !record.holders.is_empty() {
         let holders = Fact::outcome(say!(Record::Holders, brokers = record.holders, name = record.name));
-        return holders.because([say!(Record::NotAtLeader)]).because(former.map(|it| it.limit));
+        let next = former.and_then(|Request { broker, response, limit, .. }| match response {
+            Some(error) => (!error.is_error()).then(|| say!(Record::StaleLeaderAcknowledges, broker)),
+            None => Some(limit),
+        });
+        return holders.because([say!(Record::NotAtLeader)]).because(next);
     }
-    if let Some(fact) = leader.filter(|_| !is_late).and_then(|leader| finds_leader(situation, record, leader)) {
+    if !is_late && let Some(fact) = leader.and_then(|leader| finds_leader(situation, record, leader)) {
         return fact;
     }
-    if let Some(Request { broker, is_late, limit }) = former {
-        if !is_late && responds(situation, record, broker) {
+    if let Some(Request { broker, is_late, response, limit }) = former {
+        if response.is_some() || !is_late && responds(situation, record, broker) {
             return Fact::outcome(say!(Record::SentAstray, broker));
         }
         // The timer's sentence has the timeout too.
@@ -50,13 +61,21 @@ pub fn fact(situation: &Situation<'_>, record: &SentRecord, leader: Option<i32>)
             .with_signs(&[Producer]);
     }
     // With acks=0, the producer is done with the request, so the record will never be sent to the new leader.
-    let sent_to = record.batch.as_ref().and_then(|it| it.sent_to).filter(|_| record.state.is_acknowledged());
-    if let Some(BrokerId(broker)) = sent_to.filter(|it| leader.is_some_and(|leader| leader != it.0)) {
+    if record.state.is_acknowledged()
+        && let Some(BrokerId(broker)) = record.batch.as_ref().and_then(|it| it.sent_to)
+        && leader.is_some_and(|leader| leader != broker)
+    {
         let why = say!(Record::SentOnce, acks = acks_of(record.acks));
         return Fact::outcome(say!(Record::SentAstray, broker)).because([why]);
     }
     let blocked = leader.and_then(|leader| obstacle_to(situation, record, leader));
-    let says = if is_late || blocked.is_some() { say!(Record::NotWrittenYet) } else { say!(Record::SetsOut) };
+    let says = if is_late || blocked.is_some() {
+        say!(Record::NotWrittenYet)
+    } else if lacks_leader(situation.cluster(), record) {
+        say!(Record::LooksForLeader)
+    } else {
+        say!(Record::SetsOut)
+    };
     let rejection = record.batch.as_ref().and_then(|batch| batch.error_response).map(|it| match it.error {
         error if error.is_invalid_metadata() => say!(Record::TurnedAway),
         error => say!(Record::LastAnswer, error = error.name()),
@@ -76,6 +95,19 @@ pub fn fact(situation: &Situation<'_>, record: &SentRecord, leader: Option<i32>)
 /// What is in the way between the record's producer and the leader.
 pub fn obstacle_to(situation: &Situation<'_>, record: &SentRecord, broker: i32) -> Option<Statement> {
     Some(say!(Record::LeaderObstacle, broker, obstacle = obstacle(situation, &record.producer, broker, "client")?))
+}
+
+/// Whether the record is in its producer, which doesn't know yet where to send it.
+fn lacks_leader(cluster: &Cluster, record: &SentRecord) -> bool {
+    let Some(Node::Producer(producer)) = cluster.node(NodeId::Client(record.id.producer)) else { return false };
+    match producer.record_state(record.id) {
+        Some(RecordState::NotCalledYet | RecordState::WaitsForMetadata { .. }) => true,
+        Some(RecordState::Queued { partition, .. }) => {
+            let leader = cluster.registration(partition).and_then(|it| it.leader);
+            leader.is_none() || producer.client().metadata.snapshot().leader(partition) != leader
+        }
+        Some(RecordState::InFlight { .. }) | None => false,
+    }
 }
 
 fn responds(situation: &Situation<'_>, record: &SentRecord, broker: i32) -> bool {
@@ -109,12 +141,27 @@ fn has_any_producer_switched(situation: &Situation<'_>, record: &SentRecord, lea
 fn request_of(situation: &Situation<'_>, record: &SentRecord) -> Option<Request> {
     let slot = situation.cluster().slot(NodeId::Client(record.id.producer))?;
     let Node::Producer(producer) = slot.node()? else { return None };
-    let RecordState::InFlight { to, since, .. } = producer.record_state(record.id)? else { return None };
+    let RecordState::InFlight { to, since, partition, .. } = producer.record_state(record.id)? else { return None };
     // The first request that times out closes the connection.
-    let timeouts = producer.client().connections().get(&to)?.in_flight.iter().filter_map(|request| {
+    let requests = &producer.client().connections().get(&to)?.in_flight;
+    let timeouts = requests.iter().filter_map(|request| {
         Some((slot.timers.get(&Timer::RequestTimeout(request.correlation))?.at, request.timeout_setting))
     });
     let (end, setting) = timeouts.min()?;
     let limit = say!(Record::WaitsForFormerLeader, broker = to.0, timeout = end.since(since).0, setting);
-    Some(Request { broker: to.0, is_late: situation.cluster().now.since(since) > LATE_AFTER, limit })
+    let response = requests.iter().filter(|request| request.sent_at == since).find_map(|request| {
+        let response = on_its_way(situation.cluster(), connection_to(record.id.producer, to), request.correlation)?;
+        Some(response.partitions.iter().find(|it| it.partition == partition)?.error)
+    });
+    Some(Request { broker: to.0, is_late: situation.cluster().now.since(since) > LATE_AFTER, response, limit })
+}
+
+/// The response to a Produce request, if it has been sent and nothing stops it.
+fn on_its_way(cluster: &Cluster, connection: Connection, request: CorrelationId) -> Option<&ProduceResponse> {
+    let pipe = &cluster.network.link(cluster.network.find(connection)?).responses;
+    let unblocked = pipe.packets.iter().enumerate().take_while(|(index, _)| !pipe.blocks(*index));
+    match &unblocked.filter_map(|(_, packet)| packet.message()).find(|it| it.correlation == request)?.body {
+        Body::Response(Response::Produce(response)) => Some(response),
+        _ => None,
+    }
 }

@@ -80,7 +80,10 @@ fn the_election_of_the_last_known_leader_says_what_it_has_lost() {
     assert_ends_with(&after_all_were_down("crash b1"), &["the last known leader was elected. Nothing was lost."]);
     assert_ends_with(
         &after_all_were_down("power-loss b1"),
-        &["Three records are lost.", "elected the last known leader, broker 1, although its copy had been erased"],
+        &[
+            "Three records are lost, including one that was committed with acks=all.",
+            "elected the last known leader, broker 1, although its copy had been erased",
+        ],
     );
 }
 
@@ -244,4 +247,13 @@ fn a_retry_that_a_former_leader_is_about_to_reject_is_not_stuck() {
     user.acts("stop b1\nrun 5s\npower-loss b2\nrun 12s\npower-loss b3\nrun 12s\nstart b2 b3\nrun 5s\nstart b1", 5);
     user.sends("0", "all", 8).assert_last_caption("Record D is safe");
     assert!(!user.captions.concat().contains("stuck"), "{:#?}", user.captions);
+}
+
+/// The set-up sends record B to orders-1 with acks=1, and nothing else to that partition.
+#[test]
+fn a_loss_does_not_blame_the_acks_of_the_set_up() {
+    let mut user = User::of(CLUSTERS[2]);
+    user.acts("power-loss b4 b6 b2", 12);
+    assert!(user.captions.concat().contains("Record B is lost."), "{:#?}", user.captions);
+    assert!(!user.captions.concat().contains("acks=1"), "{:#?}", user.captions);
 }

@@ -138,8 +138,8 @@ impl Checker<'_> {
             }
         }
         let first = self.narration.headline.first().filter(|first| first.id.starts_with("narration-"));
-        let named = first.and_then(|first| word(first, "partition")).filter(|_| self.board.sending.is_none());
-        if named.is_some() && named != self.narration.partition {
+        let named = first.and_then(|first| word(first, "partition"));
+        if self.board.sending.is_none() && named.is_some() && named != self.narration.partition {
             problems.push(format!("the headline names another partition: {named:?}"));
         }
         let reported =
@@ -148,7 +148,9 @@ impl Checker<'_> {
             matches!(short_id(message), "duplicated" | "overtaken" | "change-duplicated" | "change-overtaken")
         });
         // On a tape, only the newest batches are searched for these.
-        problems.extend(self.misplacement_problem(&misplaced).filter(|_| !self.has_tape));
+        if !self.has_tape {
+            problems.extend(self.misplacement_problem(&misplaced));
+        }
         let (of_applications, mut reported): (Vec<_>, Vec<_>) =
             reported.into_iter().partition(|it| is_about_an_application(it));
         problems.extend(self.application_problem(&of_applications));
@@ -191,9 +193,11 @@ impl Checker<'_> {
             let is_it = |word: &&str| word.trim_start_matches('b').parse() == Ok(number);
             words.iter().any(is_it) || words.iter().any(|word| duration(word) == Some(number as u64))
         };
-        let unread = message.args.iter().filter(|(name, _)| !read.contains(*name));
         // The cause of a loss is compared as a whole.
-        let mut unread = unread.filter(|_| !message.id.starts_with("loss-"));
+        if message.id.starts_with("loss-") {
+            return None;
+        }
+        let mut unread = message.args.iter().filter(|(name, _)| !read.contains(*name));
         unread.find(|(_, value)| matches!(value, Arg::Number(number) if !is_in_line(*number))).map(|(name, _)| *name)
     }
 
@@ -247,7 +251,12 @@ impl Checker<'_> {
             matches!(
                 claim,
                 Claim::Loss(
-                    Loss::RecordLost | Loss::RecordsLost | Loss::MoreLost | Loss::BeingLost | Loss::UnacknowledgedLost
+                    Loss::RecordLost
+                        | Loss::RecordsLost
+                        | Loss::MoreLost
+                        | Loss::BeingLost
+                        | Loss::UnacknowledgedLost
+                        | Loss::CommittedLost
                 ) | Claim::Problem(ProblemKind::Lost)
             )
         };
@@ -260,6 +269,7 @@ impl Checker<'_> {
                 claim,
                 Claim::Loss(LostBecause | LostDifferently | LostToLastKnown | LostWithRuleOff | OnlyItHad)
                     | Claim::Shared(Shared::LedgerCause)
+                    | Claim::Partition(Partition::ShorterLogWon)
             )
         };
         let has_cause =

@@ -275,6 +275,11 @@ pub fn check_story(
         let (from, end) = (act.from.position, acts.get(index + 1).map_or(last, |(next, _)| next.from.position));
         oracle.watch(view.session().history(), from, end);
         if from < end && dice.index_below(acts.len()) < checked_acts && !is_incidental {
+            // A forecast is about a run in which the user doesn't act again.
+            let view = &mut view.clone();
+            if act.is_user_action {
+                view.undo_to(end);
+            }
             view.seek(from);
             let line_number = act.line.at.line as usize;
             let (command, line) = (view::timeline::act::command_name(&act.line), &act.line.text);
@@ -384,7 +389,10 @@ pub fn check_act(
         let is_tried = dice.index_below(6) == 0 && fault.is_none();
         let suggestion =
             narration.urgent.clone().or_else(|| (at == end && is_tried && is_by_user).then(|| suggest(view))?);
-        if let Some(suggestion) = suggestion.filter(|_| at >= acted && is_by_user) {
+        if at >= acted
+            && is_by_user
+            && let Some(suggestion) = suggestion
+        {
             coverage.suggestions += 1;
             problems.extend(
                 (!keeps_its_promise(view.clone(), at, &suggestion)).then(|| format!("does not work: {suggestion:?}")),

@@ -8,7 +8,7 @@ use super::random_acts::{Coverage, check_story};
 use crate::catalog::read;
 
 const SAMPLED_POSITIONS: usize = 100;
-const STORIES: [&str; 17] = [
+const STORIES: [&str; 18] = [
     "a_producer_looks_for_the_leader",
     "a_stale_leader_acknowledges",
     "acks_1_below_the_minimum",
@@ -21,6 +21,7 @@ const STORIES: [&str; 17] = [
     "a_producer_without_a_leader_gives_up",
     "a_commit_behind_another_transaction",
     "a_shrinking_reassignment",
+    "a_committed_record_behind_a_transaction",
     "a_shorter_log_wins_an_election",
     "a_new_leaders_high_watermark_is_lower",
     "a_backoff_is_not_a_wait_for_a_response",
@@ -32,7 +33,7 @@ const STORIES: [&str; 17] = [
 fn open(story: &str) -> SessionView {
     let Some((caption, _)) = story.split_once("\nrun to ") else { return SessionView::open(story).unwrap() };
     let mut view = SessionView::open(caption).unwrap();
-    view.act(view.session().begin().position, &story[caption.len()..]).unwrap();
+    view.act(view.session().begin().position, story[caption.len()..].trim()).unwrap();
     view
 }
 

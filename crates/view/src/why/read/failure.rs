@@ -10,7 +10,7 @@ use simulation::history::History;
 use simulation::ledger;
 
 use super::retry::fact;
-use super::{Chain, ChainExt, LookupCache, WhyContext, branch, one, record};
+use super::{Chain, ChainExt, LookupCache, WhyContext, branch, one, record, txn_timeout};
 use crate::why::write::WriteFact;
 use crate::why::{Cause, Fact};
 
@@ -37,6 +37,8 @@ pub(super) fn result(history: &mut History, cache: &mut LookupCache, producer: &
     }
     if let Some((_, Some((wait, at)))) = &cache.last_wait {
         cause.extend(one(Fact::StateThen { ago: now.since(*at).0 as i64 }).then(wait.clone()));
+    } else {
+        cause.extend(txn_timeout::timeout(history, cache, failed.first.producer, failed.when.step).unwrap_or_default());
     }
     let location = chain.split_off(1);
     Some(branch(chain, vec![location, cause]))
@@ -49,7 +51,7 @@ fn last_wait(history: &mut History, failed: &FailedSend) -> Option<(Chain, SimTi
     let context = WhyContext::of(&world, world.cluster.metadata()?);
     // A batch can also expire behind the one that the leader keeps rejecting, without a rejection of its own.
     let waits_for_all = ledger::acks(&world, failed.first.producer, None) == Some(Acks::All);
-    let writes = failed.partition.filter(|_| waits_for_all).and_then(|id| context.writes(id));
+    let writes = if waits_for_all { failed.partition.and_then(|id| context.writes(id)) } else { None };
     let is_refusal = |cause: &Cause| matches!(cause.fact, Fact::Write { fact: WriteFact::WritesRefused { .. } });
     let rejection = writes.filter(|chain| chain.first().is_some_and(is_refusal));
     let wait = rejection.or_else(|| context.pending_result(failed.first))?;

@@ -58,6 +58,9 @@ impl<'a> WhyContext<'a> {
             let head = Fact::RecordNotThere { partition, offset, log_end_offset };
             return one(head).then(one(self.stored_on(id, offset)));
         }
+        if self.started_lower(id, leader, Some(offset)).is_some() {
+            return self.high_watermark(id, Some(offset));
+        }
         let head = one(Fact::RecordNotCommitted { partition, offset, high_watermark });
         head.then(self.high_watermark(id, Some(offset)))
     }
@@ -217,7 +220,7 @@ pub(super) fn loss(history: &History, producer: &str, n: u32) -> Option<Chain> {
         Fate::Waiting => return context.acknowledgement(&ledger, producer, n),
         _ => context.stored(&ledger, id, batch),
     };
-    let Some(batch) = batch.filter(|_| fate == Fate::Lost) else {
+    let (Some(batch), Fate::Lost) = (batch, fate) else {
         if let (Fate::Undecided, Some(partition)) = (fate, batch.and_then(|batch| batch.partition)) {
             // The last fact says which logs have the record. It becomes a branch beside why nobody leads.
             let location = maybe(chain.pop().map(|last| last.fact));

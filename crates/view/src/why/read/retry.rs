@@ -6,6 +6,7 @@ use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
 use replication::base::time::SimTime;
 use replication::base::timer::Timer;
+use replication::base::why::{BatchWaits, Why};
 use replication::client::network::connection_to;
 use replication::client::producer::RecordState;
 use replication::message::{Body, Envelope, Response};
@@ -42,6 +43,25 @@ pub(super) struct FailedAttempt {
     at: SimTime,
 }
 
+impl FailedAttempt {
+    pub(super) fn as_fact(&self, producer: String, now: SimTime) -> Chain {
+        let (broker, end, ago) = (self.broker.0, self.end, now.since(self.at).0 as i64);
+        let (error, setting) = (self.error.map(String::from), self.setting.map(String::from));
+        fact(WriteFact::AttemptFailed { producer, broker, end, error, ago, setting })
+    }
+}
+
+/// The step that ended an attempt, with its kind and the broker that the attempt went to.
+pub(super) type EndOfAttempt = (Position, StepKind, BrokerId);
+
+/// What a record went through between its first attempt and a later step.
+#[derive(Default)]
+pub(super) struct Attempts {
+    pub ends: Vec<EndOfAttempt>,
+    /// From when to when it waited for `retry.backoff.ms`.
+    pub backoffs: Vec<(SimTime, SimTime)>,
+}
+
 /// Why a producer's `n`th record is duplicated or overtaken. If it is both, `asks_order` chooses.
 pub(super) fn misplacement(
     history: &mut History,
@@ -65,17 +85,19 @@ pub(super) fn misplacement(
     let Some(found) = misplaced(&ledger, sender, indexes).into_iter().find(|it| it.batch.first == batch.first) else {
         return Some(fact(WriteFact::InPlace { partition, offset }));
     };
-    let overtaken_by = found.overtaken_by.filter(|_| asks_order || !found.is_duplicated());
+    let overtaken_by = if asks_order || !found.is_duplicated() { found.overtaken_by } else { None };
     let (producer, is_numbered) = (producer.to_string(), is_numbered(&ledger, batch));
     let mut chain = fact(match overtaken_by {
         Some((_, later_offset)) => WriteFact::Overtaken { producer: producer.clone(), partition, offset, later_offset },
         None => WriteFact::Duplicated { partition, offsets: found.offsets.iter().map(|it| it + in_batch).collect() },
     });
     let config = world.cluster.slot(NodeId::Client(id.producer)).and_then(|slot| producer_config(&slot.config.process));
-    let setting = match config.filter(|_| overtaken_by.is_some()) {
+    let setting = match config {
         _ if is_numbered => WriteFact::SequenceNotChecked { producer: producer.clone() },
-        Some(config) => WriteFact::OrderNotKept { producer: producer.clone(), max_in_flight: config.max_in_flight },
-        None => WriteFact::NotIdempotent { producer: producer.clone() },
+        Some(config) if overtaken_by.is_some() => {
+            WriteFact::OrderNotKept { producer: producer.clone(), max_in_flight: config.max_in_flight }
+        }
+        _ => WriteFact::NotIdempotent { producer: producer.clone() },
     };
     let warning = (!is_numbered && config.is_some_and(ProducerConfig::is_librdkafka))
         .then(|| WriteFact::IdempotenceCanBeFatal { producer: producer.clone() });
@@ -84,12 +106,10 @@ pub(super) fn misplacement(
     if cache.failed_attempt.as_ref().is_none_or(|(known, _)| *known != key) {
         cache.failed_attempt = Some((key, failed_attempt(history, id, &found, overtaken_by.is_none())));
     }
-    if let Some((_, Some(FailedAttempt { broker, end, error, setting: timeout_setting, at }))) = cache.failed_attempt {
-        let has_timed_out = error == Some(ErrorCode::RequestTimedOut.name());
+    if let Some((_, Some(attempt))) = &cache.failed_attempt {
+        let has_timed_out = attempt.error == Some(ErrorCode::RequestTimedOut.name());
         let too_short = has_timed_out.then(|| WriteFact::LeaderStoppedWaiting { producer: producer.clone() });
-        let (broker, error, ago) = (broker.0, error.map(String::from), now.since(at).0 as i64);
-        let setting = timeout_setting.map(String::from);
-        chain.extend(fact(WriteFact::AttemptFailed { producer, broker, end, error, ago, setting }));
+        chain.extend(attempt.as_fact(producer, now));
         chain.extend(too_short.into_iter().flat_map(fact));
     }
     chain.extend(fact(setting));
@@ -103,22 +123,49 @@ fn producer_config(config: &ProcessConfig) -> Option<&ProducerConfig> {
 
 /// The first failed attempt. For a duplicate it is the first since the record was appended, if one failed since.
 fn failed_attempt(history: &mut History, id: RecordId, found: &Misplaced, is_duplicate: bool) -> Option<FailedAttempt> {
-    let first_sent = found.batch.sent_at?;
+    let Attempts { ends, .. } = attempts(history, id, found.batch.sent_at?, found.last_step);
+    let since_append = ends.iter().find(|(position, ..)| is_duplicate && *position >= found.first_step);
+    failure(history, id, found.batch.partition?, since_append.or(ends.first())?)
+}
+
+/// Replays the steps from the record's first attempt up to `last_step`.
+pub(super) fn attempts(history: &mut History, id: RecordId, first_sent: SimTime, last_step: Position) -> Attempts {
     let from = position_at(history, SimTime(first_sent.0.saturating_sub(1)));
-    // The step that ended each attempt, with its kind and the broker that the attempt went to.
-    let mut ends: Vec<(Position, StepKind, BrokerId)> = Vec::new();
-    let mut attempt = None;
-    history.each_step(from, found.last_step.min(from + REPLAYED_STEPS), &mut |step, world| {
+    let (mut all, mut attempt, mut backoff_start) = (Attempts::default(), None, None);
+    history.each_step(from, last_step.min(from + REPLAYED_STEPS), &mut |step, world| {
         let current = attempt_in_flight(&world.cluster, id);
-        if let Some((broker, _)) = attempt.filter(|_| attempt != current) {
-            ends.push((step.number, step.kind.clone(), broker));
+        if attempt != current
+            && let Some((broker, _)) = attempt
+        {
+            all.ends.push((step.number, step.kind.clone(), broker));
         }
         attempt = current;
+        if is_backing_off(&world.cluster, id) == Some(true) {
+            backoff_start.get_or_insert(step.at);
+        } else {
+            all.backoffs.extend(backoff_start.take().map(|start| (start, step.at)));
+        }
     });
-    let since_append = ends.iter().find(|(position, ..)| is_duplicate && *position >= found.first_step);
-    let (position, kind, broker) = since_append.or(ends.first())?;
+    all
+}
+
+fn is_backing_off(cluster: &Cluster, id: RecordId) -> Option<bool> {
+    let slot = cluster.slot(NodeId::Client(id.producer))?;
+    let Node::Producer(producer) = slot.node()? else { return None };
+    let RecordState::Queued { partition, .. } = producer.record_state(id)? else { return None };
+    let why = producer.why_batch_waits(partition, cluster.now, producer_config(&slot.config.process)?)?;
+    Some(matches!(why, Why::BatchWaits { because: BatchWaits::BacksOff { .. }, .. }))
+}
+
+/// How an attempt has failed. `None` if it has not.
+pub(super) fn failure(
+    history: &mut History,
+    id: RecordId,
+    partition: TopicPartition,
+    (position, kind, broker): &EndOfAttempt,
+) -> Option<FailedAttempt> {
     let before = history.world_at(position - 1).cluster;
-    let error = answered_error(&before, id, *broker, found.batch.partition?);
+    let error = answered_error(&before, id, *broker, partition);
     let setting = match (kind, before.node(NodeId::Client(id.producer))?) {
         (StepKind::TimerFired { timer: Timer::RequestTimeout(correlation), .. }, Node::Producer(producer)) => {
             let mut requests = producer.client().connections().get(broker)?.in_flight.iter();

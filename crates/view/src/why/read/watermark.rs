@@ -24,9 +24,22 @@ impl WhyContext<'_> {
     /// offset; without it, only the followers with the lowest log end offset.
     pub(super) fn high_watermark(&self, id: TopicPartition, offset: Option<i64>) -> Chain {
         match self.leader(id) {
-            Some(leader) => self.high_watermark_of(id, leader, offset),
+            Some(leader) => {
+                maybe(self.started_lower(id, leader, offset)).then(self.high_watermark_of(id, leader, offset))
+            }
             None => self.no_leader(id),
         }
+    }
+
+    /// That the leader's high watermark is below an earlier leader's, unless `offset` is above both. A follower learns of
+    /// the high watermark one fetch late, and starts from what it knows. Source: Partition.makeLeader; KIP-207.
+    pub(super) fn started_lower(&self, id: TopicPartition, leader: BrokerId, offset: Option<i64>) -> Option<Fact> {
+        let (last, epoch) = self.truth.partitions.get(&id)?.last_committed?;
+        let (high_watermark, committed) = (self.high_watermark_on(leader, id), last.0 + 1);
+        let is_kept = self.cluster.log(leader, id)?.batch_at(last)?.leader_epoch == epoch;
+        let is_elected = self.image.partitions.get(&id)?.leader == Some(leader);
+        (is_kept && is_elected && offset.unwrap_or(high_watermark) < committed)
+            .then(|| Fact::HighWatermarkStartedLower { partition: self.partition_name(id), high_watermark, committed })
     }
 
     /// Like `high_watermark`, for a given broker that acts as leader, even if it has been deposed.
@@ -181,7 +194,7 @@ impl WhyContext<'_> {
             };
         };
         if leader == broker {
-            return self.high_watermark_of(id, broker, None);
+            return self.high_watermark(id, None);
         }
         // The leader's high watermark.
         let leaders = hosted_partition(self.cluster, leader, id).map_or(Offset::ZERO, |held| held.high_watermark);

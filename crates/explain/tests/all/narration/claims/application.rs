@@ -7,7 +7,7 @@ use explain::Message;
 use explain::narration::claim::Application;
 use view::ledger::{Fate, LedgerRow, ProducerResult};
 
-use super::{Checker, number, short_id, word};
+use super::{Checker, is_set, number, short_id, word};
 
 /// Whether a sentence of the list of changes is checked here.
 pub fn is_about_an_application(message: &Message) -> bool {
@@ -31,6 +31,11 @@ impl Checker<'_> {
             Application::TimedOut => {
                 let is_single = failed.map(|(_, records)| records).sum::<i64>() == 1;
                 self.has_failed_by(&word(message, "setting")?) && word(message, "is_single")? == is_single.to_string()
+            }
+            Application::FailedButReadable => {
+                let all = self.readable_failures();
+                let is_named = |row: &&LedgerRow| Some(&row.name) == word(message, "name").as_ref();
+                if is_set(message, "is_named") { all.iter().any(is_named) } else { !all.is_empty() }
             }
             Application::ReceivedAgain => has("received-again", "consumer"),
             Application::Skipped => self.narration.changes.iter().any(|it| it.id == "why-skipped"),

@@ -95,6 +95,20 @@ impl Checker<'_> {
             Sending => number(message, "rate")? == sending?.rate as i64 && number(message, "partitions")? == known()?,
             UnknownPartitions => number(message, "partitions")? == self.user_partitions().len() as i64 - known()?,
             Acks => word(message, "acks")? == sending?.acks,
+            Unprotected => {
+                let all = self.piling_up();
+                let is_alone = |id: &TopicPartition| {
+                    let (leader, replica) = self.cluster().acting_leader(*id).unwrap();
+                    let mut others = self.cluster().logs(*id).into_iter().filter(|(broker, _)| *broker != leader);
+                    others.all(|(_, log)| log.log_end_offset() < replica.log_end_offset)
+                        && broker_of(message).is_none_or(|it| it == leader)
+                };
+                word(message, "acks")? == sending?.acks
+                    && (number(message, "count")?, number(message, "internal")?) == (all.len() as i64, 0)
+                    && all.contains(&self.id_of(&word(message, "partition")?)?)
+                    && broker_of(message).is_none_or(|it| self.cluster().acting_leader(all[0]).unwrap().0 == it)
+                    && (!is_set(message, "is_alone") || all.iter().all(is_alone))
+            }
             Luck => word(message, "acks")? == sending?.acks && sending?.acks != "all" && self.lost.is_empty(),
             StillWaiting => {
                 self.ledger.rows.iter().any(|row| row.told == ProducerResult::Nothing && row.sent_at < self.time)

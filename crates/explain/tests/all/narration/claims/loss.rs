@@ -21,6 +21,19 @@ impl Checker<'_> {
                 lost.len() as i64 == number(message, "records")?
                     && lost.iter().all(|it| partition.is_none() || it.partition == partition)
             }
+            CommittedLost => {
+                let is_committed = |row: &&&LedgerRow| {
+                    row.acks == "all"
+                        && row.committed_at.is_some()
+                        && matches!(row.told, ProducerResult::Acknowledged { .. })
+                };
+                let (committed, partition) = (lost.iter().filter(is_committed).count(), word(message, "partition"));
+                (number(message, "records")?, number(message, "committed")?) == (lost.len() as i64, committed as i64)
+                    && is_set(message, "is_all") == (committed == lost.len())
+                    && is_set(message, "is_more") == (total > lost.len() as i64)
+                    && (!is_set(message, "is_named") || lost[0].name == word(message, "name")?)
+                    && lost.iter().all(|it| partition.is_none() || it.partition == partition)
+            }
             MoreLost => (number(message, "records")?, number(message, "total")?) == (lost.len() as i64, total),
             UnacknowledgedLost => {
                 !self.has_lost_acknowledged()

@@ -57,6 +57,29 @@ impl Checker<'_> {
                     && !brokers.iter().any(is_running)
                     && !self.may_elect_uncleanly(id()?)
             }
+            AnyReplica => {
+                let is_running = |id: &BrokerId| !self.is_down(*id) && cluster.metadata().unwrap().is_active(*id);
+                leader().is_none()
+                    && self.may_elect_uncleanly(id()?)
+                    && is_set(message, "is_running") == record()?.replicas.iter().any(is_running)
+            }
+            ShorterLogWon => {
+                let name = word(message, "partition").or(self.partition_name.clone());
+                let (id, winner) = (self.id_of(name.as_ref()?)?, broker()?);
+                let election = self.facts.iter().rfind(|it| it.kind == "elected" && it.partition == name)?;
+                let order = &cluster.registration(id)?.replicas;
+                let place = |broker: &BrokerId| order.iter().position(|it| it == broker);
+                // A fetch response of the old leader can also arrive just after the election.
+                let was_longer = |other: &BrokerId| {
+                    let mut later =
+                        self.facts.iter().filter(|it| it.position > election.position && it.partition == name);
+                    election.longer_logs.contains(other)
+                        || self.first_difference(id, *other, winner).is_some()
+                        || later.any(|it| it.reasons == ["truncation"] && it.node == Some(other.to_string()))
+                };
+                election.node == Some(winner.to_string())
+                    && brokers.iter().all(|it| was_longer(it) && place(it).is_none_or(|it| Some(it) > place(&winner)))
+            }
             ElectionPending => {
                 let (it, broker) = (record()?, broker()?);
                 it.leader.is_none() && it.last_known_elr == [broker] && cluster.metadata()?.is_active(broker)

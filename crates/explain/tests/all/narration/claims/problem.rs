@@ -45,12 +45,8 @@ impl Checker<'_> {
         let (cluster, image) = (self.cluster(), self.cluster().metadata()?);
         // Writes that are called the user's own must be those of the producer that they are using.
         let waits = |micros| {
-            let acks = self
-                .board
-                .sending
-                .as_ref()
-                .map(|it| &it.acks)
-                .filter(|_| word(message, "adverb").is_none_or(|it| it == "still"));
+            let is_own = word(message, "adverb").is_none_or(|it| it == "still");
+            let acks = if is_own { self.board.sending.as_ref().map(|it| &it.acks) } else { None };
             let waiting = || self.ledger.rows.iter().filter(|row| row.told == ProducerResult::Nothing);
             // The ledger has no partition for a record that hasn't been sent yet.
             let known = BTreeSet::from_iter(waiting().filter_map(|row| row.partition.as_ref()));

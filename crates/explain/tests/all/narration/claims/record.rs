@@ -7,7 +7,7 @@ use explain::narration::claim;
 use replication::base::id::{BrokerId, NodeId, RecordId};
 use replication::client::producer::RecordState;
 use replication::node::Node;
-use simulation::ground_truth::{BatchTruth, appends};
+use simulation::ground_truth::{BatchTruth, Outcome, appends};
 use simulation::world::World;
 use view::board::{MessageKind, MessageView};
 use view::ledger::{Fate, ProducerResult};
@@ -23,7 +23,8 @@ impl Checker<'_> {
         let cluster = self.cluster();
         let told = || Some(&self.row()?.told);
         // During steady sending, the user's record is the newest of the stream, and there may be none yet.
-        if let Some(acks) = word(message, "acks").filter(|_| claim != WaitsFor || self.board.sending.is_none())
+        if let Some(acks) = word(message, "acks")
+            && (claim != WaitsFor || self.board.sending.is_none())
             && acks != self.row()?.acks
         {
             return Some(false);
@@ -86,6 +87,16 @@ impl Checker<'_> {
                     && self.is_not_at_former_leader()
                     && !self.lacks_leader()?
             }
+            LooksForLeader => self.lacks_leader()?,
+            StaleLeaderAcknowledges => {
+                let broker = broker_of(message)?;
+                let result = |world: &World| Some(self.batch_in(world)?.result?.outcome);
+                let end = self.left_alone(LONGEST_SEND_MICROS, |it| result(it).is_some())?;
+                leader()? != broker
+                    && self.request_of_record()?.0 == broker
+                    && matches!(result(&end)?, Outcome::Acknowledged { .. })
+                    && self.batch_in(&end)?.attempts == self.row()?.attempts
+            }
             NotWrittenYet => holders().is_none_or(|all| all.is_empty()) && self.is_not_at_former_leader(),
             AtFormerLeader | WaitsForFormerLeader => {
                 let (to, timeout) = self.request_of_record()?;
@@ -98,7 +109,6 @@ impl Checker<'_> {
             StillHasIt => has_no_result()? && cluster.node(self.process(&self.row()?.producer)?).is_some(),
             WaitsForFollowers => has_no_result()? && self.row()?.acks == "all",
             AnswersAtOnce => has_no_result()? && self.row()?.acks == "1",
-            WillSendOnce => has_no_result()? && self.row()?.acks == "0" && self.gives_up_as_told(message),
             SentAstray => {
                 let to = if has_succeeded()? { self.batch()?.sent_to? } else { self.request_of_record()?.0 };
                 broker_of(message)? == to && leader()? != to
@@ -203,7 +213,6 @@ impl Checker<'_> {
             Unacknowledged => self.row()?.committed_at.is_some() && has_no_result()? && is_named()?,
             UnderWay => self.time - self.row()?.sent_at < 1_500_000 && !has_failed()? && is_named()?,
             WaitsFor => self.board.sending.as_ref().is_none_or(|it| Some(&it.acks) == word(message, "acks").as_ref()),
-            FailedButReadable => has_failed()? && is_committed()? && is_named()?,
             FailedButStored => has_failed()? && !holders()?.is_empty() && is_committed() != Some(true) && is_named()?,
             FailedWith => {
                 matches!(told()?, ProducerResult::Failed { error, .. } if Some(error) == word(message, "error").as_ref())

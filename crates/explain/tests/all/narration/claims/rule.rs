@@ -88,6 +88,10 @@ impl Checker<'_> {
                 cluster.rules.on(*SafetyRule::ALL.iter().find(|it| it.name() == name)?) == is_set(message, "on")
             }
             ConfigText => !self.sets_only_what_the_controller_reads(),
+            ConfigControllerText => {
+                self.sets_only_what_the_controller_reads()
+                    && is_set(message, "is_ignored") == (cluster.rules.version == KafkaVersion::V3_6)
+            }
             MinIsrText => {
                 let is_capped = cluster.rules.version.effective_min_isr(3, 2) == 2;
                 let holds = cluster.rules.on(SafetyRule::MinIsrHoldsHighWatermark);
