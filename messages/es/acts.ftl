@@ -61,17 +61,17 @@ narration-pause-text = Así se ve una recolección de basura larga. { COUNT($nod
 }
 # en: 1b0b4d93
 narration-resume = Reanudaste { NODE($nodes) }.
-# en: e2e1b9cc
+# en: b35b6c2c
 narration-resume-text = { COUNT($nodes) ->
-    [1] Sus metadatos son de antes de la pausa. Mira cómo se entera de lo que cambió.
-   *[other] Sus metadatos son de antes de la pausa. Mira cómo se enteran de lo que cambió.
+    [1] Continúa con sus metadatos de antes de la pausa. Mira cómo se entera de lo que cambió.
+   *[other] Continúan con sus metadatos de antes de la pausa. Mira cómo se enteran de lo que cambió.
 }
 # en: 521f2dfb
 narration-power-loss = Corte de luz en { NODE($nodes) }. Los registros no volcados se perdieron.
-# en: e3e48b14
-narration-power-loss-text = Kafka casi no vuelca a disco por su cuenta: la durabilidad viene de las otras réplicas. A diferencia de una caída, un corte de luz no cierra ninguna conexión, así que los clientes tienen que agotar un tiempo de espera.
-# en: 0deb436e
-narration-power-loss-when-down-text = Kafka casi no vuelca a disco por su cuenta: la durabilidad viene de las otras réplicas. El proceso ya había cerrado sus conexiones, así que nada cambia para los clientes.
+# en: a4e6eaae
+narration-power-loss-text = Por defecto, Kafka casi no vuelca a disco: la durabilidad viene de las otras réplicas. A diferencia de una caída, un corte de luz no cierra ninguna conexión, así que los clientes tienen que agotar un tiempo de espera.
+# en: 2e5758f0
+narration-power-loss-when-down-text = Por defecto, Kafka casi no vuelca a disco: la durabilidad viene de las otras réplicas. El proceso ya había cerrado sus conexiones, así que nada cambia para los clientes.
 # en: 073a8794
 narration-lose-disk = { COUNT($nodes) ->
     [1] { SUBJECT($nodes) } perdió su disco. No queda nada.
@@ -134,8 +134,8 @@ narration-heal = Reparaste la red { $link }.
 # en: 777c0d10
 narration-heal-text = El modelo entrega de inmediato los mensajes en espera. El TCP real esperaría a su próxima
     retransmisión.
-# en: 85309203
-narration-goes-on = Se entregan los mensajes que esperaban.
+# en: c6c1dfcc
+narration-goes-on = Se entregan los mensajes que esperaban, salvo que el enlace también esté cortado.
 # en: 9f7ee859
 narration-slow = { $by ->
     [0] Los mensajes { $link } ya no van lentos.
@@ -197,8 +197,11 @@ narration-rate-text = { $every ->
 }
 # en: 39cf957c
 narration-consume = Pediste a { NODE($node) } que lea { $name }.
-# en: 99e236f0
-narration-consume-text = Solo recibe registros hasta el high watermark.
+# en: f0510dce
+narration-consume-text = { $reads_committed ->
+    [true] Un consumidor read_committed solo recibe registros hasta el último offset estable.
+   *[false] Solo recibe registros hasta el high watermark.
+}
 # en: 35e045e9
 narration-commit = Pediste a { NODE($node) } que guarde su offset.
 # en: b26387a6
@@ -284,12 +287,29 @@ narration-min-isr-text = { $holds_high_watermark ->
 }
 # en: f93d9c6d
 narration-config-text = Cada broker lo aplica cuando recibe los nuevos metadatos.
+# en: ff4969ea
+narration-config-controller-text = { $is_ignored ->
+    [true] El controlador KRaft de esta versión de Kafka acepta el ajuste, pero lo ignora.
+   *[false] Solo el controlador lee este ajuste, cuando tiene que elegir un líder.
+}
 # en: 784d52c9
 narration-move = Pediste mover { $name } hacia { broker-list }.
 # en: 47c90c4a
 narration-move-several = Pediste mover { $count } particiones.
-# en: 054595e7
-narration-move-text = Las réplicas añadidas copian primero el log; las retiradas se van cuando aquellas están en el ISR.
+# en: 9dfcea09
+narration-move-text = { $adds ->
+    [true] { $removes ->
+        [true] Las réplicas nuevas copian primero el log. { $waits_for_kept ->
+            [true] Las antiguas se retiran cuando las nuevas y las que se conservan están en el ISR.
+           *[false] Cuando están en el ISR, se retiran las antiguas.
+        }
+       *[false] Las réplicas nuevas copian el log, y después entran en el ISR.
+    }
+   *[false] { $waits_for_kept ->
+        [true] No hay réplicas nuevas. La reasignación espera a que todas las que conserva estén en el ISR.
+       *[false] No hay réplicas nuevas, así que no hay nada que copiar.
+    }
+}
 # en: bc1a20b9
 narration-moved = Las réplicas de { $name } están ahora en { broker-list }.
 # en: 2420f9ff
@@ -304,8 +324,8 @@ narration-log-dirs-ignored = Los log_dirs del plan no están modelados: aquí ca
 narration-cancel-move = Pediste cancelar el traslado de { $name }.
 # en: d33b66ec
 narration-cancel-several = Pediste cancelar el traslado de { $count } particiones.
-# en: 9430f372
-narration-cancel-move-text = Las réplicas añadidas se van; la partición conserva las que tenía.
+# en: c1fec0f5
+narration-cancel-move-text = Si hay réplicas nuevas, se retiran; la partición conserva las que tenía.
 # en: 685ba007
 narration-add-broker = Añadiste { NODE($node) }.
 # en: 007d6da3
@@ -455,8 +475,11 @@ narration-txn-ending = { SUBJECT($node) } termina su transacción.
 narration-txn-ending-text = El coordinador guarda primero la decisión. Luego hace escribir un marcador en cada partición.
 # en: a9b66f75
 narration-txn-committed = La transacción está confirmada.
-# en: e10d724c
-narration-txn-committed-text = No frena a ningún lector. En cada partición donde escribió, un marcador ocupó su propio offset.
+# en: ef35239b
+narration-txn-committed-text = { $held ->
+    [none] Ningún consumidor está bloqueado.
+   *[other] Aun así, los consumidores read_committed de { $held } siguen esperando a una transacción sin terminar.
+} En cada partición donde escribió la transacción, un marcador ocupa un offset.
 # en: d931a6af
 narration-txn-aborted = La transacción está abortada.
 # en: 9ffe4b29

@@ -332,8 +332,8 @@ narration-rack-too-few = { $inside } de las { $replicas } réplicas de { $partit
 } en { broker-list }. Quedan menos de las { $needed } que necesita acks=all (min.insync.replicas).
 # en: 3242dd17
 narration-split = Dividiste la red: { NODE($side) } a un lado, { NODE($other) } al otro.
-# en: efb3a26a
-narration-split-text = Nada pasa entre los dos lados. Un proceso que no está en ninguno llega a ambos.
+# en: 0d607a7c
+narration-split-text = Nada pasa entre los dos lados. Un proceso que no está en ninguno no se ve afectado.
 # en: f94139a7
 narration-split-controller = { COUNT($brokers) ->
     [0] La división no impide a ningún broker comunicarse con { NODE($node) }, el controlador activo.

@@ -35,6 +35,11 @@ narration-awaited = { COUNT($brokers) ->
     [0] El controlador espera a una copia que pueda liderar.
    *[other] El controlador espera al broker { JOIN($brokers, separator: " o ") }.
 }
+# en: 920e8bcd
+narration-any-replica = { $is_running ->
+    [true] Se permiten elecciones no limpias, así que el controlador elegirá una réplica en marcha en su próxima comprobación periódica.
+   *[false] Se permiten elecciones no limpias, así que el controlador elegirá cualquier réplica que vuelva.
+}
 # en: 6b474e08
 narration-election-pending = El broker { $broker }, el último líder conocido, vuelve a funcionar, pero puede que el controlador no convoque una elección hasta su próxima comprobación periódica.
 # en: 6c33ac09
@@ -68,6 +73,8 @@ narration-elected-last-known = No constaba que ninguna réplica estuviera comple
     conocido.
 # en: 46c325c4
 narration-elected-preferred = El broker { $broker } es el líder preferido, la primera réplica de la asignación.
+# en: 20e9ed05
+narration-shorter-log-won = { narration-for-partition }El broker { $broker } tenía un log más corto que { broker-list }, pero gana el primer miembro vivo del ISR en la asignación.
 # en: 95e91573
 narration-elected-from-elr = El broker { $broker } no estaba sincronizado, pero seguía siendo elegible, porque no se
     había confirmado nada sin él.
@@ -101,8 +108,8 @@ narration-min-isr-out-of-reach = min.insync.replicas={ $configured } supera el f
     { $partition }, que es { $replicas }, y esta versión de Kafka no lo limita a ese valor.
 # en: 7893bbb8
 narration-unnoticed = { narration-of-partition }{ narration-brokers-are } fuera de servicio, pero aún en el ISR.
-# en: 35af4bba
-narration-unnoticed-why = Confirmar un registro requiere todas las réplicas del ISR, y el controlador no saca a una hasta que expira su sesión.
+# en: b2bc3c40
+narration-unnoticed-why = Confirmar un registro requiere todas las réplicas del ISR, y una caída sigue en él hasta que expira su sesión o el líder la saca por su lag.
 # en: acd305fa
 narration-left-isr = { narration-for-partition }{ narration-brokers-are } ahora fuera del ISR.
 # en: 4f321948
@@ -207,6 +214,8 @@ narration-wiped-why = { $by_power_loss ->
 }
 # en: eb56cda6
 narration-sets-out = Tu registro va camino del líder.
+# en: e534004f
+narration-looks-for-leader = El productor está buscando al líder.
 # en: 03694773
 narration-under-way = Se está escribiendo el registro { $name }.
 # en: a95b8642
@@ -218,6 +227,8 @@ narration-sent-astray = Tu registro se envió al broker { $broker }, que ya no l
 # en: a9a9f76b
 narration-waits-for-former-leader = El productor espera hasta { DURATION($timeout) } ({ $setting }) a que responda el
     broker { $broker } antes de probar con el líder.
+# en: 38baf97b
+narration-stale-leader-acknowledges = Aun así, el líder obsoleto, el broker { $broker }, está enviando el ack del registro.
 # en: 91fd601b
 narration-waits-for = { $acks ->
     [0] Con acks=0, el productor no espera a nadie.
@@ -308,12 +319,15 @@ narration-safe = { $deleted ->
        *[false] El registro { $name } está a salvo.
     }
 }
-# en: 4d0dee5b
+# en: 288ee80b
 narration-safe-why = { $deleted ->
     [true] El log del líder empieza después de él.
-   *[false] { $everywhere ->
-        [true] Todas las copias sincronizadas lo tienen, así que el high watermark lo pasó y los consumidores pueden leerlo.
-       *[false] El high watermark lo pasó, así que los consumidores pueden leerlo.
+   *[false] { $is_unstable ->
+        [true] El high watermark lo pasó, pero los consumidores read_committed siguen esperando a una transacción anterior.
+       *[false] { $everywhere ->
+            [true] Todas las copias sincronizadas lo tienen, así que el high watermark lo pasó y los consumidores pueden leerlo.
+           *[false] El high watermark lo pasó, así que los consumidores pueden leerlo.
+        }
     }
 }
 # en: 88be5b46
@@ -366,8 +380,11 @@ narration-send-failed = El envío de tu registro ha fallado.
 narration-gave-up = El productor abandonó tu registro.
 # en: 7d3e6fea
 narration-gave-up-why = Ningún intento tuvo éxito a tiempo, así que informa de un fallo a su aplicación.
-# en: 29d84d67
-narration-failed-but-readable = El envío del registro { $name } falló, y aun así los consumidores ya pueden leerlo.
+# en: f8e60877
+narration-failed-but-readable = { $is_named ->
+    [true] El envío del registro { $name } falló, y aun así los consumidores ya pueden leerlo.
+   *[false] Los consumidores ya pueden leer registros cuyo envío había fallado.
+}
 # en: 8de8748c
 narration-resending-duplicates = Un envío fallido puede estar en el log de todos modos, así que repetirlo crearía un
     duplicado.
@@ -375,8 +392,11 @@ narration-resending-duplicates = Un envío fallido puede estar en el log de todo
 narration-failed-but-stored = El registro { $name } está en el log aunque su envío falló, así que aún puede confirmarse.
 # en: 5274a027
 narration-no-leader-for-record = No hay líder que acepte tu registro.
-# en: b6c4233c
-narration-keeps-trying = El productor lo conserva, y reintenta hasta que responda un líder.
+# en: 9329fee0
+narration-keeps-trying = { $setting ->
+    [none] El productor conserva el registro hasta que encuentre un líder.
+   *[other] El productor conserva el registro mientras busca un líder, pero desiste cuando vence { $setting }.
+}
 # en: 84ce20ba
 narration-sent-once = Con acks={ $acks }, el productor no lo reenvía.
 # en: bf3ff224
@@ -402,6 +422,26 @@ narration-records-lost = { $records ->
     [1] { narration-for-partition }Se perdió un registro.
    *[other] { narration-for-partition }Se perdieron { $records } registros.
 }
+# en: 3d7f41d6
+narration-committed-lost = { $is_named ->
+    [true] Se perdió el registro { $name }, aunque estaba confirmado
+   *[false] { narration-for-partition }{ $records ->
+        [1] Se perdió un registro
+       *[other] Se perdieron { $records } registros
+    }{ $is_more ->
+        [true] { " " }más
+       *[false] { "" }
+    }, { $is_all ->
+        [true] { $records ->
+            [1] aunque estaba confirmado
+           *[other] aunque estaban confirmados
+        }
+       *[false] { $committed ->
+            [1] entre ellos uno confirmado
+           *[other] entre ellos { $committed } confirmados
+        }
+    }
+} con acks=all.
 # en: b4ee3ace
 narration-unacknowledged-lost = { $is_named ->
     [true] El registro { $name } se perdió
@@ -713,10 +753,16 @@ narration-tour-recap = { $is_whole_tour ->
        *[other] perdiste { n-records }, { $with_all } con acks=all.
     }
 }
-# en: 3c30ceaf
-narration-will-send-once = Con acks=0 el productor lo envía una sola vez, y no se enterará si no llega.
 # en: 4b1f5f10
 narration-steady-acks = El productor envía con acks={ $acks }.
+# en: 917a029a
+narration-steady-unprotected = Con acks={ $acks }, las escrituras en { problem-partitions } se siguen aceptando, { $is_alone ->
+    [true] { $broker ->
+        [none] pero solo las tiene su líder.
+       *[other] pero solo las tiene el broker { $broker }.
+    }
+   *[false] aunque faltan réplicas sincronizadas.
+}
 # en: 2b6ab8ee
 narration-lost-because = { CAPITALIZE($because) }.
 # en: 8c07988d

@@ -155,8 +155,10 @@ why-not-stored-yet = Ningún líder lo ha escrito hasta ahora. Una petición que
 why-sender-gone = El proceso de { NODE($producer) } que lo envió terminó, así que no queda nadie para recibir la respuesta.
 # en: 52590475
 why-high-watermark-is-smallest = El high watermark es la menor posición, según la conoce el líder, entre los que cuenta ({ $brokers }): { $positions }.
-# en: 89521484
-why-high-watermark-does-not-go-back = El high watermark sigue en { $high_watermark }: no retrocede. Avanza cuando la menor posición, según la conoce el líder, lo supera ({ $brokers }): { $positions }.
+# en: e1fe8cfd
+why-high-watermark-started-lower = El high watermark era { $committed } y ahora es { $high_watermark }, porque un líder nuevo parte del último valor que conocía. Los registros anteriores al offset { $committed } siguen confirmados.
+# en: ca428ec0
+why-high-watermark-does-not-go-back = El high watermark sigue en { $high_watermark }, porque este líder nunca lo baja. Avanza cuando la menor posición, según la conoce el líder, lo supera ({ $brokers }): { $positions }.
 # en: 1987399d
 why-high-watermark-frozen = El high watermark sigue en { $high_watermark }: el ISR ({ $isr }) tiene { n-members }, y min.insync.replicas pide { $min_insync_replicas }.
 # en: d4b8e802
@@ -227,8 +229,8 @@ why-connection-closed = La conexión desde { NODE($from) } hacia { NODE($to) } s
 why-connection-half-open = { SUBJECT($to) } se quedó sin luz sin cerrar la conexión desde { NODE($from) }, así que no habrá respuesta.
 # en: 4dbb81c6
 why-connection-unanswered = { SUBJECT($to) } no tiene luz, así que ni acepta ni rechaza la conexión desde { NODE($from) }.
-# en: 6f5a8cf8
-why-connection-reset = { SUBJECT($to) } se ha reiniciado, y cortará la conexión cuando TCP vuelva a retransmitir por ella. { SUBJECT($from) } se enterará en { DURATION($arrives_in) } como mucho.
+# en: fc236e12
+why-connection-reset = { SUBJECT($to) } se ha reiniciado, y cortará la conexión cuando le llegue el próximo paquete. { SUBJECT($from) } se enterará en { DURATION($arrives_in) } como mucho.
 # en: 67feb0c2
 why-gives-up = { SUBJECT($node) } se rendirá en { DURATION($ends_in) } ({ $setting }) y cerrará la conexión.
 # en: e8749949
@@ -692,6 +694,8 @@ why-txn-holds-with-id = La transacción que empieza en el offset { $first_offset
 why-txn-ongoing = Su productor no la confirmó ni la abortó. transaction.timeout.ms vence en { DURATION($times_out_in) }; el coordinador la abortará en su primera revisión posterior.
 # en: 537ff776
 why-txn-timed-out = transaction.timeout.ms venció. El coordinador la abortará en su próxima revisión, si puede escribir en __transaction_state.
+# en: edf0d44c
+why-txn-aborted-on-timeout = El coordinador, el broker { $coordinator }, abortó la transacción porque llevaba abierta más de { DURATION($limit) } (transaction.timeout.ms).
 # en: 48394d21
 why-txn-marker-pending = { $commits ->
     [true] El broker { $coordinator }, el coordinador, decidió confirmar.
@@ -871,6 +875,8 @@ why-assigned-before-run = No los eligió ninguna petición de esta ejecución, a
 # en: c9a5a167
 why-replicas-stay = Kafka nunca traslada una réplica por sí mismo, ni cuando un broker falla o se añade. Para eso hace
     falta una reasignación.
+# en: c1b8ba14
+why-not-replaced = Kafka no sustituye las réplicas de un broker caído, a menos que las reasignes.
 # en: 754b3e1f
 why-on-fenced-broker = El broker { $broker } está excluido pero sigue registrado. Un broker así conserva sus réplicas, y
     recibe otras nuevas cuando no hay bastantes más.
@@ -925,6 +931,8 @@ why-txn-not-the-isr = Kafka se lo comunica al productor como NOT_ENOUGH_REPLICAS
 why-spent-until-election = esperando a que se eligiera un nuevo líder
 # en: e102d904
 why-spent-until-retry = esperando a que el productor lo reenviara al nuevo líder
+# en: 765dea6d
+why-spent-backing-off = esperando en el productor tras un intento fallido (retry.backoff.ms)
 # en: de38aa03
 why-leader-stopped-waiting = El líder solo espera a sus seguidores lo que permite el request.timeout.ms que usa { NODE($producer) }. Un plazo mayor les daría más tiempo para replicar el registro.
 # en: fd44478c

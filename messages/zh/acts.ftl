@@ -55,17 +55,17 @@ narration-pause = 你暂停了 { NODE($nodes) }。
 narration-pause-text = 长时间的垃圾回收就是这个样子。连接保持打开；会话结束时，控制器会将其隔离。
 # en: 1b0b4d93
 narration-resume = 你恢复了 { NODE($nodes) }。
-# en: e2e1b9cc
+# en: b35b6c2c
 narration-resume-text = { COUNT($nodes) ->
-    [1] 它的元数据还停留在暂停之时。看看它如何得知变化。
-   *[other] 它们的元数据还停留在暂停之时。看看它们如何得知变化。
+    [1] 它带着暂停前的元数据恢复运行。看看它如何得知变化。
+   *[other] 它们带着暂停前的元数据恢复运行。看看它们如何得知变化。
 }
 # en: 521f2dfb
 narration-power-loss = { SUBJECT($nodes) } 断电了。未刷盘的记录丢失了。
-# en: e3e48b14
-narration-power-loss-text = Kafka 自己几乎不刷盘：持久性来自其他副本。与崩溃不同，断电不会关闭任何连接，客户端只能等到超时。
-# en: 0deb436e
-narration-power-loss-when-down-text = Kafka 自己几乎不刷盘：持久性来自其他副本。进程此前已经关闭了连接，所以客户端不受新的影响。
+# en: a4e6eaae
+narration-power-loss-text = 默认情况下，Kafka 几乎不刷盘：持久性来自其他副本。与崩溃不同，断电不会关闭任何连接，客户端只能等到超时。
+# en: 2e5758f0
+narration-power-loss-when-down-text = 默认情况下，Kafka 几乎不刷盘：持久性来自其他副本。进程此前已经关闭了连接，所以客户端不受新的影响。
 # en: 073a8794
 narration-lose-disk = { SUBJECT($nodes) } 的磁盘丢失了，什么都没剩下。
 # en: edfc7392
@@ -121,8 +121,8 @@ narration-cut-text = 双方都不会得到通知。连接恢复之前，任何�
 narration-heal = 你修复了 { $link }的网络。
 # en: 777c0d10
 narration-heal-text = 模型会立即送达所有等待中的消息。真实的 TCP 要等到下一次重传。
-# en: 85309203
-narration-goes-on = 等待中的消息继续传递。
+# en: c6c1dfcc
+narration-goes-on = 等待中的消息继续传递，除非该链路同时被切断。
 # en: 9f7ee859
 narration-slow = { $by ->
     [0] { $link }的消息不再减速。
@@ -180,8 +180,11 @@ narration-rate-text = { $every ->
 }
 # en: 39cf957c
 narration-consume = 你让 { NODE($node) } 读取 { $name }。
-# en: 99e236f0
-narration-consume-text = 它只能得到高水位之前的记录。
+# en: f0510dce
+narration-consume-text = { $reads_committed ->
+    [true] read_committed 消费者只能得到最后稳定偏移量之前的记录。
+   *[false] 它只能得到高水位之前的记录。
+}
 # en: 35e045e9
 narration-commit = 你让 { NODE($node) } 保存偏移量。
 # en: b26387a6
@@ -265,12 +268,29 @@ narration-min-isr-text = { $holds_high_watermark ->
 }
 # en: f93d9c6d
 narration-config-text = 各 Broker 拉取到新元数据后应用它。
+# en: ff4969ea
+narration-config-controller-text = { $is_ignored ->
+    [true] 这个 Kafka 版本的 KRaft 控制器接受该设置，但会忽略它。
+   *[false] 只有控制器会在需要选举 Leader 时读取该设置。
+}
 # en: 784d52c9
 narration-move = 你请求把 { $name } 迁到 { broker-list }。
 # en: 47c90c4a
 narration-move-several = 你请求迁移 { $count } 个分区。
-# en: 054595e7
-narration-move-text = 新增的副本先复制日志；它们进入 ISR 后，旧副本才被移除。
+# en: 9dfcea09
+narration-move-text = { $adds ->
+    [true] { $removes ->
+        [true] 新副本先复制日志。{ $waits_for_kept ->
+            [true] 新副本和保留的副本都进入 ISR 后，旧副本才被移除。
+           *[false] 它们进入 ISR 后，旧副本才被移除。
+        }
+       *[false] 新副本先复制日志，然后加入 ISR。
+    }
+   *[false] { $waits_for_kept ->
+        [true] 没有新副本。重分配要等到保留的每个副本都进入 ISR。
+       *[false] 没有新副本，所以无需复制。
+    }
+}
 # en: bc1a20b9
 narration-moved = { $name } 的副本现在位于 { broker-list }。
 # en: 2420f9ff
@@ -285,8 +305,8 @@ narration-log-dirs-ignored = 计划中的 log_dirs 未被建模：这里每个 B
 narration-cancel-move = 你请求取消 { $name } 的迁移。
 # en: d33b66ec
 narration-cancel-several = 你请求取消 { $count } 个分区的迁移。
-# en: 9430f372
-narration-cancel-move-text = 新增的副本被移除；分区保留原有的副本。
+# en: c1fec0f5
+narration-cancel-move-text = 如有新增的副本，它们会被移除；分区保留原有的副本。
 # en: 685ba007
 narration-add-broker = 你添加了 { NODE($node) }。
 # en: 007d6da3
@@ -436,8 +456,11 @@ narration-txn-ending = { SUBJECT($node) } 正在结束事务。
 narration-txn-ending-text = 协调器先存下决定，再让每个分区写入事务标记。
 # en: a9b66f75
 narration-txn-committed = 事务已提交。
-# en: e10d724c
-narration-txn-committed-text = 它不再挡住读者。在它写过的每个分区中，事务标记各占了一个偏移量。
+# en: ef35239b
+narration-txn-committed-text = { $held ->
+    [none] 没有消费者被挡住。
+   *[other] 但 { $held } 的 read_committed 消费者仍要等待一个未结束的事务。
+}在该事务写过的每个分区中，提交标记各占一个偏移量。
 # en: d931a6af
 narration-txn-aborted = 事务已中止。
 # en: 9ffe4b29

@@ -304,8 +304,8 @@ narration-rack-replicas = { $partitions ->
 narration-rack-too-few = { $partition } 的 { $replicas } 个副本中有 { $inside } 个在 { broker-list } 上。剩下的少于 acks=all 所需的 { $needed } 个（min.insync.replicas）。
 # en: 3242dd17
 narration-split = 你分割了网络：一侧是 { NODE($side) }，另一侧是 { NODE($other) }。
-# en: efb3a26a
-narration-split-text = 两侧之间什么也传不过去。不属于任何一侧的进程能连上两侧。
+# en: 0d607a7c
+narration-split-text = 两侧之间什么也传不过去。不属于任何一侧的进程不受影响。
 # en: f94139a7
 narration-split-controller = { COUNT($brokers) ->
     [0] 这次分割没有切断任何 Broker 与{ NODE($node) }（活跃控制器）的连接。

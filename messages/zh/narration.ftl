@@ -30,6 +30,11 @@ narration-awaited = { COUNT($brokers) ->
     [0] 控制器在等待一个可以当选的副本。
    *[other] 控制器在等待 Broker { JOIN($brokers, separator: " 或 ") }。
 }
+# en: 920e8bcd
+narration-any-replica = { $is_running ->
+    [true] 由于允许 Unclean 选举，控制器会在下一次定期检查时选出一个正在运行的副本。
+   *[false] 由于允许 Unclean 选举，任何恢复的副本都会被控制器选中。
+}
 # en: 6b474e08
 narration-election-pending = 已知的最后一任 Leader，即 Broker { $broker }，已恢复运行，但控制器可能要到下一次定期检查时才举行选举。
 # en: 6c33ac09
@@ -57,6 +62,8 @@ narration-elected-unclean = 这是一次 Unclean 选举，因为没有可用的�
 narration-elected-last-known = 没有哪个副本确知是完整的，所以已知的最后一任 Leader 当选。
 # en: 46c325c4
 narration-elected-preferred = Broker { $broker } 是首选 Leader，即分配列表中的第一个副本。
+# en: 20e9ed05
+narration-shorter-log-won = { narration-for-partition }Broker { $broker } 的日志比 { broker-list } 的短，但当选的是分配列表中第一个存活的 ISR 成员。
 # en: 95e91573
 narration-elected-from-elr = Broker { $broker } 不在 ISR 中，但仍有资格当选，因为没有任何记录在缺少它的情况下被提交。
 # en: b8eb36e7
@@ -85,8 +92,8 @@ narration-too-few = { $holds_high_watermark ->
 narration-min-isr-out-of-reach = min.insync.replicas={ $configured } 高于 { $partition } 的副本因子 { $replicas }，而这个版本的 Kafka 不会把它限制在副本因子以内。
 # en: 7893bbb8
 narration-unnoticed = { narration-of-partition }{ narration-brokers-are } 已宕机，但仍被算作同步。
-# en: 35af4bba
-narration-unnoticed-why = 提交一条记录需要所有同步副本，而控制器要等会话过期才会移除其中一个。
+# en: b2bc3c40
+narration-unnoticed-why = 提交一条记录需要所有同步副本，而宕机的副本会留在 ISR 中，直到会话过期，或被 Leader 的滞后检查移除。
 # en: acd305fa
 narration-left-isr = { narration-for-partition }{ narration-brokers-are } 不再同步。
 # en: 4f321948
@@ -181,6 +188,8 @@ narration-wiped-why = { $by_power_loss ->
 }
 # en: eb56cda6
 narration-sets-out = 你的记录正发往 Leader。
+# en: e534004f
+narration-looks-for-leader = 生产者正在寻找 Leader。
 # en: 03694773
 narration-under-way = 正在写入记录 { $name }。
 # en: a95b8642
@@ -191,6 +200,8 @@ narration-at-former-leader = 你的记录卡在发给 Broker { $broker } 的请�
 narration-sent-astray = 你的记录发给了 Broker { $broker }，而它已不是 Leader。
 # en: a9a9f76b
 narration-waits-for-former-leader = 生产者会等待 Broker { $broker } 响应，最长 { DURATION($timeout) }（{ $setting }），之后才尝试 Leader。
+# en: 38baf97b
+narration-stale-leader-acknowledges = 过时的 Leader，即 Broker { $broker }，却仍在确认这条记录。
 # en: 91fd601b
 narration-waits-for = { $acks ->
     [0] 使用 acks=0，生产者谁也不等。
@@ -276,12 +287,15 @@ narration-safe = { $deleted ->
        *[false] 记录 { $name } 安全了。
     }
 }
-# en: 4d0dee5b
+# en: 288ee80b
 narration-safe-why = { $deleted ->
     [true] Leader 的日志从它之后开始。
-   *[false] { $everywhere ->
-        [true] 每个同步副本都有它，所以高水位越过了它，消费者可以读取。
-       *[false] 高水位越过了它，所以消费者可以读取。
+   *[false] { $is_unstable ->
+        [true] 高水位越过了它，但 read_committed 消费者仍要等待一个更早的事务。
+       *[false] { $everywhere ->
+            [true] 每个同步副本都有它，所以高水位越过了它，消费者可以读取。
+           *[false] 高水位越过了它，所以消费者可以读取。
+        }
     }
 }
 # en: 88be5b46
@@ -327,16 +341,22 @@ narration-send-failed = 你的记录发送失败了。
 narration-gave-up = 生产者放弃了你的记录。
 # en: 7d3e6fea
 narration-gave-up-why = 没有一次尝试及时成功，所以它向应用报告失败。
-# en: 29d84d67
-narration-failed-but-readable = 记录 { $name } 发送失败，但消费者现在却能读到它。
+# en: f8e60877
+narration-failed-but-readable = { $is_named ->
+    [true] 记录 { $name } 发送失败，但消费者现在却能读到它。
+   *[false] 消费者现在能读到一些发送失败的记录。
+}
 # en: 8de8748c
 narration-resending-duplicates = 发送失败的记录仍可能在日志中，所以再次发送会造成重复。
 # en: cdef288c
 narration-failed-but-stored = 记录 { $name } 虽然发送失败，却已在日志中，所以仍可能被提交。
 # en: 5274a027
 narration-no-leader-for-record = 没有 Leader 来接收你的记录。
-# en: b6c4233c
-narration-keeps-trying = 生产者留着它，不断重试，直到有 Leader 响应。
+# en: 9329fee0
+narration-keeps-trying = { $setting ->
+    [none] 生产者会留着这条记录，直到找到 Leader。
+   *[other] 生产者在寻找 Leader 期间留着这条记录，但 { $setting } 到期后就会放弃。
+}
 # en: 84ce20ba
 narration-sent-once = 使用 acks={ $acks }，生产者不会重发它。
 # en: bf3ff224
@@ -359,6 +379,17 @@ narration-lost-count = { $exact ->
 }
 # en: 8814677c
 narration-records-lost = { narration-for-partition }{ $records } 条记录丢失了。
+# en: 3d7f41d6
+narration-committed-lost = { $is_named ->
+    [true] 记录 { $name } 丢失了，尽管它已用 acks=all 提交。
+   *[false] { narration-for-partition }{ $is_more ->
+        [true] 又有{ " " }
+       *[false] { "" }
+    }{ $records } 条记录丢失了，{ $is_all ->
+        [true] 尽管已用 acks=all 提交。
+       *[false] 其中 { $committed } 条已用 acks=all 提交。
+    }
+}
 # en: b4ee3ace
 narration-unacknowledged-lost = { $is_named ->
     [true] 记录 { $name } 丢失了
@@ -648,10 +679,16 @@ narration-tour-recap = { $is_whole_tour ->
        *[other] 丢失了 { n-records }，其中 { $with_all } 条是用 acks=all 发送的。
     }
 }
-# en: 3c30ceaf
-narration-will-send-once = 使用 acks=0，生产者只发送一次，即使没有送达也不会察觉。
 # en: 4b1f5f10
 narration-steady-acks = 生产者使用 acks={ $acks } 发送。
+# en: 917a029a
+narration-steady-unprotected = 使用 acks={ $acks } 时，写入仍被接受（{ problem-partitions }），{ $is_alone ->
+    [true] { $broker ->
+        [none] 但只有各自的 Leader 有这些记录。
+       *[other] 但只有 Broker { $broker } 有这些记录。
+    }
+   *[false] 尽管同步副本太少。
+}
 # en: 2b6ab8ee
 narration-lost-because = { $because }。
 # en: 8c07988d

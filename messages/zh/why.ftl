@@ -144,8 +144,10 @@ why-not-stored-yet = 到目前为止还没有 Leader 写入它。携带它的请
 why-sender-gone = 发送它的 { NODE($producer) } 进程已经退出，所以没有谁来接收响应。
 # en: 52590475
 why-high-watermark-is-smallest = 高水位是 Leader 计入的副本（{ $brokers }）中它所知的最小位置：{ $positions }。
-# en: 89521484
-why-high-watermark-does-not-go-back = 高水位停在 { $high_watermark }：它不会后退。Leader 所知的最小位置超过它时，它才前进（{ $brokers }）：{ $positions }。
+# en: e1fe8cfd
+why-high-watermark-started-lower = 高水位原来是 { $committed }，现在是 { $high_watermark }，因为新 Leader 从它最后知道的值开始。偏移量 { $committed } 之前的记录仍是已提交的。
+# en: ca428ec0
+why-high-watermark-does-not-go-back = 高水位停在 { $high_watermark }：这个 Leader 不会调低它。Leader 所知的最小位置超过它时，它才前进（{ $brokers }）：{ $positions }。
 # en: 1987399d
 why-high-watermark-frozen = 高水位停在 { $high_watermark }：ISR（{ $isr }）有 { n-members }，而 min.insync.replicas 要求 { $min_insync_replicas } 个。
 # en: d4b8e802
@@ -211,8 +213,8 @@ why-connection-closed = 从 { NODE($from) } 到 { NODE($to) } 的连接已关闭
 why-connection-half-open = { SUBJECT($to) } 断电时没有关闭来自 { NODE($from) } 的连接，因此不会有响应。
 # en: 4dbb81c6
 why-connection-unanswered = { SUBJECT($to) } 已断电，既不接受也不拒绝来自 { NODE($from) } 的连接。
-# en: 6f5a8cf8
-why-connection-reset = { SUBJECT($to) } 已重启，会在 TCP 下一次重传时重置该连接。{ SUBJECT($from) } 最迟在 { DURATION($arrives_in) } 后得知。
+# en: fc236e12
+why-connection-reset = { SUBJECT($to) } 已重启，会在下一个数据包到达时重置该连接。{ SUBJECT($from) } 最迟在 { DURATION($arrives_in) } 后得知。
 # en: 67feb0c2
 why-gives-up = { SUBJECT($node) } 将在 { DURATION($ends_in) } 后放弃（{ $setting }）并关闭连接。
 # en: e8749949
@@ -653,6 +655,8 @@ why-txn-holds-with-id = 从偏移量 { $first_offset } 开始的事务属于生�
 why-txn-ongoing = 它的生产者既没有提交，也没有中止。transaction.timeout.ms 将在 { DURATION($times_out_in) } 后到期；协调器会在此后的第一次检查时中止它。
 # en: 537ff776
 why-txn-timed-out = transaction.timeout.ms 已到期。只要能写入 __transaction_state，协调器就会在下一次检查时中止它。
+# en: edf0d44c
+why-txn-aborted-on-timeout = 协调器 Broker { $coordinator } 中止了该事务，因为它未结束的时间超过了 { DURATION($limit) }（transaction.timeout.ms）。
 # en: 48394d21
 why-txn-marker-pending = { $commits ->
     [true] 协调器 Broker { $coordinator } 已决定提交。
@@ -799,6 +803,8 @@ why-auto-created = { SUBJECT($client) }在主题存在之前就请求了它，�
 why-assigned-before-run = 本次运行中没有请求选择过它们，因此不知道是谁选的。
 # en: c9a5a167
 why-replicas-stay = Kafka 从不自行迁移副本，即使有 Broker 故障或加入也是如此。这需要一次重分配。
+# en: c1b8ba14
+why-not-replaced = Kafka 不会自行替换宕机 Broker 上的副本，除非你重分配它们。
 # en: 754b3e1f
 why-on-fenced-broker = Broker { $broker } 已被隔离但仍处于注册状态。这样的 Broker 会保留其副本，其他 Broker 不足时还会分到新副本。
 # en: 9cca6988
@@ -845,6 +851,8 @@ why-txn-not-the-isr = Kafka 向生产者返回的是 NOT_ENOUGH_REPLICAS，但�
 why-spent-until-election = 等待选出新的 Leader
 # en: e102d904
 why-spent-until-retry = 等待生产者把它重新发给新的 Leader
+# en: 765dea6d
+why-spent-backing-off = 在一次失败的尝试之后于生产者中退避（retry.backoff.ms）
 # en: de38aa03
 why-leader-stopped-waiting = Leader 等待 Follower 的时间不会超过 { NODE($producer) } 的 request.timeout.ms。更长的超时能给它们更多时间复制这条记录。
 # en: fd44478c
