@@ -144,7 +144,10 @@ it('three logs have equal columns with their arrows, and on a phone they say who
       expect(grids.map((grid) => arrows.filter(({ follower }) => follower.grid === grid).length)).toEqual([2, 2, 2]);
     }
     const roles = textsOf(phone.shapes, 'role');
-    expect(['★ leader', 'follower'].map((role) => roles.filter((it) => it === role).length)).toEqual([3, 6]);
+    // Once broker 1 is back in sync, its replica of orders-0 says "preferred".
+    const preferred = phone.frame.board.partitions[0]?.leader === 1 ? 0 : 1;
+    const counts = ['★ leader', 'follower', 'preferred'].map((role) => roles.filter((it) => it.endsWith(role)).length);
+    expect(counts).toEqual([3, 6 - preferred, preferred]);
   }
 });
 

@@ -88,7 +88,9 @@ fn describe(replica: Replica<'_>, prospect: Prospect) -> ProspectNotes {
     let priority = if replica.broker.state == ProcessState::Running { OUTCOME + 1 } else { IMPORTANT };
     let star = || verbatim(HOLLOW_STAR);
     let note = match is_candidate {
-        true => Note::new(Look::Strong, priority, joined(vec![star(), spoken.clone()], " ")).or(star()),
+        true => {
+            Note::new(Look::Strong, priority, joined(vec![star(), spoken.clone()], " ")).or(spoken.clone()).or(star())
+        }
         false => Note::new(Look::Plain, priority, spoken.clone()),
     };
     ProspectNotes {

@@ -258,12 +258,15 @@ function mergedCard(scope: Scope, producers: ProducerView[]): Card {
   const acks = !hasButtons && last?.acks;
   // Records that are sent steadily pass too quickly to be read, and the tally counts them.
   const results = isSteady ? recordNotes(frame, told.filter(isTroubled), 0) : recordNotes(frame, told, unlisted);
-  // The link follows the newest result, which it asks about, and gets its room after that and the last lost record.
+  // The link follows the newest result, which it asks about. It gets its room after that, the last lost record and the
+  // last waiting one.
   const newest = results.findLastIndex(({ chips }) => chips);
   const { priority: ofNewest = PRIORITY.usual } = results[newest] ?? {};
-  const { priority: ofLoss = ofNewest } =
-    results.findLast(({ outweighsCount, chips }) => outweighsCount && chips?.[0]?.look === 'lost') ?? {};
-  const priority = Math.min(ofNewest, ofLoss, PRIORITY.pinned) - 0.01;
+  const ofLastKept = (isLost: boolean) =>
+    results.findLast(({ outweighsCount, chips }) => outweighsCount && (chips?.[0]?.look === 'lost') === isLost)
+      ?.priority ?? ofNewest;
+  const ofLoss = ofLastKept(true);
+  const priority = Math.min(ofNewest, ofLoss, ofLastKept(false), PRIORITY.pinned) - 0.01;
   const why = whyNotes(frame, last).map((note) => ({ ...note, priority, outweighsCount: ofLoss < ofNewest }));
   const notes = [
     ...notesOf([acks && boardLabels(words).acks({ acks })], { look: 'strong', priority: PRIORITY.important }),

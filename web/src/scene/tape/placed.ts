@@ -41,6 +41,12 @@ export interface PlacedTape {
 
 const isSilent = ({ state }: BrokerView) => state === 'down' || state === 'paused';
 
+/** A tape has no room for a role's details, and one of several none for a prospect in bold. */
+const roleOf = ({ role }: Prospect, tapeCount: number): Note[] =>
+  role
+    .filter(({ part }) => part === 'role')
+    .map((note, index) => (index === 0 && tapeCount > 1 ? { ...note, look: 'plain' } : note));
+
 /** `countedDown` has the brokers whose session's countdown is on the controller's card. */
 export function placeTapes(plan: StagePlan, layout: TapeLayout, countedDown: readonly number[]): PlacedTape[] {
   const { frame, partitions, brokers } = plan;
@@ -63,7 +69,7 @@ export function placeTapes(plan: StagePlan, layout: TapeLayout, countedDown: rea
       const isInIsr = partition.isr.includes(broker.id);
       const prospect = prospectOf(frame, partition.name, broker.id);
       const ownRole = roles?.[views.indexOf(view)];
-      const role = (ownRole && prospect?.role.filter(({ part }) => part === 'role')) ?? shownNotes(frame, ownRole);
+      const role = (ownRole && prospect && roleOf(prospect, partitions.length)) ?? shownNotes(frame, ownRole);
       const labels = [
         ...countdownLabels(frame, replica, countedDown.includes(broker.id)),
         ...rowLabels(frame, tape, replica, view, isInIsr),
