@@ -114,7 +114,7 @@ fn is_understood(key: &Key, rest: &str) -> bool {
         true => UNDERSTOOD_WORDS.split(' ').any(|known| word == known || known.len() > 3 && word.contains(known)),
         false => UNDERSTOOD_WORDS.split(' ').any(|known| word == known),
     };
-    words(rest).iter().any(|word| is_known(word))
+    words(rest).iter().any(|word| is_known(word.trim_end_matches(char::is_numeric)))
 }
 
 /// A channel in a command or in code isn't found as one, and yet may have its framework's default of acks=1.

@@ -214,6 +214,7 @@ fn a_framework_can_import_what_is_not_shown() {
     }
     let switched_off = format!("{spring}spring.cloud.consul.config.enabled=false");
     assert_eq!(verdict(&switched_off), Some(Outcome::Ok));
+    assert_eq!(verdict(&format!("{spring}spring.kafka.topic1=orders")), Some(Outcome::Ok));
 }
 
 #[test]
