@@ -476,8 +476,9 @@ impl Facts {
         let subject = fact.map(|_| name.clone());
         self.topic(topic).lines.extend(fact.map(|fact| (fact, line)));
         let old = self.topic(topic).settings.insert(name, value.clone());
-        let changed = subject.filter(|_| old.is_some_and(|old| !old.eq_ignore_ascii_case(&value)));
-        self.repeated_settings.extend(changed.map(|name| format!("{name} of {topic}")));
+        if old.is_some_and(|old| !old.eq_ignore_ascii_case(&value)) {
+            self.repeated_settings.extend(subject.map(|name| format!("{name} of {topic}")));
+        }
     }
 
     /// Records a broker setting, unless a source of higher precedence has set it. A throttle goes into
@@ -493,11 +494,11 @@ impl Facts {
         }
         // Of `min.insync.replicas`, each value is tried.
         let is_decisive = name == UNCLEAN_ELECTION || name == "default.replication.factor";
-        let old = self
-            .settings
-            .get(&name)
-            .filter(|_| is_decisive && self.sources.get(&name).is_some_and(|known| known.0 == source));
-        if old.is_some_and(|old| !old.eq_ignore_ascii_case(&value)) {
+        let has_same_source = self.sources.get(&name).is_some_and(|known| known.0 == source);
+        if is_decisive
+            && has_same_source
+            && self.settings.get(&name).is_some_and(|old| !old.eq_ignore_ascii_case(&value))
+        {
             self.repeated_settings.insert(name.clone());
         }
         // Of the nodes' settings for the transaction log, the least safe counts.
@@ -528,7 +529,9 @@ impl Facts {
             }
         }
         let topic = self.topic(topic);
-        if let Some(size) = new.isr.as_ref().map(Vec::len).or(new.isr_size).filter(|_| !new.listed) {
+        if let Some(size) = new.isr.as_ref().map(Vec::len).or(new.isr_size)
+            && !new.listed
+        {
             topic.reported_isrs.insert(partition, ReportedIsr { line: new.line, members: new.isr.clone(), size });
         }
         let Some(old) = topic.rows.remove(&partition) else {
@@ -549,7 +552,7 @@ impl Facts {
             isr: winner.isr.or(loser.isr),
             isr_size: winner.isr_size.or(loser.isr_size),
             replica_count: winner.replica_count.or(loser.replica_count),
-            offline: winner.offline.or(loser.offline.filter(|_| !winner.listed)),
+            offline: if winner.listed { winner.offline } else { winner.offline.or(loser.offline) },
             observers: winner.observers.or(loser.observers),
             is_moving: winner.is_moving || loser.is_moving,
             elr: winner.elr.or(loser.elr),

@@ -205,9 +205,9 @@ impl<'a> Excerpt<'a> {
             Scene::Do(action) => self.action_lines(action),
             Scene::Group(_, lines) => lines.clone(),
         };
-        let notice = self.notice().filter(|_| !matches!(scenes.first(), Some(Scene::Question)));
+        let notice = if matches!(scenes.first(), None | Some(Scene::Question)) { None } else { self.notice() };
         let notice = notice.map(|notice| caption("excerpt", "The stage shows only part of your cluster.", &notice));
-        notice.filter(|_| !scenes.is_empty()).into_iter().chain(scenes.iter().map(lines)).collect()
+        notice.into_iter().chain(scenes.iter().map(lines)).collect()
     }
 
     /// A command on those of the nodes that are in the story, and the wait for what follows from it.

@@ -122,10 +122,12 @@ pub(super) fn channels<'a>(
         all.insert(String::new(), Channel { keys, ..Channel::default() });
     }
     let default_binder = keys.iter().find(|key| squeeze(&key.name) == "springcloudstreamdefaultbinder");
-    let only_binder = binders.keys().next().filter(|_| binders.len() == 1);
+    let only_binder = if binders.len() == 1 { binders.keys().next() } else { None };
     all.retain(|_, channel| {
         let named = channel.values("binder").next().or(default_binder.map(|key| key.value.as_str()));
-        channel.binder = named.map(squeeze).or(only_binder.cloned()).filter(|_| framework == Framework::CloudStream);
+        if framework == Framework::CloudStream {
+            channel.binder = named.map(squeeze).or(only_binder.cloned());
+        }
         let binder_type = channel.binder.as_ref().map(|name| binders.get(name).copied().unwrap_or(name));
         let may_be_kafka = |connector: &str| connector.contains("kafka") || connector.contains("${");
         binder_type.is_none_or(|name| !OTHER_BINDERS.contains(&name))

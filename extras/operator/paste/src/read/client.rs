@@ -91,7 +91,8 @@ impl SourceCode {
 
     /// The version of Java's client, if it is older than 4.0.
     fn old_java(&self) -> Option<(&'static str, usize)> {
-        self.built_with.or(self.logged_version.filter(|_| self.marks.keys().any(|mark| mark.contains("Producer"))))
+        let has_producer = self.marks.keys().any(|mark| mark.contains("Producer"));
+        if has_producer { self.built_with.or(self.logged_version) } else { self.built_with }
     }
 
     /// The first line that shows the library to be in use.
@@ -102,7 +103,7 @@ impl SourceCode {
         let version = self.old_java().filter(is_own).map(|(_, line)| line);
         found
             .map(|all| self.marks[all[0]])
-            .chain(self.own_name.filter(|_| library.name == LIBRDKAFKA))
+            .chain(if library.name == LIBRDKAFKA { self.own_name } else { None })
             .chain(version)
             .min()
     }
@@ -231,7 +232,9 @@ impl Reader {
         // The acks of one producer say nothing about another, which then has its library's default.
         let has_safe_default =
             !libraries.is_empty() && libraries.iter().all(|(library, _)| Fact::Acks.is_safe(library.acks));
-        if let Some(line) = code.producer_without_acks().filter(|_| !has_safe_default) {
+        if let Some(line) = code.producer_without_acks()
+            && !has_safe_default
+        {
             self.facts.unsettled.insert((Fact::Acks, line), "one of several producers".into());
         }
         // In source code, `acks = -1` is a variable like any other.

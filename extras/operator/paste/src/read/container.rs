@@ -68,8 +68,8 @@ impl<'a> Container<'a> {
         let starts_as_usual = commands.is_empty() || IMAGE_SCRIPTS.into_iter().any(runs);
         let is_broker = variables.iter().any(|(_, name, _)| settings::BROKER_SETTINGS.contains(&name.as_str()))
             || is_broker_image(image) && (starts_as_usual || runs(SERVER_START));
-        let prefix = image::variable_prefix(image).filter(|_| starts_as_usual);
-        let image = Image::named(image).filter(|_| starts_as_usual);
+        let (prefix, image) =
+            if starts_as_usual { (image::variable_prefix(image), Image::named(image)) } else { (None, None) };
         let starts_kafka = node.any_of(&["image", "build"]).is_some() && (starts_as_usual || runs(SERVER_START));
         is_broker.then_some(Container { node, image, starts_kafka, prefix, variables })
     }
@@ -83,7 +83,7 @@ impl<'a> Container<'a> {
         };
         // A part of a definition has no image, so its variables are all that there is to go by.
         let is_part = self.node.any_of(&["image", "build"]).is_none();
-        let first_variable = self.variables.first().map(|(variable, ..)| *variable).filter(|_| is_part);
+        let first_variable = if is_part { self.variables.first().map(|(variable, ..)| *variable) } else { None };
         Some(Notation::of(self.prefix.or(first_variable)?, syntax, EditPosition::Environment))
     }
 
@@ -94,12 +94,12 @@ impl<'a> Container<'a> {
 
     /// The line that moves the only log directory onto a volume. `None` if the volume has to move instead.
     fn line_to_use(&self, volume: &Mount<'_>, directories: &[String]) -> Option<String> {
-        let image = self.image.filter(|_| directories.len() == 1)?;
+        let (Some(image), [_]) = (self.image, directories) else { return None };
         // Kafka doesn't start in a directory that has anything but logs, so only the image's own for them will do.
         let target = image.declared_volume().unwrap_or(image.default_log_dir(/* has_variables */ true));
         let is_usable = image::holds(volume.path, target, image.declared_volume());
         let keeps_settings = !self.variables.is_empty() || !image.drops_defaults_for_variables();
-        self.notation().filter(|_| is_usable && keeps_settings).map(|notation| notation.line("log.dirs", target))
+        if is_usable && keeps_settings { Some(self.notation()?.line("log.dirs", target)) } else { None }
     }
 
     /// The directories that have the logs, or for an unknown image those that look like it. Empty if none is known.
@@ -143,7 +143,8 @@ impl Reader {
         let devices = named.filter_map(|(name, volume)| {
             let kind = volume.get("driveropts.type").filter(|kind| kind.text() == "tmpfs");
             // The device of a network file system is a path on another machine.
-            let path = volume.get("driveropts.device").filter(|_| volume.text_at("driveropts.o").contains("bind"));
+            let path =
+                if volume.text_at("driveropts.o").contains("bind") { volume.get("driveropts.device") } else { None };
             Some((name.text().to_string(), kind.or(path)?.text().to_string()))
         });
         self.volume_devices = Rc::new(devices.collect());
@@ -190,7 +191,10 @@ impl Reader {
             let may_run_brokers =
                 words(name).last().is_some_and(|word| ["kafka", "broker", "brokers"].contains(&&**word));
             let scratch = pod.items_at("volumes").find(|volume| volume.get("emptydir").is_some());
-            if let Some(scratch) = scratch.filter(|_| may_run_brokers && !has_claims) {
+            if let Some(scratch) = scratch
+                && may_run_brokers
+                && !has_claims
+            {
                 self.doubt_storage(scratch.line, "emptyDir");
             }
             return None;
@@ -239,8 +243,10 @@ impl Reader {
     ) {
         let is_for_data = |mount: &&Mount<'_>| mount.path.contains("data") || mount.path.ends_with("kafka");
         let mut lasting = mounts.iter().filter(|mount| mount.lasts == Some(true));
-        let missed = lasting.find(is_for_data).filter(|_| container.image.is_some());
-        if let Some(directory) = directory.filter(|_| self.facts.stray_logs.is_none()) {
+        let missed = if container.image.is_some() { lasting.find(is_for_data) } else { None };
+        if let Some(directory) = directory
+            && self.facts.stray_logs.is_none()
+        {
             let line = missed.and_then(|volume| container.line_to_use(volume, all));
             self.facts.stray_logs = Some(StrayLogs { directory: format!("{directory:.200}"), line });
         }
@@ -301,10 +307,10 @@ impl Reader {
         let needs_all_settings = container.image.is_some_and(Image::drops_defaults_for_variables)
             && container.variables.is_empty()
             && !sources.has_file();
-        self.workload_notations.push(container.notation().filter(|_| !needs_all_settings));
+        self.workload_notations.push(if needs_all_settings { None } else { container.notation() });
         self.facts.deployment.has_image_without_elr |= image::is_without_elr(&image_name);
         let (image, dirs) = (container.image, container.log_dirs(mounts, &sources, &self.shown));
-        let declared = image.and_then(Image::declared_volume).filter(|_| !is_pod);
+        let declared = if is_pod { None } else { image.and_then(Image::declared_volume) };
         let lasting = || mounts.iter().filter(|mount| mount.lasts == Some(true));
         let mut is_on_volumes = !dirs.is_empty();
         let mut is_ephemeral = false;
@@ -345,7 +351,10 @@ impl Reader {
             self.facts.cannot_see([Fact::Storage], container.node.line, cause);
         }
         let scratch = mounts.iter().find(|mount| mount.lasts == Some(false));
-        if let Some(scratch) = scratch.filter(|_| !is_ephemeral && lasting().next().is_none()) {
+        if let Some(scratch) = scratch
+            && !is_ephemeral
+            && lasting().next().is_none()
+        {
             self.doubt_storage(scratch.line, if is_pod { "emptyDir" } else { "tmpfs" });
         }
         Subject::Brokers(image.map_or(Runner::Unknown, Runner::Image))

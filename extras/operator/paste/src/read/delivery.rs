@@ -147,7 +147,10 @@ impl Reader {
             let rest = &text[start + written.len()..];
             let (assigned, is_own) = (assigned(rest), !is_for_another_process(setting, written, owner));
             let Some(value) = assigned.and_then(number) else {
-                if let Some(assigned) = assigned.filter(|_| is_own && setting != LINGER) {
+                if let Some(assigned) = assigned
+                    && is_own
+                    && setting != LINGER
+                {
                     self.note_unread_limit(setting, assigned, key.is_some() || start == 0 && place::is_property(text));
                 }
                 continue;

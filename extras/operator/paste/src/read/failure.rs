@@ -39,7 +39,7 @@ impl Reader {
         // LogManager names no broker, but the line about the failed directory before it does.
         let failed = self.facts.brokers.iter().filter(|(_, broker)| broker.has_failed_log_directory);
         let only_failed = if let [(id, _)] = Vec::from_iter(failed)[..] { Some(*id) } else { None };
-        let broker = named.and_then(values::number).or(only_failed.filter(|_| text.contains("log dirs")));
+        let broker = named.and_then(values::number).or(if text.contains("log dirs") { only_failed } else { None });
         self.facts.incidents.push(Incident { kind, line: self.line, broker, directory: None, cause: None });
         self.awaits_cause = true;
     }
@@ -47,7 +47,10 @@ impl Reader {
     /// Takes the message of an exception for the cause of the incident before it. The last `Caused by` is the root.
     pub(super) fn note_cause(&mut self, text: &str) {
         let text = self.quotable(text);
-        let Some(incident) = self.facts.incidents.last_mut().filter(|_| self.awaits_cause) else { return };
+        if !self.awaits_cause {
+            return;
+        }
+        let Some(incident) = self.facts.incidents.last_mut() else { return };
         match regex!(r"^(?:Caused by: )?(?:(?:[\w$]+\.)+\w+(?:Exception|Error): )+(.+)").captures(text) {
             Some(found) => incident.cause = Some(excerpt(found[1].trim_end_matches('.'))),
             None => self.awaits_cause = log_level(text).is_none(),

@@ -135,9 +135,9 @@ impl Framework {
     pub fn reach(self, key: &Key, setting: &str) -> Option<(Target, u8)> {
         let of_binder =
             key.name.strip_prefix("spring.cloud.stream.binders.").and_then(|it| it.split_once(".environment."));
-        let (general, name) = match of_binder.filter(|_| self == CloudStream) {
-            Some((binder, name)) => (Target::Binder(squeeze(binder)), name),
-            None => (Target::All, key.name.as_str()),
+        let (general, name) = match of_binder {
+            Some((binder, name)) if self == CloudStream => (Target::Binder(squeeze(binder)), name),
+            _ => (Target::All, key.name.as_str()),
         };
         if self == CloudStream && setting == ACKS && squeeze(name) == "springcloudstreamkafkabinderrequiredacks" {
             return Some((general, 0));

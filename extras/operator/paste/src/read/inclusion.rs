@@ -24,7 +24,9 @@ pub(super) fn note_templates(lines: &[Line], facts: &mut Facts) {
             path.truncate(path.partition_point(|(indent, _)| *indent < line.indent));
         }
         let is_unrelated = |(_, key): &(usize, &str)| UNRELATED_SECTIONS.split(' ').any(|section| section == *key);
-        if let Some(cause) = cause_in(text).filter(|_| !path.iter().any(is_unrelated)) {
+        if let Some(cause) = cause_in(text)
+            && !path.iter().any(is_unrelated)
+        {
             return facts.cannot_see_anything(line.number, cause);
         }
         path.extend(text.strip_suffix(':').map(|key| (line.indent, key)));

@@ -47,7 +47,7 @@ impl Reader {
                 continue;
             };
             if !is_printed {
-                let template = key.filter(|_| start == 0).cloned();
+                let template = if start == 0 { key.cloned() } else { None };
                 let template = template.or_else(|| template_of_number(text, start, name.len()));
                 self.assign(setting, Holder::Brokers, &value.to_string(), "", template.as_ref());
             }

@@ -108,7 +108,10 @@ impl Keys {
                 keys.client_files.extend(names_client.then_some(file));
             }
             let text = without_lead(values::beginning(&line.text));
-            let Some(sign) = text.find(['=', ':']).filter(|_| !line.commented) else { continue };
+            if line.commented {
+                continue;
+            }
+            let Some(sign) = text.find(['=', ':']) else { continue };
             let (name, value) = (text[..sign].trim_end(), text[sign + 1..].split(" #").next().unwrap_or_default());
             // Source code assigns to plain names too, but not right after a key.
             let follows_key =

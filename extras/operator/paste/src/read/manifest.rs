@@ -130,7 +130,10 @@ impl Reader {
             let mention =
                 Mention::of(key.text()).filter(|found| found.fact != Fact::Storage || *subject == Subject::Unknown);
             let has_switch = value.any_of(&["enable", "enabled", "leader"]).is_some();
-            if let Some(mention) = mention.filter(|_| !has_switch && value.get("partitions").is_none()) {
+            if let Some(mention) = mention
+                && !has_switch
+                && value.get("partitions").is_none()
+            {
                 self.take(mention, key.text(), None, None, key.text());
             }
             internal_topic::setting_named(key.text()).into_iter().for_each(|it| self.doubt_internal_topic(it));
@@ -219,7 +222,7 @@ impl Reader {
         }
         let is_for_brokers = own_name.as_ref().is_some_and(|(name, _)| settings::is_only_for_brokers(name))
             || mention.as_ref().is_some_and(is_of_brokers);
-        let template = template.filter(|_| self.is_place_to_change(subject, is_in_force));
+        let template = if self.is_place_to_change(subject, is_in_force) { template } else { None };
         if is_for_brokers && template.is_some() && scope.is_some() {
             self.note_notation_in_document(key, syntax, subject);
         }
@@ -343,7 +346,9 @@ impl Reader {
         let key = spec.entries().iter().find(|(_, value)| copies.is_some_and(|copies| std::ptr::eq(copies, &**value)));
         let template = key.map(|(key, _)| self.syntax.template(key.text()));
         self.line = copies.map_or(self.line, |copies| copies.line);
-        if let Some((count, setting)) = count.zip(Fact::Copies.setting()).filter(|_| has_own_copies) {
+        if let Some((count, setting)) = count.zip(Fact::Copies.setting())
+            && has_own_copies
+        {
             self.assign(setting, Holder::Topic, &count.to_string(), "", template.as_ref());
         } else if let Some(copies) = copies {
             let (mention, quote) =

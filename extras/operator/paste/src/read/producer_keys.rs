@@ -109,7 +109,7 @@ impl ProducerKeys {
         for (key, setting) in meant {
             let Some(Effect::None(Some(reason))) = found.effects.get(&(key.line, setting)) else { continue };
             // The application may read an unsafe value by itself, so then the value in force is in doubt.
-            let doubted = fact_of(setting).filter(|_| !is_safe(key, setting));
+            let doubted = if is_safe(key, setting) { None } else { fact_of(setting) };
             facts.without_effect.insert(key.line, (doubted, reason.clone()));
         }
         found
@@ -307,8 +307,12 @@ impl<'a> Survey<'a> {
 
     fn note_acks(&self, passed: &[Passed<'a>], lacking: &[(&Channel<'a>, Vec<&'a Key>)], found: &mut ProducerKeys) {
         let (framework, has_several) = (self.framework, self.channels.len() > 1);
-        for Passed { key, .. } in passed.iter().filter(|_| has_several) {
-            found.channel_acks.extend(framework.channel_of(key).map(|(name, _)| (key.line, (framework, name.into()))));
+        if has_several {
+            for Passed { key, .. } in passed {
+                found
+                    .channel_acks
+                    .extend(framework.channel_of(key).map(|(name, _)| (key.line, (framework, name.into()))));
+            }
         }
         let Some((_, keys)) = lacking.first() else { return };
         let names = Vec::from_iter(lacking.iter().filter_map(|(channel, _)| channel.name).map(String::from));
@@ -334,12 +338,15 @@ impl Reader {
         // What the running producer has logged counts for more than what its file lacks.
         let is_confirmed = facts.printed_acks.contains("all");
         facts.has_default_acks = keys.default_acks.is_some() && !is_confirmed;
-        if let Some(stated) = stated.filter(|_| is_safe == Some(false)) {
+        if let Some(stated) = stated
+            && is_safe == Some(false)
+        {
             let Some((framework, name)) = keys.channel_acks.get(&stated.line) else { return };
             let noun = framework.word_for_channel();
             let cause = format!("the {noun} {name} has acks={}. The weakest {noun} decides.", stated.value);
             facts.weakest.entry(Fact::Acks).or_insert(Weakest { line: stated.line, cause });
-        } else if let Some((weakest, do_others_differ)) = keys.default_acks.filter(|_| !is_confirmed)
+        } else if let Some((weakest, do_others_differ)) = keys.default_acks
+            && !is_confirmed
             && (is_safe.is_some() || do_others_differ)
         {
             facts.statements.remove(&Fact::Acks);

@@ -46,7 +46,10 @@ impl Profiles {
                 profiles.add_part(start, names, line.number);
                 continue;
             }
-            let Some((key, value)) = text.split_once([':', '=']).filter(|_| !line.commented) else { continue };
+            if line.commented {
+                continue;
+            }
+            let Some((key, value)) = text.split_once([':', '=']) else { continue };
             let was_in_quarkus_profile = path.first().is_some_and(|(_, key)| quarkus_profile(key).is_some());
             path.retain(|(indent, _)| *indent < line.indent);
             path.extend((path.len() < MAX_DEPTH).then_some((line.indent, key.trim())));
@@ -72,7 +75,10 @@ impl Profiles {
             }
         }
         let shared = kafka_lines.into_iter().find(|line| profiles.at(*line).is_empty());
-        if let Some(line) = shared.filter(|_| !has_active && !profiles.names.is_empty()) {
+        if let Some(line) = shared
+            && !has_active
+            && !profiles.names.is_empty()
+        {
             profiles.add_name(DEFAULT.into(), line);
         }
         profiles

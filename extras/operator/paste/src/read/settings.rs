@@ -96,7 +96,9 @@ impl Reader {
                 }
             };
             pairs(&heading[3])
-        } else if let Some((name, value)) = setting(text).filter(|_| !is_dict_entry(text)) {
+        } else if let Some((name, value)) = setting(text)
+            && !is_dict_entry(text)
+        {
             // A setting without details after some with them is no longer from kafka-configs.
             if self.scope_has_details && details.is_empty() {
                 self.scope = Scope::default();
@@ -110,7 +112,7 @@ impl Reader {
                     *source = Source::DynamicDefault.max(*source);
                 } else if details.contains("{DYNAMIC_TOPIC_CONFIG") {
                     // Without its heading, a topic's setting has a known owner only if the text has at most one topic.
-                    let Some(topic) = self.topic.clone().filter(|_| self.facts.topics.len() <= 1) else { return false };
+                    let (Some(topic), 0 | 1) = (self.topic.clone(), self.facts.topics.len()) else { return false };
                     self.scope = Scope::Topic(topic);
                 }
             }
@@ -199,7 +201,10 @@ impl Reader {
             (_, Scope::Topic(topic)) => self.facts.set_for_topic(topic, name, value, self.line),
             (_, Scope::Brokers(source)) => {
                 let is_throttle = name.ends_with(".replication.throttled.rate") && crate::rate::parse(&value).is_some();
-                if let Some(id) = self.properties.id.filter(|_| is_throttle && *source == Source::Broker) {
+                if let Some(id) = self.properties.id
+                    && is_throttle
+                    && *source == Source::Broker
+                {
                     self.facts.broker(id).throttles.insert(name.clone());
                 }
                 self.facts.set_default(*source, name, value, self.line);
@@ -212,7 +217,9 @@ impl Reader {
         let BrokerFile { id, rack, node } = std::mem::take(&mut self.properties);
         let is_broker = node.is_broker() || !node.is_controller();
         self.nodes.extend((node.name.is_some() || node.roles.is_some()).then_some(node));
-        if let Some(id) = id.filter(|_| is_broker) {
+        if let Some(id) = id
+            && is_broker
+        {
             let broker = self.facts.broker(id);
             broker.rack = rack.or(broker.rack.take());
         }

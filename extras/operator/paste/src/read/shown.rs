@@ -63,7 +63,7 @@ impl Shown {
     /// The value of `log.dirs`. It is empty if the files disagree, and `None` if none has it.
     pub fn log_dirs(&self) -> Option<&str> {
         let values = self.values.get("log.dirs").or(self.values.get("log.dir"))?;
-        Some(values.first().filter(|_| values.len() == 1).map_or("", String::as_str))
+        if values.len() == 1 { values.first().map(String::as_str) } else { Some("") }
     }
 
     /// The text of a map's entry, such as a container's command, with the blocks of text in it.

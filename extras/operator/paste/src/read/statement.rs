@@ -152,7 +152,9 @@ impl Reader {
             self.note_client_of(name);
             if let Some(meant) = is_assigned_to.then(|| spelling::misspelt_name(name, &rest[1..])).flatten() {
                 self.misspelt(&text[start..], meant);
-            } else if let Some(acks) = acks_of_constant(name).filter(|_| !is_assigned_to || name.contains('.')) {
+            } else if let Some(acks) = acks_of_constant(name)
+                && (!is_assigned_to || name.contains('.'))
+            {
                 // Without its package, the constant may be another library's.
                 let written = Written::assigned(if name.contains('.') { acks } else { "" });
                 self.take(Mention { fact: Fact::Acks, meaning: Meaning::Value }, name, Some(written), None, line);
@@ -182,7 +184,10 @@ impl Reader {
                 if is_chosen_name || is_routine || is_adjective || is_about_something_else {
                     continue;
                 }
-                from = found.as_ref().filter(|_| value.is_some()).map_or(end, |(.., value_end)| *value_end);
+                from = match &found {
+                    Some((.., value_end)) if value.is_some() => *value_end,
+                    _ => end,
+                };
                 if place::is_on_a_client(name, mention.fact) {
                     self.misplaced_on_client(mention.fact);
                     is_mentioned = true;
@@ -191,7 +196,7 @@ impl Reader {
                 let is_in_force = scope.is_some() && self.is_property && mention.fact.setting() == Some(name)
                     || self.producer_keys.is_in_force(self.line, mention.fact);
                 // A name that was joined from several words is no key.
-                let span = found.map(|(_, span, _)| span).filter(|_| !is_log && !is_joined);
+                let span = if !is_log && !is_joined { found.map(|(_, span, _)| span) } else { None };
                 let template = span.and_then(|span| assignment::template(&text, start, span));
                 let written = written.map(|written| Written { is_in_force, template: template.as_ref(), ..written });
                 let is_variable = name.starts_with("KAFKA_");
@@ -202,7 +207,7 @@ impl Reader {
                     mention,
                     name,
                     written,
-                    scope.or(is_variable.then_some(&brokers)).filter(|_| is_own_name),
+                    if is_own_name { scope.or(is_variable.then_some(&brokers)) } else { None },
                     line,
                 );
             } else {
@@ -253,7 +258,7 @@ impl Reader {
         if fact.setting().is_some_and(|setting| self.producer_keys.is_idle(self.line, setting)) {
             return;
         }
-        let scope = scope.filter(|_| name != CREATE_TOPICS);
+        let scope = if name != CREATE_TOPICS { scope } else { None };
         let written = written.map(|written| written.without_placeholder(fact));
         let text = written.map_or("", |written| written.text);
         let is_firm = written.is_some_and(|written| written.is_firm);
@@ -321,9 +326,12 @@ impl Reader {
         scope: Option<&Scope>,
         quote: &str,
     ) {
-        let Some(setting) = fact.setting().filter(|_| !self.is_printed(quote)) else { return };
+        if self.is_printed(quote) {
+            return;
+        }
+        let Some(setting) = fact.setting() else { return };
         let is_plain = matches!(meaning, Meaning::Value | Meaning::BrokerDefault) && name != CREATE_TOPICS;
-        let template = written.and_then(|written| written.template).filter(|_| is_plain);
+        let template = if is_plain { written.and_then(|written| written.template) } else { None };
         let holder = match (scope, fact) {
             (_, Fact::Acks | Fact::Idempotence) => Holder::Producer,
             (Some(Scope::Topic(_)), _) => Holder::Topic,

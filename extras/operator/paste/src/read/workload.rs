@@ -37,7 +37,7 @@ impl Reader {
             _ if *outer != Subject::Unknown => return None,
             "kafkanodepool" => self.node_pool(node.get("spec")?),
             "kafka" => {
-                let zookeeper = node.get("spec.zookeeper").filter(|_| !is_in_kraft_mode(node));
+                let zookeeper = if is_in_kraft_mode(node) { None } else { node.get("spec.zookeeper") };
                 self.facts.uses_zookeeper |= zookeeper.is_some();
                 self.note_zookeeper_storage(zookeeper);
                 self.add_zookeeper_servers(zookeeper.map_or("", |spec| spec.text_at("replicas")));
@@ -143,7 +143,9 @@ impl Reader {
 
     fn node_pool(&mut self, spec: &Node) -> Option<Subject> {
         let has_role = |wanted| spec.items_at("roles").any(|role| role.text() == wanted);
-        if let Some(count) = spec.get("replicas").filter(|_| has_role("controller")) {
+        if let Some(count) = spec.get("replicas")
+            && has_role("controller")
+        {
             let controllers = self.node_count(count);
             self.add_controllers(controllers, has_role("broker"), count.line, /* is_in_force */ true);
         }
@@ -199,12 +201,16 @@ impl Reader {
         let (controller, broker) = (values.get("controller"), values.get("broker"));
         let mut sections = vec![(values, count(values))];
         sections.extend(broker.map(|section| (section, count(section))));
-        if let Some(section) = controller.or(broker).filter(|_| !self.facts.uses_zookeeper && count(values).is_none()) {
+        if let Some(section) = controller.or(broker)
+            && !self.facts.uses_zookeeper
+            && count(values).is_none()
+        {
             let (controllers, are_brokers) =
                 (controller.and_then(count).unwrap_or(3), section.text_at("controlleronly") != "true");
             self.add_controllers(controllers, are_brokers, section.line, /* is_in_force */ false);
             self.add_brokers(if are_brokers { controllers } else { 0 });
-            match controller.filter(|_| controllers > 0) {
+            match controller {
+                _ if controllers == 0 => {}
                 Some(section) if are_brokers => sections.push((section, None)),
                 Some(section) => self.note_controller_storage(section),
                 None => {}

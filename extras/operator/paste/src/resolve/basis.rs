@@ -80,8 +80,9 @@ impl Resolver<'_> {
             let origin = if volatility.may_be_mistaken() { Origin::Assumed } else { Origin::Read };
             self.decide(Basis { origin, ..Basis::read(fact, EPHEMERAL, line) });
             self.layout.volatility = Some(volatility);
-            self.layout.stray_logs =
-                self.facts.stray_logs.clone().filter(|_| volatility != Volatility::TemporaryFolder);
+            if volatility != Volatility::TemporaryFolder {
+                self.layout.stray_logs.clone_from(&self.facts.stray_logs);
+            }
         }
     }
 
@@ -119,13 +120,16 @@ impl Resolver<'_> {
     }
 
     pub(super) fn broker_default(&self, fact: Fact) -> Option<Basis> {
-        let name = fact.setting().filter(|_| !self.is_overruled(fact))?;
+        if self.is_overruled(fact) {
+            return None;
+        }
+        let name = fact.setting()?;
         Some(self.stated_or_confirmed(fact, self.facts.settings.get(name)?, self.facts.sources.get(name)?.1))
     }
 
     /// The line that leaves a fact open, unless the user has supplied it.
     pub(super) fn open_line(&self, fact: Fact) -> Option<usize> {
-        self.facts.unsettled_line(fact).filter(|_| !self.chosen.contains_key(&fact))
+        if self.chosen.contains_key(&fact) { None } else { self.facts.unsettled_line(fact) }
     }
 
     /// Whether someone has written the value into a file, and Kafka's output doesn't confirm it.
@@ -189,12 +193,14 @@ impl Resolver<'_> {
                     .zip(own_line)
                     .map(|(value, line)| self.stated_or_confirmed(fact, value.to_lowercase(), line));
                 // A header has every setting that is not Kafka's default. Through ZooKeeper it had only the topic's.
-                let header =
-                    facts.and_then(|facts| facts.configs_line).filter(|_| self.facts.version != Version::Before3_7);
+                let header = if self.facts.version == Version::Before3_7 {
+                    None
+                } else {
+                    facts.and_then(|facts| facts.configs_line)
+                };
                 // So has a story's `given topic`, the line with its minimum.
-                let header = header.or(facts
-                    .and_then(|facts| facts.lines.get(&Fact::MinIsr).copied())
-                    .filter(|_| self.facts.listing.is_story));
+                let minimum_line = facts.and_then(|facts| facts.lines.get(&Fact::MinIsr).copied());
+                let header = if self.facts.listing.is_story { header.or(minimum_line) } else { header };
                 let defaults =
                     header.map(|line| Basis::read(fact, false, line)).into_iter().chain(default_unclean.cloned());
                 let default = defaults.min_by_key(|basis| (fact.safety(&basis.value), basis.origin));
@@ -286,7 +292,7 @@ impl Resolver<'_> {
         }
         // A story's settings only size the topic for the stage.
         let setting = |name: &str| {
-            let stated = positive(&facts.settings, name).filter(|_| !facts.listing.is_story);
+            let stated = if facts.listing.is_story { None } else { positive(&facts.settings, name) };
             stated.zip(facts.sources.get(name).map(|(_, line)| *line))
         };
         let [copies, minimum] = TRANSACTION_SETTINGS.map(setting);

@@ -48,9 +48,12 @@ impl Resolver<'_> {
         let is_idempotent = library.is_idempotent && acks.value == "all";
         // Nor is Java's without retries or, before 4.0, with too many requests in flight.
         // Source: ProducerConfig.postProcessAndValidateIdempotenceConfigs.
-        let in_flight = self.facts.delivery.too_many_in_flight().filter(|_| self.is_before_4(library));
-        let line =
-            self.facts.delivery.without_retries().or(in_flight).filter(|_| is_idempotent && library.family == JAVA);
+        let in_flight = if self.is_before_4(library) { self.facts.delivery.too_many_in_flight() } else { None };
+        let line = if is_idempotent && library.family == JAVA {
+            self.facts.delivery.without_retries().or(in_flight)
+        } else {
+            None
+        };
         let default_idempotence =
             Basis { line, ..Basis::supplied(Fact::Idempotence, is_idempotent && line.is_none(), Origin::Assumed) };
         self.decide_delivery(library, idempotence.as_ref());
@@ -102,8 +105,11 @@ impl Resolver<'_> {
         let is_idempotent = idempotence.is_some_and(|basis| basis.value == "true");
         // Since 4.0, Java's producer no longer gives up its default for the sake of more requests in flight.
         let insists = is_java && library.is_idempotent && idempotence.is_none() && !self.is_before_4(library);
+        let needs_few_in_flight = library.is_simulated() && (is_idempotent || insists);
+        let too_many_in_flight = if needs_few_in_flight { delivery.too_many_in_flight() } else { None };
+        let without_retries = if is_idempotent { delivery.without_retries() } else { None };
         let conflicts = [
-            delivery.too_many_in_flight().filter(|_| library.is_simulated() && (is_idempotent || insists)).map(|line| {
+            too_many_in_flight.map(|line| {
                 let who = if insists { "since 4.0, the Java client" } else { "an idempotent producer" };
                 format!(
                     "line {line}: {who} doesn't start with more than {MAX_IN_FLIGHT_FOR_IDEMPOTENCE} requests in flight. \
@@ -117,9 +123,7 @@ impl Resolver<'_> {
                     timeout.line
                 )
             }),
-            delivery
-                .without_retries()
-                .filter(|_| is_idempotent)
+            without_retries
                 .map(|line| format!("line {line}: an idempotent producer doesn't start with retries=0.")),
         ];
         for conflict in conflicts.into_iter().flatten() {

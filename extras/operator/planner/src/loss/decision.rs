@@ -174,7 +174,7 @@ impl LossSearch {
     /// The runs have the last word, because any other setting, such as `max.message.bytes`, can spoil the recommended
     /// ones. What the recommended settings don't prevent either doesn't count, and stopped writes only in a restart.
     pub(super) fn spoiling_incident(&self) -> Result<Option<Incident>, String> {
-        let Some(configuration) = self.configuration().filter(|_| self.weaknesses().next().is_none()) else {
+        let (Some(configuration), None) = (self.configuration(), self.weaknesses().next()) else {
             return Ok(None);
         };
         let harmful = Vec::from_iter(self.comparison()?.rows.iter().filter(|row| match row.given {

@@ -296,7 +296,9 @@ impl<'a> Writer<'a> {
     fn write_reaction(&mut self) -> Result<(), StoryError> {
         let partition = self.partition.clone();
         self.write_expect(&partition, "leader=none", &["leader", "isr"])?;
-        if let Some(loss) = self.loss().filter(|_| !self.has_narrated_loss) {
+        if let Some(loss) = self.loss()
+            && !self.has_narrated_loss
+        {
             self.has_narrated_loss = true;
             let text = format!("{} {}", describe_cause(&loss.cause), self.record_location());
             return self.say("The acknowledged record has been lost.", &text);
