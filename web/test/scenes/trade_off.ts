@@ -68,7 +68,23 @@ export function wrongSigns(picture: Picture): string[] {
   return [...(new Set(stars).size === stars.length ? [] : ['a column has two stars']), ...miscounted];
 }
 
-/** The median of the last 15 acknowledged records, or the age of one that has been waiting for 2 s. */
+/** Whether its producer had got no acknowledgement for its topic yet, and so may have had to look for the leader. */
+function mayHaveSearched(row: LedgerRow, ledger: readonly LedgerRow[], { timeline }: Picture['frame']): boolean {
+  const restart = timeline.acts.findLast(({ line, time }) => line === `start ${row.producer}` && time <= row.sentAt);
+  return !ledger.some(
+    ({ producer, topic, sentAt, told }) =>
+      producer === row.producer &&
+      topic === row.topic &&
+      sentAt >= (restart?.time ?? Number.NEGATIVE_INFINITY) &&
+      told.kind === 'acknowledged' &&
+      sentAt + told.after <= row.sentAt,
+  );
+}
+
+/**
+ * The median of the last 15 acknowledged records, or the age of one that has been waiting for 2 s. The ledger counts a
+ * new producer's search for the leader, so while such records are among the 15, less may be shown.
+ */
 export function wrongPrices({ frame }: Picture, ledger: readonly LedgerRow[]): string[] {
   return (['1', 'all'] as const).flatMap((acks) => {
     const rows = ledger.filter((row) => row.acks === acks && row.sentAt >= 0).sort((a, b) => a.n - b.n);
@@ -78,6 +94,9 @@ export function wrongPrices({ frame }: Picture, ledger: readonly LedgerRow[]): s
     const expected = age >= 2e6 ? Math.floor(age / 1e6) * 1e6 : median && Number(median.toPrecision(2));
     const [digits, unit] = priceOf(frame, acks)?.text.split(/\s/) ?? [];
     const shown = digits && Math.round(Number(digits) * (unit === 'ms' ? 1e3 : 1e6));
+    const newest = rows.filter(({ told }) => told.kind === 'acknowledged').slice(-15);
+    const isLess = age < 2e6 && Number(shown ?? 0) < Number(expected);
+    if (isLess && newest.some((row) => mayHaveSearched(row, ledger, frame))) return [];
     return shown === expected ? [] : `acks=${acks} shows ${shown}, and the ledger has ${expected}`;
   });
 }

@@ -3,7 +3,7 @@
 import type { ListedRecord } from '../../../types/explain';
 import type { ConsumerView, LayerName, PartitionView, ProducerView, RawClientView } from '../../../types/view';
 import { isSendingSteadily } from '../../model/playback/free_play';
-import { originalOf, senderOf } from '../../model/subjects/sender';
+import { isCopy, senderOf, withCopies } from '../../model/subjects/sender';
 import { boardLabels } from '../../text/labels/board';
 import { stageLabels } from '../../text/labels/stage';
 import { processName } from '../../text/process_name';
@@ -188,9 +188,8 @@ export const isBriefProducer = (frame: Frame, node: string): boolean =>
 /** The card of a producer, and of the copies with other acks that the reader has started. */
 function producerCard(scope: Scope, producer: ProducerView): Card {
   const { frame } = scope;
-  const { board, timeline } = frame;
   const { node, state } = producer;
-  const all = board.producers.filter((other) => originalOf(board, timeline.clients, other) === producer);
+  const all = withCopies(frame.board, frame.timeline.clients, producer);
   const isBrief = isBriefProducer(frame, node);
   const told = all.length > 1 ? recordsInOrder(scope, all) : listedRecords(scope, node);
   const listed = told.filter((record, index, { length }) => !isBrief || index === length - 1 || isTroubled(record));
@@ -203,7 +202,8 @@ function producerCard(scope: Scope, producer: ProducerView): Card {
   const { node: inUse } = all.find(({ acks }) => acks === frame.acks) ?? producer;
   return {
     kind: 'producer',
-    nodes: all.map((each) => each.node),
+    // The first gives the card its arrow, and its notes beside tapes.
+    nodes: [...new Set([inUse, ...all.map((each) => each.node)])],
     title: processName(frame.words, node),
     entity: { kind: 'producer', node },
     notes: [...shownNotes(frame, describedClient(frame, inUse)?.notes), ...recordNotes(frame, records, unlisted)],
@@ -399,7 +399,7 @@ function producerCards(scope: Scope): Card[] {
   const isIdle = ({ nodes: [node = ''] }: Card) =>
     !profileOf(frame).isComplete && raw.length > 0 && listedRecords(scope, node).every(({ isOfSetUp }) => isOfSetUp);
   const others = producers.filter(
-    (it) => it !== sender && !merged.includes(it) && originalOf(frame.board, frame.timeline.clients, it) === it,
+    (it) => it !== sender && !merged.includes(it) && !isCopy(frame.board, frame.timeline.clients, it),
   );
   return [
     ...first.map((card) => (canSend ? withSendButton(scope, card) : card)),

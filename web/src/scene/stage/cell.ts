@@ -20,6 +20,7 @@ export const CELL = {
   minStep: 2.25,
   slotStep: 2.6,
   tightStep: 2.1,
+  legibleStep: 1.8,
   nameWidth: 5,
   maxNameWidth: 12,
   shrunk: 0.68,

@@ -32,7 +32,7 @@ import type { Columns, LogInRoom } from './tight_cells';
 /** A wide column has room for this many offsets. A single log's are the tour's records, and the slot after them. */
 const OFFSETS = { single: 8, ofSeveral: 4 };
 /** In em. Only a column that could not otherwise hold its folds, its records and the slot goes below `least`. */
-const STEP = { tight: 1.6, legible: 1.8, least: 2.7, most: 3.95 };
+const STEP = { tight: 1.6, least: 2.7, most: 3.95 };
 /** In multiples of the small font size: notes stay beside the log for as long as it leaves them this width. */
 const MIN_NOTES_WIDTH = 7.5;
 /** In em. */
@@ -74,7 +74,7 @@ function withCellAt(
     const spans = spansOf(log, [offset, ...newest], cuts);
     const foldWidths = spans.map(({ from, to, isFold }) => (isFold ? foldWidthOf(to - from, layout) : 0));
     const step = Math.min(usualStep, (logWidth - sum(foldWidths)) / (1 + newest.length + slots));
-    if (step >= STEP.legible * layout.em || newest.length <= 1)
+    if (step >= CELL.legibleStep * layout.em || newest.length <= 1)
       return {
         folded: spans.map((span, index) => ({ ...span, width: foldWidths[index] || step })),
         step,
@@ -102,7 +102,7 @@ export function stillGrid(column: Column, { frame }: StagePlan, layout: StageLay
     clamp(logWidth / OFFSETS[columns.length > 1 ? 'ofSeveral' : 'single'], STEP.least * em, STEP.most * em),
     (logWidth - leastFold) / (1 + slots),
     isOnPhone
-      ? Math.max(STEP.legible * em, (logWidth - 2 * foldWidthOf(99, layout)) / (NEWEST_IN_SIGHT + slots))
+      ? Math.max(CELL.legibleStep * em, (logWidth - 2 * foldWidthOf(99, layout)) / (NEWEST_IN_SIGHT + slots))
       : width,
   );
   const gap = Math.max(CELL_GAP.minPx, CELL_GAP.share * step - 1);

@@ -2,6 +2,7 @@
 
 import type { PartitionView } from '../../../types/view';
 import { byImportance } from '../importance';
+import { modeOf } from '../mode';
 import { describedReplica } from '../parts/described';
 import type { Grid, StageLayout, StagePlan } from '../parts/plan';
 import { printable, widestOf } from '../typesetting';
@@ -47,6 +48,10 @@ export function columnsAt(
 /** Fewer cells than this hardly look like a log. */
 const FEW_CELLS = 2;
 
+/** Where the reader acts on a phone, the newest records and one at risk must all fit. */
+const leastStep = ({ plan, layout }: Pick<LogInRoom, 'plan' | 'layout'>): number =>
+  (modeOf(plan.frame).isHandsOn && layout.format === 'narrow' ? CELL.legibleStep : CELL.tightStep) * layout.em;
+
 /** The part of a name that tells it from its neighbours: its number, or else its last letters. */
 const ENDING = /\d{1,4}$|\d\D{1,4}$|.{1,3}$/u;
 
@@ -55,7 +60,7 @@ const ENDING = /\d{1,4}$|\d\D{1,4}$|.{1,3}$/u;
  * lose its label, and all but the last word or letter of its name.
  */
 function tightSteps(needed: readonly number[], { plan, layout, partition, side }: LogInRoom) {
-  const { em, small, measure, lineHeight } = layout;
+  const { small, measure, lineHeight } = layout;
   const widthOf = (text = '') => measure(text, small, true);
   const widths = { whole: 0, ends: 0 };
   for (const { broker, records } of partition.replicas) {
@@ -74,16 +79,17 @@ function tightSteps(needed: readonly number[], { plan, layout, partition, side }
       widths.ends = Math.max(widths.ends, end);
     }
   }
-  const stepOf = (width: number) => Math.max(CELL.tightStep * em, width + CELL_PADDING_PX + CELL_GAP.minPx + 0.1);
+  const stepOf = (width: number) =>
+    Math.max(leastStep({ plan, layout }), width + CELL_PADDING_PX + CELL_GAP.minPx + 0.1);
   return { whole: stepOf(widths.whole), ends: stepOf(widths.ends) };
 }
 
 /** The columns that show the most of the log: `roomy`, or narrower ones. */
 export function tightColumns(roomy: Columns, crowded: LogInRoom): Columns {
-  const { layout, log, length, logWidth, foldsWidth, slots } = crowded;
+  const { log, length, logWidth, foldsWidth, slots } = crowded;
   const needed = [...log.wanted, ...(log.compaction?.survivors ?? [])];
   const least = tightSteps(needed, crowded);
-  const slotStep = Math.min(roomy.step, CELL.tightStep * layout.em);
+  const slotStep = Math.min(roomy.step, leastStep(crowded));
   const available = logWidth - slots * slotStep;
   // A folded lag looks shorter than it is, so cells shrink for it too. A fold and a cell stand before it.
   const lagStart = Math.min(log.end, ...log.landmarks);
