@@ -44,89 +44,6 @@ fn a_missing_rule_is_found_and_reported_as_a_story() {
 }
 
 #[test]
-fn a_quorum_keeps_its_invariants_and_needs_each_of_its_rules() {
-    let options = FuzzOptions { controllers: Some(3), length: 120_000_000, ..FuzzOptions::default() };
-    for seed in 1..=20 {
-        assert_eq!(fuzz(seed, &options).failure, None, "seed {seed}");
-    }
-    for (mutation, invariant) in QUORUM_MUTATIONS.iter().zip(["Q-01", "Q-02", "Q-03", "Q-04"]) {
-        let options = FuzzOptions { without: mutation.rules.to_vec(), ..options.clone() };
-        assert!(
-            (1..=50).filter_map(|seed| fuzz(seed, &options).failure).any(|failure| failure.code == invariant),
-            "{mutation:?}"
-        );
-    }
-}
-
-#[test]
-fn transactions_keep_their_invariants_and_need_each_of_their_rules() {
-    let options = FuzzOptions { transactions: true, length: 120_000_000, ..FuzzOptions::default() };
-    for seed in 1..=20 {
-        assert_eq!(fuzz(seed, &options).failure, None, "seed {seed}");
-    }
-    for (mutation, invariant) in TRANSACTION_MUTATIONS.iter().zip(["I-50", "I-50", "I-51", "I-51", "I-52", "I-52"]) {
-        let options = FuzzOptions { without: mutation.rules.to_vec(), ..options.clone() };
-        assert!(
-            (1..=100).filter_map(|seed| fuzz(seed, &options).failure).any(|failure| failure.code == invariant),
-            "{mutation:?}"
-        );
-    }
-}
-
-#[test]
-fn groups_keep_their_invariants_and_need_each_of_their_rules() {
-    let options = FuzzOptions { groups: true, length: 120_000_000, ..FuzzOptions::default() };
-    for seed in 1..=20 {
-        assert_eq!(fuzz(seed, &options).failure, None, "seed {seed}");
-    }
-    for (mutation, invariant) in GROUP_MUTATIONS.iter().zip(["I-40", "I-40", "I-41"]) {
-        let options = FuzzOptions { without: mutation.rules.to_vec(), ..options.clone() };
-        let failure = (1..100).find_map(|seed| fuzz(seed, &options).failure);
-        assert_eq!(failure.map(|failure| failure.code), Some(invariant), "{:?}", mutation.rules);
-    }
-}
-
-#[test]
-fn a_quorum_groups_and_transactions_keep_their_invariants_together() {
-    let options = FuzzOptions {
-        controllers: Some(3),
-        groups: true,
-        transactions: true,
-        length: 120_000_000,
-        ..FuzzOptions::default()
-    };
-    for seed in 1..=10 {
-        assert_eq!(fuzz(seed, &options).failure, None, "seed {seed}");
-    }
-}
-
-#[test]
-fn the_invariants_hold_with_librdkafka_and_older_versions() {
-    let options = FuzzOptions { versions: true, length: 120_000_000, ..FuzzOptions::default() };
-    for seed in 1..=12 {
-        assert_eq!(fuzz(seed, &options).failure, None, "seed {seed}");
-    }
-}
-
-#[test]
-fn the_invariants_hold_with_rates_full_disks_retention_and_throttles() {
-    let options = FuzzOptions { capacity: true, length: 120_000_000, ..FuzzOptions::default() };
-    for seed in 1..=12 {
-        assert_eq!(fuzz(seed, &options).failure, None, "seed {seed}");
-    }
-}
-
-#[test]
-fn the_invariants_hold_with_compaction_and_directories_and_a_deleted_key_returns() {
-    let options = FuzzOptions { storage: true, ..FuzzOptions::default() };
-    let runs = Vec::from_iter((1..=16).map(|seed| fuzz(seed, &options)));
-    for (seed, run) in (1..).zip(&runs) {
-        assert_eq!(run.failure, None, "seed {seed}");
-    }
-    assert!(runs.iter().any(|run| run.has_undeleted_key));
-}
-
-#[test]
 fn indexes_are_drawn_in_proportion_to_their_weights() {
     let mut random = Random::new(7);
     let mut counts = [0u32; 3];
@@ -145,4 +62,93 @@ fn the_same_seed_gives_the_same_numbers() {
     };
     assert_eq!(draws(3), draws(3));
     assert_ne!(draws(3), draws(4));
+}
+
+/// Clusters with more than plain replication. `npm test` leaves these out.
+mod other_mechanisms {
+    use super::*;
+
+    #[test]
+    fn a_quorum_keeps_its_invariants_and_needs_each_of_its_rules() {
+        let options = FuzzOptions { controllers: Some(3), length: 120_000_000, ..FuzzOptions::default() };
+        for seed in 1..=20 {
+            assert_eq!(fuzz(seed, &options).failure, None, "seed {seed}");
+        }
+        for (mutation, invariant) in QUORUM_MUTATIONS.iter().zip(["Q-01", "Q-02", "Q-03", "Q-04"]) {
+            let options = FuzzOptions { without: mutation.rules.to_vec(), ..options.clone() };
+            assert!(
+                (1..=50).filter_map(|seed| fuzz(seed, &options).failure).any(|failure| failure.code == invariant),
+                "{mutation:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn transactions_keep_their_invariants_and_need_each_of_their_rules() {
+        let options = FuzzOptions { transactions: true, length: 120_000_000, ..FuzzOptions::default() };
+        for seed in 1..=20 {
+            assert_eq!(fuzz(seed, &options).failure, None, "seed {seed}");
+        }
+        for (mutation, invariant) in TRANSACTION_MUTATIONS.iter().zip(["I-50", "I-50", "I-51", "I-51", "I-52", "I-52"])
+        {
+            let options = FuzzOptions { without: mutation.rules.to_vec(), ..options.clone() };
+            assert!(
+                (1..=100).filter_map(|seed| fuzz(seed, &options).failure).any(|failure| failure.code == invariant),
+                "{mutation:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn groups_keep_their_invariants_and_need_each_of_their_rules() {
+        let options = FuzzOptions { groups: true, length: 120_000_000, ..FuzzOptions::default() };
+        for seed in 1..=20 {
+            assert_eq!(fuzz(seed, &options).failure, None, "seed {seed}");
+        }
+        for (mutation, invariant) in GROUP_MUTATIONS.iter().zip(["I-40", "I-40", "I-41"]) {
+            let options = FuzzOptions { without: mutation.rules.to_vec(), ..options.clone() };
+            let failure = (1..100).find_map(|seed| fuzz(seed, &options).failure);
+            assert_eq!(failure.map(|failure| failure.code), Some(invariant), "{:?}", mutation.rules);
+        }
+    }
+
+    #[test]
+    fn a_quorum_groups_and_transactions_keep_their_invariants_together() {
+        let options = FuzzOptions {
+            controllers: Some(3),
+            groups: true,
+            transactions: true,
+            length: 120_000_000,
+            ..FuzzOptions::default()
+        };
+        for seed in 1..=10 {
+            assert_eq!(fuzz(seed, &options).failure, None, "seed {seed}");
+        }
+    }
+
+    #[test]
+    fn the_invariants_hold_with_librdkafka_and_older_versions() {
+        let options = FuzzOptions { versions: true, length: 120_000_000, ..FuzzOptions::default() };
+        for seed in 1..=12 {
+            assert_eq!(fuzz(seed, &options).failure, None, "seed {seed}");
+        }
+    }
+
+    #[test]
+    fn the_invariants_hold_with_rates_full_disks_retention_and_throttles() {
+        let options = FuzzOptions { capacity: true, length: 120_000_000, ..FuzzOptions::default() };
+        for seed in 1..=12 {
+            assert_eq!(fuzz(seed, &options).failure, None, "seed {seed}");
+        }
+    }
+
+    #[test]
+    fn the_invariants_hold_with_compaction_and_directories_and_a_deleted_key_returns() {
+        let options = FuzzOptions { storage: true, ..FuzzOptions::default() };
+        let runs = Vec::from_iter((1..=16).map(|seed| fuzz(seed, &options)));
+        for (seed, run) in (1..).zip(&runs) {
+            assert_eq!(run.failure, None, "seed {seed}");
+        }
+        assert!(runs.iter().any(|run| run.has_undeleted_key));
+    }
 }

@@ -8,7 +8,7 @@ import { positionsToRecord } from '../../../web/src/engine/reel_positions.ts';
 import { storyCards } from './cards.mjs';
 import { formatted, formatterOf, narrationWithText } from './sentences.mjs';
 
-/** What the stage's *Send* button asks for at first, but for acks. web/test/playground/first_acts.test.ts checks it. */
+/** What the stage's *Send* button asks for at first, but for acks. web/test/core/first_acts.test.ts checks it. */
 const FIRST_RECORD = { topic: 'orders', partition: '0', key: '', value: 'OrderPlaced' };
 /** Within this many µs everything that follows from one of them is over. */
 const FIRST_ACT_HORIZON = 12_000_000;
