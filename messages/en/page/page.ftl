@@ -58,7 +58,7 @@ tourStep = Part { $part ->
     [records] 1
     [traffic] 2
    *[partitions] 3
-}, step { $number } of { $count }
+}, step { $number }/{ $count }
 # For a fix that is too long for the button. `theFix` spells it out below the caption.
 tryFix = Try: the suggested fix
 theFix = Suggested fix: { $steps }.

@@ -96,7 +96,7 @@ letItCopy = Dejar copiar
 waitOut = Esperar el plazo
 # en: 660cc30f
 tryStory = Prueba: una historia
-# en: 02cd53e5
+# en: 0b92bb4c
 tourStep = Parte { $part ->
     [records] 1
     [traffic] 2

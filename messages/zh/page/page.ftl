@@ -93,7 +93,7 @@ letItCopy = 让它复制
 waitOut = 等到超时
 # en: 660cc30f
 tryStory = 试试：看一个故事
-# en: 02cd53e5
+# en: 0b92bb4c
 tourStep = 第 { $part ->
     [records] 1
     [traffic] 2

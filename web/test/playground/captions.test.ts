@@ -37,7 +37,7 @@ const FIRST_STEPS = [
 
 /** What stands beside that step. free_play.test.ts checks the total. */
 const countOf = (step: string) =>
-  new RegExp(`^Part 1, step ${FIRST_STEPS.findIndex(([words]) => words === step) + 1} of \\d+$`);
+  new RegExp(`^Part 1, step ${FIRST_STEPS.findIndex(([words]) => words === step) + 1}/\\d+$`);
 
 describe('free play', () => {
   it('keeps each caption of a send until it can be read', async () => {

@@ -29,7 +29,7 @@ export async function playReadmeEmbed(browser, folder) {
   for (let step = 1; step <= PRESSES_TO_LOSS + 1; step++) {
     if (step > 1) await browser.click(tryButton);
     await until(
-      async () => errors.length > 0 || (await browser.run(shown)).step?.includes(`step ${step} of`),
+      async () => errors.length > 0 || (await browser.run(shown)).step?.includes(` ${step}/`),
       `step ${step}`,
     );
     assert.deepEqual(errors, []);
