@@ -129,7 +129,10 @@ impl Checker<'_> {
             let (leader, replica) = cluster.acting_leader(id)?;
             let is_short = cluster.registration(id)?.isr.len() < self.min_isr(id);
             let last = cluster.log(leader, id)?.batch_at(Offset(replica.log_end_offset.0 - 1))?;
-            let is_reached = cluster.can_talk(NodeId::Client(sender.producer), NodeId::Broker(leader), Purpose::Client);
+            let Node::Producer(producer) = cluster.node(NodeId::Client(sender.producer))? else { return None };
+            // After an election, the writes go to the former leader until the producer has heard of it.
+            let is_reached = producer.client().metadata.snapshot().leader(id) == Some(leader)
+                && cluster.can_talk(NodeId::Client(sender.producer), NodeId::Broker(leader), Purpose::Client);
             let has_grown = |world: &World| {
                 world.cluster.log(leader, id).is_some_and(|log| log.log_end_offset() > replica.log_end_offset)
             };
