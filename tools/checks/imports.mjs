@@ -10,7 +10,7 @@ import { root } from '../run/command.mjs';
 import { files, place, read, report } from './files.mjs';
 
 const crates = order(
-  '{byte_size help} < {replication paste allocator} < {simulation kafka_settings} < printed < scenario < ' +
+  '{byte_size help json_writer} < {replication paste allocator} < {simulation kafka_settings} < printed < scenario < ' +
     '{kafka_tools library} < {fuzzer planner} < view < explain < {bindings planner_bindings loss_bindings lab} < ' +
     'real_kafka < cli < highwater',
 );

@@ -134,5 +134,5 @@ impl Cluster {
 
 /// JavaScript's parser builds objects faster than a call into JavaScript for each field does.
 fn to_js(data: &impl Serialize) -> JsValue {
-    JSON::parse(&serde_json::to_string(data).unwrap_throw()).unwrap_throw()
+    JSON::parse(&json_writer::to_string(data)).unwrap_throw()
 }

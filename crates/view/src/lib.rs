@@ -27,7 +27,6 @@ pub mod awaited;
 pub mod board;
 pub mod event;
 pub mod internal;
-pub mod json;
 pub mod ledger;
 pub mod long_wait;
 pub mod name;
@@ -46,3 +45,5 @@ pub mod why;
 
 #[cfg(test)]
 mod typescript;
+
+pub use json_writer as json;

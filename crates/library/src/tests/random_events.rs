@@ -147,7 +147,7 @@ fn events_add_up_to_the_last_state_and_frames_change_nothing() {
         assert_eq!(events(&mut run, 0.0, None, Some(&[EventType::Message])).len(), handled, "{story}");
 
         for event in &all {
-            let kind = serde_json::to_value(event).unwrap()["type"].as_str().unwrap().to_string();
+            let kind = format!("{:?}", std::mem::discriminant(event));
             *counts.entry(kind).or_insert(0) += 1;
         }
     }

@@ -69,3 +69,9 @@ fn the_views_of_a_story() {
     check(&session.ledger(10));
     check(&*session.why(&Question::Leadership { partition: board.partitions[0].name.clone() }));
 }
+
+#[test]
+fn floats_with_few_decimals_are_written_like_any_other() {
+    let floats = [0.0, -0.0, 0.001, 0.0004, 0.07, 1.0, 10.5, -10.5, 16.667, 1.005, 3_599_999.999, 4_294_967.295, 5e6];
+    assert_eq!(view::json::to_string(&floats), serde_json::to_string(&floats).unwrap());
+}

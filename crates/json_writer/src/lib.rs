@@ -212,7 +212,22 @@ impl ser::Serializer for &mut Writer {
         if value.is_finite() { self.write(&format!("{value:?},")) } else { self.serialize_unit() }
     }
 
+    #[expect(clippy::float_arithmetic, reason = "the result is checked against the value")]
     fn serialize_f64(self, value: f64) -> Written {
+        // Times in milliseconds have at most three decimals, and integers are written several times faster than floats.
+        let thousandths = (value * 1000.0 + 0.5) as u32;
+        if value > 0.0 && f64::from(thousandths) / 1000.0 == value {
+            self.digits((thousandths / 1000).into());
+            self.write(".")?;
+            let mut rest = thousandths % 1000;
+            loop {
+                self.digits((rest / 100).into());
+                rest = rest % 100 * 10;
+                if rest == 0 {
+                    return self.write(",");
+                }
+            }
+        }
         if value.is_finite() { self.write(&format!("{value:?},")) } else { self.serialize_unit() }
     }
 
