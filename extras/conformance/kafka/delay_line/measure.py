@@ -110,8 +110,8 @@ def main() -> None:
         parser.error(f"{args.kafka} has no libs; `npm run lab -- run the_life_of_a_batch` downloads Kafka")
     # An exit unwinds the stack, and so cleans up.
     signal.signal(signal.SIGALRM, lambda *_: sys.exit(f"a run took more than {RUN_TIMEOUT} s"))
-    for number in [signal.SIGINT, signal.SIGTERM, signal.SIGHUP]:
-        signal.signal(number, lambda *_: sys.exit("interrupted"))
+    for interruption in [signal.SIGINT, signal.SIGTERM, signal.SIGHUP]:
+        signal.signal(interruption, lambda *_: sys.exit("interrupted"))
     with ExitStack() as cleanup:
         cluster = Cluster(cleanup, Line(cleanup), args.kafka.resolve())
         for name in dict.fromkeys(args.only or MEASUREMENTS):
