@@ -26,9 +26,6 @@ pub struct Args {
     /// Where to keep the results; a seed that has one is not run again
     #[arg(long, value_name = "FOLDER", default_value = "target/lab-random", value_hint = clap::ValueHint::DirPath)]
     into: PathBuf,
-    /// The commit that this program was built from, to be kept with each result [default: that of the checkout]
-    #[arg(long)]
-    commit: Option<String>,
     /// Print the seed's story instead of running it
     #[arg(long, conflicts_with = "count")]
     print: bool,
@@ -40,13 +37,12 @@ pub async fn random(args: &Args) -> LabResult<()> {
         return Ok(());
     }
     fs::create_dir_all(&args.into).context(args.into.display())?;
-    let commit = args.commit.clone().or_else(commit_of_checkout);
-    let commit = commit.unwrap_or_else(|| concat!("v", env!("CARGO_PKG_VERSION")).into());
+    let commit = commit_of_checkout();
     let mut tries = Vec::new();
     for seed in (u64::from(args.seed)..).take(args.count as usize) {
-        let result = match saved_result(seed, &commit, &args.into)? {
+        let result = match saved_result(seed, commit.as_deref(), &args.into)? {
             Some(result) => result,
-            None => run(seed, &commit, &args.into).await?,
+            None => run(seed, commit.as_deref(), &args.into).await?,
         };
         outln!("seed {seed}: {}", result.outcome);
         if let Some(detail) = &result.detail {
@@ -68,10 +64,16 @@ pub async fn random(args: &Args) -> LabResult<()> {
     }
 }
 
-/// Ends in `-dirty` if a tracked file has changed. `None` outside a checkout of Highwater.
+/// Ends in `-dirty` if a tracked file has changed. `None` unless the lab runs at the top of a checkout of Highwater.
 fn commit_of_checkout() -> Option<String> {
-    let mut git = Command::new("git");
-    let output = git.args(["describe", "--always", "--dirty", "--exclude=*"]).current_dir(RECORDINGS).output().ok()?;
+    let commit = git(&["rev-parse", "--short", "HEAD"])?;
+    let changes = git(&["status", "--porcelain", "--untracked-files=no"])?;
+    Some(if changes.is_empty() { commit } else { format!("{commit}-dirty") })
+}
+
+/// The output of a git command. It runs in the folder of the recordings, which another project's checkout doesn't have.
+fn git(args: &[&str]) -> Option<String> {
+    let output = Command::new("git").args(args).current_dir(RECORDINGS).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_string())
 }
 
@@ -81,7 +83,7 @@ fn recording_path(seed: u64, folder: &Path) -> PathBuf {
 
 /// The result of a seed that has been run. Before 0.9.0, the lab saved only the recording or the reason for its failure, so
 /// those are judged now.
-fn saved_result(seed: u64, commit: &str, folder: &Path) -> LabResult<Option<FirstTry>> {
+fn saved_result(seed: u64, commit: Option<&str>, folder: &Path) -> LabResult<Option<FirstTry>> {
     let path = folder.join(RESULTS_FILE);
     let text = match fs::read_to_string(&path) {
         Err(error) if error.kind() == ErrorKind::NotFound => String::new(),
@@ -100,7 +102,7 @@ fn saved_result(seed: u64, commit: &str, folder: &Path) -> LabResult<Option<Firs
 }
 
 /// Runs a seed on Kafka and saves its result. An error, such as a missing Java, does not use up the first try.
-async fn run(seed: u64, commit: &str, folder: &Path) -> LabResult<FirstTry> {
+async fn run(seed: u64, commit: Option<&str>, folder: &Path) -> LabResult<FirstTry> {
     let recorded = record(&kafka().await?, &format!("seed_{seed}"), &story(seed)).await;
     let recording_path = recording_path(seed, folder);
     // Saved before the engine replays it, so that a panic there can't erase the try.

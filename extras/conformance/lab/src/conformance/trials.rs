@@ -89,7 +89,8 @@ impl RandomTrial {
             0 => "The lab was able to finish every story.".into(),
             number => format!("Our test tool, the lab, failed to finish {number}, and we count those as mismatches."),
         };
-        let commits = BTreeSet::from_iter(self.results.iter().map(|result| format!("`{}`", result.commit)));
+        let commits = self.results.iter().filter_map(|result| result.commit.as_ref());
+        let commits = BTreeSet::from_iter(commits.map(|commit| format!("`{commit}`")));
         let mut html = format!(
             "<h3>Random stories: {same_ending} of {count} ended the same</h3>\n<p>{} In {exact} of them, everything we compared along the way agreed too. \
              {unfinished} The trial ran on commit {}. To repeat it, run <code>npm run lab -- random --seed {} --count {count}</code>.</p>\n",
@@ -123,8 +124,8 @@ impl Trial {
 }
 
 impl Trials {
-    /// Reads `trials.json` and the results of the random stories. Every seed of the trial needs exactly one result, and a
-    /// cause unless it agreed in every field.
+    /// Reads `trials.json` and the results of the random stories. Every seed of the trial needs exactly one result with its
+    /// commit, and a cause unless it agreed in every field.
     pub fn parse(trials: &str, results: &str) -> Result<Trials, String> {
         let mut trials: Trials = serde_json::from_str(trials).map_err(|error| error.to_string())?;
         let random = &mut trials.random;
@@ -132,6 +133,9 @@ impl Trials {
         random.results.sort_by_key(|result| result.seed);
         if !random.results.iter().map(|result| result.seed).eq((random.first_seed..).take(random.count)) {
             return Err(format!("expected one result for each of {} seeds from {}", random.count, random.first_seed));
+        }
+        if let Some(result) = random.results.iter().find(|result| result.commit.is_none()) {
+            return Err(format!("expected a commit for seed {}", result.seed));
         }
         let inexact = Vec::from_iter(random.results.iter().filter(|it| it.outcome != Outcome::Exact).map(|it| it.seed));
         if !random.causes.keys().eq(&inexact) {

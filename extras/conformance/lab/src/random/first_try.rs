@@ -16,8 +16,9 @@ pub const RESULTS_FILE: &str = "results.jsonl";
 #[serde(deny_unknown_fields)]
 pub struct FirstTry {
     pub seed: u64,
-    /// The commit of the lab and the engine.
-    pub commit: String,
+    /// The commit of the checkout in which the lab ran, if it ran in one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub commit: Option<String>,
     pub outcome: Outcome,
     /// The first field that differed, or why the story wasn't finished.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -55,10 +56,10 @@ impl fmt::Display for Outcome {
 
 impl FirstTry {
     /// Compares a run with the engine. `run` is the recording, or why the lab has none.
-    pub fn judge(seed: u64, commit: &str, run: Result<&Recording, &str>) -> FirstTry {
+    pub fn judge(seed: u64, commit: Option<&str>, run: Result<&Recording, &str>) -> FirstTry {
         let judged = run.map_err(String::from).and_then(|recording| compare(recording).map_err(|error| error.0));
         let (outcome, detail) = judged.unwrap_or_else(|reason| (Outcome::Unfinished, Some(reason)));
-        FirstTry { seed, commit: commit.into(), outcome, detail }
+        FirstTry { seed, commit: commit.map(String::from), outcome, detail }
     }
 
     /// Its line in `RESULTS_FILE`.

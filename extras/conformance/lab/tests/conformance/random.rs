@@ -55,13 +55,24 @@ fn a_trial_cannot_leave_out_a_seed_or_try_it_twice() {
 }
 
 #[test]
+fn a_result_from_outside_a_checkout_has_no_commit_and_cannot_be_published() {
+    let mut tries = trials().random.results;
+    tries[0].commit = None;
+    assert!(!tries[0].print().contains("commit"));
+    let results = String::from_iter(tries.iter().map(FirstTry::print));
+    let error = Trials::parse(&page::read("trials.json"), &results).expect_err("a commit is missing");
+    assert_eq!(error, format!("expected a commit for seed {}", tries[0].seed));
+    assert_eq!(FirstTry::parse_all(&results), Ok(tries));
+}
+
+#[test]
 fn every_outcome_is_saved_and_an_unfinished_story_counts_as_a_mismatch() {
     let exact = earlier(2001);
     let [mut strayed, mut different] = [exact.clone(), exact.clone()];
     partitions(&mut strayed).next().expect("a partition").leader += 1;
     partitions(&mut different).last().expect("a partition").leader += 1;
     let runs = [Ok(&exact), Ok(&strayed), Ok(&different), Err("no leader\nafter 30 s")];
-    let tries = runs.map(|run| FirstTry::judge(2001, "abc", run));
+    let tries = runs.map(|run| FirstTry::judge(2001, Some("abc"), run));
     let outcomes = [Outcome::Exact, Outcome::SameEnding, Outcome::DifferentEnding, Outcome::Unfinished];
     assert_eq!(tries.each_ref().map(|it| it.outcome), outcomes);
     assert_eq!(Score::of(&tries), Score { count: 4, same_ending: 2, exact: 1, unfinished: 1 });
