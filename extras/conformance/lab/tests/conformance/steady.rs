@@ -8,11 +8,12 @@ use lab::conformance::chart::SteadyResult;
 use lab::recording::{Line, Recording};
 use lab::steady::{Measure, Prediction, predict};
 
-use crate::page::{manual_on_one_line, read, trials};
+use crate::page::{manual_on_one_line, trials};
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/steady");
 /// In the order of the chart.
-const STORIES: &[&str] = &["crashed_leader", "frozen_leader", "isolated_leader", "cut_follower", "clean_stop"];
+const STORIES: &[&str] =
+    &["crashed_leader", "frozen_leader", "isolated_leader", "cut_follower", "clean_stop", "paused_leader"];
 /// The chart marks these, and `trials.json` explains them.
 const KNOWN_DIFFERENCES: &[&str] = &["crashed_leader, acks=0, records lost"];
 
@@ -103,9 +104,7 @@ fn plant(run: &mut Recording, producer: &str, measure: Measure, count: u64) {
 /// Source: observed on 4.3.1. In two runs, these producers had 2, 2, 1 and 0 duplicates.
 #[test]
 fn duplicates_may_differ_by_one_but_neither_appear_nor_vanish() {
-    // Any steady run can carry the planted counts.
-    let mut run = runs_of("clean_stop").remove(0);
-    run.header.steady_story = Some(read("steady/paused_leader.story"));
+    let run = runs_of("paused_leader").remove(0);
     let predictions = predict(&run.header, None).expect("the engine plays it");
     let mut result = SteadyResult { predictions, runs: vec![run] };
     for (producer, settings, allowed) in [
