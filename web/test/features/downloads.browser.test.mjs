@@ -245,7 +245,7 @@ const withPacked = (file) => (file.endsWith('.wasm') ? [`${file}.xz`, file] : [f
  * stands for them.
  */
 const notOfThePage =
-  /\.html$|\.(mounted_figure|mount|verb_figure)\.js$|^(LICENSES\.txt|NOTICE)$|^gallery\.|^stories\/(?!free_play).*\.reel$/;
+  /\.html$|\.(mounted_figure|mount|verb_figure)\.js$|^(LICENSES|NOTICE)|^gallery\.|^stories\/(?!free_play).*\.reel$/;
 /** These take the place of English files. */
 const ofTranslation = /playground\.[a-z]{2}_|^stories\/\w+\.[a-z]{2}$/;
 /** The build's id is read only after another download has failed. The site's tests cover that. */
