@@ -8,7 +8,7 @@ import { shippedStories } from '../../../web/src/engine/story_texts';
 import { Run } from '../../../web/src/model/run/run';
 import type { Frame } from '../../../web/src/scene/frame';
 import type { Place } from '../../../web/types/view';
-import * as glue from '../../web/engine/glue.js';
+import * as glue from '../../../web/engine/glue.js';
 import '../../../web/cli/node20.mjs';
 
 /** Routine traffic, such as heartbeats, does not count. */
