@@ -127,7 +127,7 @@ test('the run is kept behind Check and Your cluster, whichever way the user retu
       await control(page.locator('.check'), 'Your cluster').click();
       await page.locator('.cluster-page textarea').waitFor();
       await page.goBack();
-      await page.locator('.check textarea').waitFor();
+      await page.locator('.check').getByText('Paste a configuration', { exact: true }).waitFor();
     };
     await openBothPages();
     await page.goBack();

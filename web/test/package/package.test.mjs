@@ -90,7 +90,12 @@ test('quoted, commented and excluded examples are not run', async () => {
 
 test('control characters are printed as escapes', () => {
   const cwd = folderWith({ 'a.story': `${story}\ncrash "\\u001b[2J"\n` });
-  for (const args of [['check', 'a.story'], ['record', 'a.story'], ['picture', 'a.story'], ['\x1b[2J']]) {
+  for (const args of [
+    ['check', 'a.story'],
+    ['record', 'a.story'],
+    ['picture', 'a.story', '--out', 'a.svg'],
+    ['\x1b[2J'],
+  ]) {
     const { stdout, stderr } = command(cwd, ...args);
     assert.match(stdout + stderr, /\\u001b\[2J/, args[0]);
     assert.ok(!(stdout + stderr).includes('\x1b'), args[0]);
