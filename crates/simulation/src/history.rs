@@ -373,7 +373,9 @@ impl History {
                 break;
             }
             replay(&mut world, &self.choices, &mut notes);
-            if let Some(before) = before.filter(|_| world.cluster.now > at) {
+            if let Some(before) = before
+                && world.cluster.now > at
+            {
                 world = before;
                 break;
             }

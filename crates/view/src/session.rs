@@ -269,7 +269,9 @@ impl SessionView {
         // The time of the `count`th event, once there are that many. A `count` of 0 wraps, and gives `None`.
         let cutoff_time = |happened: &[TimedEvent]| happened.get(count.wrapping_sub(1)).map(|last| last.time);
         // Almost every moment yields an event, so read as many steps at once as events are still needed.
-        while let Some((_, next)) = positions.first().copied().filter(|_| count > 0) {
+        while count > 0
+            && let Some(&(_, next)) = positions.first()
+        {
             let wanted = match cutoff_time(&happened) {
                 None => count - happened.len(),
                 Some(time) if time == next => positions.iter().take_while(|(_, at)| *at == time).count(),

@@ -240,7 +240,7 @@ fn lag_countdown(Replica { cluster, board, partition, view, .. }: Replica<'_>) -
 fn lag_notes(replica: Replica<'_>) -> Vec<Note> {
     let Replica { board, broker, view, .. } = replica;
     // The end of the session comes first, and removes the follower too.
-    let countdown = lag_countdown(replica).filter(|_| session_countdown(board, broker).is_none());
+    let countdown = if session_countdown(board, broker).is_none() { lag_countdown(replica) } else { None };
     let mut notes = Vec::new();
     // A backlog says it in bytes.
     if view.behind > 0 && view.backlog.is_none() && view.diverges_at.is_none() && view.role != ReplicaRole::Offline {
@@ -269,7 +269,10 @@ fn lag_notes(replica: Replica<'_>) -> Vec<Note> {
 /// That of a leader that has been replaced is always worth showing, and that of a follower only where it is the
 /// subject.
 fn own_watermark(view: &ReplicaView) -> Option<Note> {
-    let offset = view.high_watermark.filter(|_| view.role_status != RoleStatus::Leads)?;
+    if view.role_status == RoleStatus::Leads {
+        return None;
+    }
+    let offset = view.high_watermark?;
     let note = Note::new(Look::Strong, 0, label!("stage.ownWatermark", offset)).on_new_line();
     let note = note.when(Detail::HighWatermark).unless(Detail::FreePlay);
     Some(match view.role_status {

@@ -35,7 +35,10 @@ pub struct LogRecovery {
 /// The broker epoch that the last run left in its marker; unknown (-1) after an unclean stop.
 /// Source: LogManager.readBrokerEpochFromCleanShutdownFiles.
 pub fn previous_broker_epoch(disk: &Disk) -> BrokerEpoch {
-    disk.clean_shutdown.filter(|_| disk.dirs.all.iter().all(|dir| !dir.is_broken)).unwrap_or(BrokerEpoch::UNKNOWN)
+    if disk.dirs.all.iter().any(|dir| dir.is_broken) {
+        return BrokerEpoch::UNKNOWN;
+    }
+    disk.clean_shutdown.unwrap_or(BrokerEpoch::UNKNOWN)
 }
 
 /// Opens every log, once the broker has caught up with the metadata. It deletes the clean-shutdown marker, so that a

@@ -112,7 +112,7 @@ pub fn action_lines(session: &Session, clock: Clock, action: &Action) -> Option<
             words(&[command, &join(topics.iter().map(|topic| quoted(topic)), " "), &brokers, option])
         }
         Action::RunTool { command, topic, option } => {
-            let topic = topic.as_deref().filter(|_| matches!(command.as_str(), "describe" | "get-offsets"));
+            let topic = if matches!(command.as_str(), "describe" | "get-offsets") { topic.as_deref() } else { None };
             words(&[command, &topic.map(quoted).unwrap_or_default(), option])
         }
         Action::PrintClient { client, option } => words(&["print", client, option]),

@@ -47,8 +47,10 @@ pub(super) fn delay_new_copy(context: Context<'_>, producer: &str, acks: &str) -
 
 /// Free play's consumer without a group, if it is running and this is its topic.
 fn reader_of<'a>(context: Context<'a>, topic: &str) -> Option<&'a ConsumerView> {
-    let running = context.board.consumers.iter().find(|it| it.node == CONSUMER && it.state.is_none());
-    running.filter(|_| topic == TOPIC && context.is_free_play())
+    if topic != TOPIC || !context.is_free_play() {
+        return None;
+    }
+    context.board.consumers.iter().find(|it| it.node == CONSUMER && it.state.is_none())
 }
 
 /// A consumer without a group reads only what it is assigned. These lines assign it the new partitions of `topic`.
@@ -66,7 +68,8 @@ pub(super) fn current_producer(context: Context<'_>) -> Option<ClientId> {
     let history = context.session.history();
     let World { cluster, truth, .. } = history.world();
     let newest_send = |(&producer, sender): (&ClientId, &Sender)| {
-        let n = sender.records.len().checked_sub(1).filter(|_| steady::acks_of(cluster, producer).is_some())?;
+        steady::acks_of(cluster, producer)?;
+        let n = sender.records.len().checked_sub(1)?;
         let act = Names::new(history).sent_by_act(RecordId { producer, n: n as u32 });
         Some((sender.records.get(n)?.sent_at, act, producer))
     };

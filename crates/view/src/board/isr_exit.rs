@@ -32,9 +32,7 @@ pub fn isr_exit(cluster: &Cluster, partition: TopicPartition, broker: BrokerId, 
         let removal = lag_removal(cluster, partition, leader, broker, by_fencing.is_some())?;
         // The followers of an isolated leader seem to lag, but it loses its leadership before it can remove them.
         let leader_fenced_at = fencing(cluster, leader).and_then(Removal::time);
-        leader_fenced_at
-            .is_none_or(|at| removal < Removal::At(at) && can_change_isr(cluster, leader))
-            .then_some(removal)
+        leader_fenced_at.is_none_or(|at| removal.is_before(at) && can_change_isr(cluster, leader)).then_some(removal)
     });
     let first = by_fencing.into_iter().chain(by_lag).min()?;
     Some(IsrExit { at: first.time().map(|at| clock.time(at)) })
@@ -59,6 +57,10 @@ enum Removal {
 }
 
 impl Removal {
+    fn is_before(self, time: SimTime) -> bool {
+        self.time().is_some_and(|at| at < time)
+    }
+
     fn time(self) -> Option<SimTime> {
         if let Removal::At(at) = self { Some(at) } else { None }
     }
@@ -148,7 +150,10 @@ fn usual_lag(cluster: &Cluster, leader: BrokerId, follower: BrokerId) -> Option<
     let (leader, follower) = (NodeId::Broker(leader), NodeId::Broker(follower));
     let ways = [(leader, follower), (follower, leader)]
         .map(|(from, to)| cluster.network.condition_of(Path { from, to, purpose: Some(Purpose::Fetch) }));
-    let slot = running(cluster, follower).filter(|_| !ways.iter().any(is_blocked))?;
+    if ways.iter().any(is_blocked) {
+        return None;
+    }
+    let slot = running(cluster, follower)?;
     Some(Micros(2 * (slot.slow_disk.0 + ways.iter().filter_map(|way| way.slow).map(|delay| delay.0).sum::<u64>())))
 }
 

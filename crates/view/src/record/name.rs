@@ -92,11 +92,17 @@ impl<'a> Names<'a> {
 
     /// The name of any record that was sent, even if no log has it.
     pub fn of(&self, id: RecordId) -> String {
-        let Some(origin) = self.find(id).filter(|_| !self.is_omitted(id)) else { return String::new() };
+        let Some(origin) = self.find(id) else { return String::new() };
+        if self.is_omitted(id) {
+            return String::new();
+        }
         let world = self.history.world();
         // Two feeds of one producer can interleave. Then only the record itself has the right key.
         let stored = || {
-            let batch = world.truth.record(id)?.1.filter(|_| origin.is_streamed())?;
+            if !origin.is_streamed() {
+                return None;
+            }
+            let batch = world.truth.record(id)?.1?;
             let (partition, after_first) = (batch.partition?, world.truth.index_in_batch(id));
             appends(&batch).find_map(|at| record_at(world, partition, at.base_offset + after_first, at.epoch))
         };

@@ -291,6 +291,13 @@ pub enum NoteKind {
     Error,
 }
 
+impl NoteKind {
+    /// Such a note repeats a line that could hold anything. These kinds are sorted last.
+    pub fn quotes_unread_text(self) -> bool {
+        matches!(self, NoteKind::NotUnderstood | NoteKind::Error)
+    }
+}
+
 impl Topic {
     /// Whether a throttle applies when this follower fetches. Source: ThrottledReplicaListValidator; KIP-73.
     pub fn throttles(&self, partition: &Partition, follower: i32) -> bool {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use paste::basis::{EPHEMERAL, Fact, Origin};
 use paste::facts::{EXCERPT, FLAWED, FROM_A_FILE, FROM_THE_PASTE, Quorum, Settings};
-use paste::layout::{About, Broker, Layout, NoteKind, Partition, Topic};
+use paste::layout::{About, Broker, Layout, Partition, Topic};
 use paste::words::{commas, count};
 use scenario::language::limits;
 use scenario::language::version::has_directories;
@@ -139,7 +139,7 @@ impl<'a> Excerpt<'a> {
         lines.push("#".into());
         // A story may end up in a link, and what was not understood could be anything: a host name, or a password.
         let (shared, private) =
-            layout.notes.split_at(layout.notes.partition_point(|note| note.kind < NoteKind::NotUnderstood));
+            layout.notes.split_at(layout.notes.partition_point(|note| !note.kind.quotes_unread_text()));
         lines.extend(shared.iter().filter(|note| note.about != About::Weakest).map(|note| format!("# {note}")));
         lines.extend(private.first().map(|_| "# Not understood: some lines, which highwater plan lists.".into()));
         lines.push(format!("# {FROM_THE_PASTE}{}", facts_without_a_command(layout)));
