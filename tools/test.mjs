@@ -152,5 +152,5 @@ await script(async () => {
 
   for (const suite of suites) await runSuite(suite);
   printSummary();
-  if (args.length === 0) console.log("\nThese were the playground's tests. `npm run test:all` runs everything.");
+  if (args.length === 0) console.log("\nThese were the playground's tests. `npm run test:all` runs the rest too.");
 });

@@ -54,7 +54,7 @@ fn regression_tests(results: &[StoryResult]) -> usize {
 pub fn summary(steady: &[SteadyResult], trials: &Trials) -> String {
     let (agreeing, rows) = chart::score(steady);
     format!(
-        "{} With faults under traffic, the lost records, duplicates and longest wait agreed in {agreeing} of {rows} cases. {} {}",
+        "{} With faults under traffic, the lost records, duplicates and longest wait agreed within a tolerance in {agreeing} of {rows} cases. {} {}",
         trials.random.headline(),
         chart::what_was_compared(steady),
         trials.caveat

@@ -78,7 +78,7 @@ impl RandomTrial {
     pub(super) fn headline(&self) -> String {
         let Score { count, same_ending, .. } = self.score();
         format!(
-            "Of {count} random stories, each run once, {same_ending} ended with the same leaders, in-sync replicas, logs and \
+            "Of {count} short random stories, each run once, {same_ending} ended with the same leaders, in-sync replicas, logs and \
              high watermarks as on a real cluster."
         )
     }
