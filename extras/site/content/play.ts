@@ -1,6 +1,7 @@
 // Plays stories in the engine of the last build.
 
 import { readFileSync } from 'node:fs';
+import * as glue from '../../../web/engine/glue.js';
 import { RunCamera } from '../../../web/features/share/picture/camera';
 import type { Engine } from '../../../web/src/engine/engine';
 import { withStories } from '../../../web/src/engine/stories';
@@ -8,7 +9,6 @@ import { shippedStories } from '../../../web/src/engine/story_texts';
 import { Run } from '../../../web/src/model/run/run';
 import type { Frame } from '../../../web/src/scene/frame';
 import type { Place } from '../../../web/types/view';
-import * as glue from '../../../web/engine/glue.js';
 import '../../../web/cli/node20.mjs';
 
 /** Routine traffic, such as heartbeats, does not count. */
