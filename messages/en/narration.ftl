@@ -67,8 +67,10 @@ narration-elected-last-known = No replica was known to be complete, so the last 
 narration-elected-from-elr = Broker { $broker } wasn't in sync, but it was still eligible to lead, because nothing had been
     committed without it.
 narration-elected-preferred = Broker { $broker } is the preferred leader, the first replica in the assignment.
-narration-shorter-log-won = Broker { $broker } had a shorter log{ narration-for-partition } than { broker-list }, but the
-    first live member of the ISR in the assignment wins.
+narration-shorter-log-won = { COUNT($brokers) ->
+    [1] Broker { $brokers } had a longer log
+   *[other] Brokers { AND($brokers) } had longer logs
+}{ narration-for-partition }, but the first live ISR member in the assignment wins.
 narration-others-keep-leaders = { $partitions ->
     [1] Leadership is per partition, so the other one keeps its leader.
    *[other] Leadership is per partition, so the other { $partitions } keep their leaders.

@@ -73,8 +73,11 @@ narration-elected-last-known = No constaba que ninguna réplica estuviera comple
     conocido.
 # en: 46c325c4
 narration-elected-preferred = El broker { $broker } es el líder preferido, la primera réplica de la asignación.
-# en: 20e9ed05
-narration-shorter-log-won = { narration-for-partition }El broker { $broker } tenía un log más corto que { broker-list }, pero gana el primer miembro vivo del ISR en la asignación.
+# en: 8a5707d0
+narration-shorter-log-won = { narration-for-partition }{ COUNT($brokers) ->
+    [1] El broker { $brokers } tenía un log más largo
+   *[other] Los brokers { AND($brokers) } tenían logs más largos
+}, pero gana el primer miembro vivo del ISR en la asignación.
 # en: 95e91573
 narration-elected-from-elr = El broker { $broker } no estaba sincronizado, pero seguía siendo elegible, porque no se
     había confirmado nada sin él.

@@ -1,6 +1,6 @@
 # Only broker 3 has fetched A, but broker 2 comes before it in the assignment.
 # ask: explain
-# must: Record A is lost.*\n.*Broker 2 had a shorter log than broker 3, but the first live member of the ISR in the assignment wins
+# must: Record A is lost.*\n.*Broker 3 had a longer log, but the first live ISR member in the assignment wins
 cluster brokers=3
 topic orders assignment=1,2,3 min.insync.replicas=2
 producer shop acks=1

@@ -35,7 +35,7 @@ pub fn omissions(checker: &Checker<'_>) -> Vec<String> {
         all.push("some blocked partitions");
     }
     if owed.iter().all(|(what, _)| *what == "a truncation") && has_passed_over_longer_log(checker) {
-        all.extend((!caption.contains("first live member")).then_some("why the shorter log won"));
+        all.extend((!caption.contains("first live ISR member")).then_some("why the shorter log won"));
     }
     all.iter().map(|what| format!("untold: {what}")).chain(contradictions(checker, &caption)).collect()
 }
