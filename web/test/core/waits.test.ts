@@ -45,8 +45,12 @@ it('names the timeout of a send that will fail, and goes there only when asked',
   await page.send({ kind: 'pace', pace: { kind: 'event', speed: 1 } });
 
   expect(await msToWaitFor(page, 'given up')).toBeLessThan(5000);
-  expect(formOf(page).texts('.st-price').at(-1)).toBe('120 s');
+  expect(formOf(page).texts('.st-price').at(-1)).toBe('rejected');
   expect([page.store.state.playing, page.buttons('.caption').includes(OFFER)]).toEqual(['forwards', false]);
+  // The wait is shown again once the ISR has its minimum.
+  await act(page, 'start b2');
+  playFor(20_000);
+  expect(formOf(page).texts('.st-price').at(-1)).toBe('120 s');
 });
 
 it('offers the same wait on a tape', SLOW, async () => {

@@ -56,6 +56,7 @@ test('a term gets its definition', async () => {
 
 test("the header's field searches in the page's language, and the query stays in the address", async () => {
   await page.goto(`${top}es/errors/`);
+  await page.locator('.search-button').click();
   await page.getByRole('searchbox').fill('disco lleno');
   await page.keyboard.press('Enter');
   await page.getByRole('link', { name: /disco/ }).first().click();
