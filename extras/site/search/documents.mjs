@@ -102,7 +102,8 @@ function checkDocuments(lang) {
     path: pathIn(path, lang),
     title: say(title, lang),
     summary: say(summary, lang),
-    described: [say(name, lang), ...(path === '/?check' ? [say('check', lang)] : [])],
+    described: [say(name, lang)],
+    forms: [say(name, lang), ...(path === '/?check' ? [say('check', lang)] : [])],
   }));
 }
 

@@ -19,7 +19,7 @@ export interface SearchDocument {
   /** A runbook's errors and settings. It follows their pages. */
   related?: string[];
   lines?: KnownLine[];
-  /** The ways to write a term. Its definition is found only by a query for nothing else. */
+  /** The ways to write a term or a page's name. A definition is found only by a query for nothing else. */
   forms?: string[];
   keywords?: string;
   /** The ways in which people describe a symptom or a cause, or the questions that a story or a chapter answers. */
