@@ -63,7 +63,7 @@ narration-elected-last-known = 没有哪个副本确知是完整的，所以已�
 # en: 46c325c4
 narration-elected-preferred = Broker { $broker } 是首选 Leader，即分配列表中的第一个副本。
 # en: 8a5707d0
-narration-shorter-log-won = { narration-for-partition }{ broker-list } 的日志更长，但当选的是分配列表中第一个存活的 ISR 成员。
+narration-shorter-log-won = { narration-for-partition }Broker { AND($brokers) } 的日志更长，但当选的是分配列表中第一个存活的 ISR 成员。
 # en: 95e91573
 narration-elected-from-elr = Broker { $broker } 不在 ISR 中，但仍有资格当选，因为没有任何记录在缺少它的情况下被提交。
 # en: b8eb36e7
