@@ -27,7 +27,14 @@ impl Writer {
 
     /// Writes text that needs no escapes.
     fn write(&mut self, text: &str) -> Written {
-        self.0.push_str(text);
+        // Most writes are punctuation. In WebAssembly, a copy is a call into the browser, however short it is.
+        if text.len() <= 2 {
+            for character in text.chars() {
+                self.0.push(character);
+            }
+        } else {
+            self.0.push_str(text);
+        }
         Ok(())
     }
 
