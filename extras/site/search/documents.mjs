@@ -97,14 +97,11 @@ function checkDocuments(lang) {
     { path: '/errors/', name: 'site-errors', title: 'site-errors-title', summary: 'site-errors-description' },
     { path: '/settings/', name: 'settings', title: 'site-settings-title', summary: 'site-settings-description' },
   ];
-  return pages.map(({ path, name, title, summary }) => ({
-    kind: 'check',
-    path: pathIn(path, lang),
-    title: say(title, lang),
-    summary: say(summary, lang),
-    described: [say(name, lang)],
-    forms: [say(name, lang), ...(path === '/?check' ? [say('check', lang)] : [])],
-  }));
+  return pages.map(({ path, name, title, summary }) => {
+    const names = [say(name, lang), ...(path === '/?check' ? [say('check', lang)] : [])];
+    const texts = { title: say(title, lang), summary: say(summary, lang) };
+    return { kind: 'check', path: pathIn(path, lang), ...texts, described: names, forms: names };
+  });
 }
 
 /**
