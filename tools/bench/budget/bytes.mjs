@@ -46,6 +46,7 @@ export function downloads(folder = root) {
   return {
     idle,
     firstPicture: [...first, `stories/${FIRST_STORY}.reel`],
+    freePlay: [...first, 'stories/free_play.reel'],
     reels: reels.map((file) => `stories/${file}`),
     onDemand: shipped.filter((file) => !first.includes(file)),
   };
@@ -59,9 +60,10 @@ function measure(folder = root) {
   };
   /** @param {string[]} files */
   const total = (files) => files.reduce((sum, file) => sum + size(file), 0);
-  const { idle, firstPicture, reels, onDemand } = downloads(folder);
+  const { idle, firstPicture, freePlay, reels, onDemand } = downloads(folder);
   return {
     first_picture: total(firstPicture),
+    free_play: total(freePlay),
     idle: total(idle),
     largest_reel: Math.max(...reels.map(size)),
     all_on_demand: total(onDemand.filter((file) => !file.includes('.wasm'))),
@@ -72,11 +74,12 @@ function measure(folder = root) {
 
 /** @param {import('../../budget.mjs').Build} build */
 export async function figures({ folder }) {
-  const { first_picture, idle, largest_reel, all_on_demand, library, on_demand } = measure(folder);
+  const { first_picture, free_play, idle, largest_reel, all_on_demand, library, on_demand } = measure(folder);
   /** @param {string} what @param {number} bytes */
   const figure = (what, bytes, target = '') => ({ what, value: bytes / 1024, unit: 'KiB', target });
   return [
     figure('to the first picture', first_picture, '≤ 150 KiB'),
+    figure('to that of free play', free_play),
     figure('element out of sight', idle, '≤ 5 KiB'),
     figure("largest story's reel", largest_reel, '≤ 30 KiB'),
     figure('all later scripts', all_on_demand),
