@@ -72,7 +72,18 @@ impl Fault {
 
     /// Whether it only slows something down.
     pub fn is_slowness(&self) -> bool {
-        self.kind >= FaultKind::SlowLink
+        matches!(self.kind, FaultKind::SlowLink | FaultKind::SlowDisk | FaultKind::Bandwidth)
+    }
+
+    /// Whether its process has ended.
+    fn is_process_end(&self) -> bool {
+        matches!(self.kind, FaultKind::Down | FaultKind::Halted)
+    }
+
+    /// Whether it keeps a broker from responding at all, even to a request that needs no log.
+    pub(super) fn stops_responses(&self) -> bool {
+        use FaultKind::*;
+        matches!(self.kind, Down | Halted | Paused | Isolated | Cut | Held)
     }
 
     /// The processes that have it. Both ends have the fault of a single link.
@@ -196,7 +207,7 @@ impl Faults {
 
     pub(super) fn dated(mut self, session: &Session) -> Faults {
         let (history, lines) = (session.history(), session.executed());
-        for fault in self.all.iter_mut().filter(|fault| fault.kind > FaultKind::Halted) {
+        for fault in self.all.iter_mut().filter(|fault| !fault.is_process_end()) {
             let mut operations = history.choices().range(..history.position()).rev();
             let made = operations.find(|(_, it)| matches!(&it.act, StepInput::Operate(it) if fault.is_made_by(it)));
             let line = made.and_then(|(at, _)| lines[..lines.partition_point(|it| it.from.position <= *at)].last());
@@ -219,7 +230,7 @@ impl Faults {
         all.extend(controller.into_iter().flat_map(|to| self.between(cluster, node, to, Purpose::Heartbeat)));
         all.retain(|fault| fault.since <= at && !fault.is_slowness());
         // Whatever was done to it after it had gone down made no difference.
-        let down_since = all.iter().find(|fault| fault.kind <= FaultKind::Halted).map(|fault| fault.since);
+        let down_since = all.iter().find(|fault| fault.is_process_end()).map(|fault| fault.since);
         all.retain(|fault| down_since.is_none_or(|since| fault.since <= since));
         all
     }

@@ -322,13 +322,7 @@ impl<'a> Context<'a> {
 
     /// What stops the broker that the producer is asking for metadata, or all brokers if it can reach none.
     fn why_no_metadata(&self) -> Vec<&'a Fault> {
-        let stops = |broker| {
-            Vec::from_iter(
-                self.on_way_to(broker)
-                    .into_iter()
-                    .filter(|it| !matches!(it.kind, FaultKind::BrokenDisk | FaultKind::HeldBack) && !it.is_slowness()),
-            )
-        };
+        let stops = |broker| Vec::from_iter(self.on_way_to(broker).into_iter().filter(|it| it.stops_responses()));
         let mut connections = self.producer.client().connections().iter();
         let asked = connections.find(|(_, it)| it.in_flight.iter().any(|it| matches!(it.kind, RequestKind::Metadata)));
         let of_all = Vec::from_iter(self.cluster.brokers().map(|(broker, _)| stops(broker)));
