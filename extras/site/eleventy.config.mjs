@@ -16,6 +16,7 @@ import { breakable, partHtml, proseHtml, withLinkedNames } from './prose.mjs';
 import { firstOutputHtml } from './runbooks/command_html.mjs';
 import { RUNBOOK_GROUPS } from './runbooks/runbooks.mjs';
 import { searchData } from './search/documents.mjs';
+import { CHECK_PAGES, LEARN_PAGES } from './sections.mjs';
 import { embedCode } from './stories/embed.mjs';
 import { locales, say } from './words.mjs';
 
@@ -104,6 +105,7 @@ export default function configure(eleventy) {
     published: (/** @type {string} */ path) => (options.address === null ? path : options.address + path.slice(1)),
   };
   for (const [name, filter] of Object.entries(filters)) eleventy.addFilter(name, filter);
+  eleventy.addNunjucksGlobal('pagesOf', { learn: LEARN_PAGES, check: CHECK_PAGES });
   eleventy.addNunjucksGlobal('freePlay', content.freePlay);
   eleventy.addNunjucksGlobal('folderScript', folderScript(readBuilt('originals/index.html')));
 

@@ -9,6 +9,7 @@ import { manual } from '../manual/manual.mjs';
 import { markdown, plainText, withoutMarkup } from '../markdown.mjs';
 import { itemsOf, parseOutline } from '../outline.mjs';
 import { fixedTexts } from '../runbooks/log_lines.mjs';
+import { CHECK_PAGES } from '../sections.mjs';
 import { locales, say } from '../words.mjs';
 
 /** @import { SearchData, SearchDocument } from './ranking' */
@@ -90,15 +91,8 @@ function runbookDocuments({ lang, title, lead, keywords, described, related, lin
 
 /** The pages of Check, which the header does not lead to. @param {string} lang @returns {SearchDocument[]} */
 function checkDocuments(lang) {
-  const pages = [
-    { path: '/?check', name: 'yourSettings', title: 'findLoss', summary: 'site-check-description' },
-    { path: '/?cluster', name: 'yourCluster', title: 'site-paste-title', summary: 'site-cluster-description' },
-    { path: '/runbooks/', name: 'runbooks', title: 'runbooks', summary: 'site-runbooks-description' },
-    { path: '/errors/', name: 'site-errors', title: 'site-errors-title', summary: 'site-errors-description' },
-    { path: '/settings/', name: 'settings', title: 'site-settings-title', summary: 'site-settings-description' },
-  ];
-  return pages.map(({ path, name, title, summary }) => {
-    const names = [say(name, lang), ...(path === '/?check' ? [say('check', lang)] : [])];
+  return CHECK_PAGES.map(({ path, name, alias, title, summary }) => {
+    const names = [name, alias ?? []].flat().map((id) => say(id, lang));
     const texts = { title: say(title, lang), summary: say(summary, lang) };
     return { kind: 'check', path: pathIn(path, lang), ...texts, described: names, forms: names };
   });
