@@ -81,23 +81,33 @@ function mayHaveSearched(row: LedgerRow, ledger: readonly LedgerRow[], { timelin
   );
 }
 
+function roundedMedian(times: number[]): number | undefined {
+  const median = times.sort((a, b) => a - b)[times.length >> 1];
+  return median && Number(median.toPrecision(2));
+}
+
 /**
  * The median of the last 15 acknowledged records, or the age of one that has been waiting for 2 s. The ledger counts a
- * new producer's search for the leader, so while such records are among the 15, less may be shown.
+ * new producer's search for the leader, which the page leaves out. Such a record counts with anything up to its wait.
  */
 export function wrongPrices({ frame }: Picture, ledger: readonly LedgerRow[]): string[] {
   return (['1', 'all'] as const).flatMap((acks) => {
     const rows = ledger.filter((row) => row.acks === acks && row.sentAt >= 0).sort((a, b) => a.n - b.n);
     const age = frame.board.time - (rows.find(({ told }) => told.kind === 'nothing')?.sentAt ?? frame.board.time);
-    const times = rows.flatMap(({ told }) => (told.kind === 'acknowledged' ? told.after : [])).slice(-15);
-    const median = times.sort((a, b) => a - b)[times.length >> 1];
-    const expected = age >= 2e6 ? Math.floor(age / 1e6) * 1e6 : median && Number(median.toPrecision(2));
     const [digits, unit] = priceOf(frame, acks)?.text.split(/\s/) ?? [];
-    const shown = digits && Math.round(Number(digits) * (unit === 'ms' ? 1e3 : 1e6));
-    const newest = rows.filter(({ told }) => told.kind === 'acknowledged').slice(-15);
-    const isLess = age < 2e6 && Number(shown ?? 0) < Number(expected);
-    if (isLess && newest.some((row) => mayHaveSearched(row, ledger, frame))) return [];
-    return shown === expected ? [] : `acks=${acks} shows ${shown}, and the ledger has ${expected}`;
+    const shown = digits ? Math.round(Number(digits) * (unit === 'ms' ? 1e3 : 1e6)) : undefined;
+    const waits = rows
+      .flatMap((row) => (row.told.kind === 'acknowledged' ? { row, most: row.told.after } : []))
+      .slice(-15)
+      .map(({ row, most }) => ({ most, least: mayHaveSearched(row, ledger, frame) ? 0 : most }));
+    const [least, most] = (['least', 'most'] as const).map((bound) =>
+      age >= 2e6 ? Math.floor(age / 1e6) * 1e6 : roundedMedian(waits.map((wait) => wait[bound])),
+    );
+    const isRight =
+      shown === undefined
+        ? age < 2e6 && waits.every((wait) => wait.least === 0)
+        : shown >= Number(least) && shown <= Number(most);
+    return isRight ? [] : `acks=${acks} shows ${shown}, and the ledger has from ${least} to ${most}`;
   });
 }
 
