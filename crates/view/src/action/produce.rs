@@ -88,7 +88,7 @@ pub(super) fn lines(context: Context<'_>, records: &RecordsToSend, loses_answer:
         false => produce_line(records, producer),
     });
     if let (Some(producer), Some(_)) = (producer, &records.from) {
-        lines.extend(sending::delay_new_copy(context, producer, &records.acks));
+        lines.extend(sending::connect_new_copy(context, producer, &records.acks));
     }
     lines.join("\n")
 }

@@ -60,7 +60,7 @@ pub(super) fn keep_sending(
     let rate = rate.unwrap_or_else(|| chosen_rate(context));
     lines.extend(stream_lines(context, &producer, acks, rate, resumed.len(), &added));
     if from.is_some() {
-        lines.extend(sending::delay_new_copy(context, &producer, acks));
+        lines.extend(sending::connect_new_copy(context, &producer, acks));
     }
     Some(lines.join("\n"))
 }

@@ -33,8 +33,8 @@ pub fn is_incidental(lines: &[ExecutedLine], index: usize) -> bool {
     match main_command(&lines[index].line) {
         // What is done to a link of free play's producer is repeated for those with other acks.
         command if repeats_for_stand_in(command) && is_free_play(lines) => true,
-        // A producer's copy with other acks gets the delays of the original.
-        Slow { links, .. } if is_of_new_copy(links) => true,
+        // A producer's copy with other acks gets the delays and cuts of the original.
+        Slow { links, .. } | Cut(links) if is_of_new_copy(links) => true,
         // A new process is slowed down like the others, and a healed link gets its usual delay again.
         Slow { links, by, .. } if *by <= MAX_USUAL_DELAY => {
             before.find(|it| !matches!(it, Slow { .. })).is_some_and(|it| match it {

@@ -146,10 +146,12 @@ export class Branches {
 
   /** The first act that `undo` removes. A playable embed's reader can't remove those of its author. */
   get actToUndo(): ActView | undefined {
-    const act = this.#current?.run.actToUndo;
-    // Positions change when the run is played again with other settings.
-    const isGiven = this.#givenActs.some(({ time, line }) => time === act?.time && line === act.line);
-    return isGiven && this.presenter.state.isSelfContained ? undefined : act;
+    const run = this.#current?.run;
+    const act = run?.actToUndo;
+    if (run === undefined || act === undefined || !this.presenter.state.isSelfContained) return act;
+    // Positions change when the run is played again with other settings, but the order of the acts stays.
+    const given = this.#givenActs[run.timeline.acts.filter(({ byHand }) => byHand).indexOf(act)];
+    return given?.time === act.time && given.line === act.line ? undefined : act;
   }
 
   /**

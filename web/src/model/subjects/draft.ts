@@ -34,7 +34,7 @@ export function singleRecordDraft(
   draft: Draft & ReadersOptions,
   { topic, partition, replicas }: PartitionView,
   { acks = draft.acks, byKey = false }: { acks?: Acks; byKey?: boolean },
-): Draft {
+): Draft & ReadersOptions {
   const needsKey = draft.key === '' && !draft.needsLetter && replicas.some(({ storage }) => storage?.isCompacted);
   const key = needsKey ? 'k1' : draft.key;
   return { ...draft, key, topic, partition: byKey ? 'by-key' : partition, acks, count: '', rate: '', headers: '' };

@@ -101,6 +101,16 @@ it("gives a copy the delays of the story's producer", async () => {
   expect(page.storyText).not.toContain('shop-acks-1');
 });
 
+it("cuts a copy off from the brokers that the story's producer can't reach", async () => {
+  const page = await open('producer shop; begin; produce payments k1 from=shop; settle; cut shop-b1');
+  await page.send({ kind: 'draft', change: { acks: '1' } }, { kind: 'send-record', partition: 'payments-0' });
+  expect(page.shownRun.timeline.acts.filter((act) => act.byHand && !act.isIncidental)).toHaveLength(1);
+  await page.send({ kind: 'act', line: 'run 5s' }, { kind: 'pause' });
+  expect(namesInLog(page)).toEqual(['k1']);
+  await page.send({ kind: 'act', line: 'heal all' }, { kind: 'act', line: 'run 40s' }, { kind: 'pause' });
+  expect(namesInLog(page)).toEqual(['k1', 'A']);
+});
+
 it('shows no wait for a new producer that had to wait for an election', async () => {
   const page = await open('begin; produce payments k1');
   await page.send({ kind: 'act', line: 'crash b1' }, { kind: 'pause' });
@@ -146,6 +156,19 @@ describe("the author's set-up", () => {
     await page.pressOnStage('Crash: broker 2');
     await page.send({ kind: 'undo' }, { kind: 'undo' });
     expect(actsOf(page)).toEqual(setUp);
+  });
+
+  it("doesn't protect a reader's act that repeats the author's last one at the same instant", async () => {
+    const author = await openFreePlay();
+    const act = { kind: 'act', line: 'produce orders same' } as const;
+    await author.send(act, { kind: 'pause' });
+    const page = new Page(PLAY);
+    await page.openLink((await makeLink(author.store)) ?? '');
+    await page.send(act, { kind: 'pause' });
+    const [authors, readers] = page.shownRun.timeline.acts.filter(({ byHand }) => byHand);
+    expect([readers?.line, readers?.time]).toEqual([act.line, authors?.time]);
+    await page.send({ kind: 'undo' }, { kind: 'undo' });
+    expect(actsOf(page)).toEqual([act.line]);
   });
 
   it('can still be undone on the full page', async () => {
