@@ -15,8 +15,16 @@ export const crates = metadata ? JSON.parse(metadata).packages : [];
 
 /** `npm test` leaves out the crates in these folders. */
 const NOT_THE_PLAYGROUND = /^(crates\/cli|extras)\//;
-/** These modules of `explain` and `fuzzer` play many long runs, so `npm test` leaves them out too. */
-const SLOW_MODULES = ['narration::', 'advice::', 'causes::', 'compare::', 'tour::', 'other_mechanisms::'];
+/** These tests of `explain` and `fuzzer` play many long runs, so `npm test` leaves them out too. */
+const SLOW_TESTS = [
+  'narration::',
+  'advice::',
+  'causes::',
+  'compare::',
+  'tour::',
+  'outlook::in_seeded',
+  'other_mechanisms::',
+];
 /**
  * The bindings are tested as WebAssembly, and the library has a step of its own. `highwater` in tools/install builds
  * the same program as crates/cli.
@@ -52,7 +60,7 @@ export const PLAYGROUND_RUST = {
   // A test in Node compares the shipped engine with the command line.
   compile: `cargo build ${playgroundTests} --bin highwater`,
   tests: {
-    'rust:playground': `${test} ${playgroundTests} --examples -- ${each('--skip', SLOW_MODULES)}`,
+    'rust:playground': `${test} ${playgroundTests} --examples -- ${each('--skip', SLOW_TESTS)}`,
     'rust:replication': unoptimised('replication'),
     'rust:library': `${test} --locked --lib -p library`,
   },
@@ -62,7 +70,7 @@ export const OTHER_RUST = {
   compile: `cargo build ${otherTests} --bin highwater`,
   tests: {
     'rust:rest': `${test} ${otherTests}`,
-    'rust:narration': `${test} ${WORKSPACE} --features cli/lab --test all --test fuzz -- ${SLOW_MODULES.join(' ')}`,
+    'rust:narration': `${test} ${WORKSPACE} --features cli/lab --test all --test fuzz -- ${SLOW_TESTS.join(' ')}`,
     'rust:simulation': unoptimised('simulation'),
     'rust:scenario': unoptimised('scenario'),
     'rust:libraries': `${test} --locked --lib ${each('-p', otherLibraries)} --features ${FEATURES}`,
