@@ -160,11 +160,8 @@ fn answer(history: &mut History, cache: &mut LookupCache, question: &Question) -
                 WhyContext { forecast: forecast.as_deref(), ..WhyContext::of(world, world.cluster.metadata()?) };
             let mut chain = context.answer(question)?;
             add_deletion(history, question, &mut chain);
-            if let Question::Producer { node } | Question::Transaction { producer: node } = question
-                && txn_timeout::lacks_cause(&chain)
-            {
-                let (client, now) = (history.world().cluster.client_named(node)?, history.position());
-                chain.extend(txn_timeout::timeout(history, cache, client, now).unwrap_or_default());
+            if let Question::Producer { node } | Question::Transaction { producer: node } = question {
+                txn_timeout::add_cause(history, cache, node, &mut chain);
             }
             Some(chain)
         }

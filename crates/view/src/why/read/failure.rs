@@ -8,6 +8,7 @@ use replication::base::time::SimTime;
 use simulation::ground_truth::causes::FailedSend;
 use simulation::history::History;
 use simulation::ledger;
+use simulation::names::send_error;
 
 use super::retry::fact;
 use super::{Chain, ChainExt, LookupCache, WhyContext, branch, one, record, txn_timeout};
@@ -37,7 +38,7 @@ pub(super) fn result(history: &mut History, cache: &mut LookupCache, producer: &
     }
     if let Some((_, Some((wait, at)))) = &cache.last_wait {
         cause.extend(one(Fact::StateThen { ago: now.since(*at).0 as i64 }).then(wait.clone()));
-    } else {
+    } else if txn_timeout::can_cause(send_error(failed.error)) {
         cause.extend(txn_timeout::timeout(history, cache, failed.first.producer, failed.when.step).unwrap_or_default());
     }
     let location = chain.split_off(1);

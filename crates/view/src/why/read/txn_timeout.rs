@@ -1,15 +1,18 @@
 //! Finds out whether a coordinator has aborted a producer's transaction because it timed out. The state doesn't keep
 //! why a transaction was aborted, so this looks at the steps in which transactions changed.
 
-use replication::base::id::{BrokerId, ClientId};
+use replication::base::error_code::ErrorCode;
+use replication::base::id::{BrokerId, ClientId, NodeId};
 use replication::base::time::SimTime;
+use replication::node::Node;
+use simulation::cluster::Cluster;
 use simulation::history::{History, Position};
 use simulation::observe::{Change, MomentKind};
 use simulation::txn;
 
 use super::{Chain, ChainExt, LookupCache, WhyContext, one};
+use crate::why::Fact;
 use crate::why::transaction::TxnFact;
-use crate::why::{Cause, Fact};
 
 /// How many of the newest changes of any transaction are searched.
 const SEARCHED_MOMENTS: usize = 256;
@@ -24,14 +27,34 @@ pub(super) struct Timeout {
     waits: Chain,
 }
 
-/// Whether an answer about a producer or its transaction stops at an error or an abort, without its cause.
-pub(super) fn lacks_cause(chain: &[Cause]) -> bool {
-    let is_abort = |cause: &Cause| match &cause.fact {
-        Fact::Transaction { fact: TxnFact::InError { .. } } => true,
-        Fact::Transaction { fact: TxnFact::AtCoordinator { state, .. } } => state == "CompleteAbort",
-        _ => false,
+/// Whether a producer can get this error because the coordinator has aborted its transaction and bumped its epoch.
+pub(super) fn can_cause(error: &str) -> bool {
+    use ErrorCode::{InvalidProducerEpoch, InvalidTxnState, ProducerFenced, TransactionAbortable};
+    [InvalidProducerEpoch, ProducerFenced, InvalidTxnState, TransactionAbortable].iter().any(|it| it.name() == error)
+}
+
+/// Adds the timeout to an answer about a producer or its transaction, if that begins with the abort or with its error.
+pub(super) fn add_cause(
+    history: &mut History,
+    cache: &mut LookupCache,
+    producer: &str,
+    chain: &mut Chain,
+) -> Option<()> {
+    let is_complete = match &chain.first()?.fact {
+        Fact::Transaction { fact: TxnFact::InError { error, .. } } if can_cause(error) => true,
+        Fact::Transaction { fact: TxnFact::AtCoordinator { state, .. } } if state == "CompleteAbort" => true,
+        Fact::Transaction { fact: TxnFact::AtCoordinator { state, .. } } if state == "PrepareAbort" => false,
+        _ => return None,
     };
-    chain.first().is_some_and(is_abort) && chain.last().is_some_and(|last| last.branches.is_empty())
+    let (client, now) = (history.world().cluster.client_named(producer)?, history.position());
+    let cause = timeout(history, cache, client, now)?;
+    if is_complete && chain.last()?.branches.is_empty() {
+        chain.extend(cause);
+    } else {
+        // The chain goes on to what is waiting now, which leaves no place for a snapshot.
+        chain.insert(1, cause.into_iter().next()?);
+    }
+    Some(())
 }
 
 /// The timeout that had ended the producer's newest transaction by a position, and what had kept that open.
@@ -55,11 +78,11 @@ fn find(history: &mut History, client: ClientId, transactional_id: &str, positio
     let mut found = None;
     history.steps_at(positions, &mut |observed, world| {
         for change in &observed.changes {
-            let Change::TxnStateChanged { broker, id, state, expired, .. } = change else { continue };
+            let Change::TxnStateChanged { broker, id, state, epoch, expired, .. } = change else { continue };
             if **id != *transactional_id {
                 continue;
             }
-            if *expired {
+            if *expired && !was_fenced_before(&world.cluster, client, *epoch) {
                 let cluster = &world.cluster;
                 let waits = cluster.metadata().and_then(|image| WhyContext::of(world, image).producer_waits(client));
                 let waits = waits.filter(|chain| chain.iter().all(|it| !it.fact.is_uneventful())).unwrap_or_default();
@@ -72,4 +95,11 @@ fn find(history: &mut History, client: ClientId, transactional_id: &str, positio
         }
     });
     found
+}
+
+/// Whether the transaction that timed out is that of a later producer with the same `transactional.id`. A timeout bumps
+/// its owner's epoch by one, to `epoch`.
+fn was_fenced_before(cluster: &Cluster, client: ClientId, epoch: i32) -> bool {
+    let Some(Node::Producer(producer)) = cluster.node(NodeId::Client(client)) else { return false };
+    producer.transactions().and_then(|it| it.producer()).is_some_and(|own| i32::from(own.epoch) + 1 < epoch)
 }
