@@ -28,6 +28,7 @@ mod raft;
 mod record;
 mod removal;
 mod restart;
+mod safety_rule;
 mod sent_record;
 mod situation;
 mod suggestion;
@@ -162,7 +163,9 @@ fn facts(situation: &Situation<'_>, is_hurried: bool) -> Vec<Fact> {
     let mut outages = outage::facts(situation, &facts);
     outages.extend(traffic::unprotected(situation, &facts));
     let asides = asides(situation, facts.iter().find(|it| it.role == Role::Outcome));
-    facts.into_iter().chain(outages).chain(asides).collect()
+    facts.extend(outages.into_iter().chain(asides));
+    facts.iter_mut().for_each(|fact| safety_rule::omit_switched_off(fact, &situation.cluster().rules));
+    facts
 }
 
 /// What the act has led to: for an act on a client, what that client does. Otherwise the election, or else the newest

@@ -1,6 +1,7 @@
 //! What the narration can claim. Each of its sentences has one `Claim`, which is all that logic may look at.
 //!
-//! The tests match the claims exhaustively, so a new sentence doesn't compile until it has a check.
+//! The tests match the claims exhaustively, so a new sentence doesn't compile until it has a check. If it states a
+//! rule that a story can switch off, list it in `safety_rule` too.
 
 use view::problem::ProblemKind;
 

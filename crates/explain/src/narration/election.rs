@@ -13,7 +13,7 @@ use view::board::{PartitionView, ReplicaRole};
 use view::event::consequence::{Kind, Reason};
 use view::record::state::SendState;
 
-use super::claim::Statement;
+use super::claim::{Partition, Statement};
 use super::fact::Fact;
 use super::lesson;
 use super::situation::{Situation, broker_of};
@@ -44,6 +44,16 @@ pub fn pending(situation: &Situation<'_>, id: TopicPartition) -> Option<Statemen
         }
         _ => None,
     }
+}
+
+/// Like `pending`. Of several partitions, it only says that unclean elections will give all of them a leader.
+pub fn pending_in_all(situation: &Situation<'_>, partitions: &[TopicPartition]) -> Option<Statement> {
+    let (first, others) = partitions.split_first()?;
+    let says = pending(situation, *first)?;
+    let is_alike = |id: &TopicPartition| {
+        says.claim == Partition::AnyReplica.into() && pending(situation, *id).as_ref() == Some(&says)
+    };
+    others.iter().all(is_alike).then_some(says)
 }
 
 /// If a partition's leader was elected since the act although other members of the ISR had longer logs: the sentence

@@ -258,7 +258,7 @@ fn reasons(situation: &Situation<'_>, problem: &Problem, only: Option<TopicParti
             && situation.world().truth.last_end(NodeId::Broker(*broker)) != Some(End::Stopped)
     };
     match (problem.kind, record) {
-        (Offline, _) if let Some(pending) = only.and_then(|id| election::pending(situation, id)) => vec![pending],
+        (Offline, _) if let Some(pending) = election::pending_in_all(situation, &problem.partitions) => vec![pending],
         (Offline, Some(it)) if it.isr.is_empty() && !it.elr.is_empty() && it.elr.iter().all(will_leave_elr) => {
             vec![say!(Partition::ElrCrashed, brokers = name::numbers(&it.elr)), say!(Rule::LastKnownLeaderRule)]
         }

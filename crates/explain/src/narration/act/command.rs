@@ -1,14 +1,18 @@
 //! What an act on processes, links, clients or the cluster does, and what to watch.
 
 use replication::base::config::{Isolation, ProcessConfig};
-use replication::base::id::{BrokerId, NodeId};
+use replication::base::id::{BrokerId, NodeId, RecordId};
 use scenario::language::command::Command;
 use scenario::language::group::GroupCommand;
 use scenario::language::raft::QuorumCommand;
 use scenario::language::sign::Sign::{Controller, Disks, SavedOffsets};
 use scenario::language::txn::TxnCommand;
 use simulation::act::DirectoryAct;
+use simulation::cluster::Cluster;
+use simulation::ledger::Fate;
+use simulation::txn;
 use view::name;
+use view::problem::fault::Fault;
 
 use crate::event::act::{configured_settings, device, link, on_directory};
 use crate::message::{acks_arg, acks_of};
@@ -17,6 +21,9 @@ use crate::narration::fact::Fact;
 use crate::narration::situation::Situation;
 use crate::narration::{placement, rack};
 use crate::{Arg, Subject, ToArg, amount};
+
+/// How many of a crashed producer's newest records are searched for an unsent one.
+const SEARCHED_RECORDS: usize = 256;
 
 pub fn fact(situation: &Situation<'_>) -> Fact {
     let command = situation.command();
@@ -85,8 +92,10 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
     let single_copies = (takes_away && situation.act.line.racks.is_empty())
         .then(|| placement::single_copies(situation, &named))
         .flatten();
-    let ends_producer = matches!(command, Command::Crash(_))
-        && situation.board.producers.iter().any(|producer| nodes.contains(&producer.node));
+    let drops_records = matches!(command, Command::Crash(_))
+        && nodes.iter().any(|node| has_dropped_records(situation, node) == Some(true));
+    let is_still_held_up =
+        matches!(command, Command::SlowDisk { per_append, .. } if stays_behind(situation, *per_append));
     // `None` for a broker that isn't registered.
     let is_fenced = |id: &i32| Some(situation.cluster().metadata()?.brokers.get(&BrokerId(*id))?.fenced);
     // The texts of these acts foretell a fencing or a handover.
@@ -96,12 +105,38 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
         || (foretells || matches!(command, Command::Start(_))) && !situation.has_controller();
     Some(match (is_broker, is_client) {
         (true, _) if is_moot => Fact::with_text(headline, say!(Act::FencedText, nodes)).because(single_copies),
-        (true, _) if will_not_happen => Fact::outcome(headline).because(single_copies),
+        (true, _) if will_not_happen || is_still_held_up => Fact::outcome(headline).because(single_copies),
         (true, _) => Fact::with_text(headline, broker_text).because(single_copies).with_signs(signs),
-        (_, true) if ends_producer => Fact::with_text(headline, say!(Rule::CrashProducerText)),
+        (_, true) if drops_records => Fact::with_text(headline, say!(Rule::CrashProducerText)),
+        // What it has written in an open transaction is going to be aborted.
+        (_, true) if nodes.iter().any(|node| is_transactional(situation.cluster(), node)) => Fact::outcome(headline),
         (_, true) => Fact::with_text(headline, say!(Rule::ClientText)),
         _ => Fact::with_text(headline, say!(Rule::ControllerText)).with_signs(&[Controller]),
     })
+}
+
+fn is_transactional(cluster: &Cluster, name: &str) -> bool {
+    cluster.client_named(name).is_some_and(|client| txn::transactional_id(cluster, client).is_some())
+}
+
+/// Whether a producer's last process has ended with records that no broker has or will get.
+fn has_dropped_records(situation: &Situation<'_>, name: &str) -> Option<bool> {
+    let (truth, producer) = (&situation.world().truth, situation.cluster().client_named(name)?);
+    let mut earlier_ends = truth.ends.iter().rev().filter(|end| end.step <= situation.act.from.position);
+    let earlier_end = earlier_ends.find(|end| end.node == NodeId::Client(producer)).map(|end| end.at);
+    let newest = (0..truth.senders.get(&producer)?.records.len() as u32).rev().take(SEARCHED_RECORDS);
+    let all = newest.filter_map(|n| truth.record(RecordId { producer, n }));
+    let mut own = all.take_while(|(record, _)| Some(record.sent_at) > earlier_end);
+    Some(
+        own.any(|(_, batch)| {
+            batch.is_none_or(|it| it.result.is_none() && situation.ledger.fate(&it) == Fate::NotStored)
+        }),
+    )
+}
+
+/// Whether the act ends a delay, but another fault may still keep a replica from catching up.
+fn stays_behind(situation: &Situation<'_>, delay: u64) -> bool {
+    delay == 0 && !situation.problems.faults.all.iter().all(Fault::is_slowness)
 }
 
 /// What isolation does depends on whether the brokers are running, and on whether they lead.
@@ -125,7 +160,12 @@ fn of_link(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
     })?;
     Some(match command {
         Command::Cut(_) => Fact::with_text(say!(Act::Cut, link), say!(Rule::CutText)),
+        // Healing doesn't release messages.
+        Command::Heal(_) if situation.cluster().network.conditions().values().any(|it| it.held) => {
+            Fact::outcome(say!(Act::Heal, link))
+        }
         Command::Heal(_) => Fact::with_text(say!(Act::Heal, link), say!(Rule::HealText)),
+        Command::Slow { by, .. } if stays_behind(situation, *by) => Fact::outcome(say!(Act::Slow, link, by)),
         Command::Slow { by, .. } => Fact::with_text(say!(Act::Slow, link, by), say!(Rule::SlowText, by)),
         Command::Release(_) => Fact::with_text(say!(Act::Release, link), say!(Rule::GoesOn)),
         Command::Step { count, .. } => Fact::with_text(say!(Act::Step, link, count), say!(Rule::StepText)),

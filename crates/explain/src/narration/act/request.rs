@@ -44,11 +44,11 @@ pub fn fact(situation: &Situation<'_>, admin: &AdminRequest, done: bool) -> Opti
         }
         Request::AlterConfigs(request) if matches!(request.resource, ConfigResource::Broker(_)) => {
             let (settings, nodes) = (altered_settings(request), rack::targets(situation, /* starts_sentence */ false));
-            let text = match request.configs.iter().any(|(name, _)| name.ends_with(".throttled.rate")) {
-                true => say!(Rule::ConfigBrokerText),
-                false => who_applies(situation, request),
-            };
-            Fact::with_text(say!(Act::ConfigBroker, nodes, settings), text)
+            let headline = say!(Act::ConfigBroker, nodes, settings);
+            match request.configs.iter().any(|(name, _)| name.ends_with(".throttled.rate")) {
+                true => Fact::with_text(headline, say!(Rule::ConfigBrokerText)),
+                false => with_who_applies(headline, situation, request),
+            }
         }
         Request::AlterConfigs(request) => {
             let topic = if let ConfigResource::Topic(topic) = &request.resource { Some(&**topic) } else { None };
@@ -58,7 +58,7 @@ pub fn fact(situation: &Situation<'_>, admin: &AdminRequest, done: bool) -> Opti
             let holds_high_watermark = situation.min_isr_holds_high_watermark();
             match is_min_isr {
                 true => Fact::with_text(headline, say!(Rule::MinIsrText, holds_high_watermark)),
-                false => Fact::with_text(headline, who_applies(situation, request)),
+                false => with_who_applies(headline, situation, request),
             }
         }
         Request::AlterPartitionReassignments(request) => match &request.partitions[..] {
@@ -92,12 +92,15 @@ pub fn fact(situation: &Situation<'_>, admin: &AdminRequest, done: bool) -> Opti
     Some(fact.because(ignores_directories.then(|| say!(Rule::LogDirsIgnored))))
 }
 
+/// The fact has no text if the brokers read some of the settings, and the controller another.
 /// Source: ConfigurationControlManager.uncleanLeaderElectionEnabledForTopic.
-fn who_applies(situation: &Situation<'_>, request: &AlterConfigsRequest) -> Statement {
-    if request.configs.iter().any(|(name, _)| &**name != "unclean.leader.election.enable") {
-        return say!(Rule::ConfigText);
+fn with_who_applies(headline: Statement, situation: &Situation<'_>, request: &AlterConfigsRequest) -> Fact {
+    let is_ignored = !situation.cluster().rules.version.obeys_unclean_election_setting();
+    match request.configs.iter().filter(|(name, _)| &**name == "unclean.leader.election.enable").count() {
+        0 => Fact::with_text(headline, say!(Rule::ConfigText)),
+        count if count < request.configs.len() => Fact::outcome(headline),
+        _ => Fact::with_text(headline, say!(Rule::ConfigControllerText, is_ignored)),
     }
-    say!(Rule::ConfigControllerText, is_ignored = !situation.cluster().rules.version.obeys_unclean_election_setting())
 }
 
 /// What the moves of a request still have to do. Source: PartitionReassignmentReplicas.maybeCompleteReassignment.
