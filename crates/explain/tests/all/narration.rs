@@ -5,15 +5,18 @@ pub mod claims;
 mod completeness;
 mod figures;
 mod free_play;
+mod hidden_causes;
 mod implications;
 pub mod menus;
 pub mod off_the_tour;
 mod omissions;
 mod oracle;
+mod planted;
 mod problems;
 pub mod random_acts;
 mod reported;
 mod steady;
+mod txn_timeouts;
 mod user;
 mod waits;
 

@@ -38,6 +38,8 @@ use view::name;
 use self::application::is_about_an_application;
 use super::oracle::Fact;
 
+pub const NO_SUCH_THING: &str = "mentions something that does not exist";
+
 /// The state at one position, and what has happened since the act.
 #[derive(Clone)]
 pub struct Checker<'a> {
@@ -131,10 +133,12 @@ impl Checker<'_> {
         let mut problems = Vec::new();
         for statement @ Statement { message, partition, .. } in &self.narration.statements {
             READ.take();
-            if (Checker { partition_name: partition.clone(), ..self.clone() }).holds(statement) != Some(true) {
-                problems.push(format!("false: {statement:?}"));
-            } else if let Some(name) = self.unchecked_number(message) {
-                problems.push(format!("no check reads the number {name}: {message:?}"));
+            match (Checker { partition_name: partition.clone(), ..self.clone() }).holds(statement) {
+                Some(true) => problems.extend(
+                    self.unchecked_number(message).map(|name| format!("no check reads the number {name}: {message:?}")),
+                ),
+                Some(false) => problems.push(format!("false: {statement:?}")),
+                None => problems.push(format!("false: {statement:?} {NO_SUCH_THING}")),
             }
         }
         let first = self.narration.headline.first().filter(|first| first.id.starts_with("narration-"));

@@ -22,14 +22,16 @@ use view::why::capacity::{CapacityFact, Kept};
 use view::why::group::GroupFact;
 use view::why::placement::PlacementFact;
 use view::why::wording::Value;
-use view::why::write::{Phase, WriteFact};
+use view::why::write::WriteFact;
 use view::why::{Cause, Fact, Question};
 
+use super::hidden_causes::hidden_cause;
+use super::oracle::TxnTimeout;
 use crate::stories::selections;
 
-/// Asks everything that the page offers at the current position, and returns the facts with a wrong number. `count`
-/// grows by the number of facts checked.
-pub fn wrong_figures(view: &mut SessionView, count: &mut usize) -> Vec<String> {
+/// Asks everything that the page offers at the current position, and returns the facts with a wrong number and the
+/// answers that hide a cause. `count` grows by the number of facts checked.
+pub fn wrong_figures(view: &mut SessionView, timeouts: &[TxnTimeout], count: &mut usize) -> Vec<String> {
     let position = view.session().history().position();
     let board = view.board(position, &Viewport { records: 2, routine_messages: false, ..Viewport::default() });
     let mut questions = Vec::new();
@@ -46,8 +48,7 @@ pub fn wrong_figures(view: &mut SessionView, count: &mut usize) -> Vec<String> {
         let mut facts = Vec::new();
         present_facts(&chain, &mut facts);
         wrong.extend(latency_problem(world, &facts).map(|problem| format!("{question:?}: {problem}")));
-        wrong.extend(calls_backoff_a_wait(&chain).then(|| format!("{question:?}: it was backing off: {chain:?}")));
-        wrong.extend(hidden_commit(world, &question, &facts).map(|problem| format!("{question:?}: {problem}")));
+        wrong.extend(hidden_cause(world, &question, &chain, timeouts).map(|it| format!("{question:?}: {it}")));
         for fact in facts {
             if !checked.contains(fact) {
                 checked.push(fact.clone());
@@ -62,7 +63,7 @@ pub fn wrong_figures(view: &mut SessionView, count: &mut usize) -> Vec<String> {
 }
 
 /// The facts of a chain and its branches, without those about an earlier state.
-fn present_facts<'a>(chain: &'a [Cause], all: &mut Vec<&'a Fact>) {
+pub fn present_facts<'a>(chain: &'a [Cause], all: &mut Vec<&'a Fact>) {
     for cause in chain
         .iter()
         .take_while(|it| !matches!(it.fact, Fact::StateThen { .. } | Fact::Write { fact: WriteFact::Meanwhile { .. } }))
@@ -82,31 +83,6 @@ fn latency_problem(world: &World, facts: &[&Fact]) -> Option<String> {
         _ => 0,
     });
     (took != Some(*total) || parts.sum::<i64>() != *total).then(|| format!("it took {took:?}: {facts:?}"))
-}
-
-/// Whether the time of a write is put down to a response, although the snapshot shows the record in its backoff.
-fn calls_backoff_a_wait(chain: &[Cause]) -> bool {
-    let is_wait =
-        |it: &Cause| matches!(it.fact, Fact::Write { fact: WriteFact::Spent { phase: Phase::UntilAnswer, .. } });
-    let is_backoff = |it: &Cause| matches!(&it.fact, Fact::TriesAgain { setting, .. } if setting == "retry.backoff.ms");
-    let is_queued = |it: &Cause| matches!(it.fact, Fact::BatchQueued { .. });
-    let mut phases = chain.iter().take(1).flat_map(|took| &took.branches).map(|it| &it.chain);
-    phases.any(|it| is_wait(&it[0]) && it.windows(2).any(|pair| is_queued(&pair[0]) && is_backoff(&pair[1])))
-}
-
-/// An answer about a record or a high watermark must not hide that an earlier leader has committed more.
-fn hidden_commit(world: &World, question: &Question, facts: &[&Fact]) -> Option<String> {
-    let (partition, offset) = match (question, facts.first()?) {
-        (Question::Record { .. }, Fact::RecordNotCommitted { partition, offset, .. }) => (partition, *offset),
-        (Question::HighWatermark { .. }, Fact::HighWatermarkDoesNotGoBack { partition, high_watermark, .. }) => {
-            (partition, *high_watermark)
-        }
-        _ => return None,
-    };
-    let id = name::find_partition(world.cluster.metadata()?, partition)?;
-    let (last, epoch) = world.truth.partitions.get(&id)?.last_committed?;
-    let is_kept = world.cluster.log(world.cluster.acting_leader(id)?.0, id)?.batch_at(last)?.leader_epoch == epoch;
-    (is_kept && offset <= last.0).then(|| format!("offset {offset} is committed: {facts:?}"))
 }
 
 fn numbers_in(value: &Value) -> Vec<i64> {

@@ -39,12 +39,24 @@ pub struct Fact {
     pub longer_logs: Vec<BrokerId>,
 }
 
+/// A coordinator has decided to abort a transaction because it had timed out.
+#[derive(Clone, Debug)]
+pub struct TxnTimeout {
+    pub position: u64,
+    pub transactional_id: String,
+    pub coordinator: BrokerId,
+    /// The producer epoch after the abort.
+    pub epoch: i32,
+}
+
 /// Collects the changes that the narration must report after one act.
 #[derive(Clone, Default)]
 pub struct Oracle {
     pub facts: Vec<Fact>,
     /// The failed sends and the records that were received again. The second of `offsets` counts their records.
     pub applications: Vec<Fact>,
+    /// All since the oracle began to watch.
+    pub txn_timeouts: Vec<TxnTimeout>,
     /// The records that each group, or consumer without one, has received since the oracle began to watch.
     received: BTreeSet<(String, TopicPartition, i32, i64)>,
     /// The followers that a leader has proposed to add since they last left the ISR.
@@ -91,7 +103,7 @@ impl Oracle {
         }
     }
 
-    /// Tracks what later facts need: heartbeats, stops, expired sessions, ISR proposals and the open request.
+    /// Tracks what later facts need: heartbeats, stops, expired sessions and transactions, ISR proposals and the open request.
     fn remember(&mut self, ObservedStep { act, step, changes }: &ObservedStep) {
         if let StepKind::Arrived { api: Api::BrokerHeartbeat, direction: Direction::Request, connection, .. } =
             step.kind
@@ -125,6 +137,10 @@ impl Oracle {
             if let Change::ProcessEnded { node: NodeId::Broker(broker), end } = change {
                 self.stopped_cleanly.remove(broker);
                 self.stopped_cleanly.extend((*end == End::Stopped).then_some(*broker));
+            }
+            if let Change::TxnStateChanged { broker, id, epoch, expired: true, .. } = change {
+                let (position, transactional_id) = (step.number, id.to_string());
+                self.txn_timeouts.push(TxnTimeout { position, transactional_id, coordinator: *broker, epoch: *epoch });
             }
             if let Change::IsrProposed { partition, from, to, .. } = change {
                 self.proposed_in.extend(to.iter().filter(|id| !from.contains(id)).map(|id| (*partition, *id)));

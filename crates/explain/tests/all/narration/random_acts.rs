@@ -173,13 +173,13 @@ fn the_checks_catch_false_and_missing_sentences() {
         // `b2` gives 2.
         Some(Arg::Number(words(change, "node").pop()?[1..].parse().ok()?))
     }
-    let new_partition_as_failover: Fault = |narration| {
+    let new_partition_as_failover: Fault<'_> = &|narration| {
         let Some(created) = narration.changes.iter().find(|it| short_id(it) == "change-created") else { return };
         narration.partition = words(created, "partitions").pop();
         let broker = broker_number(created).unwrap_or(Arg::None);
         replace(narration, Partition::Elected, "narration-elected", "broker", broker);
     };
-    let other_leader_as_follower: Fault = |narration| {
+    let other_leader_as_follower: Fault<'_> = &|narration| {
         if narration.statements[0].claim == Claim::Act(claim::Act::CrashedLeader)
             && narration.partition.as_deref() != Some("orders-0")
         {
@@ -187,7 +187,7 @@ fn the_checks_catch_false_and_missing_sentences() {
             replace(narration, Partition::Unnoticed, "narration-unnoticed", "brokers", Arg::List(Vec::new()));
         }
     };
-    let silent_shrink: Fault = |narration| narration.changes.retain(|change| words(change, "why") != ["lagged"]);
+    let silent_shrink: Fault<'_> = &|narration| narration.changes.retain(|change| words(change, "why") != ["lagged"]);
     let offered = offered();
     for (fault, first_seed, problem) in [
         (new_partition_as_failover, 50, "false: Statement { claim: Partition(Elected)"),
@@ -202,11 +202,16 @@ fn the_checks_catch_false_and_missing_sentences() {
 }
 
 /// Changes a narration before it is checked.
-pub type Fault = fn(&mut Narration);
+pub type Fault<'a> = &'a dyn Fn(&mut Narration);
 
 /// Does `ACTS_PER_SEED` random acts, and checks the narration at sampled positions after each. `fault` may falsify each
 /// narration first. Returns the first problem.
-fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: Option<Fault>) -> Result<(), String> {
+fn play(
+    seed: u64,
+    offered: &[CommandListing],
+    coverage: &mut Coverage,
+    fault: Option<Fault<'_>>,
+) -> Result<(), String> {
     let dice = &mut Dice::new(seed);
     let story = random_story(dice);
     let view = &mut SessionView::open(&story).unwrap_or_else(|error| panic!("{story}\n{}", error.message));
@@ -312,7 +317,7 @@ pub fn check_act(
     oracle: &Oracle,
     dice: &mut Dice,
     coverage: &mut Coverage,
-    fault: Option<Fault>,
+    fault: Option<Fault<'_>>,
 ) -> Result<(), String> {
     // The tests of the tour follow the suggestions of free play.
     let is_by_user = view.session().acts().any(|act| act.is_user_action) && !is_free_play(view.session());
@@ -383,7 +388,7 @@ pub fn check_act(
         }
         // A falsified narration changes neither the answers nor the suggestions, which the main test has checked.
         if (Some(at) == asked_at || at == end && samples > SAMPLED_POSITIONS) && fault.is_none() {
-            problems.extend(wrong_figures(view, &mut coverage.facts));
+            problems.extend(wrong_figures(view, &oracle.txn_timeouts, &mut coverage.facts));
         }
         // An urgent suggestion is always tried. The ordinary one is tried at the end of one wait in six.
         let is_tried = dice.index_below(6) == 0 && fault.is_none();

@@ -8,7 +8,7 @@ use super::random_acts::{Coverage, check_story};
 use crate::catalog::read;
 
 const SAMPLED_POSITIONS: usize = 100;
-const STORIES: [&str; 18] = [
+const STORIES: [&str; 23] = [
     "a_producer_looks_for_the_leader",
     "a_stale_leader_acknowledges",
     "acks_1_below_the_minimum",
@@ -27,10 +27,16 @@ const STORIES: [&str; 18] = [
     "a_backoff_is_not_a_wait_for_a_response",
     "a_restarted_broker_resets_at_once",
     "stopped_brokers_are_not_shutting_down",
+    "a_failover_outlasts_the_transaction_timeout",
+    "a_crashed_producer_has_sent_everything",
+    "a_rule_is_not_stated_where_it_does_not_apply",
+    "crash_drops_unsent_records",
+    "any_replica_is_elected_in_several_partitions",
 ];
 
 /// A story that was saved from free play has the visitor's acts after its caption.
-fn open(story: &str) -> SessionView {
+pub fn open(name: &str) -> SessionView {
+    let story = &read(&format!("crates/cli/tests/answers/{name}.story"));
     let Some((caption, _)) = story.split_once("\nrun to ") else { return SessionView::open(story).unwrap() };
     let mut view = SessionView::open(caption).unwrap();
     view.act(view.session().begin().position, story[caption.len()..].trim()).unwrap();
@@ -40,7 +46,7 @@ fn open(story: &str) -> SessionView {
 #[test]
 fn every_caption_is_true_and_complete() {
     let failures = Vec::from_iter(STORIES.iter().filter_map(|name| {
-        let view = &mut open(&read(&format!("crates/cli/tests/answers/{name}.story")));
+        let view = &mut open(name);
         let result =
             check_story(view, "", &mut Dice::new(0), &mut Coverage::default(), [usize::MAX, SAMPLED_POSITIONS]);
         result.err().map(|problem| format!("{name}: {problem}"))

@@ -4,6 +4,7 @@ use explain::Message;
 use explain::narration::claim;
 use replication::base::config::GroupProtocol;
 use replication::base::id::{NodeId, TopicPartition};
+use replication::base::rule::Rule;
 use replication::node::Node;
 use simulation::txn;
 
@@ -118,8 +119,10 @@ impl Checker<'_> {
                     .iter()
                     .all(|it| self.last_stable_offset(self.id_of(&it.0).unwrap()).is_none()),
             },
-            // No fault and no setting makes these false.
-            InitText | EndingText | AbortedText => true,
+            EndingText => cluster.rules.on(Rule::TransactionStateIsReplicatedFirst),
+            AbortedText => cluster.rules.on(Rule::FetchNamesAborted),
+            // No fault and no setting makes this false.
+            InitText => true,
         })
     }
 
@@ -145,6 +148,8 @@ impl Checker<'_> {
         let voters = || cluster.voters().len() as i64;
         Some(match claim {
             NoMajority => !cluster.has_majority(),
+            ControllerActiveText if !cluster.rules.on(Rule::CommitNeedsMajority) => false,
+            CandidateText if !cluster.rules.on(Rule::VoteNeedsCurrentLog) => false,
             NoMajorityText | ControllerActiveText => {
                 number(message, "voters")? == voters() && number(message, "majority")? == voters() / 2 + 1
             }
@@ -168,8 +173,9 @@ impl Checker<'_> {
             }
             OnlyControllerText => voters() == 1,
             OnlyControllerDownText | NoCommitText => cluster.working_controller().is_none(),
-            // No fault and no setting makes these false.
-            WonText | ProspectiveText => true,
+            WonText => cluster.rules.on(Rule::CommitNeedsMajority),
+            // No fault and no setting makes this false.
+            ProspectiveText => true,
         })
     }
 }

@@ -59,9 +59,21 @@ impl Checker<'_> {
             }
             AnyReplica => {
                 let is_running = |id: &BrokerId| !self.is_down(*id) && cluster.metadata().unwrap().is_active(*id);
-                leader().is_none()
-                    && self.may_elect_uncleanly(id()?)
-                    && is_set(message, "is_running") == record()?.replicas.iter().any(is_running)
+                // Without a partition of its own, it speaks of all that have no leader.
+                let mut meant = cluster.partitions();
+                meant.retain(|other| {
+                    cluster.registration(*other).unwrap().leader.is_none() && id().is_none_or(|id| id == *other)
+                });
+                if meant.iter().any(|it| cluster.metadata().unwrap().is_user_topic(it.topic)) {
+                    meant.retain(|it| cluster.metadata().unwrap().is_user_topic(it.topic));
+                }
+                !meant.is_empty()
+                    && meant.iter().all(|id| {
+                        self.may_elect_uncleanly(*id)
+                            && self.would_elect_any_replica(*id)
+                            && is_set(message, "is_running")
+                                == cluster.registration(*id).unwrap().replicas.iter().any(is_running)
+                    })
             }
             ShorterLogWon => {
                 let name = word(message, "partition").or(self.partition_name.clone());

@@ -3,17 +3,20 @@
 use explain::Message;
 use explain::narration::claim::{self, Act, Claim};
 use replication::base::config::{Isolation, ProcessConfig};
-use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::epoch::BrokerEpoch;
+use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
 use replication::base::rule::Rule as SafetyRule;
 use replication::base::version::KafkaVersion;
+use replication::controller::election_trial::{Occasion, could_be_elected};
 use replication::message::Api;
 use replication::node::Node;
 use simulation::cluster::Cluster;
 use simulation::network::{Condition, Path};
+use simulation::txn;
 use simulation::world::World;
-use view::ledger::ProducerResult;
+use view::ledger::{Fate, LedgerRow, ProducerResult};
 
-use super::{Checker, brokers_of, is_set, word};
+use super::{Checker, brokers_of, is_set, number, word};
 use crate::narration::english;
 
 /// The settings of a topic that no broker reads. Source: ConfigurationControlManager.uncleanLeaderElectionEnabledForTopic.
@@ -31,6 +34,7 @@ impl Checker<'_> {
         let node = || self.process(&word(headline()?, "node")?);
         let id = || self.id_of(&word(headline()?, "name")?);
         let has_link = |is_wanted: fn(&Condition) -> bool| cluster.network.conditions().values().any(is_wanted);
+        let obeys = |rule| cluster.rules.on(rule);
         let has_controller = self.is_controller_running();
         let was_running = |id: BrokerId| before.node(NodeId::Broker(id)).is_some();
         let is_unfenced = |id| cluster.metadata().and_then(|image| image.brokers.get(&id)).is_some_and(|it| !it.fenced);
@@ -43,7 +47,7 @@ impl Checker<'_> {
         Some(match claim {
             // These foretell what the controller will do.
             CrashText | PauseText | StopText => has_controller && self.named_brokers().any(is_unfenced),
-            StartText => has_controller,
+            StartText => has_controller && obeys(SafetyRule::JoinsFromHighWatermark),
             HoldReplicaText => has_controller || !is_set(message, "held"),
             AddBrokerText => {
                 let broker = node()?.broker()?;
@@ -54,11 +58,54 @@ impl Checker<'_> {
             ConsumeText => {
                 let ProcessConfig::Consumer(config) = &cluster.slot(node()?)?.config.process else { return None };
                 is_set(message, "reads_committed") == (config.isolation == Isolation::ReadCommitted)
+                    && obeys(SafetyRule::ConsumersReadCommitted)
+                    && (obeys(SafetyRule::ReadCommittedStopsAtOpen) || !is_set(message, "reads_committed"))
             }
             CrashProducerText => {
                 let mut failures = self.applications.iter().filter(|it| it.kind == "send-failed");
                 !failures.any(|it| it.node.as_ref().is_some_and(|node| self.names(node)))
+                    && self.ledger.rows.iter().any(|row| self.has_gone_with_producer(row) == Some(true))
             }
+            ClientText => !before.clients.iter().filter(|name| self.names(name)).any(|name| {
+                let id = before.client_named(name).and_then(|client| txn::transactional_id(before, client));
+                id.and_then(|id| txn::describe(before, id)).is_some_and(|it| it.metadata.state.name() == "Ongoing")
+            }),
+            SlowText => {
+                let mut between_brokers = cluster
+                    .network
+                    .conditions()
+                    .iter()
+                    .filter(|(path, _)| path.from.broker().and(path.to.broker()).is_some());
+                let is_stopped = |id: &BrokerId| self.is_down(*id) || cluster.slot(NodeId::Broker(*id)).unwrap().paused;
+                number(message, "by")? > 0
+                    || !between_brokers.any(|(_, it)| it.cut || it.held)
+                        && !self.user_partitions().iter().any(|(_, it)| it.replicas.iter().any(is_stopped))
+            }
+            HealText => !has_link(|it| it.held),
+            RollText => {
+                let has_halted =
+                    |id: BrokerId| self.facts.iter().any(|it| it.kind == "halted" && it.node == Some(id.to_string()));
+                self.named_brokers().filter(|id| was_running(*id) && self.is_down(*id) && !has_halted(*id)).count() <= 1
+            }
+            RetentionText => self.named_brokers().all(|broker| {
+                let held = id().and_then(|id| cluster.replica(broker, id).zip(cluster.log(broker, id)));
+                held.is_none_or(|(replica, log)| log.log_start_offset() <= replica.high_watermark)
+            }),
+            TopicText => {
+                !is_set(message, "done") || cluster.metadata()?.topic_ids.contains_key(&*word(headline()?, "topic")?)
+            }
+            ElectText => is_set(message, "unclean") == self.line.to_lowercase().contains("unclean"),
+            WithoutThrottle => {
+                self.line.contains("throttle") && !self.requests.contains(&Api::AlterPartitionReassignments)
+            }
+            FetchTells => self.partition()?.1.replicas.len() > 1,
+            ResendingDuplicates => !self.readable_failures().is_empty(),
+            LeaderDecides => {
+                obeys(SafetyRule::TruncationByEpoch) && self.facts.iter().any(|it| it.reasons == ["truncation"])
+            }
+            AbortByToolText => obeys(SafetyRule::FetchNamesAborted),
+            ChangeVoterText => obeys(SafetyRule::CommitNeedsMajority),
+            CommitText => obeys(SafetyRule::CommitWaitsForHighWatermark),
             ResumeText => self.named_brokers().any(|id| before.slot(NodeId::Broker(id)).is_some_and(|it| it.paused)),
             PowerLossText => self.named_brokers().any(|id| was_running(id) || before.has_no_power(NodeId::Broker(id))),
             PowerLossWhenDownText => !self.named_brokers().any(was_running),
@@ -87,7 +134,7 @@ impl Checker<'_> {
                 let name = word(headline()?, "rule")?;
                 cluster.rules.on(*SafetyRule::ALL.iter().find(|it| it.name() == name)?) == is_set(message, "on")
             }
-            ConfigText => !self.sets_only_what_the_controller_reads(),
+            ConfigText => !OF_CONTROLLER.iter().any(|name| self.line.contains(name)),
             ConfigControllerText => {
                 self.sets_only_what_the_controller_reads()
                     && is_set(message, "is_ignored") == (cluster.rules.version == KafkaVersion::V3_6)
@@ -168,13 +215,18 @@ impl Checker<'_> {
             WaitShortened => self.narration.wait.is_none_or(|it| !it.is_offered),
             // No fault and no setting makes these false. They state what Kafka, TCP or the model always does, or
             // have their condition in them.
-            AbortByToolText | AddPartitionsText | ChangeVoterText | ClientText | CommitText | ConfigBrokerText
-            | ControllerText | DeleteTopicText | DirectoryText | ElectText | EmptyGroupText | FetchTells | GoesOn
-            | LeaderDecides | OutdatedLeaderText | ResendingDuplicates | ResetText | RetentionText | TopicText
-            | TourEndText => true,
-            // These say how a command works, or what to watch.
-            AliasText | ConfigureText | HealText | OtherText | RollText | SlowText | ToolText | WithoutThrottle => true,
+            AddPartitionsText | ConfigBrokerText | ControllerText | DeleteTopicText | DirectoryText
+            | EmptyGroupText | GoesOn | OutdatedLeaderText | ResetText | TourEndText => true,
+            // These say how a command works.
+            AliasText | ConfigureText | OtherText | ToolText => true,
         })
+    }
+
+    /// Whether a record was in a producer that the act names, and is now in no log and in no request.
+    fn has_gone_with_producer(&self, row: &LedgerRow) -> Option<bool> {
+        let id = RecordId { producer: self.before.client_named(&row.producer)?, n: row.n };
+        let Node::Producer(producer) = self.before.node(NodeId::Client(id.producer))? else { return None };
+        Some(self.names(&row.producer) && producer.record_state(id).is_some() && row.fate == Fate::NotStored)
     }
 
     fn sets_only_what_the_controller_reads(&self) -> bool {
@@ -189,6 +241,19 @@ impl Checker<'_> {
         let Cluster { rules, .. } = self.cluster();
         let is_enabled = self.cluster().metadata().unwrap().topic_config(id.topic).unclean_leader_election;
         is_enabled && rules.version != KafkaVersion::V3_6 || !rules.on(SafetyRule::UncleanElectionNeedsConsent)
+    }
+
+    /// Whether the controller's own code would elect each replica that came back after a crash.
+    pub(super) fn would_elect_any_replica(&self, id: TopicPartition) -> bool {
+        let (cluster, image) = (self.cluster(), self.cluster().metadata().unwrap());
+        let it = cluster.registration(id).unwrap();
+        let can_return =
+            |broker: &&BrokerId| image.brokers.contains_key(*broker) && !it.in_lost_directory.contains(*broker);
+        it.replicas.iter().filter(can_return).all(|&broker| {
+            let registered = Occasion::Registered { broker, previous_broker_epoch: BrokerEpoch::UNKNOWN };
+            let occasions = [registered, Occasion::Unfenced(broker), Occasion::Check];
+            could_be_elected(image, &cluster.rules, id, broker, &occasions)
+        })
     }
 
     /// Whether a follower that is down will leave an ISR while its session still lasts.

@@ -1,0 +1,292 @@
+//! Tests the checks themselves. Each case puts a claim that was once false, or an omission, back into a caption or an
+//! answer at the moment when it was made. The checks must accept what is said today, and refuse the planted one for
+//! the right reason.
+
+use explain::narration::Narration;
+use explain::narration::claim::{
+    Application, Claim, Loss, Partition, Quorum, Record, Restart, Rule, Shared, Statement, Traffic, Txn,
+};
+use explain::{Arg, Message};
+use view::board::ProblemKind;
+use view::session::SessionView;
+use view::why::transaction::TxnFact;
+use view::why::write::{Phase, WriteFact};
+use view::why::{Cause, Fact, Question};
+
+use super::claims::NO_SUCH_THING;
+use super::hidden_causes::hidden_cause;
+use super::menus::Dice;
+use super::oracle::Oracle;
+use super::random_acts::{Act, Coverage, Fault, check_act, lost_records};
+use super::reported::open;
+
+fn message<const N: usize>(id: &'static str, args: [(&'static str, Arg); N]) -> Message {
+    Message::new(id.into(), args.into())
+}
+
+fn text(text: &str) -> Arg {
+    Arg::Text(text.into())
+}
+
+/// A story's caption at a time since its begin.
+struct Moment {
+    view: SessionView,
+    position: u64,
+}
+
+fn at(story: &str, millis: i64) -> Moment {
+    let mut view = open(story);
+    Moment { position: view.position_at(1000 * millis).position, view }
+}
+
+impl Moment {
+    fn check(&mut self, fault: Option<Fault<'_>>) -> Result<(), String> {
+        let (view, end) = (&mut self.view, self.position);
+        let act = view.session().acts().filter(|it| it.from.position < end).last().unwrap().clone();
+        let (from, mut oracle) = (act.from.position, Oracle::default());
+        oracle.watch(view.session().history(), 0, from);
+        oracle.watch(view.session().history(), from, end);
+        view.seek(from);
+        let (command, line) = (view::timeline::act::command_name(&act.line), &act.line.text);
+        let act = Act { command, line, from, acted: end, end, lost_before: lost_records(view), samples: 0 };
+        check_act(view, &act, &oracle, &mut Dice::new(0), &mut Coverage::default(), fault)
+    }
+
+    /// Takes the sentences with the `dropped` claims out of the caption, and adds one in place of the first or last.
+    #[track_caller]
+    fn refuses(mut self, dropped: &[Claim], added: Option<Statement>, problem: &str) {
+        assert_eq!(self.check(None), Ok(()));
+        let plant = |narration: &mut Narration| {
+            let Narration { headline, text, statements, partition, .. } = narration;
+            let is_dropped = |it: &Statement| dropped.contains(&it.claim);
+            let place = statements.iter().position(is_dropped);
+            let partition = place.map_or(partition.clone(), |place| statements[place].partition.clone());
+            let in_headline = (0..).map(|index| index < headline.len());
+            let mut all = Vec::from_iter(statements.drain(..).zip(in_headline));
+            let is_in_headline = place.is_some_and(|place| all[place].1);
+            all.retain(|(it, _)| !is_dropped(it));
+            if let Some(added) = added.clone() {
+                all.insert(place.unwrap_or(all.len()), (Statement { partition, ..added }, is_in_headline));
+            }
+            let part = |wanted| Vec::from_iter(all.iter().filter(|it| it.1 == wanted).map(|it| it.0.message.clone()));
+            (*headline, *text) = (part(true), part(false));
+            statements.extend(all.into_iter().map(|(statement, _)| statement));
+        };
+        let found = self.check(Some(&plant)).expect_err("the planted caption was accepted");
+        assert!(found.contains(problem) && !found.contains(NO_SUCH_THING), "not refused as {problem}: {found}");
+    }
+
+    #[track_caller]
+    fn finds_false(self, claim: impl Into<Claim>, said: Message, instead_of: &[Claim]) {
+        let claim = claim.into();
+        self.refuses(instead_of, Some(Statement::new(claim, said)), &format!("false: Statement {{ claim: {claim:?}"));
+    }
+
+    #[track_caller]
+    fn refuses_answer(mut self, question: &Question, plant: impl Fn(&mut Vec<Cause>), problem: &str) {
+        let mut oracle = Oracle::default();
+        oracle.watch(self.view.session().history(), 0, self.position);
+        self.view.seek(self.position);
+        let mut chain = self.view.why(question).to_vec();
+        let world = self.view.session().history().world();
+        assert_eq!(hidden_cause(world, question, &chain, &oracle.txn_timeouts), None);
+        plant(&mut chain);
+        let found = hidden_cause(world, question, &chain, &oracle.txn_timeouts);
+        assert!(found.as_ref().is_some_and(|it| it.contains(problem)), "not refused as {problem}: {found:?}");
+    }
+}
+
+#[test]
+fn a_record_is_on_its_way_while_nothing_travels() {
+    let said = message("narration-sets-out", []);
+    at("a_producer_looks_for_the_leader", 18_400).finds_false(Record::SetsOut, said, &[Record::LooksForLeader.into()]);
+}
+
+#[test]
+fn a_producer_waits_for_a_timeout_while_its_acknowledgement_travels() {
+    let args =
+        [("broker", Arg::Number(1)), ("timeout", Arg::Number(30_000_000)), ("setting", text("request.timeout.ms"))];
+    at("a_stale_leader_acknowledges", 8_650).finds_false(
+        Record::WaitsForFormerLeader,
+        message("narration-waits-for-former-leader", args),
+        &[Record::StaleLeaderAcknowledges.into()],
+    );
+}
+
+#[test]
+fn writes_pile_up_below_the_minimum_unmentioned() {
+    let problem = "untold: writes that are accepted below the minimum";
+    at("acks_1_below_the_minimum", 21_100).refuses(&[Traffic::Unprotected.into()], None, problem);
+}
+
+#[test]
+fn lost_records_are_not_said_to_have_been_committed() {
+    let said = message("narration-records-lost", [("records", Arg::Number(65)), ("partition", Arg::None)]);
+    at("committed_records_are_lost", 31_700).refuses(
+        &[Loss::CommittedLost.into()],
+        Some(Statement::new(Loss::RecordsLost, said)),
+        "untold: a loss of committed records",
+    );
+}
+
+#[test]
+fn one_of_three_stalled_partitions_is_named() {
+    let stalled = Claim::Problem(ProblemKind::Stalled);
+    let args = [
+        ("count", Arg::Number(1)),
+        ("internal", Arg::Number(0)),
+        ("partition", text("orders-4")),
+        ("obstacle", text("leader")),
+        ("because", Arg::None),
+        ("adverb", Arg::None),
+    ];
+    at("a_pause_stalls_three_partitions", 7_000).refuses(
+        &[stalled, Claim::Problem(ProblemKind::Blocked), Partition::LeaderPaused.into()],
+        Some(Statement::new(stalled, message("problem-stalled", args))),
+        "untold: some blocked partitions",
+    );
+}
+
+#[test]
+fn a_failed_send_becomes_readable_under_nothing_was_lost() {
+    at("an_earlier_failed_send_becomes_readable", 141_000).refuses(
+        &[Application::FailedButReadable.into(), Rule::ResendingDuplicates.into()],
+        None,
+        "untold: a failed send that has become readable",
+    );
+}
+
+#[test]
+fn only_the_controller_removes_a_dead_follower() {
+    let old = "Committing a record takes every in-sync replica, and the controller only removes one when its session expires.";
+    let said = message("sentences", [("all", Arg::List(vec![text(old)]))]);
+    at("the_lag_check_removes_a_dead_follower", 100).finds_false(
+        Rule::UnnoticedWhy,
+        said,
+        &[Rule::UnnoticedWhy.into()],
+    );
+}
+
+#[test]
+fn the_controller_waits_for_certain_brokers_although_it_may_elect_any() {
+    let (story, any) = ("any_replica_that_returns_is_elected", [Partition::AnyReplica.into()]);
+    let args = [("broker", Arg::Number(3)), ("brokers", Arg::List(vec![Arg::Number(1), Arg::Number(2)]))];
+    at(story, 15_005).finds_false(Restart::NotEligible, message("narration-steady-not-eligible", args), &any);
+    at(story, 10_000).finds_false(Rule::LastKnownLeaderRule, message("narration-last-known-leader-rule", []), &any);
+}
+
+#[test]
+fn brokers_apply_a_setting_of_the_controller() {
+    let (said, instead_of) = (message("narration-config-text", []), [Rule::ConfigControllerText.into()]);
+    at("only_the_controller_reads_the_setting", 100).finds_false(Rule::ConfigText, said, &instead_of);
+}
+
+#[test]
+fn a_producer_retries_without_a_limit() {
+    let (said, instead_of) =
+        (message("narration-keeps-trying", [("setting", Arg::None)]), [Record::KeepsTrying.into()]);
+    at("a_producer_without_a_leader_gives_up", 100).finds_false(Record::KeepsTrying, said, &instead_of);
+}
+
+#[test]
+fn consumers_can_read_behind_an_open_transaction() {
+    let said = message("narration-txn-committed-text", [("held", Arg::None)]);
+    at("a_commit_behind_another_transaction", 100).finds_false(Txn::CommittedText, said, &[Txn::CommittedText.into()]);
+    let args = [("deleted", Arg::Bool(false)), ("everywhere", Arg::Bool(true)), ("is_unstable", Arg::Bool(false))];
+    let said = message("narration-safe-why", args);
+    at("a_committed_record_behind_a_transaction", 100).finds_false(Record::SafeWhy, said, &[Record::SafeWhy.into()]);
+}
+
+#[test]
+fn a_shrinking_reassignment_has_new_replicas() {
+    let args = [("adds", Arg::Bool(true)), ("removes", Arg::Bool(true)), ("waits_for_kept", Arg::Bool(false))];
+    let said = message("narration-move-text", args);
+    at("a_shrinking_reassignment", 100).finds_false(Rule::MoveText, said, &[Rule::MoveText.into()]);
+}
+
+#[test]
+fn a_high_watermark_that_has_just_moved_back_never_does() {
+    let mut view = open("a_new_leaders_high_watermark_is_lower");
+    Moment { position: view.timeline(0).end.position, view }.refuses_answer(
+        &Question::HighWatermark { partition: "orders-0".into(), broker: None },
+        |chain| chain.retain(|it| !matches!(it.fact, Fact::HighWatermarkStartedLower { .. })),
+        "offset 0 is committed",
+    );
+}
+
+#[test]
+fn a_producer_waits_for_a_timeout_on_a_connection_that_is_about_to_be_reset() {
+    let args = [
+        ("client", text("shop")),
+        ("broker", Arg::Number(1)),
+        ("setting", text("request.timeout.ms")),
+        ("timeout", Arg::Number(30_000_000)),
+    ];
+    // The request leaves after linger.ms. Before that, the sentence is false for another reason.
+    let mut view = open("a_restarted_broker_resets_at_once");
+    let has_left = |view: &mut SessionView, position| {
+        view.seek(position);
+        let cluster = &view.session().history().world().cluster;
+        cluster.slots.keys().any(|node| node.client().is_some() && !cluster.silent_waits(*node).is_empty())
+    };
+    let mut positions = view.session().begin().position..view.session().history().end();
+    let position = positions.find(|it| has_left(&mut view, *it)).unwrap();
+    let instead_of = [Rule::OutdatedLeaderText.into()];
+    Moment { view, position }.finds_false(Shared::Silence, message("problem-silent-request", args), &instead_of);
+}
+
+#[test]
+fn a_broker_that_has_exited_is_shutting_down() {
+    let clause = |broker| Arg::Message(message("problem-shutting-down", [("broker", Arg::Number(broker))]));
+    let because = message("problem-clauses", [("others", Arg::List(vec![clause(1)])), ("last", clause(2))]);
+    let args = [("kind", text("offline")), ("partition", Arg::None), ("because", Arg::Message(because))];
+    at("stopped_brokers_are_not_shutting_down", 5).finds_false(Shared::Cause, message("problem-cause", args), &[]);
+}
+
+#[test]
+fn a_transaction_has_failed_without_its_timeout() {
+    let drop_timeout = |chain: &mut Vec<Cause>| {
+        let is_timeout = |it: &Cause| matches!(it.fact, Fact::Transaction { fact: TxnFact::TimedOut { .. } });
+        chain.truncate(chain.iter().position(is_timeout).unwrap());
+    };
+    for question in [Question::Producer { node: "app".into() }, Question::Transaction { producer: "app".into() }] {
+        let moment = at("a_failover_outlasts_the_transaction_timeout", 42_000);
+        moment.refuses_answer(&question, drop_timeout, "it hides that the transaction timed out");
+    }
+}
+
+#[test]
+fn a_backoff_is_a_wait_for_a_response() {
+    let rename = |chain: &mut Vec<Cause>| {
+        for branch in &mut chain[0].branches {
+            if let Fact::Write { fact: WriteFact::Spent { phase: phase @ Phase::BackingOff, .. } } =
+                &mut branch.chain[0].fact
+            {
+                *phase = Phase::UntilAnswer;
+            }
+        }
+    };
+    let question = Question::Latency { producer: "shop".into(), n: None };
+    at("a_backoff_is_not_a_wait_for_a_response", 9_000).refuses_answer(&question, rename, "it was backing off");
+}
+
+#[test]
+fn a_record_in_a_brokers_socket_disappears_with_its_producer() {
+    let (said, instead_of) = (message("narration-crash-producer-text", []), [Rule::ClientText.into()]);
+    at("a_crashed_producer_has_sent_everything", 1_600).finds_false(Rule::CrashProducerText, said, &instead_of);
+}
+
+#[test]
+fn a_rule_is_stated_where_it_does_not_apply() {
+    let planted: [(_, Claim, _); 6] = [
+        (1_500, Rule::SlowText.into(), message("narration-slow-text", [("by", Arg::Number(0))])),
+        (3_500, Rule::HealText.into(), message("narration-heal-text", [])),
+        (5_500, Rule::ConfigText.into(), message("narration-config-text", [])),
+        (7_500, Txn::AbortedText.into(), message("narration-txn-aborted-text", [])),
+        (9_500, Rule::ClientText.into(), message("narration-client-text", [])),
+        (10_500, Quorum::WonText.into(), message("narration-won-text", [])),
+    ];
+    for (millis, claim, said) in planted {
+        at("a_rule_is_not_stated_where_it_does_not_apply", millis).finds_false(claim, said, &[]);
+    }
+}
