@@ -22,8 +22,17 @@ fn finish(mut child: Child, input: &[u8]) -> (Option<i32>, String) {
     (output.status.code(), String::from_utf8([output.stdout, output.stderr].concat()).unwrap())
 }
 
-fn highwater(arguments: &[&str], input: &[u8]) -> (Option<i32>, String) {
+pub fn highwater(arguments: &[&str], input: &[u8]) -> (Option<i32>, String) {
     finish(start(arguments), input)
+}
+
+/// The commands that `--help` lists.
+pub fn command_names() -> Vec<String> {
+    let (_, usage) = highwater(&["--help"], b"");
+    let listed = usage.lines().skip_while(|line| *line != "Commands:").skip(1);
+    let commands = Vec::from_iter(listed.map_while(|line| line.split_whitespace().next()).map(String::from));
+    assert!(commands.iter().any(|it| it == "run"), "{usage}");
+    commands
 }
 
 /// The contents of a Markdown page's fenced blocks in one language.
@@ -98,11 +107,7 @@ fn the_examples_of_the_manual_run() {
 
 #[test]
 fn the_manual_names_every_command() {
-    let (_, usage) = highwater(&["--help"], b"");
-    let listed = usage.lines().skip_while(|line| *line != "Commands:").skip(1);
-    let commands = Vec::from_iter(listed.map_while(|line| line.split_whitespace().next()));
-    assert!(commands.contains(&"run"), "{usage}");
-    for command in commands {
+    for command in command_names() {
         assert!(MANUAL.contains(&format!("`{command}")), "docs/command-line.md lacks {command}");
     }
 }
@@ -288,23 +293,4 @@ fn find_loss_tells_a_loss_from_none_and_from_an_error_by_its_status() {
         let (status, output) = highwater(&[&["find-loss"], wrong].concat(), b"");
         assert_eq!(status, Some(2), "{wrong:?}: {output}");
     }
-}
-
-#[test]
-fn control_characters_are_printed_as_escapes() {
-    let story = "cluster brokers=1\ntopic orders\nbegin\nproduce orders key=\"\\u001b[2J\\n\\u009b\" value=v\nrun 1s\n";
-    let wrong = "cluster brokers=1\ncrash \"\\u001b[2J\"\n";
-    for (arguments, input) in [
-        (&["explain", "-"][..], story),
-        (&["why", "-", "orders-0", "0"], story),
-        (&["why", "-", "\x1b[2J"], story),
-        (&["run", "-"], wrong),
-        (&["check", "\x1b[2J.story"], ""),
-        (&["\x1b[2J"], ""),
-    ] {
-        let (_, output) = highwater(arguments, input.as_bytes());
-        let has_control = output.chars().any(|it| it.is_control() && it != '\n');
-        assert!(!has_control && (output.contains("\\u001b[2J") || input.is_empty()), "{arguments:?}: {output:?}");
-    }
-    assert!(highwater(&["explain", "-"], story.as_bytes()).1.contains("\\u001b[2J\\u000a\\u009b"));
 }

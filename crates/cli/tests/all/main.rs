@@ -3,5 +3,6 @@
 mod answers;
 mod arguments;
 mod commands;
+mod control_characters;
 #[cfg(unix)]
 mod restart_script;
