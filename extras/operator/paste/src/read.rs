@@ -9,8 +9,8 @@
 //! none of them takes. At the end, `nodes`, `profile` and `producer_keys` find the values that only some nodes, profiles
 //! or channels have.
 //!
-//! `inclusion`, `setting_source`, `chart` and `framework_source` find the lines that refer to something that the text
-//! doesn't have (see `crate::unseen`), and `shown` knows what it does have.
+//! `inclusion`, `setting_source`, `chart`, `framework_source` and `code_source` find the lines that refer to something
+//! that the text doesn't have (see `crate::unseen`), and `shown` knows what it does have.
 
 /// A regular expression that is compiled on first use.
 macro_rules! regex {
@@ -28,6 +28,7 @@ mod chart;
 mod clean;
 mod client;
 mod client_file;
+mod code_source;
 mod command;
 mod container;
 mod creation;
@@ -101,6 +102,8 @@ struct Line {
     /// The column at which `text` begins.
     indent: usize,
     is_indented_with_tab: bool,
+    /// It had something like `**extra`, whose stars `text` has lost.
+    has_spread: bool,
     /// It is what is left of a configuration file, so it is no warning if nothing understands it.
     is_in_document: bool,
     /// Its length before `unwrap` joined further lines to it, if it did.
@@ -150,6 +153,8 @@ struct Reader {
     /// What is behind the named volumes of the Compose file that is being read.
     volume_devices: Rc<BTreeMap<String, String>>,
     shown: Rc<shown::Shown>,
+    /// The first line of the values of a chart whose own defaults aren't known.
+    unknown_chart: Option<usize>,
     /// The setting being read belongs to a job or a program that a file runs beside the brokers.
     is_beside_brokers: bool,
     /// The line being read is a setting outside any document, written as in a properties file.
@@ -201,6 +206,7 @@ pub fn read(text: &str) -> Result<Facts, String> {
         reader.facts.cannot_see_anything(line, cause);
     }
     reader.shown = Rc::new(shown::Shown::of(&lines, &files));
+    inclusion::note_compose_includes(&files, &mut reader.facts);
     inclusion::note_loaded_files(&lines, &reader.shown, &mut reader.facts);
     client_file::extract(&mut lines, &mut reader.facts);
     if producer_keys::may_have_keys(&text) {
@@ -231,6 +237,7 @@ pub fn read(text: &str) -> Result<Facts, String> {
     }
     reader.end_broker_file();
     reader.end_nodes();
+    reader.end_chart();
     reader.end_notation(/* has_documents */ !files.is_empty());
     reader.end_created_topics();
     reader.end_log_directories();

@@ -17,6 +17,7 @@ pub(crate) const OF_BROKERS: [Fact; 7] = [
     Fact::Controllers,
     Fact::Storage,
 ];
+pub(crate) const OF_INTERNAL_TOPICS: [Fact; 2] = [Fact::OffsetsCopies, Fact::TransactionLog];
 pub(crate) const OF_PRODUCERS: [Fact; 2] = [Fact::Acks, Fact::Idempotence];
 
 /// A line that could change a fact in a way that the text doesn't show.

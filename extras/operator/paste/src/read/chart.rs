@@ -3,10 +3,11 @@
 
 use super::mention::{squeeze, words};
 use super::mount::Mount;
+use super::setting_source::is_decided;
 use super::yaml::Node;
 use super::{Reader, image};
 use crate::basis::Fact;
-use crate::unseen::OF_BROKERS;
+use crate::unseen::{OF_BROKERS, OF_INTERNAL_TOPICS};
 
 /// The sections of jobs and programs that a chart runs beside the brokers, as `squeeze` gives them.
 const OTHER_SECTIONS: &str = "provisioning topic topics job jobs hooks schemaregistry connect kafkaconnect mirrormaker \
@@ -20,6 +21,10 @@ pub(super) fn is_beside_brokers(sections: &[&str]) -> bool {
     sections.iter().map(|key| squeeze(key)).any(|key| OTHER_SECTIONS.split(' ').any(|other| other == key))
 }
 
+fn is_about_storage(key: &str) -> bool {
+    phrases!(any_case ["persist", "storage", "volume", "pvc"]).any_in(key)
+}
+
 fn has_own_copies(topic: &Node) -> bool {
     topic.get("replicationfactor").is_some()
 }
@@ -28,8 +33,9 @@ fn has_own_copies(topic: &Node) -> bool {
 /// whose topics all have their own value. Switching off the storage does have an effect.
 pub(super) fn is_unused(parent: &Node, key: &str, value: &Node) -> bool {
     let key = squeeze(key);
-    let is_off = value.text_at("enabled").eq_ignore_ascii_case("false")
-        && !phrases!(["persist", "storage", "volume", "pvc"]).any_in(&key);
+    // Helm reads YAML 1.1, which has these words for false.
+    let is_false = |text: &str| ["false", "no", "off"].iter().any(|word| text.eq_ignore_ascii_case(word));
+    let is_off = is_false(value.text_at("enabled")) && !is_about_storage(&key);
     let topics = || parent.items_at("topics");
     is_off || key == "replicationfactor" && topics().next().is_some() && topics().all(has_own_copies)
 }
@@ -79,5 +85,23 @@ impl Reader {
             let cause = "these values change log.dirs, but don't show that the chart mounts its volume there.";
             self.facts.cannot_see([Fact::Storage], values.line, cause);
         }
+        // Since Bitnami's chart has had these sections, it keeps Kafka's defaults and gives each node a volume. Before, it
+        // gave the internal topics one replica. Source: kafka.commonConfig in its _helpers.tpl, and its values.yaml.
+        if values.any_of(&["controller", "broker.replicacount"]).is_none() {
+            self.unknown_chart.get_or_insert(values.line);
+            if !sections.iter().flat_map(|section| section.entries()).any(|(key, _)| is_about_storage(key.text())) {
+                let cause = "these values leave the storage to the chart, whose default the input doesn't show.";
+                self.facts.cannot_see([Fact::Storage], values.line, cause);
+            }
+        }
+    }
+
+    /// Needs every setting in the text, because a chart has many ways to write one.
+    pub(super) fn end_chart(&mut self) {
+        let Some(line) = self.unknown_chart else { return };
+        let is_set = |setting: &str| self.facts.settings.contains_key(setting);
+        let open = Vec::from_iter(OF_INTERNAL_TOPICS.into_iter().filter(|fact| !is_decided(*fact, &is_set)));
+        let cause = "these values leave Kafka's internal topics to the chart, which may give them one replica.";
+        self.facts.cannot_see(open, line, cause);
     }
 }

@@ -1,9 +1,9 @@
 //! Removes what terminals, chats and log collectors add to a text: colours, escapes, HTML, Markdown, comment signs and
 //! line prefixes.
 
-use super::Line;
 use super::mention::Mention;
 use super::owner::Owner;
+use super::{Line, values};
 
 /// Pairs of what is written and what it means. They are applied in this order, so that doubly escaped text such as
 /// `\\n` is unescaped too.
@@ -75,6 +75,7 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
                 commented,
                 indent,
                 is_indented_with_tab: part.chars().take_while(|c| c.is_whitespace()).any(|c| c == '\t'),
+                has_spread: has_spread(pasted),
                 is_in_document: false,
                 unjoined_length: None,
                 owner: Owner::Any,
@@ -86,6 +87,14 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
         lines.iter_mut().for_each(|line| line.commented = false);
     }
     lines
+}
+
+/// Whether the line unpacks a map as Python and Ruby do. Unlike Markdown's, these stars are never closed.
+fn has_spread(pasted: &str) -> bool {
+    let text = values::beginning(pasted);
+    text.contains("**")
+        && regex!(r"(?:^|[({,])\s*\*\*[a-z_][\w.]*\s*(?:$|[,)}(\[#])").is_match(text)
+        && !regex!(r"[\w.:)]\*\*").is_match(text)
 }
 
 /// One line without colours, HTML tags, Markdown, escapes and typographic characters. The result may contain line
@@ -185,6 +194,7 @@ fn after_collector_prefix(text: &str) -> Option<&str> {
         return Some(rest);
     }
     // A line with a second `|` is a table row, not a Compose prefix. So is `acks | 1`, and `key: |` is YAML.
-    let is_container = || !first.ends_with([':', '-']) && Mention::of(first).is_none();
-    rest.trim_start().strip_prefix('|').filter(|rest| !rest.contains('|') && is_container())
+    // `} | more` and `settings |= more` are Python.
+    let is_container = || !first.ends_with([':', '-', '}']) && Mention::of(first).is_none();
+    rest.trim_start().strip_prefix('|').filter(|rest| !rest.contains('|') && !rest.starts_with("= ") && is_container())
 }

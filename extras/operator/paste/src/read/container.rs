@@ -281,6 +281,9 @@ impl Reader {
     fn logs_on_volume(&mut self, mount: &Mount<'_>) {
         if log_directory::is_temporary(&with_defaults(mount.source)) {
             self.facts.note_volatile_logs(Volatility::TemporaryFolder, mount.line);
+        } else if log_directory::is_doubtful_host_path(mount.source) {
+            let cause = "the input doesn't show that this volume is on a lasting disk of the host.";
+            self.facts.cannot_see([Fact::Storage], mount.line, cause);
         }
     }
 

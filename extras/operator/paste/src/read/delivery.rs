@@ -3,6 +3,7 @@
 use super::mention::words;
 use super::owner::{self, Owner};
 use super::{Reader, assignment, place, values};
+use crate::basis::Fact;
 use crate::delivery::{
     DELIVERY_TIMEOUT, LINGER, Limit, MAX_IN_FLIGHT, MESSAGE_TIMEOUT, REQUEST_TIMEOUT, RETRIES, RETRY_BACKOFF,
     SOCKET_TIMEOUT,
@@ -120,6 +121,9 @@ impl Reader {
         for (line, setting) in limits {
             if is_main(setting) {
                 self.unreadable_because(line, format!("{setting} is not given as a number"));
+            } else if setting == MAX_IN_FLIGHT {
+                let cause = "this doesn't show the number of requests in flight. Idempotence needs at most 5.";
+                self.facts.cannot_see([Fact::Idempotence], line, cause);
             } else {
                 self.facts
                     .unread
@@ -145,7 +149,9 @@ impl Reader {
                 continue;
             }
             let rest = &text[start + written.len()..];
-            let (assigned, is_own) = (assigned(rest), !is_for_another_process(setting, written, owner));
+            // In a properties file, a blank can stand for the sign.
+            let after_blank = (start == 0 && rest.trim_start().parse::<u32>().is_ok()).then(|| rest.trim_start());
+            let (assigned, is_own) = (assigned(rest).or(after_blank), !is_for_another_process(setting, written, owner));
             let Some(value) = assigned.and_then(number) else {
                 if let Some(assigned) = assigned
                     && is_own

@@ -46,10 +46,10 @@ impl Reader {
 
     /// Takes the message of an exception for the cause of the incident before it. The last `Caused by` is the root.
     pub(super) fn note_cause(&mut self, text: &str) {
-        let text = self.quotable(text);
         if !self.awaits_cause {
             return;
         }
+        let text = self.quotable(text);
         let Some(incident) = self.facts.incidents.last_mut() else { return };
         match regex!(r"^(?:Caused by: )?(?:(?:[\w$]+\.)+\w+(?:Exception|Error): )+(.+)").captures(text) {
             Some(found) => incident.cause = Some(excerpt(found[1].trim_end_matches('.'))),
@@ -134,17 +134,22 @@ pub(super) fn is_certain(text: &str) -> bool {
     is_throwable(first)
         && first.chars().all(values::is_name_character)
         && !text.ends_with([';', '{', ','])
-        && !is_switch(text)
-        || is_logged && matches!(log_level(text), Some("ERROR" | "FATAL"))
+        && !is_setting(text)
+        || is_logged && matches!(log_level(text), Some("ERROR" | "FATAL")) && !is_setting(text)
         || text.starts_with("Delivery failed")
         || text.starts_with("Active: failed")
 }
 
-/// Whether the line is a key with a boolean or a number, such as `StopOnError: false`.
-fn is_switch(text: &str) -> bool {
-    phrases!(["rror", "xception"]).any_in(text)
-        && regex!(r#"(?i)^[\w.-]+(?:error|exception) ?[:=] ?['"]?(?:true|false|\d+)['"]?(?: +#.*)?$"#)
-            .is_match(values::beginning(text))
+/// Whether the line only configures what happens on errors, as `StopOnError: false`, `OnError: Skip` and a logger's level do.
+fn is_setting(text: &str) -> bool {
+    let setting = regex!(concat!(
+        r#"^(?:(?i:[\w.-]+(?:error|exception) ?[:=] ?['"]?(?:true|false|\d+))"#,
+        r#"|[\w.-]*On(?:Error|Exception) ?[:=] ?['"]?\w+"#,
+        r#"|(?i:[\w.-]*(?:logger|logging|log4j|log[._-]?level)[\w."-]*) ?[:=] ?['"]?(?:ERROR|FATAL)(?:, ?\w+)*"#,
+        r#")['"]?(?: +#.*)?$"#,
+    ));
+    phrases!(any_case ["error", "exception", "fatal"]).any_in(text)
+        && setting.is_match(values::beginning(values::without_lead(text)))
 }
 
 /// Whether a comment may quote a failure. A title such as "Error handling" doesn't, nor does the bare name of a class.
@@ -273,7 +278,7 @@ pub(super) fn is_error(text: &str) -> bool {
         ["performing controller activation", "no checkpointed highwatermark", "no meta.properties", "deprecated"];
     /// With these a user looks for errors.
     const SEARCHES: [&str; 4] = ["grep", "rg ", "journalctl ", "tail "];
-    if SEARCHES.iter().any(|search| text.starts_with(search)) || text.contains("grep ") || is_switch(text) {
+    if SEARCHES.iter().any(|search| text.starts_with(search)) || text.contains("grep ") || is_setting(text) {
         return false;
     }
     let no_error = regex!(r#"(?i)\berror(?:_?code)?['"]?\s*[:=]\s*['"]?(?:0|none|null|nil)\b"#);

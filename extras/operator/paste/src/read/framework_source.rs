@@ -1,5 +1,5 @@
 //! The keys of a framework that could change a producer's settings in a way that the text doesn't show: imports,
-//! profiles whose files are missing, and keys that aren't known.
+//! profiles whose files are missing, arguments from a variable, and keys that aren't known.
 
 use std::collections::BTreeSet;
 
@@ -36,6 +36,10 @@ const IMPORTS: [&str; 17] = [
 const ACTIVATIONS: [&str; 5] =
     ["springprofilesactive", "springprofilesinclude", "springprofilesdefault", "springprofilesgroup", "quarkusprofile"];
 
+/// The variables from which Java, or the start script of an image or a build tool, takes system properties.
+const JAVA_OPTIONS: [&str; 6] =
+    ["javaopts", "javaoptsappend", "javaoptions", "javatooloptions", "jdkjavaoptions", "jvmopts"];
+
 /// A key under Spring's Kafka prefix that has one of these words is known, or is about something that no answer depends on.
 /// The maps `properties` and `configuration` go to Kafka's client, which ignores the names that it doesn't have.
 /// Source: KafkaProperties in Spring Boot 3.5; KafkaBinderConfigurationProperties and KafkaProducerProperties in Spring
@@ -60,16 +64,8 @@ pub(super) fn note(keys: &Keys, lines: &[Line], profiles: &Profiles, facts: &mut
     let switched_off = Vec::from_iter(switched_off.filter_map(|key| key.name.strip_suffix("enabled")).take(100));
     for key in keys.all.iter().filter(|key| !key.value.is_empty()) {
         let name = squeeze(&key.name);
-        let begins = |starts: &[&str]| starts.iter().any(|start| name.starts_with(start));
         let is_off = || switched_off.iter().any(|start| start.contains("config") && key.name.starts_with(start));
         let cause = match () {
-            // Inline JSON is read like any other text.
-            () if begins(&IMPORTS) && !is_off() && !key.value.starts_with('{') => {
-                "this imports configuration that the input doesn't show, and that can override the producer's settings."
-            }
-            () if begins(&ACTIVATIONS) && !profiles.shows_all(&key.value) => {
-                "this activates a profile that the input doesn't show, and whose file can override the producer's settings."
-            }
             () if name.starts_with("mpmessagingoutgoing") && name.ends_with("kafkaconfiguration") => {
                 "this channel takes its producer's settings from a bean in the application's code."
             }
@@ -78,16 +74,66 @@ pub(super) fn note(keys: &Keys, lines: &[Line], profiles: &Profiles, facts: &mut
                 facts.cannot_see([Fact::Acks], key.line, cause);
                 continue;
             }
-            () => continue,
+            () => {
+                let own = if is_off() { None } else { source_in(&name, &key.value, profiles) };
+                let Some(cause) = own.or_else(|| source_in_arguments(&key.value, profiles)) else { continue };
+                cause
+            }
         };
         // A variable wins over every file.
         facts.cannot_see(OF_PRODUCERS.into_iter().filter(|fact| !set_by_variables.contains(fact)), key.line, cause);
     }
+    note_unseen_arguments(keys, facts);
     if let Some(line) = channel::binding_of_unknown_binder(&keys.all) {
         let cause = "the input doesn't say which binder this binding uses. Only that of Kafka Streams has acks=all.";
         facts.cannot_see([Fact::Acks], line, cause);
     }
     note_keys_in_other_text(keys, lines, facts);
+}
+
+/// If a key adds a source of configuration that the text doesn't have, a sentence that says so. `name` is squeezed.
+fn source_in(name: &str, value: &str, profiles: &Profiles) -> Option<&'static str> {
+    let begins = |starts: &[&str]| starts.iter().any(|start| name.starts_with(start));
+    // Inline JSON is read like any other text.
+    if begins(&IMPORTS) && !value.starts_with('{') {
+        return Some(
+            "this imports configuration that the input doesn't show, and that can override the producer's settings.",
+        );
+    }
+    (begins(&ACTIVATIONS) && !profiles.shows_all(value)).then_some(
+        "this activates a profile that the input doesn't show, and whose file can override the producer's settings.",
+    )
+}
+
+/// The same for the keys in a command or among Java's options, as in `-Xmx1g -Dspring.config.location=/etc/app/`.
+fn source_in_arguments(text: &str, profiles: &Profiles) -> Option<&'static str> {
+    let arguments = text.split(' ').filter_map(|word| word.strip_prefix("-D").or(word.strip_prefix("--")));
+    arguments.filter_map(|it| it.split_once('=')).find_map(|(name, value)| source_in(&squeeze(name), value, profiles))
+}
+
+/// A placeholder that stands for whole arguments can set any key, and wins even over the variables.
+fn note_unseen_arguments(keys: &Keys, facts: &mut Facts) {
+    let is_for_java = |key: &Key| key.is_variable && JAVA_OPTIONS.contains(&&*squeeze(&key.name));
+    let given = BTreeSet::from_iter(
+        keys.all.iter().filter(|key| key.is_variable && !key.value.contains('$')).map(|key| squeeze(&key.name)),
+    );
+    let has_unseen_arguments = |key: &&Key| {
+        let placeholders = key.value.split(' ').filter(|word| word.starts_with('$')).map(squeeze);
+        let mut unseen = placeholders.filter(|name| !given.contains(name));
+        match is_for_java(key) {
+            true => unseen.next().is_some(),
+            false => key.value.contains("java ") && unseen.any(|it| phrases!(["opt", "arg", "flag"]).any_in(&it)),
+        }
+    };
+    let is_application =
+        |key: &Key| Framework::ALL.into_iter().any(|it| it != Framework::Connect && it.is_shown_by(key));
+    if let Some(key) = keys.all.iter().find(has_unseen_arguments)
+        && keys.all.iter().any(is_application)
+    {
+        let cause =
+            "this gives Java arguments that the input doesn't show, and that can override the producer's settings.";
+        facts.cannot_see(OF_PRODUCERS, key.line, cause);
+    }
 }
 
 /// Whether the key is under one of Spring's prefixes for Kafka or belongs to an outgoing channel, and says nothing that is understood.

@@ -1,8 +1,9 @@
 //! Finds the lines that pull in settings from somewhere else, whatever the format: the directives of a template, included
-//! files, a command's configuration file, and code that loads or merges properties.
+//! files, and a command's configuration file.
 
+use super::document::Document;
 use super::shown::Shown;
-use super::{Line, values};
+use super::{Line, code_source, values};
 use crate::facts::Facts;
 use crate::unseen::{OF_BROKERS, OF_PRODUCERS};
 
@@ -45,6 +46,8 @@ fn cause_in(text: &str) -> Option<&'static str> {
     let is_map = regex!(concat!(
         r"(?i)^(?:- )?(?:[\w.-]*\.)?(?:(?:extra)?config|(?:producer-?)?properties|configuration|",
         r#"\w*overrides|overrideConfiguration|producer)\s*[:=]\s*['"]?(?:\{\{|\$\{|<%)|^env(?:From|ironment)?: *\{\{"#,
+        // So is the name of a setting in such a map.
+        r"|^[\w.-]*(?:properties|configuration)[.\[](?:\{\{|\$\{)",
     ))
     .is_match(text)
         && !phrases!(any_case ["jaas", "log", "jmx", "consumer"]).any_in(text.split([':', '=']).next()?);
@@ -59,20 +62,21 @@ fn cause_in(text: &str) -> Option<&'static str> {
     }
 }
 
+/// An included Compose file can't change the services beside it, but it can add nodes, and jobs that create topics.
+/// Source: "include" in Docker's Compose file reference.
+pub(super) fn note_compose_includes(documents: &[Document], facts: &mut Facts) {
+    let files = Vec::from_iter(documents.iter().map(|it| &it.root).filter(|root| root.get("services").is_some()));
+    let included: usize = files.iter().map(|root| root.items_at("include").count()).sum();
+    if let Some(line) = files.iter().find_map(|root| root.line_of("include"))
+        && included >= files.len()
+    {
+        facts.cannot_see(OF_BROKERS, line, "this includes a file that may have further brokers or controllers.");
+    }
+}
+
 /// For the lines of commands and source code. A container's command is judged with the container.
 pub(super) fn note_loaded_files(lines: &[Line], shown: &Shown, facts: &mut Facts) {
     let of_brokers = phrases!(["kafka-server-start", "--env-file", "EnvironmentFile=", ":/mnt/shared/config"]);
-    let of_producers = phrases!([
-        "--producer.config",
-        ".load(",
-        ".putAll(",
-        "buildProducerProperties(",
-        ".GetSection(",
-        ".Bind(",
-        "conf.update(",
-        "config.update(",
-        "...config",
-    ]);
     let outside = || lines.iter().filter(|line| !line.commented && !line.is_in_document);
     if !shown.has_properties
         && !shown.has_variables
@@ -80,9 +84,11 @@ pub(super) fn note_loaded_files(lines: &[Line], shown: &Shown, facts: &mut Facts
     {
         facts.cannot_see(OF_BROKERS, line.number, INCLUDED);
     }
-    if let Some(line) = outside().find(|line| of_producers.any_in(&line.text))
-        && !outside().any(|line| line.text.starts_with("bootstrap.servers="))
-    {
-        facts.cannot_see(OF_PRODUCERS, line.number, INCLUDED);
+    if outside().any(|line| line.text.starts_with("bootstrap.servers=")) {
+        return;
+    }
+    let of_command = outside().find(|line| line.text.contains("--producer.config")).map(|line| line.number);
+    if let Some(line) = of_command.or_else(|| code_source::first_unseen(&Vec::from_iter(outside()))) {
+        facts.cannot_see(OF_PRODUCERS, line, INCLUDED);
     }
 }

@@ -5,22 +5,19 @@ use super::mention::squeeze;
 use super::{Reader, values};
 use crate::basis::{Fact, SAFE_COPIES, SAFE_MIN_ISR};
 use crate::facts::{Source, TRANSACTION_SETTINGS};
-use crate::internal_topic::{OTHERS, TRANSACTIONS, is_less_safe};
+use crate::internal_topic::{InternalTopic, OTHERS, TRANSACTIONS, is_less_safe};
 use crate::notation::{Holder, Template};
 
-/// The setting that a name stands for, as a property, a variable or the key of a chart. Kafka Connect's count only in a
-/// worker's properties.
+/// The setting that a name stands for, as a property, a variable or the key of a chart.
 pub(super) fn setting_named(name: &str) -> Option<&'static str> {
     phrases!(any_case ["factor", "isr"]).any_in(name).then_some(())?;
     let squeezed = squeeze(name);
-    OTHERS.iter().chain([&TRANSACTIONS]).find_map(|topic| {
-        topic.settings().find(|it| if topic.is_of_connect { name == *it } else { squeezed.ends_with(&squeeze(it)) })
-    })
+    OTHERS.iter().chain([&TRANSACTIONS]).flat_map(InternalTopic::settings).find(|it| squeezed.ends_with(&squeeze(it)))
 }
 
 /// The number that is assigned after a name, and whether that is only the default of a placeholder.
 fn number_after(rest: &str) -> Option<(usize, bool)> {
-    let found = regex!(r#"^['"\]]*\s*[=:]\s*['"]?(\$\{[\w.]+:?-?)?(\d{1,4})\b"#).captures(rest)?;
+    let found = regex!(r#"^['"\]]*\s*[=:\s]\s*['"]?(\$\{[\w.]+:?-?)?(\d{1,4})\b"#).captures(rest)?;
     Some((found[2].parse().ok().filter(|number| *number > 0)?, found.get(1).is_some()))
 }
 

@@ -15,6 +15,11 @@ use crate::notation::{Syntax, Template};
 /// A key that starts like this is complete, wherever a manifest has it.
 const WHOLE_KEYS: [&str; 5] = ["spring.", "mp.", "producer.", "config.storage.", "offset.storage."];
 
+/// Spring ignores the case of its own keys. These are the parts by which they are recognised.
+const SPRING_PARTS: [&str; 7] = ["spring.", "cloud.", "stream.", "kafka.", "bindings.", "binder.", "streams."];
+/// Stands for the value of a variable that a container gets from a Secret, a ConfigMap or the shell.
+const FROM_ELSEWHERE: &str = "${}";
+
 pub(super) struct Key {
     /// With dots, and without a profile of Quarkus. That of a variable is in lower case.
     pub name: String,
@@ -38,7 +43,10 @@ pub(super) struct Keys {
 }
 
 fn is_variable(name: &str) -> bool {
-    name.contains('_') && name.chars().all(|c| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_')
+    // The frameworks also read their variables in lower case.
+    let is_of_framework = name.starts_with("spring_") || name.starts_with("mp_messaging_");
+    let is_letter = |c: char| c.is_ascii_uppercase() || is_of_framework && c.is_ascii_lowercase();
+    name.contains('_') && name.chars().all(|c| is_letter(c) || c.is_ascii_digit() || c == '_')
 }
 
 impl Key {
@@ -68,6 +76,10 @@ impl Key {
         }
         if is_variable {
             name = name.to_ascii_lowercase().replace('_', ".");
+        } else if name.starts_with(['s', 'S']) {
+            let is_of_spring = |part: &&str| SPRING_PARTS.iter().any(|it| part.eq_ignore_ascii_case(it));
+            let length: usize = name.split_inclusive('.').take_while(is_of_spring).map(str::len).sum();
+            name[..length].make_ascii_lowercase();
         }
         let value = values::beginning(value).trim_matches([' ', '\t', '"', '\'', '\\']).into();
         Some(Key { name, value, line, file, is_variable, syntax, prefix, parts })
@@ -129,13 +141,15 @@ impl Keys {
 
     fn add_nested<'a>(&mut self, node: &'a Node, path: &mut Vec<(&'a str, usize)>, file: usize, syntax: Syntax) {
         if let Some((name, value)) = variable(node) {
-            return self.all.extend(Key::new(&[(name.text(), name.line)], value.text(), file, Syntax::Kubernetes));
+            let value = if value.is_text() { value.text() } else { FROM_ELSEWHERE };
+            return self.all.extend(Key::new(&[(name.text(), name.line)], value, file, Syntax::Kubernetes));
         }
         match &node.content {
             Content::Text(value) => self.all.extend(Key::new(path, value, file, syntax)),
             Content::List(items) => {
                 for item in items {
-                    match item.text().split_once('=') {
+                    let is_passed_on = path.last().is_some_and(|(key, _)| *key == "environment") && item.is_text();
+                    match item.text().split_once('=').or(is_passed_on.then(|| (item.text(), FROM_ELSEWHERE))) {
                         Some((name, value)) => {
                             self.all.extend(Key::new(&[(name, item.line)], value, file, Syntax::Property))
                         }

@@ -47,6 +47,13 @@ fn is_doubtful(path: &[String]) -> bool {
         || path.iter().any(|folder| starts.iter().any(|start| squeeze(folder).starts_with(start)))
 }
 
+/// Whether a volume's path on the host may be on a disk that doesn't last. Compose's `PWD` and `HOME` are as good as a
+/// relative path.
+pub(super) fn is_doubtful_host_path(path: &str) -> bool {
+    regex!(r"^(?:\$|\{\{)").is_match(path) && !regex!(r"^\$\{?(?:PWD|HOME)\b").is_match(path)
+        || paths(path).any(|path| is_doubtful(&path))
+}
+
 impl Reader {
     /// Reads the directories that `text` gives to the setting `name`. `is_denied`: the text may advise against them.
     pub(super) fn log_directories(&mut self, name: &str, text: &str, is_denied: bool) {
@@ -61,7 +68,7 @@ impl Reader {
             known.temporary.extend(temporary.map(|path| (path, self.line, is_single)));
         } else if paths(text).any(|path| is_in_temporary_folder(&path) || is_doubtful(&path)) {
             self.unsettle(Fact::Storage, name);
-        } else if regex!(r#"^['"/]*(?:\$|\{\{|<%|[%@]\w)"#).is_match(value) {
+        } else if regex!(r#"(?:^|,\s*)['"/]*(?:\$|\{\{|<%|[%@]\w)"#).is_match(value) {
             self.facts.cannot_see([Fact::Storage], self.line, PLACEHOLDER);
         }
     }

@@ -44,7 +44,7 @@ pub(super) struct ProducerKeys {
 
 /// Whether the text may have a framework's keys. Most texts don't, and are spared the rest.
 pub(super) fn may_have_keys(text: &str) -> bool {
-    phrases!(["messaging", "MP_MESSAGING", "spring", "SPRING_", "quarkus", "QUARKUS_", ".storage."]).any_in(text)
+    phrases!(any_case ["messaging", "spring", "quarkus", ".storage."]).any_in(text)
 }
 
 /// The setting that a key is meant for, however it is spelt.

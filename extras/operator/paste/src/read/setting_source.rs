@@ -2,6 +2,7 @@
 //! services, its command and its image.
 
 use super::Reader;
+use super::container::environment;
 use super::image::{self, Image};
 use super::mention::{Mention, squeeze};
 use super::mount::Mount;
@@ -9,7 +10,7 @@ use super::shown::Shown;
 use super::yaml::Node;
 use crate::basis::Fact;
 use crate::facts::TRANSACTION_SETTINGS;
-use crate::unseen::{OF_BROKERS, OF_PRODUCERS};
+use crate::unseen::{OF_BROKERS, OF_INTERNAL_TOPICS, OF_PRODUCERS};
 
 /// The scripts with which the known images start, and which read their variables.
 pub(super) const IMAGE_SCRIPTS: [&str; 2] = ["/docker/run", "/scripts/kafka/run.sh"];
@@ -25,8 +26,8 @@ const MOUNTED_AND_PREFERRED: &str = "with a mounted server.properties, this imag
 const SCRIPT: &str = "this runs a script that could change any setting, and that the input doesn't show.";
 const STARTED_WITH_FILE: &str = "this starts the broker with a properties file that the input doesn't show.";
 const SAMPLE: &str = "this image gives Kafka's internal topics one replica, unless a variable changes that.";
-const UNKNOWN_IMAGE: &str =
-    "Highwater doesn't know this image. Many give Kafka's internal topics one replica by default.";
+const UNKNOWN_IMAGE: &str = "Highwater doesn't know which variables this image reads, or what its defaults are.";
+const HOOK: &str = "the image runs or passes on a variable here, whose effect the input doesn't show.";
 
 struct SettingSource {
     line: usize,
@@ -42,6 +43,10 @@ struct SettingSource {
 impl SettingSource {
     fn unseen(line: usize, cause: &'static str) -> SettingSource {
         SettingSource { line, cause, is_shown: false, overrides: false, is_file: false }
+    }
+
+    fn overriding(line: usize, cause: &'static str) -> SettingSource {
+        SettingSource { overrides: true, ..SettingSource::unseen(line, cause) }
     }
 
     fn file(line: usize, cause: &'static str, is_shown: bool) -> SettingSource {
@@ -77,6 +82,18 @@ fn of_variables(node: &Node, shown: &Shown) -> Vec<SettingSource> {
     file.into_iter().chain(resources).chain(base).collect()
 }
 
+/// The variables with which an image runs a script, or gives the broker arguments such as `--override`. Those for Java,
+/// such as `KAFKA_OPTS`, change nothing, because a broker takes no settings from system properties.
+/// Source: run.sh in Bitnami's image; wurstmeister's start-kafka.sh; Kafka.getPropsFromArgs.
+fn of_hooks(node: &Node) -> Option<SettingSource> {
+    let is_hook = |(name, value): (&str, &str)| match name {
+        "KAFKA_EXTRA_FLAGS" => value.is_empty() || value.contains('$'),
+        _ => name == "CUSTOM_INIT_SCRIPT",
+    };
+    let line = node.line_of("environment").or(node.line_of("env"))?;
+    environment(node).any(is_hook).then_some(SettingSource::overriding(line, HOOK))
+}
+
 impl SettingSources {
     /// `image` is `None` unless a known image starts as usual. `has_settings`: a variable sets a deciding fact.
     pub fn of(node: &Node, image: Option<&Image>, has_settings: bool, mounts: &[Mount<'_>], shown: &Shown) -> Self {
@@ -96,24 +113,22 @@ impl SettingSources {
                 _ if SCRIPT_FOLDERS.iter().any(|it| image::is_inside(mount.path, it))
                     && !mount.path.ends_with(".properties") =>
                 {
-                    Some(SettingSource { overrides: true, ..SettingSource::unseen(mount.line, SCRIPT) })
+                    Some(SettingSource::overriding(mount.line, SCRIPT))
                 }
                 _ if mount.path.starts_with('$') => Some(source),
                 None => mount.may_configure_broker().then_some(source),
                 // The volume for the data may be above such a file too.
                 Some(image) if mount.covers(image.default_log_dir(/* has_variables */ true)) => None,
                 Some(image) if !image.properties_files.iter().any(|file| mount.covers(file)) => None,
-                Some(image) if image.prefers_its_file && has_settings => {
-                    Some(SettingSource {
-                        overrides: true,
-                        ..SettingSource::file(mount.line, MOUNTED_AND_PREFERRED, /* is_shown */ false)
-                    })
-                }
+                Some(image) if image.prefers_its_file && has_settings => Some(SettingSource {
+                    is_file: true,
+                    ..SettingSource::overriding(mount.line, MOUNTED_AND_PREFERRED)
+                }),
                 Some(_) => Some(source),
             }
         });
         let borrowed = node.line_of("volumesfrom").map(|line| SettingSource::unseen(line, INHERITED));
-        let list = of_variables(node, shown).into_iter().chain(mounted).chain(borrowed).collect();
+        let list = of_variables(node, shown).into_iter().chain(mounted).chain(borrowed).chain(of_hooks(node)).collect();
         SettingSources { list, command, command_line: parts.first().map_or(0, |(key, _)| key.line), program }
     }
 
@@ -143,7 +158,7 @@ impl SettingSources {
 }
 
 /// Whether the settings for which `is_set` holds decide the fact.
-fn is_decided(fact: Fact, is_set: &dyn Fn(&str) -> bool) -> bool {
+pub(super) fn is_decided(fact: Fact, is_set: &dyn Fn(&str) -> bool) -> bool {
     match fact {
         Fact::TransactionLog => TRANSACTION_SETTINGS.into_iter().all(is_set),
         Fact::Storage => is_set("log.dirs"),
@@ -185,14 +200,12 @@ impl Reader {
             facts.cannot_see([Fact::Storage], all.command_line, "this command may move the logs.");
         }
         let Some(line) = node.line_of("image").or(node.line_of("build")) else { return };
-        let cause = match Image::named(name) {
-            _ if image::has_sample_defaults(name) => SAMPLE,
-            None if !has_shown_file => UNKNOWN_IMAGE,
-            _ => return,
-        };
-        let is_set = |setting: &str| is_own(setting) || has_shown_file && shown.sets(setting);
-        let internal = [Fact::OffsetsCopies, Fact::TransactionLog];
-        facts.cannot_see(internal.into_iter().filter(|fact| !is_decided(*fact, &is_set)), line, cause);
+        if image::has_sample_defaults(name) {
+            let is_set = |setting: &str| is_own(setting) || has_shown_file && shown.sets(setting);
+            facts.cannot_see(OF_INTERNAL_TOPICS.into_iter().filter(|fact| !is_decided(*fact, &is_set)), line, SAMPLE);
+        } else if Image::named(name).is_none() && !has_shown_file {
+            facts.cannot_see(OF_BROKERS, line, UNKNOWN_IMAGE);
+        }
     }
 
     /// The same for the container of an application whose variables configure a producer.

@@ -173,8 +173,11 @@ impl Reader {
             *addresses = value.split(',').count().max(*addresses);
         }
         // The list need not have every voter, so it proves nothing.
-        if name == "controller.quorum.bootstrap.servers" && value.contains(':') && value.split(',').count() < 3 {
-            let cause = "this lists fewer than three controllers, and doesn't show whether there are more.";
+        if name == "controller.quorum.bootstrap.servers"
+            && value.contains([':', '$', '{'])
+            && value.split(',').count() < 3
+        {
+            let cause = "this doesn't show whether there are at least three controllers.";
             self.facts.cannot_see([Fact::Controllers], self.line, cause);
         }
         match (name.as_str(), &self.scope) {

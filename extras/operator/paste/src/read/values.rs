@@ -15,6 +15,11 @@ pub(super) fn names(text: &str) -> impl Iterator<Item = (usize, &str)> {
     runs(text, |byte| matches!(byte, b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'.' | b'_' | b'-'))
 }
 
+/// The identifiers in a line of source code, each with its offset.
+pub(super) fn identifiers(text: &str) -> impl Iterator<Item = (usize, &str)> {
+    runs(text, |byte| byte.is_ascii_alphanumeric() || byte == b'_')
+}
+
 /// The words of a sentence.
 pub(super) fn words(text: &str) -> impl Iterator<Item = &str> {
     runs(text, |byte| byte.is_ascii_alphabetic()).map(|(_, word)| word)

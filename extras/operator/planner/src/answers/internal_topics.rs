@@ -4,8 +4,8 @@ use paste::basis::{Fact, Origin, SAFE_COPIES, SAFE_MIN_ISR, copies_and_minimum};
 use paste::clients::CONNECT;
 use paste::facts::MIN_ISR;
 use paste::internal_topic::{InternalTopic, OFFSETS, OTHERS, TRANSACTIONS};
-use paste::layout::{Layout, Partition, Topic};
-use paste::notation::Definition;
+use paste::layout::{Describes, Layout, Partition, Topic};
+use paste::notation::{Definition, EditPosition};
 use paste::words::count;
 
 use crate::answer::{Severity, WeakSpot};
@@ -43,7 +43,9 @@ impl SizedTopic {
         let copies = given(topic.copies_setting).unwrap_or(SAFE_COPIES);
         // The brokers' own minimum is judged elsewhere.
         let minimum = topic.minimum_setting.and_then(given).unwrap_or(SAFE_MIN_ISR);
-        let is_in_use = !topic.is_of_connect || layout.library().name == CONNECT;
+        // An answer about a listing covers the topics in it, and those of a worker only if that is the producer.
+        let is_in_use =
+            !topic.is_of_connect || layout.describes != Describes::State || layout.library().name == CONNECT;
         (is_in_use && !is_listed(layout, topic.name)).then_some(SizedTopic { topic, copies, minimum })
     }
 
@@ -54,11 +56,17 @@ impl SizedTopic {
     /// The settings to change, in the order in which to change them.
     pub fn change(&self, layout: &Layout) -> String {
         let instruction = |setting: &str, given: usize, value: usize| {
-            let edits = layout.notations.for_brokers(setting, &given.to_string(), &value.to_string());
+            let mut edits = layout.notations.for_brokers(setting, &given.to_string(), &value.to_string());
             match () {
                 () if !self.topic.is_of_connect => for_brokers(setting, &value.to_string(), &edits),
                 () if edits.is_empty() => unknown_key(&format!("Change the workers' {setting} to {value}")),
-                () => in_positions(&edits, "on every worker"),
+                () => {
+                    // The other positions are those of the brokers' settings.
+                    for edit in edits.iter_mut().filter(|it| !matches!(it.position, EditPosition::InLine { .. })) {
+                        edit.position = EditPosition::Anywhere;
+                    }
+                    in_positions(&edits, "on every worker")
+                }
             }
         };
         let (copies, mut sentences) = (SAFE_COPIES.max(self.minimum + 1), Vec::new());

@@ -168,7 +168,7 @@ fn copies_that_a_log_does_not_count_are_assumed() {
 
 #[test]
 fn code_that_handles_an_exception_reports_no_failure() {
-    let scala = "val producer = new KafkaProducer[String, String](props)\n  case e: Exception => retry(e)";
+    let scala = "val props = new Properties()\nval producer = new KafkaProducer[String, String](props)\n  case e: Exception => retry(e)";
     plan(&(healthy() + scala), "weak-spots").exits(0).omits(&["Error in the text"]);
 }
 

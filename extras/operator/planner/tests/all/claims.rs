@@ -135,7 +135,7 @@ fn a_value_is_read_only_where_it_reaches_its_process() {
         (service("apache/kafka:4.3.1", "KAFKA_MIN_INSYNC_REPLICAS"), "2 Read 6"),
         (service("mirror.example:5000/bitnami/kafka", "KAFKA_CFG_MIN_INSYNC_REPLICAS"), "2 Read 6"),
         (service("confluentinc/cp-kafka", "KAFKA_CFG_MIN_INSYNC_REPLICAS"), "1 Assumed"),
-        (service("shop/kafka", "KAFKA_MIN_INSYNC_REPLICAS"), "2 Assumed 6"),
+        (service("shop/kafka", "KAFKA_MIN_INSYNC_REPLICAS"), "2 Unknown 3"),
         (
             service("apache/kafka\n    command: kafka-server-start.sh my.properties", "KAFKA_MIN_INSYNC_REPLICAS"),
             "2 Unknown 4",
@@ -266,7 +266,7 @@ fn a_volume_counts_only_if_it_has_all_logs_of_a_known_image() {
         ("confluentinc/cp-kafka", "/var/lib/kafka", "ephemeral Read 5"),
         ("confluentinc/confluent-local", "/tmp/kraft-combined-logs", "persistent Read 5"),
         ("bitnami/kafka", "/bitnami", "persistent Read 5"),
-        ("shop/kafka", "/var/lib/kafka/data", "persistent Assumed"),
+        ("shop/kafka", "/var/lib/kafka/data", "persistent Unknown 3"),
     ] {
         assert_eq!(row(&service(image, path), Fact::Storage), expected, "{image} {path}");
     }

@@ -111,7 +111,8 @@ fn a_container_s_other_sources_leave_its_settings_open() {
     }
     assert_unknown(&edited(&compose, environment, &format!("{environment}      <<: *tuning\n")), "<<", "--min-isr");
     let own_image = compose.replace("confluentinc/cp-kafka", "shop/kafka");
-    assert_eq!(verdict(&own_image), Some(Outcome::Ok));
+    assert_unknown(&own_image, "image", "--min-isr");
+    assert_eq!(verdict(&compose.replace("confluentinc/", "registry.example/mirror/")), Some(Outcome::Ok));
     assert_unknown(&own_image.replace("KAFKA_OFFSETS", "#"), "image", "--offsets-copies");
     assert_unknown(&own_image.replace(":/var/lib/kafka/data", ":/mnt"), "image", "--storage");
     let (anchors, data) = (sound("compose-with-anchors"), "DIRS: /var/lib/kafka/data");
@@ -188,6 +189,7 @@ fn a_framework_can_import_what_is_not_shown() {
         "spring.profiles.include=messaging",
         "spring.kafka.producer.preset=fast",
         "spring.kafka.producer.properties=${TUNING}",
+        "spring.kafka.producer.properties.${NAME}=${VALUE}",
     ] {
         assert_unknown(&format!("{spring}{line}"), line, "--acks");
     }
@@ -215,6 +217,113 @@ fn a_framework_can_import_what_is_not_shown() {
     let switched_off = format!("{spring}spring.cloud.consul.config.enabled=false");
     assert_eq!(verdict(&switched_off), Some(Outcome::Ok));
     assert_eq!(verdict(&format!("{spring}spring.kafka.topic1=orders")), Some(Outcome::Ok));
+}
+
+#[test]
+fn a_compose_file_can_leave_nodes_and_disks_to_the_outside() {
+    let compose = sound("compose-confluent");
+    let including = format!("include:\n  - more.yml\n{compose}");
+    assert_unknown(&including, "include", "--min-isr");
+    assert_eq!(verdict(&format!("{including}---\nservices:\n  db:\n    image: postgres")), Some(Outcome::Ok));
+    let on = |path: &str| edited(&compose, "- k1:/var", &format!("- {path}:/var"));
+    for path in ["${DATA}", "$DATA/k1", "${DATA:-./data}/k1", "/mnt/ramdisk/k1"] {
+        assert_unknown(&on(path), path, "--storage");
+    }
+    for path in ["${PWD}/k1", "/srv/${STAGE}/k1"] {
+        assert_eq!(verdict(&on(path)), Some(Outcome::Ok));
+    }
+    assert_eq!(verdict(&on("${DATA:-/tmp}/k1")), Some(Outcome::Harmful));
+    // Bitnami's run.sh appends KAFKA_EXTRA_FLAGS to the broker's arguments. KAFKA_OPTS goes to Java.
+    let with = |line: &str| edited(&sound("compose-bitnami"), "environment:", &format!("environment:\n      - {line}"));
+    assert_unknown(&with("KAFKA_EXTRA_FLAGS=${FLAGS}"), "environment", "--min-isr");
+    assert_eq!(verdict(&with("KAFKA_OPTS=${OPTIONS}")), Some(Outcome::Ok));
+}
+
+/// Bitnami's chart had offsetsTopicReplicationFactor: 1 before it had a section for the controllers.
+#[test]
+fn a_chart_has_defaults_of_its_own() {
+    let values =
+        "kafka:\n  replicaCount: 3\n  config:\n    default.replication.factor: 3\n    min.insync.replicas: 2\n";
+    let internal = "  offsetsTopicReplicationFactor: 3\n  transactionStateLogReplicationFactor: 3\n  \
+                    transactionStateLogMinIsr: 2\n";
+    let storage = "  persistence:\n    enabled: true\n";
+    assert_unknown(&format!("{values}{storage}"), "replicaCount", "--offsets-copies");
+    assert_unknown(&format!("{values}{internal}"), "replicaCount", "--storage");
+    assert_eq!(verdict(&format!("{values}{internal}{storage}")), Some(Outcome::Ok));
+    assert_eq!(verdict(&edited(values, "  replicaCount", "  controller:\n    replicaCount")), Some(Outcome::Ok));
+}
+
+/// Kafka replaces `${provider:path:key}` in any value. Source: ConfigTransformer.
+#[test]
+fn a_config_provider_hides_only_the_values_that_it_supplies() {
+    let server = sound("kraft-server") + "config.providers=file,env\nssl.key.password=${file:/etc/kafka/keys:key}\n";
+    assert_eq!(verdict(&server), Some(Outcome::Ok));
+    assert_unknown(&edited(&server, "replicas=2", "replicas=${env:ISR}"), "ISR}", "--min-isr");
+    assert_unknown(&edited(&server, "/srv/kafka/b", "${env:SECOND}"), "SECOND", "--storage");
+    assert_unknown(&edited(&sound("dynamic-quorum"), "k1:9093,k2:9093,k3:9093", "${ALL}"), "ALL}", "--voters");
+    let producer = sound("java-producer") + "max.in.flight.requests.per.connection=${env:REQUESTS}";
+    assert_unknown(&producer, "REQUESTS", "--idempotence");
+}
+
+/// System properties and arguments win over variables. Source: Spring Boot's "Externalized Configuration".
+#[test]
+fn an_application_s_arguments_can_set_any_key() {
+    let container =
+        "services:\n  app:\n    image: shop/app\n    environment:\n      - SPRING_KAFKA_PRODUCER_ACKS=all\n";
+    for line in [
+        "  - JAVA_OPTS=${OPTIONS}",
+        "  - JAVA_TOOL_OPTIONS=-Xmx1g $MORE",
+        "  - JAVA_OPTS",
+        "  - JAVA_OPTS=-Xmx1g -Dspring.config.location=/etc/app/",
+        "  - SPRING_PROFILES_ACTIVE",
+        "command: java -jar app.jar $ARGS",
+    ] {
+        assert_unknown(&format!("{container}    {line}"), line, "--idempotence");
+    }
+    for line in ["  - JAVA_OPTS=-Xmx${HEAP}", "  - JAVA_OPTS=-Xmx1g\n    command: java $JAVA_OPTS -jar app.jar"] {
+        assert_eq!(verdict(&format!("{container}    {line}")), Some(Outcome::Ok), "{line}");
+    }
+    let pod = "env:\n  - {name: SPRING_KAFKA_PRODUCER_ACKS, value: all}\n  - name: SPRING_APPLICATION_JSON\n    \
+               valueFrom: {secretKeyRef: {name: a, key: b}}";
+    assert_unknown(pod, "JSON", "--idempotence");
+}
+
+#[test]
+fn code_can_take_settings_from_elsewhere() {
+    let python = |line: &str| {
+        let settings = "settings = {\n    'acks': 'all',\n    'enable.idempotence': True,\n}";
+        format!("from confluent_kafka import Producer\n{settings}\n{line}\nproducer = Producer(settings)\n")
+    };
+    let java = |line: &str| edited(&sound("producer-in-java"), "producer =", &format!("{line}\nproducer ="));
+    let go = "opts := []kgo.Opt{kgo.SeedBrokers(seeds...)}\nclient, err := kgo.NewClient(opts...)\n";
+    for (text, sign) in [
+        (edited(&python(""), "True,\n", "True,\n    **extra,\n"), "extra"),
+        (edited(&python(""), "\n}", "\n} | extra"), "extra"),
+        (python("settings.update(extra)"), "extra"),
+        (python("settings |= extra"), "extra"),
+        (python("for k, v in extra.items():\n    settings[k] = v"), "[k]"),
+        (edited(&python(""), "Producer(settings)", "Producer(read_settings())"), "read_settings"),
+        (java("extra.forEach(props::put);"), "extra"),
+        (java("props.setProperty(entry.getKey(), entry.getValue());"), "entry"),
+        (edited(&java(""), "new Properties()", "loadConfig(path)"), "loadConfig"),
+        ("return new KafkaProducer<>(props);".into(), "props"),
+        (edited(go, "client,", "opts = append(opts, extra...)\nclient,"), "extra"),
+        ("const Kafka = require('node-rdkafka');\nconst p = new Kafka.Producer({\n  'enable.idempotence': true,\n  ...extra,\n});".into(), "extra"),
+    ] {
+        assert_unknown(&text, sign, "--idempotence");
+    }
+    for text in [
+        python("delay = 2 ** attempt"),
+        python("def send(*args, **settings):\n    pass"),
+        python("orders = json.load(file)"),
+        python("record = {**order, 'sent': True}"),
+        python("consumer = Consumer({**settings, 'group.id': 'a'})"),
+        edited(&java(""), "Properties props = new Properties();\n", ""),
+        edited(&java("static Properties defaults() {"), "new Properties()", "defaults()"),
+        go.into(),
+    ] {
+        assert_eq!(verdict(&text), Some(Outcome::Ok), "{text}");
+    }
 }
 
 #[test]
@@ -246,6 +355,8 @@ fn the_channels_decide_the_client() {
         binding.as_str(),
         binding.split_once('\n').unwrap().1,
         "SPRING_CLOUD_STREAM_BINDINGS_A_DESTINATION=a",
+        "spring_cloud_stream_bindings_a_destination=a",
+        "Spring.Cloud.Stream.Bindings.a.destination=a",
         "spring.cloud.stream.output-bindings=a",
     ] {
         plan(text, "weak-spots").exits(1).says(&["acks=1", "before 5.0.2"]);
@@ -271,6 +382,9 @@ fn internal_topics_are_held_to_the_same_standard() {
     let listing = "Topic: a\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n\
                    \tTopic: a\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\n";
     let offsets = listing.replace(": a", ": __consumer_offsets").replace("replicas=2", "replicas=1");
+    let worker = "  worker:\n    image: shop/connect\n    environment:\n      \
+                  CONNECT_OFFSET_STORAGE_REPLICATION_FACTOR: 1\n  setup:";
+    let resource = "kind: KafkaConnect\nspec:\n  config:\n    status.storage.replication.factor: 1\n";
     for (text, topic) in [
         (text.clone(), "__transaction_state"),
         (edited(&compose, "LOG_MIN_ISR: 2", "LOG_MIN_ISR: 1"), "__transaction_state"),
@@ -282,6 +396,9 @@ fn internal_topics_are_held_to_the_same_standard() {
             "__share_group_state",
         ),
         (format!("{server}rlmm.config.remote.log.metadata.topic.replication.factor=1"), "__remote_log_metadata"),
+        (edited(&server, "state.topic.min.isr=2", "state.topic.min.isr 1"), "__share_group_state"),
+        (edited(&compose, "  setup:", worker), "offset topic"),
+        (format!("{}---\n{resource}", sound("strimzi-with-node-pools")), "status topic"),
         (edited(&sound("connect-worker"), "factor=3", "factor=1"), "config topic"),
         (format!("{own_minimum}---\n{}", sound("strimzi-topic")), "__consumer_offsets"),
         (format!("{listing}{offsets}"), "__consumer_offsets"),
@@ -303,6 +420,7 @@ fn a_job_s_key_is_not_offered_for_the_brokers() {
     plan(&text.replace("enabled: false", "enabled: true"), "weak-spots")
         .says(&["replicationFactor: 3 in line 9"])
         .omits(&["in line 9, for every broker"]);
+    assert_eq!(verdict(&edited(&sound("chart-values"), "enabled: false", "enabled: no")), Some(Outcome::Ok));
 }
 
 #[test]
@@ -311,6 +429,10 @@ fn a_key_or_a_title_reports_no_error() {
     for comment in ["stopOnError: false", "FailOnException=true", "Error handling", "java.io.IOException: true"] {
         plan(&text.replace("stopOnError: false", comment), "weak-spots").exits(0).omits(&["error"]);
     }
+    for line in ["logging.level.org.apache.kafka=ERROR", "log4j.rootLogger=ERROR, stdout", "# OnError: Skip"] {
+        plan(&format!("spring.kafka.producer.acks=all\n{line}"), "weak-spots").exits(0);
+    }
+    plan("acks=all\nlevel=ERROR msg=failed", "weak-spots").exits(3);
     plan("acks=all\nstopOnError: false", "weak-spots").omits(&["Error in the text"]);
     plan("acks=all\n# java.io.IOException: No space left on device", "weak-spots").exits(3);
 }
@@ -323,6 +445,7 @@ fn a_java_request_can_wait_twice_its_timeout() {
     for (timeout, expected) in [("119999", Outcome::Harmful), ("120000", Outcome::Ok)] {
         assert_eq!(verdict(&text.replace("90000", timeout)), Some(expected));
     }
+    assert_eq!(verdict(&text.replace('=', " ")), Some(Outcome::Harmful));
     assert_eq!(verdict(&format!("{text}request.timeout.ms=10000")), Some(Outcome::Harmful));
     ask(&text, "weak-spots --client librdkafka --idempotence true").exits(0);
 }

@@ -449,7 +449,8 @@ fn logs_that_do_not_last_are_a_weak_spot() {
         assert_eq!(recommendation.volatility, Some(volatility));
         assert!(recommendation.to_string().contains(advice), "{recommendation}");
         // Only the user can know of a volume that the text doesn't show.
-        ask(text, "weak-spots --storage persistent --offsets-copies 3 --transaction-log 3/2")
+        let in_force = "--copies 3 --min-isr 2 --unclean-election false --offsets-copies 3 --transaction-log 3/2";
+        ask(text, &format!("weak-spots --storage persistent {in_force}"))
             .exits((volatility == Volatility::MissedVolume).into());
     }
     assert_eq!(decide(&temporary, pasted(&[])).verdict, Verdict::Change);

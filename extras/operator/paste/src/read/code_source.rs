@@ -1,0 +1,106 @@
+//! Finds the lines of a producer's code that take settings from a place that the text doesn't show: code that loads,
+//! merges or copies them, and a constructor whose settings come from elsewhere.
+//!
+//! The order of the lines doesn't matter. Even settings that are merged in first can have a timeout that is too short.
+
+use super::{Line, values};
+
+/// No literal with a producer's settings is longer.
+const MAX_LITERAL_LINES: usize = 40;
+/// The whole text is searched for the argument of each, so only this many constructors are followed.
+const MAX_CONSTRUCTORS: usize = 20;
+
+/// The number of the first such line.
+pub(super) fn first_unseen(lines: &[&Line]) -> Option<usize> {
+    let merging = (0..lines.len()).find(|at| merges(lines[*at], &lines[..*at])).map(|at| lines[at].number);
+    let constructors = lines.iter().filter_map(|line| Some((line.number, argument_of_constructor(text(line))?)));
+    let origins = constructors.take(MAX_CONSTRUCTORS).filter_map(|(line, it)| unseen_origin(line, it, lines));
+    origins.chain(merging).min()
+}
+
+fn text(line: &Line) -> &str {
+    values::beginning(&line.text)
+}
+
+/// Code merges other maps too, such as a record's fields or a consumer's settings.
+fn is_about_settings(text: &str) -> bool {
+    let of_others = phrases!(any_case ["consumer", "admin"]).any_in(text);
+    phrases!(any_case ["producer(", "producer<", "producerconf", "producer_conf", "acks"]).any_in(text)
+        || !of_others && phrases!(any_case ["prop", "conf", "cfg", "setting", "opts", "bootstrap"]).any_in(text)
+}
+
+/// Whether the line adds settings that it doesn't spell out. `above` has the lines before it.
+fn merges(line: &Line, above: &[&Line]) -> bool {
+    let text = text(line);
+    let is_of_a_document = || regex!(r"\b(?:json|yaml|toml\w*|pickle)\.load\(").is_match(text);
+    if phrases!([".putAll(", "buildProducerProperties(", ".GetSection(", ".Bind("]).any_in(text)
+        || text.contains(".load(") && (!is_of_a_document() || is_about_settings(text))
+    {
+        return true;
+    }
+    let signs =
+        phrases!(["...", "|", "++", "::put", "update(", "merge", "extend(", "assign(", "(k", "(&k", "[k", "ey"]);
+    if !line.has_spread && !signs.any_in(text) || text.starts_with("def ") {
+        return false;
+    }
+    let is_merge = regex!(concat!(
+        // The spread of JavaScript, and Go's for a list of options.
+        r"(?:^|[({,] *)\.\.\.[a-z_][\w.]*(?:$|[ ]*[,)}(\[])|append\(.*\w\.\.\.\)",
+        r"|\w *(?:\|=|\+\+=) *[a-z_]|(?:\}|^\w+ = \w+) \| [a-z_{]",
+        r"|::put\b|\.(?:update|merge!?|extend)\( *[a-z_]|Object\.assign\(",
+        // A loop that copies entries.
+        r"|(?:\.(?:put|[sS]et|setProperty|SetKey)\(|\w\[)&?(?:k|key|\w+\.(?:[kK]ey|getKey\(\)))(?:,|\] *= )",
+    ));
+    (is_about_settings(text) || literal_around(line, above).any(is_about_settings))
+        && (line.has_spread || is_merge.is_match(text))
+}
+
+/// If the line is an entry of a literal or a call, or closes one: the lines above it, up to the opening bracket.
+fn literal_around<'a>(line: &Line, above: &'a [&Line]) -> impl Iterator<Item = &'a str> {
+    let closes = line.text.starts_with(['}', ')']);
+    let is_part = closes || line.text.starts_with('.') || line.has_spread && !line.text.contains('=');
+    let nearest = above.iter().rev().take(if is_part { MAX_LITERAL_LINES } else { 0 });
+    let inside = nearest.clone().take_while(|it| it.text.is_empty() || it.indent >= line.indent + usize::from(closes));
+    nearest.take(inside.count() + 1).map(|it| text(it))
+}
+
+/// The variable that gives a new producer all its settings, or the function, with its opening bracket.
+fn argument_of_constructor(text: &str) -> Option<&str> {
+    phrases!(["Producer", "kgo.NewClient"]).any_in(text).then_some(())?;
+    let constructor = regex!(concat!(
+        r"(?:=|\bnew|\breturn|\bwith) *(?:\w+\.)*(?:(?:AIO|Default)?(?:Kafka|New)?Producer(?:Builder|Factory)?|NewClient)",
+        r"(?:<[^(]*>|\[[^(]*\])?\(&?([a-z_][\w.]*?)(?:(?:\.\.\.)?[,)]|(\())",
+    ));
+    let found = constructor.captures(text)?;
+    let name = found.get(1)?;
+    Some(&text[name.start()..found.get(2).unwrap_or(name).end()])
+}
+
+/// Whether the function makes a map from its arguments, or the text has its definition.
+fn is_shown_function(call: &str, lines: &[&Line]) -> bool {
+    let name = call.rsplit('.').next().unwrap_or(call);
+    let is_constructor = name.starts_with(char::is_uppercase) && !regex!("^(?:Load|Read|Get|Parse)").is_match(name);
+    let defines = |text: &str| text.contains(&format!(" {name}")) && text.ends_with([':', '{']);
+    is_constructor
+        || regex!(r"^(?:dict|make|new|of|ofEntries|\w*[mM]apOf)\($").is_match(name)
+        || lines.iter().any(|line| defines(text(line)))
+}
+
+/// The line at which a constructor's `argument` gets a value that the text doesn't show. That is the constructor's own
+/// `line` if no other sets anything in it.
+fn unseen_origin(line: usize, argument: &str, lines: &[&Line]) -> Option<usize> {
+    if argument.ends_with('(') {
+        return (!is_shown_function(argument, lines)).then_some(line);
+    }
+    let name = argument.rsplit('.').next().unwrap_or(argument);
+    let mut uses = lines.iter().filter(|it| it.number != line).filter_map(|it| {
+        let (start, _) = values::identifiers(text(it)).find(|(_, word)| *word == name)?;
+        Some((it.number, &text(it)[start + name.len()..]))
+    });
+    let assignment = regex!(r"^(?:, *\w+)?(?:: *[^=]+)? *:?= *(?:await )?([\w.]+\()?");
+    let mut calls = uses.clone().filter_map(|(at, rest)| Some((at, assignment.captures(rest)?.get(1)?.as_str())));
+    match calls.next() {
+        Some((at, call)) => (!is_shown_function(call, lines)).then_some(at),
+        None => (!uses.any(|(_, rest)| rest.starts_with(['.', '[']) || assignment.is_match(rest))).then_some(line),
+    }
+}
