@@ -15,6 +15,7 @@ use super::{Reader, log_directory, settings, values};
 use crate::basis::{Fact, Volatility};
 use crate::facts::StrayLogs;
 use crate::notation::{EditPosition, Notation, Syntax};
+use crate::unseen::OF_BROKERS;
 
 /// The last part of the names of images that run a broker unless they are given a command.
 const BROKER_IMAGES: [&str; 6] =
@@ -35,6 +36,13 @@ struct Container<'a> {
 /// Replaces each placeholder that has a default, such as `${LOG_DIRS:-/data}`, with that default.
 fn with_defaults(value: &str) -> Cow<'_, str> {
     regex!(r"\$\{\w+:?-([^}]*)\}").replace_all(value, "$1")
+}
+
+/// Whether the variable makes an image run a script, or give the broker unseen arguments such as `--override`. Those for
+/// Java, such as `KAFKA_OPTS`, change nothing, because a broker takes no settings from system properties.
+/// Source: run.sh in Bitnami's image; wurstmeister's start-kafka.sh.
+fn is_hook((name, value): (&str, &str)) -> bool {
+    name == "CUSTOM_INIT_SCRIPT" || name == "KAFKA_EXTRA_FLAGS" && (value.is_empty() || value.contains('$'))
 }
 
 pub(super) fn is_broker_image(image: &str) -> bool {
@@ -266,6 +274,11 @@ impl Reader {
     /// The default of a placeholder can show a weak spot, but no safe value.
     fn note_placeholders(&mut self, container: &Container<'_>) {
         let line = container.node.line_of("environment").or(container.node.line_of("env")).unwrap_or_default();
+        if environment(container.node).any(is_hook) {
+            let cause =
+                "one of these variables runs a script or gives the broker arguments, which could change any setting.";
+            self.facts.cannot_see(OF_BROKERS, line, cause);
+        }
         for (_, name, _) in container.variables.iter().filter(|(.., value)| value.is_empty() || value.starts_with('$'))
         {
             match name.as_str() {

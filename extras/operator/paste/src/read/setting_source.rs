@@ -2,7 +2,6 @@
 //! services, its command and its image.
 
 use super::Reader;
-use super::container::environment;
 use super::image::{self, Image};
 use super::mention::{Mention, squeeze};
 use super::mount::Mount;
@@ -27,7 +26,6 @@ const SCRIPT: &str = "this runs a script that could change any setting, and that
 const STARTED_WITH_FILE: &str = "this starts the broker with a properties file that the input doesn't show.";
 const SAMPLE: &str = "this image gives Kafka's internal topics one replica, unless a variable changes that.";
 const UNKNOWN_IMAGE: &str = "Highwater doesn't know which variables this image reads, or what its defaults are.";
-const HOOK: &str = "the image runs or passes on a variable here, whose effect the input doesn't show.";
 
 struct SettingSource {
     line: usize,
@@ -82,18 +80,6 @@ fn of_variables(node: &Node, shown: &Shown) -> Vec<SettingSource> {
     file.into_iter().chain(resources).chain(base).collect()
 }
 
-/// The variables with which an image runs a script, or gives the broker arguments such as `--override`. Those for Java,
-/// such as `KAFKA_OPTS`, change nothing, because a broker takes no settings from system properties.
-/// Source: run.sh in Bitnami's image; wurstmeister's start-kafka.sh; Kafka.getPropsFromArgs.
-fn of_hooks(node: &Node) -> Option<SettingSource> {
-    let is_hook = |(name, value): (&str, &str)| match name {
-        "KAFKA_EXTRA_FLAGS" => value.is_empty() || value.contains('$'),
-        _ => name == "CUSTOM_INIT_SCRIPT",
-    };
-    let line = node.line_of("environment").or(node.line_of("env"))?;
-    environment(node).any(is_hook).then_some(SettingSource::overriding(line, HOOK))
-}
-
 impl SettingSources {
     /// `image` is `None` unless a known image starts as usual. `has_settings`: a variable sets a deciding fact.
     pub fn of(node: &Node, image: Option<&Image>, has_settings: bool, mounts: &[Mount<'_>], shown: &Shown) -> Self {
@@ -128,7 +114,7 @@ impl SettingSources {
             }
         });
         let borrowed = node.line_of("volumesfrom").map(|line| SettingSource::unseen(line, INHERITED));
-        let list = of_variables(node, shown).into_iter().chain(mounted).chain(borrowed).chain(of_hooks(node)).collect();
+        let list = of_variables(node, shown).into_iter().chain(mounted).chain(borrowed).collect();
         SettingSources { list, command, command_line: parts.first().map_or(0, |(key, _)| key.line), program }
     }
 
