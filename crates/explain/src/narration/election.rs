@@ -3,7 +3,7 @@
 use replication::base::config::Acks;
 use replication::base::id::{BrokerId, TopicPartition};
 use replication::base::map::Map;
-use replication::base::rule::Rule;
+use replication::controller::election_trial::elects_uncleanly;
 use replication::log::metadata_record::PartitionRegistration;
 use scenario::free_play::is_free_play;
 use scenario::language::command::Command;
@@ -33,13 +33,11 @@ pub fn pending(situation: &Situation<'_>, id: TopicPartition) -> Option<Statemen
     let cluster = situation.cluster();
     let (image, record) = (cluster.metadata()?, cluster.registration(id)?);
     let is_active = |broker: &BrokerId| image.is_active(*broker) && !situation.is_down(broker.0);
-    let is_enabled =
-        image.topic_config(id.topic).unclean_leader_election && cluster.rules.version.obeys_unclean_election_setting();
     match record.last_known_elr.first() {
         Some(broker) if record.isr.is_empty() && record.elr.is_empty() && is_active(broker) => {
             Some(say!(Partition::ElectionPending, broker = broker.0))
         }
-        _ if is_enabled || !cluster.rules.on(Rule::UncleanElectionNeedsConsent) => {
+        _ if elects_uncleanly(image, &cluster.rules, id.topic) => {
             Some(say!(Partition::AnyReplica, is_running = record.replicas.iter().any(is_active)))
         }
         _ => None,

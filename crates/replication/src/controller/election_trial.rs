@@ -9,7 +9,7 @@ use super::election::builder;
 use super::fencing::{election_allowed, fence, shut_down, unfence};
 use super::partition_change::Election;
 use crate::base::epoch::BrokerEpoch;
-use crate::base::id::{BrokerId, TopicPartition};
+use crate::base::id::{BrokerId, TopicId, TopicPartition};
 use crate::base::rule::Rules;
 use crate::base::why::ElectionGround;
 use crate::quorum::image::MetadataImage;
@@ -74,6 +74,11 @@ fn react(trial: &mut MetadataImage, rules: &Rules, id: TopicPartition, occasion:
             batch
         }
     }
+}
+
+/// Whether the controller holds unclean elections for this topic by itself.
+pub fn elects_uncleanly(image: &MetadataImage, rules: &Rules, topic: TopicId) -> bool {
+    election_allowed(image, rules, topic) == Election::Unclean
 }
 
 /// The replica to which a preferred leader election would move the leadership now, if it would move it.
