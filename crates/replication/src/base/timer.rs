@@ -29,7 +29,7 @@ pub enum Timer {
     /// A partition may be fetched again after an error. `replica.fetch.backoff.ms`.
     FetchBackoff(BrokerId),
     /// Checks whether the fetcher's request to this leader has exceeded `request.timeout.ms`. It is not cancelled when
-    /// the response arrives.
+    /// the response arrives. A consumer uses it for a Fetch that waits for its connection.
     FetchTimeout(BrokerId),
     // A broker's disk.
     /// `replica.high.watermark.checkpoint.interval.ms`.

@@ -34,7 +34,9 @@ use crate::base::group::CommittedOffset;
 use crate::base::id::{BrokerId, ClientId, TopicPartition};
 use crate::base::map::Map;
 use crate::base::offset::Offset;
+use crate::base::set::Set;
 use crate::base::time::SimTime;
+use crate::base::timer::Timer;
 
 use crate::base::why::NotRead;
 use crate::input::Input;
@@ -71,6 +73,8 @@ pub struct Consumer {
     assigned: Map<NamedPartition, AssignedPartition>,
     saved: Map<NamedPartition, SavedOffset>,
     fetch_sessions: Map<BrokerId, FetchSessionHandler>,
+    /// The preferred read replicas whose Fetch waits for a connection. `Timer::FetchTimeout` is running for each.
+    queued_fetches: Set<BrokerId>,
     /// The metadata version against which the positions were last validated.
     validated_version: u32,
     group: Option<Box<GroupClient>>,
@@ -87,6 +91,7 @@ impl Consumer {
             assigned: Map::new(),
             saved: Map::new(),
             fetch_sessions: Map::new(),
+            queued_fetches: Set::new(),
             validated_version: 0,
             is_steady: false,
             group: match &config.process {
@@ -118,6 +123,7 @@ impl Consumer {
                     }
                 }
             }
+            Input::Timer(Timer::FetchTimeout(node)) => self.fail_queued_fetch(node, at, out),
             Input::Timer(timer) => {
                 for lost in self.client.timer_fired(timer, at, &settings, out) {
                     self.handle_lost_requests(lost, at, config, out);
@@ -254,6 +260,7 @@ impl Consumer {
         if self.group.is_some() {
             self.member(at, config, out).handle_lost(&lost);
         }
+        self.fail_queued_fetch(lost.broker, at, out);
         for (_, sent) in lost.requests {
             match sent {
                 SentRequest::Group(_) => {}

@@ -17,8 +17,10 @@ use crate::base::offset::Offset;
 use crate::base::set::Set;
 use crate::base::sort::sort_by_key;
 use crate::base::time::SimTime;
+use crate::base::timer::Timer;
 use crate::base::why::Why;
 use crate::client::metadata::Metadata;
+use crate::client::network::ConnectionState;
 use crate::client::settings::ClientSettings;
 use crate::log::record_batch::TransactionResult;
 use crate::message::Request;
@@ -124,8 +126,10 @@ impl Consumer {
         }
         for (node, partitions) in by_node {
             if self.client.ready(node, at, settings, out).is_err() {
+                self.queue_fetch(node, at, settings, out);
                 continue;
             }
+            self.dequeue_fetch(node, out);
             let wanted = partitions.iter().map(|(sent, position)| fetch_partition(sent.id, *position, config));
             let session = self.fetch_sessions.entry(node).or_default();
             let ids: Set<TopicPartition> = partitions.iter().map(|(sent, _)| sent.id).collect();
@@ -133,6 +137,39 @@ impl Consumer {
             let request = fetch_request(session.build(wanted.collect(), unwanted), config);
             let sent = partitions.into_iter().map(|(sent, _)| sent).collect();
             self.client.send(node, request, SentRequest::Fetch(sent), at, settings, out);
+        }
+    }
+
+    /// Kafka builds a Fetch for any broker that is not in its reconnect back-off, and queues it until the connection is
+    /// ready. We build it later, and only note that one is waiting. That matters for a preferred read replica alone,
+    /// which is given up if the Fetch fails in the queue. Source: AbstractFetch.prepareFetchRequests.
+    fn queue_fetch(&mut self, node: BrokerId, at: SimTime, settings: &ClientSettings, out: &mut Outbox) {
+        let is_preferred = self.assigned.values().any(|partition| partition.preferred_read_replica(at) == Some(node));
+        if is_preferred && self.client.state(node) != ConnectionState::BackingOff && self.queued_fetches.insert(node) {
+            out.set_timer(Timer::FetchTimeout(node), settings.request_timeout);
+        }
+    }
+
+    /// Returns whether a Fetch was queued.
+    fn dequeue_fetch(&mut self, node: BrokerId, out: &mut Outbox) -> bool {
+        let was_queued = self.queued_fetches.remove(&node);
+        if was_queued {
+            out.cancel_timer(Timer::FetchTimeout(node));
+        }
+        was_queued
+    }
+
+    /// The connection has failed, or the Fetch has been queued for `request.timeout.ms`. The leader is asked again.
+    /// Source: ConsumerNetworkClient.checkDisconnects, failExpiredRequests; AbstractFetch.handleFetchFailure.
+    pub(super) fn fail_queued_fetch(&mut self, node: BrokerId, at: SimTime, out: &mut Outbox) {
+        if !self.dequeue_fetch(node, out) {
+            return;
+        }
+        self.fetch_sessions.entry(node).or_default().start_over();
+        for partition in self.assigned.values_mut() {
+            if partition.preferred_read_replica(at) == Some(node) {
+                partition.preferred_read_replica = None;
+            }
         }
     }
 
