@@ -31,7 +31,10 @@ use replication::base::time::{Micros, SimTime};
 use replication::base::timer::Timer;
 use replication::input::Input;
 use replication::log::disk::Disk;
+use replication::log::log::Log;
 use replication::log::metadata_record::MetadataRecord;
+use replication::log::producer_state_manager::{AppendOrigin, Validation};
+use replication::message::produce::ProduceRequest;
 use replication::message::{Body, Connection, Envelope, Request, Response};
 use replication::node::Node;
 use replication::outbox::{Delay, Effect, Outbox};
@@ -540,7 +543,7 @@ impl Cluster {
     /// The latency that slow disks add to a message.
     fn append_time(&self, envelope: &Envelope) -> Micros {
         let appends = match &envelope.body {
-            Body::Request(Request::Produce(_)) => true,
+            Body::Request(Request::Produce(produce)) => !self.has_all_batches(envelope.receiver(), produce),
             Body::Response(Response::Fetch(fetch)) => fetch.partitions.iter().any(|p| !p.records.is_empty()),
             // The leader of a quorum flushes what it writes before it serves the next Fetch, so its disk counts too.
             Body::Response(Response::RaftFetch(fetched)) if !fetched.batches.is_empty() => {
@@ -552,6 +555,17 @@ impl Cluster {
         };
         let receiver = appends.then(|| self.slots.get(&envelope.receiver())).flatten();
         receiver.map_or(Micros(0), |slot| slot.slow_disk)
+    }
+
+    /// Whether a request holds only duplicates of what the broker has stored, for which it writes nothing.
+    /// Simplified: this is decided when the request is sent, and a request that is rejected still waits for the disk.
+    /// Source: UnifiedLog.append, analyzeAndValidateProducerState.
+    fn has_all_batches(&self, broker: NodeId, produce: &ProduceRequest) -> bool {
+        let Some(slot) = self.slot(broker).filter(|slot| slot.slow_disk > Micros(0)) else { return false };
+        produce.batches.iter().all(|(partition, batch)| {
+            let validate = |log: &Log| log.producers.validate(batch, AppendOrigin::Client, &slot.config.rules);
+            matches!(slot.disk.log(*partition).map(validate), Some(Validation::Duplicate(_)))
+        })
     }
 
     fn disconnect(&mut self, by: NodeId, connection: Connection) {
