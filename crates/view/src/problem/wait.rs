@@ -12,6 +12,7 @@ use replication::base::sort::sort_by_key;
 use replication::base::time::{Micros, Millis, SimTime};
 use replication::client::network::RequestKind;
 use replication::client::producer::Producer;
+use replication::client::producer::batch::ProducerBatch;
 use replication::client::producer::identity::IdState;
 use replication::message::Purpose;
 use replication::node::Node;
@@ -64,7 +65,7 @@ pub struct Wait {
     pub errors: Set<ErrorCode>,
     /// That of the first record to expire. `None` if the producer is paused, and so fails nothing.
     pub expiry: Option<Expiry>,
-    /// The fewest attempts that `retries` still allows a batch that has failed before. `None` without such a limit.
+    /// The fewest attempts that `retries` still allows a batch. `None` unless that limit is in sight.
     pub attempts_left: Option<u32>,
     /// Every fault between the producer and the followers, including those that the records would meet next.
     pub(super) further: Vec<Fault>,
@@ -196,9 +197,11 @@ fn pending(world: &World, producer: &Producer, config: &ProducerConfig) -> Map<O
         let (oldest, errors) = (call.record.id, Set::new());
         all.insert(None, Pending { oldest, records, sent_to: None, errors, expiry, attempts_left: None });
     }
-    let sent = producer.in_flight().flat_map(|(broker, _, batches)| batches.iter().map(move |it| (it, Some(broker))));
+    let sent =
+        producer.in_flight().flat_map(|(to, since, batches)| batches.iter().map(move |it| (it, Some((to, since)))));
     let queued = producer.accumulator().queues().values().flat_map(|queue| queue.batches.iter().map(|it| (it, None)));
-    for (batch, sent_to) in sent.chain(queued).filter(|(batch, _)| !batch.is_done) {
+    for (batch, request) in sent.chain(queued).filter(|(batch, _)| !batch.is_done) {
+        let (sent_to, sent_at) = request.unzip();
         let Some(first) = batch.records().first().map(|record| record.id) else { continue };
         let new =
             || Pending { oldest: first, records: 0, sent_to, errors: Set::new(), expiry: None, attempts_left: None };
@@ -207,16 +210,38 @@ fn pending(world: &World, producer: &Producer, config: &ProducerConfig) -> Map<O
             (pending.oldest, pending.sent_to) = (first, sent_to);
         }
         pending.records += batch.records().len() as u32;
-        let expiry = (batch.created + config.delivery_timeout, config.delivery_timeout_setting());
-        pending.expiry = earliest(pending.expiry, (config.delivery_timeout < NO_TIMEOUT).then_some(expiry));
+        let (expiry, attempts_left) = limits_of(batch, sent_at, config);
+        pending.expiry = earliest(pending.expiry, expiry);
+        pending.attempts_left = earliest(pending.attempts_left, attempts_left);
         if batch.attempts > 0 {
-            // The attempt that is queued or in flight has been counted as a retry already.
-            let left = u32::try_from(batch.retries_left(config.retries) + 1).unwrap_or(0);
-            pending.attempts_left = earliest(pending.attempts_left, (config.retries < i32::MAX).then_some(left));
             pending.errors.extend(world.truth.record(first).and_then(|(_, truth)| Some(truth?.error_response?.error)));
         }
     }
     all
+}
+
+/// When the producer will give up on a batch, and how many attempts it has left if those may run out first. `sent_at` is
+/// the time of the attempt in flight. Source: Sender.canRetry, NetworkClient.handleTimedOutRequests.
+fn limits_of(
+    batch: &ProducerBatch,
+    sent_at: Option<SimTime>,
+    config: &ProducerConfig,
+) -> (Option<Expiry>, Option<u32>) {
+    let by_delivery_timeout = (config.delivery_timeout < NO_TIMEOUT)
+        .then(|| (batch.created + config.delivery_timeout, config.delivery_timeout_setting()));
+    if config.retries == i32::MAX {
+        return (by_delivery_timeout, None);
+    }
+    // The attempt that is queued or in flight has been counted as a retry already.
+    let attempts = u32::try_from(batch.retries_left(config.retries) + 1).unwrap_or(0);
+    let all_timeouts = Micros(config.request_timeout.micros().0.saturating_mul(attempts.into()));
+    let is_ended_by_retries = |at: &SimTime| by_delivery_timeout.is_none_or(|(end, _)| all_timeouts < end.since(*at));
+    match sent_at.filter(|at| !config.is_librdkafka() && is_ended_by_retries(at)) {
+        Some(at) if attempts == 1 => (Some((at + all_timeouts, "request.timeout.ms")), None),
+        // Nobody can say how long the backoffs and the new connections between them will take.
+        Some(_) => (None, Some(attempts)),
+        None => (by_delivery_timeout, (batch.attempts > 0).then_some(attempts)),
+    }
 }
 
 struct Context<'a> {
