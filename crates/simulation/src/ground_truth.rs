@@ -219,6 +219,8 @@ pub struct PartitionTruth {
     pub least_min_isr: i32,
     /// The effective `min.insync.replicas` in the controller's metadata.
     pub min_isr: i32,
+    /// The last step in which a setting or a reassignment raised `min_isr`, or 0.
+    pub min_isr_raised_in: u64,
     /// The leader's epochs when new metadata made it drop an unanswered ISR proposal. The controller may have accepted
     /// the proposal; until the leader learns that, it does not wait for the new members. Source: Partition.makeLeader.
     pub dropped_proposal: Option<(LeaderEpoch, PartitionEpoch)>,

@@ -460,7 +460,7 @@ impl Recorder<'_> {
             }
         }
         for partition in min_isr_to_update {
-            self.truth.set_min_isr(partition, image.effective_min_insync_replicas(partition));
+            self.truth.set_min_isr(partition, image.effective_min_insync_replicas(partition), when.step);
         }
     }
 

@@ -292,6 +292,7 @@ impl GroundTruth {
                     // Not known yet: `set_min_isr` sets both.
                     least_min_isr: i32::MAX,
                     min_isr: i32::MAX,
+                    min_isr_raised_in: 0,
                     dropped_proposal: None,
                     committed_after_drop: false,
                     proposed_without_epoch: Set::new(),
@@ -340,11 +341,14 @@ impl GroundTruth {
         }
     }
 
-    pub(crate) fn set_min_isr(&mut self, partition: TopicPartition, min_isr: i32) {
+    pub(crate) fn set_min_isr(&mut self, partition: TopicPartition, min_isr: i32, step: u64) {
         if self.partitions.get(&partition).is_none_or(|tracked| tracked.min_isr == min_isr) {
             return;
         }
         if let Some(tracked) = self.partition_mut(partition) {
+            if min_isr > tracked.min_isr {
+                tracked.min_isr_raised_in = step;
+            }
             (tracked.least_min_isr, tracked.min_isr) = (tracked.least_min_isr.min(min_isr), min_isr);
         }
     }
