@@ -18,7 +18,7 @@ tapes =
     .told = The top row is the producer’s view. It shows every record sent, including those still waiting for a
         response. Each broker that has a record repeats its mark, but the tally counts it once.
     .stalled = Stalled: records have been waiting 2 s to be written or committed, or the leader is rejecting them. The
-        line, its offset and the partition’s name change colour, and a pause sign appears after the offset.
+        line, its offset and the partition’s name change colour, and “stalled” or “!” follows the offset.
     .overflow = The number of additional records that don’t fit. The box is amber if most of them are at risk. A red box
         counts lost records. Narrow columns omit the plus sign.
     .leader = The partition’s leader. It is also outlined. A dashed outline without a star is a former leader that hasn’t
@@ -39,8 +39,8 @@ meanings =
         min.insync.replicas.
     .outOfSync = A replica that is running but out of sync. If too few replicas are in sync, the leader’s outline turns
         amber as well.
-    .mayLead = A replica that can be elected while the leader is silent or missing, or a preferred leader that is in
-        sync and waiting to take over.
+    .mayLead = A replica that can be elected while the leader is silent or missing. Where there is no room for words, it is
+        outlined, and so is a preferred leader that is waiting to take over.
     .gauge = A timer, the load on a bandwidth-limited network, or the rates at which a log is being written and
         replicated.
     .disk = A disk and its replicas, shaded to show how full it is. A cross means it has failed or is full.

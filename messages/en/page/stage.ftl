@@ -58,8 +58,11 @@ down = down
 
 # These take the place of a replica's role while an election is in sight.
 canLead = can lead
+canLeadInSync = in sync: can lead
 canLeadOnReturn = can lead once it’s back
     .short = can lead
+lastKnownLeader = last known leader
+    .short = led last
 cannotLead = can’t lead
 preferredLeader = preferred leader
     .short = preferred
@@ -209,7 +212,7 @@ admission =
     .accepted = accepted
     .rejected = rejected
 aboutAdmission =
-    .accepted = Accepted: the minimum ISR only applies to acks=all.
+    .accepted = Accepted, but since Kafka 3.7 consumers can’t read it until enough replicas are in sync.
     .rejected = Rejected: too few replicas are in sync.
 # Stands above the times. It has room for about nine letters.
 ackTimeKind =

@@ -50,7 +50,7 @@ const SAMPLES: Record<keyof ReturnType<typeof legendLabels>['meanings'], unknown
   inFlight: sample('uncommitted', 'E', 'chip'),
   isr: html`<span class="st-sample st-isr-sample look-isr corners-round">${sample('inSync', '2', 'round')}</span>`,
   outOfSync: sample('outOfSyncTint'),
-  mayLead: sample('mayLead', '☆'),
+  mayLead: '☆',
   gauge: '▰▰▱',
   disk: sample('failedDisk', '✕', 'chip'),
   split: '╍╍╍',

@@ -26,7 +26,7 @@ const HOLLOW_STAR: &str = "☆";
 pub struct ProspectNotes {
     pub partition: String,
     pub broker: i32,
-    /// It could be elected, and so is outlined.
+    /// It could be elected. A tape that is too narrow for words outlines it.
     pub is_candidate: bool,
     /// Replaces `ReplicaNotes::role`. The first note is the prospect.
     pub role: Vec<Note>,
@@ -66,8 +66,13 @@ pub(super) fn of_replicas(
     clock: Clock,
 ) -> Vec<ProspectNotes> {
     let Some(id) = cluster.partition_named(&partition.topic, partition.partition) else { return Vec::new() };
+    // Where the only partition is the whole lesson, a preferred leader would read as a second leader.
+    let is_one_log = board.free_play.is_some() && board.partitions.len() == 1;
     let mut all = Vec::new();
     for (holder, prospect) in prospects(cluster, id, clock) {
+        if is_one_log && matches!(prospect, Prospect::Preferred { .. }) {
+            continue;
+        }
         let view = partition.replicas.iter().find(|replica| replica.broker == holder.0);
         if let Some((view, broker)) = view.zip(broker_by_id(board, holder.0)) {
             all.push(describe(Replica { cluster, board, partition, broker, view }, prospect));
@@ -80,24 +85,30 @@ fn describe(replica: Replica<'_>, prospect: Prospect) -> ProspectNotes {
     let (spoken, handover) = match prospect {
         Prospect::CanLead => (label!("stage.canLead"), None),
         Prospect::CanLeadOnReturn => (label!("stage.canLeadOnReturn"), None),
+        Prospect::LastKnownLeader => (label!("stage.lastKnownLeader"), None),
         Prospect::CannotLead => (label!("stage.cannotLead"), None),
         Prospect::Preferred { check } => (label!("stage.preferredLeader"), Some(handover(check))),
     };
-    let is_candidate = prospect != Prospect::CannotLead;
     // It has the priority of the role that it replaces, but gives way to what is wrong with its broker.
     let priority = if replica.broker.state == ProcessState::Running { OUTCOME + 1 } else { IMPORTANT };
-    let star = || verbatim(HOLLOW_STAR);
-    let note = match is_candidate {
-        true => {
-            Note::new(Look::Strong, priority, joined(vec![star(), spoken.clone()], " ")).or(spoken.clone()).or(star())
+    let strong = |wording| Note::new(Look::Strong, priority, joined(vec![verbatim(HOLLOW_STAR), wording], " "));
+    let is_in_sync = replica.partition.isr.contains(&replica.view.broker);
+    let note = match prospect {
+        Prospect::CanLead if is_in_sync && replica.broker.state == ProcessState::Running => {
+            strong(label!("stage.canLeadInSync")).or(label!("stage.canLeadInSync")).or(spoken.clone())
         }
-        false => Note::new(Look::Plain, priority, spoken.clone()),
+        Prospect::CanLead | Prospect::CanLeadOnReturn => strong(spoken.clone()).or(spoken.clone()),
+        Prospect::Preferred { .. } => Note::new(Look::Quiet, priority, spoken.clone()),
+        Prospect::LastKnownLeader | Prospect::CannotLead => Note::new(Look::Plain, priority, spoken.clone()),
     };
+    let can_lead = matches!(prospect, Prospect::CanLead | Prospect::CanLeadOnReturn);
+    let is_candidate = can_lead || matches!(prospect, Prospect::Preferred { .. });
+    let note = if can_lead { note.or(verbatim(HOLLOW_STAR)) } else { note };
     ProspectNotes {
         partition: replica.partition.name.clone(),
         broker: replica.view.broker,
         is_candidate,
-        role: replica::role_with_prospect(replica, note.part("role")),
+        role: replica::role_with_prospect(replica, note.part("role"), prospect),
         spoken,
         handover,
     }

@@ -3,6 +3,7 @@
 use replication::base::id::BrokerId;
 use serde::Serialize;
 use view::board::isr_exit::{can_change_isr, will_be_fenced};
+use view::board::succession::Prospect;
 use view::board::{IsrMembership, LinkState, LinkView, ProcessEnd, ProcessState, ReplicaRole, ReplicaView, RoleStatus};
 
 use super::broker::{about_links, session_countdown};
@@ -156,22 +157,23 @@ fn membership_notes(view: &ReplicaView, has_crashed: bool) -> Vec<Note> {
 
 fn role_notes(replica: Replica<'_>) -> Vec<Note> {
     let mut notes = role(replica);
-    notes.extend(role_details(replica, false));
+    notes.extend(role_details(replica, None));
     notes
 }
 
 /// A prospect takes the place of the role. Only a stale leader keeps that too, since it still takes writes.
-pub(super) fn role_with_prospect(replica: Replica<'_>, prospect: Note) -> Vec<Note> {
-    let mut notes = vec![prospect];
+pub(super) fn role_with_prospect(replica: Replica<'_>, note: Note, prospect: Prospect) -> Vec<Note> {
+    let mut notes = vec![note];
     if replica.view.role_status == RoleStatus::BelievesToLead {
         notes.extend(role(replica));
     }
-    notes.extend(role_details(replica, true));
+    notes.extend(role_details(replica, Some(prospect)));
     notes
 }
 
 /// What follows the role. A prospect already says whether the replica is eligible or preferred.
-fn role_details(replica: Replica<'_>, has_prospect: bool) -> Vec<Note> {
+fn role_details(replica: Replica<'_>, prospect: Option<Prospect>) -> Vec<Note> {
+    let has_prospect = prospect.is_some();
     let Replica { board, partition, view, .. } = replica;
     // A broker that has not stopped cleanly drops out of the ELR when it returns.
     let ended = super::broker_by_id(board, view.broker).and_then(|broker| broker.ended);
@@ -183,7 +185,7 @@ fn role_details(replica: Replica<'_>, has_prospect: bool) -> Vec<Note> {
         notes.push(Note::fault(label!("board.removing")));
     }
     if partition.leader.is_none() && !partition.last_known_elr.is_empty() {
-        if partition.last_known_elr.contains(&view.broker) {
+        if partition.last_known_elr.contains(&view.broker) && prospect != Some(Prospect::LastKnownLeader) {
             notes.push(Note::fault(label!("stage.ledLast")).when(Detail::KnowsElr));
         }
         if !view.in_elr && !has_prospect {

@@ -135,7 +135,7 @@ fn an_eligible_leader_replica_can_lead_once_it_is_back_unless_it_has_crashed() {
     assert_eq!(after("", "stop b2").prospects(), "1 cannotLead, 2 canLeadOnReturn, 3 cannotLead");
     assert_eq!(after("", "isolate b2").prospects(), "1 cannotLead, 2 canLeadOnReturn, 3 cannotLead");
     // Each loses its place in the ELR when it registers. Only then is the last known leader elected.
-    assert_eq!(after("", "crash b2").prospects(), "1 cannotLead, 2 cannotLead, 3 cannotLead");
+    assert_eq!(after("", "crash b2").prospects(), "1 lastKnownLeader, 2 cannotLead, 3 cannotLead");
     assert_eq!(after("", "crash b2").then("start b2").prospects(), "1 canLeadOnReturn, 2 cannotLead, 3 cannotLead");
     // Without the ELR, the ISR keeps its last member.
     assert_eq!(after(NO_ELR, "stop b2").prospects(), "1 canLeadOnReturn, 2 cannotLead, 3 cannotLead");
@@ -162,6 +162,7 @@ fn nobody_can_lead_without_a_controller() {
 fn a_preferred_replica_is_marked_from_when_it_is_in_sync_until_it_leads() {
     let back = |settings| Play::new(1, settings, "").then("crash b1; run 12s; start b1");
     assert_eq!(back("").prospects(), "");
+    assert_eq!(one_log().then("crash b1; run 12s; start b1; run 8s").prospects(), "");
     let mut play = back("").then("run 8s");
     assert_eq!(play.prospects(), "1 preferredLeader");
     let DescribedBoard { board, stage } = play.board();

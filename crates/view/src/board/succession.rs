@@ -22,6 +22,9 @@ pub enum Prospect {
     CanLead,
     /// Nobody else will be elected, and it would be once its broker is started, resumed or reconnected.
     CanLeadOnReturn,
+    /// It will be elected as the last known leader, but only after the members of the ELR have returned and lost their
+    /// places in it.
+    LastKnownLeader,
     CannotLead,
     /// The leader is healthy, but a preferred leader election would choose this replica. `check` is the time of the
     /// controller's next one, and `None` if `auto.leader.rebalance.enable` is off.
@@ -64,7 +67,54 @@ fn in_election(cluster: &Cluster, id: TopicPartition, replicas: &[BrokerId], can
         return Prospect::CanLead;
     }
     occasions.extend(comeback(cluster, candidate));
-    if is_elected(&occasions) { Prospect::CanLeadOnReturn } else { Prospect::CannotLead }
+    if is_elected(&occasions) {
+        return Prospect::CanLeadOnReturn;
+    }
+    let others = Vec::from_iter(absent(cluster, replicas).filter(|other| *other != candidate));
+    occasions.extend(comebacks(cluster, &others));
+    if is_elected(&occasions) { Prospect::LastKnownLeader } else { Prospect::CannotLead }
+}
+
+/// The brokers whose return a partition without a leader is waiting for.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct AwaitedBrokers {
+    /// Empty if no broker's return would lead to an election.
+    pub brokers: Vec<BrokerId>,
+    /// Otherwise any one of them is enough.
+    pub needs_all: bool,
+}
+
+/// It isn't always the future leader that has to return: a broker that has crashed leaves the ELR when it registers
+/// again, and only an empty ELR lets the last known leader be elected.
+/// Source: PartitionChangeBuilder.canElectLastKnownLeader.
+pub fn awaited_brokers(cluster: &Cluster, id: TopicPartition) -> Option<AwaitedBrokers> {
+    let (image, record) = (cluster.metadata()?, cluster.registration(id)?);
+    let are_enough = |brokers: &[BrokerId]| {
+        let occasions = comebacks(cluster, brokers);
+        record.replicas.iter().any(|candidate| could_be_elected(image, &cluster.rules, id, *candidate, &occasions))
+    };
+    let mut all = Vec::from_iter(absent(cluster, &record.replicas));
+    sort(&mut all);
+    let each_enough = Vec::from_iter(all.iter().copied().filter(|broker| are_enough(&[*broker])));
+    if !each_enough.is_empty() || !are_enough(&all) {
+        return Some(AwaitedBrokers { brokers: each_enough, needs_all: false });
+    }
+    let is_needed = |broker: &BrokerId| !are_enough(&Vec::from_iter(all.iter().copied().filter(|it| it != broker)));
+    Some(AwaitedBrokers { brokers: all.iter().copied().filter(is_needed).collect(), needs_all: true })
+}
+
+/// Those of the brokers that the controller can't elect before they have come back.
+fn absent(cluster: &Cluster, brokers: &[BrokerId]) -> impl Iterator<Item = BrokerId> {
+    brokers.iter().copied().filter(|broker| {
+        !cluster.metadata().is_some_and(|image| image.is_active(*broker))
+            || cluster.node(NodeId::Broker(*broker)).is_none()
+            || is_unregistered(cluster, *broker)
+    })
+}
+
+/// The brokers come back one after another, and a periodic check follows.
+fn comebacks(cluster: &Cluster, brokers: &[BrokerId]) -> Vec<Occasion> {
+    brokers.iter().flat_map(|broker| comeback(cluster, *broker)).chain([Occasion::Check]).collect()
 }
 
 /// What the controller is about to learn of these brokers. Where their order is a race, the candidate wins it.

@@ -47,7 +47,8 @@ function standingShapes({ plan: { frame }, layout, broker, partition, replica, p
   const token = isr?.tokens.find((each) => each.broker === broker.id);
   const isOut = broker.state !== 'down' && token !== undefined && token.look !== 'inSync';
   const shapes: Shape[] = isOut ? [{ part: 'out-of-sync', rect, look: 'outOfSyncTint', corners: 'card' }] : [];
-  const mayLead = prospect?.isCandidate ?? (token?.look === 'eligible' && isShown(frame, 'knows-elr'));
+  // A prospect is told in words, because dashes stand for a fault.
+  const mayLead = prospect === undefined && token?.look === 'eligible' && isShown(frame, 'knows-elr');
   // Its broker runs, so the row does not show that it is offline.
   if (replica.storage?.failedDir && broker.state !== 'down')
     shapes.push({ part: 'offline', rect, look: 'downCard', corners: 'card' });

@@ -5,11 +5,12 @@ import type { PartitionView } from '../../../types/view';
 import { boardLabels } from '../../text/labels/board';
 import { overviewLabels } from '../../text/labels/overview';
 import type { Words } from '../../text/words';
-import { bottom, inflate, middle, type Rect, right } from '../geometry';
+import { bottom, inflate, type Rect, right } from '../geometry';
 import { outlineLook } from '../parts/broker_rows';
+import { SYMBOLS } from '../parts/replica_summary';
 import { isStalled } from '../parts/summary';
 import type { Shape } from '../shape';
-import { linkSymbol, star } from '../symbols';
+import { star } from '../symbols';
 import { fitsIn, numerals } from '../typesetting';
 import type { Column, TapeLayout } from './layout';
 import { countedLine } from './motion';
@@ -19,8 +20,6 @@ import { roleHeight } from './row_words';
 const LINE_PX = 2;
 const GAP = 0.35;
 const STAR = { share: 0.36, maxRadius: 0.42 };
-/** The width of the pause sign, which keeps "15 stalled" from reading as a count. */
-const SIGN_WIDTH = 0.75;
 /** Any closer, and the next column's high watermark would read as the word's count. */
 const BEFORE_NEXT_NUMBER = 0.7;
 const TAG_GAP_PX = 3;
@@ -57,7 +56,8 @@ export function waterShapes(placed: PlacedTape): Shape[] {
   const outOfSync = cells.filter(({ broker, isInIsr }) => !isInIsr && broker.state !== 'down');
   const tints = outOfSync.map(({ row }): Shape => ({ ...boxIn(row), part: 'out-of-sync', look: 'outOfSyncTint' }));
   const outlines = cells.flatMap(({ view, row, role, prospect }): Shape[] => {
-    const look = outlineLook(view, underMinIsr) ?? (prospect?.isCandidate && 'mayLead');
+    // Dashes stand for a fault, so a prospect gets them only where there is no room for its words.
+    const look = outlineLook(view, underMinIsr) ?? (column.isNarrow && prospect?.isCandidate && 'mayLead');
     if (!look) return [];
     const outline: Shape = { ...boxIn(row), part: 'outline', look };
     // A former leader may not have heard of the election yet. It keeps its dashed outline, but not the star.
@@ -98,22 +98,18 @@ export function footShapes({ plan: { frame }, layout, partition, column, tape }:
   const isBold = troubles.length > 0;
   const look = isBold ? 'fault' : 'accent';
   const y = bottom(foot) - height;
-  const room = column.width - (isStalled(partition) ? SIGN_WIDTH * em : 2);
+  const room = column.width - 2;
   const highWatermark = Math.min(tape.highWatermark, countedLine(tape, frame));
   const text = numerals(highWatermark).find(fitsIn(room, layout, isBold)) ?? '';
   const width = measure(text, small, isBold) + 1;
   const rect = { x: Math.max(column.x, column.line - width / 2), y, width, height };
   const shapes: Shape[] = [{ part: 'water-label', key: partition.name, rect, look, text, fontSize: small }];
 
-  const sign = isStalled(partition) ? SIGN_WIDTH * em : 0;
-  if (sign > 0) {
-    const paths = [{ d: linkSymbol('held', { x: 0, y: 0 }, em), look: 'faultStroke' } as const];
-    const place = { x: right(rect) + sign / 2, y: middle(rect).y, width: 1, height: 1 };
-    shapes.push({ part: 'stalled', key: partition.name, rect: place, paths });
-  }
-  const x = right(rect) + (sign > 0 ? sign + TAG_GAP_PX : GAP * em);
+  const x = right(rect) + TAG_GAP_PX;
   const margin = column === tapes.at(-1) ? 0 : BEFORE_NEXT_NUMBER * em;
-  const word = troubles.find(fitsIn(endOfWords(column, layout) - margin - x, layout, true));
+  // The dot keeps "15 stalled" from reading as a count.
+  const wordings = isBold ? [...troubles.map((trouble) => `· ${trouble}`), SYMBOLS.trouble] : [];
+  const word = wordings.find(fitsIn(endOfWords(column, layout) - margin - x, layout, true));
   if (word !== undefined) {
     const place = { x, y, width: measure(word, small, true), height };
     shapes.push({ part: 'stalled', key: partition.name, rect: place, look, text: word, fontSize: small });
