@@ -103,7 +103,12 @@ narration-links-of = to and from { NODE($node) }
 narration-all-links = across the cluster
 narration-cut = You cut the network { $link }.
 narration-cut-text = Neither side is notified. Nothing gets through until the link is restored.
-narration-heal = You healed the network { $link }.
+narration-heal = { $reconnected ->
+    [processes] You reconnected { NODE($nodes) }.
+    [link] You reconnected the link { $link }.
+    [all] You reconnected the whole cluster.
+   *[none] You restored the network { $link }.
+}
 narration-heal-text = The model delivers any waiting messages at once. Real TCP would wait for its next retransmission.
 narration-goes-on = Any waiting messages are now delivered, unless the link is also cut.
 narration-slow = { $by ->

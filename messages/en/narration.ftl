@@ -31,11 +31,18 @@ narration-single-copies = { $partitions ->
 }
 narration-awaited = { COUNT($brokers) ->
     [0] The controller is waiting for an eligible replica.
-   *[other] The controller is waiting for broker { JOIN($brokers, separator: " or ") }.
+   *[other] The controller is waiting for { narration-awaited-brokers }.
+}
+narration-awaited-brokers = { $needs_all ->
+    [true] brokers { AND($brokers) }
+   *[false] broker { JOIN($brokers, separator: " or ") }
 }
 narration-any-replica = { $is_running ->
     [true] Unclean elections are allowed, so the controller will elect a running replica at its next periodic check.
-   *[false] Unclean elections are allowed, so the controller will elect any replica that returns.
+   *[false] Unclean elections are allowed, so the controller will elect any replica that returns{ $has_offline_log ->
+        [true] , but not one whose log directory is offline.
+       *[false] { "." }
+    }
 }
 narration-election-pending = Broker { $broker }, the last known leader, is running again, but the controller may not
     hold an election until its next periodic check.
@@ -76,6 +83,7 @@ narration-others-keep-leaders = { $partitions ->
    *[other] Leadership is per partition, so the other { $partitions } keep their leaders.
 }
 narration-starts-lower = The new leader's high watermark starts at the last value it knew, but committed records are still safe.
+narration-stale-leader = Broker { $broker } doesn't know it was replaced, and still acts as the leader{ narration-of-partition }.
 narration-turn-to-it = { $has_followers ->
     [true] Followers and clients switch to the new leader.
    *[false] Clients switch to the new leader.
@@ -197,7 +205,10 @@ narration-wiped-why = { $by_power_loss ->
 
 narration-sets-out = Your record is on its way to the leader.
 narration-looks-for-leader = The producer is looking for the leader.
-narration-under-way = Record { $name } is being written.
+narration-under-way = { $is_acknowledged ->
+    [true] Record { $name } is acknowledged, and is being replicated.
+   *[false] Record { $name } is being written.
+}
 narration-not-written-yet = The leader doesn't have your record yet.
 narration-at-former-leader = Your record is stuck in a request to broker { $broker }, which isn't the leader.
 narration-sent-astray = Your record was sent to broker { $broker }, which is no longer the leader.
@@ -321,6 +332,13 @@ narration-duplicated-why = { SUBJECT($producer) } got no acknowledgement and ret
 narration-overtaken = Record { $name } is out of order in { $partition }, because record { $later } overtook it.
 narration-overtaken-why = A later batch was written first, and the leader doesn't check the order because
     { NODE($producer) } isn't idempotent.
+narration-overtaken-by-other = Record { $later } overtook record { $name }{ narration-in-partition }.
+narration-in-partition = { $partition ->
+    [none] { "" }
+   *[other] { " " }in { $partition }
+}
+narration-overtaken-by-other-why = Each acks value has its own producer, and Kafka doesn't order the records of different
+    producers.
 narration-sequence-not-checked = { SUBJECT($producer) } is idempotent, but the sequence number check didn't catch this batch.
 narration-refused = The write was rejected because too few replicas{ narration-of-partition } are in sync.
 narration-refused-why = acks=all requires { $needed } in-sync { $needed ->
@@ -432,6 +450,30 @@ narration-unacknowledged-lost = { $is_named ->
     }
 } never acknowledged.
 narration-being-lost = Records{ narration-for-partition } are being lost.
+narration-stale-unaware = Broker { $broker } doesn't know it was replaced{ narration-for-partition }.
+narration-stale-goes-on-losing = { $acks ->
+    [0] Every record it accepts is lost.
+   *[other] Every record it acknowledges is lost.
+}
+narration-stale-stepped-down = Broker { $broker } has learned of the election, and stepped down{ narration-for-partition }.
+narration-stale-must-truncate = What only broker { $broker } has is lost, and will be truncated.
+narration-stale-truncated = Broker { $broker } saw the newer epoch, and truncated { $is_named ->
+    [true] record { $name }{ $acks ->
+        [0] { "." }
+       *[other] , which it had acknowledged.
+    }
+   *[false] { $acks ->
+        [0] { n-records }.
+       *[other] { $records ->
+            [1] one acknowledged record.
+           *[other] { $records } acknowledged records.
+        }
+    }
+}
+narration-lost-without-waiting = { $records ->
+    [1] It was
+   *[other] They were
+} lost because acks={ $acks } doesn't wait for the followers, as acks=all does.
 narration-lost-because = { CAPITALIZE($because) }.
 narration-lost-differently = { $because ->
     [none] The records were lost in different ways.
@@ -581,6 +623,7 @@ narration-change-more = { $count ->
 narration-try-send = send one record
 narration-try-send-with = send one with acks={ $acks }
 narration-try-crash-now = crash the leader now
+narration-try-isolate = isolate the leader
 narration-try-start = start { NODE($nodes) } again
 narration-try-cut-follower = cut off a follower and send
 narration-try-crash-followers = { $is_last ->
@@ -631,8 +674,8 @@ narration-steady-sync = { $in_sync ->
     [true] and in sync
    *[false] but not yet in sync
 }
-narration-steady-not-eligible = Broker { $broker } may be missing records, so the controller is waiting for broker
-    { JOIN($brokers, separator: " or ") }.
+narration-steady-not-eligible = Broker { $broker } may be missing records, so the controller is waiting for
+    { narration-awaited-brokers }.
 narration-steady-new-leaders = { SPELLED($partitions) } partitions got new leaders.
 narration-steady-still-waiting = { $adverb ->
     [of-others] Other writes are still waiting.
@@ -646,7 +689,7 @@ narration-steady-partitions = { $partitions ->
 }
 narration-steady-waited = Writes waited up to { DURATION($wait) }.
 narration-steady-nothing-more-lost = Nothing more was lost.
-narration-steady-luck = With acks={ $acks }, that was down to luck.
+narration-steady-short-window = With acks={ $acks }, a record is at risk only for the short time until a follower fetches it.
 narration-steady-unknown-partitions = The producer doesn't know yet that the topic has gained
     { narration-steady-partitions }.
 narration-steady-stopped = The producer has stopped sending.
@@ -659,6 +702,10 @@ narration-lesson-fetched = { $followers ->
     [1] The follower has fetched it from the leader.
     [2] Both followers have fetched it from the leader.
    *[other] All { $followers } followers have fetched it from the leader.
+}
+narration-lesson-next-fetch-told = { $followers ->
+    [1] Its next fetch told the leader so.
+   *[other] Their next fetches told the leader so.
 }
 narration-lesson-waited = It waited { DURATION($wait) } for { broker-list }, which fell behind and no longer { COUNT($brokers) ->
     [1] counts
@@ -677,8 +724,8 @@ narration-lesson-no-push = { $were_empty ->
 }
 narration-lesson-crash-loses = If broker { $broker } crashes now, the record is lost.
 narration-lesson-unacknowledged = With acks=all, record { $name } isn't acknowledged while only broker { $broker } has it.
-narration-lesson-luck = Record { $name } survived, but that was luck.
-narration-lesson-luck-why = It had already left broker { $broker }, because a fetch happened to ask for it in time.
+narration-lesson-survived = Record { $name } survived, because the window for losing it is short.
+narration-lesson-survived-why = It had already left broker { $broker } in the response to a follower's fetch.
 narration-lesson-nothing-lost = { $is_contrast ->
     [true] Nothing was lost this time.
    *[false] Nothing was lost.

@@ -316,8 +316,8 @@ fix-restart-them = { COUNT($nodes) ->
 }
 fix-start-it = start it again
 fix-reconnect = reconnect { NODE($nodes) }
-fix-heal = heal the link between { $ends }
-fix-heal-it = heal the link
+fix-heal = reconnect the link between { $ends }
+fix-heal-it = reconnect the link
 fix-release = release the messages between { $ends }
 fix-release-them = release the messages
 fix-slow-link = remove the delay between { $ends }

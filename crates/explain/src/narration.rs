@@ -31,6 +31,7 @@ mod restart;
 mod safety_rule;
 mod sent_record;
 mod situation;
+mod stale_leader;
 mod suggestion;
 mod tour;
 mod traffic;
@@ -42,7 +43,7 @@ use serde::Serialize;
 use view::session::SessionView;
 use view::timeline::subjects::Subjects;
 
-use self::claim::{Claim, Loss, Statement};
+use self::claim::{Claim, Loss, StaleLeader, Statement};
 use self::compose::{Caption, compose};
 use self::fact::{Fact, Role};
 pub use self::situation::Audience;
@@ -90,6 +91,11 @@ pub struct Narration {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub wait: Option<NarratedWait>,
+    /// The headline and the text to show instead during playback, which then need not stop for this caption.
+    /// @internal
+    #[serde(rename = "whilePlaying", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub while_playing: Option<(Vec<Message>, Vec<Message>)>,
 }
 
 impl Narration {
@@ -117,19 +123,32 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
     let awaited = if audience == Audience::Page { wait::read(view) } else { None };
     let situation = &Situation { awaited, ..Situation::read(view, audience)? };
     let urgent = suggestion::urgent(situation);
-    let is_hurried = urgent.is_none() && pace::is_repeated_record(situation);
-    let facts = facts(situation, is_hurried);
+    let mut facts = facts(situation);
+    // A first send is slow enough to pause and step through, so only playback passes over its stations.
+    let is_healthy = urgent.is_none() && pace::is_healthy_send(situation);
+    let is_hurried = is_healthy && pace::is_repeated_send(situation);
+    let is_only_news = !facts.iter().any(Fact::is_owed);
+    let mut while_playing = None;
+    if let Some(station) = facts.iter_mut().find(|it| is_healthy && it.role == Role::Outcome)
+        && let Some(under_way) = pace::under_way(situation, station)
+    {
+        if is_hurried {
+            *station = under_way;
+        } else if is_only_news {
+            while_playing = Some((vec![under_way.says.message], messages(&under_way.why)));
+        }
+    }
     let is_about_record = facts.iter().any(|it| it.role == Role::Outcome && matches!(it.says.claim, Claim::Record(_)));
     let forecast = wait::forecast(situation, &facts);
     let Caption { headline, text, mut subjects, partition } = compose(facts, forecast);
 
     subjects.signs.extend(rack::sign(situation));
     headline.iter().chain(&text).for_each(|it| add_subjects_of(&it.message, &mut subjects));
-    let messages = |all: &[Statement]| Vec::from_iter(all.iter().map(|it| it.message.clone()));
+    let is_ongoing = |it: &Statement| [Loss::BeingLost.into(), StaleLeader::GoesOnLosing.into()].contains(&it.claim);
     Some(Narration {
         headline: messages(&headline),
         text: messages(&text),
-        is_loss_ongoing: headline.iter().any(|it| it.claim == Loss::BeingLost.into()),
+        is_loss_ongoing: headline.iter().any(is_ongoing),
         statements: [headline, text].concat(),
         subjects,
         // Steady sending shows the whole cluster.
@@ -140,13 +159,22 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
         urgent,
         is_queueing: pace::is_queueing(situation),
         wait: wait::for_playback(situation),
+        while_playing,
     })
 }
 
+fn messages(statements: &[Statement]) -> Vec<Message> {
+    statements.iter().map(|it| it.message.clone()).collect()
+}
+
 /// All that is worth saying. Of two facts with the same role, the more important comes first.
-fn facts(situation: &Situation<'_>, is_hurried: bool) -> Vec<Fact> {
+fn facts(situation: &Situation<'_>) -> Vec<Fact> {
+    let (loss, truncation) = match stale_leader::gave_way(situation) {
+        Some(both) => (Some(both), None),
+        None => (loss::lost(situation), removal::truncation(situation)),
+    };
     let harms = [
-        loss::lost(situation),
+        loss,
         loss::restored(situation),
         record::harm(situation),
         application::readable(situation),
@@ -155,11 +183,12 @@ fn facts(situation: &Situation<'_>, is_hurried: bool) -> Vec<Fact> {
         raft::halt(situation),
         misplaced::duplicates(situation),
         misplaced::overtaking(situation),
-        removal::truncation(situation),
+        misplaced::overtaking_by_other_producer(situation),
+        truncation,
         removal::wipe(situation),
     ];
     let mut facts = Vec::from_iter(harms.into_iter().flatten());
-    facts.extend(outcome(situation, &facts, is_hurried));
+    facts.extend(outcome(situation, &facts));
     let mut outages = outage::facts(situation, &facts);
     outages.extend(traffic::unprotected(situation, &facts));
     let asides = asides(situation, facts.iter().find(|it| it.role == Role::Outcome));
@@ -170,13 +199,13 @@ fn facts(situation: &Situation<'_>, is_hurried: bool) -> Vec<Fact> {
 
 /// What the act has led to: for an act on a client, what that client does. Otherwise the election, or else the newest
 /// change of an ISR, or else the act itself.
-fn outcome(situation: &Situation<'_>, harms: &[Fact], is_hurried: bool) -> Option<Fact> {
+fn outcome(situation: &Situation<'_>, harms: &[Fact]) -> Option<Fact> {
     let is_roll = matches!(situation.command(), Command::Roll { .. });
     lesson::end_of_tour(situation)
         .or_else(|| txn::outcome(situation))
         .or_else(|| group::outcome(situation))
         .or_else(|| lesson::recovery(situation))
-        .or_else(|| record::outcome(situation, is_hurried))
+        .or_else(|| record::outcome(situation))
         .or_else(|| raft::without_controller(situation))
         .or_else(|| capacity::recovery(situation))
         // A broker's return is newer than the election at its shutdown.

@@ -190,6 +190,7 @@ claims! {
         OthersKeepLeaders = "narration-others-keep-leaders",
         SessionRuns = "narration-session-runs",
         ShorterLogWon = "narration-shorter-log-won",
+        StaleLeader = "narration-stale-leader",
         StartsLower = "narration-starts-lower",
         TooFew = "narration-too-few",
         TurnToIt = "narration-turn-to-it",
@@ -287,6 +288,7 @@ claims! {
         LostDifferently = "narration-lost-differently",
         LostInAll = "problem-lost-in-all",
         LostToLastKnown = "narration-lost-to-last-known",
+        LostWithoutWaiting = "narration-lost-without-waiting",
         LostWithRuleOff = "narration-lost-with-rule-off",
         MoreLost = "problem-more-lost",
         NeverFindsOut = "narration-never-finds-out",
@@ -297,6 +299,14 @@ claims! {
         RecordsLost = "narration-records-lost",
         Restored = "narration-restored",
         UnacknowledgedLost = "narration-unacknowledged-lost",
+    }
+    /// What a leader that was replaced without knowing it does to the records that it accepts.
+    StaleLeader {
+        GoesOnLosing = "narration-stale-goes-on-losing",
+        MustTruncate = "narration-stale-must-truncate",
+        SteppedDown = "narration-stale-stepped-down",
+        TruncatedLost = "narration-stale-truncated",
+        Unaware = "narration-stale-unaware",
     }
     /// Records that have gone from a log.
     Removal {
@@ -314,6 +324,8 @@ claims! {
         Duplicated = "narration-duplicated",
         DuplicatedWhy = "narration-duplicated-why",
         Overtaken = "narration-overtaken",
+        OvertakenByOther = "narration-overtaken-by-other",
+        OvertakenByOtherWhy = "narration-overtaken-by-other-why",
         OvertakenWhy = "narration-overtaken-why",
         SequenceNotChecked = "narration-sequence-not-checked",
     }
@@ -328,8 +340,8 @@ claims! {
     /// Steady sending.
     Traffic {
         Acks = "narration-steady-acks",
-        Luck = "narration-steady-luck",
         Sending = "narration-steady",
+        ShortWindow = "narration-steady-short-window",
         StillWaiting = "narration-steady-still-waiting",
         UnknownPartitions = "narration-steady-unknown-partitions",
         Unprotected = "narration-steady-unprotected",
@@ -339,14 +351,15 @@ claims! {
     Lesson {
         Fetched = "narration-lesson-fetched",
         LeadsLater = "narration-lesson-leads-later",
-        Lucky = "narration-lesson-luck",
-        LuckyWhy = "narration-lesson-luck-why",
+        NextFetchTold = "narration-lesson-next-fetch-told",
         NothingLostNow = "narration-lesson-nothing-lost",
         OneNewLeader = "narration-lesson-one-new-leader",
         Price = "narration-lesson-traffic",
         Recovered = "narration-lesson-recovered",
         Retried = "narration-lesson-retried",
         RetriedWhy = "narration-lesson-retried-why",
+        Survived = "narration-lesson-survived",
+        SurvivedWhy = "narration-lesson-survived-why",
         TourEnd = "narration-tour-end",
         Waited = "narration-lesson-waited",
     }

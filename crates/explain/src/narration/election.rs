@@ -9,36 +9,51 @@ use scenario::free_play::is_free_play;
 use scenario::language::command::Command;
 use scenario::language::sign::Sign::Preferred;
 use simulation::ground_truth::LossCause;
+use view::board::succession::{AwaitedBrokers, awaited_brokers};
 use view::board::{PartitionView, ReplicaRole};
 use view::event::consequence::{Kind, Reason};
 use view::record::state::SendState;
 
 use super::claim::{Partition, Statement};
 use super::fact::Fact;
-use super::lesson;
 use super::situation::{Situation, broker_of};
+use super::{lesson, stale_leader};
 use crate::message::acks_of;
 use crate::problem::is_internal;
 
 /// The brokers that may become the leader of a partition that has none.
-pub fn awaited(PartitionRegistration { isr, elr, last_known_elr, .. }: &PartitionRegistration) -> &[BrokerId] {
+pub fn eligible(PartitionRegistration { isr, elr, last_known_elr, .. }: &PartitionRegistration) -> &[BrokerId] {
     // Without the ELR feature, the last member stays in the ISR.
     [isr, elr, last_known_elr].into_iter().find(|brokers| !brokers.is_empty()).unwrap_or(isr)
 }
 
+/// Whose return the controller is waiting for. With `passed_over`, it also says why that broker's wasn't enough.
+pub fn awaited(situation: &Situation<'_>, id: TopicPartition, passed_over: Option<BrokerId>) -> Option<Statement> {
+    let AwaitedBrokers { brokers, needs_all } = awaited_brokers(situation.cluster(), id)?;
+    let (broker, brokers) = (passed_over.filter(|_| !brokers.is_empty()), view::name::numbers(&brokers));
+    Some(match broker {
+        Some(BrokerId(broker)) => say!(Restart::NotEligible, broker, brokers, needs_all),
+        None => say!(Partition::Awaited, brokers, needs_all),
+    })
+}
+
 /// What will give a partition a leader, if the controller isn't waiting for the `awaited` brokers. Either it may elect
 /// any replica, or the last known leader was unfenced before it could be elected, and nothing has triggered the election
-/// since. Source: PartitionChangeBuilder.electAnyLeader.
+/// since. No election chooses a replica whose log directory is offline.
+/// Source: PartitionChangeBuilder.electAnyLeader, ReplicationControlManager.LeaderAcceptor.
 pub fn pending(situation: &Situation<'_>, id: TopicPartition) -> Option<Statement> {
     let cluster = situation.cluster();
     let (image, record) = (cluster.metadata()?, cluster.registration(id)?);
-    let is_active = |broker: &BrokerId| image.is_active(*broker) && !situation.is_down(broker.0);
+    let has_log = |broker: &BrokerId| !record.in_lost_directory.contains(broker);
+    let is_ready = |broker: &BrokerId| image.is_active(*broker) && !situation.is_down(broker.0) && has_log(broker);
     match record.last_known_elr.first() {
-        Some(broker) if record.isr.is_empty() && record.elr.is_empty() && is_active(broker) => {
+        Some(broker) if record.isr.is_empty() && record.elr.is_empty() && is_ready(broker) => {
             Some(say!(Partition::ElectionPending, broker = broker.0))
         }
-        _ if elects_uncleanly(image, &cluster.rules, id.topic) => {
-            Some(say!(Partition::AnyReplica, is_running = record.replicas.iter().any(is_active)))
+        _ if elects_uncleanly(image, &cluster.rules, id.topic) && record.replicas.iter().any(has_log) => {
+            let (is_running, has_offline_log) =
+                (record.replicas.iter().any(is_ready), !record.replicas.iter().all(has_log));
+            Some(say!(Partition::AnyReplica, is_running, has_offline_log))
         }
         _ => None,
     }
@@ -100,6 +115,7 @@ pub fn outcome(situation: &Situation<'_>, of_internal_topics: bool) -> Option<Fa
             let says = say!(Partition::NewLeaders, partitions);
             Fact::outcome(says)
                 .because(is_unclean.then(|| say!(Partition::ElectedUnclean)))
+                .because(elections.keys().find_map(|id| stale_leader::after_election(situation, *id)))
                 .because(nothing_lost)
                 .because(elections.keys().find_map(|id| Some(shorter_log(situation, *id)?.0)))
         }
@@ -130,12 +146,13 @@ fn of_partition(situation: &Situation<'_>, id: TopicPartition, reason: &Reason, 
     let is_lower = cluster.acting_leader(id).is_some_and(|(_, it)| Some(it.high_watermark) < committed);
     let is_routine = unusual.is_none() && situation.steady.is_none();
     let starts_lower = (is_routine && is_lower && !kept.is_empty()).then(|| say!(Partition::StartsLower));
-    let others = if is_routine { others_keep_leaders(situation, id) } else { None };
+    let stale_leader = stale_leader::after_election(situation, id);
+    let others = if is_routine && stale_leader.is_none() { others_keep_leaders(situation, id) } else { None };
     let lesson = lesson::of_election(situation, id, &says, others.as_ref(), starts_lower.as_ref());
     let rule = Some(say!(Partition::TurnToIt, has_followers = record.replicas.len() > 1));
     let fact = Fact { lesson, rule, ..Fact::outcome(says) }
         .because(unusual.or_else(|| Some(shorter_log(situation, id)?.0)))
-        .because(others)
+        .because(stale_leader.or(others))
         .because(kept);
     Some(fact.because(starts_lower).with_signs(if *reason == Reason::Preferred { &[Preferred] } else { &[] }))
 }
@@ -153,13 +170,13 @@ fn nothing_lost(situation: &Situation<'_>, partitions: &[TopicPartition]) -> Vec
         return Vec::new();
     }
     let is_crash = matches!(situation.command(), Command::Crash(_) | Command::PowerLoss(_));
-    let lucky = situation.steady.filter(|sender| is_crash && sender.acks != Acks::All);
+    let at_risk = situation.steady.filter(|sender| is_crash && sender.acks != Acks::All);
     let says = match situation.problems.loss() {
         None => say!(Loss::NothingLost),
         Some(_) => say!(Loss::NothingMoreLost),
     };
-    let luck = lucky.map(|sender| say!(Traffic::Luck, acks = acks_of(sender.acks)));
-    [says].into_iter().chain(luck).collect()
+    let window = at_risk.map(|sender| say!(Traffic::ShortWindow, acks = acks_of(sender.acks)));
+    [says].into_iter().chain(window).collect()
 }
 
 /// After one election among several partitions, a sentence that says that the others have kept their leaders.

@@ -36,14 +36,18 @@ pub fn of_safe_record(situation: &Situation<'_>, safe: &Fact) -> Option<Lesson> 
     let lagged = situation.since(Kind::LeftIsr, id).filter(|it| matches!(it.reason, Reason::Lagged(_)));
     let lagged = lagged.filter(|it| it.position <= step).filter_map(broker_of);
     let brokers = Vec::from_iter(lagged.filter(|broker| !partition.isr.contains(broker)));
-    let lesson = if wait > LONG_WAIT && !brokers.is_empty() {
-        say!(Lesson::Waited, wait = in_seconds(wait.0), brokers)
+    let (lesson, detail) = if wait > LONG_WAIT && !brokers.is_empty() {
+        (say!(Lesson::Waited, wait = in_seconds(wait.0), brokers), None)
     } else if partition.assigned.iter().all(|broker| record.holders.contains(broker)) {
-        say!(Lesson::Fetched, followers = partition.assigned.len() - 1)
+        let followers = partition.assigned.len() - 1;
+        // The leader doesn't wait to hear from a follower outside the ISR.
+        let have_all_told = partition.isr.len() == partition.assigned.len();
+        (say!(Lesson::Fetched, followers), have_all_told.then(|| say!(Lesson::NextFetchTold, followers)))
     } else {
         return None;
     };
-    Some(Lesson { headline: vec![safe.says.clone(), lesson], why: safe.why.clone() })
+    let why = detail.into_iter().chain(safe.why.clone()).collect();
+    Some(Lesson { headline: vec![safe.says.clone(), lesson], why })
 }
 
 /// For an election in one partition: what became of the user's record, or else that the others weren't affected.
@@ -64,7 +68,7 @@ pub fn of_election(
         let headline = vec![say!(Lesson::NothingLostNow, is_contrast), retried];
         Some(Lesson { headline, why: vec![elected.clone(), detail] })
     };
-    record.and_then(|record| luck(situation, record, elected).or_else(|| retry(record))).or_else(|| {
+    record.and_then(|record| survival(situation, record, elected).or_else(|| retry(record))).or_else(|| {
         let mut others = situation.user_partitions().into_iter().filter(|(other, _)| *other != id);
         let is_first = situation.has_lessons() && others.all(|(_, it)| it.leader.as_ref() == it.replicas.first());
         let why = vec![elected.clone(), others_keep_leaders.filter(|_| is_first)?.clone()];
@@ -74,15 +78,15 @@ pub fn of_election(
 }
 
 /// The leader failed before it had committed a record that didn't wait for the followers, but the next one has it.
-fn luck(situation: &Situation<'_>, record: &SentRecord, elected: &Statement) -> Option<Lesson> {
+fn survival(situation: &Situation<'_>, record: &SentRecord, elected: &Statement) -> Option<Lesson> {
     let append = appends(record.batch.as_ref()?).next_back().filter(|it| it.step <= situation.act.from.position)?;
-    let is_lucky = matches!(situation.command(), Command::Crash(_) | Command::PowerLoss(_))
+    let has_survived = matches!(situation.command(), Command::Crash(_) | Command::PowerLoss(_))
         && situation.names_broker(append.broker.0)
         && record.acks != Acks::All
         && record.was_open_at_act(situation)
         && matches!(record.state, SendState::Acknowledged(Storage::Committed | Storage::Uncommitted { .. }));
-    let why = vec![say!(Lesson::LuckyWhy, broker = append.broker.0), elected.clone()];
-    is_lucky.then(|| Lesson { headline: vec![say!(Lesson::Lucky, name = record.name)], why })
+    let why = vec![say!(Lesson::SurvivedWhy, broker = append.broker.0), elected.clone()];
+    has_survived.then(|| Lesson { headline: vec![say!(Lesson::Survived, name = record.name)], why })
 }
 
 /// Followers have brought the ISR back to its minimum size, and the record that had to wait for them is safe.

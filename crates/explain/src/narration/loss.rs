@@ -16,10 +16,10 @@ use view::name;
 use view::problem::loss::{self, Loss};
 use view::problem::{Problem, ProblemKind};
 
-use super::claim::{Claim, Shared, Statement};
+use super::claim::{self, Claim, Shared, Statement};
 use super::fact::{Fact, Lesson, Role};
 use super::situation::Situation;
-use super::{election, removal};
+use super::{election, removal, stale_leader};
 use crate::message::{acks_arg, acks_of};
 use crate::problem::{self, silence};
 
@@ -71,7 +71,11 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
     let unaware =
         acks.map(|it| say!(Loss::NeverFindsOut, acks = if is_to_blame { acks_of(it) } else { acks_arg("several") }));
     let lesson = if situation.has_lessons() { unaware.clone() } else { None };
-    let lesson = lesson.map(|unaware| Lesson { headline: vec![says.clone(), unaware], why: why.clone() });
+    let lesson = lesson.map(|unaware| {
+        let is_ongoing = says.claim == claim::Loss::BeingLost.into();
+        let of_stale_leader = is_ongoing.then(|| stale_leader::of_ongoing_loss(situation, newest, &unaware)).flatten();
+        of_stale_leader.unwrap_or_else(|| Lesson { headline: vec![says.clone(), unaware], why: why.clone() })
+    });
     Some(Fact { why, lesson, partition: name, keeps_text: true, ..Fact::new(Role::Harm, says) }.because(unaware))
 }
 

@@ -2,6 +2,7 @@
 //! last thing that a user or a story did to the cluster.
 
 use replication::base::id::NodeId;
+use scenario::free_play::is_free_play;
 use view::event::consequence::finds_all_misplaced;
 use view::ledger::misplaced::{Misplaced, is_numbered};
 use view::name;
@@ -10,6 +11,9 @@ use super::claim::Statement;
 use super::fact::{Fact, Role, grouped};
 use super::situation::Situation;
 use crate::Message;
+
+/// The order of different producers' records is checked among this many of each one's newest batches.
+const COMPARED_BATCHES: usize = 16;
 
 /// One sentence for each partition with duplicates, then one for each partition with overtaken records.
 pub fn sentences(situation: &Situation<'_>) -> Vec<Message> {
@@ -40,6 +44,34 @@ pub fn overtaking(situation: &Situation<'_>) -> Option<Fact> {
     };
     let fact = Fact::new(Role::Harm, overtaken(situation, &all)?).because([why]);
     Some(Fact { partition: summary(situation, &all).0, ..fact })
+}
+
+/// That a record has been appended since the act, behind one that was sent later with another acks. Kafka has done
+/// nothing wrong, but free play draws its producers as one.
+pub fn overtaking_by_other_producer(situation: &Situation<'_>) -> Option<Fact> {
+    if situation.has_tape() || !is_free_play(situation.session) {
+        return None;
+    }
+    let (truth, mut appended) = (&situation.world().truth, Vec::new());
+    for batches in truth.senders.values().map(|sender| &sender.batches) {
+        for batch in batches.range(batches.len().saturating_sub(COMPARED_BATCHES)..batches.len()) {
+            let append = situation.ledger.appends_at_leader(&batch).next().map(|(append, _)| *append);
+            let sent_at = truth.record(batch.first).map(|(record, _)| record.sent_at);
+            appended.extend(append.zip(sent_at).map(|(append, sent_at)| (batch.into_owned(), append, sent_at)));
+        }
+    }
+    let mut new = appended.iter().filter(|(_, append, _)| append.step > situation.act.from.position);
+    let (overtaken, later) = new.find_map(|(batch, append, sent_at)| {
+        let (later, ..) = appended.iter().find(|(other, its_append, its_send)| {
+            (other.partition == batch.partition && other.acks != batch.acks)
+                && (its_send > sent_at && its_append.base_offset < append.base_offset)
+        })?;
+        Some((batch, later))
+    })?;
+    let partition = situation.partition_name(overtaken.partition?);
+    let (name, later) = (situation.name_of(overtaken.first), situation.name_of(later.first));
+    let says = say!(Misplacement::OvertakenByOther, name, later, partition = situation.name_if_needed(&partition));
+    Some(Fact::new(Role::Harm, says).because([say!(Misplacement::OvertakenByOtherWhy)]).in_partition(&partition))
 }
 
 /// Why the leader accepted a batch again.

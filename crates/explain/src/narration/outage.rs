@@ -11,14 +11,14 @@ use scenario::language::sign::Sign::{Controller, Isr};
 use simulation::cluster::End;
 use simulation::world::World;
 use view::board::ProcessState;
-use view::event::consequence::Kind::{Created, Elected, Leaderless, LeftIsr};
+use view::event::consequence::Kind::{Created, Elected, JoinedIsr, Leaderless, LeftIsr};
 use view::name;
 use view::problem::Problem;
 use view::problem::ProblemKind::{self, *};
 use view::problem::fault::{Fault, FaultKind};
 use view::problem::wait::Obstacle;
 
-use super::claim::{Act, Claim, Partition, Quorum, Record, Shared, Statement};
+use super::claim::{Act, Claim, Partition, Quorum, Record, Restart, Shared, Statement, Traffic};
 use super::fact::{Fact, Lesson, Role};
 use super::situation::Situation;
 use super::{election, isr, placement, rack, wait};
@@ -48,6 +48,7 @@ pub fn facts(situation: &Situation<'_>, earlier: &[Fact]) -> Vec<Fact> {
                 worse.extend((problem.obstacle() != Some(Obstacle::TooFewReplicas)).then_some(Cow::Borrowed(problem)))
             }
             (_, true) => passing = passing.or(Some(problem)),
+            _ if outcome.is_some_and(|it| is_old_news(situation, it, problem)) => worse.push(Cow::Borrowed(problem)),
             _ => {
                 let problem = with_other_waits(situation, problem, &worse);
                 all.push(fact(situation, &problem, outcome, has_harm));
@@ -62,6 +63,7 @@ pub fn facts(situation: &Situation<'_>, earlier: &[Fact]) -> Vec<Fact> {
     // Beside another outage, that writes are waiting is no news.
     if all.is_empty()
         && let Some(problem) = passing
+        && outcome.is_none_or(|it| has_cleared_the_way(situation, it))
     {
         let says = say!(Traffic::StillWaiting, adverb = whose_wait(situation, problem));
         let role = if has_harm { Role::Aside } else { Role::Secondary };
@@ -72,6 +74,32 @@ pub fn facts(situation: &Situation<'_>, earlier: &[Fact]) -> Vec<Fact> {
         all.extend(lesser.map(|it| Fact { role: Role::Health, ..fact(situation, it, None, has_harm) }));
     }
     all
+}
+
+/// Whether the reader has been reminded already that too few replicas are in sync, or that this keeps another producer
+/// waiting. The reminder goes with the opening caption of the first act after the problem began. From then on, the
+/// picture shows it.
+fn is_old_news(situation: &Situation<'_>, outcome: &Fact, problem: &Problem) -> bool {
+    let holds_up_others =
+        problem.obstacle() == Some(Obstacle::TooFewReplicas) && whose_wait(situation, problem).is_some();
+    let previous_press = situation.acts.newest_first().find(|act| act.from.time < situation.act.from.time);
+    let is_opening = matches!(
+        outcome.says.claim,
+        Claim::Act(_)
+            | Claim::Restart(Restart::Back | Restart::AreBack)
+            | Claim::Record(Record::LooksForLeader | Record::SetsOut)
+            | Claim::Traffic(Traffic::Acks)
+    );
+    (problem.kind == UnderMinIsr || holds_up_others)
+        && predates_act(situation, problem)
+        && (!is_opening || previous_press.is_some_and(|act| act.from.time > problem.since.0))
+}
+
+/// Whether the outcome is the election or the change of an ISR that will end a wait. Only that caption has to say that
+/// the writes haven't caught up with it yet.
+fn has_cleared_the_way(situation: &Situation<'_>, outcome: &Fact) -> bool {
+    !matches!(outcome.says.claim, Claim::Record(_) | Claim::Act(_))
+        && situation.consequences.iter().any(|it| matches!(it.kind, Elected | JoinedIsr | LeftIsr))
 }
 
 /// A caption has one sentence about waiting writes, so that must count the partitions with other obstacles too. A wait
@@ -167,8 +195,12 @@ pub fn is_aftermath(problem: &Problem) -> bool {
 
 /// Whether a leader has been elected so recently that producers may not know it yet.
 pub fn is_switching(world: &World) -> bool {
+    has_elected_within(world, SWITCH_TIME)
+}
+
+pub fn has_elected_within(world: &World, time: Micros) -> bool {
     let mut elections = world.truth.partitions.values().filter_map(|partition| partition.leaderships.last());
-    elections.any(|it| it.leader.is_some() && world.cluster.now.since(it.at) < SWITCH_TIME)
+    elections.any(|it| it.leader.is_some() && world.cluster.now.since(it.at) < time)
 }
 
 fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>, has_harm: bool) -> Fact {
@@ -221,10 +253,15 @@ fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>, ha
     Fact { why, lesson, waits, partition: name, ..Fact::new(Role::Outage, says) }.with_signs(signs)
 }
 
-/// A problem is dated by its oldest fault or record, but an election or a smaller ISR since then makes it a new one.
+/// A problem is dated by its oldest fault or record, but an election, a smaller ISR or a higher minimum since then makes it
+/// a new one.
 fn predates_act(situation: &Situation<'_>, problem: &Problem) -> bool {
     let all = situation.consequences.iter().filter(|it| matches!(it.kind, Created | Elected | Leaderless | LeftIsr));
+    let has_higher_minimum = |id: &TopicPartition| {
+        situation.world().truth.partitions.get(id).is_some_and(|it| it.min_isr_raised_in > situation.act.from.position)
+    };
     problem.since.0 <= situation.act.from.time
+        && !problem.partitions.iter().any(has_higher_minimum)
         && !problem.causes.iter().any(|it| situation.has_caused(it))
         && !all.filter_map(|it| it.partition).any(|id| problem.partitions.contains(&id))
 }
@@ -262,8 +299,9 @@ fn reasons(situation: &Situation<'_>, problem: &Problem, only: Option<TopicParti
         (Offline, Some(it)) if it.isr.is_empty() && !it.elr.is_empty() && it.elr.iter().all(will_leave_elr) => {
             vec![say!(Partition::ElrCrashed, brokers = name::numbers(&it.elr)), say!(Rule::LastKnownLeaderRule)]
         }
-        (Offline, Some(it)) => {
-            vec![say!(Rule::LeaderlessWhy), say!(Partition::Awaited, brokers = name::numbers(election::awaited(it)))]
+        (Offline, Some(_)) => {
+            let awaited = only.and_then(|id| election::awaited(situation, id, None));
+            [say!(Rule::LeaderlessWhy)].into_iter().chain(awaited).collect()
         }
         (DeadLeader, _) if !situation.has_controller() => vec![say!(Partition::NoController)],
         (DeadLeader, Some(it)) if !situation.has_timer() && it.leader.is_some_and(|it| situation.is_down(it.0)) => {

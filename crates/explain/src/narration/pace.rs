@@ -1,6 +1,7 @@
-//! Which acts of free play need not be watched closely: a record like an earlier one, while nothing holds it up, and
-//! the few milliseconds of an administrator's request.
+//! Which acts of free play need not be read closely: a record that nothing holds up, and the few milliseconds of an
+//! administrator's request.
 
+use replication::base::config::Acks;
 use scenario::free_play::is_free_play;
 use scenario::language::command::Command;
 use scenario::runner::ExecutedLine;
@@ -10,6 +11,7 @@ use view::record::state::{SendState, Storage};
 use super::claim::{Claim, Record, Statement};
 use super::fact::Fact;
 use super::situation::Situation;
+use crate::message::acks_of;
 
 /// A healthy record is safe and answered within this time (µs), also if its producer has to look up the leader first.
 const USUAL_RECORD_MICROS: u64 = 1_500_000;
@@ -30,25 +32,41 @@ pub fn is_queueing(situation: &Situation<'_>) -> bool {
         && !board.partitions.iter().any(|partition| partition.under_min_isr)
 }
 
-/// Whether this is a station of a record that nothing holds up. Those pass too quickly to be read.
-pub fn is_usual(station: &Fact) -> bool {
+/// The one caption for all stations of a healthy send, which pass too quickly to be read. `None` if the `station` isn't
+/// one of the usual ones.
+pub fn under_way(situation: &Situation<'_>, station: &Fact) -> Option<Fact> {
     use Record::*;
     let is_routine = |it: &Statement| {
-        matches!(it.claim, Claim::Record(WaitsFor | LeftInResponse | WaitsForFollowers | DoneWithoutCopy | NoPush))
+        matches!(
+            it.claim,
+            Claim::Record(WaitsFor | LeftInResponse | WaitsForFollowers | AnswersAtOnce | DoneWithoutCopy | NoPush)
+        )
     };
-    matches!(
+    let is_usual = matches!(
         station.says.claim,
         Claim::Record(LooksForLeader | SetsOut | Holders | OnlyCopy | WaitsAtLeader | HasLeft | Replicating)
-    ) && station.why.iter().all(is_routine)
+    ) && station.why.iter().all(is_routine);
+    let record = situation.record.as_ref().filter(|_| is_usual)?;
+    // With acks=0, a record counts as acknowledged before it is written.
+    let is_acknowledged = record.acks == Acks::Leader && record.state.is_acknowledged();
+    let fact = Fact::outcome(say!(Record::UnderWay, name = record.name, is_acknowledged));
+    Some(
+        Fact { partition: station.partition.clone(), ..fact }
+            .because([say!(Record::WaitsFor, acks = acks_of(record.acks))]),
+    )
 }
 
-/// Whether the act has sent a record that is still under way, and the user has sent one with the same acks before.
-pub fn is_repeated_record(situation: &Situation<'_>) -> bool {
-    let single_send = |act: &ExecutedLine| match &act.line.command {
+/// The acks of an act that sends one record.
+fn single_send(act: &ExecutedLine) -> Option<Acks> {
+    match &act.line.command {
         Command::Produce(produce) if produce.records.count == 1 => Some(produce.config.acks),
         _ => None,
-    };
-    let (Some(acks), Some(record)) = (single_send(situation.act), &situation.record) else { return false };
+    }
+}
+
+/// Whether the act has sent a record that is still under way, and that nothing holds up.
+pub fn is_healthy_send(situation: &Situation<'_>) -> bool {
+    let (Some(_), Some(record)) = (single_send(situation.act), &situation.record) else { return false };
     let is_under_way =
         !matches!(record.state, SendState::Acknowledged(Storage::Committed) | SendState::Failed(Storage::Committed));
     let partition = record.partition.as_ref().and_then(|name| situation.partition(name));
@@ -62,5 +80,9 @@ pub fn is_repeated_record(situation: &Situation<'_>) -> bool {
         && is_healthy
         && is_direct
         && situation.micros_since_act() < USUAL_RECORD_MICROS
-        && situation.acts.newest_first().skip(1).any(|earlier| single_send(earlier) == Some(acks))
+}
+
+/// Whether the user has sent a record with the same acks before this one.
+pub fn is_repeated_send(situation: &Situation<'_>) -> bool {
+    situation.acts.newest_first().skip(1).any(|earlier| single_send(earlier) == single_send(situation.act))
 }

@@ -21,7 +21,7 @@ use super::claim::{Claim, Record};
 use super::fact::{Fact, Role};
 use super::sent_record::SentRecord;
 use super::situation::Situation;
-use super::{isr, lesson, misplaced, pace, placement};
+use super::{isr, lesson, misplaced, placement};
 use crate::message::acks_of;
 
 /// From this delay per append (µs) on, a disk is named as the cause of a wait at once.
@@ -56,8 +56,8 @@ pub fn harm(situation: &Situation<'_>) -> Option<Fact> {
     Some(Fact { partition: record.partition.clone(), ..fact }.with_signs(&[Producer]))
 }
 
-/// The record's journey, which is told only after its send. If that `is_hurried`, its usual stations share a caption.
-pub fn outcome(situation: &Situation<'_>, is_hurried: bool) -> Option<Fact> {
+/// The record's journey, which is told only after its send.
+pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
     let record = situation.just_sent().filter(|it| it.copies_at_leader <= 1)?;
     let partition = match &record.partition {
         // Its topic may have been deleted.
@@ -102,9 +102,6 @@ pub fn outcome(situation: &Situation<'_>, is_hurried: bool) -> Option<Fact> {
     let fact = match &situation.awaited {
         Some(Awaited { effect: Effect::Failed(all), timer: Some(_), .. }) if is_place && all.contains(&record.id) => {
             Fact { says: say!(Record::Stuck, name), keeps_text: true, ..station }
-        }
-        _ if is_hurried && pace::is_usual(&station) => {
-            Fact::outcome(say!(Record::UnderWay, name)).because([say!(Record::WaitsFor, acks)])
         }
         _ => station,
     };

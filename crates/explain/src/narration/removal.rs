@@ -17,18 +17,18 @@ use super::situation::Situation;
 use crate::problem::{is_internal, with_whole_racks};
 
 /// The removals of one sort, as far as a sentence names them.
-struct Removed<'a> {
-    all: Vec<&'a Removal>,
-    brokers: Vec<BrokerId>,
+pub struct Removed<'a> {
+    pub all: Vec<&'a Removal>,
+    pub brokers: Vec<BrokerId>,
     /// `None` if several brokers had them.
-    records: Option<i64>,
+    pub records: Option<i64>,
     /// The first and the last record, if they are lettered and come from one log.
-    names: Option<(String, String)>,
+    pub names: Option<(String, String)>,
     internal: bool,
 }
 
 /// Removals from the user's topics hide those from the internal ones, which the stage doesn't draw.
-fn removed<'a>(situation: &Situation<'a>, is_wanted: fn(LossCause) -> bool) -> Option<Removed<'a>> {
+pub fn removed<'a>(situation: &Situation<'a>, is_wanted: fn(LossCause) -> bool) -> Option<Removed<'a>> {
     let since_act = situation.world().truth.losses.iter().rev().take_while(|it| it.step > situation.act.from.position);
     let mut all = Vec::from_iter(since_act.filter(|it| is_wanted(it.cause) && !it.batches.is_empty()).map(|it| &**it));
     let internal = all.iter().all(|it| is_internal(situation.cluster(), it.partition));

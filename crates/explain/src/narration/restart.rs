@@ -6,7 +6,6 @@ use replication::base::offset::Offset;
 use scenario::language::sign::Sign::{Controller, Isr};
 use view::board::{ReplicaRole, ReplicaView};
 use view::event::consequence::{Kind, Reason};
-use view::name;
 use view::problem::fault::FaultKind;
 use view::problem::health::is_unregistered;
 use view::why::read::waits_for_old_session;
@@ -67,21 +66,21 @@ fn returning(says: Statement) -> Fact {
 
 /// Why a broker that is back doesn't lead one of its partitions that has no leader.
 fn not_eligible(situation: &Situation<'_>, started: BrokerId) -> Option<Fact> {
-    let is_passed_over = |awaited: &[BrokerId]| !awaited.is_empty() && !awaited.contains(&started);
+    let is_passed_over = |eligible: &[BrokerId]| !eligible.is_empty() && !eligible.contains(&started);
     let mut all = situation.user_partitions().into_iter();
-    let (id, record) = all.find(|(_, it)| {
-        it.leader.is_none() && it.replicas.contains(&started) && is_passed_over(election::awaited(it))
+    let (id, _) = all.find(|(_, it)| {
+        it.leader.is_none() && it.replicas.contains(&started) && is_passed_over(election::eligible(it))
     })?;
-    let (name, broker, brokers) = (situation.partition_name(id), started.0, name::numbers(election::awaited(record)));
+    let (name, broker) = (situation.partition_name(id), started.0);
     let back = Fact::outcome(say!(Restart::Back, broker));
     let fact = match situation.since(Kind::LeftElr, id).find(|it| broker_of(it) == Some(broker)) {
         _ if let Some(pending) = election::pending(situation, id) => back.because([pending]),
         Some(dropped) => {
             Fact::outcome(say!(Restart::DroppedFromElr, partition = situation.name_if_needed(&name), broker))
                 .because((dropped.reason == Reason::Restarted).then(|| say!(Restart::DroppedFromElrWhy, broker)))
-                .because([say!(Partition::Awaited, brokers)])
+                .because(election::awaited(situation, id, None))
         }
-        None => back.because([say!(Restart::NotEligible, broker, brokers)]),
+        None => back.because(election::awaited(situation, id, Some(started))),
     };
     Some(Fact { keeps_text: true, ..fact }.with_signs(&[Controller]).in_partition(&name))
 }

@@ -4,18 +4,26 @@
 
 use std::task::Poll;
 
+use replication::base::config::Acks;
+use replication::base::id::{BrokerId, TopicPartition};
+use replication::base::time::Micros;
+use scenario::session::Session;
 use scenario::slices::until_ready;
 use simulation::world::World;
+use view::board::isr_exit::will_be_fenced;
 use view::problem::ProblemKind;
 use view::session::SessionView;
 
-use super::outage::{is_aftermath, is_switching};
+use super::outage::{has_elected_within, is_aftermath, is_switching};
 use super::sent_record::SentRecord;
 use super::situation::{Audience, Situation, is_just_after, narrated_acts};
 use super::tour::Tour;
 use super::tour::trial::{reaches_goal, world_after};
 use crate::advice;
 use crate::suggestion::{Action, Suggestion};
+
+/// How long the user watches a replaced leader lose records, before its repair is suggested.
+const STALE_LEADER_TIME: Micros = Micros(1_000_000);
 
 /// The suggestion that cannot wait until the cluster is at rest. An `attempt` is a challenge in progress.
 pub fn urgent(situation: &Situation<'_>) -> Option<Suggestion> {
@@ -63,8 +71,24 @@ fn is_silent(view: &mut SessionView) -> bool {
         problems.outages().next().is_some() && problems.outages().all(is_aftermath) && is_switching(world);
     let is_unfolding = act.is_some_and(|act| is_just_after(session, act))
         || problems.has_unnoticed_failure() && has_controller
-        || is_switching;
+        || is_switching
+        || is_leader_going_stale(session);
     session.attempt().is_some() || view::steady::live_sender(session).is_some() && is_unfolding
+}
+
+/// Whether a leader that acknowledges records by itself is about to be replaced, or has just been. The fix would hide
+/// what that costs.
+fn is_leader_going_stale(session: &Session) -> bool {
+    let world = session.history().world();
+    let (cluster, is_weak) =
+        (&world.cluster, view::steady::live_sender(session).is_some_and(|it| it.acks != Acks::All));
+    let is_stale = |id: TopicPartition, broker: BrokerId| {
+        let is_replaced = cluster.registration(id).is_some_and(|it| it.leader != Some(broker));
+        if is_replaced { has_elected_within(world, STALE_LEADER_TIME) } else { will_be_fenced(cluster, broker) }
+    };
+    let running = cluster.brokers().filter(|(_, slot)| !slot.paused).map(|(broker, _)| broker);
+    let mut replicas = running.flat_map(|broker| cluster.partitions().into_iter().map(move |id| (id, broker)));
+    is_weak && replicas.any(|(id, broker)| is_stale(id, broker) && cluster.leading(broker, id).is_some())
 }
 
 /// Suggests committing an open transaction that holds back a partition's last stable offset (its `holder`).

@@ -5,7 +5,7 @@
 
 mod press;
 mod route;
-mod run;
+pub mod run;
 mod timing;
 pub mod trial;
 
@@ -29,6 +29,8 @@ enum Part {
     Traffic,
     Partitions,
     Racks,
+    /// Comes before `Partitions` for a user who has tried to lose a record there, and hasn't.
+    MissedLoss,
 }
 
 impl Part {
@@ -38,6 +40,7 @@ impl Part {
             _ if !is_free_play(run.session) => &[],
             0 => &[],
             _ if run.first_rack().is_some() => &[Part::Racks],
+            2.. if !run.has_lost() && run.has_crashed_after_weak_send() => &[Part::MissedLoss, Part::Partitions],
             2.. => &[Part::Partitions],
             1 if run.traffic_since.is_some() => &[Part::Traffic],
             1 => &[Part::Records, Part::Traffic],
@@ -50,7 +53,7 @@ impl Part {
             Part::Records => Some("records"),
             Part::Traffic => Some("traffic"),
             Part::Partitions => Some("partitions"),
-            Part::Racks => None,
+            Part::Racks | Part::MissedLoss => None,
         }
     }
 
@@ -60,6 +63,7 @@ impl Part {
             Part::Traffic => route::TRAFFIC,
             Part::Partitions => route::PARTITIONS,
             Part::Racks => route::RACKS,
+            Part::MissedLoss => route::AFTER_A_HARMLESS_CRASH,
         }
     }
 }

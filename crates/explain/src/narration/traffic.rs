@@ -48,7 +48,7 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
     Some(Fact { why, lesson, ..Fact::outcome(says) })
 }
 
-/// That the writes go on in partitions with too few in-sync replicas, because the minimum applies only to acks=all.
+/// That the writes go on in partitions with too few in-sync replicas, because only those with acks=all are rejected.
 /// Source: Partition.appendRecordsToLeader.
 pub fn unprotected(situation: &Situation<'_>, earlier: &[Fact]) -> Option<Fact> {
     let sender = situation.steady.filter(|it| it.acks != Acks::All)?;

@@ -3,6 +3,7 @@
 mod cases;
 pub mod claims;
 mod completeness;
+mod crash_orders;
 mod figures;
 mod free_play;
 mod hidden_causes;

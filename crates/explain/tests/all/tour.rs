@@ -3,6 +3,7 @@
 //! `HIGHWATER_SEEDS=200` runs more seeds, and `HIGHWATER_SEEDS=17..18` chosen ones.
 
 mod detours;
+mod isolation;
 mod lessons;
 mod own_sends;
 mod visitor;
@@ -66,15 +67,11 @@ const STEPS: &[(&str, &str, &str)] = &[
     ),
     ("switch-to-acks-1", "switch to acks=1", "With acks=1, writes are quicker, but the newest ones are at risk."),
     (
-        "lose-records",
-        "crash the leader now",
-        "# more records are lost, making # in total. The producer reported success (acks=1) and will never find out.",
+        "isolate-leader",
+        "isolate the leader",
+        "Broker 1 doesn't know it was replaced. Every record it acknowledges is lost.",
     ),
-    (
-        "restart-after-loss",
-        "start broker 1 again",
-        "Broker 1 is back in sync. It had to truncate # records to match the new leader.",
-    ),
+    ("reconnect-leader", "reconnect broker 1", "Broker 1 saw the newer epoch, and truncated # acknowledged records."),
     ("fail-over", "crash broker 1", "Each partition has its own leader, and only orders-0 needed a new one."),
     (
         "rejoin",
@@ -126,6 +123,7 @@ fn the_tour_has_single_records_then_traffic_then_partitions() {
     }
     let captions_of = |name: &str| &pressed.iter().find(|(it, _)| name_of(it) == name).unwrap().1;
     let told = |name| captions_of(name).join("\n");
+    assert!(captions_of("commit").last().unwrap().contains("next fetches told the leader"), "{pressed:#?}");
     assert!(told("acknowledge-early").contains("last fetches returned empty"), "{pressed:#?}");
     assert!(told("await-acknowledgement").contains("Broker 1 rejected the write because it's no longer the leader."));
     for all in ["await-acknowledgement", "retry", "restart-after-retry", "drop-follower"].map(told) {
@@ -206,7 +204,7 @@ fn a_tape_skips_the_single_records() {
     let mut visitor = Visitor::of(CLUSTERS[0]);
     visitor.does("produce orders a rate=15 endless=true from=producer-acks-1");
     let pressed = [(); 3].map(|()| visitor.follows());
-    assert_eq!(pressed, ["lose-records", "restart-after-loss", "keep-sending"]);
+    assert_eq!(pressed, ["isolate-leader", "reconnect-leader", "keep-sending"]);
     assert_eq!(visitor.awaits_suggestion().unwrap().action, Action::Cluster { index: 1 });
 }
 

@@ -7,6 +7,7 @@ use scenario::language::group::GroupCommand;
 use scenario::language::raft::QuorumCommand;
 use scenario::language::sign::Sign::{Controller, Disks, SavedOffsets};
 use scenario::language::txn::TxnCommand;
+use scenario::language::value::LinksName;
 use simulation::act::DirectoryAct;
 use simulation::cluster::Cluster;
 use simulation::ledger::Fate;
@@ -160,11 +161,13 @@ fn of_link(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
     })?;
     Some(match command {
         Command::Cut(_) => Fact::with_text(say!(Act::Cut, link), say!(Rule::CutText)),
-        // Healing doesn't release messages.
-        Command::Heal(_) if situation.cluster().network.conditions().values().any(|it| it.held) => {
-            Fact::outcome(say!(Act::Heal, link))
+        Command::Heal(links) => {
+            let nodes = rack::targets(situation, /* starts_sentence */ false);
+            let says = say!(Act::Heal, link, nodes, reconnected = reconnected(situation, links));
+            // Healing doesn't release messages.
+            let is_held = situation.cluster().network.conditions().values().any(|it| it.held);
+            if is_held { Fact::outcome(says) } else { Fact::with_text(says, say!(Rule::HealText)) }
         }
-        Command::Heal(_) => Fact::with_text(say!(Act::Heal, link), say!(Rule::HealText)),
         Command::Slow { by, .. } if stays_behind(situation, *by) => Fact::outcome(say!(Act::Slow, link, by)),
         Command::Slow { by, .. } => Fact::with_text(say!(Act::Slow, link, by), say!(Rule::SlowText, by)),
         Command::Release(_) => Fact::with_text(say!(Act::Release, link), say!(Rule::GoesOn)),
@@ -172,6 +175,18 @@ fn of_link(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
         Command::Lose(_) => Fact::with_text(say!(Act::Lose, link), say!(Rule::ResetText)),
         Command::Reset(_) => Fact::with_text(say!(Act::Reset, link), say!(Rule::ResetText)),
         _ => Fact::with_text(say!(Act::Hold, link), say!(Rule::HoldText)),
+    })
+}
+
+/// What a `heal` reconnects. `None` in a run without a cut, where it has only removed a delay.
+fn reconnected(situation: &Situation<'_>, links: &LinksName) -> Option<&'static str> {
+    let mut earlier =
+        situation.session.executed().iter().take_while(|it| it.from.position < situation.act.from.position);
+    let cuts = |it: &Command| matches!(it, Command::Cut(_) | Command::Isolate { .. } | Command::Split { .. });
+    earlier.any(|it| cuts(view::timeline::act::main_command(&it.line))).then_some(match links {
+        LinksName::Of(_) => "processes",
+        LinksName::One(_) => "link",
+        LinksName::All => "all",
     })
 }
 

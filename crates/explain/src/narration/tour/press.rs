@@ -7,7 +7,7 @@ use replication::log::metadata_record::PartitionRegistration;
 use scenario::free_play::is_free_play;
 use view::action::{Action as Request, RecordsToSend, action_lines};
 use view::name;
-use view::problem::fault::Fault;
+use view::problem::fault::{Fault, FaultKind};
 use view::time::Clock;
 
 use super::run::{Run, is_acknowledged};
@@ -112,19 +112,25 @@ impl Run<'_> {
 
     pub fn crash_at_worst_moment(&self) -> Option<(Message, Press)> {
         let (lines, record) = self.crash_before_departure()?;
-        let words = match self.partitions.len() {
-            1 => message!("narration-try-crash-now"),
-            _ => message!("narration-try-crash-a-leader"),
-        };
-        Some((words, Press::of_lines(lines).watching(record)))
+        Some((message!("narration-try-crash-a-leader"), Press::of_lines(lines).watching(record)))
     }
 
-    /// Starts the only broker that is down, if it is one of these.
-    pub fn restart(&self, brokers: Vec<BrokerId>) -> Option<(Message, Press)> {
-        let [Fault { nodes, .. }] = &self.problems.faults.all[..] else { return None };
-        let broker = nodes[0].broker().filter(|broker| brokers.contains(broker))?;
-        let words = message!("narration-try-start", nodes = vec![broker.to_string()]);
-        Some((words, Press::of_lines(format!("start {broker}"))))
+    pub fn isolate_leader(&self) -> Option<(Message, Press)> {
+        let leader = self.first_partition()?.leader?;
+        Some((message!("narration-try-isolate"), Press::of_lines(format!("isolate {leader}"))))
+    }
+
+    /// Starts or reconnects the only broker that has a fault, if it is one of these.
+    pub fn bring_back(&self, brokers: Vec<BrokerId>) -> Option<(Message, Press)> {
+        let faults = &self.problems.faults;
+        let [Fault { kind, nodes, .. }] = &faults.all[..] else { return None };
+        let [NodeId::Broker(broker)] = nodes[..] else { return None };
+        let nodes = vec![broker.to_string()];
+        let words = match kind {
+            FaultKind::Isolated => message!("fix-reconnect", nodes),
+            _ => message!("narration-try-start", nodes),
+        };
+        brokers.contains(&broker).then(|| (words, Press::of_lines(faults.undo(self.world(), &faults.all))))
     }
 
     /// The follower is also cut off from the preferred leader, which the controller may elect at any time.

@@ -1,7 +1,7 @@
 //! The steps of the tour, in the order in which *Try* offers them. The tour starts with single records, where cause and
 //! effect can be followed, and then adds traffic and partitions.
 
-use view::problem::fault::FaultKind::{self, Cut, Down};
+use view::problem::fault::FaultKind::{self, Cut, Down, Isolated};
 
 use super::press::Press;
 use super::run::Run;
@@ -32,17 +32,10 @@ pub const RECORDS: &[Step] = &[
         faults: &[],
         is_urgent: false,
     },
-    // With acks=1, a record is acknowledged before any fetch has asked for it.
-    Step {
-        name: "acknowledge-early",
-        press: |run| Some((message!("narration-try-send-with", acks = "1"), run.timed(run.send("1")?))),
-        goal: |trial| trial.can_be_lost_now(),
-        is_shown: |run| run.has_lost(),
-        faults: &[],
-        is_urgent: false,
-    },
+    ACKNOWLEDGE_EARLY,
     LOSE_THE_RECORD,
-    RESTART_AFTER_LOSS,
+    // The old leader returns as a follower, and truncates what was lost.
+    Step { name: "restart-after-loss", faults: &[Down], ..BRING_BACK_THE_LOSER },
     // With acks=all, the producer is still waiting at that moment. On the way, it has to find the new leader.
     Step {
         name: "await-acknowledgement",
@@ -71,7 +64,7 @@ pub const RECORDS: &[Step] = &[
     // Truncating an unacknowledged copy is not a loss.
     Step {
         name: "restart-after-retry",
-        press: |run| run.restart(run.holders_of(&run.saved_by_retry())),
+        press: |run| run.bring_back(run.holders_of(&run.saved_by_retry())),
         goal: |trial| trial.are_all_in_sync(),
         is_shown: |run| run.has_truncated(&run.saved_by_retry()),
         faults: &[Down],
@@ -118,7 +111,20 @@ pub const RECORDS: &[Step] = &[
     },
 ];
 
-pub const TRAFFIC: &[Step] = &[KEEP_SENDING, SWITCH_TO_ACKS_1, LOSE_RECORDS, RESTART_AFTER_LOSS];
+pub const TRAFFIC: &[Step] = &[
+    KEEP_SENDING,
+    SWITCH_TO_ACKS_1,
+    // A leader that has been replaced doesn't know it, and goes on acknowledging records.
+    Step {
+        name: "isolate-leader",
+        press: |run| run.isolate_leader().filter(|_| run.is_sending_with_weak_acks()),
+        goal: |trial| trial.is_lost(),
+        is_shown: |run| run.has_lost(),
+        faults: &[],
+        is_urgent: false,
+    },
+    BRING_BACK_THE_LOSER,
+];
 
 pub const PARTITIONS: &[Step] = &[
     // Only the partition that the broker led gets a new leader.
@@ -133,7 +139,7 @@ pub const PARTITIONS: &[Step] = &[
     // It comes back in sync, but leads nothing.
     Step {
         name: "rejoin",
-        press: |run| run.restart(run.displaced().into_iter().map(|(_, preferred)| preferred).collect()),
+        press: |run| run.bring_back(run.displaced().into_iter().map(|(_, preferred)| preferred).collect()),
         goal: |trial| trial.are_all_in_sync(),
         is_shown: |run| run.has_had_preferred_leader_follow(),
         faults: &[Down],
@@ -165,6 +171,22 @@ pub const RACKS: &[Step] = &[
     LOSE_RECORDS,
 ];
 
+/// The part on partitions has no lesson on acks. These steps show the loss to a user whose own crash has missed it.
+pub const AFTER_A_HARMLESS_CRASH: &[Step] = &[LOSE_RECORDS, ACKNOWLEDGE_EARLY];
+
+/// With acks=1, a record is acknowledged before any fetch has asked for it.
+const ACKNOWLEDGE_EARLY: Step = Step {
+    name: "acknowledge-early",
+    press: |run| {
+        let send = run.send("1").filter(|_| run.sender().is_none())?;
+        Some((message!("narration-try-send-with", acks = "1"), run.timed(send)))
+    },
+    goal: |trial| trial.can_be_lost_now(),
+    is_shown: |run| run.has_lost(),
+    faults: &[],
+    is_urgent: false,
+};
+
 /// The user's own send is not timed, so its record may leave at once. One that follows it has to wait for new fetches.
 pub const SEND_ANOTHER_AT_ONCE: Step = Step {
     name: "send-at-once",
@@ -185,13 +207,14 @@ pub const LOSE_THE_RECORD: Step = Step {
     is_urgent: true,
 };
 
-/// The old leader returns as a follower, and truncates what was lost.
-const RESTART_AFTER_LOSS: Step = Step {
-    name: "restart-after-loss",
-    press: |run| run.restart(run.holders_of(&run.lost())),
+/// The old leader has to give way to the newer epoch, and truncates what was lost. If it has crashed instead, as it has
+/// in the links of earlier releases, it is started again.
+const BRING_BACK_THE_LOSER: Step = Step {
+    name: "reconnect-leader",
+    press: |run| run.bring_back(run.holders_of(&run.lost())),
     goal: |trial| trial.are_all_in_sync(),
     is_shown: |run| run.has_truncated(&run.lost()),
-    faults: &[Down],
+    faults: &[Down, Isolated],
     is_urgent: false,
 };
 
@@ -224,7 +247,7 @@ const SWITCH_TO_ACKS_1: Step = Step {
     is_urgent: false,
 };
 
-/// A crash loses those records.
+/// A crash at the worst moment loses those records.
 const LOSE_RECORDS: Step = Step {
     name: "lose-records",
     press: |run| run.crash_at_worst_moment(),

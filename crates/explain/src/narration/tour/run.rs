@@ -141,6 +141,12 @@ impl<'a> Run<'a> {
         !self.lost().is_empty()
     }
 
+    /// Whether a broker has crashed after the user had sent a record without acks=all.
+    pub fn has_crashed_after_weak_send(&self) -> bool {
+        let crash = self.world().truth.ends.iter().rfind(|it| it.end == End::Crashed && it.node.broker().is_some());
+        crash.is_some_and(|crash| self.batches().any(|it| it.acks != Some(Acks::All) && it.sent_at <= Some(crash.at)))
+    }
+
     pub fn saved_by_retry(&self) -> Vec<BatchTruth> {
         self.batches().filter(is_saved_by_retry).collect()
     }

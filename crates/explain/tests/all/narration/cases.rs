@@ -257,3 +257,76 @@ fn a_loss_does_not_blame_the_acks_of_the_set_up() {
     assert!(user.captions.concat().contains("Record B is lost."), "{:#?}", user.captions);
     assert!(!user.captions.concat().contains("acks=1"), "{:#?}", user.captions);
 }
+
+#[test]
+fn an_isolated_leader_is_said_to_go_on_leading_even_without_traffic() {
+    for cluster in CLUSTERS {
+        let mut user = User::of(cluster);
+        assert_ends_with(
+            user.acts("isolate b1", 12),
+            &["Broker 1 doesn't know it was replaced, and still acts as the leader"],
+        );
+        assert!(user.acts("heal b1", 1).captions[0].starts_with("You reconnected broker 1."), "{:#?}", user.captions);
+    }
+}
+
+/// Returns the captions since the first send.
+fn send_below_the_minimum(user: &mut User) -> Vec<String> {
+    user.acts("crash b2 b3", 12);
+    let mut captions = user.sends("0", "all", 2).captions.clone();
+    captions.extend(user.acts("run 2s", 0).sends("0", "1", 2).captions.clone());
+    captions
+}
+
+#[test]
+fn a_record_that_another_acks_value_overtakes_gets_its_reason() {
+    let mut user = User::new();
+    send_below_the_minimum(&mut user);
+    assert_ends_with(
+        user.acts("start b2", 6),
+        &["Record E overtook record D.", "Each acks value has its own producer"],
+    );
+}
+
+#[test]
+fn an_acknowledged_record_is_never_said_to_be_being_written() {
+    for millis in (0..1500).step_by(150) {
+        let mut user = User::new();
+        send_below_the_minimum(&mut user);
+        user.acts(&format!("start b2\nrun {millis}ms"), 0);
+        let lines = "produce orders value=v acks=1 from=producer-acks-1";
+        let from = user.view.act(user.position, lines).unwrap().position;
+        let to = user.view.extend_by(3_000_000).end.position;
+        let headlines = Vec::from_iter((from..=to).map(|at| english(&narration_at(&mut user.view, at).headline)));
+        let mut later = headlines.iter().skip_while(|it| !it.contains("F is acknowledged"));
+        assert!(later.all(|it| !it.contains("being written")), "{millis} ms: {headlines:#?}");
+        assert!(headlines.iter().all(|it| !it.contains("still waiting")), "{millis} ms: {headlines:#?}");
+    }
+}
+
+#[test]
+fn too_few_replicas_are_recalled_once_and_then_left_to_the_picture() {
+    let mut user = User::new();
+    assert_ends_with(user.acts("crash b2 b3", 12), &["has too few in-sync replicas"]);
+    let mut captions = user.sends("0", "1", 2).captions.clone();
+    captions.extend(user.sends("0", "1", 2).captions.clone());
+    captions.extend(user.acts("start b2", 5).captions.clone());
+    assert_eq!(captions.iter().filter(|it| it.contains("still has too few")).count(), 1, "{captions:#?}");
+    assert_ends_with(user.acts("crash b2", 12), &["has too few in-sync replicas"]);
+}
+
+#[test]
+fn a_first_send_has_one_caption_while_it_plays_and_its_stations_otherwise() {
+    let mut user = User::new();
+    let from = user.view.act(user.position, "produce orders value=v").unwrap().position;
+    let to = user.view.extend_by(2_000_000).end.position;
+    let (mut paused, mut playing) = (Vec::new(), Vec::new());
+    for narration in (from..=to).map(|at| narration_at(&mut user.view, at)) {
+        paused.push(english(&narration.headline));
+        playing.push(english(&narration.while_playing.map_or(narration.headline, |(headline, _)| headline)));
+    }
+    paused.dedup();
+    playing.dedup();
+    assert_eq!(playing, ["Record D is being written.", paused.last().unwrap()]);
+    assert_eq!(paused.len(), 5, "{paused:#?}");
+}

@@ -15,6 +15,7 @@ mod placement;
 mod problem;
 mod record;
 mod rule;
+mod stale_leader;
 pub mod wait;
 
 use std::cell::RefCell;
@@ -262,6 +263,7 @@ impl Checker<'_> {
                         | Loss::UnacknowledgedLost
                         | Loss::CommittedLost
                 ) | Claim::Problem(ProblemKind::Lost)
+                    | Claim::StaleLeader(_)
             )
         };
         if self.lost.iter().any(|row| is_user_partition(&row.partition)) && !headline.iter().any(is_loss) {
@@ -274,6 +276,7 @@ impl Checker<'_> {
                 Claim::Loss(LostBecause | LostDifferently | LostToLastKnown | LostWithRuleOff | OnlyItHad)
                     | Claim::Shared(Shared::LedgerCause)
                     | Claim::Partition(Partition::ShorterLogWon)
+                    | Claim::StaleLeader(_)
             )
         };
         let has_cause =
@@ -373,6 +376,7 @@ impl Checker<'_> {
         match *claim {
             Claim::Act(it) => self.of_act(it, message),
             Claim::Partition(it) => self.of_partition(it, message),
+            Claim::StaleLeader(it) => self.of_stale_leader(it, message),
             Claim::Restart(it) => self.of_restart(it, message),
             Claim::Record(it) => self.of_record(it, message),
             Claim::Loss(it) => self.of_loss(it, message),

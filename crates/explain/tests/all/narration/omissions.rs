@@ -1,5 +1,6 @@
 //! Reads a caption in English, as a visitor does. It must tell every loss, truncation, failed send and outage, and must
-//! not contradict the producer's card or the tally.
+//! not contradict the producer's card or the tally. Only too few in-sync replicas may be left to the picture, and only
+//! where there were too few before the act.
 
 use explain::narration::claim::{Claim, Partition};
 use replication::base::id::{BrokerId, NodeId};
@@ -62,6 +63,11 @@ fn owed(checker: &Checker<'_>) -> Vec<(&'static str, &'static [&'static str])> {
         (cluster.registration(id).unwrap().isr.len() as i32)
             < cluster.metadata().unwrap().effective_min_insync_replicas(id)
     };
+    let was_short = |name: &str| {
+        let (id, before) = (checker.id_of(name).unwrap(), checker.before);
+        let needed = || before.metadata().unwrap().effective_min_insync_replicas(id);
+        before.registration(id).is_some_and(|it| it.leader.is_some() && (it.isr.len() as i32) < needed())
+    };
     let has_controller = cluster.controllers().any(|id| is_running(checker, NodeId::Controller(id)));
     let is_paused = |id| cluster.slot(NodeId::Broker(id)).is_some_and(|slot| slot.paused && slot.node().is_some());
     let all: [(_, _, &[_]); 10] = [
@@ -79,7 +85,7 @@ fn owed(checker: &Checker<'_>) -> Vec<(&'static str, &'static [&'static str])> {
         ),
         (partitions.iter().any(|(name, _)| !has_leader(name)), "a missing leader", &OF_NO_LEADER),
         (
-            partitions.iter().any(|(name, _)| has_leader(name) && is_short(name)),
+            partitions.iter().any(|(name, _)| has_leader(name) && is_short(name) && !was_short(name)),
             "too few in-sync replicas",
             &OF_TOO_FEW,
         ),

@@ -255,12 +255,15 @@ fn what_if_gives_a_choice_of_acks_the_settings_that_it_has_on_the_stage() {
 }
 
 #[test]
-fn a_crash_that_loses_nothing_with_acks_1_is_called_luck() {
+fn a_crash_that_loses_nothing_with_acks_1_is_explained_by_the_short_window() {
     let mut user = User::new();
     // The followers have copied the first record long before the second is due.
     user.acts("produce orders a rate=1 endless=true from=producer-acks-1\nrun 900ms\ncrash b1", 15);
     let caption = user.captions.last().unwrap();
-    assert!(caption.contains("Nothing was lost. With acks=1, that was down to luck."), "{caption}");
+    assert!(
+        caption.contains("Nothing was lost. With acks=1, a record is at risk only for the short time until"),
+        "{caption}"
+    );
 }
 
 #[test]

@@ -28,9 +28,9 @@ pub fn check(visitor: &mut Visitor, before: &Board, suggestion: &Suggestion) {
     let leaders = |board: &Board| Vec::from_iter(board.partitions.iter().map(|it| it.leader.unwrap()));
     let has_same_leaders = leaders(&now) == leaders(before) || has_passed_imbalance_check(before, &now);
     let has_truncated = || {
-        let down = before.brokers.iter().find(|broker| broker.state == ProcessState::Down).unwrap().id;
+        let away = before.brokers.iter().find(|broker| broker.state != ProcessState::Running).unwrap().id;
         let losses = &visitor.view.session().history().world().truth.losses;
-        losses.iter().any(|it| it.step > before.position && it.broker.0 == down) && has_same_leaders
+        losses.iter().any(|it| it.step > before.position && it.broker.0 == away) && has_same_leaders
     };
     let epoch = |board: &Board| board.partitions[0].replicas.iter().map(|replica| replica.leader_epoch).max();
     let is_sending_with = |acks| now.sending.as_ref().is_some_and(|it| it.acks == acks) && tally.safe > old_tally.safe;
@@ -39,7 +39,7 @@ pub fn check(visitor: &mut Visitor, before: &Board, suggestion: &Suggestion) {
         "commit" => is_safe && holders.len() == 3 && now.consumers[0].partitions[0].position == Some(4),
         "acknowledge-early" => visitor.is_paused && is_acknowledged && is_at_leader_only,
         "lose-record" => has_failed_over && epoch(&now) > epoch(before) && record.fate == Fate::Lost && tally.lost == 1,
-        "restart-after-loss" if step.part == "records" => has_truncated() && is_whole && holders.is_empty(),
+        "restart-after-loss" => has_truncated() && is_whole && holders.is_empty(),
         "await-acknowledgement" => visitor.is_paused && record.told == ProducerResult::Nothing && is_at_leader_only,
         "retry" => has_failed_over && is_safe && record.attempts > 1 && tally.lost == 1,
         "restart-after-retry" => has_truncated() && is_whole && holders.len() == 3 && tally.lost == 1,
@@ -50,8 +50,9 @@ pub fn check(visitor: &mut Visitor, before: &Board, suggestion: &Suggestion) {
         "repair" => is_safe && is_whole && holders.len() == 3 && tally.lost == 1,
         "keep-sending" => is_sending_with("all") && tally.at_risk == 0,
         "switch-to-acks-1" => is_sending_with("1") && tally.at_risk > 0,
-        "lose-records" => has_failed_over && tally.lost > old_tally.lost,
-        "restart-after-loss" => has_truncated() && is_whole,
+        // The leader acknowledges 15 records a second for at least the 7 s that are left of its session.
+        "isolate-leader" => has_failed_over && tally.lost >= old_tally.lost + 7 * 15,
+        "reconnect-leader" => has_truncated() && is_whole,
         "fail-over" => leaders(before) == [1, 2, 3] && leaders(&now) == [2, 2, 3],
         "rejoin" => is_whole && has_same_leaders,
         "elect-preferred" => leaders(&now) == [1, 2, 3],

@@ -32,16 +32,20 @@ fn says_only_copy(view: &mut SessionView, position: u64) -> bool {
 
 /// An idle fetch waits for 500 ms, and its round trip takes 340 or 380 ms. So these moments cover a round.
 #[test]
-fn at_any_moment_try_leads_to_a_loss_and_a_crash_that_loses_nothing_is_called_luck() {
+fn at_any_moment_try_leads_to_a_loss_and_a_crash_that_loses_nothing_is_explained_by_the_short_window() {
     let mut ways = BTreeSet::new();
     for millis in (1..900).step_by(90) {
         let mut visitor = sends_after(millis);
         let (position, has_left) = (visitor.position(), last_caption(&visitor).contains("already on its way"));
         assert_eq!(says_only_copy(&mut visitor.view, position), !has_left, "{millis} ms");
         if last_caption(&visitor).contains("will arrive even if") {
-            let mut lucky = sends_after(millis);
-            assert!(last_caption(lucky.does("crash b1")).starts_with("Record D survived, but that was luck."));
-            ways.insert("luck");
+            let mut survivor = sends_after(millis);
+            assert!(
+                last_caption(survivor.does("crash b1")).contains("survived, because the window for losing it is short")
+            );
+            let pressed = [(); 3].map(|()| survivor.follows());
+            assert_eq!(pressed, ["start broker 1 again", "acknowledge-early", "lose-record"]);
+            ways.insert("survived");
         }
         if has_left && words_of(&visitor.suggestion().unwrap()) == "send another at once" {
             visitor.follows();
@@ -54,7 +58,25 @@ fn at_any_moment_try_leads_to_a_loss_and_a_crash_that_loses_nothing_is_called_lu
         assert_eq!(visitor.follows(), "lose-record", "{millis} ms");
         assert!(visitor.board().tally.unwrap().lost > 0, "{millis} ms");
     }
-    assert_eq!(ways, ["another", "luck", "stuck"].into());
+    assert_eq!(ways, ["another", "stuck", "survived"].into());
+}
+
+#[test]
+fn after_a_crash_that_loses_nothing_try_leads_to_a_loss_in_every_cluster() {
+    let sends = [
+        "produce orders a partition=0 from=producer-acks-1",
+        "produce orders a rate=1 endless=true from=producer-acks-1",
+    ];
+    for (story, send) in CLUSTERS.into_iter().flat_map(|story| sends.map(|send| (story, send))) {
+        let mut visitor = Visitor::of(story);
+        visitor.does(&format!("{send}\nrun 900ms\ncrash b1"));
+        assert_eq!(visitor.board().tally.unwrap().lost, 0);
+        let mut pressed = Vec::new();
+        while visitor.board().tally.unwrap().lost == 0 {
+            assert!(pressed.len() < 7, "{pressed:?}");
+            pressed.push(visitor.follows());
+        }
+    }
 }
 
 #[test]

@@ -38,14 +38,15 @@ impl Checker<'_> {
             }
             RetriedWhy => row()?.attempts > 1,
             NothingLostNow => self.lost.is_empty() && is_set(message, "is_contrast") == (self.ledger.counts.lost > 0),
-            Lucky => {
+            NextFetchTold => number(message, "followers")? as usize + 1 == record()?.isr.len() && holders()? > 1,
+            Survived => {
                 let was_uncommitted = row()?.committed_at.is_none_or(|at| at >= self.act_time);
                 was_uncommitted
                     && row()?.acks != "all"
                     && matches!(row()?.fate, Fate::Committed | Fate::Uncommitted)
                     && is_named()?
             }
-            LuckyWhy => self.is_down(broker_of(message)?) && row()?.attempts == 1,
+            SurvivedWhy => self.is_down(broker_of(message)?) && row()?.attempts == 1,
             Recovered => {
                 let is_acknowledged =
                     matches!(row()?.told, ProducerResult::Acknowledged { .. } | ProducerResult::Unasked { .. });
@@ -109,7 +110,7 @@ impl Checker<'_> {
                     && broker_of(message).is_none_or(|it| self.cluster().acting_leader(all[0]).unwrap().0 == it)
                     && (!is_set(message, "is_alone") || all.iter().all(is_alone))
             }
-            Luck => word(message, "acks")? == sending?.acks && sending?.acks != "all" && self.lost.is_empty(),
+            ShortWindow => word(message, "acks")? == sending?.acks && sending?.acks != "all" && self.lost.is_empty(),
             StillWaiting => {
                 self.ledger.rows.iter().any(|row| row.told == ProducerResult::Nothing && row.sent_at < self.time)
             }

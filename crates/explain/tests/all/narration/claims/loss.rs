@@ -83,6 +83,13 @@ impl Checker<'_> {
                 let told = number(message, "leader")? as i32;
                 lost.iter().all(|row| matches!(cause(row), LossCause::RuleOff { leader, .. } if leader == told))
             }
+            // With acks=all, a record is acknowledged only once it is committed.
+            LostWithoutWaiting => {
+                let (rows, acks) = (self.truncated_rows(), word(message, "acks")?);
+                rows.len() as i64 == number(message, "records")?
+                    && rows.iter().all(|row| row.fate == Fate::Lost && row.committed_at.is_none() && row.acks == acks)
+                    && acks != "all"
+            }
             OnlyItHad => past_and_present_holders(lost.first()?) == [broker_of(message)?.0].into(),
             NeverFindsOut => {
                 let acks = word(message, "acks")?;

@@ -50,13 +50,10 @@ impl Checker<'_> {
                 leader().is_none() && cluster.brokers().all(|(broker, _)| cluster.leading(broker, id).is_none())
             }
             Awaited => {
-                let it = record()?;
-                let first = [&it.isr, &it.elr, &it.last_known_elr].into_iter().find(|all| !all.is_empty());
-                let is_running = |id: &BrokerId| !self.is_down(*id) && cluster.metadata().unwrap().is_active(*id);
-                first.map_or(brokers.is_empty(), |all| *all == brokers)
-                    && !brokers.iter().any(is_running)
-                    && !self.may_elect_uncleanly(id()?)
+                self.are_awaited(id()?, &brokers, is_set(message, "needs_all"))
+                    && (brokers.is_empty() || !self.may_elect_uncleanly(id()?))
             }
+            StaleLeader => self.is_stale_leader(broker()?)?,
             AnyReplica => {
                 let is_running = |id: &BrokerId| !self.is_down(*id) && cluster.metadata().unwrap().is_active(*id);
                 // Without a partition of its own, it speaks of all that have no leader.
@@ -69,10 +66,12 @@ impl Checker<'_> {
                 }
                 !meant.is_empty()
                     && meant.iter().all(|id| {
+                        let it = cluster.registration(*id).unwrap();
                         self.may_elect_uncleanly(*id)
                             && self.would_elect_any_replica(*id)
                             && is_set(message, "is_running")
-                                == cluster.registration(*id).unwrap().replicas.iter().any(is_running)
+                                == it.replicas.iter().any(|id| is_running(id) && !it.in_lost_directory.contains(id))
+                            && is_set(message, "has_offline_log") != it.in_lost_directory.is_empty()
                     })
             }
             ShorterLogWon => {
@@ -210,7 +209,9 @@ impl Checker<'_> {
             NotEligible => {
                 let it = record()?;
                 let first = [&it.isr, &it.elr, &it.last_known_elr].into_iter().find(|all| !all.is_empty())?;
-                leader().is_none() && *first == brokers && !first.contains(&broker()?) && !self.is_down(broker()?)
+                self.are_awaited(id()?, &brokers, is_set(message, "needs_all"))
+                    && !first.contains(&broker()?)
+                    && !self.is_down(broker()?)
             }
             Back => is_back()?,
             BackWithTail => is_back()? && self.first_difference(id()?, broker()?, leader()?).is_some(),

@@ -172,6 +172,15 @@ impl Checker<'_> {
                 let is_sent_before = |id: RecordId| named("later").any(|it| it.producer == id.producer && it.n > id.n);
                 named("name").any(|id| all.contains(&id) && is_sent_before(id))
             }
+            OvertakenByOther => {
+                let row = |arg| self.ledger.rows.iter().find(|row| Some(&row.name) == word(message, arg).as_ref());
+                let leader = self.partition()?.1.leader?;
+                let offset = |arg| row(arg)?.copies.iter().find(|copy| copy.broker == leader.0)?.offset;
+                row("name")?.sent_at < row("later")?.sent_at
+                    && offset("name")? > offset("later")?
+                    && row("name")?.acks != row("later")?.acks
+            }
+            OvertakenByOtherWhy => self.board.free_play.is_some(),
             DuplicatedWhy | OvertakenWhy => !is_idempotent()?,
             SequenceNotChecked => is_idempotent()?,
             ChangeDuplicated => {

@@ -211,7 +211,13 @@ impl Checker<'_> {
             NotSafeYet => (self.row()?.committed_at.is_none() || has_no_result()?) && is_named()?,
             Undecided => self.row()?.fate == Fate::Undecided && self.row()?.committed_at.is_none() && is_named()?,
             Unacknowledged => self.row()?.committed_at.is_some() && has_no_result()? && is_named()?,
-            UnderWay => self.time - self.row()?.sent_at < 1_500_000 && !has_failed()? && is_named()?,
+            UnderWay => {
+                let is_acknowledged = matches!(told()?, ProducerResult::Acknowledged { .. });
+                self.time - self.row()?.sent_at < 1_500_000
+                    && !has_failed()?
+                    && is_named()?
+                    && is_set(message, "is_acknowledged") == is_acknowledged
+            }
             WaitsFor => self.board.sending.as_ref().is_none_or(|it| Some(&it.acks) == word(message, "acks").as_ref()),
             FailedButStored => has_failed()? && !holders()?.is_empty() && is_committed() != Some(true) && is_named()?,
             FailedWith => {

@@ -243,6 +243,21 @@ impl Checker<'_> {
         is_enabled && rules.version != KafkaVersion::V3_6 || !rules.on(SafetyRule::UncleanElectionNeedsConsent)
     }
 
+    /// Whether a partition has no leader, and is waiting for these brokers: only a member of its ISR or ELR, or its last
+    /// known leader, can help, and none that is running. `crash_orders.rs` starts them to see that they do.
+    pub(super) fn are_awaited(&self, id: TopicPartition, brokers: &[BrokerId], needs_all: bool) -> bool {
+        let (cluster, it) = (self.cluster(), self.cluster().registration(id).unwrap());
+        let is_running = |id: &BrokerId| {
+            !self.is_down(*id)
+                && cluster.metadata().unwrap().is_active(*id)
+                && !view::problem::health::is_unregistered(cluster, *id)
+        };
+        let can_help = |id: &BrokerId| [&it.isr, &it.elr, &it.last_known_elr].iter().any(|all| all.contains(id));
+        it.leader.is_none()
+            && brokers.iter().all(|id| can_help(id) && !is_running(id))
+            && (!needs_all || brokers.len() > 1)
+    }
+
     /// Whether the controller's own code would elect each replica that came back after a crash.
     pub(super) fn would_elect_any_replica(&self, id: TopicPartition) -> bool {
         let (cluster, image) = (self.cluster(), self.cluster().metadata().unwrap());

@@ -1,0 +1,71 @@
+//! The tour's isolated leader. A session lasts 9 s, and the leader goes on acknowledging 15 records a second.
+
+use explain::compare::what_if;
+use scenario::free_play::CLUSTERS;
+use view::session::SessionView;
+
+use super::visitor::{SECOND, Visitor, name_of};
+use crate::narration::menus::Dice;
+use crate::narration::random_acts::seeds_or;
+
+/// A visitor who has sent steadily with acks=1 for this long.
+fn sending_for(micros: u64) -> Visitor {
+    let mut visitor = Visitor::of(CLUSTERS[0]);
+    for acks in ["all", "1"] {
+        visitor.does(&visitor.lines_to_keep_sending(Some(acks)).unwrap());
+    }
+    visitor.waits(micros);
+    visitor
+}
+
+fn lost(visitor: &mut Visitor) -> u32 {
+    visitor.board().tally.unwrap().lost
+}
+
+/// After five minutes the producer refreshes its metadata, and the controller looks for preferred leaders.
+#[test]
+fn it_loses_records_and_recovers_whenever_it_is_isolated_and_however_long() {
+    for seed in seeds_or(4) {
+        let mut visitor = sending_for(Dice::new(seed).index_below(15 * SECOND as usize) as u64);
+        assert_eq!(visitor.follows(), "isolate-leader", "seed {seed}");
+        visitor.waits(if seed % 4 == 3 { 360 } else { 15 } * SECOND);
+        assert!(lost(&mut visitor) > 15 * 15, "seed {seed}");
+        assert_eq!(visitor.follows(), "reconnect-leader", "seed {seed}");
+        let (records, captions) = (lost(&mut visitor), visitor.captions.clone());
+        let lesson = format!("Broker 1 saw the newer epoch, and truncated {records} acknowledged records. |");
+        let first = captions.iter().position(|it| it.starts_with(&lesson)).unwrap_or_else(|| panic!("{captions:#?}"));
+        assert!(captions[first..].iter().all(|it| it.starts_with(&lesson)), "seed {seed}: {captions:#?}");
+        assert_eq!(visitor.board().partitions[0].isr.len(), 3, "seed {seed}");
+
+        let sides = what_if(&visitor.view.text(), "acks=all").report.unwrap().sides;
+        let mut with_all = SessionView::open(&sides[1].story).unwrap();
+        let end = with_all.extend_by(0).end.position;
+        with_all.seek(end);
+        let rows = with_all.ledger(usize::MAX).rows;
+        let mut acknowledged =
+            rows.iter().filter(|it| matches!(it.told, view::ledger::ProducerResult::Acknowledged { .. }));
+        assert!(acknowledged.clone().count() > 100, "seed {seed}");
+        assert!(acknowledged.all(|it| it.fate != view::ledger::Fate::Lost), "seed {seed}");
+    }
+}
+
+#[test]
+fn the_repair_is_offered_only_once_the_replaced_leader_has_lost_records() {
+    let mut visitor = sending_for(0);
+    visitor.view.act(visitor.position(), "isolate b1").unwrap();
+    let suggestion = std::iter::repeat_with(|| {
+        visitor.waits(SECOND / 4);
+        visitor.suggestion()
+    });
+    assert_eq!(name_of(&suggestion.take(60).flatten().next().unwrap()), "reconnect-leader");
+    assert!(lost(&mut visitor) > 7 * 15);
+}
+
+/// The tour of 0.9.0 crashed the leader at this step.
+#[test]
+fn the_last_step_also_starts_a_leader_that_has_crashed() {
+    let mut visitor = sending_for(0);
+    visitor.does("cut b1-b2\ncut b1-b3\nrun 1s\ncrash b1\nheal b1");
+    let suggestion = visitor.awaits_suggestion().unwrap();
+    assert_eq!((&*name_of(&suggestion), &*super::words_of(&suggestion)), ("reconnect-leader", "start broker 1 again"));
+}
