@@ -1,7 +1,7 @@
 // Chooses texts about playback: what it skips, what comes next, and what screen readers hear. Times are in µs.
 
 import type { LogLine } from '../../types/explain';
-import type { ActView, Caption } from '../../types/view';
+import type { ActView } from '../../types/view';
 import { labelFor } from './label_file';
 import { momentLabels } from './labels/moment';
 import { timeLabels } from './labels/time';
@@ -44,8 +44,13 @@ export function captionAsText(words: Words, caption: CaptionText): string {
   return `${headline} ${text}`;
 }
 
-/** What screen readers announce after a step or a pause. Nothing is announced while playing. */
-export function spokenMoment(words: Words, time: number, caption: Caption | null, lines: readonly LogLine[]): string {
+/** What screen readers announce after a step, a jump or a pause. */
+export function spokenMoment(
+  words: Words,
+  time: number,
+  caption: CaptionText | null,
+  lines: readonly LogLine[],
+): string {
   const headline = caption === null ? [] : [captionAsText(words, caption)];
   const events = lines.map(
     ({ partition, message }) => (partition === null ? '' : `${partition}: `) + words.say(message),

@@ -104,6 +104,7 @@ export class Player {
     this.#speedFactor = until === undefined ? 1 : Math.max(1, (wallMsAt(schedule, until) - startMs) / MAX_NEXT_MS);
     if (direction !== this.presenter.state.playing) this.#finishMovements(direction);
     this.presenter.set({ playing: direction, idleNotice: null, hasInteracted: true });
+    this.presenter.updateCaption();
     this.#nextFrameOnlyPaints = this.#playsPastEnd && startMs >= schedule.durationMs;
     if (this.#nextFrameOnlyPaints && !this.#isEndless) {
       this.#playback.stop();
@@ -164,7 +165,7 @@ export class Player {
     this.catchUp();
     this.halt();
     this.presenter.set({ playing: null, skipNotice: null });
-    this.presenter.settle();
+    this.presenter.updateCaption();
     this.presenter.announce();
   }
 
@@ -382,7 +383,7 @@ export class Player {
       const point = this.#playback.pointAhead(BRIEF_MS);
       const next =
         point && run.frames.narration(run.positionAtTimeWithin(point.time, point.minPosition, point.maxPosition));
-      if (!point || !next || isSameCaption(captionOf(words, next), shownRun.caption)) return;
+      if (!point || !next || isSameCaption(captionOf(words, next, /* isPlaying */ true), shownRun.caption)) return;
       this.#playback.skip(BRIEF_MS);
       this.#showPoint(point);
     }

@@ -49,9 +49,11 @@ function usersChange({ timeline, position }: ShownRun) {
   return act?.byHand && act.moment?.kind === 'change' ? act : null;
 }
 
-/** Whether playback waits for a frame's caption. Under traffic, it does only after the user's change. */
+/** Whether playback waits for a frame's caption: not for a healthy send, and under traffic only after a user's change. */
 export const isBeingRead = (frame: ShownRun): boolean =>
-  frame.narration !== null && (!hasSeveralRecordsUnderWay(frame.board) || usersChange(frame) !== null);
+  frame.narration !== null &&
+  frame.narration.whilePlaying === undefined &&
+  (!hasSeveralRecordsUnderWay(frame.board) || usersChange(frame) !== null);
 
 export class ReadingTime {
   /** The frame that first showed the caption on screen, when it did, and how long that takes to read. */

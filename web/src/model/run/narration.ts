@@ -23,13 +23,13 @@ export function narratedAct(timeline: Timeline, position: number): ActView | nul
 /** Nobody can read a caption that changes more often, in playback time. */
 const PASSING_NARRATION_MS = 500;
 
-type Shown = Pick<ShownRun, 'timeline' | 'groups' | 'board' | 'position' | 'wallMs'>;
+export type NarratedFrame = Pick<ShownRun, 'timeline' | 'groups' | 'board' | 'position' | 'wallMs'>;
 
 /** What moves the run: playback at one of the two paces, or a drag on the timeline. */
 export type Movement = Pace['kind'] | 'drag';
 
 /** A narration is read again when this changes. Null if it is read at every position. */
-function narrationKey({ timeline, groups, board, position, wallMs }: Shown, movement: Movement): string | null {
+function narrationKey({ timeline, groups, board, position, wallMs }: NarratedFrame, movement: Movement): string | null {
   // That of steady sending is about the cluster, which changes at the timeline's moments.
   if (isSendingSteadily(board))
     return `${countUpTo(timeline.moments, position)} ${Math.floor(wallMs / PASSING_NARRATION_MS)}`;
@@ -41,16 +41,18 @@ function narrationKey({ timeline, groups, board, position, wallMs }: Shown, move
 }
 
 /** Whether a frame may keep the narration of the one before. It is read anew when the movement ends. */
-export function narrationHolds(before: ShownRun, now: Shown, movement: Movement): boolean {
+export function mayKeepNarration(before: ShownRun, now: NarratedFrame, movement: Movement): boolean {
   // The caption's count of lost records must be the one beside it.
   if (before.board.tally?.lost !== now.board.tally?.lost && !before.narration?.isLossOngoing) return false;
   const key = narrationKey(now, movement);
   return key !== null && before.timeline === now.timeline && key === narrationKey(before, movement);
 }
 
-export function captionOf(words: Words, { headline, text, subjects }: Narration): NonNullable<ShownRun['caption']> {
+/** During playback, the stations of a healthy send share one caption, so that the record need not stop for them. */
+export function captionOf(words: Words, narration: Narration, isPlaying: boolean): NonNullable<ShownRun['caption']> {
+  const [headline, text] = (isPlaying && narration.whilePlaying) || [narration.headline, narration.text];
   const joined = (sentences: Sentence[]) => sentences.map(words.say).join(' ');
-  return { headline: joined(headline), text: joined(text), subjects };
+  return { headline: joined(headline), text: joined(text), subjects: narration.subjects };
 }
 
 /**

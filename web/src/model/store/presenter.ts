@@ -2,7 +2,7 @@
 // the board, the caption and the timeline's lanes (one partition's history each). All changes of the state go through
 // here. `host` provides the engine or, until that has loaded, a reel.
 
-import type { Sentence, Suggestion } from '../../../types/explain';
+import type { Narration, Sentence, Suggestion } from '../../../types/explain';
 import type { Board, Place, StoryListing } from '../../../types/view';
 import type { EngineHost } from '../../engine/engine';
 import type { Host } from '../../engine/host';
@@ -20,7 +20,7 @@ import { isSameCaption } from '../playback/reading_time';
 import { wallMsAt } from '../playback/schedule';
 import { offeredWaitEnd } from '../playback/waits';
 import { laneRowsOf, lanesOf } from '../run/lanes';
-import { captionOf, narratedAct, narrationHolds, suggestionAt } from '../run/narration';
+import { captionOf, mayKeepNarration, type NarratedFrame, narratedAct, suggestionAt } from '../run/narration';
 import { eventsNeeded } from '../run/recent_events';
 import { type AnyRun, isInEngine } from '../run/reel_run';
 import type { Run } from '../run/run';
@@ -36,8 +36,11 @@ type DrawnLanes = Pick<ShownRun, 'laneRows' | 'lanes'>;
 export class Presenter {
   #batchDepth = 0;
   #needsRedraw = false;
-  /** The narration on screen was read at another position, from which playback or a drag has moved on. */
-  #hasEarlierNarration = false;
+  /**
+   * The narration on screen was read at an earlier position. Reading one is costly, so playback and a drag keep it for
+   * a few frames.
+   */
+  #isNarrationOutdated = false;
   state: State;
   run: AnyRun | null = null;
   /** Where the run's playback slows down, pauses and ends. */
@@ -145,11 +148,11 @@ export class Presenter {
   }
 
   /**
-   * Shows the run at a place. What depends only on the board is reused while the board is the same. A place that
-   * `isPassing` is left at once, and may keep the narration of the one before.
+   * Shows the run at a place. What depends only on the board is reused while the board is the same. `isMoving` says
+   * that playback or a drag will leave the place at once.
    */
-  showAt({ position, time }: Place, isPassing = this.state.playing !== null): void {
-    const { words, run, plan, shownRun: previous } = this;
+  showAt({ position, time }: Place, isMoving = this.state.playing !== null): void {
+    const { run, plan, shownRun: previous } = this;
     if (run === null || plan === null) return;
     const { timeline, schedule } = plan;
     const { frames } = run;
@@ -159,17 +162,8 @@ export class Presenter {
     if (position >= this.furthestPosition)
       [this.furthestPosition, this.#furthestPlace] = [position, { position, time }];
 
-    const readNarration = () =>
-      narratedAct(timeline, position) && withEarlierRun(frames.narration(position), this.tourRecap);
     const wallMs = wallMsAt(schedule, { position, time });
-    const movement = this.state.playing === null ? 'drag' : this.state.pace.kind;
-    const isStillTold =
-      isPassing && previous && narrationHolds(previous, { ...plan, board, position, wallMs }, movement);
-    const isCurrent = reusable !== null && !this.#hasEarlierNarration;
-    const told = isCurrent || isStillTold ? previous : null;
-    this.#hasEarlierNarration = told !== null && !isCurrent;
-    const narration = told ? told.narration : readNarration();
-    const narratedCaption = narration && (told?.caption ?? captionOf(words, narration));
+    const narration = this.#narrationAt(run, { ...plan, board, position, wallMs }, isMoving);
     const focus = narration?.partition ? [narration.partition] : focusAt(timeline, position);
     const partition = this.partitionInView({ board, focus });
     const lanes = this.#lanes(run, plan, partition);
@@ -185,30 +179,53 @@ export class Presenter {
       wallMs,
       furthestWallMs: wallMsAt(schedule, this.#furthestPlace),
       narration,
-      caption: narratedCaption ?? captionAt(timeline, position),
+      caption: narration === null ? captionAt(timeline, position) : this.#captionFor(narration),
       focus,
       recentEvents,
       arrivals: isGliding ? arrivalsSince(previous, { board, schedule, position, time }, this.state.pace) : [],
       menu: isInEngine(run) ? this.#menu(run, position) : null,
       nextAction: this.#nextAction(plan, position),
     };
-    const { playing, skipNotice, announcement } = this.state;
+    const { playing, skipNotice } = this.state;
     const isWaitingOut = offeredWaitEnd(shownRun) !== null && skipNotice?.waitMicros != null;
     const suggestion = isWaitingOut ? null : suggestionAt(run, shownRun, playing !== null, this.isSuggestionReady);
     const isTourOver = suggestion !== null && !this.offers(suggestion);
     this.set({ shownRun: { ...shownRun, suggestion: isTourOver ? null : suggestion, isTourOver } });
-    // During playback, screen readers also get the narration of the user's act.
-    if (narratedCaption === null || playing !== 'forwards') return;
-    const { headline, text } = narratedCaption;
-    if (!announcement.startsWith(headline) || !isSameCaption(narratedCaption, previous?.caption ?? null))
-      this.set({ announcement: `${headline} ${text}` });
+    if (playing === 'forwards' && narration !== null) this.#announceNewCaption(previous);
+  }
+
+  /** The narration for a new frame, which is that of the frame on screen if that will do. */
+  #narrationAt(run: AnyRun, next: NarratedFrame, isMoving: boolean): Narration | null {
+    const shown = this.shownRun;
+    if (shown?.board === next.board && !this.#isNarrationOutdated) return shown.narration;
+    const movement = this.state.playing === null ? 'drag' : this.state.pace.kind;
+    const keepsShown = isMoving && shown !== null && mayKeepNarration(shown, next, movement);
+    this.#isNarrationOutdated = keepsShown;
+    if (keepsShown) return shown.narration;
+    const { timeline, position } = next;
+    return narratedAct(timeline, position) && withEarlierRun(run.frames.narration(position), this.tourRecap);
+  }
+
+  /** A narration is put into words only once, unless its caption depends on whether the run is playing. */
+  #captionFor(narration: Narration): ShownRun['caption'] {
+    const isWorded = narration === this.shownRun?.narration && narration.whilePlaying === undefined;
+    return isWorded ? this.shownRun.caption : captionOf(this.words, narration, this.state.playing !== null);
+  }
+
+  /** During playback, screen readers get each caption that the user's act leads to. */
+  #announceNewCaption(previous: ShownRun | null): void {
+    const caption = this.shownRun?.caption;
+    if (!caption) return;
+    const isAnnounced =
+      this.state.announcement.startsWith(caption.headline) && isSameCaption(caption, previous?.caption ?? null);
+    if (!isAnnounced) this.set({ announcement: `${caption.headline} ${caption.text}` });
   }
 
   /** Takes back what has been shown since a frame. That keeps its narration, even one read at an earlier position. */
   returnTo(frame: ShownRun, furthestPosition: number): void {
     this.furthestPosition = furthestPosition;
     this.state = { ...this.state, shownRun: frame };
-    this.#hasEarlierNarration = true;
+    this.#isNarrationOutdated = true;
     this.showAt(frame);
   }
 
@@ -216,9 +233,10 @@ export class Presenter {
     return !(this.state.isSelfContained && isPastShortTour(suggestion));
   }
 
-  /** Movement has ended, so the narration must be that of this very position. */
-  settle(): void {
-    if (this.#hasEarlierNarration) this.refresh();
+  /** Playback has started or a movement has ended, and the caption on screen may be the wrong one for that. */
+  updateCaption(): void {
+    const isOutdated = this.#isNarrationOutdated && this.state.playing === null;
+    if (isOutdated || this.shownRun?.narration?.whilePlaying) this.refresh();
   }
 
   /** When the run sends with another acks, the choice of acks in the produce form (`draft`) follows. */
@@ -263,9 +281,11 @@ export class Presenter {
   /** Describes the moment on screen for screen readers. */
   announce(): void {
     if (this.shownRun === null || this.run === null) return;
-    const { position, time, timeline } = this.shownRun;
+    const { position, time, timeline, narration } = this.shownRun;
+    // A story's caption is told only at its own position, but the narration is true of every one.
+    const caption = narration === null ? (captionAtPosition(timeline, position) ?? null) : this.shownRun.caption;
     const lines = this.run.frames.log(position, 1).filter(({ lastPosition }) => lastPosition === position);
-    this.set({ announcement: spokenMoment(this.words, time, captionAtPosition(timeline, position) ?? null, lines) });
+    this.set({ announcement: spokenMoment(this.words, time, caption, lines) });
   }
 
   placeOf(position: number): Place {
