@@ -4,8 +4,8 @@ import type { TabStorage } from '../../../src/model/saved/tab_storage';
 import { type NamedMark, successors } from './former_keys';
 
 const STORAGE_KEY = 'figure';
-/** Drafts without this field are from before 0.8.0, whose marks had other keys. */
-const KEY_FORMAT = 2;
+/** Raise it when a release changes which headlines a run has. The keys of any other format are then migrated. */
+const KEY_FORMAT = 3;
 
 /** What differs from the proposal at one mark. */
 export interface MarkEdit {
