@@ -44,7 +44,13 @@ export function navigateByKeys(root: HTMLElement, activate: (event: Event) => vo
   return (draw) => {
     const focused = (root.getRootNode() as ShadowRoot).activeElement;
     const wasInside = root.contains(focused);
+    const focusedEntity = isInteractive(focused) ? focused.interaction.entity : undefined;
     draw();
+    // A broker's … button goes when the broker stops, and leaves the focus to the broker's name.
+    if (wasInside && focusedEntity && !focused?.isConnected) {
+      const heir = items().find(({ interaction }) => sameEntity(interaction.entity ?? null, focusedEntity));
+      if (heir) return heir.focus({ preventScroll: true });
+    }
     const live = liveTabStop();
     if (live && sameEntity(live.interaction.entity ?? null, tabStopEntity ?? null)) return;
     const hadFocus = wasInside && (!focused?.isConnected || focused === tabStop);
