@@ -205,7 +205,7 @@ function aboutSuggestion(state: StateWithRun): OptionalTemplate {
   return text === '' ? nothing : html`<p class="about-suggestion" role="status">${text}</p>`;
 }
 
-function nextButtonLabel({ words, shownRun, story }: StateWithRun): string | null {
+function nextButtonLabel({ words, shownRun, story, acksAtTakeOver }: StateWithRun): string | null {
   const labels = pageLabels(words);
   if (shownRun.nextAction === 'story' && story?.level) return labels.nextLevel;
   const { suggestion } = shownRun;
@@ -214,6 +214,8 @@ function nextButtonLabel({ words, shownRun, story }: StateWithRun): string | nul
       suggestion &&
       (isTooLong(words, suggestion) ? labels.tryFix : labels.tryThis({ what: words.say(suggestion.words) }))
     );
+  // A story that has been handed over waits for the reader's own action, so *Send* leads.
+  if (shownRun.nextAction === 'play-past-end' && acksAtTakeOver !== null) return null;
   if (shownRun.nextAction !== 'step') return shownRun.nextAction === 'story' ? labels.nextStory : labels.playOn;
   const description = actsUntilNextStop(shownRun, shownRun.position)
     .map((act) => describeProcessAct(words, act))
