@@ -53,7 +53,10 @@ leads = { $leader ->
     [none] no leader
    *[other] broker { $leader } leads
 }
-inSync = { $count } in sync
+inSync = { $count ->
+    [1] 1 replica in sync
+   *[other] { $count } replicas in sync
+}
 moments =
     .refused = rejected
     .retried = write retried
