@@ -9,6 +9,7 @@ import { startFiguresEarly } from './figures';
 import { keepLanguage } from './language';
 import { leaveMovedPage } from './moved';
 import { connectPasteBox } from './paste_box';
+import { returnToRunOnPlay } from './play_link';
 import { markProgress } from './progress';
 
 leaveMovedPage();
@@ -17,6 +18,7 @@ addCopyButtons();
 pointEmbedCodeHere();
 connectPasteBox();
 keepLanguage();
+returnToRunOnPlay();
 markChapters();
 markProgress();
 followReadersStep();

@@ -4,7 +4,7 @@
 
 import { pageAddress } from '../link/address';
 import { lastUserAct } from '../model/run/branch';
-import { hasWork } from '../model/saved/saved_work';
+import { hasWork, isOtherCluster } from '../model/saved/saved_work';
 import { levelOf, type OpenPage, showsPaste } from '../model/store/page';
 import { hasOpenedStory, type State } from '../model/store/state';
 import type { Store } from '../model/store/store';
@@ -113,7 +113,7 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
     const differsFromQuery = hasInteracted || store.showsPastedNames || history.needsLinkFor(story?.name ?? null);
     // Free play that was only watched keeps the plain address, which opens it playing.
     const isPlainFreePlay = story?.title === pageLabels(words).freePlay && host.link === null;
-    const isWorthALink = latestAct !== undefined || (playing === null && !isPlainFreePlay);
+    const isWorthALink = latestAct !== undefined || isOtherCluster(shownRun) || (playing === null && !isPlainFreePlay);
     if (differsFromQuery && isWorthALink) writeTimer = setTimeout(() => startWrite(store), WRITE_DELAY_MS);
   };
 }

@@ -2,7 +2,7 @@
 // so that it survives a reload. The work belongs to one entry of the browser's history.
 
 import { isSavedWork, type SavedWork } from '../model/saved/saved_work';
-import type { TabStorage } from '../model/saved/tab_storage';
+import { RETURN_KEY, type TabStorage } from '../model/saved/tab_storage';
 import type { Store } from '../model/store/store';
 import type { PageHistory } from './page_history';
 
@@ -19,10 +19,20 @@ export function saveWork(storage: TabStorage, history: PageHistory, store: Store
   storage.write(WORK_KEY, work && { entryId, work });
 }
 
-/** The work that was saved for the current entry of the history. */
+/** The work that was saved for the current entry of the history, or that the site's link *Play* returns to. */
 export function findWork(storage: TabStorage, history: PageHistory): SavedWork | null {
-  history.recoverEntryId(storage.read(LAST_ENTRY_KEY));
-  const { entryId } = history.entryState;
-  const saved = storage.read(WORK_KEY) as { entryId?: unknown; work?: unknown } | null;
-  return entryId && saved?.entryId === entryId && isSavedWork(saved.work) ? saved.work : null;
+  const lastEntryId = storage.read(LAST_ENTRY_KEY);
+  const isReturning = storage.read(RETURN_KEY) === true;
+  storage.write(RETURN_KEY, null);
+  history.recoverEntryId(lastEntryId);
+  const { entryId, work } = Object(storage.read(WORK_KEY));
+  if (typeof entryId !== 'string' || !isSavedWork(work)) return null;
+  if (isReturning && entryId === lastEntryId && belongsUnderPlay(work)) history.updateEntryState({ entryId });
+  return history.entryState.entryId === entryId ? work : null;
+}
+
+/** A shipped story and a level of the course belong under *Learn*. */
+function belongsUnderPlay({ branches: { all, heads, current } }: SavedWork): boolean {
+  const story = heads[all.find(({ id }) => id === current)?.head ?? 0];
+  return !story?.name && !story?.level;
 }

@@ -6,7 +6,7 @@ import type { ActView, Place } from '../../../types/view';
 import { type Branch, lastUserAct, type StoryMetadata } from '../run/branch';
 import type { SavedRun } from '../run/readable_run';
 import type { Intent } from '../store/intent';
-import type { State } from '../store/state';
+import type { ShownRun, State } from '../store/state';
 
 /** What a branch has besides its story, its fork point and its run. */
 export interface BranchFields extends Pick<Branch, 'id' | 'title'> {
@@ -51,12 +51,17 @@ export interface SavedWork {
   waiting: { want: Intent['kind'] }[];
 }
 
-/** Whether the page holds more than a shipped story or untouched free play. */
+/** Whether it is free play, but in another cluster than the one that the plain address opens. */
+export const isOtherCluster = ({ isFreePlay, freePlayCluster }: ShownRun): boolean =>
+  isFreePlay && freePlayCluster !== 0;
+
+/** Whether the page holds more than a shipped story or the untouched start of free play. */
 export function hasWork({ shownRun, story, branches, queuedActCount }: State): boolean {
   if (shownRun === null) return false;
   // Only shipped stories have a name.
   const isOwnStory = story?.name === null && !shownRun.isFreePlay;
-  return isOwnStory || branches.length > 1 || queuedActCount > 0 || lastUserAct(shownRun.timeline) !== undefined;
+  const hasActed = queuedActCount > 0 || lastUserAct(shownRun.timeline) !== undefined;
+  return isOwnStory || isOtherCluster(shownRun) || branches.length > 1 || hasActed;
 }
 
 /** Only the page itself writes this, so a shallow check is enough. */

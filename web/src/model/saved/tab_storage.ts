@@ -14,6 +14,9 @@ export const noStorage: TabStorage = { read: () => null, write: () => true };
 export const storageKey = (key: string, page = location.pathname) =>
   `highwater ${page.replace(/index\.html$/, '')} ${key}`;
 
+/** The site's link *Play* sets this, so that the playground returns to the tab's run and doesn't start afresh. */
+export const RETURN_KEY = 'return to run';
+
 /** Browsers throw when storage is forbidden, as in a sandboxed frame, or full. The result is then undefined. */
 export function tryStorage<T>(work: () => T): T | undefined {
   try {
