@@ -32,6 +32,10 @@ more_copies_survive_more_and_cost_more =
     With min.insync.replicas=2, a partition with three replicas still accepts writes after one failure, and one with
     five replicas tolerates more. However, each extra replica is another full copy of the data that has to be sent over
     the network and stored.
+a_rare_race_loses_a_record_with_acks_all =
+    Yes, but only in a rare race that needs delayed messages, a preferred election and two crashes. A leader that learns
+    of two elections at once trusts what a follower told it before them, and acknowledges a record that the follower has
+    since truncated. acks=all is still the right choice.
 acks_1_record_is_lost_when_its_leader_dies =
     No. The leader acknowledges a record before any other replica has it. If the leader crashes before a follower has
     fetched the record, the record is lost and the producer never finds out.
