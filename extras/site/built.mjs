@@ -21,3 +21,6 @@ export const content = JSON.parse(readBuilt('content/content.json'));
 
 /** @type {import('../../web/src/engine/story_card').ListedStory[]} */
 export const cards = JSON.parse(gunzipSync(readFileSync('web/engine/reels/all.stories')).toString());
+
+/** The shared link (`#v1.…`) of each story file that the manual links to. @type {Record<string, string>} */
+export const storyLinks = JSON.parse(readBuilt('links/links.json'));

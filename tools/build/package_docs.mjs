@@ -14,12 +14,12 @@ const MOVED = {
 const PICTURE = /^!\[.*\n\n/gm;
 const RELATIVE_LINK = /\[([^\]]*)\]\((?!\w+:|#)([^)#\s]+)(#[^)]*)?\)/g;
 
-/** Each page's name in the package, and its text. A link to a source file becomes plain text; pictures go. */
+/** Each page's name in the package, and its text. A link to a source file names that file; pictures go. */
 export function packageDocs() {
   /** @type {(link: string, text: string, target: string, anchor?: string) => string} */
   const inPackage = (link, text, target, anchor = '') => {
     if (target in MOVED) return `[${text}](${MOVED[target]}${anchor})`;
-    return manualFiles.includes(target) ? link : text;
+    return manualFiles.includes(target) ? link : `${text} (\`${target.replace(/^\.\.\//, '')}\`)`;
   };
   return manualFiles.map((page) => ({
     name: MOVED[page] ?? page,

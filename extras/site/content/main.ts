@@ -1,5 +1,6 @@
 // The part of the site's build that needs the engine and the page's own drawing code. tools/build/site/build.mjs
-// bundles it and runs it as `main.js PART FOLDER`, where PART is `content`, `figures`, `examples` or `previews`.
+// bundles it and runs it as `main.js PART FOLDER INPUT…`, where PART is `content`, `figures`, `examples`, `links` or
+// `previews`.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -72,13 +73,14 @@ async function writeContent(folder: string): Promise<void> {
   writeFileSync(join(folder, 'content.json'), JSON.stringify(content));
 }
 
-async function main(part: string | undefined, folder = '.'): Promise<void> {
+async function main(part: string | undefined, folder = '.', ...inputs: string[]): Promise<void> {
   await englishWords.loadMessages();
   if (part === 'previews') await (await import('./previews')).writePreviews(folder);
   else if (part === 'figures') (await import('./figures')).writeFigures(folder, await loadLanguages());
   else if (part === 'examples') (await import('./figures')).writeExamples(folder, await loadLanguages());
+  else if (part === 'links') await (await import('./story_links')).writeStoryLinks(folder, inputs);
   else await writeContent(folder);
 }
 
 // Not awaited: the scripts that load on demand import this one, and would wait for it.
-void main(process.argv[2], process.argv[3]);
+void main(process.argv[2], ...process.argv.slice(3));

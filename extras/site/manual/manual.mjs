@@ -2,7 +2,7 @@
 // The manual's pages. docs/README.md groups them by reader and describes each.
 
 import { basename } from 'node:path';
-import { cards } from '../built.mjs';
+import { cards, storyLinks } from '../built.mjs';
 import { markdown, plainText } from '../markdown.mjs';
 import { MOVED_ANCHORS, MOVED_TEXTS } from './moved_anchors.mjs';
 import { manualFiles, manualText } from './sources.mjs';
@@ -19,6 +19,12 @@ const GUIDES = {
   'the-controller-quorum': 'quorum.md',
 };
 
+/** A shipped story has a page, and any other opens in the playground. @param {string} file */
+function pathOfStory(file) {
+  const card = cards.find(({ name }) => file === `crates/scenario/stories/${name}.story`);
+  return card === undefined ? `/${storyLinks[file]}` : `/stories/${card.name}/`;
+}
+
 /**
  * The page for a link in `manualText`; null for a file of the repository, which the site does not have.
  * @param {string} link
@@ -30,6 +36,7 @@ function pathOf(link) {
   if (file === '../extras/site/learn/essay.en.md') return `/learn/${hash}`;
   if (file === '../extras/conformance/lab/conformance.html') return `/conformance.html${hash}`;
   if (file === '../web/examples/three_logs.html') return '/three_logs.html';
+  if (file.endsWith('.story')) return pathOfStory(file.slice('../'.length));
   if (file === 'README.md') return `/manual/${hash}`;
   return manualFiles.includes(file) ? `/manual/${basename(file, '.md').toLowerCase()}/${hash}` : null;
 }

@@ -46,3 +46,8 @@ export function manualText(file) {
     return nameBySource.get(target) ?? posix.join('..', target);
   });
 }
+
+/** The story files that the pages link to, as paths from the top of the repository. */
+export const linkedStoryFiles = () => [
+  ...new Set(manualFiles.flatMap((file) => manualText(file).match(/(?<=\]\(\.\.\/)[^)#\s]+\.story(?=\))/g) ?? [])),
+];

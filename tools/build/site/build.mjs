@@ -3,7 +3,7 @@
 // and is skipped if its inputs have not changed. The first two run side by side, and beside Vite.
 //
 // 1. extras/site/content plays every story in the engine, and draws its stills. It does the same for the figures of the
-//    essay, and for the examples of runbooks and settings.
+//    essay, and for the examples of runbooks and settings, and makes the manual's links to story files.
 // 2. With `--previews`, it also draws the pictures for chats.
 // 3. Eleventy writes the pages from that, from extras/site and from the manual's Markdown.
 //
@@ -15,7 +15,7 @@ import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { build } from 'vite';
 import { siteAddress } from '../../../extras/site/addresses.mjs';
-import { manualSources } from '../../../extras/site/manual/sources.mjs';
+import { linkedStoryFiles, manualSources } from '../../../extras/site/manual/sources.mjs';
 import { root, runNode, script } from '../../run/command.mjs';
 import { filesAt, once } from '../../run/stamp.mjs';
 import { writeLabelModules } from '../../translations/label_modules.mjs';
@@ -44,6 +44,7 @@ const PAGE_INPUTS = [
   `${CACHE}/content.stamp`,
   `${CACHE}/figures.stamp`,
   `${CACHE}/examples.stamp`,
+  `${CACHE}/links.stamp`,
   `${CACHE}/options.json`,
   `${CACHE}/originals`,
   `${CACHE}/client`,
@@ -83,11 +84,13 @@ async function prepareContent(withPreviews) {
   await Promise.all([bundleContent(), bundleScripts()]);
   const inputs = [dirname(CONTENT_SCRIPT), 'web/engine/engine_bg.wasm'];
   /** @param {string} name @param {string[]} texts */
-  const part = (name, ...texts) => step(name, [...inputs, ...texts], [CONTENT_SCRIPT, name, `${CACHE}/${name}`]);
+  const part = (name, ...texts) =>
+    step(name, [...inputs, ...texts], [CONTENT_SCRIPT, name, `${CACHE}/${name}`, ...texts]);
   await Promise.all([
     part('content'),
     part('figures', 'extras/site/learn'),
     part('examples', 'extras/site/runbooks/texts', 'extras/site/reference'),
+    part('links', ...linkedStoryFiles()),
     withPreviews && part('previews'),
   ]);
 }

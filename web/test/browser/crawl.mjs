@@ -69,7 +69,9 @@ export async function crawl(top, unlinked = []) {
     const { origin, hash } = new URL(link);
     if (!link.startsWith(top)) return origin === new URL(top).origin;
     const ids = pages.get(fileOf(link))?.ids ?? [];
-    return missing.has(fileOf(link)) || (hash !== '' && !ids.includes(decodeURIComponent(hash.slice(1))));
+    // A shared link is no anchor. manual.browser.test.mjs opens those.
+    const isAnchor = hash !== '' && !hash.startsWith('#v1.');
+    return missing.has(fileOf(link)) || (isAnchor && !ids.includes(decodeURIComponent(hash.slice(1))));
   };
   // Each dead link is reported once, with one of the pages that have it.
   const dead = new Map([...pages].flatMap(([file, { links }]) => links.filter(isDead).map((link) => [link, file])));
