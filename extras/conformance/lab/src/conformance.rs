@@ -1,8 +1,8 @@
 //! Renders the conformance page: what was compared with a real Kafka in each story, what was not, and why.
 //!
 //! The page is generated from the recordings (the files of what a real Kafka did in each story) and from `trials`. A
-//! test checks that this crate's `conformance.html` and the README's summary line are up to date, and that the manual
-//! has the same figures. The page is self-contained: it has no script and loads no other file.
+//! test checks that this crate's `conformance.html` is up to date, and that the README and the manual have the same
+//! figures. The page is self-contained: it has no script and loads no other file.
 
 pub mod chart;
 mod example;
@@ -50,26 +50,22 @@ fn regression_tests(results: &[StoryResult]) -> usize {
     results.iter().filter(|result| !result.differs()).count()
 }
 
-/// The README's sentences.
-pub fn summary(steady: &[SteadyResult], trials: &Trials) -> String {
-    let (agreeing, rows) = chart::score(steady);
-    format!(
-        "{} With faults under traffic, the lost records, duplicates and longest wait agreed within a tolerance in {agreeing} of {rows} cases. {} {}",
-        trials.random.headline(),
-        chart::what_was_compared(steady),
-        trials.caveat
-    )
-}
-
 /// The whole page as HTML.
-pub fn page(results: &[StoryResult], steady: &[SteadyResult], trials: &Trials) -> String {
+pub fn page(
+    results: &[StoryResult],
+    pairs: &[SteadyResult],
+    single_faults: &[SteadyResult],
+    trials: &Trials,
+) -> String {
     let mut html = String::from(include_str!("conformance/head.html"));
     let _ = write!(
         html,
-        "<h1>How closely Highwater matches Kafka</h1>\n{}{}{}<h2>Recorded stories</h2>\n\
+        "<h1>How closely Highwater matches Kafka</h1>\n<h2>Pairs of faults</h2>\n{}{}{}{}{}<h2>Recorded stories</h2>\n\
          <p>The engine matches {} of the {} recorded on Apache Kafka {}. We corrected it until it did, so these are \
          regression tests. The first tries above tell you more about a story that nobody has run yet.</p>\n{}",
-        chart::section(steady, trials),
+        chart::pairs_section(pairs, &trials.pairs),
+        chart::single_faults_section(single_faults, &trials.single_faults),
+        chart::method(),
         trials.sections(),
         example::example(results),
         regression_tests(results),

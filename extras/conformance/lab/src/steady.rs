@@ -13,6 +13,7 @@ use scenario::language::condition::{Condition, FactValue, Subject};
 use scenario::language::value::duration;
 use scenario::runner::Runner;
 use scenario::story::Story;
+use serde::Deserialize;
 
 use crate::facts::BUSY_MS;
 use crate::recording::{Header, Recording};
@@ -30,7 +31,7 @@ pub const TOLERANCE_MS: u64 = 1_200 + 1_000;
 /// The tolerance for duplicates. They come from the requests in flight at the fault, however long the outage lasts.
 const TOLERANCE_DUPLICATES: u64 = 1;
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Deserialize, Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Measure {
     Lost,
     Duplicated,
@@ -78,7 +79,7 @@ fn bounds(values: &[u64]) -> [u64; 2] {
 }
 
 /// What the engine predicts for one measure of one steady producer.
-#[derive(Clone, Debug)]
+#[derive(Deserialize, Clone, Debug)]
 pub struct Prediction {
     pub producer: String,
     /// The producer's settings that decide about losses and duplicates, such as "acks=all, no idempotence".
@@ -91,17 +92,29 @@ pub struct Prediction {
 }
 
 impl Prediction {
-    pub fn allows(&self, kafka: u64) -> bool {
-        let [least, most] = bounds(&self.values);
-        let records = match self.measure {
-            Measure::LongestWait => return (least.saturating_sub(TOLERANCE_MS)..=most + TOLERANCE_MS).contains(&kafka),
+    fn tolerance(&self) -> u64 {
+        match self.measure {
+            Measure::LongestWait => TOLERANCE_MS,
             // The records that are sent in the time by which a wait may differ.
             Measure::Lost => TOLERANCE_MS * 1000 / self.interval_micros.max(1),
             Measure::Duplicated => TOLERANCE_DUPLICATES,
-        };
+        }
+    }
+
+    /// Whether the seeds are more than two tolerances apart, so that agreeing with them shows little.
+    pub fn is_wide(&self) -> bool {
+        let [least, most] = bounds(&self.values);
+        most - least > 2 * self.tolerance()
+    }
+
+    pub fn allows(&self, kafka: u64) -> bool {
+        let [least, most] = bounds(&self.values);
+        if self.measure == Measure::LongestWait {
+            return (least.saturating_sub(self.tolerance())..=most + self.tolerance()).contains(&kafka);
+        }
         // No tolerance bridges the gap between none and some. If no seed has any, Kafka must have none, and if every
         // seed has some, Kafka must have some too.
-        let tolerance = records.min(most);
+        let tolerance = self.tolerance().min(most);
         let fewest = least.saturating_sub(tolerance).max(least.min(1));
         (fewest..=most + tolerance).contains(&kafka)
     }

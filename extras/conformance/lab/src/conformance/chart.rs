@@ -1,8 +1,8 @@
-//! The chart of steady runs: a table in which each cell plots Kafka's runs above the engine's seeds.
+//! The charts of steady runs: tables in which each cell plots Kafka's runs above the engine's seeds.
 
 use std::fmt::Write;
 
-use super::trials::{Trials, difference_list};
+use super::trials::{TrafficTrial, difference_list};
 use super::{escaped, prose};
 use crate::recording::Recording;
 use crate::steady::{Measure, Prediction, SEEDS, TOLERANCE_MS};
@@ -24,10 +24,9 @@ impl SteadyResult {
         self.runs.iter().all(|run| prediction.on_kafka(run).is_some_and(|value| prediction.allows(value)))
     }
 
-    /// The values of each cell in a column, from both sides.
-    fn values_of(&self, measure: Measure) -> impl Iterator<Item = Vec<u64>> {
-        let column = self.predictions.iter().filter(move |prediction| prediction.measure == measure);
-        column.map(|prediction| [self.on_kafka(prediction), prediction.values.clone()].concat())
+    /// A cell's values from both sides.
+    fn values(&self, prediction: &Prediction) -> Vec<u64> {
+        [self.on_kafka(prediction), prediction.values.clone()].concat()
     }
 
     /// The predictions for each producer.
@@ -36,33 +35,69 @@ impl SteadyResult {
     }
 }
 
-/// How many rows agree in every measure and run, and how many rows there are.
-pub fn score(results: &[SteadyResult]) -> (usize, usize) {
-    let rows = results.iter().flat_map(|result| result.rows().map(|row| row.iter().all(|cell| result.agrees(cell))));
-    rows.fold((0, 0), |(agreeing, all), agrees| (agreeing + usize::from(agrees), all + 1))
+/// Counts of cases. A case is one producer in one story, which is a row of the chart.
+#[derive(PartialEq, Eq, Debug)]
+pub struct Tally {
+    pub cases: usize,
+    /// Those that agree in every measure and run.
+    pub agreeing: usize,
+    /// Those with a loss on either side. Two zeros agree too, but show little.
+    pub with_loss: usize,
+    pub with_duplicate: usize,
+    /// Those with a wide prediction for any measure.
+    pub wide: usize,
 }
 
-/// How many rows had any loss, and how many any duplicate, on either side. Two zeros agree, but show little.
-pub fn what_was_compared(results: &[SteadyResult]) -> String {
-    let [losses, duplicates] = [Measure::Lost, Measure::Duplicated].map(|measure| {
-        let cells = results.iter().flat_map(|result| result.values_of(measure));
-        match cells.filter(|values| values.iter().any(|count| *count > 0)).count() {
-            0 => "none".to_string(),
-            count => count.to_string(),
+impl Tally {
+    pub fn of<'a>(results: impl IntoIterator<Item = &'a SteadyResult>) -> Tally {
+        let rows = Vec::from_iter(results.into_iter().flat_map(|result| result.rows().map(move |row| (result, row))));
+        let rows_with = |is_counted: &dyn Fn(&SteadyResult, &Prediction) -> bool| {
+            rows.iter().filter(|(result, row)| row.iter().any(|cell| is_counted(result, cell))).count()
+        };
+        let rows_with_any = |measure| {
+            rows_with(&|result, cell| cell.measure == measure && result.values(cell).iter().any(|count| *count > 0))
+        };
+        Tally {
+            cases: rows.len(),
+            agreeing: rows.len() - rows_with(&|result, cell| !result.agrees(cell)),
+            with_loss: rows_with_any(Measure::Lost),
+            with_duplicate: rows_with_any(Measure::Duplicated),
+            wide: rows_with(&|_, cell| cell.is_wide()),
         }
-    });
-    format!("Of those cases, {losses} had a loss to compare, and {duplicates} had a duplicate.")
+    }
 }
 
-/// The chart, why some of its cases differ, and how they were measured.
-pub(super) fn section(results: &[SteadyResult], trials: &Trials) -> String {
-    let (agreeing, rows) = score(results);
-    let compared = what_was_compared(results);
-    let mut html = format!(
-        "<p>We caused the same faults under steady traffic on a real Kafka cluster and in Highwater. The outcomes agree in \
-         {agreeing} of {rows} cases. {compared} Each dot is one run: <b class=\"kafka\">● Kafka</b> above, \
-         <b class=\"engine\">○ Highwater</b> below.</p>\n<table class=\"outcomes\">\n<thead><tr><th scope=\"col\">Producer</th>\
-         <th scope=\"col\">Records lost</th><th scope=\"col\">Duplicates</th><th scope=\"col\">Longest wait</th></tr></thead>\n"
+/// The trial of predictions, in which a follower's fault is followed by the leader's.
+pub(super) fn pairs_section(results: &[SteadyResult], trial: &TrafficTrial) -> String {
+    let Tally { cases, agreeing, with_loss, with_duplicate, wide } = Tally::of(results);
+    format!(
+        "<p>We predicted what two faults in a row would cost a producer under steady traffic, and then caused them on a real \
+         Kafka cluster. The prediction was right in {agreeing} of {cases} cases. Of all cases, {with_loss} had a loss, and \
+         {with_duplicate} had a duplicate. In {wide}, the predicted range is so wide that agreeing with it shows little.</p>\n{}",
+        chart(results, trial)
+    )
+}
+
+pub(super) fn single_faults_section(results: &[SteadyResult], trial: &TrafficTrial) -> String {
+    let Tally { with_loss, with_duplicate, .. } = Tally::of(results);
+    let (predicted, corrected) = trial.predicted_and_corrected(results);
+    format!(
+        "<h2>Single faults</h2>\n<p>Highwater agrees with Kafka in {} of the {} cases that led to no correction, and in {} of \
+         the {} that did. Of all cases, {with_loss} had a loss, and {with_duplicate} had a duplicate.</p>\n{}",
+        predicted.agreeing,
+        predicted.cases,
+        corrected.agreeing,
+        corrected.cases,
+        chart(results, trial)
+    )
+}
+
+/// The chart, why some of its cases differ, and the conditions of its runs.
+fn chart(results: &[SteadyResult], trial: &TrafficTrial) -> String {
+    let mut html = String::from(
+        "<p>Each dot is one run: <b class=\"kafka\">● Kafka</b> above, <b class=\"engine\">○ Highwater</b> below.</p>\n\
+         <table class=\"outcomes\">\n<thead><tr><th scope=\"col\">Producer</th><th scope=\"col\">Records lost</th>\
+         <th scope=\"col\">Duplicates</th><th scope=\"col\">Longest wait</th></tr></thead>\n",
     );
     for result in results {
         let fault = escaped(result.runs[0].header.summary.trim_end_matches('.'));
@@ -74,19 +109,23 @@ pub(super) fn section(results: &[SteadyResult], trials: &Trials) -> String {
         }
         html.push_str("</tbody>\n");
     }
-    let (differences, conditions) = (difference_list(&trials.steady_differences), prose(&trials.steady_conditions));
+    let (differences, conditions) = (difference_list(&trial.differences), prose(&trial.conditions));
+    html + &format!("</table>\n<h3>What differs</h3>\n{differences}<h3>The runs on Kafka</h3>\n<p>{conditions}</p>\n")
+}
+
+/// How the cases of both charts are judged.
+pub(super) fn method() -> String {
     let tolerance = Measure::LongestWait.print_range(&[TOLERANCE_MS]);
-    html + &format!(
-        "</table>\n<h2>The cases that differ</h2>\n{differences}<h2>How we measured</h2>\n<p>{conditions}</p>\n\
+    format!(
+        "<h2>How we measured</h2>\n\
          <p>A record is lost if its producer reported success but the final leader's log doesn't have it. The wait runs from \
-         <code>send()</code> to the result. Highwater ran each fault {SEEDS} times, at different points between two heartbeats \
+         <code>send()</code> to the result. Highwater ran each story {SEEDS} times, at different points between two heartbeats \
          and two lag checks.</p>\n\
          <p>A case agrees if the wait in every Kafka run is within {tolerance} of Highwater's range, which allows for one more retry by the \
          producer and one by a follower. The lost records can be off by the number sent in that time, but never by more \
          than Highwater's highest count. The duplicates can be off by one record. If Highwater never loses or duplicates \
-         anything, Kafka must not either, and if Highwater always does, so must every run on Kafka. We set the tolerances for \
-         waits and losses before recording. We added the one for duplicates and the last condition later, and judged every \
-         recording again.</p>\n\
+         anything, Kafka must not either, and if Highwater always does, so must every run on Kafka. These rules were all set \
+         before the pairs of faults ran. The last two were set after the single faults had been recorded.</p>\n\
          <p>The two networks fail differently. On the real cluster, <code>cut</code> and <code>isolate</code> close the \
          connections, so both sides notice at once. In the playground, and in Highwater's runs above, a cut is silent and \
          requests wait until they time out.</p>\n"
@@ -95,7 +134,8 @@ pub(super) fn section(results: &[SteadyResult], trials: &Trials) -> String {
 
 /// The end of a column's scale.
 fn largest(results: &[SteadyResult], measure: Measure) -> u64 {
-    results.iter().flat_map(|result| result.values_of(measure)).flatten().max().unwrap_or(0)
+    let cells = results.iter().flat_map(|result| result.predictions.iter().map(move |cell| (result, cell)));
+    cells.filter(|(_, cell)| cell.measure == measure).flat_map(|(result, cell)| result.values(cell)).max().unwrap_or(0)
 }
 
 fn cell(result: &SteadyResult, prediction: &Prediction, largest: u64) -> String {

@@ -6,24 +6,41 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 
+use super::chart::{SteadyResult, Tally};
 use super::{escaped, prose};
 use crate::random::first_try::{FirstTry, Outcome, Score};
 
 #[derive(Deserialize, Clone, Debug)]
 #[serde(deny_unknown_fields)]
 pub struct Trials {
-    /// What a reader of the README's figures should know about earlier trials and corrections.
-    pub caveat: String,
-    /// The cluster and the machine on which the steady runs were recorded.
-    pub steady_conditions: String,
-    /// One for each case that the chart marks.
-    pub steady_differences: Vec<KnownDifference>,
+    /// Pairs of faults under traffic, which were predicted before Kafka ran them.
+    pub pairs: TrafficTrial,
+    pub single_faults: TrafficTrial,
     pub random: RandomTrial,
     /// Stories that were written to find differences.
     pub new_stories: Trial,
     /// Recorded stories on another version of Kafka.
     pub replays: Trial,
     pub known_differences: Vec<KnownDifference>,
+}
+
+#[derive(Deserialize, Clone, Debug)]
+#[serde(deny_unknown_fields)]
+pub struct TrafficTrial {
+    /// The cluster and the machine on which the runs were recorded.
+    pub conditions: String,
+    /// The stories for which the engine was corrected. Their cases are no predictions.
+    pub corrected: Vec<String>,
+    /// The causes of the differences that the chart marks.
+    pub differences: Vec<KnownDifference>,
+}
+
+impl TrafficTrial {
+    pub fn predicted_and_corrected(&self, results: &[SteadyResult]) -> (Tally, Tally) {
+        let (corrected, predicted): (Vec<_>, Vec<_>) =
+            results.iter().partition(|result| self.corrected.contains(&result.runs[0].header.story));
+        (Tally::of(predicted), Tally::of(corrected))
+    }
 }
 
 #[derive(Deserialize, Clone, Debug)]
@@ -75,14 +92,6 @@ impl RandomTrial {
         Score::of(&self.results)
     }
 
-    pub(super) fn headline(&self) -> String {
-        let Score { count, same_ending, .. } = self.score();
-        format!(
-            "Of {count} short random stories, each run once, {same_ending} ended with the same leaders, in-sync replicas, logs and \
-             high watermarks as on a real cluster."
-        )
-    }
-
     fn html(&self) -> String {
         let Score { count, same_ending, exact, unfinished } = self.score();
         let unfinished = match unfinished {
@@ -92,9 +101,10 @@ impl RandomTrial {
         let commits = self.results.iter().filter_map(|result| result.commit.as_ref());
         let commits = BTreeSet::from_iter(commits.map(|commit| format!("`{commit}`")));
         let mut html = format!(
-            "<h3>Random stories: {same_ending} of {count} ended the same</h3>\n<p>{} In {exact} of them, everything we compared along the way agreed too. \
+            "<h3>Random stories: {same_ending} of {count} ended the same</h3>\n<p>Of {count} short random stories, each run once, \
+             {same_ending} ended with the same leaders, in-sync replicas, logs and high watermarks as on a real cluster. \
+             In {exact} of them, everything we compared along the way agreed too. \
              {unfinished} The trial ran on commit {}. To repeat it, run <code>npm run lab -- random --seed {} --count {count}</code>.</p>\n",
-            self.headline(),
             prose(&Vec::from_iter(commits).join(" and ")),
             self.first_seed
         );

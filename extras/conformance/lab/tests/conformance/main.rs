@@ -1,7 +1,10 @@
 //! Compares the engine with every recording of a real Kafka. Each recording is replayed once, and the tests share the
 //! result.
 
+mod acks_all_loss;
+mod figures;
 mod page;
+mod pairs;
 mod planted;
 mod random;
 mod recordings;

@@ -8,7 +8,8 @@ use lab::conformance::chart::SteadyResult;
 use lab::recording::{Line, Recording};
 use lab::steady::{Measure, Prediction, predict};
 
-use crate::page::{manual_on_one_line, trials};
+use crate::figures::numbers;
+use crate::page::{read, trials};
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/steady");
 /// In the order of the chart.
@@ -51,16 +52,16 @@ fn the_chart_leaves_out_no_recorded_story() {
 }
 
 /// The cells of the chart in which a run on Kafka is outside the engine's range.
-fn differing_cells(story: &str, result: &SteadyResult) -> Vec<String> {
+pub fn differing_cells(result: &SteadyResult) -> Vec<String> {
+    let story = &result.runs[0].header.story;
     let cells = result.predictions.iter().filter(|cell| !result.agrees(cell));
     cells.map(|cell| format!("{story}, {}, {}", cell.settings, cell.measure.label())).collect()
 }
 
 #[test]
 fn the_outcomes_agree_except_for_the_known_differences() {
-    let differing = STORIES.iter().zip(&*STEADY).flat_map(|(story, result)| differing_cells(story, result));
-    assert_eq!(Vec::from_iter(differing), KNOWN_DIFFERENCES);
-    assert_eq!(trials().steady_differences.len(), KNOWN_DIFFERENCES.len(), "the page explains each");
+    assert_eq!(Vec::from_iter(STEADY.iter().flat_map(differing_cells)), KNOWN_DIFFERENCES);
+    assert_eq!(trials().single_faults.differences.len(), KNOWN_DIFFERENCES.len(), "the page explains each");
 }
 
 /// The lab can't cut a machine's power, so a frozen leader stands in for it.
@@ -73,18 +74,17 @@ fn a_power_loss_in_the_engine_agrees_with_a_frozen_leader_on_kafka() {
     assert_ne!(without_power, frozen);
     header.steady_story = Some(without_power);
     let result = SteadyResult { predictions: predict(&header, None).expect("the engine plays it"), runs };
-    assert_eq!(differing_cells("frozen_leader", &result), Vec::<String>::new());
+    assert_eq!(differing_cells(&result), Vec::<String>::new());
 
     let (lost, waits) = (cell(&result, "p0", Measure::Lost), Measure::LongestWait);
     let waiting = [cell(&result, "p1", waits), cell(&result, "pall", waits)];
     let on_kafka = waits.print_range(&waiting.map(|cell| result.on_kafka(cell)).concat());
     let on_engine = waits.print_range(&waiting.map(|cell| cell.values.clone()).concat());
-    let row = format!(
-        "| acks=0 loses {} records in each of five runs. acks=1 and acks=all wait {on_kafka} | After a power loss, {} records and {on_engine} |",
-        Measure::Lost.print_range(&result.on_kafka(lost)),
-        Measure::Lost.print_range(&lost.values)
-    );
-    assert!(manual_on_one_line().contains(&row), "docs/trust.md should say: {row}");
+    let [lost_on_kafka, lost_on_engine] =
+        [&result.on_kafka(lost), &lost.values].map(|it| Measure::Lost.print_range(it));
+    let figures = format!("{lost_on_kafka} {on_kafka} {lost_on_engine} {on_engine}");
+    let has_them = |passage: &str| numbers(&figures).iter().all(|figure| numbers(passage).contains(figure));
+    assert!(read("../README.md").split("\n\n").any(has_them), "the lab's README should report {figures}");
 }
 
 fn cell<'a>(result: &'a SteadyResult, producer: &str, measure: Measure) -> &'a Prediction {
@@ -93,10 +93,10 @@ fn cell<'a>(result: &'a SteadyResult, producer: &str, measure: Measure) -> &'a P
 }
 
 /// Changes what the lab measured for a producer.
-fn plant(run: &mut Recording, producer: &str, measure: Measure, count: u64) {
+pub fn plant(run: &mut Recording, producer: &str, measure: Measure, value: impl ToString) {
     for line in &mut run.lines {
         if let Line::Snapshot(snapshot) = line {
-            snapshot.facts.entry(producer.into()).or_default().insert(measure.fact().into(), count.to_string());
+            snapshot.facts.entry(producer.into()).or_default().insert(measure.fact().into(), value.to_string());
         }
     }
 }
@@ -143,7 +143,7 @@ fn a_doubled_timer_in_the_engine_fails_that_test() {
         let mut header = runs[0].header.clone();
         header.properties.insert(setting.into(), doubled.into());
         let result = SteadyResult { predictions: predict(&header, None).expect("the engine plays it"), runs };
-        let (cell, differing) = (format!("{story}, {cell}"), differing_cells(story, &result));
+        let (cell, differing) = (format!("{story}, {cell}"), differing_cells(&result));
         assert!(differing.contains(&cell) && !KNOWN_DIFFERENCES.contains(&cell.as_str()), "{cell}: {differing:?}");
     }
 }
