@@ -57,6 +57,9 @@ export const MOVED_ANCHORS = {
   learn: {
     'how-it-was-tried': 'tests#browser-tests',
   },
+  library: {
+    messages: 'library-reference#messages',
+  },
   playground: {
     'the-time-line': 'playground#the-timeline',
     'addresses-and-links': 'playground#urls-and-links',

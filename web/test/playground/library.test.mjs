@@ -32,8 +32,8 @@ const printedBy = (code) =>
   });
 
 test("the manual's examples print what their comments say, and the README has the first", () => {
-  const examples = examplesOf('docs/library.md');
-  assert.equal(examples.length, 6);
+  const examples = ['docs/library.md', 'docs/reference/library-reference.md'].flatMap(examplesOf);
+  assert.equal(examples.length, 7);
   for (const code of examples) {
     // What a loop prints is in comments of their own, after it.
     const comments = [...code.matchAll(/(?:console\.log.* |^)\/\/ (.*)/gm)].map(([, comment]) => `${comment}\n`);
@@ -42,6 +42,15 @@ test("the manual's examples print what their comments say, and the README has th
   const [first = ''] = examples;
   assert.deepEqual(examplesOf('README.md'), [first]);
   assert.equal(printedBy(first.replace('acks: 1', "acks: 'all'")), '2 acknowledged committed\n');
+});
+
+test('with acks=all, the first example has a retry only after a warm-up record, as the manual says', () => {
+  const [first = ''] = examplesOf('docs/library.md');
+  const targets = `cluster.events().filter((it) => it.api === 'Produce' && !it.isResponse).map((it) => it.to).join()`;
+  const program = first.replace('acks: 1', "acks: 'all'").replace(/console\.log.*/, `console.log(${targets});`);
+  const story = 'cluster brokers=3\ntopic orders assignment=1,2,3\nproduce orders warm-up\nsettle';
+  assert.equal(printedBy(program), 'b2\n');
+  assert.equal(printedBy(program.replace('createCluster()', `createCluster(\`${story}\`)`)), 'b1,b2\n');
 });
 
 test('the only export is createCluster, and a call after free() throws', async () => {
