@@ -1,9 +1,10 @@
 //! Turns a run into plain data for the page and the command line: the board (the cluster at one position, that is,
 //! after some number of steps), events, the timeline, the ledger (what became of each record), and answers to "why?".
 //!
-//! Nothing here changes a run. The data holds facts and names, but no coordinates and no wording (see `explain` for
-//! that). Times are µs since the `begin` line of the story, which ends its set-up. Partitions are named like
-//! `orders-0`, brokers like `b1`, controllers like `c1`, and clients by their own names.
+//! Only `session` changes a run, by applying or undoing acts and by extending it. The other modules read it, or try
+//! things out on a clone. The data holds facts and names, but no coordinates and no wording (see `explain` for that).
+//! Times are µs since the `begin` line of the story, which ends its set-up. Partitions are named like `orders-0`,
+//! brokers like `b1`, controllers like `c1`, and clients by their own names.
 //!
 //! Each subject defines its types, and its module `read` builds them. `session` is the entry point.
 //!
