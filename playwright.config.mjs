@@ -1,5 +1,5 @@
 // @ts-check
-// The browser tests, which use the last build. web/test/browser/test.mjs starts the system's Chromium for them.
+// The browser tests, which use the last build. web/test/browser/test.mjs starts Chromium for them.
 
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';

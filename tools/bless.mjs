@@ -2,12 +2,13 @@
 // the page's scenes and pictures. Read the difference before you commit it.
 
 import { build } from './build.mjs';
+import { requireChromium } from './run/chromium_setup.mjs';
 import { must, script } from './run/command.mjs';
-import { setUpChromium, setup } from './run/setup.mjs';
+import { setup } from './run/setup.mjs';
 
 await script(async () => {
   setup({ tests: true });
-  setUpChromium();
+  await requireChromium('fonts');
   must('cargo', ['run', '--quiet', '-p', 'cli', '--', 'bless']);
   must('cargo', ['test', '--quiet', '-p', 'view', '--lib'], { BLESS: '1' });
   must('cargo', ['test', '--quiet', '-p', 'library', '--lib', 'typescript'], { BLESS: '1' });

@@ -8,8 +8,9 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { table } from './bench/budget/report.mjs';
 import { build } from './build.mjs';
+import { requireChromium } from './run/chromium_setup.mjs';
 import { must, root, Stop, script } from './run/command.mjs';
-import { setUpChromium, setup } from './run/setup.mjs';
+import { setup } from './run/setup.mjs';
 
 /**
  * @typedef {{ folder: string, isOurs: boolean, allSizes: boolean }} Build A checkout in which `npm run build` has run.
@@ -61,7 +62,7 @@ await script(async () => {
   const wanted = positionals.length > 0 ? positionals : sections.filter((name) => name !== 'build');
   if (!values['no-build']) {
     setup({ tests: true });
-    setUpChromium();
+    await requireChromium('pages');
     build();
     if (wanted.includes('cli') || wanted.includes('planner')) must('cargo', ['build', '--release', '-p', 'cli']);
   }

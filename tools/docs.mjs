@@ -3,12 +3,13 @@
 // with these names.
 
 import { build } from './build.mjs';
+import { requireChromium } from './run/chromium_setup.mjs';
 import { run, Stop, script, vitest } from './run/command.mjs';
-import { setUpChromium, setup } from './run/setup.mjs';
+import { setup } from './run/setup.mjs';
 
-await script(() => {
+await script(async () => {
   setup({ tests: true });
-  setUpChromium();
+  await requireChromium('pages');
   build();
   const names = process.argv.slice(2).join('|');
   if (!run(process.execPath, [...vitest('docs'), ...(names ? [`--testNamePattern=${names}`] : [])])) {

@@ -5,8 +5,9 @@
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
+import { requireChromium } from './run/chromium_setup.mjs';
 import { root, Stop, script } from './run/command.mjs';
-import { setUpChromium, setup } from './run/setup.mjs';
+import { setup } from './run/setup.mjs';
 import { printSummary, runStep } from './run/steps.mjs';
 
 /** A table cell that holds variables and a command. */
@@ -30,7 +31,7 @@ await script(async () => {
   if (commands.length === 0) throw new Stop(`No long run matches "${words.join(' ')}". web/test/README.md lists them.`);
   const uses = (/** @type {string} */ program) => commands.some((command) => command.includes(` ${program} `));
   setup();
-  if (uses('playwright')) setUpChromium();
+  if (uses('playwright')) await requireChromium('fonts');
   const prepared = await Promise.all([
     !uses('npx') || runStep(['build', 'node tools/build.mjs']),
     !uses('cargo') || runStep(['rust:compile', 'cargo long --no-run']),

@@ -3,19 +3,30 @@
 // that browser. They are not part of `test:all`, because the browser and its driver have to be installed first.
 
 import { existsSync } from 'node:fs';
-import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { build } from './build.mjs';
 import { firefox, geckodriver, onPath, webKitDriver } from './run/browser.mjs';
-import { must, run, Stop, script, vitest } from './run/command.mjs';
+import { cacheHome, must, run, Stop, script, vitest } from './run/command.mjs';
 import { installDebianPackages, setup } from './run/setup.mjs';
 
 const GECKODRIVER_VERSION = '0.37.1';
 
+/**
+ * Stops with instructions if something is missing, and the packages can't be installed.
+ * @param {string[]} packages
+ * @param {() => unknown} isInstalled
+ * @param {string} need The first sentence of the instructions.
+ * @param {string} elsewhere What to do on other systems.
+ */
+function requirePackages(packages, isInstalled, need, elsewhere) {
+  if (!isInstalled()) installDebianPackages(packages);
+  if (isInstalled()) return;
+  throw new Stop(`${need} On Debian: sudo apt-get install ${packages.join(' ')}. Elsewhere: ${elsewhere}.`);
+}
+
 /** Debian has no package of it, so it is compiled into a folder outside the repository. */
 function buildGeckodriver() {
-  const caches = process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache');
-  const folder = join(caches, `highwater-firefox/geckodriver-${GECKODRIVER_VERSION}`);
+  const folder = join(cacheHome, `highwater-firefox/geckodriver-${GECKODRIVER_VERSION}`);
   const driver = join(folder, 'bin/geckodriver');
   if (!existsSync(driver)) {
     console.log(`setup: compiling geckodriver into ${folder} (two minutes, once)`);
@@ -25,14 +36,14 @@ function buildGeckodriver() {
 }
 
 function setUpFirefox() {
-  installDebianPackages(['firefox-esr'], firefox, 'The tests need Firefox.', 'set FIREFOX to its path');
+  requirePackages(['firefox-esr'], firefox, 'The tests need Firefox.', 'set FIREFOX to its path');
   process.env.GECKODRIVER = geckodriver() ?? buildGeckodriver();
   return { node: [process.execPath], wasmPackOptions: ['--firefox'] };
 }
 
 /** WebKitGTK has no headless mode, so it gets a virtual screen. */
 function setUpWebKit() {
-  installDebianPackages(
+  requirePackages(
     ['webkit2gtk-driver', 'xvfb', 'xauth', 'fonts-dejavu-core'],
     () => webKitDriver() && onPath(['xvfb-run']),
     "The tests need Linux, with WebKitGTK's driver and xvfb-run.",

@@ -20,8 +20,8 @@ const folder = join(root, 'dist-package');
  */
 const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8').replaceAll('dist-package/', ''));
 const addresses = addressFields(manifest);
-for (const key of ['private', 'repository', 'engines', 'files', 'scripts', 'dependencies', 'devDependencies'])
-  delete manifest[key];
+const DEPENDENCY_FIELDS = ['dependencies', 'devDependencies', 'overrides'];
+for (const key of ['private', 'repository', 'engines', 'files', 'scripts', ...DEPENDENCY_FIELDS]) delete manifest[key];
 Object.assign(manifest, addresses);
 
 export const packedName = `${manifest.name}-${manifest.version}.tgz`;

@@ -9,8 +9,9 @@ import { crateNotices, NOTICES_FILE, noticesText } from './build/licenses.mjs';
 import { oneFilePage } from './build/one_file.mjs';
 import { build } from './build.mjs';
 import { packElement, packedName } from './package.mjs';
+import { requireChromium } from './run/chromium_setup.mjs';
 import { must, output, root, Stop, script, vitest } from './run/command.mjs';
-import { setUpChromium, setup } from './run/setup.mjs';
+import { setup } from './run/setup.mjs';
 
 const folder = join(root, 'dist-release');
 const staging = join(root, 'target/release-staging');
@@ -19,9 +20,9 @@ const read = (file) => readFileSync(join(root, file), 'utf8');
 const { version } = JSON.parse(read('package.json'));
 
 /** The site as a zip, the npm package and highwater.html. */
-function web() {
+async function web() {
   setup({ tests: true });
-  setUpChromium();
+  await requireChromium('pages');
   build({ previews: true });
   const site = stage(`highwater-site-${version}`, { dist: '.' });
   must('sh', ['-c', 'cd "$0" && zip -qr "$1" "$2"', staging, join(folder, `${site}.zip`), site]);
@@ -83,12 +84,12 @@ function readArguments() {
   }
 }
 
-await script(() => {
+await script(async () => {
   const { parts, tag } = readArguments();
   checkVersions(tag);
   for (const old of [folder, staging]) rmSync(old, { recursive: true, force: true });
   mkdirSync(folder);
-  for (const [, make] of parts) make();
+  for (const [, make] of parts) await make();
   const tests = parts.map(([name]) => `web/test/release/${name}.test.mjs`);
   must(process.execPath, [...vitest('release'), ...tests]);
   printFiles();

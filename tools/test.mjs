@@ -3,12 +3,14 @@
 // `npm test -- rest` does so for all other tests, and `all` for both. `check` runs only the linters and type checkers.
 // Any other argument selects steps by name: `web:types` is one step, and `web` is all that begin with `web:`.
 
+import { chooseChromium, chromiumAdvice } from './run/chromium_setup.mjs';
 import { Stop, script } from './run/command.mjs';
 import { OTHER_RUST, PLAYGROUND_RUST } from './run/rust_tests.mjs';
-import { setUpChromium, setup } from './run/setup.mjs';
-import { printSummary, runInOrder, runStep } from './run/steps.mjs';
+import { setup } from './run/setup.mjs';
+import { printSummary, runInOrder, runStep, skipSteps } from './run/steps.mjs';
 
 /**
+ * @import { Need } from './run/chromium_setup.mjs'
  * @import { Steps } from './run/steps.mjs'
  * @typedef {object} Suite `lint`, `build` and `compile` start at once, side by side.
  * @property {Steps} lint
@@ -88,6 +90,14 @@ const CHECK = {
   afterBoth: { 'web:export_types': `BLESS=1 ${EXPORT_TYPES}`, ...PAGE_TYPES, ...OTHER_TYPES },
 };
 
+/** The steps that need Chromium, and what for. @type {Record<string, Need>} */
+const CHROMIUM_NEEDS = {
+  'wasm:bindings': 'driver',
+  'wasm:library': 'driver',
+  'browser:playground': 'pages',
+  'browser:rest': 'fonts',
+};
+
 /** Released names, and the steps that include their tests. @type {Record<string, string[]>} */
 const ALIASES = {
   core: ['rust', 'wasm', 'web', 'browser', 'repo'],
@@ -102,15 +112,20 @@ const namesIn = (suite) => Object.values(suite).flatMap((steps) => Object.keys(s
 /** @param {string} name @param {string} word */
 const matches = (name, word) => (ALIASES[word] ?? [word]).some((start) => `${name}:`.startsWith(`${start}:`));
 
+/** @param {Suite} suite @param {string[]} names */
+function withOnly(suite, names) {
+  /** @param {Steps} steps */
+  const only = (steps) => Object.fromEntries(Object.entries(steps).filter(([name]) => names.includes(name)));
+  return /** @type {Suite} */ (Object.fromEntries(Object.entries(suite).map(([stage, steps]) => [stage, only(steps)])));
+}
+
 /** The steps that the words select, and those that they need. @param {Suite} suite @param {string[]} words */
 function narrowed(suite, words) {
   const chosen = namesIn(suite).filter((name) => words.some((word) => matches(name, word)));
   if (chosen.some((name) => name in suite.afterBuild || name in suite.afterBoth))
     chosen.push(...Object.keys(suite.build));
   if (chosen.includes('web:playground')) chosen.push('rust:compile');
-  /** @param {Steps} steps */
-  const only = (steps) => Object.fromEntries(Object.entries(steps).filter(([name]) => chosen.includes(name)));
-  return /** @type {Suite} */ (Object.fromEntries(Object.entries(suite).map(([stage, steps]) => [stage, only(steps)])));
+  return withOnly(suite, chosen);
 }
 
 /** @param {string[]} args */
@@ -131,7 +146,7 @@ async function runSuite({ lint, build, compile, afterBuild, afterCompile, afterB
   const built = runInOrder(build);
   const compiled = runInOrder(compile);
   const runIfBuilt = async () => {
-    if (!(await built)) return console.log(`not run: ${Object.keys({ ...afterBuild, ...afterBoth }).join(', ')}`);
+    if (!(await built)) return skipSteps(Object.keys({ ...afterBuild, ...afterBoth }), 'the build has failed');
     await Promise.all([
       runInOrder(afterBuild),
       compiled.then(() => Promise.all(Object.entries(afterBoth).map(runStep))),
@@ -145,12 +160,16 @@ await script(async () => {
   const suites = chosenSuites(args);
   const names = suites.flatMap(namesIn);
   setup({ tests: true });
-  if (names.some((name) => /^(wasm|browser):/.test(name))) setUpChromium({ driver: true });
-  if (names.some((name) => name.startsWith('wasm:'))) process.env.HIGHWATER_TEST_TOOLS = '1';
+  const { unmet, faults } = await chooseChromium(names.flatMap((name) => CHROMIUM_NEEDS[name] ?? []));
+  const skipped = names.filter((name) => unmet.some((need) => CHROMIUM_NEEDS[name] === need));
+  const runnable = names.filter((name) => !skipped.includes(name));
+  skipSteps(skipped, 'no usable browser or driver');
+  if (runnable.some((name) => name.startsWith('wasm:'))) process.env.HIGHWATER_TEST_TOOLS = '1';
   // A build machine compiles once, so it would never read the incremental cache.
   if (process.env.CI) process.env.CARGO_INCREMENTAL = '0';
 
-  for (const suite of suites) await runSuite(suite);
+  for (const suite of suites) await runSuite(withOnly(suite, runnable));
   printSummary();
+  if (skipped.length > 0) throw new Stop(chromiumAdvice(faults));
   if (args.length === 0) console.log("\nThese were the playground's tests. `npm run test:all` runs the rest too.");
 });

@@ -1,6 +1,6 @@
-// Where the machine's browsers and their drivers are. Tests use the system's own: nothing downloads a browser.
+// Where the browsers and their drivers are, and how they are started.
 
-import { accessSync, constants } from 'node:fs';
+import { accessSync, constants, existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { root } from './command.mjs';
@@ -24,10 +24,39 @@ export function onPath(names) {
 /** On a Mac, browsers are not on PATH. */
 const inApplications = (files) => findIn(['/Applications', join(homedir(), 'Applications')], files);
 
-export const chromium = () =>
-  process.env.CHROMIUM ??
-  onPath(['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']) ??
-  inApplications(['Google Chrome.app/Contents/MacOS/Google Chrome', 'Chromium.app/Contents/MacOS/Chromium']);
+/**
+ * The paths of the programs that are used together.
+ * @typedef {object} Chromium
+ * @property {string | undefined} [browser]
+ * @property {string | undefined} [shell] What most tests start: the headless shell, or else the browser.
+ * @property {string | undefined} [driver]
+ */
+
+/** What the user has named. It takes the place of any other program. @returns {Chromium} */
+export function namedChromium() {
+  const { CHROMIUM: browser, CHROMEDRIVER: driver } = process.env;
+  return { ...(browser && { browser, shell: browser }), ...(driver && { driver }) };
+}
+
+/** @returns {Chromium} */
+export const installedChromium = () => ({
+  browser:
+    onPath(['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']) ??
+    inApplications(['Google Chrome.app/Contents/MacOS/Google Chrome', 'Chromium.app/Contents/MacOS/Chromium']),
+  shell: onPath(['chromium-headless-shell', 'chrome-headless-shell']),
+  driver: onPath(['chromedriver']),
+  ...namedChromium(),
+});
+
+/** chromium_setup.mjs writes its choice here, so that a test which is run by hand gets the same programs. */
+export const CHOSEN_CHROMIUM = join(root, 'target/chromium.json');
+
+/** @returns {Chromium} */
+export function chosenChromium() {
+  const chosen = existsSync(CHOSEN_CHROMIUM) ? JSON.parse(readFileSync(CHOSEN_CHROMIUM, 'utf8')) : {};
+  const stillThere = Object.entries(chosen).filter(([, path]) => isExecutable(path));
+  return { ...installedChromium(), ...Object.fromEntries(stillThere), ...namedChromium() };
+}
 
 export const firefox = () =>
   process.env.FIREFOX ?? onPath(['firefox', 'firefox-esr']) ?? inApplications(['Firefox.app/Contents/MacOS/firefox']);
@@ -51,7 +80,10 @@ const UNUSED_FEATURES = [
 ];
 
 /** For Playwright's `chromium.launch`. */
-export const launchOptions = () => ({ executablePath: chromium(), args: [`--disable-features=${UNUSED_FEATURES}`] });
+export const launchOptions = () => ({
+  executablePath: chosenChromium().browser ?? 'chromium',
+  args: [`--disable-features=${UNUSED_FEATURES}`],
+});
 
 /**
  * Chromium takes these separated by commas. With blanks, one flag that V8 does not know would void all that follow it.
@@ -68,8 +100,8 @@ const V8_FLAGS_FOR_TESTS = [
  * For tests. Chromium's headless shell has the same web engine without the browser around it, and without a GPU to
  * emulate it paints directly. Together they save a fifth of the processor time.
  */
-export const testLaunchOptions = () => ({
-  executablePath: process.env.CHROMIUM ?? headlessShell() ?? chromium() ?? 'chromium',
+export const testLaunchOptions = ({ shell, browser } = chosenChromium()) => ({
+  executablePath: shell ?? browser ?? 'chromium',
   // Fonts and hinting decide how wide a text is, and so how many cells fit. The machine's must have no effect.
   env: { ...process.env, FONTCONFIG_FILE: join(root, 'web/test/browser/fonts.conf') },
   args: [
@@ -86,8 +118,22 @@ export const testLaunchOptions = () => ({
   ],
 });
 
-export const headlessShell = () => onPath(['chromium-headless-shell', 'chrome-headless-shell']);
-
-export const chromedriver = () => process.env.CHROMEDRIVER ?? onPath(['chromedriver']);
 export const geckodriver = () => process.env.GECKODRIVER ?? onPath(['geckodriver']);
 export const webKitDriver = () => onPath(['WebKitWebDriver']);
+
+/**
+ * A browser's driver, and the WebDriver capabilities that make it start that browser without a window.
+ * @typedef {{ driver: string | undefined, capabilities: object }} WebDriverSetup
+ */
+
+/** @returns {WebDriverSetup} */
+export const chromiumWebDriver = ({ browser, driver } = chosenChromium()) => ({
+  driver,
+  capabilities: { 'goog:chromeOptions': { binary: browser, args: ['--headless', '--no-sandbox', '--disable-gpu'] } },
+});
+
+/** @returns {WebDriverSetup} */
+export const firefoxWebDriver = () => ({
+  driver: geckodriver(),
+  capabilities: { 'moz:firefoxOptions': { binary: firefox(), args: ['-headless'] } },
+});

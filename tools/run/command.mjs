@@ -9,6 +9,8 @@ import { fileURLToPath } from 'node:url';
 
 export const root = fileURLToPath(new URL('../..', import.meta.url));
 export const cargoHome = process.env.CARGO_HOME ?? join(homedir(), '.cargo');
+/** For the programs that tests install, which all checkouts share. */
+export const cacheHome = process.env.XDG_CACHE_HOME || join(homedir(), '.cache');
 
 /** An error that the user has to fix, such as a missing program. Only its message is printed, without a stack. */
 export class Stop extends Error {}

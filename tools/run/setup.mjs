@@ -3,14 +3,13 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { chromedriver, chromium } from './browser.mjs';
 import { must, npm, output, root, run, runInBackground, Stop } from './command.mjs';
 import { once } from './stamp.mjs';
 import { lockedVersion, startWasmBindgenBuild } from './wasm_tools.mjs';
 
 const target = 'wasm32-unknown-unknown';
 const read = (file) => readFileSync(join(root, file), 'utf8');
-const say = (text) => console.log(`setup: ${text}`);
+export const say = (text) => console.log(`setup: ${text}`);
 
 /** `HIGHWATER_ENGINE=built`: use the engine that is in web/engine, whatever has changed in the Rust sources. */
 export const keepsEngine = process.env.HIGHWATER_ENGINE === 'built';
@@ -113,32 +112,11 @@ function installNpmPackages(execute) {
   });
 }
 
-/** Makes sure that there is a Chromium which the tests can use. Playwright needs no `driver`. */
-export function setUpChromium({ driver = false } = {}) {
-  installDebianPackages(
-    ['chromium', 'chromium-driver', 'chromium-headless-shell', 'fonts-dejavu-core'],
-    () => chromium() && (!driver || chromedriver()),
-    `These tests need Chromium or Chrome${driver ? ', and the chromedriver of the same version' : ''}.`,
-    driver ? 'put both on PATH, or set CHROMIUM and CHROMEDRIVER to their paths' : 'set CHROMIUM to its path',
-  );
-  must(process.execPath, ['web/test/browser/assumptions.mjs']);
-}
-
-/**
- * Unless `isInstalled`, installs the packages if this is root on Debian, and otherwise stops with instructions.
- * @param {string[]} packages
- * @param {() => unknown} isInstalled
- * @param {string} need The first sentence of the instructions.
- * @param {string} elsewhere What to do on other systems.
- */
-export function installDebianPackages(packages, isInstalled, need, elsewhere) {
-  if (isInstalled()) return;
-  if (process.getuid?.() === 0 && output('apt-get', ['--version'])) {
-    say(`installing ${packages.join(', ')} with apt-get`);
-    const quiet = { DEBIAN_FRONTEND: 'noninteractive' };
-    run('apt-get', ['update', '-qq'], quiet);
-    run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', ...packages], quiet);
-    if (isInstalled()) return;
-  }
-  throw new Stop(`${need} On Debian: sudo apt-get install ${packages.join(' ')}. Elsewhere: ${elsewhere}.`);
+/** Does nothing unless this is root on a system with apt-get. @param {string[]} packages */
+export function installDebianPackages(packages) {
+  if (process.getuid?.() !== 0 || !output('apt-get', ['--version'])) return;
+  say(`installing ${packages.join(', ')} with apt-get`);
+  const quiet = { DEBIAN_FRONTEND: 'noninteractive' };
+  run('apt-get', ['update', '-qq'], quiet);
+  run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', ...packages], quiet);
 }

@@ -38,7 +38,17 @@ export async function runInOrder(steps) {
   return passed;
 }
 
+/** Lists steps that cannot run in the summary. This process then fails. @param {string[]} names @param {string} why */
+export function skipSteps(names, why) {
+  summary.push(...names.map((name) => `not run: ${name} (${why})`));
+  if (names.length > 0) process.exitCode = 1;
+}
+
 export function printSummary() {
-  const failed = summary.filter((line) => line.startsWith('failed')).length;
-  console.log(`${summary.join('\n')}\n${summary.length - failed} passed, ${failed} failed`);
+  /** @param {string} outcome */
+  const linesOf = (outcome) => summary.filter((line) => line.startsWith(outcome));
+  const skipped = linesOf('not run');
+  const counts = `${linesOf('passed').length} passed, ${linesOf('failed').length} failed`;
+  console.log([...summary.filter((line) => !skipped.includes(line)), ...skipped].join('\n'));
+  console.log(skipped.length > 0 ? `${counts}, ${skipped.length} not run` : counts);
 }

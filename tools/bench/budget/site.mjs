@@ -30,7 +30,7 @@ export async function withSite({ folder }, flags, work) {
   /** @type {Map<string, string>} */
   const pages = new Map();
   const { address, close } = await serveBuilt(folder, pages);
-  const { executablePath = '', args } = launchOptions();
+  const { executablePath, args } = launchOptions();
   const browser = await chromium.launch({ executablePath, args: [...args, ...flags] });
   try {
     return await work({

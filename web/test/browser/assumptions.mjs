@@ -1,17 +1,23 @@
 // @ts-check
-// Checks what the browser tests assume about their browser. It runs once before them, so that a wrong browser gives one
-// message instead of many failures.
+// Checks what the tests assume about their browser. The set-up does this once before them, so that a wrong browser is
+// replaced, or gives one message instead of many failures.
 
-import { chromedriver, chromium, testLaunchOptions } from '../../../tools/run/browser.mjs';
-import { output, Stop, script } from '../../../tools/run/command.mjs';
+import { stripVTControlCharacters } from 'node:util';
+import { chromiumWebDriver, testLaunchOptions } from '../../../tools/run/browser.mjs';
+import { output } from '../../../tools/run/command.mjs';
+import { openBrowser } from '../webdriver/driver.mjs';
 import { launchChromium } from './chromium.mjs';
+
+/** @import { Chromium } from '../../../tools/run/browser.mjs' */
 
 /** The tests of the dark theme need `light-dark()`. */
 const MIN_VERSION = 123;
 /** The width of this text in DejaVu Sans at 100 px, where each of its letters has 569 of 2,048 units. */
 const SAMPLE = { text: 'lilili', width: 166.7 };
 
-const majorOf = (version = '') => Number(/(\d+)\./.exec(version)?.[1]);
+/** Such as 156.0.8078.73, or undefined if the program doesn't run. @param {string} program */
+export const versionOf = (program) => output(program, ['--version'])?.match(/\d+(\.\d+){3}/)?.[0];
+export const majorOf = (version = '') => Number.parseInt(version, 10);
 
 /** Runs in the page. @param {string} text */
 function measureDefaults(text) {
@@ -21,25 +27,58 @@ function measureDefaults(text) {
   return { width: sample.getBoundingClientRect().width, fontSize: getComputedStyle(document.body).fontSize };
 }
 
-await script(async () => {
-  const { executablePath } = testLaunchOptions();
-  const advice = 'To use another browser or driver, set CHROMIUM or CHROMEDRIVER to its path.';
-  const browser = await launchChromium().catch((error) => {
-    throw new Stop(`${executablePath} does not start. ${advice}\n${error.message}`);
-  });
-  const version = majorOf(browser.version());
-  const page = await browser.newPage();
-  const { width, fontSize } = await page.evaluate(measureDefaults, SAMPLE.text).finally(() => browser.close());
-  const [full, driver] = [chromium(), chromedriver()].map((file) => majorOf(file && output(file, ['--version'])));
-  const faults = [
-    version < MIN_VERSION && `Its version is ${version}; expected ${MIN_VERSION} or later.`,
-    full && driver && full !== driver && `chromedriver has version ${driver}; expected ${full}, like ${chromium()}.`,
-    fontSize !== '16px' && `Its default font size is ${fontSize}; expected 16px.`,
-    // Only Linux has fontconfig.
-    process.platform === 'linux' &&
-      Math.abs(width - SAMPLE.width) > 4 &&
-      'Its default font is not DejaVu Sans, so web/test/browser/fonts.conf has no effect on it.',
-  ].filter(Boolean);
-  if (faults.length > 0) throw new Stop([`The tests cannot use ${executablePath}.`, ...faults, advice].join('\n'));
-  console.log(`The browser is ${executablePath}, version ${version}.`);
-});
+/** @param {Chromium} programs */
+async function readDefaults(programs) {
+  const browser = await launchChromium(programs);
+  try {
+    const page = await browser.newPage();
+    return { version: majorOf(browser.version()), ...(await page.evaluate(measureDefaults, SAMPLE.text)) };
+  } finally {
+    await browser.close();
+  }
+}
+
+/** Playwright's error has a long log. Only what the browser has printed says why it has failed. @param {Error} error */
+function launchFailure({ message }) {
+  const text = stripVTControlCharacters(message);
+  const printed = new Set(text.match(/(?<=\]\[err\] ).+/g));
+  return printed.size > 0 ? [...printed].join('\n') : text.split('\n')[0];
+}
+
+/**
+ * Why the browser is of no use at all (`pages`), or of none for the tests that need the fonts of fonts.conf.
+ * @param {Chromium} programs
+ * @returns {Promise<{ pages?: string, fonts?: string }>}
+ */
+export async function browserFaults(programs) {
+  if (programs.browser === undefined) return { pages: 'Neither Chromium nor Chrome is installed.' };
+  const { executablePath: path } = testLaunchOptions(programs);
+  const defaults = await readDefaults(programs).catch((/** @type {Error} */ error) => error);
+  if (defaults instanceof Error) return { pages: `${path} does not start: ${launchFailure(defaults)}` };
+  const { version, fontSize, width } = defaults;
+  if (version < MIN_VERSION) return { pages: `${path} has version ${version}; expected ${MIN_VERSION} or later.` };
+  if (fontSize !== '16px') return { pages: `${path} has a default font size of ${fontSize}; expected 16px.` };
+  // Only Linux has fontconfig.
+  if (process.platform === 'linux' && Math.abs(width - SAMPLE.width) > 4)
+    return { fonts: `${path} ignores web/test/browser/fonts.conf: its default font is not DejaVu Sans.` };
+  return {};
+}
+
+/**
+ * Why the driver can't start the browser, if that is so.
+ * @param {Chromium} programs
+ * @returns {Promise<string | undefined>}
+ */
+export async function driverFault(programs) {
+  const { browser = '', driver } = programs;
+  if (driver === undefined) return `There is no chromedriver for ${browser}.`;
+  const [expected, version] = [browser, driver].map((program) => majorOf(versionOf(program)));
+  if (expected && version && version !== expected)
+    return `${driver} has version ${version}; expected ${expected}, like ${browser}.`;
+  return openBrowser('chromium', {}, chromiumWebDriver(programs))
+    .then((session) => session.close())
+    .then(
+      () => undefined,
+      ({ message }) => `${driver} cannot start ${browser}: ${message}`,
+    );
+}

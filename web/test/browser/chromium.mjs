@@ -17,8 +17,9 @@ const DEFAULT_VIEWPORT = { width: 1366, height: 650 };
  */
 const MAX_DOCUMENTS = 40;
 
-export function launchChromium() {
-  const launch = () => chromium.launch(testLaunchOptions());
+/** @param {import('../../../tools/run/browser.mjs').Chromium} [programs] By default those that the set-up has chosen. */
+export function launchChromium(programs) {
+  const launch = () => chromium.launch(testLaunchOptions(programs));
   // On a busy machine Chromium can crash while it starts, before any page exists.
   return launch().catch(launch);
 }

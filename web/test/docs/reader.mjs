@@ -12,8 +12,12 @@ import { serve } from './serve.mjs';
 /** @import { Locator, Page } from 'playwright-core' */
 /** @import { HighwaterPlayground } from '../../package/highwater-playground' */
 
-const browser = await chromium.launch(/** @type {import('playwright-core').LaunchOptions} */ (launchOptions()));
-afterAll(() => browser.close());
+/**
+ * The first visit starts it, so that a file's other tests also run on a machine without a browser.
+ * @type {import('playwright-core').Browser | undefined}
+ */
+let browser;
+afterAll(() => browser?.close());
 
 /**
  * Serves a folder and opens a page for the work. Console errors and requests that fail or would leave the machine are
@@ -24,6 +28,7 @@ afterAll(() => browser.close());
  * @param {(page: Page, address: string) => Promise<Result>} work
  */
 export async function visit(folder, options, work) {
+  browser ??= await chromium.launch(launchOptions());
   const server = await serve(folder, options);
   /** @type {{ page: Page, problems: string[] }} */
   const { page, problems } = await openPage(browser);

@@ -3,14 +3,13 @@
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { cacheHome } from '../../../tools/run/command.mjs';
 import npmPackages from './npm_packages.json' with { type: 'json' };
 
 /** @typedef {keyof typeof npmPackages | 'python' | 'conda' | 'jekyll'} Tool */
 
-const cache =
-  process.env.HIGHWATER_DOCS_CACHE ?? join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'highwater-docs');
+const cache = process.env.HIGHWATER_DOCS_CACHE ?? join(cacheHome, 'highwater-docs');
 const conda = join(cache, 'conda');
 /** Node is here for Astro, which needs a newer one than this project does. */
 const condaPackages = 'hugo=0.162.1 mdbook=0.5.2 quarto=1.9.38 nodejs=26.10.0';

@@ -3,43 +3,44 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { chromedriver, chromium, firefox, geckodriver, webKitDriver } from '../../../tools/run/browser.mjs';
+import { chromiumWebDriver, firefoxWebDriver, webKitDriver } from '../../../tools/run/browser.mjs';
+
+/** @import { WebDriverSetup } from '../../../tools/run/browser.mjs' */
 
 /** The key of an element's id in WebDriver's JSON. */
 const ELEMENT = 'element-6066-11e4-a52e-4f735466cecf';
 const PATIENCE_MS = Number(process.env.HIGHWATER_PATIENCE_MS ?? 120_000);
 
-/** @type {Record<string, { driver: string | undefined, capabilities: object }>} */
+/** @type {Record<string, () => WebDriverSetup>} */
 const BROWSERS = {
-  firefox: {
-    driver: geckodriver(),
-    capabilities: { 'moz:firefoxOptions': { binary: firefox(), args: ['-headless'] } },
-  },
-  webkit: { driver: webKitDriver(), capabilities: {} },
-  chromium: {
-    driver: chromedriver(),
-    capabilities: {
-      'goog:chromeOptions': { binary: chromium(), args: ['--headless', '--no-sandbox', '--disable-gpu'] },
-    },
-  },
+  firefox: firefoxWebDriver,
+  webkit: () => ({ driver: webKitDriver(), capabilities: {} }),
+  chromium: chromiumWebDriver,
 };
 
 /** @typedef {string | ((...args: any[]) => unknown)} Script A function that runs in the page, or its source. */
 
 /**
- * Starts a browser and its driver; `close` ends both.
- * @param {string} name
- * @param {object} [options] Further capabilities of the session.
+ * Starts a driver, and through it a browser. If that fails, the error has what both have printed.
+ * @param {string} program
+ * @param {object} capabilities
  */
-export async function openBrowser(name, options = {}) {
-  const { driver: program, capabilities } = BROWSERS[name] ?? {};
-  if (program === undefined) throw new Error(`There is no driver for ${name}. See web/test/README.md.`);
+async function startSession(program, capabilities) {
   const port = await freePort();
-  const driver = spawn(program, [`--port=${port}`], { stdio: 'ignore' });
+  // A pipe would keep this process alive for as long as any process of the browser has it open.
+  const log = join(mkdtempSync(join(tmpdir(), 'highwater-driver-')), 'log');
+  const logFile = openSync(log, 'w');
+  const driver = spawn(program, [`--port=${port}`], { stdio: ['ignore', logFile, logFile] });
+  closeSync(logFile);
   process.once('exit', () => driver.kill());
   driver.unref();
+  let ending = '';
+  driver.on('error', ({ message }) => (ending = message)).on('exit', () => (ending = `${program} has ended`));
   /** @param {string} method @param {string} path @param {object} [body] */
   const call = async (method, path, body) => {
     const request = { method, headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) };
@@ -48,8 +49,27 @@ export async function openBrowser(name, options = {}) {
     if (!response.ok) throw new Error(`${method} ${path}: ${value.error}: ${value.message}`);
     return value;
   };
-  await until(() => call('GET', '/status'), 'the driver is ready');
-  const session = await call('POST', '/session', { capabilities: { alwaysMatch: { ...capabilities, ...options } } });
+  try {
+    await until(async () => ending || call('GET', '/status'), 'the driver is ready');
+    if (ending) throw new Error(ending);
+    return { driver, call, session: await call('POST', '/session', { capabilities: { alwaysMatch: capabilities } }) };
+  } catch (error) {
+    driver.kill();
+    throw new Error(`${/** @type {Error} */ (error).message}\n${readFileSync(log, 'utf8')}`.trim());
+  } finally {
+    rmSync(dirname(log), { recursive: true });
+  }
+}
+
+/**
+ * Starts a browser and its driver; `close` ends both.
+ * @param {string} name
+ * @param {object} [options] Further capabilities of the session.
+ * @param {WebDriverSetup} [setup] By default that of the browser with this name.
+ */
+export async function openBrowser(name, options = {}, setup = BROWSERS[name]?.()) {
+  if (setup?.driver === undefined) throw new Error(`There is no driver for ${name}. See web/test/README.md.`);
+  const { driver, call, session } = await startSession(setup.driver, { ...setup.capabilities, ...options });
   const post = (/** @type {string} */ path, body = {}) => call('POST', `/session/${session.sessionId}/${path}`, body);
   /** @param {Script} script @param {unknown[]} args */
   const run = (script, ...args) => post('execute/sync', { script: `return (${script})(...arguments)`, args });

@@ -14,7 +14,7 @@ const PRESSES_TO_LOSS = 3;
 
 /**
  * Follows *Try* in real time, with one press for each step, until a record is lost.
- * @param {Awaited<ReturnType<typeof import('./driver.mjs').openBrowser>>} browser
+ * @param {Pick<Awaited<ReturnType<typeof import('./driver.mjs').openBrowser>>, 'goto' | 'run' | 'click'>} browser
  * @param {string} folder The top of a site, with the playground's files in `highwater`.
  */
 export async function playReadmeEmbed(browser, folder) {
