@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
 import { launchChromium, newPage, setViewport } from './chromium.mjs';
 import { driveClock } from './clock.mjs';
+import { useFont } from './fonts.mjs';
 import { serveDist } from './server.mjs';
 
 /** Only a test that fails waits this long; a busy machine must not. */
@@ -49,14 +50,18 @@ export async function openSite(chromium) {
 
 /**
  * A page, and the list of its console errors and failed requests. The options are Playwright's; with `driven`,
- * animations move only by `playFor` and `playUntil`. `prepare` is called before anything is loaded.
+ * animations move only by `playFor` and `playUntil`. A test that measures text names a `font` for `useFont`. `prepare`
+ * is called before anything is loaded.
  * @param {Pick<import('playwright-core').Browser, 'newPage'>} site
- * @param {{ prepare?: (page: import('playwright-core').Page) => Promise<unknown> } & Record<string, unknown>} [options]
+ * @param {{
+ *   font?: import('./fonts.mjs').Font, prepare?: (page: import('playwright-core').Page) => Promise<unknown>
+ * } & Record<string, unknown>} [options]
  */
-export async function openPage(site, { driven = false, prepare, ...options } = {}) {
+export async function openPage(site, { driven = false, font, prepare, ...options } = {}) {
   const page = await site.newPage(options);
   page.setDefaultTimeout(PATIENCE_MS);
   if (driven) await driveClock(page);
+  if (font) await useFont(page, font);
   await prepare?.(page);
   const problems = [];
   page.on('pageerror', (error) => problems.push(String(error)));

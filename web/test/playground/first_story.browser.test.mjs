@@ -69,7 +69,7 @@ test('a minute on a phone shows append, pull, high watermark, acknowledgement, a
 });
 
 test('on a phone the button is whole, however long the name of what comes next', async () => {
-  const { page, problems } = await openPage(site, phone);
+  const { page, problems } = await openPage(site, { ...phone, font: 'DejaVu' });
   await page.goto(`${site.address}?story=unclean_election_loses_committed_records&at=5s`);
   const button = page.getByRole('button', { name: 'Next: crash broker 1' });
   await button.waitFor();

@@ -70,7 +70,7 @@ test('on a touch screen no field has text under 16 px, which iOS would zoom in o
 
 for (const [name, device] of Object.entries({ laptop, phone }))
   test(`on a ${name}, Try keeps the focus, so that Enter takes each step of the tour`, () =>
-    withBorrowedPage(site, device, site.address, async (page) => {
+    withBorrowedPage(site, { ...device, font: 'DejaVu' }, site.address, async (page) => {
       const tryButton = page.locator('.onward:visible');
       await tryButton.focus();
       const steps = new Set();

@@ -108,7 +108,7 @@ test('with reduced motion nothing is drawn between two moments', async () => {
 });
 
 test('nothing scrolls sideways at any width, nor with text of twice the size', async () => {
-  await withDetails(site, { viewport: { width: 1366, height: 650 } }, async (page) => {
+  await withDetails(site, { viewport: { width: 1366, height: 650 }, font: 'DejaVu' }, async (page) => {
     for (const width of [1366, 768, 390, 320]) {
       await setViewport(page, { width, height: 664 });
       for (const size of ['100%', '200%']) {
