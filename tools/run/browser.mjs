@@ -1,9 +1,9 @@
 // Where the browsers and their drivers are, and how they are started.
 
-import { accessSync, constants, existsSync, readFileSync } from 'node:fs';
-import { homedir } from 'node:os';
+import { accessSync, constants, existsSync, readFileSync, statSync } from 'node:fs';
+import { homedir, userInfo } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { root } from './command.mjs';
+import { cargoHome, root } from './command.mjs';
 
 function isExecutable(file) {
   try {
@@ -122,8 +122,9 @@ export const geckodriver = () => process.env.GECKODRIVER ?? onPath(['geckodriver
 export const webKitDriver = () => onPath(['WebKitWebDriver']);
 
 /**
- * A browser's driver, and the WebDriver capabilities that make it start that browser without a window.
- * @typedef {{ driver: string | undefined, capabilities: object }} WebDriverSetup
+ * A browser's driver, the WebDriver capabilities that make it start that browser without a window, and the variables
+ * that the driver needs.
+ * @typedef {{ driver: string | undefined, capabilities: object, env?: Record<string, string> }} WebDriverSetup
  */
 
 /** @returns {WebDriverSetup} */
@@ -132,8 +133,20 @@ export const chromiumWebDriver = ({ browser, driver } = chosenChromium()) => ({
   capabilities: { 'goog:chromeOptions': { binary: browser, args: ['--headless', '--no-sandbox', '--disable-gpu'] } },
 });
 
+/**
+ * Firefox doesn't run as root in another user's home, which is what GitHub gives a job in a container. So root gets its
+ * own home back. wasm-pack starts the driver through Cargo, which has to stay where it was.
+ */
+function rootsOwnHome() {
+  const home = homedir();
+  if (process.getuid?.() !== 0 || !statSync(home, { throwIfNoEntry: false })?.uid) return {};
+  const rustupHome = process.env.RUSTUP_HOME ?? join(home, '.rustup');
+  return { env: { HOME: userInfo().homedir, CARGO_HOME: cargoHome, RUSTUP_HOME: rustupHome } };
+}
+
 /** @returns {WebDriverSetup} */
 export const firefoxWebDriver = () => ({
   driver: geckodriver(),
   capabilities: { 'moz:firefoxOptions': { binary: firefox(), args: ['-headless'] } },
+  ...rootsOwnHome(),
 });

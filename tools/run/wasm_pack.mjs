@@ -31,6 +31,7 @@ function test(given, PATH) {
   const crate = given.some((arg) => arg.startsWith('crates/')) ? [] : ['crates/bindings'];
   // With `--nocapture` the runner prints each test's name before it runs it.
   must(wasmTool('wasm-pack'), ['test', '--headless', ...drivers, ...given, ...crate, '--', '--nocapture'], {
+    ...Object.assign({}, ...browsers.map(({ env }) => env)),
     PATH,
     WASM_BINDGEN_TEST_WEBDRIVER_JSON: process.env.WASM_BINDGEN_TEST_WEBDRIVER_JSON ?? writeWebDriverJson(capabilities),
     // The runner would prefer this driver to the one that wasm-pack names.

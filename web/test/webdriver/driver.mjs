@@ -29,13 +29,15 @@ const BROWSERS = {
  * Starts a driver, and through it a browser. If that fails, the error has what both have printed.
  * @param {string} program
  * @param {object} capabilities
+ * @param {WebDriverSetup['env']} variables
  */
-async function startSession(program, capabilities) {
+async function startSession(program, capabilities, variables) {
   const port = await freePort();
   // A pipe would keep this process alive for as long as any process of the browser has it open.
   const log = join(mkdtempSync(join(tmpdir(), 'highwater-driver-')), 'log');
   const logFile = openSync(log, 'w');
-  const driver = spawn(program, [`--port=${port}`], { stdio: ['ignore', logFile, logFile] });
+  const env = { ...process.env, ...variables };
+  const driver = spawn(program, [`--port=${port}`], { env, stdio: ['ignore', logFile, logFile] });
   closeSync(logFile);
   process.once('exit', () => driver.kill());
   driver.unref();
@@ -69,7 +71,7 @@ async function startSession(program, capabilities) {
  */
 export async function openBrowser(name, options = {}, setup = BROWSERS[name]?.()) {
   if (setup?.driver === undefined) throw new Error(`There is no driver for ${name}. See web/test/README.md.`);
-  const { driver, call, session } = await startSession(setup.driver, { ...setup.capabilities, ...options });
+  const { driver, call, session } = await startSession(setup.driver, { ...setup.capabilities, ...options }, setup.env);
   const post = (/** @type {string} */ path, body = {}) => call('POST', `/session/${session.sessionId}/${path}`, body);
   /** @param {Script} script @param {unknown[]} args */
   const run = (script, ...args) => post('execute/sync', { script: `return (${script})(...arguments)`, args });
