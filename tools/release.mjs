@@ -11,7 +11,7 @@ import { build } from './build.mjs';
 import { packElement, packedName } from './package.mjs';
 import { requireChromium } from './run/chromium_setup.mjs';
 import { must, output, root, Stop, script, vitest } from './run/command.mjs';
-import { setup } from './run/setup.mjs';
+import { setUpNode, setup } from './run/setup.mjs';
 
 const folder = join(root, 'dist-release');
 const staging = join(root, 'target/release-staging');
@@ -32,6 +32,8 @@ async function web() {
 
 /** The command line for this machine. `HIGHWATER_CLI` names a program to pack in place of a release build. */
 function cli() {
+  // Vitest runs this part's test too.
+  setUpNode();
   const selection = ['-p', 'cli', '--features', 'lab'];
   const given = process.env.HIGHWATER_CLI;
   if (given === undefined) {

@@ -20,6 +20,12 @@ export function setup({ tests = false } = {}) {
   installNpmPackages(must);
 }
 
+/** For a script that needs the npm packages, but builds no WebAssembly. */
+export function setUpNode() {
+  checkNode();
+  installNpmPackages(must);
+}
+
 /** Like `setup`, but does `work` while npm is installing. The work may use only Rust. @param {() => void} work */
 export async function setupWhile(work) {
   setUpCompilers(false);
