@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
+import { buildIdOfPlayground } from '../tools/build/build_id.mjs';
 import { WORKERS } from '../tools/build/module_files.mjs';
 import { packedModule } from '../tools/build/packed_module.mjs';
 import { noAddressInGlue } from './vite.config.mjs';
@@ -25,7 +26,7 @@ export default defineConfig({
     rolldownOptions: { output: { chunkFileNames: 'highwater-playground.[name].js', minify: true } },
   },
   worker: { plugins: () => [noAddressInGlue()] },
-  plugins: [noAddressInGlue(), modulesBesideTheScripts()],
+  plugins: [noAddressInGlue(), modulesBesideTheScripts(), buildIdOfPlayground()],
 });
 
 function modulesBesideTheScripts() {

@@ -1,17 +1,21 @@
 // @ts-check
-// Ties the scripts of one build together, for a tab that stays open while the site is upgraded.
+// Ties the scripts of one build together, for a browser that still has some of them when the site is upgraded.
 //
 // The scripts keep their names from build to build, and minified exports are reused for other things. So a new script
 // could load beside an old main script, and call the wrong functions. Each therefore imports a name that only the main
-// script of its own build exports. web/src/engine/upgrade.ts then reads the id that the server has.
+// script of its own build exports. The entry script has to run before that one has arrived, so it compares their ids
+// instead. web/src/engine/upgrade.ts reads the id that the server has.
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../run/command.mjs';
-import { moduleFiles } from './module_files.mjs';
 
 export const MAIN_SCRIPT = 'highwater-playground.mounted.js';
+const ID_FILE = 'highwater-playground.build.txt';
+
+/** @param {string} id */
+const importOfId = (id) => `\nimport{build_${id}}from"./${MAIN_SCRIPT}";`;
 
 /** @returns {import('vite').Plugin} */
 export function buildId() {
@@ -20,16 +24,30 @@ export function buildId() {
     apply: 'build',
     generateBundle(_, bundle) {
       const scripts = Object.values(bundle).filter((file) => file.type === 'chunk');
-      // The reels and the packed engine follow from these. `npm start` adds them later, under the same id.
-      const hash = createHash('sha256').update(readFileSync(join(root, moduleFiles('engine').builtStamp)));
+      const main = scripts.find(({ fileName }) => fileName === MAIN_SCRIPT);
+      if (main === undefined) throw new Error(`There is no ${MAIN_SCRIPT}.`);
+      // The main script has the engine's stamp, from which the reels and the packed engine follow. `npm start` adds
+      // those later, under the same id.
+      const hash = createHash('sha256');
       for (const { code } of scripts) hash.update(code);
       const id = hash.digest('hex').slice(0, 16);
       for (const script of scripts) {
-        if (script.fileName === MAIN_SCRIPT)
-          script.code = `${script.code.replace('HIGHWATER_BUILD_ID', id)}\nexport const build_${id}=0;`;
-        else if (script.imports.includes(MAIN_SCRIPT)) script.code += `\nimport{build_${id}}from"./${MAIN_SCRIPT}";`;
+        script.code = script.code.replaceAll('HIGHWATER_BUILD_ID', id);
+        if (script === main) script.code += `\nexport const build_${id}=0;`;
+        else if (!script.isEntry && !main.imports.includes(script.fileName)) script.code += importOfId(id);
       }
-      this.emitFile({ type: 'asset', fileName: 'highwater-playground.build.txt', source: id });
+      this.emitFile({ type: 'asset', fileName: ID_FILE, source: id });
+    },
+  };
+}
+
+/** For scripts that are built apart, and added to the playground in dist. @returns {import('vite').Plugin} */
+export function buildIdOfPlayground() {
+  return {
+    name: 'build-id-of-playground',
+    generateBundle(_, bundle) {
+      const id = readFileSync(join(root, 'dist', ID_FILE), 'utf8');
+      for (const file of Object.values(bundle)) if (file.type === 'chunk') file.code += importOfId(id);
     },
   };
 }

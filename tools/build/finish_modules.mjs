@@ -1,7 +1,7 @@
 // @ts-check
-// Turns the compiled crates into the modules of web/engine: glue by wasm-bindgen, then wasm-opt. The modules are
-// processed side by side, and each only if its input has changed. The arguments are the Cargo profile and the crates.
-// wasm-opt runs only with `--optimise`.
+// Turns the compiled crates into the modules of web/engine: glue by wasm-bindgen, a stamp, then wasm-opt. The modules
+// are processed side by side, and each only if its input has changed. The arguments are the Cargo profile and the
+// crates. wasm-opt runs only with `--optimise`.
 
 import { execFile } from 'node:child_process';
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -11,6 +11,7 @@ import { root } from '../run/command.mjs';
 import { once } from '../run/stamp.mjs';
 import { wasmTool } from '../run/wasm_tools.mjs';
 import { moduleFiles } from './module_files.mjs';
+import { stampModule } from './module_stamp.mjs';
 
 const { values, positionals } = parseArgs({ options: { optimise: { type: 'boolean' } }, allowPositionals: true });
 const [profile, ...crates] = positionals;
@@ -65,6 +66,7 @@ async function bind(name, compiled) {
   const glue = name === 'engine' ? ['--experimental-reset-state-function'] : [];
   await run(wasmTool('wasm-bindgen'), ['--target', 'web', ...glue, '--out-dir', folder, '--out-name', name, compiled]);
   hideRawTypes(name);
+  stampModule(name, compiled);
   if (name === 'engine') {
     // released_engine.mjs writes engine.js from these.
     for (const suffix of ['js', 'd.ts']) renameSync(join(folder, `engine.${suffix}`), join(folder, `glue.${suffix}`));
@@ -76,7 +78,7 @@ await Promise.all(
   crates.map(async (crate) => {
     const name = crate === 'bindings' ? 'engine' : crate.replace('_bindings', '');
     const compiled = `target/wasm32-unknown-unknown/${profile}/${crate}.wasm`;
-    const inputs = [compiled, 'package-lock.json', 'tools/build/finish_modules.mjs'];
+    const inputs = [compiled, 'package-lock.json', 'tools/build/finish_modules.mjs', 'tools/build/module_stamp.mjs'];
     const { module, builtStamp, optimisedStamp } = moduleFiles(name);
     await once(builtStamp, inputs, () => bind(name, compiled));
     if (!values.optimise) return;

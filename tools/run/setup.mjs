@@ -48,7 +48,7 @@ function setUpCompilers(tests) {
     useHugePages();
     // Tests decide later which of the programs they need.
     if (!tests) startWasmBindgenBuild();
-  } else if (!existsSync(join(root, 'web/engine/engine_bg.wasm'))) {
+  } else if (!existsSync(join(root, 'web/engine/engine.stamp'))) {
     throw new Stop('HIGHWATER_ENGINE=built, but web/engine has no engine. Run `npm run build` once without it.');
   }
 }

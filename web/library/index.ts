@@ -2,7 +2,9 @@
 // the WebAssembly module of crates/library. Its types are in web/package/highwater-library.d.ts.
 
 import init, { Cluster } from '../engine/library.js';
+import stamp from '../engine/library.stamp?raw';
 import type * as declared from '../package/highwater-library';
+import { hasStamp } from '../src/engine/module_stamp';
 import { explainUseAfterFree } from './freed';
 
 type Source = NonNullable<declared.ClusterOptions['wasm']>;
@@ -43,25 +45,33 @@ function load(wasm: Source): Promise<unknown> {
 
 async function instantiate(wasm: Source): Promise<void> {
   try {
-    const module = await compile(wasm);
+    const module = await compileOwnModule(wasm);
     instance ??= init({ module_or_path: module });
   } catch (cause) {
     if (instance === undefined) throw loadError(wasm, cause);
   }
   await instance.catch((cause) => {
-    // It was some other WebAssembly module.
+    // There may have been too little memory.
     instance = undefined;
     throw loadError(wasm, cause);
   });
 }
 
-async function compile(wasm: Source): Promise<WebAssembly.Module> {
+/** After an upgrade, the browser's cache may still have the module of another build. */
+async function compileOwnModule(wasm: Source): Promise<WebAssembly.Module> {
+  const first = await compile(wasm);
+  const module = hasStamp(first, stamp) || !isAddress(wasm) ? first : await compile(wasm, { cache: 'reload' });
+  if (hasStamp(module, stamp)) return module;
+  throw new Error('the module is not from the same build as this script');
+}
+
+async function compile(wasm: Source, request?: RequestInit): Promise<WebAssembly.Module> {
   if (!isAddress(wasm)) return WebAssembly.compile(wasm as BufferSource);
   // Node's `fetch` can't read files. An `import` of its file system would make bundlers warn.
   const files = (globalThis as { process?: NodeProcess }).process?.getBuiltinModule?.('node:fs/promises');
   if (files !== undefined && !/^(https?|data|blob):/.test(`${wasm}`))
     return compile(await files.readFile(`${wasm}`.startsWith('file:') ? new URL(wasm) : wasm));
-  const response = await fetch(wasm);
+  const response = await fetch(wasm, request);
   const type = response.headers.get('content-type');
   if (!response.ok) throw new Error(`status ${response.status}`);
   // Some servers answer a request for a missing file with their start page.

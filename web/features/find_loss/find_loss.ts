@@ -66,12 +66,16 @@ export class CheckPage implements Driver {
     this.#element.setAttribute('aria-labelledby', 'check-title');
     // The shortcuts of the page are for the run, which is out of sight.
     this.#element.addEventListener('keydown', (event) => event.stopPropagation());
-    // A failed download is reported when a search needs it.
+    this.#loadModule();
+  }
+
+  /** A failure that another try may get past is reported when a search needs the module. */
+  #loadModule(): void {
     loadLossSearch().then(
       () => {
         this.#isModuleLoaded = true;
       },
-      () => {},
+      () => this.store.offerReloadIfNeeded('loss'),
     );
   }
 
@@ -285,6 +289,7 @@ export class CheckPage implements Driver {
   }
 
   #retry(): void {
+    this.#loadModule();
     this.#inquiry = this.#answered = null;
     this.open(this.#request);
   }

@@ -2,11 +2,14 @@
 
 import { loadOnce } from '../../src/engine/download';
 import { loadLossModule } from '../../src/engine/module_order';
+import { compileLossSearch } from '../../src/engine/wasm_modules';
 import type { CheckReport, Decision, Incident, IncidentRuns } from '../../types/plan';
 import type { LossCall, LossInput } from './loss_service';
 import { loadWorker, WorkerClient } from './worker_client';
 
-export const loadLossSearch = loadOnce(() => loadWorker(loadLossModule(), () => import('./loss_worker')));
+export const loadLossSearch = loadOnce(() =>
+  loadWorker(() => import('./loss_worker'), compileLossSearch, loadLossModule()),
+);
 
 export class LossClient extends WorkerClient<LossInput, LossCall> {
   protected load = loadLossSearch;

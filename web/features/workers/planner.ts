@@ -24,7 +24,7 @@ type PlannerResults = {
 export let isPlannerLoaded = false;
 
 export const loadPlanner = loadOnce(async () => {
-  const worker = await loadWorker(compilePlanner(), () => import('./planner_worker'));
+  const worker = await loadWorker(() => import('./planner_worker'), compilePlanner);
   isPlannerLoaded = true;
   return worker;
 });

@@ -3,6 +3,7 @@
 // A worker's script is inlined and started from a blob, because a browser starts no worker from another origin, and the
 // single-file page `highwater.html` has no second file.
 
+import { type CompileModule, stampedModule } from '../../src/engine/module_stamp';
 import type { Service, WorkerReply, WorkerRequest } from './worker_service';
 
 /** The module rejected the input. The message says why. */
@@ -12,17 +13,24 @@ interface WorkerCode<Input, Call> {
   WorkerScript: new () => Worker;
   /** The function that the worker runs. It is called directly if there can be no worker. */
   serve: Service<Input, Call>;
+  /** The stamp of the module that this script was built with. */
+  stamp: string;
 }
 
 type LoadedWorker<Input, Call> = WorkerCode<Input, Call> & { module: WebAssembly.Module };
 
-/** Requests the script only once the module has arrived, so that the module's absence is what gets reported. */
+/**
+ * Requests the script only once the module has arrived, so that the module's absence is what gets reported. `compiling`
+ * is for a module whose download the page shares with others.
+ */
 export async function loadWorker<Input, Call>(
-  compiling: Promise<WebAssembly.Module>,
   importCode: () => Promise<WorkerCode<Input, Call>>,
+  compile: CompileModule,
+  compiling = compile(),
 ): Promise<LoadedWorker<Input, Call>> {
-  const module = await compiling;
-  return { module, ...(await importCode()) };
+  const downloaded = await compiling;
+  const code = await importCode();
+  return { ...code, module: await stampedModule(code.stamp, compile, downloaded) };
 }
 
 /**

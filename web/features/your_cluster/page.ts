@@ -9,7 +9,7 @@ import { setModal } from '../../src/panel/widgets';
 import { adoptStyle, createElement } from '../../src/render/nodes';
 import { sharedStyleSheet } from '../../src/render/sheet';
 import { yourClusterLabels } from '../../src/text/labels/your_cluster';
-import { partLoading } from '../../src/text/problem';
+import { partLoading, problemText } from '../../src/text/problem';
 import type { Question } from '../../types/plan';
 import { checkTabs } from '../shared/check_tabs';
 import { secondOpinion } from '../shared/second_opinion';
@@ -54,7 +54,7 @@ export class ClusterPage {
     this.#root.adoptedStyleSheets = [sharedStyleSheet(style)];
     // The stage's shortcuts do not apply here.
     this.#host.addEventListener('keydown', (event) => event.stopPropagation());
-    void loadPlanner();
+    this.#loadPlanner();
   }
 
   /**
@@ -78,10 +78,11 @@ export class ClusterPage {
     }
   }
 
-  /** While a story that it has made is waiting or being computed, the page gives way to the notices about that. */
-  update({ page, isWaitingForDownload, progressPercent }: State): void {
-    const isShown = requestOf(page, 'yourCluster') !== null && !isWaitingForDownload && progressPercent === null;
-    this.#host.toggleAttribute('hidden', !isShown);
+  /** The page gives way to the notices about a story that is waiting or being computed, and to an offer to reload. */
+  update({ words, page, problem, isWaitingForDownload, progressPercent }: State): void {
+    const offersReload = problem !== null && problemText(words, problem).recovery === 'reload';
+    const givesWay = isWaitingForDownload || progressPercent !== null || offersReload;
+    this.#host.toggleAttribute('hidden', requestOf(page, 'yourCluster') === null || givesWay);
   }
 
   close(): void {
@@ -104,12 +105,16 @@ export class ClusterPage {
     const { words } = this.#store;
     const labels = yourClusterLabels(words);
     if (isPlannerLoaded) return this.#model.state.isReading ? labels.reading : labels.busy;
-    // A failed download is ignored here, because `ClusterModel` reports it.
-    loadPlanner().then(
-      () => this.#draw(),
-      () => {},
-    );
+    this.#loadPlanner();
     return partLoading(words, 'planner');
+  }
+
+  /** `ClusterModel` reports a failure that another try may get past. */
+  #loadPlanner(): void {
+    loadPlanner().then(
+      () => this.#model.state.pendingInput !== null && this.#draw(),
+      () => this.#store.offerReloadIfNeeded('planner'),
+    );
   }
 
   #status(): unknown {

@@ -19,6 +19,9 @@ const LOADING_NOTICE_DELAY_MS = 2_000;
 /** The same as `STALL_TIMEOUT_MS`, which is in the main script. */
 const SCRIPT_TIMEOUT_MS = 20_000;
 
+/** The build replaces this text, as it does in the main script. */
+const BUILD_ID = 'HIGHWATER_BUILD_ID';
+
 /** Server-side rendering has no `HTMLElement`, but must be able to import this script. */
 const Base = globalThis.HTMLElement ?? (class {} as typeof HTMLElement);
 
@@ -55,12 +58,15 @@ const showsFigure = (host: HTMLElement) =>
 const languageLoaderFor = (lang: string | null) => languageFiles[`${lang}`.slice(0, 2).toLowerCase()];
 
 /**
- * WebKit keeps a failed preload in its memory cache, even across reloads, until another kind of request for the same
- * address replaces it (WebKit bug 270357).
+ * Prepares for a reload. The browser's cache may have scripts of another build. WebKit also keeps a failed preload in
+ * its memory cache, even across reloads, until another kind of request for the same address replaces it (WebKit bug
+ * 270357).
  */
-function forgetFailedPreloads(): void {
-  for (const { href } of document.querySelectorAll<HTMLLinkElement>('[rel=modulepreload][href*=highwater-playground]'))
-    fetch(href, { cache: 'reload' }).catch(() => {});
+function refreshScripts(): void {
+  const preloaded = [...document.querySelectorAll<HTMLLinkElement>('[rel=modulepreload]')].map(({ href }) => href);
+  const loaded = performance.getEntriesByType('resource').map(({ name }) => name);
+  for (const address of new Set([...preloaded, ...loaded]))
+    if (/highwater-playground[^/]*\.js/.test(address)) fetch(address, { cache: 'reload' }).catch(() => {});
 }
 
 export class HighwaterPlayground extends Base {
@@ -262,10 +268,11 @@ export class HighwaterPlayground extends Base {
     // Meanwhile the element may have been removed, mounted by a later call, or switched to another language.
     const isStillWanted = this.#isMountRequested && this.isConnected && this.#mounted === null;
     if (!isStillWanted || loadLanguage !== languageLoaderFor(this.lang) || isFigure !== this.#isFigure) return;
-    if (scripts === null) {
+    // After an upgrade, the main script may be of another build than this one. Only a reload helps then.
+    if (scripts === null || scripts[0]?.BUILD_ID !== BUILD_ID) {
       this.#isMountRequested = false;
       this.#showFallback(this.#retries.schedule(() => this.#mount(true)));
-      if (!isRetry) this.#showLoadFailure(this.#hasImportFailed);
+      if (!isRetry) this.#showLoadFailure(this.#hasImportFailed || scripts !== null);
       this.#hasImportFailed = true;
       return;
     }
@@ -285,7 +292,7 @@ export class HighwaterPlayground extends Base {
    * yet, tries again by reloading. An embed first imports again, as on any click, and then offers to reload its page.
    */
   #showLoadFailure(needsReload: boolean): void {
-    forgetFailedPreloads();
+    refreshScripts();
     const message = "The playground's main script could not be loaded.";
     const isFullPage = this.hasAttribute('fragment');
     const button = document.createElement('button');

@@ -58,6 +58,7 @@ import { drawAndScroll } from './scrolling';
 import { findWork, saveWork, WORK_KEY } from './stored_work';
 import { findUnknownLevel, loadLevel, loadOwnStory, watchInlineStory } from './story_source';
 
+export { BUILD_ID } from '../engine/upgrade';
 export { figurePage } from './figure_page';
 
 /** The full page remembers under this key whether the details panel is open. */

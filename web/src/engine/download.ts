@@ -37,10 +37,15 @@ export class Progress extends EventTarget {
 /** All elements of a page share one download of the engine. */
 export const engineProgress = /* @__PURE__ */ new Progress();
 
+export interface DownloadOptions {
+  progress?: Progress | undefined;
+  cache?: RequestCache | undefined;
+}
+
 /** The body of a file. It may take any time as long as bytes keep arriving. */
 export async function download(
   address: string | URL,
-  { progress, cache = 'default' }: { progress?: Progress | undefined; cache?: RequestCache } = {},
+  { progress, cache = 'default' }: DownloadOptions = {},
 ): Promise<ReadableStream<Uint8Array>> {
   progress?.report(0, 0);
   const early = earlyDownloads.get(String(address));

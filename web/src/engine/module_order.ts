@@ -1,17 +1,20 @@
 // The order in which the engine and the module of *Check* are downloaded. Side by side, both would arrive late, and the
 // xz decoder takes only one file at a time anyway.
 
+import engineStamp from '../../engine/engine.stamp?raw';
 import { loadOnce } from './download';
+import { stampedModule } from './module_stamp';
 import { compileEngine, compileLossSearch } from './wasm_modules';
 
 let downloadAhead: Promise<unknown> | undefined;
 
+/** Its stamp is not checked yet, because the script that expects it comes later. */
 export const loadLossModule = loadOnce(compileLossSearch);
 
 /** Cached apart from the engine's script, so that the module is not downloaded again if only that fails. */
 export const loadEngineModule = loadOnce(async () => {
   await downloadAhead;
-  return compileEngine();
+  return stampedModule(engineStamp, compileEngine);
 });
 
 /**

@@ -121,6 +121,13 @@ test('the module can be a path, a URL or bytes, and a failed load can be repeate
   });
 });
 
+test('the module of another build is rejected', async () => {
+  const stamp = readFileSync('web/engine/library.stamp', 'utf8');
+  const wasm = Buffer.from(readFileSync(MODULE, 'latin1').replace(stamp, '0123456789abcdef'), 'latin1');
+  const { createCluster } = await freshLibrary();
+  await assert.rejects(createCluster(undefined, { wasm }), /not from the same build/);
+});
+
 /** @param {import('../../engine/library').Cluster} cluster @param {(below: number) => number} random */
 function makeRandomCalls(cluster, random) {
   const calls = [

@@ -14,7 +14,7 @@ import { figureLink, SharedFigure } from './shared_figure';
 const TYPING_PAUSE_MS = 200;
 
 export class FigureEditor extends WorkerClient<RunToReplay, FigureRequest> {
-  protected load = () => loadWorker(loadEngineModule(), () => import('../../workers/figure_worker'));
+  protected load = () => loadWorker(() => import('../../workers/figure_worker'), loadEngineModule);
   readonly draft: FigureDraft;
   /** The last figure that was made, or why there is none. It is out of date while the editor `isBusy`. */
   result: SharedFigure | string = '';

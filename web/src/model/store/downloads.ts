@@ -36,6 +36,12 @@ export function showFailedDownload(
   });
 }
 
+/** For a failed download that a page reports itself. It can't offer *Reload*, so this does if that is needed. */
+export async function offerReloadIfNeeded(presenter: Presenter, isFullPage: boolean, part: LazyPart): Promise<void> {
+  const notice = await noticeIfReloadNeeded(presenter.words, isFullPage, partMissing(presenter.words, part));
+  if (notice && !presenter.isClosed) presenter.showProblem(notice, reloadPage);
+}
+
 export function downloadWithNotices(presenter: Presenter, isFullPage: boolean): Download {
   const { words } = presenter;
   return async (part, pending, retry) => {

@@ -13,9 +13,10 @@ import type { Suggestion } from '../../../types/explain';
 import type { ActionRequest, StoryError } from '../../../types/view';
 import type { EngineHost } from '../../engine/engine';
 import type { Host, ReelHost } from '../../engine/host';
+import { outdatedStamps } from '../../engine/module_stamp';
 import type { PrecomputedAct } from '../../engine/reel';
 import type { Viewport } from '../../engine/viewport';
-import { type Problem, type ProblemText, playbackFailed } from '../../text/problem';
+import { type LazyPart, type Problem, type ProblemText, playbackFailed } from '../../text/problem';
 import type { Words } from '../../text/words';
 import { FREE_PLAY, FREE_PLAY_CLUSTERS, isSendingSteadily } from '../playback/free_play';
 import { adjacentMoment, previousStop } from '../playback/playback_plan';
@@ -34,7 +35,7 @@ import type { LessonStage } from '../subjects/moves';
 import { ActPlayer } from './act_player';
 import type { Actions } from './actions';
 import { closingDock, inspectedEntity, isTabOpen, needsSession, openingTab } from './dock';
-import { type Download, downloadWithNotices, showFailedDownload } from './downloads';
+import { type Download, downloadWithNotices, offerReloadIfNeeded, showFailedDownload } from './downloads';
 import type { Driver, Steer } from './driver';
 import { Handover, movesInTime } from './handover';
 import type { FailedStory, Intent, Tab } from './intent';
@@ -241,6 +242,11 @@ export class Store {
     showFailedDownload(this.#presenter, this.isFullPage, problem, retry);
   }
 
+  /** A page's own download has failed. Offers *Reload* if trying again cannot succeed. */
+  offerReloadIfNeeded(part: LazyPart): void {
+    void offerReloadIfNeeded(this.#presenter, this.isFullPage, part);
+  }
+
   /** What the user has done, for storage. Null if nothing would be lost by a reload. */
   savedWork(): SavedWork | null {
     const branches = hasWork(this.state) ? this.#withPanicRecovery(() => this.#branches.toSaved()) : null;
@@ -356,14 +362,14 @@ export class Store {
   }
 
   /**
-   * The engine failed to load. Reports that if the user waits or has acted. Queued intents are kept, and the reel plays
-   * on unless an act is among them.
+   * The engine failed to load. Reports that if the user waits or has acted, or if only a reload can help. Queued
+   * intents are kept, and the reel plays on unless an act is among them.
    */
   engineFailed(problem: Problem): void {
     const { isWaitingForDownload, actToUndo } = this.state;
     const hasUserActed = actToUndo !== null;
     if (!this.#handover.hasQueuedAct) this.#player.resume();
-    if (isWaitingForDownload || hasUserActed) this.downloadFailed(problem);
+    if (isWaitingForDownload || hasUserActed || outdatedStamps.size > 0) this.downloadFailed(problem);
   }
 
   close(): void {

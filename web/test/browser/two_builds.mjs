@@ -1,0 +1,81 @@
+// @ts-check
+// A host that serves dist until `deploy` replaces it with a second build. Playwright's `route` would switch the
+// browser's cache off, so this is a real server.
+//
+// The second build is made from the first. Besides new stamps, each of its changed modules has another name for one
+// export, as does that module's glue. So a module of one build really fails with the script of the other.
+
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import { extname } from 'node:path';
+import { moduleFiles } from '../../../tools/build/module_files.mjs';
+import { playgroundPath } from '../../../tools/build/site/playground_files.mjs';
+import { TYPES } from './server.mjs';
+import { storedXz } from './stored_xz.mjs';
+
+/** Each module's file, and the scripts that have its glue. */
+const MODULES = {
+  engine: /^highwater-playground\.(wasm|engine\.js|figure_worker\.js)$/,
+  planner: /^highwater-playground\.planner(\.wasm|_worker\.js)$/,
+  loss: /^highwater-playground\.loss(\.wasm|_worker\.js)$/,
+  library: /^highwater-library\.(wasm|js)$/,
+};
+
+/** @typedef {keyof typeof MODULES} ModuleName */
+
+/** @param {string} text */
+const reversed = (text) => [...text].reverse().join('');
+
+/** @param {string} file @param {Buffer} content @param {ModuleName[]} changed */
+function inSecondBuild(file, content, changed) {
+  const ids = changed.map((name) => moduleFiles(name).sourceStamp);
+  // Of the modules, only the engine is a part of the build's id.
+  if (changed.includes('engine')) ids.push('dist/highwater-playground.build.txt');
+  let text = content.toString('latin1');
+  for (const id of ids.map((path) => readFileSync(path, 'utf8'))) text = text.replaceAll(id, reversed(id));
+  if (changed.some((name) => MODULES[name].test(file)))
+    text = text.replaceAll('__wbindgen_malloc', '__wbindgen_mallox');
+  return Buffer.from(text, 'latin1');
+}
+
+/**
+ * @param {RegExp} cacheable The files that a browser may keep for ten minutes. It has to ask for the others each time.
+ * @param {Record<string, string>} [pages] Further files.
+ */
+export async function serveTwoBuilds(cacheable, pages = {}) {
+  /** @type {ModuleName[]} */
+  let changed = [];
+  /** The files that were requested since the deploy. @type {string[]} */
+  const requested = [];
+  /** @param {string} file @returns {Promise<Buffer>} */
+  const read = async (file) =>
+    file.endsWith('.xz')
+      ? storedXz(await read(file.slice(0, -'.xz'.length)))
+      : inSecondBuild(file, await readFile(playgroundPath(file)), changed);
+
+  const server = createServer(async ({ url = '' }, response) => {
+    const file = new URL(url, 'http://127.0.0.1').pathname.slice(1) || 'index.html';
+    requested.push(file);
+    const body = pages[file] ?? (await read(file).catch(() => null));
+    if (body === null) return response.writeHead(404).end();
+    const headers = {
+      'content-type': TYPES[extname(file)] ?? 'application/octet-stream',
+      'cache-control': cacheable.test(file) ? 'max-age=600' : 'no-cache',
+    };
+    return response.writeHead(200, headers).end(body);
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
+  return {
+    address: `http://127.0.0.1:${port}/`,
+    requested,
+    /** By default, all modules have changed. */
+    deploy(modules = /** @type {ModuleName[]} */ (Object.keys(MODULES))) {
+      changed = modules;
+      requested.length = 0;
+    },
+    close: () => server.close().closeAllConnections(),
+  };
+}
