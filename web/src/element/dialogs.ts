@@ -23,6 +23,8 @@ interface DialogKind<Request, Script, Created extends LazyContent<Request>> {
   create(script: Script): Created;
   /** The intent that opens the dialog with this request, or with null closes it. Needed when the download fails. */
   intent(request: Request | null): Intent;
+  /** To close it would lose what the address says, so after a failed download it stays open as long as the message. */
+  hasAddress?: boolean;
 }
 
 export function createDialogs(host: HTMLElement, root: ShadowRoot, store: Store, onLinkCopied: (link: string) => void) {
@@ -115,6 +117,7 @@ function lazyPage(root: ShadowRoot, store: Store, feature: PageFeature) {
       };
     },
     intent: (request) => pageIntent(feature, request === SCRIPT_ONLY ? null : request),
+    hasAddress: feature.address !== undefined,
   });
 }
 
@@ -129,7 +132,7 @@ function lazyDialog<Request, Script, Created extends LazyContent<Request>>(
   let hasEnded = false;
 
   async function open(request: Request): Promise<void> {
-    const retry = () => store.send(kind.intent(request));
+    const retry = () => (request === latestRequest ? void open(request) : store.send(kind.intent(request)));
     loading ??= store.download(kind.part, kind.script(), retry);
     const script = await loading;
     if (hasEnded) return;
@@ -137,8 +140,14 @@ function lazyDialog<Request, Script, Created extends LazyContent<Request>>(
     if (dialog === null) {
       // The download has failed.
       loading = null;
-      store.send(kind.intent(null));
+      if (!kind.hasAddress) store.send(kind.intent(null));
     } else if (request === latestRequest) dialog.open(request);
+  }
+
+  /** Closes a page that has stayed open without its script, once the user has closed the message about that. */
+  function closeIfAbandoned(): void {
+    const isMissing = latestRequest !== null && dialog === null && loading === null;
+    if (isMissing && !hasEnded && store.state.problem === null) store.send(kind.intent(null));
   }
 
   return {
@@ -146,6 +155,7 @@ function lazyDialog<Request, Script, Created extends LazyContent<Request>>(
     loaded: () => dialog,
     update(state: State): void {
       dialog?.update?.(state);
+      if (kind.hasAddress && dialog === null && latestRequest !== null) queueMicrotask(closeIfAbandoned);
       const request = kind.request(state);
       if (request === latestRequest) return;
       latestRequest = request;

@@ -237,3 +237,25 @@ test('after a loss in free play, one press shows the same run with acks=all', as
   await page.close();
   assert.deepEqual(problems, []);
 });
+
+test("if the page's script fails, its address stays until the message is closed", async () => {
+  const { page } = await openPage(site, still);
+  const script = '**/*.find_loss.js*';
+  const openWithoutScript = async () => {
+    await page.route(script, (route) => route.fulfill({ status: 503 }));
+    await page.goto(`${site.address}?check&acks=1`);
+    await control(page, 'Try again').waitFor();
+    await waitForEngine(page);
+    assert.equal(await query(page), '?check&acks=1');
+    await page.unroute(script);
+  };
+  await openWithoutScript();
+  await control(page, 'Try again').click();
+  await answerHas(page, 'more values are needed.');
+  assert.equal(await query(page), '?check&acks=1');
+
+  await openWithoutScript();
+  await control(page, 'Close').click();
+  await control(page, 'Send a record').waitFor();
+  assert.equal(await query(page), '');
+});
