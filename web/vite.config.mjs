@@ -31,6 +31,8 @@ export default defineConfig({
     rolldownOptions: {
       // Recording the reels takes most of the time, as expected.
       checks: { bundlerTimings: false },
+      // Removes the AMD branch of xz-decompress, whose `stream/web` an embedder's bundler would try to resolve.
+      transform: { define: { 'define.amd': 'false' } },
       output: {
         // A feature and its labels have the same name. Labels that several scripts share get a script of their own.
         chunkFileNames: ({ name, isDynamicEntry, moduleIds }) => {

@@ -2,11 +2,10 @@
 // The installed package under the dev servers that copy a package's script into a cache, without any setting.
 
 import { spawn } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { onTestFinished, test } from 'vitest';
-import { installPackage } from './installed.mjs';
+import { installPackage, writeFiles } from './installed.mjs';
 import { playsAStep, visit } from './reader.mjs';
 import { install } from './tools.mjs';
 
@@ -56,10 +55,7 @@ for (const { tool, command, files } of servers) {
   test(`the dev server of ${tool} loads the element's engine and the library`, async () => {
     const folder = install(tool);
     const project = installPackage(folder);
-    for (const [name, text] of Object.entries(files)) {
-      mkdirSync(dirname(join(project, name)), { recursive: true });
-      writeFileSync(join(project, name), text);
-    }
+    writeFiles(project, files);
     const [program = '', ...args] = command;
     const address = await start([join(folder, 'node_modules', program), ...args], project);
     await visit(project, { tolerated: /favicon/ }, async (page) => {

@@ -1,9 +1,9 @@
 // @ts-check
 // The packed file, installed in an empty project outside the checkout.
 
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterAll } from 'vitest';
 import { packElement, packedName } from '../../../tools/package.mjs';
 import { shell } from './tools.mjs';
@@ -23,4 +23,12 @@ export function installPackage(parent = tmpdir()) {
   writeFileSync(join(project, '.npmrc'), 'offline=true\naudit=false\nfund=false\n');
   shell(`npm install ./${packedName}`, project);
   return project;
+}
+
+/** @param {string} project @param {Record<string, string>} files The text of each, by its path. */
+export function writeFiles(project, files) {
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(project, name)), { recursive: true });
+    writeFileSync(join(project, name), text);
+  }
 }

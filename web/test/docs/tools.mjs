@@ -13,6 +13,7 @@ const cache = process.env.HIGHWATER_DOCS_CACHE ?? join(cacheHome, 'highwater-doc
 const conda = join(cache, 'conda');
 /** Node is here for Astro, which needs a newer one than this project does. */
 const condaPackages = 'hugo=0.162.1 mdbook=0.5.2 quarto=1.9.38 nodejs=26.10.0';
+const NO_TELEMETRY = { ASTRO_TELEMETRY_DISABLED: '1', NEXT_TELEMETRY_DISABLED: '1' };
 
 /**
  * Runs a shell command and returns what it printed. Throws with that if it fails.
@@ -22,7 +23,7 @@ const condaPackages = 'hugo=0.162.1 mdbook=0.5.2 quarto=1.9.38 nodejs=26.10.0';
  */
 export function shell(command, cwd, tool) {
   const folders = tool ? [join(cache, tool, 'bin'), join(cache, tool, 'node_modules/.bin')] : [];
-  const env = { ...process.env, PATH: [...folders, process.env.PATH].join(delimiter), ASTRO_TELEMETRY_DISABLED: '1' };
+  const env = { ...process.env, PATH: [...folders, process.env.PATH].join(delimiter), ...NO_TELEMETRY };
   const whole = tool === 'conda' || tool === 'astro' ? `micromamba run -p "${conda}" ${command}` : command;
   const { status, stdout, stderr } = spawnSync(whole, { cwd, env, shell: true, encoding: 'utf8' });
   if (status !== 0) throw new Error(`${whole} failed:\n${stdout}\n${stderr}`);
