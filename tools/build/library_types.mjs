@@ -8,6 +8,15 @@ import { root } from '../run/command.mjs';
 /** @param {string} file */
 const read = (file) => readFileSync(join(root, file), 'utf8');
 
+/** wasm-bindgen can't declare an overload. It comes first, so that `ReturnType` still gives the general result. */
+const EVENTS_OF_TYPES = `    /**
+     * The events of these types in a period, oldest first. The period includes \`since\`, and leaves out \`before\`.
+     */
+    events<Type extends ClusterEvent["type"]>(
+        options: EventsOptions & { types: ReadonlyArray<Type> },
+    ): Extract<ClusterEvent, { type: Type }>[];
+`;
+
 /** @param {string} text @param {RegExp} pattern @param {string} replacement */
 function replaced(text, pattern, replacement) {
   if (!pattern.test(text)) throw new Error(`The library's declarations no longer have ${pattern}.`);
@@ -20,6 +29,7 @@ export function libraryTypes() {
   generated = replaced(generated, /^export type InitInput.*/ms, '');
   generated = replaced(generated, /^ +\/\*\*\n(?: +\* .*\n)+ +\*\/\n +constructor\(.*\n/m, '');
   generated = replaced(generated, /^export class Cluster/m, 'export interface Cluster');
+  generated = replaced(generated, /^(?= +\/\*\*\n(?: +\* .*\n)+ +\*\/\n +events\()/m, EVENTS_OF_TYPES);
   // Without this library of TypeScript's, `Symbol.dispose` is unknown to a project with an older target.
   const reference = '/// <reference lib="esnext.disposable" />\n';
   const written = read('web/package/highwater-library.d.ts');

@@ -11,6 +11,15 @@ export interface ClusterOptions {
   wasm?: string | { href: string } | ArrayBuffer | ArrayBufferView | undefined;
 }
 
+/** What a mistake throws. Any `Error` can be assigned to this type. */
+export interface ClusterError extends Error {
+  /** The kind of mistake in a story or in the lines of `act`, such as `unknown-broker`. Other errors have none. */
+  code?: string;
+  /** Where that mistake is, counted from 1. */
+  line?: number;
+  column?: number;
+}
+
 /**
  * Loads the WebAssembly module, if that has not been done yet, and plays a story to its end. The default story has
  * three brokers, and the topic `orders` with one partition, a replica on each broker and `min.insync.replicas=2`.

@@ -28,7 +28,20 @@ test("the library's types pass a strict check without those of the DOM or of Nod
       if (event.type === 'leader') event.isr;
     }
     // @ts-expect-error
-    cluster.events({ types: ['election'] });`;
+    cluster.events({ types: ['election'] });
+    for (const { leader } of cluster.events({ since: 0, types: ['leader'] })) leader?.toFixed();
+    // @ts-expect-error
+    cluster.events({ types: ['leader', 'isr'] })[0]?.leader;
+    // @ts-expect-error
+    cluster.events({ types: ['leader'], until: 1 });
+
+    import type { Cluster, ClusterError, ClusterEvent, EventsOptions } from 'highwater-playground/engine';
+    declare const options: EventsOptions;
+    export const lists = [cluster.events(options), cluster.events({ types: null })] satisfies ClusterEvent[][];
+    export const fake: Pick<Cluster, 'events'> = { events: (_?: EventsOptions): ClusterEvent[] => [] };
+    export const all: ReturnType<Cluster['events']> = cluster.events();
+    export const codeOf = (error: ClusterError): string | undefined => error.code;
+    codeOf(new Error());`;
   const cwd = folderWith({ 'lose.mts': typed });
   shell(`"${resolve('node_modules/.bin/tsc')}" --strict --noEmit --module nodenext --lib es2022 lose.mts`, cwd);
 });
