@@ -88,6 +88,13 @@ export async function figures({ folder }) {
   ];
 }
 
+/** About 2 % above the size, in three significant digits. @param {number} bytes */
+const ceilingFor = (bytes) => Number((bytes * 1.02).toPrecision(3));
+
+/** @param {{ name: string, bytes: number, ceiling: number }} size */
+const describeExcess = ({ name, bytes, ceiling }) =>
+  `${name}: ${bytes} bytes, above its ceiling of ${ceiling}. With 2 % of room, that would be ${ceilingFor(bytes)}`;
+
 /** One sentence for each size above its ceiling, and for each ceiling of a file that is not built. */
 export function violations() {
   const budget = JSON.parse(readFileSync(join(root, 'web/budget.json'), 'utf8'));
@@ -103,7 +110,7 @@ export function violations() {
   return [
     ...sizes
       .filter(({ bytes, ceiling }) => bytes > ceiling)
-      .map(({ name, bytes, ceiling }) => `${name}: ${bytes} bytes, above its ceiling of ${ceiling}`),
+      .map(describeExcess),
     ...Object.keys(budget.on_demand)
       .filter((name) => !(name in on_demand))
       .map((name) => `${name}: has a ceiling, but is not built`),
