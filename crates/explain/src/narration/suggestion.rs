@@ -14,7 +14,7 @@ use view::board::isr_exit::will_be_fenced;
 use view::problem::ProblemKind;
 use view::session::SessionView;
 
-use super::outage::{has_elected_within, is_aftermath, is_switching};
+use super::outage::clearing::{has_elected_within, is_aftermath, is_switching};
 use super::sent_record::SentRecord;
 use super::situation::{Audience, Situation, is_just_after, narrated_acts};
 use super::tour::Tour;
