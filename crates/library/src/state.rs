@@ -45,7 +45,8 @@ pub struct Partition {
     pub leader_epoch: i32,
     /// The brokers of the in-sync replicas.
     pub isr: Vec<i32>,
-    /// The brokers of the eligible leader replicas, which have left the ISR but still have every committed record.
+    /// The brokers of the eligible leader replicas, which the controller assumes to have every committed record. One that
+    /// has lost data stays until its broker registers again.
     pub elr: Vec<i32>,
     /// The `min.insync.replicas` in effect. Except in Kafka 3.6, that is at most the number of replicas.
     pub min_in_sync_replicas: i32,
@@ -63,7 +64,8 @@ pub struct Replica {
     pub role: &'static str,
     /// The offset that the next record will get.
     pub log_end_offset: i64,
-    /// This broker knows that the offsets below it are committed. `null` while the broker is down.
+    /// This broker knows that the offsets below it are committed. `null` while the broker hasn't loaded the replica, as when
+    /// it is down or starting.
     pub high_watermark: Option<i64>,
     /// The newest records on its disk, oldest first.
     pub records: Vec<LogRecord>,

@@ -78,6 +78,7 @@ export function clientPaths(stage: PlacedStage, rackWidth = 0): Path[] {
     const isLeft = format === 'wide' ? rect.x < body.x : kind === 'producer';
     const edge: Edge = isLeft ? { x: body.x - rackWidth, outwards: -1 } : { x: right(body), outwards: 1 };
     if (brokers.length === 1) return pathsToBroker(card, edge, stage);
+    // A narrow stage has no room for the bracket, and leaves the arrow out.
     return format === 'wide' ? bracketPaths(card, edge, stage) : [];
   });
 }

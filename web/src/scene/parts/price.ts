@@ -18,6 +18,7 @@ interface ChoiceRemark {
 /** A stream has a median. Single records are too few and too unlike for one, so they show the last wait. */
 const kindOf = ({ board }: Frame) => (isSendingSteadily(board) || board.tapes ? 'median' : 'last');
 
+/** Verdicts replace the times only if acks=all is sure to be rejected, in every partition that the record may go to. */
 const isBelowMinimum = (frame: Frame) => admissionOf(frame, 'all') === 'rejected';
 
 /** What the times are, once there are any. That goes by the chosen acks, whose oldest record may still be waiting. */
