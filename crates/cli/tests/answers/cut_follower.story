@@ -1,6 +1,6 @@
 # A follower can't fetch. Healing its link ends the stall, and so does its removal from the ISR after 30 to 45 s.
 # ask: why orders-0
-# must: To fix this, heal the link\.\s+Otherwise, this will resolve on its own in about [123]\d s, after broker 3 is dropped
+# must: To fix this, reconnect the link\.\s+Otherwise, this will resolve on its own in about [123]\d s, after broker 3 is dropped
 # must-not: No fix was found
 cluster brokers=3
 topic orders assignment=1,2,3 min.insync.replicas=2

@@ -1,7 +1,7 @@
 # Broker 2 halted because it cannot reach the controller, and the link is still cut.
-# Expected: heal the link, then start the broker.
+# Expected: reconnect the link, then start the broker.
 # ask: why b2
-# must: To fix this, heal the link between broker 2 and controller 1, then start broker 2
+# must: To fix this, reconnect the link between broker 2 and controller 1, then start broker 2
 # must-not: To fix this, start broker 2 again\.
 cluster brokers=3
 topic orders assignment=1,2,3

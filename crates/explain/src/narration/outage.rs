@@ -127,6 +127,7 @@ fn is_old_news(situation: &Situation<'_>, outcome: &Fact, problem: &Problem) -> 
     let holds_up_others =
         problem.obstacle() == Some(Obstacle::TooFewReplicas) && whose_wait(situation, problem).is_some();
     let previous_press = situation.acts.newest_first().find(|act| act.from.time < situation.act.from.time);
+    let began = problem.causes.iter().map(|fault| fault.since).fold(problem.since, Ord::max);
     let is_opening = matches!(
         outcome.says.claim,
         Claim::Act(_)
@@ -136,7 +137,7 @@ fn is_old_news(situation: &Situation<'_>, outcome: &Fact, problem: &Problem) -> 
     );
     (problem.kind == UnderMinIsr || holds_up_others)
         && predates_act(situation, problem)
-        && (!is_opening || previous_press.is_some_and(|act| act.from.time > problem.since.0))
+        && (!is_opening || previous_press.is_some_and(|act| act.from.time > began.0))
 }
 
 /// Whether the outcome is the election or the change of an ISR that will end a wait. Only that caption has to say that

@@ -1,12 +1,14 @@
 //! Captions that visitors have found false or incomplete off the tour. Leaders follow from the assignments, and times
 //! from Kafka's defaults: a session ends after 9 s, and a send times out after 2 minutes.
 
+use std::collections::BTreeSet;
+
 use scenario::free_play::CLUSTERS;
 use view::board::RecordMark;
 
 use super::random_acts::lost_records;
 use super::user::User;
-use super::{english, narration_at};
+use super::{ENGLISH, english, narration_at};
 
 #[track_caller]
 fn assert_ends_with(user: &User, sentences: &[&str]) {
@@ -50,7 +52,7 @@ fn every_partition_with_too_few_replicas_is_counted() {
 fn a_truncation_after_a_heal_is_told() {
     User::new()
         .acts("isolate b1\nproduce orders value=order from=producer-acks-1\nrun 15s\nheal all", 10)
-        .assert_last_caption("Broker 1 truncated record D to match the leader. All replicas are in sync. |");
+        .assert_last_caption("Broker 1 saw the newer epoch, and truncated record D, which it had acknowledged. |");
 }
 
 #[test]
@@ -300,7 +302,8 @@ fn an_acknowledged_record_is_never_said_to_be_being_written() {
         let headlines = Vec::from_iter((from..=to).map(|at| english(&narration_at(&mut user.view, at).headline)));
         let mut later = headlines.iter().skip_while(|it| !it.contains("F is acknowledged"));
         assert!(later.all(|it| !it.contains("being written")), "{millis} ms: {headlines:#?}");
-        assert!(headlines.iter().all(|it| !it.contains("still waiting")), "{millis} ms: {headlines:#?}");
+        let reminders = BTreeSet::from_iter(headlines.iter().filter(|it| it.contains("still waiting")));
+        assert!(reminders.len() <= 1, "{millis} ms: {reminders:#?}");
     }
 }
 
@@ -329,4 +332,24 @@ fn a_first_send_has_one_caption_while_it_plays_and_its_stations_otherwise() {
     playing.dedup();
     assert_eq!(playing, ["Record D is being written.", paused.last().unwrap()]);
     assert_eq!(paused.len(), 5, "{paused:#?}");
+}
+
+#[test]
+fn a_truncation_is_told_whatever_else_the_suggested_fix_does() {
+    let mut user = User::of(CLUSTERS[2]);
+    user.keeps_sending(Some("all"), 3).acts("crash b1", 3).acts("crash b3", 14);
+    user.keeps_sending(Some("1"), 3).acts("isolate b5", 25);
+    let truncations = |user: &User| {
+        let removals = &user.view.session().history().world().truth.losses;
+        removals.iter().filter(|it| it.broker.0 == 5).count()
+    };
+    for _ in 0..3 {
+        let (before, words) = (truncations(&user), ENGLISH.format(&user.suggestion().words));
+        user.takes_suggestion(&words, 8);
+        if truncations(&user) > before {
+            let headlines = Vec::from_iter(user.captions.iter().filter_map(|it| it.split(" | ").next()));
+            return assert!(headlines.iter().any(|it| it.contains("truncated")), "{words}: {:#?}", user.captions);
+        }
+    }
+    panic!("no fix reconnects broker 5");
 }

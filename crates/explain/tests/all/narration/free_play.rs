@@ -20,7 +20,7 @@ fn a_record_a_failover_and_a_restart_are_told_step_by_step() {
         "Only broker 1 has record D. | With acks=all, the producer waits until the followers have fetched the record.",
         "Record D has left the leader, but no follower has it yet. | The record is travelling in a fetch response.",
         "Record D has reached a follower, but isn't acknowledged yet. | Followers fetch it from the leader. Their next fetch tells the leader that they have it.",
-        "Record D is safe. Both followers have fetched it from the leader. | Every in-sync replica has the record, so the high watermark has moved past it and consumers can read it.",
+        "Record D is safe. Both followers have fetched it from the leader. | Their next fetches told the leader so. Every in-sync replica has the record, so the high watermark has moved past it and consumers can read it.",
     ]);
     user.acts("crash b1", 12).assert_captions(&[
         CRASHED_LEADER,
@@ -189,7 +189,7 @@ fn a_setting_is_told_in_words_with_what_follows_from_it() {
     user.acts("stop b3", 5).assert_last_caption("Broker 3 is no longer in sync. The partition has too few in-sync replicas for acks=all writes. | With fewer than 3 replicas in sync");
     user.acts("slow b1-b2 by=2s", 1).assert_last_caption("Messages between broker 1 and broker 2 now take 2 s longer.");
     user.acts("elect preferred orders-0", 1)
-        .assert_last_caption("The request was rejected. The partition still has too few in-sync replicas for acks=all writes. | Error ELECTION_NOT_NEEDED: “");
+        .assert_last_caption("The request was rejected. | Error ELECTION_NOT_NEEDED: “");
 }
 
 #[test]
@@ -216,7 +216,7 @@ fn a_lost_answer_makes_a_duplicate_unless_the_producer_is_idempotent() {
 fn healing_is_told_as_healing_although_the_connection_is_slowed_again() {
     let mut user = User::new();
     user.acts("cut b3-b1", 1).acts("heal b3-b1\nslow b3-b1 by=180ms", 1);
-    assert!(user.captions[0].contains("heal"), "{:#?}", user.captions);
+    assert!(user.captions[0].starts_with("You reconnected"), "{:#?}", user.captions);
 }
 
 #[test]
@@ -285,7 +285,7 @@ fn a_full_disk_a_recovery_and_the_copying_after_it_are_narrated() {
         .assert_last_caption("You limited the disk bandwidth of broker 3 to 1 MB/s.");
     user.takes_suggestion("start broker 3 again", 20).assert_last_caption("Broker 3 is back in sync.");
     for words in [
-        "Broker 3 is recovering its logs. Writes are still waiting. | It didn't shut down cleanly, so it has to scan 3.5 MB at 1 MB/s before",
+        "Broker 3 is recovering its logs. | It didn't shut down cleanly, so it has to scan 3.5 MB at 1 MB/s before",
         "Broker 3 is still copying orders-0, limited by broker 3's disk (1 MB/s).",
     ] {
         assert!(user.captions.iter().any(|caption| caption.contains(words)), "{:#?}", user.captions);
@@ -341,7 +341,7 @@ fn a_started_broker_that_is_not_eligible_gets_an_answer() {
     user.acts("crash b2", 12).acts("crash b3", 12).acts("crash b1", 12).acts("start b2", 3);
     user.assert_last_caption(
         "Broker 2 is back. orders-0 still has no leader. | Broker 2 may be missing records, so \
-        the controller is waiting for broker 1 or 3.",
+        the controller is waiting for brokers 1 and 3.",
     );
 }
 

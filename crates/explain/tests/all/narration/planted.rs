@@ -170,7 +170,8 @@ fn only_the_controller_removes_a_dead_follower() {
 #[test]
 fn the_controller_waits_for_certain_brokers_although_it_may_elect_any() {
     let (story, any) = ("any_replica_that_returns_is_elected", [Partition::AnyReplica.into()]);
-    let args = [("broker", Arg::Number(3)), ("brokers", Arg::List(vec![Arg::Number(1), Arg::Number(2)]))];
+    let brokers = Arg::List(vec![Arg::Number(1), Arg::Number(2)]);
+    let args = [("broker", Arg::Number(3)), ("brokers", brokers), ("needs_all", Arg::Bool(false))];
     at(story, 15_005).finds_false(Restart::NotEligible, message("narration-steady-not-eligible", args), &any);
     at(story, 10_000).finds_false(Rule::LastKnownLeaderRule, message("narration-last-known-leader-rule", []), &any);
 }

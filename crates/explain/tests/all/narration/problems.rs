@@ -75,11 +75,11 @@ fn a_change_of_acks_does_not_hide_a_cut_link() {
     let why = user.presses_why();
     assert!(
         why.contains(
-            "follower that can't fetch because the link between brokers 1 and 3 is cut. To fix this, heal the link"
+            "follower that can't fetch because the link between brokers 1 and 3 is cut. To fix this, reconnect the link"
         ),
         "{why}"
     );
-    user.takes_suggestion("heal the link between brokers 1 and 3", 5);
+    user.takes_suggestion("reconnect the link between brokers 1 and 3", 5);
     assert_eq!(user.board().problems, []);
 }
 
@@ -149,7 +149,7 @@ fn no_retry_is_promised_with_acks_0() {
 fn one_press_undoes_each_fault_and_leaves_the_usual_delays() {
     for (fault, command, words) in [
         ("isolate b2", "reconnect", "reconnect broker 2"),
-        ("cut b2-c1", "reconnect", "heal the link between broker 2 and controller 1"),
+        ("cut b2-c1", "reconnect", "reconnect the link between broker 2 and controller 1"),
         ("cut b2-b1\ncut b2-b3", "reconnect", "reconnect broker 2"),
         ("hold b2-producer", "release", "release the messages between the producer and broker 2"),
         ("slow b2-producer by=2s", "restore", "remove the delay between the producer and broker 2"),
@@ -246,7 +246,9 @@ fn a_loss_or_an_election_is_paired_only_with_its_own_cause() {
 #[test]
 fn the_caption_of_a_loss_on_a_tape_names_its_cause_and_no_record() {
     let mut user = User::new();
-    user.keeps_sending(Some("1"), 4).takes_suggestion("crash the leader now", 15);
+    // The records that arrive after a fetch's response has left stay on the leader until the next fetch.
+    user.keeps_sending(Some("1"), 4)
+        .acts("slow b1-b2 by=1s where=wire\nslow b1-b3 by=1s where=wire\nrun 1s\ncrash b1", 15);
     let text = "are lost. The producer reported success (acks=1) and will never find out. | Broker 1 crashed before the new \
                 leader, broker 2, had replicated them. Broker 2 is now the leader, in epoch 1.";
     assert!(user.captions.last().unwrap().ends_with(text), "{:#?}", user.captions);
@@ -265,7 +267,7 @@ fn the_caption_and_why_say_that_the_leader_will_drop_a_cut_follower() {
     );
     let why = user.presses_why();
     assert!(
-        why.contains("heal the link. Otherwise") && why.contains("after broker 3 is dropped from the ISR"),
+        why.contains("reconnect the link. Otherwise") && why.contains("after broker 3 is dropped from the ISR"),
         "{why}"
     );
     user.position = user.view.extend_by(40_000_000).end.position;
