@@ -171,8 +171,8 @@ pub struct Deployment {
     pub manager: Manager,
     /// Some setting is one that only a broker has, although it may not be a whole configuration.
     pub has_broker_settings: bool,
-    /// The brokers' image has a version of Kafka in which a new cluster has no eligible leader replicas.
-    pub has_image_without_elr: bool,
+    /// The major and minor versions of Kafka that the brokers' images or Strimzi's resources name.
+    pub versions: BTreeSet<(u32, u32)>,
 }
 
 /// What starts and stops the brokers.
@@ -332,6 +332,8 @@ pub struct TopicFacts {
     pub is_resource: bool,
     /// A file of the brokers creates it, so their defaults still apply to other topics.
     pub is_created_beside_defaults: bool,
+    /// The line that creates it, if that doesn't show its name. Its name here is then made up.
+    pub unnamed_in_line: Option<usize>,
     /// Some partition is listed more than once, in different states.
     pub repeated: bool,
     /// By partition number.
@@ -421,6 +423,12 @@ impl Facts {
 
     pub(crate) fn topic(&mut self, name: &str) -> &mut TopicFacts {
         self.topics.entry(name.into()).or_default()
+    }
+
+    /// How a sentence refers to a topic.
+    pub(crate) fn title_of(&self, topic: &str) -> String {
+        let line = self.topics.get(topic).and_then(|topic| topic.unnamed_in_line);
+        line.map_or_else(|| topic.into(), |line| format!("the topics that line {line} creates"))
     }
 
     pub(crate) fn report(&mut self, topic: &str, partition: i32, symptom: Symptom) {

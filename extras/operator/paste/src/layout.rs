@@ -210,6 +210,10 @@ pub struct Broker {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Topic {
     pub name: String,
+    /// Its name, or a phrase in place of a name that had to be made up.
+    pub title: String,
+    /// A command or a variable in the brokers' file creates it. Its partitions are only examples.
+    pub is_created_beside_defaults: bool,
     /// The lowest of `possible_min_isr`.
     pub min_isr: usize,
     pub possible_min_isr: RangeInclusive<usize>,

@@ -145,6 +145,8 @@ struct Reader {
     properties: settings::BrokerFile,
     /// The same for each earlier file, container or section.
     nodes: Vec<nodes::NodeSettings>,
+    /// The ids of the brokers whose whole configuration the text has.
+    configured_brokers: Vec<i32>,
     /// Every line that gives a producer's fact a value.
     producer_lines: Vec<(Fact, usize)>,
     /// Its delivery timeouts and request timeouts, by line and setting.
@@ -166,6 +168,8 @@ struct Reader {
     log_volumes: BTreeSet<(String, String)>,
     /// How many of the brokers are services of a Compose file.
     broker_services: usize,
+    /// A placeholder stands for the list of ZooKeeper's servers or of the controllers.
+    hides_quorum: bool,
     /// By its id, the line of each container whose only role is that of a broker.
     broker_containers: BTreeMap<i32, usize>,
     shown: Rc<shown::Shown>,
@@ -213,6 +217,7 @@ pub fn read(text: &str) -> Result<Facts, String> {
     let mut reader = Reader::default();
     reader.facts.is_diff = changed_text.is_some();
     blank_sign::replace(&mut lines);
+    let names_rack = lines.iter().any(settings::names_rack);
     let profiles = profile::Profiles::of(&lines);
     terraform::extract(&mut lines, &mut reader.facts);
     let mut documents = json::extract(&mut lines)?.into_iter().peekable();
@@ -262,6 +267,7 @@ pub fn read(text: &str) -> Result<Facts, String> {
     reader.end_services();
     reader.end_voters();
     reader.end_nodes();
+    reader.end_racks(names_rack);
     reader.end_chart();
     reader.end_notation(/* has_documents */ !files.is_empty());
     reader.end_created_topics();

@@ -229,6 +229,8 @@ impl Resolver<'_> {
             (!throttled_replicas.is_empty()).then_some(true).or(is_unthrottled.then_some(false));
         self.layout.topics.push(Topic {
             name: name.into(),
+            title: self.facts.title_of(name),
+            is_created_beside_defaults: self.facts.topics.get(name).is_some_and(|it| it.is_created_beside_defaults),
             has_throttled_replicas,
             throttled_replicas,
             marked_for_deletion,
@@ -304,6 +306,10 @@ impl Resolver<'_> {
         let has_empty_isr = partitions().any(|p| p.isr.is_empty());
         let is_printed = rows().any(|row| row.elr.is_some());
         let stated = self.layout.settings.remove(ELR_FEATURE).map(|level| level != "0");
+        // A listing shows what really runs, whatever image a file names.
+        if (has_elr_members || has_empty_isr) && self.stated_version().is_none() {
+            self.layout.older_kafka = None;
+        }
         if let Some(version) = self.layout.older_kafka {
             return match has_elr_members || has_empty_isr {
                 true => Err(format!(
@@ -312,13 +318,13 @@ impl Resolver<'_> {
                 false => Ok(()),
             };
         }
-        let has_no_rows = rows().next().is_none();
-        self.layout.elr_enabled = has_elr_members
-            || has_empty_isr
-            || stated.unwrap_or(has_no_rows && !self.facts.uses_zookeeper || is_printed && !keeps_last_isr_member);
-        if !has_elr_members && !has_no_rows && stated.is_none() {
+        let (has_no_rows, is_old) = (rows().next().is_none(), !self.starts_with_elr());
+        let seems_on = has_no_rows && !self.facts.uses_zookeeper || is_printed && !keeps_last_isr_member;
+        self.layout.elr_enabled = has_elr_members || has_empty_isr || stated.unwrap_or(seems_on && !is_old);
+        if !has_elr_members && (!has_no_rows || is_old) && stated.is_none() {
             let text = match self.layout.elr_enabled {
                 true => "Eligible leader replicas (ELR) are on, as in clusters created with Kafka 4.1 or later.",
+                false if is_old => "Eligible leader replicas (ELR) are off, because the input runs a Kafka before 4.1.",
                 false => "Eligible leader replicas (ELR) are off, because the input shows no sign of them.",
             };
             self.layout.note_about(About::Elr, Assumed, text);

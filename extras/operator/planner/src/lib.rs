@@ -200,7 +200,7 @@ impl Planner {
 
     /// Like `list`, for indexes into `Layout::topics`.
     fn list_topics(&self, topics: &[usize]) -> String {
-        let mut names = Vec::from_iter(topics.iter().map(|topic| &self.layout.topics[*topic].name));
+        let mut names = Vec::from_iter(topics.iter().map(|topic| &self.layout.topics[*topic].title));
         names.sort_by_key(|name| is_internal(name));
         paste::words::list(names)
     }

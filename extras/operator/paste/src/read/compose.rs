@@ -70,13 +70,14 @@ impl Reader {
         Some(self.add_containers(name, &container, count, &mounts, /* is_pod */ false))
     }
 
-    /// A Compose file with one broker, whose voters aren't all in it, is that of one host among several. Then it doesn't
-    /// tell how many nodes there are.
+    /// A Compose file with one broker, whose voters aren't all in it or are a placeholder, is that of one host among
+    /// several. Then it doesn't tell how many nodes there are.
     pub(super) fn end_services(&mut self) {
         let voters = self.facts.quorums.first().map_or(0, |quorum| quorum.voters.len());
         let deployment = &mut self.facts.deployment;
         let has_other_hosts = voters > deployment.combined_controllers + deployment.separate_controllers
-            || deployment.zookeeper_addresses > deployment.zookeeper_servers.max(1);
+            || deployment.zookeeper_addresses > deployment.zookeeper_servers.max(1)
+            || self.hides_quorum && deployment.zookeeper_servers + deployment.separate_controllers == 0;
         if self.broker_services == 1 && deployment.brokers == 1 && has_other_hosts {
             (deployment.brokers, deployment.combined_controllers, deployment.separate_controllers) = (0, 0, 0);
         }

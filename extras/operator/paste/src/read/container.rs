@@ -302,7 +302,7 @@ impl Reader {
             && container.variables.is_empty()
             && !sources.has_file();
         self.workload_notations.push(if needs_all_settings { None } else { container.notation() });
-        self.facts.deployment.has_image_without_elr |= image::is_without_elr(&image_name);
+        self.facts.deployment.versions.extend(image::kafka_version(&image_name));
         let (image, dirs) = (container.image, container.log_dirs(mounts, &sources, &self.shown));
         let declared = if is_pod { None } else { image.and_then(Image::declared_volume) };
         let lasting = || mounts.iter().filter(|mount| mount.lasts == Some(true));

@@ -44,12 +44,12 @@ impl Reader {
         let assignments = &mut facts.notations.assignments;
         by_line.retain(|_, own| own.iter().any(|(fact, index)| !fact.is_safe(&assignments[*index].value)));
         for (line, own) in by_line.into_iter().take(MAX_CREATED_TOPICS) {
-            let name = match &assignments[own[0].1].holder {
-                Holder::NewTopic(Some(name)) if !facts.topics.contains_key(name) => name.clone(),
-                _ => format!("topic-in-line-{line}"),
+            let (name, unnamed_in_line) = match &assignments[own[0].1].holder {
+                Holder::NewTopic(Some(name)) if !facts.topics.contains_key(name) => (name.clone(), None),
+                _ => (format!("topic-in-line-{line}"), Some(line)),
             };
             let topic = facts.topics.entry(name).or_default();
-            topic.is_created_beside_defaults = true;
+            (topic.is_created_beside_defaults, topic.unnamed_in_line) = (true, unnamed_in_line);
             for (fact, index) in own {
                 let assignment = &mut assignments[index];
                 assignment.holder = Holder::Topic;

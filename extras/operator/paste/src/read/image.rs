@@ -115,15 +115,18 @@ pub(super) fn has_sample_defaults(image: &str) -> bool {
         .any(|name| repository(image).ends_with(name))
 }
 
-/// Whether the image's tag names a Kafka before 4.1, in which a new cluster has no eligible leader replicas.
-/// Confluent Platform 7.x has Kafka 3.x, and 8.x has 4.x.
-pub(super) fn is_without_elr(image: &str) -> bool {
-    let tag = image[repository(image).len()..].strip_prefix(':').unwrap_or_default();
-    let mut numbers = tag.split(['.', '-', '@']).map(|number| number.parse::<u32>().ok());
+/// The version of Kafka in a known image. Confluent Platform 7.x has Kafka 3.x, and 8.x has 4.x.
+pub(super) fn kafka_version(image: &str) -> Option<(u32, u32)> {
+    Image::named(image)?;
+    let (major, minor) = major_and_minor(image[repository(image).len()..].strip_prefix(':')?)?;
     let is_confluent = ["cp-", "confluent-"].iter().any(|part| repository(image).contains(part));
-    let first_with_elr = if is_confluent { (8, 1) } else { (4, 1) };
-    let (major, minor) = (numbers.next().flatten(), numbers.next().flatten());
-    Image::named(image).is_some() && major.is_some_and(|major| (major, minor.unwrap_or(u32::MAX)) < first_with_elr)
+    Some((if is_confluent { major.saturating_sub(4) } else { major }, minor))
+}
+
+/// Of a version such as `3.9.1`. Without a minor version, it means the newest.
+pub(super) fn major_and_minor(version: &str) -> Option<(u32, u32)> {
+    let mut numbers = version.split(['.', '-', '@']).map(|number| number.parse().ok());
+    Some((numbers.next()??, numbers.next().flatten().unwrap_or(u32::MAX)))
 }
 
 impl Image {

@@ -3,7 +3,7 @@
 use super::mention::squeeze;
 use super::nodes::{Description, NodeSettings, Roles};
 use super::values::without_lead;
-use super::{Reader, values};
+use super::{Line, Reader, values};
 use crate::basis::Fact;
 use crate::facts::{Form, Quorum, Source, TRANSACTION_SETTINGS};
 use crate::notation::Syntax;
@@ -18,6 +18,10 @@ pub(super) const BROKER_SETTINGS: [&str; 7] = [
     "controller.quorum.voters",
     "log.dirs",
 ];
+
+/// Each lists the servers that keep the cluster's metadata.
+pub(super) const QUORUM_SETTINGS: [&str; 3] =
+    ["zookeeper.connect", "controller.quorum.voters", "controller.quorum.bootstrap.servers"];
 
 /// Whether no client and no topic has a setting of this name.
 pub(super) fn is_only_for_brokers(name: &str) -> bool {
@@ -172,6 +176,11 @@ impl Reader {
             let addresses = &mut self.facts.deployment.zookeeper_addresses;
             *addresses = value.split(',').count().max(*addresses);
         }
+        if QUORUM_SETTINGS.contains(&name.as_str()) {
+            // One with a default, or with a port after it, shows how many there are.
+            let placeholder = regex!(r"^(?:\$\{?\w+(?::?\?[^}]*)?\}?|\{\{[^}]*\}\})(?:$|/)");
+            self.hides_quorum |= placeholder.is_match(values::beginning(&value));
+        }
         // The list need not have every voter, so it proves nothing.
         if name == "controller.quorum.bootstrap.servers"
             && value.contains([':', '$', '{'])
@@ -222,6 +231,12 @@ impl Reader {
         if node.description == Description::Container && node.roles == Some(Roles::BROKER) {
             self.broker_containers.extend(id.zip(node.name.as_ref().map(|(_, line)| *line)));
         }
+        let is_whole = match node.description {
+            Description::Container => !node.may_inherit,
+            Description::Properties => node.roles.is_some() || self.facts.uses_zookeeper,
+            Description::Section => false,
+        };
+        self.configured_brokers.extend(id.filter(|_| is_broker && is_whole));
         self.nodes.extend((node.name.is_some() || node.roles.is_some()).then_some(node));
         if let Some(id) = id
             && is_broker
@@ -230,6 +245,19 @@ impl Reader {
             broker.rack = rack.or(broker.rack.take());
         }
     }
+
+    /// A broker has no rack if the text has its whole configuration, and no line gives any broker one.
+    pub(super) fn end_racks(&mut self, names_rack: bool) {
+        // Whatever could turn on unclean elections unseen could also set a rack.
+        if !names_rack && !self.facts.is_diff && !self.facts.unseen.contains_key(&Fact::UncleanElection) {
+            self.configured_brokers.iter().for_each(|id| self.facts.broker(*id).shows_rack = true);
+        }
+    }
+}
+
+/// Whether the line may give a broker a rack, in a file, a variable or a command.
+pub(super) fn names_rack(line: &Line) -> bool {
+    !line.commented && phrases!(any_case ["broker.rack", "broker_rack", "rack_command"]).any_in(&line.text)
 }
 
 /// Whether the name is in quotes. In code that is a client's setting: its `message.max.bytes` is not the brokers'.

@@ -2,6 +2,7 @@
 //! Strimzi's Kafka and KafkaNodePool, the values of a Helm chart, and in `container` those of Kubernetes and Compose.
 
 use super::container::is_broker_image;
+use super::image::major_and_minor;
 use super::manifest::{Runner, Subject};
 use super::mention::squeeze;
 use super::nodes::Description;
@@ -47,6 +48,7 @@ impl Reader {
                 self.add_zookeeper_servers(zookeeper.map_or("", |spec| spec.text_at("replicas")));
                 match node.get("spec.kafka") {
                     Some(kafka) => {
+                        self.facts.deployment.versions.extend(major_and_minor(kafka.text_at("version")));
                         self.strimzi_storage(kafka);
                         self.note_missing_node_pools(kafka);
                         self.add_brokers(kafka.text_at("replicas").parse().unwrap_or(0));

@@ -57,7 +57,8 @@ impl<'a> Resolver<'a> {
         }
         examples.retain(|topic| !self.choices.removed_topics.contains(&topic.name));
         for NewTopic { name, partitions, copies } in &examples {
-            let subject = format!("{name} ({}, {})", count(partitions, "partition"), count(copies, "replica"));
+            let subject =
+                format!("{} ({}, {})", facts.title_of(name), count(partitions, "partition"), count(copies, "replica"));
             self.layout.gaps.insert(Gap::MadeUpTopics);
             self.remark(Guessed, subject, "made up, with all replicas in sync, because the input lists no replicas.");
         }
@@ -147,7 +148,11 @@ impl<'a> Resolver<'a> {
         let stated = Vec::from_iter(topics.filter(|(name, _)| is_stated(name)).chain(internal));
         for (name, _) in stated.into_iter().filter(|(_, copies)| *copies > described) {
             let cause = "needs more replicas than the file has brokers, so Kafka cannot create it. Add brokers.";
-            self.remark(Conflict, if name == EXAMPLE { "a new topic" } else { name }, cause);
+            self.remark(
+                Conflict,
+                if name == EXAMPLE { "a new topic".into() } else { self.facts.title_of(name) },
+                cause,
+            );
         }
         Ok(())
     }

@@ -43,8 +43,8 @@ pub(crate) fn beside_the_partitions(layout: &Layout) -> Vec<WeakSpot> {
 pub(crate) fn zookeeper_doubt(layout: &Layout) -> Option<&'static str> {
     (layout.uses_zookeeper && layout.zookeeper_servers.is_none() && matches!(layout.zookeeper_addresses, 1 | 2))
         .then_some(
-            "zookeeper.connect lists fewer than three addresses. Check that the ensemble has at least three servers, \
-             because otherwise the loss of one stops all elections.",
+            "The input doesn't show how many servers ZooKeeper has. Check that there are at least three, because \
+             otherwise the loss of one stops all elections.",
         )
 }
 

@@ -73,7 +73,7 @@ impl Planner {
         let all = Vec::from_iter(0..if describes == Describes::Producer { 0 } else { self.positions.len() });
         let mut kinds = Vec::new();
         for (kind, label, _) in WEAK_SPOTS {
-            let found = self.with_weak_spot(cluster, kind, &all)?;
+            let mut found = self.with_weak_spot(cluster, kind, &all)?;
             if found.is_empty() {
                 continue;
             }
@@ -85,6 +85,7 @@ impl Planner {
             } else {
                 spots.extend(self.weak_settings(cluster, kind, &found));
             }
+            found.retain(|index| !self.topic_of(*index).is_created_beside_defaults);
             answer.add_finding(Tone::Warning, label, self.names(&found));
         }
         // The rules above only explain. What a run shows is a weak spot even if none of them applies.

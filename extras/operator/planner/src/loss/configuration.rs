@@ -127,10 +127,7 @@ impl Configuration {
 
     /// The configurations in a paste, one for each kind of partition. What was assumed or skipped goes into `reading`.
     pub fn of_paste(text: &str, request: &LossRequest, reading: &mut Reading) -> Result<Vec<Configuration>, String> {
-        let mut facts = request.facts.clone();
-        facts.extend(request.acks.clone().map(|acks| (Fact::Acks, acks)));
-        facts.extend(request.client.clone().map(|client| (Fact::Client, client)));
-        let layout = read_layout(text, &Choices { facts, ..Choices::default() })?;
+        let layout = read_layout(text, request)?;
         reading.take_layout(&layout, request);
         let notes = &mut reading.notes;
         let acks = request.acks.as_deref().unwrap_or(layout.value(Fact::Acks));
@@ -181,7 +178,12 @@ impl Configuration {
             form: Form::of(&layout, topic.definition),
             earlier_records: &[],
         };
-        Ok(distinct(partitions.map(|(topic, partition)| (configuration(topic, partition), partition.number))))
+        let mut all =
+            distinct(partitions.map(|(topic, partition)| (configuration(topic, partition), partition.number)));
+        let title =
+            |name: &String| if layout.has_topic(name) { layout.topic(name).title.clone() } else { name.clone() };
+        all.iter_mut().for_each(|one| one.subjects = one.subjects.iter().map(title).collect());
+        Ok(all)
     }
 
     /// A topic with three replicas and otherwise Kafka's defaults, changed by lines of `name=value`.
@@ -225,7 +227,7 @@ impl Configuration {
     }
 
     /// Changes one of the settings that decide about a loss. The error is worded to follow "expected".
-    fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
+    pub fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
         let parse = |fact: Fact| fact.parse(value).ok_or_else(|| fact.expected());
         let number = |max: i64| value.trim().parse::<i64>().ok().filter(|number| (1..=max).contains(number));
         match name {
@@ -371,8 +373,16 @@ impl Configuration {
 }
 
 /// Reads the cluster that a paste describes. If it has settings only, a topic is made up for them.
-fn read_layout(text: &str, choices: &Choices) -> Result<Layout, String> {
-    let mut layout = paste::resolve(&paste::read(text)?, choices)?;
+fn read_layout(text: &str, request: &LossRequest) -> Result<Layout, String> {
+    let mut facts = request.facts.clone();
+    facts.extend(request.acks.clone().map(|acks| (Fact::Acks, acks)));
+    facts.extend(request.client.clone().map(|client| (Fact::Client, client)));
+    let mut pasted = paste::read(text)?;
+    // A version that the user has chosen wins over the image's.
+    if request.kafka.as_deref().and_then(KafkaVersion::named) >= Some(KafkaVersion::V4_3) {
+        pasted.deployment.versions.clear();
+    }
+    let mut layout = paste::resolve(&pasted, &Choices { facts, ..Choices::default() })?;
     if layout.topics.is_empty() {
         let warnings = String::from_iter(layout.warnings().map(|note| format!("\n{note}")));
         return Err(format!(

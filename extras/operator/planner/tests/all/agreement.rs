@@ -174,7 +174,7 @@ fn a_single_zookeeper_server_is_a_weak_spot_if_the_file_runs_it() {
     for volumes in ["zk1:/data, log1:/datalog", ", log1:/datalog"] {
         plan(&with_servers(3).replace(volumes, ""), "weak-spots").exits(3).says(&["ZooKeeper keeps", "--storage"]);
     }
-    let doubt = ["Check that the ensemble has at least three servers"];
+    let doubt = ["Check that there are at least three"];
     plan(&with_servers(0), "weak-spots").says(&doubt);
     plan(&with_servers(3), "weak-spots").omits(&doubt);
     plan(&with_servers(0).replace("zk:2181", "a:2181,b:2181,c:2181"), "weak-spots").omits(&doubt);

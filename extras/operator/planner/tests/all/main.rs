@@ -24,6 +24,7 @@ mod lag;
 mod language;
 mod loss;
 mod misleading;
+mod misread;
 mod notations;
 mod pastes;
 mod predictions;
