@@ -1,13 +1,13 @@
 //! Parses a pasted text into `Facts`. A "reader" is a method that recognises one kind of line.
 //!
 //! A paste is rarely one clean output, so no reader owns the whole text. `secrets` masks its credentials, `diff` applies
-//! its diffs, and `clean` undoes what terminals, log collectors and web pages did to it. `terraform` takes out what is
-//! not read, `json` the JSON about partitions, `group` the tables of consumer groups, `document` the configuration
-//! files and `client_file` the settings that a client ignores. `producer_keys` tells which keys a framework passes on to
-//! its producers, and `owner` whose the other settings are. `unwrap` joins broken lines, and each remaining line is then
-//! offered to the readers in turn. `statement` searches it for deciding facts, and `unread` accounts for the lines that
-//! none of them takes. At the end, `nodes`, `profile` and `producer_keys` find the values that only some nodes, profiles
-//! or channels have.
+//! its diffs, and `clean` undoes what terminals, log collectors and web pages did to it. `properties` applies Java's
+//! rules for a properties file. `terraform` takes out what is not read, `json` the JSON about partitions, `group` the
+//! tables of consumer groups, `document` the configuration files and `client_file` the settings that a client ignores.
+//! `producer_keys` tells which keys a framework passes on to its producers, and `owner` whose the other settings are.
+//! `unwrap` joins broken lines, and each remaining line is then offered to the readers in turn. `statement` searches it
+//! for deciding facts, and `unread` accounts for the lines that none of them takes. At the end, `nodes`, `profile` and
+//! `producer_keys` find the values that only some nodes, profiles or channels have.
 //!
 //! `inclusion`, `setting_source`, `chart`, `application`, `framework_source` and `code_source` find the lines that refer to
 //! something that the text doesn't have (see `crate::unseen`), and `shown` knows what it does have.
@@ -64,6 +64,7 @@ mod place;
 mod producer_keys;
 mod profile;
 mod prompt;
+mod properties;
 mod rpk;
 mod secrets;
 mod setting_source;
@@ -110,6 +111,8 @@ struct Line {
     /// The column at which `text` begins.
     indent: usize,
     is_indented_with_tab: bool,
+    /// It is no comment, and ends with a backslash that no other one escapes.
+    is_continued: bool,
     /// It had something like `**extra`, whose stars `text` has lost.
     has_spread: bool,
     /// It is what is left of a configuration file, so it is no warning if nothing understands it.
@@ -217,6 +220,7 @@ pub fn read(text: &str) -> Result<Facts, String> {
     let mut reader = Reader::default();
     reader.facts.is_diff = changed_text.is_some();
     blank_sign::replace(&mut lines);
+    let mut lines = reader.load_properties(lines);
     let names_rack = lines.iter().any(settings::names_rack);
     let profiles = profile::Profiles::of(&lines);
     terraform::extract(&mut lines, &mut reader.facts);

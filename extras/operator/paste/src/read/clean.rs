@@ -75,6 +75,7 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
                 commented,
                 indent,
                 is_indented_with_tab: part.chars().take_while(|c| c.is_whitespace()).any(|c| c == '\t'),
+                is_continued: !commented && text.ends_with('\\') && ends_with_odd_backslashes(pasted),
                 has_spread: has_spread(pasted),
                 is_in_document: false,
                 unjoined_length: None,
@@ -87,6 +88,10 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
         lines.iter_mut().for_each(|line| line.commented = false);
     }
     lines
+}
+
+fn ends_with_odd_backslashes(pasted: &str) -> bool {
+    pasted.trim_end().bytes().rev().take_while(|byte| *byte == b'\\').count() % 2 == 1
 }
 
 /// Whether the line unpacks a map as Python and Ruby do. Unlike Markdown's, these stars are never closed.

@@ -3,7 +3,7 @@
 use super::command::is_command;
 use super::fields::{Key, fields};
 use super::mention::Mention;
-use super::{DESCRIBE_START, Line, log_entry, place, prompt, table, values};
+use super::{DESCRIBE_START, Line, log_entry, prompt, table, values};
 
 /// Terminals are wider than this many bytes, even after a prefix is removed, so a shorter command or log line ended by
 /// itself.
@@ -23,7 +23,7 @@ pub(super) fn join(lines: Vec<Line>) -> Vec<Line> {
         });
         match before.and_then(|before| Some((separator(&before.text, last_width, &line.text)?, before))) {
             Some((separator, before)) if !line.is_in_document => {
-                if before.text.ends_with(" \\") || before.text.ends_with(",\\") {
+                if before.text.ends_with(" \\") {
                     before.text.pop();
                 }
                 before.unjoined_length.get_or_insert(before.text.len());
@@ -55,10 +55,6 @@ fn separator(before: &str, width: usize, next: &str) -> Option<&'static str> {
     // A line of kafka-topics.
     if tail.contains("opic:") {
         return separator_in_describe(tail, next);
-    }
-    // A list in a properties file.
-    if tail.ends_with(",\\") && place::is_property(before) {
-        return Some("");
     }
     // A shell's own way to continue a command.
     if tail.ends_with(" \\") && (is_command(tail) || is_command(next) && next.starts_with('-')) {

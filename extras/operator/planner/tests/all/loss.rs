@@ -274,7 +274,7 @@ fn a_setting_that_is_not_understood_makes_the_search_inconclusive() {
         ("props.put(ProducerConfig.ACKS_CONFIG, acks);", "line 2"),
         ("acks=2", "expected 0, 1 or all"),
         ("default.replication.factor=three", "expected a number of at least 1"),
-        ("acks=1\nacks=all", "acks: set twice"),
+        ("acks=1\nacks=all", "acks in lines 2 and 3: set twice"),
         ("unclean.leader.election.enable=true\nunclean.leader.election.enable=false", "set twice"),
     ] {
         let report = report(line);

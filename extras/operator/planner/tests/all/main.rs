@@ -28,6 +28,7 @@ mod misread;
 mod notations;
 mod pastes;
 mod predictions;
+mod properties;
 mod random;
 mod remedies;
 mod report;

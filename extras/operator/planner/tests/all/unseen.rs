@@ -503,7 +503,8 @@ fn a_java_request_can_wait_twice_its_timeout() {
         assert_eq!(verdict(&text.replace("90000", timeout)), Some(expected));
     }
     assert_eq!(verdict(&text.replace('=', " ")), Some(Outcome::Harmful));
-    assert_eq!(verdict(&format!("{text}request.timeout.ms=10000")), Some(Outcome::Harmful));
+    assert_eq!(verdict(&format!("{text}# other.properties\nrequest.timeout.ms=10000")), Some(Outcome::Harmful));
+    assert_eq!(verdict(&format!("{text}request.timeout.ms=10000")), Some(Outcome::Ok));
     ask(&text, "weak-spots --client librdkafka --idempotence true").exits(0);
 }
 
