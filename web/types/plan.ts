@@ -262,7 +262,12 @@ kafka?: string,
 /**
  * Values for the facts that a paste leaves open.
  */
-facts?: { [key in Fact]?: string }, };
+facts?: { [key in Fact]?: string }, 
+/**
+ * Changes to check as if the input had them, in their order.
+ * @internal
+ */
+proposals?: Array<Proposal>, };
 
 export type LossSource = { "kind": "set-up" } | { "kind": "run", position: number, } | { "kind": "paste" } | { "kind": "settings" };
 
@@ -545,3 +550,13 @@ export type StrayLogs = { directory: string,
  * The line that moves them to the container's volume. Absent if a volume has to be mounted on the directory.
  */
 line: string | null, };
+
+export type Proposal = { 
+/**
+ * That of a `SettingChange`, or `storage`.
+ */
+name: string, value: string, 
+/**
+ * Those of its `Recommendation`. They limit only a topic's setting.
+ */
+subjects: Array<string>, };

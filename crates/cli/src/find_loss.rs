@@ -109,7 +109,8 @@ fn search(args: &Args) -> Result<LossReport, String> {
         _ => LossSource::Paste,
     };
     let (faults, allow, kafka) = (args.faults.into(), args.allow.clone(), args.kafka.clone());
-    let request = LossRequest { source, faults, allow, disk_faults: None, acks: None, client: None, kafka, facts };
+    let (acks, client, proposals) = (None, None, Vec::new());
+    let request = LossRequest { source, faults, allow, disk_faults: None, acks, client, kafka, facts, proposals };
     let with_story_name = |error| format!("{name}: {error}");
     let mut search = LossSearch::new(&text, request).map_err(with_story_name)?;
     // The search adds one fault at a time, and the bar counts the ways to add the next. Its length starts at 0 and is

@@ -40,12 +40,15 @@ stop = Stop
 stopped = Stopped.
 example = These are example settings.
 whyExample = Choose your own, or paste a configuration. For three replicas with Kafka’s defaults, the answer is:
-keep = Keep these settings.
-whyKeep = Every acknowledged record is on at least two brokers, and writes continue while one broker is down.
-keepAssumes = This assumes persistent disks, working controllers, and producers that handle failed sends.
+keep = No problem found in these four settings.
+whyKeep = The replication factor, min.insync.replicas, unclean leader election and acks were checked. With them, every
+    acknowledged record is on at least two brokers, and writes continue while one broker is down.
+keepAssumes = This assumes persistent disks, working controllers, replicated internal topics, and producers that handle
+    failed sends.
+withProposals = This answer assumes that you have already made the recommended change: { AND($changes) }.
 keepWithoutElr = Without eligible leader replicas, the recommended settings don’t prevent the loss in the table either.
 noProblemInFile = No problem found in this file.
-otherWeakSpot = These settings need no change, but there is another weak spot.
+otherWeakSpot = The four main settings are right, but there is another weak spot.
 # Each of these two goes before a request, such as "One more value is needed."
 hasWeakSpot = There is a weak spot.
 isUnknown = Unknown.

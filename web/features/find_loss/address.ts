@@ -1,6 +1,6 @@
 // What the page "Would our settings lose a record?" is asked, and how its address says so: `?check&acks=1`.
 
-import type { LossRequest } from '../../types/plan';
+import type { LossRequest, Proposal } from '../../types/plan';
 
 export const CHECK = 'check';
 
@@ -33,8 +33,8 @@ type Paste = { kind: 'paste'; text: string; facts?: LossRequest['facts']; kafka?
 export interface CheckRequest {
   /** With a `source`, Kafka's settings among these are the ones that the search found there. */
   settings?: CheckSettings;
-  /** It never goes into the address. */
-  source?: Paste | { kind: 'stage' };
+  /** It never goes into the address. Its `proposals` are the recommended changes that it is checked with. */
+  source?: (Paste | { kind: 'stage' }) & { proposals?: Proposal[] };
   /** The page is the course's level of this name. */
   level?: string;
 }

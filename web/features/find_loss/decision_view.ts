@@ -41,20 +41,23 @@ function topicsInWords(words: Words, { subjects }: Recommendation): string {
 
 export function verdictView({ words, decision, request }: Answer): TemplateResult {
   const labels = findLossLabels(words);
-  const { tone, headline, sentences } = verdictInWords(words, decision);
+  const changes = [...new Set(request.source?.proposals?.map(({ name, value }) => `${name}=${value}`))];
+  const { tone, headline, sentences } = verdictInWords(words, decision, changes.length > 0);
+  if (changes.length > 0) sentences.push(labels.withProposals({ changes }));
   return isExample(request)
     ? html`<h3>${labels.example}</h3><p>${labels.whyExample} <b>${headline}</b> ${sentences.join(' ')}</p>`
     : html`<h3 data-tone=${tone}>${headline}</h3><p>${sentences.join(' ')}</p>`;
 }
 
-/** Why the settings may stay, and what that doesn't cover. */
-function allClear(words: Words, { restsOn, incidents, unsimulatedClient: client }: Decision): [string, ...string[]] {
+/** What was checked, and what that doesn't cover. `isProposed`: the input itself doesn't have these settings yet. */
+function allClear(words: Words, decision: Decision, isProposed: boolean): [string, ...string[]] {
+  const { restsOn, incidents, unsimulatedClient: client } = decision;
   const labels = findLossLabels(words);
   const limits = [
     ...(incidents.some(({ given }) => given === 'lost-earlier') ? [labels.keepWithoutElr] : []),
     ...(client === null ? [] : [labels.notSimulated({ client })]),
   ];
-  return restsOn === 'file'
+  return restsOn === 'file' && !isProposed
     ? [labels.noProblemInFile, labels.checkedInFile, ...limits]
     : [labels.keep, labels.whyKeep, ...limits, labels.keepAssumes];
 }
@@ -66,12 +69,12 @@ function findingSoFar(words: Words, { verdict, otherWeakSpots, doubts }: Decisio
   return verdict === 'unknown' || doubts.length > 0 ? labels.isUnknown : '';
 }
 
-function verdictInWords(words: Words, decision: Decision) {
+function verdictInWords(words: Words, decision: Decision, isProposed: boolean) {
   const { verdict, weakest, others, assumed, restsOn, unsimulatedClient: client } = decision;
   const labels = findLossLabels(words);
   const say = (tone: string, headline: string, ...sentences: string[]) => ({ tone, headline, sentences });
   if (verdict === 'keep' && decision.otherWeakSpots.length > 0) return say('caution', labels.otherWeakSpot);
-  if (verdict === 'keep') return say(restsOn === 'file' ? 'plain' : 'good', ...allClear(words, decision));
+  if (verdict === 'keep') return say(restsOn === 'file' ? 'plain' : 'good', ...allClear(words, decision, isProposed));
   const withFinding = (request: string) => `${findingSoFar(words, decision)} ${request}`.trim();
   if (verdict === 'ask') return say('caution', withFinding(labels.ask({ count: assumed.length })), labels.whyAsk);
   if (verdict === 'unknown') return say('caution', withFinding(labels.unknown), labels.whyUnknown);
@@ -130,13 +133,11 @@ function questions({ words, decision, request, supply }: Answer): TemplateResult
   return html`<div class="check-ask">${fields}</div>`;
 }
 
-function changeView({ words, decision, set }: Answer): unknown {
+function changeView({ words, decision, checkChange }: Answer): unknown {
   const labels = findLossLabels(words);
   const { weakest, writesStopWith } = decision;
   const steps = stepsOf(words, decision);
   if (steps.length === 0) return nothing;
-  const changes = Object.fromEntries(weakest.changes.map(({ name, value }) => [name, value]));
-  if (weakest.volatility) changes.storage = '';
   const values = { ...DEFAULTS, ...settingsOfCase(weakest.case) };
   const assumed = assumedFields(decision).map(({ name }) => `${name}=${values[name]}`);
   const [before, down] = writesStopWith;
@@ -147,7 +148,7 @@ function changeView({ words, decision, set }: Answer): unknown {
     <ol>${steps.map((step) => stepView(words, step))}</ol>
     <div>${price === '' ? nothing : html`<p><b>${labels.price}</b> ${price}</p>`}
       ${assumed.length > 0 ? html`<p class="quiet">${labels.assumedValues({ assumed })}</p>` : nothing}
-      ${button(labels.applyChange, () => set(changes), 'plain')}</div>
+      ${button(labels.applyChange, () => checkChange(weakest), 'plain')}</div>
   </div>`;
 }
 

@@ -34,6 +34,7 @@ import {
   LEVEL_START,
   limitsOf,
   settingsOf,
+  withChange,
 } from './question';
 import { type PlayerSlot, RunPlayer } from './run_player';
 import { isSound, levelBody, levelVerdict, progressOf, searchView } from './search_view';
@@ -185,6 +186,7 @@ export class CheckPage implements Driver {
       words: this.store.words,
       request,
       set,
+      checkChange: (recommendation) => this.#ask(withChange(request, recommendation)),
       limit: (change) => this.#ask({ ...request, settings: settingsWith(change) }),
       supply: ({ fact, name }, value) =>
         source?.kind === 'paste'

@@ -6,7 +6,7 @@ import { asOptions, choiceButtons, choiceField, collapsible, type Options } from
 import { MAX_EDITABLE_CHARACTERS } from '../../src/text/file_text';
 import { findLossLabels } from '../../src/text/labels/find_loss';
 import type { Words } from '../../src/text/words';
-import type { Fact, FaultKind } from '../../types/plan';
+import type { Fact, FaultKind, Recommendation } from '../../types/plan';
 import { KAFKA_VERSIONS, PRODUCER_CLIENTS } from '../shared/software';
 import type { CheckRequest, CheckSettings } from './address';
 import { chosenSettings, DEFAULTS, FAULT_COUNTS, FAULT_KINDS, FIELDS, type Field } from './question';
@@ -18,6 +18,8 @@ export interface Form {
   request: CheckRequest;
   /** Asks about the form's settings with this change, and no longer about a paste or the stage. */
   set(change: CheckSettings): void;
+  /** Asks the same question with the recommended change. */
+  checkChange(recommendation: Recommendation): void;
   /** Changes the limits of the search, and keeps its source. */
   limit(change: CheckSettings): void;
   /** Gives the value of an assumed fact. */

@@ -3,7 +3,7 @@
 
 import type { Store } from '../../src/model/store/store';
 import { findLossLabels } from '../../src/text/labels/find_loss';
-import type { Decision, FaultKind, LossCase, LossRequest } from '../../types/plan';
+import type { Decision, FaultKind, LossCase, LossRequest, Recommendation } from '../../types/plan';
 import type { LossInput } from '../workers/loss_service';
 import { type CheckRequest, type CheckSettings, checkSettingsOf } from './address';
 import engineDefaults from './default_settings.json';
@@ -104,6 +104,18 @@ export function settingsOf({
   return isAssumed('storage') ? { ...settings, storage: 'unknown' } : settings;
 }
 
+/** The same question with the recommended change. A paste or the stage stays, because it may have other weak spots. */
+export function withChange(request: CheckRequest, { changes, subjects, volatility }: Recommendation): CheckRequest {
+  const { source } = request;
+  const pairs = [...changes, ...(volatility ? [{ name: 'storage', value: DEFAULTS.storage }] : [])];
+  if (source) {
+    const proposals = [...(source.proposals ?? []), ...pairs.map(({ name, value }) => ({ name, value, subjects }))];
+    return { ...request, source: { ...source, proposals } };
+  }
+  const change = Object.fromEntries(pairs.map(({ name, value }) => [name, value]));
+  return { ...request, settings: changed(chosenSettings(request), change) };
+}
+
 export function hasDefaultAnswer(request: CheckRequest): boolean {
   const settings = chosenSettings(request);
   const isDefault = Object.entries(settings).every(([name, value]) => value === DEFAULT_BY_NAME[name]);
@@ -120,7 +132,8 @@ export function inputOf(question: CheckRequest, store: Store): LossInput | strin
   if (!allow.every((kind) => FAULT_KINDS.includes(kind)))
     return labels.badParameter({ given: `failures=${failures}`, valid: FAULT_KINDS });
   if (!FAULT_COUNTS.includes(most)) return labels.badParameter({ given: `max-failures=${most}`, valid: FAULT_COUNTS });
-  const request = { ...(level ? LEVEL_LIMITS : { allow, faults: Number(most), diskFaults: null }), acks: null };
+  const limits = level ? LEVEL_LIMITS : { allow, faults: Number(most), diskFaults: null };
+  const request = { ...limits, acks: null, proposals: source?.proposals ?? [] };
   if (source?.kind === 'paste') {
     const { text, facts, kafka } = source;
     return {

@@ -4,6 +4,7 @@ import { html } from 'lit/html.js';
 import { expect, test } from 'vitest';
 import { type Answer, adviceView, verdictView } from '../../features/find_loss/decision_view';
 import defaultAnswer from '../../features/find_loss/default_answer.json';
+import { withChange } from '../../features/find_loss/question';
 import { englishWords } from '../../src/text/words';
 import type { Decision, Edit } from '../../types/plan';
 import { View } from '../fixtures/view';
@@ -95,7 +96,43 @@ test('an all-clear that rests on a file says so, and gives the command that conf
     return [view.text('h3'), ...view.texts('code')];
   };
   expect(shown('file')).toEqual(['No problem found in this file.', 'kafka-topics.sh --describe']);
-  for (const restsOn of ['output', 'choices'] as const) expect(shown(restsOn)).toEqual(['Keep these settings.']);
+  for (const restsOn of ['output', 'choices'] as const)
+    expect(shown(restsOn)).toEqual(['No problem found in these four settings.']);
+});
+
+test('an approval names what was checked, and a change that the file lacks gets the file no all-clear', () => {
+  const decision = { ...(defaultAnswer as unknown as Decision), verdict: 'keep', restsOn: 'file' };
+  const proposals = [{ name: 'min.insync.replicas', value: '2', subjects: ['orders'] }];
+  const answer = {
+    words: englishWords,
+    request: { source: { kind: 'paste', text: '', proposals } },
+    decision,
+  } as Answer;
+  const view = new View(
+    () => verdictView(answer),
+    async () => {},
+  );
+  expect(view.text('h3')).toBe('No problem found in these four settings.');
+  expect(view.text('p')).toMatch(
+    /replication factor, min.insync.replicas, unclean .* acks .* min.insync.replicas=2\.$/s,
+  );
+});
+
+test('the new settings are checked together with the paste or the stage that they are for', () => {
+  const { weakest } = defaultAnswer as unknown as Decision;
+  const minimum = { name: 'min.insync.replicas', value: '2', subjects: ['orders'] };
+  const paste = { kind: 'paste', text: 'acks=all', facts: { copies: '3' } } as const;
+  for (const source of [paste, { kind: 'stage' } as const]) {
+    const once = withChange({ source }, weakest);
+    expect(once.source).toEqual({ ...source, proposals: [minimum] });
+    const twice = withChange(once, { ...weakest, changes: [], volatility: 'no-volume' });
+    expect(twice.source?.proposals).toEqual([minimum, { ...minimum, name: 'storage', value: 'persistent' }]);
+  }
+  const { settings } = withChange(
+    { settings: { acks: 'all', storage: 'ephemeral' } },
+    { ...weakest, volatility: 'no-volume' },
+  );
+  expect(settings).toEqual({ acks: 'all', 'min.insync.replicas': '2' });
 });
 
 test('a line that could change a setting makes the verdict "Unknown", unless there is a weak spot', () => {

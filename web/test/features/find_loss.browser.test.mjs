@@ -49,7 +49,7 @@ test('the page opens with its answer, plays both runs, and keeps the settings in
   assert.equal(await seriousViolations(page), '');
 
   await control(page, 'Check the new settings').click();
-  await answerHas(page, 'Keep these settings.');
+  await answerHas(page, 'No problem found in these four settings.');
   await choose(page, 'Replication factor', '2');
   await answerHas(page, 'every restart stops acks=all writes');
   const settings = 'replication.factor=2&min.insync.replicas=2&unclean.leader.election.enable=false&acks=all';
@@ -118,6 +118,15 @@ test('the stage and a paste are searched, and only their settings reach the addr
   await answerHas(page, "Line 5 doesn't give a clear value");
   await control(page.locator('.check-ask'), '3/1').click();
   await answerHas(page, 'there is another weak spot.');
+
+  await check(
+    'default.replication.factor=1\nmin.insync.replicas=1\nunclean.leader.election.enable=false\nacks=all\n' +
+      'offsets.topic.replication.factor=1',
+  );
+  await answerHas(page, 'Change 2 settings.');
+  await control(page, 'Check the new settings').click();
+  await answerHas(page, 'there is another weak spot.');
+  await answerHas(page, 'offsets.topic.replication.factor=1, it has no replica to spare');
 
   await check('kind: KafkaNodePool\nspec:\n  replicas: 3\n  roles: [broker]\n  storage:\n    type: ephemeral');
   await answerHas(page, 'Switch to persistent storage');

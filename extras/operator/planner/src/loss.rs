@@ -13,6 +13,7 @@ pub mod check;
 mod configuration;
 pub mod decision;
 pub mod incident;
+pub mod proposal;
 mod reading;
 pub mod recommendation;
 mod start;
@@ -29,6 +30,7 @@ use serde::{Deserialize, Serialize};
 use crate::answer::Hint;
 use decision::Comparison;
 use incident::Incident;
+use proposal::Proposal;
 use reading::Reading;
 use recommendation::{Recommendation, recommendations};
 use story::{Occasion, WrittenRun};
@@ -117,6 +119,11 @@ pub struct LossRequest {
     #[serde(default)]
     #[cfg_attr(feature = "typescript", ts(as = "Option<BTreeMap<Fact, String>>", optional))]
     pub facts: BTreeMap<Fact, String>,
+    /// Changes to check as if the input had them, in their order.
+    /// @internal
+    #[serde(default)]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Proposal>>", optional))]
+    pub proposals: Vec<Proposal>,
 }
 
 impl LossRequest {

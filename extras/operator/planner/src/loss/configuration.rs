@@ -382,6 +382,7 @@ fn read_layout(text: &str, request: &LossRequest) -> Result<Layout, String> {
     if request.kafka.as_deref().and_then(KafkaVersion::named) >= Some(KafkaVersion::V4_3) {
         pasted.deployment.versions.clear();
     }
+    request.proposals.iter().for_each(|proposal| proposal.apply_to_producer(&mut pasted, &mut facts));
     let mut layout = paste::resolve(&pasted, &Choices { facts, ..Choices::default() })?;
     if layout.topics.is_empty() {
         let warnings = String::from_iter(layout.warnings().map(|note| format!("\n{note}")));
@@ -395,6 +396,7 @@ fn read_layout(text: &str, request: &LossRequest) -> Result<Layout, String> {
         layout.settings.insert("log.flush.interval.messages".into(), messages);
     }
     keep_modelled_settings(&mut layout);
+    request.proposals.iter().for_each(|proposal| proposal.apply_to_layout(&mut layout));
     Ok(layout)
 }
 

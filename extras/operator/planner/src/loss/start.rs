@@ -87,6 +87,7 @@ pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, 
         )?;
         configurations.iter_mut().for_each(|configuration| configuration.choose(version, client));
     }
+    request.proposals.iter().try_for_each(|proposal| proposal.apply(&mut configurations, &mut reading))?;
     reading.notes.extend(configurations.first().into_iter().flat_map(Configuration::notes_on_software));
     reading.notes.extend(configurations.first().map(|_| HEALTHY_START_NOTE.into()));
     for configuration in &configurations {

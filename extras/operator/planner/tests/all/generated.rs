@@ -15,6 +15,7 @@ use planner::loss::change::{Place, SettingChange};
 use planner::loss::check::{AttackAct, AttackRun, AttackStep, CheckReport, Fix, LossCause};
 use planner::loss::decision::{Decision, IncidentRow, IncidentRuns, Verdict};
 use planner::loss::incident::{Incident, IncidentOutcome, IncidentRun, Phase};
+use planner::loss::proposal::Proposal;
 use planner::loss::recommendation::{Recommendation, Weakness};
 use planner::loss::{
     FaultKind, InjectedFault, LossCase, LossOutcome, LossReport, LossRequest, LossSource, Progress, RecordState,
@@ -135,6 +136,7 @@ fn the_typescript_types_are_those_of_the_planner() {
         Volatility::decl,
         RestsOn::decl,
         StrayLogs::decl,
+        Proposal::decl,
     ];
     let types = declarations.map(|declare| format!("\nexport {}\n", declare(&Config::new()))).concat();
     let expected = format!(

@@ -25,6 +25,7 @@ pub fn request(source: LossSource, faults: usize, allow: &[FaultKind]) -> LossRe
         client: None,
         kafka: None,
         facts: Default::default(),
+        proposals: Vec::new(),
     }
 }
 

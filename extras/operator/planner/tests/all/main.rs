@@ -29,6 +29,7 @@ mod notations;
 mod pastes;
 mod predictions;
 mod properties;
+mod proposals;
 mod random;
 mod remedies;
 mod report;
