@@ -129,8 +129,13 @@ narration-all-links = en todas partes
 narration-cut = Cortaste la red { $link }.
 # en: e7f3432d
 narration-cut-text = No se avisa a ninguno de los dos lados. No pasa ningún mensaje hasta que se repare el corte.
-# en: 81fb651d
-narration-heal = Reparaste la red { $link }.
+# en: 15039a4a
+narration-heal = { $reconnected ->
+    [processes] Reconectaste { NODE($nodes) }.
+    [link] Restableciste la conexión { $link }.
+    [all] Reconectaste todo el clúster.
+   *[none] Restableciste la red { $link }.
+}
 # en: 777c0d10
 narration-heal-text = El modelo entrega de inmediato los mensajes en espera. El TCP real esperaría a su próxima
     retransmisión.

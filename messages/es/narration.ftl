@@ -30,15 +30,23 @@ narration-single-copies = { $partitions ->
    *[other] { $partitions } particiones{ problem-internal } tienen su única réplica en { broker-list }, así que ningún otro broker puede
         liderarlas.
 }
-# en: ffa40714
+# en: d4c1c783
 narration-awaited = { COUNT($brokers) ->
     [0] El controlador espera a una copia que pueda liderar.
-   *[other] El controlador espera al broker { JOIN($brokers, separator: " o ") }.
+   *[other] El controlador espera { narration-awaited-brokers }.
 }
-# en: 920e8bcd
+# en: 6a346962
+narration-awaited-brokers = { $needs_all ->
+    [true] a los brokers { AND($brokers) }
+   *[false] al broker { JOIN($brokers, separator: " o ") }
+}
+# en: cbcfa915
 narration-any-replica = { $is_running ->
     [true] Se permiten elecciones no limpias, así que el controlador elegirá una réplica en marcha en su próxima comprobación periódica.
-   *[false] Se permiten elecciones no limpias, así que el controlador elegirá cualquier réplica que vuelva.
+   *[false] Se permiten elecciones no limpias, así que el controlador elegirá cualquier réplica que vuelva{ $has_offline_log ->
+        [true] , salvo si su directorio de logs está fuera de línea.
+       *[false] { "." }
+    }
 }
 # en: 6b474e08
 narration-election-pending = El broker { $broker }, el último líder conocido, vuelve a funcionar, pero puede que el controlador no convoque una elección hasta su próxima comprobación periódica.
@@ -219,8 +227,11 @@ narration-wiped-why = { $by_power_loss ->
 narration-sets-out = Tu registro va camino del líder.
 # en: e534004f
 narration-looks-for-leader = El productor está buscando al líder.
-# en: 03694773
-narration-under-way = Se está escribiendo el registro { $name }.
+# en: 145c0fff
+narration-under-way = { $is_acknowledged ->
+    [true] El registro { $name } ya tiene su ack, y se está replicando.
+   *[false] Se está escribiendo el registro { $name }.
+}
 # en: a95b8642
 narration-not-written-yet = El líder aún no tiene tu registro.
 # en: 22395f28
@@ -365,6 +376,15 @@ narration-overtaken = El orden en { $partition } ha cambiado: el registro { $nam
 # en: a5277141
 narration-overtaken-why = Se escribió antes un lote posterior, y el líder no comprueba el orden porque
     { NODE($producer) } no es idempotente.
+# en: a0c589c3
+narration-overtaken-by-other = El registro { $later } adelantó al registro { $name }{ narration-in-partition }.
+# en: 7bf352ab
+narration-in-partition = { $partition ->
+    [none] { "" }
+   *[other] { " " }en { $partition }
+}
+# en: 020ce61b
+narration-overtaken-by-other-why = Cada valor de acks tiene su productor, y Kafka no ordena los registros de productores distintos.
 # en: 853a2324
 narration-sequence-not-checked = { SUBJECT($producer) } es idempotente, pero la comprobación del número de secuencia no
     detectó este lote.
@@ -455,6 +475,36 @@ narration-unacknowledged-lost = { $is_named ->
 }, pero el productor nunca informó de éxito.
 # en: 3752cda6
 narration-being-lost = { narration-for-partition }Se están perdiendo registros.
+# en: c2a5ccd9
+narration-stale-unaware = { narration-for-partition }El broker { $broker } no sabe que fue sustituido.
+# en: adc2d122
+narration-stale-goes-on-losing = { $acks ->
+    [0] Se pierde cada registro que acepta.
+   *[other] Se pierde cada registro al que da el ack.
+}
+# en: 5d64cde6
+narration-stale-stepped-down = { narration-for-partition }El broker { $broker } supo de la elección, y dejó de liderar.
+# en: 7929a06a
+narration-stale-must-truncate = Lo que solo tiene el broker { $broker } está perdido, y se truncará.
+# en: 54653fc6
+narration-stale-truncated = El broker { $broker } vio la época nueva, y truncó { $is_named ->
+    [true] el registro { $name }{ $acks ->
+        [0] { "." }
+       *[other] , que ya tenía su ack.
+    }
+   *[false] { $acks ->
+        [0] { n-records }.
+       *[other] { $records ->
+            [1] un registro con ack.
+           *[other] { $records } registros con ack.
+        }
+    }
+}
+# en: 6d88c95a
+narration-lost-without-waiting = { $records ->
+    [1] Se perdió
+   *[other] Se perdieron
+} porque acks={ $acks } no espera a los seguidores, como sí hace acks=all.
 # en: 8fc92e32
 narration-lost-differently = { $because ->
     [none] Los registros se perdieron de distintas maneras.
@@ -609,6 +659,8 @@ narration-change-more = { $count ->
 narration-try-start = volver a iniciar { NODE($nodes) }
 # en: ed5a680c
 narration-try-crash-now = tumbar al líder ahora
+# en: 178cec07
+narration-try-isolate = aislar al líder
 # en: 2ce0b317
 narration-try-commit = confirmar la transacción
 # en: 3c5aa2f5
@@ -636,9 +688,9 @@ narration-steady-sync = { $in_sync ->
     [true] ya en el ISR
    *[false] aún fuera del ISR
 }
-# en: 23ec5f57
-narration-steady-not-eligible = Al broker { $broker } pueden faltarle registros, así que el controlador espera al broker
-    { JOIN($brokers, separator: " o ") }.
+# en: 8127d6bd
+narration-steady-not-eligible = Al broker { $broker } pueden faltarle registros, así que el controlador espera
+    { narration-awaited-brokers }.
 # en: 29a538fd
 narration-steady-new-leaders = { $partitions } particiones cambiaron de líder.
 # en: b8f972ca
@@ -658,8 +710,9 @@ narration-steady-partitions = { $partitions ->
 narration-steady-waited = Las escrituras esperaron hasta { DURATION($wait) }.
 # en: 2cf935c4
 narration-steady-nothing-more-lost = No se perdió nada más.
-# en: 916b982a
-narration-steady-luck = Con acks={ $acks }, fue suerte.
+# en: 3ef092ab
+narration-steady-short-window = Con acks={ $acks }, un registro solo corre riesgo el poco tiempo que tarda un seguidor en copiarlo.
+
 # en: acf97aed
 narration-steady-unknown-partitions = El productor todavía no sabe que el topic ha crecido en { narration-steady-partitions }.
 # en: 7ec08c8a
@@ -671,6 +724,11 @@ narration-lesson-fetched = { $followers ->
     [1] El seguidor lo ha copiado del líder.
     [2] Ambos seguidores lo han copiado del líder.
    *[other] Los { $followers } seguidores lo han copiado del líder.
+}
+# en: c32b7f33
+narration-lesson-next-fetch-told = { $followers ->
+    [1] El líder lo supo por su siguiente fetch.
+   *[other] El líder lo supo por sus siguientes fetch.
 }
 # en: d63f64f7
 narration-lesson-waited = Esperó { DURATION($wait) } por { broker-list }, que { COUNT($brokers) ->
@@ -694,10 +752,12 @@ narration-lesson-no-push = { $were_empty ->
 narration-lesson-crash-loses = Si el broker { $broker } cae ahora, el registro se pierde.
 # en: eddd9582
 narration-lesson-unacknowledged = Con acks=all, { $name } no recibe el ack mientras solo lo tenga el broker { $broker }.
-# en: 52e66726
-narration-lesson-luck = El registro { $name } sobrevivió, pero por suerte.
-# en: cc8a9d25
-narration-lesson-luck-why = Ya había salido del broker { $broker }, porque un fetch lo pidió justo a tiempo.
+# en: a290c15a
+narration-lesson-survived = El registro { $name } sobrevivió, porque el margen para perderlo es breve.
+# en: 6cfc0ed3
+narration-lesson-survived-why = Ya había salido del broker { $broker } en la respuesta al fetch de un seguidor.
+
+
 # en: e776b842
 narration-lesson-nothing-lost = { $is_contrast ->
     [true] Esta vez no se perdió nada.
@@ -793,6 +853,8 @@ narration-others-keep-leaders = { $partitions ->
 }
 # en: 505bf4f6
 narration-starts-lower = El high watermark del nuevo líder parte del último valor que conocía, pero los registros confirmados siguen a salvo.
+# en: 0a4571c5
+narration-stale-leader = { narration-of-partition }El broker { $broker } no sabe que fue sustituido, y sigue actuando como líder.
 # en: 2546a167
 narration-back-with-resent-tail = { narration-for-partition }El broker { $broker } volvió, con su copia antigua de lo que el productor reenvió.
 # en: f8b5e8e4

@@ -292,10 +292,10 @@ fix-restart-them = { COUNT($nodes) ->
 fix-start-it = volver a iniciarlo
 # en: 22b80493
 fix-reconnect = reconectar { NODE($nodes) }
-# en: 8fc5ea4c
-fix-heal = reparar la conexión entre { $ends }
-# en: 445f8d99
-fix-heal-it = reparar esa conexión
+# en: 22b2bead
+fix-heal = restablecer la conexión entre { $ends }
+# en: c130e3d9
+fix-heal-it = restablecer esa conexión
 # en: 1280b943
 fix-release = soltar los mensajes entre { $ends }
 # en: 1cf3b320

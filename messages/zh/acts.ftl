@@ -117,8 +117,13 @@ narration-all-links = 所有节点之间
 narration-cut = 你切断了 { $link }的网络。
 # en: e7f3432d
 narration-cut-text = 双方都不会得到通知。连接恢复之前，任何消息都无法通过。
-# en: 81fb651d
-narration-heal = 你修复了 { $link }的网络。
+# en: 15039a4a
+narration-heal = { $reconnected ->
+    [processes] 你重新连接了 { NODE($nodes) }。
+    [link] 你恢复了 { $link }的连接。
+    [all] 你重新连接了整个集群。
+   *[none] 你恢复了 { $link }的网络。
+}
 # en: 777c0d10
 narration-heal-text = 模型会立即送达所有等待中的消息。真实的 TCP 要等到下一次重传。
 # en: c6c1dfcc

@@ -25,15 +25,23 @@ narration-leaderless = { $partition ->
 narration-leaderless-why = 可用的副本中，没有哪个确知拥有全部安全的记录。
 # en: ad8ef066
 narration-single-copies = 有 { $partitions } 个分区{ problem-internal }唯一的副本在 { broker-list } 上，因此没有其他 Broker 能担任其 Leader。
-# en: ffa40714
+# en: d4c1c783
 narration-awaited = { COUNT($brokers) ->
     [0] 控制器在等待一个可以当选的副本。
-   *[other] 控制器在等待 Broker { JOIN($brokers, separator: " 或 ") }。
+   *[other] 控制器在等待 { narration-awaited-brokers }。
 }
-# en: 920e8bcd
+# en: 6a346962
+narration-awaited-brokers = { $needs_all ->
+    [true] Broker { AND($brokers) }
+   *[false] Broker { JOIN($brokers, separator: " 或 ") }
+}
+# en: cbcfa915
 narration-any-replica = { $is_running ->
     [true] 由于允许 Unclean 选举，控制器会在下一次定期检查时选出一个正在运行的副本。
-   *[false] 由于允许 Unclean 选举，任何恢复的副本都会被控制器选中。
+   *[false] 由于允许 Unclean 选举，任何恢复的副本都会被控制器选中{ $has_offline_log ->
+        [true] ，但日志目录离线的副本除外。
+       *[false] 。
+    }
 }
 # en: 6b474e08
 narration-election-pending = 已知的最后一任 Leader，即 Broker { $broker }，已恢复运行，但控制器可能要到下一次定期检查时才举行选举。
@@ -190,8 +198,11 @@ narration-wiped-why = { $by_power_loss ->
 narration-sets-out = 你的记录正发往 Leader。
 # en: e534004f
 narration-looks-for-leader = 生产者正在寻找 Leader。
-# en: 03694773
-narration-under-way = 正在写入记录 { $name }。
+# en: 145c0fff
+narration-under-way = { $is_acknowledged ->
+    [true] 记录 { $name } 已确认，正在复制。
+   *[false] 正在写入记录 { $name }。
+}
 # en: a95b8642
 narration-not-written-yet = Leader 还没有你的记录。
 # en: 22395f28
@@ -327,6 +338,15 @@ narration-duplicated-why = { SUBJECT($producer) } 没有收到确认，于是重
 narration-overtaken = { $partition } 中的顺序变了：记录 { $name } 排在了更晚发送的 { $later } 之后。
 # en: a5277141
 narration-overtaken-why = 更晚的批次先被写入，而 { NODE($producer) } 不是幂等的，所以 Leader 不检查顺序。
+# en: a0c589c3
+narration-overtaken-by-other = { narration-in-partition }记录 { $later } 排到了记录 { $name } 前面。
+# en: 7bf352ab
+narration-in-partition = { $partition ->
+    [none] { "" }
+   *[other] { $partition }：
+}
+# en: 020ce61b
+narration-overtaken-by-other-why = 每个 acks 值都有自己的生产者，而 Kafka 不保证不同生产者的记录之间的顺序。
 # en: 853a2324
 narration-sequence-not-checked = { SUBJECT($producer) } 是幂等的，但序列号检查没有拦住这个批次。
 # en: 467bba22
@@ -397,6 +417,33 @@ narration-unacknowledged-lost = { $is_named ->
 }，但生产者从未收到确认。
 # en: 3752cda6
 narration-being-lost = { narration-for-partition }记录正在不断丢失。
+# en: c2a5ccd9
+narration-stale-unaware = { narration-for-partition }Broker { $broker } 不知道自己已被取代。
+# en: adc2d122
+narration-stale-goes-on-losing = { $acks ->
+    [0] 它接受的每条记录都会丢失。
+   *[other] 它确认的每条记录都会丢失。
+}
+# en: 5d64cde6
+narration-stale-stepped-down = { narration-for-partition }Broker { $broker } 得知了选举结果，不再担任 Leader。
+# en: 7929a06a
+narration-stale-must-truncate = 只有 Broker { $broker } 持有的记录已经丢失，将被截断。
+# en: 54653fc6
+narration-stale-truncated = Broker { $broker } 看到了更新的 epoch，截断了{ $is_named ->
+    [true] { $acks ->
+        [0] 记录 { $name }。
+       *[other] 它已确认的记录 { $name }。
+    }
+   *[false] { $acks ->
+        [0] { " " }{ $records } 条记录。
+       *[other] { " " }{ $records } 条已确认的记录。
+    }
+}
+# en: 6d88c95a
+narration-lost-without-waiting = { $records ->
+    [1] 这条记录
+   *[other] 这些记录
+}之所以丢失，是因为 acks={ $acks } 不像 acks=all 那样等待 Follower。
 # en: 8fc92e32
 narration-lost-differently = { $because ->
     [none] 这些记录丢失的原因各不相同。
@@ -543,6 +590,8 @@ narration-change-more = 另有 { $count } 项次要变化未列出。
 narration-try-start = 重新启动 { NODE($nodes) }
 # en: ed5a680c
 narration-try-crash-now = 现在让 Leader 崩溃
+# en: 178cec07
+narration-try-isolate = 孤立 Leader
 # en: 2ce0b317
 narration-try-commit = 提交事务
 # en: 3c5aa2f5
@@ -567,8 +616,8 @@ narration-steady-sync = { $in_sync ->
     [true] 并且已同步
    *[false] 但尚未同步
 }
-# en: 23ec5f57
-narration-steady-not-eligible = Broker { $broker } 可能缺少记录，因此控制器在等待 Broker { JOIN($brokers, separator: " 或 ") }。
+# en: 8127d6bd
+narration-steady-not-eligible = Broker { $broker } 可能缺少记录，因此控制器在等待 { narration-awaited-brokers }。
 # en: 29a538fd
 narration-steady-new-leaders = { $partitions } 个分区有了新的 Leader。
 # en: b8f972ca
@@ -585,8 +634,9 @@ narration-steady-partitions = { $partitions } 个分区
 narration-steady-waited = 写入最多等待了 { DURATION($wait) }。
 # en: 2cf935c4
 narration-steady-nothing-more-lost = 没有再丢失记录。
-# en: 916b982a
-narration-steady-luck = 使用 acks={ $acks } 时，这只是运气好。
+# en: 3ef092ab
+narration-steady-short-window = 使用 acks={ $acks } 时，记录只在被 Follower 拉取之前的短时间内有风险。
+
 # en: acf97aed
 narration-steady-unknown-partitions = 生产者还不知道主题增加了 { narration-steady-partitions }。
 # en: 7ec08c8a
@@ -599,6 +649,11 @@ narration-lesson-fetched = { $followers ->
     [2] 两个 Follower 都已从 Leader 拉取了它。
    *[other] { $followers } 个 Follower 都已从 Leader 拉取了它。
 }
+# en: c32b7f33
+narration-lesson-next-fetch-told = { $followers ->
+    [1] 它
+   *[other] 它们
+}的下一次拉取把这一点告诉了 Leader。
 # en: d63f64f7
 narration-lesson-waited = 它为 { broker-list } 等了 { DURATION($wait) }，后者因落后而不再算作同步。
 # en: 12485842
@@ -618,10 +673,12 @@ narration-lesson-no-push = { $were_empty ->
 narration-lesson-crash-loses = 如果 Broker { $broker } 现在崩溃，记录就会丢失。
 # en: eddd9582
 narration-lesson-unacknowledged = 使用 acks=all，只有 Broker { $broker } 有记录 { $name } 时，它不会被确认。
-# en: 52e66726
-narration-lesson-luck = 记录 { $name } 保住了，但靠的是运气。
-# en: cc8a9d25
-narration-lesson-luck-why = 恰好有一次拉取及时到达，所以它已经离开了 Broker { $broker }。
+# en: a290c15a
+narration-lesson-survived = 记录 { $name } 保住了，因为可能丢失的时间窗口很短。
+# en: 6cfc0ed3
+narration-lesson-survived-why = 它已经随着对 Follower 拉取的响应离开了 Broker { $broker }。
+
+
 # en: e776b842
 narration-lesson-nothing-lost = { $is_contrast ->
     [true] 这次没有任何丢失。
@@ -710,6 +767,8 @@ narration-elected-but-down = { narration-of-partition }Broker { $broker } 当选
 narration-others-keep-leaders = 每个分区各有自己的 Leader，所以其余 { $partitions } 个分区的 Leader 不变。
 # en: 505bf4f6
 narration-starts-lower = 新 Leader 的高水位从它最后得知的值开始，但已提交的记录仍然安全。
+# en: 0a4571c5
+narration-stale-leader = { narration-of-partition }Broker { $broker } 不知道自己已被取代，仍以 Leader 自居。
 # en: 2546a167
 narration-back-with-resent-tail = { narration-for-partition }Broker { $broker } 回来了，带着生产者已重发记录的旧副本。
 # en: f8b5e8e4

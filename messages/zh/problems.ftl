@@ -268,10 +268,10 @@ fix-restart-them = { COUNT($nodes) ->
 fix-start-it = 重新启动它
 # en: 22b80493
 fix-reconnect = 重新连接 { NODE($nodes) }
-# en: 8fc5ea4c
-fix-heal = 修复 { $ends } 之间的连接
-# en: 445f8d99
-fix-heal-it = 修复该连接
+# en: 22b2bead
+fix-heal = 恢复 { $ends } 之间的连接
+# en: c130e3d9
+fix-heal-it = 恢复该连接
 # en: 1280b943
 fix-release = 放行 { $ends } 之间的消息
 # en: 1cf3b320

@@ -199,18 +199,20 @@ tooLongToShow = Demasiado largo para mostrarlo.
 more = Cliente y versión
 # en: cb48b46a
 checking = Comprobando …
-# en: 56605df3
-keep = Mantén estos ajustes.
-# en: f10fff48
-whyKeep = Cada registro con ack está en al menos dos brokers, y las escrituras siguen con un broker caído.
-# en: f256a18e
-keepAssumes = Se suponen discos persistentes, controladores que funcionan y productores que atienden los envíos fallidos.
+# en: 2e2f8ff5
+keep = No se encontró ningún problema en estos cuatro ajustes.
+# en: 9730f842
+whyKeep = Se comprobaron el factor de replicación, min.insync.replicas, la elección no limpia y acks. Con ellos, cada registro con ack está en al menos dos brokers, y las escrituras siguen con un broker caído.
+# en: 026b4d86
+keepAssumes = Se suponen discos persistentes, controladores que funcionan, topics internos replicados y productores que atienden los envíos fallidos.
+# en: 9c22394d
+withProposals = Esta respuesta supone que ya hiciste el cambio recomendado: { AND($changes) }.
 # en: 3eef7125
 keepWithoutElr = Sin réplicas elegibles como líder, los ajustes recomendados tampoco evitan la pérdida de la tabla.
 # en: 85edebf9
 noProblemInFile = No se encontró ningún problema en este archivo.
-# en: a3f5f718
-otherWeakSpot = Estos ajustes no necesitan cambios, pero hay otro punto débil.
+# en: 0d804ee7
+otherWeakSpot = Los cuatro ajustes principales están bien, pero hay otro punto débil.
 # en: 0ecb95f5
 hasWeakSpot = Hay un punto débil.
 # en: 9a596230

@@ -1,6 +1,6 @@
 # en: 25347b30
 title = Leyenda
-# en: 2e393603
+# en: 2a5658ad
 meanings =
     .safe = Un registro confirmado. Su nombre es su clave o una letra, y la regla de arriba da su offset.
     .unsafe = En espera: está guardado aquí, pero aún no está confirmado ni tiene su ack.
@@ -15,7 +15,7 @@ meanings =
     .isr = Las réplicas sincronizadas (ISR) están dentro del recinto, y las demás, fuera. El mínimo es
         min.insync.replicas.
     .outOfSync = Una réplica en marcha, pero no sincronizada. Si hay muy pocas sincronizadas, el contorno del líder también es ámbar.
-    .mayLead = Una réplica que puede ser elegida mientras el líder calla o falta, o un líder preferido que está sincronizado y espera su turno.
+    .mayLead = Una réplica que puede ser elegida mientras el líder calla o falta. Si no caben las palabras, lleva un contorno, igual que un líder preferido que espera su turno.
     .gauge = Un temporizador, el uso de una red limitada, o las tasas a las que se escribe y se copia un log.
     .split = Una división de la red. Un recuadro sombreado alrededor de brokers es un rack.
     .fold = Un pliegue: estos registros no se dibujan. Es rojo si se han perdido, y discontinuo si la compactación los ha eliminado.
@@ -36,7 +36,7 @@ marks =
     .fetchArrow = Un seguidor hace fetch a su líder. Los registros viajan contra la flecha, en la respuesta.
     .arrow = El camino de los registros de un cliente. Acaba en el broker que usa, o en un corchete si usa varios.
     .faultyArrow = Este enlace está cortado o es lento, o lleva a un broker que está caído o que ya no es el líder.
-# en: 78d34123
+# en: 02adbe17
 tapes =
     .safe = A salvo: con ack, confirmado y en al menos dos brokers. En un broker caído, es gris.
     .waiting = En espera: el productor aún no tiene el ack. Con acks=all, todo registro a la derecha de la línea está en espera.
@@ -50,7 +50,7 @@ tapes =
     .countdown = Esta réplica sigue en el ISR, y saldrá cuando termine la cuenta atrás.
     .told = La fila superior es lo que ve el productor: todos los registros que ha enviado, incluidos los que aún no tienen respuesta.
         Cada broker que tiene un registro repite su marca, pero el recuento lo cuenta una sola vez.
-    .stalled = Atascada: hay registros que llevan 2 s esperando a escribirse o confirmarse, o el líder los rechaza. La línea, su número y el nombre de la partición cambian de color, y un signo de pausa sigue al número.
+    .stalled = Atascada: hay registros que llevan 2 s esperando a escribirse o confirmarse, o el líder los rechaza. La línea, su número y el nombre de la partición cambian de color, y «atasco» o «!» sigue al número.
     .overflow = Cuántos registros más no caben. La caja es ámbar si la mayoría está en riesgo. Una caja roja cuenta
         registros perdidos. Las columnas estrechas omiten el signo más.
     .leader = El líder de la partición, que además tiene un contorno. Un contorno discontinuo sin estrella es un antiguo

@@ -68,9 +68,14 @@ leaderInOldEpoch = ★ líder, aún en época { $epoch }
 down = caído
 # en: ffc7c53f
 canLead = elegible
+# en: db431124
+canLeadInSync = en el ISR: elegible
 # en: eba16fd0
 canLeadOnReturn = elegible cuando vuelva
     .short = elegible
+# en: 9342f4a6
+lastKnownLeader = último líder conocido
+    .short = último líder
 # en: 25f607a7
 cannotLead = no elegible
 # en: 7586b9ec
@@ -87,9 +92,9 @@ noRebalancing = rebalanceo automático desactivado
 admission =
     .accepted = acepta
     .rejected = rechaza
-# en: e096eb2b
+# en: e3b3a91f
 aboutAdmission =
-    .accepted = El líder lo acepta: el mínimo del ISR solo se aplica a acks=all.
+    .accepted = El líder lo acepta, pero desde Kafka 3.7 los consumidores no pueden leerlo hasta que haya suficientes réplicas sincronizadas.
     .rejected = El líder lo rechaza: hay muy pocas réplicas sincronizadas.
 # en: e641aab6
 downBy =

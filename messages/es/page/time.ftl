@@ -67,8 +67,11 @@ leads = { $leader ->
     [none] sin líder
    *[other] lidera el broker { $leader }
 }
-# en: 799aa4ce
-inSync = { $count } en el ISR
+# en: 5489c052
+inSync = { $count ->
+    [1] 1 réplica en el ISR
+   *[other] { $count } réplicas en el ISR
+}
 # en: 890f986f
 moments =
     .refused = rechazo

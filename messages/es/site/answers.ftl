@@ -35,6 +35,11 @@ replication_factor_one =
 more_copies_survive_more_and_cost_more =
     Con min.insync.replicas=2, tres copias siguen aceptando escrituras tras un fallo, y cinco tras más. Cada copia
     adicional cruza la red y ocupa un disco una vez más.
+# en: e47596fe
+a_rare_race_loses_a_record_with_acks_all =
+    Sí, pero solo en una carrera rara que necesita mensajes retrasados, una elección del líder preferido y dos caídas. Un
+    líder que se entera de dos elecciones a la vez se fía de lo que un seguidor le dijo antes, y da el ack a un registro que
+    ese seguidor ya ha truncado. acks=all sigue siendo la opción correcta.
 # en: ddab0c33
 acks_1_record_is_lost_when_its_leader_dies =
     No: el líder da el ack cuando solo él tiene el registro. Si cae antes de que un seguidor lo copie, el registro se

@@ -165,18 +165,20 @@ tooLongToShow = 文本太长，不在此显示。
 more = 客户端和版本
 # en: cb48b46a
 checking = 正在检查…
-# en: 56605df3
-keep = 保持这些配置。
-# en: f10fff48
-whyKeep = 每条已确认的记录至少在两个 Broker 上，且一个 Broker 宕机时仍可写入。
-# en: f256a18e
-keepAssumes = 前提是磁盘持久、控制器正常，且生产者会处理发送失败。
+# en: 2e2f8ff5
+keep = 这四项配置没有发现问题。
+# en: 9730f842
+whyKeep = 已检查副本因子、min.insync.replicas、Unclean 选举和 acks。在这些配置下，每条已确认的记录至少在两个 Broker 上，且一个 Broker 宕机时仍可写入。
+# en: 026b4d86
+keepAssumes = 前提是磁盘持久、控制器正常、内部主题有多个副本，且生产者会处理发送失败。
+# en: 9c22394d
+withProposals = 此结论假定你已完成建议的修改：{ AND($changes) }。
 # en: 3eef7125
 keepWithoutElr = 没有 ELR 时，推荐的配置也无法避免表中的丢失。
 # en: 85edebf9
 noProblemInFile = 这个文件中没有发现问题。
-# en: a3f5f718
-otherWeakSpot = 这些配置无需修改，但还有别的薄弱点。
+# en: 0d804ee7
+otherWeakSpot = 四项主要配置没有问题，但还有别的薄弱点。
 # en: 0ecb95f5
 hasWeakSpot = 存在薄弱点。
 # en: 9a596230

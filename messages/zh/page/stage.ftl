@@ -67,9 +67,14 @@ leaderInOldEpoch = ★ Leader，仍在 epoch { $epoch }
 down = 宕机
 # en: ffc7c53f
 canLead = 可当选
+# en: db431124
+canLeadInSync = 已同步：可当选
 # en: eba16fd0
 canLeadOnReturn = 恢复后可当选
     .short = 可当选
+# en: 9342f4a6
+lastKnownLeader = 最后已知的 Leader
+    .short = 上任 Leader
 # en: 25f607a7
 cannotLead = 不可当选
 # en: 7586b9ec
@@ -86,9 +91,9 @@ noRebalancing = 自动重平衡已关闭
 admission =
     .accepted = 接受
     .rejected = 拒绝
-# en: e096eb2b
+# en: e3b3a91f
 aboutAdmission =
-    .accepted = 接受：ISR 下限只约束 acks=all。
+    .accepted = 接受，但从 Kafka 3.7 起，同步副本足够之前消费者读不到它。
     .rejected = 拒绝：同步副本太少。
 # en: e641aab6
 downBy =

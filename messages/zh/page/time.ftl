@@ -64,8 +64,8 @@ leads = { $leader ->
     [none] 没有 Leader
    *[other] Broker { $leader } 成为 Leader
 }
-# en: 799aa4ce
-inSync = { $count } 个同步
+# en: 5489c052
+inSync = { $count } 个副本同步
 # en: 890f986f
 moments =
     .refused = 被拒绝

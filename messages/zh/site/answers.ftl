@@ -25,6 +25,9 @@ replication_factor_one =
 # en: 6e88ebb2
 more_copies_survive_more_and_cost_more =
     在 min.insync.replicas=2 时，三个副本在一次故障后仍可写入，五个副本能承受更多。每多一个副本，数据就多过一次网络、多占一份磁盘。
+# en: e47596fe
+a_rare_race_loses_a_record_with_acks_all =
+    会，但只发生在一种罕见的竞态中：需要消息延迟、一次首选 Leader 选举和两次崩溃。Leader 同时得知两次选举时，仍相信 Follower 此前报告的位置，于是确认了一条该 Follower 已经截断的记录。acks=all 仍然是正确的选择。
 # en: ddab0c33
 acks_1_record_is_lost_when_its_leader_dies =
     不安全：Leader 在只有自己持有记录时就发出确认。如果它在 Follower 拉取之前崩溃，记录就会丢失，而生产者永远不会知道。
