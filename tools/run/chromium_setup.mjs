@@ -49,7 +49,7 @@ async function versionToDownload(unmet) {
   const lacksOnlyDriver = unmet.every((need) => need === 'driver');
   if (browser === undefined) return driver && lacksOnlyDriver && !fitsPinned(driver) ? null : pinned;
   // Only a driver can be added to a named browser, and it has to fit that browser.
-  if (driver !== undefined || !unmet.includes('driver')) return null;
+  if (driver !== undefined || unmet.includes('pages') || !unmet.includes('driver')) return null;
   return fitsPinned(browser) ? pinned : (versionOf(browser) ?? null);
 }
 
@@ -68,8 +68,8 @@ async function downloadChromium(version, needs) {
   }
 }
 
-/** @param {Need[]} needs @returns {Promise<Candidate>} */
-async function bestCandidate(needs) {
+/** The programs that meet the most needs. @param {Need[]} needs @returns {Promise<Candidate>} */
+export async function bestCandidate(needs) {
   const { browser, driver } = installedChromium();
   if (!browser || (needs.includes('driver') && !driver)) installDebianPackages(DEBIAN_PACKAGES);
   const installed = await examine(installedChromium(), needs);
@@ -80,7 +80,8 @@ async function bestCandidate(needs) {
   const download = await downloadChromium(version, needs);
   const downloaded = download.programs.browser ? await examine(download.programs, needs) : installed;
   const { programs, unmet } = downloaded.unmet.length < installed.unmet.length ? downloaded : installed;
-  return { programs, unmet, faults: [...new Set([...installed.faults, ...download.failures, ...downloaded.faults])] };
+  const replacedFaults = downloaded.programs.browser === installed.programs.browser ? [] : installed.faults;
+  return { programs, unmet, faults: [...replacedFaults, ...downloaded.faults, ...download.failures] };
 }
 
 /** A variable counts only while it is set, so the programs that it names are left out. @param {Chromium} programs */
@@ -92,7 +93,7 @@ function remember(programs) {
 }
 
 /**
- * Chooses the programs that meet the most needs, for all tests that are started later.
+ * Chooses the programs for all tests that are started later.
  * @param {Need[]} needs
  * @returns {Promise<Pick<Candidate, 'unmet' | 'faults'>>}
  */

@@ -56,7 +56,9 @@ async function download() {
 }
 
 process.on('SIGINT', () => fail('interrupted'));
-process.on('uncaughtException', ({ message }) => fail(message.replace(/^All providers failed.*DefaultProvider: /s, '')));
+process.on('uncaughtException', ({ message }) =>
+  fail(message.replace(/^All providers failed.*DefaultProvider: /s, '')),
+);
 process.on('beforeExit', () => fail('it broke off before its end'));
 await download();
 process.exit(0);

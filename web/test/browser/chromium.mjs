@@ -17,7 +17,7 @@ const DEFAULT_VIEWPORT = { width: 1366, height: 650 };
  */
 const MAX_DOCUMENTS = 40;
 
-/** @param {import('../../../tools/run/browser.mjs').Chromium} [programs] By default those that the set-up has chosen. */
+/** @param {import('../../../tools/run/browser.mjs').Chromium} [programs] By default the set-up's choice. */
 export function launchChromium(programs) {
   const launch = () => chromium.launch(testLaunchOptions(programs));
   // On a busy machine Chromium can crash while it starts, before any page exists.

@@ -21,7 +21,10 @@ test("the README's embed loses a record, with one press for each step", async ()
     {
       goto: (url) => page.goto(url),
       run: (script) => page.evaluate(script),
-      click: async (script) => (await page.waitForFunction(script)).asElement()?.click(),
+      click: async (script) => {
+        const element = await page.waitForFunction(/** @type {() => Element} */ (script));
+        await element.click();
+      },
     },
     folder,
   );
