@@ -3,8 +3,10 @@
 //
 // The scripts keep their names from build to build, and minified exports are reused for other things. So a new script
 // could load beside an old main script, and call the wrong functions. Each therefore imports a name that only the main
-// script of its own build exports. The entry script has to run before that one has arrived, so it compares their ids
-// instead. web/src/engine/upgrade.ts reads the id that the server has.
+// script of its own build exports. web/src/engine/upgrade.ts then reads the id that the server has.
+//
+// The entry script has to run before the main script has arrived. It has an id of its own instead, which changes only
+// with its code, and compares that with the one that the main script expects.
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -17,6 +19,13 @@ const ID_FILE = 'highwater-playground.build.txt';
 /** @param {string} id */
 const importOfId = (id) => `\nimport{build_${id}}from"./${MAIN_SCRIPT}";`;
 
+/** @param {{ code: string }[]} scripts */
+const idOf = (scripts) =>
+  createHash('sha256')
+    .update(scripts.map(({ code }) => code).join(''))
+    .digest('hex')
+    .slice(0, 16);
+
 /** @returns {import('vite').Plugin} */
 export function buildId() {
   return {
@@ -28,11 +37,10 @@ export function buildId() {
       if (main === undefined) throw new Error(`There is no ${MAIN_SCRIPT}.`);
       // The main script has the engine's stamp, from which the reels and the packed engine follow. `npm start` adds
       // those later, under the same id.
-      const hash = createHash('sha256');
-      for (const { code } of scripts) hash.update(code);
-      const id = hash.digest('hex').slice(0, 16);
+      const id = idOf(scripts);
+      const entryId = idOf(scripts.filter(({ isEntry }) => isEntry));
       for (const script of scripts) {
-        script.code = script.code.replaceAll('HIGHWATER_BUILD_ID', id);
+        script.code = script.code.replaceAll('HIGHWATER_BUILD_ID', id).replaceAll('HIGHWATER_ENTRY_ID', entryId);
         if (script === main) script.code += `\nexport const build_${id}=0;`;
         else if (!script.isEntry && !main.imports.includes(script.fileName)) script.code += importOfId(id);
       }

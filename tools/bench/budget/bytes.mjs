@@ -108,9 +108,7 @@ export function violations() {
     })),
   ];
   return [
-    ...sizes
-      .filter(({ bytes, ceiling }) => bytes > ceiling)
-      .map(describeExcess),
+    ...sizes.filter(({ bytes, ceiling }) => bytes > ceiling).map(describeExcess),
     ...Object.keys(budget.on_demand)
       .filter((name) => !(name in on_demand))
       .map((name) => `${name}: has a ceiling, but is not built`),

@@ -19,8 +19,8 @@ const LOADING_NOTICE_DELAY_MS = 2_000;
 /** The same as `STALL_TIMEOUT_MS`, which is in the main script. */
 const SCRIPT_TIMEOUT_MS = 20_000;
 
-/** The build replaces this text, as it does in the main script. */
-const BUILD_ID = 'HIGHWATER_BUILD_ID';
+/** The build replaces this text with a hash of this script. */
+const ENTRY_ID = 'HIGHWATER_ENTRY_ID';
 
 /** Server-side rendering has no `HTMLElement`, but must be able to import this script. */
 const Base = globalThis.HTMLElement ?? (class {} as typeof HTMLElement);
@@ -268,8 +268,8 @@ export class HighwaterPlayground extends Base {
     // Meanwhile the element may have been removed, mounted by a later call, or switched to another language.
     const isStillWanted = this.#isMountRequested && this.isConnected && this.#mounted === null;
     if (!isStillWanted || loadLanguage !== languageLoaderFor(this.lang) || isFigure !== this.#isFigure) return;
-    // After an upgrade, the main script may be of another build than this one. Only a reload helps then.
-    if (scripts === null || scripts[0]?.BUILD_ID !== BUILD_ID) {
+    // After an upgrade, the main script may expect another entry script. Only a reload helps then.
+    if (scripts === null || scripts[0]?.ENTRY_ID !== ENTRY_ID) {
       this.#isMountRequested = false;
       this.#showFallback(this.#retries.schedule(() => this.#mount(true)));
       if (!isRetry) this.#showLoadFailure(this.#hasImportFailed || scripts !== null);

@@ -58,8 +58,10 @@ import { drawAndScroll } from './scrolling';
 import { findWork, saveWork, WORK_KEY } from './stored_work';
 import { findUnknownLevel, loadLevel, loadOwnStory, watchInlineStory } from './story_source';
 
-export { BUILD_ID } from '../engine/upgrade';
 export { figurePage } from './figure_page';
+
+/** The build replaces this text with a hash of the entry script that goes with this one. */
+export const ENTRY_ID = 'HIGHWATER_ENTRY_ID';
 
 /** The full page remembers under this key whether the details panel is open. */
 const DETAILS_KEY = 'highwater-details';

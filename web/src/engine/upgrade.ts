@@ -1,5 +1,5 @@
-// Finds out whether the package's files were replaced since this page's scripts were downloaded. The files of two builds
-// have the same names and do not fit together, so a download then fails however often it is tried. See
+// Finds out whether the package's files were replaced since this page's scripts were downloaded. The files of two
+// builds have the same names and do not fit together, so a download then fails however often it is tried. See
 // tools/build/build_id.mjs for scripts, and module_stamp.ts for WebAssembly modules.
 
 import { withTimeout } from './download';
@@ -7,7 +7,7 @@ import { outdatedStamps } from './module_stamp';
 import { isServedFromPackage, packageUrl } from './package_url';
 
 /** The build replaces this text. */
-export const BUILD_ID = 'HIGHWATER_BUILD_ID';
+const BUILD_ID = 'HIGHWATER_BUILD_ID';
 
 /** False if that cannot be known, as without a connection. */
 export async function wasUpgraded(): Promise<boolean> {

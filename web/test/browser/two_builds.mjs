@@ -30,11 +30,12 @@ const reversed = (text) => [...text].reverse().join('');
 
 /** @param {string} file @param {Buffer} content @param {ModuleName[]} changed */
 function inSecondBuild(file, content, changed) {
-  const ids = changed.map((name) => moduleFiles(name).sourceStamp);
-  // Of the modules, only the engine is a part of the build's id.
-  if (changed.includes('engine')) ids.push('dist/highwater-playground.build.txt');
+  const withIds = changed.map((name) => moduleFiles(name).sourceStamp);
+  // A new engine stands for a deploy that also changes the page's scripts. The other modules are built apart from them.
+  if (changed.includes('engine')) withIds.push('dist/highwater-playground.build.txt', 'dist/highwater-playground.js');
+  const ids = withIds.flatMap((path) => readFileSync(path, 'utf8').match(/\b[0-9a-f]{16}\b/) ?? []);
   let text = content.toString('latin1');
-  for (const id of ids.map((path) => readFileSync(path, 'utf8'))) text = text.replaceAll(id, reversed(id));
+  for (const id of ids) text = text.replaceAll(id, reversed(id));
   if (changed.some((name) => MODULES[name].test(file)))
     text = text.replaceAll('__wbindgen_malloc', '__wbindgen_mallox');
   return Buffer.from(text, 'latin1');

@@ -260,7 +260,7 @@ test("if the page's script fails, its address stays until the message is closed"
   };
   await openWithoutScript();
   await control(page, 'Try again').click();
-  await answerHas(page, 'more values are needed.');
+  await answerHas(page, 'With acks=1, even a clean leader change can lose an acknowledged record.');
   assert.equal(await query(page), '?check&acks=1');
 
   await openWithoutScript();

@@ -77,6 +77,7 @@ test('when everything is cached, one reload in free play also brings the new Che
   await visit();
   await waitForEngine(page);
   await openBothPages();
+  // The next visit has only the cache, and not this tab's pasted cluster.
   await page.evaluate(() => addEventListener('pagehide', () => sessionStorage.clear()));
   host.deploy();
   await visit();
