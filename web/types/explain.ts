@@ -46,7 +46,12 @@ isLossOngoing?: boolean,
 /**
  * @internal
  */
-wait?: NarratedWait, };
+wait?: NarratedWait, 
+/**
+ * The headline and the text to show instead during playback, which then need not stop for this caption.
+ * @internal
+ */
+whilePlaying?: [Array<Sentence>, Array<Sentence>], };
 
 export type NarratedWait = { 
 /**
@@ -703,7 +708,7 @@ backlog: Array<Note>, recordSize?: Note, internals: Array<Note>, };
 
 export type ProspectNotes = { partition: string, broker: number, 
 /**
- * It could be elected, and so is outlined.
+ * It could be elected. A tape that is too narrow for words outlines it.
  */
 isCandidate: boolean, 
 /**

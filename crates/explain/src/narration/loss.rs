@@ -16,7 +16,7 @@ use view::name;
 use view::problem::loss::{self, Loss};
 use view::problem::{Problem, ProblemKind};
 
-use super::claim::{self, Claim, Shared, Statement};
+use super::claim::{Claim, Shared, Statement};
 use super::fact::{Fact, Lesson, Role};
 use super::situation::Situation;
 use super::{election, removal, stale_leader};
@@ -72,7 +72,7 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
         acks.map(|it| say!(Loss::NeverFindsOut, acks = if is_to_blame { acks_of(it) } else { acks_arg("several") }));
     let lesson = if situation.has_lessons() { unaware.clone() } else { None };
     let lesson = lesson.map(|unaware| {
-        let is_ongoing = says.claim == claim::Loss::BeingLost.into();
+        let is_ongoing = is_ongoing(situation, newest);
         let of_stale_leader = is_ongoing.then(|| stale_leader::of_ongoing_loss(situation, newest, &unaware)).flatten();
         of_stale_leader.unwrap_or_else(|| Lesson { headline: vec![says.clone(), unaware], why: why.clone() })
     });

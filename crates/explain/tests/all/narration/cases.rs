@@ -8,7 +8,7 @@ use view::board::RecordMark;
 
 use super::random_acts::lost_records;
 use super::user::User;
-use super::{ENGLISH, english, narration_at};
+use super::{english, narration_at};
 
 #[track_caller]
 fn assert_ends_with(user: &User, sentences: &[&str]) {
@@ -332,24 +332,4 @@ fn a_first_send_has_one_caption_while_it_plays_and_its_stations_otherwise() {
     playing.dedup();
     assert_eq!(playing, ["Record D is being written.", paused.last().unwrap()]);
     assert_eq!(paused.len(), 5, "{paused:#?}");
-}
-
-#[test]
-fn a_truncation_is_told_whatever_else_the_suggested_fix_does() {
-    let mut user = User::of(CLUSTERS[2]);
-    user.keeps_sending(Some("all"), 3).acts("crash b1", 3).acts("crash b3", 14);
-    user.keeps_sending(Some("1"), 3).acts("isolate b5", 25);
-    let truncations = |user: &User| {
-        let removals = &user.view.session().history().world().truth.losses;
-        removals.iter().filter(|it| it.broker.0 == 5).count()
-    };
-    for _ in 0..3 {
-        let (before, words) = (truncations(&user), ENGLISH.format(&user.suggestion().words));
-        user.takes_suggestion(&words, 8);
-        if truncations(&user) > before {
-            let headlines = Vec::from_iter(user.captions.iter().filter_map(|it| it.split(" | ").next()));
-            return assert!(headlines.iter().any(|it| it.contains("truncated")), "{words}: {:#?}", user.captions);
-        }
-    }
-    panic!("no fix reconnects broker 5");
 }

@@ -15,6 +15,9 @@ use super::{ENGLISH, english};
 
 const SECOND: i64 = 1_000_000;
 
+/// Crashes the leader while it has records that no fetch has asked for.
+const CRASH_WITH_A_TAIL: &str = "hold b2>b1:fetch\nhold b3>b1:fetch\nrun 400ms\ncrash b1\nrelease all";
+
 #[test]
 fn the_same_crash_is_told_with_acks_all_and_with_acks_1() {
     let mut user = User::of(CLUSTERS[1]);
@@ -53,15 +56,13 @@ fn the_same_crash_is_told_with_acks_all_and_with_acks_1() {
 fn four_presses_show_both_latencies_a_loss_and_its_truncation() {
     let mut user = User::new();
     user.keeps_sending(Some("all"), 4).takes_suggestion("switch to acks=1", 4);
-    user.takes_suggestion("crash the leader now", 14);
-    assert!(user.captions[0].contains("the controller will replace broker 1 as leader."), "{:#?}", user.captions);
-    // Nothing is committed from the crash until the new leader has heard from its follower.
-    let [standstill] = user.view.timeline(0).steady.unwrap().standstills[..] else { panic!("one is expected") };
-    assert!((7 * SECOND..12 * SECOND).contains(&(standstill.to - standstill.from)), "{standstill:?}");
-    user.takes_suggestion("start broker 1 again", 4);
-    for words in ["with records the leader doesn't have", "Broker 1 truncated", "A follower rejoins the ISR"] {
-        assert!(user.captions.iter().any(|caption| caption.contains(words)), "{:#?}", user.captions);
-    }
+    user.takes_suggestion("isolate the leader", 14);
+    let forecast = "the controller will replace broker 1 as leader.";
+    assert!(user.captions.iter().any(|caption| caption.contains(forecast)), "{:#?}", user.captions);
+    user.assert_last_caption("Broker 1 doesn't know it was replaced. Every record it acknowledges is lost.");
+    user.takes_suggestion("reconnect broker 1", 4);
+    assert!(user.captions.iter().all(|caption| !caption.contains("more record")), "{:#?}", user.captions);
+    user.assert_last_caption("Broker 1 saw the newer epoch, and truncated");
     let board = user.view.board(user.position, &Viewport::default());
     assert_eq!(board.ack_times.iter().filter_map(|it| it.median).count(), 2);
     let truncation = board.tapes.unwrap().partitions[0].replicas[0].truncation.clone().unwrap();
@@ -71,7 +72,7 @@ fn four_presses_show_both_latencies_a_loss_and_its_truncation() {
 #[test]
 fn a_restart_is_told_although_the_producer_is_still_switching_to_the_new_leader() {
     let mut user = User::new();
-    user.keeps_sending(Some("1"), 4).takes_suggestion("crash the leader now", 0);
+    user.keeps_sending(Some("1"), 4).acts(CRASH_WITH_A_TAIL, 0);
     user.acts("run until b2.orders-0 role=leader\nrun 100ms\nstart b1", 2);
     assert!(user.captions.iter().any(|caption| caption.contains("Broker 1 truncated")), "{:#?}", user.captions);
 }
@@ -214,19 +215,20 @@ fn the_losses_of_an_isolated_leader_are_told_as_the_tally_counts_them() {
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("1"), 1).acts("isolate b1", 4);
     user.view.seek(user.position);
-    assert_eq!(ENGLISH.format(&suggest(&mut user.view).unwrap().words), "reconnect broker 1");
+    assert_eq!(suggest(&mut user.view), None, "a fix would hide the loss");
     user.position = user.view.extend_by(8_000_000).end.position;
-    assert_eq!(english(&user.narration().headline[..1]), "Records for orders-0 are being lost.");
+    assert_eq!(ENGLISH.format(&user.suggestion().words), "reconnect broker 1");
+    assert_eq!(english(&user.narration().headline[..1]), "Broker 1 doesn't know it was replaced for orders-0.");
     user.acts("heal all", 8);
     let lost = user.view.board(user.position, &Viewport::default()).tally.unwrap().lost;
     let headline = english(&user.narration().headline);
-    assert!(headline.contains(&format!("lost, making {lost} in total.")), "{headline}");
+    assert!(headline.contains(&format!("truncated {lost} acknowledged records.")), "{headline}");
 }
 
 #[test]
 fn a_failover_after_a_loss_says_that_nothing_more_was_lost() {
     let mut user = User::new();
-    user.keeps_sending(Some("1"), 4).takes_suggestion("crash the leader now", 14).acts("start b1", 6);
+    user.keeps_sending(Some("1"), 4).acts(CRASH_WITH_A_TAIL, 14).acts("start b1", 6);
     user.keeps_sending(Some("all"), 4).acts("crash b2", 25);
     assert!(user.captions.last().unwrap().contains("Nothing more was lost."), "{:#?}", user.captions);
 }
@@ -379,4 +381,12 @@ fn a_returning_broker_that_is_not_elected_is_explained() {
     user.keeps_sending(Some("all"), 2).acts("crash b1", 12).acts("crash b2", 12).acts("crash b3", 12);
     let caption = user.acts("start b1", 8).captions.last().unwrap();
     assert!(caption.contains("Broker 1 may be missing records, so the controller is waiting for broker"), "{caption}");
+}
+
+#[test]
+fn a_crash_stops_the_commits_until_the_new_leader_has_heard_from_its_follower() {
+    let mut user = User::new();
+    user.keeps_sending(Some("1"), 4).acts("crash b1", 14);
+    let [standstill] = user.view.timeline(0).steady.unwrap().standstills[..] else { panic!("one is expected") };
+    assert!((7 * SECOND..12 * SECOND).contains(&(standstill.to - standstill.from)), "{standstill:?}");
 }

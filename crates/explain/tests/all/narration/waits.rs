@@ -124,8 +124,9 @@ fn the_wait_of_another_producer_is_not_told_as_that_of_the_users_record() {
     let mut user = User::new();
     user.acts("crash b2 b3", 12).sends("0", "all", 2).sends("0", "1", 2);
     // With acks=1, min.insync.replicas doesn't reject a write.
-    let is_right = |it: &String| it.contains("Other writes to orders-0 are being rejected");
-    assert!(user.captions.iter().all(is_right), "{:#?}", user.captions);
+    let (first, later) = user.captions.split_first().unwrap();
+    assert!(first.contains("Other writes to orders-0 are being rejected"), "{first}");
+    assert!(later.iter().all(|it| !it.contains("rejected")), "{later:#?}");
 }
 
 #[test]

@@ -53,7 +53,7 @@ impl Checker<'_> {
                 self.are_awaited(id()?, &brokers, is_set(message, "needs_all"))
                     && (brokers.is_empty() || !self.may_elect_uncleanly(id()?))
             }
-            StaleLeader => self.is_stale_leader(broker()?)?,
+            StaleLeader => self.is_stale_leader(broker()?, message)?,
             AnyReplica => {
                 let is_running = |id: &BrokerId| !self.is_down(*id) && cluster.metadata().unwrap().is_active(*id);
                 // Without a partition of its own, it speaks of all that have no leader.

@@ -16,7 +16,7 @@ impl Checker<'_> {
             row.copies.iter().any(|copy| copy.broker == broker.0 && copy.offset.is_some())
         };
         Some(match claim {
-            Unaware => self.is_stale_leader(broker_of(message)?)?,
+            Unaware => self.is_stale_leader(broker_of(message)?, message)?,
             GoesOnLosing => self.board.sending.is_some() && !self.lost.is_empty() && has_acks(&self.lost),
             SteppedDown => {
                 let broker = broker_of(message)?;
@@ -41,8 +41,9 @@ impl Checker<'_> {
     }
 
     /// Whether a running broker acts as the leader of the sentence's partition, which the controller has given to another.
-    pub(super) fn is_stale_leader(&self, broker: BrokerId) -> Option<bool> {
-        let (id, record) = self.partition()?;
+    pub(super) fn is_stale_leader(&self, broker: BrokerId, message: &Message) -> Option<bool> {
+        let id = self.id_of(&word(message, "partition").or(self.partition_name.clone())?)?;
+        let record = self.cluster().registration(id)?;
         let is_paused = self.cluster().slot(NodeId::Broker(broker))?.paused;
         Some(!is_paused && self.cluster().leading(broker, id).is_some() && record.leader != Some(broker))
     }
