@@ -159,16 +159,22 @@ export class Actions extends ActPlayer {
     const actedAt = this.presenter.shownRun?.position ?? 0;
     this.actInSlices(line, (error) => {
       if (error !== null) return this.presenter.refresh({ menu: menu && { ...menu, error, failedLine: line } });
-      this.#returnToStartOfRestart(actedAt);
+      this.#returnToSkippedPart(actedAt);
       this.playAfterAct();
     });
   }
 
-  /** An act is shown from the end of its line, which for a restart would skip the very part to watch. */
-  #returnToStartOfRestart(actedAt: number): void {
-    const restart = this.presenter.run?.timeline.acts.at(-1);
-    if (restart?.command === 'roll' && restart.position > actedAt)
-      this.showAct({ position: restart.position, time: restart.time });
+  /**
+   * An act is shown from the end of its lines. That would skip the very part to watch of a restart, and of a fix in which
+   * an earlier step makes a broker truncate.
+   */
+  #returnToSkippedPart(actedAt: number): void {
+    const { acts = [], moments = [] } = this.presenter.run?.timeline ?? {};
+    const steps = acts.filter(({ position }) => position > actedAt);
+    const truncatesBeforeNext = ({ position }: Place, next?: Place) =>
+      next && moments.some((it) => it.kind === 'truncated' && position < it.position && it.position < next.position);
+    const skipped = steps.find((step, index) => step.command === 'roll' || truncatesBeforeNext(step, steps[index + 1]));
+    if (skipped) this.showAct({ position: skipped.position, time: skipped.time });
   }
 
   /** Computes the run up to the end of the wait that is on offer, and hurries there. */

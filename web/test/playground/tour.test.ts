@@ -1,0 +1,80 @@
+// The tour as it plays: how a healthy send moves, what screen readers hear, and links from the tour of 0.9.0.
+
+import { expect, it } from 'vitest';
+// @ts-expect-error: a script without types.
+import { readReleasedLinks } from '../engine/released_links.mjs';
+import { playFor } from '../fixtures/animation_frames';
+import { openFreePlay, Page } from '../fixtures/page';
+
+const FRAME_MS = 100;
+
+const untilSuggestion = (page: Page) => page.until(() => page.shownRun.suggestion);
+const suggested = ({ shownRun, store }: Page) =>
+  shownRun.suggestion && store.state.words.say(shownRun.suggestion.words);
+
+async function pressTry(page: Page): Promise<void> {
+  await page.send({ kind: 'next' });
+  await untilSuggestion(page);
+}
+
+it('a first send plays to its result under one caption, without standing still', async () => {
+  const page = await openFreePlay({ reducedMotion: false });
+  await page.send({ kind: 'next' });
+  const headlines = new Set<string>();
+  let frames = 0;
+  for (; !page.headline.includes('is safe'); frames++) {
+    headlines.add(page.headline);
+    const { time } = page.shownRun;
+    playFor(FRAME_MS);
+    expect(page.shownRun.time, page.headline).toBeGreaterThan(time);
+  }
+  expect([...headlines]).toEqual(['Record D is being written.']);
+  expect(frames * FRAME_MS).toBeLessThan(10_000);
+  expect(page.text('.caption-text')).toContain('next fetches told the leader');
+});
+
+it('a pause during that send shows where the record is, until playback resumes', async () => {
+  const page = await openFreePlay({ reducedMotion: false });
+  await page.send({ kind: 'next' });
+  await page.until(() => page.record(1, 3));
+  await page.send({ kind: 'pause' });
+  expect(page.headline).toMatch(/^(Only broker 1 has record D|Record D has left the leader)/);
+  expect(page.store.state.announcement).toContain(page.headline);
+  await page.send({ kind: 'play', direction: 'forwards' });
+  expect(page.headline).toBe('Record D is being written.');
+});
+
+it('screen readers hear the caption at which playback pauses', async () => {
+  const page = await openFreePlay();
+  await pressTry(page);
+  await pressTry(page);
+  expect(page.store.state.playing).toBeNull();
+  expect(page.store.state.announcement).toContain('If broker 1 crashes now, the record is lost.');
+});
+
+it.each([
+  [2, 'crash the leader now'],
+  [9, 'send another record'],
+  [13, 'isolate the leader'],
+  [14, 'start broker 1 again'],
+  [15, 'three partitions'],
+  [17, 'start broker 1 again'],
+])('after press %i of the tour of 0.9.0, a link goes on with "%s"', async (press, next) => {
+  const links: { name: string; link: string }[] = readReleasedLinks();
+  const page = new Page();
+  await page.openLink(links.find(({ name }) => name === `0.9.0_tour/tour/${press}`)?.link ?? '');
+  await untilSuggestion(page);
+  expect(suggested(page)).toBe(next);
+});
+
+it('a truncation in the middle of a suggested fix is shown and told', async () => {
+  const page = await openFreePlay();
+  await page.send({ kind: 'free-play', cluster: 2 }, { kind: 'keep-sending', isOn: true });
+  await page.send({ kind: 'act', line: 'run 2s\ncrash b1\nrun 3s\ncrash b3\nrun 14s' });
+  await page.send({ kind: 'draft', change: { acks: '1' } }, { kind: 'act', line: 'run 2s\nisolate b5\nrun 20s' });
+  await untilSuggestion(page);
+  expect(suggested(page)).toBe('reconnect broker 5, then start broker 3 again');
+  await page.send({ kind: 'next' });
+  await page.untilText('#headline', /Broker 5 .*truncated \d+/);
+  await page.untilText('#headline', 'Broker 3 is back');
+});
