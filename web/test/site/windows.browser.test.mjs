@@ -79,6 +79,7 @@ test('a phone keeps the tally and the Why link in three racks, and has Undo and 
     });
     const [bar, track] = await Promise.all(['.time-bar', '.track'].map((part) => page.locator(part).boundingBox()));
     assert.ok(Number(track?.height) >= 44 && Number(bar?.height) < 2 * 44);
+    assert.ok(Number(track?.width) >= phone.viewport.width / 2);
     await control(page, 'Undo').tap();
     await control(page, 'Crash: broker 1').waitFor();
     assert.match(await of(page, 'text'), /endless=true/);
