@@ -21,9 +21,11 @@ const LOST = [
   'unacknowledged-lost',
   'committed-lost',
 ];
+/** A leader that was cut off and replaced loses records, and later truncates them. */
+const STALE_LEADER = ['stale-unaware', 'stale-stepped-down', 'stale-truncated'];
 const BACK = ['back-in-sync', 'back-as-follower', 'back-with-tail', 'back'];
 
-/** The sentences that may have taken the place of one that releases up to 0.8.0 named a mark after. */
+/** The sentences that may have taken the place of one that an earlier release named a mark after. */
 const SUCCESSORS: Record<string, string[]> = {
   'crashed-leader': NO_LEADER,
   'crashed-several': NO_LEADER,
@@ -50,10 +52,13 @@ const SUCCESSORS: Record<string, string[]> = {
   'steady-back': BACK,
   'power-loss': ['wiped'],
   'lose-disk': ['wiped'],
-  lost: LOST,
-  'more-lost': LOST,
+  lost: [...LOST, 'stale-truncated'],
+  'more-lost': [...LOST, 'stale-truncated'],
   'record-lost': LOST,
   'records-lost': LOST,
+  'being-lost': STALE_LEADER,
+  truncated: ['stale-truncated'],
+  'lesson-luck': ['lesson-survived'],
   // During steady sending, 0.4.0 named a loss after any outage that came with it.
   'no-leader': LOST,
 };
