@@ -178,3 +178,24 @@ describe("the author's set-up", () => {
     expect(actsOf(page)).toEqual(setUp.slice(0, -1));
   });
 });
+
+describe('once the story is handed over', () => {
+  const LINES = 'begin; produce payments k1 acks=all';
+
+  it('no button competes with Send', async () => {
+    const page = await open(LINES);
+    expect(page.all('button.onward')).toEqual([]);
+    await send(page, 'all');
+    expect(page.all('button.onward')).toEqual([]);
+  });
+
+  it.each([LINES, 'slow b1 by=180ms where=wire; begin'])(
+    'playback stops while an acks=1 record is at risk: %s',
+    async (lines) => {
+      const page = await open(lines);
+      await send(page, '1');
+      expect(page.shownRun.board.tally?.atRisk).toBe(1);
+      expect(page.shownRun.suggestion?.pauses).toBe(true);
+    },
+  );
+});

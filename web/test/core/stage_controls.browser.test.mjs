@@ -173,3 +173,17 @@ for (const [device, { options, use }] of Object.entries(devices)) {
     assert.deepEqual(problems, []);
   });
 }
+
+test('the focus stays with a broker that is crashed from its menu', async () => {
+  const { page } = await openPage(site, { ...desktop, driven: true });
+  await page.goto(site.address);
+  await waitForEngine(page);
+  await rowOf(page, 2).locator('[aria-haspopup]').press('Enter');
+  await page
+    .locator('.menu')
+    .getByRole('menuitem', { name: /^Crash/ })
+    .press('Enter');
+  await playFor(page, 500);
+  assert.equal(await rowOf(page, 2).locator(':focus').count(), 1);
+  await page.close();
+});

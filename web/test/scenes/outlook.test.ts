@@ -55,8 +55,10 @@ it.each([
 ])('in %s, only the in-sync follower of a silent leader can lead', async (_, cluster, before) => {
   const after = freePlay(cluster);
   for (const picture of await after(`${before}; isolate b2; run 12s; crash b1; run 1s`)) {
-    expect(outlined(picture), nameOf(picture)).toEqual([3]);
-    expect(wordsIn(picture, 3), nameOf(picture)).toContain('can lead');
+    // Dashes stand for a fault, so they only stand in for words that don't fit.
+    const hasWords = wordsIn(picture, 3).includes('can lead');
+    expect(outlined(picture), nameOf(picture)).toEqual(hasWords ? [] : [3]);
+    if (picture.screen.name === 'laptop') expect(wordsIn(picture, 3)).toContain('in sync: can lead');
     expect([2, 3].map((broker) => spokenIn(picture, broker).match(/can(’t)? lead/)?.[0])).toEqual([
       'can’t lead',
       'can lead',
@@ -67,6 +69,12 @@ it.each([
   for (const picture of await after('run 12s')) expect(outlined(picture), nameOf(picture)).toEqual([]);
 });
 
+it('with every broker down, the one that will be elected is marked as the last known leader', async () => {
+  const [laptop] = await freePlay()('crash b1; run 12s; crash b2; run 12s; crash b3; run 12s; start b1; run 3s');
+  expect([1, 2, 3].filter((broker) => wordsIn(laptop, broker).includes('last known leader'))).toEqual([3]);
+  expectUnobtrusive(laptop);
+});
+
 it('a narrow tape has at least the outline, and screen readers get the words', async () => {
   for (const picture of await freePlay(2)(`${STREAM}; crash b1; run 1s`)) {
     expect(outlined(picture), nameOf(picture)).toEqual([3, 5]);
@@ -75,15 +83,20 @@ it('a narrow tape has at least the outline, and screen readers get the words', a
   }
 });
 
+it.each(['run 1s', STREAM])('with one partition, a preferred replica is a plain follower: %s', async (before) => {
+  for (const picture of await freePlay()(`${before}; ${PREFERRED_IS_BACK}`)) {
+    expect(outlined(picture), nameOf(picture)).toEqual([]);
+    expect(wordsIn(picture, 1) + spokenIn(picture, 1), nameOf(picture)).not.toContain('preferred');
+  }
+});
+
 it.each([
-  ['one log', 0, 'run 1s'],
   ['three logs', 1, 'run 1s'],
-  ['one tape', 0, STREAM],
   ['three tapes', 1, STREAM],
 ])('in %s, a preferred replica that is in sync counts down to its election', async (_, cluster, before) => {
   for (const picture of await freePlay(cluster)(`${before}; ${PREFERRED_IS_BACK}`)) {
     const { frame, screen } = picture;
-    expect(outlined(picture), nameOf(picture)).toEqual([1]);
+    expect(outlined(picture), nameOf(picture)).toEqual([]);
     expect(wordsIn(picture, 1), nameOf(picture)).toContain('preferred');
     // The controller checks every 300 s, and has been running for less than a minute.
     expect(spokenIn(picture, 1)).toMatch(/preferred leader, leads at the next check, in 2[4-9]\d s/);
@@ -95,10 +108,9 @@ it.each([
 
 it('a figure has no marks, and neither has an open question', async () => {
   const [laptop] = await freePlay()('crash b1; run 1s');
-  expect(outlined(laptop)).toEqual([2, 3]);
+  expect(wordsIn(laptop, 2)).toContain('can lead');
   for (const change of [{ isFigure: true }, { hidesForecasts: true }]) {
     const picture = redrawn(laptop, change);
-    expect(outlined(picture)).toEqual([]);
     expect(wordsIn(picture, 2) + spokenIn(picture, 2)).not.toContain('can lead');
     expect(wordsIn(picture, 2)).toContain('follower');
   }

@@ -76,6 +76,36 @@ test('the live stage takes over, the header links to the site, and Back returns 
   await page.close();
 });
 
+test('only the link Play returns to the run of this tab', async () => {
+  const { page } = await openPage(site, laptop);
+  await page.goto(top);
+  await waitForEngine(page);
+  await control(page, 'Crash: broker 2').click();
+  const text = await of(page, 'text');
+  await link(page, 'Learn').click();
+  await page.locator('.site-header').getByRole('link', { name: 'Play', exact: true }).click();
+  await waitForEngine(page);
+  assert.equal(await of(page, 'text'), text);
+
+  await link(page, 'Learn').click();
+  await page.locator('.site-header').waitFor();
+  await page.goto(top);
+  await waitForEngine(page);
+  assert.doesNotMatch(await of(page, 'text'), /crash b2/);
+  await page.close();
+});
+
+test('a reload keeps the chosen cluster, even before the first action', async () => {
+  const { page } = await openPage(site, laptop);
+  await page.goto(top);
+  await waitForEngine(page);
+  await page.getByRole('radio', { name: '3 racks' }).click();
+  await page.locator('[data-broker="6"]').waitFor();
+  await page.reload();
+  await page.locator('[data-broker="6"]').waitFor();
+  await page.close();
+});
+
 test('both headers have the same three destinations in each language, and a phone’s menu has them all', async () => {
   const { page } = await openPage(site, phone);
   /** @param {string} header */
