@@ -12,6 +12,7 @@ const RECORD: &str = "k1";
 
 fn runs() -> Vec<Recording> {
     let paths = fs::read_dir(FOLDER).expect("a folder").map(|file| file.expect("a file").path());
+    let paths = paths.filter(|path| path.extension().is_some_and(|extension| extension == "jsonl"));
     let texts = paths.map(|path| fs::read_to_string(path).expect("a recording"));
     texts.map(|text| Recording::parse(&text).expect("a valid recording")).collect()
 }
