@@ -66,7 +66,8 @@ leaderEpoch: number,
  */
 isr: Array<number>,
 /**
- * The brokers of the eligible leader replicas, which have left the ISR but still have every committed record.
+ * The brokers of the eligible leader replicas, which the controller assumes to have every committed record. One that
+ * has lost data stays until its broker registers again.
  */
 elr: Array<number>,
 /**
@@ -90,7 +91,8 @@ role: "leader" | "follower" | "offline",
  */
 logEndOffset: number,
 /**
- * This broker knows that the offsets below it are committed. `null` while the broker is down.
+ * This broker knows that the offsets below it are committed. `null` while the broker hasn't loaded the replica, as when
+ * it is down or starting.
  */
 highWatermark: number | null,
 /**
