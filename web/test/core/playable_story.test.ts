@@ -189,13 +189,15 @@ describe('once the story is handed over', () => {
     expect(page.all('button.onward')).toEqual([]);
   });
 
-  it.each([LINES, 'slow b1 by=180ms where=wire; begin'])(
-    'playback stops while an acks=1 record is at risk: %s',
+  it.each([LINES, 'slow b1-b2 by=180ms where=wire; slow b1-b3 by=180ms where=wire; begin'])(
+    'playback stops while an acks=1 record is at risk, and Play goes on: %s',
     async (lines) => {
       const page = await open(lines);
       await send(page, '1');
       expect(page.shownRun.board.tally?.atRisk).toBe(1);
-      expect(page.shownRun.suggestion?.pauses).toBe(true);
+      await page.send({ kind: 'play', direction: 'forwards' });
+      await page.playToRest();
+      expect(page.shownRun.board.tally?.atRisk).toBe(0);
     },
   );
 });

@@ -21,6 +21,7 @@ import {
   SLOW_MOTION_MS_PER_MICRO,
   speedUpFactor,
 } from './free_play';
+import { countUpTo } from './grouping';
 import {
   EVENT_SPEEDS,
   IDLE_ROUND_MICROS,
@@ -333,12 +334,30 @@ export class Player {
     const { shownRun } = this.presenter;
     // Pause once, when a short-lived suggestion appears. If the user presses Play, playback runs past it.
     const isUrgentSuggestionNew = shownRun?.suggestion?.pauses && !lastFrame?.suggestion?.pauses;
-    if (playing === 'forwards' && this.pausesAtSuggestion && isUrgentSuggestionNew) {
+    const mayPause = playing === 'forwards' && this.pausesAtSuggestion;
+    if (mayPause && (isUrgentSuggestionNew || (lastFrame && this.#returnToRisk(lastFrame)))) {
       this.pausesAtSuggestion = false;
       this.pause();
     } else if (!isLast) this.#requestNextFrame(now);
     else if (playing === 'forwards' && shownRun !== null && this.#playsPastEnd) this.onEndReached();
     else this.pause();
+  }
+
+  /**
+   * In a story that is handed over, goes back to the acknowledgement of the reader's record if that has left it at risk.
+   * With the story's own network, the risk may be over within one frame, and too soon for any suggestion.
+   */
+  #returnToRisk(lastFrame: ShownRun): boolean {
+    const { shownRun, state } = this.presenter;
+    if (state.acksAtTakeOver === null || state.draft.acks !== '1' || !shownRun?.narration?.record) return false;
+    const { moments } = shownRun.timeline;
+    const passed = moments.slice(countUpTo(moments, lastFrame.position), countUpTo(moments, shownRun.position));
+    const acknowledgement = passed.find(({ kind }) => kind === 'acknowledged');
+    if (acknowledgement === undefined || isSendingSteadily(shownRun.board)) return false;
+    this.presenter.showAt(acknowledgement);
+    const isAtRisk = Boolean(this.presenter.shownRun?.board.tally?.atRisk);
+    if (!isAtRisk) this.presenter.showAt(shownRun);
+    return isAtRisk;
   }
 
   /** Steady sending skips nothing on the way to a failure anyway. */
