@@ -278,7 +278,7 @@ it('along the suggestions, the choice of acks, the arrow and the caption agree w
   const parts = ['records', 'traffic', 'partitions'].map((name) => followed.filter(({ step }) => step?.part === name));
   expect(parts.map((steps) => steps.at(-1)?.words)).toEqual([
     'repair both followers',
-    expect.stringMatching(/^start broker \d again$/),
+    'reconnect broker 1',
     'elect the preferred leader',
   ]);
   // No step is skipped or repeated, and only the change of cluster is not a step.

@@ -140,7 +140,7 @@ describe('the ISR', () => {
       'cut b1-b2; cut b1-b3; produce t c from=hasty; run 60s',
       ['2 outOfSyncTint', '3 outOfSyncTint', '1 shortOfReplicas', '2 mayLead', '3 mayLead'],
     ],
-    ['crash b1; run 1s', ['2 mayLead', '3 mayLead', '1 doubtful']],
+    ['crash b1; run 1s', ['1 doubtful']],
     ['crash b1; run 20s', ['2 leader']],
   ])('shows in the rows: %s', (lines, marks) => {
     expect(marksAfter(lines)).toEqual(marks);

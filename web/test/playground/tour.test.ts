@@ -20,8 +20,10 @@ async function pressTry(page: Page): Promise<void> {
 it('a first send plays to its result under one caption, without standing still', async () => {
   const page = await openFreePlay({ reducedMotion: false });
   await page.send({ kind: 'next' });
+  // Any act is shown for a moment before it plays.
+  let frames = 3;
+  playFor(frames * FRAME_MS);
   const headlines = new Set<string>();
-  let frames = 0;
   for (; !page.headline.includes('is safe'); frames++) {
     headlines.add(page.headline);
     const { time } = page.shownRun;

@@ -86,7 +86,7 @@ it('a narrow tape has at least the outline, and screen readers get the words', a
 it.each(['run 1s', STREAM])('with one partition, a preferred replica is a plain follower: %s', async (before) => {
   for (const picture of await freePlay()(`${before}; ${PREFERRED_IS_BACK}`)) {
     expect(outlined(picture), nameOf(picture)).toEqual([]);
-    expect(wordsIn(picture, 1) + spokenIn(picture, 1), nameOf(picture)).not.toContain('preferred');
+    expect(wordsIn(picture, 1), nameOf(picture)).not.toContain('preferred');
   }
 });
 

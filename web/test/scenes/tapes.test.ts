@@ -127,7 +127,7 @@ function wrongSums({ frame: { board }, shapes }: Picture, isReplicated: boolean)
 
 /** A partition whose writes the list of problems has as waiting is marked, and the board counts the marked. */
 function wrongStalls({ frame: { board }, shapes }: Picture): string[] {
-  const marked = partsOf(shapes, 'stalled').flatMap(({ key, paths }) => (paths ? `${key}` : []));
+  const marked = partsOf(shapes, 'stalled').map(({ key }) => `${key}`);
   const waits = board.problems?.filter(({ kind }) => kind === 'stalled' || kind === 'rejected') ?? [];
   const unmarked = waits.flatMap(({ partitions }) => partitions).filter((name) => !marked.includes(name));
   const miscounted = marked.length === (board.stalledCount ?? 0) ? [] : ['the count of stalled partitions is wrong'];

@@ -49,7 +49,7 @@ function usersChange({ timeline, position }: ShownRun) {
   return act?.byHand && act.moment?.kind === 'change' ? act : null;
 }
 
-/** Whether playback waits for a frame's caption: not for a healthy send, and under traffic only after a user's change. */
+/** Whether playback waits for a frame's caption: not for a healthy send, and under traffic only after a change. */
 export const isBeingRead = (frame: ShownRun): boolean =>
   frame.narration !== null &&
   frame.narration.whilePlaying === undefined &&

@@ -165,8 +165,8 @@ export class Actions extends ActPlayer {
   }
 
   /**
-   * An act is shown from the end of its lines. That would skip the very part to watch of a restart, and of a fix in which
-   * an earlier step makes a broker truncate.
+   * An act is shown from the end of its lines. That would skip the very part to watch of a restart, and of a fix in
+   * which an earlier step makes a broker truncate.
    */
   #returnToSkippedPart(actedAt: number): void {
     const { acts = [], moments = [] } = this.presenter.run?.timeline ?? {};

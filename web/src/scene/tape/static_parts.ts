@@ -56,8 +56,8 @@ export function waterShapes(placed: PlacedTape): Shape[] {
   const outOfSync = cells.filter(({ broker, isInIsr }) => !isInIsr && broker.state !== 'down');
   const tints = outOfSync.map(({ row }): Shape => ({ ...boxIn(row), part: 'out-of-sync', look: 'outOfSyncTint' }));
   const outlines = cells.flatMap(({ view, row, role, prospect }): Shape[] => {
-    // Dashes stand for a fault, so a prospect gets them only where there is no room for its words.
-    const look = outlineLook(view, underMinIsr) ?? (column.isNarrow && prospect?.isCandidate && 'mayLead');
+    // Dashes stand for a fault, so a prospect gets them only in a row that has no line for its words.
+    const look = outlineLook(view, underMinIsr) ?? (role.length === 0 && prospect?.isCandidate && 'mayLead');
     if (!look) return [];
     const outline: Shape = { ...boxIn(row), part: 'outline', look };
     // A former leader may not have heard of the election yet. It keeps its dashed outline, but not the star.
