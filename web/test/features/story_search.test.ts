@@ -33,6 +33,7 @@ it.each([
   ['dupl', 'response_lost_record_kept'],
   ['same message twice', 'response_lost_record_kept'],
   ['lost', 'acks_1_record_is_lost_when_its_leader_dies'],
+  ['lose record acks=all', 'a_rare_race_loses_a_record_with_acks_all'],
   ['Why are my messages missing?', 'acks_1_record_is_lost_when_its_leader_dies'],
   ['data loss', 'unclean_election_loses_committed_records'],
   ['restart', 'rolling_restart_with_no_headroom'],
