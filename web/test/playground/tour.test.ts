@@ -54,6 +54,12 @@ it('screen readers hear the caption at which playback pauses', async () => {
   expect(page.store.state.announcement).toContain('If broker 1 crashes now, the record is lost.');
 });
 
+it('screen readers hear the caption of another cluster', async () => {
+  const page = await openFreePlay();
+  await page.send({ kind: 'free-play', cluster: 1 });
+  expect(page.store.state.announcement).toContain('Three partitions');
+});
+
 it.each([
   [2, 'crash the leader now'],
   [9, 'send another record'],

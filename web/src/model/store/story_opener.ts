@@ -94,12 +94,14 @@ export class StoryOpener extends StorePart {
   }
 
   #show(run: AnyRun, story: StoryMetadata, at: string | null): void {
+    const isOtherFreePlay = run.timeline.isFreePlay && this.presenter.shownRun !== null;
     this.player.halt();
     this.resetState({ ...this.branches.begin(run, story), story });
     this.presenter.replan();
     const requested = (at === null ? null : parsePlace(run, at)) ?? this.#placeToTakeOver(run, story);
     this.presenter.set({ isOpenedAtSetup: requested === null && story.name === null && !run.timeline.isFreePlay });
     this.#showAt(run, requested ?? openingPlace(run, this.isFullPage), at);
+    if (isOtherFreePlay) this.presenter.announce();
     this.prefillDraft();
   }
 
