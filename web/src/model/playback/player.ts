@@ -344,7 +344,7 @@ export class Player {
   }
 
   /**
-   * In a story that is handed over, goes back to the acknowledgement of the reader's record if that has left it at risk.
+   * In a story that is handed over, goes back to the acknowledgement of the reader's record if that left it at risk.
    * With the story's own network, the risk may be over within one frame, and too soon for any suggestion.
    */
   #returnToRisk(lastFrame: ShownRun): boolean {
