@@ -178,6 +178,10 @@ fn role_details(replica: Replica<'_>, prospect: Option<Prospect>) -> Vec<Note> {
     // A broker that has not stopped cleanly drops out of the ELR when it returns.
     let ended = super::broker_by_id(board, view.broker).and_then(|broker| broker.ended);
     let mut notes = membership_notes(view, ended.is_some_and(|ended| ended != ProcessEnd::Stopped));
+    if prospect == Some(Prospect::CanLead) {
+        // The only quiet note is "in sync", which that prospect says itself.
+        notes.retain(|note| note.look != Look::Quiet);
+    }
     if view.adding {
         notes.push(Note::fault(label!("board.adding")));
     }
