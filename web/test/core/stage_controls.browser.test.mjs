@@ -178,12 +178,9 @@ test('the focus stays with a broker that is crashed from its menu', async () => 
   const { page } = await openPage(site, { ...desktop, driven: true });
   await page.goto(site.address);
   await waitForEngine(page);
-  await rowOf(page, 2).locator('[aria-haspopup]').press('Enter');
-  await page
-    .locator('.menu')
-    .getByRole('menuitem', { name: /^Crash/ })
-    .press('Enter');
-  await playFor(page, 500);
+  await rowOf(page, 2).locator('.st-others').press('Enter');
+  await page.locator('.menu').getByRole('button', { name: 'Crash (kill -9)' }).press('Enter');
+  await playUntil(page, page.getByRole('button', { name: /^Start.*broker 2/ }));
   assert.equal(await rowOf(page, 2).locator(':focus').count(), 1);
   await page.close();
 });
