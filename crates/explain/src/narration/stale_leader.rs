@@ -28,9 +28,10 @@ fn unaware_leader(situation: &Situation<'_>, id: TopicPartition) -> Option<Broke
     })
 }
 
-/// For an election: that the former leader hasn't heard of it.
+/// For an election: that the former leader hasn't heard of it. Beside a loss, the loss's cause says more.
 pub fn after_election(situation: &Situation<'_>, id: TopicPartition) -> Option<Statement> {
-    let (broker, name) = (unaware_leader(situation, id)?.0, situation.partition_name(id));
+    let broker = unaware_leader(situation, id).filter(|_| situation.lost.is_empty())?.0;
+    let name = situation.partition_name(id);
     Some(say!(Partition::StaleLeader, broker, partition = situation.name_if_needed(&name)))
 }
 
