@@ -11,7 +11,6 @@ const linkedFiles =
   readFileSync('docs/reference/kafka-gaps.md', 'utf8').match(/(?<=\]\(\.\.\/\.\.\/)[^)]+\.story/g) ?? [];
 
 test("each link in the list of Kafka's gaps opens its story, which can be played to its end", async () => {
-  test.slow();
   const { page, problems } = await openPage(site, laptop);
   await page.goto(`${site.siteAddress}manual/kafka-gaps/`);
   const links = await page
@@ -30,10 +29,8 @@ test("each link in the list of Kafka's gaps opens its story, which can be played
       await waitForEngine(page);
       assert.equal(await of(page, 'text'), readFileSync(file, 'utf8'), file);
     }
-    await page.waitForFunction(
-      (scrubber) => scrubber instanceof HTMLInputElement && Number(scrubber.value) >= Number(scrubber.max),
-      await page.locator('highwater-playground .scrubber').elementHandle(),
-    );
+    // These buttons take the place of *Next step* at the end.
+    await page.getByRole('button', { name: /^(Play on|Next story)/ }).waitFor();
     assert.deepEqual(await page.getByRole('alert').filter({ hasText: /\S/ }).allTextContents(), [], file);
   }
   assert.deepEqual(problems, []);

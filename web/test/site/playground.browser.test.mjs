@@ -99,7 +99,7 @@ test('a reload keeps the chosen cluster, even before the first action', async ()
   const { page } = await openPage(site, laptop);
   await page.goto(top);
   await waitForEngine(page);
-  await page.getByRole('radio', { name: '3 racks' }).click();
+  await page.getByRole('button', { name: '3 racks' }).click();
   await page.locator('[data-broker="6"]').waitFor();
   await page.reload();
   await page.locator('[data-broker="6"]').waitFor();
