@@ -6,10 +6,18 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { inflateRawSync } from 'node:zlib';
 import { afterAll, beforeAll, test } from 'vitest';
 import { Mutations } from '../engine/mutations.mjs';
 import { hostWithoutRestart, loadShare } from '../engine/share.mjs';
 import { emptyViewport, startEngine } from '../engine/shipped.mjs';
+
+/** A link's version, checksum and text. The compressed bytes differ between versions of zlib, and so of Node. */
+function unpacked(link) {
+  const [version, encoded] = link.split('.');
+  const bytes = Buffer.from(encoded, 'base64url');
+  return [version, bytes.subarray(0, 4).toString('hex'), inflateRawSync(bytes.subarray(4)).toString()];
+}
 
 const golden = JSON.parse(readFileSync('web/test/fixtures/golden_links.json', 'utf8'));
 let engine;
@@ -67,7 +75,7 @@ for (const { about, link, position, corrected, time, outcome, selected = null, o
         const inThisVersion = await share.writeLink({ ...opened.content, engine: engine.engineVersion() });
         assert.equal(await share.makeLink(store), inThisVersion);
       }
-      assert.equal(await share.writeLink(opened.content), link, 'it is written as it was');
+      assert.deepEqual(unpacked(await share.writeLink(opened.content)), unpacked(link), 'it is written as it was');
     } else {
       assert.notEqual(found.outcome, outcome);
       assert.match(trouble.words.title, /different result/);
