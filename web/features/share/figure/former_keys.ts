@@ -66,6 +66,10 @@ const SUCCESSORS: Record<string, string[]> = {
 export const actOf = (key: string) => key.replace(/ \S+$/, '');
 const nameOf = (sentence: Sentence) => (typeof sentence === 'string' ? '' : sentence.id.replace(/^\w+-/, ''));
 
+/** A repeated send has no mark any more for the moment before this one, when its record has left unacknowledged. */
+const markAfterDeparture = <Mark extends { key: string }>(oldKey: string, marks: readonly Mark[]) =>
+  oldKey.endsWith(' has-left') ? marks.find(({ key }) => key === `${actOf(oldKey)} acknowledged-and-left`) : undefined;
+
 /** The first of these marks that says what a mark with this key said. */
 function sayingTheSame(oldKey: string, marks: readonly NamedMark[], part: 'headline' | 'text') {
   const name = oldKey.slice(actOf(oldKey).length + 1).replace(/-\d+$/, '');
@@ -87,10 +91,12 @@ export function successors(oldKeys: readonly string[], typed: readonly string[],
     (old, free) => free.find(({ key }) => key === old && (has(`${old}-2`) || !oldKeys.includes(`${old}-2`))),
     (old, free) => sayingTheSame(old, free, 'headline'),
     (old, free) => sayingTheSame(old, free, 'text'),
-    (old, free) => (typed.includes(old) ? free.at(-1) : undefined),
+    (old, free) => (typed.includes(old) && !markAfterDeparture(old, marks) ? free.at(-1) : undefined),
   ];
   for (const rule of rules) {
-    for (const old of oldKeys.filter((key) => !found.has(key))) {
+    const left = oldKeys.filter((key) => !found.has(key));
+    // The last rule takes marks from the end, so it starts with the last key to keep their order.
+    for (const old of rule === rules.at(-1) ? left.toReversed() : left) {
       const taken = new Set(found.values());
       const mark = rule(
         old,
@@ -109,6 +115,12 @@ export function withMarkFor<Mark extends { key: string; id: string; position: nu
   run: { endOfAct(position: number): number; timeAt(position: number): number },
 ): readonly Mark[] {
   const ofAct = marks.filter((mark) => actOf(mark.key) === actOf(key));
+  const next = markAfterDeparture(key, marks);
+  if (next) {
+    const position = next.position - 1;
+    const added = { ...next, key, id: `${next.id}-at-${position}`, position, time: run.timeAt(position) };
+    return marks.toSpliced(marks.indexOf(next), 0, added);
+  }
   const before = ofAct.at(-2) ?? ofAct[0];
   if (!before) return marks;
   const index = marks.indexOf(before) + 1;
