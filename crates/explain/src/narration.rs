@@ -132,7 +132,7 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
     if let Some(station) = facts.iter_mut().find(|it| is_healthy && it.role == Role::Outcome)
         && let Some(under_way) = pace::under_way(situation, station)
     {
-        if is_hurried {
+        if is_hurried && !pace::precedes_early_acknowledgement(station) {
             *station = under_way;
         } else if is_only_news {
             while_playing = Some((vec![under_way.says.message], messages(&under_way.why)));

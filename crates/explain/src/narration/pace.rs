@@ -56,6 +56,11 @@ pub fn under_way(situation: &Situation<'_>, station: &Fact) -> Option<Fact> {
     )
 }
 
+/// Whether the station says that the leader won't wait for its followers. That is worth a step even in a repeated send.
+pub fn precedes_early_acknowledgement(station: &Fact) -> bool {
+    station.why.iter().any(|it| it.claim == Record::AnswersAtOnce.into())
+}
+
 /// The acks of an act that sends one record.
 fn single_send(act: &ExecutedLine) -> Option<Acks> {
     match &act.line.command {

@@ -66,10 +66,6 @@ const SUCCESSORS: Record<string, string[]> = {
 export const actOf = (key: string) => key.replace(/ \S+$/, '');
 const nameOf = (sentence: Sentence) => (typeof sentence === 'string' ? '' : sentence.id.replace(/^\w+-/, ''));
 
-/** A repeated send has no mark any more for the moment before this one, when its record has left unacknowledged. */
-const markAfterDeparture = <Mark extends { key: string }>(oldKey: string, marks: readonly Mark[]) =>
-  oldKey.endsWith(' has-left') ? marks.find(({ key }) => key === `${actOf(oldKey)} acknowledged-and-left`) : undefined;
-
 /** The first of these marks that says what a mark with this key said. */
 function sayingTheSame(oldKey: string, marks: readonly NamedMark[], part: 'headline' | 'text') {
   const name = oldKey.slice(actOf(oldKey).length + 1).replace(/-\d+$/, '');
@@ -84,27 +80,23 @@ function sayingTheSame(oldKey: string, marks: readonly NamedMark[], part: 'headl
 export function successors(oldKeys: readonly string[], typed: readonly string[], marks: readonly NamedMark[]) {
   const found = new Map<string, string>();
   const has = (key: string) => marks.some((mark) => mark.key === key);
-  const rules: ((old: string, free: NamedMark[]) => NamedMark | undefined)[] = [
-    // "Some time later" was the last mark of its act.
-    (old, free) => (old.endsWith(' later') ? free.at(-1) : undefined),
-    // If a numbered series has become shorter, its keys may name other moments now.
-    (old, free) => free.find(({ key }) => key === old && (has(`${old}-2`) || !oldKeys.includes(`${old}-2`))),
-    (old, free) => sayingTheSame(old, free, 'headline'),
-    (old, free) => sayingTheSame(old, free, 'text'),
-    (old, free) => (typed.includes(old) && !markAfterDeparture(old, marks) ? free.at(-1) : undefined),
-  ];
-  for (const rule of rules) {
-    const left = oldKeys.filter((key) => !found.has(key));
-    // The last rule takes marks from the end, so it starts with the last key to keep their order.
-    for (const old of rule === rules.at(-1) ? left.toReversed() : left) {
+  const assign = (keys: readonly string[], pick: (old: string, free: NamedMark[]) => NamedMark | undefined) => {
+    for (const old of keys.filter((key) => !found.has(key))) {
       const taken = new Set(found.values());
-      const mark = rule(
-        old,
-        marks.filter(({ key }) => actOf(key) === actOf(old) && !taken.has(key)),
-      );
+      const free = marks.filter(({ key }) => actOf(key) === actOf(old) && !taken.has(key));
+      const mark = pick(old, free);
       if (mark) found.set(old, mark.key);
     }
-  }
+  };
+  // "Some time later" was the last mark of its act.
+  assign(oldKeys, (old, free) => (old.endsWith(' later') ? free.at(-1) : undefined));
+  // If a numbered series has become shorter, its keys may name other moments now.
+  const keepsItsMoment = (old: string) => has(`${old}-2`) || !oldKeys.includes(`${old}-2`);
+  assign(oldKeys.filter(keepsItsMoment), (old, free) => free.find(({ key }) => key === old));
+  assign(oldKeys, (old, free) => sayingTheSame(old, free, 'headline'));
+  assign(oldKeys, (old, free) => sayingTheSame(old, free, 'text'));
+  // These take marks from the end, so starting with the last key keeps their order.
+  assign(oldKeys.filter((key) => typed.includes(key)).toReversed(), (_, free) => free.at(-1));
   return found;
 }
 
@@ -115,12 +107,6 @@ export function withMarkFor<Mark extends { key: string; id: string; position: nu
   run: { endOfAct(position: number): number; timeAt(position: number): number },
 ): readonly Mark[] {
   const ofAct = marks.filter((mark) => actOf(mark.key) === actOf(key));
-  const next = markAfterDeparture(key, marks);
-  if (next) {
-    const position = next.position - 1;
-    const added = { ...next, key, id: `${next.id}-at-${position}`, position, time: run.timeAt(position) };
-    return marks.toSpliced(marks.indexOf(next), 0, added);
-  }
   const before = ofAct.at(-2) ?? ofAct[0];
   if (!before) return marks;
   const index = marks.indexOf(before) + 1;
