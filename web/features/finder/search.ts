@@ -23,9 +23,9 @@ export function storySearch(words: Words, stories: readonly ListedStory[]): (que
     searchOptions: {
       boost: WEIGHTS,
       ...searchOptions(stories.map((story) => FIELDS.flatMap((field) => tokenize(story[field] ?? '')))),
-      // Stories named `without_…` switch off one of Kafka's rules and so do not show real Kafka, and those named
-      // `a_rare_…` are unlikely to explain anybody's problem. Both get 40 % of their score.
-      boostDocument: (name: string) => (/^(without|a_rare)_/.test(name) ? 0.4 : 1),
+      // Stories named `without_…` switch off one of Kafka's rules and so do not show real Kafka. They get 40 % of their
+      // score.
+      boostDocument: (name: string) => (name.startsWith('without_') ? 0.4 : 1),
     },
   });
   index.addAll(stories);
