@@ -7,6 +7,7 @@ import type { ActionRequest, Place, StoryError } from '../../../types/view';
 import { type EngineHost, isStoryError } from '../../engine/engine';
 import { failedLineNotice, sendingUnchanged } from '../../text/problem';
 import { isLive } from '../playback/free_play';
+import { countUpTo } from '../playback/grouping';
 import { PAUSED } from '../playback/player';
 import { offeredWaitEnd } from '../playback/waits';
 import { isSameStory, metadataOfChangedStory, type StoryMetadata } from '../run/branch';
@@ -171,9 +172,9 @@ export class Actions extends ActPlayer {
   #returnToSkippedPart(actedAt: number): void {
     const { acts = [], moments = [] } = this.presenter.run?.timeline ?? {};
     const steps = acts.filter(({ position }) => position > actedAt);
-    const truncatesBeforeNext = ({ position }: Place, next?: Place) =>
-      next && moments.some((it) => it.kind === 'truncated' && position < it.position && it.position < next.position);
-    const skipped = steps.find((step, index) => step.command === 'roll' || truncatesBeforeNext(step, steps[index + 1]));
+    const truncation = moments.slice(countUpTo(moments, actedAt)).find(({ kind }) => kind === 'truncated');
+    const isTruncatedBefore = (next?: Place) => next && truncation && truncation.position < next.position;
+    const skipped = steps.find((step, index) => step.command === 'roll' || isTruncatedBefore(steps[index + 1]));
     if (skipped) this.showAct({ position: skipped.position, time: skipped.time });
   }
 
