@@ -2,6 +2,7 @@
 // the engine's list of commands. Common ones come first, and the others are collapsed. An entry with arguments opens a
 // form. The menu's target is what was clicked. Each section has a subject, the thing that its commands act on.
 
+import { ref } from 'lit/directives/ref.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Control, MenuEntry, MenuSection } from '../../types/view';
 import type { ConfigOwner, Intent, Send } from '../model/store/intent';
@@ -51,8 +52,10 @@ export function menuDialog(state: State, send: Send): TemplateResult {
     place(dialog, open);
     dialog.querySelector<HTMLElement>('.entry, .primary')?.focus();
   };
+  // Closing gives the focus back to the opener. That has to happen before the stage is drawn, which may remove it.
+  const closeAtOnce = ref((dialog) => open === null && (dialog as HTMLDialogElement | undefined)?.close());
   const closeIfOnBackdrop = (event: Event) => event.target === event.currentTarget && close();
-  return html`<dialog class="menu" aria-labelledby="menu-title"
+  return html`<dialog class="menu" aria-labelledby="menu-title" ${closeAtOnce}
     ${whenChanged([JSON.stringify([open?.target, open?.formKey])], onNewContent)}
     @cancel=${onCancel} @close=${close} @toggle=${onToggle} @keydown=${moveAmongEntries} @click=${closeIfOnBackdrop}>
     ${open === null || !run?.menu ? nothing : menuContent(state, run, open, run.menu, send)}
