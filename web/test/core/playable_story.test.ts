@@ -195,6 +195,8 @@ describe('once the story is handed over', () => {
       const page = await open(lines);
       await send(page, '1');
       expect(page.shownRun.board.tally?.atRisk).toBe(1);
+      expect(page.headline).toMatch(/^Record A is (being replicated|acknowledged)/);
+      expect(page.store.state.playing).toBeNull();
       await page.send({ kind: 'play', direction: 'forwards' });
       await page.playToRest();
       expect(page.shownRun.board.tally?.atRisk).toBe(0);

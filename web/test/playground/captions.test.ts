@@ -42,15 +42,15 @@ const countOf = (step: string) =>
 describe('free play', () => {
   it('keeps each caption of a send that is held up until it can be read', async () => {
     const page = await openFreePlay({ reducedMotion: false });
-    await page.send({ kind: 'act', line: 'crash b2 b3\nrun 15s' });
+    await page.send({ kind: 'act', line: 'crash b3' });
     await sendRecord(page);
     const shownMs = new Map<string, number>();
-    for (; !page.headline.startsWith('The write was rejected'); playFor(100)) {
+    for (; !page.headline.startsWith('Record D is safe.'); playFor(100)) {
       const caption = page.text('.caption-words');
       shownMs.set(caption, (shownMs.get(caption) ?? 0) + 100);
-      expect(shownMs.get(caption), caption).toBeLessThan(8000);
+      expect(shownMs.get(caption), caption).toBeLessThan(15_000);
     }
-    expect(shownMs.size).toBeGreaterThan(0);
+    expect(shownMs.size).toBe(3);
     // Five words a second is quick reading.
     for (const [caption, ms] of shownMs) expect(ms, caption).toBeGreaterThan(200 * caption.split(/\s+/).length);
   });

@@ -20,10 +20,10 @@ async function pressTry(page: Page): Promise<void> {
 it('a first send plays to its result under one caption, without standing still', async () => {
   const page = await openFreePlay({ reducedMotion: false });
   await page.send({ kind: 'next' });
+  const headlines = new Set([page.headline]);
   // Any act is shown for a moment before it plays.
   let frames = 3;
   playFor(frames * FRAME_MS);
-  const headlines = new Set<string>();
   for (; !page.headline.includes('is safe'); frames++) {
     headlines.add(page.headline);
     const { time } = page.shownRun;

@@ -251,7 +251,8 @@ fn the_caption_of_a_loss_on_a_tape_names_its_cause_and_no_record() {
         .acts("slow b1-b2 by=1s where=wire\nslow b1-b3 by=1s where=wire\nrun 1s\ncrash b1", 15);
     let text = "are lost. The producer reported success (acks=1) and will never find out. | Broker 1 crashed before the new \
                 leader, broker 2, had replicated them. Broker 2 is now the leader, in epoch 1.";
-    assert!(user.captions.iter().any(|it| it.ends_with(text)), "{:#?}", user.captions);
+    let [_crash, election, _truncation] = &user.captions[..] else { panic!("{:#?}", user.captions) };
+    assert!(election.ends_with(text), "{election}");
     let said = [user.changes(), user.captions].concat().concat();
     assert!(!said.split("ecord ").any(|rest| rest.chars().nth(1).is_some_and(|it| it.is_ascii_digit())), "{said}");
 }
