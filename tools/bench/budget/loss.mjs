@@ -14,14 +14,14 @@ const VERDICT = '.check-verdict h3:not([data-tone=busy])';
  * @type {[string, string, string, string][]}
  */
 const PRESSES = [
-  ['min.insync.replicas', '2', 'the recommended settings', 'Keep'],
+  ['min.insync.replicas', '2', 'the recommended settings', 'No problem'],
   ['Unclean leader election', 'true', 'min ISR 2, unclean election', 'Change one'],
   ['acks', '1', 'acks=1, unclean election', 'Change 2'],
   ['Unclean leader election', 'false', 'acks=1, min ISR 2', 'Change one'],
-  ['acks', 'all', 'the recommended settings again', 'Keep'],
+  ['acks', 'all', 'the recommended settings again', 'No problem'],
   ['min.insync.replicas', '3', 'min ISR 3', 'Change one'],
   ['Replication factor', '2', 'two replicas', 'Change 2'],
-  ['Replication factor', '4', 'four replicas', 'Keep'],
+  ['Replication factor', '4', 'four replicas', 'No problem'],
 ];
 
 /** Another build may give other answers, so only its loading counts. @param {import('../../budget.mjs').Build} build */
