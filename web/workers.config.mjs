@@ -23,7 +23,11 @@ export default defineConfig({
       formats: ['es'],
       fileName: (_, name) => `highwater-playground.${name}_worker.js`,
     },
-    rolldownOptions: { output: { chunkFileNames: 'highwater-playground.[name].js', minify: true } },
+    rolldownOptions: {
+      // Compressing the modules takes most of the time, as expected.
+      checks: { bundlerTimings: false },
+      output: { chunkFileNames: 'highwater-playground.[name].js', minify: true },
+    },
   },
   worker: { plugins: () => [noAddressInGlue()] },
   plugins: [noAddressInGlue(), modulesBesideTheScripts(), buildIdOfPlayground()],
