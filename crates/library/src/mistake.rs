@@ -33,7 +33,11 @@ impl From<Mistake> for JsValue {
     fn from(mistake: Mistake) -> Self {
         let error = Error::new(&mistake.to_string());
         if let Mistake::InStory(found) = mistake {
-            let set = |name: &str, value: JsValue| Reflect::set(&error, &name.into(), &value).unwrap_throw();
+            let set = |name: &str, value: JsValue| {
+                // WebKit gives every error its own `line` and `column`, which would stay non-enumerable if only assigned.
+                Reflect::delete_property(&error, &name.into()).unwrap_throw();
+                Reflect::set(&error, &name.into(), &value).unwrap_throw()
+            };
             set("code", found.code.id().into());
             set("line", found.line.into());
             set("column", found.column.into());
