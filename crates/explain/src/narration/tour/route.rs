@@ -172,7 +172,7 @@ pub const RACKS: &[Step] = &[
 ];
 
 /// The part on partitions has no lesson on acks. These steps show the loss to a user whose own crash has missed it.
-pub const AFTER_A_HARMLESS_CRASH: &[Step] = &[LOSE_RECORDS, ACKNOWLEDGE_EARLY];
+pub const AFTER_A_HARMLESS_CRASH: &[Step] = &[LOSE_RECORDS, ACKNOWLEDGE_EARLY, LOSE_THE_RECORD];
 
 /// With acks=1, a record is acknowledged before any fetch has asked for it.
 const ACKNOWLEDGE_EARLY: Step = Step {

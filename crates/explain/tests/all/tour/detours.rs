@@ -10,6 +10,8 @@ use crate::narration::menus::Dice;
 use crate::narration::random_acts::seeds_or;
 
 const MOVES_PER_SEED: usize = 18;
+/// With three partitions, this visitor loses an acks=0 record that no broker has appended.
+const ONCE_FAILED: u64 = 55;
 
 fn leaves_run(suggestion: &Suggestion) -> bool {
     matches!(suggestion.action, Action::Cluster { .. } | Action::Essay | Action::Stories)
@@ -87,7 +89,7 @@ fn repair(visitor: &mut Visitor) {
 #[test]
 fn after_any_detour_the_suggestions_lead_to_the_end_without_a_loop() {
     let mut steps = 0;
-    for seed in seeds_or(8) {
+    for seed in seeds_or(8).chain([ONCE_FAILED]) {
         println!("seed {seed}");
         let (dice, visitor) = (&mut Dice::new(seed), &mut Visitor::of(CLUSTERS[usize::from(seed % 4 == 3)]));
         wander(visitor, dice);
