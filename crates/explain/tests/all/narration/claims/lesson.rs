@@ -100,8 +100,13 @@ impl Checker<'_> {
                 let all = self.piling_up();
                 let is_alone = |id: &TopicPartition| {
                     let (leader, replica) = self.cluster().acting_leader(*id).unwrap();
+                    // A former leader's log may be longer, but with other records.
+                    let newest_at = |broker| {
+                        let batch = self.cluster().log(broker, *id)?.batch_at(Offset(replica.log_end_offset.0 - 1))?;
+                        Some(batch.records[0].id)
+                    };
                     let mut others = self.cluster().logs(*id).into_iter().filter(|(broker, _)| *broker != leader);
-                    others.all(|(_, log)| log.log_end_offset() < replica.log_end_offset)
+                    others.all(|(broker, _)| newest_at(broker) != newest_at(leader))
                         && broker_of(message).is_none_or(|it| it == leader)
                 };
                 word(message, "acks")? == sending?.acks
