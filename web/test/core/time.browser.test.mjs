@@ -129,8 +129,7 @@ test('on a phone the lanes open over the rail, and a tap on the rail goes there'
   await withPage(site, phone, async (page) => {
     assert.ok(!(await page.locator('.lane.leader').isVisible()));
     const rail = await page.locator('.rail').boundingBox();
-    const line = await page.locator('.rail-played').boundingBox();
-    await page.touchscreen.tap(rail.x + rail.width * 0.75, line.y + line.height / 2);
+    await page.touchscreen.tap(rail.x + rail.width * 0.75, rail.y + rail.height / 2);
     await control(page, 'Inspect').tap();
     await control(page, 'Lanes').tap();
     assert.ok((await seconds(page)) > 0.01);
