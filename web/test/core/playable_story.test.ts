@@ -189,17 +189,20 @@ describe('once the story is handed over', () => {
     expect(page.all('button.onward')).toEqual([]);
   });
 
-  it.each([LINES, 'slow b1-b2 by=180ms where=wire; slow b1-b3 by=180ms where=wire; begin'])(
-    'playback stops while an acks=1 record is at risk, and Play goes on: %s',
-    async (lines) => {
-      const page = await open(lines);
-      await send(page, '1');
-      expect(page.shownRun.board.tally?.atRisk).toBe(1);
-      expect(page.headline).toMatch(/^Record A is (being replicated|acknowledged)/);
-      expect(page.store.state.playing).toBeNull();
-      await page.send({ kind: 'play', direction: 'forwards' });
-      await page.playToRest();
-      expect(page.shownRun.board.tally?.atRisk).toBe(0);
-    },
-  );
+  it.each([
+    [LINES, "Record A is being replicated, but isn't committed yet."],
+    [
+      'slow b1-b2 by=180ms where=wire; slow b1-b3 by=180ms where=wire; begin',
+      'Record A is acknowledged, and already on its way to brokers 2 and 3.',
+    ],
+  ])('playback stops while an acks=1 record is at risk, and Play goes on: %s', async (lines, headline) => {
+    const page = await open(lines);
+    await send(page, '1');
+    expect(page.shownRun.board.tally?.atRisk).toBe(1);
+    expect(page.headline).toBe(headline);
+    expect(page.store.state.playing).toBeNull();
+    await page.send({ kind: 'play', direction: 'forwards' });
+    await page.playToRest();
+    expect(page.shownRun.board.tally?.atRisk).toBe(0);
+  });
 });

@@ -40,17 +40,21 @@ const countOf = (step: string) =>
   new RegExp(`^Part 1, step ${FIRST_STEPS.findIndex(([words]) => words === step) + 1}/\\d+$`);
 
 describe('free play', () => {
-  it('keeps each caption of a send that is held up until it can be read', async () => {
+  it.each([
+    { line: 'crash b2 b3\nrun 15s', result: 'The write was rejected', count: 1, maxMs: 8000 },
+    // One of these captions stays while broker 3's session of 9 s runs out.
+    { line: 'crash b3', result: 'Record D is safe.', count: 3, maxMs: 15_000 },
+  ])('keeps each caption of a send that is held up until it can be read: $result', async (send) => {
     const page = await openFreePlay({ reducedMotion: false });
-    await page.send({ kind: 'act', line: 'crash b3' });
+    await page.send({ kind: 'act', line: send.line });
     await sendRecord(page);
     const shownMs = new Map<string, number>();
-    for (; !page.headline.startsWith('Record D is safe.'); playFor(100)) {
+    for (; !page.headline.startsWith(send.result); playFor(100)) {
       const caption = page.text('.caption-words');
       shownMs.set(caption, (shownMs.get(caption) ?? 0) + 100);
-      expect(shownMs.get(caption), caption).toBeLessThan(15_000);
+      expect(shownMs.get(caption), caption).toBeLessThan(send.maxMs);
     }
-    expect(shownMs.size).toBe(3);
+    expect(shownMs.size).toBe(send.count);
     // Five words a second is quick reading.
     for (const [caption, ms] of shownMs) expect(ms, caption).toBeGreaterThan(200 * caption.split(/\s+/).length);
   });
