@@ -1,4 +1,4 @@
-// The tour as it plays: how a healthy send moves, what screen readers hear, and links from the tour of 0.9.0.
+// The tour as it plays: how a healthy send moves, what screen readers hear, and links from the tours of releases.
 
 import { expect, it } from 'vitest';
 // @ts-expect-error: a script without types.
@@ -61,16 +61,22 @@ it('screen readers hear the caption of another cluster', async () => {
 });
 
 it.each([
-  [2, 'crash the leader now'],
-  [9, 'send another record'],
-  [13, 'isolate the leader'],
-  [14, 'start broker 1 again'],
-  [15, 'three partitions'],
-  [17, 'start broker 1 again'],
-])('after press %i of the tour of 0.9.0, a link goes on with "%s"', async (press, next) => {
+  ['0.9.0', 2, 'crash the leader now'],
+  ['0.9.0', 9, 'send another record'],
+  ['0.9.0', 13, 'isolate the leader'],
+  ['0.9.0', 14, 'start broker 1 again'],
+  ['0.9.0', 15, 'three partitions'],
+  ['0.9.0', 17, 'start broker 1 again'],
+  ['0.10.0', 2, 'crash the leader now'],
+  ['0.10.0', 6, 'start broker 2 again'],
+  ['0.10.0', 13, 'isolate the leader'],
+  ['0.10.0', 14, 'reconnect broker 1'],
+  ['0.10.0', 16, 'crash broker 1'],
+  ['0.10.0', 18, 'elect the preferred leader'],
+])('in the tour of %s, a link from after press %i goes on with "%s"', async (release, press, next) => {
   const links: { name: string; link: string }[] = readReleasedLinks();
   const page = new Page();
-  await page.openLink(links.find(({ name }) => name === `0.9.0_tour/tour/${press}`)?.link ?? '');
+  await page.openLink(links.find(({ name }) => name === `${release}_tour/tour/${press}`)?.link ?? '');
   await untilSuggestion(page);
   expect(suggested(page)).toBe(next);
 });
