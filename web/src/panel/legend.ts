@@ -28,7 +28,7 @@ const TAPE_SAMPLES: Record<keyof ReturnType<typeof legendLabels>['tapes'], unkno
   waiting: drawing(marks('waitingMark', 2, 13, 24)),
   atRisk: drawing(marks('atRiskMark', 2, 13, 24)),
   lost: drawing(marks('lostMark', 2, 13, 24)),
-  line: drawing(['water', 'M0 0H17V34H0Z'], marks('safeMark', 5), ['fetchWire', 'M17 0V34'], marks('waitingMark', 21)),
+  line: drawing(['water', 'M0 0H17V34H0Z'], marks('safeMark', 5), ['disc', 'M16 0h2v34h-2Z'], marks('waitingMark', 21)),
   behind: drawing(['break', 'M2 2l3 5l-3 5l3 5l-3 5l3 5l-3 5'], marks('dormantMark', 13, 24)),
   countdown: tag('countdown', '7 s'),
   told: drawing(marks('safeMark', 2), marks('atRiskMark', 13), marks('waitingMark', 24)),

@@ -53,7 +53,7 @@ export const linkSymbol = (state: LinkState, centre: Point, em: number) => strok
 
 /** A message without records is a disc, perhaps with a sign on it. `glyphOf` in message.ts chooses which. */
 const GLYPHS = {
-  request: { radius: 8, look: 'faint', sign: [[-1.5, -3.5, 2, 0, -1.5, 3.5]] },
+  request: { radius: 8, look: 'requestDisc', sign: [[-1.5, -3.5, 2, 0, -1.5, 3.5]] },
   done: { radius: 10, look: 'disc', sign: [[-4.5, 0, -1.5, 3.5, 4.5, -3.5]] },
   error: { radius: 10, look: 'errorDisc', sign: CROSS },
   news: { radius: 6, look: 'disc', sign: [] },

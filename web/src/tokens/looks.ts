@@ -1,5 +1,5 @@
 // How the shapes of the stage look. The page turns these tables into CSS, and an exported picture into SVG attributes.
-// Blue is data, amber a fault or a record at risk, and red a loss or a rejection.
+// Blue is data, grey a connection or a request, amber a fault or a record at risk, and red a loss or a rejection.
 
 /**
  * A colour is the name of a token, such as `ink`, or a mix such as `accent 14% card`. `data` is the colour of a
@@ -20,6 +20,9 @@ export interface Look {
 const record = { strokeWidth: 2, bold: true };
 /** Brighter than the amber of text, and still follows a host page's `--hw-warning`. */
 const AT_RISK = 'warning 30% amber';
+
+/** Lanes and requests are not data. They are neutral, and have at least 3:1 against a card. */
+const LANE = 'wire 65% ink';
 
 export const boxLooks = {
   quiet: { colour: 'quiet' },
@@ -71,9 +74,9 @@ export const boxLooks = {
   lostFold: { fill: 'error 14% card', stroke: 'error', colour: 'error' },
   divergingFold: { fill: 'card', stroke: 'warning', dashed: true, colour: 'warning' },
   hole: { strokeWidth: 2, stroke: 'warning', dashed: true, colour: 'warning', bold: true },
-  slot: { stroke: 'wire', strokeWidth: 1.5, dashed: true, colour: 'accent' },
+  slot: { stroke: 'wire', strokeWidth: 1.5, dashed: true, colour: 'quiet' },
   litSlot: { stroke: 'ink', strokeWidth: 1.5, dashed: true, colour: 'ink' },
-  request: { fill: 'accent 14% card', stroke: 'accent', colour: 'ink' },
+  request: { fill: 'wire 14% card', stroke: LANE, strokeWidth: 1.5, colour: 'ink' },
   stressed: { fill: 'ink', colour: 'paper', bold: true },
   band: { fill: 'card', stroke: 'wire', colour: 'ink' },
   otherBand: { fill: 'ink', colour: 'paper' },
@@ -112,21 +115,22 @@ export const boxLooks = {
 export const pathLooks = {
   wire: { stroke: 'wire', strokeWidth: 1.5 },
   restingWire: { stroke: 'wire', strokeWidth: 1.5, dashed: true },
-  fetchWire: { stroke: 'accent', strokeWidth: 2.5 },
-  restingFetchWire: { stroke: 'accent', strokeWidth: 2.5, dashed: true },
-  tapeFetchWire: { stroke: 'accent', strokeWidth: 1.8 },
-  thinFetchWire: { stroke: 'accent', strokeWidth: 1.3 },
-  litWire: { stroke: 'ink', strokeWidth: 3 },
+  fetchWire: { stroke: LANE, strokeWidth: 2 },
+  restingFetchWire: { stroke: LANE, strokeWidth: 2, dashed: true },
+  tapeFetchWire: { stroke: LANE, strokeWidth: 1.8 },
+  thinFetchWire: { stroke: LANE, strokeWidth: 1.3 },
+  litWire: { stroke: 'ink', strokeWidth: 2.5 },
   faultyWire: { stroke: 'warning', strokeWidth: 2, dashed: true },
   faultStroke: { stroke: 'warning', strokeWidth: 2 },
   faultDisc: { fill: 'card', stroke: 'warning', strokeWidth: 2 },
-  trail: { stroke: 'accent', strokeWidth: 1.5, dashed: true },
+  trail: { stroke: LANE, strokeWidth: 1.5, dashed: true },
   /** Widens the target of a thin line. */
   target: { stroke: 'transparent', strokeWidth: 16 },
   solid: { fill: 'ink' },
   faint: { fill: 'quiet' },
   hollow: { fill: 'card', stroke: 'quiet', strokeWidth: 1.5 },
   packet: { fill: 'card', stroke: 'accent', strokeWidth: 1.2 },
+  requestDisc: { fill: LANE },
   disc: { fill: 'accent' },
   errorDisc: { fill: 'error' },
   onDisc: { stroke: 'paper', strokeWidth: 2 },
