@@ -6,7 +6,7 @@
 import { describe, expect, it } from 'vitest';
 import { measureForExport as measure } from '../../features/share/picture/stage';
 import type { Frame } from '../../src/scene/frame';
-import { inflate, middle, overlaps, right } from '../../src/scene/geometry';
+import { inflate, overlaps } from '../../src/scene/geometry';
 import { positionAt, routeProgress } from '../../src/scene/message';
 import { nearestInDirection } from '../../src/scene/navigate';
 import type { StageScene } from '../../src/scene/parts/composer';
@@ -188,15 +188,6 @@ describe('messages', () => {
 });
 
 describe('fetch arrows', () => {
-  it('rise straight to the offset that they ask for, and pass other rows beside the logs', () => {
-    const { arrows, shapes } = sceneOf(played(UNCOPIED));
-    const [near, far] = arrows.map(({ line }) => line.points.map(({ x }) => x));
-    const records = partsOf(shapes, 'record');
-    const asked = records.find(({ interaction }) => interaction?.tooltip?.startsWith('Offset 0,'));
-    expect(new Set(near)).toEqual(new Set([asked && middle(asked.rect).x]));
-    expect(Math.max(...(far ?? []))).toBeGreaterThan(Math.max(...records.map(({ rect }) => right(rect))));
-  });
-
   it('leave out a parked fetch that its follower has abandoned', () => {
     const parked = boards.start.parked.map((request) =>
       request.from === 'b2'

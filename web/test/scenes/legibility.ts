@@ -17,7 +17,7 @@ interface Ink extends Painted {
   rect: Rect;
 }
 
-interface Segment {
+export interface Segment {
   from: Point;
   to: Point;
   bounds: Rect;
@@ -108,7 +108,7 @@ function crossings(inks: readonly Ink[], shapes: readonly Shape[]): string[] {
 }
 
 /** The straight pieces of a line that `svgPath` wrote. Symbols, which use other commands, have none. */
-function segmentsOf({ d, look }: Path, origin: Point): Segment[] {
+export function segmentsOf({ d, look }: Path, origin: Point): Segment[] {
   const { fill, stroke }: Look = pathLooks[look];
   if (fill !== undefined || stroke === 'transparent' || !/^[ML\d .-]+$/.test(d)) return [];
   return d.split('M').flatMap((stroke) => {
@@ -129,7 +129,7 @@ function segmentsOf({ d, look }: Path, origin: Point): Segment[] {
 }
 
 /** Clips the segment to the rectangle along each axis, and tells whether a part remains. */
-function crosses({ from, to, bounds }: Segment, rect: Rect): boolean {
+export function crosses({ from, to, bounds }: Segment, rect: Rect): boolean {
   if (!overlaps(bounds, rect)) return false;
   let enter = 0;
   let leave = 1;

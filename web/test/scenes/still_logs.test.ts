@@ -2,10 +2,9 @@
 // loss that is over.
 
 import { expect, it } from 'vitest';
-import { bottom, inflate, overlaps, type Rect, rectAround, right } from '../../src/scene/geometry';
+import { bottom, type Rect, right } from '../../src/scene/geometry';
 import { notesOf } from '../../src/scene/parts/notes';
 import type { Shape } from '../../src/scene/shape';
-import { cellRect } from '../../src/scene/stage/grid';
 import { panelTexts } from '../../src/scene/stage/panel_texts';
 import { seeded } from '../engine/random.mjs';
 import { partsOf, textOf } from '../fixtures/shapes';
@@ -148,22 +147,6 @@ it('three logs have equal columns with their arrows, and on a phone they say who
     const preferred = phone.frame.board.partitions[0]?.leader === 1 ? 0 : 1;
     const counts = ['★ leader', 'follower', 'preferred'].map((role) => roles.filter((it) => it.endsWith(role)).length);
     expect(counts).toEqual([3, 6 - preferred, preferred]);
-  }
-});
-
-/** The followers' fetches are held, so broker 1 alone has these records. */
-const appended = (count: number) =>
-  `hold b1-b2; hold b1-b3; ${'produce orders value=v from=producer-acks-1; run 400ms; '.repeat(count)}run 1ms`;
-
-it.each([1, 2, 3])("each follower's arrow ends at the offset that it asks for, %i behind", async (count) => {
-  for (const picture of await freePlay()(appended(count))) {
-    const { arrows } = picture.scene;
-    expect(arrows.map(({ offset }) => offset)).toEqual([3, 3]);
-    for (const { leader, offset, line } of arrows) {
-      const tip = line.points.at(-1) ?? expect.unreachable();
-      expect(overlaps(inflate(cellRect(leader, offset), 4), rectAround(tip, 0.1, 0.1)), nameOf(picture)).toBe(true);
-    }
-    expect(illegibleParts(picture), nameOf(picture)).toEqual([]);
   }
 });
 

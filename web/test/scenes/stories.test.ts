@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { subjectsOf } from '../fixtures/caption_subjects.mjs';
 import { storyNames } from '../fixtures/story_names';
 import { misplacedRoom } from './importance';
+import { tangledLanes } from './lanes';
 import { illegibleParts } from './legibility';
 import { languages, nameOf, newStore, type Picture, picturesOf, shownRunOf, untilComputed } from './picture';
 import { missingSubjects } from './subjects';
@@ -37,7 +38,12 @@ it.each(storyNames)(
       const pictures = picturesOf(store, { hasAnswer: shownRunOf(store).nextAction === 'story' });
       const looks = pictures.filter(({ frame }) => frame.words.code === 'en').map(looksOf);
       for (const [i, picture] of pictures.entries()) {
-        const found = [...illegibleParts(picture), ...missingSubjects(picture, subjects), ...misplacedRoom(picture)];
+        const found = [
+          ...illegibleParts(picture),
+          ...missingSubjects(picture, subjects),
+          ...misplacedRoom(picture),
+          ...tangledLanes(picture),
+        ];
         if (/\bthe bar\b/i.test(`${text}`) && !JSON.stringify(picture.shapes).includes('"part":"bar"'))
           found.push('the bar that the caption mentions is missing');
         if (i < looksBefore.length && looks[i] === looksBefore[i]) found.push('the same picture as before');

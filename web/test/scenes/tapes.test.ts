@@ -14,6 +14,7 @@ import { runFrame } from '../fixtures/animation_frames';
 import { textOf } from '../fixtures/shapes';
 import { type BusyCluster, randomBusyCluster, startingClusters } from './busy_cluster';
 import { freePlay } from './free_play';
+import { tangledLanes } from './lanes';
 import { illegibleParts } from './legibility';
 import { nameOf, newStore, type Picture, picturesOf, picturesOn, type Screen, shownRunOf } from './picture';
 import screens from './screens.json';
@@ -201,6 +202,7 @@ function watch({ story, fault, secondFault, isReplicated, name }: BusyCluster, r
           ...wrongEnclosures(picture),
           ...wrongController(picture),
           ...wrongArrows(picture),
+          ...tangledLanes(picture),
           ...wrongSigns(picture),
           ...wrongPrices(picture, ledger),
         ]);

@@ -221,6 +221,8 @@ export interface Grid extends Column {
   band: 'epochs' | 'disks' | null;
   /** The middle of the trunk, which is the corridor where messages pass rows. Null if the column is too narrow. */
   trunkX: number | null;
+  /** It is wider than other corridors if the column has the room, so that messages can pass in their lanes. */
+  trunkWidth: number;
   /** The notes stand right of the trunk. Otherwise they are above and below the cells, where no line may cross them. */
   hasNotesBeside: boolean;
   /** The left edge of an offset's column, or of the fold that it is in. */

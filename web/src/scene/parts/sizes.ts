@@ -45,8 +45,11 @@ export const CARD_GAP = 0.6;
 export const HEADING_LINE = 1.55;
 export const DIVIDER_HEIGHT = 2.2;
 
-/** Text is larger than the user's font size only on a stage that exceeds this size. */
-const USUAL_STAGE = { width: 79, height: 30 };
+/**
+ * Text is larger than the user's font size only on a stage that exceeds this size. Free play's three logs need
+ * more width, for three records each.
+ */
+const USUAL_STAGE = { width: 79, ofThreeLogs: 84, height: 30 };
 /** A stage with more records, replicas or cards than this is crowded. Beyond `fontPx`, its text grows more slowly. */
 const MUCH = { records: 8, replicas: 9, cards: 4, fontPx: 16, growth: 0.3 };
 
@@ -64,7 +67,8 @@ function hasMuchToShow({ frame, partitions, brokers, cards }: StagePlan): boolea
 
 /** In px: the user's font size, or a larger one on a large stage. */
 export function largestFontSize({ width, height, fontSize }: Omit<StageSize, 'measure'>, plan: StagePlan): number {
-  const magnified = Math.min(width / USUAL_STAGE.width, height / USUAL_STAGE.height);
+  const hasThreeLogs = !modeOf(plan.frame).isSizedForRun && plan.partitions.length === 3;
+  const magnified = Math.min(width / USUAL_STAGE[hasThreeLogs ? 'ofThreeLogs' : 'width'], height / USUAL_STAGE.height);
   const excess = hasMuchToShow(plan) ? Math.max(0, magnified - MUCH.fontPx) : 0;
   const largest = Math.max(fontSize, magnified - (1 - MUCH.growth) * excess);
   return Math.max(MIN_FONT_SIZE, Math.floor(Math.min(largest, width / MIN_WIDTH.narrow)));

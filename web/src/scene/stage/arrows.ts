@@ -1,11 +1,12 @@
-// Each follower has an empty slot for its next record, and from there an arrow to its leader. The arrow stays while
-// the fetch travels, waits and returns, so a still picture shows who fetches from whom.
+// Each follower has an empty slot for its next record, and from there an arrow along its lane to its leader. The arrow
+// stays while the fetch travels, waits and returns, so a still picture shows who fetches from whom.
 
 import { stageLabels } from '../../text/labels/stage';
-import { bottom, middle, overlaps, type Point, type Rect, rectAround, right } from '../geometry';
+import { middle, overlaps, type Point, type Rect, rectAround, right } from '../geometry';
 import { describeParked, fetchFault } from '../message';
 import { modeOf } from '../mode';
 import { arrowPaths, connectionInteraction, connectionName, RADIUS } from '../parts/arrow_paths';
+import { LANE_HEAD, laneOffset } from '../parts/lanes';
 import type { Arrow, Panel, PlacedStage } from '../parts/plan';
 import type { Sprite } from '../parts/sprites';
 import { isCaptionAbout, isLayerDrawn } from '../parts/subjects';
@@ -15,12 +16,10 @@ import { fitsIn, wrap } from '../typesetting';
 import { cellRect, foldAt, isInSight } from './grid';
 import { cornersOf } from './log';
 
-/** As a share of a corridor's width: a message that rises straight stops this far from the leader's log. */
-const STOP_SHORT = 0.42;
 /** Between an arrow's head and what it points at. */
 const HEAD_GAP_PX = 3;
-/** Below a cell's lower edge: a line that passes above the notes there, and its tip, which touches the cell. */
-const UNDERSIDE_PX = { lane: 2, tip: -1 };
+/** In em: what the two outermost lanes leave of the trunk's width, for the messages that ride on them. */
+const LANE_MARGINS = 1.45;
 
 /** The empty place after a log, and after the records that it has just truncated. */
 export function slotOf(panel: Panel): Rect {
@@ -58,69 +57,20 @@ export function arrowsOf(panels: readonly Panel[]): Arrow[] {
   });
 }
 
-/**
- * The arrow rises straight to the offset that it asks for if nothing is in its way. Otherwise it takes the trunk, so
- * that no follower seems to relay records.
- */
+/** A follower's lane, from its slot to the slot of the broker that it asks. */
 export function routesBetween(follower: Panel, leader: Panel): Pick<Arrow, 'line' | 'route'> {
-  const { plan, layout, grid, replica } = follower;
-  const { em, corridor } = layout;
+  const { plan, layout, grid, partition } = follower;
+  const { em } = layout;
   const from = slotOf(follower);
   const to = slotOf(leader);
-  const isAdjacent = Math.abs(plan.brokers.indexOf(follower.broker) - plan.brokers.indexOf(leader.broker)) === 1;
-  const isInLine = from.x === cellRect(follower, replica.logEndOffset).x && from.x <= to.x + 1;
-  // In free play the leader's band goes on below its slot.
-  const isClear = grid.hasNotesBeside && !(modeOf(plan.frame).hasOpenEpoch && grid.band);
-  if (isClear && isAdjacent && isInLine && isInSight(grid, replica.logEndOffset)) {
-    const { x } = middle(from);
-    const goesUp = to.y < from.y;
-    const hasRecord = from.x < to.x - 1;
-    const edge = goesUp ? bottom(to) + (hasRecord ? grid.bandHeight : 0) : to.y;
-    const direction = goesUp ? -1 : 1;
-    const at = (y: number) => ({ x, y });
-    const line = roundedRoute([at(goesUp ? from.y : bottom(from)), at(edge - HEAD_GAP_PX * direction)], 0);
-    return { line, route: roundedRoute([middle(from), at(edge - STOP_SHORT * corridor * direction)], 0) };
-  }
-  const trunkX = grid.trunkX ?? right(to);
-  const end = endFromTrunk(follower, leader, isClear);
-  const via = (start: Point, corners: Point[]) => {
-    const onTrunk = [start, corners[0] ?? start].map(({ y }) => ({ x: trunkX, y }));
-    return roundedRoute([start, ...onTrunk, ...corners], RADIUS.corner * em);
-  };
-  return { line: via({ x: right(from), y: middle(from).y }, end.line), route: via(middle(from), end.route) };
-}
-
-/**
- * The corners from the trunk to the offset that a follower asks for, of its line and of its messages. `isClear` says
- * that no text stands above or below the leader's cells.
- */
-function endFromTrunk(follower: Panel, leader: Panel, isClear: boolean): { line: Point[]; route: Point[] } {
-  const { grid, layout, row } = leader;
-  const offset = follower.replica.logEndOffset;
-  const slot = slotOf(leader);
-  const toSlot = [middle(slot)];
-  const isInLog = offset < leader.replica.logEndOffset && (isInSight(grid, offset) || foldAt(grid, offset));
-  const cell = isInLog ? cellRect(leader, offset) : slot;
-  const { x, y } = middle(cell);
-  const fromRight = { line: [{ x: right(cell) + HEAD_GAP_PX, y }], route: toSlot };
-  if (!isInLog) return fromRight;
-
-  // Between the rows, if a message fits between their cells.
-  const direction = follower.row.y > row.y ? 1 : -1;
-  const laneY = direction > 0 ? bottom(row) + layout.rowGap / 2 : row.y - layout.rowGap / 2;
-  const edge = direction > 0 ? bottom(cell) + grid.bandHeight : cell.y;
-  const stop = STOP_SHORT * layout.corridor;
-  const margin = Math.min(grid.cellTop, row.height - grid.cellTop - grid.cellHeight - grid.bandHeight);
-  const lane = { x, y: laneY };
-  if (isClear && margin + layout.rowGap / 2 >= stop)
-    return {
-      line: [lane, { x, y: edge + HEAD_GAP_PX * direction }],
-      route: [lane, { x, y: edge + stop * direction }],
-    };
-  // Otherwise only the line goes on: through the empty slot to the last record, or along the underside of the log.
-  if (right(cell) + grid.gap >= slot.x - 1) return fromRight;
-  const underside = [UNDERSIDE_PX.lane, UNDERSIDE_PX.tip].map((below) => ({ x, y: bottom(cell) + below }));
-  return { line: underside, route: toSlot };
+  const rows = layout.rows.filter((_, row) => partition.replicas.some((it) => it.broker === plan.brokers[row]?.id));
+  const room = { width: grid.trunkWidth - LANE_MARGINS * em, height: to.height };
+  const lane = laneOffset(follower.row, leader.row, rows, room, em);
+  const x = (grid.trunkX ?? right(to)) + lane.x;
+  const head = { x: right(to) + HEAD_GAP_PX, y: middle(to).y + lane.y };
+  const via = (start: Point, ...ends: Point[]) =>
+    roundedRoute([start, { x, y: start.y }, { x, y: head.y }, head, ...ends], RADIUS.corner * em);
+  return { line: via({ x: right(from), y: middle(from).y }), route: via(middle(from), middle(to)) };
 }
 
 const interactionOf = ({ follower, leader }: Arrow) =>
@@ -131,24 +81,27 @@ export function fetchPaths(arrow: Arrow): Path[] {
   const { em } = follower.layout;
   const usualLook = phase === 'resting' ? 'restingFetchWire' : 'fetchWire';
   const look = isCaptionAbout(follower.plan.frame, 'fetches') ? 'litWire' : usualLook;
-  // On the trunk, the symbol stands in the row of the follower that it concerns.
-  const at = line.points.length > 2 ? Math.min(0.5, em / (line.lengths.at(-1) ?? em)) : 0.45;
+  // The symbol of a fault stands beside the follower's slot, where no other lane runs.
+  const at = (RADIUS.fault * em + 1) / (line.lengths.at(-1) ?? em);
   return [
     { d: svgPath(line), look: 'target', interaction: interactionOf(arrow) },
-    ...arrowPaths(line, look, em, fault, at),
+    ...arrowPaths(line, look, em, fault, at, LANE_HEAD),
   ];
 }
 
-/** In free play a follower's slot says what it fetches, except while a message is leaving the slot or bound for it. */
+/**
+ * A follower's slot says what it fetches, except while a message is leaving the slot or bound for it. In a story a note
+ * says that instead, unless the follower has a backlog to tell of.
+ */
 function slotText({ follower, offset }: Arrow, sprites: readonly Sprite[]): Partial<Shape> {
-  const { plan, layout } = follower;
+  const { plan, layout, described } = follower;
   const slot = slotOf(follower);
   const isInUse = ({ route }: Sprite) => route.points.some((point) => overlaps(slot, rectAround(point, 1, 1)));
-  if (!modeOf(plan.frame).hasFetchInSlot || sprites.some(isInUse)) return {};
+  if (!(modeOf(plan.frame).hasFetchInSlot || described.backlog.length > 0) || sprites.some(isInUse)) return {};
   const labels = stageLabels(plan.frame.words);
   const { width, height } = slot;
   const fits = fitsIn(width - 3, layout);
-  const wordings = [wrap(labels.fetch({ offset }).at(-1) ?? '', fits), [labels.asksFor({ offset })]];
+  const wordings = [wrap(labels.fetch({ offset }).at(-1) ?? '', fits), [labels.asksFor({ offset })], [`${offset}`]];
   const lines = wordings.find((lines) => lines.every(fits) && lines.length * layout.lineHeight <= height);
   return lines ? { text: lines.join('\n'), fontSize: layout.small, align: 'middle' } : {};
 }

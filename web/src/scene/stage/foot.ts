@@ -39,10 +39,10 @@ interface Place {
 type WidthOf = (text: string) => number;
 
 function footLine(grid: Grid, layout: StageLayout, index: number): FootLine {
-  const { em, lineHeight: height, foot, format, corridor, columns } = layout;
+  const { em, lineHeight: height, foot, format, columns } = layout;
   // Messages of the cards below cross the foot in the trunk.
   const isCrossed = format !== 'wide' && grid.trunkX !== null && layout.cardAreas.length > 0;
-  const end = isCrossed ? (grid.trunkX ?? 0) - corridor / 2 : grid.x + grid.width - GAP.end * em;
+  const end = isCrossed ? (grid.trunkX ?? 0) - grid.trunkWidth / 2 : grid.x + grid.width - GAP.end * em;
   const x = columns[0]?.partition === grid.partition ? foot.x : grid.x + GAP.start * em;
   return { grid, layout, rect: { x, y: foot.y + index * height + (index > 0 ? 2 : 0), width: end - x, height } };
 }

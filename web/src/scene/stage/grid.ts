@@ -33,6 +33,8 @@ const TWO_LINE_CELL = 2.7;
 const STACKED = { above: 0.2, below: 0.2, maxDrop: 0.9 };
 /** In em: the space after a log that has no trunk. */
 const LOG_END = 0.2;
+/** A trunk takes this share of its column, but at most `max` em. In that width, two messages can pass each other. */
+const TRUNK = { share: 0.1, max: 3.3 };
 /** In em: the space between a column's edge and its first cell. */
 export const COLUMN_PADDING = 0.45;
 /** In em: the least width of a fold, and what it adds to that of its number. */
@@ -221,8 +223,12 @@ function contentOf(partition: PartitionView, frame: Frame, layout: StageLayout) 
 
 type Content = ReturnType<typeof contentOf>;
 
+export const trunkWidthOf = ({ width }: Column, { em, corridor }: StageLayout): number =>
+  clamp(TRUNK.share * width, corridor, TRUNK.max * em);
+
 /** The width that the trunk and the notes leave for the log. Only a log with a trunk has a slot for the next record. */
-function roomOf({ partition, width }: Column, { length, foldsWidth }: Content, plan: StagePlan, layout: StageLayout) {
+function roomOf(column: Column, { length, foldsWidth }: Content, plan: StagePlan, layout: StageLayout) {
+  const { partition, width } = column;
   const { frame } = plan;
   const { name } = partition;
   const { em, small, corridor, isInline } = layout;
@@ -238,7 +244,9 @@ function roomOf({ partition, width }: Column, { length, foldsWidth }: Content, p
     (hasOutcome ? NOTES_WIDTH.forOutcome : NOTES_WIDTH.usual) * em,
     NOTES_WIDTH.maxShare * width,
   );
-  const logWidth = width - COLUMN_PADDING * em - (hasTrunk ? corridor : LOG_END * em) - (isInline ? notesWidth : 0);
+  // Records come first, so notes beside the log give up what the trunk has more than a corridor.
+  const trunkWidth = isInline ? corridor : trunkWidthOf(column, layout);
+  const logWidth = width - COLUMN_PADDING * em - (hasTrunk ? trunkWidth : LOG_END * em) - (isInline ? notesWidth : 0);
   return { hasTrunk, logWidth, slots: Number(hasTrunk) };
 }
 
@@ -291,17 +299,18 @@ export function placeColumns(
   { folded, ...steps }: Columns,
   endOffset: number,
   hasTrunk: boolean,
-  { em, corridor, isInline }: StageLayout,
+  layout: StageLayout,
 ) {
-  let logEnd = column.x + COLUMN_PADDING * em;
+  let logEnd = column.x + COLUMN_PADDING * layout.em;
   const spans = folded.map((span) => {
     logEnd += span.width;
     return { ...span, x: logEnd - span.width };
   });
   const xOf = (offset: number) =>
     spans.find(({ to }) => offset < to)?.x ?? logEnd + (offset > endOffset ? steps.slotStep : 0);
-  const trunkX = isInline ? xOf(endOffset + 1) + corridor / 2 : column.x + column.width - corridor / 2;
-  return { ...column, ...steps, spans, xOf, endOffset, trunkX: hasTrunk ? trunkX : null };
+  const trunkWidth = trunkWidthOf(column, layout);
+  const trunkX = layout.isInline ? xOf(endOffset + 1) + trunkWidth / 2 : column.x + column.width - trunkWidth / 2;
+  return { ...column, ...steps, spans, xOf, endOffset, trunkWidth, trunkX: hasTrunk ? trunkX : null };
 }
 
 /** Where the cells stand within the height of their row. */
@@ -341,8 +350,8 @@ export function gridOf(column: Column, plan: StagePlan, layout: StageLayout): Gr
   };
 }
 
-export const stepAt = ({ step, slotStep, endOffset }: Grid, offset: number): number =>
-  offset < endOffset ? step : slotStep;
+export const stepAt = ({ spans, step, slotStep, endOffset }: Grid, offset: number): number =>
+  spans.find(({ from, isFold }) => from === offset && !isFold)?.width ?? (offset < endOffset ? step : slotStep);
 
 export function cellRect({ grid, row }: Panel, offset: number): Rect {
   const { xOf, gap, cellTop, cellHeight } = grid;

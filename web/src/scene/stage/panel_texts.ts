@@ -12,17 +12,22 @@ import { COLUMN_PADDING } from './grid';
 
 /** In px. */
 const DOTS = { width: 18, height: 6 };
-/** In em: left and right of the notes beside a log, right of those without a trunk, and below a role. */
-const GAP = { start: 0.4, end: 0.3, edge: 0.5, role: 0.35 };
+/**
+ * In em: left and right of the notes beside a log, right of those without a trunk, and below a role. A wide message in
+ * the innermost lane reaches `trunk` beyond the trunk.
+ */
+const GAP = { start: 0.4, end: 0.3, edge: 0.5, role: 0.35, trunk: 0.25 };
 
 /** The box in a row that text may fill in one column: beside the trunk, or else everything left of it. */
 export function textBox(grid: Grid | undefined, row: Rect, layout: StageLayout): Rect {
-  const { em, corridor, rowPadding, headerWidth, diskHeight = 0 } = layout;
-  const { x = row.x + headerWidth, width = row.width - headerWidth, trunkX = null } = grid ?? {};
+  const { em, rowPadding, headerWidth, diskHeight = 0 } = layout;
+  const { x = row.x + headerWidth, width = row.width - headerWidth, trunkX = null, trunkWidth = 0 } = grid ?? {};
   const isBeside = grid?.hasNotesBeside && trunkX !== null;
-  const left = isBeside ? trunkX + corridor / 2 + GAP.start * em : x + COLUMN_PADDING * em + (trunkX === null ? 0 : 2);
+  const left = isBeside
+    ? trunkX + trunkWidth / 2 + GAP.start * em
+    : x + COLUMN_PADDING * em + (trunkX === null ? 0 : 2);
   const atEdge = x + width - (isBeside ? GAP.end : GAP.edge) * em;
-  const end = isBeside || trunkX === null ? atEdge : trunkX - corridor / 2;
+  const end = isBeside || trunkX === null ? atEdge : trunkX - trunkWidth / 2 - GAP.trunk * em;
   return { x: left, y: row.y + rowPadding, width: end - left, height: row.height - 2 * rowPadding - diskHeight };
 }
 

@@ -29,12 +29,12 @@ import { rulerShapes, waterShapes } from './water';
 
 function freeStretchesOf(grids: readonly Grid[], { body, headerWidth, isInline, corridor }: StageLayout) {
   let x = body.x;
-  const stretches = grids.flatMap(({ trunkX, partition: { committed }, xOf }) => {
-    // Inline, the high watermark is one line through all rows, and arrows may rise through any column of the log.
+  const stretches = grids.flatMap(({ trunkX, trunkWidth, partition: { committed }, xOf }) => {
+    // Inline, the high watermark is one line through all rows, and may stand anywhere in the log.
     const lineX = trunkX ?? (isInline && committed !== undefined ? xOf(committed) : null);
     if (lineX === null) return [];
-    const stretch = { x, width: isInline ? headerWidth : lineX - corridor / 2 - x };
-    x = lineX + corridor / 2;
+    const stretch = { x, width: isInline ? headerWidth : lineX - trunkWidth / 2 - x };
+    x = lineX + trunkWidth / 2;
     return stretch;
   });
   return [...stretches, { x, width: right(body) - x }].filter(({ width }) => width > corridor);

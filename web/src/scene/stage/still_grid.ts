@@ -1,5 +1,6 @@
 // The `Grid` of a log in free play, where notes give way and records don't. The size of a cell depends only on the
-// column and the row. A log that outgrows its column loses its oldest records to a fold, and so only ever moves left.
+// column and the row, and among several logs on the length of its own name. A log that outgrows its column loses its
+// oldest records to a fold, and so only ever moves left.
 //
 // Each row keeps a line above its cells and one below them. Those have the notes that find no room beside the log, and
 // the band of epochs.
@@ -13,7 +14,8 @@ import { clamp, sum } from '../geometry';
 import { modeOf } from '../mode';
 import { describedPartition } from '../parts/described';
 import type { Column, Grid, StageLayout, StagePlan } from '../parts/plan';
-import { CELL, CELL_GAP } from './cell';
+import { printable, widestOf } from '../typesetting';
+import { CELL, CELL_GAP, CELL_PADDING_PX } from './cell';
 import { spansOf } from './folds';
 import {
   bandOf,
@@ -26,11 +28,12 @@ import {
   offsetsOf,
   placeColumns,
   truncatedRecords,
+  trunkWidthOf,
 } from './grid';
 import type { Columns, LogInRoom } from './tight_cells';
 
-/** A wide column has room for this many offsets. A single log's are the tour's records, and the slot after them. */
-const OFFSETS = { single: 8, ofSeveral: 4 };
+/** A wide single log has room for this many offsets: the tour's records, and the slot after them. */
+const OFFSETS = 8;
 /** In em. Only a column that could not otherwise hold its folds, its records and the slot goes below `least`. */
 const STEP = { tight: 1.6, least: 2.7, most: 3.95 };
 /** In multiples of the small font size: notes stay beside the log for as long as it leaves them this width. */
@@ -86,7 +89,7 @@ function withCellAt(
 
 export function stillGrid(column: Column, { frame }: StagePlan, layout: StageLayout): Grid {
   const { partition, x, width } = column;
-  const { em, small, lineHeight: line, corridor, isInline, format, rowPadding, columns } = layout;
+  const { em, small, lineHeight: line, isInline, format, rowPadding, columns } = layout;
   const rowHeight = logHeight(layout);
   // On a wide stage, messages pass through the rows' padding.
   const margin = line + 2 + (format === 'wide' ? rowPadding - 1 : 2);
@@ -94,16 +97,18 @@ export function stillGrid(column: Column, { frame }: StagePlan, layout: StageLay
 
   const inner = width - COLUMN_PADDING * em - (isInline && !hasLines ? NOTES_WIDTH.usual * em : 0);
   const leastFold = foldWidthOf(1, layout);
-  const hasTrunk = !partition.isDeleted && inner - corridor >= leastFold + 2 * STEP.tight * em;
-  const logWidth = inner - (hasTrunk ? corridor : 0);
+  const trunkWidth = trunkWidthOf(column, layout);
+  const hasTrunk = !partition.isDeleted && inner - trunkWidth >= leastFold + 2 * STEP.tight * em;
+  const logWidth = inner - (hasTrunk ? trunkWidth : 0);
   const slots = Number(hasTrunk);
   const isOnPhone = format === 'narrow' && columns.length === 1;
+  const stepForNewest = (folds: number) =>
+    Math.max(CELL.legibleStep * em, (logWidth - folds * foldWidthOf(99, layout)) / (NEWEST_IN_SIGHT + slots));
   const step = Math.min(
-    clamp(logWidth / OFFSETS[columns.length > 1 ? 'ofSeveral' : 'single'], STEP.least * em, STEP.most * em),
+    columns.length > 1 ? stepForNewest(1) : Math.max(logWidth / OFFSETS, STEP.least * em),
+    isOnPhone ? stepForNewest(2) : width,
+    STEP.most * em,
     (logWidth - leastFold) / (1 + slots),
-    isOnPhone
-      ? Math.max(CELL.legibleStep * em, (logWidth - 2 * foldWidthOf(99, layout)) / (NEWEST_IN_SIGHT + slots))
-      : width,
   );
   const gap = Math.max(CELL_GAP.minPx, CELL_GAP.share * step - 1);
   const free = isInline && !hasLines ? rowHeight - 2 * rowPadding : rowHeight - 2 * margin;
@@ -116,9 +121,19 @@ export function stillGrid(column: Column, { frame }: StagePlan, layout: StageLay
   const foldCount = columns.length === 1 && logWidth >= 2 * (leastFold + step) + CELL.min * em ? 2 : 1;
   const { start, end } = offsetsOf(frame, partition);
   const foldsWidth = (first: number) => (first > start ? foldCount * foldWidthOf(first - start, layout) : 0);
+  // Several logs have cells for a letter. A longer name widens its own, even if fewer then fit.
+  const records = columns.length > 1 ? partition.replicas.flatMap(({ records, cut = [] }) => [...records, ...cut]) : [];
+  const cellAt = (from: number) => {
+    const names = records.flatMap(({ offset, name = '' }) => (offset === from ? printable(name) : []));
+    const forName = Math.min(widestOf(names, layout), CELL.nameWidth * small) + CELL_PADDING_PX + gap + 0.1;
+    const most = logWidth - foldWidthOf(from + 1, layout) - slots * step;
+    return { from, to: from + 1, isFold: false, width: clamp(forName, step, most) };
+  };
+  const cellsBetween = (first: number, to: number) => Array.from({ length: to - first }, (_, i) => cellAt(first + i));
   const firstInSight = (logEnd: number) => {
+    const widthFrom = (first: number) => sum(cellsBetween(first, logEnd).map((cell) => cell.width)) + slots * step;
     let first = Math.max(start, logEnd + slots - Math.floor(logWidth / step + 0.01));
-    while (first < logEnd - 1 && foldsWidth(first) + (logEnd + slots - first) * step > logWidth + 0.5) first += 1;
+    while (first < logEnd - 1 && foldsWidth(first) + widthFrom(first) > logWidth + 0.5) first += 1;
     return first;
   };
   // A truncation doesn't move the log back, unless even its next record would then be folded.
@@ -129,13 +144,12 @@ export function stillGrid(column: Column, { frame }: StagePlan, layout: StageLay
   const edges = foldCount > 1 && committed > start && committed < first ? [start, committed, first] : [start, first];
   const folds = edges.slice(1).map((to, index) => ({ from: edges[index] ?? start, to, isFold: true }));
   const folded = first > start ? folds.map((fold) => ({ ...fold, width: foldsWidth(first) / folds.length })) : [];
-  for (let from = first; from < end; from += 1) folded.push({ from, to: from + 1, isFold: false, width: step });
-  const usual = { folded, step, slotStep: step, gap };
+  const usual = { folded: [...folded, ...cellsBetween(first, end)], step, slotStep: step, gap };
   const atRisk = (isOnPhone ? newestAtRisk(frame, partition) : undefined) ?? end;
   const shown = atRisk < first ? withCellAt(atRisk, usual, committed, { logWidth, slots }, layout) : usual;
   const grid = placeColumns(column, shown, end, hasTrunk, layout);
 
-  const besideTrunk = x + width - grid.xOf(end + 1) - corridor;
+  const besideTrunk = x + width - grid.xOf(end + 1) - trunkWidth;
   const band = hasLines ? (bandOf(frame) ?? (isReconciling(frame, partition) ? 'epochs' : null)) : null;
   return {
     ...grid,

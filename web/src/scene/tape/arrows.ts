@@ -1,20 +1,21 @@
-// A tape's fetch arrows, from each follower's log end to its leader's. A response with records travels along one as a
-// packet of small marks, or in a narrow column as a dot.
+// A tape's fetch arrows, from each follower's log end along its lane to its leader's. A response with records travels
+// as a packet of small marks, or in a narrow column as a dot.
 
 import type { MessagePartView, Tape } from '../../../types/view';
 import type { Frame } from '../frame';
-import { inflate, middle, type Point, type Rect, rectAround } from '../geometry';
+import { inflate, middle, type Point, rectAround } from '../geometry';
 import { boxPath, type MarkLook, markPath } from '../marks';
 import { connectionInteraction } from '../parts/arrow_paths';
+import { LANE_HEAD, laneOffset } from '../parts/lanes';
 import { pointAlong, routeVia, svgPath, trimRoute } from '../route';
 import { lineLayer, type Path, type Shape } from '../shape';
 import { arrowHead, circle, linkSymbol } from '../symbols';
 import { responsesUnderWay, stateBeforeLine } from './motion';
-import type { PlacedTape } from './placed';
-import { eachRun } from './strip';
+import type { Cell, PlacedTape } from './placed';
+import { eachRun, markHeight } from './strip';
 
 /** In em, for a usual column and for a narrow one. */
-const ARROW = { head: 0.85, dot: 0.26, corner: 0.5, gap: 0.25 };
+const ARROW = { head: LANE_HEAD, dot: 0.26, corner: 0.5, gap: 0.25 };
 const NARROW_ARROW = { head: 0.55, dot: 0.18, corner: 0.25, gap: 0.1 };
 /** In em: the sign of a connection that is cut, held or slow. */
 const FAULT = { radius: 0.55, symbol: 0.85 };
@@ -38,37 +39,49 @@ function packetPaths(centre: Point, { records, baseOffset }: MessagePartView, ta
   ];
 }
 
+/** Where a follower's lane crosses the rows (`x`), and where it enters the row of its source (`y`). */
+function laneOf({ column, cells, layout: { em } }: PlacedTape, follower: Cell, { row }: Cell): Point {
+  const room = { width: column.lanesWidth, height: markHeight(row, column, em) };
+  const { x, y } = laneOffset(
+    follower.row,
+    row,
+    cells.map((cell) => cell.row),
+    room,
+    em,
+  );
+  return { x: column.trunk + room.width / 2 + x, y: middle(row).y + y };
+}
+
 /** `inkEnds` has where the marks and words of each cell end. */
-export function arrowPaths(frame: Frame, { tape, column, cells }: PlacedTape, inkEnds: number[], em: number): Path[] {
+export function arrowPaths(frame: Frame, placed: PlacedTape, inkEnds: number[], em: number): Path[] {
+  const { tape, column, cells } = placed;
   const sizes = column.isNarrow ? NARROW_ARROW : ARROW;
   const wire = column.isNarrow ? 'thinFetchWire' : 'tapeFetchWire';
-  const trunk = column.trunk - column.x;
-  const endOf = (index: number, minLength: number) => ({
-    x: Math.min(Math.max(column.line, inkEnds[index] ?? 0) + sizes.gap * em, column.trunk - minLength) - column.x,
-    y: middle(cells[index]?.row as Rect).y,
-  });
+  const endOf = (index: number, minLength: number) =>
+    Math.min(Math.max(column.line, inkEnds[index] ?? 0) + sizes.gap * em, column.trunk - minLength) - column.x;
   const responses = responsesUnderWay(frame, tape.partition);
   // They change in every frame, and each path costs the browser a style and a layout. So there is one for each look.
   const drawn = { faultyWire: '', wire: '', faultDisc: '', faultStroke: '', disc: '' };
   const hasPackets = column.width >= PACKET.minColumn * em;
   const packets: Path[] = [];
-  for (const [index, { broker, replica, fault, isFetching }] of cells.entries()) {
-    const sourceIndex = cells.findIndex((other) => other.broker.id === replica.source);
-    const source = cells[sourceIndex]?.broker;
-    if (source === undefined || source === broker) continue;
-    const tip = endOf(sourceIndex, 0.5 * sizes.head * em);
-    const tail = endOf(index, 2);
+  for (const [index, cell] of cells.entries()) {
+    const { broker, replica, row, fault, isFetching } = cell;
+    const source = cells.find((other) => other.broker.id === replica.source);
+    if (source === undefined || source === cell) continue;
+    const lane = laneOf(placed, cell, source);
+    const tip = { x: endOf(cells.indexOf(source), 0.5 * sizes.head * em), y: lane.y };
+    const tail = { x: endOf(index, 2), y: middle(row).y };
     // All routes begin at the leader, so that their dashes coincide where they share the trunk.
-    const route = routeVia(tip, trunk, tail, sizes.corner * em);
+    const route = routeVia(tip, lane.x - column.x, tail, sizes.corner * em);
     drawn[isFetching ? 'wire' : 'faultyWire'] += svgPath(route);
     drawn[isFetching ? 'wire' : 'faultStroke'] += arrowHead({ ...tip, angle: 180 }, sizes.head * em);
-    const sign = { x: trunk - (sizes.corner + FAULT.radius) * em, y: tail.y };
+    const sign = { x: column.trunk - column.x - (sizes.corner + FAULT.radius) * em, y: tail.y };
     if (fault !== null && sign.x - FAULT.radius * em > tail.x) {
       drawn.faultDisc += circle(sign, FAULT.radius * em);
       drawn.faultStroke += linkSymbol(fault, sign, FAULT.symbol * em);
     }
     for (const { view, part, progress } of responses) {
-      if (view.from !== source.node || view.to !== broker.node) continue;
+      if (view.from !== source.broker.node || view.to !== broker.node) continue;
       // A packet keeps clear of the marks at both ends of its way.
       if (hasPackets)
         packets.push(...packetPaths(pointAlong(trimRoute(route, 1.6 * em, 1.2 * em), progress), part, tape, em));
@@ -86,7 +99,8 @@ export function arrowPaths(frame: Frame, { tape, column, cells }: PlacedTape, in
  * A press anywhere on an arrow offers to slow or cut its connection. The targets stand still, so they reach as far as
  * an arrow can. Where arrows share their way, the nearest follower's is on top.
  */
-export function arrowTargets({ plan, layout, column, cells }: PlacedTape): Shape {
+export function arrowTargets(placed: PlacedTape): Shape {
+  const { plan, layout, column, cells } = placed;
   const arrows = cells.flatMap((cell) => {
     const source = cells.find((other) => other.broker.id === cell.replica.source);
     return source ? { cell, source, length: Math.abs(cell.row.y - source.row.y) } : [];
@@ -95,7 +109,8 @@ export function arrowTargets({ plan, layout, column, cells }: PlacedTape): Shape
     .sort((a, b) => b.length - a.length)
     .map(({ cell, source }): Path => {
       const x = column.line + column.pitch;
-      const d = `M${x} ${middle(cell.row).y}H${column.trunk}V${middle(source.row).y}H${x}`;
+      const lane = laneOf(placed, cell, source);
+      const d = `M${x} ${middle(cell.row).y}H${lane.x}V${lane.y}H${x}`;
       return { d, look: 'target', interaction: connectionInteraction(plan, cell.broker, source.broker) };
     });
   return lineLayer(layout, paths);

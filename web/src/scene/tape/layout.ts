@@ -12,6 +12,7 @@ import { bottom, clamp, type Rect, sum } from '../geometry';
 import { modeOf } from '../mode';
 import { OTHERS, type OthersButton } from '../parts/broker_rows';
 import type { Composer } from '../parts/composer';
+import { MIN_LANE_GAP } from '../parts/lanes';
 import { LOG_ROWS, logsLayout } from '../parts/log_rows';
 import type { Room, StageLayout, StagePlan } from '../parts/plan';
 import { buttonHeight, CARD_GAP, type StageSize } from '../parts/sizes';
@@ -25,12 +26,13 @@ import { type Typography, widestOf } from '../typesetting';
  *
  * ```text
  *  x  start       line                     end  trunk
- *  |  orders-0 ✕3  |       [ isr          ]  |   |  |    heading
- *  |  # # # # # #  | ! ! ! o o          [+9] |   |  |    told
- *  |* # # # # # #  | ! ! ! <---------------------+  |    rows[0]
- *  |  # # # # # #  | ! --------------------------+  |    rows[1]
- *  |  |-| pitch    42                               |    foot
- *  |<------------------- width -------------------->|
+ *  |  orders-0 ✕3  |       [ isr          ]  |   |    |    heading
+ *  |  # # # # # #  | ! ! ! o o          [+9] |   |    |    producerRow
+ *  |* # # # # # #  | ! ! ! <=====================+-+  |    rows[0]
+ *  |  # # # # # #  | ! --------------------------+ |  |    rows[1]
+ *  |  # # # # # #  | ! ----------------------------+  |    rows[2]
+ *  |  |-| pitch    42                                 |    foot
+ *  |<------------------- width ---------------------->|
  * ```
  */
 export interface Column {
@@ -42,8 +44,9 @@ export interface Column {
   start: number;
   end: number;
   line: number;
-  /** Where the fetch arrows pass other rows. */
+  /** The fetch arrows pass other rows from here on, in lanes that spread over `lanesWidth`. */
   trunk: number;
+  lanesWidth: number;
   /** The width that it keeps right of the trunk, for the words that say what each follower is doing. */
   wordsWidth: number;
   /** It has no room for the leader's star, and its lines are thin. */
@@ -85,11 +88,13 @@ export const NAME_SIZE = 1.06;
 const COLUMN = { roomy: 12, starless: 6, narrow: 5.2 };
 /** A single column of at least `minColumn` keeps `width` for words. That also shortens the fetch arrows. */
 const WORDS = { minColumn: 28, width: 8 };
+/** A column of at least `minColumn` gives this share of its width to lanes, but at most `max`. */
+const LANES = { minColumn: 9, share: 0.05, max: 1.6 };
 const LINE_SHARE = 0.3;
 /** A column has about `marks` marks. They are at least `minPx` apart, and at most `max` unless it has `mostMarks`. */
 const PITCH = { minPx: 4, max: 0.75, marks: 17, mostMarks: 36 };
 /** From a column's left edge to its marks, from there to the trunk, and from there to its right edge. */
-const INSETS = { narrow: [0.2, 0.2, 0.3], usual: [0.95, 0.55, 0.5], roomy: [1.6, 0.9, 0.8] } as const;
+const INSETS = { narrow: [0.2, 0.2, 0.3], usual: [0.95, 0.5, 0.65], roomy: [1.6, 0.9, 0.8] } as const;
 
 /** `top` is that of the producer's row. */
 function columnAt(x: number, wholeWidth: number, wordsWidth: number, top: number, em: number): Column {
@@ -97,7 +102,9 @@ function columnAt(x: number, wholeWidth: number, wordsWidth: number, top: number
   const isNarrow = width < COLUMN.narrow * em;
   const roomyInsets = width < COLUMN.roomy * em ? INSETS.usual : INSETS.roomy;
   const [before, between, after] = isNarrow ? INSETS.narrow : roomyInsets;
-  const trunk = Math.round(x + width - after * em);
+  const lanesWidth =
+    width < LANES.minColumn * em ? 0 : Math.ceil(clamp(LANES.share * width, MIN_LANE_GAP, LANES.max * em));
+  const trunk = Math.round(x + width - after * em) - lanesWidth;
   const start = Math.round(x + before * em);
   const isrX =
     top >= Math.floor(HEADING.twoLines * em) && width < 2 * NAME_ROOM.max * em
@@ -115,6 +122,7 @@ function columnAt(x: number, wholeWidth: number, wordsWidth: number, top: number
     line: Math.round(x + LINE_SHARE * width),
     end: Math.round(trunk - between * em),
     trunk,
+    lanesWidth,
     isNarrow,
   };
 }

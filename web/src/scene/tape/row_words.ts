@@ -54,7 +54,7 @@ export function rowWords({ plan: { frame }, layout, column, cells }: PlacedTape)
     const { row, role } = cell;
     const fetch = fetchNotes(frame, cell);
     const isBeside = column.wordsWidth > 0;
-    const x = column.trunk + GAP.trunk * em;
+    const x = column.trunk + column.lanesWidth + GAP.trunk * em;
     const beside = flow(isBeside ? fetch : [], { ...row, x, width: right(row) - x - 2 }, layout, { isCentred: true });
     const spare = (row.height - markHeight(row, column, em)) / 2 - line;
     const left = column.line + GAP.line * em;
