@@ -39,8 +39,8 @@ function listedRecords({ frame, partitions }: Scope, node: string): ListedRecord
 /** A card that stands for several producers has each record's `acks`, and knows if it still has no result. */
 type CardRecord = ListedRecord & { acks?: string; isPending?: boolean };
 
-const isPending = (told: ProducerView['told'], { name }: ListedRecord) =>
-  !!told?.some((sent) => sent.name === name && (sent.result === 'waiting' || sent.result === 'retrying'));
+const isPending = (results: ProducerView['told'], { name }: ListedRecord) =>
+  !!results?.some((sent) => sent.name === name && (sent.result === 'waiting' || sent.result === 'retrying'));
 
 /** The visitor hasn't chosen the acks with which the set-up has sent a record, so its loss doesn't name them. */
 function withChosenAcks(record: ListedRecord, { acks, told }: ProducerView): CardRecord {
@@ -191,8 +191,8 @@ function producerCard(scope: Scope, producer: ProducerView): Card {
   const { node, state } = producer;
   const all = withCopies(frame.board, frame.timeline.clients, producer);
   const isBrief = isBriefProducer(frame, node);
-  const told = all.length > 1 ? recordsInOrder(scope, all) : listedRecords(scope, node);
-  const listed = told.filter((record, index, { length }) => !isBrief || index === length - 1 || isTroubled(record));
+  const sent = all.length > 1 ? recordsInOrder(scope, all) : listedRecords(scope, node);
+  const listed = sent.filter((record, index, { length }) => !isBrief || index === length - 1 || isTroubled(record));
   const timed = ({ timedResult, ...record }: ListedRecord) =>
     timedResult ? { ...record, result: { ...record.result, wordings: [timedResult] } } : record;
   const { isComplete, tellsTime, producerShare } = profileOf(frame);
@@ -251,13 +251,13 @@ function mergedCard(scope: Scope, producers: ProducerView[]): Card {
   const { words } = frame;
   const labels = stageLabels(words);
   const listed = recordsInOrder(scope, producers);
-  const told = listed.filter(({ isOfSetUp }) => !isOfSetUp);
-  const last = told.at(-1);
+  const sent = listed.filter(({ isOfSetUp }) => !isOfSetUp);
+  const last = sent.at(-1);
   const isSteady = isSendingSteadily(frame.board);
   const unlisted = unlistedCount(frame, producers, listed);
   const acks = !hasButtons && last?.acks;
   // Records that are sent steadily pass too quickly to be read, and the tally counts them.
-  const results = isSteady ? recordNotes(frame, told.filter(isTroubled), 0) : recordNotes(frame, told, unlisted);
+  const results = isSteady ? recordNotes(frame, sent.filter(isTroubled), 0) : recordNotes(frame, sent, unlisted);
   // The link follows the newest result, which it asks about. It gets its room after that, the last lost record and the
   // last waiting one.
   const newest = results.findLastIndex(({ chips }) => chips);

@@ -153,18 +153,18 @@ function describeTape({ plan, tape }: PlacedTape): string {
   });
 }
 
-export function producerRow({ frame }: StagePlan, tapes: readonly PlacedTape[], layout: TapeLayout): Shape {
-  const { told, headerWidth, headerPadding, em } = layout;
+export function producerRowShape({ frame }: StagePlan, tapes: readonly PlacedTape[], layout: TapeLayout): Shape {
+  const { producerRow, headerWidth, headerPadding, em } = layout;
   const labels = overviewLabels(frame.words);
   const wordings = acksInUse(frame.board) === '0' ? labels.sent : labels.told;
   const padding = Math.max(headerPadding, GAP * em);
   const text = fittingWording(wordings, fitsIn(headerWidth - padding - 1, layout));
   const title = {
-    ...textShape('told', { ...told, x: told.x + padding }, 'quiet', text, layout),
+    ...textShape('told', { ...producerRow, x: producerRow.x + padding }, 'quiet', text, layout),
     attributes: { role: 'rowheader' },
   };
-  const cells = tapes.map((placed) => cellShape(placed, told, describeTape(placed)));
-  return { part: 'layer', rect: told, children: [title, ...cells], attributes: { role: 'row' } };
+  const cells = tapes.map((placed) => cellShape(placed, producerRow, describeTape(placed)));
+  return { part: 'layer', rect: producerRow, children: [title, ...cells], attributes: { role: 'row' } };
 }
 
 /** A tint behind the brokers of each rack, with its name at the side. A press on that opens the rack's menu. */
@@ -208,11 +208,11 @@ export function rackShapes({ frame, brokers }: StagePlan, layout: TapeLayout): S
 }
 
 /** A dashed line between two brokers that a split keeps apart. */
-export function splitShapes({ frame, brokers }: StagePlan, { rows, told }: TapeLayout): Shape[] {
+export function splitShapes({ frame, brokers }: StagePlan, { rows, producerRow }: TapeLayout): Shape[] {
   const below = new Set(frame.board.splits?.flatMap((split) => rowsBelowSplit(split, brokers)));
   return [...below].map((index): Shape => {
-    const y = (bottom(rows[index - 1] ?? told) + (rows[index] ?? told).y) / 2;
-    const paths = [{ d: `M0 0H${told.width}`, look: 'faultyWire' } as const];
-    return { part: 'split', rect: { ...told, y, height: 1 }, paths };
+    const y = (bottom(rows[index - 1] ?? producerRow) + (rows[index] ?? producerRow).y) / 2;
+    const paths = [{ d: `M0 0H${producerRow.width}`, look: 'faultyWire' } as const];
+    return { part: 'split', rect: { ...producerRow, y, height: 1 }, paths };
   });
 }

@@ -24,8 +24,8 @@ function errorNotes({ board }: Frame, { nodes }: Card, isFirst: boolean): Note[]
   const stalls = (name: string) => board.partitions.some((it) => it.name === name && isStalled(it));
   const tapes = isFirst ? (board.tapes?.partitions ?? []) : [];
   const rejections = tapes.flatMap(({ partition, refusal }) => (stalls(partition) && refusal) || []);
-  const told = board.producers.flatMap(({ node, told = [] }) => (nodes.includes(node) ? told : []));
-  const errors = new Set([...rejections, ...told.flatMap(({ error }) => error ?? [])]);
+  const results = board.producers.flatMap(({ node, told = [] }) => (nodes.includes(node) ? told : []));
+  const errors = new Set([...rejections, ...results.flatMap(({ error }) => error ?? [])]);
   return notesOf([...errors], {
     part: 'result',
     look: 'loss',

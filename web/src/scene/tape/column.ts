@@ -113,7 +113,7 @@ function hasLastingBacklog({ board }: Frame, { tape, partition: { stalledSince }
 
 export function columnShape(frame: Frame, placed: PlacedTape): Shape {
   const { layout, tape, column, cells } = placed;
-  const { em, told, height } = layout;
+  const { em, producerRow, height } = layout;
   // Marks on whole pixels are sharp, and a column costs the browser nothing in a frame that doesn't move it by one.
   const pixelsPerMark = column.pitch * (frame.pixelRatio ?? 1);
   const gliding = tape.line - offsetAtLine(tape, frame);
@@ -140,8 +140,8 @@ export function columnShape(frame: Frame, placed: PlacedTape): Shape {
     return isInLine ? Math.max(inkEnd, right(words.rect)) : inkEnd;
   };
 
-  const toldMarks: Path[] = [];
-  const band = bandIn(told, PRODUCER_MARK_SHARE * told.height);
+  const producerMarks: Path[] = [];
+  const band = bandIn(producerRow, PRODUCER_MARK_SHARE * producerRow.height);
   const ofProducer = {
     ...tape,
     line,
@@ -151,7 +151,7 @@ export function columnShape(frame: Frame, placed: PlacedTape): Shape {
     band,
     lookOf: movingLooks(frame, firstUncrossed, 0, 'safeMark'),
   };
-  drawRow(toldMarks, ofProducer, told, 'told', countsBacklog, nameLabels(tape.lastName)[0]);
+  drawRow(producerMarks, ofProducer, producerRow, 'told', countsBacklog, nameLabels(tape.lastName)[0]);
 
   const marks: Path[] = [];
   const falling: Path[] = [];
@@ -186,7 +186,7 @@ export function columnShape(frame: Frame, placed: PlacedTape): Shape {
   const rect = { x: column.x, y: 0, width: column.width, height };
   const arrows = isLayerDrawn(frame, 'fetches') ? arrowPaths(frame, placed, inkEnds, em) : [];
   const children: Shape[] = [
-    { part: 'told-marks', rect, paths: toldMarks },
+    { part: 'told-marks', rect, paths: producerMarks },
     { part: 'marks', rect, paths: breaks === '' ? marks : [...marks, { d: breaks, look: 'break' }] },
     { part: 'arrows', rect, paths: arrows },
     ...(falling.length > 0 ? [{ part: 'falling-marks', rect, paths: falling }] : []),

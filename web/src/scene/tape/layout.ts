@@ -57,8 +57,8 @@ export interface Column {
 
 export interface TapeLayout extends StageLayout {
   tapes: Column[];
-  /** The row of what the producer has been told. */
-  told: Rect;
+  /** The top row, which has every record that was sent. */
+  producerRow: Rect;
   /** The width left of the rows for the names of racks. */
   rackWidth: number;
   /** A broker's name stands above its buttons, or beside them, or is only its id, or is as beside lettered logs. */
@@ -71,8 +71,8 @@ export interface TapeLayout extends StageLayout {
 }
 
 /** What differs between a stage with cards beside the brokers, and one with cards below them. */
-const BESIDE = { told: 2, toldGap: 0.4, rowGap: 0.5, tightRowGap: 0.25, rackGap: 0.7, rack: 1.5 };
-const BELOW = { told: 1.85, toldGap: 0.35, rowGap: 0.3, tightRowGap: 0.14, rackGap: 0.45, rack: 1.2 };
+const BESIDE = { producerRow: 2, producerGap: 0.4, rowGap: 0.5, tightRowGap: 0.25, rackGap: 0.7, rack: 1.5 };
+const BELOW = { producerRow: 1.85, producerGap: 0.35, rowGap: 0.3, tightRowGap: 0.14, rackGap: 0.45, rack: 1.2 };
 /** The height above the producer's row, by the number of its lines. */
 const HEADING = { oneLine: 1.85, twoLines: 3.4, isr: 1.75 };
 /** On a heading's only line: the most for a name with its count of lost records, and the least for the ISR. */
@@ -127,10 +127,12 @@ function columnAt(x: number, wholeWidth: number, wordsWidth: number, top: number
   };
 }
 
-function columnsIn(told: Rect, headerWidth: number, { partitions }: StagePlan, em: number): Column[] {
-  const width = (told.width - headerWidth) / partitions.length;
+function columnsIn(producerRow: Rect, headerWidth: number, { partitions }: StagePlan, em: number): Column[] {
+  const width = (producerRow.width - headerWidth) / partitions.length;
   const wordsWidth = partitions.length === 1 && width >= WORDS.minColumn * em ? WORDS.width * em : 0;
-  return partitions.map((_, index) => columnAt(told.x + headerWidth + index * width, width, wordsWidth, told.y, em));
+  return partitions.map((_, index) =>
+    columnAt(producerRow.x + headerWidth + index * width, width, wordsWidth, producerRow.y, em),
+  );
 }
 
 /** The producer's row counts among the gaps, because its height is fixed. */
@@ -140,7 +142,7 @@ function bodyIn({ format, em, small }: Room, { frame, brokers, partitions, hasBu
   const hasRacks = racksOnStage(frame).length > 0;
   const isMany = brokers.length > FEW_BROKERS;
   const gapsAbove = brokers.map(({ rack }, row) => {
-    if (row === 0) return (sizes.toldGap + (hasRacks ? sizes.tightRowGap : 0)) * em;
+    if (row === 0) return (sizes.producerGap + (hasRacks ? sizes.tightRowGap : 0)) * em;
     if (hasRacks && rack !== brokers[row - 1]?.rack) return sizes.rackGap * em;
     return (hasRacks || isMany ? sizes.tightRowGap : sizes.rowGap) * em;
   });
@@ -157,11 +159,11 @@ function bodyIn({ format, em, small }: Room, { frame, brokers, partitions, hasBu
     street: 0,
     rowCount: Math.max(1, brokers.length),
     row: { least, natural, comfortable: preferred, preferred, most: ROW.max * em },
-    gaps: sizes.told * em + sum(gapsAbove),
+    gaps: sizes.producerRow * em + sum(gapsAbove),
     foot: FOOT * em,
     corridorBelow: 0,
     gapsAbove,
-    toldHeight: Math.round(sizes.told * em),
+    producerHeight: Math.round(sizes.producerRow * em),
     rackWidth: hasRacks ? Math.round(sizes.rack * em) : 0,
   };
 }
@@ -188,13 +190,13 @@ export const tapeHeights: Composer['heights'] = (size, plan) =>
 
 function inPlaceOfLogs(logs: StageLayout, plan: StagePlan): TapeLayout {
   const { em, body, headerWidth, format } = logs;
-  const hasTwoLines = body.y >= (HEADING.twoLines + BELOW.told) * em;
+  const hasTwoLines = body.y >= (HEADING.twoLines + BELOW.producerRow) * em;
   const y = Math.round((hasTwoLines ? HEADING.twoLines : HEADING.oneLine) * em);
-  const told = { ...body, y, height: Math.round(body.y - y - BELOW.rowGap * em) };
+  const producerRow = { ...body, y, height: Math.round(body.y - y - BELOW.rowGap * em) };
   return {
     ...logs,
-    told,
-    tapes: columnsIn(told, headerWidth, plan, em),
+    producerRow,
+    tapes: columnsIn(producerRow, headerWidth, plan, em),
     foot: { ...body, y: bottom(body), height: FOOT * em },
     header: 'lettered',
     headerPadding: (format === 'narrow' ? HEADER.tightPadding : HEADER.padding) * em,
@@ -248,8 +250,8 @@ export function tapeLayout(size: StageSize, plan: StagePlan): TapeLayout {
   // Marks are sharp on whole pixels. A rack's tint reaches 2 px beyond its rows.
   const height = Math.floor(rowHeight);
   const across = { x: Math.round(body.x) + rackWidth, width: Math.round(body.width) - (rackWidth && rackWidth + 2) };
-  const told = { ...across, y: body.y, height: parts.toldHeight };
-  let y = bottom(told);
+  const producerRow = { ...across, y: body.y, height: parts.producerHeight };
+  let y = bottom(producerRow);
   const rows = parts.gapsAbove.map((gap) => {
     y += gap + height;
     return { ...across, y: Math.round(y - height), height };
@@ -258,14 +260,14 @@ export function tapeLayout(size: StageSize, plan: StagePlan): TapeLayout {
   return {
     ...layout,
     ...header,
-    heading: { ...across, y: 0, height: told.y - 2 },
-    told,
-    body: { ...told, height: y - told.y },
+    heading: { ...across, y: 0, height: producerRow.y - 2 },
+    producerRow,
+    body: { ...producerRow, height: y - producerRow.y },
     rows,
     foot: { ...across, y, height: parts.foot },
-    tapes: columnsIn(told, header.headerWidth, plan, em),
+    tapes: columnsIn(producerRow, header.headerWidth, plan, em),
     rackWidth,
-    rowGap: (format === 'wide' ? BESIDE.toldGap : CARD_GAP) * em,
+    rowGap: (format === 'wide' ? BESIDE.producerGap : CARD_GAP) * em,
     rowPadding: ROW.paddingPx,
     columns: [],
     corridor: 0,

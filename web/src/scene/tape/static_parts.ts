@@ -30,12 +30,12 @@ function rowsInWater({ cells, layout }: PlacedTape): Rect[] {
     const taken = roleHeight(cell, layout);
     return { ...cell.row, y: cell.row.y + taken, height: cell.row.height - taken };
   };
-  return [layout.told, ...cells.filter(({ isInIsr }) => isInIsr).map(belowRole)];
+  return [layout.producerRow, ...cells.filter(({ isInIsr }) => isInIsr).map(belowRole)];
 }
 
 /** It lies behind the rows, and joins the pieces of the line. */
-export function guideShape({ partition, column, layout: { told, foot } }: PlacedTape): Shape {
-  const rect = { x: column.line - 0.5, y: told.y, width: 1, height: foot.y - told.y };
+export function guideShape({ partition, column, layout: { producerRow, foot } }: PlacedTape): Shape {
+  const rect = { x: column.line - 0.5, y: producerRow.y, width: 1, height: foot.y - producerRow.y };
   return { part: 'guide', key: partition.name, rect, look: 'lineBar' };
 }
 
@@ -82,8 +82,8 @@ export function lineShapes(placed: PlacedTape): Shape[] {
 }
 
 /** A column's name and trouble may run on to where the next column's marks begin. */
-export const endOfWords = (column: Column, { tapes, told }: TapeLayout) =>
-  tapes[tapes.indexOf(column) + 1]?.start ?? right(told);
+export const endOfWords = (column: Column, { tapes, producerRow }: TapeLayout) =>
+  tapes[tapes.indexOf(column) + 1]?.start ?? right(producerRow);
 
 export function troubleWordings(words: Words, partition: PartitionView): string[] {
   const stalled = isStalled(partition) ? [overviewLabels(words).stalled] : [];

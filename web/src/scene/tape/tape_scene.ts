@@ -1,6 +1,6 @@
 // The tapes: the picture of a busy cluster. Brokers are rows and partitions are columns, as in the lettered logs. But
 // each column's high watermark is a line that stands still, and its records are marks that glide through it. The top
-// row shows what the producer has been told.
+// row is the producer's view.
 
 import type { Rect } from '../geometry';
 import { tableShape } from '../parts/broker_rows';
@@ -15,7 +15,7 @@ import type { StagePlan } from '../parts/plan';
 import type { StageSize } from '../parts/sizes';
 import { layer, lineLayer, type Shape } from '../shape';
 import { arrowTargets } from './arrows';
-import { brokerRows, producerRow, rackShapes, splitShapes } from './brokers';
+import { brokerRows, producerRowShape, rackShapes, splitShapes } from './brokers';
 import { tapeCards } from './cards';
 import { columnShape } from './column';
 import { headingShapes } from './heading';
@@ -28,7 +28,7 @@ function tapeScene(size: StageSize, plan: StagePlan): StageScene {
   const { frame, brokers } = plan;
   const { words } = frame;
   const layout = tapeLayout(size, plan);
-  const { told, rows, em } = layout;
+  const { producerRow, rows, em } = layout;
   // Messages pass too quickly for their words to be read.
   const stage = placeCards(plan, layout, () => []);
   const cards = cardLayer(stage);
@@ -44,13 +44,13 @@ function tapeScene(size: StageSize, plan: StagePlan): StageScene {
     layer(layout, [
       ...rackShapes(plan, layout),
       ...tapes.map(guideShape),
-      { part: 'card', key: 'told', rect: told, look: 'card', corners: 'cell' },
+      { part: 'card', key: 'told', rect: producerRow, look: 'card', corners: 'cell' },
       ...rowCards,
       ...splitShapes(plan, layout),
     ]),
     layer(layout, water),
     cards,
-    tableShape(words, layout, headings, [producerRow(plan, tapes, layout), ...brokerRows(plan, tapes, layout)]),
+    tableShape(words, layout, headings, [producerRowShape(plan, tapes, layout), ...brokerRows(plan, tapes, layout)]),
     layer(layout, [...corner, ...growthButtons(plan, layout)]),
     layer(layout, [...isrTitle, ...feet], { 'aria-hidden': 'true' }),
     layer(layout, tapes.map(arrowTargets)),
