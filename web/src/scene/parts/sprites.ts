@@ -1,4 +1,8 @@
-// A sprite is a message in flight, with its route. Its place on that route depends only on the time.
+// A sprite is the picture of a message in flight: a shape, and the route that the shape travels along. A scene makes
+// its sprites once, with `spriteOf`. Each animation frame then calls `movingShapes`, which places them by the time alone.
+//
+// A message that carries records is drawn as a chip, which is a small box with the record's name. A follower's fetch is
+// a rounded chip with its offset. Any other message is a glyph, which is a disc that may have a sign on it.
 
 import type { MessagePartView, MessageView } from '../../../types/view';
 import { stageLabels } from '../../text/labels/stage';
@@ -12,36 +16,41 @@ import type { Card, PlacedStage } from './plan';
 import { CHIP_HEIGHT } from './sizes';
 import { speechOfMessage } from './speech';
 
-/** In em: from a card's corner to its messages, and from the middle of a gutter towards a row. */
+/**
+ * In em. A route begins at least `card` from the top and the bottom of its card. It ends `row` nearer to a broker's row
+ * than the middle of the gutter, which is the gap between the cards and the rows.
+ */
 export const INSET = { card: 1.3, row: 0.4 };
+
 export interface Sprite extends Flight {
   /** The shape's rectangle gives only its size, because its position depends on the time. */
   shape: Shape;
   /** Null if the message carries records, and so is drawn as a chip. */
   glyph: Glyph | null;
+  /** The stage's font size in px, which scales the glyph. */
   em: number;
-  /** Its route is drawn, because it follows no arrow. */
+  /** Whether the route is drawn as a dashed line. A message in a follower's lane needs none. */
   hasTrail: boolean;
 }
 
-function chipText({ records, names = [] }: MessagePartView, { layout }: PlacedStage): string {
+/** The text on a chip with records: their count, or the name of a single one. A long name keeps its final digits. */
+function recordsText({ records, names = [] }: MessagePartView, { layout }: PlacedStage): string {
   if (records > 1) return [`×${records}`].find(fitsIn(layout.corridor - 1, layout, true)) ?? '…';
   const fits = fitsIn(layout.corridor - 5, layout, true);
   const name = printable(names[0] ?? '');
-  const ending = name.match(/\d{1,2}$/)?.[0] ?? '';
+  const finalDigits = name.match(/\d{1,2}$/)?.[0] ?? '';
   if (name === '') return '•';
-  return fits(name) || ending === '' ? shorten(name, fits) : ending;
+  return fits(name) || finalDigits === '' ? shorten(name, fits) : finalDigits;
 }
 
 /** A follower's fetch shows the offset that it asks for, from which the leader learns how much the follower has. */
 function requestText({ kind }: MessageView, part: MessagePartView | null, { plan, layout }: PlacedStage): string {
   if (kind !== 'fetch' || part?.fetchOffset == null) return '';
-  return (
-    [stageLabels(plan.frame.words).asksFor({ offset: part.fetchOffset })].find(fitsIn(layout.corridor - 3, layout)) ??
-    ''
-  );
+  const text = stageLabels(plan.frame.words).asksFor({ offset: part.fetchOffset });
+  return fitsIn(layout.corridor - 3, layout)(text) ? text : '';
 }
 
+/** The sprite of a message. `part` is what the message says about one partition, or null if it is about none. */
 export function spriteOf(
   stage: PlacedStage,
   view: MessageView,
@@ -57,7 +66,7 @@ export function spriteOf(
   const isRefusal = part?.error !== null && (speechOfMessage(frame, view)?.isRefusal ?? false);
   const hasRecords = !isRefusal && part !== null && part.records > 0 && /^produce$|fetch-answer/.test(view.kind);
   const glyph = hasRecords ? null : glyphOf(view, part, isRefusal);
-  const text = hasRecords ? chipText(part, stage) : requestText(view, part, stage);
+  const text = hasRecords ? recordsText(part, stage) : requestText(view, part, stage);
   const attributes = {
     'aria-label': `${description} ${text}`.trim(),
     'data-glyph': glyph ?? 'records',
@@ -73,11 +82,12 @@ export function spriteOf(
   const width = text ? Math.min(corridor - 1, Math.max(side, measure(text, small, true) + 8)) : side;
   const rect = { x: 0, y: 0, width, height: side };
   const look = view.kind === 'consumer-fetch-answer' ? 'committed' : 'uncommitted';
-  const records = { ...chip('mover', rect, look, text, small), epoch: part?.leaderEpoch ?? null };
-  const bare: Shape = text
+  const recordsChip = { ...chip('mover', rect, look, text, small), epoch: part?.leaderEpoch ?? null };
+  // A shape without a text gets its glyph in `movingShapes`, because a glyph turns with the route.
+  const withoutRecords: Shape = text
     ? { ...chip('mover', rect, 'request', text, small), corners: 'round' }
     : { part: 'mover', rect };
-  const shape = { ...(glyph === null ? records : bare), ...selection };
+  const shape = { ...(hasRecords ? recordsChip : withoutRecords), ...selection };
   return { ...flight, view, boardTime: frame.board.time, shape, glyph, em, hasTrail };
 }
 
@@ -86,8 +96,8 @@ export const soleBrokerOf = ({ brokers = [] }: Pick<Card, 'brokers'>): number | 
   brokers.length === 1 ? brokers[0] : undefined;
 
 /**
- * Where a card's messages begin: in the gutter beside it, or in the corridor above all cards. Without that corridor,
- * they begin where the trunk crosses the foot.
+ * The point where the messages of a client or a controller (`node`) begin and end, or null if they are not drawn. The
+ * point is near the node's card, in a corridor: a strip that has no text. plan.ts has a diagram of the corridors.
  */
 export function anchorOf({ cards, layout, plan, grids }: PlacedStage, node: string): Point | null {
   const { format, body, foot, corridor, em, rows } = layout;
@@ -95,9 +105,11 @@ export function anchorOf({ cards, layout, plan, grids }: PlacedStage, node: stri
   if (card === undefined) return null;
   const { rect } = card;
   const member = card.members.find((candidate) => candidate.node === node);
+  // A phone has no corridor above its cards, so their messages begin below the rows, in line with the lanes.
   if (layout.hasCorridorBelow === false) return { x: grids[0]?.trunkX ?? right(foot), y: middle(foot).y };
-  // No corridor leads to the cards above the brokers.
+  // The cards below the brokers share the corridor above them. No corridor leads to the cards above the brokers.
   if (format !== 'wide') return rect.y < body.y ? null : { x: middle(rect).x, y: bottom(foot) + corridor / 2 };
+  // Beside the brokers, the point is level with a group's member, or as nearly as it can be with the client's broker.
   const row = rows[plan.brokers.findIndex(({ id }) => id === soleBrokerOf(card))] ?? rect;
   const y = member
     ? middle(member.rect).y
@@ -105,7 +117,7 @@ export function anchorOf({ cards, layout, plan, grids }: PlacedStage, node: stri
   return { x: rect.x < body.x ? right(rect) + corridor / 2 : rect.x - corridor / 2, y };
 }
 
-/** The messages at a time. Where two meet, the one that matters less is left out while they pass. */
+/** The sprites' shapes at the frame's time. Where two would overlap, the later one in `sprites` is left out. */
 export function movingShapes(sprites: readonly Sprite[], { time, reducedMotion }: Frame): Shape[] {
   const shapes: Shape[] = [];
   for (const sprite of sprites) {
