@@ -16,7 +16,8 @@ tapes =
     .behind = This replica has fallen behind or diverged, so its row has stopped and shows the end of its own log.
     .countdown = This replica is still in the ISR, and will be removed when the countdown ends.
     .told = The top row is the producer’s view. It shows every record sent, including those still waiting for a
-        response. Each broker that has a record repeats its mark, but the tally counts it once.
+        response. Each broker that has a record repeats its mark, but the tally counts it once. While the producer
+        writes to a stale leader, the row names that broker instead.
     .stalled = Stalled: records have been waiting 2 s to be written or committed, or the leader is rejecting them. The
         line, its offset and the partition’s name change colour, and “stalled” or “!” follows the offset.
     .overflow = The number of additional records that don’t fit. The box is amber if most of them are at risk. A red box

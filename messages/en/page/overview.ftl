@@ -42,6 +42,13 @@ told = the producer’s view
 sent = what the producer has sent
     .short = what it has sent
     .shorter = sent
+# Takes the place of that row's marks while the producer writes to a leader that has been replaced.
+sendsTo = still sends to broker { $id }
+    .short = to broker { $id }
+    .shorter = → { $id }
+# Below that broker's name.
+staleLeader = stale leader
+    .short = stale
 
 # Stands before the first partition's number.
 watermark = high watermark

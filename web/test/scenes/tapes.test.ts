@@ -9,11 +9,12 @@ import { stageViewport } from '../../src/render/stage/viewport';
 import { atWidth, frameOf } from '../../src/scene/frame';
 import { bottom, middle, right } from '../../src/scene/geometry';
 import { allShapes, type Shape } from '../../src/scene/shape';
+import { endOf } from '../../src/scene/tape/strip';
 import { boardLabels } from '../../src/text/labels/board';
 import { runFrame } from '../fixtures/animation_frames';
 import { textOf } from '../fixtures/shapes';
 import { type BusyCluster, randomBusyCluster, startingClusters } from './busy_cluster';
-import { freePlay } from './free_play';
+import { freePlay, rowOf } from './free_play';
 import { tangledLanes } from './lanes';
 import { illegibleParts } from './legibility';
 import { nameOf, newStore, type Picture, picturesOf, picturesOn, type Screen, shownRunOf } from './picture';
@@ -108,7 +109,10 @@ function wrongSums({ frame: { board }, shapes }: Picture, isReplicated: boolean)
   );
   const boxes = partsOf(shapes, 'overflow').filter(({ key }) => key === 'told');
   const counted = total(boxes.map(({ attributes }) => Number(attributes?.['data-omitted'])));
-  const drawn = total([...pastLine, counted, ...tapes.map(({ line }) => line)]) - twice;
+  // Where the producer's row names a stale leader, it has no marks to count.
+  const unmarked = partsOf(shapes, 'tape').flatMap((cell) => (partsOf([cell], 'target').length > 0 ? cell.key : []));
+  const uncounted = tapes.map((tape) => (unmarked.includes(tape.partition) ? endOf(tape) : tape.line));
+  const drawn = total([...pastLine, counted, ...uncounted]) - twice;
   // A record that waits for metadata has no partition yet, and a failed one may or may not be in a log.
   const placed = total(
     tapes.flatMap(({ runs }) =>
@@ -121,7 +125,12 @@ function wrongSums({ frame: { board }, shapes }: Picture, isReplicated: boolean)
   if (hasAllMetadata) expectEqual('waiting records', placed, states.waiting);
   if (states.failed === 0) expectEqual('records', drawn, states.safe + states.atRisk + placed);
   const repeats = tapes.some(({ runs }) => runs.some(({ isRepeat }) => isRepeat));
-  if (boxes.length === 0 && isReplicated && !repeats && tapes.every(({ copied, line }) => copied >= line))
+  if (
+    boxes.length + unmarked.length === 0 &&
+    isReplicated &&
+    !repeats &&
+    tapes.every(({ copied, line }) => copied >= line)
+  )
     expectEqual('records at risk', marksOf(shapes, 'told-marks', 'atRiskMark').length, states.atRisk);
   return faults;
 }
@@ -341,3 +350,32 @@ it.each([1, 2])('a count of lost records cuts no partition’s name short: clust
     expect(names.join(' '), nameOf(picture)).toMatch(/^(orders-\d ?)+$|^(\d ?)+$/);
   }
 });
+
+it.each([0, 1, 2])(
+  'an isolated leader is called stale, and the producer’s row names it: cluster %i',
+  async (cluster) => {
+    const after = freePlay(cluster);
+    const controllerOf = ({ shapes }: Picture) =>
+      textOf(partsOf(shapes, 'client').filter(({ attributes }) => attributes?.['data-kind'] === 'controller'));
+    const markedColumns = ({ shapes }: Picture) =>
+      partsOf(shapes, 'told-marks').map(({ paths = [] }) => paths.length > 0);
+    const [silent] = await after(
+      'produce orders key=a{n} value=v rate=15 endless=true from=producer-acks-1; run 3s; isolate b1; run 5s',
+    );
+    expect(controllerOf(silent).match(/broker 1(?! leads)/g)).toHaveLength(1);
+    const pictures = await after('run 8s');
+    expect(controllerOf(pictures[0]).match(/broker 1/g)).toHaveLength(1);
+    // Three tapes have their roles above their marks.
+    expect(textOf(cluster === 1 ? pictures[0].shapes : rowOf(pictures[0], 1))).toContain('stale');
+    for (const picture of pictures) {
+      expect(textOf(partsOf(picture.shapes, 'target')), nameOf(picture)).toMatch(/(to broker|→) 1$/);
+      const [first, ...others] = markedColumns(picture);
+      expect([first, others.includes(false)], nameOf(picture)).toEqual([false, false]);
+      expect(illegibleParts(picture), nameOf(picture)).toEqual([]);
+    }
+    for (const picture of await after('heal b1; run 5s')) {
+      expect(partsOf(picture.shapes, 'target'), nameOf(picture)).toEqual([]);
+      expect(markedColumns(picture), nameOf(picture)).not.toContain(false);
+    }
+  },
+);

@@ -141,7 +141,9 @@ export function withSessions(card: Card, frame: Frame, countsDown: boolean): Car
       priority: PRIORITY.important + 0.5,
     }),
   ];
-  return { ...card, notes: [...card.notes, ...notes] };
+  // A broker's fault is named once: by its connections, until it shows in its session.
+  const isNew = ({ broker }: Note) => ![...silent, ...fenced].some(({ id }) => id === broker);
+  return { ...card, notes: [...card.notes.filter(isNew), ...notes] };
 }
 
 /** The brokers whose countdown these cards have found room for. Their rows don't repeat it. */

@@ -47,6 +47,8 @@ export interface Note extends Pick<Partial<Shape>, 'part' | 'attributes' | 'inte
   isStressed?: boolean;
   /** It is about the records from this offset on, so below a log it starts at that record. */
   startsAt?: number | undefined;
+  /** On the controller's card: the broker whose connections it is about. */
+  broker?: number;
   /** The question that pressing the note asks *Why*. */
   question?: Question;
   /** The filled parts of its bar, with shares from 0 to 1. A gauge's text is inside its bar, and other text above. */

@@ -9,7 +9,7 @@ import { LINE_HEIGHT } from '../../tokens/looks';
 import { bottom, inflate, middle, type Rect, rectAround, right } from '../geometry';
 import { brokerButtons, brokerHeader, selectableBroker, stateNotes } from '../parts/broker_rows';
 import { rackDivider, rackTint, rowsBelowSplit } from '../parts/dividers';
-import { flow, type Note, PRIORITY } from '../parts/notes';
+import { flow, PRIORITY } from '../parts/notes';
 import type { StagePlan } from '../parts/plan';
 import { describeTile, opening, SYMBOLS } from '../parts/replica_summary';
 import { buttonHeight } from '../parts/sizes';
@@ -17,15 +17,36 @@ import { captionHighlights, racksOnStage } from '../parts/subjects';
 import { FOCUSABLE, glow, MIN_TARGET, type Shape, textShape } from '../shape';
 import { fitsIn, fittingWording, shorten } from '../typesetting';
 import { NAME_SIZE, type TapeLayout } from './layout';
-import type { Cell, PlacedTape } from './placed';
+import { type Cell, isStaleLeader, type PlacedTape } from './placed';
 import { hasRoleInHeader } from './row_words';
+import { tagShape } from './tags';
 
 const GAP = 0.4;
 
-function headerShape(plan: StagePlan, broker: BrokerView, role: Note[], row: Rect, layout: TapeLayout): Shape {
+/**
+ * What a header says of its broker's state, and of its role. It often has room for only one note. "Fenced" alone would
+ * read as shut out, so a stale leader is called that first, unless its tape's row does so.
+ */
+function headerNotes({ frame }: StagePlan, broker: BrokerView, cells: readonly Cell[], layout: TapeLayout) {
+  const notes = stateNotes(frame, broker);
+  const hasRole = hasRoleInHeader(layout);
+  if (!cells.some((cell) => isStaleLeader(cell) && (hasRole || cell.role.length === 0)))
+    return { notes, role: (hasRole && cells[0]?.role) || [] };
+  const wordings = overviewLabels(frame.words).staleLeader;
+  const stale: Note = { part: 'role', wordings, look: 'fault', priority: PRIORITY.pinned };
+  return { notes: [stale, ...notes], role: [] };
+}
+
+function headerShape(
+  plan: StagePlan,
+  broker: BrokerView,
+  cells: readonly Cell[],
+  row: Rect,
+  layout: TapeLayout,
+): Shape {
   const { frame, hasButtons } = plan;
   const { em, small, header, headerWidth, headerPadding, buttonWidth, others, rowPadding } = layout;
-  const notes = stateNotes(frame, broker);
+  const { notes, role } = headerNotes(plan, broker, cells, layout);
   const fullName = boardLabels(frame.words).broker(broker);
   const description = [fullName, ...notes.map(({ wordings }) => wordings[0])].join(', ');
   if (header === 'lettered') {
@@ -126,13 +147,13 @@ export function brokerRows(plan: StagePlan, tapes: readonly PlacedTape[], layout
       const attributes = { role: 'gridcell', 'aria-label': boardLabels(words).noReplica };
       return { part: 'empty', key: partition.name, rect: { ...row, x: column.x, width: column.width }, attributes };
     });
-    const role = (hasRoleInHeader(layout) && tapes[0]?.cells.find((cell) => cell.broker === broker)?.role) || [];
+    const own = tapes.flatMap((placed) => placed.cells.filter((cell) => cell.broker === broker));
     const attributes = { role: 'row', 'data-broker': broker.id, 'data-state': broker.state };
     return {
       part: 'row',
       key: broker.id,
       rect: row,
-      children: [headerShape(plan, broker, role, row, layout), ...cells],
+      children: [headerShape(plan, broker, own, row, layout), ...cells],
       attributes,
     };
   });
@@ -163,7 +184,14 @@ export function producerRowShape({ frame }: StagePlan, tapes: readonly PlacedTap
     ...textShape('told', { ...producerRow, x: producerRow.x + padding }, 'quiet', text, layout),
     attributes: { role: 'rowheader' },
   };
-  const cells = tapes.map((placed) => cellShape(placed, producerRow, describeTape(placed)));
+  const cells = tapes.map((placed) => {
+    const targets = placed.staleTarget ? labels.sendsTo(placed.staleTarget) : [];
+    const cell = cellShape(placed, producerRow, [...targets.slice(0, 1), describeTape(placed)].join('; '));
+    const at = { x: cell.rect.x, y: middle(producerRow).y };
+    const target = tagShape('target', 'fault', targets, at, cell.rect.width, layout);
+    if (target) cell.children?.push({ ...target, attributes: { 'aria-hidden': 'true' } });
+    return cell;
+  });
   return { part: 'layer', rect: producerRow, children: [title, ...cells], attributes: { role: 'row' } };
 }
 

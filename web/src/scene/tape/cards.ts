@@ -101,7 +101,11 @@ function controllerNotes({ frame, brokers, partitions }: StagePlan, card: Card):
   const ofBrokers = brokers.flatMap((broker) => {
     const links = describedBroker(frame, broker.id)?.status.filter(({ countdown }) => !countdown);
     const name = boardLabels(words).broker(broker);
-    return shownNotes(frame, links).map((note) => ({ ...note, wordings: note.wordings.map((it) => `${name}: ${it}`) }));
+    return shownNotes(frame, links).map((note) => ({
+      ...note,
+      broker: broker.id,
+      wordings: note.wordings.map((it) => `${name}: ${it}`),
+    }));
   });
   // The controller knows nothing of writes that wait.
   const known = (board.problems ?? []).filter(({ kind }) => kind !== 'stalled' && kind !== 'rejected');

@@ -151,7 +151,8 @@ export function columnShape(frame: Frame, placed: PlacedTape): Shape {
     band,
     lookOf: movingLooks(frame, firstUncrossed, 0, 'safeMark'),
   };
-  drawRow(producerMarks, ofProducer, producerRow, 'told', countsBacklog, nameLabels(tape.lastName)[0]);
+  if (!placed.staleTarget)
+    drawRow(producerMarks, ofProducer, producerRow, 'told', countsBacklog, nameLabels(tape.lastName)[0]);
 
   const marks: Path[] = [];
   const falling: Path[] = [];

@@ -2,9 +2,11 @@
 
 import type { Isr } from '../../../types/explain';
 import type { BrokerView, LinkState, PartitionView, ReplicaView, Tape, TapeReplica } from '../../../types/view';
+import { acksInUse } from '../../model/subjects/draft';
+import type { Frame } from '../frame';
 import type { Rect } from '../geometry';
 import { faultyLinks, linkState } from '../message';
-import { shownNotes, stageOf } from '../parts/described';
+import { describedClient, shownNotes, stageOf } from '../parts/described';
 import type { Note } from '../parts/notes';
 import { prospectOf } from '../parts/outlook';
 import type { Prospect, StagePlan } from '../parts/plan';
@@ -37,9 +39,24 @@ export interface PlacedTape {
   isr: Isr | undefined;
   column: Column;
   cells: Cell[];
+  /** The replaced leader that the producer still writes to. The tape is then not what the producer sees. */
+  staleTarget: BrokerView | undefined;
 }
 
 const isSilent = ({ state }: BrokerView) => state === 'down' || state === 'paused';
+
+/** Another broker leads now, but this one doesn't know, and still takes writes. */
+export const isStaleLeader = ({ broker, view }: Cell): boolean =>
+  view.standing === 'believes-to-lead' && !view.named && !isSilent(broker);
+
+function staleTargetOf(frame: Frame, { name, leader }: PartitionView, cells: readonly Cell[]): BrokerView | undefined {
+  const inUse = frame.board.producers.filter(({ acks, state }) => acks === acksInUse(frame.board) && !state);
+  const targets = inUse.flatMap(
+    ({ node }) => describedClient(frame, node)?.contacts?.find((it) => it.partition === name) ?? [],
+  );
+  const isOnlyTarget = ({ broker }: Cell) => targets.length > 0 && targets.every((it) => it.broker === broker.id);
+  return leader === null ? undefined : cells.find((cell) => isStaleLeader(cell) && isOnlyTarget(cell))?.broker;
+}
 
 /** A tape has no room for a role's details, and one of several none for a prospect in bold. */
 const roleOf = ({ role }: Prospect, tapeCount: number): Note[] =>
@@ -78,6 +95,7 @@ export function placeTapes(plan: StagePlan, layout: TapeLayout, countedDown: rea
       const rect = layout.rows[row] as Rect;
       return [{ broker, replica, view, row: rect, isInIsr, fault, isFetching, labels, role, prospect }];
     });
-    return { plan, layout, tape, partition, isr: stageOf(frame).tapeIsrs?.[tapes.indexOf(tape)], column, cells };
+    const isr = stageOf(frame).tapeIsrs?.[tapes.indexOf(tape)];
+    return { plan, layout, tape, partition, isr, column, cells, staleTarget: staleTargetOf(frame, partition, cells) };
   });
 }

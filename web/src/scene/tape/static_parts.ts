@@ -25,12 +25,12 @@ const BEFORE_NEXT_NUMBER = 0.7;
 const TAG_GAP_PX = 3;
 
 /** The rows that the line crosses: the producer's, and those of the ISR, so that one sees who holds it back. */
-function rowsInWater({ cells, layout }: PlacedTape): Rect[] {
+function rowsInWater({ cells, layout, staleTarget }: PlacedTape): Rect[] {
   const belowRole = (cell: Cell) => {
     const taken = roleHeight(cell, layout);
     return { ...cell.row, y: cell.row.y + taken, height: cell.row.height - taken };
   };
-  return [layout.producerRow, ...cells.filter(({ isInIsr }) => isInIsr).map(belowRole)];
+  return [...(staleTarget ? [] : [layout.producerRow]), ...cells.filter(({ isInIsr }) => isInIsr).map(belowRole)];
 }
 
 /** It lies behind the rows, and joins the pieces of the line. */
