@@ -19,6 +19,7 @@ import { dentsOf, writesCurve } from './writes_curve';
 const RAIL_WIDTHS_EM = [6, 14, 22, 28, 44, 62, 80];
 /** Generous widths, so that nothing has to be measured. */
 const NAME_EM = { perLetter: 0.6, perIdeograph: 1, gap: 1 };
+const MAX_FREE_PLAY_NAMES = 3;
 /** The rail shows at most this many of the latest shortened waits. */
 const MAX_WAITS = 120;
 /** In em: the least distance between two dots. */
@@ -79,7 +80,10 @@ export function rail(
         isWait: true,
       };
     });
-    return [waits.map(wait), dotsAndNames([...placed, ...lengths])];
+    return [
+      waits.map(wait),
+      dotsAndNames([...placed, ...lengths], shownRun.isFreePlay ? MAX_FREE_PLAY_NAMES : Infinity),
+    ];
   };
   const curve = () => (steady && schedule.durationMs > 0 ? writesCurve(steady, dents, untilMicros, xOfTime) : nothing);
   return html`<div class="rail" aria-hidden="true">
@@ -99,12 +103,13 @@ function spacedOut(marks: readonly Mark[], railEm: number): Mark[] {
   });
 }
 
-function dotsAndNames(marks: readonly Mark[]): TemplateResult[] {
+function dotsAndNames(marks: readonly Mark[], maxNames: number): TemplateResult[] {
   // The most important come first, and among equals the latest.
   const byRank = marks.toReversed().sort((a, b) => b.rank - a.rank);
   const layouts = RAIL_WIDTHS_EM.map((widthEm, index) => {
     const shown = spacedOut(byRank, widthEm);
-    return { shown: new Set(shown), names: placeNames(index > 0 ? shown : [], widthEm) };
+    const names = [...placeNames(index > 0 ? shown : [], widthEm)].slice(0, maxNames);
+    return { shown: new Set(shown), names: new Map(names) };
   });
   const drawn = marks.filter((mark) => layouts.some(({ shown }) => shown.has(mark)));
   return drawn.map((mark) => {

@@ -118,8 +118,8 @@ test('a suggested loss is named on the timeline, and shows no internal name', ()
     }
     await playUntil(page, headline(page, 'Record E is lost.'));
     const shown = await names(page).allTextContents();
-    for (const name of ['D sent', 'broker 1 crashed', 'E sent, lost'])
-      assert.ok(shown.includes(name), `${name} in ${shown}`);
+    assert.ok(shown.length <= 3, `${shown}`);
+    for (const name of ['broker 1 crashed', 'E sent, lost']) assert.ok(shown.includes(name), `${name} in ${shown}`);
     const boxes = (await boxesOf(names(page))).sort((a, b) => a.left - b.left);
     assert.ok(
       boxes.every(({ left }, index) => index === 0 || left >= boxes[index - 1].right),

@@ -2,9 +2,10 @@
 
 import { describe, expect, it } from 'vitest';
 import { describe as describeLane } from '../../features/inspect/lane_texts';
+import { namedMoments } from '../../src/model/playback/named_moments';
 import { type LaneMark, laneDataOf } from '../../src/panel/lane_data';
 import { playFor } from '../fixtures/animation_frames';
-import { FIRST_STORY, openDetails, openPage, type Page } from '../fixtures/page';
+import { FIRST_STORY, openDetails, openFreePlay, openPage, type Page } from '../fixtures/page';
 
 const placeOf = ({ shownRun, store }: Page) => ({ position: shownRun.position, digest: store.digest });
 
@@ -99,6 +100,31 @@ it('plays on at a steady pace, and back again to the very beginning', async () =
   playFor(300);
   await page.press('Pause');
   expect(page.seconds).toBeLessThanOrEqual(0.01);
+});
+
+describe('the collapsed timeline', () => {
+  const labelled = (page: Page) => page.all('.rail .fits-6').length;
+
+  it('has only acts, elections, rejections and losses in free play, and names three of them', async () => {
+    const page = await openFreePlay();
+    for (let presses = 0; presses < 10; presses++) {
+      await page.send({ kind: 'next' });
+      await page.until(() => page.shownRun.suggestion);
+    }
+    const moments = namedMoments(page.store.words, page.shownRun).map(({ name }) => name);
+    for (const name of ['D sent', 'E sent, lost', 'broker 1 crashed', 'broker 2 leads', 'link cut', 'rejected'])
+      expect(moments).toContain(name);
+    expect(moments.filter((name) => /in sync|retried|truncated|^$/.test(name))).toEqual([]);
+    expect(labelled(page)).toBe(3);
+    expect(page.text('.rail .fits-6')).toMatch(/E sent, lost.*rejected/);
+  });
+
+  it('has changes of the ISR in a story, and every name that fits', async () => {
+    const page = await openStory('crash b1\nrun 12s\nstart b1\nrun 12s\ncrash b3\nrun 12s\nstart b3\nrun 12s');
+    await page.send({ kind: 'lanes', open: false });
+    expect(page.text('.rail')).toContain('3 replicas in sync');
+    expect(labelled(page)).toBeGreaterThan(3);
+  });
 });
 
 describe('the lanes', () => {

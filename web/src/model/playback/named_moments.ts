@@ -31,7 +31,10 @@ const named = ({ position, time }: Place, name: string, tone: NamedMoment['tone'
   rank: RANKS[rank],
 });
 
-/** In the order of the run. Leaders, ISRs and rejections are those of the partition in view. */
+/**
+ * In the order of the run. Leaders, ISRs and rejections are those of the partition in view. Free play leaves out what
+ * follows routinely from an act: changes of the ISR, single retries and truncations.
+ */
 export function namedMoments(
   words: Words,
   run: Pick<ShownRun, 'timeline' | 'board' | 'lanes' | 'laneRows'>,
@@ -39,11 +42,12 @@ export function namedMoments(
   const labels = timeLabels(words);
   const { timeline, board, lanes, laneRows } = run;
   const inView = lanes.moments.filter(({ partition }) => partition === laneRows.openIndex);
-  const truncations = timeline.moments.filter(({ kind }) => kind === 'truncated');
+  const { captions = [], moments = [] } = timeline.isFreePlay ? {} : timeline;
+  const truncations = moments.filter(({ kind }) => kind === 'truncated');
   const all = [
-    ...timeline.captions.map((caption) => named(captionStop(caption), '', 'plain', 'step')),
+    ...captions.map((caption) => named(captionStop(caption), '', 'plain', 'step')),
     ...withFaultsJoined(timeline.acts.flatMap((act) => momentOfAct(words, act, board.sends ?? []) ?? [])),
-    ...inView.map((moment) => momentOfPartition(words, moment, lanes.clients)),
+    ...inView.flatMap((moment) => momentOfPartition(words, moment, lanes.clients, !timeline.isFreePlay) ?? []),
     ...truncations.map((moment) => named(moment, labels.moments.truncated, 'plain', 'act')),
   ];
   return all.filter(({ position }) => position >= timeline.begin.position).sort((a, b) => a.position - b.position);
@@ -80,11 +84,13 @@ function momentOfPartition(
   words: Words,
   { change, partition, ...place }: PartitionMoment,
   marks: readonly ClientMark[],
-): NamedMoment {
+  keepsRoutine: boolean,
+): NamedMoment | null {
   const labels = timeLabels(words);
   if (change.kind === 'leader')
     return named(place, labels.leads(change), change.leader === null ? 'fault' : 'plain', 'leader');
-  if (change.kind === 'isr') return named(place, labels.inSync({ count: change.size }), 'plain', 'isr');
+  if (change.kind === 'isr')
+    return keepsRoutine ? named(place, labels.inSync({ count: change.size }), 'plain', 'isr') : null;
   // After a failover, a producer often tries the old leader first. That is routine, unless the retry is rejected too.
   const soonAfter = marks.filter(
     (mark) => mark.partition === partition && mark.time >= place.time && mark.time < place.time + RETRY_MICROS,
@@ -93,6 +99,6 @@ function momentOfPartition(
   const rejections = soonAfter.reduce((sum, { sign, count }) => sum + (sign === 'refused' ? count : 0), 0);
   const isAccepted = signs.includes('acknowledged') || (rejections === 1 && signs.includes('sent'));
   if (change.kind === 'refused' && isAccepted && !signs.includes('failed'))
-    return named(place, labels.moments.retried, 'plain', 'isr');
+    return keepsRoutine || rejections > 1 ? named(place, labels.moments.retried, 'plain', 'isr') : null;
   return named(place, labels.moments[change.kind], 'loss', 'loss');
 }
