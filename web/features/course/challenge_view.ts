@@ -8,7 +8,7 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { ShownRun } from '../../src/model/store/state';
 import type { Move } from '../../src/model/subjects/moves';
 import { inputValue } from '../../src/panel/controls';
-import { withTerms } from '../../src/panel/terms';
+import { captionWithTerms, withTerms } from '../../src/panel/terms';
 import { collapsible } from '../../src/panel/widgets';
 import type { Term } from '../../src/text/glossary';
 import { courseLabels } from '../../src/text/labels/course';
@@ -25,8 +25,6 @@ export const actionButton = (label: unknown, className: string, onClick: () => u
   html`<button type="button" class=${className} aria-disabled=${!isEnabled}
     @click=${() => isEnabled && onClick()}>${label}</button>`;
 
-export const withGlossaryTerms = (words: Words, text: string) => guard([text], () => withTerms(words, text));
-
 export function challengeView(play: ChallengePlay, shownRun: ShownRun, navigation: unknown): unknown {
   const { words } = play.context.store;
   const labels = courseLabels(words);
@@ -35,7 +33,7 @@ export function challengeView(play: ChallengePlay, shownRun: ShownRun, navigatio
   const invitation = challenge.ending === null ? labels.timeIsPaused : labels.beforeTest;
   return html`<section class="task" aria-labelledby="task">
       <h2 id="task">${challenge.title}</h2>
-      <p class="situation">${withGlossaryTerms(words, challenge.text)}</p>
+      <p class="situation">${captionWithTerms(words, challenge.text)}</p>
       <p class="now">${notice || statusLine(words, shownRun) || invitation}</p>
     </section>
     <section class="lesson-card challenge" part="lesson" aria-label=${labels.goal}
@@ -55,7 +53,7 @@ export function challengeView(play: ChallengePlay, shownRun: ShownRun, navigatio
 export function statusLine(words: Words, { caption, narration }: ShownRun): unknown {
   if (caption === null) return '';
   const { headline, text } = words.caption(caption);
-  return html`<b>${headline}</b> ${withGlossaryTerms(words, narration === null ? text : '')}`;
+  return html`<b>${headline}</b> ${captionWithTerms(words, narration === null ? text : '')}`;
 }
 
 function goalList({ context, challenge }: ChallengePlay, { parts, failed }: Verdict): TemplateResult {
@@ -90,7 +88,7 @@ function outcomeView(play: ChallengePlay, { moves }: Verdict, shownRun: ShownRun
       ${reason ? reasonView(play, reason, shownRun) : status && html`<p class="verdict">${status}</p>`}
       ${
         isSolved && challenge.closing
-          ? html`<p class="closing">${withGlossaryTerms(words, challenge.closing)}</p>`
+          ? html`<p class="closing">${captionWithTerms(words, challenge.closing)}</p>`
           : nothing
       }
     </div>
@@ -129,7 +127,7 @@ function reasonView(
     <ul>${guard([sentences], () => sentences.map(item))}</ul>${isUnknown ? nothing : status}`;
   return html`<div class="reason">
     <p class="verdict">${move ?? notMet}</p>
-    <p>${withGlossaryTerms(words, why.join(' '))}</p>
+    <p>${captionWithTerms(words, why.join(' '))}</p>
     ${isUnknown ? status : nothing} ${move ? collapsible(labels.whatHappened, state) : state}
   </div>`;
 }
@@ -212,7 +210,7 @@ function hintsAndHelp(play: ChallengePlay, { solvedAt }: Verdict): TemplateResul
   const offersHint = shownCount < hints.length && solvedAt === null;
   const hintLabel = shownCount === 0 ? labels.hint : labels.anotherHint;
   const isSolutionListed = shownCount > hints.length && solution !== '';
-  const hintTexts = hints.slice(0, shownCount).map((text) => html`<p>${withGlossaryTerms(words, text)}</p>`);
+  const hintTexts = hints.slice(0, shownCount).map((text) => html`<p>${captionWithTerms(words, text)}</p>`);
   return html`<div class="hints" data-news=${shownCount > 0 ? `hint ${shownCount}` : nothing} role="status"
     aria-atomic="false" ?hidden=${solvedAt !== null && !store.state.story?.showsSolution}>
       ${

@@ -3,11 +3,12 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { ShownRun } from '../../src/model/store/state';
+import { captionWithTerms } from '../../src/panel/terms';
 import { choiceField, collapsible } from '../../src/panel/widgets';
 import { courseLabels } from '../../src/text/labels/course';
 import { pageLabels } from '../../src/text/labels/page';
 import type { ChoiceView, VerbText } from '../../types/view';
-import { actionButton, statusLine, withGlossaryTerms } from './challenge_view';
+import { actionButton, statusLine } from './challenge_view';
 import type { DesignPlay, DesignVerdict } from './design';
 
 export function designView(play: DesignPlay, shownRun: ShownRun, navigation: unknown): TemplateResult {
@@ -20,7 +21,7 @@ export function designView(play: DesignPlay, shownRun: ShownRun, navigation: unk
   const moves = html`<ul>${outline.verbs.map((verb) => moveItem(play, verb))}</ul>`;
   return html`<section class="task" aria-labelledby="task" data-news=${verdict?.attack ? 'attack' : nothing}>
       <h2 id="task">${task.headline}</h2>
-      <p class="situation">${withGlossaryTerms(words, task.text)}</p>
+      <p class="situation">${captionWithTerms(words, task.text)}</p>
       <p class="now">${statusLine(words, shownRun)}</p>
     </section>
     <section class="lesson-card challenge design" part="lesson" aria-label=${labels.designTitle}>
@@ -58,7 +59,7 @@ function verdictView(play: DesignPlay, { runs, attack }: DesignVerdict): Templat
   if (attack === null)
     return html`<p class="verdict">${labels.held}</p>
       <p class="quiet">${labels.searched({ runs, presses: play.design.presses })}</p>
-      <p class="closing">${withGlossaryTerms(words, words.caption(play.design.closing).headline)}</p>
+      <p class="closing">${captionWithTerms(words, words.caption(play.design.closing).headline)}</p>
       ${progress() && actionButton(pageLabels(words).nextLevel, 'primary', openNextLevel)}`;
   const moves = attack.presses.flatMap((verb) => play.outline.verbs[verb] ?? []);
   const blamed = attack.blamed

@@ -6,10 +6,10 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Timeline } from '../../src/engine/timeline';
 import { previousStop } from '../../src/model/playback/playback_plan';
 import type { ShownRun } from '../../src/model/store/state';
+import { captionWithTerms } from '../../src/panel/terms';
 import { courseLabels } from '../../src/text/labels/course';
 import { translatedQuestion } from '../../src/text/translation';
 import type { Ask } from '../../types/view';
-import { withGlossaryTerms } from './challenge_view';
 import type { LessonContext } from './lesson_context';
 
 export class Questions {
@@ -114,7 +114,7 @@ export class Questions {
       aria-label=${labels.prediction}>
       <div class="question" ?hidden=${this.#questions.length === 0} data-news=${ask ? `${ask.id} ${phase}` : nothing}>
         <h3>${heading}</h3>
-        <p class=${ask ? 'question-text' : 'quiet'} role="status">${withGlossaryTerms(words, text)}</p>
+        <p class=${ask ? 'question-text' : 'quiet'} role="status">${captionWithTerms(words, text)}</p>
         ${ask === undefined ? nothing : this.#answers(ask, isRevealed)}
       </div>
       ${navigation}

@@ -1,7 +1,6 @@
 // The caption above the stage: a headline, an explanation, the buttons that continue, and why playback has stopped.
 // A stop is where *Next* leads. A suggestion is an act that free play offers to try.
 
-import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Suggestion, TourStep } from '../../types/explain';
 import type { ListedStory } from '../engine/story_card';
@@ -20,7 +19,7 @@ import { sitePage } from '../text/site_pages';
 import type { Words } from '../text/words';
 import { captionRoom, isNarrated } from './caption_room';
 import { button, type OptionalTemplate, type StateWithRun } from './controls';
-import { showNote, withTerms } from './terms';
+import { captionWithTerms, showNote } from './terms';
 
 /** The essay's figure in which the reader chooses the moment of the crash. */
 const ESSAY = 'learn/#figure-leader-dies';
@@ -56,7 +55,7 @@ export function caption(state: StateWithRun, { isMinimal, isFullPage, hasSite }:
     <div class="caption-words" @click=${showWholeCaption}>
       <div class="caption-lines">
         <h2 id="headline" tabindex="-1">${headline}</h2>
-        <p class="caption-text">${guard([text], () => withTerms(words, text))}</p>
+        <p class="caption-text">${captionWithTerms(words, text)}</p>
         ${isPlayed ? html`<div class="caption-overflow">${moreButton(words)}</div>` : nothing}
       </div>
       ${isFullPage && answer ? html`<p class="story-answer">${answer}</p>` : nothing}

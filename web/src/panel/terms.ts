@@ -1,5 +1,6 @@
 // Marks up running text: it underlines glossary terms, which open their definitions, and renders inline code.
 
+import { guard } from 'lit/directives/guard.js';
 import { html, type TemplateResult } from 'lit/html.js';
 import type { ScreenRect } from '../model/store/intent';
 import { definitionOf, headingOf, markTerms, type Term } from '../text/glossary';
@@ -12,7 +13,7 @@ export function withCode(text: string): (string | TemplateResult)[] {
 }
 
 /** Underlines each term once. Texts that share one `markedTerms` set underline a term only once among them. */
-export function withTerms(words: Words, text: string, markedTerms?: Set<Term>): (string | TemplateResult)[] {
+export function withTerms(words: Words, text: string, markedTerms: Set<Term>): (string | TemplateResult)[] {
   const parts = markTerms(words, text, markedTerms).map(({ text, term }) =>
     term ? glossaryButton(words, text, term) : text,
   );
@@ -21,6 +22,10 @@ export function withTerms(words: Words, text: string, markedTerms?: Set<Term>): 
   const startsWithTerm = typeof parts[0] === 'object';
   return startsWithTerm ? ['', ...parts] : parts;
 }
+
+/** A caption's text. Nearly every caption has these three words, so it doesn't underline them. */
+export const captionWithTerms = (words: Words, text: string): unknown =>
+  guard([text], () => withTerms(words, text, new Set(['broker', 'leader', 'follower'])));
 
 export function glossaryButton(words: Words, label: string, term: Term): TemplateResult {
   const showDefinition = (event: Event) => {
