@@ -3,9 +3,10 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Send } from '../../src/model/store/intent';
 import type { State } from '../../src/model/store/state';
-import { button, placeNear } from '../../src/panel/controls';
+import { button } from '../../src/panel/controls';
 import { closeButton, openPopoverAt, whenChanged } from '../../src/panel/widgets';
 import { inspectLabels } from '../../src/text/labels/inspect';
+import { placeBesideBrokers } from './beside_brokers';
 import type { Explanation } from './dock_state';
 import { answerContent } from './why';
 
@@ -31,9 +32,11 @@ export function whyPopover(
   };
   const follow = (popover: HTMLElement) => {
     if (answerAt === null || question === null) popover.togglePopover(false);
-    else if (popover.matches(':popover-open')) placeNear(popover, answerAt);
-    else if (!answered.has(answerAt)) openPopoverAt(popover, answerAt);
-    if (answerAt && question) answered.add(answerAt);
+    else {
+      if (!answered.has(answerAt)) openPopoverAt(popover, answerAt);
+      answered.add(answerAt);
+      if (popover.matches(':popover-open')) placeBesideBrokers(popover, answerAt);
+    }
   };
   // Another link may have opened it again by the time that it reports having closed.
   const onToggle = ({ target }: Event) => (target as Element).matches(':popover-open') || close();

@@ -140,10 +140,55 @@ test('Why starts with the cause and a fix, and one press undoes the fault', asyn
   const summary = page.locator('.why-summary');
   await summary.getByText(/can't fetch because broker 2 is isolated\. To fix this, reconnect broker 2\./).waitFor();
   await control(summary, 'Try: reconnect broker 2').waitFor();
-  // The answer's popover lies above the brokers' buttons.
   await page.keyboard.press('Escape');
   await control(page, /Reconnect: broker 2$/).click();
   await playUntil(page, control(page, /Crash: broker 2$/));
   assert.match(await of(page, 'text'), /^heal b2/m);
   assert.deepEqual(problems, []);
 });
+
+/** Opens each *Why?* of the stage in turn. Its answer must be whole within the window, and clear of all brokers. */
+async function checkAnswers(page) {
+  const links = await page.locator('.board .st-why').all();
+  assert.ok(links.length > 0);
+  for (const link of links) {
+    await link.click();
+    await page.locator('.why-popover .why-answer li, .why-popover .why-summary').first().waitFor({ state: 'attached' });
+    const answer = await page.locator('.why-popover').boundingBox();
+    const { width, height } = page.viewportSize();
+    assert.ok(answer.x >= 0 && answer.x + answer.width <= width && answer.y >= 0 && answer.y + answer.height <= height);
+    for (const row of await page.locator('.board [data-broker]').all()) {
+      const box = await row.boundingBox();
+      const overlaps = (start, size) =>
+        answer[start] < box[start] + box[size] && box[start] < answer[start] + answer[size];
+      assert.ok(!(overlaps('x', 'width') && overlaps('y', 'height')), JSON.stringify({ answer, box }));
+    }
+    await page.keyboard.press('Escape');
+  }
+}
+
+async function sendAndAsk(page) {
+  await control(page, 'Send a record').click();
+  await playFor(page, 10_000);
+  await checkAnswers(page);
+}
+
+for (const cluster of ['1 log', '3 logs', '3 racks'])
+  test(`the answer to Why? covers no broker: ${cluster}`, () =>
+    withBorrowedPage(site, laptop, site.address, async (page) => {
+      await control(page, cluster).click();
+      await sendAndAsk(page);
+      await page.getByRole('switch', { name: 'Keep sending' }).click();
+      await playFor(page, 2000);
+      for (const id of [1, 2]) await control(page, `Crash: broker ${id}`).click();
+      await playUntil(page, control(page, /^Why is it stalled/));
+      await checkAnswers(page);
+    }));
+
+for (const width of [700, 1100])
+  test(`the answer to Why? covers no broker in an embed of ${width} px`, async () => {
+    const embed = `<main style="width:${width}px;margin:auto"><highwater-playground controls="play"></highwater-playground>`;
+    const { page } = await openEmbed(site, embed, laptop);
+    await waitForEngine(page);
+    await sendAndAsk(page);
+  });
