@@ -2,6 +2,7 @@
 // `page` has what it is asked, so that the address can follow. A worker answers each new question.
 
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
+import { causeOf } from '../../src/engine/download';
 import { addressWithLink, pageAddress } from '../../src/link/address';
 import type { Driver } from '../../src/model/store/driver';
 import type { Intent } from '../../src/model/store/intent';
@@ -313,7 +314,7 @@ export class CheckPage implements Driver {
     const invalid = error instanceof InvalidInputError ? error.message : this.#addressError;
     if (error === null && invalid === null) return null;
     return html`<h3 data-tone="caution">${labels.noAnswer}</h3>
-      <p class="check-error">${invalid ?? labels.failed({ detail: String(error) })}</p>
+      <p class="check-error">${invalid ?? labels.failed({ detail: causeOf(error) })}</p>
       ${this.#addressError === null ? nothing : limitsForm(this.#form)}
       ${this.#request.source ? button(pageLabels(words).undo, () => this.#form.set({})) : nothing}
       ${invalid === null ? button(pageLabels(words).recoveries['try-again'], () => this.#retry()) : nothing}`;

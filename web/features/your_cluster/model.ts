@@ -2,6 +2,7 @@
 // reads a paste and answers questions about it. Its input is the pasted text with `Choices`: what the user has added or
 // corrected. The analysis is replaced only after the planner has accepted a change.
 
+import { causeOf } from '../../src/engine/download';
 import { MAX_EDITABLE_CHARACTERS, readTextFiles } from '../../src/text/file_text';
 import { yourClusterLabels } from '../../src/text/labels/your_cluster';
 import type { Words } from '../../src/text/words';
@@ -248,7 +249,7 @@ export class ClusterModel {
     this.showRejection(
       error instanceof InvalidInputError
         ? error.message
-        : yourClusterLabels(this.#words).failed({ detail: String(error) }),
+        : yourClusterLabels(this.#words).failed({ detail: causeOf(error) }),
     );
   }
 }

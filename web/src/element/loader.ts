@@ -3,7 +3,7 @@
 // cards, each of which has a story's listing (name and title), a picture and search words.
 
 import type { StoryListing } from '../../types/view';
-import { loadOnce, withTimeout } from '../engine/download';
+import { causeOf, loadOnce, withTimeout } from '../engine/download';
 import type { EngineHost } from '../engine/engine';
 import { hostForReel, type ReelHost } from '../engine/host';
 import { loadEngineModule } from '../engine/module_order';
@@ -96,7 +96,7 @@ export class Loader {
       return host;
     } catch (error) {
       if (typeof WebAssembly !== 'object') return { kind: 'no-webassembly' };
-      return { kind: 'engine-did-not-load', detail: error instanceof Error ? error.message : String(error) };
+      return { kind: 'engine-did-not-load', detail: causeOf(error) };
     }
   }
 

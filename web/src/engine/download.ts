@@ -6,6 +6,8 @@ import type { StartedDownloads } from './early_download';
 /** How long (ms) a script, a response's headers or the next piece of its body may take. */
 export const STALL_TIMEOUT_MS = 20_000;
 
+const INTERRUPTED = 'the download was interrupted';
+
 /** Rejects if the promise has not settled in time. `fileName` names the file in the error. */
 export function withTimeout<T>(fileName: string, promise: Promise<T>, ms = STALL_TIMEOUT_MS): Promise<T> {
   return new Promise((resolve, reject) => {
@@ -52,13 +54,17 @@ export async function download(
   // Null tells the entry script not to request this address any more.
   earlyDownloads.set(String(address), null);
   const controller = early?.request ?? new AbortController();
-  const abortIfStalled = <T>(step: Promise<T>) =>
-    withTimeout(String(address), step).catch((error: unknown) => {
+  // Each browser has its own words for a network error, and none is meant for users.
+  const abortIfFailed = <T>(step: Promise<T>, failure: string) =>
+    withTimeout(
+      String(address),
+      step.catch((cause: unknown) => Promise.reject(new Error(failure, { cause }))),
+    ).catch((error: unknown) => {
       controller.abort();
       throw error;
     });
   const response = early?.response ?? fetch(address, { signal: controller.signal, cache });
-  const { ok, status, headers, body } = await abortIfStalled(response);
+  const { ok, status, headers, body } = await abortIfFailed(response, `no answer for ${address}`);
   if (!ok || body === null) throw new Error(`status ${status} for ${address}`);
   // Some servers answer a request for a missing file with their start page.
   if (headers.get('content-type')?.startsWith('text/html')) throw new Error(`a web page in place of ${address}`);
@@ -68,7 +74,8 @@ export async function download(
   let received = 0;
   return new ReadableStream({
     async pull(stream) {
-      const { done, value } = await abortIfStalled(reader.read());
+      const { done, value } = await abortIfFailed(reader.read(), INTERRUPTED);
+      if (done && received < size) throw new Error(INTERRUPTED);
       received += value?.length ?? 0;
       progress?.report(received, size);
       if (done) stream.close();
@@ -77,6 +84,9 @@ export async function download(
     cancel: () => reader.cancel(),
   });
 }
+
+/** What a message to the user gives as the cause of a failure. */
+export const causeOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** Makes all calls share the result of one `load`. After a failure, the next call tries again. */
 export function loadOnce<T>(load: () => Promise<T>): () => Promise<T> {

@@ -40,6 +40,13 @@ async function compilePacked(file: string, options: DownloadOptions): Promise<We
 }
 
 /** Compiles a module while it arrives, whatever content type the server has given it. */
-function compile(bytes: ReadableStream<Uint8Array>): Promise<WebAssembly.Module> {
-  return WebAssembly.compileStreaming(new Response(bytes, { headers: { 'content-type': 'application/wasm' } }));
+async function compile(bytes: ReadableStream<Uint8Array>): Promise<WebAssembly.Module> {
+  const [body, copy] = bytes.tee();
+  const compiled = WebAssembly.compileStreaming(
+    new Response(body, { headers: { 'content-type': 'application/wasm' } }),
+  );
+  // The compiler would report a failed download in the browser's words, so the download's own error goes first.
+  compiled.catch(() => {});
+  await copy.pipeTo(new WritableStream());
+  return compiled;
 }

@@ -1,7 +1,8 @@
 // Tests that a download fails if no byte arrives for `STALL_TIMEOUT_MS` (20 s), however long it takes in total.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { download, STALL_TIMEOUT_MS } from '../../src/engine/download';
+import { causeOf, download, STALL_TIMEOUT_MS } from '../../src/engine/download';
+import { compileEngine, compileLossSearch, compilePlanner } from '../../src/engine/wasm_modules';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => {
@@ -51,4 +52,30 @@ test('a file that stalls halfway fails, and its request is ended', async () => {
 test('a server that never answers fails', async () => {
   vi.stubGlobal('fetch', () => new Promise(() => {}));
   expect(await downloadTextOrError()).toBe('Error: no answer for /module in 20 s');
+});
+
+const MODULE_START = Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0);
+
+/** Replaces `fetch` with a server that sends the first bytes of a longer module, and then does `end`. */
+function serveStart(end: (stream: ReadableStreamDefaultController) => void): void {
+  vi.stubGlobal('fetch', async () => {
+    const body = new ReadableStream({ start: (stream) => stream.enqueue(MODULE_START), pull: end });
+    return new Response(body, { headers: { 'content-length': '1000' } });
+  });
+}
+
+test.each([compileEngine, compilePlanner, compileLossSearch])(
+  '%o says that its download broke off',
+  async (compile) => {
+    vi.useRealTimers();
+    serveStart((stream) => stream.error(new TypeError('Load failed')));
+    expect(await compile().catch(causeOf)).toBe('the download was interrupted');
+    serveStart((stream) => stream.close());
+    expect(await compile().catch(causeOf)).toBe('the download was interrupted');
+  },
+);
+
+test("a request that fails is not explained in the browser's words", async () => {
+  vi.stubGlobal('fetch', () => Promise.reject(new TypeError('NetworkError when attempting to fetch resource.')));
+  expect(await downloadTextOrError()).toBe('Error: no answer for /module');
 });
