@@ -44,16 +44,18 @@ export function captionAsText(words: Words, caption: CaptionText): string {
   return `${headline} ${text}`;
 }
 
-/** What screen readers announce after a step, a jump or a pause. */
-export function spokenMoment(
-  words: Words,
-  time: number,
-  caption: CaptionText | null,
-  lines: readonly LogLine[],
-): string {
-  const headline = caption === null ? [] : [captionAsText(words, caption)];
+/** What a caption adds to the one that screen readers heard last. Under the same headline, that is its new sentences. */
+export function captionNews({ headline, text }: CaptionText, heard: CaptionText | null): string {
+  if (headline !== heard?.headline) return `${headline} ${text}`;
+  const sentences = text.split(/(?<=[.?!] |[。？！])/);
+  return sentences.filter((sentence) => !heard.text.includes(sentence.trim())).join('');
+}
+
+/** What screen readers announce after a step, a jump or a pause. It is empty if there is only the time to tell. */
+export function spokenMoment(words: Words, time: number, news: string, lines: readonly LogLine[]): string {
   const events = lines.map(
     ({ partition, message }) => (partition === null ? '' : `${partition}: `) + words.say(message),
   );
-  return [`${formatSeconds(time)} s.`, ...headline, ...events].join(' ');
+  const told = [news, ...events].join(' ').trim();
+  return told && `${formatSeconds(time)} s. ${told}`;
 }

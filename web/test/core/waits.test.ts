@@ -128,7 +128,7 @@ it('spells out a long fix below the caption, and says why its unclean election i
   expect(page.text('.about-suggestion')).toMatch(/^Suggested fix: start .* orders-0\. .*(loses none|lost no record)/);
 });
 
-it('announces a caption whose text changes under the same headline', SLOW, async () => {
+it('announces a new caption with its whole text', SLOW, async () => {
   const page = await open();
   await act(page, 'crash b3');
   await page.send(SEND);

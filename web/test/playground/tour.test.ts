@@ -1,6 +1,7 @@
 // The tour as it plays: how a healthy send moves, what screen readers hear, and links from the tours of releases.
 
 import { expect, it } from 'vitest';
+import { definitionOf, type Term } from '../../src/text/glossary';
 // @ts-expect-error: a script without types.
 import { readReleasedLinks } from '../engine/released_links.mjs';
 import { playFor } from '../fixtures/animation_frames';
@@ -54,6 +55,31 @@ it('screen readers hear the caption at which playback pauses', async () => {
   expect(page.store.state.announcement).toContain('If broker 1 crashes now, the record is lost.');
 });
 
+it('screen readers never hear a bare time, or one headline twice in a row', async () => {
+  const page = await openFreePlay({ reducedMotion: false });
+  const heard: { announcement: string; headline: string }[] = [];
+  page.followers.push(() => {
+    const { announcement, shownRun } = page.store.state;
+    if (announcement !== (heard.at(-1)?.announcement ?? ''))
+      heard.push({ announcement, headline: shownRun?.caption?.headline ?? '' });
+  });
+  const interrupt = async () => {
+    playFor(700);
+    await page.send({ kind: 'pause' }, { kind: 'play', direction: 'forwards' });
+  };
+  for (let pauses = 0; pauses < 5; pauses++) await interrupt();
+  for (let presses = 0; presses < 15; presses++) await pressTry(page);
+  for (let pauses = 0; pauses < 5; pauses++) await interrupt();
+  expect(heard.length).toBeGreaterThan(15);
+  expect(heard.filter(({ announcement }) => /^[\d.]+ s\.\s*$/.test(announcement))).toEqual([]);
+  const isRepeated = ({ announcement, headline }: (typeof heard)[number], index: number) =>
+    headline === heard[index - 1]?.headline && announcement.includes(headline);
+  expect(heard.filter(isRepeated)).toEqual([]);
+  const isAddition = ({ announcement, headline }: (typeof heard)[number], index: number) =>
+    headline === heard[index - 1]?.headline && !/^[\d.]+ s\./.test(announcement);
+  expect(heard.some(isAddition), 'a new sentence under the same headline is heard').toBe(true);
+});
+
 it('screen readers hear the caption of another cluster', async () => {
   const page = await openFreePlay();
   await page.send({ kind: 'free-play', cluster: 1 });
@@ -91,4 +117,19 @@ it('a truncation in the middle of a suggested fix is shown and told', async () =
   await page.send({ kind: 'next' });
   await page.untilText('#headline', /Broker 5 .*truncated \d+/);
   await page.untilText('#headline', 'Broker 3 is back');
+});
+
+it("the tour's captions underline terms, but not a broker, a leader or a follower", async () => {
+  const page = await openFreePlay();
+  const [texts, terms] = [new Set<string>(), new Set<string>()];
+  for (let presses = 0; presses < 4; presses++) {
+    await pressTry(page);
+    texts.add(page.text('.caption-text'));
+    for (const { attributes } of page.all('.caption .term')) terms.add(String(attributes.title));
+  }
+  const isUnderlined = (term: Term) => terms.has(definitionOf(page.store.words, term));
+  for (const term of ['broker', 'leader', 'follower'] as const) expect([...texts].join(' ')).toMatch(RegExp(term, 'i'));
+  expect((['broker', 'leader', 'follower', 'high watermark'] as const).filter(isUnderlined)).toEqual([
+    'high watermark',
+  ]);
 });

@@ -6,10 +6,10 @@ import type { Narration, Sentence, Suggestion } from '../../../types/explain';
 import type { Board, Place, StoryListing } from '../../../types/view';
 import type { EngineHost } from '../../engine/engine';
 import type { Host } from '../../engine/host';
-import { captionAtPosition, captionStop } from '../../engine/timeline';
+import { captionStop } from '../../engine/timeline';
 import { emptyViewport, type Viewport } from '../../engine/viewport';
 import { translatedMenu } from '../../text/help_texts';
-import { spokenMoment } from '../../text/playback';
+import { captionNews, spokenMoment } from '../../text/playback';
 import type { Problem } from '../../text/problem';
 import type { Words } from '../../text/words';
 import { arrivalsSince } from '../playback/board_pacer';
@@ -41,6 +41,7 @@ export class Presenter {
    * a few frames.
    */
   #isNarrationOutdated = false;
+  #drawnState = initialState;
   state: State;
   run: AnyRun | null = null;
   /** Where the run's playback slows down, pauses and ends. */
@@ -105,7 +106,9 @@ export class Presenter {
   set(change: Partial<State>): void {
     this.state = { ...this.state, ...change };
     this.#needsRedraw = this.#batchDepth > 0;
-    if (this.#batchDepth === 0) this.redraw(this.state);
+    if (this.#needsRedraw) return;
+    this.#drawnState = this.state;
+    this.redraw(this.state);
   }
 
   /** Batches all state changes within `work` into one redraw. */
@@ -191,7 +194,7 @@ export class Presenter {
     const suggestion = isWaitingOut ? null : suggestionAt(run, shownRun, playing !== null, this.isSuggestionReady);
     const isTourOver = suggestion !== null && !this.offers(suggestion);
     this.set({ shownRun: { ...shownRun, suggestion: isTourOver ? null : suggestion, isTourOver } });
-    if (playing === 'forwards' && narration !== null) this.#announceNewCaption(previous);
+    if (playing === 'forwards' && narration !== null) this.#announceNewCaption();
   }
 
   /** The narration for a new frame, which is that of the frame on screen if that will do. */
@@ -213,12 +216,19 @@ export class Presenter {
   }
 
   /** During playback, screen readers get each caption that the user's act leads to. */
-  #announceNewCaption(previous: ShownRun | null): void {
-    const caption = this.shownRun?.caption;
-    if (!caption) return;
-    const isAnnounced =
-      this.state.announcement.startsWith(caption.headline) && isSameCaption(caption, previous?.caption ?? null);
-    if (!isAnnounced) this.set({ announcement: `${caption.headline} ${caption.text}` });
+  #announceNewCaption(): void {
+    const caption = this.shownRun?.caption ?? null;
+    if (!isSameCaption(caption, this.state.announcedCaption)) this.#announce((news) => news);
+  }
+
+  /** `compose` gets what screen readers haven't heard of the caption. If it returns nothing, they hear nothing. */
+  #announce(compose: (news: string) => string): void {
+    const caption = this.shownRun?.caption ? this.words.caption(this.shownRun.caption) : null;
+    // Only what has been drawn was heard. Another run begins without an announcement.
+    const heard = this.state.announcement === '' ? this.state : this.#drawnState;
+    const isNew = caption !== null && !isSameCaption(caption, heard.announcedCaption);
+    const announcement = compose(isNew ? captionNews(caption, heard.announcedCaption) : '') || heard.announcement;
+    this.set({ announcement, announcedCaption: caption });
   }
 
   /** Takes back what has been shown since a frame. That keeps its narration, even one read at an earlier position. */
@@ -281,11 +291,9 @@ export class Presenter {
   /** Describes the moment on screen for screen readers. */
   announce(): void {
     if (this.shownRun === null || this.run === null) return;
-    const { position, time, timeline, narration } = this.shownRun;
-    // A story's caption is told only at its own position, but the narration is true of every one.
-    const caption = narration === null ? (captionAtPosition(timeline, position) ?? null) : this.shownRun.caption;
+    const { position, time } = this.shownRun;
     const lines = this.run.frames.log(position, 1).filter(({ lastPosition }) => lastPosition === position);
-    this.set({ announcement: spokenMoment(this.words, time, caption, lines) });
+    this.#announce((news) => spokenMoment(this.words, time, news, lines));
   }
 
   placeOf(position: number): Place {

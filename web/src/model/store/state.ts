@@ -18,7 +18,7 @@ import type {
   TimedEvent,
 } from '../../../types/view';
 import type { LazyPart, Problem } from '../../text/problem';
-import { englishWords, type Words } from '../../text/words';
+import { type CaptionText, englishWords, type Words } from '../../text/words';
 import type { MomentGroup } from '../playback/grouping';
 import type { Pace } from '../playback/pacing';
 import type { IdleNotice } from '../playback/play_past_end';
@@ -195,6 +195,8 @@ export class State {
   progressPercent: number | null = null;
   /** The text for screen readers. It changes on a step, a pause and a stop, and with the narration. */
   announcement = '';
+  /** The caption that was on screen then. */
+  announcedCaption: CaptionText | null = null;
 }
 
 export const initialState = new State();
