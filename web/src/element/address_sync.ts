@@ -14,6 +14,8 @@ import { withoutPage } from './pages';
 
 /** Delay before the address is updated. Some browsers allow only a hundred changes in half a minute. */
 const WRITE_DELAY_MS = 700;
+/** An act is written at once, unless it follows another one within this time. */
+const MIN_WRITE_GAP_MS = 350;
 
 export type LinkedElement = HTMLElement & { readonly link: string | null };
 
@@ -22,6 +24,7 @@ const loadLinkMaker = () => import('../link/make').catch(() => null);
 /** Returns the function to call after each change of the store's state. `before` is the previous state. */
 export function createAddressSync(host: LinkedElement, history: PageHistory, signal: AbortSignal) {
   let hadEngine = false;
+  let nextPromptWriteAt = 0;
   let writeTimer: ReturnType<typeof setTimeout> | undefined;
   const cancelWrite = () => {
     clearTimeout(writeTimer);
@@ -32,10 +35,9 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
   const writeLink = async (store: Store) => {
     const { currentBranch } = store.state;
     const link = await (await loadLinkMaker())?.makeLink(store);
-    const hasLeftEntry = history.addressedPage !== null || Boolean(levelOf(store.state.page));
-    if (!link || store.state.currentBranch !== currentBranch || hasLeftEntry) return;
-    // Names from the user's own cluster stay out of the address.
-    if (store.showsPastedNames) history.updateEntryState({ privateLink: link });
+    if (!link || store.state.currentBranch !== currentBranch || levelOf(store.state.page) || history.isOpening) return;
+    // Names from the user's own cluster stay out of the address, and so does a run that a page covers.
+    if (store.showsPastedNames || history.addressedPage !== null) history.updateEntryState({ privateLink: link });
     else history.replaceLink(link);
   };
 
@@ -62,7 +64,10 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
     await lastWrite;
     const { page } = store.state;
     const hasClosedSomething = before.whatIf !== null || Boolean(levelOf(before.page));
-    if (page !== null && !levelOf(page)) history.showPage(page, hasClosedSomething);
+    if (page === null || levelOf(page)) return;
+    history.showPage(page, hasClosedSomething);
+    // The page may open another run. Back then needs the link to this one.
+    if (hasWork(store.state)) startWrite(store);
   };
 
   return (store: Store, before: State): void => {
@@ -75,10 +80,14 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
     // In an iframe, each *Start over* would add an entry to the history of the page around it.
     if (state.isSelfContained) return void cancelWrite();
     if (!host.hasAttribute('fragment') || history.isOpening || shownRun === null) return void cancelWrite();
+    // Only the engine can make a link, so an act that was made before it had loaded gets its link afterwards.
+    const hasNewEngine = store.hasEngine && !hadEngine;
+    hadEngine = store.hasEngine;
     if (page?.route.address) {
       const level = levelOf(page);
       if (!level && hasAddressChanged) void showPage(store, before);
       else if (level && !levelOf(before.page)) history.pushStory(null, level);
+      else if (hasNewEngine && hasWork(state)) startWrite(store);
       return void cancelWrite();
     }
     // A page that is a level has the level's address, so to leave it is to leave a story.
@@ -103,9 +112,12 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
     const previousAct = before.shownRun && lastUserAct(before.shownRun.timeline);
     const hasNewAct = latestAct?.position !== previousAct?.position;
     const hasNewCaption = shownRun.caption?.headline !== before.shownRun?.caption?.headline;
-    // Only the engine can make a link, so an act that was made before it had loaded gets its link afterwards.
-    const hasNewEngine = store.hasEngine && !hadEngine;
-    hadEngine = store.hasEngine;
+    // Once the user has left an entry, its link can't be written any more, so their choices don't wait.
+    const isPromptAct = hasNewAct && latestAct !== undefined && hasInteracted && Date.now() >= nextPromptWriteAt;
+    if (isPromptAct || (hasNewEntry && isOtherCluster(shownRun))) {
+      nextPromptWriteAt = Date.now() + MIN_WRITE_GAP_MS;
+      return void startWrite(store);
+    }
     // While playing, a pending write is not postponed: quick acts would delay it for ever.
     const needsNewWrite = (hasNewAct || hasNewCaption || hasNewEngine) && writeTimer === undefined;
     if (playing !== null && !needsNewWrite) return;

@@ -34,7 +34,7 @@ function storyAddress(name: string | null, level?: string): URL {
  * own fields.
  */
 interface EntryState {
-  /** The link to a run that contains real names from the user's own cluster. */
+  /** The link to a run that a page with an address covers, or that has real names from the user's own cluster. */
   privateLink?: string | null;
   /**
    * Ties the entry to the runs saved in the tab's storage. A reload keeps the id; a new visit to the same address does
@@ -145,7 +145,7 @@ export class PageHistory {
   }
 
   replaceLink(link: string): void {
-    if (!this.isOpening) this.#write('replaceState', new URL(link, location.href));
+    if (!this.isOpening) this.#write('replaceState', new URL(link, location.href), { privateLink: null });
   }
 
   get entryState(): EntryState {
