@@ -13,7 +13,7 @@ const boxOf = (page, selector) => page.locator(selector).boundingBox();
 const inFreePlay = (work, query = '') => withBorrowedPage(site, phone, site.address + query, work);
 const crash = (id) => `[data-broker="${id}"] .st-verb`;
 
-/** With the header in view too, only the producer's results may be below the window. */
+/** With the header in view too, only the results beside several logs may be below the window. */
 async function scrollHeaderAway(page) {
   const hasManyBrokers = (await page.locator('.st-row').count()) > 4;
   assert.ok(await isInViewport(page.locator(`#headline, .st-row${hasManyBrokers ? '' : ', .st-sender'}`)));
@@ -69,6 +69,43 @@ for (const [index, cluster] of ['1 log', '3 logs', '3 racks'].entries())
         const [send, acks] = [await boxOf(page, '.st-send'), await boxOf(page, '.st-acks')];
         assert.ok(Math.abs(send.y - acks.y) < 1 && acks.x >= send.x + send.width);
       }, `?lang=${language}`));
+
+/** The producer's results, and how far each stays above the timeline's dots and its knob. */
+const resultsAboveTimeline = (page) =>
+  elementOf(page).evaluate(({ shadowRoot }) => {
+    const { top } = shadowRoot.querySelector('.track').getBoundingClientRect();
+    return [...shadowRoot.querySelectorAll('.st-client[data-kind=producer] :is(.st-result, .st-omitted)')].map(
+      (result) => ({ text: result.textContent, room: top - result.getBoundingClientRect().bottom }),
+    );
+  });
+
+for (const [language, font, header] of [
+  ['en', 'DejaVu', 'siteAddress'],
+  ['es', 'DejaVu', 'address'],
+  ['es', 'Noto', 'siteAddress'],
+  ['zh', 'Inter', 'address'],
+])
+  test(`before any scrolling, the producer's results are clear of the timeline: ${language}, ${font}`, () =>
+    withBorrowedPage(site, { ...phone, font }, `${site[header]}?lang=${language}`, async (page) => {
+      const seen = [];
+      // These presses lose a record, and then send one that has to be retried.
+      for (let press = 1; press <= 5; press++) {
+        await followTry(elementOf(page), 1);
+        seen.push(...(await resultsAboveTimeline(page)));
+      }
+      assert.ok(seen.length >= 8, JSON.stringify(seen));
+      for (const target of ['.st-keep-sending', crash(1), crash(3)]) {
+        await page.locator(target).first().dispatchEvent('click');
+        await playFor(page, 1000);
+      }
+      await playUntil(page, page.locator('[data-tapes] .st-result').getByText('NOT_ENOUGH_REPLICAS'));
+      const onTape = await resultsAboveTimeline(page);
+      assert.deepEqual(
+        [...seen, ...onTape].filter(({ room }) => room < 0),
+        [],
+      );
+      assert.equal(await page.evaluate(() => scrollY), 0);
+    }));
 
 test('a tap opens a caption that is cut short over the stage, and the offer to wait stays in view', () =>
   inFreePlay(async (page) => {

@@ -9,7 +9,7 @@ import { fitsIn, shorten } from '../typesetting';
 import { hasForm } from './card_areas';
 import { CARD_SIZE, divideCard, flowOptionsOf, innerRect, slimLayout, tallyPlaces, titleHeightOf } from './card_places';
 import { memberShape } from './members';
-import { flow, inFull, moreNote, type Note, PRIORITY } from './notes';
+import { flow, inFull, moreNote, type Note, notesOf, PRIORITY } from './notes';
 import type { Card, PlacedCard, PlacedStage, StageLayout, StagePlan } from './plan';
 import { priceKind } from './price';
 import { BUTTON_GAP, buttonHeight } from './sizes';
@@ -19,6 +19,8 @@ import { fitsTallyNames, otherCountNotes, outcomeNotes, type Tally, tallyShape }
 const GAP = { title: 0.5, why: 0.6 };
 /** In em: the button of a popover reaches this far into the padding. */
 const MORE_OVERHANG = 0.3;
+/** The height of two lines with chips, in multiples of the small font size. */
+const TWO_LINES = 2.9;
 
 function buttonShapes({ buttons = [] }: Card, area: Rect, { em, small }: StageLayout): Shape[] {
   const step = (area.width + BUTTON_GAP * em) / buttons.length;
@@ -104,7 +106,17 @@ function contentOf(card: PlacedCard, rest: Rect, frame: Frame, layout: StageLayo
   return { shapes: [...title.shapes, ...lead.shapes, ...body.shapes], buttons, area, isComplete };
 }
 
-/** On a phone, the card's notes may be below the fold. So the link to *Why* ends the tally's line, if it fits there. */
+/** A phone has room for two lines below the form. Free play's title is the first of their notes, and gives way. */
+function contentBelowForm(card: PlacedCard, rest: Rect, frame: Frame, layout: StageLayout) {
+  const { shapes, free } = titleShapes({ ...card, rect: rest }, frame, layout);
+  const { x } = innerRect(rest, layout);
+  const area = { x, y: rest.y + 2, width: right(free) - x, height: TWO_LINES * layout.small };
+  const title = notesOf([card.title], { part: 'title', look: 'strong', isHeading: true });
+  const notes = flow([...title, ...card.notes], area, layout, { ...flowOptionsOf(layout), countsIn: frame.words });
+  return { shapes: [...notes.shapes, ...shapes.slice(1)], buttons: [], area, isComplete: true };
+}
+
+/** On a phone, the card's notes have little room. So the link to *Why* ends the tally's line, if it fits there. */
 function contentWithPinnedTally(card: PlacedCard, tally: Tally, frame: Frame, layout: StageLayout) {
   const { words } = frame;
   const { em, small, measure, format } = layout;
@@ -124,7 +136,9 @@ function contentWithPinnedTally(card: PlacedCard, tally: Tally, frame: Frame, la
     startsLine: true,
   };
   const notes = [...card.notes.filter((note) => note !== why), ...(scale ? [scale] : [])];
-  const content = contentOf({ ...card, notes }, rest, frame, layout);
+  const hasPlainTitle = !card.entity && !card.shortTitle;
+  const isBrief = format === 'narrow' && hasForm(card) && hasPlainTitle;
+  const content = (isBrief ? contentBelowForm : contentOf)({ ...card, notes }, rest, frame, layout);
   const shape = tallyShape(words, tally, hasLink ? { ...tallyAt, width } : tallyAt, tallyLines, layout);
   const link = why && { ...why, wordings: [text], attributes: { ...why.attributes, 'aria-label': why.wordings[0] } };
   const linkAt = { ...shape.rect, x: right(tallyAt) - linkWidth, width: linkWidth };

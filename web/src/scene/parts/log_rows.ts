@@ -14,7 +14,7 @@ import { isLayerDrawn } from './subjects';
 /** The corridors among three narrow columns, and above the cards of a figure, a short stage or one with buttons. */
 const TIGHT_CORRIDOR = { ofThree: 1.8, aboveCards: 1.7 };
 /** Free play's heading leaves room for a tape's producer row. A wide stage has that in the street above the rows. */
-const TAPE_HEADROOM = 0.45;
+const TAPE_HEADROOM = 0.25;
 const MAX_MARK_LINES = { wide: { usual: 4, short: 1 }, medium: { usual: 4, short: 3 }, narrow: { usual: 3, short: 1 } };
 /** A row's header has the broker's name. */
 const HEADER_WIDTH = { narrow: 5.6, narrowWithButtons: 7.25, stacked: 7, withButtons: 9.6 };
@@ -183,6 +183,8 @@ function bodyIn(room: Room, plan: StagePlan, hasLinesBelow: boolean) {
 
   const corridor = (format === 'narrow' && partitions.length > 2 ? TIGHT_CORRIDOR.ofThree : CORRIDOR) * em;
   const isTight = !profileOf(frame).hasRoomyCards || isShort || hasButtons;
+  // A phone needs that height to show the rows, the tally, the choice of acks and the results together.
+  const touchesCards = isPlayed && format === 'narrow' && partitions.length === 1;
   const aboveCards = isTight ? TIGHT_CORRIDOR.aboveCards * em : corridor;
   return {
     ...form,
@@ -194,9 +196,8 @@ function bodyIn(room: Room, plan: StagePlan, hasLinesBelow: boolean) {
     rowCount,
     row: rowHeightsOf(room, form, plan),
     gaps: (rowCount - 1) * rowGap + sum(plan.dividers) * DIVIDER_HEIGHT * em,
-    foot: footLines * lineHeight + (isShort && hasLinesBelow ? 0 : EDGE_GAP * em),
-    // A phone needs that height to show the rows, the tally and the choice of acks together.
-    corridorBelow: isPlayed && format === 'narrow' && partitions.length === 1 ? 0 : aboveCards,
+    foot: footLines * lineHeight + ((isShort && hasLinesBelow) || touchesCards ? 0 : EDGE_GAP * em),
+    corridorBelow: touchesCards ? 0 : aboveCards,
   };
 }
 
