@@ -44,7 +44,7 @@ export function captionAsText(words: Words, caption: CaptionText): string {
   return `${headline} ${text}`;
 }
 
-/** What a caption adds to the one that screen readers heard last. Under the same headline, that is its new sentences. */
+/** What a caption adds to the one that screen readers heard last: under the same headline, its new sentences. */
 export function captionNews({ headline, text }: CaptionText, heard: CaptionText | null): string {
   if (headline !== heard?.headline) return `${headline} ${text}`;
   const sentences = text.split(/(?<=[.?!] |[。？！])/);

@@ -187,7 +187,8 @@ for (const cluster of ['1 log', '3 logs', '3 racks'])
 
 for (const width of [700, 1100])
   test(`the answer to Why? covers no broker in an embed of ${width} px`, async () => {
-    const embed = `<main style="width:${width}px;margin:auto"><highwater-playground controls="play"></highwater-playground>`;
+    const element = '<highwater-playground controls="play"></highwater-playground>';
+    const embed = `<main style="width:${width}px;margin:auto">${element}</main>`;
     const { page } = await openEmbed(site, embed, laptop);
     await waitForEngine(page);
     await sendAndAsk(page);
