@@ -11,6 +11,7 @@ import { build } from './build.mjs';
 import { packElement, packedName } from './package.mjs';
 import { requireChromium } from './run/chromium_setup.mjs';
 import { must, output, root, Stop, script, vitest } from './run/command.mjs';
+import { checkPrerequisites } from './run/prerequisites.mjs';
 import { setUpNode, setup } from './run/setup.mjs';
 
 const folder = join(root, 'dist-release');
@@ -21,7 +22,7 @@ const { version } = JSON.parse(read('package.json'));
 
 /** The site as a zip, the npm package and highwater.html. */
 async function web() {
-  setup({ tests: true });
+  setup({ tests: true, programs: ['zip', 'unzip', 'tar'] });
   await requireChromium('pages');
   build({ previews: true });
   const site = stage(`highwater-site-${version}`, { dist: '.' });
@@ -32,10 +33,11 @@ async function web() {
 
 /** The command line for this machine. `HIGHWATER_CLI` names a program to pack in place of a release build. */
 function cli() {
+  const given = process.env.HIGHWATER_CLI;
+  checkPrerequisites({ rust: given === undefined, programs: ['tar'] });
   // Vitest runs this part's test too.
   setUpNode();
   const selection = ['-p', 'cli', '--features', 'lab'];
-  const given = process.env.HIGHWATER_CLI;
   if (given === undefined) {
     const env = { CARGO_TARGET_DIR: join(root, 'target') };
     must('cargo', ['build', '--release', '--locked', ...selection], env);

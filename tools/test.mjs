@@ -5,6 +5,7 @@
 
 import { chooseChromium, chromiumAdvice } from './run/chromium_setup.mjs';
 import { Stop, script } from './run/command.mjs';
+import { rejectWindows } from './run/prerequisites.mjs';
 import { OTHER_RUST, PLAYGROUND_RUST } from './run/rust_tests.mjs';
 import { setup } from './run/setup.mjs';
 import { printSummary, runInOrder, runStep, skipSteps } from './run/steps.mjs';
@@ -159,11 +160,14 @@ await script(async () => {
   const args = process.argv.slice(2);
   const suites = chosenSuites(args);
   const names = suites.flatMap(namesIn);
-  setup({ tests: true });
-  const { unmet, faults } = await chooseChromium(names.flatMap((name) => CHROMIUM_NEEDS[name] ?? []));
+  const needs = names.flatMap((name) => CHROMIUM_NEEDS[name] ?? []);
+  if (needs.length > 0) rejectWindows();
+  setup({ tests: true, programs: CHECKS.some((name) => names.includes(`repo:${name}`)) ? ['git'] : [] });
+  const { unmet, faults } = await chooseChromium(needs);
   const skipped = names.filter((name) => unmet.some((need) => CHROMIUM_NEEDS[name] === need));
   const runnable = names.filter((name) => !skipped.includes(name));
   skipSteps(skipped, 'no usable browser or driver');
+  if (skipped.length > 0) console.log(`Going on without ${skipped.join(', ')}. Ctrl+C stops the other steps.\n`);
   if (runnable.some((name) => name.startsWith('wasm:'))) process.env.HIGHWATER_TEST_TOOLS = '1';
   // A build machine compiles once, so it would never read the incremental cache.
   if (process.env.CI) process.env.CARGO_INCREMENTAL = '0';

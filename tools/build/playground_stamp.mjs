@@ -17,7 +17,7 @@ const inputs = () => [...files(), moduleFiles('engine').module, 'dist'];
 /** @param {string} path */
 const exists = (path) => existsSync(join(root, path));
 
-/** Only git can list the sources, so a copy without `.git` is always bundled again. */
+/** Listing the sources takes git, which a build doesn't require. So a copy without `.git` is always bundled again. */
 export function stampPlayground() {
   if (exists('.git')) writeStamp(STAMP, inputs());
 }

@@ -1,12 +1,12 @@
 // Checks that the paths, npm scripts and crates named in the docs exist. A path may be relative to the top, to the
 // page's folder, to crates or web, or to a crate's `src`; `.rs` may be omitted.
 
-import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { manualSources } from '../../extras/site/manual/sources.mjs';
 import { root } from '../run/command.mjs';
 import { files, place, read, report } from './files.mjs';
+import { git } from './git.mjs';
 
 const pages = ['README.md', 'extras/README.md', ...manualSources];
 const { scripts } = JSON.parse(read('package.json'));
@@ -41,7 +41,7 @@ function exists(page, name) {
 /** Build output is named in pages but is not there before a build: what git ignores counts as existing. */
 function isBuilt(name) {
   try {
-    execFileSync('git', ['-c', 'safe.directory=*', 'check-ignore', '--quiet', '--no-index', name], { cwd: root });
+    git(['check-ignore', '--quiet', '--no-index', name]);
     return true;
   } catch {
     return false;

@@ -1,25 +1,13 @@
 // The files of the repository, as a check sees them.
 
-import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../run/command.mjs';
+import { git } from './git.mjs';
 
 /** Every file that is tracked, or would be by `git add`, below the given paths. */
 export function files(...paths) {
-  // A checkout that belongs to somebody else, as on some build machines, may be read all the same.
-  const args = [
-    '-c',
-    'safe.directory=*',
-    'ls-files',
-    '--cached',
-    '--others',
-    '--exclude-standard',
-    '-z',
-    '--',
-    ...paths,
-  ];
-  const listed = execFileSync('git', args, { cwd: root, encoding: 'utf8', maxBuffer: 1 << 26 });
+  const listed = git(['ls-files', '--cached', '--others', '--exclude-standard', '-z', '--', ...paths]);
   return listed.split('\0').filter((file) => file && existsSync(join(root, file)));
 }
 

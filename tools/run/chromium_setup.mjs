@@ -8,7 +8,9 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { CHOSEN_CHROMIUM, installedChromium, namedChromium } from './browser.mjs';
 import { root, Stop } from './command.mjs';
+import { rejectWindows } from './prerequisites.mjs';
 import { installDebianPackages, say } from './setup.mjs';
+import { DEBIAN_CHROMIUM, installCommand, linuxSystem } from './system_packages.mjs';
 
 /**
  * @import { Chromium } from './browser.mjs'
@@ -16,8 +18,6 @@ import { installDebianPackages, say } from './setup.mjs';
  *   web/test/browser/fonts.conf; or to be started by chromedriver.
  * @typedef {{ programs: Chromium, unmet: Need[], faults: string[] }} Candidate `faults` says why needs are unmet.
  */
-
-const DEBIAN_PACKAGES = ['chromium', 'chromium-driver', 'chromium-headless-shell', 'fonts-dejavu-core'];
 
 const assumptions = () => import('../../web/test/browser/assumptions.mjs');
 
@@ -64,14 +64,17 @@ async function downloadChromium(version, needs) {
     return { programs, failures: [] };
   } catch (error) {
     if (!(error instanceof Stop)) throw error;
-    return { programs, failures: [error.message] };
+    if (namedChromium().browser === undefined) return { programs, failures: [error.message] };
+    // Chrome for Testing lacks some patch versions of Chrome.
+    const remedy = `Set CHROMEDRIVER to the path of any chromedriver of version ${Number.parseInt(version, 10)}.`;
+    return { programs, failures: [`${error.message}\n${remedy}`] };
   }
 }
 
 /** The programs that meet the most needs. @param {Need[]} needs @returns {Promise<Candidate>} */
 export async function bestCandidate(needs) {
   const { browser, driver } = installedChromium();
-  if (!browser || (needs.includes('driver') && !driver)) installDebianPackages(DEBIAN_PACKAGES);
+  if (!browser || (needs.includes('driver') && !driver)) installDebianPackages(DEBIAN_CHROMIUM);
   const installed = await examine(installedChromium(), needs);
   if (installed.unmet.length === 0) return installed;
   installed.faults.forEach(say);
@@ -92,33 +95,52 @@ function remember(programs) {
   writeFileSync(CHOSEN_CHROMIUM, JSON.stringify(Object.fromEntries(found)));
 }
 
+/** @param {Need[]} needs @returns {Promise<Pick<Candidate, 'unmet' | 'faults'>>} */
+async function choose(needs) {
+  rejectWindows();
+  const { programs, unmet, faults } = await bestCandidate(needs);
+  remember(programs);
+  if (unmet.length < needs.length) say(`the browser is ${programs.shell ?? programs.browser}`);
+  return { unmet, faults };
+}
+
 /**
- * Chooses the programs for all tests that are started later.
+ * Chooses the programs for all tests that are started later. If they don't meet every need, it says what to do at once.
  * @param {Need[]} needs
- * @returns {Promise<Pick<Candidate, 'unmet' | 'faults'>>}
  */
 export async function chooseChromium(needs) {
   if (needs.length === 0) return { unmet: [], faults: [] };
-  const distinct = [...new Set(needs)];
-  const { programs, unmet, faults } = await bestCandidate(distinct);
-  remember(programs);
-  if (unmet.length < distinct.length) say(`the browser is ${programs.shell ?? programs.browser}`);
-  return { unmet, faults };
+  const choice = await choose([...new Set(needs)]);
+  if (choice.unmet.length > 0) console.error(`\n${chromiumAdvice(choice.faults)}\n`);
+  return choice;
 }
 
 /** For a script that is of no use without the browser. @param {Need} need */
 export async function requireChromium(need) {
-  const { unmet, faults } = await chooseChromium([need]);
+  const { unmet, faults } = await choose([need]);
   if (unmet.length > 0) throw new Stop(chromiumAdvice(faults));
+}
+
+/** The command that is most likely to help on this system, if we know one. @param {string[]} faults */
+function remedyFor(faults) {
+  const lacksLibrary = faults.some((fault) => /\blib[\w.+-]+\.so\b/.test(fault));
+  // Playwright knows the libraries' packages only for apt. Elsewhere, the system's Chromium brings them along.
+  if (lacksLibrary && linuxSystem()?.manager === 'apt-get')
+    return 'To install the missing libraries, run this, which calls sudo:\n  npx playwright install-deps chromium';
+  const command = installCommand(['chromium']);
+  if (command === undefined) return undefined;
+  const unset = namedChromium().browser || namedChromium().driver ? 'unset CHROMIUM and CHROMEDRIVER, and ' : '';
+  return `To use this system's Chromium, ${unset}run:\n  ${command}`;
 }
 
 /** What has gone wrong, and what to install. @param {string[]} faults */
 export const chromiumAdvice = (faults) =>
-  `Some tests need Chromium or Chrome, and the chromedriver of the same version.
-${faults.map((fault) => `- ${fault.replaceAll('\n', '\n  ')}`).join('\n')}
-
-To get them, do one of these:
-- On Debian, run: sudo apt-get install ${DEBIAN_PACKAGES.join(' ')}
-- Install both in another way, and put them on PATH or set CHROMIUM and CHROMEDRIVER to their paths.
-- Leave those two variables unset, and run this again to download Chrome for Testing. HIGHWATER_CHROME_MIRROR can name
-  a mirror. If that browser lacks a system library, \`npx playwright install-deps chromium\` installs it.`;
+  [
+    'Some tests need Chromium or Chrome, and the chromedriver of the same version.',
+    faults.map((fault) => `- ${fault.replaceAll('\n', '\n  ')}`).join('\n'),
+    remedyFor(faults),
+    'You can also put both programs on PATH yourself, or set CHROMIUM and CHROMEDRIVER to their paths.\n' +
+      'Otherwise the tests try to download Chrome for Testing. HIGHWATER_CHROME_MIRROR can name a mirror.',
+  ]
+    .filter(Boolean)
+    .join('\n\n');

@@ -1,34 +1,41 @@
 // Installs what a build or test needs, and is silent if nothing is missing. It runs before the npm packages exist, so
 // it uses only Node's own modules.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { must, npm, output, root, run, runInBackground, Stop } from './command.mjs';
+import { checkPrerequisites } from './prerequisites.mjs';
+import { bypassProxyForLoopback, proxyWarning } from './proxy.mjs';
 import { once } from './stamp.mjs';
 import { lockedVersion, startWasmBindgenBuild } from './wasm_tools.mjs';
 
+/** @import { Program } from './prerequisites.mjs' */
+
 const target = 'wasm32-unknown-unknown';
-const read = (file) => readFileSync(join(root, file), 'utf8');
 export const say = (text) => console.log(`setup: ${text}`);
 
 /** `HIGHWATER_ENGINE=built`: use the engine that is in web/engine, whatever has changed in the Rust sources. */
 export const keepsEngine = process.env.HIGHWATER_ENGINE === 'built';
 
-/** Makes the machine ready to build, and with `tests` also to run the checks that need no browser. */
-export function setup({ tests = false } = {}) {
-  setUpCompilers(tests);
+/**
+ * Makes the machine ready to build, and with `tests` also to run the checks that need no browser.
+ * @param {{ tests?: boolean, programs?: Program[] }} options `programs` are those that the script will call.
+ */
+export function setup({ tests = false, programs = [] } = {}) {
+  bypassProxyForLoopback();
+  setUpCompilers(tests, programs);
   installNpmPackages(must);
 }
 
 /** For a script that needs the npm packages, but builds no WebAssembly. */
 export function setUpNode() {
-  checkNode();
+  checkPrerequisites({});
   installNpmPackages(must);
 }
 
 /** Like `setup`, but does `work` while npm is installing. The work may use only Rust. @param {() => void} work */
 export async function setupWhile(work) {
-  setUpCompilers(false);
+  setUpCompilers(false, []);
   const installing = installNpmPackages(runInBackground);
   try {
     work();
@@ -37,11 +44,10 @@ export async function setupWhile(work) {
   }
 }
 
-/** @param {boolean} tests */
-function setUpCompilers(tests) {
-  checkNode();
+/** @param {boolean} tests @param {Program[]} programs */
+function setUpCompilers(tests, programs) {
+  checkPrerequisites({ rust: !keepsEngine, programs });
   if (!keepsEngine) {
-    checkRust();
     installWasmTarget();
     if (tests) installRustComponents();
     checkWasmBindgenVersions();
@@ -51,29 +57,6 @@ function setUpCompilers(tests) {
   } else if (!existsSync(join(root, 'web/engine/engine.stamp'))) {
     throw new Stop('HIGHWATER_ENGINE=built, but web/engine has no engine. Run `npm run build` once without it.');
   }
-}
-
-function checkNode() {
-  const [major, minor] = process.versions.node.split('.').map(Number);
-  const good = (major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22;
-  if (good) return;
-  throw new Stop(
-    `Node 20.19 or newer, or 22.12 or newer, is needed; this is ${process.versions.node}. See https://nodejs.org.`,
-  );
-}
-
-function checkRust() {
-  const wanted = read('Cargo.toml').match(/^rust-version = "(\d+)\.(\d+)/m);
-  const least = `${wanted[1]}.${wanted[2]}`;
-  const rustc = output('rustc', ['--version']);
-  if (!rustc || !output('cargo', ['--version'])) {
-    throw new Stop(
-      `Rust ${least} or newer is needed: rustc or cargo is missing or does not run. Install it from https://rustup.rs.`,
-    );
-  }
-  const [, major, minor] = rustc.match(/(\d+)\.(\d+)/).map(Number);
-  if (major === Number(wanted[1]) && minor >= Number(wanted[2])) return;
-  throw new Stop(`Rust ${least} or newer is needed; this is ${rustc}. \`rustup update stable\` installs it.`);
 }
 
 function installWasmTarget() {
@@ -113,6 +96,8 @@ function useHugePages() {
 /** @param {(program: string, args: string[]) => void | Promise<void>} execute */
 function installNpmPackages(execute) {
   return once('node_modules/.setup', ['package.json', 'package-lock.json', '.npmrc'], () => {
+    const warning = proxyWarning();
+    if (warning) say(warning);
     say('installing npm packages');
     return execute(...npm(['ci']));
   });

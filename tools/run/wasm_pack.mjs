@@ -6,6 +6,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { chromiumWebDriver, firefoxWebDriver } from './browser.mjs';
 import { must, root, script } from './command.mjs';
+import { bypassProxyForLoopback } from './proxy.mjs';
 import { buildWasmTools, testRunnerFolder, wasmTool } from './wasm_tools.mjs';
 
 const BROWSERS = [
@@ -40,6 +41,7 @@ function test(given, PATH) {
 }
 
 await script(() => {
+  bypassProxyForLoopback();
   buildWasmTools({ tests: true });
   // wasm-pack looks for wasm-bindgen on PATH.
   const PATH = [testRunnerFolder(), process.env.PATH].join(delimiter);

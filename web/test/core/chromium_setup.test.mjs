@@ -12,6 +12,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import SevenZip from '7z-wasm';
 import { onTestFinished, test as vitest } from 'vitest';
+import { chosenChromium } from '../../../tools/run/browser.mjs';
 
 /** @import { ServerResponse } from 'node:http' */
 
@@ -104,4 +105,18 @@ test('a browser that the user has named is not replaced, even if it does not sta
   const { programs, unmet, faults } = (await run("bestCandidate(['pages'])", { CHROMIUM })).result;
   assert.deepEqual([programs.browser, unmet, mirror.requested], [CHROMIUM, ['pages'], []]);
   assert.deepEqual(faults, [`${CHROMIUM} does not start: libnss3.so is missing`]);
+});
+
+test('if no driver can be downloaded for a named browser, the error suggests naming one', async () => {
+  const { home, mirror, run } = await newMachine();
+  mirror.respond = (response) => response.writeHead(404).end();
+  const CHROMIUM = join(home, 'browser');
+  const { browser, shell = browser } = chosenChromium();
+  const script = `#!/bin/sh
+    [ "$1" = --version ] && echo Chromium 127.0.6533.73 && exit
+    PATH="${process.env.PATH}" exec "${shell}" "$@"`;
+  writeFileSync(CHROMIUM, script, { mode: 0o755 });
+  const { unmet, faults } = (await run("bestCandidate(['driver'])", { CHROMIUM, CHROMEDRIVER: '', PATH: home })).result;
+  assert.deepEqual([unmet, mirror.requested], [['driver'], ['/mirror/127.0.6533.73/linux64/chromedriver-linux64.zip']]);
+  assert.match(faults.at(-1), /Set CHROMEDRIVER to the path of any chromedriver of version 127\.$/);
 });
