@@ -21,7 +21,7 @@ test('by keyboard a story is found in everyday words and opened', () =>
     await page.keyboard.type('<giraffe>');
     await finder(page).getByText('No story matches “<giraffe>”.').waitFor();
     assert.ok(await card(page, 'Is acks=1 safe?').isVisible());
-    await page.keyboard.press('Control+a');
+    await page.keyboard.press('ControlOrMeta+a');
     await page.keyboard.type('split brain?');
     await page.keyboard.press('Enter');
     await headline(page, /broker 1, is about to be cut off/).waitFor();

@@ -15,7 +15,7 @@ test('by keyboard alone the text is changed, its mistake found and mended, and r
     await page.getByRole('tab', { name: 'Change' }).press('ArrowUp');
     await text(page).focus();
     assert.deepEqual(await text(page).evaluate(({ selectionStart, scrollTop }) => [selectionStart, scrollTop]), [0, 0]);
-    await page.keyboard.press('Control+a');
+    await page.keyboard.press('ControlOrMeta+a');
     await page.keyboard.insertText(
       '# Mine.\ncluster brokers=3\ntopic t assignment=1,2,3\nbegin\ncrash b9\nproduce t k1 acks=1\nrun 20ms\n',
     );
@@ -23,7 +23,7 @@ test('by keyboard alone the text is changed, its mistake found and mended, and r
     const selected = () => text(page).evaluate((area) => area.value.slice(area.selectionStart, area.selectionEnd));
     await page.keyboard.press('Control+Enter');
     assert.equal(await selected(), 'b9');
-    await page.keyboard.press('Control+Home');
+    await page.keyboard.press(process.platform === 'darwin' ? 'Meta+ArrowUp' : 'Control+Home');
     await button(page, 'line 5, column 7').press('Enter');
     assert.equal(await selected(), 'b9');
     assert.deepEqual(await tab(page).locator('.is-error').allTextContents(), ['b9']);
