@@ -8,14 +8,20 @@ import { root } from '../run/command.mjs';
 /** @param {string} file */
 const read = (file) => readFileSync(join(root, file), 'utf8');
 
-/** wasm-bindgen can't declare an overload. It comes first, so that `ReturnType` still gives the general result. */
+/**
+ * wasm-bindgen can't declare an overload. It comes first, so that `ReturnType` still gives the general result.
+ *
+ * In a wrapper such as `{ events: (options) => … }`, TypeScript infers `options` only if both signatures have the same
+ * type parameters. The general one requires two, so that `events<'isr'>` still selects only the first.
+ */
 const EVENTS_OF_TYPES = `    /**
      * The events of these types in a period, oldest first. The period includes \`since\`, and leaves out \`before\`.
      */
-    events<Type extends ClusterEvent["type"]>(
+    events<Type extends ClusterEvent["type"], _Unused = never>(
         options: EventsOptions & { types: ReadonlyArray<Type> },
     ): Extract<ClusterEvent, { type: Type }>[];
 `;
+const ALL_EVENTS = '    events<_Type extends ClusterEvent["type"], _Unused>(';
 
 /** @param {string} text @param {RegExp} pattern @param {string} replacement */
 function replaced(text, pattern, replacement) {
@@ -30,6 +36,7 @@ export function libraryTypes() {
   generated = replaced(generated, /^ +\/\*\*\n(?: +\* .*\n)+ +\*\/\n +constructor\(.*\n/m, '');
   generated = replaced(generated, /^export class Cluster/m, 'export interface Cluster');
   generated = replaced(generated, /^(?= +\/\*\*\n(?: +\* .*\n)+ +\*\/\n +events\()/m, EVENTS_OF_TYPES);
+  generated = replaced(generated, /^ +events\(/m, ALL_EVENTS);
   // Without this library of TypeScript's, `Symbol.dispose` is unknown to a project with an older target.
   const reference = '/// <reference lib="esnext.disposable" />\n';
   const written = read('web/package/highwater-library.d.ts');

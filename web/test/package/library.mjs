@@ -46,6 +46,22 @@ test("the library's types pass a strict check without those of the DOM or of Nod
   shell(`"${resolve('node_modules/.bin/tsc')}" --strict --noEmit --module nodenext --lib es2022 lose.mts`, cwd);
 });
 
+test("each release's TypeScript program compiles against the package", () => {
+  const folder = 'web/test/fixtures/released_programs';
+  const hasLibrary = (/** @type {string} */ version) => version.localeCompare('0.8.0', 'en', { numeric: true }) >= 0;
+  const releases = readdirSync('web/test/fixtures/released_links').flatMap(
+    (file) => file.match(/^[\d.]+(?=\.tsv$)/) ?? [],
+  );
+  const programs = readdirSync(folder);
+  const lacking = releases.filter((version) => hasLibrary(version) && !programs.includes(`${version}.mts`));
+  assert.deepEqual(lacking, [], `These releases have no program in ${folder}.`);
+
+  const cwd = folderWith(Object.fromEntries(programs.map((file) => [file, readFileSync(join(folder, file))])));
+  const tsc = `"${resolve('node_modules/.bin/tsc')}" --strict --noEmit --target es2022 ${programs.join(' ')}`;
+  shell(`${tsc} --module nodenext`, cwd);
+  shell(`${tsc} --module preserve --exactOptionalPropertyTypes --noUncheckedIndexedAccess`, cwd);
+});
+
 test("Vite publishes the library's module with the program", () => {
   const cwd = folderWith({ 'index.html': '<script type="module" src="./lose.js"></script>', 'lose.js': program });
   assert.equal(shell(`"${resolve('node_modules/.bin/vite')}" build --logLevel warn 2>&1`, cwd), '');
