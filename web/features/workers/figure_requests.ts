@@ -2,14 +2,17 @@
 
 import { recording } from '../../record/recording.mjs';
 import type { Engine, Session } from '../../src/engine/engine';
+import type { FigureMark, FigureStory } from '../../types/explain';
 import type { TimelinePart } from '../../types/view';
 import { figurePositions, figureViewport } from '../shared/figure_positions';
 
-/** The marks of the run; a story without captions for some of them; or the recording of the finished story. */
 export type FigureRequest =
-  | { now: number; end: number }
-  | { places: number[] }
-  | { story: string; needsFrames: boolean };
+  /** The moments of the run that could get a caption. `now` is the position on screen, and `end` the run's last. */
+  | { kind: 'find-marks'; now: number; end: number }
+  /** A story without captions that plays through the chosen marks. `places` has the position and time of each. */
+  | { kind: 'write-outline'; places: number[] }
+  /** Plays the finished story. Without `needsFrames`, the response has no `reel`. */
+  | { kind: 'record'; story: string; needsFrames: boolean };
 
 /**
  * `reel` is JSON, and `outcome` is the digest that a link to the story's beginning needs. The captions are in
@@ -17,9 +20,19 @@ export type FigureRequest =
  */
 export type RecordedFigure = { reel?: string; outcome: string; timeline: TimelinePart };
 
+/** Null means that no story reproduces the marks, or that the story exceeds the limits of a figure. */
+interface FigureResponses {
+  'find-marks': FigureMark[];
+  'write-outline': FigureStory | null;
+  record: RecordedFigure | null;
+}
+
+/** Sends a request to the worker. */
+export type AskWorker = <Request extends FigureRequest>(request: Request) => Promise<FigureResponses[Request['kind']]>;
+
 export function respond(engine: Pick<Engine, 'open' | 'momentKinds'>, run: () => Session, request: FigureRequest) {
-  if ('now' in request) return run().figureMarks(request.now, request.end);
-  if ('places' in request) return run().figureStory(Float64Array.from(request.places));
+  if (request.kind === 'find-marks') return run().figureMarks(request.now, request.end);
+  if (request.kind === 'write-outline') return run().figureStory(Float64Array.from(request.places));
   const session = engine.open(request.story);
   try {
     const outcome = session.outcomeDigestAt(session.positionAt(0).position);
