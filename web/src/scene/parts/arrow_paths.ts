@@ -44,22 +44,12 @@ export function connectionName(words: Words, follower: BrokerView, leader: Broke
 const SOLID_LOOKS: Partial<Record<PathLook, PathLook>> = { restingWire: 'wire', restingFetchWire: 'fetchWire' };
 
 /** The paths of a line with its head, and the symbol of a fault on it at a share of its length. */
-export function arrowPaths(
-  line: Route,
-  look: PathLook,
-  em: number,
-  fault: LinkState | null = null,
-  at = 0.5,
-  headSize = 1,
-): Path[] {
+export function arrowPaths(line: Route, look: PathLook, em: number, fault: LinkState | null = null, at = 0.5): Path[] {
   const headLook = SOLID_LOOKS[look] ?? look;
   const symbol = pointAlong(line, at);
   const paths: Path[] = [
     { d: svgPath(line), look: fault === null ? look : 'faultyWire' },
-    {
-      d: arrowHead(pointAlong(line, 1), headSize * em),
-      look: fault !== null || look === 'faultyWire' ? 'faultStroke' : headLook,
-    },
+    { d: arrowHead(pointAlong(line, 1), em), look: fault !== null || look === 'faultyWire' ? 'faultStroke' : headLook },
   ];
   if (fault === null) return paths;
   return [

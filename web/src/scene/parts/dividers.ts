@@ -90,16 +90,6 @@ function dividersOf({ frame, brokers }: StagePlan): Divider[][] {
   ]);
 }
 
-/**
- * Returns the stretch above the committed records that every running replica has. No line crosses it, so a divider can
- * have text there. There is none unless the stage is inline.
- */
-function aboveCopiedRecords({ layout, grids: [grid], panels }: PlacedStage): Pick<Rect, 'x' | 'width'> {
-  if (grid === undefined || !layout.isInline) return { x: 0, width: 0 };
-  const ends = panels.flatMap(({ broker, replica }) => (broker.state === 'down' ? [] : replica.logEndOffset));
-  return { x: grid.x, width: grid.xOf(Math.min(grid.partition.committed ?? grid.endOffset, ...ends)) - grid.x };
-}
-
 /** The title is in the first stretch that no arrow crosses. The buttons fill the stretches from the right. */
 function dividerShape(divider: Divider, rect: Rect, stage: PlacedStage): Shape {
   const labels = layersLabels(stage.plan.frame.words);
@@ -138,11 +128,7 @@ function dividerShape(divider: Divider, rect: Rect, stage: PlacedStage): Shape {
   ];
   const left = first.x + LINE.indent * em;
   const box = { ...line, x: left, width: (spaces[0]?.end ?? right(rect)) - left };
-  const { shapes, omitted } = flow(notes, box, layout, { isCentred: true });
-  const texts = [
-    ...shapes,
-    ...flow(omitted, { ...line, ...aboveCopiedRecords(stage) }, layout, { isCentred: true }).shapes,
-  ];
+  const texts = flow(notes, box, layout, { isCentred: true }).shapes;
   const attributes = { role: 'group', 'aria-label': description, 'data-rack': rack };
   return { part: 'divider', rect, children: [...texts, ...buttons.toReversed()], attributes };
 }

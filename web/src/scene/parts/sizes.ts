@@ -45,10 +45,7 @@ export const CARD_GAP = 0.6;
 export const HEADING_LINE = 1.55;
 export const DIVIDER_HEIGHT = 2.2;
 
-/**
- * Text is larger than the user's font size only on a stage that exceeds this size. Free play's three logs need
- * more width, for three records each.
- */
+/** Text is larger than the user's font size only on a stage that exceeds this size. Three logs need more width. */
 const USUAL_STAGE = { width: 79, ofThreeLogs: 84, height: 30 };
 /** A stage with more records, replicas or cards than this is crowded. Beyond `fontPx`, its text grows more slowly. */
 const MUCH = { records: 8, replicas: 9, cards: 4, fontPx: 16, growth: 0.3 };

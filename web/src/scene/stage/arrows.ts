@@ -82,10 +82,10 @@ export function fetchPaths(arrow: Arrow): Path[] {
   const usualLook = phase === 'resting' ? 'restingFetchWire' : 'fetchWire';
   const look = isCaptionAbout(follower.plan.frame, 'fetches') ? 'litWire' : usualLook;
   // The symbol of a fault stands beside the follower's slot, where no other lane runs.
-  const at = (RADIUS.fault * em + 1) / (line.lengths.at(-1) ?? em);
+  const at = (RADIUS.fault * em) / (line.lengths.at(-1) ?? em);
   return [
     { d: svgPath(line), look: 'target', interaction: interactionOf(arrow) },
-    ...arrowPaths(line, look, em, fault, at, LANE_HEAD),
+    ...arrowPaths(line, look, LANE_HEAD * em, fault, at),
   ];
 }
 

@@ -50,8 +50,8 @@ function fetchSprites(stage: PlacedStage, message: MessageView): Sprite[] {
     if (!part?.records) return sprite;
     // The engine adds a slow disk's delay to the response's travel time. The records spend it at the follower.
     const isAtDisk = follower.broker.slowDisk > 0 && !message.held && !message.transfer;
-    const start = isAtDisk ? [] : [...route.points.slice(1), ...newestRecordPlace(leader, part, sprite.shape.rect)];
-    return { ...sprite, route: roundedRoute([...route.points.slice(0, 1), ...start], 0) };
+    const way = [...route.points, ...newestRecordPlace(leader, part, sprite.shape.rect)];
+    return { ...sprite, route: roundedRoute(isAtDisk ? way.slice(0, 1) : way, 0) };
   });
   // A follower may have turned to another leader while the old one's answer is still on its way.
   // No arrow leads to a dead leader either, but a figure that is about fetches shows those that come too late.

@@ -27,14 +27,15 @@ import { rowCards, rowShapes } from './rows';
 import { standsStill, stillGrid } from './still_grid';
 import { rulerShapes, waterShapes } from './water';
 
-function freeStretchesOf(grids: readonly Grid[], { body, headerWidth, isInline, corridor }: StageLayout) {
+function freeStretchesOf(grids: readonly Grid[], { body, isInline, corridor }: StageLayout) {
   let x = body.x;
   const stretches = grids.flatMap(({ trunkX, trunkWidth, partition: { committed }, xOf }) => {
-    // Inline, the high watermark is one line through all rows, and may stand anywhere in the log.
-    const lineX = trunkX ?? (isInline && committed !== undefined ? xOf(committed) : null);
-    if (lineX === null) return [];
-    const stretch = { x, width: isInline ? headerWidth : lineX - trunkWidth / 2 - x };
-    x = lineX + trunkWidth / 2;
+    // Inline, the high watermark is one line through all rows.
+    const lineX = isInline && committed !== undefined ? xOf(committed) : null;
+    const crossedX = trunkX ?? lineX;
+    if (crossedX === null) return [];
+    const stretch = { x, width: (lineX ?? crossedX - trunkWidth / 2) - x };
+    x = crossedX + trunkWidth / 2;
     return stretch;
   });
   return [...stretches, { x, width: right(body) - x }].filter(({ width }) => width > corridor);

@@ -11,7 +11,7 @@ import { pointAlong, routeVia, svgPath, trimRoute } from '../route';
 import { lineLayer, type Path, type Shape } from '../shape';
 import { arrowHead, circle, linkSymbol } from '../symbols';
 import { responsesUnderWay, stateBeforeLine } from './motion';
-import type { Cell, PlacedTape } from './placed';
+import type { PlacedTape } from './placed';
 import { eachRun, markHeight } from './strip';
 
 /** In em, for a usual column and for a narrow one. */
@@ -39,17 +39,16 @@ function packetPaths(centre: Point, { records, baseOffset }: MessagePartView, ta
   ];
 }
 
-/** Where a follower's lane crosses the rows (`x`), and where it enters the row of its source (`y`). */
-function laneOf({ column, cells, layout: { em } }: PlacedTape, follower: Cell, { row }: Cell): Point {
-  const room = { width: column.lanesWidth, height: markHeight(row, column, em) };
-  const { x, y } = laneOffset(
-    follower.row,
-    row,
-    cells.map((cell) => cell.row),
-    room,
-    em,
-  );
-  return { x: column.trunk + room.width / 2 + x, y: middle(row).y + y };
+/** The column's lanes. Each crosses the rows at `x`, and enters the row of its source at `y`. */
+function lanesOf({ column, cells, layout: { em } }: PlacedTape) {
+  const rows = cells.map(({ row }) => row);
+  return cells.flatMap((follower) => {
+    const source = cells.find(({ broker }) => broker.id === follower.replica.source);
+    if (source === undefined || source === follower) return [];
+    const room = { width: column.lanesWidth, height: markHeight(source.row, column, em) };
+    const { x, y } = laneOffset(follower.row, source.row, rows, room, em);
+    return { follower, source, x: column.trunk + room.width / 2 + x, y: middle(source.row).y + y };
+  });
 }
 
 /** `inkEnds` has where the marks and words of each cell end. */
@@ -64,15 +63,12 @@ export function arrowPaths(frame: Frame, placed: PlacedTape, inkEnds: number[], 
   const drawn = { faultyWire: '', wire: '', faultDisc: '', faultStroke: '', disc: '' };
   const hasPackets = column.width >= PACKET.minColumn * em;
   const packets: Path[] = [];
-  for (const [index, cell] of cells.entries()) {
-    const { broker, replica, row, fault, isFetching } = cell;
-    const source = cells.find((other) => other.broker.id === replica.source);
-    if (source === undefined || source === cell) continue;
-    const lane = laneOf(placed, cell, source);
-    const tip = { x: endOf(cells.indexOf(source), 0.5 * sizes.head * em), y: lane.y };
-    const tail = { x: endOf(index, 2), y: middle(row).y };
+  for (const { follower, source, x, y } of lanesOf(placed)) {
+    const { broker, row, fault, isFetching } = follower;
+    const tip = { x: endOf(cells.indexOf(source), 0.5 * sizes.head * em), y };
+    const tail = { x: endOf(cells.indexOf(follower), 2), y: middle(row).y };
     // All routes begin at the leader, so that their dashes coincide where they share the trunk.
-    const route = routeVia(tip, lane.x - column.x, tail, sizes.corner * em);
+    const route = routeVia(tip, x - column.x, tail, sizes.corner * em);
     drawn[isFetching ? 'wire' : 'faultyWire'] += svgPath(route);
     drawn[isFetching ? 'wire' : 'faultStroke'] += arrowHead({ ...tip, angle: 180 }, sizes.head * em);
     const sign = { x: column.trunk - column.x - (sizes.corner + FAULT.radius) * em, y: tail.y };
@@ -100,18 +96,13 @@ export function arrowPaths(frame: Frame, placed: PlacedTape, inkEnds: number[], 
  * an arrow can. Where arrows share their way, the nearest follower's is on top.
  */
 export function arrowTargets(placed: PlacedTape): Shape {
-  const { plan, layout, column, cells } = placed;
-  const arrows = cells.flatMap((cell) => {
-    const source = cells.find((other) => other.broker.id === cell.replica.source);
-    return source ? { cell, source, length: Math.abs(cell.row.y - source.row.y) } : [];
-  });
-  const paths = arrows
-    .sort((a, b) => b.length - a.length)
-    .map(({ cell, source }): Path => {
-      const x = column.line + column.pitch;
-      const lane = laneOf(placed, cell, source);
-      const d = `M${x} ${middle(cell.row).y}H${lane.x}V${lane.y}H${x}`;
-      return { d, look: 'target', interaction: connectionInteraction(plan, cell.broker, source.broker) };
+  const { plan, layout, column } = placed;
+  const start = column.line + column.pitch;
+  const paths = lanesOf(placed)
+    .sort((a, b) => Math.abs(b.follower.row.y - b.y) - Math.abs(a.follower.row.y - a.y))
+    .map(({ follower, source, x, y }): Path => {
+      const d = `M${start} ${middle(follower.row).y}H${x}V${y}H${start}`;
+      return { d, look: 'target', interaction: connectionInteraction(plan, follower.broker, source.broker) };
     });
   return lineLayer(layout, paths);
 }

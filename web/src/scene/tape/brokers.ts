@@ -9,7 +9,7 @@ import { LINE_HEIGHT } from '../../tokens/looks';
 import { bottom, inflate, middle, type Rect, rectAround, right } from '../geometry';
 import { brokerButtons, brokerHeader, selectableBroker, stateNotes } from '../parts/broker_rows';
 import { rackDivider, rackTint, rowsBelowSplit } from '../parts/dividers';
-import { flow, PRIORITY } from '../parts/notes';
+import { flow, type Note, PRIORITY } from '../parts/notes';
 import type { StagePlan } from '../parts/plan';
 import { describeTile, opening, SYMBOLS } from '../parts/replica_summary';
 import { buttonHeight } from '../parts/sizes';

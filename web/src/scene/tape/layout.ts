@@ -28,9 +28,8 @@ import { type Typography, widestOf } from '../typesetting';
  *  x  start       line                     end  trunk
  *  |  orders-0 ✕3  |       [ isr          ]  |   |    |    heading
  *  |  # # # # # #  | ! ! ! o o          [+9] |   |    |    producerRow
- *  |* # # # # # #  | ! ! ! <=====================+-+  |    rows[0]
- *  |  # # # # # #  | ! --------------------------+ |  |    rows[1]
- *  |  # # # # # #  | ! ----------------------------+  |    rows[2]
+ *  |* # # # # # #  | ! ! ! <---------------------+    |    rows[0]
+ *  |  # # # # # #  | ! --------------------------+    |    rows[1]
  *  |  |-| pitch    42                                 |    foot
  *  |<------------------- width ---------------------->|
  * ```
@@ -127,12 +126,10 @@ function columnAt(x: number, wholeWidth: number, wordsWidth: number, top: number
   };
 }
 
-function columnsIn(producerRow: Rect, headerWidth: number, { partitions }: StagePlan, em: number): Column[] {
-  const width = (producerRow.width - headerWidth) / partitions.length;
+function columnsIn(row: Rect, headerWidth: number, { partitions }: StagePlan, em: number): Column[] {
+  const width = (row.width - headerWidth) / partitions.length;
   const wordsWidth = partitions.length === 1 && width >= WORDS.minColumn * em ? WORDS.width * em : 0;
-  return partitions.map((_, index) =>
-    columnAt(producerRow.x + headerWidth + index * width, width, wordsWidth, producerRow.y, em),
-  );
+  return partitions.map((_, index) => columnAt(row.x + headerWidth + index * width, width, wordsWidth, row.y, em));
 }
 
 /** The producer's row counts among the gaps, because its height is fixed. */
