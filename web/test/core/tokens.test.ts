@@ -2,6 +2,7 @@
 // WCAG AA (4.5 to 1) in both themes. This is tested here because the axe accessibility checker misses text in drawings.
 
 import { describe, expect, it } from 'vitest';
+import { boxLooks, pathLooks } from '../../src/tokens/looks';
 import { tokens } from '../../src/tokens/tokens';
 
 const themes = ['light', 'dark'] as const;
@@ -39,7 +40,23 @@ const pairs = [
   ['warning', 'hatch'],
 ] as [string, string][];
 
+/** As `color-mix(in srgb, …)` does. */
+const mix = (top: number[], share: number, background: number[]) =>
+  top.map((channel, index) => share * channel + (1 - share) * (background[index] ?? 0));
+
 describe.each(themes)('in the %s theme', (theme) => {
+  // WCAG asks 3 to 1 of graphics. A card is a mix of the paper and of white or a lighter grey.
+  it('a lane and a request are mixed from the colour of wires, and stand out against a card', () => {
+    const card = mix(theme === 'light' ? [1, 1, 1] : [0x25 / 255, 0x2a / 255, 0x33 / 255], 0.6, colour('paper', theme));
+    const { fetchWire, restingFetchWire, tapeFetchWire, thinFetchWire } = pathLooks;
+    for (const { stroke } of [fetchWire, restingFetchWire, tapeFetchWire, thinFetchWire, boxLooks.request]) {
+      const [, percent] = stroke.match(/^wire (\d+)% ink$/) ?? [];
+      const lane = mix(colour('wire', theme), Number(percent) / 100, colour('ink', theme));
+      expect(contrast(lane, card)).toBeGreaterThanOrEqual(3);
+      expect(contrast(lane, colour('line', theme))).toBeGreaterThanOrEqual(3);
+    }
+  });
+
   it.each(pairs)('%s is readable on %s', (text, background) => {
     expect(contrast(colour(text, theme), colour(background, theme))).toBeGreaterThanOrEqual(4.5);
   });
