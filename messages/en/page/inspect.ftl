@@ -58,7 +58,7 @@ note = What this process currently reports. PerSec metrics are shown as counts s
 
 positionsTitle = Positions
 replica = Replica
-leaderKnows = leader knows
+leaderKnows = leader saw
 notYetKnown = not yet
 
 ## The labels and table cells of the ledger. The sentences about totals and about each record's history come from the

@@ -19,6 +19,7 @@ highWatermarkWaitsFor = { COUNT($ids) ->
     [1] HW waiting on broker { $ids }
    *[other] HW waiting on brokers { $ids }
 }
+highWatermarkWaitsForIsr = HW held: under min ISR
 
 # Labels for the active controller, and for how far each broker has read the metadata log.
 active = active

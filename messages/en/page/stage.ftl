@@ -102,7 +102,10 @@ linkDelay = link +{ DURATION($micros) }
 logStart = deleted before { $offset }
 
 endsOutOfSight = ← its log ends at { $offset }
-leaderKnows = leader knows { $offset }
+
+# A follower's log end offset, as its leader last saw it. The second is for an offset beyond the end of its log.
+leaderKnows = leader saw offset { $offset }
+leaderOverestimates = leader still assumes offset { $offset }
 sequence = #{ $number }
 
 # Introduces a record's visible text within its accessible name, so that users of voice control can say what they

@@ -20,7 +20,7 @@ test('the tab Internals shows what the leader knows, the metadata and each messa
     await waitForEngine(page);
     await seek(page, 'one-of-two');
     await openTool(page, 'Internals');
-    await page.locator('.st-internal').getByText('leader knows 42').waitFor();
+    await page.locator('.st-internal').getByText('leader saw offset 42').waitFor();
     await page.locator('.st-internals').getByText('all running brokers are up to date').waitFor();
     assert.ok(await isInViewport(page.locator('.st-panel, .st-internal, .st-internals')));
     assert.deepEqual(await collisions(page), []);

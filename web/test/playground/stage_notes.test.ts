@@ -399,14 +399,28 @@ describe('the layer of internals', () => {
 
   it('gives the offsets, and what the leader knows of each follower', () => {
     expect([1, 2, 3].map((broker) => notes(HALF_COPIED, broker))).toEqual([
-      ['LEO 3 · HW 2 · epoch 0 · preferred', 'HW waiting on brokers 2, 3'],
-      ['LEO 3 · HW 2 · epoch 0', 'leader knows 3'],
-      ['LEO 2 · HW 2 · epoch 0', 'leader knows 2'],
+      ['LEO 3 · HW 2 · epoch 0 · preferred', 'HW waiting on broker 3'],
+      ['LEO 3 · HW 2 · epoch 0', 'leader saw offset 3'],
+      ['LEO 2 · HW 2 · epoch 0', 'leader saw offset 2'],
     ]);
   });
 
+  it('says that the high watermark waits only while something holds it back', () => {
+    expect(notes('run 1s', 1)[1]).toBe('no follower holds HW back');
+    expect(notes(AT_RISK, 1)[1]).toBe('HW waiting on brokers 2, 3');
+    expect(notes('stop b2; stop b3; run 5s; produce t c from=hasty; run 1s', 1)[1]).toBe('HW held: under min ISR');
+  });
+
+  it('gives a crashed broker no epoch', () => {
+    expect(notes('crash b3; run 1s', 3)[0]).toBe('LEO 2');
+  });
+
+  it('says so if the leader counts on records that a follower no longer has', () => {
+    expect(notes('lose-disk b3; run 10ms', 3)[1]).toBe('leader still assumes offset 2');
+  });
+
   it('says that a follower is late, or has not been heard', () => {
-    expect(notes(`${HALF_COPIED}; run 3s`, 3)[1]).toMatch(/^leader knows 2 · lag [23](\.\d)? s$/);
+    expect(notes(`${HALF_COPIED}; run 3s`, 3)[1]).toMatch(/^leader saw offset 2 · lag [23](\.\d)? s$/);
     expect(notes('cut b3-b2; crash b1; run 12s', 3)[1]).toMatch(/^leader has not heard from it/);
   });
 

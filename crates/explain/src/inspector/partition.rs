@@ -44,7 +44,8 @@ pub(super) fn replica(partition: &PartitionView, replica: &ReplicaView, now: i64
         ReplicaRole::Offline => message!("means-role-offline"),
     };
     out.field(&"role", &variant_name(&replica.role), role);
-    out.field(&"leaderEpoch", &replica.leader_epoch, message!("means-replica-epoch"));
+    let own_epoch = Some(replica.leader_epoch).filter(|epoch| *epoch >= 0);
+    out.field(&"leaderEpoch", &or_not_known(&own_epoch), message!("means-replica-epoch"));
     let membership = match replica.membership {
         IsrMembership::In => message!("means-in-isr"),
         IsrMembership::Out => message!("means-out-of-isr"),

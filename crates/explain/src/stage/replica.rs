@@ -292,7 +292,8 @@ fn offset_notes(view: &ReplicaView) -> Vec<Note> {
     // The leader knows -1 before a follower's first fetch.
     let is_news = |known: &i64| *known >= 0 && *known != view.log_end_offset && view.backlog.is_none();
     if let Some(offset) = view.leader_knows.filter(is_news) {
-        let note = Note::plain(label!("stage.leaderKnows", offset)).when(Detail::Fetches);
+        let look = if offset > view.log_end_offset { Look::Fault } else { Look::Plain };
+        let note = Note::new(look, 0, internals::offset_at_leader(view, offset)).when(Detail::Fetches);
         notes.push(note.unless(Detail::FreePlay).unless(Detail::Internals));
     }
     notes.push(Note::plain(label!("board.flushedOffset", offset = view.flushed)).when(Detail::Disks));
