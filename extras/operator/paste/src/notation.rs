@@ -137,6 +137,11 @@ impl Syntax {
 }
 
 impl Template {
+    /// The same key with nothing around its value, as a properties file needs it.
+    pub fn plain(&self) -> Template {
+        Template { before: self.before.trim_end_matches(['"', '\'']).into(), after: String::new(), is_code: false }
+    }
+
     /// An entry for another setting, if this is one of a map in source code that has Kafka's names, as `'acks': 1` is.
     /// The value is a string, because each language spells a boolean in its own way.
     fn entry_beside(&self, setting: &str, value: &str) -> Option<String> {

@@ -157,6 +157,8 @@ struct Reader {
     producer_keys: producer_keys::ProducerKeys,
     /// The line, the setting and the value of each recorded assignment.
     assigned_lines: BTreeSet<(usize, &'static str, String)>,
+    /// The lines of a properties file, where quotes or punctuation around a value would become part of it.
+    property_lines: BTreeSet<usize>,
     /// How each container or resource that runs brokers takes their settings. `None` if that isn't known.
     workload_notations: Vec<Option<Notation>>,
     /// The line being read is part of a configuration file in YAML or JSON, and the syntax of that file.

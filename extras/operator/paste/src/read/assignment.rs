@@ -46,7 +46,8 @@ impl Reader {
         if self.is_in_start_up_log {
             return;
         }
-        let (line, value, written, template) = (self.line, value.into(), format!("{written:.60}"), template.cloned());
+        let (line, value, written) = (self.line, value.into(), format!("{written:.60}"));
+        let template = template.map(|it| if self.property_lines.contains(&line) { it.plain() } else { it.clone() });
         let assignment = Assignment { setting, holder, line, value, written, template };
         // The services of a Compose file may share their lines through an alias.
         if self.assigned_lines.insert((line, setting, assignment.value.clone())) {

@@ -154,6 +154,7 @@ impl Reader {
         let clients =
             identities(&entries, &["bootstrap.servers", "kafka.bootstrap.servers", "spring.kafka.bootstrap-servers"]);
         let is_file = nodes.iter().chain(&clients).any(|identity| !is_yaml(identity));
+        let has_property = entries.iter().any(is_only_a_property);
         let mut by_key = BTreeMap::<&str, Vec<&Entry>>::new();
         for entry in entries.iter().filter(|entry| is_file || !is_yaml(entry)) {
             by_key.entry(&entry.key).or_default().push(entry);
@@ -169,6 +170,9 @@ impl Reader {
             }
             for entry in same {
                 let line = &mut lines[entry.at];
+                if decides && (is_file || has_property && entry.sign == "=") {
+                    self.property_lines.insert(line.number);
+                }
                 if !line.commented && is_property_key(key) && has_remark(entry, decides, is_file) {
                     let explanation = format!(
                         "in a properties file, a comment or quotes become part of the value of {key:.120}. Leave only \
@@ -206,6 +210,14 @@ impl Reader {
             }
         }
     }
+}
+
+/// Whether an entry shows that its lines are from a properties file, even if they identify no process. Source code ends
+/// its lines with punctuation, or assigns to a field such as `config.acks`, and TOML has blanks around its sign.
+fn is_only_a_property(Entry { key, sign, value, .. }: &Entry) -> bool {
+    let is_kafka_s =
+        key.matches('.').count() > 1 || regex!(r"^(?:enable|linger|batch|compression|key|value)\.").is_match(key);
+    is_kafka_s && is_property_key(key) && sign == "=" && !value.ends_with([',', ';', ')'])
 }
 
 /// Whether the value has something that its author didn't mean as a part of it. `is_file`: the lines around it identify a

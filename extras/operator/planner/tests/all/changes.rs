@@ -83,6 +83,31 @@ fn code_gets_a_line_in_its_own_language() {
 }
 
 #[test]
+fn a_properties_file_gets_the_plain_value() {
+    let producer = |line: &str| format!("bootstrap.servers=kafka1:9092\n{line}");
+    let broker = |line: &str| format!("node.id=1\n{line}\ndefault.replication.factor=3");
+    let lines = [
+        (producer("acks=\"1\""), "acks=all"),
+        (producer("acks = '0' # fast"), "acks = all"),
+        (producer("acks=1;"), "acks=all"),
+        (producer("acks=1,"), "acks=all"),
+        (producer("enable.idempotence=\"false\""), "enable.idempotence=true"),
+        (producer("delivery.timeout.ms=\"40000\""), "delivery.timeout.ms=120000"),
+        (broker("min.insync.replicas=\"1\""), "min.insync.replicas=2"),
+        (broker("unclean.leader.election.enable='true'"), "unclean.leader.election.enable=false"),
+        ("linger.ms=5\nacks=\"1\"".into(), "acks=all"),
+        ("linger.ms=5\nspring.kafka.producer.acks=\"1\"".into(), "spring.kafka.producer.acks=all"),
+    ];
+    for (text, line) in lines {
+        plan(&text, "weak-spots").says(&[&format!("Set {line} in line 2")]);
+    }
+    assert_edits(&producer("acks=\"1\""), "acks", &[("acks=all", InLine { line: 2 })]);
+    // Source code needs its quotes.
+    let python = "producer = KafkaProducer(\n    acks=\"1\",\n)";
+    assert_edits(python, "acks", &[("acks=\"all\",", InLine { line: 2 })]);
+}
+
+#[test]
 fn an_unknown_key_gets_nothing_to_copy() {
     let service =
         |image: &str| format!("services:\n  k:\n    image: {image}\n    environment:\n      KAFKA_NODE_ID: 1");
