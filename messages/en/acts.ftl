@@ -5,6 +5,7 @@ narration-request-error = The error was { $error }.
 narration-unanswered = The request got no response.
 narration-unanswered-text = The connection was lost or the request timed out, so the sender can't tell whether it took
     effect.
+narration-still-unanswered = The request is waiting for a response, and no controller is active to handle it.
 narration-tool = You ran { $program }.
 narration-tool-text = The tool's output shows whether it succeeded.
 narration-tool-refused = The tool rejected the command.
@@ -67,14 +68,10 @@ narration-lose-disk-text = { COUNT($nodes) ->
 narration-isolate = You isolated { NODE($nodes) }.
 narration-isolate-text = { $is_running ->
     [false] A broker that is down stays isolated when it starts again, until you reconnect it.
-   *[true] { COUNT($nodes) ->
-        [1] Only clients can reach the broker, and its
-       *[other] Only clients can reach the brokers, and their
-    } other messages are stopped even if they were on their way.{ $leads ->
-        [true] { " " }An isolated leader still acts as one, so watch what happens to the records it receives.
-       *[false] { "" }
-    }
+   *[true] An isolated broker is cut off from the rest of the cluster, but not from clients.
 }
+narration-isolated-leader-text = An isolated leader is cut off from the cluster but not from clients, so it keeps getting
+    writes.
 narration-slow-disk = { $by ->
     [0] Disk speed on { NODE($nodes) } is back to normal.
    *[other] Each append on { NODE($nodes) } now takes { DURATION($by) } longer.

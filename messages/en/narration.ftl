@@ -121,7 +121,10 @@ narration-left-isrs = { COUNT($brokers) ->
 narration-lagged = { $is_one_leader ->
     [true] The leader
    *[false] The leaders
-} removed { broker-list } from the ISR for not catching up within { DURATION($limit) } (replica.lag.time.max.ms).
+} removed { broker-list } from the ISR, because { COUNT($brokers) ->
+    [1] it was
+   *[other] they were
+} last caught up over { DURATION($limit) } ago (replica.lag.time.max.ms).
 narration-writing-goes-on = The leader only waits for the in-sync replicas (the ISR), so writes continue.
 narration-all-in-sync = All replicas are in sync.
 narration-any-could-lead = Any of them could become the leader.
@@ -257,8 +260,11 @@ narration-left-in-response = { $was_awaited ->
    *[false] The record is travelling in a fetch response.
 }
 narration-acknowledged-and-left = Record { $name } is acknowledged, and already on its way to { broker-list }.
-narration-left-in-time = A fetch asked for the record in time, so it will arrive even if broker { $broker } crashes now.
-narration-at-risk-until-committed = The tally still counts it as at risk until it is committed.
+narration-no-follower-yet = No follower has it yet.
+narration-left-in-time = The record would survive a crash of broker { $broker }{ $is_lost_if_isolated ->
+    [true] , but not a broken network.
+   *[false] { "." }
+}
 narration-left-but-at-risk = If broker { $broker } crashes now, the record is still lost, because the next leader won't
     have it.
 narration-done-without-copy = With acks={ $acks }, the producer is done, even though no follower has the record yet.
@@ -278,8 +284,8 @@ narration-follower-obstacle = { $obstacle ->
     [late] The leader is waiting for broker { $broker }, which is lagging.
    *[other] The leader is waiting for broker { $broker }.
 }
-narration-lag-rule = A follower that doesn't catch up within { DURATION($limit) } (replica.lag.time.max.ms) is removed
-    from the ISR.
+narration-lag-rule = The leader removes a follower from the ISR if it was last caught up over { DURATION($limit) } ago
+    (replica.lag.time.max.ms).
 narration-leader-cut-off = { $acks ->
     [0] The leader is cut off, but still accepts writes.
     [1] The leader is cut off, but still acknowledges writes.
@@ -377,6 +383,8 @@ narration-safe-after-retry = The producer's retry succeeded, so record { $name }
 narration-timer = { $timer ->
     [session] After { DURATION($length) } without a heartbeat ({ $setting }), { $effect }.
     [lag] After more than { DURATION($length) } of lag ({ $setting }), { $effect }.
+    [earlier-lag] Lag counts from when a follower was last caught up, so in less than { DURATION($length) } ({ $setting }),
+        { $effect }.
     [response] After { DURATION($length) } without a response ({ $setting }), { $effect }.
     [delivery] After trying for { DURATION($length) } ({ $setting }), { $effect }.
     [check] At the next periodic check ({ $setting }), { $effect }.
@@ -449,12 +457,17 @@ narration-unacknowledged-lost = { $is_named ->
        *[other] { $records } records are lost, but they were
     }
 } never acknowledged.
-narration-being-lost = Records{ narration-for-partition } are being lost.
+narration-being-lost = Records{ narration-for-partition } are being lost{ $broker ->
+    [none] { "." }
+   *[other] { " " }because broker { $broker } doesn't know it was replaced.
+}
 narration-stale-unaware = Broker { $broker } doesn't know it was replaced{ narration-for-partition }.
 narration-stale-goes-on-losing = { $acks ->
     [0] Every record it accepts is lost.
    *[other] Every record it acknowledges is lost.
 }
+narration-stale-still-reached = The producer keeps writing to broker { $broker }, because it can still reach that broker and
+    hasn't heard of the election.
 narration-stale-stepped-down = Broker { $broker } has learned of the election, and stepped down{ narration-for-partition }.
 narration-stale-must-truncate = What only broker { $broker } has is lost, and will be truncated.
 narration-stale-truncated = Broker { $broker } saw the newer epoch, and truncated { $is_named ->
@@ -471,9 +484,10 @@ narration-stale-truncated = Broker { $broker } saw the newer epoch, and truncate
     }
 }
 narration-lost-without-waiting = { $records ->
-    [1] It was
-   *[other] They were
-} lost because acks={ $acks } doesn't wait for the followers, as acks=all does.
+    [1] It is
+   *[other] They are
+} lost, but with acks=all, broker { $broker } couldn't have acknowledged { problem-them }, and the producer would have
+    retried.
 narration-lost-because = { CAPITALIZE($because) }.
 narration-lost-differently = { $because ->
     [none] The records were lost in different ways.

@@ -48,7 +48,15 @@ problem-dead-follower = { $because ->
    *[other] The ISR of { problem-partitions } contains a dead follower because { $because }. The controller hasn't
         removed it yet.
 }
-problem-blocked = New records in { problem-partitions }{ problem-adverb } can't be committed{ problem-because }
+# $brokers are the followers that can't fetch. It is empty unless commits will resume without them.
+problem-blocked = New records in { problem-partitions }{ problem-adverb } can't be committed { COUNT($brokers) ->
+    [0] right now
+    [1] until broker { $brokers } leaves the ISR
+   *[other] until the ISR shrinks
+}{ $because ->
+    [none] { "." }
+   *[other] , because { $because }.
+}
 problem-no-controller = { $has_no_majority ->
     [true] The controllers{ problem-adverb } have no majority
    *[false] There is{ problem-adverb } no active controller
@@ -126,6 +134,8 @@ problem-cause = { $kind ->
     }
    *[wait] The writes are held up
 } because { $because }.
+problem-stale-metadata = { SUBJECT($node) } gets its metadata from broker { $broker }, which is cut off from the controller
+    and doesn't know that broker { $leader } now leads { $partition }.
 problem-oldest = { $age ->
     [0] The oldest record has only just started waiting.
    *[other] The oldest record has been waiting for { DURATION($age) }.

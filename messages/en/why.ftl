@@ -354,7 +354,12 @@ why-may-lag = { $ends_in ->
         { DURATION($ends_in) } left.
 }
 why-at-leaders-end = The follower has all of the leader's records, so it will stay in sync as long as nothing new is
-    written. After a write, it will have { DURATION($limit) } to catch up (replica.lag.time.max.ms).
+    written. { $is_overdue ->
+    [true] Its { DURATION($limit) } to catch up (replica.lag.time.max.ms) have already passed, so the first lag check after
+        a write will find it out of sync unless it fetches again.
+   *[false] Its { DURATION($limit) } to catch up (replica.lag.time.max.ms) count from when it was last caught up, not from
+        the next write.
+}
 why-will-leave-isr = { $lag_ends_in ->
     [0] Broker { $broker } has been behind for longer than replica.lag.time.max.ms.
    *[other] Unless it catches up, broker { $broker } will exceed replica.lag.time.max.ms in { DURATION($lag_ends_in) }.
@@ -586,6 +591,8 @@ why-in-flight-limit = { $limit ->
    *[other] { SUBJECT($node) } already has { $limit } requests in flight to broker { $broker },
 } which is the most that max.in.flight.requests.per.connection allows.
 why-knows-no-leader = { SUBJECT($node) }'s metadata lists no leader for { $partition }.
+why-asks-stale-broker = { problem-stale-metadata } A real producer chooses among equally loaded brokers at random, so it
+    might have asked another one.
 why-metadata-first = { SUBJECT($node) } has to refresh its metadata before it sends anything else.
 why-position-unsettled = { $resets ->
     [true] { SUBJECT($consumer) } has no position in { $partition } yet, so it is asking the leader for the earliest or

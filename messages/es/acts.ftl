@@ -84,17 +84,6 @@ narration-lose-disk-text = { COUNT($nodes) ->
 } Para eso hace falta un líder que aún tenga los registros.
 # en: 7a7cc9a5
 narration-isolate = Aislaste { NODE($nodes) }.
-# en: 4744f577
-narration-isolate-text = { $is_running ->
-    [false] Un broker caído sigue aislado cuando vuelve a arrancar, hasta que lo reconectes.
-   *[true] { COUNT($nodes) ->
-        [1] Solo los clientes llegan a él,
-       *[other] Solo los clientes llegan a ellos,
-    } y sus demás mensajes se detienen aunque ya estuvieran en camino.{ $leads ->
-        [true] { " " }Un líder aislado sigue actuando como líder: mira qué pasa con los registros que recibe.
-       *[false] { "" }
-    }
-}
 # en: b853f85c
 narration-slow-disk = { $by ->
     [0] El disco ya no va lento en { NODE($nodes) }.

@@ -289,10 +289,6 @@ narration-left-in-response = { $was_awaited ->
 }
 # en: 0019a9ec
 narration-acknowledged-and-left = El registro { $name } tiene el ack, y ya va hacia { broker-list }.
-# en: 86218057
-narration-left-in-time = Un fetch pidió el registro a tiempo, así que llegará aunque el broker { $broker } caiga ahora.
-# en: 2ae8c30e
-narration-at-risk-until-committed = En el recuento sigue en riesgo hasta que se confirme.
 # en: 518a5625
 narration-left-but-at-risk = Si el broker { $broker } cae ahora, el registro se pierde igualmente, porque el próximo líder
     no lo tendrá.
@@ -473,8 +469,6 @@ narration-unacknowledged-lost = { $is_named ->
        *[other] Se perdieron { $records } registros
     }
 }, pero el productor nunca informó de éxito.
-# en: 3752cda6
-narration-being-lost = { narration-for-partition }Se están perdiendo registros.
 # en: c2a5ccd9
 narration-stale-unaware = { narration-for-partition }El broker { $broker } no sabe que fue sustituido.
 # en: adc2d122
@@ -500,11 +494,6 @@ narration-stale-truncated = El broker { $broker } vio la época nueva, y truncó
         }
     }
 }
-# en: 6d88c95a
-narration-lost-without-waiting = { $records ->
-    [1] Se perdió
-   *[other] Se perdieron
-} porque acks={ $acks } no espera a los seguidores, como sí hace acks=all.
 # en: 8fc92e32
 narration-lost-differently = { $because ->
     [none] Los registros se perdieron de distintas maneras.

@@ -43,8 +43,6 @@ problem-dead-follower = El controlador aún no ha sacado a un seguidor caído de
     [none] { "." }
    *[other] : { $because }.
 }
-# en: eb874d05
-problem-blocked = No se pueden confirmar registros nuevos en { problem-partitions }{ problem-because }
 # en: d0b699e3
 problem-no-controller = { $has_no_majority ->
     [true] Los controladores no tienen mayoría

@@ -308,8 +308,6 @@ why-may-lag = { $ends_in ->
     [0] Puede pasar { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms), y ese tiempo ya pasó.
    *[other] Puede pasar { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms): le quedan { DURATION($ends_in) }.
 }
-# en: b87ccf1a
-why-at-leaders-end = Tiene todo lo que tiene el líder, y sigue sincronizado mientras no se escriba nada. Tras una escritura puede pasar { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms).
 # en: 69e91daa
 why-will-leave-isr = { $lag_ends_in ->
     [0] El broker { $broker } lleva más de replica.lag.time.max.ms sin ponerse al día.

@@ -72,17 +72,6 @@ narration-lose-disk = { SUBJECT($nodes) } 的磁盘丢失了，什么都没剩�
 narration-lose-disk-text = 再次启动后，一切都得从 Leader 复制。这需要一个仍有这些记录的 Leader。
 # en: 7a7cc9a5
 narration-isolate = 你孤立了 { NODE($nodes) }。
-# en: 4744f577
-narration-isolate-text = { $is_running ->
-    [false] 已停机的 Broker 再次启动后仍处于孤立状态，直到你恢复它的连接。
-   *[true] { COUNT($nodes) ->
-        [1] 只有客户端还能连上它；它
-       *[other] 只有客户端还能连上它们；它们
-    }的其他消息即使已在途中也会被拦下。{ $leads ->
-        [true] 被孤立的 Leader 仍会以 Leader 身份行事：看看发往那里的记录会怎样。
-       *[false] { "" }
-    }
-}
 # en: b853f85c
 narration-slow-disk = { $by ->
     [0] { NODE($nodes) } 的磁盘不再减速。

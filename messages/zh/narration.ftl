@@ -258,10 +258,6 @@ narration-left-in-response = { $was_awaited ->
 }
 # en: 0019a9ec
 narration-acknowledged-and-left = 记录 { $name } 已确认，且正发往 { broker-list }。
-# en: 86218057
-narration-left-in-time = 拉取请求来得及时，所以即使 Broker { $broker } 现在崩溃，记录也会送达。
-# en: 2ae8c30e
-narration-at-risk-until-committed = 在提交之前，计数仍把它算作有风险。
 # en: 518a5625
 narration-left-but-at-risk = 如果 Broker { $broker } 现在崩溃，记录仍会丢失，因为下一任 Leader 不会有它。
 # en: 86913d84
@@ -415,8 +411,6 @@ narration-unacknowledged-lost = { $is_named ->
     [true] 记录 { $name } 丢失了
    *[false] { $records } 条记录丢失了
 }，但生产者从未收到确认。
-# en: 3752cda6
-narration-being-lost = { narration-for-partition }记录正在不断丢失。
 # en: c2a5ccd9
 narration-stale-unaware = { narration-for-partition }Broker { $broker } 不知道自己已被取代。
 # en: adc2d122
@@ -439,11 +433,6 @@ narration-stale-truncated = Broker { $broker } 看到了更新的 epoch，截断
        *[other] { " " }{ $records } 条已确认的记录。
     }
 }
-# en: 6d88c95a
-narration-lost-without-waiting = { $records ->
-    [1] 这条记录
-   *[other] 这些记录
-}之所以丢失，是因为 acks={ $acks } 不像 acks=all 那样等待 Follower。
 # en: 8fc92e32
 narration-lost-differently = { $because ->
     [none] 这些记录丢失的原因各不相同。

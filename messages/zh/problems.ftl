@@ -43,8 +43,6 @@ problem-dead-follower = 控制器还没有把宕机的 Follower 移出 ISR，涉
     [none] 。
    *[other] ：{ $because }。
 }
-# en: eb874d05
-problem-blocked = 新记录无法提交，涉及 { problem-partitions }{ problem-because }
 # en: d0b699e3
 problem-no-controller = { $has_no_majority ->
     [true] 控制器没有形成多数派

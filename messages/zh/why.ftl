@@ -289,8 +289,6 @@ why-may-lag = { $ends_in ->
     [0] 它最多可以 { DURATION($limit) } 不追上（replica.lag.time.max.ms），这段时间已经过去。
    *[other] 它最多可以 { DURATION($limit) } 不追上（replica.lag.time.max.ms）：还剩 { DURATION($ends_in) }。
 }
-# en: b87ccf1a
-why-at-leaders-end = Leader 有的它都有，只要没有写入，它就一直同步。有写入之后，它最多可以 { DURATION($limit) } 不追上（replica.lag.time.max.ms）。
 # en: 69e91daa
 why-will-leave-isr = { $lag_ends_in ->
     [0] Broker { $broker } 没有追上的时间已超过 replica.lag.time.max.ms。

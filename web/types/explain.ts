@@ -44,6 +44,11 @@ isQueueing: boolean,
  */
 isLossOngoing?: boolean, 
 /**
+ * A lesson depends on it, so playback gives it its full reading time even during steady sending.
+ * @internal
+ */
+isLesson?: boolean, 
+/**
  * @internal
  */
 wait?: NarratedWait, 

@@ -38,12 +38,14 @@ mod traffic;
 mod txn;
 mod wait;
 
+use replication::base::sort::sort_by_key;
 use scenario::language::command::Command;
 use serde::Serialize;
+use view::problem::ProblemKind;
 use view::session::SessionView;
 use view::timeline::subjects::Subjects;
 
-use self::claim::{Claim, Loss, StaleLeader, Statement};
+use self::claim::{Act, Claim, Loss, StaleLeader, Statement};
 use self::compose::{Caption, compose};
 use self::fact::{Fact, Role};
 pub use self::situation::Audience;
@@ -87,6 +89,11 @@ pub struct Narration {
     #[serde(rename = "isLossOngoing", skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_loss_ongoing: bool,
+    /// A lesson depends on it, so playback gives it its full reading time even during steady sending.
+    /// @internal
+    #[serde(rename = "isLesson", skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_lesson: bool,
     /// @internal
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
@@ -145,10 +152,12 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
     subjects.signs.extend(rack::sign(situation));
     headline.iter().chain(&text).for_each(|it| add_subjects_of(&it.message, &mut subjects));
     let is_ongoing = |it: &Statement| [Loss::BeingLost.into(), StaleLeader::GoesOnLosing.into()].contains(&it.claim);
+    let is_lesson = |it: &Statement| matches!(it.claim, Claim::Act(Act::IsolatedLeaderText) | Claim::StaleLeader(_));
     Some(Narration {
         headline: messages(&headline),
         text: messages(&text),
         is_loss_ongoing: headline.iter().any(is_ongoing),
+        is_lesson: headline.iter().chain(&text).any(is_lesson),
         statements: [headline, text].concat(),
         subjects,
         // Steady sending shows the whole cluster.
@@ -191,6 +200,8 @@ fn facts(situation: &Situation<'_>) -> Vec<Fact> {
     facts.extend(outcome(situation, &facts));
     let mut outages = outage::facts(situation, &facts);
     outages.extend(traffic::unprotected(situation, &facts));
+    // If they don't all fit, a wait is the one to leave out, because the tally shows it too.
+    sort_by_key(&mut outages, |it| it.says.claim == Claim::Problem(ProblemKind::Stalled));
     let asides = asides(situation, facts.iter().find(|it| it.role == Role::Outcome));
     facts.extend(outages.into_iter().chain(asides));
     facts.iter_mut().for_each(|fact| safety_rule::omit_switched_off(fact, &situation.cluster().rules));
@@ -206,7 +217,7 @@ fn outcome(situation: &Situation<'_>, harms: &[Fact]) -> Option<Fact> {
         .or_else(|| group::outcome(situation))
         .or_else(|| lesson::recovery(situation))
         .or_else(|| record::outcome(situation))
-        .or_else(|| raft::without_controller(situation))
+        .or_else(|| raft::without_controller(situation).map(|it| act::rejection::beside_outage(situation, it)))
         .or_else(|| capacity::recovery(situation))
         // A broker's return is newer than the election at its shutdown.
         .or_else(|| if is_roll { restart::outcome(situation) } else { None })

@@ -13,10 +13,11 @@ use replication::base::set::Set;
 use replication::node::Node;
 use simulation::cluster::Cluster;
 use simulation::world::World;
+use view::board::isr_exit::dispensable_followers;
 use view::name;
 use view::problem::fault::Fault;
 use view::problem::health::added_and_removed;
-use view::problem::wait::Obstacle;
+use view::problem::wait::{Obstacle, stale_metadata_source};
 use view::problem::{Detail, Problem, ProblemKind};
 
 use self::fault::clauses;
@@ -117,6 +118,13 @@ pub fn knows_no_broker(World { cluster, .. }: &World, problem: &Problem) -> Opti
         .then(|| message!("problem-knows-only", client, brokers))
 }
 
+/// That a producer doesn't hear of a partition's leader, because it asks a broker that hasn't heard of it either.
+pub fn stale_metadata(cluster: &Cluster, producer: ClientId, id: TopicPartition) -> Option<Message> {
+    let (broker, leader) = (stale_metadata_source(cluster, producer, id)?.0, cluster.registration(id)?.leader?.0);
+    let (node, partition) = (name::node(cluster, NodeId::Client(producer)), name::partition(cluster.metadata(), id));
+    Some(message!("problem-stale-metadata", node, partition, broker, leader))
+}
+
 /// Whether a send of this producer has failed, so that the next failure won't be its first.
 pub fn has_failed_sends(world: &World, producer: ClientId) -> bool {
     world.truth.causes.failed_sends.iter().rev().any(|failed| failed.first.producer == producer)
@@ -165,7 +173,12 @@ pub fn sentence(world: &World, problem: &Problem, because: Option<Message>, adve
         (ProblemKind::Offline, _) => message!("problem-offline", count, internal, partition, because, adverb),
         (ProblemKind::DeadLeader, _) => message!("problem-dead-leader", count, internal, partition, because, adverb),
         (ProblemKind::DeadFollower, _) => message!("problem-dead-follower", count, internal, partition, because),
-        (ProblemKind::Blocked, _) => message!("problem-blocked", count, internal, partition, because, adverb),
+        (ProblemKind::Blocked, _) => {
+            let each = problem.partitions.iter().map(|id| dispensable_followers(cluster, *id));
+            let brokers =
+                name::numbers(&Set::from_iter(each.collect::<Option<Vec<_>>>().into_iter().flatten().flatten()));
+            message!("problem-blocked", count, internal, partition, brokers, because, adverb)
+        }
         (ProblemKind::UnderMinIsr, _) => message!("problem-under-min-isr", count, internal, partition, because, adverb),
         (ProblemKind::UnderReplicated, _) => {
             message!("problem-under-replicated", count, internal, partition, because, adverb)

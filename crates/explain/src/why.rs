@@ -16,13 +16,14 @@ use serde::Serialize;
 use simulation::cluster::Cluster;
 use simulation::txn;
 use view::problem::send::Failures;
+use view::problem::wait::stale_metadata_source;
 use view::problem::{Detail, Problem, ProblemKind};
 use view::record::name::Names;
 use view::session::SessionView;
 use view::why::delivery::DeliveryFact;
 use view::why::read::has_no_event;
 use view::why::transaction::TxnFact;
-use view::why::{Cause, Fact, Question};
+use view::why::{Cause, Concern, Fact, Question};
 
 use crate::{Message, records};
 
@@ -120,8 +121,27 @@ fn transaction_timeout(view: &mut SessionView, problem: &Problem) -> Option<Mess
     all.find(|it| matches!(it.fact, Fact::Transaction { fact: TxnFact::TimedOut { .. } })).map(|it| sentence(&it.fact))
 }
 
+/// That a producer's records wait, or have failed, because it asks a broker with outdated metadata. The problem only has
+/// the faults or the error. `None` once that is over, because a summary describes the present.
+fn stale_broker(view: &mut SessionView, problem: &Problem) -> Option<Message> {
+    fn find(chain: &[Cause]) -> Option<&Fact> {
+        chain.iter().find_map(|cause| match &cause.fact {
+            fact @ Fact::AsksStaleBroker { .. } => Some(fact),
+            _ => cause.branches.iter().find_map(|branch| find(&branch.chain)),
+        })
+    }
+    let world = view.session().history().world();
+    let is_of_sends = problem.kind.is_wait() || problem.kind == ProblemKind::FailedSends;
+    let producer = problem.processes.first()?.client().filter(|_| is_of_sends)?;
+    problem.partitions.iter().find_map(|id| stale_metadata_source(&world.cluster, producer, *id))?;
+    let about = if problem.kind.is_wait() { Concern::Stall } else { Concern::FailedSends };
+    let question = Question::Problem { about, node: Some(view::name::node(&world.cluster, NodeId::Client(producer))) };
+    find(&view.why(&question)).map(sentence)
+}
+
 fn in_full(view: &mut SessionView, question: &Question, problems: &[Problem], chain: &[Cause]) -> Answer {
     let timeout = problems.iter().find_map(|problem| transaction_timeout(view, problem));
+    let stale = problems.iter().enumerate().find_map(|(index, problem)| Some((index, stale_broker(view, problem)?)));
     let history = view.session().history();
     let names = Names::new(history).for_sentences();
     let own = match question {
@@ -143,6 +163,10 @@ fn in_full(view: &mut SessionView, question: &Question, problems: &[Problem], ch
     let record = own.map(|_| records.own());
     let mut summary = summary::sentences(history.world(), question, record.as_ref(), problems, &answer.chain);
     summary.extend(timeout);
+    match stale {
+        Some((0, sentence)) => summary.insert(1, sentence),
+        later => summary.extend(later.map(|(_, sentence)| sentence)),
+    }
     let rewinds = chain.iter().filter_map(|cause| how_to_read_skipped(&cause.fact, &history.world().cluster));
     answer.chain.extend(rewinds.take(1).map(|message| Step { message, branches: Vec::new() }));
     Answer { title: title.unwrap_or(answer.title), summary, chain: answer.chain }

@@ -26,6 +26,7 @@ use scenario::remedy::Effects;
 pub use self::goal::{Goal, Recovery};
 pub use self::minimum::LowerMinimum;
 pub use self::step::{Election, Step};
+use crate::problem::fault::Fault;
 
 /// If it has neither a plan nor a wait, then nothing that was tried ends the problems without harm.
 #[derive(Clone, PartialEq, Debug)]
@@ -58,6 +59,12 @@ pub struct Plan {
     pub effects: Effects,
     /// Present if another order of the steps did worse: how many more records the worst one lost.
     pub wrong_order_loses: Option<u32>,
+}
+
+impl Plan {
+    pub fn undoes(&self, fault: &Fault) -> bool {
+        self.steps.iter().any(|step| matches!(step, Step::Undo(all) if all.contains(fault)))
+    }
 }
 
 /// The problems end by themselves.

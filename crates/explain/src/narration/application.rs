@@ -5,12 +5,13 @@
 
 use std::borrow::Cow;
 
+use replication::base::config::Acks;
 use replication::base::id::NodeId;
 use scenario::language::sign::Sign::Producer;
 use simulation::ground_truth::BatchTruth;
 use simulation::ground_truth::causes::FailedSend;
 use simulation::ground_truth::delivery::{IrregularDelivery, Irregularity};
-use simulation::ledger::Fate;
+use simulation::ledger::{Fate, acks};
 use simulation::names::send_error;
 use view::name;
 use view::why::delivery;
@@ -18,7 +19,7 @@ use view::why::delivery;
 use super::claim::{Claim, Txn};
 use super::fact::{Fact, Role, grouped};
 use super::situation::Situation;
-use super::{record, txn};
+use super::{record, txn, wait};
 use crate::{Message, why};
 
 /// The failed sends since the act, newest first.
@@ -107,7 +108,13 @@ pub fn failure(situation: &Situation<'_>) -> Option<Fact> {
         Some(setting) => say!(Application::TimedOut, is_single, setting),
         None => say!(Application::SendsFailed, producer, error = send_error(newest.error)),
     };
-    Some(Fact::new(Role::Harm, says))
+    Some(Fact::new(Role::Harm, says).because(wait::stale_metadata(situation, newest.first.producer, newest.partition)))
+}
+
+/// Whether sends have failed since the act, but none with acks=all, which alone `min.insync.replicas` rejects.
+pub fn have_only_weak_sends_failed(situation: &Situation<'_>) -> bool {
+    let is_weak = |it: &FailedSend| acks(situation.world(), it.first.producer, None).is_some_and(|it| it != Acks::All);
+    failed_sends(situation).next().is_some() && failed_sends(situation).all(is_weak)
 }
 
 /// The newest case of a consumer that got records twice, or skipped some.

@@ -1,6 +1,7 @@
 //! Makes a caption from facts. This is the only place that decides which sentences are shown, and where.
 
 use replication::base::sort::sort_by_key;
+use view::problem::ProblemKind;
 use view::timeline::subjects::Subjects;
 
 use super::claim::{Claim, Statement};
@@ -30,6 +31,12 @@ pub struct Forecast {
 pub fn compose(mut facts: Vec<Fact>, forecast: Forecast) -> Caption {
     let covered = Vec::from_iter(facts.iter().filter_map(|fact| fact.covers));
     facts.retain(|fact| !covered.contains(&fact.says.claim));
+    // The outcome gives up its place if the required facts, not counting a wait, need the whole caption.
+    let required =
+        facts.iter().filter(|fact| fact.is_owed() && fact.says.claim != Claim::Problem(ProblemKind::Stalled));
+    if required.count() >= 2 * MAX_SENTENCES {
+        facts.retain(|fact| fact.role != Role::Outcome);
+    }
     sort_by_key(&mut facts, |fact| fact.role);
     // However much harm there is, the headline also has the worst outage.
     if let Some(index @ 2..) = facts.iter().position(|fact| fact.role == Role::Outage) {

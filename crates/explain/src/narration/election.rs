@@ -12,6 +12,7 @@ use simulation::ground_truth::LossCause;
 use view::board::succession::{AwaitedBrokers, awaited_brokers};
 use view::board::{PartitionView, ReplicaRole};
 use view::event::consequence::{Kind, Reason};
+use view::problem::ProblemKind;
 use view::record::state::SendState;
 
 use super::claim::{Partition, Statement};
@@ -158,7 +159,8 @@ fn of_partition(situation: &Situation<'_>, id: TopicPartition, reason: &Reason, 
 }
 
 /// That these elections have lost nothing. That is settled once every partition has a leader that serves, the user's
-/// record has its result, and no former leader still acknowledges writes. Until then it is empty.
+/// record has its result, and no former leader still acknowledges writes. Until then it is empty. It is also empty once a
+/// send has failed: that record was never acknowledged, but a reader would still call it lost.
 fn nothing_lost(situation: &Situation<'_>, partitions: &[TopicPartition]) -> Vec<Statement> {
     let is_record_open = situation.single_record().is_some_and(|it| matches!(it.state, SendState::Pending(_)));
     let mut all = situation.user_partitions().into_iter().map(|(id, _)| id).chain(partitions.iter().copied());
@@ -166,7 +168,8 @@ fn nothing_lost(situation: &Situation<'_>, partitions: &[TopicPartition]) -> Vec
     let may_lose = situation.steady.is_some_and(|sender| sender.acks != Acks::All)
         && situation.shown_partitions().any(|it| leaders(it) > 1);
     let lacks_leader = all.any(|id| situation.cluster().acting_leader(id).is_none());
-    if is_record_open || may_lose || lacks_leader || !situation.lost.is_empty() {
+    let has_failed_sends = situation.problems.of_kind(ProblemKind::FailedSends).is_some();
+    if is_record_open || may_lose || lacks_leader || has_failed_sends || !situation.lost.is_empty() {
         return Vec::new();
     }
     let is_crash = matches!(situation.command(), Command::Crash(_) | Command::PowerLoss(_));

@@ -41,7 +41,10 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
     let committed: u32 = with_all.map(|it| it.records).sum();
     let says = match total {
         _ if !was_promised => say!(Loss::UnacknowledgedLost, records, is_named, name = last),
-        _ if records > 1 && is_ongoing(situation, newest) => say!(Loss::BeingLost, partition = only),
+        _ if records > 1 && is_ongoing(situation, newest) => {
+            let broker = stale_leader::behind_loss(situation, newest).map(|it| it.0);
+            say!(Loss::BeingLost, partition = only, broker)
+        }
         _ if committed > 0 => {
             let (is_all, is_more) = (committed == records, total.is_some());
             say!(Loss::CommittedLost, records, committed, is_all, is_more, is_named, name = last, partition = only)

@@ -9,7 +9,6 @@ mod wording;
 use std::borrow::Cow;
 
 use replication::base::id::BrokerId;
-use replication::base::sort::sort_by_key;
 use view::board::ProcessState;
 use view::event::consequence::Kind::{Elected, JoinedIsr, LeftIsr};
 use view::problem::Problem;
@@ -18,6 +17,7 @@ use view::problem::wait::Obstacle;
 
 use self::clearing::is_clearing;
 use self::wording::{fact, predates_act, whose_wait};
+use super::application;
 use super::claim::{Claim, Partition, Quorum, Record, Restart, Traffic};
 use super::fact::{Fact, Role};
 use super::situation::Situation;
@@ -60,8 +60,6 @@ pub fn facts(situation: &Situation<'_>, earlier: &[Fact]) -> Vec<Fact> {
     }
     reported.extend(paused_leaders(situation, &known));
     reported.iter_mut().skip(1).for_each(|it| it.role = Role::Secondary);
-    // If they don't all fit, a wait is the one to leave out, because the tally shows it too.
-    sort_by_key(&mut reported, |it| it.says.claim == Claim::Problem(Stalled));
     if !reported.is_empty() {
         return reported;
     }
@@ -91,7 +89,7 @@ fn treatment(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact
         if may_be_wider { Treatment::Skip } else { Treatment::AssumeKnown }
     } else if is_clearing {
         Treatment::MentionBacklog
-    } else if outcome.is_some_and(|it| is_old_news(situation, it, problem)) {
+    } else if outcome.is_some_and(|it| is_old_news(situation, it, problem)) || would_take_blame(situation, problem) {
         Treatment::AssumeKnown
     } else {
         Treatment::Report
@@ -138,6 +136,13 @@ fn is_old_news(situation: &Situation<'_>, outcome: &Fact, problem: &Problem) -> 
     (problem.kind == UnderMinIsr || holds_up_others)
         && predates_act(situation, problem)
         && (!is_opening || previous_press.is_some_and(|act| act.from.time > began.0))
+}
+
+/// Whether an ISR that was too small before the act would read as the cause of failed sends that it can't have failed.
+fn would_take_blame(situation: &Situation<'_>, problem: &Problem) -> bool {
+    problem.kind == UnderMinIsr
+        && application::have_only_weak_sends_failed(situation)
+        && predates_act(situation, problem)
 }
 
 /// Whether the outcome is the election or the change of an ISR that will end a wait. Only that caption has to say that

@@ -21,7 +21,7 @@ use super::claim::{Claim, Record};
 use super::fact::{Fact, Role};
 use super::sent_record::SentRecord;
 use super::situation::Situation;
-use super::{isr, lesson, misplaced, placement};
+use super::{isr, lesson, misplaced, placement, wait};
 use crate::message::acks_of;
 
 /// From this delay per append (µs) on, a disk is named as the cause of a wait at once.
@@ -44,6 +44,7 @@ pub fn harm(situation: &Situation<'_>) -> Option<Fact> {
             };
             Fact::new(Role::Harm, says)
                 .because(storage.is_stored().then(|| say!(Record::FailedButStored, name)))
+                .because(failed.and_then(|it| wait::stale_metadata(situation, record.id.producer, it.partition)))
                 .because([why])
         }
         _ if is_just_sent && record.copies_at_leader > 1 => {

@@ -20,7 +20,9 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
     let (cluster, all) = (situation.cluster(), situation.started_brokers());
     let in_sync = all.iter().all(|id| situation.is_in_sync(*id));
     let back = || {
-        let nodes = Vec::from_iter(all.iter().copied().map(NodeId::Broker));
+        // In a rolling restart, the brokers that have had their turn are in sync again.
+        let meant = all.iter().filter(|id| situation.is_in_sync(**id) == in_sync);
+        let nodes = Vec::from_iter(meant.copied().map(NodeId::Broker));
         say!(Restart::AreBack, nodes = with_whole_racks(cluster, &nodes, true), in_sync)
     };
     let &id = all.iter().find(|id| !situation.is_in_sync(**id)).or(all.first())?;

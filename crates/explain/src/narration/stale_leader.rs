@@ -2,7 +2,9 @@
 //! and with acks=1 acknowledges them. Once it is reconnected, it has to give way to the newer epoch.
 
 use replication::base::config::Acks;
-use replication::base::id::{BrokerId, TopicPartition};
+use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
+use replication::message::Purpose;
+use replication::node::Node;
 use simulation::ground_truth::{BatchTruth, LossCause};
 use simulation::ledger::Fate;
 use view::board::ProcessState;
@@ -42,6 +44,25 @@ fn only_loser<'a>(losses: impl IntoIterator<Item = &'a Loss>) -> Option<(BrokerI
     all.all(|other| other == Some(first)).then_some(first)
 }
 
+/// The replaced leader that is still adding to this loss.
+pub fn behind_loss(situation: &Situation<'_>, loss: &Loss) -> Option<BrokerId> {
+    unaware_leader(situation, loss.partition?).filter(|broker| loss.broker() == Some(*broker))
+}
+
+/// Why a producer still writes to a replaced leader. `None` if it doesn't.
+fn still_reached(
+    situation: &Situation<'_>,
+    client: ClientId,
+    broker: BrokerId,
+    id: TopicPartition,
+) -> Option<Statement> {
+    let (cluster, node) = (situation.cluster(), NodeId::Client(client));
+    let Node::Producer(producer) = cluster.node(node)? else { return None };
+    let is_reached = producer.client().metadata.snapshot().leader(id) == Some(broker)
+        && cluster.can_talk(node, NodeId::Broker(broker), Purpose::Client);
+    is_reached.then(|| say!(StaleLeader::StillReached, broker = broker.0))
+}
+
 /// For a loss that steady sending is still feeding. `unaware` says that the producer will never find out.
 pub fn of_ongoing_loss(situation: &Situation<'_>, newest: &Loss, unaware: &Statement) -> Option<Lesson> {
     let (broker, acks) = only_loser(situation.lost.iter().map(|it| &**it))?;
@@ -51,7 +72,8 @@ pub fn of_ongoing_loss(situation: &Situation<'_>, newest: &Loss, unaware: &State
     let (headline, why) = match situation.cluster().leading(broker, id) {
         Some(_) if situation.broker_state(broker.0) == ProcessState::Fenced => {
             let losing = say!(StaleLeader::GoesOnLosing, acks = acks_of(acks));
-            (vec![say!(StaleLeader::Unaware, broker = broker.0, partition), losing], unaware.clone())
+            let why = still_reached(situation, newest.producer, broker, id).unwrap_or_else(|| unaware.clone());
+            (vec![say!(StaleLeader::Unaware, broker = broker.0, partition), losing], why)
         }
         None if situation.ledger.holders(&newest.newest).any(|(holder, ..)| holder == broker) => {
             let is_running = !matches!(situation.broker_state(broker.0), ProcessState::Down | ProcessState::Paused);
@@ -84,7 +106,7 @@ pub fn gave_way(situation: &Situation<'_>) -> Option<Fact> {
     let name = names.map(|(first, _)| first).filter(|_| records == 1);
     let (is_named, acks) = (name.is_some(), acks_of(acks));
     let says = say!(StaleLeader::TruncatedLost, broker = broker.0, records, name, is_named, acks);
-    let why = vec![say!(Loss::LostWithoutWaiting, records, acks)];
+    let why = vec![say!(Loss::LostWithoutWaiting, broker = broker.0, records)];
     let lesson = Some(Lesson { headline: vec![says.clone()], why: why.clone() });
     let fact = Fact { why, lesson, is_event: true, ..Fact::new(Role::Harm, says) };
     applies.then(|| fact.in_partition(&situation.partition_name(all[0].partition)))

@@ -4,7 +4,7 @@
 //! This applies wherever the user decides what happens next: in free play, and in a story that they have taken over.
 
 use replication::base::error_code::ErrorCode;
-use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
 use replication::base::set::Set;
 use replication::base::time::{Micros, SimTime};
 use replication::node::Node;
@@ -75,11 +75,11 @@ pub fn forecast(situation: &Situation<'_>, facts: &[Fact]) -> Forecast {
     let is_offered = situation.awaited.as_ref().is_some_and(|awaited| is_offered(situation, awaited));
     // A wait that ends well can be explained a little later, or not at all if it would push out the cause of a loss.
     let has_room = is_offered || !facts.iter().any(|it| it.keeps_text);
-    let timer = situation.awaited.as_ref().filter(|_| has_room).and_then(|Awaited { timer, effect, .. }| {
+    let timer = situation.awaited.as_ref().filter(|_| has_room).and_then(|Awaited { timer, effect, until }| {
         let silent = silent_wait(situation).filter(|(_, setting)| Some(*setting) == timer.map(|it| it.setting));
         Some(match silent.filter(|_| *effect == Effect::Acknowledged) {
             Some((silence, _)) => vec![silence.says, say!(Wait::TimerThenRetry)],
-            None => vec![sentence(situation, (*timer)?, effect)],
+            None => vec![sentence(situation, (*timer)?, effect, *until)],
         })
     });
     // Steady sending is played in real time, unless everything stands still.
@@ -125,7 +125,13 @@ pub fn stranded_producer(situation: &Situation<'_>, problem: &Problem) -> Option
         problem::knows_no_broker(situation.world(), problem).map(|it| Statement::new(Shared::KnowsNoBroker, it));
     let (cluster, &client) = (situation.cluster(), problem.processes.first().filter(|_| problem.kind.is_wait())?);
     let silent = || Some(silence::sentence(cluster, client, &silence::holding_up(cluster, client)?));
-    knows_only.or_else(|| Some(Statement::new(Shared::Silence, silent()?)))
+    let stale = || problem.partitions.iter().find_map(|id| stale_metadata(situation, client.client()?, Some(*id)));
+    knows_only.or_else(|| Some(Statement::new(Shared::Silence, silent()?))).or_else(stale)
+}
+
+/// That the broker which a producer asks for metadata doesn't know the partition's leader.
+pub fn stale_metadata(situation: &Situation<'_>, producer: ClientId, id: Option<TopicPartition>) -> Option<Statement> {
+    Some(Statement::new(Shared::StaleMetadata, problem::stale_metadata(situation.cluster(), producer, id?)?))
 }
 
 /// A wait that ends in a failure is never shortened unasked. Nor is that of a tape while other tapes advance, or while
@@ -139,8 +145,11 @@ fn is_offered(situation: &Situation<'_>, Awaited { until, timer, effect }: &Awai
     !passes && until.since(situation.cluster().now).0 > SHORT_WAIT_MICROS
 }
 
-fn sentence(situation: &Situation<'_>, AwaitedTimer { setting, kind }: AwaitedTimer, effect: &Effect) -> Statement {
+fn sentence(situation: &Situation<'_>, timer: AwaitedTimer, effect: &Effect, until: SimTime) -> Statement {
+    let AwaitedTimer { setting, kind } = timer;
     let (timer, length) = match kind {
+        // A reader would count from the act, but the follower's time began to run before that.
+        TimerKind::Lag(length) if until.0 < situation.act.from.time + length.0 => ("earlier-lag", Some(length.0)),
         TimerKind::Session(length) => ("session", Some(length.0)),
         TimerKind::Lag(length) => ("lag", Some(length.0)),
         TimerKind::Response(length) => ("response", Some(length.0)),

@@ -20,10 +20,23 @@ pub fn holding_up(cluster: &Cluster, client: NodeId) -> Option<SilentWait> {
     waits.find(|wait| {
         !wait.is_reset_first
             && match process {
-                Node::Producer(producer) => needs(producer, wait.broker),
+                Node::Producer(producer) => {
+                    needs(producer, wait.broker) && (is_off(wait) || !may_draw_reset(cluster, producer, wait.broker))
+                }
                 _ => !wait.is_connecting,
             }
     })
+}
+
+/// Whether a producer has more to send, and room for it on its connection to a broker. A broker that has its power back
+/// resets the connection when the next request arrives, and the wait then ends before its timeout.
+fn may_draw_reset(cluster: &Cluster, producer: &Producer, broker: BrokerId) -> bool {
+    let client = producer.client();
+    let has_more = cluster.feeds.values().any(|it| it.client == client.id() && it.feed.every.is_some())
+        || producer.accumulator().queues().values().any(|queue| !queue.batches.is_empty());
+    let in_flight = client.connections().get(&broker).map_or(0, |it| it.in_flight.len() as i32);
+    let config = cluster.slot(NodeId::Client(client.id())).map(|slot| &slot.config.process);
+    has_more && matches!(config, Some(ProcessConfig::Producer(config)) if in_flight < config.max_in_flight)
 }
 
 /// Whether a producer has records for this broker, or has records and no other broker to ask for their leader.

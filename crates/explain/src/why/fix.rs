@@ -7,7 +7,6 @@ use serde::Serialize;
 use view::ledger::read::alternatives;
 use view::problem::loss::{Loss, Prevention};
 use view::problem::{Problem, ProblemKind};
-use view::remedy::Step;
 use view::session::SessionView;
 use view::why::Question;
 
@@ -68,7 +67,7 @@ fn after_loss(view: &mut SessionView, loss: &Problem, has_outage: bool) -> Poll<
     let next = if has_outage || !loss.causes.is_empty() { ready!(advice::next(view)) } else { None };
     Poll::Ready(next.and_then(|(kind, plan)| {
         let suggestion = advice::suggestion(view.session().history().world(), &plan);
-        let undoes = |fault| plan.steps.iter().any(|step| matches!(step, Step::Undo(all) if all.contains(fault)));
+        let undoes = |fault| plan.undoes(fault);
         let (undoes_any, undoes_all) = (loss.causes.iter().any(undoes), loss.causes.iter().all(undoes));
         let sentence = match undoes_any {
             true if undoes_all => message!("fix-fault-of-loss", fix = suggestion.words),

@@ -49,6 +49,24 @@ pub fn can_change_isr(cluster: &Cluster, leader: BrokerId) -> bool {
     reaches_controller(cluster, leader, Purpose::AlterPartition)
 }
 
+/// The in-sync followers that can't fetch, if the partition will commit again once they have left the ISR. `None` if its
+/// leader can't remove them or is about to be replaced, or if fewer than `min.insync.replicas` would remain.
+pub fn dispensable_followers(cluster: &Cluster, id: TopicPartition) -> Option<Vec<BrokerId>> {
+    let (image, record, (leader, _)) = (cluster.metadata()?, cluster.registration(id)?, cluster.acting_leader(id)?);
+    let can_fetch = |member: &BrokerId| {
+        cluster.can_talk(NodeId::Broker(*member), NodeId::Broker(leader), Purpose::Fetch)
+            && !cluster.is_held_back(*member, id)
+    };
+    let (fetching, blocked): (Vec<_>, Vec<_>) = record.isr.iter().partition(|it| **it == leader || can_fetch(it));
+    let stays = |member: &BrokerId| {
+        image.is_active(*member)
+            && !will_be_fenced(cluster, *member)
+            && reaches_controller(cluster, *member, Purpose::Metadata)
+    };
+    let has_enough = fetching.iter().filter(|it| stays(it)).count() as i32 >= image.effective_min_insync_replicas(id);
+    (has_enough && stays(&leader) && can_change_isr(cluster, leader) && !blocked.is_empty()).then_some(blocked)
+}
+
 /// Ordered by which comes first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Removal {

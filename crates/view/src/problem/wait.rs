@@ -10,7 +10,7 @@ use replication::base::map::Map;
 use replication::base::set::Set;
 use replication::base::sort::sort_by_key;
 use replication::base::time::{Micros, Millis, SimTime};
-use replication::client::network::RequestKind;
+use replication::client::network::{ConnectionState, RequestKind};
 use replication::client::producer::Producer;
 use replication::client::producer::batch::ProducerBatch;
 use replication::client::producer::identity::IdState;
@@ -18,11 +18,14 @@ use replication::message::Purpose;
 use replication::node::Node;
 use simulation::cluster::Cluster;
 use simulation::ledger;
+use simulation::network::Path;
 use simulation::world::World;
 
 use super::fault::{Fault, FaultKind, Faults, gravest};
 use super::health::{why_not_fetching, why_offline, why_out_of_sync};
 use super::{Detail, Problem, ProblemKind, add_new};
+use crate::board::isr_exit::is_blocked;
+use crate::process::as_broker;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Obstacle {
@@ -188,6 +191,28 @@ pub fn send_limit(cluster: &Cluster, record: RecordId) -> Option<&'static str> {
     (config.delivery_timeout < NO_TIMEOUT).then(|| config.delivery_timeout_setting())
 }
 
+/// The broker from which a producer gets its metadata, if that keeps it from hearing of a partition's leader: the broker
+/// is cut off from the controller, and doesn't know the leader either. A producer asks the least loaded broker that it
+/// is connected to, so it never tries another. Source: NetworkClient.leastLoadedNode.
+pub fn stale_metadata_source(cluster: &Cluster, client: ClientId, id: TopicPartition) -> Option<BrokerId> {
+    let Node::Producer(producer) = cluster.node(NodeId::Client(client))? else { return None };
+    let (known, leader) = (producer.client().metadata.snapshot(), cluster.registration(id)?.leader?);
+    // A request in flight waits for its response, not for metadata.
+    let is_in_flight = producer.in_flight().any(|(.., batches)| batches.iter().any(|batch| batch.partition == id));
+    let connections = producer.client().connections().iter();
+    let ready = connections.filter(|(broker, it)| it.state == ConnectionState::Ready && known.nodes.contains(broker));
+    let (&source, _) = ready
+        .min_by_key(|(_, it)| it.in_flight.iter().filter(|it| !matches!(it.kind, RequestKind::Metadata)).count())?;
+    let (node, controller) = (NodeId::Broker(source), NodeId::Controller(cluster.deciding_controller()?));
+    let is_cut_off = [(node, controller), (controller, node)].into_iter().any(|(from, to)| {
+        is_blocked(&cluster.network.condition_of(Path { from, to, purpose: Some(Purpose::Metadata) }))
+    });
+    let at_source = as_broker(cluster.slot(node)?)?.metadata.image.partitions.get(&id)?.leader;
+    let is_unknown = known.leader(id) != Some(leader) && at_source != Some(leader);
+    (is_unknown && is_cut_off && !is_in_flight && cluster.can_talk(NodeId::Client(client), node, Purpose::Client))
+        .then_some(source)
+}
+
 fn pending(world: &World, producer: &Producer, config: &ProducerConfig) -> Map<Option<TopicPartition>, Pending> {
     let mut all = Map::new();
     if let Some(call) = producer.calls().front() {
@@ -308,7 +333,9 @@ impl<'a> Context<'a> {
         let believed = sent_to.or_else(|| self.producer.client().metadata.snapshot().leader(id));
         if believed != Some(leader) {
             let of_former = |former| [self.on_way_to(former), faults.towards_controller(cluster, former)].concat();
-            let causes = [believed.map(of_former).unwrap_or_default(), self.why_no_metadata()].concat();
+            let mut causes = [believed.map(of_former).unwrap_or_default(), self.why_no_metadata()].concat();
+            let source = stale_metadata_source(cluster, self.client, id);
+            causes.extend(source.into_iter().flat_map(|source| faults.towards_controller(cluster, source)));
             return Some((Obstacle::FormerLeader, gravest(causes)));
         }
         let followers = leading.iter().flat_map(|leading| leading.isr.iter()).filter(|member| **member != leader);

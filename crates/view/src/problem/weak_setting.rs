@@ -9,6 +9,7 @@ use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use scenario::delivery::{FailureTimers, Probes};
 use simulation::cluster::Cluster;
 use simulation::ground_truth::causes::FailedSend;
+use simulation::ledger;
 use simulation::ledger::durability::Durability;
 use simulation::world::World;
 
@@ -55,7 +56,11 @@ impl WeakSetting {
         if problem.kind.is_past() && failure.is_none() {
             return None;
         }
-        let of_topic = problem.partitions.iter().find_map(|id| of_partition(&world.cluster, *id, failure));
+        // `min.insync.replicas` stops only writes with acks=all.
+        let is_weak = |node: &NodeId| node.client().and_then(|it| ledger::acks(world, it, None)) != Some(Acks::All);
+        let ignores_minimum = (failure.is_some() || problem.kind.is_wait()) && problem.processes.iter().all(is_weak);
+        let mut of_topics = problem.partitions.iter().filter_map(|id| of_partition(&world.cluster, *id, failure));
+        let of_topic = of_topics.find(|it| !(ignores_minimum && matches!(it, WeakSetting::MinIsrTooHigh { .. })));
         of_topic.or_else(|| of_producer(&world.cluster, failure?, probes))
     }
 }

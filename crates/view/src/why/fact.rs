@@ -361,6 +361,10 @@ facts! {
         InFlightLimit { node: String, broker: i32, limit: i32 } => { say "why-in-flight-limit"; }
         /// The client's metadata names no leader.
         KnowsNoLeader { node: String, partition: String } => { say "why-knows-no-leader"; }
+        /// The producer gets its metadata from `broker`, which hasn't heard that `leader` leads the partition.
+        AsksStaleBroker { node: String, partition: String, broker: i32, leader: i32 } => {
+            say "why-asks-stale-broker";
+        }
         /// The client asks for metadata first.
         MetadataFirst { node: String } => { say "why-metadata-first"; }
         /// A consumer has to reset or validate its position.
@@ -554,8 +558,9 @@ facts! {
         } => { say "why-will-leave-isr"; }
         /// The follower may lag for `limit` before it is out of sync; `ends_in` of that is left.
         MayLag { broker: i32, limit: i64, ends_in: i64 } => { say "why-may-lag"; }
-        /// The follower has the whole log, so it stays in sync until the leader appends more.
-        AtLeadersEnd { broker: i32, limit: i64 } => { say "why-at-leaders-end"; }
+        /// The follower has the whole log, so it stays in sync until the leader appends more. `is_overdue`: it was last
+        /// caught up more than `limit` ago.
+        AtLeadersEnd { broker: i32, limit: i64, is_overdue: bool } => { say "why-at-leaders-end"; }
         LeaderIsInIsr { broker: i32, partition: String } => { say "why-leader-is-in-isr"; }
         /// The follower meets all conditions, and the leader proposes it at its next fetch.
         JoinsWithNextFetch { broker: i32, partition: String } => { say "why-joins-with-next-fetch"; }

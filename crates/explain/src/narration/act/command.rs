@@ -144,8 +144,10 @@ fn stays_behind(situation: &Situation<'_>, delay: u64) -> bool {
 fn of_isolation(situation: &Situation<'_>) -> Statement {
     let running = || situation.named_brokers().filter(|id| !situation.is_down(id.0));
     let is_led = |partition| running().any(|id| situation.cluster().leading(id, partition).is_some());
-    let leads = situation.user_partitions().into_iter().any(|(id, _)| is_led(id));
-    say!(Act::IsolateText, nodes = situation.processes, is_running = running().next().is_some(), leads)
+    match situation.user_partitions().into_iter().any(|(id, _)| is_led(id)) {
+        true => say!(Act::IsolatedLeaderText),
+        false => say!(Act::IsolateText, is_running = running().next().is_some()),
+    }
 }
 
 /// Whether the processes of a power loss were down already, so that it has left no connection open.

@@ -39,7 +39,7 @@ pub fn fact(situation: &Situation<'_>) -> Option<Fact> {
     // A disconnection is final only once the act is over: until then, the administrator's tool tries again.
     let is_over = situation.board.position >= situation.act.to.position;
     let unanswered = (is_over && matches!(response(situation), Some(Answer::Disconnected)))
-        .then(|| Fact::with_text(say!(Act::Unanswered), say!(Act::UnansweredText)).with_signs(&[Controller]));
+        .then(|| Fact::outcome(say!(Act::Unanswered)).because([say!(Act::UnansweredText)]).with_signs(&[Controller]));
     let fact = throttle_not_set(situation).or(of_request).or(unanswered).or_else(|| {
         let (outcome, printed) = tool_error(situation)?;
         let is_per_broker = printed.starts_with("Broker-level min.insync.replicas");
@@ -47,6 +47,17 @@ pub fn fact(situation: &Situation<'_>) -> Option<Fact> {
         Some(fact.because(is_per_broker.then(|| say!(Rule::MinIsrNotPerBroker))))
     });
     Some(Fact { is_event: true, keeps_text: true, ..fact? })
+}
+
+/// For the fact that no controller is active: adds that the act's request is waiting for one. Once the request has
+/// failed, that is the outcome instead, and the missing controller is reported as an outage.
+pub fn beside_outage(situation: &Situation<'_>, no_controller: Fact) -> Fact {
+    let is_waiting =
+        matches!(situation.command(), Command::Admin(_)) && !matches!(response(situation), Some(Answer::Response(_)));
+    fact(situation).unwrap_or_else(|| match is_waiting {
+        true => Fact { rule: None, ..no_controller }.because([say!(Act::StillUnanswered)]),
+        false => no_controller,
+    })
 }
 
 /// That the act's tool has rejected the command or failed, and its error. `None` if it has not, or is still running.

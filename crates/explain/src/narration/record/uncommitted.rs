@@ -11,11 +11,11 @@ use super::obstacle;
 use crate::departure::{Departure, first_fetch_arrival};
 use crate::message::acks_of;
 use crate::narration::capacity;
-use crate::narration::claim::Statement;
+use crate::narration::claim::{Record, Statement};
 use crate::narration::fact::Fact;
 use crate::narration::sent_record::{LATE_AFTER, SentRecord};
 use crate::narration::situation::Situation;
-use crate::narration::tour::trial::crash_loses;
+use crate::narration::tour::trial::{crash_loses, isolation_loses};
 
 /// A broker takes less than this (µs) to complete a parked fetch.
 const AT_ONCE_MICROS: i64 = 5_000;
@@ -64,8 +64,12 @@ pub fn fact(situation: &Situation<'_>, record: &SentRecord, partition: &Partitio
         let limit =
             config.map(|slot| say!(Record::LagRule, limit = slot.config.broker().replica_lag_time_max.micros().0));
         let waits = exposure.is_empty();
+        // "On its way to the followers" can read as if they had it. An obstacle or a timer needs the room more.
+        let needs_reminder = place.claim == Record::AcknowledgedAndLeft.into()
+            && exposure.iter().any(|it| it.claim == Record::LeftInTime.into())
+            && !situation.has_timer();
         return Fact { waits, ..Fact::outcome(if waits { held_up } else { place }) }
-            .because(obstacle)
+            .because(obstacle.or_else(|| needs_reminder.then(|| say!(Record::NoFollowerYet))))
             .because(exposure)
             .because(limit.filter(|_| waits));
     }
@@ -95,18 +99,22 @@ pub fn replicating(record: &SentRecord) -> Fact {
 }
 
 /// What a crash of the leader would do to an acknowledged record that no follower has. That depends on whether it has
-/// left, and on who would be elected. So a loss is predicted only if it happens on a clone.
+/// left, and on who would be elected. So each prediction is tried on a clone.
 fn exposure(
     situation: &Situation<'_>,
     record: &SentRecord,
     partition: &PartitionView,
     it: Departure<'_>,
 ) -> Vec<Statement> {
-    let would_be_lost = record.batch.as_ref().is_some_and(|batch| crash_loses(situation.session, it.leader, batch));
-    let broker = it.leader.0;
+    let (session, broker) = (situation.session, it.leader.0);
+    let Some(batch) = &record.batch else { return Vec::new() };
+    let Some(would_be_lost) = crash_loses(session, it.leader, batch) else { return Vec::new() };
     match (it.has_left(), would_be_lost) {
         (true, true) => vec![say!(Record::LeftButAtRisk, broker)],
-        (true, false) => vec![say!(Record::LeftInTime, broker), say!(Record::AtRiskUntilCommitted)],
+        (true, false) => {
+            let is_lost_if_isolated = isolation_loses(session, it.leader, batch) == Some(true);
+            vec![say!(Record::LeftInTime, broker, is_lost_if_isolated)]
+        }
         (false, true) if situation.has_lessons() => {
             no_fetch(situation, partition, it).into_iter().chain([say!(Record::CrashLoses, broker)]).collect()
         }

@@ -43,11 +43,20 @@ pub fn first_state(mut world: World, goal: &dyn Fn(&World) -> bool) -> Option<Wo
     None
 }
 
-/// Whether the batch is lost under the next leader, if this one crashes now.
-pub fn crash_loses(session: &Session, leader: BrokerId, batch: &BatchTruth) -> bool {
-    let has_leader = |world: &World| batch.partition.is_some_and(|id| world.cluster.acting_leader(id).is_some());
-    first_state(after_crash(session.history().world(), leader), &has_leader)
-        .is_some_and(|world| Ledger::new(&world, session.history().track()).fate(batch) == Fate::Lost)
+/// Whether the batch is lost under the next leader, if this one crashes now. `None` if no other broker takes over.
+pub fn crash_loses(session: &Session, leader: BrokerId, batch: &BatchTruth) -> Option<bool> {
+    is_lost_in_failover(session, after_crash(session.history().world(), leader), leader, batch)
+}
+
+/// Like `crash_loses`, if the leader is isolated now. That also stops the responses that it has on the wire.
+pub fn isolation_loses(session: &Session, leader: BrokerId, batch: &BatchTruth) -> Option<bool> {
+    is_lost_in_failover(session, world_after(session, &format!("isolate {leader}"))?, leader, batch)
+}
+
+fn is_lost_in_failover(session: &Session, world: World, leader: BrokerId, batch: &BatchTruth) -> Option<bool> {
+    let id = batch.partition?;
+    let world = first_state(world, &|world| world.cluster.acting_leader(id).is_some_and(|(next, _)| next != leader))?;
+    Some(Ledger::new(&world, session.history().track()).fate(batch) == Fate::Lost)
 }
 
 fn after_crash(world: &World, broker: BrokerId) -> World {

@@ -119,11 +119,11 @@ fn the_captions_say_why_one_record_leaves_at_once_and_another_does_not() {
 }
 
 #[test]
-fn a_record_that_will_arrive_is_still_counted_as_at_risk_and_the_caption_says_why() {
+fn a_record_on_the_wire_is_counted_as_at_risk_and_the_caption_says_of_what() {
     let mut user = User::new();
     assert_ends_with(
         user.sends("0", "1", 3),
-        &["it will arrive even if broker 1 crashes now", "at risk until it is committed"],
+        &["| No follower has it yet. The record would survive a crash of broker 1, but not a broken network."],
     );
     assert_eq!(user.view.board(user.position, &Default::default()).tally.unwrap().states.at_risk, 1);
 }
@@ -231,7 +231,7 @@ fn an_isolated_broker_that_is_started_says_why_it_stays_out() {
 /// Broker 1 has no replica of orders-4, which is the only partition on both broker 2 and broker 5.
 #[test]
 fn one_partition_with_too_few_replicas_does_not_hide_that_others_are_blocked() {
-    let sentences = ["orders-4 still has too few", "New records in 3 partitions can't be committed."];
+    let sentences = ["orders-4 still has too few", "New records in 3 partitions can't be committed right now."];
     assert_ends_with(User::of(CLUSTERS[2]).acts("crash b2 b5\nrun 12s\nisolate b1", 1), &sentences);
 }
 

@@ -156,7 +156,8 @@ fn the_wait_for_a_follower_and_the_shrinking_isr_are_told() {
     {
         let mut user = User::new();
         user.acts(fault, 0).acts("produce orders value=v", 50).assert_last_caption("Record D is safe. It waited ");
-        let removal = "counts as in sync. | The leader removed broker 3 from the ISR for not catching up within 30 s";
+        let removal =
+            "counts as in sync. | The leader removed broker 3 from the ISR, because it was last caught up over 30 s";
         assert!(user.captions.last().unwrap().contains(removal), "{:#?}", user.captions);
         let wait = format!("The leader is waiting for broker 3, {obstacle}. After more than 30 s of lag");
         assert!(user.captions.iter().any(|caption| caption.contains(&wait)), "{:#?}", user.captions);
@@ -304,7 +305,7 @@ fn a_rack_is_named_as_a_whole_and_a_split_by_its_sides() {
     user().acts("cut rack=a-b3", 0).assert_last_caption("You cut the network between rack a and broker 3.");
     user().acts("split rack=a rack=b,c1", 0).assert_last_caption(
         "You split the network, with rack a on one side and rack b and controller 1 on the other. New records in \
-         orders-0 can't be committed. | Brokers 1 and 2 can't reach controller 1",
+         orders-0 can't be committed right now. | Brokers 1 and 2 can't reach controller 1",
     );
 }
 

@@ -23,7 +23,7 @@ fn implies_truth(checker: &Checker<'_>, Statement { claim, message, .. }: &State
         // Without a name, it says that nothing at all can be written.
         Claim::Partition(Partition::Leaderless) if named.is_none() => partitions.iter().all(|it| it.1.leader.is_none()),
         // Unlike a fencing, a lag check removes a broker only where it lags.
-        Claim::Wait(Wait::Timer) if word(message, "timer").unwrap() == "lag" && partitions.len() > 1 => {
+        Claim::Wait(Wait::Timer) if word(message, "timer").unwrap().ends_with("lag") && partitions.len() > 1 => {
             let Some(Arg::Message(effect)) = message.arg("effect") else { return false };
             short_id(effect) != "timer-remove" || is_set(effect, "is_partial")
         }

@@ -377,7 +377,8 @@ fn a_follower_that_cannot_fetch_is_told_with_acks_1_too() {
     let mut user = User::of(CLUSTERS[1]);
     // Broker 2 leads orders-1 and broker 3 orders-2, and each follows the other.
     user.keeps_sending(Some("1"), 1).acts("cut b2-b3", 5).assert_last_caption(
-        "You cut the network between broker 2 and broker 3. New records in 2 partitions can't be committed. |",
+        "You cut the network between broker 2 and broker 3. New records in 2 partitions can't be committed \
+         until the ISR shrinks. |",
     );
 }
 
@@ -402,7 +403,7 @@ fn a_question_about_a_stall_is_not_answered_with_a_loss() {
         asks(Concern::Worst)
     );
     assert!(
-        asks(Concern::Stall).starts_with("New records in 3 partitions can't be committed because the link"),
+        asks(Concern::Stall).starts_with("New records in 3 partitions can't be committed right now, because the link"),
         "{}",
         asks(Concern::Stall)
     );

@@ -8,7 +8,7 @@ use super::random_acts::{Coverage, check_story};
 use crate::catalog::read;
 
 const SAMPLED_POSITIONS: usize = 100;
-const STORIES: [&str; 23] = [
+const STORIES: [&str; 28] = [
     "a_producer_looks_for_the_leader",
     "a_stale_leader_acknowledges",
     "acks_1_below_the_minimum",
@@ -32,6 +32,11 @@ const STORIES: [&str; 23] = [
     "a_rule_is_not_stated_where_it_does_not_apply",
     "crash_drops_unsent_records",
     "any_replica_is_elected_in_several_partitions",
+    "a_cut_follower_only_delays_a_commit",
+    "a_request_times_out_in_silence",
+    "a_rolling_restart_calls_its_leader_out_of_sync",
+    "a_stale_follower_hides_the_new_leader",
+    "failed_sends_are_called_no_loss",
 ];
 
 /// A story that was saved from free play has the visitor's acts after its caption.

@@ -46,6 +46,32 @@ fn the_timer_that_expires_first_is_named() {
     }
 }
 
+/// Source: Replica.isCaughtUp. The leader checks every 15 s.
+#[test]
+fn a_follower_that_went_silent_before_the_write_is_not_given_another_30_seconds() {
+    for silence in [20, 58] {
+        let mut user = User::new();
+        user.acts(&format!("cut b1-b3\nrun {silence}s"), 0).sends("0", "all", 29);
+        assert_told(&user, "so in less than 30 s (replica.lag.time.max.ms), broker 3 will be removed from the ISR.");
+        assert!(user.captions.iter().all(|it| !it.contains("After more than 30 s")), "{:#?}", user.captions);
+        user.assert_last_caption("Record D is safe.");
+    }
+}
+
+#[test]
+fn commits_are_said_to_resume_only_if_the_leader_can_go_on_without_the_follower() {
+    for (faults, time) in [
+        ("cut b1-b3", "until broker 3 leaves the ISR"),
+        ("pause b2", "until broker 2 leaves the ISR"),
+        ("cut b1-b2\ncut b1-b3", "right now"),
+        ("config topic orders min.insync.replicas=3\nrun 1s\ncut b1-b3", "right now"),
+        ("cut b1-c1\ncut b1-b3", "right now"),
+        ("isolate b1", "right now"),
+    ] {
+        assert_told(User::new().acts(faults, 0), &format!("New records in orders-0 can't be committed {time}."));
+    }
+}
+
 #[test]
 fn a_send_that_times_out_is_reported_whatever_the_last_act_was() {
     let mut user = User::new();

@@ -32,7 +32,10 @@ fn it_loses_records_and_recovers_whenever_it_is_isolated_and_however_long() {
         assert!(lost(&mut visitor) > 15 * 15, "seed {seed}");
         assert_eq!(visitor.follows(), "reconnect-leader", "seed {seed}");
         let (records, captions) = (lost(&mut visitor), visitor.captions.clone());
-        let lesson = format!("Broker 1 saw the newer epoch, and truncated {records} acknowledged records. |");
+        let lesson = format!(
+            "Broker 1 saw the newer epoch, and truncated {records} acknowledged records. | They are lost, but with \
+             acks=all, broker 1 couldn't have acknowledged them, and the producer would have retried."
+        );
         let first = captions.iter().position(|it| it.starts_with(&lesson)).unwrap_or_else(|| panic!("{captions:#?}"));
         assert!(captions[first..].iter().all(|it| it.starts_with(&lesson)), "seed {seed}: {captions:#?}");
         assert_eq!(visitor.board().partitions[0].isr.len(), 3, "seed {seed}");
@@ -46,6 +49,38 @@ fn it_loses_records_and_recovers_whenever_it_is_isolated_and_however_long() {
             rows.iter().filter(|it| matches!(it.told, view::ledger::ProducerResult::Acknowledged { .. }));
         assert!(acknowledged.clone().count() > 100, "seed {seed}");
         assert!(acknowledged.all(|it| it.fate != view::ledger::Fate::Lost), "seed {seed}");
+        // The producer still holds, or has sent again, each record that the isolated leader alone has appended.
+        let mut truncated = rows.iter().filter(|it| it.removed.iter().any(|it| it.broker == 1)).peekable();
+        assert!(truncated.peek().is_some(), "seed {seed}");
+        assert!(truncated.all(|it| it.attempts > 1 || it.told == view::ledger::ProducerResult::Nothing), "seed {seed}");
+    }
+}
+
+#[test]
+fn the_captions_before_and_after_the_election_say_why_it_still_gets_writes() {
+    let mut visitor = sending_for(0);
+    visitor.follows();
+    let (first, last) = (&visitor.captions[0], visitor.captions.last().unwrap());
+    assert!(first.ends_with("but not from clients, so it keeps getting writes."), "{first}");
+    assert!(
+        last.contains("| The producer keeps writing to broker 1, because it can still reach that broker"),
+        "{last}"
+    );
+}
+
+#[test]
+fn beside_another_fault_the_headline_keeps_the_cause_and_try_stops_the_loss_first() {
+    let faults = [(0, "crash b2"), (0, "crash b3"), (0, "pause b3"), (0, "stop b2"), (1, "crash b2"), (2, "crash b2")];
+    for (cluster, fault) in faults {
+        let mut visitor = Visitor::of(CLUSTERS[cluster]);
+        visitor.does(&visitor.lines_to_keep_sending(Some("1")).unwrap()).does("isolate b1").does(fault);
+        let caption = visitor.captions.last().unwrap().to_lowercase();
+        assert!(caption.split(" | ").next().unwrap().contains("broker 1 doesn't know it was replaced"), "{caption}");
+        let words = super::words_of(&visitor.awaits_suggestion().unwrap());
+        assert!(
+            words.starts_with("reconnect broker 1") || words.contains("and reconnect broker 1"),
+            "{fault}: {words}"
+        );
     }
 }
 

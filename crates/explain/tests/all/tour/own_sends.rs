@@ -10,7 +10,7 @@ use view::board::viewport::Viewport;
 use view::session::SessionView;
 
 use super::visitor::{SECOND, Visitor, words_of};
-use crate::narration::claims::{number, short_id};
+use crate::narration::claims::{is_set, number, short_id};
 use crate::narration::menus::Dice;
 use crate::narration::random_acts::seeds_or;
 
@@ -38,7 +38,8 @@ fn at_any_moment_try_leads_to_a_loss_and_a_crash_that_loses_nothing_is_explained
         let mut visitor = sends_after(millis);
         let (position, has_left) = (visitor.position(), last_caption(&visitor).contains("already on its way"));
         assert_eq!(says_only_copy(&mut visitor.view, position), !has_left, "{millis} ms");
-        if last_caption(&visitor).contains("will arrive even if") {
+        if last_caption(&visitor).contains("would survive a crash of broker 1, but not a broken network") {
+            assert!(last_caption(sends_after(millis).does("isolate b1")).starts_with("Record D is lost."));
             let mut survivor = sends_after(millis);
             assert!(
                 last_caption(survivor.does("crash b1")).contains("survived, because the window for losing it is short")
@@ -109,11 +110,17 @@ fn check_prediction(visitor: &Visitor, seed: u64) -> Option<bool> {
         "left-in-time" => Some((sentence, false)),
         _ => None,
     })?;
-    view.act(position, &format!("crash b{}", number(sentence, "broker").unwrap_or(1))).unwrap();
-    let end = view.extend_by(15 * SECOND).end.position;
-    view.seek(end);
-    let (record, ledger) = (narration.record?, view.ledger(usize::MAX));
-    let row = ledger.rows.iter().find(|row| (&row.producer, row.n) == (&record.producer, record.n)).unwrap();
-    assert_eq!(row.fate == view::ledger::Fate::Lost, predicts_loss, "seed {seed}\n{}", view.user_acts_text());
+    let (record, broker) = (narration.record.as_ref()?, number(sentence, "broker").unwrap_or(1));
+    let loses = |fault: &str| {
+        let mut view = view.clone();
+        view.act(position, &format!("{fault} b{broker}")).unwrap();
+        let end = view.extend_by(15 * SECOND).end.position;
+        view.seek(end);
+        let rows = view.ledger(usize::MAX).rows;
+        rows.iter()
+            .any(|row| (&row.producer, row.n, row.fate) == (&record.producer, record.n, view::ledger::Fate::Lost))
+    };
+    assert_eq!(loses("crash"), predicts_loss, "seed {seed}\n{}", view.user_acts_text());
+    assert!(!is_set(sentence, "is_lost_if_isolated") || loses("isolate"), "seed {seed}\n{}", view.user_acts_text());
     Some(predicts_loss)
 }

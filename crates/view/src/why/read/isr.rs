@@ -122,9 +122,12 @@ impl<'a> WhyContext<'a> {
                 return obstacle;
             }
             // The member is at the leader's log end, so only the end of its session can remove it.
+            // Source: Replica.isCaughtUp.
+            let caught_up = acting.leader.replica(replica).and_then(|known| known.last_caught_up);
+            let is_overdue = caught_up.is_none_or(|at| at + max_lag < self.now());
             return match self.session_end(replica) {
                 Some(ends) => maybe(self.process_obstacle(NodeId::Broker(replica))).then(one(ends)),
-                None => one(Fact::AtLeadersEnd { broker: replica.0, limit: max_lag.0 as i64 }),
+                None => one(Fact::AtLeadersEnd { broker: replica.0, limit: max_lag.0 as i64, is_overdue }),
             };
         };
         let mut chain = self.fetching(id, acting.broker.id, replica);

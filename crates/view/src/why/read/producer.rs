@@ -15,6 +15,7 @@ use replication::node::Node;
 
 use super::client::{PendingRequests, client_connection};
 use super::{Chain, ChainExt, RETRY_BACKOFF, WhyContext, branch, one};
+use crate::problem::wait::stale_metadata_source;
 use crate::why::Fact;
 
 /// A Produce request without an answer: its broker, its correlation id, when it was sent, and its batches.
@@ -136,6 +137,15 @@ impl<'a> WhyContext<'a> {
             chain.extend(self.stopped_by_another(client, producer, config, id));
             return chain;
         };
+        if matches!(because, BatchWaits::NoLeader | BatchWaits::BacksOff { .. } | BatchWaits::NodeNotReady { .. })
+            && let Some(source) = stale_metadata_source(self.cluster, client, id)
+            && let Some(leader) = self.image.partitions.get(&id).and_then(|record| record.leader)
+        {
+            let (node, broker, leader) = (self.node_name(node), source.0, leader.0);
+            return chain
+                .then(one(Fact::AsksStaleBroker { node, partition, broker, leader }))
+                .then(self.metadata(source));
+        }
         let pending_requests = PendingRequests::of(client, producer.client());
         chain.extend(match because {
             BatchWaits::NoLeader => self.knows_no_leader(&pending_requests, partition, Some(id)),

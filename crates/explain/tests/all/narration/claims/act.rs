@@ -44,13 +44,14 @@ impl Checker<'_> {
                 let limits = cluster.limits(id);
                 gives_limit(message, "rate", if self.line.contains("only=disk") { limits.disk } else { limits.network })
             }),
-            IsolateText => {
+            IsolateText | IsolatedLeaderText => {
                 let replicas = self
                     .user_partitions()
                     .into_iter()
                     .flat_map(|(name, _)| named().filter_map(move |id| cluster.replica(id, self.id_of(&name)?)));
-                is_set(message, "is_running") == named().any(|id| !self.is_down(id))
-                    && is_set(message, "leads") == replicas.map(|it| it.role).any(|role| role == Role::Leader)
+                let leads = claim == IsolatedLeaderText;
+                (leads || is_set(message, "is_running")) == named().any(|id| !self.is_down(id))
+                    && leads == replicas.map(|it| it.role).any(|role| role == Role::Leader)
             }
             FencedText => named().all(|id| cluster.metadata().is_some_and(|it| it.brokers[&id].fenced)),
             CapacityText => named().any(|id| gives_limit(message, "size", cluster.capacity(id))),
@@ -159,6 +160,7 @@ impl Checker<'_> {
                 .any(|fact| fact.kind == "request-refused" && fact.reasons.first() == word(message, "error").as_ref()),
             ToolRefused | ToolFailed | ToolPrinted => self.has_tool_failed,
             Unanswered | UnansweredText => self.is_unanswered,
+            StillUnanswered => !self.requests.is_empty() && self.cluster().working_controller().is_none(),
             ElectInVain => {
                 self.facts.iter().all(|fact| fact.kind != "elected" || self.is_in_empty_internal_partition(fact))
             }

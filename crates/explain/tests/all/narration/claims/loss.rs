@@ -52,6 +52,7 @@ impl Checker<'_> {
                 let partition = word(message, "partition");
                 self.board.sending.is_some()
                     && lost.iter().any(is_recent)
+                    && broker_of(message).is_none_or(|it| self.is_stale_leader(it, message) == Some(true))
                     && lost.iter().all(|it| partition.is_none() || it.partition == partition)
             }
             LostToLastKnown => {
@@ -85,10 +86,10 @@ impl Checker<'_> {
             }
             // With acks=all, a record is acknowledged only once it is committed.
             LostWithoutWaiting => {
-                let (rows, acks) = (self.truncated_rows(), word(message, "acks")?);
+                let (rows, broker) = (self.truncated_rows(), broker_of(message)?);
                 rows.len() as i64 == number(message, "records")?
-                    && rows.iter().all(|row| row.fate == Fate::Lost && row.committed_at.is_none() && row.acks == acks)
-                    && acks != "all"
+                    && rows.iter().all(|row| row.fate == Fate::Lost && row.committed_at.is_none() && row.acks != "all")
+                    && rows.iter().all(|row| row.places.iter().all(|it| it.broker == broker.0))
             }
             OnlyItHad => past_and_present_holders(lost.first()?) == [broker_of(message)?.0].into(),
             NeverFindsOut => {

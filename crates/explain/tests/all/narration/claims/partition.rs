@@ -241,8 +241,9 @@ impl Checker<'_> {
             AreBack => {
                 let all = Vec::from_iter(self.processes(message, "nodes").into_iter().filter_map(NodeId::broker));
                 all.iter().all(|id| is_started(*id))
-                    && is_set(message, "in_sync")
-                        == all.iter().all(|id| self.is_in_sync(*id) && !self.has_restarted(*id))
+                    && all
+                        .iter()
+                        .all(|id| is_set(message, "in_sync") == (self.is_in_sync(*id) && !self.has_restarted(*id)))
             }
             BackAsFollower => {
                 is_back()?

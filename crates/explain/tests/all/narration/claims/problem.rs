@@ -14,7 +14,7 @@ use view::board::ProblemKind;
 use view::ledger::{Fate, ProducerResult};
 use view::name;
 
-use super::{Checker, number, word, words};
+use super::{Checker, broker_of, number, word, words};
 
 impl Checker<'_> {
     /// Whether a sentence counts the partitions that have something, which `has` is also told whether their ISR is too
@@ -137,6 +137,13 @@ impl Checker<'_> {
                 };
                 let known = producer.client().metadata.snapshot().nodes.iter().map(|id| id.0.to_string());
                 known.eq(words(message, "brokers"))
+            }
+            Shared::StaleMetadata => {
+                let (id, source) = (self.id_of(&word(message, "partition")?)?, broker_of(message)?);
+                let leader = cluster.registration(id)?.leader?;
+                let at_source = view::process::as_broker(cluster.slot(NodeId::Broker(source))?)?;
+                number(message, "leader")? == i64::from(leader.0)
+                    && at_source.metadata.image.partitions.get(&id)?.leader != Some(leader)
             }
             Shared::Silence => {
                 let broker = NodeId::Broker(BrokerId(number(message, "broker")? as i32));

@@ -243,7 +243,7 @@ impl Checker<'_> {
             }
             // `tour::own_sends` tries the crash that these predict.
             AtRisk | CrashLoses | OnlyCopy | DoneWithoutCopy => has_succeeded()? && is_only_at_leader()?,
-            AtRiskUntilCommitted => has_succeeded()? && self.board.tally?.states.at_risk > 0,
+            NoFollowerYet => is_only_at_leader()? && self.board.tally?.states.at_risk > 0,
             WaitsAtLeader => has_no_result()? && self.row()?.acks == "all" && is_only_at_leader()? && is_named()?,
             NoPush => {
                 let (offset, own) = (self.row()?.places.last()?.offset, self.partition_name.as_ref()?);

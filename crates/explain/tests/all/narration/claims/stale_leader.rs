@@ -3,6 +3,7 @@
 use explain::Message;
 use explain::narration::claim;
 use replication::base::id::{BrokerId, NodeId};
+use replication::node::Node;
 use view::ledger::{Fate, LedgerRow, ProducerResult, RemovalCause};
 
 use super::{Checker, broker_of, is_set, number, word};
@@ -18,6 +19,11 @@ impl Checker<'_> {
         Some(match claim {
             Unaware => self.is_stale_leader(broker_of(message)?, message)?,
             GoesOnLosing => self.board.sending.is_some() && !self.lost.is_empty() && has_acks(&self.lost),
+            StillReached => {
+                let (broker, sender) = (broker_of(message)?, self.process(&self.lost.last()?.producer)?);
+                let Node::Producer(producer) = self.cluster().node(sender)? else { return None };
+                producer.client().metadata.snapshot().leader(id) == Some(broker) && record.leader != Some(broker)
+            }
             SteppedDown => {
                 let broker = broker_of(message)?;
                 !self.is_down(broker) && self.cluster().leading(broker, id).is_none() && record.leader != Some(broker)

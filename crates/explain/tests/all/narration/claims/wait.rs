@@ -81,8 +81,16 @@ impl Checker<'_> {
             let (setting, millis) = (word(message, "setting").unwrap(), length / 1000);
             TIMERS.contains(&(&setting, millis)) || self.story.contains(&format!("{setting}={millis}"))
         };
+        // Lag counts from the last time that the follower was caught up, which may be long before the act.
+        // Source: Replica.isCaughtUp.
+        let since_act = self.narration.wait?.until - self.act_time;
+        let takes_as_long = match word(message, "timer").as_deref() {
+            Some("lag") => since_act >= number(message, "length")?,
+            Some("earlier-lag") => since_act < number(message, "length")?,
+            _ => true,
+        };
         Some(match claim {
-            Wait::Timer => self.comes_true && number(message, "length").is_none_or(is_set_so),
+            Wait::Timer => self.comes_true && takes_as_long && number(message, "length").is_none_or(is_set_so),
             Wait::TimerThenRetry => self.comes_true,
         })
     }
