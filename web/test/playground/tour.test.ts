@@ -47,6 +47,38 @@ it('a pause during that send shows where the record is, until playback resumes',
   expect(page.headline).toBe('Record D is being written.');
 });
 
+/** Plays until the caption no longer has these words, and returns how long (ms) it had them. */
+function timeOnScreen(page: Page, words: string): number {
+  let ms = 0;
+  for (; page.text('.caption').includes(words) && ms < 20_000; ms += FRAME_MS) playFor(FRAME_MS);
+  return ms;
+}
+
+it('under traffic, the captions of an isolated leader stay long enough to be read', async () => {
+  const page = await openFreePlay({ reducedMotion: false });
+  await page.send({ kind: 'draft', change: { acks: '1' } }, { kind: 'keep-sending', isOn: true });
+  playFor(2000);
+  await page.send({ kind: 'act', line: 'isolate b1' });
+  // Its 31 words take 6 s at 300 words a minute.
+  expect(timeOnScreen(page, 'so it keeps getting writes')).toBeGreaterThanOrEqual(6000);
+  await untilSuggestion(page);
+  expect(page.text('.caption-text')).toContain('because it can still reach that broker');
+  await page.send({ kind: 'next' });
+  expect(page.headline).toBe('You reconnected broker 1.');
+  expect(timeOnScreen(page, 'The model delivers')).toBeGreaterThanOrEqual(1500);
+});
+
+it('after "Let it copy", the record moves on without another wait for the caption', async () => {
+  const page = await openFreePlay({ reducedMotion: false });
+  await page.send({ kind: 'draft', change: { acks: '1' } }, { kind: 'send-record', partition: 'orders-0' });
+  await page.playToRest();
+  const words = 'would survive a crash of broker 1, but not a broken network';
+  expect(page.text('.caption-text')).toContain(words);
+  await page.press('Let it copy');
+  // A response takes 170 ms to the first follower, and is played ten times slower.
+  expect(timeOnScreen(page, words)).toBeLessThan(3000);
+});
+
 it('screen readers hear the caption at which playback pauses', async () => {
   const page = await openFreePlay();
   await pressTry(page);

@@ -338,6 +338,7 @@ export class Player {
     if (mayPause && (isUrgentSuggestionNew || (lastFrame && this.#returnToRisk(lastFrame)))) {
       this.pausesAtSuggestion = false;
       this.pause();
+      if (this.presenter.shownRun !== null) this.#reading.takeAsRead(this.presenter.shownRun);
     } else if (!isLast) this.#requestNextFrame(now);
     else if (playing === 'forwards' && shownRun !== null && this.#playsPastEnd) this.onEndReached();
     else this.pause();

@@ -10,7 +10,7 @@ import { MIN_HEADLINE_MS } from './pacing';
 export const BRIEF_MS = 150;
 /** About 250 words a minute. Bytes are counted, because a Chinese character says as much as three letters. */
 const READING_MS = { base: 1000, perByte: 30, max: 6500 };
-/** Under traffic a hold stops every record, so a caption gets only the time to take in its headline. */
+/** Under traffic a hold stops every record, so only a lesson gets more than the time to take in its headline. */
 const GLANCE_MS = 1500;
 
 interface Sentences {
@@ -43,10 +43,14 @@ export function readingMs(caption: Sentences | null, before: Sentences | null): 
   return Math.max(MIN_HEADLINE_MS, Math.min(READING_MS.max, ms));
 }
 
-/** The act that a frame's caption tells of, if it is a fault or another change that the user has made. */
+/**
+ * The act that a frame's caption tells of, if it is a fault, a repair or another change that the user has made. A start
+ * doesn't count, because the captions that follow it go on saying that the broker is back.
+ */
 function usersChange({ timeline, position }: ShownRun) {
   const act = narratedAct(timeline, position);
-  return act?.byHand && act.moment?.kind === 'change' ? act : null;
+  const isRepair = act?.moment?.kind === 'repair' && act.command !== 'start';
+  return act?.byHand && (act.moment?.kind === 'change' || isRepair) ? act : null;
 }
 
 /** Whether playback waits for a frame's caption: not for a healthy send, and under traffic only after a change. */
@@ -64,6 +68,11 @@ export class ReadingTime {
 
   isHolding(now: number): boolean {
     return now < this.#holdsUntilMs;
+  }
+
+  /** Playback has paused at this frame, so its caption needs no hold once the user plays on. */
+  takeAsRead(frame: ShownRun): void {
+    this.#first = { frame, atMs: 0, readingMs: 0 };
   }
 
   /** Ends a hold, and takes its caption as read. */
@@ -87,7 +96,8 @@ export class ReadingTime {
     // The caption that answers a press is on screen already, so passing over it would only make it flash.
     const isBrief = Math.abs(next.wallMs - frame.wallMs) < BRIEF_MS && usersChange(frame)?.time !== frame.time;
     if (isBrief || merges(frame.position)) return false;
-    const readAtMs = atMs + Math.min(this.#first.readingMs, isBusy ? GLANCE_MS : Infinity) / speed;
+    const maxMs = isBusy && !frame.narration?.isLesson ? GLANCE_MS : Infinity;
+    const readAtMs = atMs + Math.min(this.#first.readingMs, maxMs) / speed;
     if (now < readAtMs) this.#holdsUntilMs = readAtMs;
     else this.#read = last.caption;
     return now < readAtMs;
