@@ -216,7 +216,7 @@ narration-not-written-yet = The leader doesn't have your record yet.
 narration-at-former-leader = Your record is stuck in a request to broker { $broker }, which isn't the leader.
 narration-sent-astray = Your record was sent to broker { $broker }, which is no longer the leader.
 narration-waits-for-former-leader = The producer waits up to { DURATION($timeout) } ({ $setting }) for broker { $broker } to
-    respond before it tries the leader.
+    respond.
 narration-stale-leader-acknowledges = The stale leader, broker { $broker }, is acknowledging the record anyway.
 narration-outdated-leader = The producer still thinks broker { $broker } is the leader.
 narration-outdated-leader-text = Producers aren't told about elections. They find out from a rejected write or from
@@ -469,7 +469,7 @@ narration-stale-goes-on-losing = { $acks ->
 narration-stale-still-reached = The producer keeps writing to broker { $broker }, because it can still reach that broker and
     hasn't heard of the election.
 narration-stale-stepped-down = Broker { $broker } has learned of the election, and stepped down{ narration-for-partition }.
-narration-stale-must-truncate = What only broker { $broker } has is lost, and will be truncated.
+narration-stale-must-truncate = Broker { $broker } has to truncate the lost records before it can rejoin the ISR.
 narration-stale-truncated = Broker { $broker } saw the newer epoch, and truncated { $is_named ->
     [true] record { $name }{ $acks ->
         [0] { "." }

@@ -52,6 +52,9 @@ pub fn pending(situation: &Situation<'_>, id: TopicPartition) -> Option<Statemen
             Some(say!(Partition::ElectionPending, broker = broker.0))
         }
         _ if elects_uncleanly(image, &cluster.rules, id.topic) && record.replicas.iter().any(has_log) => {
+            if !situation.has_controller() {
+                return Some(say!(Partition::NoController));
+            }
             let (is_running, has_offline_log) =
                 (record.replicas.iter().any(is_ready), !record.replicas.iter().all(has_log));
             Some(say!(Partition::AnyReplica, is_running, has_offline_log))
@@ -150,7 +153,7 @@ fn of_partition(situation: &Situation<'_>, id: TopicPartition, reason: &Reason, 
     let stale_leader = stale_leader::after_election(situation, id);
     let others = if is_routine && stale_leader.is_none() { others_keep_leaders(situation, id) } else { None };
     let lesson = lesson::of_election(situation, id, &says, others.as_ref(), starts_lower.as_ref());
-    let rule = Some(say!(Partition::TurnToIt, has_followers = record.replicas.len() > 1));
+    let rule = Some(say!(Partition::TurnToIt, has_followers = record.isr.len() > 1));
     let fact = Fact { lesson, rule, ..Fact::outcome(says) }
         .because(unusual.or_else(|| Some(shorter_log(situation, id)?.0)))
         .because(stale_leader.or(others))

@@ -87,7 +87,7 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
                 .because(placement::cause(situation, situation.partition_id(partition)?))
                 .because([say!(Record::RefusedWhy, needed = partition.effective_min_insync_replicas)])
                 .because(placement::capped_minimum(situation, partition))
-                .because([say!(Record::KeepsRetrying)])
+                .because(record.has_retries_left(situation).then(|| say!(Record::KeepsRetrying)))
                 .with_signs(&[Isr])
         }
         (Pending(Storage::Uncommitted { .. }) | Acknowledged(Storage::Uncommitted { .. }), Some(partition)) => {

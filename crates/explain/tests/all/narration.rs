@@ -13,6 +13,7 @@ pub mod off_the_tour;
 mod omissions;
 mod oracle;
 mod planted;
+mod predictions;
 mod problems;
 pub mod random_acts;
 mod reported;

@@ -4,6 +4,7 @@ use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::rule::Rule;
 use scenario::language::sign::Sign::{Controller, Isr};
 use simulation::cluster::End;
+use view::board::isr_exit::will_be_fenced;
 use view::event::consequence::Kind::{Created, Elected, Leaderless, LeftIsr};
 use view::name;
 use view::problem::Problem;
@@ -120,7 +121,8 @@ fn reasons(situation: &Situation<'_>, problem: &Problem, only: Option<TopicParti
         }
         (DeadLeader, _) if !situation.has_controller() => vec![say!(Partition::NoController)],
         (DeadLeader, Some(it)) if !situation.has_timer() && it.leader.is_some_and(|it| situation.is_down(it.0)) => {
-            let has_successor = it.isr.iter().any(|it| !situation.is_down(it.0));
+            let stays = |id: &BrokerId| !situation.is_down(id.0) && !will_be_fenced(situation.cluster(), *id);
+            let has_successor = it.isr.iter().any(stays);
             vec![say!(Partition::SessionRuns, has_successor, broker = it.leader.map(|it| it.0))]
         }
         (DeadFollower, _) if !situation.has_timer() => vec![say!(Rule::UnnoticedWhy)],

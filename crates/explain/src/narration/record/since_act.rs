@@ -1,7 +1,8 @@
 //! What the user's record has been through since the act.
 
+use replication::base::config::ProcessConfig;
 use replication::base::error_code::ErrorCode;
-use replication::base::id::NodeId;
+use replication::base::id::{BrokerId, NodeId};
 use view::board::PartitionView;
 use view::event::consequence::{Kind, Reason};
 
@@ -28,10 +29,21 @@ impl SentRecord {
         Some(if wait > LATE_AFTER { in_seconds(wait.0) } else { wait.0 })
     }
 
-    /// The network is set to drop the next message to its producer.
+    /// The network is set to drop the next message to its producer from the broker that has it, or is going to get it.
     pub fn loses_answer(&self, situation: &Situation<'_>) -> bool {
+        let leader = || Some(BrokerId(situation.partition(self.partition.as_ref()?)?.leader?));
+        let from = self.batch.as_ref().and_then(|it| it.sent_to).or_else(leader).map(NodeId::Broker);
         let mut conditions = situation.cluster().network.conditions().iter();
-        self.result().is_none() && conditions.any(|(path, it)| it.lose && path.to == NodeId::Client(self.id.producer))
+        self.result().is_none()
+            && conditions
+                .any(|(path, it)| it.lose && (Some(path.from), path.to) == (from, NodeId::Client(self.id.producer)))
+    }
+
+    /// Whether its producer's `retries` allow another attempt.
+    pub fn has_retries_left(&self, situation: &Situation<'_>) -> bool {
+        let attempts = self.batch.as_ref().map_or(0, |it| i64::from(it.attempts));
+        let config = situation.cluster().slot(NodeId::Client(self.id.producer)).map(|slot| &slot.config.process);
+        matches!(config, Some(ProcessConfig::Producer(config)) if attempts <= config.retries.into())
     }
 
     /// Why brokers have rejected its producer's requests for its partition since the act.

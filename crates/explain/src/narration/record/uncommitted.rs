@@ -4,7 +4,7 @@ use replication::base::config::Acks;
 use replication::base::id::{BrokerId, NodeId};
 use scenario::language::sign::Sign::Controller;
 use simulation::ground_truth::appends;
-use view::board::isr_exit::will_be_fenced;
+use view::board::isr_exit::{can_change_isr, will_be_fenced};
 use view::board::{MessageKind, PartitionView, ProcessState};
 
 use super::obstacle;
@@ -60,7 +60,8 @@ pub fn fact(situation: &Situation<'_>, record: &SentRecord, partition: &Partitio
         return Fact::outcome(place).because([transfer]);
     }
     if !exposure.is_empty() || obstacle.is_some() {
-        let config = situation.cluster().slot(NodeId::Broker(leader)).filter(|_| !situation.has_timer());
+        let can_remove = can_change_isr(situation.cluster(), leader) && !will_be_fenced(situation.cluster(), leader);
+        let config = situation.cluster().slot(NodeId::Broker(leader)).filter(|_| can_remove && !situation.has_timer());
         let limit =
             config.map(|slot| say!(Record::LagRule, limit = slot.config.broker().replica_lag_time_max.micros().0));
         let waits = exposure.is_empty();

@@ -12,6 +12,7 @@ mod lesson;
 mod loss;
 mod partition;
 mod placement;
+mod prediction;
 mod problem;
 mod record;
 mod rule;

@@ -21,7 +21,7 @@ const WAITS_MILLIS: [u64; 9] = [130, 250, 1_200, 1_200, 3_500, 7_000, 12_000, 12
 /// Past delivery.timeout.ms.
 const TIMEOUT_MILLIS: u64 = 125_000;
 /// Seeds that have found a fault always run.
-const ONCE_FAILED: [u64; 12] = [22, 81, 103, 178, 224, 415, 451, 491, 549, 698, 725, 923];
+const ONCE_FAILED: [u64; 14] = [22, 81, 103, 178, 209, 224, 412, 415, 451, 491, 549, 698, 725, 923];
 
 #[derive(Clone, Copy)]
 enum Move {
@@ -140,6 +140,7 @@ fn every_caption_is_true_and_complete() {
     let all = seeds.clone().chain(ONCE_FAILED.into_iter().filter(|seed| !seeds.contains(seed)));
     let failures = Vec::from_iter(all.filter_map(|seed| visit(seed, &mut coverage).err()));
     println!("{} captions, with these sentences: {:?}", coverage.positions, coverage.sentences);
+    println!("These predictions were tried: {:?}", coverage.predictions);
     assert!(
         failures.is_empty(),
         "{} seeds failed\n\n{}",

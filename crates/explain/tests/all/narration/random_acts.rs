@@ -107,6 +107,8 @@ fn random_story(dice: &mut Dice) -> String {
 pub struct Coverage {
     commands: BTreeSet<String>,
     pub sentences: BTreeSet<String>,
+    /// The ids of the sentences whose prediction was compared with a clone of the run.
+    pub predictions: BTreeSet<String>,
     pub positions: usize,
     suggestions: usize,
     /// Of answers to "why?".
@@ -120,7 +122,7 @@ fn every_sentence_is_true_and_no_change_is_untold() {
     let mut failures = Vec::from_iter(all.clone().filter_map(|seed| play(seed, &offered, &mut coverage, None).err()));
     let of_fuzzer = all.filter(|seed| seed % SEEDS_PER_FUZZER_STORY == 0);
     failures.extend(of_fuzzer.filter_map(|seed| play_fuzzer_story(seed, &mut coverage).err()));
-    let Coverage { commands, sentences, positions, suggestions, facts } = &coverage;
+    let Coverage { commands, sentences, positions, suggestions, facts, .. } = &coverage;
     let unused = Vec::from_iter(offered.iter().map(|command| &command.name).filter(|name| !commands.contains(*name)));
     println!(
         "{positions} positions, {suggestions} suggestions, {facts} facts, {} kinds of sentence; not done: {unused:?}",
@@ -336,6 +338,7 @@ pub fn check_act(
         Vec::from_iter(moments.map(|moment| moment.position).chain(oracle.facts.iter().map(|fact| fact.position)));
     positions = (0..samples).filter_map(|_| dice.pick(&positions)).chain([acted, end]).collect();
     let (asked_at, story, mut forecasts) = (dice.pick(&positions), view.text(), BTreeMap::new());
+    let mut predicted = BTreeSet::new();
     for at in BTreeSet::from_iter(positions).into_iter().filter(|at| *at > from) {
         let mut narration = narration_at(view, at);
         if let Some(falsify) = fault {
@@ -380,6 +383,15 @@ pub fn check_act(
             comes_true,
         };
         let mut problems = checker.problems();
+        // Each prediction is tried once after an act, because that takes many steps.
+        for statement in &narration.statements {
+            let key = format!("{statement:?}");
+            if let Some(is_fulfilled) = (!predicted.contains(&key)).then(|| checker.fulfils(statement)).flatten() {
+                coverage.predictions.insert(short_id(&statement.message).into());
+                problems.extend((!is_fulfilled).then(|| format!("does not come true: {key}")));
+                predicted.insert(key);
+            }
+        }
         problems.extend(omissions(&checker));
         problems.extend(false_implications(&checker, &problems_before));
         let narrated = [&narration.headline, &narration.text, &narration.changes].map(|part| english(part)).join(" | ");

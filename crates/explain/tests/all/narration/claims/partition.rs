@@ -108,7 +108,7 @@ impl Checker<'_> {
                 let has_successor = record()?.isr.iter().any(|member| !self.is_down(*member));
                 is_controller_running
                     && broker_of(message) == leader()
-                    && word(message, "has_successor")? == has_successor.to_string()
+                    && (has_successor || !is_set(message, "has_successor"))
             }
             NoController => !is_controller_running,
             LeaderPaused => {
@@ -153,7 +153,7 @@ impl Checker<'_> {
             ElectedFromElr => {
                 happened("joined-isr", broker()?) && !elected_as("unclean") && !elected_as("last-known-leader")
             }
-            TurnToIt => is_set(message, "has_followers") == (record()?.replicas.len() > 1),
+            TurnToIt => is_set(message, "has_followers") == (record()?.isr.len() > 1),
             StartsLower => self.has_committed_beyond_high_watermark()? && self.lost.is_empty(),
             TooFew => {
                 let mut meant = cluster.partitions().into_iter().filter(|other| id().is_none_or(|id| id == *other));

@@ -261,7 +261,7 @@ impl Checker<'_> {
         })
     }
 
-    fn record_id(&self) -> Option<RecordId> {
+    pub(super) fn record_id(&self) -> Option<RecordId> {
         Some(RecordId { producer: self.cluster().client_named(&self.row()?.producer)?, n: self.row()?.n })
     }
 
