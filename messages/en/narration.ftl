@@ -457,9 +457,10 @@ narration-unacknowledged-lost = { $is_named ->
        *[other] { $records } records are lost, but they were
     }
 } never acknowledged.
-narration-being-lost = Records{ narration-for-partition } are being lost{ $broker ->
-    [none] { "." }
-   *[other] { " " }because broker { $broker } doesn't know it was replaced.
+narration-being-lost = Records{ narration-for-partition } are being lost{ COUNT($brokers) ->
+    [0] { "." }
+    [1] { " " }because broker { $brokers } doesn't know it was replaced.
+   *[other] { " " }because brokers { AND($brokers) } don't know they were replaced.
 }
 narration-stale-unaware = Broker { $broker } doesn't know it was replaced{ narration-for-partition }.
 narration-stale-goes-on-losing = { $acks ->

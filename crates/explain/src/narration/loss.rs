@@ -42,8 +42,8 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
     let says = match total {
         _ if !was_promised => say!(Loss::UnacknowledgedLost, records, is_named, name = last),
         _ if records > 1 && is_ongoing(situation, newest) => {
-            let broker = stale_leader::behind_loss(situation, newest).map(|it| it.0);
-            say!(Loss::BeingLost, partition = only, broker)
+            let stale = Set::from_iter(all.iter().filter_map(|loss| stale_leader::behind_loss(situation, loss)));
+            say!(Loss::BeingLost, partition = only, brokers = name::numbers(&stale))
         }
         _ if committed > 0 => {
             let (is_all, is_more) = (committed == records, total.is_some());

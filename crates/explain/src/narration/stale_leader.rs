@@ -44,7 +44,7 @@ fn only_loser<'a>(losses: impl IntoIterator<Item = &'a Loss>) -> Option<(BrokerI
     all.all(|other| other == Some(first)).then_some(first)
 }
 
-/// The replaced leader that is still adding to this loss.
+/// The broker that has lost these records, if it still takes itself for their leader.
 pub fn behind_loss(situation: &Situation<'_>, loss: &Loss) -> Option<BrokerId> {
     unaware_leader(situation, loss.partition?).filter(|broker| loss.broker() == Some(*broker))
 }
@@ -58,7 +58,8 @@ fn still_reached(
 ) -> Option<Statement> {
     let (cluster, node) = (situation.cluster(), NodeId::Client(client));
     let Node::Producer(producer) = cluster.node(node)? else { return None };
-    let is_reached = producer.client().metadata.snapshot().leader(id) == Some(broker)
+    let is_reached = situation.steady?.producer == client
+        && producer.client().metadata.snapshot().leader(id) == Some(broker)
         && cluster.can_talk(node, NodeId::Broker(broker), Purpose::Client);
     is_reached.then(|| say!(StaleLeader::StillReached, broker = broker.0))
 }

@@ -165,7 +165,7 @@ fn a_paused_leader_is_told_beside_a_dead_one() {
 fn a_timer_leaves_room_for_the_cause_of_a_loss() {
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("1"), 2).acts("power-loss b1", 1).acts("isolate b2", 14);
-    let mut losses = user.captions.iter().filter(|it| it.contains("lost.")).peekable();
+    let mut losses = user.captions.iter().filter(|it| it.contains(" lost")).peekable();
     assert!(losses.peek().is_some() && losses.all(|it| it.contains("cut off")), "{:#?}", user.captions);
 }
 

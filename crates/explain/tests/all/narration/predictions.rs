@@ -32,7 +32,7 @@ const STORIES: [&str; 23] = [
     "isolate b2; run 12s; crash b1; run 12s; produce t x from=quick; run 5s",
     "crash b2 b3; run 12s; produce t x from=p; run 2s; produce t y from=quick; run 1s; crash b1; run 12s",
     "crash b2 b3; run 12s; producer once retries=0 enable.idempotence=false; produce t x from=once; run 2s",
-    "crash b2 b3; run 12s; crash b1; run 12s; start b2; run 5s; config topic t unclean.leader.election.enable=true; \
+    "crash b2 b3; run 12s; crash b1; run 12s; start b3; run 5s; config topic t unclean.leader.election.enable=true; \
      run 5s; pause c1; run 5s",
     "crash b1 b2 b3; run 12s; topic u assignment=1; run 5s; start b2; run 5s",
     "lose b1>p; produce t x from=p; run 2s",

@@ -103,7 +103,10 @@ fn why_tells_of_the_records_that_an_isolated_leader_loses() {
     let mut user = User::of(CLUSTERS[2]);
     user.keeps_sending(Some("0"), 1).acts("isolate rack=c", 12);
     let lost = user.board().tally.unwrap().lost;
-    user.assert_last_caption("Records are being lost. With acks=0, the producer will never find out. |");
+    user.assert_last_caption(
+        "Records are being lost because brokers 5 and 6 don't know they were replaced. With acks=0, the producer will \
+         never find out. |",
+    );
     let why = user.presses_why();
     assert!(
         why.starts_with(&format!("{lost} records were lost")) && why.contains("brokers 5 and 6, were cut off"),
@@ -184,7 +187,7 @@ fn no_fix_is_offered_that_loses_records() {
     // Nor does the tour go on beside a fault.
     let mut user = User::new();
     assert_eq!(user.acts("crash b3", 12).sends("0", "1", 1).narration().urgent, None);
-    assert!(user.captions.iter().any(|caption| caption.contains("broker 1 crashes now")), "{:#?}", user.captions);
+    assert!(user.captions.iter().any(|caption| caption.contains("a crash of broker 1")), "{:#?}", user.captions);
 }
 
 #[test]

@@ -52,7 +52,13 @@ impl Checker<'_> {
                 let partition = word(message, "partition");
                 self.board.sending.is_some()
                     && lost.iter().any(is_recent)
-                    && broker_of(message).is_none_or(|it| self.is_stale_leader(it, message) == Some(true))
+                    && brokers_of(message).into_iter().all(|broker| {
+                        let mut ids = lost.iter().filter_map(|row| self.id_of(row.partition.as_ref()?));
+                        ids.any(|id| {
+                            let elected = self.cluster().registration(id).and_then(|it| it.leader);
+                            self.cluster().leading(broker, id).is_some() && elected != Some(broker)
+                        })
+                    })
                     && lost.iter().all(|it| partition.is_none() || it.partition == partition)
             }
             LostToLastKnown => {

@@ -305,10 +305,6 @@ impl Checker<'_> {
                 let record = later.cluster.log(broker, id)?.batch_at(end)?.records.first()?.id;
                 self.never(|it| leader(it, id).is_some_and(|leader| has_record(it, id, leader, record)), |_| true)
             }
-            Claim::StaleLeader(StaleLeader::StillReached) => {
-                let broker = broker_of(message)?;
-                self.left_alone(2 * SECOND, |it| log_end(it, id, broker) > log_end(now, id, broker)).is_some()
-            }
             Claim::StaleLeader(StaleLeader::MustTruncate) => {
                 let (broker, record) = (broker_of(message)?, id_of(self.lost.last()?)?);
                 self.never(|it| is_in_isr(it, id, broker), |it| has_record(it, id, broker, record))

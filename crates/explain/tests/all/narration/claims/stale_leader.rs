@@ -3,6 +3,7 @@
 use explain::Message;
 use explain::narration::claim;
 use replication::base::id::{BrokerId, NodeId};
+use replication::message::Purpose;
 use replication::node::Node;
 use view::ledger::{Fate, LedgerRow, ProducerResult, RemovalCause};
 
@@ -20,9 +21,12 @@ impl Checker<'_> {
             Unaware => self.is_stale_leader(broker_of(message)?, message)?,
             GoesOnLosing => self.board.sending.is_some() && !self.lost.is_empty() && has_acks(&self.lost),
             StillReached => {
-                let (broker, sender) = (broker_of(message)?, self.process(&self.lost.last()?.producer)?);
+                let (broker, sender) =
+                    (broker_of(message)?, NodeId::Client(view::steady::sender(self.cluster())?.producer));
                 let Node::Producer(producer) = self.cluster().node(sender)? else { return None };
-                producer.client().metadata.snapshot().leader(id) == Some(broker) && record.leader != Some(broker)
+                producer.client().metadata.snapshot().leader(id) == Some(broker)
+                    && record.leader != Some(broker)
+                    && self.cluster().can_talk(sender, NodeId::Broker(broker), Purpose::Client)
             }
             SteppedDown => {
                 let broker = broker_of(message)?;
