@@ -1,5 +1,9 @@
-//! Checks what the narration says about failed sends, and about what consumers got twice or skipped, against the
-//! results that the clients gave their applications. The act is the last thing that the user did.
+//! Checks what the narration says about the applications: that a producer's sends have failed, and that a consumer has
+//! received records again or skipped some.
+//!
+//! The evidence is `Checker::applications`, which the oracle collects from the results that the clients have passed to
+//! their applications since the act (the last thing that the user did). Each of those facts has a kind, a client and a
+//! partition, and the second of its `offsets` is its number of records.
 
 use std::collections::BTreeMap;
 
@@ -7,9 +11,13 @@ use explain::Message;
 use explain::narration::claim::Application;
 use view::ledger::{Fate, LedgerRow, ProducerResult};
 
-use super::{Checker, is_set, number, short_id, word};
+use super::{Checker, Fact, is_set, number, short_id, word};
 
-/// Whether a sentence of the list of changes is checked here.
+/// The kinds of the oracle's facts about applications.
+const SEND_FAILED: &str = "send-failed";
+const RECEIVED_AGAIN: &str = "received-again";
+
+/// Whether a sentence of the narration's list of changes is one that `application_problem` checks.
 pub fn is_about_an_application(message: &Message) -> bool {
     matches!(
         short_id(message),
@@ -17,75 +25,91 @@ pub fn is_about_an_application(message: &Message) -> bool {
     )
 }
 
+fn record_count(fact: &Fact) -> i64 {
+    fact.offsets.map_or(0, |(_, records)| records)
+}
+
 impl Checker<'_> {
+    /// Whether a caption's sentence about an application is true. `None` if the sentence lacks an argument.
     pub(super) fn of_application(&self, claim: Application, message: &Message) -> Option<bool> {
-        let has = |kind, name| {
-            let partition = word(message, "partition");
-            let mut facts =
-                self.applications.iter().filter(|fact| fact.kind == kind && fact.node == word(message, name));
+        // Whether the oracle has a fact of this kind about the client that an argument of the sentence names. If the
+        // sentence names a partition too, the fact must be about that partition.
+        let has_happened = |kind, client_argument| {
+            let (client, partition) = (word(message, client_argument), word(message, "partition"));
+            let mut facts = self.applications.iter().filter(|fact| fact.kind == kind && fact.node == client);
             facts.any(|fact| partition.is_none() || fact.partition == partition)
         };
-        let failed = self.applications.iter().filter(|fact| fact.kind == "send-failed").filter_map(|fact| fact.offsets);
         Some(match claim {
-            Application::SendsFailed => has("send-failed", "producer"),
+            Application::SendsFailed => has_happened(SEND_FAILED, "producer"),
             Application::TimedOut => {
-                let is_single = failed.map(|(_, records)| records).sum::<i64>() == 1;
+                let failures = self.applications.iter().filter(|fact| fact.kind == SEND_FAILED);
+                let is_single = failures.map(|fact| record_count(fact)).sum::<i64>() == 1;
                 self.has_failed_by(&word(message, "setting")?) && word(message, "is_single")? == is_single.to_string()
             }
             Application::FailedButReadable => {
-                let all = self.readable_failures();
+                let readable = self.readable_failures();
                 let is_named = |row: &&LedgerRow| Some(&row.name) == word(message, "name").as_ref();
-                if is_set(message, "is_named") { all.iter().any(is_named) } else { !all.is_empty() }
+                if is_set(message, "is_named") { readable.iter().any(is_named) } else { !readable.is_empty() }
             }
-            Application::ReceivedAgain => has("received-again", "consumer"),
-            Application::Skipped => self.narration.changes.iter().any(|it| it.id == "why-skipped"),
+            Application::ReceivedAgain => has_happened(RECEIVED_AGAIN, "consumer"),
+            // The oracle doesn't record skips, so the caption has to agree with the list of changes.
+            Application::Skipped => self.narration.changes.iter().any(|change| change.id == "why-skipped"),
         })
     }
 
-    /// The records that consumers can read although their sends have failed, if one of the two has happened since the
-    /// act.
+    /// The ledger's rows of the records that consumers can read although their sends have failed. A record counts if its
+    /// send has failed since the act, or if it has been committed since then.
     pub fn readable_failures(&self) -> Vec<&LedgerRow> {
-        let is_wanted = |row: &&LedgerRow| match row.told {
-            ProducerResult::Failed { at, .. } | ProducerResult::TimedOut { at, .. } => {
-                row.fate == Fate::Committed && !row.has_expired && row.committed_at.max(Some(at)) >= Some(self.act_time)
+        // A row's `told` is the result that the producer has passed to its application.
+        let is_readable_failure = |row: &&LedgerRow| match row.told {
+            ProducerResult::Failed { at: failed_at, .. } | ProducerResult::TimedOut { at: failed_at, .. } => {
+                let is_since_act = row.committed_at.max(Some(failed_at)) >= Some(self.act_time);
+                row.fate == Fate::Committed && !row.has_expired && is_since_act
             }
             _ => false,
         };
-        self.ledger.rows.iter().filter(is_wanted).collect()
+        self.ledger.rows.iter().filter(is_readable_failure).collect()
     }
 
+    /// Whether a producer has given up on a send since the act, because it had reached the limit of this setting.
     pub(super) fn has_failed_by(&self, setting: &str) -> bool {
-        self.world.truth.causes.failed_sends.iter().any(|it| it.when.step > self.from && it.setting == Some(setting))
+        let mut failures = self.world.truth.causes.failed_sends.iter();
+        failures.any(|failure| failure.when.step > self.from && failure.setting == Some(setting))
     }
 
-    /// The list of changes, `told`, must count exactly the records that have failed or were received again, and no
-    /// consumer may have received an offset before that it is said to have skipped.
-    pub fn application_problem(&self, told: &[&Message]) -> Option<String> {
-        let mut balance = BTreeMap::new();
+    /// Describes the first mistake in `changes`, which are the sentences about applications in the narration's list of
+    /// changes. `None` if there is no mistake.
+    pub fn application_problem(&self, changes: &[&Message]) -> Option<String> {
+        let (skips, counts): (Vec<&Message>, Vec<&Message>) = changes.iter().partition(|it| it.id == "why-skipped");
+        let false_skip = skips.into_iter().find(|skip| self.has_read_first_skipped(skip) == Some(true));
+        false_skip.map(|skip| format!("the consumer has read that offset: {skip:?}")).or_else(|| self.miscount(&counts))
+    }
+
+    /// Whether the consumer that a sentence names has in fact read the first offset that it is said to have skipped.
+    /// `None` if that can't be decided: after a change of leader, the offset may hold another record than the one read.
+    fn has_read_first_skipped(&self, skip: &Message) -> Option<bool> {
+        let consumer = self.process(&word(skip, "consumer")?)?.client()?;
+        let reads = self.world.truth.reads.get(&(consumer, self.id_of(&word(skip, "partition")?)?))?;
+        let read = reads.first().filter(|first| first.epoch == reads[reads.len() - 1].epoch)?;
+        Some((read.from.0..read.next.0).contains(&number(skip, "first")?))
+    }
+
+    /// Describes a difference between the numbers of records in these sentences and in the oracle's facts. Records are
+    /// counted separately for each kind of fact, client, partition and error.
+    fn miscount(&self, sentences: &[&Message]) -> Option<String> {
+        let mut unreported = BTreeMap::new();
         for fact in &self.applications {
             let key = (fact.kind, fact.node.clone(), fact.partition.clone(), fact.reasons.first().cloned());
-            *balance.entry(key).or_insert(0) += fact.offsets?.1;
+            *unreported.entry(key).or_insert(0) += record_count(fact);
         }
-        for message in told {
-            let partition = word(message, "partition");
-            let key = match short_id(message) {
-                "change-send-failed" => ("send-failed", word(message, "producer"), partition, word(message, "error")),
-                "why-skipped" => {
-                    let (consumer, first) =
-                        (self.process(&word(message, "consumer")?)?.client()?, number(message, "first")?);
-                    let reads = self.id_of(&partition?).and_then(|id| self.world.truth.reads.get(&(consumer, id)));
-                    // Under a later leader, the offset may hold another record than the one that it has read.
-                    let in_one_epoch =
-                        reads.and_then(|all| all.first().filter(|it| it.epoch == all[all.len() - 1].epoch));
-                    if in_one_epoch.is_some_and(|it| (it.from.0..it.next.0).contains(&first)) {
-                        return Some(format!("it has read that: {message:?}"));
-                    }
-                    continue;
-                }
-                _ => ("received-again", word(message, "consumer"), partition, None),
+        for sentence in sentences {
+            let partition = word(sentence, "partition");
+            let key = match short_id(sentence) {
+                "change-send-failed" => (SEND_FAILED, word(sentence, "producer"), partition, word(sentence, "error")),
+                _ => (RECEIVED_AGAIN, word(sentence, "consumer"), partition, None),
             };
-            *balance.entry(key).or_insert(0) -= number(message, "records")?;
+            *unreported.entry(key).or_insert(0) -= number(sentence, "records")?;
         }
-        balance.into_iter().find(|(_, untold)| *untold != 0).map(|wrong| format!("records untold: {wrong:?}"))
+        unreported.into_iter().find(|(_, records)| *records != 0).map(|wrong| format!("records miscounted: {wrong:?}"))
     }
 }
