@@ -134,7 +134,7 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
     // A first send is slow enough to pause and step through, so only playback passes over its stations.
     let is_healthy = urgent.is_none() && pace::is_healthy_send(situation);
     let is_hurried = is_healthy && pace::is_repeated_send(situation);
-    let is_only_news = !facts.iter().any(Fact::is_owed);
+    let is_only_news = !facts.iter().any(Fact::is_required);
     let mut while_playing = None;
     if let Some(station) = facts.iter_mut().find(|it| is_healthy && it.role == Role::Outcome)
         && let Some(under_way) = pace::under_way(situation, station)

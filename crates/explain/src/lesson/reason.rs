@@ -179,14 +179,14 @@ fn summary(chain: &[Step], wanted: &GoalQuestion) -> Vec<ReasonSentence> {
     let is_about = |message: &Message, broker: i64| {
         message.arg("broker") == Some(&Arg::Number(broker)) || message.text_arg("node") == Some(&format!("b{broker}"))
     };
-    let is_told =
+    let is_kept =
         |message: &Message| !DETAILS.contains(&&*message.id) && wanted.about.is_none_or(|it| is_about(message, it));
-    let told = messages.into_iter().enumerate().filter(|(index, message)| *index == 0 || is_told(message));
+    let kept = messages.into_iter().enumerate().filter(|(index, message)| *index == 0 || is_kept(message));
     let sentence = |(_, message): (usize, &Message)| match plainly(message).filter(|_| wanted.is_plain == Some(true)) {
         Some(label) => ReasonSentence::Label(label),
         None => ReasonSentence::Message(message.clone()),
     };
-    told.take(wanted.steps.unwrap_or(MAX_STEPS)).map(sentence).collect()
+    kept.take(wanted.steps.unwrap_or(MAX_STEPS)).map(sentence).collect()
 }
 
 fn plainly(message: &Message) -> Option<Wording> {

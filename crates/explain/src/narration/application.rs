@@ -93,11 +93,11 @@ pub fn readable(situation: &Situation<'_>) -> Option<Fact> {
 pub fn failure(situation: &Situation<'_>) -> Option<Fact> {
     let newest = failed_sends(situation).next()?;
     let is_single = failed_sends(situation).take(2).map(|failed| failed.records).sum::<u32>() == 1;
-    let is_told = || {
+    let is_reported = || {
         readable_batches(situation).next().is_some_and(|it| it.first == newest.first)
             || situation.single_record().is_some_and(|it| it.id == newest.first) && record::harm(situation).is_some()
     };
-    if is_single && is_told() {
+    if is_single && is_reported() {
         return None;
     }
     if txn::outcome(situation).is_some_and(|it| matches!(it.says.claim, Claim::Txn(Txn::Exception | Txn::Failed))) {

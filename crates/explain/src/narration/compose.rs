@@ -33,7 +33,7 @@ pub fn compose(mut facts: Vec<Fact>, forecast: Forecast) -> Caption {
     facts.retain(|fact| !covered.contains(&fact.says.claim));
     // The outcome gives up its place if the required facts, not counting a wait, need the whole caption.
     let required =
-        facts.iter().filter(|fact| fact.is_owed() && fact.says.claim != Claim::Problem(ProblemKind::Stalled));
+        facts.iter().filter(|fact| fact.is_required() && fact.says.claim != Claim::Problem(ProblemKind::Stalled));
     if required.count() >= 2 * MAX_SENTENCES {
         facts.retain(|fact| fact.role != Role::Outcome);
     }
@@ -44,7 +44,7 @@ pub fn compose(mut facts: Vec<Fact>, forecast: Forecast) -> Caption {
     }
     // A harm's lesson is worth leaving a secondary fact to the text.
     let rivals = if facts[0].role == Role::Harm { Role::Outage } else { Role::Secondary };
-    let has_rival = facts[1..].iter().any(|fact| fact.is_owed() && fact.role <= rivals);
+    let has_rival = facts[1..].iter().any(|fact| fact.is_required() && fact.role <= rivals);
     let lesson = facts[0].lesson.take().filter(|_| !has_rival);
     let in_headline = facts.iter().take(MAX_SENTENCES).filter(|fact| fact.role < Role::Health).count();
     let rest = facts.split_off(if lesson.is_some() { 1 } else { in_headline.max(1) });
@@ -53,24 +53,25 @@ pub fn compose(mut facts: Vec<Fact>, forecast: Forecast) -> Caption {
         (!matches!(fact.says.claim, Claim::Act(_)), !fact.is_event, matches!(fact.role, Role::Outage | Role::Secondary))
     });
     let headline = match &lesson {
-        Some(lesson) => Vec::from_iter(lesson.headline.iter().map(|it| told(&facts[0], it))),
-        None => Vec::from_iter(facts.iter().map(|fact| told(fact, &fact.says))),
+        Some(lesson) => Vec::from_iter(lesson.headline.iter().map(|it| with_partition_of(&facts[0], it))),
+        None => Vec::from_iter(facts.iter().map(|fact| with_partition_of(fact, &fact.says))),
     };
 
-    // What is owed displaces the timer, and the timer displaces all but one reason that has to be kept.
+    // A required fact displaces the timer, and the timer displaces all but one reason that has to be kept.
     let keeps_reason = facts.iter().any(|fact| fact.keeps_text && !fact.why.is_empty());
-    let (owed, others): (Vec<_>, Vec<_>) = rest.iter().partition(|fact| fact.is_owed());
-    let mut ending = Vec::from_iter(owed.iter().take(MAX_SENTENCES).map(|fact| told(fact, &fact.says)));
+    let (required, others): (Vec<_>, Vec<_>) = rest.iter().partition(|fact| fact.is_required());
+    let mut ending =
+        Vec::from_iter(required.iter().take(MAX_SENTENCES).map(|fact| with_partition_of(fact, &fact.says)));
     let room = MAX_SENTENCES.saturating_sub(ending.len() + usize::from(keeps_reason));
     ending.extend(forecast.timer.into_iter().take(room));
     // Each sentence has a depth, so that both facts of a headline get their first reason before either gets its second.
     let mut details = Vec::new();
     for fact in &facts {
         let why = lesson.as_ref().map_or(&fact.why, |lesson| &lesson.why);
-        details.extend(why.iter().map(|it| told(fact, it)).enumerate());
+        details.extend(why.iter().map(|it| with_partition_of(fact, it)).enumerate());
     }
     let depth = |fact: &Fact| if fact.role == Role::Outcome { 0 } else { usize::MAX };
-    details.extend(others.iter().map(|fact| (depth(fact), told(fact, &fact.says))));
+    details.extend(others.iter().map(|fact| (depth(fact), with_partition_of(fact, &fact.says))));
     sort_by_key(&mut details, |(depth, _)| *depth);
     let mut text = Vec::new();
     for (_, statement) in details {
@@ -80,7 +81,7 @@ pub fn compose(mut facts: Vec<Fact>, forecast: Forecast) -> Caption {
         }
     }
     text.extend(ending);
-    match facts.iter().find_map(|fact| Some(told(fact, fact.rule.as_ref()?))) {
+    match facts.iter().find_map(|fact| Some(with_partition_of(fact, fact.rule.as_ref()?))) {
         Some(rule) if text.is_empty() => text.push(rule),
         _ if text.len() < MAX_SENTENCES => text.extend(forecast.shortening),
         _ => {}
@@ -95,7 +96,8 @@ pub fn compose(mut facts: Vec<Fact>, forecast: Forecast) -> Caption {
     Caption { headline, text, subjects, partition }
 }
 
-fn told(fact: &Fact, statement: &Statement) -> Statement {
+/// A copy of one of the fact's sentences, which remembers the partition that the fact is about.
+fn with_partition_of(fact: &Fact, statement: &Statement) -> Statement {
     Statement { partition: fact.partition.clone(), ..statement.clone() }
 }
 

@@ -6,7 +6,7 @@ use view::timeline::subjects::Subjects;
 use super::claim::{Claim, Statement};
 use crate::Arg;
 
-/// The most important first. A caption owes the reader every fact down to `Secondary`, except the `Outcome`.
+/// The most important first. A caption must state every fact down to `Secondary`, except the `Outcome`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Role {
     /// Since the act: a loss, a failed send, a halt, a duplicate or a truncation.
@@ -45,7 +45,7 @@ pub struct Fact {
     pub keeps_text: bool,
 }
 
-/// How to tell a fact if no other is owed. People skip the text, so the headline then also says what the fact shows.
+/// How to tell a fact if no other is required. People skip the text, so the headline then also says what the fact shows.
 #[derive(Debug)]
 pub struct Lesson {
     pub headline: Vec<Statement>,
@@ -100,7 +100,8 @@ impl Fact {
         self
     }
 
-    pub fn is_owed(&self) -> bool {
+    /// Whether a caption must state it, as it must every harm and outage.
+    pub fn is_required(&self) -> bool {
         matches!(self.role, Role::Harm | Role::Outage | Role::Secondary)
     }
 }

@@ -25,11 +25,11 @@ pub fn sentences(situation: &Situation<'_>) -> Vec<Message> {
 
 /// The first partition's duplicates. A busy cluster's caption has no room for single records.
 pub fn duplicates(situation: &Situation<'_>) -> Option<Fact> {
-    let is_told = situation.just_sent().is_some_and(|record| record.copies_at_leader > 1);
+    let is_reported = situation.just_sent().is_some_and(|record| record.copies_at_leader > 1);
     let all = by_partition(situation, Misplaced::is_duplicated)
         .into_iter()
         .next()
-        .filter(|_| !is_told && !situation.has_tape())?;
+        .filter(|_| !is_reported && !situation.has_tape())?;
     let (producer, is_idempotent) = producer_of(situation, all[0]);
     let fact = Fact::new(Role::Harm, duplicated(situation, &all)).because([why_duplicated(&producer, is_idempotent)]);
     Some(Fact { partition: summary(situation, &all).0, ..fact })

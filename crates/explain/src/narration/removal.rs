@@ -88,9 +88,9 @@ pub fn truncation(situation: &Situation<'_>) -> Option<Fact> {
 /// What a power loss or a lost disk has taken from the logs. If that has lost records, their loss names the cause.
 pub fn wipe(situation: &Situation<'_>) -> Option<Fact> {
     let mut causes = situation.lost.iter().map(|it| &it.explanation.cause);
-    let is_told = causes.any(|it| matches!(it, Cause::Unflushed { .. } | Cause::DiskLost { .. }));
+    let is_reported = causes.any(|it| matches!(it, Cause::Unflushed { .. } | Cause::DiskLost { .. }));
     let Removed { all, brokers, records, names, internal } =
-        removed(situation, |cause| cause != LossCause::Truncation).filter(|_| !is_told)?;
+        removed(situation, |cause| cause != LossCause::Truncation).filter(|_| !is_reported)?;
     let nodes =
         with_whole_racks(situation.cluster(), &Vec::from_iter(brokers.iter().copied().map(NodeId::Broker)), true);
     let (by_power_loss, is_named) = (all[0].cause == LossCause::PowerLoss, names.is_some());

@@ -41,14 +41,14 @@ pub(super) fn clauses(world: &World, faults: &[Fault], limit: usize, capital: bo
         };
         fits && one.nodes == other.nodes && is_of_servers(one)
     };
-    let told = Vec::from_iter(faults.iter().filter(|fault| !faults.iter().any(|it| is_pair(it, fault))).take(limit));
-    let each = told.iter().enumerate().map(|(index, fault)| {
+    let named = Vec::from_iter(faults.iter().filter(|fault| !faults.iter().any(|it| is_pair(it, fault))).take(limit));
+    let each = named.iter().enumerate().map(|(index, fault)| {
         let has_subject =
             |earlier: &&Fault| !earlier.is_single_link() && fault.nodes.iter().all(|it| earlier.nodes.contains(it));
         let has = |kind| faults.iter().any(|it| it.kind == kind && is_pair(fault, it));
         let wording = Wording {
             capital: capital && index == 0,
-            also: told[..index].iter().any(has_subject),
+            also: named[..index].iter().any(has_subject),
             is_isolated: has(FaultKind::Isolated),
             after_disk_failure: has(FaultKind::BrokenDisk),
         };

@@ -177,8 +177,8 @@ fn an_act_on_a_disk_names_its_directory() {
     {
         let story = format!("cluster brokers=1 log.dirs=/a,/b\nfail-disk b1 /b\nbegin\n{command}-disk b1 /b");
         let mut session = SessionView::open(&story).unwrap();
-        let told = lines(session.events_between(0, u64::MAX, 9).into_iter().map(|happened| happened.event));
-        assert!(told.contains(&format!("The disk for /b on broker 1 {ending}.")), "{told:?}");
+        let logged = lines(session.events_between(0, u64::MAX, 9).into_iter().map(|happened| happened.event));
+        assert!(logged.contains(&format!("The disk for /b on broker 1 {ending}.")), "{logged:?}");
     }
 }
 
@@ -291,7 +291,7 @@ fn a_send_that_fails_within_its_call_is_an_event() {
     let story = "cluster brokers=3\ntopic t assignment=1\nproducer w transactional.id=x\nrun 3s\n\
         produce t a from=w\nrun 1s\nbegin\nproduce t b from=w";
     let mut session = SessionView::open(story).unwrap();
-    let told = lines(session.events_between(0, u64::MAX, 9).into_iter().map(|happened| happened.event));
+    let logged = lines(session.events_between(0, u64::MAX, 9).into_iter().map(|happened| happened.event));
     // One sentence for the call, and one for the record.
-    assert_eq!(told.iter().filter(|line| line.contains("IllegalStateException")).count(), 2, "{told:?}");
+    assert_eq!(logged.iter().filter(|line| line.contains("IllegalStateException")).count(), 2, "{logged:?}");
 }

@@ -122,11 +122,14 @@ fn the_tour_has_single_records_then_traffic_then_partitions() {
         assert!(part.iter().zip(1..).all(|(it, n)| (it.number, it.count as usize) == (n, part.len())), "{part:?}");
     }
     let captions_of = |name: &str| &pressed.iter().find(|(it, _)| name_of(it) == name).unwrap().1;
-    let told = |name| captions_of(name).join("\n");
+    let all_captions_of = |name| captions_of(name).join("\n");
     assert!(captions_of("commit").last().unwrap().contains("next fetches told the leader"), "{pressed:#?}");
-    assert!(told("acknowledge-early").contains("last fetches returned empty"), "{pressed:#?}");
-    assert!(told("await-acknowledgement").contains("Broker 1 rejected the write because it's no longer the leader."));
-    for all in ["await-acknowledgement", "retry", "restart-after-retry", "drop-follower"].map(told) {
+    assert!(all_captions_of("acknowledge-early").contains("last fetches returned empty"), "{pressed:#?}");
+    assert!(
+        all_captions_of("await-acknowledgement")
+            .contains("Broker 1 rejected the write because it's no longer the leader.")
+    );
+    for all in ["await-acknowledgement", "retry", "restart-after-retry", "drop-follower"].map(all_captions_of) {
         assert!(["stuck", "gone for good", "still waiting"].iter().all(|it| !all.contains(it)), "{all}");
     }
     let mut repaired = captions_of("repair").iter().filter(|caption| caption.contains("back in sync"));

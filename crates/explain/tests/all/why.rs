@@ -75,7 +75,7 @@ fn followers_in_the_same_state_are_explained_once() {
 }
 
 /// The title, the summary with its fix, and the steps of an answer at the end of a story.
-fn told(lines: &str, question: &Question) -> String {
+fn answer_after(lines: &str, question: &Question) -> String {
     let story = format!("cluster brokers=3\ntopic t assignment=1,2,3 min.insync.replicas=2\nbegin\n{lines}");
     let mut view = SessionView::open(&story).unwrap();
     view.seek(view.session().history().end());
@@ -90,7 +90,7 @@ fn told(lines: &str, question: &Question) -> String {
 fn an_acknowledged_loss_is_not_excused_by_a_later_one_that_was_never_acknowledged() {
     let lines = "isolate b1\nrun 12s\nrequest produce b1 t-0 value=a acks=1\nrun 100ms\n\
                  request produce b1 t-0 value=b acks=all timeout=1s\nrun 3s";
-    let is_excused = |question| told(lines, &question).contains("never reported success");
+    let is_excused = |question| answer_after(lines, &question).contains("never reported success");
     assert!(!is_excused(Question::Loss { producer: "admin".into(), n: 0 }));
     assert!(is_excused(Question::Loss { producer: "admin".into(), n: 1 }));
     assert!(!is_excused(Question::Problem { about: Concern::Losses, node: None }));
@@ -100,13 +100,15 @@ fn an_acknowledged_loss_is_not_excused_by_a_later_one_that_was_never_acknowledge
 fn the_summary_the_fix_and_the_steps_do_not_repeat_each_other() {
     let worst = Question::Problem { about: Concern::Worst, node: None };
     assert_eq!(
-        told("consumer app\nconsumer report\ncrash app report\nrun 1s", &worst),
+        answer_after("consumer app\nconsumer report\ncrash app report\nrun 1s", &worst),
         "What is wrong? Clients app and report are down. To fix this, restart them."
     );
-    let lost =
-        told("produce t a acks=1\nrun 1s\ncut b1-b2\ncut b1-b3\nproduce t b acks=1\nrun 1s\ncrash b1\nrun 11s", &worst);
-    let offline = told("stop b3\nrun 1s\nstop b2\nrun 1s\nstop b1\nrun 1s", &worst);
-    let cut = told("cut b1-b3\nproduce t a acks=1\nrun 50s", &worst);
+    let lost = answer_after(
+        "produce t a acks=1\nrun 1s\ncut b1-b2\ncut b1-b3\nproduce t b acks=1\nrun 1s\ncrash b1\nrun 11s",
+        &worst,
+    );
+    let offline = answer_after("stop b3\nrun 1s\nstop b2\nrun 1s\nstop b1\nrun 1s", &worst);
+    let cut = answer_after("cut b1-b3\nproduce t a acks=1\nrun 50s", &worst);
     for (text, words) in [(&lost, "crashed"), (&lost, "prevent"), (&offline, "has no leader"), (&cut, "is cut")] {
         assert_eq!(text.matches(words).count(), 1, "{words}: {text}");
     }
@@ -114,15 +116,17 @@ fn the_summary_the_fix_and_the_steps_do_not_repeat_each_other() {
 
 #[test]
 fn an_answer_about_a_leader_starts_with_its_election_and_names_the_other_replicas_together() {
-    let text = told("run 1s", &Question::Leadership { partition: "t-0".into() });
+    let text = answer_after("run 1s", &Question::Leadership { partition: "t-0".into() });
     assert!(text.starts_with("Why is broker 1 the leader? Broker 1 was elected"), "{text}");
     assert!(text.contains("Brokers 2 and 3 are also eligible") && text.matches("eligible").count() == 1, "{text}");
 }
 
 #[test]
 fn the_present_tense_of_an_earlier_moment_comes_after_its_announcement() {
-    let text =
-        told("stop b2 b3\nrun 2s\nproducer p\nproduce t a from=p\nrun 2s", &Question::LastRefusal { node: "p".into() });
+    let text = answer_after(
+        "stop b2 b3\nrun 2s\nproducer p\nproduce t a from=p\nrun 2s",
+        &Question::LastRefusal { node: "p".into() },
+    );
     let at = |words| text.find(words).unwrap_or_else(|| panic!("{words}: {text}"));
     assert!(at("contained only broker 1") < at("snapshot") && at("snapshot") < at("Broker 2 isn't"), "{text}");
 }

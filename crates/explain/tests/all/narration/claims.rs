@@ -237,13 +237,13 @@ impl Checker<'_> {
 
     /// The list of changes must tell of exactly as many lost records in each partition as there are.
     fn loss_problem(&self) -> Option<String> {
-        let told = self.narration.changes.iter().filter(|message| short_id(message) == "change-lost");
-        let mut told =
-            Vec::from_iter(told.flat_map(|it| vec![word(it, "partition"); number(it, "records").unwrap() as usize]));
+        let listed = self.narration.changes.iter().filter(|message| short_id(message) == "change-lost");
+        let mut listed =
+            Vec::from_iter(listed.flat_map(|it| vec![word(it, "partition"); number(it, "records").unwrap() as usize]));
         let mut lost = Vec::from_iter(self.lost.iter().map(|row| row.partition.clone()));
-        told.sort();
+        listed.sort();
         lost.sort();
-        (told != lost).then(|| format!("told as lost: {told:?}, lost: {lost:?}"))
+        (listed != lost).then(|| format!("told as lost: {listed:?}, lost: {lost:?}"))
     }
 
     /// A loss, a missing leader and an election must not hide behind a lesser headline.

@@ -256,14 +256,14 @@ fn the_narration_is_the_same_however_one_got_to_a_position() {
     let mut user = User::new();
     user.acts("produce orders value=v from=producer-acks-1", 3);
     let before = user.position;
-    let told = user.acts("crash b1", 12).narration();
+    let narrated = user.acts("crash b1", 12).narration();
     let end = user.position;
     user.position = before;
     // Go back, try another act, go back again, and repeat the first.
     user.acts("stop b1", 12).position = before;
     user.acts("crash b1", 12);
     user.view.seek(before);
-    assert_eq!(narration_at(&mut user.view, end), told);
+    assert_eq!(narration_at(&mut user.view, end), narrated);
 }
 
 /// An admin client gives up after default.api.timeout.ms, 60 s.

@@ -23,26 +23,27 @@ const OF_NO_CONTROLLER: [&str; 6] =
 /// What the caption leaves out, and what it contradicts.
 pub fn omissions(checker: &Checker<'_>) -> Vec<String> {
     let caption = english(&[&checker.narration.headline[..], &checker.narration.text].concat());
-    let owed = owed(checker);
+    let required = required(checker);
     // A caption has four sentences.
-    let untold = owed.iter().filter(|(_, words)| owed.len() <= 4 && !words.iter().any(|word| caption.contains(word)));
+    let untold =
+        required.iter().filter(|(_, words)| required.len() <= 4 && !words.iter().any(|word| caption.contains(word)));
     let mut all = Vec::from_iter(untold.map(|(what, _)| *what));
     // These are part of a sentence, or need room that is only left in a caption with few things to tell.
     let is_committed = |row: &&LedgerRow| row.acks == "all" && matches!(row.told, ProducerResult::Acknowledged { .. });
     if checker.harmed().iter().any(is_committed) && !checker.narration.is_loss_ongoing {
         all.extend((!caption.contains("committed with acks=all")).then_some("a loss of committed records"));
     }
-    if owed.len() <= 2 && (1..blocked_partitions(checker)).contains(&counted_partitions(checker)) {
+    if required.len() <= 2 && (1..blocked_partitions(checker)).contains(&counted_partitions(checker)) {
         all.push("some blocked partitions");
     }
-    if owed.iter().all(|(what, _)| *what == "a truncation") && has_passed_over_longer_log(checker) {
+    if required.iter().all(|(what, _)| *what == "a truncation") && has_passed_over_longer_log(checker) {
         all.extend((!caption.contains("first live ISR member")).then_some("why the shorter log won"));
     }
     all.iter().map(|what| format!("untold: {what}")).chain(contradictions(checker, &caption)).collect()
 }
 
 /// Each thing that must be told, with the words of which one must be in the caption.
-fn owed(checker: &Checker<'_>) -> Vec<(&'static str, &'static [&'static str])> {
+fn required(checker: &Checker<'_>) -> Vec<(&'static str, &'static [&'static str])> {
     let (cluster, partitions) = (checker.cluster(), checker.user_partitions());
     let has_user_partition = |name: &Option<String>| partitions.iter().any(|(own, _)| Some(own) == name.as_ref());
     let has_removal = |reason: &str| {
@@ -143,8 +144,8 @@ fn has_passed_over_longer_log(checker: &Checker<'_>) -> bool {
     };
     let (headline, text) = checker.narration.statements.split_at(checker.narration.headline.len());
     let has_room = !text.iter().any(|it| matches!(it.claim, Claim::Wait(_)));
-    headline.iter().filter(|it| has_room && it.claim == Partition::Elected.into()).any(|told| {
-        let election = checker.facts.iter().rfind(|it| it.kind == "elected" && it.partition == told.partition);
+    headline.iter().filter(|it| has_room && it.claim == Partition::Elected.into()).any(|statement| {
+        let election = checker.facts.iter().rfind(|it| it.kind == "elected" && it.partition == statement.partition);
         election.is_some_and(|it| it.longer_logs.iter().any(|broker| has_truncated(it, broker)))
     })
 }

@@ -229,7 +229,7 @@ fn a_loss_or_an_election_is_paired_only_with_its_own_cause() {
     // The slow links make sure that the leader alone has some records.
     let crash =
         |leader, other| format!("slow {leader}-b2 by=900ms\nslow {leader}-{other} by=900ms\nrun 2s\ncrash {leader}");
-    for (first, seconds, second, told) in [
+    for (first, seconds, second, expected) in [
         (crash("b1", "b3"), 11, "isolate b2".into(), "| Broker 1 crashed before"),
         (crash("b1", "b3"), 6, "cut b2-b3".into(), "| Broker 1 crashed before"),
         ("cut b1-b2".into(), 5, crash("b3", "b1"), "| Broker 3 crashed before"),
@@ -239,7 +239,7 @@ fn a_loss_or_an_election_is_paired_only_with_its_own_cause() {
         let mut user = User::of(CLUSTERS[1]);
         let mut captions = user.keeps_sending(Some("1"), 1).acts(&first, seconds).captions.clone();
         captions.append(&mut user.acts(&second, 16 - seconds).captions);
-        assert!(captions.iter().any(|it| it.contains(told)), "{second}: {captions:#?}");
+        assert!(captions.iter().any(|it| it.contains(expected)), "{second}: {captions:#?}");
         let headlines = captions.iter().filter_map(|caption| caption.split(" | ").next());
         let mut outcomes = headlines.filter(|it| it.contains(" lost") || it.contains("is now the leader"));
         assert!(outcomes.all(|it| !it.contains("isolated") && !it.contains("link")), "{second}: {captions:#?}");

@@ -47,9 +47,9 @@ fn the_same_crash_is_told_with_acks_all_and_with_acks_1() {
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("1"), 4).takes_suggestion("crash a leader", 14);
     let lost = user.view.ledger(0).counts.lost;
-    let told = if lost == 1 { "One record is lost.".into() } else { format!("{lost} records are lost.") };
+    let expected = if lost == 1 { "One record is lost.".into() } else { format!("{lost} records are lost.") };
     let caption = user.captions.last().unwrap();
-    assert!(lost > 0 && caption.contains(&told) && caption.contains("will never find out"), "{lost}: {caption}");
+    assert!(lost > 0 && caption.contains(&expected) && caption.contains("will never find out"), "{lost}: {caption}");
 }
 
 #[test]

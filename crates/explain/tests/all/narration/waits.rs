@@ -108,7 +108,7 @@ fn what_is_said_of_a_timer_comes_true_and_does_not_depend_on_the_way_there() {
         }));
         lines.push(format!("produce orders value=v partition=0 from={}", dice.word(&["producer", "producer-acks-1"])));
         user.view.act(user.position, &lines.join("\n")).unwrap();
-        let mut told = Vec::new();
+        let mut narrations = Vec::new();
         for micros in [1_000_000, 10_000_000, 21_000_000] {
             user.position = user.view.extend_by(micros).end.position;
             let narration = user.narration();
@@ -117,9 +117,9 @@ fn what_is_said_of_a_timer_comes_true_and_does_not_depend_on_the_way_there() {
                 assert!(is_true, "seed {seed}: {lines:?}: {}", english(&narration.text));
                 checked += 1;
             }
-            told.push((user.position, narration));
+            narrations.push((user.position, narration));
         }
-        for (position, narration) in told.into_iter().rev() {
+        for (position, narration) in narrations.into_iter().rev() {
             assert_eq!(narration_at(&mut user.view, position), narration, "seed {seed}");
         }
     }

@@ -142,7 +142,7 @@ impl Checker<'_> {
             let epoch = cluster.raft_disk(NodeId::Controller(controller()?))?.election.epoch.0;
             Some(
                 cluster.raft_role(controller()?) == Some(role)
-                    && number(message, "epoch").is_none_or(|told| told == i64::from(epoch)),
+                    && number(message, "epoch").is_none_or(|stated| stated == i64::from(epoch)),
             )
         };
         let voters = || cluster.voters().len() as i64;

@@ -75,8 +75,8 @@ impl Checker<'_> {
                     |is_wanted: &dyn Fn(&LossCause) -> bool| lost.iter().filter(|it| is_wanted(&cause(it))).count();
                 let is_main = match message.arg("because")? {
                     Arg::Message(clause) => {
-                        let told = count(&|it| is_lost_as_told(clause, it));
-                        lost.iter().all(|row| count(&|it| *it == cause(row)) <= told)
+                        let stated = count(&|it| is_lost_as_told(clause, it));
+                        lost.iter().all(|row| count(&|it| *it == cause(row)) <= stated)
                     }
                     _ => true,
                 };
@@ -87,8 +87,8 @@ impl Checker<'_> {
                 lost.iter().all(|row| is_lost_as_told(clause, &cause(row)))
             }
             LostWithRuleOff => {
-                let told = number(message, "leader")? as i32;
-                lost.iter().all(|row| matches!(cause(row), LossCause::RuleOff { leader, .. } if leader == told))
+                let stated = number(message, "leader")? as i32;
+                lost.iter().all(|row| matches!(cause(row), LossCause::RuleOff { leader, .. } if leader == stated))
             }
             // With acks=all, a record is acknowledged only once it is committed.
             LostWithoutWaiting => {
@@ -164,9 +164,9 @@ impl Checker<'_> {
                 .filter_map(|it| word(message, it))
                 .all(|name| rows.iter().any(|row| row.name == name))
         };
-        let counts = |told: Vec<NodeId>| {
-            BTreeSet::from_iter(told) == nodes
-                && number(message, "records").is_none_or(|told| told == count)
+        let counts = |stated: Vec<NodeId>| {
+            BTreeSet::from_iter(stated) == nodes
+                && number(message, "records").is_none_or(|stated| stated == count)
                 && has_names()
         };
         Some(match claim {

@@ -146,8 +146,8 @@ impl Checker<'_> {
                     let record = self.id_of(name).and_then(|id| cluster.registration(id));
                     name.starts_with("__") == is_internal && record.is_some_and(|it| it.leader.is_some())
                 });
-                let told = number(message, "partitions")?;
-                told == names.len() as i64 || is_internal && told > names.len() as i64
+                let stated = number(message, "partitions")?;
+                stated == names.len() as i64 || is_internal && stated > names.len() as i64
             }
             ElectedPreferred => elected_as("preferred") && leader() == broker(),
             ElectedFromElr => {

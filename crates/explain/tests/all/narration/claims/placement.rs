@@ -66,8 +66,8 @@ impl Checker<'_> {
                 let own = self.user_partitions().iter().filter(|(_, it)| is_single(&it.replicas)).count() as i64;
                 let all =
                     self.cluster().metadata()?.partitions.values().filter(|it| is_single(&it.replicas)).count() as i64;
-                let told = number(message, "partitions")?;
-                told <= all && told - number(message, "internal")? == own
+                let stated = number(message, "partitions")?;
+                stated <= all && stated - number(message, "internal")? == own
             }
             OnlyReplica => *replicas()? == [BrokerId(number(message, "broker")? as i32)],
             MinIsrCapped | MinIsrOutOfReach => {
@@ -192,7 +192,7 @@ impl Checker<'_> {
 
     /// Every partition with new duplicates or a new change of order must be in the list, `told`, and the caption must
     /// tell each of the two.
-    pub fn misplacement_problem(&self, told: &[&Message]) -> Option<String> {
+    pub fn misplacement_problem(&self, sentences: &[&Message]) -> Option<String> {
         let is_true = |message: &&&Message| {
             let claim = match short_id(message) {
                 "duplicated" => Misplacement::Duplicated,
@@ -202,7 +202,7 @@ impl Checker<'_> {
             };
             self.of_misplacement(claim, message) == Some(true)
         };
-        if let Some(message) = told.iter().find(|message| !is_true(message)) {
+        if let Some(message) = sentences.iter().find(|message| !is_true(message)) {
             return Some(format!("false: {message:?}"));
         }
         for id in self.cluster().partitions() {
@@ -211,7 +211,8 @@ impl Checker<'_> {
             for (kind, exists) in
                 [("duplicate", !found.duplicated.is_empty()), ("overtaken", !found.overtaken.is_empty())]
             {
-                let is_listed = told.iter().any(|it| short_id(it).contains(kind) && word(it, "partition") == partition);
+                let is_listed =
+                    sentences.iter().any(|it| short_id(it).contains(kind) && word(it, "partition") == partition);
                 let is_it = |claim| match claim {
                     Claim::Misplacement(Misplacement::Duplicated) | Claim::Record(Record::Duplicate) => {
                         kind == "duplicate"

@@ -102,7 +102,7 @@ impl Checker<'_> {
                 let (to, timeout) = self.request_of_record()?;
                 number(message, "broker")? == i64::from(to.0)
                     && leader()? != to
-                    && number(message, "timeout").is_none_or(|told| told == timeout)
+                    && number(message, "timeout").is_none_or(|stated| stated == timeout)
                     && !self.is_responding(to)
             }
             KeepsTrying => has_no_result()? && self.gives_up_as_told(message),
@@ -299,10 +299,12 @@ impl Checker<'_> {
     /// If the producer is going to give up on the user's record, the sentence must name the limit. A record that gets
     /// metadata within `max.block.ms` has `delivery.timeout.ms` from then on.
     fn gives_up_as_told(&self, message: &Message) -> bool {
-        let told = word(message, "setting");
+        let stated = word(message, "setting");
         let end = self.left_alone(LONGEST_SEND_MICROS, |it| self.batch_in(it).is_some_and(|it| it.result.is_some()));
         let limit = end.and_then(|it| it.truth.causes.failure_of(&self.batch_in(&it)?)?.setting);
-        limit.is_none_or(|limit| limit == "retries" || told.is_some_and(|told| told == limit || told == "max.block.ms"))
+        limit.is_none_or(|limit| {
+            limit == "retries" || stated.is_some_and(|stated| stated == limit || stated == "max.block.ms")
+        })
     }
 
     /// Where the logs of a partition hold the user's record, found by reading them.
