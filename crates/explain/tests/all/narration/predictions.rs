@@ -41,7 +41,8 @@ const STORIES: [&str; 23] = [
     "power-loss b1; produce t x from=p; run 15s",
     "topic one assignment=1; topic two assignment=1,2 min.insync.replicas=1; run 1s; stop b1; run 3s",
     "config topic t min.insync.replicas=1; crash b3; run 12s; produce t x from=p; run 1s; crash b1; run 12s",
-    "add-broker; run 3s; hold b1-b4; reassign t-0 replicas=1,2,4; run 3s; reassign t-0 replicas=1,2,3; run 5s",
+    "add-broker; run 3s; hold b1-b4; reassign t-0 replicas=1,2,4; run 3s; reassign t-0 replicas=1,2,3; run 1s; \
+     release all; run 2s; crash blind; run 1s; crash quick; run 5s",
     "crash b3; run 12s; unregister b3; run 1s; consumer c group.id=g; subscribe t by=c; run 5s; slow-disk b1 by=1ms; run 5s",
     "pause b1; run 1s; produce t x from=quick; run 1s",
 ];
@@ -54,7 +55,7 @@ const VISITS: [(usize, &str); 11] = [
     (0, "STREAM; isolate b1; run 12s; heal b1-c1; run 2s"),
     (0, "cut b1-b3; run 58s; produce orders value=v from=producer; run 20s"),
     (0, "isolate b1; produce orders value=v from=producer-acks-1; run 12s; crash b1; heal b1; start b1; run 5s"),
-    (0, "STREAM; cut producer-acks-1-b1; run 1s; rate producer-acks-1 0; run 1s"),
+    (0, "STREAM; run 1s; rate producer-acks-1 0; run 1ms"),
     (
         0,
         "crash b2 b3; run 12s; STREAM; reset producer-acks-1-b1; run 2s; pause b1; run 12s; start b2 b3; run 12s; \
@@ -64,6 +65,13 @@ const VISITS: [(usize, &str); 11] = [
     (1, "crash b1; run 12s; cut b3-c1; run 2s; start b1; run 12s"),
     (1, "crash b1; run 12s; cut b1-b3; start b1; run 50s"),
 ];
+
+/// The sentences whose predictions those runs must try.
+const KINDS: &str = "answer-gets-lost any-replica elr-crashed gone-for-good keeps-retrying lag-rule leader-cut-off \
+    leader-paused leaderless leads-nothing lesson-leads-later never-finds-out problem-blocked problem-dead-leader \
+    problem-knows-only problem-no-controller problem-no-internal-topic problem-silent-request problem-stale-metadata \
+    registers sent-once session-runs single-copies stale-goes-on-losing stale-must-truncate stands-still too-few \
+    turn-to-it waits-for-former-leader writing-goes-on";
 
 #[test]
 fn each_kind_of_prediction_comes_true() {
@@ -82,6 +90,8 @@ fn each_kind_of_prediction_comes_true() {
     }));
     println!("{:?}", coverage.predictions);
     assert!(failures.is_empty(), "{}", failures.join("\n\n"));
+    let untried = Vec::from_iter(KINDS.split_whitespace().filter(|id| !coverage.predictions.contains(*id)));
+    assert!(untried.is_empty(), "no run has led to {untried:?}");
 }
 
 /// *Why* says when a waiting record will fail, or after how many more attempts.

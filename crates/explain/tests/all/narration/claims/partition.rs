@@ -67,8 +67,9 @@ impl Checker<'_> {
                 !meant.is_empty()
                     && meant.iter().all(|id| {
                         let it = cluster.registration(*id).unwrap();
+                        // With a running replica, the sentence speaks only of that one, and `prediction` checks it.
                         self.may_elect_uncleanly(*id)
-                            && self.would_elect_any_replica(*id)
+                            && (is_set(message, "is_running") || self.would_elect_any_replica(*id))
                             && is_set(message, "is_running")
                                 == it.replicas.iter().any(|id| is_running(id) && !it.in_lost_directory.contains(id))
                             && is_set(message, "has_offline_log") != it.in_lost_directory.is_empty()
