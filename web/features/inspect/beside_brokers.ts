@@ -32,15 +32,16 @@ const distance = (one: ScreenRect, other: ScreenRect) =>
   );
 
 /** Narrows the popover to the area and puts it there, below or above `anchor`. Returns false if it doesn't fit. */
-function placeIn(popover: HTMLElement, area: ScreenRect, anchor: ScreenRect): boolean {
+function placeIn(popover: HTMLElement, area: ScreenRect, anchor: ScreenRect, stageTop: number): boolean {
   if (area.right - area.left < MIN_WIDTH) return false;
   popover.style.setProperty('--room-width', `${area.right - area.left}px`);
   const { width, height } = popover.getBoundingClientRect();
   const maxTop = area.bottom - height;
   if (maxTop < area.top) return false;
   const below = anchor.bottom + GAP;
-  const above = anchor.top - GAP - height;
-  const top = clamp(below > maxTop && above >= area.top ? above : below, area.top, maxTop);
+  // It covers its own link rather than the caption.
+  const above = Math.max(anchor.top - GAP - height, stageTop);
+  const top = clamp(below > maxTop ? above : below, area.top, maxTop);
   popover.style.setProperty('--left', `${clamp(anchor.left, area.left, area.right - width)}px`);
   popover.style.setProperty('--top', `${top}px`);
   // The answer may grow while the run goes on.
@@ -64,8 +65,9 @@ export function placeBesideBrokers(popover: HTMLElement, anchor: ScreenRect): vo
   const areas = [inElement, inWindow].flatMap((bounds) =>
     areasAround(brokers, bounds).sort((a, b) => distance(a, anchor) - distance(b, anchor)),
   );
+  const stageTop = root.querySelector('.board')?.getBoundingClientRect().top ?? 0;
   popover.style.removeProperty('--room-height');
-  if (areas.some((area) => placeIn(popover, area, anchor))) return;
+  if (areas.some((area) => placeIn(popover, area, anchor, stageTop))) return;
   popover.style.removeProperty('--room-width');
   placeNear(popover, anchor);
 }
