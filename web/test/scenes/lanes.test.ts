@@ -5,12 +5,13 @@ import { expect, it } from 'vitest';
 import essay from '../../../extras/site/learn/essay.en.md?raw';
 import { figureFences } from '../../../extras/site/learn/fences.mjs';
 import { figureFrame } from '../../features/figures/figure_frame';
+import { FREE_PLAY } from '../../src/model/playback/free_play';
 import { inflate, overlaps, type Point, rectAround, right } from '../../src/scene/geometry';
 import { slotOf } from '../../src/scene/stage/arrows';
 import { cellRect } from '../../src/scene/stage/grid';
 import { englishWords } from '../../src/text/words';
 import type { Caption } from '../../types/view';
-import { openFreePlay } from '../fixtures/page';
+import { playFor } from '../fixtures/animation_frames';
 import { partsOf, textOf } from '../fixtures/shapes';
 import { freePlay } from './free_play';
 import { type Lane, lanesOf, tangledLanes } from './lanes';
@@ -53,19 +54,24 @@ it.each([0, 1])(
 );
 
 it('no lane crosses a record or another lane at any caption of the tour', { timeout: 240_000 }, async () => {
-  const page = await openFreePlay();
+  const store = newStore();
+  store.open({ text: FREE_PLAY });
   const faults: string[] = [];
-  const headlines = new Set<string>();
-  const look = () => {
-    if (!headlines.has(page.headline)) faults.push(...faultsOf(picturesOf(page.store, inEnglish), page.headline));
-    headlines.add(page.headline);
-    return page.shownRun.suggestion;
-  };
+  const headlines: string[] = [];
   do {
-    await page.send({ kind: 'next' });
-    await page.until(look);
-  } while (page.shownRun.suggestion?.step);
-  expect(headlines.size).toBeGreaterThan(30);
+    store.send({ kind: 'next' });
+    do {
+      playFor(300);
+      do await new Promise((resolve) => setTimeout(resolve));
+      while (store.state.progressPercent !== null || store.advice.isSearching);
+      const headline = shownRunOf(store).caption?.headline ?? '';
+      if (headline === headlines.at(-1)) continue;
+      headlines.push(headline);
+      faults.push(...faultsOf(picturesOf(store, inEnglish), headline));
+    } while (!shownRunOf(store).suggestion);
+  } while (shownRunOf(store).suggestion?.step);
+  store.close();
+  expect(headlines.length).toBeGreaterThan(30);
   expect(faults).toEqual([]);
 });
 

@@ -1,5 +1,5 @@
 // A sprite is the picture of a message in flight: a shape, and the route that the shape travels along. A scene makes
-// its sprites once, with `spriteOf`. Each animation frame then calls `movingShapes`, which places them by the time alone.
+// its sprites once, with `spriteOf`. In each animation frame, `movingShapes` places them by the time alone.
 //
 // A message that carries records is drawn as a chip, which is a small box with the record's name. A follower's fetch is
 // a rounded chip with its offset. Any other message is a glyph, which is a disc that may have a sign on it.
