@@ -722,6 +722,25 @@ const fn setting_named(settings: &[Setting], name: &str) -> Setting {
     settings[index]
 }
 
+/// The `N` settings that are left without the named ones, in their order. It doesn't compile if that count is wrong.
+pub(super) const fn settings_without<const N: usize>(settings: &[Setting], names: &[&str]) -> [Setting; N] {
+    let mut kept = [settings[0]; N];
+    let (mut index, mut count) = (0, 0);
+    while index < settings.len() {
+        let mut name = 0;
+        while name < names.len() && !settings[index].name.eq_ignore_ascii_case(names[name]) {
+            name += 1;
+        }
+        if name == names.len() {
+            kept[count] = settings[index];
+            count += 1;
+        }
+        index += 1;
+    }
+    assert!(count == N);
+    kept
+}
+
 impl BrokerConfig {
     /// The settings that the metadata log can override, for one broker or for all.
     /// Source: DynamicBrokerConfig.ALL_DYNAMIC_CONFIGS.

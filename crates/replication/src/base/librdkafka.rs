@@ -3,11 +3,14 @@
 //!
 //! Source: CONFIGURATION.md and rdkafka_conf.c of librdkafka 2.16.
 
-use super::config::{ProducerConfig, Setting};
+use super::config::{ProducerConfig, Setting, settings_without};
 use super::time::Millis;
 
 /// The name of the setting that chooses the client. Kafka itself has no such setting.
 pub const CLIENT_SETTING: &str = "client";
+
+/// The settings of `ProducerConfig` that Java's producer doesn't have.
+const NOT_IN_JAVA: &[&str] = &[CLIENT_SETTING, "partitioner", "socket.timeout.ms"];
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum ClientLibrary {
@@ -165,8 +168,13 @@ pub fn is_own_name(name: &str) -> bool {
 }
 
 impl ProducerConfig {
-    /// `SETTINGS` without the choice of the client, and the two that only librdkafka has.
-    pub const JAVA_SETTINGS: &[Setting] = Self::SETTINGS.split_at(3).1;
+    /// The settings that Java's producer has.
+    pub const JAVA_SETTINGS: &[Setting] = {
+        // A static, because a constant would be duplicated in each crate that reads it.
+        static LIST: [Setting; ProducerConfig::SETTINGS.len() - NOT_IN_JAVA.len()] =
+            settings_without(ProducerConfig::SETTINGS, NOT_IN_JAVA);
+        &LIST
+    };
 
     /// The defaults of a client.
     pub fn of_client(client: ClientLibrary) -> ProducerConfig {
