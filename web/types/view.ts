@@ -769,7 +769,11 @@ partition?: string, sentTo?: number,
  */
 refusal?: string, };
 
-export type RawClientView = { node: string, told: Array<SentRecordView>, 
+export type RawClientView = { node: string, 
+/**
+ * The records that this client has sent, each with its result, as in `ProducerView`.
+ */
+told: Array<SentRecordView>, 
 /**
  * A producer has written a record that it sent after this client's last one, so this client's failures are past.
  */
@@ -1033,7 +1037,8 @@ state?: ProcessState, transaction?: TransactionView,
  */
 controls?: Array<Control>, 
 /**
- * The results of its newest records, and of older ones that are marked. Oldest first.
+ * The records that this producer has sent, each with the result that it has reported to its application, oldest
+ * first. The list has only the newest records, and older ones that have a `mark`.
  */
 told?: Array<SentRecordView>, 
 /**
@@ -1239,7 +1244,11 @@ acks: string, sentAt: number,
 /**
  * The number of Produce requests that carried it.
  */
-attempts: number, told: ProducerResult, 
+attempts: number, 
+/**
+ * The result that the producer has reported to its application. `fate` says what has really become of the record.
+ */
+told: ProducerResult, 
 /**
  * Present if its producer has reported a failure.
  */

@@ -555,7 +555,8 @@ pub struct ProducerView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub controls: Option<Vec<Control>>,
-    /// The results of its newest records, and of older ones that are marked. Oldest first.
+    /// The records that this producer has sent, each with the result that it has reported to its application, oldest
+    /// first. The list has only the newest records, and older ones that have a `mark`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub told: Option<Vec<SentRecordView>>,

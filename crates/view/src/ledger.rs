@@ -64,6 +64,7 @@ pub struct LedgerRow {
     pub sent_at: i64,
     /// The number of Produce requests that carried it.
     pub attempts: u32,
+    /// The result that the producer has reported to its application. `fate` says what has really become of the record.
     pub told: ProducerResult,
     /// Present if its producer has reported a failure.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -170,6 +170,7 @@ pub struct LostRecordView {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RawClientView {
     pub node: String,
+    /// The records that this client has sent, each with its result, as in `ProducerView`.
     pub told: Vec<SentRecordView>,
     /// A producer has written a record that it sent after this client's last one, so this client's failures are past.
     pub outdated: bool,
