@@ -182,6 +182,7 @@ event-high-watermark-moved = { $committed ->
    *[other] The high watermark advanced from { $from } to { $to }, so { $what } are now committed and readable.
 }
 event-high-watermark-heard = Broker { $broker } learned that the high watermark had moved from { $from } to { $to }.
+event-high-watermark-restored = Broker { $broker } restored a high watermark of { $to } from its disk.
 event-truncated = Broker { $broker } truncated its log from offset { $from } back to { $to }, because the leader's log
     does not have { $what } from that epoch.
 

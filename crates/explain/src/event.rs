@@ -111,9 +111,12 @@ fn describe(event: &Event, names: &[String], merged: &[TimedEvent]) -> Message {
             let what = records::at(names, *base_offset, (*records).into());
             message!("event-fetch-answered", leader, brokers, partition, what, records, high_watermark)
         }
-        Event::HighWatermarkMoved { broker, partition, from, to, leader: true, committed } => {
+        Event::HighWatermarkMoved { broker, partition, from, to, leader: true, committed, .. } => {
             let what = records::at(names, *from, (*committed).into());
             message!("event-high-watermark-moved", broker, partition, from, to, committed, what)
+        }
+        Event::HighWatermarkMoved { broker, partition, to, is_loaded: true, .. } => {
+            message!("event-high-watermark-restored", broker, partition, to)
         }
         Event::HighWatermarkMoved { broker, partition, from, to, .. } => {
             message!("event-high-watermark-heard", broker, partition, from, to)

@@ -182,7 +182,15 @@ events! {
         }
     }
 
-    HighWatermarkMoved { broker: BrokerId, partition: TopicPartition, from: Offset, to: Offset, is_leader: bool } => {
+    HighWatermarkMoved {
+        broker: BrokerId,
+        partition: TopicPartition,
+        from: Offset,
+        to: Offset,
+        is_leader: bool,
+        /// The broker has just loaded the replica from its disk, so `from` is 0.
+        is_loaded: bool,
+    } => {
         moment HighWatermarkMoved("high-watermark-moved", 7, Arrival) in partition if *is_leader;
         moment HighWatermarkLearnt("high-watermark-learnt", 2) in partition;
         trace Always {
@@ -190,13 +198,19 @@ events! {
             format!("{broker} ({whose}) {}: hw {from} → {to}", partition.label(cluster))
         };
         page custom;
-        rule if *is_leader { &LOWEST_LOG_END } else if to < from { &LOWERED_BY_TRUNCATION } else { &LEARNT_FROM_LEADER };
+        rule match (is_leader, is_loaded) {
+            (true, _) => &LOWEST_LOG_END,
+            (false, true) => &RESTORED_FROM_CHECKPOINT,
+            (false, false) if to < from => &LOWERED_BY_TRUNCATION,
+            (false, false) => &LEARNT_FROM_LEADER,
+        };
         where {
             LOWEST_LOG_END "smallest-position" "Partition.maybeIncrementLeaderHW; KIP-497, KIP-966"
                 - UnknownFollowerHoldsHighWatermark, LeavingMemberHoldsHighWatermark, JoiningMemberHoldsHighWatermark, MinIsrHoldsHighWatermark;
             LOWERED_BY_TRUNCATION "back-with-log" "UnifiedLog.truncateTo"
                 - TruncationByEpoch;
             LEARNT_FROM_LEADER "heard-of" "ReplicaFetcherThread.processPartitionData";
+            RESTORED_FROM_CHECKPOINT "high-watermark-is-checkpointed" "Partition.createLog, ReplicaManager.checkpointHighWatermarks";
         }
     }
 

@@ -100,6 +100,9 @@ pub enum Event {
         leader: bool,
         /// On a leader: the number of records that this move has committed.
         committed: u32,
+        /// The broker has just loaded the replica from its disk.
+        #[serde(skip)]
+        is_loaded: bool,
     },
     /// A producer reported success to its application.
     Acknowledged {

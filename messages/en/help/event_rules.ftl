@@ -22,6 +22,8 @@ event-rule-back-with-log = If a follower truncates below its high watermark, it 
     end offset.
 event-rule-heard-of = A follower learns the high watermark from the leader's fetch responses, so its value is one fetch
     behind. It never sets its high watermark above its own log end offset.
+event-rule-high-watermark-is-checkpointed = A broker regularly saves each high watermark in a checkpoint file. When it
+    loads a log, it starts from the saved value, which may be out of date, but never from an offset outside that log.
 event-rule-begins-to-lead = A new leader records its log end offset as the start of its epoch. It keeps its existing
     high watermark, which may be out of date, and doesn't know a follower's position until that follower fetches.
 event-rule-begins-to-follow = A broker follows whichever leader is listed in its metadata. Each time the leader epoch

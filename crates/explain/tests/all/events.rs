@@ -29,6 +29,25 @@ fn act_lines(story_lines: &[&str]) -> Vec<String> {
 }
 
 #[test]
+fn a_restarted_follower_takes_its_high_watermark_from_its_disk() {
+    let story = "cluster brokers=3\ntopic t assignment=1,2,3\nproduce t a count=3\nrun 10s\nbegin\n\
+        crash b3\nrun 12s\nproduce t d\nrun 1s\nstart b3\nrun 5s";
+    let mut session = SessionView::open(story).unwrap();
+    let end = session.timeline(0).end.position;
+    let mut events = session.events_between(0, end, usize::MAX);
+    events.retain(|it| matches!(it.event, Event::HighWatermarkMoved { broker: 3, to: 3.., .. }));
+    let [.., restored, learned] = &events[..] else { panic!("{events:?}") };
+    assert_eq!([restored.rule, learned.rule], ["high-watermark-is-checkpointed", "heard-of"]);
+    assert_eq!(
+        lines([restored.event.clone(), learned.event.clone()]),
+        [
+            "Broker 3 restored a high watermark of 3 from its disk.",
+            "Broker 3 learned that the high watermark had moved from 3 to 4.",
+        ]
+    );
+}
+
+#[test]
 fn an_event_gives_its_numbers_and_its_consequence() {
     let partition = || "orders-0".to_string();
     let moved = |to, committed| Event::HighWatermarkMoved {
@@ -38,6 +57,7 @@ fn an_event_gives_its_numbers_and_its_consequence() {
         to,
         leader: true,
         committed,
+        is_loaded: false,
     };
     let proposed = Event::IsrProposed {
         broker: 1,

@@ -207,7 +207,8 @@ fn partition_changes(
     // Listed last, so that it follows its cause: a fetch or a change of the ISR.
     let from = before.map_or(Offset::ZERO, |before| before.high_watermark);
     if from != after.high_watermark {
-        changes.push(Change::HighWatermarkMoved { broker, partition, from, to: after.high_watermark, is_leader });
+        let (to, is_loaded) = (after.high_watermark, before.is_none());
+        changes.push(Change::HighWatermarkMoved { broker, partition, from, to, is_leader, is_loaded });
     }
 }
 

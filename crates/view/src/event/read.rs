@@ -112,14 +112,17 @@ impl EventReader<'_> {
                     },
                 }
             }
-            Change::HighWatermarkMoved { broker, partition, from, to, is_leader } => Event::HighWatermarkMoved {
-                broker: broker.0,
-                partition: self.partition(*partition),
-                from: from.0,
-                to: to.0,
-                leader: *is_leader,
-                committed: if *is_leader { (to.0 - from.0).max(0) as u32 } else { 0 },
-            },
+            Change::HighWatermarkMoved { broker, partition, from, to, is_leader, is_loaded } => {
+                Event::HighWatermarkMoved {
+                    broker: broker.0,
+                    partition: self.partition(*partition),
+                    from: from.0,
+                    to: to.0,
+                    leader: *is_leader,
+                    committed: if *is_leader { (to.0 - from.0).max(0) as u32 } else { 0 },
+                    is_loaded: *is_loaded,
+                }
+            }
             Change::RoleChanged { broker, partition, role, epoch, log_end_offset, high_watermark, leader } => {
                 let partition = self.partition(*partition);
                 match role {

@@ -27,7 +27,7 @@ pub fn mentioned(change: &Change, after: &World) -> Vec<Mention> {
     };
     let found = match change {
         Change::Appended { broker, partition, base_offset: from, next_offset: to, .. }
-        | Change::HighWatermarkMoved { broker, partition, from, to, is_leader: true } => {
+        | Change::HighWatermarkMoved { broker, partition, from, to, is_leader: true, .. } => {
             in_log(broker, partition, from, *to)
         }
         Change::FetchAnswered { broker, partition, base_offset, records, .. } => {

@@ -77,6 +77,7 @@ mod tests {
                 from: Offset(from),
                 to: Offset(to),
                 is_leader,
+                is_loaded: false,
             };
             moved.rule(&World::new(1).cluster).unwrap()
         };
