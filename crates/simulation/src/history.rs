@@ -22,7 +22,7 @@ use replication::base::time::SimTime;
 use self::checkpoints::Checkpoints;
 use self::feeds::Feeds;
 use self::sends::Sends;
-pub use self::sends::{Origin, SendArguments};
+pub use self::sends::{Origin, SendArguments, letters};
 use crate::act::StepInput;
 use crate::chooser::scripted;
 use crate::diff::StateBefore;

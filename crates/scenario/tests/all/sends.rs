@@ -9,7 +9,7 @@ fn names(session: &Session) -> Vec<String> {
     let history = session.history();
     let producer = history.world().cluster.client_named("p").unwrap();
     let origins = (0..).map_while(|n| history.origin_of(RecordId { producer, n }, history.position()));
-    origins.map(|origin| origin.key().unwrap_or_else(|| origin.keyless_before.to_string())).collect()
+    origins.map(|origin| origin.key().unwrap_or_else(|| origin.letters_used.to_string())).collect()
 }
 
 #[test]

@@ -21,8 +21,8 @@ use crate::feed::Feed;
 pub struct Origin<'a> {
     /// The number of steps before the act.
     pub position: Position,
-    /// How many records without a key come before this one, if its own act's earlier records count as such.
-    pub keyless_before: u64,
+    /// How many `letters` the records before this one have taken, if its own act's earlier records have no keys.
+    pub letters_used: u64,
     id: RecordId,
     source: Source<'a>,
     /// The record's index in `source`.
@@ -157,8 +157,8 @@ struct Series {
     count: u64,
     /// The number of records in its list up to and including its own.
     total: u64,
-    /// The number of records without a key in all earlier series of the run.
-    keyless_before: u64,
+    /// The number of `letters` that all earlier series of the run have taken.
+    letters_used: u64,
 }
 
 /// The series of one producer, oldest first.
@@ -171,8 +171,8 @@ struct Lists {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Sends {
     by_producer: Map<ClientId, Lists>,
-    /// The number of records without a key in all series.
-    keyless: u64,
+    /// The number of `letters` that all series have taken. A record without a key is named by the next one.
+    letters_used: u64,
 }
 
 impl Sends {
@@ -188,12 +188,14 @@ impl Sends {
                 first: source.first().unwrap_or(0),
                 count,
                 total: list.last().map_or(0, |last| last.total) + count,
-                keyless_before: self.keyless,
+                letters_used: self.letters_used,
             });
             // The first record decides for the whole series. A blank key counts as none.
-            if source.key(RecordId { producer, n: 0 }, 0).is_none_or(|key| key.trim().is_empty()) {
-                self.keyless += count;
-            }
+            self.letters_used += match source.key(RecordId { producer, n: 0 }, 0) {
+                // A key that is the next letter takes it, or the next record without a key would have the same name.
+                Some(key) if !key.trim().is_empty() => u64::from(*key == *letters(self.letters_used)),
+                _ => count,
+            };
         }
     }
 
@@ -201,7 +203,8 @@ impl Sends {
     pub fn truncate(&mut self, position: Position) {
         for list in self.by_producer.values_mut().flat_map(|lists| [&mut lists.explicit, &mut lists.feeds]) {
             let kept = before(list, position).len();
-            self.keyless = list.get(kept).map_or(self.keyless, |dropped| dropped.keyless_before.min(self.keyless));
+            self.letters_used =
+                list.get(kept).map_or(self.letters_used, |dropped| dropped.letters_used.min(self.letters_used));
             list.truncate(kept);
         }
     }
@@ -232,11 +235,18 @@ impl Sends {
             }
         };
         let (_, source) = source_of(act_at(series.position)?, series.source_index)?;
-        Some(Origin { position: series.position, keyless_before: series.keyless_before + index, id, source, index })
+        Some(Origin { position: series.position, letters_used: series.letters_used + index, id, source, index })
     }
 }
 
 /// The series whose acts come before `position`.
 fn before(list: &[Series], position: Position) -> &[Series] {
     &list[..list.partition_point(|series| series.position < position)]
+}
+
+/// A to Z, then AA, AB and so on, like the columns of a spreadsheet.
+pub fn letters(number: u64) -> String {
+    let mut name = if number < 26 { String::new() } else { letters(number / 26 - 1) };
+    name.push(char::from(b'A' + (number % 26) as u8));
+    name
 }

@@ -4,11 +4,11 @@ use replication::base::set::Set;
 use scenario::language::command::Command;
 use scenario::runner::ExecutedLine;
 use serde::Deserialize;
+use simulation::history::letters;
 
 use super::line::{named, quoted};
 use super::{Context, sending};
 use crate::board::{Board, ProducerView};
-use crate::record::name::letters;
 
 /// See `RecordsToSend::partition`.
 const BY_KEY: &str = "by-key";
@@ -80,28 +80,33 @@ pub(super) fn lines(context: Context<'_>, records: &RecordsToSend, loses_answer:
     if loses_answer && let (Some(leader), Some(producer)) = (leader, producer) {
         lines.push(format!("lose b{leader}>{producer}"));
     }
-    lines.push(match records.partition == BY_KEY {
-        true => produce_line(&with_key(context, records), producer),
-        false if records.needs_letter == Some(true) && records.key.is_empty() => {
-            produce_line(&RecordsToSend { key: unused_letter(context), ..records.clone() }, producer)
-        }
-        false => produce_line(records, producer),
-    });
+    lines.push(produce_line(&with_key(context, records), producer));
     if let (Some(producer), Some(_)) = (producer, &records.from) {
         lines.extend(sending::connect_new_copy(context, producer, &records.acks));
     }
     lines.join("\n")
 }
 
-/// The records for the partitioner to spread. Without a key of the user's they get `k1`, `k2` and so on.
-fn with_key(Context { session, board }: Context<'_>, records: &RecordsToSend) -> RecordsToSend {
+/// Without a key of the user's, records get a letter if that is asked for. Those that the partitioner is to spread
+/// otherwise get `k1`, `k2` and so on.
+fn with_key(context: Context<'_>, records: &RecordsToSend) -> RecordsToSend {
+    let is_spread = records.partition == BY_KEY;
+    let key = match records.key.as_str() {
+        "" if records.needs_letter == Some(true) => unused_letter(context),
+        "" if is_spread => numbered_key(context),
+        key => key.into(),
+    };
+    let partition = if is_spread { String::new() } else { records.partition.clone() };
+    RecordsToSend { key, partition, ..records.clone() }
+}
+
+fn numbered_key(Context { session, board }: Context<'_>) -> String {
     let is_keyed_send = |act: &&ExecutedLine| match &act.line.command {
         Command::Produce(produce) => produce.records.key.is_some() && !produce.is_endless,
         _ => false,
     };
     let earlier = session.acts().filter(|act| act.from.position < board.position).filter(is_keyed_send).count();
-    let key = if records.key.is_empty() { format!("k{}", earlier + 1) } else { records.key.clone() };
-    RecordsToSend { key, partition: String::new(), ..records.clone() }
+    format!("k{}", earlier + 1)
 }
 
 /// The first name of A, B, C, … that no earlier record has, either as its key or because it has no key.
@@ -112,6 +117,7 @@ fn unused_letter(Context { session, board }: Context<'_>) -> String {
         match produce.records.key.as_deref().map(str::trim) {
             // An endless stream would take all short names.
             None | Some("") if !produce.is_endless => number += produce.records.count as u64,
+            Some(key) if key == letters(number) => number += 1,
             key => keys.extend(key.map(String::from)),
         }
     }

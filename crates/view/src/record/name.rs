@@ -9,7 +9,7 @@ use replication::base::offset::Offset;
 use replication::log::record::Record;
 use simulation::act::{Operation, StepInput};
 use simulation::ground_truth::appends;
-use simulation::history::{History, Origin};
+use simulation::history::{History, Origin, letters};
 
 use super::{record_at, record_in};
 use crate::name::find_partition;
@@ -73,7 +73,7 @@ impl<'a> Names<'a> {
         if id == RecordId::CONTROL || self.is_omitted(id) {
             return None;
         }
-        key.and_then(from_key).or_else(|| self.find(id).map(|origin| letters(origin.keyless_before)))
+        key.and_then(from_key).or_else(|| self.find(id).map(|origin| letters(origin.letters_used)))
     }
 
     /// The name of the record at an offset of the leader's log. If the leader has none there, of the record on which
@@ -109,7 +109,7 @@ impl<'a> Names<'a> {
         stored()
             .and_then(|(_, record)| self.of_record(record))
             .or_else(|| from_key(&origin.key()?))
-            .unwrap_or_else(|| letters(origin.keyless_before))
+            .unwrap_or_else(|| letters(origin.letters_used))
     }
 }
 
@@ -122,11 +122,4 @@ fn from_key(key: &str) -> Option<String> {
         (Some(head), Some(tail)) if head < tail => Some(format!("{}…{}", &key[..head], &key[tail..])),
         _ => Some(key.into()),
     }
-}
-
-/// A to Z, then AA, AB and so on, like the columns of a spreadsheet.
-pub(crate) fn letters(number: u64) -> String {
-    let mut name = if number < 26 { String::new() } else { letters(number / 26 - 1) };
-    name.push(char::from(b'A' + (number % 26) as u8));
-    name
 }

@@ -18,7 +18,7 @@ import type { PlayedAct, RunSource } from '../run/run';
 import { type OpenResult, prepareRun, type SliceRunner } from '../run/slices';
 import type { SavedBranch, SavedWork } from '../saved/saved_work';
 import { type Acks, type Draft, produceRequest, singleRecordDraft } from '../subjects/draft';
-import { partitionId } from '../subjects/partition_name';
+import { partitionId, partitionNumbersOf } from '../subjects/partition_name';
 import { senderOf } from '../subjects/sender';
 import { ActPlayer } from './act_player';
 import { openingTab } from './dock';
@@ -42,14 +42,20 @@ export class Actions extends ActPlayer {
   }
 
   /** Sends one record to a partition, with the produce form's key and value, and by default with its acks. */
-  sendRecord({ board, suggestion }: ShownRun, intent: Extract<Intent, { kind: 'send-record' }>): void {
+  sendRecord(
+    { board, suggestion, isFreePlay, timeline }: ShownRun,
+    intent: Extract<Intent, { kind: 'send-record' }>,
+  ): void {
     const partition = board.partitions.find(({ name }) => name === intent.partition);
     if (partition === undefined) return;
     // Playback has paused for this very record, so it also pauses when the record can be lost.
     if (suggestion?.pauses && suggestion.action.kind === 'send') this.player.pausesAtSuggestion = true;
     const { draft, acksAtTakeOver } = this.presenter.state;
     const own = acksAtTakeOver && { needsLetter: true, ...this.#readersProducer() };
-    this.produce(singleRecordDraft({ ...draft, ...own }, partition, intent), intent.losesAnswer);
+    const record = singleRecordDraft({ ...draft, ...own }, partition, intent);
+    // Among several partitions, the key chooses one. A letter fits their narrow cells.
+    const needsLetter = isFreePlay && partitionNumbersOf(timeline, partition.topic).length > 1;
+    this.produce({ ...record, ...(needsLetter && { needsLetter }) }, intent.losesAnswer);
   }
 
   /** In a playable embed with a story, the same producer sends for the reader whatever the acks. */

@@ -6,7 +6,7 @@ import { partitionNumbersOf, userTopicsOf } from './partition_name';
 
 export type Acks = '0' | '1' | 'all';
 
-/** What a playable embed with a story adds to its reader's record. */
+/** What *Send* may add to the draft: its producer in a playable embed, and a letter as the record's key. */
 export type ReadersOptions = Pick<RecordsToSend, 'from' | 'needsLetter'>;
 
 /** It names no producer, because one is chosen when the records are sent. */
