@@ -40,7 +40,8 @@ export function describeReplica({ plan: { frame }, partition, replica, described
   const name = labels.replicaOn({ partition: partition.name, broker: broker.id });
   const states = [
     ...worded(frame, described.spokenRole).slice(0, 1),
-    labels.epoch({ epoch: leaderEpoch }),
+    // A broker that is down has no epoch.
+    ...(leaderEpoch >= 0 ? [labels.epoch({ epoch: leaderEpoch })] : []),
     ...flags.map((flag) => labels[flag]),
   ];
   const followers = replica.role === 'leader' ? partition.replicas : [];

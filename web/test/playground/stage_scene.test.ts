@@ -84,8 +84,8 @@ describe('logs', () => {
         'Consumer r is at offset 0.',
     );
     const crashed = sceneOf(played(`${halfCopied}; crash b2; crash b3; run 1ms`));
-    expect(description(rowOf(crashed, 2))).toMatch(/^t-0 on broker 2: offline, log kept, epoch/);
-    expect(description(rowOf(crashed, 3))).toMatch(/^t-0 on broker 3: offline, epoch/);
+    expect(description(rowOf(crashed, 2))).toMatch(/^t-0 on broker 2: offline, log kept, in ISR\./);
+    expect(description(rowOf(crashed, 3))).toMatch(/^t-0 on broker 3: offline, in ISR\./);
     const flushed = row(withReplica(boards.start, 2, { flushed: 40 }), 2, { diskLayer: true });
     expect(description(flushed)).toContain('Records below offset 40 are flushed to disk.');
   });
