@@ -7,6 +7,7 @@
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::time::{Micros, SimTime};
 use replication::base::timer::Timer;
+use replication::broker::lifecycle::BrokerState;
 use replication::message::Purpose;
 use replication::node::Node;
 use serde::Serialize;
@@ -59,7 +60,10 @@ pub fn dispensable_followers(cluster: &Cluster, id: TopicPartition) -> Option<Ve
     };
     let (fetching, blocked): (Vec<_>, Vec<_>) = record.isr.iter().partition(|it| **it == leader || can_fetch(it));
     let stays = |member: &BrokerId| {
-        image.is_active(*member)
+        // The controller hears of a controlled shutdown only with the broker's next heartbeat.
+        let process = cluster.slot(NodeId::Broker(*member)).and_then(as_broker);
+        process.is_some_and(|it| it.lifecycle.state != BrokerState::PendingControlledShutdown)
+            && image.is_active(*member)
             && !will_be_fenced(cluster, *member)
             && reaches_controller(cluster, *member, Purpose::Metadata)
     };

@@ -209,8 +209,10 @@ pub fn stale_metadata_source(cluster: &Cluster, client: ClientId, id: TopicParti
     });
     let at_source = as_broker(cluster.slot(node)?)?.metadata.image.partitions.get(&id)?.leader;
     let is_unknown = known.leader(id) != Some(leader) && at_source != Some(leader);
-    (is_unknown && is_cut_off && !is_in_flight && cluster.can_talk(NodeId::Client(client), node, Purpose::Client))
-        .then_some(source)
+    let reaches = |broker| cluster.can_talk(NodeId::Client(client), NodeId::Broker(broker), Purpose::Client);
+    // A former leader that the producer can reach will set it right.
+    let has_other_way = known.leader(id).is_some_and(|former| former != source && reaches(former));
+    (is_unknown && is_cut_off && reaches(source) && !is_in_flight && !has_other_way).then_some(source)
 }
 
 fn pending(world: &World, producer: &Producer, config: &ProducerConfig) -> Map<Option<TopicPartition>, Pending> {
