@@ -152,12 +152,11 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
     subjects.signs.extend(rack::sign(situation));
     headline.iter().chain(&text).for_each(|it| add_subjects_of(&it.message, &mut subjects));
     let is_ongoing = |it: &Statement| [Loss::BeingLost.into(), StaleLeader::GoesOnLosing.into()].contains(&it.claim);
-    let is_lesson = |it: &Statement| matches!(it.claim, Claim::Act(Act::IsolatedLeaderText) | Claim::StaleLeader(_));
     Some(Narration {
         headline: messages(&headline),
         text: messages(&text),
         is_loss_ongoing: headline.iter().any(is_ongoing),
-        is_lesson: headline.iter().chain(&text).any(is_lesson),
+        is_lesson: text.iter().any(|it| it.claim == Act::IsolatedLeaderText.into()),
         statements: [headline, text].concat(),
         subjects,
         // Steady sending shows the whole cluster.

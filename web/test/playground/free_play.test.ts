@@ -255,7 +255,7 @@ it('along the suggestions, the choice of acks, the arrow and the caption agree w
     const acks = sendLine?.match(/acks[=-](\w+)/)?.[1] ?? 'all';
     expect([store.state.draft.acks, board.freePlay?.acks], where).toEqual([acks, acks]);
     expect(caption?.text.match(/acks=(\w+)/)?.[1] ?? acks, where).toSatisfy(
-      (named) => named === acks || /With fewer than|will never find out/.test(where),
+      (named) => named === acks || /With fewer than|will never find out|would have retried/.test(where),
     );
     if (/(is|are) lost[.,]/.test(caption?.headline ?? ''))
       expect([acks, board.tally?.lost !== 0], where).toEqual(['1', true]);

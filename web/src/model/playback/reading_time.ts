@@ -48,7 +48,9 @@ export function readingMs(caption: Sentences | null, before: Sentences | null): 
  * doesn't count, because the captions that follow it go on saying that the broker is back.
  */
 function usersChange({ timeline, position }: ShownRun) {
-  const act = narratedAct(timeline, position);
+  // The page follows a `heal` with lines of its own, which restore the network's usual delays.
+  const narrated = narratedAct(timeline, position);
+  const act = narrated && timeline.acts.findLast((one) => one.position <= narrated.position && !one.isIncidental);
   const isRepair = act?.moment?.kind === 'repair' && act.command !== 'start';
   return act?.byHand && (act.moment?.kind === 'change' || isRepair) ? act : null;
 }
@@ -64,6 +66,8 @@ export class ReadingTime {
   #first: { frame: ShownRun; atMs: number; readingMs: number } | null = null;
   /** The last caption that stayed long enough. */
   #read: Sentences | null = null;
+  /** The text at which playback has paused, while it stays. Its headline may change, as by naming another follower. */
+  #textAtPause = '';
   #holdsUntilMs = 0;
 
   isHolding(now: number): boolean {
@@ -71,8 +75,9 @@ export class ReadingTime {
   }
 
   /** Playback has paused at this frame, so its caption needs no hold once the user plays on. */
-  takeAsRead(frame: ShownRun): void {
-    this.#first = { frame, atMs: 0, readingMs: 0 };
+  takeAsRead({ caption }: ShownRun): void {
+    this.#first = null;
+    this.#textAtPause = caption?.text ?? '';
   }
 
   /** Ends a hold, and takes its caption as read. */
@@ -89,8 +94,9 @@ export class ReadingTime {
     this.#holdsUntilMs = 0;
     const isBusy = hasSeveralRecordsUnderWay(last.board);
     const isSame = isBusy ? isSameButForFigures : isSameCaption;
+    if (last.caption?.text !== this.#textAtPause) this.#textAtPause = '';
     if (this.#first === null || !isSame(this.#first.frame.caption, last.caption))
-      this.#first = { frame: last, atMs: now, readingMs: readingMs(last.caption, this.#read) };
+      this.#first = { frame: last, atMs: now, readingMs: this.#textAtPause ? 0 : readingMs(last.caption, this.#read) };
     if (isSame(last.caption, next.caption)) return false;
     const { frame, atMs } = this.#first;
     // The caption that answers a press is on screen already, so passing over it would only make it flash.
