@@ -6,6 +6,8 @@ narration-request-error = El error fue { $error }.
 narration-unanswered = La petición no tuvo respuesta.
 # en: 146be9c1
 narration-unanswered-text = Se perdió la conexión o se agotó el tiempo. Su emisor no sabe si se llevó a cabo.
+# en: d450505c
+narration-still-unanswered = La petición espera una respuesta, y no hay ningún controlador activo que la atienda.
 # en: e8dc52bd
 narration-tool = Ejecutaste { $program }.
 # en: 26ca1706
@@ -84,6 +86,14 @@ narration-lose-disk-text = { COUNT($nodes) ->
 } Para eso hace falta un líder que aún tenga los registros.
 # en: 7a7cc9a5
 narration-isolate = Aislaste { NODE($nodes) }.
+# en: 7912eb1d
+narration-isolate-text = { $is_running ->
+    [false] Un broker caído sigue aislado cuando vuelve a arrancar, hasta que lo reconectes.
+   *[true] Un broker aislado pierde el contacto con el resto del clúster, pero no con los clientes.
+}
+# en: c4acc97a
+narration-isolated-leader-text = Un líder aislado pierde el contacto con el clúster, pero no con los clientes, así que
+    sigue recibiendo escrituras.
 # en: b853f85c
 narration-slow-disk = { $by ->
     [0] El disco ya no va lento en { NODE($nodes) }.

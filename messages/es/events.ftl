@@ -199,6 +199,8 @@ event-high-watermark-moved = { $committed ->
 }
 # en: 8b358177
 event-high-watermark-heard = El broker { $broker } recibió el high watermark: { $from } → { $to }.
+# en: cea25cb6
+event-high-watermark-restored = El broker { $broker } recuperó de su disco un high watermark de { $to }.
 # en: fd614eb7
 event-truncated = El broker { $broker } truncó su log: LEO { $from } → { $to }. El log de su líder no tiene { $what } de esa época.
 # en: 0d819e28

@@ -128,11 +128,11 @@ narration-left-isrs = { COUNT($brokers) ->
     [1] El broker { $brokers } ya no está sincronizado en { $partitions } particiones.
    *[other] Los brokers { AND($brokers) } ya no están sincronizados, lo que afecta a { $partitions } particiones.
 }
-# en: d7aa54d9
+# en: 914d3ea7
 narration-lagged = { $is_one_leader ->
     [true] El líder dejó
    *[false] Los líderes dejaron
-} fuera del ISR { broker-list }, tras { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms).
+} fuera del ISR { broker-list }, tras más de { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms).
 # en: e856397f
 narration-writing-goes-on = El líder solo espera a las copias sincronizadas (el ISR), así que se sigue escribiendo.
 # en: 993cd8d4
@@ -238,9 +238,9 @@ narration-not-written-yet = El líder aún no tiene tu registro.
 narration-at-former-leader = Tu registro está atascado en una petición al broker { $broker }, que no lidera.
 # en: 4be314ec
 narration-sent-astray = Tu registro se envió al broker { $broker }, que ya no lidera.
-# en: a9a9f76b
+# en: ea4aeb51
 narration-waits-for-former-leader = El productor espera hasta { DURATION($timeout) } ({ $setting }) a que responda el
-    broker { $broker } antes de probar con el líder.
+    broker { $broker }.
 # en: 38baf97b
 narration-stale-leader-acknowledges = Aun así, el líder obsoleto, el broker { $broker }, está enviando el ack del registro.
 # en: 91fd601b
@@ -289,6 +289,13 @@ narration-left-in-response = { $was_awaited ->
 }
 # en: 0019a9ec
 narration-acknowledged-and-left = El registro { $name } tiene el ack, y ya va hacia { broker-list }.
+# en: 8d4cfbe3
+narration-no-follower-yet = Ningún seguidor lo tiene todavía.
+# en: 053fde96
+narration-left-in-time = El registro sobreviviría a una caída del broker { $broker }{ $is_lost_if_isolated ->
+    [true] , pero no a un fallo de la red.
+   *[false] { "." }
+}
 # en: 518a5625
 narration-left-but-at-risk = Si el broker { $broker } cae ahora, el registro se pierde igualmente, porque el próximo líder
     no lo tendrá.
@@ -311,8 +318,9 @@ narration-follower-obstacle = { $obstacle ->
     [late] El líder espera al broker { $broker }, que va atrasado.
    *[other] El líder espera al broker { $broker }.
 }
-# en: 94d498fa
-narration-lag-rule = Un seguidor que lleva { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms) sale del ISR.
+# en: cd50872d
+narration-lag-rule = El líder saca del ISR a un seguidor que se puso al día por última vez hace más de { DURATION($limit) }
+    (replica.lag.time.max.ms).
 # en: ecd1b4c5
 narration-leader-cut-off = { $acks ->
     [0] El líder está aislado, pero aún acepta escrituras.
@@ -469,6 +477,12 @@ narration-unacknowledged-lost = { $is_named ->
        *[other] Se perdieron { $records } registros
     }
 }, pero el productor nunca informó de éxito.
+# en: 399e5a50
+narration-being-lost = { narration-for-partition }Se están perdiendo registros{ COUNT($brokers) ->
+    [0] { "." }
+    [1] { " " }porque el broker { $brokers } no sabe que lo han reemplazado.
+   *[other] { " " }porque los brokers { AND($brokers) } no saben que los han reemplazado.
+}
 # en: c2a5ccd9
 narration-stale-unaware = { narration-for-partition }El broker { $broker } no sabe que fue sustituido.
 # en: adc2d122
@@ -476,10 +490,13 @@ narration-stale-goes-on-losing = { $acks ->
     [0] Se pierde cada registro que acepta.
    *[other] Se pierde cada registro al que da el ack.
 }
+# en: cea3bb26
+narration-stale-still-reached = El productor sigue escribiendo en el broker { $broker }, porque aún llega a él y no se ha
+    enterado de la elección.
 # en: 5d64cde6
 narration-stale-stepped-down = { narration-for-partition }El broker { $broker } supo de la elección, y dejó de liderar.
-# en: 7929a06a
-narration-stale-must-truncate = Lo que solo tiene el broker { $broker } está perdido, y se truncará.
+# en: a8edf1d4
+narration-stale-must-truncate = El broker { $broker } tiene que truncar los registros perdidos antes de volver al ISR.
 # en: 54653fc6
 narration-stale-truncated = El broker { $broker } vio la época nueva, y truncó { $is_named ->
     [true] el registro { $name }{ $acks ->
@@ -494,6 +511,11 @@ narration-stale-truncated = El broker { $broker } vio la época nueva, y truncó
         }
     }
 }
+# en: 7e56c350
+narration-lost-without-waiting = { $records ->
+    [1] Se ha perdido
+   *[other] Se han perdido
+}, pero con acks=all el broker { $broker } no habría podido dar el ack, y el productor habría reintentado.
 # en: 8fc92e32
 narration-lost-differently = { $because ->
     [none] Los registros se perdieron de distintas maneras.
@@ -873,10 +895,12 @@ narration-fetch-tells = Los seguidores lo obtienen del líder. Su siguiente fetc
 narration-still-has-it = Tu registro no ha recibido el ack, así que el productor aún lo tiene y reintenta.
 # en: 0135f5fb
 narration-safe-after-retry = El reintento del productor funcionó: el registro { $name } está a salvo tras esperar { DURATION($wait) }.
-# en: d8fea567
+# en: 95b2edb9
 narration-timer = { $timer ->
     [session] Tras { DURATION($length) } sin latidos ({ $setting }), { $effect }.
     [lag] Tras más de { DURATION($length) } de lag ({ $setting }), { $effect }.
+    [earlier-lag] El lag cuenta desde que el seguidor se puso al día por última vez, así que en menos de
+        { DURATION($length) } ({ $setting }), { $effect }.
     [response] Tras { DURATION($length) } sin respuesta ({ $setting }), { $effect }.
     [delivery] Tras { DURATION($length) } de intentos ({ $setting }), { $effect }.
     [check] En la próxima revisión periódica ({ $setting }), { $effect }.

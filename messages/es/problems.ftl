@@ -43,6 +43,15 @@ problem-dead-follower = El controlador aún no ha sacado a un seguidor caído de
     [none] { "." }
    *[other] : { $because }.
 }
+# en: 8e7b3ac5
+problem-blocked = No se pueden confirmar registros nuevos en { problem-partitions } { COUNT($brokers) ->
+    [0] por ahora
+    [1] hasta que el broker { $brokers } salga del ISR
+   *[other] hasta que se reduzca el ISR
+}{ $because ->
+    [none] { "." }
+   *[other] : { $because }.
+}
 # en: d0b699e3
 problem-no-controller = { $has_no_majority ->
     [true] Los controladores no tienen mayoría
@@ -105,6 +114,9 @@ problem-cause = { $kind ->
     }
    *[wait] Las escrituras están detenidas
 } porque { $because }.
+# en: 517ded19
+problem-stale-metadata = { SUBJECT($node) } obtiene sus metadatos del broker { $broker }, que no llega al controlador y no
+    sabe que el broker { $leader } lidera ahora { $partition }.
 # en: 638c8dd6
 problem-silent-request = El broker { $broker } se quedó sin luz sin cerrar sus conexiones, así que { NODE($client) } espera una respuesta hasta { DURATION($timeout) } ({ $setting }).
 # en: c4c4c8d4

@@ -308,6 +308,13 @@ why-may-lag = { $ends_in ->
     [0] Puede pasar { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms), y ese tiempo ya pasó.
    *[other] Puede pasar { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms): le quedan { DURATION($ends_in) }.
 }
+# en: f5ef89a9
+why-at-leaders-end = Tiene todo lo que tiene el líder, y sigue sincronizado mientras no se escriba nada. { $is_overdue ->
+    [true] Su plazo de { DURATION($limit) } para ponerse al día (replica.lag.time.max.ms) ya ha pasado, así que la primera
+        revisión del lag tras una escritura lo encontrará desincronizado, salvo que vuelva a hacer fetch.
+   *[false] Su plazo de { DURATION($limit) } para ponerse al día (replica.lag.time.max.ms) cuenta desde la última vez que lo
+        hizo, no desde la próxima escritura.
+}
 # en: 69e91daa
 why-will-leave-isr = { $lag_ends_in ->
     [0] El broker { $broker } lleva más de replica.lag.time.max.ms sin ponerse al día.
@@ -524,6 +531,9 @@ why-in-flight-limit = { SUBJECT($node) } tiene { $limit ->
 } al broker { $broker } sin respuesta, que es su límite (max.in.flight.requests.per.connection).
 # en: 1af17259
 why-knows-no-leader = Los metadatos de { NODE($node) } no indican ningún líder de { $partition }.
+# en: ddb298a2
+why-asks-stale-broker = { problem-stale-metadata } Un productor real elige al azar entre los brokers con la misma carga,
+    así que podría haber preguntado a otro.
 # en: ffba31b8
 why-metadata-first = { SUBJECT($node) } pide metadatos antes de enviar nada más.
 # en: bdc4edbf

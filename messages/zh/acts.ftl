@@ -6,6 +6,8 @@ narration-request-error = 错误是 { $error }。
 narration-unanswered = 请求没有得到响应。
 # en: 146be9c1
 narration-unanswered-text = 连接断开或超时了。发送方不知道它是否已执行。
+# en: d450505c
+narration-still-unanswered = 请求正在等待响应，而当前没有活跃控制器来处理它。
 # en: e8dc52bd
 narration-tool = 你运行了 { $program }。
 # en: 26ca1706
@@ -72,6 +74,13 @@ narration-lose-disk = { SUBJECT($nodes) } 的磁盘丢失了，什么都没剩�
 narration-lose-disk-text = 再次启动后，一切都得从 Leader 复制。这需要一个仍有这些记录的 Leader。
 # en: 7a7cc9a5
 narration-isolate = 你孤立了 { NODE($nodes) }。
+# en: 7912eb1d
+narration-isolate-text = { $is_running ->
+    [false] 已停机的 Broker 再次启动后仍处于孤立状态，直到你恢复它的连接。
+   *[true] 被孤立的 Broker 与集群的其余部分断开，但客户端仍能连上它。
+}
+# en: c4acc97a
+narration-isolated-leader-text = 被孤立的 Leader 与集群断开，但客户端仍能连上它，所以它会继续收到写入。
 # en: b853f85c
 narration-slow-disk = { $by ->
     [0] { NODE($nodes) } 的磁盘不再减速。

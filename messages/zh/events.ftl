@@ -170,6 +170,8 @@ event-high-watermark-moved = { $committed ->
 }
 # en: 8b358177
 event-high-watermark-heard = Broker { $broker } 得知了高水位：{ $from } → { $to }。
+# en: cea25cb6
+event-high-watermark-restored = Broker { $broker } 从磁盘恢复了高水位 { $to }。
 # en: fd614eb7
 event-truncated = Broker { $broker } 截断了日志：LEO { $from } → { $to }。Leader 的日志里没有那个 epoch 的{ $what }。
 # en: 0d819e28

@@ -109,10 +109,10 @@ narration-left-isrs = { COUNT($brokers) ->
     [1] Broker { $brokers } 在 { $partitions } 个分区上不再同步。
    *[other] Broker { AND($brokers) } 不再同步，影响到 { $partitions } 个分区。
 }
-# en: d7aa54d9
+# en: 914d3ea7
 narration-lagged = { $is_one_leader ->
-    [true] { broker-list } 没能在 { DURATION($limit) } 内追上（replica.lag.time.max.ms），被 Leader 移出了 ISR。
-   *[false] { broker-list } 没能在 { DURATION($limit) } 内追上（replica.lag.time.max.ms），被各个 Leader 移出了 ISR。
+    [true] { broker-list } 距上次追上已超过 { DURATION($limit) }（replica.lag.time.max.ms），被 Leader 移出了 ISR。
+   *[false] { broker-list } 距上次追上已超过 { DURATION($limit) }（replica.lag.time.max.ms），被各个 Leader 移出了 ISR。
 }
 # en: e856397f
 narration-writing-goes-on = Leader 只等待同步副本（ISR），所以写入照常进行。
@@ -209,8 +209,8 @@ narration-not-written-yet = Leader 还没有你的记录。
 narration-at-former-leader = 你的记录卡在发给 Broker { $broker } 的请求中，而它不是 Leader。
 # en: 4be314ec
 narration-sent-astray = 你的记录发给了 Broker { $broker }，而它已不是 Leader。
-# en: a9a9f76b
-narration-waits-for-former-leader = 生产者会等待 Broker { $broker } 响应，最长 { DURATION($timeout) }（{ $setting }），之后才尝试 Leader。
+# en: ea4aeb51
+narration-waits-for-former-leader = 生产者会等待 Broker { $broker } 响应，最长 { DURATION($timeout) }（{ $setting }）。
 # en: 38baf97b
 narration-stale-leader-acknowledges = 过时的 Leader，即 Broker { $broker }，却仍在确认这条记录。
 # en: 91fd601b
@@ -258,6 +258,13 @@ narration-left-in-response = { $was_awaited ->
 }
 # en: 0019a9ec
 narration-acknowledged-and-left = 记录 { $name } 已确认，且正发往 { broker-list }。
+# en: 8d4cfbe3
+narration-no-follower-yet = 还没有 Follower 拿到它。
+# en: 053fde96
+narration-left-in-time = 如果 Broker { $broker } 崩溃，这条记录不会丢失{ $is_lost_if_isolated ->
+    [true] ，但网络中断会让它丢失。
+   *[false] 。
+}
 # en: 518a5625
 narration-left-but-at-risk = 如果 Broker { $broker } 现在崩溃，记录仍会丢失，因为下一任 Leader 不会有它。
 # en: 86913d84
@@ -276,8 +283,8 @@ narration-follower-obstacle = { $obstacle ->
     [late] Leader 在等 Broker { $broker }，而它落后了。
    *[other] Leader 在等 Broker { $broker }。
 }
-# en: 94d498fa
-narration-lag-rule = Follower 超过 { DURATION($limit) }（replica.lag.time.max.ms）没有追上，就会被移出 ISR。
+# en: cd50872d
+narration-lag-rule = Follower 距上次追上超过 { DURATION($limit) }（replica.lag.time.max.ms），Leader 就会把它移出 ISR。
 # en: ecd1b4c5
 narration-leader-cut-off = { $acks ->
     [0] Leader 被孤立了，但仍在接受写入。
@@ -411,6 +418,11 @@ narration-unacknowledged-lost = { $is_named ->
     [true] 记录 { $name } 丢失了
    *[false] { $records } 条记录丢失了
 }，但生产者从未收到确认。
+# en: 399e5a50
+narration-being-lost = { narration-for-partition }记录正在不断丢失{ COUNT($brokers) ->
+    [0] 。
+   *[other] ，因为 Broker { AND($brokers) } 不知道自己已被取代。
+}
 # en: c2a5ccd9
 narration-stale-unaware = { narration-for-partition }Broker { $broker } 不知道自己已被取代。
 # en: adc2d122
@@ -418,10 +430,12 @@ narration-stale-goes-on-losing = { $acks ->
     [0] 它接受的每条记录都会丢失。
    *[other] 它确认的每条记录都会丢失。
 }
+# en: cea3bb26
+narration-stale-still-reached = 生产者还能连上 Broker { $broker }，又不知道发生了选举，所以继续向它写入。
 # en: 5d64cde6
 narration-stale-stepped-down = { narration-for-partition }Broker { $broker } 得知了选举结果，不再担任 Leader。
-# en: 7929a06a
-narration-stale-must-truncate = 只有 Broker { $broker } 持有的记录已经丢失，将被截断。
+# en: a8edf1d4
+narration-stale-must-truncate = Broker { $broker } 必须先截断丢失的记录，才能重新加入 ISR。
 # en: 54653fc6
 narration-stale-truncated = Broker { $broker } 看到了更新的 epoch，截断了{ $is_named ->
     [true] { $acks ->
@@ -433,6 +447,11 @@ narration-stale-truncated = Broker { $broker } 看到了更新的 epoch，截断
        *[other] { " " }{ $records } 条已确认的记录。
     }
 }
+# en: 7e56c350
+narration-lost-without-waiting = { $records ->
+    [1] 这条记录
+   *[other] 这些记录
+}已丢失；如果用 acks=all，Broker { $broker } 就无法确认{ problem-them }，生产者会重试。
 # en: 8fc92e32
 narration-lost-differently = { $because ->
     [none] 这些记录丢失的原因各不相同。
@@ -787,10 +806,11 @@ narration-fetch-tells = Follower 从 Leader 拉取它。它们的下一次拉取
 narration-still-has-it = 你的记录还没有得到确认，所以生产者还留着它，正在重试。
 # en: 0135f5fb
 narration-safe-after-retry = 生产者重试成功，记录 { $name } 在等待 { DURATION($wait) } 后安全了。
-# en: d8fea567
+# en: 95b2edb9
 narration-timer = { $timer ->
     [session] { DURATION($length) } 没有心跳（{ $setting }）后，{ $effect }。
     [lag] 滞后超过 { DURATION($length) }（{ $setting }）后，{ $effect }。
+    [earlier-lag] 滞后从 Follower 上次追上时算起，所以不到 { DURATION($length) }（{ $setting }），{ $effect }。
     [response] { DURATION($length) } 没有响应（{ $setting }）后，{ $effect }。
     [delivery] 尝试 { DURATION($length) }（{ $setting }）后，{ $effect }。
     [check] 下一次定期检查（{ $setting }）时，{ $effect }。

@@ -43,6 +43,15 @@ problem-dead-follower = 控制器还没有把宕机的 Follower 移出 ISR，涉
     [none] 。
    *[other] ：{ $because }。
 }
+# en: 8e7b3ac5
+problem-blocked = { COUNT($brokers) ->
+    [0] 新记录目前无法提交
+    [1] 新记录要等 Broker { $brokers } 离开 ISR 才能提交
+   *[other] 新记录要等 ISR 收缩后才能提交
+}，涉及 { problem-partitions }{ $because ->
+    [none] 。
+   *[other] ：{ $because }。
+}
 # en: d0b699e3
 problem-no-controller = { $has_no_majority ->
     [true] 控制器没有形成多数派
@@ -102,6 +111,8 @@ problem-cause = { $kind ->
     }
    *[wait] 写入受阻
 }，因为 { $because }。
+# en: 517ded19
+problem-stale-metadata = { SUBJECT($node) } 从 Broker { $broker } 获取元数据，而它与控制器断开，不知道 { $partition } 的 Leader 现在是 Broker { $leader }。
 # en: 638c8dd6
 problem-silent-request = Broker { $broker } 断电时没有关闭连接，因此 { NODE($client) } 最多要等 { DURATION($timeout) } 才会放弃等待响应（{ $setting }）。
 # en: c4c4c8d4

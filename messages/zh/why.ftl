@@ -289,6 +289,11 @@ why-may-lag = { $ends_in ->
     [0] 它最多可以 { DURATION($limit) } 不追上（replica.lag.time.max.ms），这段时间已经过去。
    *[other] 它最多可以 { DURATION($limit) } 不追上（replica.lag.time.max.ms）：还剩 { DURATION($ends_in) }。
 }
+# en: f5ef89a9
+why-at-leaders-end = Leader 有的它都有，只要没有写入，它就一直同步。{ $is_overdue ->
+    [true] 它用于追上的 { DURATION($limit) }（replica.lag.time.max.ms）已经用完，所以除非它再次拉取，写入后的第一次滞后检查就会判定它不同步。
+   *[false] 它用于追上的 { DURATION($limit) }（replica.lag.time.max.ms）从上次追上时算起，而不是从下一次写入算起。
+}
 # en: 69e91daa
 why-will-leave-isr = { $lag_ends_in ->
     [0] Broker { $broker } 没有追上的时间已超过 replica.lag.time.max.ms。
@@ -490,6 +495,8 @@ why-no-producer-id = { SUBJECT($node) } 是幂等的，但还没有生产者 ID�
 why-in-flight-limit = { SUBJECT($node) } 发往 Broker { $broker } 的请求有 { $limit } 个没有响应，已达上限（max.in.flight.requests.per.connection）。
 # en: 1af17259
 why-knows-no-leader = { SUBJECT($node) } 的元数据中没有 { $partition } 的 Leader。
+# en: ddb298a2
+why-asks-stale-broker = { problem-stale-metadata }真实的生产者会在负载相同的 Broker 中随机选择，所以它也可能去问另一个。
 # en: ffba31b8
 why-metadata-first = { SUBJECT($node) } 先请求元数据，再发送其他内容。
 # en: bdc4edbf

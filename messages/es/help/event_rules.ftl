@@ -29,6 +29,9 @@ event-rule-back-with-log = Un seguidor que trunca su log por debajo de su high w
 # en: 79afc299
 event-rule-heard-of = Un seguidor recibe el high watermark en la respuesta a su fetch, es decir, un fetch después que el
     líder, y nunca lo lleva más allá del final de su propio log.
+# en: f96e2b7a
+event-rule-high-watermark-is-checkpointed = Un broker guarda periódicamente cada high watermark en un archivo de checkpoint.
+    Al cargar un log parte del valor guardado, que puede estar desfasado, pero nunca de un offset fuera de ese log.
 # en: 472904a3
 event-rule-begins-to-lead = Un nuevo líder anota su offset final como el inicio de su época. Conserva su high watermark,
     que puede ir atrasado, y no conoce la posición de un seguidor hasta que este hace fetch.

@@ -68,8 +68,8 @@ note = Lo que este proceso informa ahora. Las métricas PerSec son recuentos des
 positionsTitle = Posiciones
 # en: 1ae0eb0b
 replica = Réplica
-# en: fe83393d
-leaderKnows = el líder sabe
+# en: 009a257b
+leaderKnows = el líder vio
 # en: e1d9944b
 notYetKnown = aún no
 

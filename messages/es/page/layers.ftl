@@ -22,6 +22,8 @@ highWatermarkWaitsFor = { COUNT($ids) ->
     [1] HW espera a broker { $ids }
    *[other] HW espera a brokers { $ids }
 }
+# en: 578133e3
+highWatermarkWaitsForIsr = HW detenido: ISR bajo el mínimo
 # en: 65c8af11
 active = activo
 # en: 78ad166e

@@ -36,7 +36,7 @@ marks =
     .fetchArrow = Un seguidor hace fetch a su líder. Los registros viajan contra la flecha, en la respuesta.
     .arrow = El camino de los registros de un cliente. Acaba en el broker que usa, o en un corchete si usa varios.
     .faultyArrow = Este enlace está cortado o es lento, o lleva a un broker que está caído o que ya no es el líder.
-# en: 02adbe17
+# en: f8fa3955
 tapes =
     .safe = A salvo: con ack, confirmado y en al menos dos brokers. En un broker caído, es gris.
     .waiting = En espera: el productor aún no tiene el ack. Con acks=all, todo registro a la derecha de la línea está en espera.
@@ -49,7 +49,8 @@ tapes =
         propio log.
     .countdown = Esta réplica sigue en el ISR, y saldrá cuando termine la cuenta atrás.
     .told = La fila superior es lo que ve el productor: todos los registros que ha enviado, incluidos los que aún no tienen respuesta.
-        Cada broker que tiene un registro repite su marca, pero el recuento lo cuenta una sola vez.
+        Cada broker que tiene un registro repite su marca, pero el recuento lo cuenta una sola vez. Mientras el productor
+        escribe en un líder ya reemplazado, la fila solo nombra a ese broker.
     .stalled = Atascada: hay registros que llevan 2 s esperando a escribirse o confirmarse, o el líder los rechaza. La línea, su número y el nombre de la partición cambian de color, y «atasco» o «!» sigue al número.
     .overflow = Cuántos registros más no caben. La caja es ámbar si la mayoría está en riesgo. Una caja roja cuenta
         registros perdidos. Las columnas estrechas omiten el signo más.

@@ -52,6 +52,13 @@ told = lo que sabe el productor
 sent = lo que envió el productor
     .short = lo que envió
     .shorter = env.
+# en: 3883c7b2
+sendsTo = aún envía al broker { $id }
+    .short = al broker { $id }
+    .shorter = → { $id }
+# en: 75a74eaa
+staleLeader = cree liderar
+    .short = exlíder
 # en: 4d322a9c
 watermark = high watermark
     .short = watermark

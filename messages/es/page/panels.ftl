@@ -124,12 +124,12 @@ title = Ayuda
 # en: 2c967d3e
 description = Un clúster simulado de Apache Kafka: reprodúcelo, retrocede, produce tus propios registros, pregunta por
     qué.
-# en: 4697c3c0
+# en: d222aebc
 howToRead = En el escenario, cada fila es un broker con su réplica del log, y cada casilla o marca es un registro. Un
     registro azul relleno está confirmado, y uno hueco aún espera. Un registro ámbar está en riesgo: ya tiene su ack,
     pero no está confirmado o solo está en un broker. Uno rojo se ha perdido o se ha rechazado. El agua llega hasta el
     high watermark. Los contornos y las flechas discontinuos, con palabras en ámbar oscuro, señalan fallos. Una flecha
-    azul es un seguidor que hace fetch al líder. «Interior» añade los offsets y las épocas de cada réplica, y hasta
+    gris es un seguidor que hace fetch al líder. «Interior» añade los offsets y las épocas de cada réplica, y hasta
     dónde sabe el líder que ha llegado.
 # en: 173406c8
 conformance = Cómo se compara el modelo con un clúster real de Kafka

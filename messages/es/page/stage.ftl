@@ -137,8 +137,10 @@ linkDelay = enlace +{ DURATION($micros) }
 logStart = borrado antes de { $offset }
 # en: 91122134
 endsOutOfSight = ← su log acaba en { $offset }
-# en: a2f7a846
-leaderKnows = el líder sabe { $offset }
+# en: 4852ccb3
+leaderKnows = el líder vio el offset { $offset }
+# en: fffb3952
+leaderOverestimates = el líder aún supone el offset { $offset }
 # en: 37089ef8
 sequence = #{ $number }
 # en: a71dfd61

@@ -18,6 +18,8 @@ event-rule-smallest-position = 高水位是 Leader 所知的、ISR 成员及已�
 event-rule-back-with-log = Follower 把日志截断到高水位以下时，高水位会退回到日志现在的末端。
 # en: 79afc299
 event-rule-heard-of = Follower 从拉取响应中得知高水位，所以比 Leader 晚一次拉取，而且从不让它超过自己日志的末端。
+# en: f96e2b7a
+event-rule-high-watermark-is-checkpointed = Broker 会定期把每个高水位保存到检查点文件中。加载日志时，它从保存的值开始；这个值可能已过时，但起点绝不会超出该日志的范围。
 # en: 472904a3
 event-rule-begins-to-lead = 新 Leader 把自己的日志末端偏移量记为其 epoch 的起点。它保留自己的高水位（可能偏低），在 Follower 拉取之前不知道其位置。
 # en: 3f8fb598

@@ -68,8 +68,8 @@ note = 这个进程当前上报的值。PerSec 指标是它启动以来的累计
 positionsTitle = 位置
 # en: 1ae0eb0b
 replica = 副本
-# en: fe83393d
-leaderKnows = Leader 所知
+# en: 009a257b
+leaderKnows = Leader 所见
 # en: e1d9944b
 notYetKnown = 未知
 

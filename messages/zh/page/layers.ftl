@@ -21,6 +21,8 @@ highWatermarkWaitsFor = { COUNT($ids) ->
     [0] HW 等待：无
    *[other] HW 等待：Broker { $ids }
 }
+# en: 578133e3
+highWatermarkWaitsForIsr = HW 停滞：ISR 低于下限
 # en: 65c8af11
 active = 活跃
 # en: 78ad166e

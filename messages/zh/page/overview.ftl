@@ -49,6 +49,13 @@ told = 生产者得知的结果
 sent = 生产者已发送的记录
     .short = 已发送的记录
     .shorter = 已发
+# en: 3883c7b2
+sendsTo = 仍发往 Broker { $id }
+    .short = → Broker { $id }
+    .shorter = → { $id }
+# en: 75a74eaa
+staleLeader = 自认为 Leader
+    .short = 已过时
 # en: 4d322a9c
 watermark = 高水位
     .short = 高水位

@@ -136,8 +136,10 @@ linkDelay = 连接 +{ DURATION($micros) }
 logStart = { $offset } 之前已删除
 # en: 91122134
 endsOutOfSight = ← 日志止于 { $offset }
-# en: a2f7a846
-leaderKnows = Leader 所知 { $offset }
+# en: 4852ccb3
+leaderKnows = Leader 所见偏移量 { $offset }
+# en: fffb3952
+leaderOverestimates = Leader 仍以为偏移量是 { $offset }
 # en: 37089ef8
 sequence = #{ $number }
 # en: a71dfd61
