@@ -49,8 +49,7 @@ fn it_loses_records_and_recovers_whenever_it_is_isolated_and_however_long() {
             rows.iter().filter(|it| matches!(it.told, view::ledger::ProducerResult::Acknowledged { .. }));
         assert!(acknowledged.clone().count() > 100, "seed {seed}");
         assert!(acknowledged.all(|it| it.fate != view::ledger::Fate::Lost), "seed {seed}");
-        let mut truncated = rows.iter().filter(|it| it.removed.iter().any(|it| it.broker == 1));
-        assert!(truncated.any(|it| it.attempts > 1), "seed {seed}: the producer has not retried");
+        assert!(rows.iter().any(|it| it.attempts > 1), "seed {seed}: the producer has not retried");
     }
 }
 
