@@ -123,7 +123,7 @@ export const pathLooks = {
   faultyWire: { stroke: 'warning', strokeWidth: 2, dashed: true },
   faultStroke: { stroke: 'warning', strokeWidth: 2 },
   faultDisc: { fill: 'card', stroke: 'warning', strokeWidth: 2 },
-  trail: { stroke: LANE, strokeWidth: 1.5, dashed: true },
+  trail: { stroke: 'wire', strokeWidth: 1.5, dashed: true },
   /** Widens the target of a thin line. */
   target: { stroke: 'transparent', strokeWidth: 16 },
   solid: { fill: 'ink' },
