@@ -14,8 +14,8 @@ import { withoutPage } from './pages';
 
 /** Delay before the address is updated. Some browsers allow only a hundred changes in half a minute. */
 const WRITE_DELAY_MS = 700;
-/** An act is written at once, unless it follows another one within this time. */
-const MIN_WRITE_GAP_MS = 350;
+/** An act is written at once. After a burst of `burst` acts, that holds only for one in each `gapMs`. */
+const PROMPT_WRITES = { burst: 5, gapMs: 400 };
 
 export type LinkedElement = HTMLElement & { readonly link: string | null };
 
@@ -115,7 +115,8 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
     // Once the user has left an entry, its link can't be written any more, so their choices don't wait.
     const isPromptAct = hasNewAct && latestAct !== undefined && hasInteracted && Date.now() >= nextPromptWriteAt;
     if (isPromptAct || (hasNewEntry && isOtherCluster(shownRun))) {
-      nextPromptWriteAt = Date.now() + MIN_WRITE_GAP_MS;
+      const { burst, gapMs } = PROMPT_WRITES;
+      nextPromptWriteAt = Math.max(nextPromptWriteAt, Date.now() - burst * gapMs) + gapMs;
       return void startWrite(store);
     }
     // While playing, a pending write is not postponed: quick acts would delay it for ever.

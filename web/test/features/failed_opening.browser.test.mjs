@@ -2,8 +2,9 @@
 // Nothing that fails to open replaces the run on screen, and Back returns to that run.
 
 import assert from 'node:assert/strict';
+import { expect } from '@playwright/test';
 import { control, editor, laptop, openTool, phone } from '../browser/controls.mjs';
-import { of, openPage, waitForEngine } from '../browser/site.mjs';
+import { addressOf, of, openPage, waitForEngine } from '../browser/site.mjs';
 import { site, test } from '../browser/test.mjs';
 import { isInViewport } from '../browser/visibility.mjs';
 import { loadShare } from '../engine/share.mjs';
@@ -170,8 +171,10 @@ test('the banner about a pasted story goes when its text is edited', () =>
 
 test('the story of a link that cannot be played opens in the editor, also in a new tab', () =>
   withRun(laptop, async (page, assertRunIsShown) => {
-    await page.waitForURL(/#v1/);
-    const read = await share.readLink(share.words, new URL(page.url()).hash);
+    const readAddress = async () => share.readLink(share.words, (await addressOf(page)).hash);
+    // The send gets its link first.
+    await expect.poll(async () => JSON.stringify(await readAddress()), { timeout: 60_000 }).toContain('crash b1');
+    const read = await readAddress();
     assert.ok('linked' in read);
     const link = await share.writeLink({ ...read.linked, story: { text: 'cluster brokers=three' }, byHand: '' });
     await page.goto(site.address + link);
