@@ -56,6 +56,7 @@ function producerNotes({ frame, hasButtons }: StagePlan, card: Card, isFirst: bo
   const why = (isFirst && frame.canAct ? whyNotes(frame) : []).map((note) => ({
     ...note,
     priority: PRIORITY.outcome + 1,
+    outweighsCount: true,
   }));
   const { tally } = frame.board;
   const counts = isFirst && tally ? countNotes(frame.words, tally, ['failed', 'twice']) : [];
