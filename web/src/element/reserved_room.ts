@@ -4,7 +4,7 @@
 import { create, figureOutline, withOwnRoot } from './figure_outline';
 
 /** Typical heights in px, for each of the style's four ranges of width. */
-const HEIGHTS = { play: [819, 794, 754, 629], minimal: [780, 610, 586, 590], all: [825, 655, 632, 640] };
+const HEIGHTS = { play: [819, 797, 757, 629], minimal: [780, 610, 586, 590], all: [825, 655, 632, 640] };
 
 /**
  * The stage or the caption changes its layout at these widths. A longer fallback scrolls, and the host's own height

@@ -14,7 +14,7 @@ import { isLayerDrawn } from './subjects';
 /** The corridors among three narrow columns, and above the cards of a figure, a short stage or one with buttons. */
 const TIGHT_CORRIDOR = { ofThree: 1.8, aboveCards: 1.7 };
 /** Free play's heading leaves room for a tape's producer row. A wide stage has that in the street above the rows. */
-const TAPE_HEADROOM = 0.25;
+const TAPE_HEADROOM = { usual: 0.45, tight: 0.25 };
 const MAX_MARK_LINES = { wide: { usual: 4, short: 1 }, medium: { usual: 4, short: 3 }, narrow: { usual: 3, short: 1 } };
 /** A row's header has the broker's name. */
 const HEADER_WIDTH = { narrow: 5.6, narrowWithButtons: 7.25, stacked: 7, withButtons: 9.6 };
@@ -185,12 +185,13 @@ function bodyIn(room: Room, plan: StagePlan, hasLinesBelow: boolean) {
   const isTight = !profileOf(frame).hasRoomyCards || isShort || hasButtons;
   // A phone needs that height to show the rows, the tally, the choice of acks and the results together.
   const touchesCards = isPlayed && format === 'narrow' && partitions.length === 1;
+  const headroom = TAPE_HEADROOM[touchesCards ? 'tight' : 'usual'];
   const aboveCards = isTight ? TIGHT_CORRIDOR.aboveCards * em : corridor;
   return {
     ...form,
     rowGap,
     corridor,
-    heading: (headingLineCount(plan, isCramped) * HEADING_LINE + (isPlayed && !isWide ? TAPE_HEADROOM : 0)) * em,
+    heading: (headingLineCount(plan, isCramped) * HEADING_LINE + (isPlayed && !isWide ? headroom : 0)) * em,
     // On a wide stage, messages of clients travel between the rows, and in the streets.
     street: isWide ? (rowGap + CHIP_HEIGHT * em) / 2 : EDGE_GAP * em,
     rowCount,
