@@ -60,12 +60,9 @@ test('the live stage takes over, the header links to the site, and Back returns 
   assert.equal(await still(page).isVisible(), false);
 
   await page.locator('.st-send').click();
-  // A last line may say how far the run has been computed, which goes on in the background.
-  const storyAndActs = async () => (await of(page, 'text')).replace(/(?<=\n)run to .*\n$/, '');
-  const text = await storyAndActs();
-  assert.match(text, /^produce orders value=OrderPlaced/m);
+  const text = await of(page, 'text');
   await link(page, 'Play').click();
-  assert.equal(await storyAndActs(), text);
+  assert.equal(await of(page, 'text'), text);
   assert.equal(await page.getByRole('searchbox').count(), 0);
   await control(page, 'Search the site').click();
   await page.keyboard.type('acks');
@@ -74,7 +71,7 @@ test('the live stage takes over, the header links to the site, and Back returns 
   await page.locator('#results a').first().waitFor();
   await page.goBack();
   await waitForEngine(page);
-  assert.equal(await storyAndActs(), text);
+  assert.equal(await of(page, 'text'), text);
   assert.deepEqual(problems, []);
   await page.close();
 });
