@@ -164,6 +164,16 @@ export function of(page, what) {
 }
 
 /**
+ * The text that the run will have once it has been restored. Playback computes ahead from its second frame on, even
+ * while the clock stands still, and the text's last line then says how far. A restored run isn't computed ahead.
+ * @param {import('playwright-core').Page} page
+ * @returns {Promise<string>}
+ */
+export async function textToRestore(page) {
+  return (await of(page, 'text')).replace(/run to \S+ steps=\d+\n$/, '');
+}
+
+/**
  * The page's own address. `page.url()` is Playwright's copy, which learns of a `history` call only some time after it.
  * @param {import('playwright-core').Page} page
  */

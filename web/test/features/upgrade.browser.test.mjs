@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { control, laptop } from '../browser/controls.mjs';
-import { addressOf, of, openPage, shown, waitForEngine } from '../browser/site.mjs';
+import { addressOf, of, openPage, shown, textToRestore, waitForEngine } from '../browser/site.mjs';
 import { onTestFinished, site, test } from '../browser/test.mjs';
 import { serveTwoBuilds } from '../browser/two_builds.mjs';
 
@@ -83,7 +83,7 @@ test('when everything is cached, one reload in free play also brings the new Che
   await visit();
   await waitForEngine(page);
   await control(page, 'Send a record').click();
-  const text = await of(page, 'text');
+  const text = await textToRestore(page);
   await control(page, 'Share').click();
   await acceptReload(page);
   await waitForEngine(page);

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { playUntil } from '../browser/clock.mjs';
 import { control, laptop, phone } from '../browser/controls.mjs';
-import { of, openPage, shown, waitForEngine } from '../browser/site.mjs';
+import { of, openPage, shown, textToRestore, waitForEngine } from '../browser/site.mjs';
 import { site, test } from '../browser/test.mjs';
 
 let top = '';
@@ -60,7 +60,10 @@ test('the live stage takes over, the header links to the site, and Back returns 
   assert.equal(await still(page).isVisible(), false);
 
   await page.locator('.st-send').click();
+  const computesAhead = () => /\nrun to .*\n$/.test(Object(document.querySelector('highwater-playground')).text);
+  await page.waitForFunction(computesAhead, null, { polling: 50 });
   const text = await of(page, 'text');
+  const restored = await textToRestore(page);
   await link(page, 'Play').click();
   assert.equal(await of(page, 'text'), text);
   assert.equal(await page.getByRole('searchbox').count(), 0);
@@ -71,7 +74,7 @@ test('the live stage takes over, the header links to the site, and Back returns 
   await page.locator('#results a').first().waitFor();
   await page.goBack();
   await waitForEngine(page);
-  assert.equal(await of(page, 'text'), text);
+  assert.equal(await of(page, 'text'), restored);
   assert.deepEqual(problems, []);
   await page.close();
 });
@@ -81,7 +84,7 @@ test('only the link Play returns to the run of this tab', async () => {
   await page.goto(top);
   await waitForEngine(page);
   await control(page, 'Crash: broker 2').click();
-  const text = await of(page, 'text');
+  const text = await textToRestore(page);
   await link(page, 'Learn').click();
   await page.locator('.site-header').getByRole('link', { name: 'Play', exact: true }).click();
   await waitForEngine(page);
@@ -212,7 +215,7 @@ test('a tab that is open during an upgrade offers a reload, which keeps the run'
   await page.goto(top);
   await waitForEngine(page);
   await page.locator('.st-send').click();
-  const text = await of(page, 'text');
+  const text = await textToRestore(page);
   await upgrade(page);
   await control(page, 'Share').click();
   await page.getByText('A new version of this page is available.').waitFor();
