@@ -27,9 +27,9 @@ const panelOf = ({ panels }: PlacedStage, node: string, partition: string) =>
 
 /** Where a chip sets out if it carries the leader's newest record: on that record, but clear of its name. */
 function newestRecordPlace(leader: Panel, { baseOffset, records }: MessagePartView, chip: Rect): Point[] {
-  const newest = recordShapes(leader).at(-1);
   const end = leader.replica.logEndOffset;
-  if (newest === undefined || baseOffset !== end - records || !isInSight(leader.grid, end - 1)) return [];
+  const newest = baseOffset === end - records && isInSight(leader.grid, end - 1) && recordShapes(leader).at(-1);
+  if (!newest) return [];
   const nameWidth = widestOf(newest.text?.split('\n') ?? [], leader.layout, newest.fontSize);
   const { x, y } = middle(newest.rect);
   return [{ x: x + (nameWidth + chip.width) / 2 + 1, y }];

@@ -6,13 +6,13 @@ import type { Frame } from '../frame';
 import { inflate, middle, type Point, rectAround } from '../geometry';
 import { boxPath, type MarkLook, markPath } from '../marks';
 import { connectionInteraction } from '../parts/arrow_paths';
-import { LANE_HEAD, laneOffset } from '../parts/lanes';
+import { LANE_HEAD } from '../parts/lanes';
 import { pointAlong, routeVia, svgPath, trimRoute } from '../route';
 import { lineLayer, type Path, type Shape } from '../shape';
 import { arrowHead, circle, linkSymbol } from '../symbols';
 import { responsesUnderWay, stateBeforeLine } from './motion';
 import type { PlacedTape } from './placed';
-import { eachRun, markHeight } from './strip';
+import { eachRun } from './strip';
 
 /** In em, for a usual column and for a narrow one. */
 const ARROW = { head: LANE_HEAD, dot: 0.26, corner: 0.5, gap: 0.25 };
@@ -39,21 +39,9 @@ function packetPaths(centre: Point, { records, baseOffset }: MessagePartView, ta
   ];
 }
 
-/** The column's lanes. Each crosses the rows at `x`, and enters the row of its source at `y`. */
-function lanesOf({ column, cells, layout: { em } }: PlacedTape) {
-  const rows = cells.map(({ row }) => row);
-  return cells.flatMap((follower) => {
-    const source = cells.find(({ broker }) => broker.id === follower.replica.source);
-    if (source === undefined || source === follower) return [];
-    const room = { width: column.lanesWidth, height: markHeight(source.row, column, em) };
-    const { x, y } = laneOffset(follower.row, source.row, rows, room, em);
-    return { follower, source, x: column.trunk + room.width / 2 + x, y: middle(source.row).y + y };
-  });
-}
-
 /** `inkEnds` has where the marks and words of each cell end. */
 export function arrowPaths(frame: Frame, placed: PlacedTape, inkEnds: number[], em: number): Path[] {
-  const { tape, column, cells } = placed;
+  const { tape, column, cells, lanes } = placed;
   const sizes = column.isNarrow ? NARROW_ARROW : ARROW;
   const wire = column.isNarrow ? 'thinFetchWire' : 'tapeFetchWire';
   const endOf = (index: number, minLength: number) =>
@@ -63,7 +51,7 @@ export function arrowPaths(frame: Frame, placed: PlacedTape, inkEnds: number[], 
   const drawn = { faultyWire: '', wire: '', faultDisc: '', faultStroke: '', disc: '' };
   const hasPackets = column.width >= PACKET.minColumn * em;
   const packets: Path[] = [];
-  for (const { follower, source, x, y } of lanesOf(placed)) {
+  for (const { follower, source, x, y } of lanes) {
     const { broker, row, fault, isFetching } = follower;
     const tip = { x: endOf(cells.indexOf(source), 0.5 * sizes.head * em), y };
     const tail = { x: endOf(cells.indexOf(follower), 2), y: middle(row).y };
@@ -95,11 +83,10 @@ export function arrowPaths(frame: Frame, placed: PlacedTape, inkEnds: number[], 
  * A press anywhere on an arrow offers to slow or cut its connection. The targets stand still, so they reach as far as
  * an arrow can. Where arrows share their way, the nearest follower's is on top.
  */
-export function arrowTargets(placed: PlacedTape): Shape {
-  const { plan, layout, column } = placed;
+export function arrowTargets({ plan, layout, column, lanes }: PlacedTape): Shape {
   const start = column.line + column.pitch;
-  const paths = lanesOf(placed)
-    .sort((a, b) => Math.abs(b.follower.row.y - b.y) - Math.abs(a.follower.row.y - a.y))
+  const paths = lanes
+    .toSorted((a, b) => Math.abs(b.follower.row.y - b.y) - Math.abs(a.follower.row.y - a.y))
     .map(({ follower, source, x, y }): Path => {
       const d = `M${start} ${middle(follower.row).y}H${x}V${y}H${start}`;
       return { d, look: 'target', interaction: connectionInteraction(plan, follower.broker, source.broker) };

@@ -4,15 +4,17 @@ import type { Isr } from '../../../types/explain';
 import type { BrokerView, LinkState, PartitionView, ReplicaView, Tape, TapeReplica } from '../../../types/view';
 import { acksInUse } from '../../model/subjects/draft';
 import type { Frame } from '../frame';
-import type { Rect } from '../geometry';
+import { middle, type Rect } from '../geometry';
 import { faultyLinks, linkState } from '../message';
 import { describedClient, shownNotes, stageOf } from '../parts/described';
+import { laneOffset } from '../parts/lanes';
 import type { Note } from '../parts/notes';
 import { prospectOf } from '../parts/outlook';
 import type { Prospect, StagePlan } from '../parts/plan';
 import { isLayerDrawn } from '../parts/subjects';
 import { countdownLabels, prospectLabels, type RowLabel, rowLabels } from './labels';
 import { type Column, ROW, type TapeLayout } from './layout';
+import { markHeight } from './strip';
 
 /** A replica in its broker's row. */
 export interface Cell {
@@ -39,6 +41,7 @@ export interface PlacedTape {
   isr: Isr | undefined;
   column: Column;
   cells: Cell[];
+  lanes: ReturnType<typeof lanesOf>;
   /** The replaced leader that the producer still writes to. The tape is then not what the producer sees. */
   staleTarget: BrokerView | undefined;
 }
@@ -50,12 +53,26 @@ export const isStaleLeader = ({ broker, view }: Cell): boolean =>
   view.standing === 'believes-to-lead' && !view.named && !isSilent(broker);
 
 function staleTargetOf(frame: Frame, { name, leader }: PartitionView, cells: readonly Cell[]): BrokerView | undefined {
-  const inUse = frame.board.producers.filter(({ acks, state }) => acks === acksInUse(frame.board) && !state);
-  const targets = inUse.flatMap(
-    ({ node }) => describedClient(frame, node)?.contacts?.find((it) => it.partition === name) ?? [],
+  if (leader === null || !cells.some(isStaleLeader)) return undefined;
+  const usedAcks = acksInUse(frame.board);
+  const inUse = frame.board.producers.filter(({ acks, state }) => acks === usedAcks && !state);
+  const [target, ...others] = inUse.flatMap(
+    ({ node }) => describedClient(frame, node)?.contacts?.find((it) => it.partition === name)?.broker ?? [],
   );
-  const isOnlyTarget = ({ broker }: Cell) => targets.length > 0 && targets.every((it) => it.broker === broker.id);
-  return leader === null ? undefined : cells.find((cell) => isStaleLeader(cell) && isOnlyTarget(cell))?.broker;
+  const isOnlyTarget = others.every((id) => id === target);
+  return cells.find((cell) => isOnlyTarget && cell.broker.id === target && isStaleLeader(cell))?.broker;
+}
+
+/** The column's lanes. Each crosses the rows at `x`, and enters the row of its source at `y`. */
+function lanesOf(column: Column, cells: readonly Cell[], em: number) {
+  const rows = cells.map(({ row }) => row);
+  return cells.flatMap((follower) => {
+    const source = cells.find(({ broker }) => broker.id === follower.replica.source);
+    if (source === undefined || source === follower) return [];
+    const room = { width: column.lanesWidth, height: markHeight(source.row, column, em) };
+    const { x, y } = laneOffset(follower.row, source.row, rows, room, em);
+    return { follower, source, x: column.trunk + room.width / 2 + x, y: middle(source.row).y + y };
+  });
 }
 
 /** A tape has no room for a role's details, and one of several none for a prospect in bold. */
@@ -96,6 +113,8 @@ export function placeTapes(plan: StagePlan, layout: TapeLayout, countedDown: rea
       return [{ broker, replica, view, row: rect, isInIsr, fault, isFetching, labels, role, prospect }];
     });
     const isr = stageOf(frame).tapeIsrs?.[tapes.indexOf(tape)];
-    return { plan, layout, tape, partition, isr, column, cells, staleTarget: staleTargetOf(frame, partition, cells) };
+    const lanes = lanesOf(column, cells, layout.em);
+    const staleTarget = staleTargetOf(frame, partition, cells);
+    return { plan, layout, tape, partition, isr, column, cells, lanes, staleTarget };
   });
 }
