@@ -708,7 +708,6 @@ narration-steady-short-window = With acks={ $acks }, a record is at risk only fo
 narration-steady-unknown-partitions = The producer doesn't know yet that the topic has gained
     { narration-steady-partitions }.
 narration-steady-stopped = The producer has stopped sending.
-narration-steady-stopped-text = It will still try to deliver any outstanding records.
 
 ## Lessons: what an experiment in free play has shown. Most follow another sentence of the headline, named in a comment.
 

@@ -728,8 +728,6 @@ narration-steady-short-window = Con acks={ $acks }, un registro solo corre riesg
 narration-steady-unknown-partitions = El productor todavía no sabe que el topic ha crecido en { narration-steady-partitions }.
 # en: 7ec08c8a
 narration-steady-stopped = El productor ha dejado de enviar.
-# en: 215b9be6
-narration-steady-stopped-text = Aún intenta entregar los registros que están en camino.
 # en: 38b94d3c
 narration-lesson-fetched = { $followers ->
     [1] El seguidor lo ha copiado del líder.

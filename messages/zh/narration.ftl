@@ -649,8 +649,6 @@ narration-steady-short-window = 使用 acks={ $acks } 时，记录只在被 Foll
 narration-steady-unknown-partitions = 生产者还不知道主题增加了 { narration-steady-partitions }。
 # en: 7ec08c8a
 narration-steady-stopped = 生产者已停止发送。
-# en: 215b9be6
-narration-steady-stopped-text = 它仍会尝试送达途中的记录。
 # en: 38b94d3c
 narration-lesson-fetched = { $followers ->
     [1] Follower 已从 Leader 拉取了它。

@@ -519,7 +519,6 @@ claims! {
         SlowText = "narration-slow-text",
         SplitText = "narration-split-text",
         StartText = "narration-start-text",
-        SteadyStoppedText = "narration-steady-stopped-text",
         StepText = "narration-step-text",
         StopText = "narration-stop-text",
         ToolText = "narration-tool-text",

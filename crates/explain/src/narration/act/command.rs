@@ -194,8 +194,7 @@ fn reconnected(situation: &Situation<'_>, links: &LinksName) -> Option<&'static 
 
 fn of_client(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
     let node = situation.processes.first();
-    let rule = situation.board.tally.filter(|it| it.states.waiting > 0).map(|_| say!(Rule::SteadyStoppedText));
-    let stopped = || Fact { rule, ..Fact::outcome(say!(Act::SteadyStopped)) };
+    let stopped = || Fact::outcome(say!(Act::SteadyStopped));
     // Steady sending can reach its record limit while the line that started it is still the last act.
     let has_run_out = || view::steady::has_run_out(situation.session);
     Some(match command {

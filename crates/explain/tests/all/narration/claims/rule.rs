@@ -207,7 +207,6 @@ impl Checker<'_> {
                 let mut others = self.board.producers.iter().filter(|it| it.acks != row.acks);
                 !knows_leader(&row.producer)? && others.any(|it| knows_leader(&it.node) == Some(true))
             }
-            SteadyStoppedText => self.ledger.rows.iter().any(|row| row.told == ProducerResult::Nothing),
             Backlog => {
                 let completed = |world: &World| world.truth.senders.values().map(|it| it.completed).sum::<u32>();
                 self.left_alone(MOMENT_MICROS, |it| completed(it) > completed(self.world)).is_some()
