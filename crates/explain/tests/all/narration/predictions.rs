@@ -19,7 +19,7 @@ const STORY: &str = "cluster brokers=3\ntopic t assignment=1,2,3 min.insync.repl
 const STREAM: &str = "produce orders key=k{n} rate=15 endless=true from=producer-acks-1; run 1s";
 
 /// The acts that follow `STORY`.
-const STORIES: [&str; 23] = [
+const STORIES: [&str; 27] = [
     "cut b1-b2; produce t x from=p; run 1s; slow-disk b3 by=1ms; run 1s",
     "config topic t min.insync.replicas=3; cut b1-b2; produce t x from=p; run 1s; slow-disk b3 by=1ms; run 1s",
     "crash c1; cut b1-b2; produce t x from=p; run 2s; slow-disk b3 by=1ms; run 1s",
@@ -45,6 +45,10 @@ const STORIES: [&str; 23] = [
      release all; run 2s; crash blind; run 1s; crash quick; run 5s",
     "crash b3; run 12s; unregister b3; run 1s; consumer c group.id=g; subscribe t by=c; run 5s; slow-disk b1 by=1ms; run 5s",
     "pause b1; run 1s; produce t x from=quick; run 1s",
+    "crash b2; start b2; run 15s",
+    "cut b1-b3; produce t x from=p; run 1s; crash b1; run 15s",
+    "cut b1-b2; produce t x from=quick; run 1s; crash b1; run 15s",
+    "produce t x from=p; run 50ms; slow b2-b3 by=1500ms; crash b1; run 11s",
 ];
 
 /// The index of a cluster of free play, and a visitor's acts there. `STREAM` stands for steady sending with acks=1.
@@ -55,7 +59,7 @@ const VISITS: [(usize, &str); 11] = [
     (0, "STREAM; isolate b1; run 12s; heal b1-c1; run 2s"),
     (0, "cut b1-b3; run 58s; produce orders value=v from=producer; run 20s"),
     (0, "isolate b1; produce orders value=v from=producer-acks-1; run 12s; crash b1; heal b1; start b1; run 5s"),
-    (0, "STREAM; run 1s; rate producer-acks-1 0; run 1ms"),
+    (0, "STREAM; stop b1; run 3s"),
     (
         0,
         "crash b2 b3; run 12s; STREAM; reset producer-acks-1-b1; run 2s; pause b1; run 12s; start b2 b3; run 12s; \
@@ -70,8 +74,8 @@ const VISITS: [(usize, &str); 11] = [
 const KINDS: &str = "answer-gets-lost any-replica elr-crashed gone-for-good keeps-retrying lag-rule leader-cut-off \
     leader-paused leaderless leads-nothing lesson-leads-later never-finds-out problem-blocked problem-dead-leader \
     problem-knows-only problem-no-controller problem-no-internal-topic problem-silent-request problem-stale-metadata \
-    registers sent-once session-runs single-copies stale-goes-on-losing stale-must-truncate stands-still too-few \
-    turn-to-it waits-for-former-leader writing-goes-on";
+    registers sent-once session-runs single-copies stale-goes-on-losing stale-must-truncate stands-still \
+    starts-lower too-few turn-to-it undecided-why waits-for-former-leader writing-goes-on";
 
 #[test]
 fn each_kind_of_prediction_comes_true() {

@@ -5,7 +5,7 @@
 
 use explain::Message;
 use explain::narration::claim::{
-    Claim, Lesson, Loss, Partition, Placement, Record, Removal, Restart, Rule, Shared, StaleLeader, Statement,
+    Claim, Lesson, Loss, Partition, Placement, Record, Removal, Restart, Shared, StaleLeader, Statement,
 };
 use replication::base::epoch::BrokerEpoch;
 use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
@@ -141,6 +141,11 @@ impl Checker<'_> {
                 let id = id()?;
                 self.left_alone(PERIODIC_ELECTION, |it| leader(it, id).is_some()).is_some()
             }
+            Claim::Partition(Partition::ElectionPending) => {
+                let id = id()?;
+                let later = self.left_alone(PERIODIC_ELECTION, |it| leader(it, id).is_some());
+                later.and_then(|it| leader(&it, id)) == broker_of(message)
+            }
             Claim::Shared(Shared::Cause) if word(message, "kind")? == "offline" => {
                 let id = id()?;
                 self.left_alone(SESSION, |it| leader(it, id).is_some()).is_none()
@@ -152,7 +157,7 @@ impl Checker<'_> {
                     .left_alone(SESSION, |it| broker_epoch(it, broker) != broker_epoch(now, broker))?;
                 !back.cluster.registration(id)?.elr.contains(&broker)
             }
-            Claim::Partition(Partition::TurnToIt) if is_set(message, "has_followers") => {
+            Claim::Partition(Partition::TurnToIt) => {
                 let (id, record) = self.partition()?;
                 let has_switched = |world: &World| {
                     let followers = record.replicas.iter().filter(|it| Some(**it) != record.leader);
@@ -160,7 +165,14 @@ impl Checker<'_> {
                         followers.filter_map(|it| view::process::hosted_partition(&world.cluster, *it, id));
                     running.any(|it| it.leader_epoch >= record.leader_epoch)
                 };
-                self.left_alone(SESSION, has_switched).is_some()
+                // A client looks for the leader only when it has something to send.
+                let sender = view::steady::sender(self.cluster()).map(|it| NodeId::Client(it.producer));
+                let knows_leader = |world: &World| {
+                    let sender = sender.and_then(|it| producer(world, it));
+                    sender.is_none_or(|it| it.client().metadata.snapshot().leader(id) == leader(world, id))
+                };
+                (!is_set(message, "has_followers") || self.left_alone(SESSION, has_switched).is_some())
+                    && self.left_alone(LAG, knows_leader).is_some()
             }
             Claim::Record(Record::LagRule) => {
                 let obstacle = self.said(|it| it == Claim::Record(Record::FollowerObstacle))?;
@@ -172,6 +184,14 @@ impl Checker<'_> {
             Claim::Restart(Restart::Registers) if is_set(message, "is_cut_off") => {
                 let broker = broker_of(message)?;
                 self.never(|it| broker_epoch(it, broker) != broker_epoch(now, broker), |_| true)
+            }
+            // The old session ends 9 s after the last heartbeat, and those are 2 s apart.
+            Claim::Restart(Restart::Registers) if is_set(message, "has_old_session") => {
+                let broker = broker_of(message)?;
+                let is_active = |world: &World| world.cluster.metadata().is_some_and(|it| it.is_active(broker));
+                let ended = now.truth.ends_of(NodeId::Broker(broker)).next()?.at;
+                let is_early = |world: &World| world.cluster.now.since(ended).0 < 7 * SECOND && is_active(world);
+                self.never(|it| broker_epoch(it, broker) != broker_epoch(now, broker), is_early)
             }
             // A preferred leader election leaves the old leader in the ISR.
             Claim::Restart(Restart::LeadsNothing) => {
@@ -242,15 +262,6 @@ impl Checker<'_> {
                 };
                 self.never(|it| matches!(result(it), Some(Outcome::Acknowledged { .. })), is_armed)
             }
-            Claim::Rule(Rule::SteadyStoppedText) => {
-                let is_done = |world: &World| {
-                    world.truth.senders.iter().all(|(id, it)| {
-                        let slot = world.cluster.slot(NodeId::Client(*id)).unwrap();
-                        it.completed as usize == it.records.len() || slot.paused || slot.node().is_none()
-                    })
-                };
-                self.left_alone(SEND, is_done).is_some()
-            }
             Claim::Shared(Shared::Silence | Shared::KnowsNoBroker | Shared::StaleMetadata) => {
                 return self.predicts_of_connections(claim, message);
             }
@@ -313,6 +324,22 @@ impl Checker<'_> {
                 let record = id_of(self.lost.last()?)?;
                 let result = |world: &World| Some(world.truth.record(record)?.1?.result?.outcome);
                 result(now).map(|_| self.never(|it| result(it) != result(now), |_| true))?
+            }
+            // Without a result, the producer may still bring the record to a leader that lacks it.
+            Claim::Record(Record::UndecidedWhy) => {
+                let record = self.record_id()?;
+                let is_at_leader = |it: &World| Some(has_record(it, id, it.cluster.acting_leader(id)?.0, record));
+                let elected = self.left_alone(LAG, |it| is_at_leader(it).is_some())?;
+                let had = is_at_leader(&elected)?;
+                let later = Checker { world: &elected, ..self.clone() };
+                (had || is_set(message, "has_result"))
+                    .then(|| later.never(|it| is_at_leader(it) == Some(!had), |_| true))?
+            }
+            Claim::Partition(Partition::StartsLower) => {
+                let lacks_committed = |it: &World| {
+                    it.cluster.acting_leader(id).is_some_and(|(broker, _)| log_end(it, id, broker) < committed(now, id))
+                };
+                self.never(lacks_committed, |_| true)
             }
             Claim::Removal(Removal::GoneForGood) => {
                 let record = id_of(self.truncated_rows().last()?)?;
