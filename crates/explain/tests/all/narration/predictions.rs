@@ -80,13 +80,13 @@ const KINDS: &str = "answer-gets-lost any-replica elr-crashed gone-for-good keep
 #[test]
 fn each_kind_of_prediction_comes_true() {
     let lines = |acts: &str| acts.replace("STREAM", STREAM).replace("; ", "\n");
-    let stories = STORIES.map(|acts| (acts, SessionView::open(&format!("{STORY}\n{}", lines(acts)))));
-    let visits = VISITS.map(|(cluster, acts)| {
+    let stories = STORIES.into_iter().map(|acts| (acts, SessionView::open(&format!("{STORY}\n{}", lines(acts)))));
+    let visits = VISITS.into_iter().map(|(cluster, acts)| {
         let mut view = SessionView::open(CLUSTERS[cluster]).unwrap();
         (acts, view.act(view.session().begin().position, &lines(acts)).map(|_| view))
     });
     let mut coverage = Coverage::default();
-    let failures = Vec::from_iter(stories.into_iter().chain(visits).filter_map(|(acts, view)| {
+    let failures = Vec::from_iter(stories.chain(visits).filter_map(|(acts, view)| {
         let checked = view.map_err(|error| error.message).and_then(|mut view| {
             check_story(&mut view, "", &mut Dice::new(0), &mut coverage, [usize::MAX, SAMPLED_POSITIONS])
         });
