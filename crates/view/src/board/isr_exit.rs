@@ -51,7 +51,7 @@ pub fn can_change_isr(cluster: &Cluster, leader: BrokerId) -> bool {
 }
 
 /// The in-sync followers that can't fetch, if the partition will commit again once they have left the ISR. `None` if its
-/// leader can't remove them or is about to be replaced, or if fewer than `min.insync.replicas` would remain.
+/// leader can't remove them or is about to be replaced, or if fewer than `min.insync.replicas` might remain.
 pub fn dispensable_followers(cluster: &Cluster, id: TopicPartition) -> Option<Vec<BrokerId>> {
     let (image, record, (leader, _)) = (cluster.metadata()?, cluster.registration(id)?, cluster.acting_leader(id)?);
     let can_fetch = |member: &BrokerId| {
@@ -59,6 +59,7 @@ pub fn dispensable_followers(cluster: &Cluster, id: TopicPartition) -> Option<Ve
             && !cluster.is_held_back(*member, id)
     };
     let (fetching, blocked): (Vec<_>, Vec<_>) = record.isr.iter().partition(|it| **it == leader || can_fetch(it));
+    let max_lag = cluster.slot(NodeId::Broker(leader))?.config.broker().replica_lag_time_max.micros();
     let stays = |member: &BrokerId| {
         // The controller hears of a controlled shutdown only with the broker's next heartbeat.
         let process = cluster.slot(NodeId::Broker(*member)).and_then(as_broker);
@@ -66,6 +67,9 @@ pub fn dispensable_followers(cluster: &Cluster, id: TopicPartition) -> Option<Ve
             && image.is_active(*member)
             && !will_be_fenced(cluster, *member)
             && reaches_controller(cluster, *member, Purpose::Metadata)
+            && usual_lag(cluster, leader, *member).is_some_and(|lag| lag < max_lag)
+            // A disk that can fill up may halt its broker in the meantime.
+            && cluster.capacity(*member).is_none()
     };
     let has_enough = fetching.iter().filter(|it| stays(it)).count() as i32 >= image.effective_min_insync_replicas(id);
     (has_enough && stays(&leader) && can_change_isr(cluster, leader) && !blocked.is_empty()).then_some(blocked)

@@ -217,7 +217,7 @@ impl Faults {
     }
 
     /// The faults of a process itself that can cause a problem.
-    pub(super) fn of_process(&self, node: NodeId) -> impl Iterator<Item = &Fault> {
+    pub fn of_process(&self, node: NodeId) -> impl Iterator<Item = &Fault> {
         self.all.iter().filter(move |fault| !fault.is_of_links() && fault.is_on(node) && fault.is_noticeable())
     }
 

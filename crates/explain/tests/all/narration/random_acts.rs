@@ -45,7 +45,8 @@ const FUZZER_STORY_MICROS: u64 = 30_000_000;
 const ACTS_PER_FUZZER_STORY: usize = 12;
 
 /// Seeds that have found a false sentence or a useless suggestion always run.
-const ONCE_FAILED: [u64; 15] = [88, 114, 229, 340, 418, 475, 536, 650, 668, 748, 794, 956, 990, 1149, 1315];
+const ONCE_FAILED: [u64; 18] =
+    [88, 109, 114, 229, 340, 392, 418, 475, 536, 650, 668, 748, 794, 956, 990, 1149, 1196, 1315];
 
 pub fn seeds() -> Range<u64> {
     seeds_or(60)

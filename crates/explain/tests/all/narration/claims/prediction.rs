@@ -95,7 +95,8 @@ impl Checker<'_> {
             Claim::Problem(ProblemKind::Blocked) => {
                 let (old_leader, end) = (record.leader?, log_end(now, id, record.leader?));
                 let is_behind = |it: &BrokerId| record.isr.contains(it) && log_end(now, id, *it) < end;
-                let follower = brokers_of(message).into_iter().find(is_behind)?;
+                // Without an uncommitted record, the run can't show what a new one would wait for.
+                let follower = brokers_of(message).into_iter().find(is_behind).filter(|_| committed(now, id) < end)?;
                 let later = self.left_alone(LAG, |it| committed(it, id) >= end || !has_same_epoch(it));
                 // A periodic election of the preferred leader can come first.
                 later.is_some_and(|it| match has_same_epoch(&it) {
