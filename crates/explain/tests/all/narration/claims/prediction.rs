@@ -10,6 +10,7 @@ use explain::narration::claim::{
 use replication::base::epoch::BrokerEpoch;
 use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
 use replication::base::offset::Offset;
+use replication::base::time::SimTime;
 use replication::client::network::RequestKind;
 use replication::client::producer::Producer;
 use replication::node::Node;
@@ -37,6 +38,14 @@ fn leader(world: &World, id: TopicPartition) -> Option<BrokerId> {
 
 fn broker_epoch(world: &World, broker: BrokerId) -> Option<BrokerEpoch> {
     Some(world.cluster.metadata()?.brokers.get(&broker)?.broker_epoch)
+}
+
+/// When the controller's session with a broker's registered process expires.
+fn session_end(world: &World, broker: BrokerId) -> Option<SimTime> {
+    let slot = world.cluster.slot(NodeId::Controller(world.cluster.deciding_controller()?))?;
+    let Node::Controller(controller) = slot.node()? else { return None };
+    let last_contact = controller.sessions().last_contact(broker, broker_epoch(world, broker)?)?;
+    Some(last_contact + slot.config.controller().session_timeout)
 }
 
 fn producer(world: &World, client: NodeId) -> Option<&Producer> {
@@ -186,13 +195,9 @@ impl Checker<'_> {
                 let broker = broker_of(message)?;
                 self.never(|it| broker_epoch(it, broker) != broker_epoch(now, broker), |_| true)
             }
-            // The old session ends 9 s after the last heartbeat, and those are 2 s apart.
             Claim::Restart(Restart::Registers) if is_set(message, "has_old_session") => {
-                let broker = broker_of(message)?;
-                let is_active = |world: &World| world.cluster.metadata().is_some_and(|it| it.is_active(broker));
-                let ended = now.truth.ends_of(NodeId::Broker(broker)).next()?.at;
-                let is_early = |world: &World| world.cluster.now.since(ended).0 < 7 * SECOND && is_active(world);
-                self.never(|it| broker_epoch(it, broker) != broker_epoch(now, broker), is_early)
+                let (broker, ends) = (broker_of(message)?, session_end(now, broker_of(message)?)?);
+                self.never(|it| broker_epoch(it, broker) != broker_epoch(now, broker), |it| it.cluster.now < ends)
             }
             // A preferred leader election leaves the old leader in the ISR.
             Claim::Restart(Restart::LeadsNothing) => {
