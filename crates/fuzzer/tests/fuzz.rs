@@ -1,18 +1,31 @@
 //! Seeds of ten model minutes: invariants hold after every step, and the cluster settles once faults are healed.
-//! `HIGHWATER_SEEDS` sets their number, and `highwater fuzz` runs any range.
+//! `HIGHWATER_SEEDS` chooses the seeds.
 //!
 //! A test that says "needs each of its rules" switches Kafka's safety rules off one by one (the mutations), and expects
 //! the fuzzer to find a violation of the matching invariant. Their codes, such as `Q-01`, are listed in
 //! `docs/reference/invariants.md`. `length` is in µs.
 
+#[path = "../../seeds.rs"]
+mod seeds;
+
 use fuzzer::{FuzzOptions, GROUP_MUTATIONS, MUTATIONS, QUORUM_MUTATIONS, Random, TRANSACTION_MUTATIONS, fuzz};
 
+use crate::seeds::{chosen_seeds, parse_seeds};
+
 #[test]
-#[allow(clippy::disallowed_methods, reason = "the variable only chooses how many seeds to run")]
+fn seeds_are_a_count_or_a_range_that_is_not_empty() {
+    for (text, first, seeds) in [("3", 0, 0..3), ("3", 1, 1..4), ("17-18", 1, 17..19), ("17..18", 1, 17..18)] {
+        assert_eq!(parse_seeds(text, first), Some(seeds));
+    }
+    for text in ["", "0", "17..17", "18-17", "all", "-3", "17..", "1.5", "1-2-3", "17..=18", "2,000"] {
+        assert_eq!(parse_seeds(text, 1), None, "{text}");
+    }
+}
+
+#[test]
 fn the_first_seeds_find_nothing() {
-    let seed_count = std::env::var("HIGHWATER_SEEDS").map_or(50, |count| count.parse().expect("it is a number"));
     let (mut total, mut exempt) = (0, 0);
-    for seed in 1..=seed_count {
+    for seed in chosen_seeds("HIGHWATER_SEEDS", 1).unwrap_or(1..51) {
         let outcome = fuzz(seed, &FuzzOptions::default());
         if let Some(failure) = outcome.failure {
             panic!("seed {seed}: {}\n{}", failure.text, failure.story);

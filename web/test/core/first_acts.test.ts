@@ -14,6 +14,7 @@ import { englishWords } from '../../src/text/words';
 import type { Place } from '../../types/view';
 // @ts-expect-error: a script without types.
 import { seeded } from '../engine/random.mjs';
+import { chosenSeeds } from '../engine/seeds.mjs';
 import { playFor } from '../fixtures/animation_frames';
 // @ts-expect-error: a script without types.
 import { engineAndReels } from '../fixtures/engine_and_reels.mjs';
@@ -209,7 +210,7 @@ function outcomeOf(store: Store) {
   return outcome;
 }
 
-const seeds = Array.from({ length: Number(import.meta.env.HIGHWATER_SEEDS ?? 20) }, (_, index) => index + 1);
+const seeds = chosenSeeds('HIGHWATER_SEEDS', 20);
 
 test.each(seeds)('seed %i: first presses have the same outcome with the engine delayed', async (seed) => {
   const random: (below: number) => number = seeded(seed);

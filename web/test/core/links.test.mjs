@@ -9,6 +9,7 @@ import { readFileSync } from 'node:fs';
 import { inflateRawSync } from 'node:zlib';
 import { afterAll, beforeAll, test } from 'vitest';
 import { Mutations } from '../engine/mutations.mjs';
+import { chosenCount } from '../engine/seeds.mjs';
 import { hostWithoutRestart, loadShare } from '../engine/share.mjs';
 import { emptyViewport, startEngine } from '../engine/shipped.mjs';
 
@@ -85,7 +86,7 @@ for (const { about, link, position, corrected, time, outcome, selected = null, o
 }
 
 /** `HIGHWATER_LINKS=100000 npx vitest run core/links` is the long run. */
-const MUTATED_LINKS = Number(process.env.HIGHWATER_LINKS ?? 5_000);
+const MUTATED_LINKS = chosenCount('HIGHWATER_LINKS', 5_000);
 const processorMs = () => process.cpuUsage().user / 1000;
 /** Processor time (ms) for one link, on a slow machine. Most are rejected in a tenth of a millisecond. */
 const LONGEST = 15_000;

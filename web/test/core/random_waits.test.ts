@@ -9,6 +9,7 @@ import { isSameCaption } from '../../src/model/playback/reading_time';
 import type { MenuTarget } from '../../src/model/subjects/target';
 // @ts-expect-error: a script without types.
 import { seeded } from '../engine/random.mjs';
+import { chosenSeeds } from '../engine/seeds.mjs';
 import { elapsedMs, playFor } from '../fixtures/animation_frames';
 import { openPage, type Page } from '../fixtures/page';
 
@@ -19,8 +20,7 @@ const LOOK_MS = 500;
 const READING_MS = 3000;
 const FAULTS = 'crash stop pause power-loss isolate lose-disk slow-disk cut hold slow lose reset'.split(' ');
 
-const [first = 0, end = 0] = `0..${import.meta.env.HIGHWATER_SEEDS ?? 4}`.split('..').slice(-2).map(Number);
-const SEEDS = Array.from({ length: end - first }, (_, index) => first + index);
+const SEEDS = chosenSeeds('HIGHWATER_SEEDS', 4, { first: 0 });
 
 type Pick = <T>(from: readonly T[]) => T;
 

@@ -6,9 +6,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { course } from '../../../tools/build/course.mjs';
+import { chosenCount } from '../engine/seeds.mjs';
 import { startEngine } from '../engine/shipped.mjs';
 
-const ORDER_COUNT = Number(process.env.HIGHWATER_ORDERS ?? 3);
+const ORDER_COUNT = chosenCount('HIGHWATER_ORDERS', 3);
 /** What follows each press. After 12 s a silent broker has been fenced. */
 const PACES = [null, 'run 1s', 'run 12s'];
 

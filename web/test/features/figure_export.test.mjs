@@ -8,6 +8,7 @@ import { afterAll, test } from 'vitest';
 import { engine, Page, share } from '../engine/page_in_node.mjs';
 import { seeded } from '../engine/random.mjs';
 import { SESSION_KINDS } from '../engine/random_sessions.mjs';
+import { chosenSeeds } from '../engine/seeds.mjs';
 
 afterAll(() => share.close());
 
@@ -374,9 +375,9 @@ async function playAtRandom(seed) {
 }
 
 test('the figure of any run of free play passes check, and ends with its logs and tally', async () => {
-  const seeds = Number(process.env.HIGHWATER_SEEDS ?? 6);
-  const counts = { seeds, withOneProducerLine: 0, lines: 0 };
-  for (let seed = 1; seed <= seeds; seed++) {
+  const seeds = chosenSeeds('HIGHWATER_SEEDS', 6);
+  const counts = { seeds: seeds.length, withOneProducerLine: 0, lines: 0 };
+  for (const seed of seeds) {
     const { page, random } = await playAtRandom(seed);
     const draft = draftOf(page);
     const { story, captions } = await checkFigure(page, draft, page.shownRun.position);

@@ -8,12 +8,13 @@ import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import { test } from 'vitest';
 import { seeded } from '../engine/random.mjs';
+import { chosenCount } from '../engine/seeds.mjs';
 import { startEngine } from '../engine/shipped.mjs';
 
 /** @import { SweepReport } from '../../types/explain' */
 /** @import { LedgerRow, StoryError } from '../../types/view' */
 
-const RANDOM_MOMENTS = Number(process.env.HIGHWATER_MOMENTS ?? 25);
+const RANDOM_MOMENTS = chosenCount('HIGHWATER_MOMENTS', 25);
 const MAX_ROWS = 1_000;
 const NOT_PLAYED = /^(say|focus|show|pace|expect|compare|mark)\b.*/gm;
 

@@ -4,6 +4,7 @@
 
 import { expect, it } from 'vitest';
 import { pictureOf } from '../../src/model/subjects/picture';
+import { chosenSeeds } from '../engine/seeds.mjs';
 import { misplacedRoom } from './importance';
 import { illegibleParts } from './legibility';
 import { languages, nameOf, newStore, picturesOf, picturesOn, shownRunOf, untilComputed } from './picture';
@@ -11,8 +12,6 @@ import { randomCluster } from './random_cluster';
 import { brokenRules } from './rules';
 
 const DEFAULT_SEEDS = 20;
-const range = `${import.meta.env.HIGHWATER_CLUSTERS ?? DEFAULT_SEEDS}`.split('-').map(Number);
-const [first = 1, last = 1] = range.length === 1 ? [1, ...range] : range;
 
 /** Every run includes the seeds that have found a fault. */
 const RARE = {
@@ -32,8 +31,7 @@ const EMBEDS = [
   { name: 'iframe', stage: { width: 658, height: 470 }, isEmbed: true },
   { name: 'export', stage: { width: 1232, height: 0 }, isEmbed: true },
 ];
-const inRange = Array.from({ length: last - first + 1 }, (_, index) => first + index);
-const seeds = new Set([...inRange, ...Object.values(RARE)]);
+const seeds = new Set([...chosenSeeds('HIGHWATER_CLUSTERS', DEFAULT_SEEDS), ...Object.values(RARE)]);
 
 it.each([...seeds])('cluster %i', async (seed) => {
   // A long run must let the test runner hear from this worker.

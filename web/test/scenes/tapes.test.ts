@@ -11,6 +11,7 @@ import { bottom, middle, right } from '../../src/scene/geometry';
 import { allShapes, type Shape } from '../../src/scene/shape';
 import { endOf } from '../../src/scene/tape/strip';
 import { boardLabels } from '../../src/text/labels/board';
+import { chosenSeeds } from '../engine/seeds.mjs';
 import { runFrame } from '../fixtures/animation_frames';
 import { textOf } from '../fixtures/shapes';
 import { type BusyCluster, randomBusyCluster, startingClusters } from './busy_cluster';
@@ -23,12 +24,7 @@ import { countdownWatcher, wrongIsr, wrongLosses, wrongPrices, wrongSigns } from
 import { wrongArrows, wrongController, wrongEnclosures } from './truth';
 
 const isLongRun = import.meta.env.HIGHWATER_TAPES !== undefined;
-const range = `${import.meta.env.HIGHWATER_TAPES ?? 1}`.split('-').map(Number);
-const [first = 1, last = 1] = range.length === 1 ? [1, ...range] : range;
-const clusters = [
-  ...startingClusters,
-  ...Array.from({ length: last - first + 1 }, (_, i) => randomBusyCluster(first + i)),
-];
+const clusters = [...startingClusters, ...chosenSeeds('HIGHWATER_TAPES', 1).map((seed) => randomBusyCluster(seed))];
 
 /** The seeds that have found a fault, all on a laptop. */
 const RARE = {

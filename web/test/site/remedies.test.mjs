@@ -1,11 +1,12 @@
 // @ts-check
 // Follows each remedy of the runbooks on seeded clusters that are not its figure. HIGHWATER_SEEDS=200 runs the first
-// 200 seeds, and 17-17 one; `--test-name-pattern` selects causes. A failure prints its story.
+// 200 seeds, and 17-17 one; `-t` selects causes. A failure prints its story.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { onTestFinished, test } from 'vitest';
 import { parseOutline, stampOf, withTranslation } from '../../../extras/site/outline.mjs';
+import { chosenSeeds } from '../engine/seeds.mjs';
 import { startEngine } from '../fixtures/engine_in_node.mjs';
 import { BROKER_INCIDENTS } from './remedies/broker_incidents.mjs';
 import { CLIENT_INCIDENTS } from './remedies/client_incidents.mjs';
@@ -16,7 +17,7 @@ import { causes, Reader } from './remedies/reader.mjs';
 
 const engine = startEngine();
 const incidents = { ...BROKER_INCIDENTS, ...CLIENT_INCIDENTS, ...FIXED_INCIDENTS };
-const [last = 1, first = 1] = (process.env.HIGHWATER_SEEDS ?? '1').split('-').map(Number).reverse();
+const SEEDS = chosenSeeds('HIGHWATER_SEEDS', 1);
 const MAX_SEEDS_TO_HARM = 40;
 
 for (const [name, { figure, steps }] of causes) {
@@ -29,7 +30,7 @@ for (const [name, { figure, steps }] of causes) {
 for (const [name, incident] of Object.entries(incidents)) {
   test(`${name}: the remedy ends the symptom, and does no harm that the page does not warn of`, () => {
     const cause = causes.get(name.replace(/,.*/, '')) ?? assert.fail('There is no such cause.');
-    for (let seed = first; seed <= last; seed++) {
+    for (const seed of SEEDS) {
       try {
         play(engine, incident, cause, seed);
       } catch (error) {

@@ -16,3 +16,6 @@ mod stories;
 mod tour;
 mod typescript;
 mod why;
+
+#[path = "../../../seeds.rs"]
+mod seeds;

@@ -158,8 +158,8 @@ fn a_run_without_delays_on_the_wire_has_the_same_tour() {
 
 #[test]
 fn every_lesson_is_shown_whatever_the_waits_between_presses() {
-    // The whole tour takes longer than a detour, so it gets a quarter of the seeds.
-    for seed in seeds_or(8).filter(|seed| seed % 4 == 1) {
+    // The whole tour takes longer than a detour, so it gets a quarter of the seeds, unless that could be none.
+    for seed in seeds_or(8).filter(|seed| seed % 4 == 1 || seeds_or(8).count() < 4) {
         println!("seed {seed}");
         let mut dice = Dice::new(seed);
         let pressed = follow_tour(CLUSTERS[0], |visitor| match dice.pick(&WAITS_MILLIS).unwrap() {

@@ -37,3 +37,6 @@ mod sweeps;
 mod user_actions;
 mod verbs;
 mod wire;
+
+#[path = "../../../seeds.rs"]
+mod seeds;

@@ -133,11 +133,9 @@ fn random_run(seed: u64) -> SessionView {
 }
 
 #[test]
-#[allow(clippy::disallowed_methods, reason = "the variable only chooses how many seeds to run")]
 fn a_lost_record_returns_only_through_an_election_that_the_ledger_names() {
-    let seeds = std::env::var("HIGHWATER_SEEDS").map_or(24, |count| count.parse().unwrap());
     let (mut comebacks, mut only_on_the_wire) = (0, 0);
-    for seed in 1..=seeds {
+    for seed in crate::seeds::chosen_seeds("HIGHWATER_SEEDS", 1).unwrap_or(1..25) {
         let mut session = random_run(seed);
         let (begin, end) = (session.session().history().begin(), session.session().history().end());
         let mut before = Map::<RecordId, Fate>::new();

@@ -27,3 +27,6 @@ mod why_of_groups;
 mod why_of_losses_and_waits;
 mod why_of_the_quorum;
 mod why_of_transactions;
+
+#[path = "../../../seeds.rs"]
+mod seeds;

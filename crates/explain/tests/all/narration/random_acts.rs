@@ -54,10 +54,7 @@ pub fn seeds() -> Range<u64> {
 
 /// The seeds of `HIGHWATER_SEEDS`, or else this many.
 pub fn seeds_or(count: u64) -> Range<u64> {
-    let Some(text) = std::env::var_os("HIGHWATER_SEEDS") else { return 0..count };
-    let text = text.to_string_lossy();
-    let (first, end) = text.split_once("..").unwrap_or(("0", &text));
-    first.parse().expect("a seed")..end.parse().expect("a number of seeds")
+    crate::seeds::chosen_seeds("HIGHWATER_SEEDS", 0).unwrap_or(0..count)
 }
 
 /// Twelve consecutive seeds cover one to three partitions, with and without a group, with and without a quorum. Every

@@ -103,11 +103,9 @@ fn dying_in_free_play(cluster: &str, seed: u64) -> Vec<String> {
 }
 
 #[test]
-#[allow(clippy::disallowed_methods, reason = "the variable only chooses how many seeds to run")]
 fn in_free_play_every_message_on_the_wire_arrives() {
-    let seeds = std::env::var("HIGHWATER_SEEDS").map_or(4, |count| count.parse().unwrap());
     for (index, cluster) in CLUSTERS.iter().enumerate() {
-        for seed in 1..=seeds {
+        for seed in crate::seeds::chosen_seeds("HIGHWATER_SEEDS", 1).unwrap_or(1..5) {
             assert_eq!(dying_in_free_play(cluster, seed), [""; 0], "cluster {index}, seed {seed}");
         }
         assert!((1..=4).any(|seed| !dying_in_free_play(&without_wire(cluster), seed).is_empty()), "cluster {index}");

@@ -11,6 +11,9 @@ mod recordings;
 mod steady;
 mod stories;
 
+#[path = "../../../../../crates/seeds.rs"]
+mod seeds;
+
 use std::fs;
 use std::sync::LazyLock;
 

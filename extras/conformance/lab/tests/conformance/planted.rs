@@ -192,8 +192,7 @@ fn places_by_kind(results: &[StoryResult]) -> BTreeMap<(String, Edit), Vec<Place
 
 #[test]
 fn the_comparison_finds_an_error_in_every_kind_of_field() {
-    #[allow(clippy::disallowed_methods, reason = "the variable only chooses how many seeds the test tries")]
-    let more_seeds: Option<u64> = std::env::var("HIGHWATER_SEEDS").ok().and_then(|seeds| seeds.parse().ok());
+    let more_seeds = crate::seeds::chosen_seeds("HIGHWATER_SEEDS", 0);
     let (mut found, mut excluded, mut missed) = (0, 0, Vec::new());
     let kinds = places_by_kind(&RESULTS);
     for ((kind, edit), places) in &kinds {
@@ -202,7 +201,7 @@ fn the_comparison_finds_an_error_in_every_kind_of_field() {
             places.sort_by_key(|place| RESULTS[place.story].recording.lines.len());
             places.truncate(5);
         }
-        for seed in 0..more_seeds.unwrap_or(1) {
+        for seed in more_seeds.clone().unwrap_or(0..1) {
             let place = &places[(Digest::of(&(seed, kind, edit)) % places.len() as u64) as usize];
             let StoryResult { recording, compared } = &RESULTS[place.story];
             let Some(line) = edited(&recording.lines[place.line], &place.pointer, *edit) else { continue };

@@ -12,9 +12,8 @@ use simulation::ground_truth::Outcome;
 use crate::loss::request;
 use crate::random::Random;
 
-#[allow(clippy::disallowed_methods, reason = "the variable only chooses how much the tests try")]
-pub fn seeds() -> Option<u64> {
-    std::env::var("HIGHWATER_SEEDS").ok().and_then(|seeds| seeds.parse().ok())
+pub fn seeds() -> Option<std::ops::Range<u64>> {
+    crate::seeds::chosen_seeds("HIGHWATER_SEEDS", 0)
 }
 
 pub fn settings(copies: usize, min_isr: usize, unclean: bool, acks: &str) -> String {
@@ -109,7 +108,7 @@ fn every_combination_up_to_three_replicas_has_an_attack_and_a_fix() {
 #[test]
 fn random_requests_have_true_answers() {
     let (mut attacks, mut fixes) = (0, 0);
-    for seed in 0..seeds().unwrap_or(3) {
+    for seed in seeds().unwrap_or(0..3) {
         let mut random = Random::new(seed);
         let copies = 1 + random.next_below(5);
         let (min_isr, unclean) = (1 + random.next_below(copies), random.one_in(3));

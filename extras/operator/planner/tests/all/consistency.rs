@@ -168,7 +168,7 @@ fn no_summary_contradicts_one_of_its_parts() {
     let stored = stored_pastes();
     assert!(stored.len() > 100);
     let stored = stored.into_iter().map(|(name, text)| (name, text, seeds().is_some()));
-    let seeded = (0..seeds().unwrap_or(20)).map(|seed| {
+    let seeded = seeds().unwrap_or(0..20).map(|seed| {
         let text = random_settings(&mut Random::new(seed));
         (format!("seed {seed}"), text, true)
     });

@@ -57,7 +57,7 @@ fn no_approved_producer_fails_a_send_that_the_defaults_deliver() {
         let delivered =
             Vec::from_iter(situations.clone().filter(|(failure, seed)| delivers(client, &[], failure, *seed)));
         assert!(delivered.len() >= 20, "the defaults of {client} deliver only {delivered:?}");
-        for seed in (index..seeds().unwrap_or(8)).step_by(CLIENTS.len()) {
+        for seed in seeds().unwrap_or(0..8).filter(|seed| seed % CLIENTS.len() as u64 == index) {
             let producer = random_producer(client, &mut Random::new(seed));
             if is_approved(client, &producer) {
                 approved += 1;

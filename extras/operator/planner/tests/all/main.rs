@@ -41,6 +41,9 @@ mod sound;
 mod unseen;
 mod warnings;
 
+#[path = "../../../../../crates/seeds.rs"]
+mod seeds;
+
 use kafka_tools::TOOLS;
 use planner::Planner;
 use planner::answer::{Answer, Fault, Question, Target};

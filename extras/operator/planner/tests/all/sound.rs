@@ -19,9 +19,8 @@ const RARE_SEEDS: [u64; 12] = [197, 517, 555, 558, 610, 675, 843, 1082, 1124, 12
 const MISSING_SUBJECT_ERRORS: [&str; 3] =
     ["This cluster has no", "The input doesn't identify any controllers.", "The input has no reassignment."];
 
-#[allow(clippy::disallowed_methods, reason = "only the number of seeds depends on it")]
 pub fn seeds() -> std::ops::Range<u64> {
-    0..std::env::var("HIGHWATER_PLANNER_SEEDS").map_or(40, |count| count.parse().unwrap())
+    crate::seeds::chosen_seeds("HIGHWATER_PLANNER_SEEDS", 0).unwrap_or(0..40)
 }
 
 pub fn questions(cluster: &RandomCluster, complete: &Planner, random: &mut Random) -> Vec<Question> {
