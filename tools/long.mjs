@@ -7,28 +7,26 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { requireChromium } from './run/chromium_setup.mjs';
 import { root, Stop, script } from './run/command.mjs';
+import { complainIfNoTestRan, LONG_RUNS_PAGE, longRuns } from './run/long_runs.mjs';
 import { setup } from './run/setup.mjs';
 import { printSummary, runStep } from './run/steps.mjs';
-
-/** A table cell that holds variables and a command. */
-const LONG_RUN = /(?<=\| `)HIGHWATER_\w+=[^`]+(?=` \|)/g;
 
 /** Each command keeps one core busy. Whenever a core becomes free, the next one starts. @param {string[]} commands */
 function runOnEachCore(commands) {
   // The workers share one iterator, so each command is taken once.
   const queue = commands.values();
   const work = async () => {
-    for (const command of queue) await runStep([command, command]);
+    for (const command of queue) await runStep([command, command], complainIfNoTestRan);
   };
   return Promise.all(Array.from({ length: availableParallelism() }, work));
 }
 
 await script(async () => {
   const words = process.argv.slice(2);
-  const commands = (readFileSync(join(root, 'web/test/README.md'), 'utf8').match(LONG_RUN) ?? []).filter(
-    (command) => words.length === 0 || words.some((word) => command.includes(word)),
-  );
-  if (commands.length === 0) throw new Stop(`No long run matches "${words.join(' ')}". web/test/README.md lists them.`);
+  const all = longRuns(readFileSync(join(root, LONG_RUNS_PAGE), 'utf8'));
+  const unmatched = words.find((word) => !all.some((command) => command.includes(word)));
+  if (unmatched !== undefined) throw new Stop(`No long run matches "${unmatched}". ${LONG_RUNS_PAGE} lists them.`);
+  const commands = all.filter((command) => words.length === 0 || words.some((word) => command.includes(word)));
   const uses = (/** @type {string} */ program) => commands.some((command) => command.includes(` ${program} `));
   setup();
   if (uses('playwright')) await requireChromium('fonts');

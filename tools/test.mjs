@@ -150,7 +150,7 @@ async function runSuite({ lint, build, compile, afterBuild, afterCompile, afterB
     if (!(await built)) return skipSteps(Object.keys({ ...afterBuild, ...afterBoth }), 'the build has failed');
     await Promise.all([
       runInOrder(afterBuild),
-      compiled.then(() => Promise.all(Object.entries(afterBoth).map(runStep))),
+      compiled.then(() => Promise.all(Object.entries(afterBoth).map((step) => runStep(step)))),
     ]);
   };
   await Promise.all([runInOrder(lint), compiled.then(() => runInOrder(afterCompile)), runIfBuilt()]);

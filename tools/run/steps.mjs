@@ -12,8 +12,12 @@ const summary = [];
 const running = new Set();
 setInterval(() => running.size > 0 && console.log(`still running: ${[...running].join(', ')}`), 60_000).unref();
 
-/** Tells whether the command has passed. If not, this process fails too. @param {[string, string]} step */
-export async function runStep([name, command]) {
+/**
+ * Tells whether the command has passed. If not, this process fails too.
+ * @param {[string, string]} step
+ * @param {(output: string) => string | undefined} [complain] Says why a command has failed although its status is 0.
+ */
+export async function runStep([name, command], complain) {
   console.log(`started: ${name}`);
   running.add(name);
   const started = performance.now();
@@ -21,8 +25,11 @@ export async function runStep([name, command]) {
   /** @type {string[]} */
   const output = [];
   for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (text) => output.push(text));
-  const passed = (await new Promise((resolve) => child.on('close', resolve))) === 0;
+  const succeeded = (await new Promise((resolve) => child.on('close', resolve))) === 0;
   running.delete(name);
+  const complaint = succeeded ? complain?.(output.join('')) : undefined;
+  if (complaint) output.push(`${complaint}\n`);
+  const passed = succeeded && !complaint;
 
   const outcome = `${passed ? 'passed' : 'failed'}: ${name} (${((performance.now() - started) / 1000).toFixed(1)} s)`;
   console.log(`\n── ${outcome} ──\n${output.join('')}`);
