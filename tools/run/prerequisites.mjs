@@ -2,16 +2,17 @@
 // Finds out what the machine lacks that only its user can install, and says all of it at once, with the commands.
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import { join } from 'node:path';
 import { onPath } from './browser.mjs';
-import { cargoHome, output, root, Stop } from './command.mjs';
+import { output, root, Stop } from './command.mjs';
+import { isRecent, leastRust, rustupAdvice, versionOf } from './rustup.mjs';
 import { installCommand } from './system_packages.mjs';
 
 /** @typedef {'git' | 'zip' | 'unzip' | 'tar'} Program */
 
-const INSTALL_RUSTUP = "curl --proto '=https' --tlsv1.2 -sSf https://sh.rustup.rs | sh";
+const LINKER_ERROR = /^error: (linker `|linking with `|could not exec the linker).*?(?=^error: could not compile)/ms;
 
 const isWindows = () => os.platform() === 'win32';
 /** @param {string} problem @param {string} command */
@@ -25,36 +26,39 @@ function nodeProblem() {
 }
 
 function rustProblem() {
-  const [, least = ''] = readFileSync(join(root, 'Cargo.toml'), 'utf8').match(/^rust-version = "(\d+\.\d+)/m) ?? [];
-  const version = output('cargo', ['--version']) && output('rustc', ['--version'])?.match(/\d+\.\d+\.\d+/)?.[0];
-  if (version && version.localeCompare(least, 'en', { numeric: true }) >= 0) return undefined;
+  const version = output('cargo', ['--version']) && versionOf('rustc');
+  if (isRecent(version)) return undefined;
   const found = version ? `this is ${version}` : 'rustc or cargo is missing or does not run';
-  const problem = `Rust ${least} or newer is needed; ${found}.`;
-  if (onPath(['rustup'])) return withCommand(problem, version ? 'rustup update stable' : 'rustup default stable');
-  if (isWindows()) return `${problem} Install it from https://rustup.rs.`;
-  // The installer changes PATH only for shells that start later.
-  const addToPath = `. "${join(cargoHome, 'env')}"`;
-  const isInstalled = existsSync(join(cargoHome, 'env'));
-  return withCommand(problem, isInstalled ? addToPath : `${INSTALL_RUSTUP} && ${addToPath}`);
+  return `Rust ${leastRust()} or newer is needed; ${found}. ${rustupAdvice()}`;
 }
 
 /**
- * Whether Cargo can link an empty program, as it must for every build script and macro. Looking for `cc` would not do:
- * Cargo may be configured with another linker, `cc` may lack the C library, and on a Mac it may be only a stub.
+ * The error if Cargo can't link an empty program, as it must for every build script and macro. Looking for `cc` would
+ * not do: Cargo may be configured with another linker, `cc` may lack the C library, and on a Mac it may be only a stub.
  */
-function canLink() {
+function findLinkerError() {
   const folder = mkdtempSync(join(os.tmpdir(), 'highwater-link-'));
   try {
     const manifest = join(folder, 'Cargo.toml');
     writeFileSync(manifest, '[package]\nname = "empty"\n[[bin]]\nname = "empty"\npath = "main.rs"\n[workspace]\n');
     writeFileSync(join(folder, 'main.rs'), 'fn main() {}\n');
-    const args = ['build', '--offline', '--manifest-path', manifest, '--target-dir', folder];
-    const { status, stderr } = spawnSync('cargo', args, { cwd: root, encoding: 'utf8' });
+    const args = ['build', '--offline', '--color=never', '--manifest-path', manifest, '--target-dir', folder];
+    const { stderr } = spawnSync('cargo', args, { cwd: root, encoding: 'utf8' });
     // The real build explains any other failure.
-    return status === 0 || !/linker `|linking with `/.test(stderr);
+    return stderr?.match(LINKER_ERROR)?.[0];
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
+}
+
+/** @param {string} error */
+function linkerProblem(error) {
+  // The command line would bury the message. One option matters: GCC reports a missing mold as "cannot find 'ld'".
+  const lines = error.split('\n').filter((line) => !/^[\s|]*$|" "|some arguments are omitted/.test(line));
+  const option = error.match(/-fuse-ld=[^"\s]+/g)?.at(-1);
+  const problem = [`Rust can't link a program${option ? ` with ${option}` : ''}:`, ...lines].join('\n  ');
+  const command = installCommand(['compiler']);
+  return command ? `${problem}\nIf that points to a missing C compiler or C library, run:\n  ${command}` : problem;
 }
 
 /** @param {(Program | 'compiler')[]} missing */
@@ -75,9 +79,18 @@ function softwareProblem(missing) {
  */
 export function checkPrerequisites({ rust = false, programs = [] }) {
   const aboutRust = rust ? rustProblem() : undefined;
-  const lacksCompiler = rust && (aboutRust === undefined ? !canLink() : !isWindows() && !onPath(['cc']));
+  const linkerError = rust && !aboutRust ? findLinkerError() : undefined;
+  const lacksCompiler = aboutRust
+    ? !isWindows() && !onPath(['cc'])
+    : /linker `(cc|link\.exe)` not found/.test(linkerError ?? '');
+  const aboutLinker = linkerError && !lacksCompiler ? linkerProblem(linkerError) : undefined;
   const missing = programs.filter((program) => !onPath([program]));
-  const problems = [nodeProblem(), softwareProblem(lacksCompiler ? ['compiler', ...missing] : missing), aboutRust];
+  const problems = [
+    nodeProblem(),
+    softwareProblem(lacksCompiler ? ['compiler', ...missing] : missing),
+    aboutLinker,
+    aboutRust,
+  ];
   if (problems.some(Boolean)) throw new Stop(problems.filter(Boolean).join('\n\n'));
 }
 

@@ -3,9 +3,11 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { onPath } from './browser.mjs';
 import { must, npm, output, root, run, runInBackground, Stop } from './command.mjs';
 import { checkPrerequisites } from './prerequisites.mjs';
 import { bypassProxyForLoopback, proxyWarning } from './proxy.mjs';
+import { rustupAdvice } from './rustup.mjs';
 import { once } from './stamp.mjs';
 import { lockedVersion, startWasmBindgenBuild } from './wasm_tools.mjs';
 
@@ -59,22 +61,25 @@ function setUpCompilers(tests, programs) {
   }
 }
 
+/** @param {string} part @param {string[]} args For rustup. @param {() => unknown} isInstalled */
+function addToRust(part, args, isInstalled) {
+  if (isInstalled()) return;
+  if (onPath(['rustup'])) {
+    say(`adding ${part} to Rust`);
+    run('rustup', args);
+  }
+  // Even if rustup succeeds, the Rust on PATH may be another one, such as Homebrew's.
+  if (!isInstalled()) throw new Stop(`Rust lacks ${part}. ${rustupAdvice()}`);
+}
+
 function installWasmTarget() {
-  const folder = output('rustc', ['--print', 'target-libdir', '--target', target]);
-  if (folder && existsSync(folder)) return;
-  say(`adding Rust's target ${target}`);
-  if (run('rustup', ['target', 'add', target])) return;
-  throw new Stop(
-    `Rust's target ${target} is missing and rustup could not add it. ` +
-      "Without rustup, install the package of your system that holds Rust's standard library for WebAssembly.",
-  );
+  const isInstalled = () => existsSync(output('rustc', ['--print', 'target-libdir', '--target', target]) ?? '');
+  addToRust(`the target ${target}`, ['target', 'add', target], isInstalled);
 }
 
 function installRustComponents() {
-  if (output('cargo', ['fmt', '--version']) && output('cargo', ['clippy', '--version'])) return;
-  say('adding rustfmt and clippy');
-  if (run('rustup', ['component', 'add', 'rustfmt', 'clippy'])) return;
-  throw new Stop('The tests need rustfmt and clippy, and rustup could not add them.');
+  addToRust('rustfmt', ['component', 'add', 'rustfmt'], () => output('cargo', ['fmt', '--version']));
+  addToRust('Clippy', ['component', 'add', 'clippy'], () => output('cargo', ['clippy', '--version']));
 }
 
 /** The glue between Rust and JavaScript has a format that changes with every version: both ends must be the same. */

@@ -4,12 +4,13 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished, test as vitest } from 'vitest';
 import { onPath } from '../../../tools/run/browser.mjs';
+import { output } from '../../../tools/run/command.mjs';
 import { bypassProxyForLoopback, proxyWarning } from '../../../tools/run/proxy.mjs';
 
 const test = vitest.runIf(process.platform === 'linux');
@@ -20,7 +21,31 @@ function newFolder() {
   return folder;
 }
 
-const RUST = { cargo: 'echo cargo 1.99.0', rustc: 'echo rustc 1.99.0' };
+/** @param {string} folder @param {Record<string, string>} scripts */
+function writeScripts(folder, scripts) {
+  for (const [name, code] of Object.entries(scripts))
+    writeFileSync(join(folder, name), `#!/bin/sh\n${code}\n`, { mode: 0o755 });
+  return folder;
+}
+
+/** @param {string} name */
+const execReal = (name) => `exec "${output('rustup', ['which', name]) ?? onPath([name])}" "$@"`;
+/** Cargo reads the configuration of every folder above the current one, where it would find the user's. */
+const REAL_RUST = { cargo: `cd / && ${execReal('cargo')}`, rustc: execReal('rustc') };
+
+/** A folder with a Rust that lacks the WebAssembly target. @param {string} version */
+const fakeRust = (version) =>
+  writeScripts(newFolder(), {
+    cc: '',
+    cargo: `echo cargo ${version}`,
+    rustc: `[ $1 = --version ] && echo rustc ${version} || echo "$0/$2"`,
+  });
+
+/** The same with a rustup, whose commands all succeed. @param {string} version */
+function fakeRustup(version, reason = 'default') {
+  const folder = fakeRust(version);
+  return writeScripts(folder, { rustup: `[ $1 = which ] && echo "${folder}/rustc" || echo "${version} (${reason})"` });
+}
 
 /**
  * Runs Node as a user without root.
@@ -34,9 +59,7 @@ const RUST = { cargo: 'echo cargo 1.99.0', rustc: 'echo rustc 1.99.0' };
  * @param {string} [machine.cwd]
  */
 function run(args, { scripts = {}, real = [], osRelease = '', platform = 'linux', env = {}, cwd = '.' }) {
-  const bin = newFolder();
-  for (const [name, code] of Object.entries(scripts))
-    writeFileSync(join(bin, name), `#!/bin/sh\n${code}\n`, { mode: 0o755 });
+  const bin = writeScripts(newFolder(), scripts);
   for (const name of real) symlinkSync(onPath([name]) ?? name, join(bin, name));
   const imitation = `const fs = require('fs'), { existsSync, readFileSync } = fs;
     fs.existsSync = (path) => path === '/etc/os-release' || existsSync(path);
@@ -45,10 +68,9 @@ function run(args, { scripts = {}, real = [], osRelease = '', platform = 'linux'
     require('os').platform = () => '${platform}';
     process.getuid = () => 1000;`;
   writeFileSync(join(bin, 'imitation.cjs'), imitation);
-  const { HOME, RUSTUP_HOME, RUSTUP_TOOLCHAIN } = process.env;
   const { status, stdout, stderr } = spawnSync(process.execPath, ['--require', join(bin, 'imitation.cjs'), ...args], {
     cwd,
-    env: { HOME, RUSTUP_HOME, RUSTUP_TOOLCHAIN, CARGO_HOME: bin, PATH: bin, ...env },
+    env: { HOME: bin, CARGO_HOME: bin, PATH: bin, ...env },
     encoding: 'utf8',
   });
   return { status, stdout, stderr: stderr.trim() };
@@ -59,7 +81,7 @@ const evaluate = (file, call) => ['-e', `import('./tools/${file}').then(async (i
 
 test('without a C compiler, `npm start` and `npm test` stop before they install or compile anything', () => {
   for (const script of ['tools/start.mjs', 'tools/test.mjs']) {
-    const machine = { real: ['cargo', 'rustc', 'git'], osRelease: 'ID=ubuntu\nID_LIKE=debian' };
+    const machine = { scripts: REAL_RUST, real: ['git'], osRelease: 'ID=ubuntu\nID_LIKE=debian' };
     const { status, stdout, stderr } = run([script], machine);
     assert.deepEqual([status, stdout], [1, '']);
     assert.match(
@@ -69,9 +91,44 @@ test('without a C compiler, `npm start` and `npm test` stop before they install 
   }
 });
 
-test('a compiler that cannot link counts as missing', () => {
-  const machine = { real: ['cargo', 'rustc'], scripts: { cc: 'exit 1' }, platform: 'darwin' };
-  assert.match(run(['tools/start.mjs'], machine).stderr, /C compiler.*\n {2}xcode-select --install$/);
+test("a linker's own error is printed, without its command line", () => {
+  const cc = 'echo "You have not agreed to the Xcode license agreements." >&2; exit 69';
+  const machine = { scripts: { ...REAL_RUST, cc }, platform: 'darwin', env: { CARGO_TERM_COLOR: 'always' } };
+  const { stderr } = run(['tools/start.mjs'], machine);
+  assert.match(stderr, /^Rust can't link.*\n.*69\n.*Xcode license.*\nIf .*\n {2}xcode-select --install$/);
+  const withMold = run(['tools/start.mjs'], { ...machine, env: { RUSTFLAGS: '-Clink-arg=-fuse-ld=mold' } });
+  assert.match(withMold.stderr, /^Rust can't link a program with -fuse-ld=mold:/);
+  const withClang = run(['tools/start.mjs'], { ...machine, env: { RUSTFLAGS: '-Clinker=clang' } });
+  assert.match(withClang.stderr, /^Rust can't link.*\n.*linker `clang` not found/);
+});
+
+/** The command with which `npm start` stops. @param {string[]} path @param {Record<string, string>} [env] */
+function advisedCommand(path, env) {
+  const { stderr } = run(['tools/start.mjs'], { env: { PATH: path.join(':'), ...env } });
+  return stderr.match(/^ {2}(.*)/m)?.[1] ?? stderr;
+}
+
+test('an old toolchain is replaced in the place that selects it', () => {
+  const [old, update] = [fakeRustup('1.9.0'), 'rustup update stable &&'];
+  assert.equal(advisedCommand([old]), `${update} rustup default stable`);
+  assert.equal(advisedCommand([old], { RUSTUP_TOOLCHAIN: '1.9.0' }), `${update} export RUSTUP_TOOLCHAIN=stable`);
+  assert.equal(
+    advisedCommand([fakeRustup('1.9.0', "directory override for '/a'")]),
+    `${update} rustup override set stable`,
+  );
+});
+
+test("a packaged Rust that is old or lacks the target gives way to rustup's", () => {
+  for (const packaged of ['1.9.0', '1.999.0'].map(fakeRust)) {
+    assert.match(advisedCommand([packaged]), /^curl .* \| sh -s -- -y && export PATH=".*\/bin:\$PATH"$/);
+    assert.match(advisedCommand([packaged, fakeRustup('1.9.0')]), /^export PATH=.* && rustup default stable$/);
+    const proxies = fakeRustup('1.999.0');
+    const putFirst = `export PATH="${realpathSync(proxies)}:$PATH"`;
+    assert.equal(advisedCommand([packaged, proxies]), putFirst);
+    // As after `brew install rust rustup`.
+    symlinkSync(join(proxies, 'rustup'), join(packaged, 'rustup'));
+    assert.equal(advisedCommand([packaged]), putFirst);
+  }
 });
 
 test('everything that is missing is named at once', () => {
@@ -79,11 +136,6 @@ test('everything that is missing is named at once', () => {
   assert.match(
     stderr,
     /C compiler.*, and git\. Run:\n {2}sudo dnf install gcc git\n\nRust 1.\d+ or newer.*\n {2}curl .*rustup/,
-  );
-  const old = { ...RUST, rustc: 'echo rustc 1.9.0', rustup: '', cc: '' };
-  assert.match(
-    run(['tools/start.mjs'], { scripts: old }).stderr,
-    /^Rust .* this is 1.9.0. Run:\n {2}rustup update stable$/,
   );
 });
 
