@@ -6,14 +6,23 @@ import { boxLooks, pathLooks } from '../../src/tokens/looks';
 import { tokens } from '../../src/tokens/tokens';
 
 const themes = ['light', 'dark'] as const;
+type Theme = (typeof themes)[number];
 
-/** The red, green and blue of the token `--hw-NAME`, each from 0 to 1. */
-function colour(name: string, theme: (typeof themes)[number]): number[] {
-  const [, light, dark] = tokens.match(new RegExp(`--hw-${name}: light-dark\\(#(\\w{6}), #(\\w{6})\\)`)) ?? [];
+/** The red, green and blue of a custom property, each from 0 to 1. */
+function propertyColour(property: string, theme: Theme): number[] {
+  return evaluate(tokens.match(new RegExp(`${property}: (.*?);`))?.[1] ?? property, theme);
+}
+
+function evaluate(css: string, theme: Theme): number[] {
+  const [, base, top, percent] = css.match(/^color-mix\(in srgb, var\(([\w-]+)\), (.*) (\d+)%\)$/) ?? [];
+  if (base && top) return mix(evaluate(top, theme), Number(percent) / 100, propertyColour(base, theme));
+  const [, light, dark] = css.match(/^light-dark\(#(\w{6}), #(\w{6})\)$/) ?? [];
   const hex = theme === 'light' ? light : dark;
-  if (!hex) throw new Error(`no colour ${name}`);
+  if (!hex) throw new Error(`can't read the colour ${css}`);
   return [0, 2, 4].map((at) => Number.parseInt(hex.slice(at, at + 2), 16) / 255);
 }
+
+const colour = (name: string, theme: Theme) => propertyColour(`--hw-${name}`, theme);
 
 /** Relative luminance of sRGB channels from 0 to 1, by the formula of WCAG. */
 function luminance(channels: number[]): number {
@@ -45,9 +54,9 @@ const mix = (top: number[], share: number, background: number[]) =>
   top.map((channel, index) => share * channel + (1 - share) * (background[index] ?? 0));
 
 describe.each(themes)('in the %s theme', (theme) => {
-  // WCAG asks 3 to 1 of graphics. A card is a mix of the paper and of white or a lighter grey.
+  // WCAG asks 3 to 1 of graphics.
   it('a lane and a request are mixed from the colour of wires, and stand out against a card', () => {
-    const card = mix(theme === 'light' ? [1, 1, 1] : [0x25 / 255, 0x2a / 255, 0x33 / 255], 0.6, colour('paper', theme));
+    const card = propertyColour('--card', theme);
     const { fetchWire, restingFetchWire, tapeFetchWire, thinFetchWire } = pathLooks;
     for (const { stroke } of [fetchWire, restingFetchWire, tapeFetchWire, thinFetchWire, boxLooks.request]) {
       const [, percent] = stroke.match(/^wire (\d+)% ink$/) ?? [];

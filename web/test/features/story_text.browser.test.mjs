@@ -56,12 +56,12 @@ test('a chosen file in Windows-1252 with curly quotes is the same run, and a dro
       await slider(page).press('End');
       return of(page, 'digest');
     };
-    await text(page).fill(story);
-    const clean = await digestAtTheEnd();
     const buffer = Buffer.from(story.replaceAll('\n', '\r\n').replace(/"(.*?)"/g, '\x93$1\x94'), 'latin1');
     await tab(page).locator('input[type=file]').setInputFiles({ name: 'mine.story', mimeType: 'text/plain', buffer });
     await state(page, 'mine.story is loaded,');
-    assert.equal(await digestAtTheEnd(), clean);
+    const fromFile = await digestAtTheEnd();
+    await text(page).fill(story);
+    assert.equal(await digestAtTheEnd(), fromFile);
 
     const dropped = await page.evaluateHandle(() => {
       const transfer = new DataTransfer();

@@ -69,9 +69,11 @@ fn a_placeholder_for_the_quorum_hides_the_other_hosts() {
     let text = input("one-host");
     let kraft =
         edited(&text, "ZOOKEEPER_CONNECT", "PROCESS_ROLES: broker,controller\n      KAFKA_CONTROLLER_QUORUM_VOTERS");
+    let one_server = "ZooKeeper has 1 server";
     for text in [&text, &edited(&text, "${ENSEMBLE}", "$ENSEMBLE/kafka"), &kraft] {
-        ask(text, "weak-spots --copies 3").omits(&["Conflict", "Add brokers", "fewer than three addresses"]);
+        ask(text, "weak-spots --copies 3").omits(&["Conflict", "Add brokers", one_server]);
     }
+    ask(&format!("{text}  zk:\n    image: zookeeper\n"), "weak-spots --copies 3").says(&[one_server]);
     ask(&text, "weak-spots --copies 3").exits(0).says(&["how many servers ZooKeeper has"]);
     ask(&kraft, "weak-spots --copies 3").exits(3).says(&["--voters"]);
     ask(&edited(&text, "${ENSEMBLE}", "localhost:2181"), "weak-spots --copies 3").exits(3).says(&["Add brokers"]);
