@@ -64,7 +64,7 @@ export async function download(
       throw error;
     });
   const response = early?.response ?? fetch(address, { signal: controller.signal, cache });
-  const { ok, status, headers, body } = await abortIfFailed(response, `no answer for ${address}`);
+  const { ok, status, headers, body, type } = await abortIfFailed(response, `no answer for ${address}`);
   if (!ok || body === null) throw new Error(`status ${status} for ${address}`);
   // Some servers answer a request for a missing file with their start page.
   if (headers.get('content-type')?.startsWith('text/html')) throw new Error(`a web page in place of ${address}`);
@@ -75,7 +75,8 @@ export async function download(
   return new ReadableStream({
     async pull(stream) {
       const { done, value } = await abortIfFailed(reader.read(), INTERRUPTED);
-      if (done && received < size) throw new Error(INTERRUPTED);
+      // Another origin may hide `Content-Encoding`, and compressing a packed file makes it longer.
+      if (done && received < size && type !== 'cors') throw new Error(INTERRUPTED);
       received += value?.length ?? 0;
       progress?.report(received, size);
       if (done) stream.close();

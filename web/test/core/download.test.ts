@@ -75,6 +75,13 @@ test.each([compileEngine, compilePlanner, compileLossSearch])(
   },
 );
 
+// Of the two headers, CORS safelists only `Content-Length`.
+test('a file from another origin is complete although it was longer when compressed', async () => {
+  const response = new Response('xxx', { headers: { 'content-length': '23' } });
+  vi.stubGlobal('fetch', async () => Object.defineProperty(response, 'type', { value: 'cors' }));
+  expect(await downloadTextOrError()).toBe('xxx');
+});
+
 test("a request that fails is not explained in the browser's words", async () => {
   vi.stubGlobal('fetch', () => Promise.reject(new TypeError('NetworkError when attempting to fetch resource.')));
   expect(await downloadTextOrError()).toBe('Error: no answer for /module');
