@@ -538,7 +538,12 @@ isFallback?: boolean,
 /**
  * It makes sense only with the note before it, so the two are shown together or not at all.
  */
-isAttached?: boolean, };
+isAttached?: boolean, 
+/**
+ * It only follows from a fault, as "not in sync" does from a cut link. Free play shows it in grey.
+ * @internal
+ */
+isSecondary?: boolean, };
 
 export type Look = "quiet" | "plain" | "strong" | "accent" | "strongAccent" | "fault" | "loss" | "committed" | "uncommitted" | "unsent" | "dormant" | "aborted" | "cleaned" | "tombstone" | "marker" | "anomalous" | "diverging" | "truncated" | "lost" | "lostAndTruncated" | "refused" | "inSync" | "eligible" | "outOfSync" | "inkBar" | "accentBar" | "faultBar";
 

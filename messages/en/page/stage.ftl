@@ -148,10 +148,11 @@ ackWaits = ack waiting for replicas
 
 # Countdowns, in whole seconds.
 session = session ends in { $seconds } s
-    .short = { $seconds } s left
+    .short = session: { $seconds } s
     .shorter = { $seconds } s
 lagTime = lag limit in { $seconds } s
-    .short = { $seconds } s
+    .short = lag limit: { $seconds } s
+    .shorter = { $seconds } s
 
 # The follower stays in the ISR until the leader's next check.
 lagTimeOver = over the lag limit
@@ -324,7 +325,7 @@ refusedTimes = { $attempts ->
 }
 
 # What a message says, at its sender.
-saysTo = → { $receivers }: { $words }
+saysTo = to { $receivers }: { $words }
 inTransit = { $size } in transit
 brokerLeads = broker { $broker } leads
 
@@ -341,7 +342,8 @@ heartbeatsFrom = { $count ->
 sessions = heartbeats
     .short = ♡
 silentFor = broker { $broker } is silent: its session ends in { $seconds } s
-    .short = broker { $broker }: { $seconds } s left
+    .short = broker { $broker } session: { $seconds } s
+    .shorter = broker { $broker }: { $seconds } s left
 silent = { $count ->
     [1] broker { $ids } is silent
    *[other] { $isListed ->

@@ -190,11 +190,12 @@ ackWaits = el ack espera las copias
     .short = ack espera
 # en: 52791714
 session = sesión acaba en { $seconds } s
-    .short = quedan { $seconds } s
+    .short = sesión: { $seconds } s
     .shorter = { $seconds } s
 # en: 2a346329
 lagTime = límite de lag en { $seconds } s
-    .short = { $seconds } s
+    .short = límite de lag: { $seconds } s
+    .shorter = { $seconds } s
 # en: 441202b9
 lagTimeOver = supera el límite de lag
 # en: f7ee0fde
@@ -398,7 +399,7 @@ refusedTimes = { $attempts ->
    *[other] ↩ rechazado, { $attempts } intentos
 }
 # en: f89b47b6
-saysTo = → { $receivers }: { $words }
+saysTo = a { $receivers }: { $words }
 # en: 2dbbcab1
 inTransit = { $size } en camino
 # en: be11ce30
@@ -418,7 +419,8 @@ sessions = latidos
     .short = ♡
 # en: 9d2f1dd1
 silentFor = el broker { $broker } calla: su sesión acaba en { $seconds } s
-    .short = broker { $broker }: quedan { $seconds } s
+    .short = sesión broker { $broker }: { $seconds } s
+    .shorter = broker { $broker }: quedan { $seconds } s
 # en: 90b40d8f
 silent = { $count ->
     [1] el broker { $ids } calla

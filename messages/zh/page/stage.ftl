@@ -186,11 +186,12 @@ ackWaits = 确认在等待副本
     .short = 确认等待
 # en: 52791714
 session = 会话剩余 { $seconds } s
-    .short = 剩余 { $seconds } s
+    .short = 会话 { $seconds } s
     .shorter = { $seconds } s
 # en: 2a346329
 lagTime = 距滞后上限 { $seconds } s
-    .short = { $seconds } s
+    .short = 滞后上限 { $seconds } s
+    .shorter = { $seconds } s
 # en: 441202b9
 lagTimeOver = 已超滞后上限
 # en: f7ee0fde
@@ -388,7 +389,7 @@ refusedTimes = { $attempts ->
    *[other] ↩ 被拒绝，已试 { $attempts } 次
 }
 # en: f89b47b6
-saysTo = → { $receivers }：{ $words }
+saysTo = 致 { $receivers }：{ $words }
 # en: 2dbbcab1
 inTransit = { $size } 传输中
 # en: be11ce30
@@ -408,7 +409,8 @@ sessions = 心跳
     .short = ♡
 # en: 9d2f1dd1
 silentFor = Broker { $broker } 无心跳：会话剩余 { $seconds } s
-    .short = Broker { $broker }：剩余 { $seconds } s
+    .short = Broker { $broker } 会话：{ $seconds } s
+    .shorter = Broker { $broker }：剩余 { $seconds } s
 # en: 90b40d8f
 silent = { $count ->
     [1] Broker { $ids } 无心跳

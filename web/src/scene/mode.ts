@@ -11,6 +11,8 @@ const STORY = {
   isSizedForRun: true,
   /** The captions choose which cards are there, and what is stressed: a badge, a card, a record or a consumer's lag. */
   followsCaptions: true,
+  /** Faults pile up, so what only follows from one is grey, and a rejection is a badge. See parts/stress.ts. */
+  mutesSecondary: false,
   /** Notes come and go all the time, so cards don't grow for them. */
   keepsCardSizes: false,
   /** A row keeps a line above its cells and one below them. Its timer comes first, and its notes end with its log. */
@@ -33,6 +35,7 @@ const FREE_PLAY: typeof STORY = {
   isHandsOn: true,
   isSizedForRun: false,
   followsCaptions: false,
+  mutesSecondary: true,
   keepsCardSizes: true,
   keepsNoteLines: true,
   outlivesLosses: true,

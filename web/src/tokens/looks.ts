@@ -92,6 +92,7 @@ export const boxLooks = {
   lossLabel: { fill: 'card', colour: 'error', bold: true },
   countdown: { fill: 'card', stroke: 'warning', colour: 'warning', bold: true },
   prospect: { fill: 'card', colour: 'ink' },
+  mutedLag: { fill: 'card', colour: 'quiet' },
   lagWhileDown: { fill: 'raised', colour: 'quiet' },
 
   isr: { fill: 'water 18% card', stroke: 'accent' },
@@ -99,6 +100,7 @@ export const boxLooks = {
   inSync: { fill: 'ink', stroke: 'ink', colour: 'paper', bold: true },
   eligible: { fill: 'card', stroke: 'ink', strokeWidth: 2, colour: 'ink', bold: true },
   outOfSync: { stroke: 'warning', dashed: true, colour: 'warning', bold: true },
+  absent: { stroke: 'wire', dashed: true, colour: 'quiet', bold: true },
 
   lineBar: { fill: 'line' },
   inkBar: { fill: 'ink' },

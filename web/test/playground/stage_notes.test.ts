@@ -252,8 +252,8 @@ describe('messages', () => {
       const sprite = drawn.sprites.find(({ view }) => view.kind === 'registration-answer');
       return [sprite?.glyph, ...textsOf(cardOf(drawn, 'c1'), 'speech')];
     };
-    expect(answer('crash b1; run 12s')).toEqual(['done', '→ broker 1: registered (held)']);
-    expect(answer('crash b1')).toEqual(['error', '→ broker 1: DUPLICATE_BROKER_REGISTRATION (held)']);
+    expect(answer('crash b1; run 12s')).toEqual(['done', 'to broker 1: registered (held)']);
+    expect(answer('crash b1')).toEqual(['error', 'to broker 1: DUPLICATE_BROKER_REGISTRATION (held)']);
   });
 
   it('that are held are noted in the row of their follower, and not drawn on a cut connection', () => {

@@ -69,7 +69,9 @@ export function wrongController({ frame: { board, time }, scene, shapes }: Pictu
   }
   for (const { id, state, sessionEnds } of board.brokers) {
     if (heard.includes(id) && (state === 'down' || state === 'paused')) faults.push(`b${id} sends no heartbeats`);
-    const onCard = lines.find((line) => new RegExp(`^broker ${id}( is silent: .*\\d s|: \\d+ s left)$`).test(line));
+    const onCard = lines.find((line) =>
+      new RegExp(`^broker ${id}(( is silent| session): .*\\d s|: \\d+ s left)$`).test(line),
+    );
     const left = Math.max(0, Math.ceil(((sessionEnds ?? 0) - time) / 1e6));
     if (onCard && numbersIn(onCard).at(-1) !== left) faults.push(`"${onCard}" is wrong`);
     const row = partsOf(shapes, 'row').filter(({ key }) => key === id);

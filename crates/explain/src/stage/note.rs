@@ -165,6 +165,11 @@ pub struct Note {
     #[serde(skip_serializing_if = "is_default")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_attached: bool,
+    /// It only follows from a fault, as "not in sync" does from a cut link. Free play shows it in grey.
+    /// @internal
+    #[serde(skip_serializing_if = "is_default")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_secondary: bool,
 }
 
 /// A small box with the name of a record.
@@ -243,6 +248,12 @@ impl Note {
 
     pub(super) fn part(mut self, part: &'static str) -> Note {
         self.part = Some(part);
+        self
+    }
+
+    /// A quiet note is grey already.
+    pub(super) fn secondary(mut self) -> Note {
+        self.is_secondary = self.look != Look::Quiet;
         self
     }
 

@@ -114,9 +114,11 @@ fn role_alternatives(Replica { broker, view, .. }: Replica<'_>) -> Vec<Note> {
             return vec![exact.when(Detail::KnowsEpochs), role(Look::Fault, short())];
         }
         RoleStatus::Unaware => role(Look::Fault, label!("board.notYetLeader")).or(short()),
-        RoleStatus::FollowsInOtherEpoch => role(Look::Fault, label!("board.followerInEpoch", epoch)).or(short()),
+        RoleStatus::FollowsInOtherEpoch => {
+            role(Look::Fault, label!("board.followerInEpoch", epoch)).or(short()).secondary()
+        }
         RoleStatus::Offline if is_named => {
-            role(Look::Fault, label!("stage.stillNamed")).or(label!("stage.named")).or(short_leader())
+            role(Look::Fault, label!("stage.stillNamed")).or(label!("stage.named")).or(short_leader()).secondary()
         }
         // The broker's own note says that it is down.
         RoleStatus::Offline if broker.state == ProcessState::Down => return Vec::new(),
@@ -152,7 +154,7 @@ fn membership_notes(view: &ReplicaView, has_crashed: bool) -> Vec<Note> {
         let wording = if has_crashed { label!("stage.eligibleButCrashed") } else { label!("stage.eligible") };
         notes.push(Note { chips, ..Note::fault(wording).when(Detail::KnowsElr) });
     }
-    notes.into_iter().map(|note| note.when(Detail::Isr)).collect()
+    notes.into_iter().map(|note| note.secondary().when(Detail::Isr)).collect()
 }
 
 fn role_notes(replica: Replica<'_>) -> Vec<Note> {
@@ -253,7 +255,7 @@ fn lag_notes(replica: Replica<'_>) -> Vec<Note> {
         let records = view.behind;
         let behind = |look, priority| {
             let note = Note::new(look, priority, label!("stage.behind", records));
-            note.or(label!("stage.behindBriefly", records)).on_new_line()
+            note.or(label!("stage.behindBriefly", records)).on_new_line().secondary()
         };
         // A follower is behind for a moment after every append, which is no fault.
         let alternatives = match (view.membership, &countdown) {

@@ -205,7 +205,7 @@ function withMembers(card: CardWithRect, words: Words, layout: StageLayout): Pla
   return { ...card, members, omittedMembers, membersTop: y };
 }
 
-/** Adds a note to a card for each message that its process has sent, such as "→ broker 1: registered". */
+/** Adds a note to a card for each message that its process has sent, such as "to broker 1: registered". */
 function withSpeech(card: Card, messageNotesOf: MessageNotes): Card {
   if (card.members === undefined)
     return { ...card, notes: [...card.notes, ...card.nodes.flatMap((node) => messageNotesOf(node))] };

@@ -96,11 +96,8 @@ function contentOf(card: PlacedCard, rest: Rect, frame: Frame, layout: StageLayo
   const body = flow(card.notes.slice(lead.count), area, layout, { ...flowOptionsOf(layout), countsIn: words });
   // After the results, the link to *Why* keeps to the right edge, so that it doesn't move with their words.
   const index = body.shapes.findIndex(({ part }) => part === 'why');
-  const [before, link, after] = index < 1 ? [] : body.shapes.slice(index - 1);
-  if (before && link && after?.rect.y !== link.rect.y && hasForm(card)) {
-    const height = link.rect.y === before.rect.y ? before.rect.height : link.rect.height;
-    link.rect = { ...link.rect, x: right(area) - link.rect.width, height };
-  }
+  const [link, after] = index < 1 ? [] : body.shapes.slice(index);
+  if (link && after?.rect.y !== link.rect.y && hasForm(card)) link.rect.x = right(area) - link.rect.width;
   const omitted = [...lead.omitted, ...body.omitted];
   const isComplete = area.height >= 0 && omitted.every(({ isHeading }) => isHeading);
   return { shapes: [...title.shapes, ...lead.shapes, ...body.shapes], buttons, area, isComplete };

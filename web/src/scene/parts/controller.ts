@@ -37,7 +37,8 @@ function leaderNote(frame: Frame, { name, leader, leaderEpoch: epoch }: StagePar
   return {
     part: 'decision',
     wordings: isNamed ? decisions.map((decision) => `${name}: ${decision}`) : decisions,
-    look: leader === null ? 'loss' : 'plain',
+    // The partition's heading says it in colour.
+    look: leader === null && !(isAlone && modeOf(frame).mutesSecondary) ? 'loss' : 'plain',
     priority: isAlone ? PRIORITY.outcome : PRIORITY.important,
     startsLine: true,
     attributes: { 'data-decision': name },
@@ -84,15 +85,16 @@ function countdownNotes(frame: Frame, silent: readonly BrokerView[]): Note[] {
     if (!shown || !note?.countdown) return [];
     const seconds = secondsLeft(note.countdown, frame.time);
     const wordings = stageLabels(frame.words).silentFor({ broker: id, seconds });
-    // Several countdowns get one line each.
-    return { ...shown, wordings: wordings.slice(silent.length > 1 ? -1 : 0), attributes: { 'data-silent': id } };
+    // Several countdowns have room only for the short wordings.
+    return { ...shown, wordings: wordings.slice(silent.length > 1 ? 1 : 0), attributes: { 'data-silent': id } };
   });
 }
 
 /** What is left of a broker's session. Each heartbeat refills it. A silent broker's drains with its countdown. */
 function sessionBar(frame: Frame, { id, fenced, lastHeartbeat: since, sessionEnds: until }: BrokerView): Meter {
   const name = `${id}`;
-  if (fenced || since === null || until === null) return { name, share: 0, fill: 'faultFill', look: 'outOfSync' };
+  const ended = modeOf(frame).mutesSecondary ? 'absent' : 'outOfSync';
+  if (fenced || since === null || until === null) return { name, share: 0, fill: 'faultFill', look: ended };
   const isSilent = sessionNoteOf(frame, id) !== undefined;
   const time = isSilent ? until - 1e6 * secondsLeft({ until }, frame.time) : frame.board.time;
   const share = remainingShare({ since, until }, time);
@@ -137,6 +139,7 @@ export function withSessions(card: Card, frame: Frame, countsDown: boolean): Car
     ...notesOf([countdowns.length === 0 && silent.length > 0 && labels.silent(about(silent))], fault),
     ...notesOf([fenced.length > 0 && labels.fenced(about(fenced))], {
       ...fault,
+      ...(modeOf(frame).mutesSecondary && { look: 'quiet' }),
       part: 'fenced',
       priority: PRIORITY.important + 0.5,
     }),

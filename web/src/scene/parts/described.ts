@@ -4,6 +4,7 @@
 import type * as engine from '../../../types/explain';
 import { wordingsOf } from '../../text/engine_label';
 import type { Frame } from '../frame';
+import { modeOf } from '../mode';
 import { remainingShare, secondsLeft } from '../timer';
 import { type Note, PRIORITY } from './notes';
 import { isShown } from './subjects';
@@ -92,7 +93,13 @@ const withChips = ({ isLarge = false }: engine.Note, chips: engine.Chip[]) => ({
 function wordedNote(frame: Frame, note: engine.Note): Note {
   const { wordings, look = 'quiet', priority = PRIORITY.usual, stress, bar, countdown, ...rest } = note;
   const style = stress && isShown(frame, stress.when) ? { look: 'strong', priority: stress.priority } : {};
-  const plain = { ...rest, look, priority, ...(style as Partial<Note>) };
+  const isMuted = note.isSecondary && modeOf(frame).mutesSecondary;
+  const muted = isMuted && {
+    look: 'quiet' as const,
+    priority: Math.min(priority, PRIORITY.secondary),
+    startsLine: false,
+  };
+  const plain = { ...rest, look, priority, ...muted, ...(style as Partial<Note>) };
   if (countdown === undefined) {
     const shares = bar?.map(({ amount, of, look }) => ({ share: amount / of, look }));
     return {

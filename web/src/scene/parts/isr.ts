@@ -8,6 +8,7 @@ import { stageLabels } from '../../text/labels/stage';
 import type { BoxLook } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { type Rect, right, sum } from '../geometry';
+import { modeOf } from '../mode';
 import { profileOf } from '../profile';
 import { chip, glow, movedBy, type Shape, textShape } from '../shape';
 import type { Typography } from '../typesetting';
@@ -51,7 +52,7 @@ function textPiece(part: string, look: 'quiet' | 'fault', text: string, type: Ty
 function boxPiece(part: string, look: BoxLook, text: string, padding: number, { small, measure }: Typography): Piece {
   const width = Math.max(SIZE.token * small, measure(text, small, true) + padding * small);
   const shape = chip(part, { x: 0, y: SIZE.inset * small, width, height: SIZE.token * small }, look, text, small);
-  return { width, shapes: [look === 'inSync' || look === 'outOfSync' ? { ...shape, corners: 'round' } : shape] };
+  return { width, shapes: [part === 'token' && look !== 'eligible' ? { ...shape, corners: 'round' } : shape] };
 }
 
 function rulePiece(width: number, type: Typography): Piece {
@@ -81,7 +82,9 @@ function* formsOf({ leader, underMinIsr }: PartitionView, isr: Isr, frame: Frame
     ids.length > 0 && joined([textPiece('note', 'quiet', word, type), tokensPiece(ids, look, type)], gap / 2);
   const knowsElr = isShown(frame, 'knows-elr');
   const eligible = knowsElr && outside(labels.elr, idsOf('eligible'), 'eligible');
-  const out = outside(labels.outOfIsr, knowsElr ? idsOf('outOfSync') : idsOf('outOfSync', 'eligible'), 'outOfSync');
+  const { mutesSecondary } = modeOf(frame);
+  const outIds = knowsElr ? idsOf('outOfSync') : idsOf('outOfSync', 'eligible');
+  const out = outside(labels.outOfIsr, outIds, mutesSecondary ? 'absent' : 'outOfSync');
   const members =
     idsOf('inSync').length > 0
       ? enclosed(tokensPiece(idsOf('inSync'), 'inSync', type), SIZE.inset * type.small, isFault, type)
@@ -91,8 +94,9 @@ function* formsOf({ leader, underMinIsr }: PartitionView, isr: Isr, frame: Frame
   const name = (index: number) => textPiece('isr-title', 'quiet', labels.inSync.at(index) ?? '', type);
   // A figure mentions a minimum of 1 only once its caption does.
   const hasMinimum = profileOf(frame).assumesTerms || isNoteShown(frame, remark);
-  const minimum = (index: number) =>
-    hasMinimum && textPiece('minimum', underMinIsr ? 'fault' : 'quiet', labels.needs({ needed }).at(index) ?? '', type);
+  const minimum = (index: number, isMuted = mutesSecondary) =>
+    hasMinimum &&
+    textPiece('minimum', underMinIsr && !isMuted ? 'fault' : 'quiet', labels.needs({ needed }).at(index) ?? '', type);
   // Without a badge or a rule between them, "minimum 2" and "out 1" would read as one phrase.
   const needsRule = hasMinimum && !isFault;
   const rule = (others: Piece | false, width: number) => needsRule && others && rulePiece(width, type);
@@ -103,7 +107,7 @@ function* formsOf({ leader, underMinIsr }: PartitionView, isr: Isr, frame: Frame
   yield joined([name(-1), members, minimum(-1), fault, rule(eligible, -gap), eligible], gap);
   yield joined([name(-1), members, minimum(-1), fault], gap);
   // The amber enclosure and minimum also say that there are too few.
-  yield joined([name(-1), members, leader === null ? fault : minimum(-1)], gap);
+  yield joined([name(-1), members, leader === null ? fault : minimum(-1, false)], gap);
   yield joined([members, fault || minimum(-1)], gap);
   yield joined([name(-1), members], gap);
   yield members;

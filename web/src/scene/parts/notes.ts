@@ -45,6 +45,8 @@ export interface Note extends Pick<Partial<Shape>, 'part' | 'attributes' | 'inte
   isLarge?: boolean;
   /** Whether the note is set as a badge, which is a filled box, if there is space. See stress.ts. */
   isStressed?: boolean;
+  /** It only follows from a fault. See stress.ts. */
+  isSecondary?: boolean;
   /** It is about the records from this offset on, so below a log it starts at that record. */
   startsAt?: number | undefined;
   /** On the controller's card: the broker whose connections it is about. */
@@ -69,7 +71,7 @@ export interface Meter {
  * An `outcome` gets its longest wording before any other note gets its shortest. From `pinned` on, a card is given the
  * space for a note.
  */
-export const PRIORITY = { aside: -1, usual: 0, important: 1, outcome: 2, pinned: 7 };
+export const PRIORITY = { aside: -1, usual: 0, secondary: 0.75, important: 1, outcome: 2, pinned: 7 };
 
 /** A note for each text that is not empty or false. */
 export function notesOf(texts: readonly (string | false | null | undefined)[], style: Partial<Note> = {}): Note[] {
@@ -351,7 +353,12 @@ function blockAfter(before: Note, end: Rect, variant: Variant, box: Rect, style:
       right(rect) > right(box) + 1 || text?.includes('…') || part === 'earlier';
     blocks.set(x, block?.isOneLine && !block.shapes.some(isCut) ? block : null);
   }
-  return blocks.get(x) ?? null;
+  const block = blocks.get(x) ?? null;
+  if (!block?.end || block.height >= end.height) return block;
+  // A text is centred in its box, which beside chips is as tall as they are. The same height gives the same baseline.
+  const { height } = end;
+  const shapes = block.shapes.map((shape) => ({ ...shape, rect: { ...shape.rect, height } }));
+  return { ...block, shapes, height, end: { ...block.end, height } };
 }
 
 /** Arranges the variants in lines, and returns each block with its top. Returns null if they don't fit the box. */

@@ -68,9 +68,14 @@ export const offersSteadySending = ({ lesson }: Frame): boolean => lesson !== 'c
 export const isWanted = (frame: Frame, name: string): boolean => importanceOfPartition(frame, name) >= IMPORTANCE.named;
 
 /**
- * The partitions for the stage, the most important first. Among equally important ones, the send button's
- * partition comes first, then those that have records, and then their neighbours. An internal partition is shown only
- * if the reader or the caption wants it.
+ * The partitions for the stage, in the order in which they are chosen. Importance decides first: the one that the reader
+ * has opened, then those that the caption names, then those in trouble. Ties keep the order of `candidates`:
+ *
+ * 1. `preferred`: the open partition, the send button's in free play, and those of a `focus` line;
+ * 2. `internal`: Kafka's own, if the reader or the caption asks for them. Only the first of these is kept;
+ * 3. `busy`: those that have had a record, unless the cluster is too large for lettered columns;
+ * 4. the rest in the board's order, starting with the page that has the first preferred one. A page is as many
+ *    partitions as the stage has columns.
  */
 export function partitionsOnStage(frame: Frame): string[] {
   const { focus, board, timeline } = frame;

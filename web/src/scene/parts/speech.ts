@@ -1,5 +1,5 @@
 // A message in flight is too small for a label. Its words stand still instead, as a note at
-// its sender, such as "→ controller: change the ISR". A message that is held or slow is noted where it is awaited.
+// its sender, such as "to controller: change the ISR". A message that is held or slow is noted where it is awaited.
 
 import type { Speech } from '../../../types/explain';
 import type { MessageView } from '../../../types/view';

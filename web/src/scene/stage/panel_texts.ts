@@ -14,9 +14,9 @@ import { COLUMN_PADDING } from './grid';
 const DOTS = { width: 18, height: 6 };
 /**
  * In em: left and right of the notes beside a log, right of those without a trunk, and below a role. A wide message in
- * the innermost lane reaches `trunk` beyond the trunk.
+ * the innermost lane reaches `trunk` beyond the trunk. `line` is on both sides of the high watermark.
  */
-const GAP = { start: 0.4, end: 0.3, edge: 0.5, role: 0.35, trunk: 0.25 };
+const GAP = { start: 0.4, end: 0.3, edge: 0.5, role: 0.35, trunk: 0.25, line: 0.35 };
 
 /** The box in a row that text may fill in one column: beside the trunk, or else everything left of it. */
 export function textBox(grid: Grid | undefined, row: Rect, layout: StageLayout): Rect {
@@ -59,9 +59,27 @@ function belowItsRecord({ grid, layout }: Panel, notes: readonly Note[], box: Re
   return { note, shapes, rest: shapes.length > 0 ? { ...box, ...rest } : box };
 }
 
+/**
+ * In free play, moves notes from the start of `box` to the end of their log, where the records are that they speak of.
+ * If they would cross the high watermark's line there, they stand after it or before it, if either side has room.
+ */
+function atLogEnd(panel: Panel, shapes: Shape[], box: Rect): Shape[] {
+  const { plan, layout, grid, partition, replica, described, truncated } = panel;
+  if (shapes.length === 0 || !modeOf(plan.frame).keepsNoteLines) return shapes;
+  const width = Math.max(...shapes.map(({ rect }) => right(rect))) - box.x;
+  const usual = Math.max(box.x, Math.min(right(box), grid.xOf(replica.logEndOffset) + grid.step / 2) - width);
+  const line = grid.xOf(partition.committed ?? 0);
+  const after = line + GAP.line * layout.em;
+  const before = line - GAP.line * layout.em - width;
+  if (usual <= before || usual >= after) return movedBy(shapes, usual - box.x);
+  // Before the line, "the only copy" or "truncated" would seem to be said of committed records.
+  const sides = described.tail.length + truncated.length > 0 ? [after] : [after, before];
+  return movedBy(shapes, (sides.find((x) => x >= box.x && x + width <= right(box)) ?? usual) - box.x);
+}
+
 /** Sets the role above the cells, and the other notes below them. */
 function stackedNotes(panel: Panel, role: Note[], all: readonly Note[]): Flow {
-  const { plan, grid, row, layout, replica } = panel;
+  const { plan, grid, row, layout } = panel;
   const box = textBox(grid, row, layout);
   const line = layout.lineHeight;
   const { keepsNoteLines } = modeOf(plan.frame);
@@ -95,16 +113,10 @@ function stackedNotes(panel: Panel, role: Note[], all: readonly Note[]): Flow {
   // A record keeps its chip on the role's line if that leaves nothing out.
   const withChips = leftOver.some(({ chips }) => chips?.length === 1) ? afterRole(leftOver, true) : undefined;
   const { shapes, omitted } = withChips?.omitted.length === 0 ? withChips : afterRole(leftOver.map(withoutChip), false);
-  // In free play, notes stand at the end of their log, where the records are that they speak of.
-  const atLogEnd = (some: Shape[], within: Rect) => {
-    const end = Math.min(right(within), grid.xOf(replica.logEndOffset) + grid.step / 2);
-    const shift = keepsNoteLines ? Math.max(0, end - Math.max(...some.map(({ rect }) => right(rect)))) : 0;
-    return movedBy(some, shift);
-  };
   return {
     shapes: [
-      ...(layout.isInline ? atLogEnd(shapes, box) : shapes),
-      ...atLogEnd(rest.shapes, below),
+      ...(layout.isInline ? atLogEnd(panel, shapes, box) : shapes),
+      ...atLogEnd(panel, rest.shapes, below),
       ...anchored.shapes,
     ],
     height: box.height,

@@ -12,7 +12,7 @@ import { brokerHeader, outlineLook, stateNotes } from '../parts/broker_rows';
 import { describedBroker, describedPartition, shownNotes } from '../parts/described';
 import { flow, type Note, notesOf, PRIORITY } from '../parts/notes';
 import type { Grid, MessageNotes, Panel, PlacedStage, StageLayout } from '../parts/plan';
-import { replicaStress } from '../parts/stress';
+import { withReplicaStress } from '../parts/stress';
 import { isLayerDrawn, isShown } from '../parts/subjects';
 import { describeReplica } from '../replica';
 import type { Shape } from '../shape';
@@ -107,13 +107,13 @@ function emptyCell(
 }
 
 /**
- * In free play a countdown is the news, so it gets its room before the role does. On a phone the two share a line,
- * which has no room for its bar or its longest wording.
+ * In free play a countdown is the news, so it gets its room before the role does. A phone's row has no room for
+ * its bar.
  */
 function withTimerFirst(note: Note, { format }: StageLayout): Note {
   if (note.part !== 'timer') return note;
-  const { bar: _, wordings, ...rest } = note;
-  return { ...(format === 'narrow' ? { ...rest, wordings: wordings.slice(1) } : note), priority: PRIORITY.pinned };
+  const { bar: _, ...rest } = note;
+  return { ...(format === 'narrow' ? rest : note), priority: PRIORITY.pinned };
 }
 
 /** `countedDown` has the brokers whose session's countdown is on the controller's card. */
@@ -143,8 +143,7 @@ export function rowShapes(stage: PlacedStage, messageNotesOf: MessageNotes, coun
       const arrow = arrows.find(({ follower }) => follower === panel);
       const role = roleNotes(panel);
       const notes = [...outcomeNotes(panel), ...ofBroker, ...statusNotes(panel, arrow)];
-      const stress = replicaStress(panel, [...role, ...notes]);
-      return { grid, panel, role: role.map(stress), notes: notes.map(stress) };
+      return { grid, panel, ...withReplicaStress(panel, { role, notes }) };
     });
     const inlineRole = layout.isInline ? contents.flatMap(({ role }) => role) : [];
     const head = brokerHeader(broker, row, [...stateNotes(frame, broker), ...inlineRole], stage);

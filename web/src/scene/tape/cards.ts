@@ -6,9 +6,11 @@ import { acksInUse } from '../../model/subjects/draft';
 import { MAX_STAGE_PARTITIONS } from '../../model/subjects/picture';
 import { boardLabels } from '../../text/labels/board';
 import { overviewLabels } from '../../text/labels/overview';
+import { stageLabels } from '../../text/labels/stage';
 import type { Frame } from '../frame';
 import { sum } from '../geometry';
 import { IMPORTANCE } from '../importance';
+import { modeOf } from '../mode';
 import { RESERVED_LINES, readNotes, sourceNotes } from '../parts/clients';
 import { describedBroker, describedClient, shownNotes } from '../parts/described';
 import { type Note, notesOf, PRIORITY, whyNote } from '../parts/notes';
@@ -18,6 +20,7 @@ import { isStalled, troubleNotes } from '../parts/summary';
 import { countNotes } from '../parts/tally';
 import { countedLine, stateBeforeLine } from './motion';
 import { eachRun } from './strip';
+import { isLossEarlier } from './tags';
 
 /** The errors that hold records up, or with which a producer's newest sends have failed. */
 function errorNotes({ board }: Frame, { nodes }: Card, isFirst: boolean): Note[] {
@@ -40,6 +43,23 @@ function whyNotes({ words, board, hidesForecasts }: Frame): Note[] {
   const { whyStalled, whyLost } = overviewLabels(words);
   if (board.stalledCount) return [whyNote(whyStalled, { kind: 'problem', about: 'stall' })];
   return board.tally?.states.lost && !hidesForecasts ? [whyNote(whyLost, { kind: 'problem', about: 'losses' })] : [];
+}
+
+/** The tally's lost records must not seem to be the price of the chosen acks if they are old, or had other acks. */
+function lossNotes(frame: Frame): Note[] {
+  const { words, board } = frame;
+  const count = board.tally?.states.lost;
+  if (!count || frame.hidesForecasts || !modeOf(frame).outlivesLosses) return [];
+  const labels = stageLabels(words);
+  const acks = [...new Set(board.producers.flatMap(({ acks, tally }) => (tally?.lost ? acks : [])))];
+  const earlier = isLossEarlier(frame) ? [overviewLabels(words).lostEarlier({ count })] : [];
+  const withAcks = [...earlier, labels.counted({ count, what: labels.tally.lost })].map((result) =>
+    labels.withAcks({ result, acks: acks.sort().join('/') }),
+  );
+  const wordings = acks.length === 0 || acks.includes(frame.acks) ? earlier : withAcks;
+  // It only explains the tally, so it is not counted where an error takes its place.
+  const note = { part: 'loss', wordings, priority: PRIORITY.important, isHeading: true, startsLine: true };
+  return wordings.length === 0 ? [] : [note];
 }
 
 function producerNotes({ frame, hasButtons }: StagePlan, card: Card, isFirst: boolean): Note[] {
@@ -69,7 +89,16 @@ function producerNotes({ frame, hasButtons }: StagePlan, card: Card, isFirst: bo
     priority: PRIORITY.outcome,
     startsLine: true,
   };
-  return [...own, ...price, ...why, ...errorNotes(frame, card, isFirst), ...(warns ? [warning] : []), ...outcomes];
+  const loss = isFirst ? lossNotes(frame) : [];
+  return [
+    ...own,
+    ...price,
+    ...why,
+    ...errorNotes(frame, card, isFirst),
+    ...(warns ? [warning] : []),
+    ...outcomes,
+    ...loss,
+  ];
 }
 
 function consumerNotes(plan: StagePlan, { nodes: [node = ''] }: Card): Note[] {

@@ -34,7 +34,7 @@ const ROOMY_WIDTH = 12;
 const TAG_GAP_PX = 3;
 
 const lostOf = ({ plan: { frame }, tape }: PlacedTape) =>
-  tape.lost > 0 && !frame.hidesForecasts ? lostWordings(frame.words, tape.lost) : [];
+  tape.lost > 0 && !frame.hidesForecasts ? lostWordings(frame, tape.lost) : [];
 
 /** In px: the least that a count of lost records takes after a name. */
 const roomFor = ([, count]: readonly string[], layout: TapeLayout) =>

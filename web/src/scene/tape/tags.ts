@@ -1,16 +1,21 @@
 // Short counts that stand in a tape's row or beside its name. Constants are in em.
 
 import { overviewLabels } from '../../text/labels/overview';
-import type { Words } from '../../text/words';
 import type { BoxLook } from '../../tokens/looks';
+import type { Frame } from '../frame';
 import type { Point } from '../geometry';
+import { modeOf } from '../mode';
 import { chip, isBold, type Shape } from '../shape';
 import { numerals, type Typography } from '../typesetting';
 
 const TAG = { height: 1.35, padding: 0.7, tightPadding: 0.15 };
 
-export const lostWordings = (words: Words, count: number): string[] => [
-  overviewLabels(words).lost({ count }),
+/** Free play's count of lost records stays for good, so it says when the engine no longer reports them as news. */
+export const isLossEarlier = (frame: Frame): boolean =>
+  modeOf(frame).outlivesLosses && !!frame.board.problems?.some(({ kind }) => kind === 'past-loss');
+
+export const lostWordings = (frame: Frame, count: number): string[] => [
+  overviewLabels(frame.words)[isLossEarlier(frame) ? 'lostEarlier' : 'lost']({ count }),
   ...numerals(count).map((numeral) => `✕${numeral}`),
   '✕',
 ];
