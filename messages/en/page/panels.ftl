@@ -110,8 +110,9 @@ description = This is a simulated Apache Kafka cluster. You can play it, step ba
 howToRead = Each row on the stage is a broker with its replica of the log, and each box or mark is a record. A solid blue
     record is committed, and an outlined one is still waiting for that. An amber record is at risk: it has been
     acknowledged, but isn't committed or is on only one broker. A red record is lost or rejected. The water reaches up to
-    the high watermark. Dashed outlines and arrows, with words in dark amber, show faults. A grey arrow is a follower
-    fetching from the leader. Internals adds each replica's offsets and epochs, and its position as the leader sees it.
+    the high watermark. Dashed outlines and arrows, with words in dark amber, show faults. A grey arrow between two logs
+    is a follower fetching from the leader. Internals adds each replica's offsets and epochs, and its position as the
+    leader sees it.
 conformance = How the model compares with a real Kafka cluster
 gallery = All stories, with their embed code
 globalKeys = Keys that work anywhere
