@@ -42,7 +42,7 @@ it('at a rejection, only that, its reason and the faults have colour', async () 
     if (screen.name !== 'phone') expect(rect.x > x || right(rect) < x, screen.name).toBe(true);
     expect(textOf(rowOf(picture, 3))).toMatch(/not in sync.*cut link.*behind/);
     expect(textOf(rowOf(picture, 2))).not.toContain('not in sync');
-    expect(partsOf(rowOf(picture, 2), 'description')[0]?.attributes?.['aria-label']).toMatch(/(out of|not in) the ISR/);
+    expect(partsOf(rowOf(picture, 2), 'description')[0]?.attributes?.['aria-label']).toContain('out of ISR');
     expect(illegibleParts(picture), screen.name).toEqual([]);
   }
 });
@@ -71,7 +71,7 @@ it('"the only copy" stays at its record, even if it must cross the line', async 
 it.each([
   [`${ONLY_COPY}; crash b1; run 3s`, 1, /down.*session ends in \d s/],
   ['isolate b2; produce orders D; run 3s', 2, /session ends in \d s/],
-  ['cut b1-b3; produce orders D; run 10s', 3, /lag limit( in|:) \d+ s/],
+  ['cut b1-b3; produce orders D; run 10s', 3, /cut link.*lag limit( in|:) \d+ s/],
 ])('a phone says what the time is left for: %s', async (lines, broker, words) => {
   const [, , phone] = await freePlay()(lines);
   expect(textOf(rowOf(phone, broker))).toMatch(words);

@@ -120,15 +120,14 @@ function withTimerFirst(note: Note, { format }: StageLayout): Note {
 export function rowShapes(stage: PlacedStage, messageNotesOf: MessageNotes, countedDown: readonly number[]): Shape[] {
   const { plan, layout, grids, panels, arrows } = stage;
   const { frame, extensions } = plan;
+  const timerFirst = (note: Note) => (modeOf(frame).keepsNoteLines ? withTimerFirst(note, layout) : note);
   return plan.brokers.map((broker, index): Shape => {
     const row = layout.rows[index] as Rect;
     const own = panels.filter((panel) => panel.broker === broker);
     const [only] = own;
     const described = describedBroker(frame, broker.id);
     const unsaid = described?.status.filter(({ countdown }) => !(countdown && countedDown.includes(broker.id)));
-    const status = shownNotes(frame, unsaid).map((note) =>
-      modeOf(frame).keepsNoteLines ? withTimerFirst(note, layout) : note,
-    );
+    const status = shownNotes(frame, unsaid).map(timerFirst);
     const main = (own.find(({ grid }) => grid.isMain) ?? only)?.grid ?? grids.find(({ isMain }) => isMain);
     const contents = (grids.length > 0 ? grids : [undefined]).map((grid) => {
       const panel = own.find((candidate) => candidate.grid === grid);
@@ -142,7 +141,7 @@ export function rowShapes(stage: PlacedStage, messageNotesOf: MessageNotes, coun
       if (panel === undefined) return { grid, panel, role: [], notes: ofBroker };
       const arrow = arrows.find(({ follower }) => follower === panel);
       const role = roleNotes(panel);
-      const notes = [...outcomeNotes(panel), ...ofBroker, ...statusNotes(panel, arrow)];
+      const notes = [...outcomeNotes(panel), ...ofBroker, ...statusNotes(panel, arrow).map(timerFirst)];
       return { grid, panel, ...withReplicaStress(panel, { role, notes }) };
     });
     const inlineRole = layout.isInline ? contents.flatMap(({ role }) => role) : [];
