@@ -16,6 +16,7 @@ const DEFAULT_SEEDS = 20;
 /** Every run includes the seeds that have found a fault. */
 const RARE = {
   foldAtRiskBesideStableOffset: 274,
+  errorBelowLongKey: 409,
   threeErrorsOnOneCard: 754,
   namedMemberOnNarrowCard: 1350,
   manyBrokersWithoutTopic: 1431,

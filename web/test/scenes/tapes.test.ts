@@ -26,14 +26,16 @@ import { wrongArrows, wrongController, wrongEnclosures } from './truth';
 const isLongRun = import.meta.env.HIGHWATER_TAPES !== undefined;
 const clusters = [...startingClusters, ...chosenSeeds('HIGHWATER_TAPES', 1).map((seed) => randomBusyCluster(seed))];
 
-/** The seeds that have found a fault, all on a laptop. */
+/** The seeds that have found a fault, on a laptop and on a tablet. */
 const RARE = {
+  noLeaderBeforeStall: 9,
   firstRecordOfSecondPartition: 11,
   onlyLogDestroyed: 17,
   truncationInShortRow: 18,
   lagCheckBeforeFencing: 26,
   backlogThatBarelyFits: 36,
 };
+const RARE_ON_TABLET = { narrowMeterAndStallAfterResume: 24, lateHeartbeatBeforeLag: 36 };
 
 const FRAME_MS = 100;
 /** A label flickers if it comes back within this many frames. */
@@ -131,12 +133,17 @@ function wrongSums({ frame: { board }, shapes }: Picture, isReplicated: boolean)
   return faults;
 }
 
-/** A partition whose writes the list of problems has as waiting is marked, and the board counts the marked. */
+/** A partition whose writes the list of problems has as waiting is marked, and the board counts the stalled. */
 function wrongStalls({ frame: { board }, shapes }: Picture): string[] {
   const marked = partsOf(shapes, 'stalled').map(({ key }) => `${key}`);
   const waits = board.problems?.filter(({ kind }) => kind === 'stalled' || kind === 'rejected') ?? [];
   const unmarked = waits.flatMap(({ partitions }) => partitions).filter((name) => !marked.includes(name));
-  const miscounted = marked.length === (board.stalledCount ?? 0) ? [] : ['the count of stalled partitions is wrong'];
+  // "No leader" stands in the same place, from before any record has waited long enough for a stall.
+  const onlyLeaderless = board.partitions.filter(
+    ({ leader, stalledSince }) => leader === null && stalledSince === undefined,
+  );
+  const stalled = marked.filter((name) => !onlyLeaderless.some((partition) => partition.name === name));
+  const miscounted = stalled.length === (board.stalledCount ?? 0) ? [] : ['the count of stalled partitions is wrong'];
   return [...unmarked.map((name) => `writes to ${name} wait, but it is not marked`), ...miscounted];
 }
 
@@ -257,6 +264,10 @@ it.each(clusters.map((cluster, index) => ({ ...cluster, index })))('$name', { ti
 
 it.each(Object.values(RARE).map(randomBusyCluster))('$name on a laptop', { timeout: 240_000 }, (cluster) => {
   expect(watch(cluster, screens.slice(0, 1)), cluster.story).toEqual([]);
+});
+
+it.each(Object.values(RARE_ON_TABLET).map(randomBusyCluster))('$name on a tablet', { timeout: 240_000 }, (cluster) => {
+  expect(watch(cluster, screens.slice(1, 2)), cluster.story).toEqual([]);
 });
 
 it.each(startingClusters)('turning on Keep sending moves no control in $name', ({ story }) => {

@@ -50,9 +50,9 @@ const BESIDE_QUORUM = { plain: 19, withButtons: 22 };
 const WIDTH_BELOW = { min: 8.2, inlineForm: 33 };
 /**
  * The least height of the cards that are never left out of a column. `otherProducers` add a heading to the tally, and a
- * line with their card or their count.
+ * line with their card or their count. An `error` may need two lines for its name, below its record.
  */
-const LEAST_BESIDE = { form: 23.5, otherProducers: 4.5, tally: 12.5, voter: 5 };
+const LEAST_BESIDE = { form: 23.5, otherProducers: 4.5, error: 1.75, tally: 12.5, voter: 5 };
 /** The natural height of a `plain` card, what each of its parts adds, and the most that a `column` asks for. */
 const NATURAL_BESIDE = { plain: 6.6, form: 18.4, error: 4.5, buttons: 6, column: 42 };
 const HEIGHT_BELOW = { usual: 5, short: 3.7, figure: 3.6, figureWithTally: 5.3, voter: 3.3 };
@@ -87,7 +87,9 @@ function naturalHeightBeside(card: Card, { frame, hasButtons }: StagePlan): numb
 }
 
 function leastHeightBeside(card: Card, frame: Frame): number {
-  if (hasForm(card)) return LEAST_BESIDE.form + Number(hasOtherProducers(card, frame)) * LEAST_BESIDE.otherProducers;
+  const { form, otherProducers, error } = LEAST_BESIDE;
+  if (hasForm(card))
+    return form + Number(hasOtherProducers(card, frame)) * otherProducers + Number(errorCount(card, frame) > 0) * error;
   if (isSender(card)) return LEAST_BESIDE.tally;
   return card.isVoter ? LEAST_BESIDE.voter : 0;
 }

@@ -18,7 +18,7 @@ import { tagHeight, tagShape } from './tags';
 const PRODUCER_MARK_SHARE = 0.56;
 /** In px: the zigzag before a row that is at other offsets. */
 const BREAK = { width: 3, overhang: 3, bends: 3 };
-/** A backlog lasts if the line has stood still for `sinceRise`, or if the last rise left records of this `age`. */
+/** A backlog lasts if the line has stood still for `sinceRise`, or if the last rise came after a wait of `age`. */
 const BACKLOG_MICROS = { sinceRise: 1_000_000, age: 8_000_000 };
 
 const bandIn = (row: Rect, height: number) => rectAround(middle(row), row.width, Math.round(height));
@@ -108,7 +108,9 @@ function labelShape(label: RowLabel, strip: Strip, row: Rect, inkEnd: number, la
 function hasLastingBacklog({ board }: Frame, { tape, partition: { stalledSince } }: PlacedTape): boolean {
   if (stalledSince === undefined) return false;
   const lastRise = tape.rises[0]?.time ?? stalledSince;
-  return board.time - lastRise >= BACKLOG_MICROS.sinceRise || lastRise - stalledSince >= BACKLOG_MICROS.age;
+  // `stalledSince` moves when the waiting writes are answered, whereas the rise before the last stays where it is.
+  const start = Math.min(stalledSince, tape.rises[1]?.time ?? stalledSince);
+  return board.time - lastRise >= BACKLOG_MICROS.sinceRise || lastRise - start >= BACKLOG_MICROS.age;
 }
 
 export function columnShape(frame: Frame, placed: PlacedTape): Shape {

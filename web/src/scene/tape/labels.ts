@@ -34,9 +34,16 @@ export const nameLabels = (name: string | undefined): RowLabel[] =>
  * Counts down to when a replica leaves the ISR. If the end of its session will remove it, and the controller's card
  * counts down to that, the row doesn't. The last member of an ISR counts down to the end of its session.
  */
-export function countdownLabels(frame: Frame, { broker, isrExit }: TapeReplica, isOnCard: boolean): RowLabel[] {
+export function countdownLabels(
+  frame: Frame,
+  { broker, isrExit }: TapeReplica,
+  isr: readonly number[],
+  isOnCard: boolean,
+): RowLabel[] {
   const { words, time, hidesForecasts } = frame;
   const sessionEnd = sessionNoteOf(frame, broker)?.countdown?.until;
+  // The engine expects this member to stay. A late heartbeat would only start a countdown for a moment.
+  if (!isrExit && isr.length > 1 && isr.includes(broker)) return [];
   const at = isrExit ? isrExit.at : sessionEnd;
   const isRepeated = isOnCard && typeof at === 'number' && at >= (sessionEnd ?? at);
   if (hidesForecasts || at === undefined || isRepeated) return [];

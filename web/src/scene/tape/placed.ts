@@ -105,7 +105,7 @@ export function placeTapes(plan: StagePlan, layout: TapeLayout, countedDown: rea
       const ownRole = roles?.[views.indexOf(view)];
       const role = (ownRole && prospect && roleOf(prospect, partitions.length)) ?? shownNotes(frame, ownRole);
       const labels = [
-        ...countdownLabels(frame, replica, countedDown.includes(broker.id)),
+        ...countdownLabels(frame, replica, partition.isr, countedDown.includes(broker.id)),
         ...rowLabels(frame, tape, replica, view, isInIsr),
         ...prospectLabels(prospect, role.length > 0),
       ];
