@@ -68,8 +68,8 @@ export const offersSteadySending = ({ lesson }: Frame): boolean => lesson !== 'c
 export const isWanted = (frame: Frame, name: string): boolean => importanceOfPartition(frame, name) >= IMPORTANCE.named;
 
 /**
- * The partitions for the stage, in the order in which they are chosen. Importance decides first: the one that the reader
- * has opened, then those that the caption names, then those in trouble. Ties keep the order of `candidates`:
+ * The partitions for the stage, in the order in which they are chosen. Importance decides first: the one that the
+ * reader has opened, then those that the caption names, then those in trouble. Ties keep the order of `candidates`:
  *
  * 1. `preferred`: the open partition, the send button's in free play, and those of a `focus` line;
  * 2. `internal`: Kafka's own, if the reader or the caption asks for them. Only the first of these is kept;
