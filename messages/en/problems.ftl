@@ -107,8 +107,10 @@ problem-writes = { $adverb ->
     [0] { "" }
    *[other] { " " }to { problem-partitions }
 }
-problem-rejected = { problem-writes } are{ problem-adverb } being rejected for lack of in-sync
-    replicas{ problem-because }
+problem-rejected = { problem-writes } are{ problem-adverb } { $do_some_wait ->
+    [true] waiting or being rejected
+   *[false] being rejected
+} for lack of in-sync replicas{ problem-because }
 problem-stalled = { problem-writes } are{ problem-adverb } { $obstacle ->
     [producer] waiting in the producer
     [metadata] waiting for metadata
@@ -136,6 +138,8 @@ problem-cause = { $kind ->
 } because { $because }.
 problem-stale-metadata = { SUBJECT($node) } gets its metadata from broker { $broker }, which is cut off from the controller
     and doesn't know that broker { $leader } now leads { $partition }.
+problem-shared-connection = The writes to { problem-partitions } are only stuck behind another partition's write on the
+    same connection, because a broker handles a connection's requests one at a time.
 problem-oldest = { $age ->
     [0] The oldest record has only just started waiting.
    *[other] The oldest record has been waiting for { DURATION($age) }.

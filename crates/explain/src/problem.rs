@@ -84,8 +84,8 @@ pub fn follows_from(problem: &Problem, other: &Problem) -> bool {
     }
 }
 
-/// The timeout that the producer is waiting for after a power loss, how long the oldest record has waited, the errors
-/// that the waiting records have got, and when they will fail.
+/// The timeout that the producer is waiting for after a power loss, the writes that only wait behind others, how long
+/// the oldest record has waited, the errors that the waiting records have got, and when they will fail.
 pub fn of_wait(world: &World, problem: &Problem) -> Vec<Message> {
     let cluster = &world.cluster;
     let Some(wait) = problem.wait() else {
@@ -95,6 +95,11 @@ pub fn of_wait(world: &World, problem: &Problem) -> Vec<Message> {
     let errors = Vec::from_iter(wait.errors.iter().map(|error| error.name()));
     let mut all = Vec::from_iter(problem.processes.iter().find_map(silent));
     all.extend(knows_no_broker(world, problem));
+    let bystanders = Vec::from_iter(wait.bystanders.iter().copied());
+    all.extend(bystanders.first().map(|first| {
+        let (count, internal) = (bystanders.len(), count_internal(cluster, &bystanders));
+        message!("problem-shared-connection", count, internal, partition = name::partition(cluster.metadata(), *first))
+    }));
     all.push(message!("problem-oldest", age = cluster.now.since(problem.since).0));
     all.extend((!errors.is_empty()).then(|| message!("problem-errors", errors)));
     if let Some((at, setting)) = wait.expiry.filter(|(at, _)| *at > cluster.now) {
@@ -146,7 +151,13 @@ pub fn sentence(world: &World, problem: &Problem, because: Option<Message>, adve
             let brokers = name::numbers(&Set::from_iter(records.flat_map(added_and_removed).copied()));
             message!("problem-stuck-reassignment", count, internal, partition, brokers)
         }
-        (ProblemKind::Rejected, _) => message!("problem-rejected", count, internal, partition, because, adverb),
+        (ProblemKind::Rejected, _) => {
+            let partition = problem.partitions_at_fault().next().map(|id| name::partition(cluster.metadata(), id));
+            let do_some_wait = problem.partitions_at_fault().count() < count;
+            // The writes that only wait may have begun to do so later.
+            let adverb = adverb.filter(|it| !do_some_wait || *it != "still");
+            message!("problem-rejected", count, internal, partition, do_some_wait, because, adverb)
+        }
         (_, Detail::Wait(wait)) => {
             let is_slow = problem.causes.first().is_some_and(Fault::is_slowness);
             let obstacle = match wait.obstacle {

@@ -94,6 +94,11 @@ impl Problem {
         self.wait().map(|wait| wait.obstacle)
     }
 
+    /// Its partitions, without those whose writes only wait behind the others'.
+    pub fn partitions_at_fault(&self) -> impl Iterator<Item = TopicPartition> {
+        self.partitions.iter().copied().filter(|id| self.wait().is_none_or(|wait| !wait.bystanders.contains(id)))
+    }
+
     /// Empty unless the problem is a loss.
     pub fn losses(&self) -> &[Arc<Loss>] {
         if let Detail::Losses(losses) = &self.detail { losses } else { &[] }

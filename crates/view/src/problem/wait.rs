@@ -10,7 +10,7 @@ use replication::base::map::Map;
 use replication::base::set::Set;
 use replication::base::sort::sort_by_key;
 use replication::base::time::{Micros, Millis, SimTime};
-use replication::client::network::{ConnectionState, RequestKind};
+use replication::client::network::{ConnectionState, RequestKind, connection_to};
 use replication::client::producer::Producer;
 use replication::client::producer::batch::ProducerBatch;
 use replication::client::producer::identity::IdState;
@@ -70,6 +70,8 @@ pub struct Wait {
     pub expiry: Option<Expiry>,
     /// The fewest attempts that `retries` still allows a batch. `None` unless that limit is in sight.
     pub attempts_left: Option<u32>,
+    /// The partitions that don't have the obstacle themselves, but share a connection with a request that it holds up.
+    pub bystanders: Set<TopicPartition>,
     /// Every fault between the producer and the followers, including those that the records would meet next.
     pub(super) further: Vec<Fault>,
 }
@@ -89,6 +91,7 @@ impl Wait {
             self.oldest = other.oldest;
         }
         self.errors.extend(other.errors.iter().copied());
+        self.bystanders.extend(other.bystanders.iter().copied());
         self.expiry = earliest(self.expiry, other.expiry);
         self.attempts_left = earliest(self.attempts_left, other.attempts_left);
         add_new(&mut self.further, &other.further);
@@ -131,19 +134,21 @@ pub fn problems(world: &World, faults: &Faults, limit: Micros, only: Option<Topi
             let is_alike =
                 |it: &Problem| it.wait().is_some_and(|it| (it.oldest.producer, it.obstacle) == (client, obstacle));
             let index = all.iter().position(is_alike).unwrap_or_else(|| {
-                let (errors, further) = Default::default();
-                let wait = Wait { oldest: *oldest, obstacle, errors, expiry: None, attempts_left: None, further };
+                let (errors, expiry, attempts_left, bystanders, further) = Default::default();
+                let wait = Wait { oldest: *oldest, obstacle, errors, expiry, attempts_left, bystanders, further };
                 let detail = Detail::Wait(wait);
                 let processes = vec![NodeId::Client(client)];
                 all.push(Problem { processes, detail, ..Problem::new(ProblemKind::Stalled, sent_at(*oldest)) });
                 all.len() - 1
             });
             let problem = &mut all[index];
-            if was_rejected && obstacle == Obstacle::TooFewReplicas {
+            let bystander = partition.filter(|id| context.is_bystander(*id, *sent_to, obstacle));
+            if was_rejected && obstacle == Obstacle::TooFewReplicas && bystander.is_none() {
                 problem.kind = ProblemKind::Rejected;
             }
             if let Detail::Wait(wait) = &mut problem.detail {
                 wait.errors.extend(errors.iter().copied());
+                wait.bystanders.extend(bystander);
                 if !slot.paused {
                     wait.expiry = earliest(wait.expiry, *expiry);
                 }
@@ -298,8 +303,8 @@ impl<'a> Context<'a> {
         let leader = self.cluster.registration(id).and_then(|record| record.leader);
         let of_same_leader =
             self.pending.iter().filter(|(_, other)| other.sent_to.is_some() && other.sent_to == leader);
-        let of_others = of_same_leader.filter_map(|(other, it)| self.in_partition((*other)?, it.sent_to));
-        let mut candidates = Vec::from_iter(own.into_iter().chain(of_others.filter(|it| it.0 == Obstacle::Follower)));
+        let of_others = of_same_leader.filter_map(|(other, it)| self.holding_up_connection((*other)?, it.sent_to?));
+        let mut candidates = Vec::from_iter(own.into_iter().chain(of_others));
         if sent_to.is_none() {
             candidates.extend(if_any(Obstacle::Metadata, self.why_no_metadata()));
             if self.producer.id_state().is_some_and(|state| !matches!(state, IdState::Known(_))) {
@@ -311,6 +316,28 @@ impl<'a> Context<'a> {
         // What stops the records matters more than what slows them down.
         let is_slowness = |(_, causes): &Found<'_>| causes.first().is_some_and(|fault| fault.is_slowness());
         candidates.into_iter().min_by_key(is_slowness).unwrap_or((Obstacle::None, Vec::new()))
+    }
+
+    /// What keeps a leader from responding to the request that has a partition's records. With too few in-sync replicas,
+    /// it rejects a new request at once, but one that it had parked before waits for its timeout.
+    /// Source: Partition.appendRecordsToLeader, checkEnoughReplicasReachOffset.
+    fn holding_up_connection(&self, id: TopicPartition, leader: BrokerId) -> Option<Found<'a>> {
+        let parked = as_broker(self.cluster.slot(NodeId::Broker(leader))?)?.produces.iter().map(|(_, it)| it);
+        let connection = connection_to(self.client, leader);
+        let own = parked.filter(|it| it.requester.connection == connection && !it.requester.lost);
+        self.in_partition(id, Some(leader)).filter(|(obstacle, _)| match obstacle {
+            Obstacle::Follower => true,
+            Obstacle::TooFewReplicas => {
+                own.flat_map(|it| &it.partitions).any(|it| it.pending && it.response.partition == id)
+            }
+            _ => false,
+        })
+    }
+
+    /// Whether the obstacle of a partition's writes is that of another partition.
+    fn is_bystander(&self, id: TopicPartition, sent_to: Option<BrokerId>, obstacle: Obstacle) -> bool {
+        matches!(obstacle, Obstacle::Follower | Obstacle::TooFewReplicas)
+            && self.in_partition(id, sent_to).is_none_or(|(own, _)| own != obstacle)
     }
 
     /// Follows the way of a write to a partition, up to the first thing that stops it or else slows it down.

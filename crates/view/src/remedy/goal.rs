@@ -79,7 +79,7 @@ impl Goal {
     pub(super) fn below_minimum(&self, image: &MetadataImage) -> Goal {
         let mut all = self.0.clone();
         all.retain_mut(|it| {
-            it.partitions.retain(|id| image.is_user_topic(id.topic));
+            it.partitions = it.partitions_at_fault().filter(|id| image.is_user_topic(id.topic)).collect();
             let has_too_few = it.wait().is_some_and(|wait| wait.obstacle == Obstacle::TooFewReplicas);
             (has_too_few || it.kind == ProblemKind::UnderMinIsr) && !it.causes.is_empty()
         });

@@ -103,7 +103,7 @@ pub fn whose_wait(situation: &Situation<'_>, problem: &Problem) -> Option<&'stat
 
 /// What keeps a problem from ending. `only` is its partition, unless it has several.
 fn reasons(situation: &Situation<'_>, problem: &Problem, only: Option<TopicPartition>) -> Vec<Statement> {
-    let too_few = || isr::too_few(situation, *problem.partitions.first()?);
+    let too_few = || isr::too_few(situation, problem.partitions_at_fault().next()?);
     let record = only.and_then(|id| situation.cluster().registration(id));
     let will_leave_elr = |broker: &BrokerId| {
         situation.cluster().rules.on(Rule::UncleanShutdownLeavesElr)

@@ -8,7 +8,8 @@ use super::random_acts::{Coverage, check_story};
 use crate::catalog::read;
 
 const SAMPLED_POSITIONS: usize = 100;
-const STORIES: [&str; 28] = [
+const STORIES: &[&str] = &[
+    "a_parked_request_holds_up_another_topic",
     "a_producer_looks_for_the_leader",
     "a_stale_leader_acknowledges",
     "acks_1_below_the_minimum",
