@@ -121,6 +121,15 @@ pub fn is_set(message: &Message, name: &str) -> bool {
     message.arg(name) == Some(&Arg::Bool(true))
 }
 
+/// The messages in an argument.
+pub fn nested<'a>(message: &'a Message, argument: &str) -> Vec<&'a Message> {
+    let values = match message.arg(argument) {
+        Some(Arg::List(all)) => &all[..],
+        one => one.map_or(&[][..], std::slice::from_ref),
+    };
+    values.iter().filter_map(|value| if let Arg::Message(message) = value { Some(message) } else { None }).collect()
+}
+
 fn broker_of(message: &Message) -> Option<BrokerId> {
     number(message, "broker").map(|id| BrokerId(id as i32))
 }

@@ -1,5 +1,6 @@
 //! The converse of `random_acts`: whatever goes wrong must be said. Each seed sends steadily while several faults
-//! overlap. What is expected comes from the ground truth, batch by batch, and is looked for in the English text.
+//! overlap. What is expected comes from the ground truth, batch by batch. It is looked for in the claims of a caption,
+//! in its list of changes, and in the English text of *Why*.
 //!
 //! `HIGHWATER_SEEDS=2000` runs more seeds, and `HIGHWATER_SEEDS=17..18` chosen ones.
 
@@ -7,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use explain::Message;
 use explain::inspector::Selection;
+use explain::narration::claim::{Capacity, Claim, Loss, Partition, Quorum, StaleLeader, Statement, Traffic};
 use explain::narration::{Audience, Narration, narrate};
 use explain::why::{Step, ask_all, questions_about};
 use replication::base::error_code::ErrorCode;
@@ -16,14 +18,15 @@ use simulation::cluster::End;
 use simulation::ledger::{Fate, Ledger};
 use simulation::names::send_error;
 use view::action::Action;
+use view::board::ProblemKind;
 use view::board::viewport::Viewport;
 use view::name;
 use view::session::SessionView;
 
-use super::claims::{number, word};
+use super::claims::{nested, number, word};
 use super::menus::Dice;
 use super::random_acts::seeds_or;
-use super::{ENGLISH, english, narration_at};
+use super::{english, narration_at};
 
 const SECOND: u64 = 1_000_000;
 const LONG_WAIT: u64 = 2 * SECOND;
@@ -31,22 +34,8 @@ const FAULTS_PER_SEED: usize = 4;
 /// How long each act is watched, in seconds. The last wait outlasts 512 batches, and a broker's registration.
 const WAITS: [u64; 6] = [1, 3, 4, 7, 12, 12];
 const LAST_WAITS: [u64; 3] = [12, 40, 64];
-/// A headline that has none of these says that all is well.
-const WORDS_OF_TROUBLE: [&str; 11] = [
-    "lost",
-    "wait",
-    "no leader",
-    "can't serve",
-    "No new",
-    "hasn't noticed",
-    "rejected",
-    "halted",
-    "majority",
-    "no active controller",
-    "stuck",
-];
-/// These have the word "wait", but state a rule. So may those that end in `-text`.
-const RULES_ABOUT_WAITING: [&str; 3] = ["narration-waits-for", "narration-wait-shortened", "narration-writing-goes-on"];
+/// Seeds that have failed always run.
+const ONCE_FAILED: [u64; 4] = [69, 338, 553, 845];
 
 /// A run in which records are sent steadily while random things go wrong.
 pub struct BusyRun {
@@ -208,6 +197,31 @@ fn why(view: &mut SessionView, selection: &Selection) -> Vec<String> {
     answers.map(|(_, it)| english(&[vec![it.title], it.summary, flattened(&it.chain)].concat())).collect()
 }
 
+/// Whether a headline tells of a loss, a halt, or something that stops writes. Without that, all seems to be well.
+fn tells_of_trouble(headline: &[Statement]) -> bool {
+    headline.iter().any(|it| match it.claim {
+        Claim::Problem(kind) => kind.is_outage() || kind == ProblemKind::Lost,
+        Claim::Loss(it) => {
+            use Loss::*;
+            matches!(it, BeingLost | CommittedLost | MoreLost | RecordLost | RecordsLost | UnacknowledgedLost)
+        }
+        Claim::StaleLeader(it) => matches!(it, StaleLeader::GoesOnLosing | StaleLeader::TruncatedLost),
+        Claim::Partition(it) => matches!(it, Partition::Leaderless | Partition::NoNewLeader),
+        Claim::Quorum(it) => matches!(it, Quorum::NoMajority | Quorum::ProcessHalted),
+        Claim::Capacity(Capacity::Halted) | Claim::Traffic(Traffic::StillWaiting) => true,
+        _ => false,
+    })
+}
+
+/// Whether an entry of the list of changes says that this producer's writes are waiting, or have waited.
+fn tells_of_wait(change: &Message, producer: &str) -> bool {
+    match &*change.id {
+        "problem-waited" => word(change, "producer").as_deref() == Some(producer),
+        "problem-waiting-records" => word(change, "node").as_deref() == Some(producer),
+        _ => nested(change, "all").into_iter().any(|part| tells_of_wait(part, producer)),
+    }
+}
+
 /// How often each kind of check was made, and the omissions that were found.
 #[derive(Default)]
 struct Findings {
@@ -227,8 +241,7 @@ fn check(run: &mut BusyRun, act: u64, lost_before: &BTreeSet<RecordId>, findings
     };
     let (truths, halted) = (producer_truths(&run.view, act), halted(run, act));
     let Narration { headline, text, changes, .. } = narrate(&mut run.view, Audience::CommandLine).expect("an act");
-    let mut sentences = [&headline[..], &text, &changes].concat();
-    sentences.retain(|sentence| !RULES_ABOUT_WAITING.contains(&&*sentence.id) && !sentence.id.ends_with("-text"));
+    let sentences = [&headline[..], &text, &changes].concat();
     let (explained, cluster) = (english(&sentences), run.view.session().history().world().cluster.clone());
 
     let mut untold: BTreeMap<String, i64> = BTreeMap::new();
@@ -247,7 +260,7 @@ fn check(run: &mut BusyRun, act: u64, lost_before: &BTreeSet<RecordId>, findings
             expect("explain: every rejection", explained.contains(error), &format!("{error}: {explained}"));
         }
         if truth.is_waiting || truth.has_waited {
-            expect("explain: every long wait", explained.contains("wait"), &explained);
+            expect("explain: every long wait", changes.iter().any(|it| tells_of_wait(it, &node)), &explained);
         }
         is_in_trouble |= truth.is_waiting || truth.open_errors.contains(ErrorCode::NotEnoughReplicas.name());
         if truth.lost.is_empty() && truth.open_errors.is_empty() && !truth.is_waiting {
@@ -267,9 +280,8 @@ fn check(run: &mut BusyRun, act: u64, lost_before: &BTreeSet<RecordId>, findings
     }
     for node in halted {
         let name = name::node(&cluster, node);
-        let subject =
-            ENGLISH.format(&Message::new("narration-process".into(), vec![("node", explain::Arg::Text(name))]));
-        expect("explain: every halt", explained.to_lowercase().contains(&format!("{subject} halted")), &explained);
+        let is_its_halt = |it: &Message| it.id == "narration-change-halted" && word(it, "node").as_ref() == Some(&name);
+        expect("explain: every halt", changes.iter().any(is_its_halt), &explained);
         if let (Some(id), None) = (node.broker(), cluster.node(node)) {
             is_in_trouble = true;
             let said = why(&mut run.view, &Selection::Broker { id: id.0 }).join("\n    ");
@@ -277,8 +289,8 @@ fn check(run: &mut BusyRun, act: u64, lost_before: &BTreeSet<RecordId>, findings
         }
     }
     if is_in_trouble {
-        let headline = english(&narration_at(&mut run.view, run.position).headline);
-        expect("headline: never healthy", WORDS_OF_TROUBLE.iter().any(|word| headline.contains(word)), &headline);
+        let Narration { headline, statements, .. } = narration_at(&mut run.view, run.position);
+        expect("headline: never healthy", tells_of_trouble(&statements[..headline.len()]), &english(&headline));
     }
 }
 
@@ -301,7 +313,8 @@ fn play(seed: u64, findings: &mut Findings) {
 #[test]
 fn every_loss_halt_rejection_and_long_wait_is_told() {
     let (seeds, mut findings) = (seeds_or(16), Findings::default());
-    seeds.clone().for_each(|seed| play(seed, &mut findings));
+    let all = seeds.clone().chain(ONCE_FAILED.into_iter().filter(|seed| !seeds.contains(seed)));
+    all.for_each(|seed| play(seed, &mut findings));
     println!("{} seeds, {} of them with over 512 batches of one producer", seeds.count(), findings.long_runs);
     let mut report = Vec::new();
     for (what, count) in &findings.checks {

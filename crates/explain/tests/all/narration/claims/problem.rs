@@ -14,7 +14,7 @@ use view::board::ProblemKind;
 use view::ledger::{Fate, ProducerResult};
 use view::name;
 
-use super::{Checker, broker_of, number, word, words};
+use super::{Checker, broker_of, nested, number, word, words};
 
 impl Checker<'_> {
     /// Whether a sentence counts the partitions that have something, which `has` is also told whether their ISR is too
@@ -286,13 +286,4 @@ impl Checker<'_> {
             _ => return None,
         })
     }
-}
-
-/// The messages in an argument.
-fn nested<'a>(message: &'a Message, argument: &str) -> Vec<&'a Message> {
-    let values = match message.arg(argument) {
-        Some(Arg::List(all)) => &all[..],
-        one => one.map_or(&[][..], std::slice::from_ref),
-    };
-    values.iter().filter_map(|value| if let Arg::Message(message) = value { Some(message) } else { None }).collect()
 }
