@@ -161,7 +161,7 @@ fn in_full(view: &mut SessionView, question: &Question, problems: &[Problem], ch
     let title =
         problems.first().and_then(|problem| question::heading_of_summary(question, problem.kind, first, &records));
     let record = own.map(|_| records.own());
-    let mut summary = summary::sentences(history.world(), question, record.as_ref(), problems, &answer.chain);
+    let mut summary = summary::sentences(view, question, record.as_ref(), problems, &answer.chain);
     summary.extend(timeout);
     match stale {
         Some((0, sentence)) => summary.insert(1, sentence),

@@ -53,11 +53,6 @@ pub fn poll_fix(view: &mut SessionView, question: &Question) -> Poll<Option<Fix>
     Poll::Ready(remedy.map(|remedy| {
         let mut sentences = advice::sentences(world, &remedy, problem);
         lasting::complete(&mut sentences, view, problem, remedy.effects().is_some());
-        // Sends that have failed since the fault began may have a setting of their own to blame.
-        let is_later = |it: &&Problem| it.kind == FailedSends && problem.causes.iter().any(|one| one.since <= it.since);
-        if let Some(failed) = behind.iter().find(is_later).filter(|_| view.weak_setting(problem).is_none()) {
-            lasting::complete(&mut sentences, view, failed, /* is_fixed */ true);
-        }
         Fix { sentences, suggestion: remedy.plan.map(|plan| advice::suggestion(world, &plan)) }
     }))
 }

@@ -6,8 +6,8 @@ use replication::base::raft::{Voter, majority};
 use simulation::cluster::End;
 use simulation::world::World;
 use view::name;
-use view::problem::Problem;
 use view::problem::weak_setting::{MissedElection, WeakSetting};
+use view::problem::{Problem, ProblemKind};
 use view::session::SessionView;
 
 use crate::Message;
@@ -59,6 +59,21 @@ pub(super) fn complete(sentences: &mut Vec<Message>, view: &SessionView, problem
         let (replicas, min_isr) = (given.replicas, given.min_isr);
         message!("fix-lasting", weakness = cause, partition = partition(id), replicas, min_isr, change)
     }));
+}
+
+/// Sends that have failed since the faults of an answer's `first` problem began may have a setting of their own to blame.
+/// It wouldn't have prevented that problem, so the advice belongs after the sentence about the `failed` sends.
+pub(super) fn for_failed_sends(view: &SessionView, first: &Problem, failed: &Problem) -> Vec<Message> {
+    let mut sentences = Vec::new();
+    if failed.kind == ProblemKind::FailedSends
+        && !first.kind.is_past()
+        && first.causes.iter().any(|fault| fault.since <= failed.since)
+        && view.session().attempt().is_none()
+        && view.weak_setting(first).is_none()
+    {
+        complete(&mut sentences, view, failed, /* is_fixed */ true);
+    }
+    sentences
 }
 
 /// Says so if the voters that still have the metadata log are no majority. Source: KIP-853.

@@ -4,9 +4,10 @@ use simulation::world::World;
 use view::ledger::LossCause;
 use view::ledger::read::cause;
 use view::problem::{Problem, ProblemKind};
+use view::session::SessionView;
 use view::why::Question;
 
-use super::Step;
+use super::{Step, lasting};
 use crate::problem::{self, follows_from};
 use crate::{Message, loss};
 
@@ -16,13 +17,13 @@ const MAX_PROBLEMS: usize = 3;
 /// The first sentence has the first problem and its cause. `chain` has the steps behind it, and `record` names the record
 /// that the question is about, if any.
 pub(super) fn sentences(
-    world: &World,
+    view: &SessionView,
     question: &Question,
     record: Option<&Message>,
     problems: &[Problem],
     chain: &[Step],
 ) -> Vec<Message> {
-    let mut all = Vec::new();
+    let (world, mut all) = (view.session().history().world(), Vec::new());
     let (mut named, mut stated) = (Vec::new(), 0);
     for (index, problem) in problems.iter().enumerate() {
         let (mut problem, earlier) = (problem.clone(), &problems[..index]);
@@ -70,6 +71,7 @@ pub(super) fn sentences(
             statement = crate::message::sentences(&[statement, cause]);
         }
         all.push(statement);
+        all.extend(lasting::for_failed_sends(view, &problems[0], &problem));
         if has_unflushed_loss(&problem) && !earlier.iter().any(has_unflushed_loss) {
             all.push(message!("why-worst-case"));
         }

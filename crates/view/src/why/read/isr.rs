@@ -161,6 +161,9 @@ impl<'a> WhyContext<'a> {
                 log_end_offset: log_end_offset.0,
                 epoch_start_offset: epoch_start_offset.0,
             },
+            // The check stops at the missing fetch, but a fetch wouldn't help a broker that is fenced or shutting down.
+            // Source: Partition.isReplicaIsrEligible.
+            NotInSync::NeverFetched if !self.image.is_active(replica) => return self.session(replica),
             NotInSync::NeverFetched => {
                 Fact::NeverFetchedInEpoch { broker: replica.0, epoch: self.leader_epoch_on(leader, id) }
             }
