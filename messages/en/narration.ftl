@@ -71,8 +71,7 @@ narration-elected = Broker { $broker } is now the leader{ narration-of-partition
 narration-elected-but-down = Broker { $broker } was elected leader{ narration-of-partition }, but it's down too.
 narration-elected-unclean = The election was unclean, because no in-sync replica was available.
 narration-elected-last-known = No replica was known to be complete, so the last known leader was elected.
-narration-elected-from-elr = Broker { $broker } wasn't in sync, but it was still eligible to lead, because nothing had been
-    committed without it.
+narration-elected-from-elr = Broker { $broker } was still eligible to lead, because nothing had been committed without it.
 narration-elected-preferred = Broker { $broker } is the preferred leader, the first replica in the assignment.
 narration-shorter-log-won = { COUNT($brokers) ->
     [1] Broker { $brokers } had a longer log
@@ -368,6 +367,7 @@ narration-keeps-trying = { $setting ->
 }
 narration-sent-once = With acks={ $acks }, the producer won't resend the record.
 narration-undecided = It's too early to tell whether record { $name } will survive.
+narration-new-leader-lacks = Broker { $broker } doesn't have record { $name }.
 narration-undecided-why = { $has_result ->
     [true] The record survives only if the next leader has it.
    *[false] The record survives if the next leader has it, or if the producer resends it.
@@ -681,6 +681,8 @@ narration-steady-unprotected = With acks={ $acks }, writes to { problem-partitio
     }
    *[false] although too few replicas are in sync.
 }
+narration-steady-one-copy = Even with acks=all, writes to { problem-partitions } are acknowledged with only one copy.
+narration-steady-one-copy-why = With min.insync.replicas=1, the leader alone is enough, so losing its disk would lose them.
 narration-steady-back = { COUNT($nodes) ->
     [1] { SUBJECT($nodes) } is back { narration-steady-sync }.
    *[other] { SUBJECT($nodes) } are back { narration-steady-sync }.
@@ -704,7 +706,7 @@ narration-steady-partitions = { $partitions ->
 }
 narration-steady-waited = Writes waited up to { DURATION($wait) }.
 narration-steady-nothing-more-lost = Nothing more was lost.
-narration-steady-short-window = With acks={ $acks }, a record is at risk only for the short time until a follower fetches it.
+narration-steady-short-window = With acks={ $acks }, a record is at risk until it is committed.
 narration-steady-unknown-partitions = The producer doesn't know yet that the topic has gained
     { narration-steady-partitions }.
 narration-steady-stopped = The producer has stopped sending.

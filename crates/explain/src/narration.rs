@@ -199,6 +199,7 @@ fn facts(situation: &Situation<'_>) -> Vec<Fact> {
     facts.extend(outcome(situation, &facts));
     let mut outages = outage::facts(situation, &facts);
     outages.extend(traffic::unprotected(situation, &facts));
+    outages.extend(traffic::one_copy(situation, &facts));
     // If they don't all fit, a wait is the one to leave out, because the tally shows it too.
     sort_by_key(&mut outages, |it| it.says.claim == Claim::Problem(ProblemKind::Stalled));
     let asides = asides(situation, facts.iter().find(|it| it.role == Role::Outcome));

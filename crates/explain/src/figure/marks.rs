@@ -218,7 +218,8 @@ fn name_of(narration: &Narration) -> &str {
     let index = match headline_claims(narration)[..] {
         [
             _,
-            Claim::Partition(Partition::NoNewLeader | Partition::UnderMinIsr) | Claim::Traffic(Traffic::StillWaiting),
+            Claim::Partition(Partition::NoNewLeader | Partition::UnderMinIsr)
+            | Claim::Traffic(Traffic::StillWaiting | Traffic::OneCopy),
         ] => 0,
         _ => narration.headline.len() - 1,
     };

@@ -246,6 +246,7 @@ claims! {
         LeftInResponse = "narration-left-in-response",
         LeftInTime = "narration-left-in-time",
         LooksForLeader = "narration-looks-for-leader",
+        NewLeaderLacks = "narration-new-leader-lacks",
         NoFollowerYet = "narration-no-follower-yet",
         NoLeaderForRecord = "narration-no-leader-for-record",
         NoPush = "narration-lesson-no-push",
@@ -344,6 +345,8 @@ claims! {
     /// Steady sending.
     Traffic {
         Acks = "narration-steady-acks",
+        OneCopy = "narration-steady-one-copy",
+        OneCopyWhy = "narration-steady-one-copy-why",
         Sending = "narration-steady",
         ShortWindow = "narration-steady-short-window",
         StillWaiting = "narration-steady-still-waiting",

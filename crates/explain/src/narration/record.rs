@@ -11,7 +11,7 @@ use simulation::ground_truth::Outcome as ProducerResult;
 use simulation::names::send_error;
 use simulation::txn;
 use view::awaited::{Awaited, Effect};
-use view::board::{LinkState, PartitionView, ProcessState};
+use view::board::{LinkState, PartitionView, ProcessState, ReplicaRole};
 use view::ledger::misplaced::is_numbered;
 use view::problem::wait::send_limit;
 use view::record::state::SendState::{Acknowledged, Failed, Lost, Pending};
@@ -72,7 +72,10 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
             committed(situation, record, partition)
         }
         (Pending(Storage::Undecided { .. }) | Acknowledged(Storage::Undecided { .. }), _) => {
-            Fact::outcome(say!(Record::Undecided, name)).because([say!(Record::UndecidedWhy, has_result)])
+            match elected_without(situation, record) {
+                Some(_) => unwritten::fact(situation, record, partition.and_then(|it| it.leader)),
+                None => Fact::outcome(say!(Record::Undecided, name)).because([say!(Record::UndecidedWhy, has_result)]),
+            }
         }
         _ if !has_leader(situation, record, partition) => {
             Fact::outcome(say!(Record::NoLeaderForRecord)).because(if has_result {
@@ -120,16 +123,29 @@ fn has_leader(situation: &Situation<'_>, record: &SentRecord, partition: Option<
     all.any(|(_, it)| it.leader.is_some_and(|BrokerId(leader)| is_up(leader)))
 }
 
+/// The running broker that has been elected although only others have the record. The ledger waits for it to take up its
+/// role, but the stage shows already that their copies will be truncated.
+fn elected_without(situation: &Situation<'_>, record: &SentRecord) -> Option<i32> {
+    let replicas = &situation.partition(record.partition.as_ref()?)?.replicas;
+    let leader = replicas.iter().find(|it| it.is_recorded_leader && it.role != ReplicaRole::Offline)?.broker;
+    (!record.holders.is_empty() && !record.holders.contains(&leader)).then_some(leader)
+}
+
 /// A committed record is safe only once its producer knows that.
 fn committed(situation: &Situation<'_>, record: &SentRecord, partition: &PartitionView) -> Fact {
     let name = &record.name;
     if record.result().is_none() {
         let blocked = partition.leader.and_then(|leader| unwritten::obstacle_to(situation, record, leader));
-        let why = blocked
-            .or_else(|| (record.is_resent && record.is_retried_without_answer()).then(|| say!(Record::ResentWhy)));
+        let has_missed = record.has_missed_acknowledgement(situation.cluster());
+        let was_rejected = record.batch.as_ref().is_some_and(|it| it.error_response.is_some());
+        let is_resent = has_missed && !was_rejected && record.is_back_in_queue(situation.cluster())
+            || (has_missed || record.is_resent) && record.is_retried_without_answer();
+        let why = blocked.or_else(|| is_resent.then(|| say!(Record::ResentWhy)));
         return match why.or_else(|| record.loses_answer(situation).then(|| say!(Record::AnswerGetsLost))) {
             // The acknowledgement takes a moment, which needs no caption of its own.
-            None if record.holders.len() > 1 && !record.is_late(situation) => uncommitted::replicating(record),
+            None if record.holders.len() > 1 && !has_missed && !record.is_late(situation) => {
+                uncommitted::replicating(record)
+            }
             why => Fact::outcome(say!(Record::Unacknowledged, name)).because(why).with_signs(&[Producer]),
         };
     }
@@ -168,9 +184,10 @@ pub fn progress(situation: &Situation<'_>) -> Option<Fact> {
         Failed(storage) if storage.is_stored() && storage != Storage::Committed => say!(Record::FailedButStored, name),
         _ if situation.has_timer() => return None,
         Pending(Storage::Undecided { was_committed: false })
-        | Acknowledged(Storage::Undecided { was_committed: false }) => {
-            say!(Record::Undecided, name)
-        }
+        | Acknowledged(Storage::Undecided { was_committed: false }) => match elected_without(situation, record) {
+            Some(broker) => say!(Record::NewLeaderLacks, broker, name),
+            None => say!(Record::Undecided, name),
+        },
         Pending(storage) if record.is_being_retried(storage) => say!(Record::StillHasIt),
         Pending(Storage::Uncommitted { .. }) | Acknowledged(Storage::Uncommitted { .. }) => {
             say!(Record::NotSafeYet, name)

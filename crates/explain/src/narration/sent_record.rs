@@ -4,6 +4,8 @@ use replication::base::config::Acks;
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId, RecordId};
 use replication::base::time::Micros;
+use replication::client::network::connection_to;
+use replication::client::producer::RecordState;
 use replication::message::application::Command as ClientCommand;
 use replication::node::Node;
 use scenario::language::command::Command;
@@ -12,6 +14,7 @@ use simulation::act::Operation;
 use simulation::cluster::Cluster;
 use simulation::ground_truth::{BatchTruth, Outcome as ProducerResult, appends};
 use simulation::ledger::{self, Fate, Ledger};
+use simulation::network::{Content, Link};
 use view::name;
 use view::record::name::Names;
 use view::record::state::{SendState, Storage};
@@ -153,6 +156,24 @@ impl SentRecord {
     pub fn is_being_retried(&self, storage: Storage) -> bool {
         let is_repeated = self.batch.as_ref().is_some_and(|it| it.attempts > 1);
         self.acks != Acks::None && (is_repeated || matches!(storage, Storage::Unwritten | Storage::Displaced))
+    }
+
+    fn state_in_producer(&self, cluster: &Cluster) -> Option<RecordState> {
+        let Node::Producer(producer) = cluster.node(NodeId::Client(self.id.producer))? else { return None };
+        producer.record_state(self.id)
+    }
+
+    /// Whether it waits in its producer for another attempt.
+    pub fn is_back_in_queue(&self, cluster: &Cluster) -> bool {
+        matches!(self.state_in_producer(cluster), Some(RecordState::Queued { attempts: 1.., .. }))
+    }
+
+    /// For a committed record: whether the response to the request that wrote it can no longer reach its producer.
+    pub fn has_missed_acknowledgement(&self, cluster: &Cluster) -> bool {
+        let Some(RecordState::InFlight { to, since, .. }) = self.state_in_producer(cluster) else { return true };
+        let link = cluster.network.find(connection_to(self.id.producer, to)).map(|id| cluster.network.link(id));
+        let is_closed = |link: &Link| link.responses.packets.iter().any(|it| matches!(it.content, Content::Closed));
+        link.is_none_or(is_closed) || self.batch.as_ref().and_then(|it| it.committed).is_some_and(|(at, _)| at < since)
     }
 
     /// It has no result, its producer has sent it again, and no response to it has had an error.

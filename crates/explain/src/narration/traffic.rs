@@ -79,6 +79,25 @@ pub fn unprotected(situation: &Situation<'_>, earlier: &[Fact]) -> Option<Fact> 
     Some(Fact { covers: Some(Traffic::Acks.into()), ..Fact::new(role, says) })
 }
 
+/// That acks=all waits for no follower, because the leader is alone in an ISR that may be so small. It gives way to any
+/// harm or outage. Source: Partition.checkEnoughReplicasReachOffset.
+pub fn one_copy(situation: &Situation<'_>, earlier: &[Fact]) -> Option<Fact> {
+    situation.steady.filter(|it| it.acks == Acks::All)?;
+    let (cluster, short) = (situation.cluster(), situation.problems.of_kind(ProblemKind::UnderReplicated)?);
+    let is_stopped = |id| situation.problems.open().any(|it| it.kind.harms_writes() && it.partitions.contains(&id));
+    // The high watermark also waits for a follower that is about to join the ISR.
+    let is_alone = |id| {
+        let Some([leader]) = cluster.registration(id).map(|it| &it.isr[..]) else { return false };
+        cluster.leading(*leader, id).is_some_and(|it| it.maximal_isr.len() == 1 && !it.under_min_isr)
+    };
+    let mut all = partitions_sent_to(situation);
+    all.retain(|id| is_alone(*id) && short.partitions.contains(id) && !is_stopped(*id));
+    let (count, partition) = (all.len(), situation.partition_name(*all.first()?));
+    let gives_way = earlier.iter().any(Fact::is_required) || situation.problems.open().any(|it| it.kind.harms_writes());
+    let role = if gives_way { Role::Aside } else { Role::Secondary };
+    Some(Fact::new(role, say!(Traffic::OneCopy, count, internal = 0, partition)).because([say!(Traffic::OneCopyWhy)]))
+}
+
 /// A large cluster has more topics than streams, and a stream may name its partition.
 fn partitions_sent_to(situation: &Situation<'_>) -> Vec<TopicPartition> {
     let cluster = situation.cluster();

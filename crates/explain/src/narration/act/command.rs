@@ -101,7 +101,11 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
     let is_fenced = |id: &i32| Some(situation.cluster().metadata()?.brokers.get(&BrokerId(*id))?.fenced);
     // The texts of these acts foretell a fencing or a handover.
     let foretells = matches!(command, Command::Crash(_) | Command::Stop(_) | Command::Pause(_));
-    let is_moot = foretells && named.len() == nodes.len() && named.iter().all(|id| is_fenced(id) == Some(true));
+    let was_fenced = |id: &i32| {
+        let fencing = situation.world().truth.causes.fencings.get(&BrokerId(*id));
+        is_fenced(id) == Some(true) && fencing.is_some_and(|(_, at)| at.0 < situation.act.from.time)
+    };
+    let is_moot = foretells && named.len() == nodes.len() && named.iter().all(was_fenced);
     let will_not_happen = foretells && !named.iter().any(|id| is_fenced(id) == Some(false))
         || (foretells || matches!(command, Command::Start(_))) && !situation.has_controller();
     Some(match (is_broker, is_client) {

@@ -1,8 +1,10 @@
 //! The user's record while its leader doesn't have it.
 
+use replication::base::config::ProcessConfig;
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, CorrelationId, NodeId};
 use replication::base::timer::Timer;
+use replication::base::why::{BatchWaits, NodeNotReady, Why};
 use replication::client::network::connection_to;
 use replication::client::producer::RecordState;
 use replication::message::produce::ProduceResponse;
@@ -69,7 +71,8 @@ pub fn fact(situation: &Situation<'_>, record: &SentRecord, leader: Option<i32>)
         return Fact::outcome(say!(Record::SentAstray, broker)).because([why]);
     }
     let blocked = leader.and_then(|leader| obstacle_to(situation, record, leader));
-    let says = if is_late || blocked.is_some() {
+    let is_behind = is_behind_held_up_batch(situation, record) == Some(true);
+    let says = if is_late || blocked.is_some() || is_behind {
         say!(Record::NotWrittenYet)
     } else if lacks_leader(situation.cluster(), record) {
         say!(Record::LooksForLeader)
@@ -80,7 +83,7 @@ pub fn fact(situation: &Situation<'_>, record: &SentRecord, leader: Option<i32>)
         error if error.is_invalid_metadata() => say!(Record::TurnedAway),
         error => say!(Record::LastAnswer, error = error.name()),
     });
-    let is_queued = is_late && record.result().is_none() && request_of(situation, record).is_none();
+    let is_queued = (is_late || is_behind) && record.result().is_none() && request_of(situation, record).is_none();
     let why = (stranded.or(blocked))
         .or_else(|| record.loses_answer(situation).then(|| say!(Record::AnswerGetsLost)))
         .or(rejection)
@@ -89,12 +92,33 @@ pub fn fact(situation: &Situation<'_>, record: &SentRecord, leader: Option<i32>)
         .unwrap_or_else(|| {
             if is_queued { say!(Record::InProducer) } else { say!(Record::WaitsFor, acks = acks_of(record.acks)) }
         });
-    Fact::outcome(says).because([why])
+    Fact::outcome(says).because([why]).because(is_behind.then(|| say!(Record::InProducer)))
 }
 
 /// What is in the way between the record's producer and the leader.
 pub fn obstacle_to(situation: &Situation<'_>, record: &SentRecord, broker: i32) -> Option<Statement> {
     Some(say!(Record::LeaderObstacle, broker, obstacle = obstacle(situation, &record.producer, broker, "client")?))
+}
+
+/// Whether the record can't leave its producer before an earlier batch that is being retried, or that a fault holds up.
+fn is_behind_held_up_batch(situation: &Situation<'_>, record: &SentRecord) -> Option<bool> {
+    let slot = situation.cluster().slot(NodeId::Client(record.id.producer))?;
+    let (Node::Producer(producer), ProcessConfig::Producer(config)) = (slot.node()?, &slot.config.process) else {
+        return None;
+    };
+    let RecordState::Queued { partition, attempts: 0, .. } = producer.record_state(record.id)? else { return None };
+    let leader = situation.cluster().registration(partition)?.leader?;
+    let follows_retry = producer.accumulator().queues().get(&partition)?.batches.front()?.attempts > 0;
+    // Until `linger.ms` is over, that is the only reason that the producer gives.
+    let awaits_response = match producer.why_batch_waits(partition, situation.cluster().now + config.linger, config) {
+        Some(Why::BatchWaits { because, .. }) => {
+            use BatchWaits::{EarlierEpochInFlight, EpochBumpPending, Muted, RecordsInFlight, UnresolvedSequence};
+            matches!(because, Muted | EarlierEpochInFlight | UnresolvedSequence | RecordsInFlight | EpochBumpPending)
+                || because == BatchWaits::NodeNotReady { leader, because: NodeNotReady::InFlightLimit }
+        }
+        _ => false,
+    };
+    Some(follows_retry || awaits_response && situation.problems.open().any(|it| it.kind.harms_writes()))
 }
 
 /// Whether the record is in its producer, which doesn't know yet where to send it.

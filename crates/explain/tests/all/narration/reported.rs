@@ -9,6 +9,10 @@ use crate::catalog::read;
 
 const SAMPLED_POSITIONS: usize = 100;
 const STORIES: &[&str] = &[
+    "a_lost_response_leaves_the_record_committed",
+    "a_queued_record_is_not_on_its_way",
+    "a_stopped_leader_has_no_successor",
+    "an_elected_leader_lacks_the_record",
     "a_parked_request_holds_up_another_topic",
     "a_producer_looks_for_the_leader",
     "a_stale_leader_acknowledges",

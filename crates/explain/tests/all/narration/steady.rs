@@ -262,10 +262,7 @@ fn a_crash_that_loses_nothing_with_acks_1_is_explained_by_the_short_window() {
     // The followers have copied the first record long before the second is due.
     user.acts("produce orders a rate=1 endless=true from=producer-acks-1\nrun 900ms\ncrash b1", 15);
     let caption = user.captions.last().unwrap();
-    assert!(
-        caption.contains("Nothing was lost. With acks=1, a record is at risk only for the short time until"),
-        "{caption}"
-    );
+    assert!(caption.contains("Nothing was lost. With acks=1, a record is at risk until it is committed"), "{caption}");
 }
 
 #[test]

@@ -53,7 +53,12 @@ impl Checker<'_> {
                 (leads || is_set(message, "is_running")) == named().any(|id| !self.is_down(id))
                     && leads == replicas.map(|it| it.role).any(|role| role == Role::Leader)
             }
-            FencedText => named().all(|id| cluster.metadata().is_some_and(|it| it.brokers[&id].fenced)),
+            // A broker that is fenced because of the act had its leadership until then.
+            FencedText => named().all(|id| {
+                let was_unfenced =
+                    self.before.metadata().and_then(|it| it.brokers.get(&id)).is_some_and(|it| !it.fenced);
+                !was_unfenced && cluster.metadata().is_some_and(|it| it.brokers[&id].fenced)
+            }),
             CapacityText => named().any(|id| gives_limit(message, "size", cluster.capacity(id))),
             ProduceUnreplicated => of_topic(&topic()?).iter().all(|it| it.replicas.len() == 1),
             ProduceText => {

@@ -115,6 +115,15 @@ impl Checker<'_> {
                     && broker_of(message).is_none_or(|it| self.cluster().acting_leader(all[0]).unwrap().0 == it)
                     && (!is_set(message, "is_alone") || all.iter().all(is_alone))
             }
+            OneCopy => {
+                let mut alone = self.user_partitions();
+                alone.retain(|(name, it)| it.isr.len() == 1 && self.min_isr(self.id_of(name).unwrap()) == 1);
+                sending?.acks == "all"
+                    && number(message, "count")? <= alone.len() as i64
+                    && number(message, "internal")? == 0
+                    && alone.iter().any(|(name, _)| Some(name) == word(message, "partition").as_ref())
+            }
+            OneCopyWhy => self.min_isr(self.id_of(&word(self.said(|it| it == OneCopy.into())?, "partition")?)?) == 1,
             ShortWindow => word(message, "acks")? == sending?.acks && sending?.acks != "all" && self.lost.is_empty(),
             StillWaiting => {
                 self.ledger.rows.iter().any(|row| row.told == ProducerResult::Nothing && row.sent_at < self.time)

@@ -67,6 +67,7 @@ impl Checker<'_> {
                 Vec::from_iter(holders()?.iter().map(|it| it.0.to_string())) == words(message, "brokers") && is_named()?
             }
             NotAtLeader => leader().is_none_or(|leader| !holders().unwrap().contains(&leader)),
+            NewLeaderLacks => leader() == broker_of(message) && at_leader()? == 0 && is_named()?,
             NoLeaderForRecord => {
                 let (topic, own) = (self.line.split(' ').nth(1)?, self.partition().map(|(id, _)| id));
                 let of_topic = cluster
@@ -86,6 +87,7 @@ impl Checker<'_> {
                 self.time - self.row()?.sent_at <= 1_000_000
                     && self.is_not_at_former_leader()
                     && !self.lacks_leader()?
+                    && !self.is_queued_behind_retry()?
             }
             LooksForLeader => self.lacks_leader()?,
             StaleLeaderAcknowledges => {
@@ -119,7 +121,7 @@ impl Checker<'_> {
                 let producer = self.process(&self.row()?.producer)?;
                 cluster.network.conditions().iter().any(|(path, it)| it.lose && path.to == producer)
             }
-            ResentWhy => self.row()?.attempts > 1,
+            ResentWhy => self.row()?.attempts > 1 || self.awaits_retry()?,
             WrittenOnce => self.row()?.attempts > 1 && at_leader()? == 1 && is_named()?,
             WrittenOnceWhy => is_idempotent()?,
             LeftInResponse if is_set(message, "was_awaited") => {
@@ -201,7 +203,10 @@ impl Checker<'_> {
             Replicating if is_set(message, "is_acknowledged") => {
                 holders()?.len() > 1 && has_succeeded()? && self.row()?.committed_at.is_none() && is_named()?
             }
-            Replicating => holders()?.len() > 1 && has_no_result()? && is_named()?,
+            Replicating => {
+                let waits_only_to_retry = self.row()?.committed_at.is_some() && self.awaits_retry()?;
+                holders()?.len() > 1 && has_no_result()? && !waits_only_to_retry && is_named()?
+            }
             HeldUp => {
                 at_leader()? > 0
                     && !is_committed()?
@@ -209,7 +214,15 @@ impl Checker<'_> {
                     && is_named()?
             }
             NotSafeYet => (self.row()?.committed_at.is_none() || has_no_result()?) && is_named()?,
-            Undecided => self.row()?.fate == Fate::Undecided && self.row()?.committed_at.is_none() && is_named()?,
+            Undecided => {
+                let id = self.partition()?.0;
+                let is_elected = leader().is_some_and(|it| view::process::hosted_partition(cluster, it, id).is_some());
+                let will_be_truncated = is_elected && at_leader()? == 0 && !holders()?.is_empty();
+                self.row()?.fate == Fate::Undecided
+                    && self.row()?.committed_at.is_none()
+                    && !will_be_truncated
+                    && is_named()?
+            }
             Unacknowledged => self.row()?.committed_at.is_some() && has_no_result()? && is_named()?,
             UnderWay => {
                 let is_acknowledged = matches!(told()?, ProducerResult::Acknowledged { .. });
@@ -285,6 +298,23 @@ impl Checker<'_> {
             Some(RecordState::NotCalledYet | RecordState::WaitsForMetadata { .. }) => true,
             Some(RecordState::InFlight { .. }) | None => false,
         })
+    }
+
+    /// Whether the user's record has been sent, and is back in its producer without a result.
+    fn awaits_retry(&self) -> Option<bool> {
+        let row = self.row()?;
+        Some(row.attempts > 0 && row.told == ProducerResult::Nothing && self.request_of_record().is_none())
+    }
+
+    /// Whether the user's record hasn't been sent, and an earlier one of its partition waits for another attempt.
+    fn is_queued_behind_retry(&self) -> Option<bool> {
+        let id = self.record_id()?;
+        let Node::Producer(producer) = self.cluster().node(NodeId::Client(id.producer))? else { return None };
+        let Some(RecordState::Queued { partition: own, attempts: 0, .. }) = producer.record_state(id) else {
+            return Some(false);
+        };
+        let mut earlier = (0..id.n).filter_map(|n| producer.record_state(RecordId { n, ..id }));
+        Some(earlier.any(|it| matches!(it, RecordState::Queued { partition, attempts: 1.., .. } if partition == own)))
     }
 
     /// Whether a broker's response is on its way, and ends the attempt with the user's record when it arrives.

@@ -1,0 +1,40 @@
+# With a minimum of 1, a leader that is alone in its ISR acknowledges at once. Source: Partition.checkEnoughReplicasReachOffset.
+# ask: explain
+# must: Even with acks=all, writes to 3 partitions are acknowledged with only one copy
+# Free play: six brokers in three racks, and a consumer group. Each partition has a copy in every rack.
+cluster brokers=6 racks=a,a,b,b,c,c offsets.topic.num.partitions=1
+topic orders assignment=1,3,5/4,6,2/5,1,4/2,3,6/3,5,2/6,1,4 min.insync.replicas=2
+producer producer max.in.flight.requests.per.connection=1
+producer producer-acks-1 acks=1
+producer producer-acks-0 acks=0
+produce orders value=order partition=0 from=producer-acks-0
+produce orders value=order partition=1 from=producer-acks-1
+produce orders value=order partition=2
+consumer ann group.id=billing group.protocol=consumer auto.offset.reset=earliest
+consumer bob group.id=billing group.protocol=consumer auto.offset.reset=earliest
+consumer cy group.id=billing group.protocol=consumer auto.offset.reset=earliest
+subscribe orders by=ann
+subscribe orders by=bob
+subscribe orders by=cy
+run 20s
+slow producer by=100ms where=wire
+slow producer-acks-1 by=80ms where=wire
+slow producer-acks-0 by=100ms where=wire
+slow ann by=80ms where=wire
+slow bob by=80ms where=wire
+slow cy by=80ms where=wire
+slow rack=a-rack=b by=170ms where=wire
+slow rack=a-rack=c by=190ms where=wire
+slow rack=b-rack=c by=180ms where=wire
+run 1030ms
+begin
+say free-play "Six brokers in three racks." "Each partition has a copy in every rack. Keep sending, then take a rack down."
+run to 191455us
+produce orders key=a{n} first=1 value=order rate=30 endless=true acks=all from=producer
+run to 5641454us
+crash rack:b
+run to 25854337us
+crash b1
+run to 39137037us
+config topic orders min.insync.replicas=1
+run to 46s
