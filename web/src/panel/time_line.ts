@@ -80,29 +80,29 @@ function pointerOnAxis(event: PointerEvent): { x: number; share: number; width: 
   return { x, width, share: width === 0 ? 0 : Math.min(1, Math.max(0, x / width)) };
 }
 
-function seekAndScrub(
-  words: Words,
-  event: PointerEvent,
-  { shownRun, laneData, spanShare, spanMs }: Track,
-  send: Send,
-): void {
-  const target = event.target as Element;
-  const trackElement = event.currentTarget as HTMLElement;
-  const { x, share, width } = pointerOnAxis(event);
-  const isOnAxis = x >= -SNAP_PX.mouse && target.closest('button, .legend') === null;
-  if (event.button !== 0 || !isOnAxis) return;
+/** The dot or mark that a press here goes to. */
+function markNear(words: Words, event: PointerEvent, { shownRun, laneData, spanShare }: Track): Place | undefined {
+  const { share, width } = pointerOnAxis(event);
   const marksByLane: Record<string, readonly Place[]> = { clients: laneData.clients, acts: laneData.acts };
-  const laneKind = target.closest<HTMLElement>('[data-lane]')?.dataset.lane;
+  const laneKind = (event.target as Element).closest<HTMLElement>('[data-lane]')?.dataset.lane;
   const marks = laneKind === undefined ? railMoments(words, shownRun, laneData) : (marksByLane[laneKind] ?? []);
   const snapPx = event.pointerType === 'touch' ? SNAP_PX.touch : SNAP_PX.mouse;
   const distancePx = (mark: Place) => Math.abs(laneData.xOf(mark) / spanShare - share) * width;
-  const [nearest] = marks.filter((mark) => distancePx(mark) <= snapPx).sort((a, b) => distancePx(a) - distancePx(b));
+  return marks.filter((mark) => distancePx(mark) <= snapPx).sort((a, b) => distancePx(a) - distancePx(b))[0];
+}
+
+function seekAndScrub(words: Words, event: PointerEvent, track: Track, send: Send): void {
+  const target = event.target as Element;
+  const trackElement = event.currentTarget as HTMLElement;
+  const isOnAxis = pointerOnAxis(event).x >= -SNAP_PX.mouse && target.closest('button, .legend') === null;
+  if (event.button !== 0 || !isOnAxis) return;
+  const nearest = markNear(words, event, track);
   partOfTrack(event, '.scrubber').focus({ preventScroll: true });
   // Keep the focus on the slider; a press on something unfocusable would clear it.
   event.preventDefault();
 
   const scrub = (moved: PointerEvent) =>
-    send({ kind: 'scrub', wallMs: pointerOnAxis(moved).share * spanMs, isDragged: true });
+    send({ kind: 'scrub', wallMs: pointerOnAxis(moved).share * track.spanMs, isDragged: true });
   if (nearest === undefined) scrub(event);
   else send({ kind: 'go', position: nearest.position, time: nearest.time });
   const stopScrubbing = () => {
@@ -115,11 +115,14 @@ function seekAndScrub(
 }
 
 /** Writes the state under the pointer straight into the DOM, to avoid a full render on every move. */
-function showReadout(words: Words, event: PointerEvent, { shownRun, laneData, spanMs }: Track): void {
+function showReadout(words: Words, event: PointerEvent, track: Track): void {
   if (event.pointerType === 'touch') return;
+  const { shownRun, laneData, spanMs } = track;
   const readout = partOfTrack(event, '.peek');
   const { x, share } = pointerOnAxis(event);
-  const point = pointAt(shownRun.schedule, share * spanMs);
+  // It describes the place that a press would go to. A drag doesn't snap.
+  const mark = event.buttons === 0 ? markNear(words, event, track) : undefined;
+  const point = mark ? { time: mark.time, maxPosition: mark.position } : pointAt(shownRun.schedule, share * spanMs);
   readout.hidden = point === undefined || x < 0;
   if (point === undefined) return;
   const hoveredName = (event.target as Element).closest<HTMLElement>('[data-lane]')?.dataset.partition;
@@ -127,7 +130,11 @@ function showReadout(words: Words, event: PointerEvent, { shownRun, laneData, sp
   const hasBegun = ({ time, position }: Place) =>
     time < point.time || (time === point.time && position <= point.maxPosition);
   const current = <T extends Place>(states: readonly T[] = []) => states.findLast(hasBegun) ?? states[0];
-  const text = hoverReadout(words, point.time, current(lane?.bands), current(lane?.offsets));
+  const band = current(lane?.bands);
+  // At the instant of an election, the offsets are still those of the old leader.
+  const earlier = lane?.bands.findLast(({ time }) => time < point.time) ?? band;
+  const offsets = earlier?.leader === band?.leader ? current(lane?.offsets) : undefined;
+  const text = hoverReadout(words, point.time, band, offsets);
   const count = shownRun.timeline.steady?.answered[Math.floor(point.time / 1_000_000)];
   const hasCurve = count !== undefined && share * spanMs <= shownRun.furthestWallMs;
   const writes = hasCurve && timeLabels(words).writesInSecond({ count });

@@ -144,3 +144,14 @@ test('on a phone the lanes open over the rail, and a tap on the rail goes there'
     assert.ok(!(await page.locator('.lane.leader').isVisible()));
   });
 });
+
+test('beside the dot of an election, one reads the new leader that a press goes to', async () => {
+  await withStory('run 1s\ncrash b1\nrun 12s\nproduce t key=one from=p\nrun 1s', async (page) => {
+    await control(page, 'Inspect').click();
+    const dot = page.locator('.rail i', { hasText: 'broker 2 leads' });
+    const { x, y, height } = await dot.evaluate((element) => element.getBoundingClientRect().toJSON());
+    await page.mouse.click(x - 4, y + height / 2);
+    const time = ((await of(page, 'time')) / 1e6).toFixed(3);
+    assert.equal(await page.locator('.peek').textContent(), `${time} s · broker 2, epoch 1 · ISR 2, 3`);
+  });
+});
