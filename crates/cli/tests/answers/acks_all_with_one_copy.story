@@ -37,4 +37,4 @@ run to 25854337us
 crash b1
 run to 39137037us
 config topic orders min.insync.replicas=1
-run to 46s
+run to 69985737us

@@ -44,8 +44,8 @@ pub fn confirmation(situation: &Situation<'_>, harms: &[Fact]) -> Option<Fact> {
     let fact = done(situation, fact.unwrap_or_else(|| command::fact(situation)));
     let role = if outage::outlasts_act(situation) { Role::Aside } else { Role::Outcome };
     // Without a controller or a next leader, an act may have nothing to foretell. The text then says why there is none.
-    let has_lost_leader = situation.consequences.iter().any(|it| it.kind == Kind::Leaderless);
-    let has_text = fact.rule.is_some() || situation.has_controller() && !has_lost_leader;
+    let needs_reason = fact.why.is_empty() && situation.consequences.iter().any(|it| it.kind == Kind::Leaderless);
+    let has_text = fact.rule.is_some() || situation.has_controller() && !needs_reason;
     Some(Fact { role, keeps_text: has_text && situation.is_just_after_act(), ..fact })
 }
 

@@ -138,7 +138,7 @@ fn committed(situation: &Situation<'_>, record: &SentRecord, partition: &Partiti
         let blocked = partition.leader.and_then(|leader| unwritten::obstacle_to(situation, record, leader));
         let has_missed = record.has_missed_acknowledgement(situation.cluster());
         let was_rejected = record.batch.as_ref().is_some_and(|it| it.error_response.is_some());
-        let is_resent = has_missed && !was_rejected && record.is_back_in_queue(situation.cluster())
+        let is_resent = has_missed && !was_rejected && record.has_retries_left(situation)
             || (has_missed || record.is_resent) && record.is_retried_without_answer();
         let why = blocked.or_else(|| is_resent.then(|| say!(Record::ResentWhy)));
         return match why.or_else(|| record.loses_answer(situation).then(|| say!(Record::AnswerGetsLost))) {

@@ -158,21 +158,13 @@ impl SentRecord {
         self.acks != Acks::None && (is_repeated || matches!(storage, Storage::Unwritten | Storage::Displaced))
     }
 
-    fn state_in_producer(&self, cluster: &Cluster) -> Option<RecordState> {
-        let Node::Producer(producer) = cluster.node(NodeId::Client(self.id.producer))? else { return None };
-        producer.record_state(self.id)
-    }
-
-    /// Whether it waits in its producer for another attempt.
-    pub fn is_back_in_queue(&self, cluster: &Cluster) -> bool {
-        matches!(self.state_in_producer(cluster), Some(RecordState::Queued { attempts: 1.., .. }))
-    }
-
     /// For a committed record: whether the response to the request that wrote it can no longer reach its producer.
     pub fn has_missed_acknowledgement(&self, cluster: &Cluster) -> bool {
-        let Some(RecordState::InFlight { to, since, .. }) = self.state_in_producer(cluster) else { return true };
+        let Some(Node::Producer(producer)) = cluster.node(NodeId::Client(self.id.producer)) else { return true };
+        let Some(RecordState::InFlight { to, since, .. }) = producer.record_state(self.id) else { return true };
         let link = cluster.network.find(connection_to(self.id.producer, to)).map(|id| cluster.network.link(id));
-        let is_closed = |link: &Link| link.responses.packets.iter().any(|it| matches!(it.content, Content::Closed));
+        let is_closed =
+            |link: &Link| link.responses.packets.front().is_some_and(|it| matches!(it.content, Content::Closed));
         link.is_none_or(is_closed) || self.batch.as_ref().and_then(|it| it.committed).is_some_and(|(at, _)| at < since)
     }
 

@@ -4,7 +4,7 @@
 
 use explain::narration::Narration;
 use explain::narration::claim::{
-    Application, Claim, Loss, Partition, Quorum, Record, Restart, Rule, Shared, Statement, Traffic, Txn,
+    self, Application, Claim, Loss, Partition, Quorum, Record, Restart, Rule, Shared, Statement, Traffic, Txn,
 };
 use explain::{Arg, Message};
 use view::board::ProblemKind;
@@ -290,4 +290,38 @@ fn a_rule_is_stated_where_it_does_not_apply() {
     for (millis, claim, said) in planted {
         at("a_rule_is_not_stated_where_it_does_not_apply", millis).finds_false(claim, said, &[]);
     }
+}
+
+#[test]
+fn no_replica_is_complete_although_one_has_been_elected() {
+    let said = message("narration-leaderless-why", []);
+    at("an_elected_leader_lacks_the_record", 9_700).finds_false(
+        Rule::LeaderlessWhy,
+        said,
+        &[Record::NewLeaderLacks.into()],
+    );
+}
+
+#[test]
+fn a_stopped_leader_had_no_leadership() {
+    let said = message("narration-fenced-text", [("nodes", Arg::List(vec![text("b1")]))]);
+    at("a_stopped_leader_has_no_successor", 11_000).finds_false(
+        claim::Act::FencedText,
+        said,
+        &[Rule::LeaderlessWhy.into()],
+    );
+}
+
+#[test]
+fn a_record_that_the_elected_leader_lacks_may_survive() {
+    let (said, instead_of) =
+        (message("narration-undecided", [("name", text("second"))]), [Record::NewLeaderLacks.into()]);
+    at("an_elected_leader_lacks_the_record", 9_700).finds_false(Record::Undecided, said, &instead_of);
+}
+
+#[test]
+fn a_committed_record_waits_for_followers() {
+    let said = message("narration-replicating", [("name", text("second")), ("is_acknowledged", Arg::Bool(false))]);
+    let instead_of = [Record::Unacknowledged.into()];
+    at("a_lost_response_leaves_the_record_committed", 50).finds_false(Record::Replicating, said, &instead_of);
 }

@@ -19,13 +19,14 @@ const STORY: &str = "cluster brokers=3\ntopic t assignment=1,2,3 min.insync.repl
 const STREAM: &str = "produce orders key=k{n} rate=15 endless=true from=producer-acks-1; run 1s";
 
 /// The acts that follow `STORY`.
-const STORIES: [&str; 27] = [
+const STORIES: [&str; 28] = [
     "cut b1-b2; produce t x from=p; run 1s; slow-disk b3 by=1ms; run 1s",
     "config topic t min.insync.replicas=3; cut b1-b2; produce t x from=p; run 1s; slow-disk b3 by=1ms; run 1s",
     "crash c1; cut b1-b2; produce t x from=p; run 2s; slow-disk b3 by=1ms; run 1s",
     "cut b1-c1; cut b1-b2; produce t x from=p; run 2s; slow-disk b3 by=1ms; run 1s",
     "isolate b1; produce t x from=p; run 15s",
     "isolate b2 b3; run 3s; crash b1; run 3s",
+    "slow b2-c1 by=500ms; cut b1-c1; cut b1-b3; produce t x from=quick; run 10s",
     "crash b1; run 20s",
     "pause b1; produce t x from=blind; run 11s",
     "isolate b2; run 12s; pause b1; produce t x from=p; run 15s",

@@ -121,7 +121,10 @@ impl Checker<'_> {
                 let producer = self.process(&self.row()?.producer)?;
                 cluster.network.conditions().iter().any(|(path, it)| it.lose && path.to == producer)
             }
-            ResentWhy => self.row()?.attempts > 1 || self.awaits_retry()?,
+            ResentWhy => {
+                let is_resent = |world: &World| self.batch_in(world).is_some_and(|it| it.attempts > 1);
+                self.awaits_retry()? || self.left_alone(LONGEST_SEND_MICROS, is_resent).is_some()
+            }
             WrittenOnce => self.row()?.attempts > 1 && at_leader()? == 1 && is_named()?,
             WrittenOnceWhy => is_idempotent()?,
             LeftInResponse if is_set(message, "was_awaited") => {
