@@ -92,6 +92,8 @@ struct Findings {
     sentences: BTreeSet<String>,
     /// The first failure of each seed.
     failures: BTreeMap<u64, String>,
+    /// A true cause, and the false one that is planted in its place.
+    planted: Option<(&'static str, &'static str)>,
 }
 
 struct Trial<'a> {
@@ -120,6 +122,11 @@ impl Trial<'_> {
                 self.try_sentence(part, question, is_past, since);
             }
             return;
+        }
+        let message = &mut message.clone();
+        if let Some((cause, planted)) = self.findings.planted {
+            let blaming = message.args.iter_mut().filter(|(_, value)| *value == Arg::Text(cause.into()));
+            blaming.for_each(|(_, value)| *value = Arg::Text(planted.into()));
         }
         let text = ENGLISH.format(message);
         // A sentence about "it" means another record in each answer.
@@ -235,7 +242,7 @@ fn try_seed(seed: u64, findings: &mut Findings) {
 fn a_blamed_event_vanishes_or_moves_without_its_cause() {
     let mut findings = Findings::default();
     seeds().for_each(|seed| try_seed(seed, &mut findings));
-    let Findings { counts, sentences, failures } = findings;
+    let Findings { counts, sentences, failures, .. } = findings;
     println!("done and failed: {counts:?}\nsentences: {sentences:?}");
     let shown = Vec::from_iter(failures.iter().take(40).map(|(seed, text)| format!("seed {seed}, {text}")));
     assert!(failures.is_empty(), "{} seeds failed\n{}", failures.len(), shown.join("\n"));
@@ -250,12 +257,25 @@ fn a_blamed_event_vanishes_or_moves_without_its_cause() {
 }
 
 /// The long run has found fencings that an older metadata log brought back, a follower that had never caught up, a
-/// throttled replica that a move removes, and an append after its topic's deletion was asked for.
+/// throttled replica that a move removes, an append after its topic's deletion was asked for, a new client's first
+/// connection, and two leaders that find the same follower out of sync.
 #[test]
 fn rare_causes_pass_their_experiments() {
     let mut findings = Findings::default();
-    [642, 655, 1125, 1701, 1950].into_iter().for_each(|seed| try_seed(seed, &mut findings));
+    [642, 655, 847, 1125, 1203, 1360, 1701, 1950].into_iter().for_each(|seed| try_seed(seed, &mut findings));
     assert_eq!(findings.failures, BTreeMap::new());
+}
+
+#[test]
+fn a_false_cause_fails_its_experiment() {
+    for (seed, planted, experiment) in [
+        (847, ("socket.connection.setup.timeout.ms", "request.timeout.ms"), "timer"),
+        (1360, ("shuts-down", "lagged"), "departure"),
+    ] {
+        let mut findings = Findings { planted: Some(planted), ..Findings::default() };
+        try_seed(seed, &mut findings);
+        assert!(findings.counts[experiment].1 > 0, "{planted:?} has passed");
+    }
 }
 
 /// Otherwise every event would move, and every experiment would pass.

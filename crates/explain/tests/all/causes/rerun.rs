@@ -5,14 +5,15 @@
 
 use std::sync::Arc;
 
-use replication::base::config::ProcessConfig;
+use replication::base::config::{ProcessConfig, ProducerConfig};
 use replication::base::librdkafka::Property;
 use replication::base::time::SimTime;
 use replication::base::why::Why;
 use replication::client::producer::config_rules::settle;
 use replication::quorum::image::MetadataImage;
-use simulation::act::{Operation, StepInput};
+use simulation::act::{ClientKind, Operation, StepInput};
 use simulation::chooser::{Question, by_seed};
+use simulation::event::StepKind;
 use simulation::history::{History, Position};
 use simulation::recorder::StepNotes;
 use simulation::world::World;
@@ -66,7 +67,16 @@ impl Original {
                 Some((StepInput::Wait(_), _)) => (at, events_before),
                 _ => (at, events_before + 1),
             };
-            reported.extend(step.explained.iter().map(|why| (position, why.clone())));
+            // The controller rejects what a replaced leader proposes.
+            let is_of_stale_leader = |why: &Why| match (why, &step.kind) {
+                (Why::OutOfSync { partition, .. }, StepKind::TimerFired { node, .. }) => {
+                    world.cluster.registration(*partition).and_then(|it| it.leader) != node.broker()
+                }
+                _ => false,
+            };
+            reported.extend(
+                step.explained.iter().filter(|why| !is_of_stale_leader(why)).map(|why| (position, why.clone())),
+            );
             let image = world.cluster.metadata().unwrap();
             if image.end_offset != metadata[metadata.len() - 1].image.end_offset {
                 metadata.push(Metadata { position, at, image: image.clone() });
@@ -102,21 +112,34 @@ pub struct Rerun {
 }
 
 impl Rerun {
-    /// Changes a setting of every process that has it.
+    /// Changes a setting of every process that has it, including the clients that are yet to be added.
     pub fn change(&mut self, name: &str, new_value: impl Fn(i64) -> i64) {
         let changed = |value: Option<String>| Some(new_value(value?.parse().ok()?).min(i32::MAX.into()).to_string());
+        let change_producer = |config: &mut ProducerConfig| {
+            if !config.is_librdkafka() {
+                _ = changed(config.get(name)).map(|it| config.set(name, &it));
+            } else if let Some(Property { setting, .. }) = Property::named(name) {
+                _ = changed(config.get(setting)).map(|it| config.set(setting, &it));
+                _ = settle(config, |_| true);
+            }
+        };
         for slot in self.world.cluster.slots.values_mut() {
             match &mut Arc::make_mut(&mut Arc::make_mut(slot).config).process {
                 ProcessConfig::Broker(config) => _ = changed(config.get(name)).map(|it| config.set(name, &it)),
                 ProcessConfig::Controller(config) => _ = changed(config.get(name)).map(|it| config.set(name, &it)),
                 ProcessConfig::Consumer(config) => _ = changed(config.get(name)).map(|it| config.set(name, &it)),
-                ProcessConfig::Producer(config) if config.is_librdkafka() => {
-                    let Some(Property { setting, .. }) = Property::named(name) else { continue };
-                    _ = changed(config.get(setting)).map(|it| config.set(setting, &it));
-                    _ = settle(config, |_| true);
-                }
-                ProcessConfig::Producer(config) => _ = changed(config.get(name)).map(|it| config.set(name, &it)),
+                ProcessConfig::Producer(config) => change_producer(config),
                 ProcessConfig::Admin => {}
+            }
+        }
+        // A client opens its first connection in the step that adds it.
+        for Operated { operation, .. } in &mut self.operations {
+            match operation {
+                Operation::AddClient { kind: ClientKind::Producer(config), .. } => change_producer(config),
+                Operation::AddClient { kind: ClientKind::Consumer(config), .. } => {
+                    _ = changed(config.get(name)).map(|it| config.set(name, &it))
+                }
+                _ => {}
             }
         }
     }

@@ -174,7 +174,9 @@ impl Checker<'_> {
             LeaderlessWhy => {
                 let (_, it) = self.partition()?;
                 let is_available = |id: &BrokerId| !self.is_down(*id) && cluster.metadata().unwrap().is_active(*id);
-                it.leader.is_none() && !it.isr.iter().chain(&it.elr).any(is_available)
+                // A broker can stay in the ELR after a reassignment has removed its replica.
+                let mut complete = it.replicas.iter().filter(|id| it.isr.contains(id) || it.elr.contains(id));
+                it.leader.is_none() && !complete.any(is_available)
             }
             LastKnownLeaderRule => {
                 let (id, it) = self.partition()?;

@@ -79,7 +79,10 @@ impl Checker<'_> {
     pub(super) fn of_wait(&self, claim: Wait, message: &Message) -> Option<bool> {
         let is_set_so = |length: i64| {
             let (setting, millis) = (word(message, "setting").unwrap(), length / 1000);
-            TIMERS.contains(&(&setting, millis)) || self.story.contains(&format!("{setting}={millis}"))
+            // Source: ConsoleProducer's default for --request-timeout-ms.
+            let is_of_console =
+                (&*setting, millis) == ("request.timeout.ms", 1_500) && self.story.contains("console-producer");
+            is_of_console || TIMERS.contains(&(&setting, millis)) || self.story.contains(&format!("{setting}={millis}"))
         };
         // Lag counts from the last time that the follower was caught up, which may be long before the act.
         // Source: Replica.isCaughtUp.
