@@ -29,7 +29,7 @@ use super::claim::{Claim, Statement};
 use super::fact::{Fact, Lesson, Role};
 
 /// A headline has at most this many sentences. So has the text below it.
-const MAX_SENTENCES: usize = 2;
+pub const MAX_SENTENCES: usize = 2;
 
 #[derive(Debug)]
 pub struct Caption {

@@ -9,6 +9,7 @@ mod wording;
 use std::borrow::Cow;
 
 use replication::base::id::BrokerId;
+use replication::base::sort::sort_by_key;
 use view::board::ProcessState;
 use view::event::consequence::Kind::{Elected, JoinedIsr, LeftIsr};
 use view::problem::Problem;
@@ -19,6 +20,7 @@ use self::clearing::is_clearing;
 use self::wording::{fact, predates_act, whose_wait};
 use super::application;
 use super::claim::{Claim, Partition, Quorum, Record, Restart, Traffic};
+use super::compose::MAX_SENTENCES;
 use super::fact::{Fact, Role};
 use super::situation::Situation;
 use crate::problem;
@@ -59,6 +61,10 @@ pub fn facts(situation: &Situation<'_>, earlier: &[Fact]) -> Vec<Fact> {
         }
     }
     reported.extend(paused_leaders(situation, &known));
+    // If they don't all fit, a wait is the one to leave out, so it mustn't take the headline's place for an outage.
+    if reported.len() + earlier.iter().filter(|it| it.is_required()).count() > 2 * MAX_SENTENCES {
+        sort_by_key(&mut reported, |it| it.says.claim == Claim::Problem(Stalled));
+    }
     reported.iter_mut().skip(1).for_each(|it| it.role = Role::Secondary);
     if !reported.is_empty() {
         return reported;
@@ -66,7 +72,13 @@ pub fn facts(situation: &Situation<'_>, earlier: &[Fact]) -> Vec<Fact> {
 
     if let Some(problem) = backlog.filter(|_| outcome.is_none_or(|it| has_cleared_the_way(situation, it))) {
         let says = say!(Traffic::StillWaiting, adverb = whose_wait(situation, problem));
-        let role = if has_harm { Role::Aside } else { Role::Secondary };
+        let mut harms = earlier.iter().filter(|it| it.role == Role::Harm);
+        let role = match has_harm {
+            false => Role::Secondary,
+            // A removal that has lost nothing would fill the headline with the election, as if all were well again.
+            true if harms.all(|it| matches!(it.says.claim, Claim::Removal(_))) => Role::Outage,
+            true => Role::Aside,
+        };
         return vec![Fact { rule: Some(say!(Rule::Backlog)), ..Fact::new(role, says) }];
     }
     let lesser = situation.problems.open().next().filter(|it| outcome.is_none() && !it.kind.harms_writes());

@@ -1,11 +1,14 @@
 //! What only steady sending has: its rate, its writes that pile up on a leader, and how long they have waited.
 
 use replication::base::config::Acks;
-use replication::base::id::{NodeId, TopicPartition};
+use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
+use replication::broker::lifecycle::BrokerState;
 use replication::message::Purpose;
 use replication::node::Node;
 use scenario::language::command::Command;
+use simulation::cluster::Cluster;
+use view::board::isr_exit::can_change_isr;
 use view::problem::ProblemKind;
 use view::timeline::act::new_topic;
 
@@ -54,21 +57,26 @@ pub fn unprotected(situation: &Situation<'_>, earlier: &[Fact]) -> Option<Fact> 
     let sender = situation.steady.filter(|it| it.acks != Acks::All)?;
     let (cluster, short) = (situation.cluster(), situation.problems.of_kind(ProblemKind::UnderMinIsr)?);
     let Node::Producer(producer) = cluster.node(NodeId::Client(sender.producer))? else { return None };
+    // What a broker has at the last offset of the leader's log.
+    let last_record = |id, leader, broker| {
+        let last = Offset(cluster.log(leader, id)?.log_end_offset().0 - 1);
+        Some(cluster.log(broker, id)?.batch_at(last)?.records.first()?.id)
+    };
     let accepting_leader = |id: TopicPartition| {
-        let (leader, replica) = cluster.acting_leader(id)?;
-        let newest = cluster.log(leader, id)?.batch_at(Offset(replica.log_end_offset.0 - 1))?.records.first()?;
+        let (leader, _) = cluster.acting_leader(id).filter(|(leader, _)| !is_about_to_resign(cluster, *leader))?;
         let is_reached = producer.client().metadata.snapshot().leader(id) == Some(leader)
             && cluster.can_talk(NodeId::Client(sender.producer), NodeId::Broker(leader), Purpose::Client);
-        (is_reached && newest.id.producer == sender.producer).then_some((id, leader))
+        (is_reached && last_record(id, leader, leader)?.producer == sender.producer).then_some((id, leader))
     };
     let sent_to = partitions_sent_to(situation).into_iter().filter(|id| short.partitions.contains(id));
     let all = Vec::from_iter(sent_to.filter_map(accepting_leader));
     let &(first, leader) = all.first()?;
-    // A follower outside the ISR may be fetching all the same.
+    // A follower outside the ISR may be fetching all the same, or may have fetched everything before it failed.
     let is_alone = all.iter().all(|&(id, leader)| {
         let mut followers =
             cluster.registration(id).into_iter().flat_map(|it| &it.replicas).filter(|it| **it != leader);
-        followers.all(|it| !cluster.can_talk(NodeId::Broker(*it), NodeId::Broker(leader), Purpose::Fetch))
+        let can_fetch = |it: BrokerId| cluster.can_talk(NodeId::Broker(it), NodeId::Broker(leader), Purpose::Fetch);
+        followers.all(|it| !can_fetch(*it) && last_record(id, leader, *it) != last_record(id, leader, leader))
     });
     let broker = all.iter().all(|it| it.1 == leader).then_some(leader.0);
     let (acks, count, partition) = (acks_of(sender.acks), all.len(), situation.partition_name(first));
@@ -77,6 +85,13 @@ pub fn unprotected(situation: &Situation<'_>, earlier: &[Fact]) -> Option<Fact> 
     let gives_way = earlier.iter().any(|it| it.role == Role::Harm && it.keeps_text);
     let role = if gives_way { Role::Aside } else { Role::Secondary };
     Some(Fact { covers: Some(Traffic::Acks.into()), ..Fact::new(role, says) })
+}
+
+/// Whether a broker has begun a controlled shutdown, and can tell the controller so.
+fn is_about_to_resign(cluster: &Cluster, broker: BrokerId) -> bool {
+    let process = cluster.slot(NodeId::Broker(broker)).and_then(view::process::as_broker);
+    process.is_some_and(|it| it.lifecycle.state == BrokerState::PendingControlledShutdown)
+        && can_change_isr(cluster, broker)
 }
 
 /// That acks=all waits for no follower, because the leader is alone in an ISR that may be so small. It gives way to any

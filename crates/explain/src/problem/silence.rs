@@ -23,7 +23,8 @@ pub fn holding_up(cluster: &Cluster, client: NodeId) -> Option<SilentWait> {
                 Node::Producer(producer) => {
                     needs(producer, wait.broker) && (is_off(wait) || !may_draw_reset(cluster, producer, wait.broker))
                 }
-                _ => !wait.is_connecting,
+                // A consumer that loses another broker asks for metadata, and that request can draw the reset.
+                _ => !wait.is_connecting && (is_off(wait) || cluster.brokers().all(|(_, it)| it.node().is_some())),
             }
     })
 }

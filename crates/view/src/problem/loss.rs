@@ -9,6 +9,7 @@ use std::sync::Arc;
 use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
 use replication::base::map::Map;
+use replication::base::offset::Offset;
 use replication::base::set::Set;
 use replication::base::sort::{sort, sort_by_key};
 use replication::base::time::SimTime;
@@ -73,6 +74,8 @@ type Losses = Arc<[Arc<Loss>]>;
 #[derive(Clone, PartialEq, Debug)]
 struct Circumstances {
     leaders: Vec<(Option<(BrokerId, LeaderEpoch)>, bool)>,
+    /// Where the leaders of deleted topics begin their logs. What retention removes from those counts as lost.
+    log_starts: Vec<Offset>,
     removals: usize,
     ends: usize,
     travelling_copies: Set<TravellingCopy>,
@@ -84,7 +87,10 @@ impl Circumstances {
         let leader = |id| ledger.acting_leader(id).map(|(broker, replica)| (broker, replica.leader_epoch));
         let leaders = truth.partitions.iter().map(|(id, it)| (leader(*id), it.deleted_at.is_some())).collect();
         let travelling_copies = ledger.travelling_copies().clone();
-        Circumstances { leaders, removals: truth.losses.len(), ends: truth.ends.len(), travelling_copies }
+        let deleted = truth.partitions.iter().filter(|(_, it)| it.deleted_at.is_some());
+        let logs = deleted.filter_map(|(id, _)| ledger.world.cluster.log(leader(*id)?.0, *id));
+        let log_starts = logs.map(|log| log.log_start_offset()).collect();
+        Circumstances { leaders, log_starts, removals: truth.losses.len(), ends: truth.ends.len(), travelling_copies }
     }
 }
 

@@ -69,8 +69,8 @@ pub fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>
     Fact { why, lesson, waits, partition: name, ..Fact::new(Role::Outage, says) }.with_signs(signs)
 }
 
-/// A problem is dated by its oldest fault or record, but an election, a smaller ISR or a higher minimum since then makes it
-/// a new one.
+/// A problem is dated by its oldest fault or record, but a further fault, an election, a smaller ISR or a higher minimum
+/// since then makes it a new one.
 pub fn predates_act(situation: &Situation<'_>, problem: &Problem) -> bool {
     let all = situation.consequences.iter().filter(|it| matches!(it.kind, Created | Elected | Leaderless | LeftIsr));
     let has_higher_minimum = |id: &TopicPartition| {
@@ -78,7 +78,7 @@ pub fn predates_act(situation: &Situation<'_>, problem: &Problem) -> bool {
     };
     problem.since.0 <= situation.act.from.time
         && !problem.partitions.iter().any(has_higher_minimum)
-        && !problem.causes.iter().any(|it| situation.has_caused(it))
+        && !problem.causes.iter().any(|it| situation.has_caused(it) || it.since.0 > situation.act.from.time)
         && !all.filter_map(|it| it.partition).any(|id| problem.partitions.contains(&id))
 }
 

@@ -8,7 +8,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use explain::Message;
 use explain::inspector::Selection;
-use explain::narration::claim::{Capacity, Claim, Loss, Partition, Quorum, StaleLeader, Statement, Traffic};
+use explain::narration::claim::{
+    Application, Capacity, Claim, Loss, Partition, Quorum, StaleLeader, Statement, Traffic,
+};
 use explain::narration::{Audience, Narration, narrate};
 use explain::why::{Step, ask_all, questions_about};
 use replication::base::error_code::ErrorCode;
@@ -35,7 +37,7 @@ const FAULTS_PER_SEED: usize = 4;
 const WAITS: [u64; 6] = [1, 3, 4, 7, 12, 12];
 const LAST_WAITS: [u64; 3] = [12, 40, 64];
 /// Seeds that have failed always run.
-const ONCE_FAILED: [u64; 4] = [69, 338, 553, 845];
+const ONCE_FAILED: [u64; 5] = [69, 230, 338, 845, 1061];
 
 /// A run in which records are sent steadily while random things go wrong.
 pub struct BusyRun {
@@ -206,9 +208,10 @@ fn tells_of_trouble(headline: &[Statement]) -> bool {
             matches!(it, BeingLost | CommittedLost | MoreLost | RecordLost | RecordsLost | UnacknowledgedLost)
         }
         Claim::StaleLeader(it) => matches!(it, StaleLeader::GoesOnLosing | StaleLeader::TruncatedLost),
-        Claim::Partition(it) => matches!(it, Partition::Leaderless | Partition::NoNewLeader),
+        Claim::Partition(it) => matches!(it, Partition::Leaderless | Partition::NoNewLeader | Partition::UnderMinIsr),
+        Claim::Application(it) => matches!(it, Application::SendsFailed | Application::TimedOut),
         Claim::Quorum(it) => matches!(it, Quorum::NoMajority | Quorum::ProcessHalted),
-        Claim::Capacity(Capacity::Halted) | Claim::Traffic(Traffic::StillWaiting) => true,
+        Claim::Capacity(Capacity::Halted) | Claim::Traffic(Traffic::StillWaiting | Traffic::Unprotected) => true,
         _ => false,
     })
 }
@@ -289,8 +292,12 @@ fn check(run: &mut BusyRun, act: u64, lost_before: &BTreeSet<RecordId>, findings
         }
     }
     if is_in_trouble {
-        let Narration { headline, statements, .. } = narration_at(&mut run.view, run.position);
-        expect("headline: never healthy", tells_of_trouble(&statements[..headline.len()]), &english(&headline));
+        let Narration { headline, text, statements, .. } = narration_at(&mut run.view, run.position);
+        expect(
+            "headline: never healthy",
+            tells_of_trouble(&statements[..headline.len()]),
+            &format!("{} | {}", english(&headline), english(&text)),
+        );
     }
 }
 
@@ -326,4 +333,16 @@ fn every_loss_halt_rejection_and_long_wait_is_told() {
     if std::env::var_os("HIGHWATER_SEEDS").is_none() {
         assert!(findings.checks.len() == 9 && findings.long_runs > 0, "too little went wrong: {:?}", findings.checks);
     }
+}
+
+#[test]
+fn a_headline_without_its_outage_is_found_out() {
+    let mut run = BusyRun::new(0);
+    assert!(run.act("crash b1"));
+    run.wait(4 * SECOND);
+    let Narration { headline, mut statements, .. } = narration_at(&mut run.view, run.position);
+    statements.truncate(headline.len());
+    assert!(tells_of_trouble(&statements));
+    statements.retain(|it| matches!(it.claim, Claim::Act(_)));
+    assert!(!statements.is_empty() && !tells_of_trouble(&statements));
 }

@@ -45,8 +45,10 @@ const FUZZER_STORY_MICROS: u64 = 30_000_000;
 const ACTS_PER_FUZZER_STORY: usize = 12;
 
 /// Seeds that have found a false sentence or a useless suggestion always run.
-const ONCE_FAILED: [u64; 18] =
-    [88, 109, 114, 229, 340, 392, 418, 475, 536, 650, 668, 748, 794, 956, 990, 1149, 1196, 1315];
+const ONCE_FAILED: [u64; 24] = [
+    88, 109, 114, 229, 340, 377, 392, 418, 475, 536, 650, 668, 748, 779, 794, 868, 919, 956, 990, 1149, 1189, 1196,
+    1254, 1315,
+];
 
 pub fn seeds() -> Range<u64> {
     seeds_or(60)
@@ -160,7 +162,7 @@ fn every_sentence_is_true_and_no_change_is_untold() {
     assert!(seeds().count() < 2000 || sentences.contains("unanswered"), "no request went unanswered");
 }
 
-/// Three faults that the page once had are put into the narration, and each must fail a seed for its own reason.
+/// Faults are put into the narration, and each must fail a seed for its own reason.
 #[test]
 fn the_checks_catch_false_and_missing_sentences() {
     fn replace(narration: &mut Narration, claim: Partition, id: &'static str, name: &'static str, value: Arg) {
@@ -188,11 +190,16 @@ fn the_checks_catch_false_and_missing_sentences() {
         }
     };
     let silent_shrink: Fault<'_> = &|narration| narration.changes.retain(|change| words(change, "why") != ["lagged"]);
+    let wrong_timeout: Fault<'_> = &|narration| {
+        let args = narration.statements.iter_mut().flat_map(|it| &mut it.message.args);
+        args.filter(|it| **it == ("length", Arg::Number(1_500_000))).for_each(|it| it.1 = Arg::Number(2_500_000));
+    };
     let offered = offered();
     for (fault, first_seed, problem) in [
         (new_partition_as_failover, 50, "false: Statement { claim: Partition(Elected)"),
         (other_leader_as_follower, 10, "the headline does not tell of the leader"),
         (silent_shrink, 123, "untold: "),
+        (wrong_timeout, 1189, "false: Statement { claim: Wait(Timer)"),
     ] {
         // Starting at a seed that is known to catch the fault keeps the test quick.
         let mut seeds = first_seed..first_seed + 200;

@@ -10,9 +10,11 @@ use replication::base::offset::Offset;
 use replication::message::Purpose;
 use replication::node::Node;
 use simulation::world::World;
+use view::board::isr_exit::can_change_isr;
 use view::ledger::{Fate, LedgerRow, ProducerResult};
 
 use super::{Checker, broker_of, brokers_of, is_set, number, word};
+use crate::narration::oracle::is_stopping;
 
 impl Checker<'_> {
     pub(super) fn of_lesson(&self, claim: claim::Lesson, message: &Message) -> Option<bool> {
@@ -151,7 +153,9 @@ impl Checker<'_> {
             let has_grown = |world: &World| {
                 world.cluster.log(leader, id).is_some_and(|log| log.log_end_offset() > replica.log_end_offset)
             };
-            (is_short && is_reached && last.records[0].id.producer == sender.producer)
+            // One more record may arrive before the controller grants a shutdown.
+            let resigns = is_stopping(cluster, leader) && can_change_isr(cluster, leader);
+            (is_short && is_reached && !resigns && last.records[0].id.producer == sender.producer)
                 .then(|| self.left_alone(5_000_000, has_grown))?
         };
         let all = self.user_partitions().into_iter().filter_map(|(name, _)| self.id_of(&name));
