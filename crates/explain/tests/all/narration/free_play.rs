@@ -323,7 +323,7 @@ fn an_election_from_the_elr_is_explained() {
     let mut user = User::new();
     user.acts("crash b1", 12).acts("cut b2-b3", 0).sends("0", "all", 50).acts("crash b2", 12);
     let is_explained = |caption: &String| {
-        caption.starts_with("Broker 3 is now the leader") && caption.contains("it was still eligible to lead")
+        caption.starts_with("Broker 3 is now the leader") && caption.contains("was still eligible to lead")
     };
     assert!(user.captions.iter().any(is_explained), "{:#?}", user.captions);
 }

@@ -13,6 +13,7 @@ const STORIES: &[&str] = &[
     "a_queued_record_is_not_on_its_way",
     "a_stopped_leader_has_no_successor",
     "an_elected_leader_lacks_the_record",
+    "the_isr_shrinks_to_a_minimum_of_one",
     "a_parked_request_holds_up_another_topic",
     "a_producer_looks_for_the_leader",
     "a_stale_leader_acknowledges",
