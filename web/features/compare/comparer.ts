@@ -30,6 +30,8 @@ export class Comparer implements Driver {
   shown: ShownComparison | null = null;
   /** What the present result was computed for, and the original run's time when the comparison last followed it. */
   #source: { timeline: Timeline; change: string | null; time: number } | null = null;
+  /** The direction in which the runs were playing when *Share* opened. */
+  #interrupted: Direction | null = null;
   readonly #steer: Steer;
   readonly #playback = new Playback();
   readonly #frames = new FrameScheduler((now) => this.#advance(now));
@@ -52,7 +54,7 @@ export class Comparer implements Driver {
       // The original run's time changes if the embedding page calls the element's `seek`.
       source.time = shownRun.time;
       this.#seek(shownRun.time);
-    }
+    } else if (this.shown && this.#interrupted && !state.shareOpen) this.#play(this.shown, this.#interrupted);
   }
 
   /** Carries out an intent that moves in time or picks a partition, and returns true. Returns false for any other. */
@@ -62,7 +64,10 @@ export class Comparer implements Driver {
     if (shown === null) return result !== null && (intent.kind === 'next' || intent.kind === 'back');
     const { compared, time } = shown;
     // Sharing pauses first, so that the link has the time on screen. The intent itself is left to the caller.
-    if (intent.kind === 'share') this.#seek(time);
+    if (intent.kind === 'share' && intent.open) {
+      this.#seek(time);
+      this.#interrupted = shown.playing;
+    }
     if (intent.kind === 'play') this.#play(shown, intent.direction);
     else if (intent.kind === 'pause') this.#seek(time);
     else if (intent.kind === 'scrub') this.#seek(pointAt(compared.schedule, intent.wallMs)?.time ?? 0);
@@ -82,7 +87,7 @@ export class Comparer implements Driver {
     this.#playback.stop();
     this.#frames.cancel();
     this.shown?.compared.free();
-    this.result = this.shown = this.#source = null;
+    this.result = this.shown = this.#source = this.#interrupted = null;
   }
 
   /** Without a valid change, the result only lists the changes to choose from. */
@@ -129,6 +134,7 @@ export class Comparer implements Driver {
 
   /** Once playback has stopped, the request gets the time too, so that a shared link includes it. */
   #show(change: Partial<ShownComparison>): void {
+    this.#interrupted = null;
     this.#steer((presenter) => {
       const { whatIf } = presenter.state;
       if (this.shown === null || whatIf === null) return;

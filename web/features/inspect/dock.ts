@@ -21,9 +21,6 @@ import { produceForm } from './produce';
 import { layerCheckbox } from './tab_parts';
 import { whyPanel } from './why';
 
-/** These show a run that stands still. */
-const PAUSING_TABS: readonly Tab[] = ['metrics', 'story'];
-
 /** Below the stage, a dock that the reader has just opened may be out of sight. Half the window then goes to it. */
 function bringIntoView(side: HTMLElement): void {
   const hidden = side.getBoundingClientRect().top - innerHeight / 2;
@@ -42,7 +39,7 @@ export function dock(state: StateWithRun, dockState: DockState, send: Send): Tem
   const tabs = optionsFromLabels(labels.tabs).filter(([name]) => isOffered[name] ?? true);
   // The stage draws these lists. They stay beside the selection, so that the item that was pressed keeps the focus.
   const showsLists = state.internals && (tab === 'internals' || tab === 'inspector');
-  const choose = (tab: Tab) => send({ kind: 'tab', tab, pauses: PAUSING_TABS.includes(tab) });
+  const choose = (tab: Tab) => send({ kind: 'tab', tab });
   return html`<section class="side on-${tab}" part="side" aria-label=${labels.title} ${whenChanged([], bringIntoView)}>
     <div class="tab-line">
       ${guard([tab, ...Object.values(isOffered)], () => tabList(labels.title, tabs, tab, choose))}

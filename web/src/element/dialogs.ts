@@ -50,7 +50,7 @@ export function createDialogs(host: HTMLElement, root: ShadowRoot, store: Store,
       request: (state) => isTabOpen(state, 'story') || null,
       script: () => import('../../features/editors/edit'),
       create: ({ createStoryEditor }) => createStoryEditor(root, store),
-      intent: tabIntent('story', { pauses: true }),
+      intent: tabIntent('story'),
     }),
     lazyDialog(store, {
       part: 'share',
@@ -73,7 +73,7 @@ export function createDialogs(host: HTMLElement, root: ShadowRoot, store: Store,
       request: (state) => isTabOpen(state, 'metrics') || null,
       script: () => import('../../features/inspect/metric_charts'),
       create: ({ MetricCharts }) => new MetricCharts(root, store),
-      intent: tabIntent('metrics', { pauses: true }),
+      intent: tabIntent('metrics'),
     }),
     whatIfPanel,
     lazyDialog(store, {
@@ -88,9 +88,8 @@ export function createDialogs(host: HTMLElement, root: ShadowRoot, store: Store,
 
 /** A tab of the dock whose script is missing gives way to the event log. */
 const tabIntent =
-  (tab: Tab, { pauses = false } = {}) =>
-  (request: unknown): Intent =>
-    request === null ? { kind: 'tab', tab: 'happened' } : { kind: 'tab', tab, pauses };
+  (tab: Tab) =>
+  (request: unknown): Intent => ({ kind: 'tab', tab: request === null ? 'happened' : tab });
 
 /** Stands for the request while a page's script is needed, but the page is closed. */
 const SCRIPT_ONLY = Symbol();

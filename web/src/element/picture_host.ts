@@ -104,25 +104,17 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
  */
 function pauseWhileHidden(element: HTMLElement, store: Store) {
   let isVisible = true;
-  let isPausedByScrolling = false;
-  const pause = () => {
-    const { shownRun, playing, isSelfContained } = store.state;
-    if (isVisible || playing !== 'forwards' || !shownRun || !(isSelfContained || isLive(shownRun))) return;
-    isPausedByScrolling = true;
-    store.send({ kind: 'pause' });
-  };
+  const isUnwatched = ({ shownRun, isSelfContained }: State) =>
+    !isVisible && shownRun !== null && (isSelfContained || isLive(shownRun));
+  const follow = () => store.interruptWhile(isUnwatched);
   const observer = new IntersectionObserver((entries) => {
     isVisible = entries.at(-1)?.isIntersecting ?? true;
-    if (!isVisible) return pause();
-    if (!isPausedByScrolling) return;
-    isPausedByScrolling = false;
-    store.send({ kind: 'play', direction: 'forwards' });
-    store.holdFreePlayOnReel();
+    follow();
   });
   observer.observe(element);
   return {
     /** It is called while the page is drawn, which must end before the state changes again. */
-    update: () => !isVisible && store.state.isSelfContained && queueMicrotask(pause),
+    update: () => !isVisible && store.state.isSelfContained && store.state.playing && queueMicrotask(follow),
     end() {
       isVisible = true;
       observer.disconnect();

@@ -69,6 +69,8 @@ export class Player {
    * once begun.
    */
   #idleTraffic: 'hidden' | 'allowed' | 'showing' = 'hidden';
+  /** Continues the playback that `interrupt` has paused. Any other pause or movement clears it. */
+  #continuation: (() => void) | null = null;
   /** The next frame only paints what the user has just done; computing what follows would delay that picture. */
   #nextFrameOnlyPaints = false;
   readonly #reading = new ReadingTime();
@@ -97,7 +99,7 @@ export class Player {
     const { schedule } = shownRun;
     const startMs = wallMsAt(schedule, shownRun, 'leaving');
     this.#isSearchingPastEnd = false;
-    this.#destination = null;
+    this.#destination = this.#continuation = null;
     this.#reading.release();
     this.target = until;
     this.#playsPastEnd = direction === 'forwards' && until === undefined;
@@ -170,12 +172,48 @@ export class Player {
     this.presenter.announce();
   }
 
+  /** Pauses, and keeps the direction, the target and the speed for `carryOn`. */
+  interrupt(): void {
+    const { playing, shownRun } = this.presenter.state;
+    if (playing === null) return;
+    const [destination, speedFactor, idleTraffic] = [this.#destination, this.#speedFactor, this.#idleTraffic];
+    this.pause();
+    this.#continuation = () => {
+      const { hasInteracted, shownRun: paused } = this.presenter.state;
+      // A pause reads the narration anew, and so may reveal the suggestion for which playback was about to pause.
+      if (this.pausesAtSuggestion && paused?.suggestion?.pauses && !shownRun?.suggestion?.pauses) return;
+      this.play(playing, this.target);
+      [this.#destination, this.#speedFactor, this.#idleTraffic] = [destination, speedFactor, idleTraffic];
+      this.presenter.set({ hasInteracted });
+    };
+  }
+
+  /** Ends an interruption. Returns whether there was one. */
+  carryOn(): boolean {
+    const continuation = this.#continuation;
+    this.#continuation = null;
+    continuation?.();
+    return continuation !== null;
+  }
+
+  /** Turns an interruption into an ordinary pause. */
+  stayPaused(): void {
+    this.#continuation = null;
+  }
+
+  /** An act has replaced the steps that playback was heading for, so it goes on without a target. */
+  dropTarget(): void {
+    const { playing } = this.presenter.state;
+    if (playing !== null) this.play(playing);
+    else this.#continuation &&= () => this.play('forwards');
+  }
+
   /** Stops playback without changing the state. */
   halt(): void {
     this.#playback.stop();
     this.#isSearchingPastEnd = false;
     this.#speedFactor = 1;
-    this.#destination = null;
+    this.#destination = this.#continuation = null;
     this.#reading.release();
     this.presenter.liveRun?.cancelSearch();
   }
@@ -240,6 +278,7 @@ export class Player {
     if (by < 0 && isBetweenPositions) this.goTo(shownRun.board);
     else if (by < 0 || state.reducedMotion || state.playing !== null) this.goTo(target);
     else {
+      this.stayPaused();
       this.#playback.start(stepSchedule(shownRun, target), shownRun, 'forwards');
       this.presenter.set(PAUSED);
       this.#frames.request();

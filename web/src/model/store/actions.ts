@@ -153,9 +153,7 @@ export class Actions extends ActPlayer {
     if (creation !== undefined && !this.presenter.shownRun?.board.freePlay?.canAddBroker)
       this.presenter.set({ openPartition: `${creation.newTopic}-0` });
     this.showAct(end);
-    // The schedule that was being played leads through steps that the act has replaced.
-    const { playing } = this.presenter.state;
-    if (playing !== null) this.player.play(playing);
+    this.player.dropTarget();
     return null;
   }
 
@@ -301,6 +299,9 @@ export class Actions extends ActPlayer {
       this.presenter.set({ selected: null, alsoSelected: [], openPartition: null, draftError: null, overview: null });
       if (this.presenter.state.tab === 'inspector') this.presenter.set({ tab: 'happened' });
     }
+    // Undo may have removed the partition that the user was looking at.
+    const { run, state } = this.presenter;
+    if (!run?.timeline.partitions.includes(state.openPartition ?? '')) this.presenter.set({ openPartition: null });
     this.presenter.set({ story, ...PAUSED, menu: null });
     this.presenter.replanAndShow(place);
     this.presenter.announce();

@@ -14,6 +14,9 @@ export const needsSession = (tab: Tab): boolean => !PASSING_TABS.includes(tab) &
 
 export const isTabOpen = (state: State, tab: Tab): boolean => state.sideOpen && state.tab === tab;
 
+/** These tabs follow the run only while it stands still. */
+export const isInStillTab = (state: State): boolean => isTabOpen(state, 'metrics') || isTabOpen(state, 'story');
+
 export const isInWorkTab = ({ sideOpen, tab }: State): boolean => sideOpen && !PASSING_TABS.includes(tab);
 
 /** The change of state that opens the dock at a tab. */

@@ -110,11 +110,8 @@ export type Intent =
   | { kind: 'produce' }
   | { kind: 'produce-to'; partition: string }
   | { kind: 'story'; listing: StoryListing }
-  /**
-   * Opens the dock at a tab. One that shows a run standing still `pauses` it. `choice` is the menu entry that led
-   * there.
-   */
-  | { kind: 'tab'; tab: Tab; pauses?: boolean; choice?: MenuChoice }
+  /** Opens the dock at a tab. `choice` is the menu entry that led there. */
+  | { kind: 'tab'; tab: Tab; choice?: MenuChoice }
   | { kind: 'help' | 'find-story' | 'share'; open: boolean }
   | PageIntent
   /** Closes whatever covers the run: a page, or a comparison. */

@@ -1,7 +1,6 @@
 // Selects entities (brokers, replicas, records and so on), and opens their menus. Several servers, that is, brokers and
 // controllers, can be selected together. `presenter` holds the page's state.
 
-import type { Player } from '../playback/player';
 import { type Entity, isServer, sameEntity } from '../subjects/entity';
 import { isEntity, type MenuTarget, menuTargetOf, nodeOf } from '../subjects/target';
 import { isInWorkTab } from './dock';
@@ -31,17 +30,9 @@ export function toggleSelected(presenter: Presenter, entity: Entity): void {
   } else select(presenter, entity);
 }
 
-/**
- * Opens a menu beside `at`, or else where the open one is. It pauses, so that the action applies to the moment that the
- * user saw.
- */
-export function openMenu(presenter: Presenter, player: Player, clicked: MenuTarget, at: ScreenRect | null): void {
-  const { isAddingToSelection, playing, menu } = presenter.state;
-  if (isAddingToSelection && isServer(clicked)) {
-    toggleSelected(presenter, clicked as Entity);
-    return;
-  }
-  if (playing !== null) player.pause();
+/** Opens a menu beside `at`, or else where the open one is. */
+export function openMenu(presenter: Presenter, clicked: MenuTarget, at: ScreenRect | null): void {
+  const { menu } = presenter.state;
   const target = targetOfClick(presenter.state, clicked);
   presenter.refresh({ menu: { target, at: at ?? menu?.at ?? null, formKey: null, error: null } });
   if (isEntity(target) && target.kind !== 'connection') select(presenter, target);

@@ -6,6 +6,7 @@
 // - The slice runner splits a long computation into slices, between which the page can draw.
 // - A driver is a feature that takes over some intents, such as those that move in time.
 // - The handover queues the intents that need a session, until the engine has loaded and takes over from a reel.
+// - Interruptions stop playback while a menu or a dialog is open, and let it carry on afterwards.
 // The parts that need a session are downloaded with the engine; see `session_parts.ts`.
 // After a panic the run is rebuilt. If a reel fails, the engine takes over.
 
@@ -30,15 +31,16 @@ import type { OpenedLink } from '../saved/link_content';
 import { hasWork, type SavedWork } from '../saved/saved_work';
 import { noStorage } from '../saved/tab_storage';
 import type { Draft } from '../subjects/draft';
-import { sameEntity } from '../subjects/entity';
+import { type Entity, isServer, sameEntity } from '../subjects/entity';
 import type { LessonStage } from '../subjects/moves';
 import { ActPlayer } from './act_player';
 import type { Actions } from './actions';
-import { closingDock, inspectedEntity, isTabOpen, needsSession, openingTab } from './dock';
+import { closingDock, inspectedEntity, isInStillTab, isTabOpen, needsSession, openingTab } from './dock';
 import { type Download, downloadWithNotices, offerReloadIfNeeded, showFailedDownload } from './downloads';
 import type { Driver, Steer } from './driver';
 import { Handover, movesInTime } from './handover';
 import type { FailedStory, Intent, Tab } from './intent';
+import { Interruptions, isCovered, type Reason } from './interruptions';
 import type { LinkOpener } from './link_opener';
 import type { PageRoute } from './page';
 import { Presenter } from './presenter';
@@ -70,6 +72,7 @@ export class Store {
   readonly #actPlayer: ActPlayer;
   #createdSessionParts: SessionParts | null = null;
   readonly #handover: Handover;
+  readonly #interruptions: Interruptions;
   readonly #drivers: Driver[] = [];
   /** Opens again what the element has opened last, once the engine has taken over. */
   #reopen = (_host: EngineHost) => {};
@@ -100,6 +103,7 @@ export class Store {
     this.#stories.onFailed = this.#editFailedStory;
     this.#actPlayer = new ActPlayer(...this.#core);
     this.#handover = new Handover(...this.#core);
+    this.#interruptions = new Interruptions(...this.#core);
     this.#useHost(host);
   }
 
@@ -302,6 +306,11 @@ export class Store {
     this.#player.notePress();
   }
 
+  /** Stops playback for as long as a reason outside the state holds. Call this again when it no longer does. */
+  interruptWhile(reason: Reason): void {
+    this.#withPanicRecovery(() => reason(this.state) && this.#interruptions.add(reason));
+  }
+
   /** Lets a feature drive playback, until the store is closed. */
   drive(driver: Driver): Steer {
     this.#drivers.push(driver);
@@ -330,6 +339,8 @@ export class Store {
   }
 
   #dispatch(intent: Intent): void {
+    // A driver may take this intent, but the run behind it has to stay paused too.
+    if (intent.kind === 'pause') this.#player.stayPaused();
     if (this.#drivers.some((driver) => driver.handle(intent))) return;
     const { problem } = this.state;
     const retry = intent.kind === 'recover' && problem !== null && this.#presenter.retries.get(problem);
@@ -455,9 +466,12 @@ export class Store {
       select(this.#presenter, isSelectedAlone ? null : entity);
     }),
     'select-more': this.#withSession(() => this.#presenter.set({ isAddingToSelection: true, menu: null })),
-    menu: this.#withSession(({ target, at = null }) =>
-      target === null ? this.#presenter.set({ menu: null }) : openMenu(this.#presenter, this.#player, target, at),
-    ),
+    menu: this.#withSession(({ target, at = null }, { isAddingToSelection }) => {
+      if (target === null) return this.#presenter.set({ menu: null });
+      if (isAddingToSelection && isServer(target)) return toggleSelected(this.#presenter, target as Entity);
+      this.#interruptions.add(isCovered);
+      openMenu(this.#presenter, target, at);
+    }),
     'menu-form': this.#withSession(
       ({ key }, { menu }) => menu && this.#presenter.refresh({ menu: { ...menu, formKey: key, error: null } }),
     ),
@@ -530,11 +544,11 @@ export class Store {
     'close-answer': (_, { answerAt }) =>
       answerAt && this.#presenter.updatePanels({ userQuestion: null, answerAt: null }),
     tab: this.#withSession(
-      ({ tab, pauses, choice = null }) => this.#openTab(tab, { tabChoice: choice }, pauses),
+      ({ tab, choice = null }) => this.#openTab(tab, { tabChoice: choice }),
       ({ tab }) => !needsSession(tab),
     ),
     'edit-story': this.#withSession(({ failed }) =>
-      this.#openTab('story', { page: null, whatIf: null, failedStory: failed, editing: null }, true),
+      this.#openTab('story', { page: null, whatIf: null, failedStory: failed, editing: null }),
     ),
     details: ({ open }, state) => this.#presenter.updatePanels(open ? { sideOpen: true } : closingDock(state)),
     lanes: ({ open }) => this.#presenter.set({ lanesOpen: open }),
@@ -557,13 +571,9 @@ export class Store {
     // The course takes these two, as a driver.
     'level-finished': () => {},
     'level-solved': () => {},
-    edit: this.#withSession(({ editing }) => this.#setAndPauseIf(editing !== null, { editing, menu: null })),
-    share: this.#withSession(({ open }, { playing }) =>
-      this.#setAndPauseIf(open && playing !== null, { shareOpen: open, menu: null }),
-    ),
-    'what-if': this.#withSession(({ whatIf }, { playing }) =>
-      this.#setAndPauseIf(playing !== null, { whatIf, menu: null, hasInteracted: true }),
-    ),
+    edit: this.#withSession(({ editing }) => this.#setCover({ editing, menu: null })),
+    share: this.#withSession(({ open }) => this.#setCover({ shareOpen: open, menu: null })),
+    'what-if': this.#withSession(({ whatIf }) => this.#setCover({ whatIf, menu: null, hasInteracted: true })),
   };
 
   /** The editor stands beside a run, so an empty page first gets free play. The error message stays. */
@@ -580,9 +590,9 @@ export class Store {
     this.#stories.open({ text, isFreePlay: true });
   }
 
-  #openTab(tab: Tab, change: Partial<State>, shouldPause = false): void {
-    if (shouldPause) this.#player.pause();
+  #openTab(tab: Tab, change: Partial<State>): void {
     this.#presenter.updatePanels({ ...openingTab(this.state, tab), menu: null, ...change });
+    if (isInStillTab(this.state)) this.#interruptions.add(isInStillTab);
   }
 
   /** A null request closes the page, if it is the one that is open. */
@@ -592,12 +602,13 @@ export class Store {
     if (route === undefined) return;
     if (route.wantsEngine) this.#presenter.requestEngine();
     if (request === null) this.#presenter.set({ page: page?.route === route ? null : page });
-    else this.#setAndPauseIf(true, { page: { route, request }, whatIf: route.keepsComparison ? whatIf : null });
+    else this.#setCover({ page: { route, request }, whatIf: route.keepsComparison ? whatIf : null });
   }
 
-  #setAndPauseIf(shouldPause: boolean, change: Partial<State>): void {
-    if (shouldPause) this.#player.pause();
+  /** Opens or closes something in front of the run. */
+  #setCover(change: Partial<State>): void {
     this.#presenter.set(change);
+    if (isCovered(this.state)) this.#interruptions.add(isCovered);
   }
 
   /**
@@ -705,6 +716,7 @@ export class Store {
         const result = work();
         this.#handover.replayQueue((intent) => this.#handle(intent));
         if (!this.#presenter.isClosed) for (const driver of this.#drivers) driver.follow?.(this.#presenter);
+        if (this.#interruptions.follow()) this.holdFreePlayOnReel();
         return result;
       });
       this.#takeOverIfDue();
