@@ -1,15 +1,23 @@
 //! Hides the unused partitions of Kafka's internal topics. Each has 50 by default, and a small cluster uses one or two.
+//! Partitions whose creation was undone are hidden in the same way.
 
 use replication::base::config::BrokerConfig;
 use replication::base::coordinator::{CoordinatorType, OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC};
 use replication::base::id::TopicPartition;
 use replication::base::set::Set;
 use simulation::cluster::Cluster;
+use simulation::track::Track;
 
 /// The internal partitions that have no record, and to which no client's group or transactional id belongs.
 pub fn unused(cluster: &Cluster) -> Set<TopicPartition> {
     let has = |name: &str| cluster.metadata().is_some_and(|image| image.topic_ids.contains_key(name));
     if has(OFFSETS_TOPIC) || has(TRANSACTION_STATE_TOPIC) { coordinator::unused(cluster) } else { Set::new() }
+}
+
+/// Whether the partition was created only in steps that have been discarded. The track keeps its index, with an empty
+/// lane.
+pub(crate) fn is_undone(track: &Track, id: &TopicPartition) -> bool {
+    track.lanes().get(id).is_some_and(|lane| lane.leaders.is_empty() && lane.offsets.is_empty())
 }
 
 /// The setting that gives an internal topic its number of replicas, and its value.

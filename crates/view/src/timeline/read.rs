@@ -55,7 +55,9 @@ pub(crate) fn timeline(
     let image = final_cluster.metadata();
     let track = session.history().track();
     let partition_name = |id: &_| name::partition(image, *id);
-    *indexes = LaneIndexes::without(track.partitions(), &internal::unused(&final_cluster));
+    let mut hidden = internal::unused(&final_cluster);
+    hidden.extend(track.partitions().iter().filter(|id| internal::is_undone(track, id)).copied());
+    *indexes = LaneIndexes::without(track.partitions(), &hidden);
     let has_captions = session.captions().last().is_some_and(|last| last.at.position >= from);
     let keys = if has_captions { subjects::keys_in(session) } else { Set::new() };
     let on_page = track.partitions().iter().zip(0..).filter(|(_, index)| indexes.on_page(*index).is_some());

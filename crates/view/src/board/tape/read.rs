@@ -18,6 +18,7 @@ use super::pending::{Pending, pending};
 use super::{RecordState, Rise, Tape, TapeReplica, TapeRun, Tapes};
 use crate::board::tally::OffTheLog;
 use crate::board::{Board, PartitionView};
+use crate::internal::is_undone;
 use crate::record::name::Names;
 use crate::steady;
 use crate::time::Clock;
@@ -85,7 +86,8 @@ fn may_outgrow_columns(session: &Session) -> bool {
     let history = session.history();
     let image = history.world().cluster.metadata();
     let is_ordinary = |id: &&TopicPartition| !image.is_some_and(|image| image.is_internal_topic(id.topic));
-    let count = history.track().partitions().iter().filter(is_ordinary).count();
+    let track = history.track();
+    let count = track.partitions().iter().filter(is_ordinary).filter(|id| !is_undone(track, id)).count();
     count + usize::from(is_free_play(session)) > LETTERED_COLUMNS
 }
 
