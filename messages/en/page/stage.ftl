@@ -235,6 +235,11 @@ acks =
     .leader = the leader
     .all = all in sync
 why = Why?
+whyOutage = Why the outage?
+
+# The topic's switch, and its mark until the controller has the new value.
+uncleanElection = Unclean leader election
+isPending = pending
 
 # The pairs of buttons that lower and raise a topic's numbers.
 stepperUnits =

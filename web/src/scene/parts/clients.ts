@@ -1,7 +1,14 @@
 // Says what the cards of producers and consumers hold. card_places.ts places them, and cards.ts draws them.
 
 import type { ListedRecord } from '../../../types/explain';
-import type { ConsumerView, LayerName, PartitionView, ProducerView, RawClientView } from '../../../types/view';
+import type {
+  ConsumerView,
+  LayerName,
+  PartitionView,
+  ProblemKind,
+  ProducerView,
+  RawClientView,
+} from '../../../types/view';
 import { isSendingSteadily } from '../../model/playback/free_play';
 import { isCopy, senderOf, withCopies } from '../../model/subjects/sender';
 import { boardLabels } from '../../text/labels/board';
@@ -236,10 +243,22 @@ function sendPopover({ frame, partitions }: Scope, partition: PartitionView): Po
   return { label: labels.moreWaysToSend, ...rate, actions };
 }
 
-/** The link that asks about a producer's newest record. */
-function whyNotes(frame: Frame, newest: ListedRecord | undefined): Note[] {
-  const question = newest?.result.question;
-  return question && frame.canAct ? [whyNote(stageLabels(frame.words).why, question)] : [];
+const OUTAGES: Partial<Record<ProblemKind, 'leadership' | 'writes'>> = {
+  offline: 'leadership',
+  'dead-leader': 'leadership',
+  'under-min-isr': 'writes',
+};
+
+/** The link that asks about a producer's newest record. If that one was written, an outage matters more. */
+function whyNotes({ words, board, canAct }: Frame, newest: CardRecord | undefined): Note[] {
+  if (!newest?.result.question || !canAct) return [];
+  const { why, whyOutage } = stageLabels(words);
+  const problems = isTroubled(newest) || newest.isPending ? [] : (board.problems ?? []);
+  for (const problem of problems) {
+    const [kind, partition] = [OUTAGES[problem.kind], problem.partitions[0]];
+    if (kind && partition) return [{ ...whyNote(why, { kind, partition }), wordings: [whyOutage, why] }];
+  }
+  return [whyNote(why, newest.result.question)];
 }
 
 const sendTarget = ({ frame, partitions }: Scope) =>
