@@ -265,13 +265,27 @@ rate: number, };
 
 export type LeadersKnowledge = "no-fetch-yet" | "outdated";
 
-export type TopicControls = { topic: string, steppers: Array<Stepper>, };
+export type TopicControls = { topic: string, steppers: Array<Stepper>, 
+/**
+ * @internal
+ */
+uncleanElection?: SettingSwitch, };
 
 export type Stepper = { name: StepperKind, value: number, decrease: StepperAction | null, increase: StepperAction | null, };
 
 export type StepperKind = "partitions" | "copies" | "minIsr";
 
 export type StepperAction = { "kind": "act", line: string, } | { "kind": "remove-partition" };
+
+export type SettingSwitch = { isOn: boolean, 
+/**
+ * `is_on` has been sent to the controller, but is not in force yet.
+ */
+isPending: boolean, 
+/**
+ * Sets the opposite value.
+ */
+line: string, };
 
 export type LinkControls = { follower: number, leader: number, slow: string, cut: string, heal: string, };
 
@@ -2034,7 +2048,12 @@ of: string,
 /**
  * A topic's explicit settings, or a process's settings that differ from Kafka's defaults.
  */
-values: Array<ConfigValueView>, };
+values: Array<ConfigValueView>, 
+/**
+ * The changes that the controller has not answered yet. An empty value restores the default.
+ * @internal
+ */
+pending?: Array<ConfigValueView>, };
 
 export type ConfigValueView = { name: string, value: string, };
 

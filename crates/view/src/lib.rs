@@ -32,6 +32,7 @@ pub mod ledger;
 pub mod long_wait;
 pub mod name;
 pub mod number;
+mod pending;
 pub mod problem;
 pub mod process;
 pub mod record;

@@ -154,7 +154,7 @@ impl SessionView {
 
     /// The settings of all topics and processes at the current position.
     pub fn configs(&self) -> Vec<ConfigView> {
-        configured_values(&self.session.history().world().cluster)
+        configured_values(self.session.history())
     }
 
     /// The partition to which a Java producer sends a record with this key. `None` for an unknown topic. Source:

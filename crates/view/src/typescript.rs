@@ -50,6 +50,7 @@ fn declarations() -> String {
         Stepper,
         StepperKind,
         StepperAction,
+        SettingSwitch,
         LinkControls,
         SplitView,
         QuorumMemberView,

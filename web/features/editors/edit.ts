@@ -48,6 +48,7 @@ export function createEditDialog(root: ShadowRoot, store: Store) {
      * `owner` is the topic or process whose settings are to be shown. Each tab marks its first field with `data-first`.
      */
     open({ tab, owner }: Editing): void {
+      tabs.settings.discardInput();
       if (owner !== null) tabs.settings.showOwner(owner);
       showTab(tab);
       root.querySelector<HTMLElement>('.edit [data-first]')?.focus();

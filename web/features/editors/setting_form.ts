@@ -1,5 +1,5 @@
 // The form for one setting of one owner: a topic, a process, or with '' the whole cluster. A dynamic setting is changed
-// by an act; any other by rerunning the story with the new value.
+// by an act, as soon as one of its choices is pressed; any other by rerunning the story with the new value.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isStoryError } from '../../src/engine/engine';
@@ -9,10 +9,17 @@ import type { Store } from '../../src/model/store/store';
 import { button } from '../../src/panel/controls';
 import { errorNote } from '../../src/panel/menu_form';
 import { valueField } from '../../src/panel/value_field';
+import { whenChanged } from '../../src/panel/widgets';
 import { editorsLabels } from '../../src/text/labels/editors';
 import type { ConfigListing, ConfigView, StoryError } from '../../types/view';
 import { appliedNote, defaultLabel, rangeLabel } from './labels';
-import { effectiveValues, isSetExplicitly, setupLineOwner } from './setting_values';
+import {
+  effectiveValues,
+  hasPendingChange,
+  isSetExplicitly,
+  setupLineOwner,
+  withPendingChanges,
+} from './setting_values';
 
 /** Why a value was rejected. `source` is the changed story, if running that is what failed. */
 type Failure = { error: StoryError; source?: RunSource };
@@ -28,8 +35,8 @@ export interface FormHost {
 export class SettingForm {
   #unappliedInput: string | null = null;
   #failure: Failure | null = null;
-  /** The value last sent to the controller, and the story line that sent it. */
-  #lastSent: { value: string; line: string } | undefined;
+  /** The user has just used the form, so its buttons and messages have to come into view. */
+  #isJustUsed = false;
 
   /** `presets` are values to suggest. Without any, the setting's own choices are offered. */
   constructor(
@@ -40,11 +47,12 @@ export class SettingForm {
     private readonly presets: readonly string[],
   ) {}
 
-  template(configs: readonly ConfigView[]): TemplateResult {
+  template(inForce: readonly ConfigView[]): TemplateResult {
     const labels = editorsLabels(this.store.words);
     const { setting, owner, presets } = this;
-    const pendingValue = this.#valueInFlight();
-    const values = pendingValue === undefined ? effectiveValues(configs, setting, owner) : [pendingValue];
+    const isPending = hasPendingChange(inForce, setting, owner);
+    const configs = withPendingChanges(inForce);
+    const values = effectiveValues(configs, setting, owner);
     const doBrokersDiffer = values.length > 1;
     const currentValue = doBrokersDiffer ? '' : (values[0] ?? '');
     const value = this.#unappliedInput ?? currentValue;
@@ -53,8 +61,11 @@ export class SettingForm {
     const onInput = (text: string) => {
       this.#unappliedInput = text;
       this.#failure = null;
+      this.#isJustUsed = true;
       this.tab.showStatus('');
     };
+    const choose = (choice: string) =>
+      setting.dynamic && choice !== currentValue ? this.#applyNow(choice) : onInput(choice);
     const submit = (event: Event) => {
       event.preventDefault();
       if (!isEdited) return;
@@ -72,19 +83,27 @@ export class SettingForm {
     // Applying '' restores the default.
     const resetButton =
       isExplicit && setting.dynamic ? button(labels.resetToDefault, () => this.#applyNow('')) : nothing;
+    const chosen = setting.dynamic ? currentValue : value;
+    const input = valueField(this.store.words, field, chosen, choose, { text: value, onInput });
+    const mark = (isEdited && labels.isUnapplied) || (isPending && labels.isPending) || (isExplicit && labels.isSet);
     return html`<form class="edit-setting" autocomplete="off" @submit=${submit}>
       <div><code class="edit-name">${setting.name}</code>
-        ${isExplicit ? html`<span class="edit-mark">${labels.isSet}</span>` : nothing}
+        ${mark ? html`<span class="edit-mark">${mark}</span>` : nothing}
         <p>${setting.meaning} <span class="quiet">${defaultAndRange}.
-          ${doBrokersDiffer ? labels.brokersDiffer({ values }) : nothing}
-          ${pendingValue === undefined ? nothing : labels.pending}</span></p></div>
-      ${isReadOnly ? html`<code>${value}</code>` : valueField(this.store.words, field, value, onInput)}
-      <div class="edit-done">
+          ${doBrokersDiffer ? labels.brokersDiffer({ values }) : nothing}</span></p></div>
+      ${isReadOnly ? html`<code>${value}</code>` : input}
+      <div class="edit-done" ${whenChanged([value, mark, this.#failure], this.#bringIntoView)}>
+        ${isPending && !isEdited ? html`<p class="quiet">${labels.pending}</p>` : nothing}
         ${errorNote(this.#failure?.error)}${this.#recoveryButton()}
         ${isEdited ? this.#applyButtons(value) : resetButton}
       </div>
     </form>`;
   }
+
+  readonly #bringIntoView = (element: HTMLElement): void => {
+    if (this.#isJustUsed) element.scrollIntoView({ block: 'nearest' });
+    this.#isJustUsed = false;
+  };
 
   /** Unlike Kafka, the model can also change some static settings while it runs. A second button offers that. */
   #applyButtons(value: string): TemplateResult {
@@ -105,17 +124,6 @@ export class SettingForm {
     return button(labels.rerunWithoutActs, () => this.#rerun({ ...source, userActsText: '' }));
   }
 
-  /** The value sent to the controller, if no model time has passed since. Such a value cannot have arrived yet. */
-  #valueInFlight(): string | undefined {
-    const lastSent = this.#lastSent;
-    const { shownRun } = this.store.state;
-    const wasJustSent = shownRun?.timeline.acts.some(
-      ({ line, position, time }) =>
-        line === lastSent?.line && position <= shownRun.position && time === shownRun.board.time,
-    );
-    return wasJustSent ? lastSent?.value : undefined;
-  }
-
   /** The story line that changes the setting mid-run; null if only a rerun can change it. */
   #configLine(value: string): string | null {
     const { scope, name } = this.setting;
@@ -124,9 +132,7 @@ export class SettingForm {
   }
 
   #applyNow(value: string): void {
-    const line = this.#configLine(value) ?? '';
-    if (this.setting.dynamic) this.#lastSent = { value, line };
-    const error = this.store.act(line);
+    const error = this.store.act(this.#configLine(value) ?? '');
     this.#showResult(error && { error }, appliedNote(this.store.words, this.setting.name, value));
   }
 
@@ -166,6 +172,7 @@ export class SettingForm {
 
   #showResult(failure: Failure | null, successMessage = ''): void {
     this.#failure = failure;
+    this.#isJustUsed = true;
     if (failure === null) this.#unappliedInput = null;
     this.tab.showStatus(failure === null ? successMessage : '');
   }

@@ -39,6 +39,21 @@ export function effectiveValues(views: readonly ConfigView[], setting: ConfigLis
   return [...new Set(values)];
 }
 
+/** The views as they will be once the controller has accepted the pending changes. */
+export function withPendingChanges(views: readonly ConfigView[]): ConfigView[] {
+  return views.map(({ values, pending = [], ...view }) => {
+    const unchanged = values.filter(({ name }) => !pending.some((change) => change.name === name));
+    return { ...view, values: [...unchanged, ...pending.filter(({ value }) => value !== '')] };
+  });
+}
+
+/** Whether a change is pending, be it the owner's own or one of the default that it inherits. */
+export function hasPendingChange(views: readonly ConfigView[], setting: ConfigListing, owner: string): boolean {
+  const owners = isSetExplicitly(views, setting, owner) ? [owner] : [owner, CLUSTER];
+  const sources = views.filter(({ scope, of }) => scope === setting.scope && owners.includes(of));
+  return sources.some(({ pending }) => pending?.some(({ name }) => name === setting.name));
+}
+
 /** True even if the value that was set equals the default. */
 export function isSetExplicitly(views: readonly ConfigView[], setting: ConfigListing, owner: string): boolean {
   return explicitValues(views, setting, owner).some((value) => value !== undefined);

@@ -57,7 +57,7 @@ export function createSettingsTab(
 ) {
   const { words } = store;
   const labels = editorsLabels(words);
-  const forms: Record<string, SettingForm> = {};
+  let forms: Record<string, SettingForm> = {};
   const formHost: FormHost = { showStatus: (status) => update({ status }), openInEditor };
   /** What the user has chosen to see. `owners` has the chosen owner for each scope. */
   const view = { query: '', scope: 'all' as ConfigScope | 'all', owners: {} as Record<string, string>, status: '' };
@@ -71,6 +71,12 @@ export function createSettingsTab(
   /** Shows the settings of one topic or process. */
   function showOwner({ scope, of: owner }: ConfigOwner): void {
     update({ query: '', scope, owners: { ...view.owners, [scope]: owner } });
+  }
+
+  /** Drops what was not applied, so that each setting shows its value when the dialog opens again. */
+  function discardInput(): void {
+    forms = {};
+    view.status = '';
   }
 
   function template(): TemplateResult {
@@ -133,5 +139,5 @@ export function createSettingsTab(
     </section>`;
   }
 
-  return { template, showOwner };
+  return { template, showOwner, discardInput };
 }

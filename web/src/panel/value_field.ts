@@ -22,11 +22,13 @@ export interface ValueField {
 /** With more choices than this, a field is a drop-down list. */
 const MAX_BUTTONS = 4;
 
+/** `typing` is for a field whose typed text doesn't count until it is applied. */
 export function valueField(
   words: Words,
   field: ValueField,
   value: string,
   setValue: (value: string) => void,
+  typing = { text: value, onInput: setValue },
 ): TemplateResult {
   const { label, choices, presets, fallback, isOptional } = field;
   const chosen = value || fallback;
@@ -37,8 +39,8 @@ export function valueField(
   const labels = panelsLabels(words);
   return html`<div class="value-field">
     ${presets.length === 0 ? nothing : choiceButtons(labels.presets, asOptions(presets), [chosen], setValue)}
-    <input class="input" aria-label=${label} .value=${live(value)} placeholder=${fallback} spellcheck="false"
+    <input class="input" aria-label=${label} .value=${live(typing.text)} placeholder=${fallback} spellcheck="false"
       autocapitalize="off"
-      enterkeyhint="done" @input=${(event: Event) => setValue(inputValue(event))} />
+      enterkeyhint="done" @input=${(event: Event) => typing.onInput(inputValue(event))} />
   </div>`;
 }

@@ -1,7 +1,7 @@
 // A picture of the stage is a tree of shapes: boxes, texts and paths at known places. The page draws them as DOM nodes
 // and an export as SVG, and neither decides anything about them. Lengths are px from the stage's top left corner.
 
-import type { Stepper } from '../../types/view';
+import type { SettingSwitch, Stepper } from '../../types/view';
 import type { Intent } from '../model/store/intent';
 import type { Entity } from '../model/subjects/entity';
 import type { MenuTarget } from '../model/subjects/target';
@@ -24,6 +24,7 @@ export interface Popover {
   /** Also tells it from the stage's other popovers. */
   label: string;
   steppers?: readonly Stepper[];
+  uncleanElection?: SettingSwitch | undefined;
   /** Present if it offers the rates of steady sending: the records a second, or null while that is off. */
   rate?: number | null;
   /** An action with neither `intent` nor `menu` is disabled. */

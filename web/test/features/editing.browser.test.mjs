@@ -51,9 +51,11 @@ for (const colorScheme of ['light', 'dark']) {
       await page.locator('.st-partition').first().click();
       await entry(page, /^Settings/).click();
       await dialog(page).getByLabel('min.insync.replicas').fill('0');
-      // The dialog has kept what was typed, and Enter applies it.
+      // Closing the dialog discards what was typed. Enter applies it.
       await page.keyboard.press('Escape');
       await openSettings(page);
+      assert.equal(await dialog(page).getByLabel('min.insync.replicas').inputValue(), '1');
+      await dialog(page).getByLabel('min.insync.replicas').fill('0');
       await dialog(page).getByLabel('min.insync.replicas').press('Enter');
       await dialog(page).getByRole('alert').waitFor();
       await check('settings');

@@ -5,7 +5,7 @@ import { createRulesTab } from '../../features/editors/rules_tab';
 import { createSettingsTab } from '../../features/editors/settings_tab';
 import { StoryTab } from '../../features/editors/story_tab';
 import { makeLink } from '../../src/link/make';
-import { FIRST_STORY, openDetails, openPage, Page } from '../fixtures/page';
+import { FIRST_STORY, openDetails, openFreePlay, openPage, Page } from '../fixtures/page';
 import { View } from '../fixtures/view';
 
 const noRedraw = () => {};
@@ -25,7 +25,6 @@ describe('a setting', () => {
     const settings = settingsOf(page);
     expect(settings.value('min.insync.replicas')).toBe('1');
     await settings.press('2');
-    await settings.press('Apply');
     expect(settings.text('.edit-status')).toContain('Set min.insync.replicas to 2.');
     expect(page.storyText).toMatch(/\nbegin\n.*config topic orders\.placed min\.insync\.replicas=2\n/s);
     expect(settings.text()).toContain('The change is on its way to the controller');
@@ -35,6 +34,41 @@ describe('a setting', () => {
     await page.until(() => page.internals().some((line) => line.includes('min.insync.replicas 2')));
     await settings.press('Reset to default');
     expect(page.storyText).toContain('config topic orders.placed min.insync.replicas=\n');
+  });
+
+  it('is not changed by typing, and shows its value again when the dialog reopens', async () => {
+    const page = await openFreePlay();
+    const tab = createSettingsTab(page.store, noRedraw, () => expect.unreachable());
+    const settings = page.view(tab.template);
+    await settings.fill('min.insync.replicas', '3');
+    expect(settings.texts('.edit-setting [aria-pressed=true]')[0]).toBe('2');
+    tab.discardInput();
+    expect(settings.value('min.insync.replicas')).toBe('2');
+    await settings.fill('min.insync.replicas', '3');
+    expect(page.storyText).not.toContain('config topic');
+    await settings.press('Apply');
+    expect(page.storyText).toContain('config topic orders min.insync.replicas=3');
+  });
+
+  it('is pending until the controller answers, in the dialog and on the switch of the stage', async () => {
+    const page = await openFreePlay();
+    const settings = settingsOf(page);
+    await settings.fill('Search settings', 'unclean.leader.election.enable');
+    await settings.press('Topic');
+    const onStage = () => page.shownRun.board.freePlay?.topics[0]?.uncleanElection;
+    const inDialog = () => [settings.text('.edit-setting [aria-pressed=true]'), settings.text('.edit-mark')];
+    const shown = () => [...inDialog(), onStage()?.isOn, onStage()?.isPending];
+    expect(shown()).toEqual(['false', '', false, false]);
+    await page.send({ kind: 'act', line: `pause c1\n${onStage()?.line}\nrun 1s` });
+    expect(shown()).toEqual(['true', 'pending', true, true]);
+    await page.send({ kind: 'act', line: 'resume c1\nrun 1s' });
+    expect(shown()).toEqual(['true', 'set', true, false]);
+    await settings.press('false');
+    expect(shown()).toEqual(['false', 'pending', false, true]);
+    await page.send({ kind: 'undo' });
+    expect(shown()).toEqual(['true', 'set', true, false]);
+    await settings.press('Reset to default');
+    expect(inDialog()).toEqual(['false', 'pending']);
   });
 
   it('that is read at the start makes the run anew at the same time, and keeps the one before', async () => {

@@ -1,30 +1,28 @@
 //! The controls of free play, the story in which the user does all the acting. Each does what an operator would have to
 //! do with Kafka.
 
+use replication::base::config::ConfigResource;
 use replication::base::id::{BrokerId, NodeId};
 use replication::base::set::Set;
 use replication::message::Request;
-use replication::message::application::Command as ClientCommand;
 use scenario::free_play::{self, TOPIC, slow_line};
 use scenario::language::command::Command;
 use scenario::session::Session;
-use simulation::act::{Operation, StepInput};
 
 use super::{Context, growth, is_internal, join, plain_board, sending};
 use crate::board::{
-    Board, BrokerView, FreePlayView, LinkControls, LinkState, PartitionView, ProcessState, Stepper, StepperAction,
-    StepperKind, TopicControls,
+    Board, BrokerView, FreePlayView, LinkControls, LinkState, PartitionView, ProcessState, SettingSwitch, Stepper,
+    StepperAction, StepperKind, TopicControls,
 };
 use crate::problem::fault::Faults;
 use crate::time::Clock;
 use crate::timeline::act::main_command;
-use crate::{name, steady};
+use crate::{name, pending, steady};
 
 const MAX_PARTITIONS: usize = 12;
 /// The stage shows no more brokers than this.
 const MAX_REPLICAS: usize = 8;
-/// A request that is under way is looked for among this many of the newest operations.
-const RECENT_OPERATIONS: usize = 32;
+const UNCLEAN_ELECTION: &str = "unclean.leader.election.enable";
 
 pub fn controls(context: Context<'_>, faults: &Faults) -> FreePlayView {
     let board = context.board;
@@ -92,7 +90,7 @@ fn link_controls(Context { session, board }: Context<'_>, faults: &Faults) -> Ve
     pairs.iter().map(controls).collect()
 }
 
-/// The steppers of the topic that has these partitions. `None` for an internal topic.
+/// The controls of the topic that has these partitions. `None` for an internal topic.
 fn topic_controls(context: Context<'_>, partitions: &[PartitionView]) -> Option<TopicControls> {
     let board = context.board;
     let last = partitions.last().filter(|last| !is_internal(&last.topic))?;
@@ -121,7 +119,19 @@ fn topic_controls(context: Context<'_>, partitions: &[PartitionView]) -> Option<
         stepper(StepperKind::Copies, replica_count, MAX_REPLICAS, &set_replicas),
         stepper(StepperKind::MinIsr, min_isr, replica_count, &set_min_isr),
     ];
-    Some(TopicControls { topic: topic.clone(), steppers })
+    Some(TopicControls { topic: topic.clone(), steppers, unclean_election: unclean_election(context, topic) })
+}
+
+/// The switch only changes the setting. It triggers no election.
+fn unclean_election(context: Context<'_>, topic: &str) -> SettingSwitch {
+    let config = context.cluster().metadata().and_then(|image| Some(image.topic_config(*image.topic_ids.get(topic)?)));
+    let in_force = config.is_some_and(|config| config.unclean_leader_election);
+    let resource = ConfigResource::Topic(topic.into());
+    let changes = pending::settings(context.session.history(), context.board.position, &resource);
+    let sent = changes.into_iter().find_map(|(name, value)| value.filter(|_| name == UNCLEAN_ELECTION));
+    let is_on = sent.map_or(in_force, |value| value.eq_ignore_ascii_case("true"));
+    let line = format!("config topic {topic} {UNCLEAN_ELECTION}={}", !is_on);
+    SettingSwitch { is_on, is_pending: is_on != in_force, line }
 }
 
 /// The lines that give a topic `count` partitions, the last of them on these brokers.
@@ -140,17 +150,11 @@ fn add_partition(context: Context<'_>, topic: &str, count: usize, replicas: &[i3
 
 /// The number of partitions in the newest request for more of them, while that has no answer. Otherwise 0.
 fn partitions_asked_for(Context { session, board }: Context<'_>, topic: &str) -> usize {
-    let history = session.history();
-    let newest = history.choices().range(..board.position).rev().take(RECENT_OPERATIONS).find_map(|(_, choice)| {
-        let StepInput::Operate(Operation::Command { command: ClientCommand::Request { tag, request, .. }, .. }) =
-            &choice.act
-        else {
-            return None;
-        };
-        let Request::CreatePartitions(request) = &**request else { return None };
-        (&*request.topic == topic).then_some((*tag, request.count))
+    let newest = pending::recent_requests(session.history(), board.position).find_map(|(request, is_pending)| {
+        let Request::CreatePartitions(request) = request else { return None };
+        (&*request.topic == topic).then_some(if is_pending { request.count as usize } else { 0 })
     });
-    newest.filter(|(tag, _)| history.track().answer(*tag, board.position).is_none()).map_or(0, |(_, it)| it as usize)
+    newest.unwrap_or(0)
 }
 
 /// `set` gives the action that leads to another value.

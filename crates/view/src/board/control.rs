@@ -41,10 +41,26 @@ pub struct FreePlayView {
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TopicControls {
     pub topic: String,
     pub steppers: Vec<Stepper>,
+    /// @internal
+    #[cfg_attr(test, ts(as = "Option<SettingSwitch>", optional))]
+    pub unclean_election: SettingSwitch,
+}
+
+/// A setting that is on or off.
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct SettingSwitch {
+    pub is_on: bool,
+    /// `is_on` has been sent to the controller, but is not in force yet.
+    pub is_pending: bool,
+    /// Sets the opposite value.
+    pub line: String,
 }
 
 /// A number with − and + buttons. At a limit, a button has no action.

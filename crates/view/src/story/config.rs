@@ -11,9 +11,10 @@ use replication::base::config::{
 use replication::base::librdkafka::{CLIENT_SETTING, ClientLibrary, Property};
 use scenario::language::registry::COMMANDS;
 use serde::{Deserialize, Serialize};
-use simulation::cluster::{Cluster, Slot};
+use simulation::cluster::Slot;
+use simulation::history::History;
 
-use crate::name;
+use crate::{name, pending};
 
 /// The kind of resource that a setting applies to.
 #[derive(Serialize, Deserialize, Clone, Copy, PartialEq, Eq, Debug)]
@@ -93,6 +94,11 @@ pub struct ConfigView {
     pub of: String,
     /// A topic's explicit settings, or a process's settings that differ from Kafka's defaults.
     pub values: Vec<ConfigValueView>,
+    /// The changes that the controller has not answered yet. An empty value restores the default.
+    /// @internal
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, ts(as = "Option<Vec<ConfigValueView>>", optional))]
+    pub pending: Vec<ConfigValueView>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Eq, Debug)]
@@ -180,7 +186,8 @@ fn unit(setting: &Setting) -> &'static str {
 }
 
 /// The settings of all topics and processes, topics first.
-pub fn configured_values(cluster: &Cluster) -> Vec<ConfigView> {
+pub fn configured_values(history: &History) -> Vec<ConfigView> {
+    let cluster = &history.world().cluster;
     let mut all = Vec::new();
     if let Some(image) = cluster.metadata() {
         let view_of = |resource: &ConfigResource| ConfigView {
@@ -195,6 +202,10 @@ pub fn configured_values(cluster: &Cluster) -> Vec<ConfigView> {
                 .filter(|((owner, _), _)| owner == resource)
                 .map(|((_, name), value)| ConfigValueView { name: name.to_string(), value: value.to_string() })
                 .collect(),
+            pending: pending::settings(history, history.position(), resource)
+                .into_iter()
+                .map(|(name, value)| ConfigValueView { name: name.into(), value: value.unwrap_or_default().into() })
+                .collect(),
         };
         all.push(view_of(&ConfigResource::Cluster));
         let topics = image.topic_ids.keys();
@@ -204,7 +215,7 @@ pub fn configured_values(cluster: &Cluster) -> Vec<ConfigView> {
     all.extend(processes.filter_map(|(id, slot)| {
         let (scope, values) = process(slot)?;
         let of = name::node(cluster, *id);
-        Some(ConfigView { scope, of, values })
+        Some(ConfigView { scope, of, values, pending: Vec::new() })
     }));
     all
 }
@@ -320,7 +331,7 @@ mod tests {
         let (begin, end) = (session.begin().position, session.end().position);
         let mut of = |position: u64, name: &str| {
             session.history_mut().seek(position);
-            let all = configured_values(&session.history().world().cluster);
+            let all = configured_values(session.history());
             let one = all.into_iter().find(|view| view.of == name).unwrap_or_else(|| panic!("no {name}"));
             let values = one.values.into_iter();
             values.map(|value| format!("{}={}", value.name, value.value)).collect::<Vec<_>>()

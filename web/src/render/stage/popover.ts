@@ -1,8 +1,8 @@
-// The controls that are one press away on the stage: the topic's steppers, the faults of a fetch arrow, and the other
-// ways to send. The popover stays open while a stepper is used, and follows the board.
+// The controls that are one press away on the stage: the topic's settings, the faults of a fetch arrow, and the other
+// ways to send. The popover stays open while a setting is changed, and follows the board.
 
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
-import type { Stepper, StepperAction } from '../../../types/view';
+import type { SettingSwitch, Stepper, StepperAction } from '../../../types/view';
 import { SENDING_RATES } from '../../model/playback/free_play';
 import type { ScreenRect, Send } from '../../model/store/intent';
 import { clamp } from '../../scene/geometry';
@@ -24,6 +24,13 @@ function stepper(words: Words, { name, value, decrease, increase }: Stepper, sen
     <span><b>${value}</b> ${labels.stepperUnits({ count: value })[name]}</span>
     ${button('+', labels.stepperMore[name], increase)}
   </div>`;
+}
+
+function uncleanSwitch(words: Words, { isOn, isPending, line }: SettingSwitch, send: Send): TemplateResult {
+  const labels = stageLabels(words);
+  return html`<button type="button" role="switch" aria-checked=${isOn} title="unclean.leader.election.enable"
+    @click=${() => send({ kind: 'act', line })}><span>${labels.uncleanElection}
+      ${isPending ? html`<br><i>${labels.isPending}</i>` : nothing}</span></button>`;
 }
 
 /** A press also starts the sending. Topics share a rate in whole numbers, so the nearest choice is marked. */
@@ -88,7 +95,7 @@ export class StagePopover {
     else this.element.togglePopover(false);
   }
 
-  #draw({ label, steppers = [], rate, actions }: Popover, at: ScreenRect): void {
+  #draw({ label, steppers = [], uncleanElection, rate, actions }: Popover, at: ScreenRect): void {
     const action = ({ label, hint, intent, menu }: Popover['actions'][number]) => {
       const chosen = menu ? ({ kind: 'menu', target: menu, at } as const) : intent;
       const run = () => {
@@ -103,7 +110,8 @@ export class StagePopover {
     render(
       html`<b class="st-popover-title">${label}</b>
         ${rate === undefined ? nothing : rateChoice(this.#words, rate, this.send)}
-        ${steppers.map((setting) => stepper(this.#words, setting, this.send))}${actions.map(action)}`,
+        ${steppers.map((setting) => stepper(this.#words, setting, this.send))}
+        ${uncleanElection && uncleanSwitch(this.#words, uncleanElection, this.send)}${actions.map(action)}`,
       this.element,
     );
   }

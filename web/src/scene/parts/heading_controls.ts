@@ -35,11 +35,11 @@ function growthActions({ words, board: { freePlay } }: Frame) {
 /** The button that opens the steppers of a partition's topic. Only free play has them. */
 export function topicSettings(frame: Frame, { name, topic, effectiveMinInsyncReplicas: needed }: PartitionView) {
   const labels = stageLabels(frame.words);
-  const steppers = frame.board.freePlay?.topics.find((controls) => controls.topic === topic)?.steppers;
+  const { steppers, uncleanElection } = frame.board.freePlay?.topics.find((each) => each.topic === topic) ?? {};
   if (steppers === undefined) return undefined;
   const actions = [...growthActions(frame), { label: labels.moreActions, menu: { kind: 'partition', name } } as const];
   const copies = steppers.find((stepper) => stepper.name === 'copies')?.value ?? 0;
-  const popover = { label: labels.topic({ name: topic }), steppers, actions };
+  const popover = { label: labels.topic({ name: topic }), steppers, uncleanElection, actions };
   return { wordings: labels.topicSettings({ copies, needed }), popover };
 }
 
