@@ -73,7 +73,9 @@ export function handleInput(
     (event.target as Element).closest<HTMLElement>('[tabindex]')?.focus();
   });
   onMenuRequest(root, openMenu);
-  root.addEventListener('pointerover', (event) => tooltip.showFor(event));
+  // `pointerover` also fires when a menu closes or a mark moves under a resting pointer, so wait for a movement.
+  const showTooltip = (event: PointerEvent) => tooltip.showFor(event);
+  root.addEventListener('pointerover', () => root.addEventListener('pointermove', showTooltip, { once: true }));
   root.addEventListener('pointerleave', () => tooltip.hide());
   return (draw) => {
     drawKeepingFocus(draw);
