@@ -7,7 +7,7 @@ import type { ListedStory } from '../engine/story_card';
 import { isLive, isSendingSteadily } from '../model/playback/free_play';
 import { actsAfterNextStop, actsUntilNextStop } from '../model/playback/playback_plan';
 import { offeredWaitEnd } from '../model/playback/waits';
-import type { Send } from '../model/store/intent';
+import type { Intent, Send } from '../model/store/intent';
 import type { ShownRun, State } from '../model/store/state';
 import { acksInUse } from '../model/subjects/draft';
 import { acksNames } from '../text/board';
@@ -42,9 +42,6 @@ export function caption(state: StateWithRun, { isMinimal, isFullPage, hasSite }:
   const text = shown?.text ?? story?.summary ?? '';
   const isStoryOver = !isLive(shownRun) && shownRun.nextAction !== 'step';
   const offersWhatIf = !isMinimal && (isStoryOver || shownRun.narration !== null);
-  const change = hasLostWithWeakAcks(shownRun) && acksInUse(shownRun.board) !== 'all' ? 'acks=all' : null;
-  const openWhatIf = () => send({ kind: 'what-if', whatIf: { change, time: 'fault' } });
-  const whatIf = change === null ? labels.whatIf : labels.whatIfAcksAll;
   const answer = shownRun.nextAction === 'story' && !isMinimal ? answerToStory(state) : null;
   const isPlayed = shownRun.isFreePlay || (state.isSelfContained && !shownRun.lesson);
   // Free play's first caption is a `say` line too, but the page's own.
@@ -67,7 +64,7 @@ export function caption(state: StateWithRun, { isMinimal, isFullPage, hasSite }:
       <div class="caption-links">
         ${secondaryButton(state, send)}${changesPopover(words, shownRun)}
         ${!isFullPage && answer ? answerPopover(words, answer) : nothing}
-        ${offersWhatIf ? button(whatIf, openWhatIf, 'plain suggestion what-if-button') : nothing}${tourStep(state)}
+        ${offersWhatIf ? whatIfButton(state, send) : nothing}${tourStep(state)}
       </div>
     </div>
     ${aboutSuggestion(state)}${sendingLimitNote(state) ?? idleStopNote(state, send)}
@@ -86,6 +83,15 @@ function showWholeCaption({ target, currentTarget }: Event): void {
   const [headline = '', text = ''] = [...box.querySelectorAll('h2, p')].map(({ textContent }) => textContent ?? '');
   const { left, top, width } = box.getBoundingClientRect();
   showNote(box, headline, text, { left, top, right: left, bottom: top - 8 }, width);
+}
+
+function whatIfButton({ words, shownRun }: StateWithRun, send: Send): TemplateResult {
+  const labels = pageLabels(words);
+  const change = hasLostWithWeakAcks(shownRun) && acksInUse(shownRun.board) !== 'all' ? 'acks=all' : null;
+  return html`<button type="button" class="plain suggestion what-if-button"
+    data-short=${change ? labels.shortLinks.whatIfAcksAll : nothing}
+    @click=${() => send({ kind: 'what-if', whatIf: { change, time: 'fault' } })}><span
+    >${change ? labels.whatIfAcksAll : labels.whatIf}</span></button>`;
 }
 
 /** Whether free play has lost a record of a producer with acks=0 or acks=1. */
@@ -117,7 +123,8 @@ function answerPopover(words: Words, answer: TemplateResult): TemplateResult {
 
 /**
  * In a story this plays to the next stop, or to the end of a wait that is on offer. In free play it carries out the
- * engine's suggestion, if there is one. A button that `isCompact` tells only screen readers the tour's step.
+ * engine's suggestion, or without one ends a pause. A button that `isCompact` tells only screen readers the tour's
+ * step.
  *
  * Free play suggests nothing while an act is taking effect. The button then stays, disabled, and so keeps the focus.
  */
@@ -127,16 +134,25 @@ export function nextButton(state: StateWithRun, hasSite: boolean, send: Send, is
   if (suggestion?.action.kind === 'essay') return endOfTour(state, hasSite, send);
   const details = isCompact && shownRun.isFreePlay && detailsOfFix(state);
   if (details) return fixPopover(state, details, send);
-  const waitsOut = !isLive(shownRun) && offersWait(state);
-  const label = waitsOut ? pageLabels(words).waitOut : nextButtonLabel(state);
+  const [label, intent] = wayOnward(state);
   const cue = label === null ? watchCue(state, isCompact) : null;
   if (label === null && cue === null) return nothing;
   const step = isCompact ? suggestion?.step : undefined;
   const count = step ? stepCount(words, step) : nothing;
   return html`<button type="button" class=${cue === null ? 'primary onward' : 'watch-cue quiet'}
     aria-description=${count} aria-disabled=${cue === null ? nothing : 'true'}
-    @click=${() => cue === null && send({ kind: waitsOut ? 'wait-out' : 'next' })}><span
+    @click=${() => cue === null && send(intent)}><span
     >${label ?? cue}</span></button>`;
+}
+
+function wayOnward(state: StateWithRun): [label: string | null, Intent] {
+  const { words, shownRun, playing, idleNotice } = state;
+  if (!isLive(shownRun) && offersWait(state)) return [pageLabels(words).waitOut, { kind: 'wait-out' }];
+  const label = nextButtonLabel(state);
+  // A note says why a run can't go on.
+  const hasEnded = idleNotice?.searchedMicros === null;
+  const playsOn = label === null && isLive(shownRun) && playing === null && !hasEnded;
+  return playsOn ? [pageLabels(words).playOn, { kind: 'play', direction: 'forwards' }] : [label, { kind: 'next' }];
 }
 
 /** The tour ends with a link to the essay. Only the site has that, so elsewhere the stories take its place. */
@@ -255,8 +271,8 @@ function secondaryButton(state: StateWithRun, send: Send): OptionalTemplate {
 function changesPopover(words: Words, { narration }: ShownRun): OptionalTemplate {
   const labels = pageLabels(words);
   if (!narration?.changes.length) return nothing;
-  return html`<button type="button" class="plain suggestion"
-    popovertarget="changes">${labels.changesButton({ count: narration.changes.length })}</button>
+  return html`<button type="button" class="plain suggestion" data-short=${labels.shortLinks.changes}
+    popovertarget="changes"><span>${labels.changesButton({ count: narration.changes.length })}</span></button>
     <ol id="changes" class="changes" popover aria-label=${labels.changesTitle}>
       ${narration.changes.map((change) => html`<li>${words.say(change)}</li>`)}
     </ol>`;

@@ -5,6 +5,7 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Send } from '../model/store/intent';
 import type { PageRoute } from '../model/store/page';
 import type { State } from '../model/store/state';
+import { userPartitionsOf } from '../model/subjects/partition_name';
 import { hasBar, pictureOf } from '../model/subjects/picture';
 import { pageLabels } from '../text/labels/page';
 import { storyTitle } from '../text/page';
@@ -57,6 +58,7 @@ export function playground(state: State, send: Send, page: Page) {
   const kind = [isFullPage ? 'full-page' : 'embed', isMinimal && 'bare', isSelfContained && 'playable'];
   return html`<section class="playground ${kind.filter(Boolean).join(' ')}"
       ?data-hides-run=${state.page?.route.address !== undefined}
+      ?data-one-log=${shownRun?.isFreePlay && userPartitionsOf(shownRun.timeline).length === 1}
       lang=${words.tag} aria-label=${pageLabels(words).playgroundLabel({ story: storyTitle(state.story?.title ?? '') })}
       tabindex="-1" @keydown=${(event: KeyboardEvent) => handleShortcut(event, state, send)}>
       ${hasHeader ? header(state, send, hasSite, page.pages) : nothing}
