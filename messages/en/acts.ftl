@@ -28,6 +28,7 @@ narration-fenced-text = { COUNT($nodes) ->
    *[other] The controller has fenced the brokers, so there is no leadership to move.
 }
 narration-stop = You started a controlled shutdown of { NODE($nodes) }.
+narration-asked-to-stop = You asked { NODE($nodes) } to shut down.
 narration-stop-text = { COUNT($nodes) ->
     [1] Before the broker exits, it asks the controller to take it out of the ISR and to hand over any leadership.
    *[other] Before the brokers exit, they ask the controller to take them out of the ISR and to hand over any leadership.

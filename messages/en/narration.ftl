@@ -211,6 +211,8 @@ narration-under-way = { $is_acknowledged ->
     [true] Record { $name } is acknowledged, and is being replicated.
    *[false] Record { $name } is being written.
 }
+# The quotes have the label of a fetch request, which is asksFor in page/stage.ftl.
+narration-asks-for-next = “{ $offset }?” is a follower asking the leader for the next offset.
 narration-not-written-yet = The leader doesn't have your record yet.
 narration-at-former-leader = Your record is stuck in a request to broker { $broker }, which isn't the leader.
 narration-sent-astray = Your record was sent to broker { $broker }, which is no longer the leader.
@@ -389,6 +391,10 @@ narration-timer = { $timer ->
     [delivery] After trying for { DURATION($length) } ({ $setting }), { $effect }.
     [check] At the next periodic check ({ $setting }), { $effect }.
    *[other] When { $setting } expires, { $effect }.
+}
+narration-limit = { $timer ->
+    [session] The controller waits { DURATION($length) } for a heartbeat ({ $setting }).
+   *[lag] The leader tolerates { DURATION($length) } of lag ({ $setting }).
 }
 narration-timer-replace = { COUNT($brokers) ->
     [1] the controller will replace broker { $brokers } as leader{ $count ->
@@ -697,6 +703,8 @@ narration-steady-new-leaders = { SPELLED($partitions) } partitions got new leade
 narration-steady-still-waiting = { $adverb ->
     [of-others] Other writes are still waiting.
     [earlier] Earlier writes are still waiting.
+    [now] Writes are waiting.
+    [some] Some writes are waiting.
    *[none] Writes are still waiting.
 }
 narration-backlog = The brokers and the producer need a moment to learn of the change and clear the backlog.

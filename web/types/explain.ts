@@ -53,7 +53,12 @@ isLesson?: boolean,
  */
 wait?: NarratedWait, 
 /**
- * The headline and the text to show instead during playback, which then need not stop for this caption.
+ * It is about a healthy send, so playback doesn't stop for it.
+ * @internal
+ */
+isRoutine?: boolean, 
+/**
+ * The headline and the text to show instead during playback.
  * @internal
  */
 whilePlaying?: [Array<Sentence>, Array<Sentence>], };

@@ -2,7 +2,8 @@
 //!
 //! Everything comes from the state at the current position (the number of steps so far) and the steps since the act,
 //! or from a trial on a clone, so the narration is true at any position. Each submodule returns `Fact`s about its
-//! subject, `facts` collects them, and `compose` makes the caption. `changes` lists everything that happened.
+//! subject, `facts` collects them, and `compose` makes the caption. `playing` makes a shorter one for playback, and
+//! `changes` lists everything that happened.
 
 #[macro_use]
 pub mod claim;
@@ -23,6 +24,7 @@ mod narrated_acts;
 mod outage;
 mod pace;
 mod placement;
+mod playing;
 mod rack;
 mod raft;
 mod record;
@@ -45,8 +47,8 @@ use view::problem::ProblemKind;
 use view::session::SessionView;
 use view::timeline::subjects::Subjects;
 
-use self::claim::{Act, Claim, Loss, StaleLeader, Statement};
-use self::compose::{Caption, compose};
+use self::claim::{Claim, Loss, StaleLeader, Statement};
+use self::compose::{Caption, Forecast, compose};
 use self::fact::{Fact, Role};
 pub use self::situation::Audience;
 use self::situation::Situation;
@@ -98,11 +100,19 @@ pub struct Narration {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub wait: Option<NarratedWait>,
-    /// The headline and the text to show instead during playback, which then need not stop for this caption.
+    /// It is about a healthy send, so playback doesn't stop for it.
+    /// @internal
+    #[serde(rename = "isRoutine", skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_routine: bool,
+    /// The headline and the text to show instead during playback.
     /// @internal
     #[serde(rename = "whilePlaying", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub while_playing: Option<(Vec<Message>, Vec<Message>)>,
+    /// Like `statements`, for `while_playing`.
+    #[serde(skip)]
+    pub statements_while_playing: Vec<Statement>,
 }
 
 impl Narration {
@@ -130,24 +140,31 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
     let awaited = if audience == Audience::Page { wait::read(view) } else { None };
     let situation = &Situation { awaited, ..Situation::read(view, audience)? };
     let urgent = suggestion::urgent(situation);
-    let mut facts = facts(situation);
+    let news = news(situation);
+    let mut facts = facts(situation, news.clone());
     // A first send is slow enough to pause and step through, so only playback passes over its stations.
     let is_healthy = urgent.is_none() && pace::is_healthy_send(situation);
     let is_hurried = is_healthy && pace::is_repeated_send(situation);
     let is_only_news = !facts.iter().any(Fact::is_required);
-    let mut while_playing = None;
+    let mut playing = None;
     if let Some(station) = facts.iter_mut().find(|it| is_healthy && it.role == Role::Outcome)
         && let Some(under_way) = pace::under_way(situation, station)
     {
         if is_hurried && !pace::precedes_early_acknowledgement(station) {
             *station = under_way;
         } else if is_only_news {
-            while_playing = Some((vec![under_way.says.message], messages(&under_way.why)));
+            playing = Some(compose(vec![under_way.because(pace::next_fetch(situation))], Forecast::default()));
         }
+    }
+    let is_routine = playing.is_some();
+    let is_watched = audience == Audience::Page && wait::is_up_to_user(situation.session, situation.act);
+    if is_watched && !is_routine && situation.just_sent().is_none() {
+        playing = Some(playing::caption(situation, news));
     }
     let is_about_record = facts.iter().any(|it| it.role == Role::Outcome && matches!(it.says.claim, Claim::Record(_)));
     let forecast = wait::forecast(situation, &facts);
     let Caption { headline, text, mut subjects, partition } = compose(facts, forecast);
+    playing.take_if(|it| !is_routine && it.headline == headline && it.text == text);
 
     subjects.signs.extend(rack::sign(situation));
     headline.iter().chain(&text).for_each(|it| add_subjects_of(&it.message, &mut subjects));
@@ -156,7 +173,7 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
         headline: messages(&headline),
         text: messages(&text),
         is_loss_ongoing: headline.iter().any(is_ongoing),
-        is_lesson: text.iter().any(|it| it.claim == Act::IsolatedLeaderText.into()),
+        is_lesson: playing.as_ref().map_or(&text, |it| &it.text).iter().any(playing::is_lesson),
         statements: [headline, text].concat(),
         subjects,
         // Steady sending shows the whole cluster.
@@ -167,7 +184,9 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
         urgent,
         is_queueing: pace::is_queueing(situation),
         wait: wait::for_playback(situation),
-        while_playing,
+        is_routine,
+        while_playing: playing.as_ref().map(|it| (messages(&it.headline), messages(&it.text))),
+        statements_while_playing: playing.map_or_else(Vec::new, |it| [it.headline, it.text].concat()),
     })
 }
 
@@ -175,8 +194,8 @@ fn messages(statements: &[Statement]) -> Vec<Message> {
     statements.iter().map(|it| it.message.clone()).collect()
 }
 
-/// All that is worth saying. Of two facts with the same role, the more important comes first.
-fn facts(situation: &Situation<'_>) -> Vec<Fact> {
+/// The harms since the act, and its outcome.
+fn news(situation: &Situation<'_>) -> Vec<Fact> {
     let (loss, truncation) = match stale_leader::gave_way(situation) {
         Some(both) => (Some(both), None),
         None => (loss::lost(situation), removal::truncation(situation)),
@@ -197,6 +216,13 @@ fn facts(situation: &Situation<'_>) -> Vec<Fact> {
     ];
     let mut facts = Vec::from_iter(harms.into_iter().flatten());
     facts.extend(outcome(situation, &facts));
+    facts
+}
+
+/// All that is worth saying: the `news`, and what they leave out. Of two facts with the same role, the more important
+/// comes first.
+fn facts(situation: &Situation<'_>, news: Vec<Fact>) -> Vec<Fact> {
+    let mut facts = news;
     let mut outages = outage::facts(situation, &facts);
     outages.extend(traffic::unprotected(situation, &facts));
     outages.extend(traffic::one_copy(situation, &facts));

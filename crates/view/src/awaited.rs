@@ -8,6 +8,7 @@ mod timer;
 
 use replication::base::id::{BrokerId, RecordId};
 use replication::base::time::{Micros, SimTime};
+use replication::controller::election_trial::elects_uncleanly;
 use replication::node::Node;
 use simulation::cluster::Cluster;
 use simulation::history::{History, Position};
@@ -68,8 +69,14 @@ impl Reader {
             return None;
         }
         let limit = |horizon: Micros| Limit { after: position, last_step: position + MAX_STEPS, until: now + horizon };
+        let may_elect = may_elect_uncleanly(&world.cluster, problems);
         let forecast = self.forecast(history);
         match record.and_then(|record| of_send(forecast, record, limit(LONG_HORIZON))) {
+            // Under traffic, sends go on failing right up to the election, and would hide it for minutes.
+            Some(send) if may_elect && matches!(send.effect, Effect::Failed(_)) => {
+                let is_election = |it: &Awaited| it.timer.is_some_and(|timer| timer.kind == TimerKind::Election);
+                of_recovery(forecast, limit(LONG_HORIZON)).filter(is_election).or(Some(send))
+            }
             Some(send) if send.timer.is_some() || matches!(send.effect, Effect::Failed(_)) => Some(send),
             send => horizon.and_then(|horizon| of_recovery(forecast, limit(horizon))).or(send),
         }
@@ -97,6 +104,17 @@ fn oldest_pending(World { cluster, truth }: &World) -> Option<(SimTime, RecordId
         Some((truth.record(oldest)?.0.sent_at, oldest))
     });
     of_producers.min()
+}
+
+/// Whether a partition without a leader allows unclean elections, and has a replica on an active broker.
+fn may_elect_uncleanly(cluster: &Cluster, problems: &Problems) -> bool {
+    let (Some(image), Some(offline)) = (cluster.metadata(), problems.of_kind(ProblemKind::Offline)) else {
+        return false;
+    };
+    offline.partitions.iter().any(|id| {
+        elects_uncleanly(image, &cluster.rules, id.topic)
+            && cluster.registration(*id).is_some_and(|it| it.replicas.iter().any(|broker| image.is_active(*broker)))
+    })
 }
 
 /// How far to look for a change of the partitions. `None` if Kafka has done all that it can about the faults.

@@ -5,6 +5,7 @@ import { sendForm } from '../../src/render/stage/send_form';
 import { playFor } from '../fixtures/animation_frames';
 import freePlayOfRelease from '../fixtures/embeds/free_play_of_0.3.0.txt?raw';
 import { FIRST_STORY, labelOf, openFreePlay, openPage, type Page } from '../fixtures/page';
+import { Reader } from '../fixtures/reader';
 import { partsOf, rowOf, textOf } from '../fixtures/shapes';
 
 const THREE =
@@ -59,37 +60,38 @@ describe('free play', () => {
     for (const [caption, ms] of shownMs) expect(ms, caption).toBeGreaterThan(200 * caption.split(/\s+/).length);
   });
 
-  it.each(['stop b3', 'pause b1', 'isolate b1'])('lets no caption flash by under traffic after %s', async (line) => {
+  it.each(['stop b3', 'pause b1', 'isolate b1'])('lets no sentence flash by under traffic after %s', async (line) => {
     const page = await openFreePlay({ reducedMotion: false });
     await page.send({ kind: 'keep-sending', isOn: true });
     playFor(2000);
-    await page.send({ kind: 'act', line });
-    const shownMs = new Map<string, number>();
-    for (let ms = 0; ms < 8000; ms += 100) {
-      const caption = page.text('.caption-words').replace(/[\d.]+/g, '');
-      shownMs.set(caption, (shownMs.get(caption) ?? 0) + 100);
-      playFor(100);
-    }
-    expect(shownMs.size).toBeGreaterThan(1);
-    for (const [caption, ms] of [...shownMs].slice(0, -1)) expect(ms, caption).toBeGreaterThanOrEqual(1500);
+    const reader = new Reader(page);
+    await reader.press({ kind: 'act', line });
+    const first = page.headline;
+    reader.watch(8000);
+    expect(page.headline).not.toBe(first);
+    expect(reader.replaced.filter(({ ms }) => ms < 1500)).toEqual([]);
   });
 
-  it('keeps the caption of a controlled shutdown, although that takes only a moment', async () => {
+  it('keeps a controlled shutdown in the caption, while it takes effect at once', async () => {
     const page = await openFreePlay({ reducedMotion: false });
     await page.send({ kind: 'act', line: 'stop b3' });
-    playFor(4000);
-    expect(page.headline).toBe('You started a controlled shutdown of broker 3.');
-    await page.untilText('#headline', 'Broker 3 is no longer in sync.');
+    expect(page.headline).toBe('You asked broker 3 to shut down.');
+    playFor(1000);
+    expect(page.headline).toBe('You asked broker 3 to shut down. Broker 3 is no longer in sync.');
+    await page.send({ kind: 'pause' });
+    expect(page.headline).toBe('Broker 3 is no longer in sync.');
   });
 
-  it('ends that hold at any press', async () => {
+  it('ends a hold at any press', async () => {
     const page = await openFreePlay({ reducedMotion: false });
-    await page.send({ kind: 'act', line: 'stop b3' });
-    playFor(2000);
-    expect(page.headline).toBe('You started a controlled shutdown of broker 3.');
+    await page.send({ kind: 'act', line: 'crash b1' });
+    playFor(5500);
+    const { time } = page.shownRun;
+    playFor(200);
+    expect([page.shownRun.time, page.headline]).toEqual([time, expect.stringContaining('You crashed the leader.')]);
     page.store.notePress();
-    playFor(400);
-    expect(page.headline).toContain('Broker 3 is no longer in sync.');
+    playFor(200);
+    expect(page.headline).toContain('Broker 2 is now the leader');
   });
 
   it('has the same suggestion after undo, and for the reader of a link', async () => {

@@ -27,6 +27,8 @@ it('a first send plays to its result under one caption, without standing still',
   playFor(frames * FRAME_MS);
   for (; !page.headline.includes('is safe'); frames++) {
     headlines.add(page.headline);
+    // D gets offset 3.
+    expect(page.text('.caption-text')).toContain('“4?” is a follower asking the leader for the next offset.');
     const { time } = page.shownRun;
     playFor(FRAME_MS);
     expect(page.shownRun.time, page.headline).toBeGreaterThan(time);
@@ -65,7 +67,7 @@ it('under traffic, the captions of an isolated leader stay long enough to be rea
   expect(page.text('.caption-text')).toContain('because it can still reach that broker');
   await page.send({ kind: 'next' });
   expect(page.headline).toBe('You reconnected broker 1.');
-  expect(timeOnScreen(page, 'The model delivers')).toBeGreaterThanOrEqual(1500);
+  expect(timeOnScreen(page, 'You reconnected broker 1.')).toBeGreaterThanOrEqual(1500);
 });
 
 it('after "Let it copy", the record moves on without another wait for the caption', async () => {

@@ -13,7 +13,7 @@ use view::event::consequence::Kind;
 use view::problem::ProblemKind;
 
 use super::claim::{Act, Claim, Removal};
-use super::fact::{Fact, Role};
+use super::fact::{Fact, Gist, Role};
 use super::situation::{Audience, Situation};
 use super::{outage, rack};
 
@@ -46,7 +46,9 @@ pub fn confirmation(situation: &Situation<'_>, harms: &[Fact]) -> Option<Fact> {
     // Without a controller or a next leader, an act may have nothing to foretell. The text then says why there is none.
     let needs_reason = fact.why.is_empty() && situation.consequences.iter().any(|it| it.kind == Kind::Leaderless);
     let has_text = fact.rule.is_some() || situation.has_controller() && !needs_reason;
-    Some(Fact { role, keeps_text: has_text && situation.is_just_after_act(), ..fact })
+    // Without the timer, a setting that allows unclean elections would seem to have had no effect.
+    let keeps_text = has_text && situation.is_just_after_act() && !situation.awaits_election();
+    Some(Fact { role, keeps_text, ..fact })
 }
 
 /// Whether the act has come to this harm, which then says more than a confirmation.
@@ -77,6 +79,8 @@ fn done(situation: &Situation<'_>, mut fact: Fact) -> Fact {
         Claim::Act(Act::AddBroker) => Some(message!("figure-add-broker", node)),
         _ => None,
     };
+    let is_stop = fact.says.claim == Act::Stop.into();
+    fact.gist = is_stop.then(|| Gist { says: say!(Act::AskedToStop, nodes), why: fact.why.clone() });
     fact.says.message = message.unwrap_or(fact.says.message);
     fact.subjects.processes.clone_from(&situation.processes);
     Fact { is_event: true, ..fact }

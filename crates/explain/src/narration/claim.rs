@@ -90,6 +90,7 @@ claims! {
         AddProducer = "narration-add-producer",
         AddProducerText = "narration-add-producer-text",
         Alias = "narration-alias",
+        AskedToStop = "narration-asked-to-stop",
         Bandwidth = "narration-bandwidth",
         BandwidthText = "narration-bandwidth-text",
         CancelMove = "narration-cancel-move",
@@ -221,6 +222,7 @@ claims! {
         AcknowledgedAndLeft = "narration-acknowledged-and-left",
         AnswerGetsLost = "narration-answer-gets-lost",
         AnswersAtOnce = "narration-answers-at-once",
+        AsksForNext = "narration-asks-for-next",
         AtFormerLeader = "narration-at-former-leader",
         AtRisk = "narration-at-risk",
         CountsOn = "narration-counts-on",
@@ -372,6 +374,7 @@ claims! {
     }
     /// What will end a wait.
     Wait {
+        Limit = "narration-limit",
         Timer = "narration-timer",
         TimerThenRetry = "narration-timer-then-retry",
     }

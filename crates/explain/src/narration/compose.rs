@@ -67,7 +67,7 @@ pub fn compose(mut facts: Vec<Fact>, forecast: Forecast) -> Caption {
 
 /// Drops the facts that another one covers. The outcome goes too if the required facts, not counting a wait, need the
 /// whole caption.
-fn drop_needless(facts: &mut Vec<Fact>) {
+pub fn drop_needless(facts: &mut Vec<Fact>) {
     let covered = Vec::from_iter(facts.iter().filter_map(|fact| fact.covers));
     facts.retain(|fact| !covered.contains(&fact.says.claim));
     let required =

@@ -23,7 +23,7 @@ pub enum Role {
     Aside,
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Fact {
     pub role: Role,
     pub says: Statement,
@@ -34,6 +34,9 @@ pub struct Fact {
     /// Kafka's rule behind it. This is a whole text, of one or two sentences, for when there is nothing else to say.
     pub rule: Option<Statement>,
     pub lesson: Option<Lesson>,
+    pub gist: Option<Gist>,
+    /// It is an outcome on the way to another, so playback goes on confirming the act.
+    pub is_halfway: bool,
     /// Another fact with this claim would add nothing, and is left out.
     pub covers: Option<Claim>,
     pub partition: Option<String>,
@@ -46,9 +49,16 @@ pub struct Fact {
 }
 
 /// How to tell a fact if no other is required. People skip the text, so the headline then also says what the fact shows.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Lesson {
     pub headline: Vec<Statement>,
+    pub why: Vec<Statement>,
+}
+
+/// How playback tells a fact whose own sentences would soon change: more briefly, and in words that stay true.
+#[derive(Clone, Debug)]
+pub struct Gist {
+    pub says: Statement,
     pub why: Vec<Statement>,
 }
 
@@ -65,8 +75,22 @@ impl Fact {
                 }
             }
         }
-        let (why, rule, lesson, covers, partition, is_event, waits, keeps_text) = Default::default();
-        Fact { role, says, why, rule, lesson, covers, partition, subjects, is_event, waits, keeps_text }
+        let (why, rule, lesson, gist, is_halfway, covers, partition, is_event, waits, keeps_text) = Default::default();
+        Fact {
+            role,
+            says,
+            why,
+            rule,
+            lesson,
+            gist,
+            is_halfway,
+            covers,
+            partition,
+            subjects,
+            is_event,
+            waits,
+            keeps_text,
+        }
     }
 
     pub fn outcome(says: Statement) -> Fact {

@@ -6,6 +6,7 @@ use scenario::language::command::Command;
 use scenario::language::sign::Sign::{Controller, Isr};
 use view::event::consequence::{Consequence, Kind, Reason};
 use view::name;
+use view::problem::fault::Fault;
 use view::problem::{Problem, ProblemKind};
 
 use super::claim::Statement;
@@ -52,7 +53,8 @@ pub fn newest_change(situation: &Situation<'_>) -> Option<Fact> {
         // A broker's partitions catch up within moments of each other, so the sentence doesn't count them.
         _ => {
             let says = say!(Partition::JoinedIsr, brokers, is_everywhere);
-            Fact { rule: keeps_leading(situation), ..Fact::outcome(says) }
+            let is_halfway = !is_everywhere && situation.problems.faults.all.iter().all(Fault::is_slowness);
+            Fact { rule: keeps_leading(situation), is_halfway, ..Fact::outcome(says) }
         }
     };
     Some(fact.with_signs(&[Isr]).in_partition(&name))

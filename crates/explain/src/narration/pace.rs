@@ -56,6 +56,15 @@ pub fn under_way(situation: &Situation<'_>, station: &Fact) -> Option<Fact> {
     )
 }
 
+/// Explains the label on the fetches that follow the user's first send.
+pub fn next_fetch(situation: &Situation<'_>) -> Option<Statement> {
+    let record = situation.record.as_ref().filter(|_| !situation.has_tape())?;
+    let is_first = situation.acts.newest_first().skip(1).all(|earlier| single_send(earlier).is_none());
+    let partition = situation.partition(record.partition.as_ref()?).filter(|it| it.isr.len() > 1)?;
+    let (_, leader) = situation.cluster().acting_leader(situation.partition_id(partition)?)?;
+    is_first.then(|| say!(Record::AsksForNext, offset = record.offset.unwrap_or(leader.log_end_offset.0) + 1))
+}
+
 /// Whether the station says that the leader won't wait for its followers. That is worth a step even in a repeated send.
 pub fn precedes_early_acknowledgement(station: &Fact) -> bool {
     station.why.iter().any(|it| it.claim == Record::AnswersAtOnce.into())

@@ -10,8 +10,8 @@ use view::problem::fault::FaultKind;
 use view::problem::health::is_unregistered;
 use view::why::read::waits_for_old_session;
 
-use super::claim::{Record, Statement};
-use super::fact::Fact;
+use super::claim::{Record, Restart, Statement};
+use super::fact::{Fact, Gist};
 use super::situation::{Situation, broker_of};
 use super::{capacity, election, isr, lesson, removal};
 use crate::problem::with_whole_racks;
@@ -27,6 +27,7 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
     };
     let &id = all.iter().find(|id| !situation.is_in_sync(**id)).or(all.first())?;
     let (broker, is_alone) = (id.0, all.len() == 1);
+    let gist = |says: &Statement, why| Gist { says: whole_return(situation, id, back).unwrap_or(says.clone()), why };
     // A restarted broker takes up its old roles before it can register, but serves nobody until it has.
     let mut replicas = situation.shown_partitions().flat_map(|it| &it.replicas).filter(|it| it.broker == broker);
     let lacks_role = |it: &ReplicaView| {
@@ -38,10 +39,12 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
         let has_old_session = waits_for_old_session(situation.world(), id);
         let why = say!(Restart::Registers, broker, is_cut_off, has_old_session);
         let says = if is_alone { say!(Restart::Back, broker) } else { back() };
-        return Some(returning(says).because([why]).with_signs(&[Controller]));
+        let is_held_up = is_cut_off || has_old_session || !situation.has_controller();
+        let gist = Some(gist(&says, Vec::from_iter(is_held_up.then(|| why.clone()))));
+        return Some(Fact { gist, ..returning(says) }.because([why]).with_signs(&[Controller]));
     }
     if let Some(fact) = all.iter().find_map(|id| not_eligible(situation, *id).or_else(|| with_tail(situation, *id))) {
-        return Some(fact);
+        return Some(Fact { gist: Some(gist(&fact.says, fact.why.clone())), ..fact });
     }
     let partitions = situation.user_partitions();
     let mut own = partitions.iter().filter(|(_, it)| it.replicas.contains(&id));
@@ -58,7 +61,18 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
         let needs_rule = !in_sync && own.any(|(_, it)| it.leader.is_some()) && capacity::limits(situation).is_empty();
         if in_sync { Fact::outcome(says) } else { returning(says) }.because(needs_rule.then(|| say!(Rule::CatchesUp)))
     };
-    Some(Fact { partition, ..fact }.because(why).with_signs(if in_sync { &[Isr] } else { &[] }))
+    let gist = (!in_sync).then(|| gist(&fact.says, fact.why.clone()));
+    Some(Fact { partition, gist, ..fact }.because(why).with_signs(if in_sync { &[Isr] } else { &[] }))
+}
+
+/// Playback's one sentence for all stages of a follower's return, which is `back` unless the only partition has a tail to
+/// watch. Under traffic, there is no time for one that was merely resent. `None` if the broker may have to lead.
+fn whole_return(situation: &Situation<'_>, broker: BrokerId, back: impl Fn() -> Statement) -> Option<Statement> {
+    let all = situation.user_partitions();
+    let is_worth_watching = |it: &Fact| situation.steady.is_none() || it.says.claim == Restart::BackWithTail.into();
+    let tail = (all.len() == 1).then(|| with_tail(situation, broker)).flatten().filter(is_worth_watching);
+    let follows = all.iter().all(|(_, it)| it.leader.is_some_and(|leader| leader != broker));
+    follows.then(|| tail.map_or_else(back, |it| Statement { partition: it.partition, ..it.says }))
 }
 
 /// A producer's retry is worth mentioning only once the broker can help it.

@@ -18,7 +18,7 @@ use simulation::cluster::Cluster;
 use simulation::ground_truth::BatchTruth;
 use simulation::ledger::Ledger;
 use simulation::world::World;
-use view::awaited::Awaited;
+use view::awaited::{Awaited, TimerKind};
 use view::board::viewport::Viewport;
 use view::board::{Board, PartitionView, ProcessState};
 use view::event::consequence::{Consequence, Kind, misplaced_since};
@@ -246,6 +246,11 @@ impl<'a> Situation<'a> {
     /// Whether the caption can name the timer that ends a wait, and so needs no general rule about it.
     pub fn has_timer(&self) -> bool {
         self.awaited.as_ref().is_some_and(|awaited| awaited.timer.is_some())
+    }
+
+    /// Whether a partition will get its leader at the controller's next periodic check.
+    pub fn awaits_election(&self) -> bool {
+        self.awaited.as_ref().and_then(|awaited| awaited.timer).is_some_and(|timer| timer.kind == TimerKind::Election)
     }
 
     pub fn has_lessons(&self) -> bool {

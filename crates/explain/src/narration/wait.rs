@@ -47,7 +47,7 @@ pub struct NarratedWait {
 }
 
 /// Whether nothing will follow the act unless the user acts again. A challenge plays its own ending.
-fn is_up_to_user(session: &Session, act: &ExecutedLine) -> bool {
+pub fn is_up_to_user(session: &Session, act: &ExecutedLine) -> bool {
     is_free_play(session) || view::steady::is_live(session) || act.is_user_action && session.attempt().is_none()
 }
 
@@ -89,6 +89,25 @@ pub fn forecast(situation: &Situation<'_>, facts: &[Fact]) -> Forecast {
     };
     let is_shortened = waits && !is_offered && situation.audience == Audience::Page;
     Forecast { timer: timer.unwrap_or_default(), shortening: is_shortened.then(|| say!(Rule::WaitShortened)) }
+}
+
+/// Like `forecast`. Where there is little time to read, the timer's sentence leaves out what will happen: beside a
+/// lesson, and in a standstill of steady sending, which is played in 3 s.
+pub fn while_playing(situation: &Situation<'_>, facts: &[Fact], has_lesson: bool) -> Forecast {
+    let whole = forecast(situation, facts);
+    let is_hurried = has_lesson || situation.steady.is_some() && are_all_blocked(situation) && !whole.timer.is_empty();
+    let awaited = situation.awaited.as_ref().filter(|it| is_hurried && matches!(it.effect, Effect::Partitions(_)));
+    let (timer, length, setting) = match awaited.and_then(|it| it.timer) {
+        Some(AwaitedTimer { kind: TimerKind::Session(length), setting }) => ("session", length.0, setting),
+        Some(AwaitedTimer { kind: TimerKind::Lag(length), setting }) => ("lag", length.0, setting),
+        _ => return whole,
+    };
+    Forecast { timer: vec![say!(Wait::Limit, timer, length, setting)], ..whole }
+}
+
+/// Whether there is a wait that playback will get through without being asked.
+pub fn is_passing(situation: &Situation<'_>) -> bool {
+    situation.awaited.as_ref().is_some_and(|awaited| !is_offered(situation, awaited))
 }
 
 /// A client that has no send to follow, such as a consumer, can wait too, for a broker that has lost power.
@@ -154,7 +173,7 @@ fn sentence(situation: &Situation<'_>, timer: AwaitedTimer, effect: &Effect, unt
         TimerKind::Lag(length) => ("lag", Some(length.0)),
         TimerKind::Response(length) => ("response", Some(length.0)),
         TimerKind::Delivery(length) => ("delivery", Some(length.0)),
-        TimerKind::Check => ("check", None),
+        TimerKind::Check | TimerKind::Election => ("check", None),
         TimerKind::Other => ("other", None),
     };
     let effect = match effect {
@@ -196,14 +215,22 @@ fn of_partitions(situation: &Situation<'_>, changes: &PartitionChanges, timer: T
     }
 }
 
-/// Whether every partition is waiting for a broker's session to end, or for a lag check. The page shortens that wait.
+/// Whether every partition is waiting for a broker's session to end, for a lag check, or for the periodic election. The
+/// page shortens that wait.
 fn has_standstill(situation: &Situation<'_>) -> bool {
     let (cluster, clock) = (situation.cluster(), Clock { begin: SimTime(situation.session.begin().time) });
-    let is_blocked = |id: TopicPartition| {
-        let kinds = [ProblemKind::DeadLeader, ProblemKind::DeadFollower, ProblemKind::Blocked];
-        situation.problems.open().any(|it| kinds.contains(&it.kind) && it.partitions.contains(&id))
-    };
     let ends = |id, member: &BrokerId| isr_exit(cluster, id, *member, clock).is_some_and(|exit| exit.at.is_some());
     let all = situation.user_partitions();
-    !all.is_empty() && all.iter().all(|(id, it)| is_blocked(*id) && it.isr.iter().any(|member| ends(*id, member)))
+    if situation.awaits_election() {
+        return all.iter().all(|(_, it)| it.leader.is_none());
+    }
+    are_all_blocked(situation) && all.iter().all(|(id, it)| it.isr.iter().any(|member| ends(*id, member)))
+}
+
+/// Whether every partition has a member of its ISR that keeps it from committing.
+pub fn are_all_blocked(situation: &Situation<'_>) -> bool {
+    let kinds = [ProblemKind::DeadLeader, ProblemKind::DeadFollower, ProblemKind::Blocked];
+    let is_blocked = |id| situation.problems.open().any(|it| kinds.contains(&it.kind) && it.partitions.contains(id));
+    let all = situation.user_partitions();
+    !all.is_empty() && all.iter().all(|(id, _)| is_blocked(id))
 }

@@ -34,11 +34,18 @@ pub fn english(messages: &[Message]) -> String {
     Vec::from_iter(messages.iter().map(|message| ENGLISH.format(message))).join(" ")
 }
 
+/// The narration with the caption that playback shows, if that is another.
+fn as_played(narration: &Narration) -> Option<Narration> {
+    let (headline, text) = narration.while_playing.clone()?;
+    Some(Narration { headline, text, statements: narration.statements_while_playing.clone(), ..narration.clone() })
+}
+
 /// Every caption that a test reads must be short. What a tool or a broker has printed counts as part of one sentence.
 fn narration_at(view: &mut SessionView, position: u64) -> Narration {
     view.seek(position);
     let narration = narrate(view, Audience::Page).expect("the user has acted");
-    for part in [&narration.headline, &narration.text] {
+    let played = narration.while_playing.iter().flat_map(|(headline, text)| [headline, text]);
+    for part in [&narration.headline, &narration.text].into_iter().chain(played) {
         let text = english(part);
         let unquoted = String::from_iter(text.split(['“', '”']).step_by(2));
         assert!(unquoted.split(". ").count() <= 2, "more than two sentences: {text}\n{part:?}");

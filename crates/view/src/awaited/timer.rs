@@ -30,6 +30,8 @@ pub enum TimerKind {
     Delivery(Micros),
     /// A periodic check, whenever the wait began.
     Check,
+    /// The controller's periodic check for partitions without a leader.
+    Election,
     Other,
 }
 
@@ -46,7 +48,7 @@ pub(super) fn next_due(cluster: &Cluster) -> Option<AwaitedTimer> {
         }
         Timer::RequestTimeout(_) => return of_request(cluster, *node, *timer, at),
         Timer::DelayedProduce(_) | Timer::FetchTimeout(_) => ("request.timeout.ms", TimerKind::Other),
-        Timer::UncleanElectionCheck => ("unclean.leader.election.interval.ms", TimerKind::Check),
+        Timer::UncleanElectionCheck => ("unclean.leader.election.interval.ms", TimerKind::Election),
         Timer::Rebootstrap => ("metadata.recovery.rebootstrap.trigger.ms", TimerKind::Other),
         Timer::MetadataMaxAge => match &config()?.process {
             ProcessConfig::Producer(it) if it.is_librdkafka() => {

@@ -109,17 +109,25 @@ export function freePlaySchedule(
   return schedule;
 }
 
-/** How many times faster than its schedule free play runs. The engine says when there is nothing new to watch. */
-export function speedUpFactor({ board, narration }: { board: Board; narration: Narration | null }): number {
+const countWaiting = ({ producers }: Board): number =>
+  producers.flatMap(({ told = [] }) => told).filter(({ result }) => result === 'waiting').length;
+
+/**
+ * How many times faster than its schedule free play runs. The engine says when there is nothing new to watch. A send
+ * also hurries once its caption is stale, because many slow round trips leave no wait for the schedule to skip.
+ */
+export function speedUpFactor(
+  { board, narration }: { board: Board; narration: Narration | null },
+  isCaptionStale = false,
+): number {
   if (isSendingSteadily(board)) return 1;
   if (narration?.isQueueing) return SPEED_UP_WHILE_RECORDS_QUEUE;
-  return narration?.isQuick ? SPEED_UP_FOR_FAMILIAR_ACTS : 1;
+  const dragsOn = isCaptionStale && countWaiting(board) > 0 && !narration?.wait?.isOffered;
+  return narration?.isQuick || dragsOn ? SPEED_UP_FOR_FAMILIAR_ACTS : 1;
 }
 
 /** A user who sends steadily, or in quick succession, wants to see the records arrive, not to read about each. */
-export const hasSeveralRecordsUnderWay = (board: Board): boolean =>
-  isSendingSteadily(board) ||
-  board.producers.flatMap(({ told = [] }) => told).filter(({ result }) => result === 'waiting').length > 1;
+export const hasSeveralRecordsUnderWay = (board: Board): boolean => isSendingSteadily(board) || countWaiting(board) > 1;
 
 /** While only idle fetches travel: about 20 frames a second. */
 const DELAY_WITH_FETCHES_MS = 48;

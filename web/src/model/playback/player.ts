@@ -342,7 +342,9 @@ export class Player {
   /** One frame of playback. At the end of the schedule it stops, or extends the run if it has no target. */
   #advance(now: number, delayMs: number): void {
     const { pace, shownRun: lastFrame, playing } = this.presenter.state;
-    const speedFactor = lastFrame?.isFreePlay ? speedUpFactor(lastFrame) : this.#speedFactor;
+    const speedFactor = lastFrame?.isFreePlay
+      ? speedUpFactor(lastFrame, this.#reading.isStale(lastFrame))
+      : this.#speedFactor;
     const fixedSpeed = this.#destination?.speed ?? null;
     const speed = fixedSpeed ?? (pace.kind === 'event' ? pace.speed * speedFactor : 1);
     const isExtended = this.#extendAhead();
@@ -408,10 +410,8 @@ export class Player {
 
   /** Whether playback would shorten the wait on screen, if the run reached its end. */
   #isWaitUncomputed(run: Run, shownRun: ShownRun): boolean {
-    // A story finds the end of a wait by searching for its next moment.
-    const isShortened =
-      this.presenter.state.pace.kind === 'event' && shownRun.isFreePlay && !isSendingSteadily(shownRun.board);
-    return isShortened && !run.cannotExtend && (shortenedWaitEnd(shownRun) ?? 0) > run.timeline.end.time;
+    const isShortened = this.presenter.state.pace.kind === 'event' && !run.cannotExtend;
+    return isShortened && (shortenedWaitEnd(shownRun) ?? 0) > run.timeline.end.time;
   }
 
   /**

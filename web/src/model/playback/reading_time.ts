@@ -12,6 +12,10 @@ export const BRIEF_MS = 150;
 const READING_MS = { base: 1000, perByte: 30, max: 6500 };
 /** Under traffic a hold stops every record, so only a lesson gets more than the time to take in its headline. */
 const GLANCE_MS = 1500;
+/** Within this time, the controller has answered a request or a shutdown, and the brokers have heard the result. */
+const IMMEDIATE_MICROS = 50_000;
+/** After this long on the schedule (ms), even the longest caption has been read, and a waiting send becomes tedious. */
+const STALE_MS = 10_000;
 
 interface Sentences {
   headline: string;
@@ -55,10 +59,16 @@ function usersChange({ timeline, position }: ShownRun) {
   return act?.byHand && (act.moment?.kind === 'change' || isRepair) ? act : null;
 }
 
+/** A hold would put off what the act does at once, and the user's next act would then happen at the same instant. */
+function isActTakingEffect(frame: ShownRun): boolean {
+  const act = usersChange(frame);
+  return act !== null && frame.time - act.time < IMMEDIATE_MICROS;
+}
+
 /** Whether playback waits for a frame's caption: not for a healthy send, and under traffic only after a change. */
 export const isBeingRead = (frame: ShownRun): boolean =>
   frame.narration !== null &&
-  frame.narration.whilePlaying === undefined &&
+  !frame.narration.isRoutine &&
   (!hasSeveralRecordsUnderWay(frame.board) || usersChange(frame) !== null);
 
 export class ReadingTime {
@@ -72,6 +82,12 @@ export class ReadingTime {
 
   isHolding(now: number): boolean {
     return now < this.#holdsUntilMs;
+  }
+
+  /** Whether this frame's caption has been on screen for much longer than it takes to read. */
+  isStale({ caption, wallMs }: ShownRun): boolean {
+    const first = this.#first?.frame;
+    return first !== undefined && wallMs - first.wallMs > STALE_MS && isSameCaption(first.caption, caption);
   }
 
   /** Playback has paused at this frame, so its caption needs no hold once the user plays on. */
@@ -99,9 +115,8 @@ export class ReadingTime {
       this.#first = { frame: last, atMs: now, readingMs: this.#textAtPause ? 0 : readingMs(last.caption, this.#read) };
     if (isSame(last.caption, next.caption)) return false;
     const { frame, atMs } = this.#first;
-    // The caption that answers a press is on screen already, so passing over it would only make it flash.
-    const isBrief = Math.abs(next.wallMs - frame.wallMs) < BRIEF_MS && usersChange(frame)?.time !== frame.time;
-    if (isBrief || merges(frame.position)) return false;
+    const isBrief = Math.abs(next.wallMs - frame.wallMs) < BRIEF_MS;
+    if (isBrief || isActTakingEffect(last) || merges(frame.position)) return false;
     const maxMs = isBusy && !frame.narration?.isLesson ? GLANCE_MS : Infinity;
     const readAtMs = atMs + Math.min(this.#first.readingMs, maxMs) / speed;
     if (now < readAtMs) this.#holdsUntilMs = readAtMs;

@@ -4,6 +4,7 @@
 
 import type { NarratedWait } from '../../../types/explain';
 import type { ShownRun } from '../store/state';
+import { isSendingSteadily } from './free_play';
 
 /** How long playback takes to the end of a wait that the user has asked for. */
 export const WAIT_OUT_MS = 3500;
@@ -21,8 +22,14 @@ export function offeredWaitEnd(shown: Shown): number | null {
   return wait?.isOffered ? wait.until : null;
 }
 
-/** The time at which the wait on screen ends, if playback shortens it. */
-export function shortenedWaitEnd(shown: Shown): number | null {
+/**
+ * The time up to which the run has to be computed for playback to shorten the wait on screen. A story needs none,
+ * because it searches for its next moment. Steady sending looks ahead to a change of the ISR by itself, but not to the
+ * periodic election.
+ */
+export function shortenedWaitEnd(shown: ShownRun): number | null {
+  const { board, isFreePlay } = shown;
+  const isNeeded = isSendingSteadily(board) ? board.problems?.some(({ kind }) => kind === 'offline') : isFreePlay;
   const wait = waitAt(shown);
-  return wait && !wait.isOffered ? wait.until : null;
+  return isNeeded && wait && !wait.isOffered ? wait.until : null;
 }

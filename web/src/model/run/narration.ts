@@ -48,7 +48,7 @@ export function mayKeepNarration(before: ShownRun, now: NarratedFrame, movement:
   return key !== null && before.timeline === now.timeline && key === narrationKey(before, movement);
 }
 
-/** During playback, the stations of a healthy send share one caption, so that the record need not stop for them. */
+/** During playback, the caption leaves out the details that pass too quickly to be read. */
 export function captionOf(words: Words, narration: Narration, isPlaying: boolean): NonNullable<ShownRun['caption']> {
   const [headline, text] = (isPlaying && narration.whilePlaying) || [narration.headline, narration.text];
   const joined = (sentences: Sentence[]) => sentences.map(words.say).join(' ');

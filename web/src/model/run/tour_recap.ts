@@ -13,5 +13,10 @@ export function withEarlierRun(narration: Narration | null, earlier: Sentence | 
     ]);
     return { ...sentence, args: { ...Object.fromEntries(sums), is_whole_tour: true } };
   };
-  return { ...narration, headline: narration.headline.map(total) };
+  const { headline, whilePlaying: brief } = narration;
+  return {
+    ...narration,
+    headline: headline.map(total),
+    ...(brief && { whilePlaying: [brief[0].map(total), brief[1]] }),
+  };
 }

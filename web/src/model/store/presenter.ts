@@ -41,6 +41,7 @@ export class Presenter {
    * a few frames.
    */
   #isNarrationOutdated = false;
+  #isWordedForPlayback = false;
   #drawnState = initialState;
   state: State;
   run: AnyRun | null = null;
@@ -209,10 +210,12 @@ export class Presenter {
     return narratedAct(timeline, position) && withEarlierRun(run.frames.narration(position), this.tourRecap);
   }
 
-  /** A narration is put into words only once, unless its caption depends on whether the run is playing. */
+  /** A narration is put into words only once, and again when playback starts or stops. */
   #captionFor(narration: Narration): ShownRun['caption'] {
-    const isWorded = narration === this.shownRun?.narration && narration.whilePlaying === undefined;
-    return isWorded ? this.shownRun.caption : captionOf(this.words, narration, this.state.playing !== null);
+    const isPlaying = this.state.playing !== null;
+    const isWorded = narration === this.shownRun?.narration && isPlaying === this.#isWordedForPlayback;
+    this.#isWordedForPlayback = isPlaying;
+    return isWorded ? this.shownRun.caption : captionOf(this.words, narration, isPlaying);
   }
 
   /** During playback, screen readers get each caption that the user's act leads to. */

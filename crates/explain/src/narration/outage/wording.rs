@@ -1,9 +1,12 @@
 //! The sentence for one open problem, and its reasons.
 
+use replication::base::config::Acks;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::rule::Rule;
+use scenario::language::command::Command;
 use scenario::language::sign::Sign::{Controller, Isr};
 use simulation::cluster::End;
+use view::awaited::Effect;
 use view::board::isr_exit::will_be_fenced;
 use view::event::consequence::Kind::{Created, Elected, Leaderless, LeftIsr};
 use view::name;
@@ -13,7 +16,7 @@ use view::problem::fault::{Fault, FaultKind};
 use view::problem::wait::Obstacle;
 
 use crate::narration::claim::{Act, Claim, Record, Shared, Statement};
-use crate::narration::fact::{Fact, Lesson, Role};
+use crate::narration::fact::{Fact, Gist, Lesson, Role};
 use crate::narration::situation::Situation;
 use crate::narration::{election, isr, placement, rack, wait};
 use crate::problem;
@@ -66,7 +69,36 @@ pub fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>
         UnderMinIsr => &[Isr],
         _ => &[],
     };
-    Fact { why, lesson, waits, partition: name, ..Fact::new(Role::Outage, says) }.with_signs(signs)
+    let gist = gist(situation, problem).map(|says| Gist { says, why: why.clone() });
+    Fact { why, lesson, gist, waits, partition: name, ..Fact::new(Role::Outage, says) }.with_signs(signs)
+}
+
+/// Under traffic, a blocked partition becomes a stalled one after 2 s, others follow it, and a repair clears them in
+/// stages. While the end of that is in sight, playback only says that writes are waiting.
+fn gist(situation: &Situation<'_>, problem: &Problem) -> Option<Statement> {
+    let (sender, awaited) = (situation.steady?, situation.awaited.as_ref()?);
+    let has_pending = situation.board.producers.iter().any(|it| it.acks == "all" && it.waiting + it.in_flight > 0);
+    let do_writes_wait = problem.kind == Stalled || sender.acks == Acks::All && has_pending;
+    // Beside a wait for something else, the sentence has to say which partitions it means.
+    let mut obstacles = situation.problems.open().filter_map(Problem::obstacle);
+    let waits_for_member = do_writes_wait
+        && obstacles.all(|it| matches!(it, Obstacle::Follower | Obstacle::Leader | Obstacle::LeaderNotReady));
+    // Unless the act says so, only the whole sentence tells of a paused broker.
+    let hides_pause = problem.causes.iter().any(|it| it.kind == FaultKind::Paused)
+        && !(matches!(situation.command(), Command::Pause(_)) && situation.consequences.is_empty());
+    let adverb = match awaited.effect {
+        _ if hides_pause || !matches!(problem.kind, Blocked | Stalled) => return None,
+        Effect::Partitions(_) if waits_for_member => {
+            Some(if wait::are_all_blocked(situation) { "now" } else { "some" })
+        }
+        Effect::Acknowledged
+            if problem.kind == Stalled && awaited.timer.is_none() && predates_act(situation, problem) =>
+        {
+            None
+        }
+        _ => return None,
+    };
+    Some(say!(Traffic::StillWaiting, adverb = whose_wait(situation, problem).or(adverb)))
 }
 
 /// A problem is dated by its oldest fault or record, but a further fault, an election, a smaller ISR or a higher minimum

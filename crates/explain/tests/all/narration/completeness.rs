@@ -28,7 +28,7 @@ use view::session::SessionView;
 use super::claims::{nested, number, word};
 use super::menus::Dice;
 use super::random_acts::seeds_or;
-use super::{english, narration_at};
+use super::{as_played, english, narration_at};
 
 const SECOND: u64 = 1_000_000;
 const LONG_WAIT: u64 = 2 * SECOND;
@@ -292,12 +292,11 @@ fn check(run: &mut BusyRun, act: u64, lost_before: &BTreeSet<RecordId>, findings
         }
     }
     if is_in_trouble {
-        let Narration { headline, text, statements, .. } = narration_at(&mut run.view, run.position);
-        expect(
-            "headline: never healthy",
-            tells_of_trouble(&statements[..headline.len()]),
-            &format!("{} | {}", english(&headline), english(&text)),
-        );
+        let paused = narration_at(&mut run.view, run.position);
+        for Narration { headline, text, statements, .. } in as_played(&paused).into_iter().chain([paused]) {
+            let caption = format!("{} | {}", english(&headline), english(&text));
+            expect("headline: never healthy", tells_of_trouble(&statements[..headline.len()]), &caption);
+        }
     }
 }
 

@@ -97,6 +97,24 @@ impl Moment {
 }
 
 #[test]
+fn the_caption_of_playback_is_checked_too() {
+    let mut view = SessionView::open(scenario::free_play::STORY).unwrap();
+    let position = view.act(view.session().begin().position, "crash b1").unwrap().position;
+    let mut moment = Moment { view, position };
+    assert_eq!(moment.check(None), Ok(()));
+    let plant = |narration: &mut Narration| {
+        let said = message("narration-all-in-sync", []);
+        narration.while_playing = Some((vec![said.clone()], Vec::new()));
+        narration.statements_while_playing = vec![Statement::new(Partition::AllInSync, said)];
+    };
+    let found = moment.check(Some(&plant)).expect_err("the planted caption was accepted");
+    assert!(
+        found.contains("while playing, false") && found.contains("while playing, untold: a missing leader"),
+        "{found}"
+    );
+}
+
+#[test]
 fn a_record_is_on_its_way_while_nothing_travels() {
     let said = message("narration-sets-out", []);
     at("a_producer_looks_for_the_leader", 18_400).finds_false(Record::SetsOut, said, &[Record::LooksForLeader.into()]);

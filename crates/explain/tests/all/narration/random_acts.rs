@@ -27,7 +27,7 @@ use super::implications::false_implications;
 use super::menus::{Dice, IMPATIENT, offered, random_act};
 use super::omissions::omissions;
 use super::oracle::{Oracle, is_stopping};
-use super::{english, narration_at};
+use super::{as_played, english, narration_at};
 
 const ACTS_PER_SEED: usize = 7;
 /// How long the user watches after an act, in ms: within a round of replication, past it, past a session, past the lag
@@ -349,10 +349,14 @@ pub fn check_act(
         if let Some(falsify) = fault {
             falsify(&mut narration);
         }
-        let comes_true = forecast(&narration).is_some_and(|sentence| {
-            let key = (narration.wait.map(|wait| wait.until), format!("{sentence:?}"));
-            *forecasts.entry(key).or_insert_with(|| comes_true(view, &narration, /* may_be_undone */ true))
-        });
+        let played = as_played(&narration);
+        let mut try_forecast = |narration: &Narration| {
+            forecast(narration).is_some_and(|sentence| {
+                let key = (narration.wait.map(|wait| wait.until), format!("{sentence:?}"));
+                *forecasts.entry(key).or_insert_with(|| comes_true(view, narration, /* may_be_undone */ true))
+            })
+        };
+        let (comes_true, played) = (try_forecast(&narration), played.as_ref().map(|it| (it, try_forecast(it))));
         let board = view.board(at, &Viewport { records: 1, ..Viewport::default() });
         let ledger = view.ledger(usize::MAX);
         let world = view.session().history().world();
@@ -387,18 +391,13 @@ pub fn check_act(
             story: &story,
             comes_true,
         };
-        let mut problems = checker.problems();
-        // Each prediction is tried once after an act, because that takes many steps.
-        for statement in &narration.statements {
-            let key = format!("{statement:?}");
-            if let Some(is_fulfilled) = (!predicted.contains(&key)).then(|| checker.fulfils(statement)).flatten() {
-                coverage.predictions.insert(short_id(&statement.message).into());
-                problems.extend((!is_fulfilled).then(|| format!("does not come true: {key}")));
-                predicted.insert(key);
-            }
+        let mut problems = check_caption(&checker, &problems_before, &mut predicted, coverage);
+        if let Some((narration, comes_true)) = played {
+            let checker = Checker { narration, comes_true, ..checker };
+            let caption = [&narration.headline, &narration.text].map(|part| english(part)).join(" | ");
+            let found = check_caption(&checker, &problems_before, &mut predicted, coverage);
+            problems.extend(found.iter().map(|problem| format!("while playing, {problem}: {caption}")));
         }
-        problems.extend(omissions(&checker));
-        problems.extend(false_implications(&checker, &problems_before));
         let narrated = [&narration.headline, &narration.text, &narration.changes].map(|part| english(part)).join(" | ");
         if line.contains(' ') && narrated.contains(line) {
             problems.push("it shows the story line".into());
@@ -434,6 +433,28 @@ pub fn check_act(
         coverage.positions += 1;
     }
     Ok(())
+}
+
+/// What is false, missing or misleading. `predicted` has the predictions that have been tried since the act: each is
+/// tried only once, because that takes many steps.
+fn check_caption(
+    checker: &Checker<'_>,
+    problems_before: &[ProblemView],
+    predicted: &mut BTreeSet<String>,
+    coverage: &mut Coverage,
+) -> Vec<String> {
+    let mut problems = checker.problems();
+    for statement in &checker.narration.statements {
+        let key = format!("{statement:?}");
+        if let Some(is_fulfilled) = (!predicted.contains(&key)).then(|| checker.fulfils(statement)).flatten() {
+            coverage.predictions.insert(short_id(&statement.message).into());
+            problems.extend((!is_fulfilled).then(|| format!("does not come true: {key}")));
+            predicted.insert(key);
+        }
+    }
+    problems.extend(omissions(checker));
+    problems.extend(false_implications(checker, problems_before));
+    problems
 }
 
 /// The producer and number of each record that the ledger (the account of every record sent) calls lost. A record is

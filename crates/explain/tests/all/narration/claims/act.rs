@@ -78,7 +78,7 @@ impl Checker<'_> {
                 is_of(&["crash"])
                     && self.partition()?.1.leader.is_some_and(|it| self.is_down(it) && self.names(&it.to_string()))
             }
-            Stop | Close => is_of(&["stop", "close"]),
+            Stop | AskedToStop | Close => is_of(&["stop", "close"]),
             Start => is_of(&["start"]),
             Roll => is_of(&["roll"]),
             Pause => is_of(&["pause"]),

@@ -227,6 +227,13 @@ impl Checker<'_> {
                     && is_named()?
             }
             Unacknowledged => self.row()?.committed_at.is_some() && has_no_result()? && is_named()?,
+            // Source: AbstractFetcherThread.processFetchRequest. A follower fetches from its own log end offset.
+            AsksForNext => {
+                let (id, partition) = self.partition()?;
+                let end = cluster.log(partition.leader?, id)?.log_end_offset().0;
+                let own = self.row()?.places.last().map_or(end, |place| place.offset);
+                partition.isr.len() > 1 && number(message, "offset")? == own + 1
+            }
             UnderWay => {
                 let is_acknowledged = matches!(told()?, ProducerResult::Acknowledged { .. });
                 self.time - self.row()?.sent_at < 1_500_000

@@ -61,6 +61,10 @@ pub fn comes_true(view: &SessionView, narration: &Narration, may_be_undone: bool
             wait.is_offered && later.truth.causes.failed_sends.len() > earlier.truth.causes.failed_sends.len()
         }
         "narration-timer-retry" | "narration-timer-then-retry" => acknowledged(&later) > acknowledged(&earlier),
+        // Either timer ends with a broker out of an ISR, or at least no longer its leader.
+        "narration-limit" => changes
+            .iter()
+            .any(|(_, then, now)| then.isr.iter().any(|it| !now.isr.contains(it)) || then.leader != now.leader),
         "narration-timer-offline" => changes
             .iter()
             .any(|(name, _, now)| Some(name) == word(effect, "partition").as_ref() && now.leader.is_none()),
@@ -94,6 +98,7 @@ impl Checker<'_> {
         };
         Some(match claim {
             Wait::Timer => self.comes_true && takes_as_long && number(message, "length").is_none_or(is_set_so),
+            Wait::Limit => self.comes_true && is_set_so(number(message, "length")?),
             Wait::TimerThenRetry => self.comes_true,
         })
     }

@@ -1,0 +1,96 @@
+//! What playback says in place of the whole caption, which changes faster than anybody can read.
+//!
+//! A fault is told in two parts: what the user did and what the cluster now waits for, and then how that ended. The
+//! details in between are left to a pause, a step and the list of changes. This works on the facts of one position, so
+//! its caption is as true as the whole one. It never drops a harm or an outage.
+
+use super::claim::{Act, Claim, Partition, Restart, Rule, Shared, Statement};
+use super::compose::{Caption, compose, drop_needless};
+use super::fact::{Fact, Role};
+use super::situation::Situation;
+use super::{act, wait};
+
+pub fn caption(situation: &Situation<'_>, mut news: Vec<Fact>) -> Caption {
+    news.iter_mut().filter(|it| is_act(it)).for_each(|it| confirm_throughout(situation, it));
+    let mut facts = super::facts(situation, news);
+    keep_act(situation, &mut facts);
+    // A fact covers another by its claim, which a gist may change.
+    drop_needless(&mut facts);
+    facts.iter_mut().for_each(|fact| shorten(situation, fact));
+    let has_lesson = facts.iter().flat_map(|it| &it.why).any(is_lesson);
+    let forecast = wait::while_playing(situation, &facts, has_lesson);
+    compose(facts, forecast)
+}
+
+/// Whether a lesson depends on this sentence of the text.
+pub fn is_lesson(statement: &Statement) -> bool {
+    statement.claim == Act::IsolatedLeaderText.into()
+}
+
+fn is_act(fact: &Fact) -> bool {
+    matches!(fact.says.claim, Claim::Act(_))
+}
+
+/// After 3 s, the whole caption replaces an act's text with the timer or with an outage's reasons, and the act itself
+/// with an older problem. Playback has those texts from the start, and keeps the act until the wait is over.
+fn confirm_throughout(situation: &Situation<'_>, act: &mut Fact) {
+    if situation.has_timer() || act.says.claim == Act::Stop.into() {
+        act.why.extend(act.rule.take().filter(is_lesson));
+        act.keeps_text = act.why.iter().any(is_lesson);
+    }
+    let has_outage = situation.problems.open().any(|it| it.kind.is_outage());
+    if act.role == Role::Aside && has_outage && situation.has_timer() && wait::is_passing(situation) {
+        act.role = Role::Outcome;
+    }
+}
+
+/// Brings the act back, if its outcome isn't final or has come too soon for the act to be read.
+fn keep_act(situation: &Situation<'_>, facts: &mut Vec<Fact>) {
+    let Some(index) = facts.iter().position(|it| it.role == Role::Outcome && !is_act(it) && !it.keeps_text) else {
+        return;
+    };
+    let Some(act) = act::confirmation(situation, &[]) else { return };
+    let act = Fact { role: Role::Outcome, rule: None, why: Vec::new(), keeps_text: false, ..act };
+    if facts[index].is_halfway {
+        facts[index] = act;
+    } else if matches!(act.says.claim, Claim::Act(Act::Stop | Act::Roll | Act::Elect | Act::Unregister)) {
+        // These take effect within milliseconds. The first outcome gets the headline, which a lesson has to keep.
+        let has_lesson = facts[index].lesson.is_some();
+        facts.insert(index + usize::from(has_lesson), act);
+        // Two outcomes would otherwise push the only trouble out of the headline.
+        if let Some(worst) = facts.iter_mut().filter(|it| it.is_required()).min_by_key(|it| it.role) {
+            worst.role = worst.role.min(Role::Outage);
+        }
+    }
+}
+
+fn shorten(situation: &Situation<'_>, fact: &mut Fact) {
+    if let Some(gist) = fact.gist.take() {
+        fact.partition = fact.partition.take().or(gist.says.partition.clone());
+        (fact.says, fact.why) = (gist.says, gist.why);
+    }
+    let lasts = |it: &Statement| !passes(situation, it.claim);
+    fact.rule.take_if(|it| !lasts(it));
+    fact.why.retain(lasts);
+    if let Some(lesson) = &mut fact.lesson {
+        lesson.why.retain(lasts);
+    }
+}
+
+/// Whether a sentence of the text would be gone before it is read, or only repeats the timer's.
+fn passes(situation: &Situation<'_>, claim: Claim) -> bool {
+    use Rule::*;
+    match claim {
+        // What these foretell is over at once, or within a round trip.
+        Claim::Rule(RollText | ElectText | HealText | ResumeText | Backlog) => true,
+        Claim::Rule(CatchesUp)
+        | Claim::Restart(Restart::LogsPart)
+        | Claim::Partition(Partition::AnyCouldLead | Partition::KeepsLeading | Partition::TurnToIt) => {
+            situation.steady.is_some()
+        }
+        Claim::Partition(Partition::TooFew) | Claim::Shared(Shared::Cause) => wait::is_passing(situation),
+        Claim::Partition(Partition::AnyReplica | Partition::Awaited | Partition::ElrCrashed)
+        | Claim::Rule(LeaderlessWhy | LastKnownLeaderRule) => situation.awaits_election(),
+        _ => false,
+    }
+}
