@@ -20,7 +20,9 @@ const LOOK_MS = 500;
 const READING_MS = 3000;
 const FAULTS = 'crash stop pause power-loss isolate lose-disk slow-disk cut hold slow lose reset'.split(' ');
 
-const SEEDS = chosenSeeds('HIGHWATER_SEEDS', 4, { first: 0 });
+/** Seeds that have found a fault always run. */
+const ONCE_FAILED = [26];
+const SEEDS = [...new Set([...chosenSeeds('HIGHWATER_SEEDS', 4, { first: 0 }), ...ONCE_FAILED])];
 
 type Pick = <T>(from: readonly T[]) => T;
 
