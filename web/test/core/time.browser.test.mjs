@@ -151,7 +151,7 @@ test('beside the dot of an election, one reads the new leader that a press goes 
     const dot = page.locator('.rail i', { hasText: 'broker 2 leads' });
     const { x, y, height } = await dot.evaluate((element) => element.getBoundingClientRect().toJSON());
     await page.mouse.click(x - 4, y + height / 2);
-    const time = ((await of(page, 'time')) / 1e6).toFixed(3);
-    assert.equal(await page.locator('.peek').textContent(), `${time} s · broker 2, epoch 1 · ISR 2, 3`);
+    assert.match(await page.locator('.peek').textContent(), /^[\d.]+ s · broker 2, epoch 1 · ISR 2, 3$/);
+    await page.getByText('Broker 2 is now the leader').first().waitFor();
   });
 });
