@@ -35,6 +35,8 @@ narration-fenced-text = { COUNT($nodes) ->
 }
 # en: 98eae536
 narration-stop = Detuviste { NODE($nodes) }: apagado controlado.
+# en: 37abb565
+narration-asked-to-stop = Pediste apagar { NODE($nodes) }.
 # en: 1c3fcc0f
 narration-stop-text = { COUNT($nodes) ->
     [1] Antes de irse, pide al controlador que lo saque del ISR y traspase sus liderazgos, si los tiene.

@@ -86,9 +86,8 @@ narration-shorter-log-won = { narration-for-partition }{ COUNT($brokers) ->
     [1] El broker { $brokers } tenía un log más largo
    *[other] Los brokers { AND($brokers) } tenían logs más largos
 }, pero gana el primer miembro vivo del ISR en la asignación.
-# en: 95e91573
-narration-elected-from-elr = El broker { $broker } no estaba sincronizado, pero seguía siendo elegible, porque no se
-    había confirmado nada sin él.
+# en: 0cbad34c
+narration-elected-from-elr = El broker { $broker } seguía siendo elegible, porque no se había confirmado nada sin él.
 # en: b8eb36e7
 narration-turn-to-it = { $has_followers ->
     [true] Seguidores, productores y consumidores acuden a él.
@@ -232,6 +231,8 @@ narration-under-way = { $is_acknowledged ->
     [true] El registro { $name } ya tiene su ack, y se está replicando.
    *[false] Se está escribiendo el registro { $name }.
 }
+# en: 7bf87d19
+narration-asks-for-next = «{ $offset }?» es un seguidor que pide al líder el siguiente offset.
 # en: a95b8642
 narration-not-written-yet = El líder aún no tiene tu registro.
 # en: 22395f28
@@ -428,6 +429,8 @@ narration-keeps-trying = { $setting ->
 narration-sent-once = Con acks={ $acks }, el productor no lo reenvía.
 # en: bf3ff224
 narration-undecided = Aún no se sabe qué será del registro { $name }.
+# en: f8891858
+narration-new-leader-lacks = El broker { $broker } no tiene el registro { $name }.
 # en: f62710c7
 narration-undecided-why = { $has_result ->
     [true] Solo sobrevive si el próximo líder lo tiene.
@@ -704,10 +707,12 @@ narration-steady-not-eligible = Al broker { $broker } pueden faltarle registros,
     { narration-awaited-brokers }.
 # en: 29a538fd
 narration-steady-new-leaders = { $partitions } particiones cambiaron de líder.
-# en: b8f972ca
+# en: d12e2057
 narration-steady-still-waiting = { $adverb ->
     [of-others] Otras escrituras siguen esperando.
     [earlier] Las escrituras anteriores siguen esperando.
+    [now] Las escrituras esperan.
+    [some] Algunas escrituras esperan.
    *[none] Las escrituras siguen esperando.
 }
 # en: 69a6d157
@@ -721,8 +726,8 @@ narration-steady-partitions = { $partitions ->
 narration-steady-waited = Las escrituras esperaron hasta { DURATION($wait) }.
 # en: 2cf935c4
 narration-steady-nothing-more-lost = No se perdió nada más.
-# en: 3ef092ab
-narration-steady-short-window = Con acks={ $acks }, un registro solo corre riesgo el poco tiempo que tarda un seguidor en copiarlo.
+# en: 7d547320
+narration-steady-short-window = Con acks={ $acks }, un registro está en riesgo hasta que se confirma.
 
 # en: acf97aed
 narration-steady-unknown-partitions = El productor todavía no sabe que el topic ha crecido en { narration-steady-partitions }.
@@ -835,6 +840,10 @@ narration-steady-unprotected = Con acks={ $acks }, las escrituras en { problem-p
     }
    *[false] aunque faltan réplicas sincronizadas.
 }
+# en: ab09ee40
+narration-steady-one-copy = Incluso con acks=all, las escrituras en { problem-partitions } reciben el ack con una sola copia.
+# en: b2b29f7e
+narration-steady-one-copy-why = Con min.insync.replicas=1 basta el líder, así que se perderían si perdiera su disco.
 # en: 2b6ab8ee
 narration-lost-because = { CAPITALIZE($because) }.
 # en: 8c07988d
@@ -903,6 +912,11 @@ narration-timer = { $timer ->
     [delivery] Tras { DURATION($length) } de intentos ({ $setting }), { $effect }.
     [check] En la próxima revisión periódica ({ $setting }), { $effect }.
    *[other] Cuando venza { $setting }, { $effect }.
+}
+# en: bcef710f
+narration-limit = { $timer ->
+    [session] El controlador espera un latido durante { DURATION($length) } ({ $setting }).
+   *[lag] El líder tolera { DURATION($length) } de lag ({ $setting }).
 }
 # en: 932de03d
 narration-timer-replace = { COUNT($brokers) ->

@@ -85,8 +85,11 @@ problem-writes = { $adverb ->
     [0] { "" }
    *[other] { " " }en { problem-partitions }
 }
-# en: 21ff5194
-problem-rejected = { problem-writes } se rechazan, porque hay muy pocas réplicas sincronizadas{ problem-because }
+# en: 61eaeb12
+problem-rejected = { problem-writes } { $do_some_wait ->
+    [true] esperan o se rechazan
+   *[false] se rechazan
+}, porque hay muy pocas réplicas sincronizadas{ problem-because }
 # en: c0a196c2
 problem-stalled = { problem-writes } { $obstacle ->
     [producer] esperan en el productor
@@ -117,6 +120,9 @@ problem-cause = { $kind ->
 # en: 517ded19
 problem-stale-metadata = { SUBJECT($node) } obtiene sus metadatos del broker { $broker }, que no llega al controlador y no
     sabe que el broker { $leader } lidera ahora { $partition }.
+# en: 5dadac44
+problem-shared-connection = Las escrituras en { problem-partitions } solo esperan detrás de la de otra partición en la
+    misma conexión, porque un broker atiende las peticiones de una conexión de una en una.
 # en: 638c8dd6
 problem-silent-request = El broker { $broker } se quedó sin luz sin cerrar sus conexiones, así que { NODE($client) } espera una respuesta hasta { DURATION($timeout) } ({ $setting }).
 # en: c4c4c8d4

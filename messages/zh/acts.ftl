@@ -35,6 +35,8 @@ narration-fenced-text = { COUNT($nodes) ->
 }
 # en: 98eae536
 narration-stop = 你停止了 { NODE($nodes) }：受控关闭。
+# en: 37abb565
+narration-asked-to-stop = 你请求关闭 { NODE($nodes) }。
 # en: 1c3fcc0f
 narration-stop-text = { COUNT($nodes) ->
     [1] 退出之前，它会请求控制器把它移出 ISR，并移交它可能担任的 Leader 身份。

@@ -72,8 +72,8 @@ narration-elected-last-known = 没有哪个副本确知是完整的，所以已�
 narration-elected-preferred = Broker { $broker } 是首选 Leader，即分配列表中的第一个副本。
 # en: 8a5707d0
 narration-shorter-log-won = { narration-for-partition }Broker { AND($brokers) } 的日志更长，但当选的是分配列表中第一个存活的 ISR 成员。
-# en: 95e91573
-narration-elected-from-elr = Broker { $broker } 不在 ISR 中，但仍有资格当选，因为没有任何记录在缺少它的情况下被提交。
+# en: 0cbad34c
+narration-elected-from-elr = Broker { $broker } 仍有资格当选，因为没有任何记录在缺少它的情况下被提交。
 # en: b8eb36e7
 narration-turn-to-it = { $has_followers ->
     [true] Follower、生产者和消费者都转向它。
@@ -203,6 +203,8 @@ narration-under-way = { $is_acknowledged ->
     [true] 记录 { $name } 已确认，正在复制。
    *[false] 正在写入记录 { $name }。
 }
+# en: 7bf87d19
+narration-asks-for-next = “{ $offset }?”表示 Follower 在向 Leader 请求下一个偏移量。
 # en: a95b8642
 narration-not-written-yet = Leader 还没有你的记录。
 # en: 22395f28
@@ -384,6 +386,8 @@ narration-keeps-trying = { $setting ->
 narration-sent-once = 使用 acks={ $acks }，生产者不会重发它。
 # en: bf3ff224
 narration-undecided = 记录 { $name } 的结局还未确定。
+# en: f8891858
+narration-new-leader-lacks = Broker { $broker } 没有记录 { $name }。
 # en: f62710c7
 narration-undecided-why = { $has_result ->
     [true] 只有下一任 Leader 拥有它，它才能保留。
@@ -628,10 +632,12 @@ narration-steady-sync = { $in_sync ->
 narration-steady-not-eligible = Broker { $broker } 可能缺少记录，因此控制器在等待 { narration-awaited-brokers }。
 # en: 29a538fd
 narration-steady-new-leaders = { $partitions } 个分区有了新的 Leader。
-# en: b8f972ca
+# en: d12e2057
 narration-steady-still-waiting = { $adverb ->
     [of-others] 其他写入仍在等待。
     [earlier] 之前的写入仍在等待。
+    [now] 写入正在等待。
+    [some] 部分写入正在等待。
    *[none] 写入仍在等待。
 }
 # en: 69a6d157
@@ -642,8 +648,8 @@ narration-steady-partitions = { $partitions } 个分区
 narration-steady-waited = 写入最多等待了 { DURATION($wait) }。
 # en: 2cf935c4
 narration-steady-nothing-more-lost = 没有再丢失记录。
-# en: 3ef092ab
-narration-steady-short-window = 使用 acks={ $acks } 时，记录只在被 Follower 拉取之前的短时间内有风险。
+# en: 7d547320
+narration-steady-short-window = 使用 acks={ $acks } 时，记录在提交之前都有风险。
 
 # en: acf97aed
 narration-steady-unknown-partitions = 生产者还不知道主题增加了 { narration-steady-partitions }。
@@ -752,6 +758,10 @@ narration-steady-unprotected = 使用 acks={ $acks } 时，写入仍被接受（
     }
    *[false] 尽管同步副本太少。
 }
+# en: ab09ee40
+narration-steady-one-copy = 即使使用 acks=all，写入（{ problem-partitions }）也在只有一个副本时就被确认。
+# en: b2b29f7e
+narration-steady-one-copy-why = min.insync.replicas=1 时只需 Leader 一个副本，所以它的磁盘一旦丢失，这些记录也会丢失。
 # en: 2b6ab8ee
 narration-lost-because = { $because }。
 # en: 8c07988d
@@ -813,6 +823,11 @@ narration-timer = { $timer ->
     [delivery] 尝试 { DURATION($length) }（{ $setting }）后，{ $effect }。
     [check] 下一次定期检查（{ $setting }）时，{ $effect }。
    *[other] { $setting } 到期时，{ $effect }。
+}
+# en: bcef710f
+narration-limit = { $timer ->
+    [session] 控制器最多等待心跳 { DURATION($length) }（{ $setting }）。
+   *[lag] Leader 允许滞后 { DURATION($length) }（{ $setting }）。
 }
 # en: 932de03d
 narration-timer-replace = { COUNT($brokers) ->

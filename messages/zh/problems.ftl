@@ -82,8 +82,11 @@ problem-writes = { $count ->
     [earlier] 早先 acks=all 写入
    *[none] 写入
 }
-# en: 21ff5194
-problem-rejected = { problem-writes }被拒绝，因为同步副本太少{ problem-because }
+# en: 61eaeb12
+problem-rejected = { problem-writes }{ $do_some_wait ->
+    [true] 正在等待或被拒绝
+   *[false] 被拒绝
+}，因为同步副本太少{ problem-because }
 # en: c0a196c2
 problem-stalled = { problem-writes }{ $obstacle ->
     [producer] 在生产者中等待
@@ -113,6 +116,8 @@ problem-cause = { $kind ->
 }，因为 { $because }。
 # en: 517ded19
 problem-stale-metadata = { SUBJECT($node) } 从 Broker { $broker } 获取元数据，而它与控制器断开，不知道 { $partition } 的 Leader 现在是 Broker { $leader }。
+# en: 5dadac44
+problem-shared-connection = 这些写入（{ problem-partitions }）只是排在同一连接上另一个分区的写入之后，因为 Broker 对每个连接一次只处理一个请求。
 # en: 638c8dd6
 problem-silent-request = Broker { $broker } 断电时没有关闭连接，因此 { NODE($client) } 最多要等 { DURATION($timeout) } 才会放弃等待响应（{ $setting }）。
 # en: c4c4c8d4

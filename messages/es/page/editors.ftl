@@ -50,6 +50,10 @@ dynamicNote = Los cambios se aplican al clúster en marcha.
 staticNote = Se lee al arrancar, así que un cambio repite la historia.
 # en: d323af69
 isSet = fijado
+# en: d8d3fa02
+isPending = pendiente
+# en: 61cbd84d
+isUnapplied = sin aplicar
 # en: de50ceb5
 brokersDiffer = Los brokers difieren: { $values }.
 # en: 6f91e943

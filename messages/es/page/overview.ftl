@@ -69,6 +69,11 @@ whyStalled = ¿Por qué se frenó?
 whyLost = ¿Por qué la pérdida?
 # en: 4459ee96
 lost = ✕ { $count } perd.
+# en: 3441ee43
+lostEarlier = { $count ->
+    [one] { $count } perdido antes
+   *[other] { $count } perdidos antes
+}
 # en: 6788670b
 holdsLost = registros perdidos en su disco: { $count }
 # en: abe85b02

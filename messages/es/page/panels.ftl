@@ -124,13 +124,13 @@ title = Ayuda
 # en: 2c967d3e
 description = Un clúster simulado de Apache Kafka: reprodúcelo, retrocede, produce tus propios registros, pregunta por
     qué.
-# en: d222aebc
+# en: 9eeef6c4
 howToRead = En el escenario, cada fila es un broker con su réplica del log, y cada casilla o marca es un registro. Un
     registro azul relleno está confirmado, y uno hueco aún espera. Un registro ámbar está en riesgo: ya tiene su ack,
     pero no está confirmado o solo está en un broker. Uno rojo se ha perdido o se ha rechazado. El agua llega hasta el
     high watermark. Los contornos y las flechas discontinuos, con palabras en ámbar oscuro, señalan fallos. Una flecha
-    gris es un seguidor que hace fetch al líder. «Interior» añade los offsets y las épocas de cada réplica, y hasta
-    dónde sabe el líder que ha llegado.
+    gris entre dos logs es un seguidor que hace fetch al líder. «Interior» añade los offsets y las épocas de cada
+    réplica, y hasta dónde sabe el líder que ha llegado.
 # en: 173406c8
 conformance = Cómo se compara el modelo con un clúster real de Kafka
 # en: ccfd95b6

@@ -188,11 +188,11 @@ refused = rechazado
 # en: b85b4217
 ackWaits = el ack espera las copias
     .short = ack espera
-# en: 52791714
+# en: d14f9c84
 session = sesión acaba en { $seconds } s
     .short = sesión: { $seconds } s
     .shorter = { $seconds } s
-# en: 2a346329
+# en: 82d0950e
 lagTime = límite de lag en { $seconds } s
     .short = límite de lag: { $seconds } s
     .shorter = { $seconds } s
@@ -295,6 +295,12 @@ acks =
     .all = todo el ISR
 # en: e0de8a3e
 why = ¿Causa?
+# en: 39105db4
+whyOutage = ¿Causa del corte?
+# en: 19f68b9e
+uncleanElection = Elección no limpia
+# en: d8d3fa02
+isPending = pendiente
 # en: 54aba878
 stepperUnits =
     .partitions = { $count ->
@@ -398,7 +404,7 @@ refusedTimes = { $attempts ->
     [1] ↩ rechazado
    *[other] ↩ rechazado, { $attempts } intentos
 }
-# en: f89b47b6
+# en: 5d84aa74
 saysTo = a { $receivers }: { $words }
 # en: 2dbbcab1
 inTransit = { $size } en camino
@@ -417,7 +423,7 @@ heartbeatsFrom = { $count ->
 # en: f05bdf4d
 sessions = latidos
     .short = ♡
-# en: 9d2f1dd1
+# en: c48011d4
 silentFor = el broker { $broker } calla: su sesión acaba en { $seconds } s
     .short = sesión broker { $broker }: { $seconds } s
     .shorter = broker { $broker }: quedan { $seconds } s

@@ -50,6 +50,10 @@ dynamicNote = 修改会应用到运行中的集群。
 staticNote = 启动时读取，因此修改后会重新运行故事。
 # en: d323af69
 isSet = 已设
+# en: d8d3fa02
+isPending = 待生效
+# en: 61cbd84d
+isUnapplied = 未应用
 # en: de50ceb5
 brokersDiffer = 各 Broker 的值不同：{ $values }。
 # en: 6f91e943

@@ -184,11 +184,11 @@ refused = 被拒绝
 # en: b85b4217
 ackWaits = 确认在等待副本
     .short = 确认等待
-# en: 52791714
+# en: d14f9c84
 session = 会话剩余 { $seconds } s
     .short = 会话 { $seconds } s
     .shorter = { $seconds } s
-# en: 2a346329
+# en: 82d0950e
 lagTime = 距滞后上限 { $seconds } s
     .short = 滞后上限 { $seconds } s
     .shorter = { $seconds } s
@@ -291,6 +291,12 @@ acks =
     .all = 同步副本
 # en: e0de8a3e
 why = 为何？
+# en: 39105db4
+whyOutage = 为何中断？
+# en: 19f68b9e
+uncleanElection = Unclean 选举
+# en: d8d3fa02
+isPending = 待生效
 # en: 54aba878
 stepperUnits =
     .partitions = 个分区
@@ -388,7 +394,7 @@ refusedTimes = { $attempts ->
     [1] ↩ 被拒绝
    *[other] ↩ 被拒绝，已试 { $attempts } 次
 }
-# en: f89b47b6
+# en: 5d84aa74
 saysTo = 致 { $receivers }：{ $words }
 # en: 2dbbcab1
 inTransit = { $size } 传输中
@@ -407,7 +413,7 @@ heartbeatsFrom = { $count ->
 # en: f05bdf4d
 sessions = 心跳
     .short = ♡
-# en: 9d2f1dd1
+# en: c48011d4
 silentFor = Broker { $broker } 无心跳：会话剩余 { $seconds } s
     .short = Broker { $broker } 会话：{ $seconds } s
     .shorter = Broker { $broker }：剩余 { $seconds } s
