@@ -26,6 +26,8 @@ const LANE = 'wire 65% ink';
 
 export const boxLooks = {
   quiet: { colour: 'quiet' },
+  /** A grey that can also be read where the water lies on the tint of a replica that is out of sync. */
+  muted: { colour: 'quiet 75% ink' },
   plain: { colour: 'ink' },
   strong: { colour: 'ink', bold: true },
   faded: { colour: 'quiet', bold: true },

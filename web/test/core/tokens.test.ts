@@ -66,6 +66,16 @@ describe.each(themes)('in the %s theme', (theme) => {
     }
   });
 
+  it('a secondary note is readable in the water of a replica that is out of sync', () => {
+    const over = (background: number[], css: string) => {
+      const [name = '', percent = ''] = css.split(' ');
+      const top = name === 'water' ? propertyColour('--water', theme) : colour(name, theme);
+      return mix(top, Number.parseFloat(percent) / 100, background);
+    };
+    const row = [boxLooks.outOfSyncTint.fill, boxLooks.water.fill].reduce(over, propertyColour('--card', theme));
+    expect(contrast(over(colour('ink', theme), boxLooks.muted.colour), row)).toBeGreaterThanOrEqual(4.5);
+  });
+
   it.each(pairs)('%s is readable on %s', (text, background) => {
     expect(contrast(colour(text, theme), colour(background, theme))).toBeGreaterThanOrEqual(4.5);
   });

@@ -47,6 +47,14 @@ it('at a rejection, only that, its reason and the faults have colour', async () 
   }
 });
 
+it('while the producer retries, the rejection stays a badge, and its card repeats the error in grey', async () => {
+  for (const picture of withTallLaptop(await freePlay()(`${FOLLOWERS_OUT}; produce orders G; run 4s`))) {
+    expect(partsOf(picture.shapes, 'refusal')[0]?.look, nameOf(picture)).toBe('lost');
+    expect(withText(partsOf(picture.shapes, 'client'), 'NOT_ENOUGH_REPLICAS').look, nameOf(picture)).toBe('muted');
+    expect(illegibleParts(picture), nameOf(picture)).toEqual([]);
+  }
+});
+
 it('a replica is out of sync in amber while the caption is about that', async () => {
   for (const picture of await freePlay()(FOLLOWERS_OUT)) {
     expect(colouredTexts(rowOf(picture, 2)).join(), nameOf(picture)).toContain('not in sync');
@@ -70,6 +78,7 @@ it('"the only copy" stays at its record, even if it must cross the line', async 
 
 it.each([
   [`${ONLY_COPY}; crash b1; run 3s`, 1, /down.*session ends in \d s/],
+  ['pause b3; run 3s', 3, /paused.*session ends in \d s/],
   ['isolate b2; produce orders D; run 3s', 2, /session ends in \d s/],
   ['cut b1-b3; produce orders D; run 10s', 3, /cut link.*lag limit( in|:) \d+ s/],
 ])('a phone says what the time is left for: %s', async (lines, broker, words) => {

@@ -78,11 +78,12 @@ function labelsOf(frame: Frame, { result, suffixes = [], look, acks = frame.acks
   return [text, ...(look === 'lost' ? [labels.lost] : [])].map((result) => labels.withAcks({ result, acks }));
 }
 
+const isNamedAtLog = ({ board }: Frame, error: string | undefined) =>
+  board.partitions.some(({ refused }) => refused?.error === error);
+
 /** A figure's card is too narrow for an error's name, so it leaves that to the log that has rejected the record. */
 const errorOnCard = (frame: Frame, error: string | undefined) =>
-  profileOf(frame).hasRoomyCards || !frame.board.partitions.some(({ refused }) => refused?.error === error)
-    ? error
-    : undefined;
+  profileOf(frame).hasRoomyCards || !isNamedAtLog(frame, error) ? error : undefined;
 
 /** An error is kept in preference to the state of a process or of its transaction. */
 const ERROR_PRIORITY = PRIORITY.pinned + 1;
@@ -125,7 +126,8 @@ function recordNotes(frame: Frame, listed: readonly CardRecord[], unlisted: numb
       const priority = ERROR_PRIORITY + recency;
       if (!modeOf(frame).keepsCardSizes) return { ...note, wordings, priority, isError: true };
       // Free play's card doesn't grow. With the error as a note of its own, both fit into the lines that it has.
-      const name = { part: 'result', look, wordings: [error], priority, isError: true };
+      const isMuted = modeOf(frame).mutesSecondary && frame.picture === undefined && isNamedAtLog(frame, error);
+      const name: Note = { part: 'result', look: isMuted ? 'muted' : look, wordings: [error], priority, isError: true };
       return [{ ...note, wordings: [label], priority: ERROR_PRIORITY - 0.5 + recency }, name];
     }
     const importance = Math.max(Number(look !== 'quiet') * IMPORTANCE.trouble, ...chips.map((chip) => chip.importance));

@@ -95,7 +95,7 @@ function wordedNote(frame: Frame, note: engine.Note): Note {
   const style = stress && isShown(frame, stress.when) ? { look: 'strong', priority: stress.priority } : {};
   const isMuted = note.isSecondary && modeOf(frame).mutesSecondary;
   const muted = isMuted && {
-    look: 'quiet' as const,
+    look: 'muted' as const,
     priority: Math.min(priority, PRIORITY.secondary),
     startsLine: false,
   };

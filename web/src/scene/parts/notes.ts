@@ -295,8 +295,9 @@ function fitNotes(notes: readonly Note[], box: Rect, style: Style): Flow {
 function variantsOf(note: Note): Variant[] {
   const look = note.isStressed && badgeLookOf(note);
   if (!look) return sizesOf(note);
-  // A badge may cost a note some of its words, but none of its records.
-  return [...sizesOf({ ...note, look }).slice(0, hasChips(note) ? 1 : undefined), ...sizesOf(note)];
+  // A badge may cost a note some of its words, but none of its records. A rejection always keeps its one record.
+  const mayLoseChips = hasChips(note) && note.part !== 'refusal';
+  return [...sizesOf({ ...note, look }).slice(0, mayLoseChips ? 1 : undefined), ...sizesOf(note)];
 }
 
 function sizesOf(note: Note): Variant[] {

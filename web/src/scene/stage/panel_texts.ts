@@ -72,8 +72,9 @@ function atLogEnd(panel: Panel, shapes: Shape[], box: Rect): Shape[] {
   const after = line + GAP.line * layout.em;
   const before = line - GAP.line * layout.em - width;
   if (usual <= before || usual >= after) return movedBy(shapes, usual - box.x);
+  const nearestFirst = grid.xOf(replica.logEndOffset) > line ? [after, before] : [before, after];
   // Before the line, "the only copy" or "truncated" would seem to be said of committed records.
-  const sides = described.tail.length + truncated.length > 0 ? [after] : [after, before];
+  const sides = described.tail.length + truncated.length > 0 ? [after] : nearestFirst;
   return movedBy(shapes, (sides.find((x) => x >= box.x && x + width <= right(box)) ?? usual) - box.x);
 }
 

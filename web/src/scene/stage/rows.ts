@@ -148,7 +148,8 @@ export function rowShapes(stage: PlacedStage, messageNotesOf: MessageNotes, coun
     const head = brokerHeader(broker, row, [...stateNotes(frame, broker), ...inlineRole], stage);
     const cells = contents.map(({ grid, panel, role, notes: given }): Shape => {
       const fromHeader = grid === main ? head.omitted.filter(isWorthMoving) : [];
-      if (panel) return panelShape(panel, layout.isInline ? fromHeader : [...role, ...fromHeader], given);
+      const afterRole = fromHeader.map((note) => ({ ...note, startsLine: false }));
+      if (panel) return panelShape(panel, layout.isInline ? fromHeader : [...role, ...afterRole], given);
       return emptyCell(stage, broker, row, grid, [...fromHeader, ...given]);
     });
     const attributes = { role: 'row', 'data-broker': broker.id, 'data-state': broker.state };
