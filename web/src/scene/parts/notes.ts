@@ -317,9 +317,10 @@ function sizesOf(note: Note): Variant[] {
 }
 
 const hasChips = ({ chips = [] }: Note) => chips.length > 0;
+const toneOf = ({ look = 'quiet' }: Note) => (look === 'muted' ? 'quiet' : look);
 /** Whether nothing but a line break would tell the two notes apart. */
 const lookAlike = (before: Note, note: Note) =>
-  (before.look ?? 'quiet') === (note.look ?? 'quiet') && !isBadge(note) && !hasChips(note) && !before.bar;
+  toneOf(before) === toneOf(note) && !isBadge(note) && !hasChips(note) && !before.bar;
 /** Whether a variant can share a line with other notes. */
 const isSimple = ({ note, isLarge }: Variant) => !isLarge && !note.bar && !note.meters;
 
