@@ -23,10 +23,14 @@ import { eachRun } from './strip';
 import { isLossEarlier } from './tags';
 
 /** The errors that hold records up, or with which a producer's newest sends have failed. */
-function errorNotes({ board }: Frame, { nodes }: Card, isFirst: boolean): Note[] {
-  const stalls = (name: string) => board.partitions.some((it) => it.name === name && isStalled(it));
+function errorNotes(frame: Frame, { nodes }: Card, isFirst: boolean): Note[] {
+  const { board } = frame;
+  // This error sends a producer to the new leader. It comes and goes with each request, so free play leaves it out.
+  const isRedirect = (error?: string) => modeOf(frame).mutesSecondary && error === 'NOT_LEADER_OR_FOLLOWER';
+  const stalls = (name: string, error?: string) =>
+    board.partitions.some((it) => it.name === name && isStalled(it) && (it.leader === null || !isRedirect(error)));
   const tapes = isFirst ? (board.tapes?.partitions ?? []) : [];
-  const rejections = tapes.flatMap(({ partition, refusal }) => (stalls(partition) && refusal) || []);
+  const rejections = tapes.flatMap(({ partition, refusal }) => (stalls(partition, refusal) && refusal) || []);
   const results = board.producers.flatMap(({ node, told = [] }) => (nodes.includes(node) ? told : []));
   const errors = new Set([...rejections, ...results.flatMap(({ error }) => error ?? [])]);
   return notesOf([...errors], {

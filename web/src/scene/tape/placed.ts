@@ -52,6 +52,11 @@ const isSilent = ({ state }: BrokerView) => state === 'down' || state === 'pause
 export const isStaleLeader = ({ broker, view }: Cell): boolean =>
   view.standing === 'believes-to-lead' && !view.named && !isSilent(broker);
 
+/** Any other broker, such as one that was just resumed, hears of an election within a moment. */
+const mayStayUnaware = (frame: Frame, { node }: BrokerView) =>
+  frame.board.controllers.some(({ state }) => state !== 'running') ||
+  faultyLinks(frame).some(({ from, to }) => from === node || to === node);
+
 function staleTargetOf(frame: Frame, { name, leader }: PartitionView, cells: readonly Cell[]): BrokerView | undefined {
   if (leader === null || !cells.some(isStaleLeader)) return undefined;
   const usedAcks = acksInUse(frame.board);
@@ -60,7 +65,8 @@ function staleTargetOf(frame: Frame, { name, leader }: PartitionView, cells: rea
     ({ node }) => describedClient(frame, node)?.contacts?.find((it) => it.partition === name)?.broker ?? [],
   );
   const isOnlyTarget = others.every((id) => id === target);
-  return cells.find((cell) => isOnlyTarget && cell.broker.id === target && isStaleLeader(cell))?.broker;
+  const stale = cells.find((cell) => isOnlyTarget && cell.broker.id === target && isStaleLeader(cell))?.broker;
+  return stale && mayStayUnaware(frame, stale) ? stale : undefined;
 }
 
 /** The column's lanes. Each crosses the rows at `x`, and enters the row of its source at `y`. */
