@@ -113,6 +113,15 @@ pub fn one_copy(situation: &Situation<'_>, earlier: &[Fact]) -> Option<Fact> {
     Some(Fact::new(role, say!(Traffic::OneCopy, count, internal = 0, partition)).because([say!(Traffic::OneCopyWhy)]))
 }
 
+/// Whether the act has found steady sending with acks=all under way to one of these partitions.
+pub fn awaits_commits(situation: &Situation<'_>, partitions: &[TopicPartition]) -> bool {
+    let mut same_press = situation.acts.newest_first().take_while(|act| act.from.time == situation.act.from.time);
+    situation.steady.is_some_and(|it| it.acks == Acks::All)
+        && !same_press.any(|act| matches!(act.line.command, Command::Produce(_) | Command::Rate { .. }))
+        && situation.board.producers.iter().any(|it| it.acks == "all" && it.waiting + it.in_flight > 0)
+        && partitions_sent_to(situation).iter().any(|id| partitions.contains(id))
+}
+
 /// A large cluster has more topics than streams, and a stream may name its partition.
 fn partitions_sent_to(situation: &Situation<'_>) -> Vec<TopicPartition> {
     let cluster = situation.cluster();

@@ -1,6 +1,5 @@
 //! The sentence for one open problem, and its reasons.
 
-use replication::base::config::Acks;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::rule::Rule;
 use scenario::language::command::Command;
@@ -18,7 +17,7 @@ use view::problem::wait::Obstacle;
 use crate::narration::claim::{Act, Claim, Record, Shared, Statement};
 use crate::narration::fact::{Fact, Gist, Lesson, Role};
 use crate::narration::situation::Situation;
-use crate::narration::{election, isr, placement, rack, wait};
+use crate::narration::{election, isr, placement, rack, traffic, wait};
 use crate::problem;
 
 /// `outcome` is what the act has led to, and `has_harm` whether the caption also reports a loss or the like.
@@ -76,9 +75,8 @@ pub fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>
 /// Under traffic, a blocked partition becomes a stalled one after 2 s, others follow it, and a repair clears them in
 /// stages. While the end of that is in sight, playback only says that writes are waiting.
 fn gist(situation: &Situation<'_>, problem: &Problem) -> Option<Statement> {
-    let (sender, awaited) = (situation.steady?, situation.awaited.as_ref()?);
-    let has_pending = situation.board.producers.iter().any(|it| it.acks == "all" && it.waiting + it.in_flight > 0);
-    let do_writes_wait = problem.kind == Stalled || sender.acks == Acks::All && has_pending;
+    let awaited = situation.steady.and(situation.awaited.as_ref())?;
+    let do_writes_wait = problem.kind == Stalled || traffic::awaits_commits(situation, &problem.partitions);
     // Beside a wait for something else, the sentence has to say which partitions it means.
     let mut obstacles = situation.problems.open().filter_map(Problem::obstacle);
     let waits_for_member = do_writes_wait
