@@ -222,7 +222,11 @@ fn departure(original: &mut Original, said: &Said<'_>) -> Option<bool> {
     events.retain(|(position, _)| *position > said.since);
     let needs_lag = |original: &mut Original, (position, at): (Position, SimTime)| {
         let is_noticed = |why: &Why| matches!(why, Why::OutOfSync { partition, replica, .. } if (*partition, *replica) == (id, broker));
-        let noticed = original.reported.iter().rfind(|(step, why)| *step <= position && is_noticed(why));
+        // A replaced leader may notice it too, but the controller accepts only the proposal of the one in its metadata.
+        let image = &original.metadata.iter().rfind(|it| it.position <= position).unwrap().image;
+        let is_by_leader = |step| original.timer_owners[step].broker() == image.partitions[&id].leader;
+        let noticed =
+            original.reported.iter().rfind(|(step, why)| *step <= position && is_noticed(why) && is_by_leader(step));
         noticed.map(|(step, _)| *step).is_some_and(|step| {
             let mut rerun = original.fork(step - 1);
             rerun.change("replica.lag.time.max.ms", |value| value * 1000);

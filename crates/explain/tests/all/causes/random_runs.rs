@@ -262,7 +262,7 @@ fn a_blamed_event_vanishes_or_moves_without_its_cause() {
 #[test]
 fn rare_causes_pass_their_experiments() {
     let mut findings = Findings::default();
-    [642, 655, 847, 1125, 1203, 1360, 1701, 1950].into_iter().for_each(|seed| try_seed(seed, &mut findings));
+    [514, 642, 655, 847, 1125, 1203, 1360, 1701, 1950].into_iter().for_each(|seed| try_seed(seed, &mut findings));
     assert_eq!(findings.failures, BTreeMap::new());
 }
 

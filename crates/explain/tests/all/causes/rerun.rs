@@ -3,9 +3,11 @@
 //! A rerun begins as late as the experiment allows, because any change soon shifts every later event. It repeats each
 //! operation at its time, and with the random draws that it had.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use replication::base::config::{ProcessConfig, ProducerConfig};
+use replication::base::id::NodeId;
 use replication::base::librdkafka::Property;
 use replication::base::time::SimTime;
 use replication::base::why::Why;
@@ -44,6 +46,8 @@ pub struct Original {
     pub metadata: Vec<Metadata>,
     /// What the processes reported, each with the position after its step.
     pub reported: Vec<(Position, Why)>,
+    /// The process whose timer fired, by the position after that step.
+    pub timer_owners: BTreeMap<Position, NodeId>,
 }
 
 impl Original {
@@ -52,7 +56,7 @@ impl Original {
         let mut replayed = history.clone();
         let first = replayed.world_at(begin).cluster;
         let mut metadata = vec![Metadata { position: begin, at: first.now, image: first.metadata().unwrap().clone() }];
-        let (mut operations, mut reported) = (Vec::new(), Vec::new());
+        let (mut operations, mut reported, mut timer_owners) = (Vec::new(), Vec::new(), BTreeMap::new());
         let mut same_time = (first.now, 0);
         replayed.each_step(begin, end, &mut |step, world| {
             let (position, at) = (step.number, step.at);
@@ -67,22 +71,16 @@ impl Original {
                 Some((StepInput::Wait(_), _)) => (at, events_before),
                 _ => (at, events_before + 1),
             };
-            // The controller rejects what a replaced leader proposes.
-            let is_of_stale_leader = |why: &Why| match (why, &step.kind) {
-                (Why::OutOfSync { partition, .. }, StepKind::TimerFired { node, .. }) => {
-                    world.cluster.registration(*partition).and_then(|it| it.leader) != node.broker()
-                }
-                _ => false,
-            };
-            reported.extend(
-                step.explained.iter().filter(|why| !is_of_stale_leader(why)).map(|why| (position, why.clone())),
-            );
+            reported.extend(step.explained.iter().map(|why| (position, why.clone())));
+            if let StepKind::TimerFired { node, .. } = step.kind {
+                timer_owners.insert(position, node);
+            }
             let image = world.cluster.metadata().unwrap();
             if image.end_offset != metadata[metadata.len() - 1].image.end_offset {
                 metadata.push(Metadata { position, at, image: image.clone() });
             }
         });
-        Original { history: replayed, operations, metadata, reported }
+        Original { history: replayed, operations, metadata, reported, timer_owners }
     }
 
     /// A rerun from this position on that is still the same as the original.
