@@ -34,11 +34,10 @@ pub fn comes_true(view: &SessionView, narration: &Narration, may_be_undone: bool
     let sentence = forecast(narration).expect("the caption has a forecast");
     let effect = if let Some(Arg::Message(effect)) = sentence.arg("effect") { effect } else { sentence };
     let mut view = view.clone();
-    // One call covers a limited number of steps.
-    while let Ok(missing @ 1..) = u64::try_from(wait.until + SAME_FAILURE - view.extend_by(0).end.time) {
-        if view.extend_by(missing + 1_000_000).over {
-            break;
-        }
+    // One call covers a limited number of steps. A quiet cluster may have no step anywhere near the time.
+    let (until, mut extension) = (wait.until + SAME_FAILURE, view.extend_by(0));
+    while extension.time < until && !extension.over {
+        extension = view.extend_by((until - extension.end.time) as u64);
     }
     let [earlier, at_end, later] = [-1, 0, SAME_FAILURE].map(|micros| {
         view.position_at(wait.until + micros);
