@@ -46,7 +46,13 @@ export default defineConfig({
         // Without our `@vite-ignore`, an embedder's Vite finds the engine's file and publishes it.
         comments: { annotation: false },
         codeSplitting: {
-          groups: [{ name: firstPicture }, { name: messages }, { name: engine }, { name: sessionParts }],
+          groups: [
+            { name: firstPicture },
+            { name: messages },
+            { name: engine },
+            { name: formValues },
+            { name: sessionParts },
+          ],
         },
       },
     },
@@ -162,6 +168,11 @@ function messages(id) {
 /** The engine's glue, the code that starts it and the formatter of its messages are one chunk. */
 function engine(id) {
   return /\/web\/src\/(engine\/start|text\/formatter)\.ts$/.test(id) ? 'engine' : null;
+}
+
+/** The panels share this with the next chunk, but have to load without that one. */
+function formValues(id) {
+  return id.endsWith('/web/src/model/subjects/form_values.ts') ? 'form_values' : null;
 }
 
 /** What the store needs only with the engine is one chunk, although features share some of it. */

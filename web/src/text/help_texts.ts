@@ -1,23 +1,13 @@
 // Translates the help of commands, settings and rules. The engine gives each text in English, with the id of its
 // message in messages/en/help.
 
-import type { CommandListing, ConfigListing, EventRule, MenuEntry, MenuView, RuleListing } from '../../types/view';
+import type { CommandListing, ConfigListing, EventRule, MenuEntry, RuleListing } from '../../types/view';
 import type { Words } from './words';
 
 /** Only the first sentence of a command's help has a translation, so a longer `help` stays English. */
 export function translatedCommand<Command extends CommandListing | MenuEntry>(words: Words, command: Command): Command {
   const { summary, help, summaryId } = command;
   return { ...command, summary: words.translated(summary, summaryId), help: words.translated(help, summaryId) };
-}
-
-export function translatedMenu(words: Words, menu: MenuView): MenuView {
-  const translatedEntry = (entry: MenuEntry): MenuEntry => ({
-    ...translatedCommand(words, entry),
-    label: words.translated(entry.label, entry.labelId),
-    fields: entry.fields.map((field) => ({ ...field, help: words.translated(field.help, field.helpId) })),
-  });
-  const sections = menu.sections.map((section) => ({ ...section, entries: section.entries.map(translatedEntry) }));
-  return { ...menu, sections };
 }
 
 export const translatedSetting = (words: Words, setting: ConfigListing): ConfigListing => ({

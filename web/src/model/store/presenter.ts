@@ -8,7 +8,6 @@ import type { EngineHost } from '../../engine/engine';
 import type { Host } from '../../engine/host';
 import { captionStop } from '../../engine/timeline';
 import { emptyViewport, type Viewport } from '../../engine/viewport';
-import { translatedMenu } from '../../text/help_texts';
 import { captionNews, spokenMoment } from '../../text/playback';
 import type { Problem } from '../../text/problem';
 import type { Words } from '../../text/words';
@@ -27,7 +26,6 @@ import type { Run } from '../run/run';
 import { isPastShortTour } from '../run/tour_end';
 import { withEarlierRun } from '../run/tour_recap';
 import { acksInUse, fitDraft } from '../subjects/draft';
-import { menuRequest, valuesOf } from '../subjects/form_values';
 import { partitionInView } from '../subjects/question';
 import { initialState, type ShownMenu, type ShownRun, type State } from './state';
 
@@ -68,6 +66,8 @@ export class Presenter {
   isClosed = false;
   /** Whether the suggestion at a position can be read without delaying the frame. The store sets this. */
   isSuggestionReady = (_position: number) => true;
+  /** Reads the content of the open menu. The parts that need a session set this. */
+  readMenu = (_state: State, _run: Run, _position: number): ShownMenu | null => null;
   /** Sums up the run from which the tour has led to this one. */
   tourRecap: Sentence | undefined;
 
@@ -187,7 +187,7 @@ export class Presenter {
       focus,
       recentEvents,
       arrivals: isGliding ? arrivalsSince(previous, { board, schedule, position, time }, this.state.pace) : [],
-      menu: isInEngine(run) ? this.#menu(run, position) : null,
+      menu: isInEngine(run) ? this.readMenu(this.state, run, position) : null,
       nextAction: this.#nextAction(plan, position),
     };
     const { playing, skipNotice } = this.state;
@@ -256,15 +256,6 @@ export class Presenter {
   #followAcks(previousBoard: Board, board: Board): void {
     const acks = acksInUse(board);
     if (acks !== undefined && acks !== acksInUse(previousBoard)) this.set({ draft: { ...this.state.draft, acks } });
-  }
-
-  #menu({ session, engine }: Run, position: number): ShownMenu | null {
-    const { menu: open, formValues } = this.state;
-    if (open === null) return null;
-    const menu = translatedMenu(this.words, session.menu(position, menuRequest(open.target, formValues)));
-    const entry = menu.sections.flatMap(({ entries }) => entries).find(({ key }) => key === open.formKey);
-    const form = entry && { entry, line: engine.line(entry.template, valuesOf(formValues, entry)) };
-    return { ...menu, form: form ?? null };
   }
 
   #lanes(run: AnyRun, plan: PlaybackPlan, openPartition: string | null): DrawnLanes {

@@ -1,5 +1,5 @@
-// The parts of the store that compute or change a run in the engine, or open a link. The first picture needs none of
-// them, so this script is downloaded with the engine. Code outside it imports only their types.
+// The parts of the store that compute or change a run in the engine, or open a link or a menu. The first picture needs
+// none of them, so this script is downloaded with the engine. Code outside it imports only their types.
 
 import type { EngineHost } from '../../engine/engine';
 import * as pastEnd from '../playback/play_past_end';
@@ -8,6 +8,7 @@ import { Run } from '../run/run';
 import { SliceRunner } from '../run/slices';
 import { Actions } from './actions';
 import { LinkOpener } from './link_opener';
+import { openMenu, readMenu } from './menus';
 import type { StoreCore } from './store_part';
 
 export class SessionParts {
@@ -15,11 +16,13 @@ export class SessionParts {
   readonly actions: Actions;
   readonly links: LinkOpener;
   readonly advice: AdviceRunner;
+  readonly openMenu = openMenu;
   readonly pastEnd = pastEnd;
   readonly runFromSaved = Run.fromSaved;
 
   constructor(core: StoreCore, withPanicRecovery: (work: () => void, host?: EngineHost) => void) {
     const [presenter] = core;
+    presenter.readMenu = readMenu;
     this.sliceRunner = new SliceRunner(presenter, withPanicRecovery);
     this.actions = new Actions(core, this.sliceRunner);
     this.links = new LinkOpener(core, this.sliceRunner);

@@ -44,7 +44,7 @@ import { Interruptions, isCovered, type Reason } from './interruptions';
 import type { LinkOpener } from './link_opener';
 import type { PageRoute } from './page';
 import { Presenter } from './presenter';
-import { openMenu, select, toggleSelected } from './selection';
+import { select, toggleSelected } from './selection';
 import type { SessionParts } from './session_parts';
 import type { ShownRun, State } from './state';
 import type { StoreCore } from './store_part';
@@ -470,7 +470,7 @@ export class Store {
       if (target === null) return this.#presenter.set({ menu: null });
       if (isAddingToSelection && isServer(target)) return toggleSelected(this.#presenter, target as Entity);
       this.#interruptions.add(isCovered);
-      openMenu(this.#presenter, target, at);
+      this.#sessionParts.openMenu(this.#presenter, target, at);
     }),
     'menu-form': this.#withSession(
       ({ key }, { menu }) => menu && this.#presenter.refresh({ menu: { ...menu, formKey: key, error: null } }),
