@@ -136,6 +136,7 @@ test('Why starts with the cause and a fix, and one press undoes the fault', asyn
   await broker(page, 2).click({ button: 'right' });
   await entry(page, /^Isolate/).click();
   await playUntil(page, headline(page, /are waiting/));
+  await playUntil(page, control(page, /^Why is it stalled/));
   await control(page, /^Why is it stalled/).click();
   const summary = page.locator('.why-summary');
   await summary.getByText(/can't fetch because broker 2 is isolated\. To fix this, reconnect broker 2\./).waitFor();
