@@ -34,6 +34,7 @@ mod safety_rule;
 mod sent_record;
 mod situation;
 mod stale_leader;
+mod streams;
 mod suggestion;
 mod tour;
 mod traffic;
@@ -200,12 +201,8 @@ fn news(situation: &Situation<'_>) -> Vec<Fact> {
         Some(both) => (Some(both), None),
         None => (loss::lost(situation), removal::truncation(situation)),
     };
-    let harms = [
-        loss,
-        loss::restored(situation),
-        record::harm(situation),
-        application::readable(situation),
-        application::failure(situation),
+    let graver = [loss, loss::restored(situation), record::harm(situation), application::readable(situation)];
+    let lesser = [
         capacity::halt(situation),
         raft::halt(situation),
         misplaced::duplicates(situation),
@@ -214,7 +211,8 @@ fn news(situation: &Situation<'_>) -> Vec<Fact> {
         truncation,
         removal::wipe(situation),
     ];
-    let mut facts = Vec::from_iter(harms.into_iter().flatten());
+    let failure = application::failure(situation, graver.iter().chain(&lesser).any(Option::is_some));
+    let mut facts = Vec::from_iter(graver.into_iter().chain([failure]).chain(lesser).flatten());
     facts.extend(outcome(situation, &facts));
     facts
 }

@@ -188,7 +188,7 @@ pub fn sentence(world: &World, problem: &Problem, because: Option<Message>, adve
             let each = problem.partitions.iter().map(|id| dispensable_followers(cluster, *id));
             let brokers =
                 name::numbers(&Set::from_iter(each.collect::<Option<Vec<_>>>().into_iter().flatten().flatten()));
-            message!("problem-blocked", count, internal, partition, brokers, because, adverb)
+            blocked(cluster, problem, &brokers, because, adverb)
         }
         (ProblemKind::UnderMinIsr, _) => message!("problem-under-min-isr", count, internal, partition, because, adverb),
         (ProblemKind::UnderReplicated, _) => {
@@ -206,6 +206,19 @@ pub fn sentence(world: &World, problem: &Problem, because: Option<Message>, adve
             )
         }),
     }
+}
+
+/// That commits will resume once these `brokers` have left the ISR. Without any, it states only the present.
+pub fn blocked(
+    cluster: &Cluster,
+    problem: &Problem,
+    brokers: &[i32],
+    because: Option<Message>,
+    adverb: Option<&str>,
+) -> Message {
+    let (count, internal) = (problem.partitions.len(), count_internal(cluster, &problem.partitions));
+    let partition = problem.partitions.first().map(|id| name::partition(cluster.metadata(), *id));
+    message!("problem-blocked", count, internal, partition, brokers, because, adverb)
 }
 
 /// By the topic's name, which a deleted topic still has.

@@ -90,7 +90,8 @@ pub fn readable(situation: &Situation<'_>) -> Option<Fact> {
 }
 
 /// That sends have failed, unless `readable`, the fact of the user's record or that of their transaction says so.
-pub fn failure(situation: &Situation<'_>) -> Option<Fact> {
+/// Beside another harm and an outage, the transaction's may not fit.
+pub fn failure(situation: &Situation<'_>, has_other_harm: bool) -> Option<Fact> {
     let newest = failed_sends(situation).next()?;
     let is_single = failed_sends(situation).take(2).map(|failed| failed.records).sum::<u32>() == 1;
     let is_reported = || {
@@ -100,7 +101,10 @@ pub fn failure(situation: &Situation<'_>) -> Option<Fact> {
     if is_single && is_reported() {
         return None;
     }
-    if txn::outcome(situation).is_some_and(|it| matches!(it.says.claim, Claim::Txn(Txn::Exception | Txn::Failed))) {
+    let is_crowded = has_other_harm && situation.problems.open().any(|it| it.kind.harms_writes());
+    if !is_crowded
+        && txn::outcome(situation).is_some_and(|it| matches!(it.says.claim, Claim::Txn(Txn::Exception | Txn::Failed)))
+    {
         return None;
     }
     let producer = name::node(situation.cluster(), NodeId::Client(newest.first.producer));

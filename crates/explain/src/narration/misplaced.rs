@@ -6,6 +6,7 @@ use scenario::free_play::is_free_play;
 use view::event::consequence::finds_all_misplaced;
 use view::ledger::misplaced::{Misplaced, is_numbered};
 use view::name;
+use view::record::state::SendState;
 
 use super::claim::Statement;
 use super::fact::{Fact, Role, grouped};
@@ -25,7 +26,9 @@ pub fn sentences(situation: &Situation<'_>) -> Vec<Message> {
 
 /// The first partition's duplicates. A busy cluster's caption has no room for single records.
 pub fn duplicates(situation: &Situation<'_>) -> Option<Fact> {
-    let is_reported = situation.just_sent().is_some_and(|record| record.copies_at_leader > 1);
+    // The user's record has a sentence of its own, which a failure takes.
+    let is_reported =
+        situation.just_sent().is_some_and(|it| it.copies_at_leader > 1 && !matches!(it.state, SendState::Failed(_)));
     let all = by_partition(situation, Misplaced::is_duplicated)
         .into_iter()
         .next()

@@ -229,10 +229,11 @@ impl<'a> Situation<'a> {
         self.name_of(self.world().truth.last_record_of(batch))
     }
 
-    /// Whether the act has brought this fault about.
+    /// Whether the act has brought this fault about. An act on a combined node hits both of its roles.
     pub fn has_caused(&self, fault: &Fault) -> bool {
         let is_named = |id: &NodeId| self.processes.contains(&name::node(self.cluster(), *id));
-        fault.since.0 >= self.act.from.time && fault.nodes.iter().any(is_named)
+        let is_hit = |id: &NodeId| is_named(id) || self.cluster().colocated_node(*id).as_ref().is_some_and(is_named);
+        fault.since.0 >= self.act.from.time && fault.nodes.iter().any(is_hit)
     }
 
     pub fn do_writes_wait(&self) -> bool {

@@ -15,6 +15,7 @@ use view::timeline::act::new_topic;
 use super::claim::Traffic;
 use super::fact::{Fact, Lesson, Role};
 use super::situation::Situation;
+use super::streams::partitions_sent_to;
 use super::{lesson, outage};
 use crate::message::acks_of;
 use crate::problem::in_seconds;
@@ -111,26 +112,6 @@ pub fn one_copy(situation: &Situation<'_>, earlier: &[Fact]) -> Option<Fact> {
     let gives_way = earlier.iter().any(Fact::is_required) || situation.problems.open().any(|it| it.kind.harms_writes());
     let role = if gives_way { Role::Aside } else { Role::Secondary };
     Some(Fact::new(role, say!(Traffic::OneCopy, count, internal = 0, partition)).because([say!(Traffic::OneCopyWhy)]))
-}
-
-/// Whether the act has found steady sending with acks=all under way to one of these partitions.
-pub fn awaits_commits(situation: &Situation<'_>, partitions: &[TopicPartition]) -> bool {
-    let mut same_press = situation.acts.newest_first().take_while(|act| act.from.time == situation.act.from.time);
-    situation.steady.is_some_and(|it| it.acks == Acks::All)
-        && !same_press.any(|act| matches!(act.line.command, Command::Produce(_) | Command::Rate { .. }))
-        && situation.board.producers.iter().any(|it| it.acks == "all" && it.waiting + it.in_flight > 0)
-        && partitions_sent_to(situation).iter().any(|id| partitions.contains(id))
-}
-
-/// A large cluster has more topics than streams, and a stream may name its partition.
-fn partitions_sent_to(situation: &Situation<'_>) -> Vec<TopicPartition> {
-    let cluster = situation.cluster();
-    let running = view::steady::endless_feeds(cluster).filter(|active| active.feed.every.is_some());
-    let streams = Vec::from_iter(
-        running.filter_map(|it| Some((cluster.partition_named(&it.feed.topic, 0)?.topic, it.feed.partition))),
-    );
-    let all = situation.user_partitions().into_iter().map(|(id, _)| id);
-    all.filter(|id| streams.contains(&(id.topic, None)) || streams.contains(&(id.topic, Some(id.partition)))).collect()
 }
 
 /// How long writes have waited, once they no longer do. It is rounded like the labels on the timeline.

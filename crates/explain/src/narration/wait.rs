@@ -75,7 +75,13 @@ pub fn forecast(situation: &Situation<'_>, facts: &[Fact]) -> Forecast {
     let is_offered = situation.awaited.as_ref().is_some_and(|awaited| is_offered(situation, awaited));
     // A wait that ends well can be explained a little later, or not at all if it would push out the cause of a loss.
     let has_room = is_offered || !facts.iter().any(|it| it.keeps_text);
-    let timer = situation.awaited.as_ref().filter(|_| has_room).and_then(|Awaited { timer, effect, until }| {
+    // A partition that is yet to be created has no name.
+    let can_name = |it: &Awaited| match &it.effect {
+        Effect::Partitions(changes) => changes.leaders.keys().all(|id| situation.cluster().registration(*id).is_some()),
+        _ => true,
+    };
+    let awaited = situation.awaited.as_ref().filter(|it| has_room && can_name(it));
+    let timer = awaited.and_then(|Awaited { timer, effect, until }| {
         let silent = silent_wait(situation).filter(|(_, setting)| Some(*setting) == timer.map(|it| it.setting));
         Some(match silent.filter(|_| *effect == Effect::Acknowledged) {
             Some((silence, _)) => vec![silence.says, say!(Wait::TimerThenRetry)],

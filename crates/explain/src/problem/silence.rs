@@ -23,8 +23,13 @@ pub fn holding_up(cluster: &Cluster, client: NodeId) -> Option<SilentWait> {
                 Node::Producer(producer) => {
                     needs(producer, wait.broker) && (is_off(wait) || !may_draw_reset(cluster, producer, wait.broker))
                 }
-                // A consumer that loses another broker asks for metadata, and that request can draw the reset.
-                _ => !wait.is_connecting && (is_off(wait) || cluster.brokers().all(|(_, it)| it.node().is_some())),
+                // News of another broker makes a consumer ask for metadata, and that request can draw the reset.
+                Node::Consumer(consumer) if !wait.is_connecting && !is_off(wait) => {
+                    let mut others = consumer.client().connections().iter().filter(|(to, _)| **to != wait.broker);
+                    others.all(|(_, it)| it.in_flight.is_empty())
+                        && cluster.brokers().all(|(_, it)| it.node().is_some())
+                }
+                _ => !wait.is_connecting,
             }
     })
 }

@@ -206,7 +206,9 @@ pub fn stale_metadata_source(cluster: &Cluster, client: ClientId, id: TopicParti
     let is_in_flight = producer.in_flight().any(|(.., batches)| batches.iter().any(|batch| batch.partition == id));
     let connections = producer.client().connections().iter();
     let ready = connections.filter(|(broker, it)| it.state == ConnectionState::Ready && known.nodes.contains(broker));
-    let (&source, _) = ready
+    let ready = Vec::from_iter(ready);
+    let &(&source, _) = ready
+        .iter()
         .min_by_key(|(_, it)| it.in_flight.iter().filter(|it| !matches!(it.kind, RequestKind::Metadata)).count())?;
     let (node, controller) = (NodeId::Broker(source), NodeId::Controller(cluster.deciding_controller()?));
     let is_cut_off = [(node, controller), (controller, node)].into_iter().any(|(from, to)| {
@@ -215,8 +217,10 @@ pub fn stale_metadata_source(cluster: &Cluster, client: ClientId, id: TopicParti
     let at_source = as_broker(cluster.slot(node)?)?.metadata.image.partitions.get(&id)?.leader;
     let is_unknown = known.leader(id) != Some(leader) && at_source != Some(leader);
     let reaches = |broker| cluster.can_talk(NodeId::Client(client), NodeId::Broker(broker), Purpose::Client);
-    // A former leader that the producer can reach will set it right.
-    let has_other_way = known.leader(id).is_some_and(|former| former != source && reaches(former));
+    // A former leader that the producer can reach will set it right. If that is the source itself, the next write
+    // makes any other connection the least loaded.
+    let has_other_way =
+        known.leader(id).is_some_and(|former| if former == source { ready.len() > 1 } else { reaches(former) });
     (is_unknown && is_cut_off && reaches(source) && !is_in_flight && !has_other_way).then_some(source)
 }
 

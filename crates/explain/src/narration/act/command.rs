@@ -108,9 +108,13 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
     let is_moot = foretells && named.len() == nodes.len() && named.iter().all(was_fenced);
     let will_not_happen = foretells && !named.iter().any(|id| is_fenced(id) == Some(false))
         || (foretells || matches!(command, Command::Start(_))) && !situation.has_controller();
+    // Only the others may have been paused.
+    let resumes_others = matches!(command, Command::Resume(_)) && named.len() < nodes.len();
     Some(match (is_broker, is_client) {
         (true, _) if is_moot => Fact::with_text(headline, say!(Act::FencedText, nodes)).because(single_copies),
-        (true, _) if will_not_happen || is_still_held_up => Fact::outcome(headline).because(single_copies),
+        (true, _) if will_not_happen || is_still_held_up || resumes_others => {
+            Fact::outcome(headline).because(single_copies)
+        }
         (true, _) => Fact::with_text(headline, broker_text).because(single_copies).with_signs(signs),
         (_, true) if drops_records => Fact::with_text(headline, say!(Rule::CrashProducerText)),
         // What it has written in an open transaction is going to be aborted.

@@ -2,6 +2,7 @@
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::rule::Rule;
+use replication::message::Request;
 use scenario::language::command::Command;
 use scenario::language::sign::Sign::{Controller, Isr};
 use simulation::cluster::End;
@@ -12,12 +13,13 @@ use view::name;
 use view::problem::Problem;
 use view::problem::ProblemKind::{self, *};
 use view::problem::fault::{Fault, FaultKind};
+use view::problem::health::is_unregistered;
 use view::problem::wait::Obstacle;
 
 use crate::narration::claim::{Act, Claim, Record, Shared, Statement};
 use crate::narration::fact::{Fact, Gist, Lesson, Role};
 use crate::narration::situation::Situation;
-use crate::narration::{election, isr, placement, rack, traffic, wait};
+use crate::narration::{election, isr, placement, rack, streams, wait};
 use crate::problem;
 
 /// `outcome` is what the act has led to, and `has_harm` whether the caption also reports a loss or the like.
@@ -39,6 +41,10 @@ pub fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>
         UnderMinIsr => {
             let internal = problem::count_internal(&world.cluster, &problem.partitions);
             say!(Partition::UnderMinIsr, count, internal, partition, adverb)
+        }
+        // The new minimum may be on its way, and the followers that can't fetch may then be needed.
+        Blocked if is_setting_minimum(situation) => {
+            Statement::new(Claim::Problem(Blocked), problem::blocked(&world.cluster, problem, &[], None, adverb))
         }
         kind => Statement::new(Claim::Problem(kind), problem::sentence(world, problem, None, adverb)),
     };
@@ -72,11 +78,17 @@ pub fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>
     Fact { why, lesson, gist, waits, partition: name, ..Fact::new(Role::Outage, says) }.with_signs(signs)
 }
 
+fn is_setting_minimum(situation: &Situation<'_>) -> bool {
+    let Command::Admin(admin) = situation.command() else { return false };
+    let Request::AlterConfigs(request) = &admin.request else { return false };
+    situation.is_just_after_act() && request.configs.iter().any(|(name, _)| &**name == "min.insync.replicas")
+}
+
 /// Under traffic, a blocked partition becomes a stalled one after 2 s, others follow it, and a repair clears them in
 /// stages. While the end of that is in sight, playback only says that writes are waiting.
 fn gist(situation: &Situation<'_>, problem: &Problem) -> Option<Statement> {
     let awaited = situation.steady.and(situation.awaited.as_ref())?;
-    let do_writes_wait = problem.kind == Stalled || traffic::awaits_commits(situation, &problem.partitions);
+    let do_writes_wait = problem.kind == Stalled || streams::awaits_commits(situation, &problem.partitions);
     // Beside a wait for something else, the sentence has to say which partitions it means.
     let mut obstacles = situation.problems.open().filter_map(Problem::obstacle);
     let waits_for_member = do_writes_wait
@@ -140,10 +152,19 @@ fn reasons(situation: &Situation<'_>, problem: &Problem, only: Option<TopicParti
             && situation.is_down(broker.0)
             && situation.world().truth.last_end(NodeId::Broker(*broker)) != Some(End::Stopped)
     };
+    let is_available = |broker: &BrokerId| {
+        !situation.is_down(broker.0) && situation.cluster().metadata().is_some_and(|it| it.is_active(*broker))
+    };
     match (problem.kind, record) {
         (Offline, _) if let Some(pending) = election::pending_in_all(situation, &problem.partitions) => vec![pending],
         (Offline, Some(it)) if it.isr.is_empty() && !it.elr.is_empty() && it.elr.iter().all(will_leave_elr) => {
             vec![say!(Partition::ElrCrashed, brokers = name::numbers(&it.elr)), say!(Rule::LastKnownLeaderRule)]
+        }
+        // Reporting a new disk makes a replica available again, but triggers no election.
+        (Offline, Some(it))
+            if it.isr.iter().any(|broker| is_available(broker) && !it.in_lost_directory.contains(broker)) =>
+        {
+            Vec::new()
         }
         (Offline, Some(_)) => {
             let awaited = only.and_then(|id| election::awaited(situation, id, None));
@@ -151,7 +172,11 @@ fn reasons(situation: &Situation<'_>, problem: &Problem, only: Option<TopicParti
         }
         (DeadLeader, _) if !situation.has_controller() => vec![say!(Partition::NoController)],
         (DeadLeader, Some(it)) if !situation.has_timer() && it.leader.is_some_and(|it| situation.is_down(it.0)) => {
-            let stays = |id: &BrokerId| !situation.is_down(id.0) && !will_be_fenced(situation.cluster(), *id);
+            let stays = |id: &BrokerId| {
+                !situation.is_down(id.0)
+                    && !will_be_fenced(situation.cluster(), *id)
+                    && !is_unregistered(situation.cluster(), *id)
+            };
             let has_successor = it.isr.iter().any(stays);
             vec![say!(Partition::SessionRuns, has_successor, broker = it.leader.map(|it| it.0))]
         }

@@ -2,10 +2,10 @@
 //! answer at the moment when it was made. The checks must accept what is said today, and refuse the planted one for
 //! the right reason.
 
-use explain::narration::Narration;
 use explain::narration::claim::{
     self, Application, Claim, Loss, Partition, Quorum, Record, Restart, Rule, Shared, Statement, Traffic, Txn,
 };
+use explain::narration::{Action, Narration, Suggestion};
 use explain::{Arg, Message};
 use view::board::ProblemKind;
 use view::session::SessionView;
@@ -17,7 +17,7 @@ use super::claims::NO_SUCH_THING;
 use super::hidden_causes::hidden_cause;
 use super::menus::Dice;
 use super::oracle::Oracle;
-use super::random_acts::{Act, Coverage, Fault, check_act, lost_records};
+use super::random_acts::{Act, Coverage, Fault, check_act, keeps_its_promise, lost_records};
 use super::reported::open;
 
 fn message<const N: usize>(id: &'static str, args: [(&'static str, Arg); N]) -> Message {
@@ -342,4 +342,33 @@ fn a_committed_record_waits_for_followers() {
     let said = message("narration-replicating", [("name", text("second")), ("is_acknowledged", Arg::Bool(false))]);
     let instead_of = [Record::Unacknowledged.into()];
     at("a_lost_response_leaves_the_record_committed", 50).finds_false(Record::Replicating, said, &instead_of);
+}
+
+#[test]
+fn a_leader_that_serves_is_not_called_dead() {
+    let mut view = SessionView::open(scenario::free_play::STORY).unwrap();
+    let position = view.act(view.session().begin().position, "crash b3").unwrap().position;
+    let args = [
+        ("count", Arg::Number(1)),
+        ("internal", Arg::Number(0)),
+        ("partition", text("orders-0")),
+        ("because", Arg::None),
+        ("adverb", Arg::None),
+    ];
+    let said = Statement::new(Claim::Problem(ProblemKind::DeadLeader), message("problem-dead-leader", args));
+    Moment { view, position }.refuses(&[], Some(said), "does not come true");
+}
+
+#[test]
+fn an_abort_does_not_pass_for_the_suggested_commit() {
+    let story = "cluster brokers=3\ntopic t assignment=1,2,3\nproducer writer transactional.id=writer\nsettle\nbegin\n\
+        transaction begin writer\nproduce t a from=writer\nrun 1s";
+    let view = SessionView::open(story).unwrap();
+    let works = ["commit", "abort"].map(|call| {
+        let (words, action) =
+            (message("narration-try-commit", []), Action::Line { line: format!("transaction {call} writer") });
+        let suggestion = Suggestion { words, action, pauses: false, step: None, recap: None, reason: None };
+        keeps_its_promise(view.clone(), view.session().history().end(), &suggestion)
+    });
+    assert_eq!(works, [true, false]);
 }

@@ -45,9 +45,9 @@ const FUZZER_STORY_MICROS: u64 = 30_000_000;
 const ACTS_PER_FUZZER_STORY: usize = 12;
 
 /// Seeds that have found a false sentence or a useless suggestion always run.
-const ONCE_FAILED: [u64; 24] = [
-    88, 109, 114, 229, 340, 377, 392, 418, 475, 536, 650, 668, 748, 779, 794, 868, 919, 956, 990, 1149, 1189, 1196,
-    1254, 1315,
+const ONCE_FAILED: [u64; 36] = [
+    88, 109, 114, 180, 205, 229, 340, 377, 392, 418, 430, 475, 536, 650, 668, 748, 779, 794, 868, 919, 956, 990, 1149,
+    1150, 1189, 1196, 1254, 1315, 1504, 1675, 1676, 1745, 1820, 1874, 1930, 1960,
 ];
 
 pub fn seeds() -> Range<u64> {
@@ -477,7 +477,7 @@ fn lost_among(rows: &[LedgerRow], view: &SessionView) -> BTreeSet<(String, u32)>
 }
 
 /// Follows a suggestion as the page would, and looks for what its words promise.
-fn keeps_its_promise(mut view: SessionView, position: u64, suggestion: &Suggestion) -> bool {
+pub fn keeps_its_promise(mut view: SessionView, position: u64, suggestion: &Suggestion) -> bool {
     let before = view.board(position, &Viewport::default());
     let (lost_before, words_id) = (lost_records(&view), short_id(&suggestion.words));
     let line = match &suggestion.action {
@@ -496,8 +496,8 @@ fn keeps_its_promise(mut view: SessionView, position: u64, suggestion: &Suggesti
     if view.act(position, &line).is_err() {
         return false;
     }
-    // Longer than two broker sessions.
-    let end = view.extend_by(21_000_000).end.position;
+    // Longer than two broker sessions. A commit may have to wait for the lag check, and then for a retry.
+    let end = view.extend_by(if words_id == "try-commit" { 100_000_000 } else { 21_000_000 }).end.position;
     let problems = view.board(end, &Viewport::default()).problems;
     let cluster = &view.session().history().world().cluster;
     match words_id {

@@ -113,8 +113,11 @@ impl Checker<'_> {
                     false => is_in_isr(&it, id, old_leader),
                 })
             }
-            Claim::Problem(ProblemKind::DeadLeader)
-            | Claim::Partition(Partition::Leaderless | Partition::LeaderPaused) => self.never(commits, has_same_epoch),
+            // A restarted leader that is alone in the ISR raises its high watermark before it accepts any request.
+            Claim::Problem(ProblemKind::DeadLeader) => {
+                self.never(|it| it.cluster.acting_leader(id).is_some(), has_same_epoch)
+            }
+            Claim::Partition(Partition::Leaderless | Partition::LeaderPaused) => self.never(commits, has_same_epoch),
             Claim::Record(Record::LeaderCutOff) if word(message, "acks")? == "all" => {
                 self.never(|it| self.batch_in(it).is_some_and(|it| it.committed.is_some()), has_same_epoch)
             }

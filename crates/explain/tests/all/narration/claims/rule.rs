@@ -173,7 +173,11 @@ impl Checker<'_> {
             }),
             LeaderlessWhy => {
                 let (_, it) = self.partition()?;
-                let is_available = |id: &BrokerId| !self.is_down(*id) && cluster.metadata().unwrap().is_active(*id);
+                let is_available = |id: &BrokerId| {
+                    !self.is_down(*id)
+                        && cluster.metadata().unwrap().is_active(*id)
+                        && !it.in_lost_directory.contains(id)
+                };
                 // A broker can stay in the ELR after a reassignment has removed its replica.
                 let mut complete = it.replicas.iter().filter(|id| it.isr.contains(id) || it.elr.contains(id));
                 it.leader.is_none() && !complete.any(is_available)
