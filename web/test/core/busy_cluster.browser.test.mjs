@@ -64,7 +64,9 @@ for (const [device, options, use] of [
       await playUntil(page, page.getByRole('button', { name: 'Try: crash a leader' }));
       await press('Try: crash a leader');
       await see(/(is|are) lost\. The producer reported success \(acks=1\)/);
-      assert.match(await captionText(), /^Broker 1 crashed before the new leader/);
+      // Try picks the leader that is next to have a record at risk, which depends on the frame in which it is offered.
+      const [, crashed] = (await of(page, 'text')).match(/^crash b(\d)$/m);
+      assert.match(await captionText(), RegExp(`^Broker ${crashed} crashed before the new leader`));
     });
 
     await test.step('a topic is added, and a rack goes down', async () => {
