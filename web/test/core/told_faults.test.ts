@@ -31,19 +31,38 @@ async function play(page: Page, steps: string): Promise<Reader> {
 }
 
 it.each([
-  [0, 'stop b1 14; start b1 14', []],
-  [0, 'keep sending 3; crash b1 18; start b1 14', []],
-  // An outage has to be told, although reconnecting ends this one within a round trip.
-  [1, 'keep sending 3; isolate b2 22; heal b2 16', ['Writes are still waiting.']],
-  [2, 'keep sending 3; crash b5 18; crash b4 20', []],
-  [0, 'crash b3 14; start b3 14', []],
-  [1, 'acks=1 0; keep sending 3; crash b1 20; start b1 16', []],
-  [0, 'keep sending 3; pause b1 20; resume b1 16', []],
-  [2, 'keep sending 3; stop b3 12; start b3 16', []],
-])('sentences stay until they are read: cluster %i, %s', async (cluster, steps, excused: string[]) => {
+  [0, 'stop b1 14; start b1 14'],
+  [0, 'keep sending 3; crash b1 18; start b1 14'],
+  [1, 'keep sending 3; isolate b2 22; heal b2 16'],
+  [2, 'keep sending 3; crash b5 18; crash b4 20'],
+  [0, 'crash b3 14; start b3 14'],
+  [1, 'acks=1 0; keep sending 3; crash b1 20; start b1 16'],
+  [0, 'keep sending 3; pause b1 20; resume b1 16'],
+  [2, 'keep sending 3; stop b3 12; start b3 16'],
+])('sentences stay until they are read: cluster %i, %s', async (cluster, steps) => {
   const reader = await play(await openCluster(cluster), steps);
   expect(reader.replaced.length).toBeGreaterThan(0);
-  expect(reader.hurried.filter(({ sentence }) => !excused.includes(sentence))).toEqual([]);
+  expect(reader.hurried).toEqual([]);
+});
+
+it('says once that writes are waiting, although they wait for two reasons', async () => {
+  const page = await openCluster(2);
+  await play(page, 'keep sending 3; isolate b3 3');
+  expect(page.text('.caption-words').match(/writes are waiting/g)).toHaveLength(1);
+});
+
+it.each([
+  [2, 'isolate b1 22; heal b1 12'],
+  [1, 'pause b3 18; resume b3 12'],
+])('after a repair, writes are said to wait until they no longer do: cluster %i, %s', async (cluster, steps) => {
+  const reader = await play(await openCluster(cluster), `keep sending 3; ${steps}`);
+  expect(reader.replaced.filter(({ sentence }) => sentence === 'Writes are still waiting.')).toHaveLength(1);
+});
+
+it('leaves out why there is no leader while the brokers that end the outage are starting', async () => {
+  const page = await openCluster(0);
+  await play(page, 'crash b1 b2 b3 14; start b1 b2 b3 0');
+  expect([page.headline, page.text('.caption-text')]).toEqual([expect.stringContaining('no leader'), '']);
 });
 
 // Source: KIP-966. Only a replica that leaves an ISR which is then below its minimum stays eligible.

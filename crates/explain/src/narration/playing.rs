@@ -4,19 +4,24 @@
 //! details in between are left to a pause, a step and the list of changes. This works on the facts of one position, so
 //! its caption is as true as the whole one. It never drops a harm or an outage.
 
-use super::claim::{Act, Claim, Partition, Restart, Rule, Shared, Statement};
+use replication::base::id::BrokerId;
+
+use super::claim::{Act, Claim, Partition, Restart, Rule, Shared, Statement, Traffic};
 use super::compose::{Caption, compose, drop_needless};
 use super::fact::{Fact, Role};
 use super::situation::Situation;
-use super::{act, wait};
+use super::{act, outage, wait};
 
 pub fn caption(situation: &Situation<'_>, mut news: Vec<Fact>) -> Caption {
     news.iter_mut().filter(|it| is_act(it)).for_each(|it| confirm_throughout(situation, it));
+    let backlog = backlog(situation, &news);
     let mut facts = super::facts(situation, news);
+    facts.extend(backlog);
     keep_act(situation, &mut facts);
     // A fact covers another by its claim, which a gist may change.
     drop_needless(&mut facts);
     facts.iter_mut().for_each(|fact| shorten(situation, fact));
+    drop_repeats(&mut facts);
     let has_lesson = facts.iter().flat_map(|it| &it.why).any(is_lesson);
     let forecast = wait::while_playing(situation, &facts, has_lesson);
     compose(facts, forecast)
@@ -42,6 +47,16 @@ fn confirm_throughout(situation: &Situation<'_>, act: &mut Fact) {
     if act.role == Role::Aside && has_outage && situation.has_timer() && wait::is_passing(situation) {
         act.role = Role::Outcome;
     }
+}
+
+/// Beside an act, the whole caption tells of waiting writes only while they have an obstacle. A repair removes one after
+/// another, so the sentence would come and go.
+fn backlog(situation: &Situation<'_>, news: &[Fact]) -> Option<Fact> {
+    if situation.steady.is_none() || !news.iter().any(is_act) {
+        return None;
+    }
+    let harms = Vec::from_iter(news.iter().filter(|it| !is_act(it)).cloned());
+    outage::facts(situation, &harms).into_iter().find(|it| it.says.claim == Traffic::StillWaiting.into())
 }
 
 /// Brings the act back, if its outcome isn't final or has come too soon for the act to be read.
@@ -79,6 +94,15 @@ fn shorten(situation: &Situation<'_>, fact: &mut Fact) {
     }
 }
 
+/// Two outages can have the same gist.
+fn drop_repeats(facts: &mut Vec<Fact>) {
+    for index in (1..facts.len()).rev() {
+        if facts[..index].iter().any(|it| it.says.message == facts[index].says.message) {
+            facts.remove(index);
+        }
+    }
+}
+
 /// Whether a sentence of the text would be gone before it is read, or only repeats the timer's.
 fn passes(situation: &Situation<'_>, claim: Claim) -> bool {
     use Rule::*;
@@ -90,9 +114,16 @@ fn passes(situation: &Situation<'_>, claim: Claim) -> bool {
         | Claim::Partition(Partition::AnyCouldLead | Partition::KeepsLeading | Partition::TurnToIt) => {
             situation.steady.is_some()
         }
-        Claim::Partition(Partition::TooFew) | Claim::Shared(Shared::Cause) => wait::is_passing(situation),
+        Claim::Partition(Partition::TooFew) => wait::is_passing(situation),
+        Claim::Shared(Shared::Cause) => wait::is_passing(situation) || is_starting(situation),
         Claim::Partition(Partition::AnyReplica | Partition::Awaited | Partition::ElrCrashed)
-        | Claim::Rule(LeaderlessWhy | LastKnownLeaderRule) => situation.awaits_election(),
+        | Claim::Rule(LeaderlessWhy | LastKnownLeaderRule) => situation.awaits_election() || is_starting(situation),
         _ => false,
     }
+}
+
+/// Whether the controller has yet to unfence a broker that the act has started. That may end an outage.
+fn is_starting(situation: &Situation<'_>) -> bool {
+    let is_active = |id: &BrokerId| situation.cluster().metadata().is_some_and(|it| it.is_active(*id));
+    !situation.started_brokers().iter().all(is_active)
 }

@@ -44,6 +44,9 @@ fn as_played(narration: &Narration) -> Option<Narration> {
 fn narration_at(view: &mut SessionView, position: u64) -> Narration {
     view.seek(position);
     let narration = narrate(view, Audience::Page).expect("the user has acted");
+    let said = &narration.statements_while_playing;
+    let is_repeat = |index: usize| said[..index].iter().any(|it| it.message == said[index].message);
+    assert!(!(0..said.len()).any(is_repeat), "playback says a sentence twice: {said:?}");
     let played = narration.while_playing.iter().flat_map(|(headline, text)| [headline, text]);
     for part in [&narration.headline, &narration.text].into_iter().chain(played) {
         let text = english(part);
