@@ -188,13 +188,18 @@ impl Plan<'_> {
     pub fn heal(&mut self, lagging: &LaggingReplicas) -> Result<(), String> {
         let before = self.cluster().clone();
         self.start(&lagging.nodes())?;
+        let layout = self.layout;
+        let pasted = Vec::from_iter(layout.topics.iter().flat_map(|topic| &topic.partitions));
         for (&id, partitions) in &lagging.0 {
-            // When a start ends an outage, an unclean election may take any replica. So the plan waits for a lagging
-            // replica even if the model has elected it. The exception is one that a move removes, which may never join
-            // the ISR.
-            let may_be_behind = |index| {
+            // When a start ends an outage, an unclean election may take any replica, and of brokers that have crashed
+            // together, any may be the last known leader. So the plan waits for a lagging replica even if the model has
+            // elected it. The exception is one that a move removes, which may never join the ISR.
+            let may_be_behind = |index: usize| {
                 let partition = before.partition(index);
-                before.runs(id) && partition.leader().is_none() && !partition.has(&partition.state.removing, id)
+                let lagged = layout.broker(id).is_some_and(|it| !it.down) && !pasted[index].isr.contains(&id);
+                (before.runs(id) || lagged)
+                    && partition.leader().is_none()
+                    && !partition.has(&partition.state.removing, id)
             };
             self.await_isr_where(id, partitions, &may_be_behind)?;
         }

@@ -2,7 +2,7 @@
 //! the complete paste gets a no, and its advice works when it is followed on the complete cluster.
 //! `HIGHWATER_PLANNER_SEEDS=2000` is a long run.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use paste::layout::Broker;
 use planner::Planner;
@@ -14,13 +14,18 @@ use crate::random::{Omissions, Random, RandomCluster};
 use crate::{planner, setup, what_if};
 
 /// Seeds for cases that the first seeds miss: unknown racks, an unknown ISR, outages of combined nodes, racks partly down.
-const RARE_SEEDS: [u64; 12] = [197, 517, 555, 558, 610, 675, 843, 1082, 1124, 1256, 1442, 1730];
+const RARE_SEEDS: [u64; 14] = [141, 197, 517, 555, 558, 610, 675, 843, 1082, 1124, 1256, 1442, 1643, 1730];
 /// How the errors begin for a question about something that is not in the paste.
 const MISSING_SUBJECT_ERRORS: [&str; 3] =
     ["This cluster has no", "The input doesn't identify any controllers.", "The input has no reassignment."];
 
 pub fn seeds() -> std::ops::Range<u64> {
     crate::seeds::chosen_seeds("HIGHWATER_PLANNER_SEEDS", 0).unwrap_or(0..40)
+}
+
+/// The chosen seeds, and those that have found a fault.
+pub fn seeds_with(once_failed: &[u64]) -> BTreeSet<u64> {
+    seeds().chain(once_failed.iter().copied()).collect()
 }
 
 pub fn questions(cluster: &RandomCluster, complete: &Planner, random: &mut Random) -> Vec<Question> {
@@ -116,7 +121,7 @@ fn check_advice(complete: &Planner, asked: &Planner, question: &Question, answer
 fn verdicts_and_advice_hold_for_the_complete_cluster() {
     let mut counts_by_kind: BTreeMap<String, usize> = BTreeMap::new();
     let mut failures = Vec::new();
-    for seed in seeds().chain(RARE_SEEDS) {
+    for seed in seeds_with(&RARE_SEEDS) {
         let random = &mut Random::new(seed);
         let cluster = RandomCluster::new(random);
         let mut without = if seed % 3 == 0 { Omissions::default() } else { Omissions::random(random) };
