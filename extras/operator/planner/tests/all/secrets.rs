@@ -11,7 +11,7 @@ use crate::assurances::{healthy, with_options};
 use crate::loss::{request, search};
 use crate::planner;
 use crate::random::Random;
-use crate::sound::seeds;
+use crate::sound::{seeds, seeds_with};
 
 const KEYS: [&str; 14] = [
     "password",
@@ -149,7 +149,7 @@ fn no_credential_is_stored_in_any_notation_and_masking_keeps_the_rest() {
 
 #[test]
 fn no_secret_is_repeated_and_the_stored_text_gets_the_same_answers() {
-    for seed in seeds() {
+    for seed in seeds_with(&[779]) {
         let random = &mut Random::new(seed);
         let has_unmarked = seed % 4 == 0;
         let text = paste(if has_unmarked { &UNMARKED } else { &CREDENTIALS }, random);
