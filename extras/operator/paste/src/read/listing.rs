@@ -21,7 +21,11 @@ impl Reader {
         }
         let fields = fields(text);
         if !fields.iter().any(|field| matches!(field.key, Key::Partition | Key::PartitionCount)) {
-            return false;
+            let is_cut_off = fields.last().is_some_and(ends_in_broken_key);
+            if is_cut_off {
+                self.unreadable(self.line, text);
+            }
+            return is_cut_off;
         }
         self.table = None;
         let is_understood = self.listed_fields(text, &fields);
@@ -61,6 +65,11 @@ impl Reader {
         let fields = fields(&with_colons);
         if is_entry && !fields.iter().any(|field| matches!(field.key, Key::Replicas | Key::Isr)) {
             return false;
+        }
+        // Its count and its settings would otherwise go to the topic before it.
+        if is_header_with_broken_name(&with_colons, &fields) {
+            self.unreadable(self.line, text);
+            return true;
         }
         let is_understood = self.listed_fields(&with_colons, &fields);
         if is_understood && has_error_field(text) {
@@ -274,13 +283,31 @@ fn unread_part<'a>(field: &Field<'a>) -> &'a str {
                 .trim_start_matches(|c: char| c.is_ascii_digit() || matches!(c, ',' | ' ' | '\t'))
         }
     };
-    if rest.contains(char::is_alphanumeric) { rest.trim_start() } else { "" }
+    if rest.contains(may_be_value) { rest.trim_start() } else { "" }
+}
+
+/// A question mark may stand for a character that was lost.
+fn may_be_value(c: char) -> bool {
+    c.is_alphanumeric() || c == '?'
+}
+
+/// Whether a topic's name or id is followed by only the beginning of the key that kafka-topics prints next.
+fn ends_in_broken_key(field: &Field<'_>) -> bool {
+    let rest = unread_part(field);
+    !rest.is_empty() && ["TopicId", "PartitionCount"].iter().any(|key| key.starts_with(rest))
+}
+
+/// Whether a header of kafka-topics begins with an unknown key in place of `Topic:`.
+fn is_header_with_broken_name(text: &str, fields: &[Field<'_>]) -> bool {
+    fields.first().is_some_and(|first| text[..first.start].contains(':'))
+        && text.contains("PartitionCount:")
+        && !fields.iter().any(|field| matches!(field.key, Key::Topic | Key::Name))
 }
 
 /// Whether `rest`, the end of `value`, stands apart from it and has no key.
 fn is_remark(value: &str, rest: &str) -> bool {
     let before = &value[..value.len() - rest.len()];
-    (before.ends_with([' ', '\t']) || !rest.starts_with(char::is_alphanumeric)) && !rest.contains(':')
+    (before.ends_with([' ', '\t']) || !rest.starts_with(may_be_value)) && !rest.contains(':')
 }
 
 /// Whether a client's metadata has an error: `Broker: Leader not available` in kcat, or `error_code=9`.

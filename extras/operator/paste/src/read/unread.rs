@@ -75,6 +75,19 @@ fn is_framework_variable(text: &str) -> bool {
 
 /// Whether the line is known to say nothing about replication.
 fn is_banner(text: &str) -> bool {
+    const PHRASES: [&str; 7] = [
+        "Will not attempt to authenticate using SASL",
+        "[usable: ",
+        "): UNSUPPORTED",
+        "isn't a known config",
+        "were supplied but are not used",
+        "warning: setlocale",
+        "failed login attempt",
+    ];
+    begins_banner(text) || phrases!(PHRASES).any_in(text) || matches!(text, "exit" | "logout" | "EOF")
+}
+
+pub(super) fn begins_banner(text: &str) -> bool {
     /// What logins, Java, kubectl, images and spreadsheets print around a tool's output.
     const STARTS: [&str; 25] = [
         "-----BEGIN ",
@@ -103,20 +116,10 @@ fn is_banner(text: &str) -> bool {
         "Clearing ",
         "sep=",
     ];
-    const PHRASES: [&str; 7] = [
-        "Will not attempt to authenticate using SASL",
-        "[usable: ",
-        "): UNSUPPORTED",
-        "isn't a known config",
-        "were supplied but are not used",
-        "warning: setlocale",
-        "failed login attempt",
-    ];
     // "Connection to node 1 could not be established" is a client's, and "Connection to host closed" is ssh's.
-    let has_known_start = phrases!(STARTS).any_in(text)
+    phrases!(STARTS).any_in(text)
         && STARTS.iter().any(|start| text.starts_with(start))
-        && !text.starts_with("Connection to node");
-    has_known_start || phrases!(PHRASES).any_in(text) || matches!(text, "exit" | "logout" | "EOF")
+        && !text.starts_with("Connection to node")
 }
 
 /// Whether the line is neither an error nor an entry.

@@ -3,7 +3,7 @@
 use super::command::is_command;
 use super::fields::{Key, fields};
 use super::mention::Mention;
-use super::{DESCRIBE_START, Line, log_entry, prompt, table, values};
+use super::{DESCRIBE_START, Line, log_entry, prompt, table, unread, values};
 
 /// Terminals are wider than this many bytes, even after a prefix is removed, so a shorter command or log line ended by
 /// itself.
@@ -147,5 +147,6 @@ fn may_continue(text: &str) -> bool {
         r"|broker \d+ at|partition \d+,|\S+:\d+ \(id:|kafka_|acks?\b|[A-Z]\w+:\s\s)",
     ));
     let is_tabular = text.contains(['|', '\t']) || table::is_header(text) || text.contains("   ");
-    !(is_tabular || is_setting || begins_output.is_match(text) || is_command(text) || prompt::is_prompt(text))
+    let is_of_terminal = is_command(text) || prompt::is_prompt(text) || unread::begins_banner(text);
+    !(is_tabular || is_setting || begins_output.is_match(text) || is_of_terminal)
 }

@@ -7,19 +7,20 @@ use planner::answer::{Answer, Fault, Outcome, Question, Target};
 use crate::pastes::input;
 use crate::planner;
 use crate::random::{Omissions, Random, RandomCluster};
-use crate::sound::seeds;
+use crate::sound::{seeds, seeds_with};
 
 const DAMAGES_PER_CLUSTER: usize = 6;
 
 /// Damages one line, so that no tool could have printed it. A changed digit or a lost line is no such damage: it gives
-/// the correct output of another cluster.
+/// the correct output of another cluster. So does any change to a rack's name, which is free text.
 fn damage_a_line(text: &str, random: &mut Random) -> String {
     let mut lines = Vec::from_iter(text.lines().map(String::from));
     let chosen = random.next_below(lines.len());
     let line = &mut lines[chosen];
     let is_inside_word = |at: &usize| line.as_bytes()[at - 1..=*at].iter().all(u8::is_ascii_alphabetic);
     let inside_words = Vec::from_iter((1..line.len()).filter(is_inside_word));
-    let digits = Vec::from_iter(line.match_indices(|c: char| c.is_ascii_digit()).map(|(at, _)| at));
+    let digits = line.match_indices(|c: char| c.is_ascii_digit()).map(|(at, _)| at);
+    let digits = Vec::from_iter(digits.filter(|at| !line[..*at].ends_with("rack: r")));
     let at = random.pick(&inside_words);
     match random.next_below(5) {
         0 => line.truncate(at),
@@ -59,7 +60,7 @@ fn unhealthy_cluster(random: &mut Random) -> Option<(String, Vec<(Question, Answ
 #[test]
 fn a_damaged_line_never_improves_a_verdict_without_a_warning() {
     let (mut unnoticed, mut warned) = (Vec::new(), 0);
-    for seed in seeds() {
+    for seed in seeds_with(&[94, 428, 897, 985, 1616, 1753]) {
         let random = &mut Random::new(seed);
         let Some((text, harmful)) = unhealthy_cluster(random) else { continue };
         for _ in 0..DAMAGES_PER_CLUSTER {
@@ -139,7 +140,7 @@ fn noise_leaves_a_healthy_cluster_its_yes() {
     let clean = input("06-voters-in-a-rack");
     let expected = planner(&clean);
     let restart = Question::WhatIf { target: Target::Broker(1), fault: Fault::Stop };
-    for seed in seeds() {
+    for seed in seeds_with(&[66]) {
         let random = &mut Random::new(seed);
         let mut text = String::new();
         for line in clean.lines().chain(["$"]) {
