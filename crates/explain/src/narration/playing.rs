@@ -21,7 +21,7 @@ pub fn caption(situation: &Situation<'_>, mut news: Vec<Fact>) -> Caption {
     // A fact covers another by its claim, which a gist may change.
     drop_needless(&mut facts);
     facts.iter_mut().for_each(|fact| shorten(situation, fact));
-    drop_repeats(&mut facts);
+    merge_repeats(&mut facts);
     let has_lesson = facts.iter().flat_map(|it| &it.why).any(is_lesson);
     let forecast = wait::while_playing(situation, &facts, has_lesson);
     compose(facts, forecast)
@@ -94,11 +94,12 @@ fn shorten(situation: &Situation<'_>, fact: &mut Fact) {
     }
 }
 
-/// Two outages can have the same gist.
-fn drop_repeats(facts: &mut Vec<Fact>) {
+/// Two outages can have the same gist. One fact then stands for both, without the lesson that names only its own.
+fn merge_repeats(facts: &mut Vec<Fact>) {
     for index in (1..facts.len()).rev() {
-        if facts[..index].iter().any(|it| it.says.message == facts[index].says.message) {
-            facts.remove(index);
+        if let Some(first) = facts[..index].iter().position(|it| it.says.message == facts[index].says.message) {
+            let role = facts.remove(index).role.min(facts[first].role);
+            (facts[first].role, facts[first].lesson) = (role, None);
         }
     }
 }

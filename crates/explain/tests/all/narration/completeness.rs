@@ -37,7 +37,7 @@ const FAULTS_PER_SEED: usize = 4;
 const WAITS: [u64; 6] = [1, 3, 4, 7, 12, 12];
 const LAST_WAITS: [u64; 3] = [12, 40, 64];
 /// Seeds that have failed always run.
-const ONCE_FAILED: [u64; 5] = [69, 230, 338, 845, 1061];
+const ONCE_FAILED: [u64; 6] = [69, 169, 230, 338, 845, 1061];
 
 /// A run in which records are sent steadily while random things go wrong.
 pub struct BusyRun {
