@@ -58,7 +58,7 @@ test("a release's recordings are warnings, and fail only with --strict or for an
   const cwd = folderWith({ ...files, 'page.md': pages('') });
   const { status, stdout } = command(cwd, 'check', '.');
   assert.equal(status, 0);
-  assert.match(stdout, /^page\.md:1:1: warning: recording=.* from version 0\.\d\.0, .*"highwater-playground record"/);
+  assert.match(stdout, /^page\.md:1:1: warning: recording=.* from version 0\.\d+\.0, .*"highwater-playground record"/);
   assert.match(stdout, new RegExp(`0 problems, ${releasedRecordings.length} warnings\n$`));
 
   const [first] = releasedRecordings;
