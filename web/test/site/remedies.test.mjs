@@ -18,6 +18,8 @@ import { causes, Reader } from './remedies/reader.mjs';
 const engine = startEngine();
 const incidents = { ...BROKER_INCIDENTS, ...CLIENT_INCIDENTS, ...FIXED_INCIDENTS };
 const SEEDS = chosenSeeds('HIGHWATER_SEEDS', 1);
+/** The seeds that have failed an incident always run. @type {Record<string, number[]>} */
+const ONCE_FAILED = { 'records-read-twice#5': [13] };
 const MAX_SEEDS_TO_HARM = 40;
 
 for (const [name, { figure, steps }] of causes) {
@@ -30,7 +32,7 @@ for (const [name, { figure, steps }] of causes) {
 for (const [name, incident] of Object.entries(incidents)) {
   test(`${name}: the remedy ends the symptom, and does no harm that the page does not warn of`, () => {
     const cause = causes.get(name.replace(/,.*/, '')) ?? assert.fail('There is no such cause.');
-    for (const seed of SEEDS) {
+    for (const seed of new Set([...SEEDS, ...(ONCE_FAILED[name] ?? [])])) {
       try {
         play(engine, incident, cause, seed);
       } catch (error) {

@@ -594,7 +594,8 @@ export const CLIENT_INCIDENTS = {
       };
       c.do('producer hasty request.timeout.ms=1000 delivery.timeout.ms=2000');
       c.do('produce payments key=early partition=0 from=hasty', 'run 2s');
-      c.until(() => !c.partition().underReplicated);
+      // A preferred election during the send would give the follower a leader that it can reach.
+      c.until(() => !c.partition().underReplicated && c.partition().leader === c.partition().assigned[0]);
       cutFollower();
       c.do('produce payments key=failed partition=0 from=hasty', 'run until hasty failed=1', 'heal all');
       assert.ok(c.until(() => recordOf(c, 'failed')?.fate === 'committed'));
