@@ -601,7 +601,9 @@ export const CLIENT_INCIDENTS = {
       assert.ok(c.until(() => recordOf(c, 'failed')?.fate === 'committed'));
       const isCured = () => {
         cutFollower();
-        return delivers(c, 'careful', () => c.do('run 3s', 'heal all'));
+        // A send that has timed out is stored too.
+        const isStored = delivers(c, 'careful', () => c.do('run 3s', 'heal all'));
+        return isStored && recordOf(c, 'probe')?.told.kind === 'acknowledged';
       };
       return { values: { offset: 0 }, byHand: { 'wait-longer': newProducer(c, '') }, isCured };
     },
