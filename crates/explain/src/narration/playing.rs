@@ -21,7 +21,7 @@ pub fn caption(situation: &Situation<'_>, mut news: Vec<Fact>) -> Caption {
     // A fact covers another by its claim, which a gist may change.
     drop_needless(&mut facts);
     facts.iter_mut().for_each(|fact| shorten(situation, fact));
-    merge_repeats(&mut facts);
+    merge_outages(&mut facts);
     let has_lesson = facts.iter().flat_map(|it| &it.why).any(is_lesson);
     let forecast = wait::while_playing(situation, &facts, has_lesson);
     compose(facts, forecast)
@@ -94,10 +94,13 @@ fn shorten(situation: &Situation<'_>, fact: &mut Fact) {
     }
 }
 
-/// Two outages can have the same gist. One fact then stands for both, without the lesson that names only its own.
-fn merge_repeats(facts: &mut Vec<Fact>) {
+/// Two outages can have the same gist. One fact then stands for both, without the lesson that names only its own. Other
+/// repeats, such as an election that is both the outcome and an aside, are left to `compose`, which keeps the lesson.
+fn merge_outages(facts: &mut Vec<Fact>) {
+    let is_repeat =
+        |one: &Fact, other: &Fact| one.is_required() && other.is_required() && one.says.message == other.says.message;
     for index in (1..facts.len()).rev() {
-        if let Some(first) = facts[..index].iter().position(|it| it.says.message == facts[index].says.message) {
+        if let Some(first) = facts[..index].iter().position(|it| is_repeat(it, &facts[index])) {
             let role = facts.remove(index).role.min(facts[first].role);
             (facts[first].role, facts[first].lesson) = (role, None);
         }

@@ -24,6 +24,7 @@ mod waits;
 
 use std::sync::LazyLock;
 
+use explain::narration::claim::Claim;
 use explain::narration::{Audience, Narration, narrate};
 use explain::{Catalog, Message};
 use view::session::SessionView;
@@ -40,13 +41,27 @@ fn as_played(narration: &Narration) -> Option<Narration> {
     Some(Narration { headline, text, statements: narration.statements_while_playing.clone(), ..narration.clone() })
 }
 
+/// Playback may say less than a pause, but it says nothing twice, and keeps the headline's lesson.
+pub fn check_playback(narration: &Narration) {
+    let Some((headline, _)) = &narration.while_playing else { return };
+    let said = &narration.statements_while_playing;
+    let is_repeat = |index: usize| said[..index].iter().any(|it| it.message == said[index].message);
+    assert!(!(0..said.len()).any(is_repeat), "playback says a sentence twice: {said:?}");
+    let mut lessons =
+        narration.statements[..narration.headline.len()].iter().filter(|it| matches!(it.claim, Claim::Lesson(_)));
+    assert!(
+        lessons.all(|it| headline.contains(&it.message)),
+        "playback has \"{}\" in place of \"{}\"",
+        english(headline),
+        english(&narration.headline)
+    );
+}
+
 /// Every caption that a test reads must be short. What a tool or a broker has printed counts as part of one sentence.
 fn narration_at(view: &mut SessionView, position: u64) -> Narration {
     view.seek(position);
     let narration = narrate(view, Audience::Page).expect("the user has acted");
-    let said = &narration.statements_while_playing;
-    let is_repeat = |index: usize| said[..index].iter().any(|it| it.message == said[index].message);
-    assert!(!(0..said.len()).any(is_repeat), "playback says a sentence twice: {said:?}");
+    check_playback(&narration);
     let played = narration.while_playing.iter().flat_map(|(headline, text)| [headline, text]);
     for part in [&narration.headline, &narration.text].into_iter().chain(played) {
         let text = english(part);

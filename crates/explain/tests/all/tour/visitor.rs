@@ -7,7 +7,7 @@ use view::board::viewport::Viewport;
 use view::session::SessionView;
 use view::steady::{is_record_traffic, live_sender};
 
-use crate::narration::{ENGLISH, english};
+use crate::narration::{ENGLISH, check_playback, english};
 
 pub const SECOND: u64 = 1_000_000;
 /// The page plays on, and suggests nothing, while a moment of this weight lies ahead.
@@ -106,6 +106,7 @@ impl Visitor {
     /// Adds the caption on screen if it is new, and returns whether playback pauses here.
     fn reads(&mut self, captions: &mut Vec<(i64, String)>) -> bool {
         let Some(narration) = narrate(&mut self.view, Audience::Page) else { return false };
+        check_playback(&narration);
         let time = self.view.current_place().time;
         let caption = format!("{} | {}", english(&narration.headline), english(&narration.text));
         if captions.last().is_none_or(|(_, last)| *last != caption) {
