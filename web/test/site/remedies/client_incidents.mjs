@@ -16,7 +16,8 @@ const recordOf = (c, key) => c.records.find((record) => record.key === key);
 function delivers(c, from = 'shop', meanwhile, topic = 'payments') {
   c.do(`produce ${topic} key=probe partition=0 from=${from}`);
   meanwhile?.();
-  c.until(() => recordOf(c, 'probe')?.told.kind === 'acknowledged');
+  // A send that has timed out may be stored too.
+  if (!c.until(() => recordOf(c, 'probe')?.told.kind === 'acknowledged')) return false;
   c.do('run 1s');
   return (
     recordOf(c, 'probe')?.fate === 'committed' && recordOf(c, 'probe')?.places.filter(({ holds }) => holds).length === 1
@@ -601,9 +602,7 @@ export const CLIENT_INCIDENTS = {
       assert.ok(c.until(() => recordOf(c, 'failed')?.fate === 'committed'));
       const isCured = () => {
         cutFollower();
-        // A send that has timed out is stored too.
-        const isStored = delivers(c, 'careful', () => c.do('run 3s', 'heal all'));
-        return isStored && recordOf(c, 'probe')?.told.kind === 'acknowledged';
+        return delivers(c, 'careful', () => c.do('run 3s', 'heal all'));
       };
       return { values: { offset: 0 }, byHand: { 'wait-longer': newProducer(c, '') }, isCured };
     },
