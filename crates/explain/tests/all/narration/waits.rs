@@ -127,6 +127,18 @@ fn what_is_said_of_a_timer_comes_true_and_does_not_depend_on_the_way_there() {
 }
 
 #[test]
+fn a_timer_that_is_said_to_end_at_another_time_does_not_come_true() {
+    let mut user = User::new();
+    let narration = user.acts("crash b1", 1).narration();
+    let verdicts = [-5, 0, 5].map(|seconds| {
+        let mut planted = narration.clone();
+        planted.wait.as_mut().expect("the session runs").until += seconds * 1_000_000;
+        comes_true(&user.view, &planted, /* may_be_undone */ false)
+    });
+    assert_eq!(verdicts, [false, true, false]);
+}
+
+#[test]
 fn once_sends_have_failed_the_next_timeout_is_not_called_the_first() {
     let mut user = User::new();
     user.keeps_sending(Some("all"), 1).acts("crash b2 b3", 20);
