@@ -142,7 +142,7 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
     let situation = &Situation { awaited, ..Situation::read(view, audience)? };
     let urgent = suggestion::urgent(situation);
     let news = news(situation);
-    let mut facts = facts(situation, news.clone());
+    let mut facts = facts(situation, news.clone(), /* is_playing */ false);
     // A first send is slow enough to pause and step through, so only playback passes over its stations.
     let is_healthy = urgent.is_none() && pace::is_healthy_send(situation);
     let is_hurried = is_healthy && pace::is_repeated_send(situation);
@@ -219,9 +219,9 @@ fn news(situation: &Situation<'_>) -> Vec<Fact> {
 
 /// All that is worth saying: the `news`, and what they leave out. Of two facts with the same role, the more important
 /// comes first.
-fn facts(situation: &Situation<'_>, news: Vec<Fact>) -> Vec<Fact> {
+fn facts(situation: &Situation<'_>, news: Vec<Fact>, is_playing: bool) -> Vec<Fact> {
     let mut facts = news;
-    let mut outages = outage::facts(situation, &facts);
+    let mut outages = outage::facts(situation, &facts, is_playing);
     outages.extend(traffic::unprotected(situation, &facts));
     outages.extend(traffic::one_copy(situation, &facts));
     // If they don't all fit, a wait is the one to leave out, because the tally shows it too.

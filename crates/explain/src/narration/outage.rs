@@ -38,7 +38,7 @@ enum Treatment {
 }
 
 /// The outages that the `earlier` facts don't cover. If those have no outcome, a lesser problem takes its place.
-pub fn facts(situation: &Situation<'_>, earlier: &[Fact]) -> Vec<Fact> {
+pub fn facts(situation: &Situation<'_>, earlier: &[Fact], is_playing: bool) -> Vec<Fact> {
     let has_harm = earlier.iter().any(|it| it.role == Role::Harm);
     let outcome = earlier.iter().find(|it| it.role == Role::Outcome);
     let mut reported = Vec::new();
@@ -70,7 +70,10 @@ pub fn facts(situation: &Situation<'_>, earlier: &[Fact]) -> Vec<Fact> {
         return reported;
     }
 
-    if let Some(problem) = backlog.filter(|_| outcome.is_none_or(|it| has_cleared_the_way(situation, it))) {
+    // A repair removes one obstacle after another. Without the backlog, playback's "waiting" would come and go.
+    let is_played_act = |it: &Fact| is_playing && situation.steady.is_some() && matches!(it.says.claim, Claim::Act(_));
+    let needs_backlog = |it: &Fact| is_played_act(it) || has_cleared_the_way(situation, it);
+    if let Some(problem) = backlog.filter(|_| outcome.is_none_or(needs_backlog)) {
         let says = say!(Traffic::StillWaiting, adverb = whose_wait(situation, problem));
         let mut harms = earlier.iter().filter(|it| it.role == Role::Harm);
         let role = match has_harm {

@@ -6,17 +6,15 @@
 
 use replication::base::id::BrokerId;
 
-use super::claim::{Act, Claim, Partition, Restart, Rule, Shared, Statement, Traffic};
+use super::claim::{Act, Claim, Partition, Restart, Rule, Shared, Statement};
 use super::compose::{Caption, compose, drop_needless};
 use super::fact::{Fact, Role};
 use super::situation::Situation;
-use super::{act, outage, wait};
+use super::{act, wait};
 
 pub fn caption(situation: &Situation<'_>, mut news: Vec<Fact>) -> Caption {
     news.iter_mut().filter(|it| is_act(it)).for_each(|it| confirm_throughout(situation, it));
-    let backlog = backlog(situation, &news);
-    let mut facts = super::facts(situation, news);
-    facts.extend(backlog);
+    let mut facts = super::facts(situation, news, /* is_playing */ true);
     keep_act(situation, &mut facts);
     // A fact covers another by its claim, which a gist may change.
     drop_needless(&mut facts);
@@ -47,16 +45,6 @@ fn confirm_throughout(situation: &Situation<'_>, act: &mut Fact) {
     if act.role == Role::Aside && has_outage && situation.has_timer() && wait::is_passing(situation) {
         act.role = Role::Outcome;
     }
-}
-
-/// Beside an act, the whole caption tells of waiting writes only while they have an obstacle. A repair removes one after
-/// another, so the sentence would come and go.
-fn backlog(situation: &Situation<'_>, news: &[Fact]) -> Option<Fact> {
-    if situation.steady.is_none() || !news.iter().any(is_act) {
-        return None;
-    }
-    let harms = Vec::from_iter(news.iter().filter(|it| !is_act(it)).cloned());
-    outage::facts(situation, &harms).into_iter().find(|it| it.says.claim == Traffic::StillWaiting.into())
 }
 
 /// Brings the act back, if its outcome isn't final or has come too soon for the act to be read.
