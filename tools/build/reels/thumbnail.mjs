@@ -14,18 +14,21 @@ const MARGIN = 26;
 /** Space for the leader's star. */
 const INDENT = 22;
 const CELL = 23;
+/** As in web/src/tokens/tokens.ts. */
+const EPOCH_COLOUR_COUNT = 6;
 
 /** @type {(token: string, light: string, dark: string) => string} */
 const colour = (token, light, dark) => `var(--hw-${token},light-dark(${light},${dark}))`;
 const ink = colour('ink', '#1b1e24', '#eceae4');
-const paper = colour('paper', '#fdfcf9', '#15181d');
 const wire = colour('wire', '#9c9a93', '#6a707b');
 const accent = colour('accent', '#1c5ba8', '#79b0f2');
 const warning = colour('warning', '#8f4a00', '#e3a458');
 const error = colour('error', '#b3261e', '#f2938c');
+const card = 'var(--card,light-dark(#fff,#20242c))';
+const record = 'var(--record,light-dark(#8fb8ef,#3e6a9e))';
+const onRecord = 'var(--on-record,light-dark(#0e2d54,#fff))';
 /** Below a broker's name: a broken line, two bars, or a wave. */
 const FAULT_SIGNS = { cut: 'M2 30h6m2-4 3 8m2-4h6', held: 'M9 26v8m5-8v8', slow: 'M2 30q2.5-5 5 0t5 0 5 0 5 0' };
-const epochs = Array.from({ length: 6 }, (_, index) => `var(--hw-epoch-${index},${accent})`);
 
 /** @param {Board} board @param {readonly string[]} internalPartitions These are left out. */
 export function thumbnail(board, internalPartitions) {
@@ -56,7 +59,7 @@ function chipsOf({ producers, consumers, groups = [] }, partitions) {
   const sending = producers.filter(({ sent }) => sent > 0);
   const reading = consumers.flatMap(({ partitions }) => partitions[0]?.position ?? []);
   const chips = [
-    ...errors.flatMap((name) => name ?? []).map(inTone(error)),
+    ...errors.flatMap((name) => name ?? []).map(inTone(warning)),
     ...sending.flatMap(({ transaction }) => (transaction ? 'transactional.id' : [])).map(inTone(accent)),
     ...groups.map(({ members }) => `group.id ×${members.length}`).map(inTone(accent)),
     ...reading.map((position) => `poll() → ${position}`).map(inTone(accent)),
@@ -147,24 +150,25 @@ function panel({ role, membership, records, highWatermark }, first, width) {
   const left = (offset) => INDENT + (offset - first) * CELL;
   const dashes = membership === 'out' ? ' stroke-dasharray="3"' : '';
   const parts = [
-    `<rect y="2" width="${width}" height="32" rx="6" fill="${paper}" ` +
+    `<rect y="2" width="${width}" height="32" rx="6" fill="${card}" ` +
       `stroke="${role === 'leader' ? ink : wire}"${dashes}/>`,
   ];
   if (role === 'leader') parts.push(`<path d="M11 12l3.6 11-9.4-6.8h11.6L7.4 23z" fill="${ink}"/>`);
   if (highWatermark !== null && highWatermark >= first) {
     const line = left(highWatermark);
     parts.push(
-      `<path d="M${INDENT - 2} 3H${line}v30H${INDENT - 2}z" fill="${accent}" opacity=".16"/>`,
+      `<path d="M${INDENT - 2} 3H${line}v30H${INDENT - 2}z" fill="${accent}" opacity=".11"/>`,
       `<path d="M${line} 2v32" stroke="${accent}" stroke-width="2"/>`,
     );
   }
   for (const { offset, epoch, committed, nature, mark } of records.filter(({ offset }) => offset >= first)) {
-    const harm = mark === 'lost' ? error : warning;
-    const tone = mark || nature === 'aborted' ? harm : epochs[epoch % epochs.length];
+    const harm = (mark || nature === 'aborted') && (mark === 'lost' ? error : warning);
+    const tone = harm || `var(--own-epoch-${epoch % EPOCH_COLOUR_COUNT},${committed ? record : accent})`;
+    const onFill = harm ? card : onRecord;
     parts.push(
       `<rect x="${left(offset) + 2}" y="8.5" width="19" height="19" rx="${nature?.endsWith('marker') ? 10 : 3}" ` +
         `fill="${committed ? tone : 'none'}" stroke="${tone}"/>`,
-      `<text x="${left(offset) + CELL / 2}" y="22" fill="${committed ? paper : tone}">${offset}</text>`,
+      `<text x="${left(offset) + CELL / 2}" y="22" fill="${committed ? onFill : tone}">${offset}</text>`,
     );
   }
   return parts.join('');

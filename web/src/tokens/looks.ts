@@ -1,9 +1,9 @@
 // How the shapes of the stage look. The page turns these tables into CSS, and an exported picture into SVG attributes.
-// Blue is data, grey a connection or a request, amber a fault or a record at risk, and red a loss or a rejection.
+// Blue is data, grey a connection or a request, amber a fault or a record at risk, and red only a loss.
 
 /**
- * A colour is the name of a token, such as `ink`, or a mix such as `accent 14% card`. `data` is the colour of a
- * record's leader epoch, which is the accent unless the host page sets `--hw-epoch-N`.
+ * A colour is the name of a token, such as `ink`, or a mix such as `accent 14% card`. `data` is a record's full
+ * colour, and `record` and `mark` are calmer shades of it.
  */
 export interface Look {
   fill?: string;
@@ -18,8 +18,6 @@ export interface Look {
 }
 
 const record = { strokeWidth: 2, bold: true };
-/** Brighter than the amber of text, and still follows a host page's `--hw-warning`. */
-const AT_RISK = 'warning 30% amber';
 
 /** Lanes and requests are not data. They are neutral, and have at least 3:1 against a card. */
 const LANE = 'wire 65% ink';
@@ -50,14 +48,14 @@ export const boxLooks = {
   disk: { fill: 'card', stroke: 'wire', strokeWidth: 1.5 },
   failedDisk: { fill: 'error 10% card', stroke: 'error', strokeWidth: 2.5 },
   deletedName: { colour: 'quiet', bold: true, struck: true },
-  water: { fill: 'water 15% transparent' },
+  water: { fill: 'water 11% transparent' },
   glow: { fill: 'water 15% transparent' },
   ring: { stroke: 'ink', strokeWidth: 2 },
   button: { fill: 'card', stroke: 'wire', colour: 'ink', bold: true },
 
-  committed: { ...record, fill: 'data', stroke: 'data', colour: 'on-epoch' },
+  committed: { ...record, fill: 'record', stroke: 'record', colour: 'on-record' },
   uncommitted: { ...record, fill: 'card', stroke: 'data', colour: 'data' },
-  atRisk: { ...record, fill: AT_RISK, stroke: AT_RISK, colour: 'on-amber' },
+  atRisk: { ...record, fill: 'at-risk', stroke: 'at-risk', colour: 'on-amber' },
   unsent: { ...record, fill: 'card', stroke: 'wire', colour: 'quiet' },
   dormant: { ...record, fill: 'hatch', stroke: 'hatch', colour: 'quiet' },
   aborted: { ...record, fill: 'card', stroke: 'wire', colour: 'quiet', struck: true },
@@ -69,10 +67,10 @@ export const boxLooks = {
   truncated: { ...record, stroke: 'warning', dashed: true, colour: 'warning', struck: true },
   lost: { ...record, fill: 'error', stroke: 'error', colour: 'paper' },
   lostAndTruncated: { ...record, fill: 'card', stroke: 'error', dashed: true, colour: 'error', struck: true },
-  refused: { ...record, fill: 'card', stroke: 'error', colour: 'error' },
+  refused: { ...record, fill: 'card', stroke: 'rejection', colour: 'ink' },
   fold: { fill: 'hatch', colour: 'quiet' },
   uncommittedFold: { fill: 'card', stroke: 'accent', strokeWidth: 1.5, colour: 'accent' },
-  atRiskFold: { fill: AT_RISK, colour: 'on-amber' },
+  atRiskFold: { fill: 'at-risk', colour: 'on-amber' },
   lostFold: { fill: 'error 14% card', stroke: 'error', colour: 'error' },
   divergingFold: { fill: 'card', stroke: 'warning', dashed: true, colour: 'warning' },
   hole: { strokeWidth: 2, stroke: 'warning', dashed: true, colour: 'warning', bold: true },
@@ -85,10 +83,10 @@ export const boxLooks = {
 
   follower: { fill: 'accent 14% card', stroke: 'accent 45% card', colour: 'accent', bold: true },
   stalled: { ...record, fill: 'warning 14% card', stroke: 'warning', colour: 'warning' },
-  troubleMark: { fill: AT_RISK, stroke: 'card', strokeWidth: 1.5 },
+  troubleMark: { fill: 'at-risk', stroke: 'card', strokeWidth: 1.5 },
 
   waitingCount: { fill: 'card', stroke: 'wire', colour: 'quiet', bold: true },
-  atRiskCount: { fill: AT_RISK, colour: 'on-amber', bold: true },
+  atRiskCount: { fill: 'at-risk', colour: 'on-amber', bold: true },
   lostCount: { fill: 'error', colour: 'paper', bold: true },
   lag: { fill: 'card', colour: 'warning', bold: true },
   lossLabel: { fill: 'card', colour: 'error', bold: true },
@@ -136,14 +134,14 @@ export const pathLooks = {
   packet: { fill: 'card', stroke: 'accent', strokeWidth: 1.2 },
   requestDisc: { fill: LANE },
   disc: { fill: 'accent' },
-  errorDisc: { fill: 'error' },
+  errorDisc: { fill: 'rejection' },
   onDisc: { stroke: 'paper', strokeWidth: 2 },
 
   water: boxLooks.water,
   break: { stroke: 'quiet', strokeWidth: 1.5 },
-  safeMark: { fill: 'data' },
+  safeMark: { fill: 'mark' },
   waitingMark: { fill: 'card', stroke: 'quiet 75% card', strokeWidth: 1.2 },
-  atRiskMark: { fill: AT_RISK },
+  atRiskMark: { fill: 'at-risk' },
   lostMark: { fill: 'error' },
   dormantMark: { fill: 'wire 50% hatch' },
 } satisfies Record<string, Look>;

@@ -1,46 +1,88 @@
 // Colours and fonts of the whole page, in one place. `paper`, `raised` and `panel` are backgrounds, `ink` and `quiet`
-// are text, `wire` is a connection, and `hatch` a record on a broker that is down. `on-…` is the text on a background
-// of that colour. High-contrast mode uses the system colours, so everything that differs by colour also differs by
-// shape. Print is black on white.
+// are text, `wire` is a connection, and `hatch` a record on a broker that is down. `record` is a committed record, and
+// `mark` one on a tape, which has no letter and so needs more contrast. `on-…` is the text on a background of that
+// colour. High-contrast mode uses the system colours, so everything that differs by colour also differs by shape. Print
+// is black on white.
 
 /** The number of colours for leader epochs. They repeat after that. */
 export const EPOCH_COLOUR_COUNT = 6;
 
-/** Records have the accent's colour in every epoch, unless the host page sets these. */
-const epochColours = Array.from(
-  { length: EPOCH_COLOUR_COUNT },
-  (_, index) => `--hw-epoch-${index}: var(--hw-accent);`,
-).join(' ');
+const EPOCHS = Array.from({ length: EPOCH_COLOUR_COUNT }, (_, index) => `epoch-${index}`);
+const forEachEpoch = (declaration: (epoch: string) => string) => EPOCHS.map(declaration).join(' ');
 
-const colours = `
-  --hw-paper: light-dark(#fdfcf9, #15181d);
-  --hw-raised: light-dark(#f5f3ed, #101317);
-  --hw-ink: light-dark(#1b1e24, #eceae4);
-  --hw-quiet: light-dark(#5a5d64, #a3a6ad);
-  --hw-line: light-dark(#dedbd2, #31353d);
-  --hw-wire: light-dark(#9c9a93, #6a707b);
-  --hw-accent: light-dark(#1c5ba8, #79b0f2);
-  --hw-on-accent: light-dark(#ffffff, #12161c);
-  --hw-panel: light-dark(#edf2f9, #1d2733);
-  --hw-hatch: light-dark(#e6e3db, #2a2f38);
-  --hw-warning: light-dark(#8f4a00, #e3a458);
-  --hw-error: light-dark(#b3261a, #f2907f);
-  --water: light-dark(#2f86e0, #79b0f2);
-  --amber: light-dark(#e68f00, #f5b54d);
-  --on-amber: light-dark(#15181d, #15181d);
-  --good: light-dark(#1d7044, #5fce8d);
-  --hw-on-epoch: var(--hw-on-accent);
-  ${epochColours}
-  --card: color-mix(in srgb, var(--hw-paper), light-dark(#ffffff, #252a33) 60%);
-`;
+/** Writes a colour that has one value for each theme. */
+type Themed = (light: string, dark: string) => string;
 
-/** Safari before 17.5 and Chrome before 123 do not know `light-dark()`. They get the light theme. */
-const lightColours = colours.replace(/light-dark\((#\w+), #\w+\)/g, '$1');
+/**
+ * A colour with the accent's hue, this share of its chroma, and nearly this lightness. A component that is `none` is
+ * taken from the other colour of a mix. So a grey accent gives grey, and the contrast hardly depends on the accent.
+ */
+const shade = (lightness: number, chromaPercent: number) =>
+  `color-mix(in oklab, color-mix(in oklab, var(--hw-accent) 10%, oklab(${lightness} none none)) ${chromaPercent}%, ` +
+  'oklab(none 0 0))';
 
-/** CSS that defines the custom properties, for the style sheet of a shadow root. `--hw-text` is the font size. */
-export const tokens = `
+/** A host page that sets one of these gets records in its full colours, and not in shades of the accent. */
+const RECORD_PROPERTIES = ['on-accent', 'on-epoch', ...EPOCHS];
+const ANY_OF_THE_HOST = RECORD_PROPERTIES.reduce((others, name) => `var(--hw-${name}, ${others})`, 'var(--unset)');
+
+/** This colour if the host page colours the records. Otherwise it is invalid, so a `var()` of it takes its fallback. */
+const ifHostColours = (colour: string) => `color-mix(in srgb, ${colour}, var(--of-host) 0%)`;
+
+/**
+ * CSS can't ask where a value comes from, only whether there is one. So `RECORD_PROPERTIES` have none on the element
+ * itself, and get their defaults one level down. `--own` is the host's colour for a record, if it has one.
+ *
+ * The amber that is mixed with `--hw-warning` is beyond sRGB in the light theme, because that warning is so dark.
+ */
+const colours = (themed: Themed) => `
 :host {
-  ${colours}
+  --hw-paper: ${themed('#fdfcf9', '#15181d')};
+  --hw-raised: ${themed('#f5f3ed', '#101317')};
+  --hw-ink: ${themed('#1b1e24', '#eceae4')};
+  --hw-quiet: ${themed('#5a5d64', '#a3a6ad')};
+  --hw-line: ${themed('#dedbd2', '#31353d')};
+  --hw-wire: ${themed('#9c9a93', '#6a707b')};
+  --hw-accent: ${themed('#1c5ba8', '#79b0f2')};
+  --hw-panel: ${themed('#edf2f9', '#1d2733')};
+  --hw-hatch: ${themed('#e6e3db', '#2a2f38')};
+  --hw-warning: ${themed('#8f4a00', '#e3a458')};
+  --hw-error: ${themed('#b3261a', '#f2907f')};
+  --page: ${themed('#f8f6f1', '#15181d')};
+  --water: ${themed('#2f86e0', '#79b0f2')};
+  --amber: ${themed('#e68f00', '#f5b54d')};
+  --on-amber: ${themed('#15181d', '#15181d')};
+  --good: ${themed('#1d7044', '#5fce8d')};
+  --rejection: ${themed('#494d55', '#c3c5c9')};
+  --isr: ${themed('#dfdbd0', '#414753')};
+  --card: ${themed('#ffffff', 'color-mix(in srgb, var(--hw-paper), #272c36 60%)')};
+  --at-risk: color-mix(in srgb, var(--hw-warning) 30%, ${themed('color(srgb 1.132 0.806 0.196)', '#fdbc48')});
+  ${RECORD_PROPERTIES.map((name) => `--hw-${name}: initial;`).join(' ')}
+  --on-accent: var(--hw-on-accent, ${themed('#ffffff', '#12161c')});
+  --on-epoch: var(--hw-on-epoch, var(--on-accent));
+  --own: ${ifHostColours('var(--hw-accent)')};
+  --on-own: var(--hw-on-epoch, var(--hw-on-accent, ${ifHostColours('var(--on-accent)')}));
+  ${forEachEpoch((epoch) => `--own-${epoch}: var(--hw-${epoch}, var(--own));`)}
+  --of-host: ${ANY_OF_THE_HOST};
+  --record: var(--own, ${themed(shade(0.807, 65), shade(0.491, 86))});
+  --on-record: var(--on-own, ${themed(shade(0.278, 57), '#ffffff')});
+  --tape-mark: ${themed(shade(0.631, 91), shade(0.617, 93))};
+}
+:host(:where([fragment]:not([controls=play], [controls=minimal], [controls=figure]))) {
+  --hw-paper: var(--page);
+}`;
+
+/**
+ * CSS that defines the custom properties, for the style sheet of a shadow root. `--hw-text` is the font size. Safari
+ * before 17.5 and Chrome before 123 do not know `light-dark()`. They get the light theme.
+ */
+export const tokens = `
+${colours((light, dark) => `light-dark(${light}, ${dark})`)}
+:host > * {
+  --hw-on-accent: var(--on-accent);
+  --hw-on-epoch: var(--on-epoch);
+  ${forEachEpoch((epoch) => `--hw-${epoch}: var(--own-${epoch}, var(--hw-accent));`)}
+}
+:host {
   --hw-font: system-ui, -apple-system, "Segoe UI", Roboto, "Noto Sans", "DejaVu Sans", sans-serif;
   --hw-mono: ui-monospace, SFMono-Regular, Menlo, Consolas, "DejaVu Sans Mono", monospace;
   --hw-text: max(0.8125rem, 13px);
@@ -49,10 +91,8 @@ export const tokens = `
 :host([theme="light"]) { color-scheme: light; }
 :host([theme="dark"]) { color-scheme: dark; }
 @supports not (color: light-dark(white, black)) {
-  :host, :host([theme]) {
-    color-scheme: light;
-    ${lightColours}
-  }
+  :host, :host([theme]) { color-scheme: light; }
+  ${colours((light) => light)}
 }
 @media (forced-colors: active) {
   :host, :host([theme]) {
@@ -72,8 +112,12 @@ export const tokens = `
     --amber: CanvasText;
     --on-amber: Canvas;
     --good: CanvasText;
+    --rejection: CanvasText;
+    --isr: Canvas;
+    --card: Canvas;
+    --at-risk: CanvasText;
     --hw-on-epoch: Canvas;
-${Array.from({ length: EPOCH_COLOUR_COUNT }, (_, index) => `    --hw-epoch-${index}: CanvasText;`).join('\n')}
+    ${forEachEpoch((epoch) => `--hw-${epoch}: CanvasText;`)}
   }
 }
 @media print {
@@ -86,6 +130,7 @@ ${Array.from({ length: EPOCH_COLOUR_COUNT }, (_, index) => `    --hw-epoch-${ind
     --hw-line: #999999;
     --hw-wire: #555555;
     --hw-accent: #000000;
+    --hw-on-accent: #ffffff;
     --water: #000000;
     --hw-panel: #f2f2f2;
     --hw-hatch: #cccccc;
@@ -93,14 +138,22 @@ ${Array.from({ length: EPOCH_COLOUR_COUNT }, (_, index) => `    --hw-epoch-${ind
     --amber: #000000;
     --on-amber: #ffffff;
     --hw-error: #000000;
+    --rejection: #000000;
+    --at-risk: #000000;
   }
 }
 `;
+
+/** The colours of a record follow its leader epoch, if the host page sets `--hw-epoch-N`. */
+const OF_EPOCH: Record<string, string> = { data: 'hw-accent', record: 'record', mark: 'tape-mark' };
+/** A host page can't set these. */
+const PRIVATE = /^(card|water|good|rejection|isr|at-risk|on-record|(on-)?amber)$/;
 
 /** The CSS for the name of a colour, such as `ink`, or for a mix of two, such as `accent 8% card`. */
 export function cssColour(name: string): string {
   const [, top, share, background] = name.match(/^(\S+) (\d+%) (\S+)$/) ?? [];
   if (top && background) return `color-mix(in srgb,${cssColour(top)} ${share},${cssColour(background)})`;
   if (name === 'transparent') return name;
-  return ['card', 'data', 'water', 'amber', 'on-amber', 'good'].includes(name) ? `var(--${name})` : `var(--hw-${name})`;
+  if (name in OF_EPOCH) return `var(--own,var(--${OF_EPOCH[name]}))`;
+  return PRIVATE.test(name) ? `var(--${name})` : `var(--hw-${name})`;
 }

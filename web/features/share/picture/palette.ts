@@ -5,20 +5,28 @@ import { tokens } from '../../../src/tokens/tokens';
 
 export type Theme = 'light' | 'dark';
 
-/**
- * Matches `--hw-ink: light-dark(#111111, #eeeeee)`. A percentage after that means that the colour is mixed into
- * `paper`.
- */
-const COLOUR_TOKEN = /--(?:hw-)?(?<name>[\w-]+): .*light-dark\((?<light>#\w+), (?<dark>#\w+)\)(?: (?<percent>\d+)%)?/g;
-const colourTokens = new Map([...tokens.matchAll(COLOUR_TOKEN)].map(({ groups }) => [groups?.name, groups]));
+/** Matches `--hw-ink: light-dark(#111111, #eeeeee)`. */
+const COLOUR_TOKEN = /--(?:hw-)?([\w-]+): (?:var\([\w-]+, )?light-dark\((#\w+), (#\w+)\)/g;
+
+/** Light, and dark. The page mixes the last ones from properties that a host may set, and an export has no host. */
+const COLOURS: Record<string, (string | undefined)[]> = {
+  ...Object.fromEntries([...tokens.matchAll(COLOUR_TOKEN)].map(([, name, ...values]) => [name, values])),
+  card: ['#ffffff', '#20242c'],
+  record: ['#8fb8ef', '#3e6a9e'],
+  'on-record': ['#0e2d54', '#ffffff'],
+  mark: ['#4f86cf', '#5a8cc7'],
+  'at-risk': ['#f5a623', '#f5b54d'],
+};
+
+const ALIASES: Record<string, string> = { data: 'accent', paper: 'page' };
 
 /** Returns `#rrggbb` for the name of a token, such as `ink`, or for a mix of two, such as `accent 8% card`. */
 export function hexColour(name: string, theme: Theme): string {
   const [, top, percent, background] = name.match(/^(\S+) (\d+)% (\S+)$/) ?? [];
   if (top && background) return mix(hexColour(top, theme), Number(percent), hexColour(background, theme));
-  const token = colourTokens.get(name === 'on-epoch' ? 'on-accent' : name);
-  if (!token?.[theme]) throw new Error(`There is no colour ${name}`);
-  return token.percent ? mix(token[theme], Number(token.percent), hexColour('paper', theme)) : token[theme];
+  const colour = COLOURS[ALIASES[name] ?? name]?.[Number(theme === 'dark')];
+  if (colour === undefined) throw new Error(`There is no colour ${name}`);
+  return colour;
 }
 
 export const rgbOf = (hex: string) => [1, 3, 5].map((start) => Number.parseInt(hex.slice(start, start + 2), 16));

@@ -103,12 +103,12 @@ function colourTable(theme: Theme): number[][] {
   const inks = ['ink', 'quiet', 'wire', 'accent', 'warning', 'error'];
   const grounds = ['paper', 'card', 'raised', 'panel', 'line', 'hatch'];
   const names = [
-    ...[...grounds, 'on-accent', ...inks],
-    boxLooks.atRisk.fill,
+    ...[...grounds, 'on-accent', 'record', 'on-record', 'mark', 'at-risk', 'rejection', 'isr', ...inks],
+    ...[35, 70].flatMap((percent) => [`on-record ${percent}% record`, `on-amber ${percent}% at-risk`]),
     boxLooks.outOfSyncTint.fill.replace('transparent', 'card'),
     ...[35, 70].map((percent) => `amber ${percent}% card`),
     // The water is translucent.
-    ...[...grounds, 'ink'].map((ground) => `water 15% ${ground}`),
+    ...[...grounds, 'ink'].map((ground) => boxLooks.water.fill.replace('transparent', ground)),
     ...inks.flatMap((ink) => [25, 40, 55, 70, 85].map((percent) => `${ink} ${percent}% card`)),
   ];
   return [...new Set(names.map((name) => hexColour(name, theme)))].map(rgbOf);

@@ -62,13 +62,10 @@ const PAGE_FONT_SIZE = 14;
 export const embeddedStageHeight = (frame: Frame, width: number): number =>
   composerOf(frame).heights({ width, fontSize: PAGE_FONT_SIZE }, planOf(frame, frame.canAct)).preferred;
 
-/** An export has no host page, so the data of every epoch has the accent's colour. */
-const colourOf = (name: string | undefined) => (name === 'data' ? 'accent' : name);
-
 function styleOf({ fill, stroke, strokeWidth = 1, dashed = false }: Look): ShapeStyle {
   const [, translucent, percent] = fill?.match(/^(\S+) (\d+)% transparent$/) ?? [];
-  const paint = translucent ? { fill: translucent, opacity: Number(percent) / 100 } : { fill: colourOf(fill) };
-  return { ...paint, stroke: colourOf(stroke), strokeWidth, dashed };
+  const paint = translucent ? { fill: translucent, opacity: Number(percent) / 100 } : { fill };
+  return { ...paint, stroke, strokeWidth, dashed };
 }
 
 const styles = new Map(Object.values(boxLooks).map((look: Look) => [look, styleOf(look)]));
@@ -88,7 +85,7 @@ function drawShape(pen: Pen, shape: Shape): void {
   pen.box(rect, corners, styles.get(style) ?? {});
   if (text) {
     const lines = text.split('\n');
-    const font = { size: fontSize, anchor: align, colour: colourOf(style.colour) ?? 'ink', bold: style.bold ?? false };
+    const font = { size: fontSize, anchor: align, colour: style.colour ?? 'ink', bold: style.bold ?? false };
     pen.centredLines(
       { x: align === 'middle' ? middle(rect).x : rect.x, y: middle(rect).y },
       lines.map((line) => ({ ...font, text: line })),

@@ -33,11 +33,11 @@ function pathRule([name, { fill, stroke, strokeWidth = 1, dashed }]: [string, Lo
 /** The style sheet that gives shapes their looks. */
 export const looksStyle = (): string =>
   [
-    `.st-shapes{--data:var(--hw-accent);line-height:${LINE_HEIGHT}}`,
+    `.st-shapes{line-height:${LINE_HEIGHT}}`,
     ...Object.entries<Look>(boxLooks).map(boxRule),
     ...Object.entries<Look>(pathLooks).map(pathRule),
     ...Object.entries(cornerRadii).map(([name, ems]) => `.corners-${name}{border-radius:calc(var(--em)*${ems}px)}`),
-    ...Array.from({ length: EPOCH_COLOUR_COUNT }, (_, index) => `.data-${index}{--data:var(--hw-epoch-${index})}`),
+    ...Array.from({ length: EPOCH_COLOUR_COUNT }, (_, index) => `.data-${index}{--own:var(--own-epoch-${index})}`),
   ].join('');
 
 type Attributes = NonNullable<Shape['attributes']>;
