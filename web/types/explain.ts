@@ -61,7 +61,17 @@ isRoutine?: boolean,
  * The headline and the text to show instead during playback.
  * @internal
  */
-whilePlaying?: [Array<Sentence>, Array<Sentence>], };
+whilePlaying?: [Array<Sentence>, Array<Sentence>], 
+/**
+ * What the headline is about.
+ * @internal
+ */
+subject?: HeadlineSubject, 
+/**
+ * Like `subject`, for the headline of `while_playing`.
+ * @internal
+ */
+subjectWhilePlaying?: HeadlineSubject, };
 
 export type NarratedWait = { 
 /**
@@ -72,6 +82,30 @@ until: number,
  * Playback doesn't shorten it, and offers to go to its end.
  */
 isOffered: boolean, };
+
+export type HeadlineSubject = { 
+/**
+ * Absent if the headline is about a follower, or about several records.
+ */
+record?: HeadlineRecord, 
+/**
+ * Absent if none of the five fits.
+ */
+callout?: Callout, };
+
+export type HeadlineRecord = { 
+/**
+ * A sentence that names it has this as its argument `name`.
+ */
+name: string, state: SubjectState, 
+/**
+ * `None` until it has been sent.
+ */
+partition: string | null, 
+/**
+ * Where leaders have appended it.
+ */
+offsets: Array<number>, };
 
 export type SentId = { producer: string, n: number, };
 
@@ -477,7 +511,12 @@ prospects?: Array<ProspectNotes>,
  * For the partitions in which the minimum ISR stops a write. Empty unless the viewport asks for the outlook.
  * @internal
  */
-admissions?: Array<Admission>, clients: Array<ClientCard>, groups: Array<GroupCard>, 
+admissions?: Array<Admission>, 
+/**
+ * That of the story's current caption. A narration has its own.
+ * @internal
+ */
+callout?: Callout, clients: Array<ClientCard>, groups: Array<GroupCard>, 
 /**
  * The controllers of a quorum.
  */
@@ -549,6 +588,32 @@ isAttached?: boolean,
  * @internal
  */
 isSecondary?: boolean, };
+
+export type Callout = { kind: CalloutKind, 
+/**
+ * That of its subject, which gives it its colour.
+ */
+state: SubjectState, partition: string, 
+/**
+ * It stands in this broker's row.
+ */
+broker: number, 
+/**
+ * Where that broker has the record. `None` for a follower, and for a rejected write.
+ */
+offset: number | null, 
+/**
+ * The record's name. `None` for a follower.
+ */
+name: string | null, wording: Arg, 
+/**
+ * Kafka's name of the error with which a write was rejected.
+ */
+error: string | null, };
+
+export type CalloutKind = "committed" | "onlyCopy" | "lost" | "lagged" | "rejected";
+
+export type SubjectState = "unsent" | "refused" | "uncommitted" | "atRisk" | "committed" | "lost";
 
 export type Look = "quiet" | "plain" | "strong" | "accent" | "strongAccent" | "fault" | "loss" | "committed" | "uncommitted" | "unsent" | "dormant" | "aborted" | "cleaned" | "tombstone" | "marker" | "anomalous" | "diverging" | "truncated" | "lost" | "lostAndTruncated" | "refused" | "inSync" | "eligible" | "outOfSync" | "inkBar" | "accentBar" | "faultBar";
 

@@ -16,6 +16,7 @@ mod compose;
 mod election;
 mod fact;
 mod group;
+mod headline_subject;
 mod isr;
 mod lesson;
 mod loss;
@@ -51,6 +52,7 @@ use view::timeline::subjects::Subjects;
 use self::claim::{Claim, Loss, StaleLeader, Statement};
 use self::compose::{Caption, Forecast, compose};
 use self::fact::{Fact, Role};
+pub use self::headline_subject::{HeadlineRecord, HeadlineSubject};
 pub use self::situation::Audience;
 use self::situation::Situation;
 pub use self::suggestion::{poll_suggested_fix, suggest};
@@ -111,6 +113,16 @@ pub struct Narration {
     #[serde(rename = "whilePlaying", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub while_playing: Option<(Vec<Message>, Vec<Message>)>,
+    /// What the headline is about.
+    /// @internal
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub subject: Option<HeadlineSubject>,
+    /// Like `subject`, for the headline of `while_playing`.
+    /// @internal
+    #[serde(rename = "subjectWhilePlaying", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub subject_while_playing: Option<HeadlineSubject>,
     /// Like `statements`, for `while_playing`.
     #[serde(skip)]
     pub statements_while_playing: Vec<Statement>,
@@ -173,6 +185,8 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
     Some(Narration {
         headline: messages(&headline),
         text: messages(&text),
+        subject: headline_subject::of(situation, &headline),
+        subject_while_playing: playing.as_ref().and_then(|it| headline_subject::of(situation, &it.headline)),
         is_loss_ongoing: headline.iter().any(is_ongoing),
         is_lesson: playing.as_ref().map_or(&text, |it| &it.text).iter().any(playing::is_lesson),
         statements: [headline, text].concat(),

@@ -2,10 +2,11 @@
 //! each client's results. The page decides where these go and which of them have room, and writes the
 //! cards' other lines.
 //!
-//! A description depends on the board alone, and not on what the reader has switched on or on the caption, so that a
+//! A description depends on the position alone, and not on what the reader has switched on, so that a
 //! reel can record it. What is shown only sometimes says when, by a `Detail`.
 
 mod broker;
+pub(crate) mod callout;
 pub(crate) mod caption;
 mod client;
 mod contact;
@@ -31,6 +32,7 @@ use view::board::{Board, BrokerView, PartitionView};
 use view::session::SessionView;
 
 pub use self::broker::BrokerNotes;
+pub use self::callout::{Callout, CalloutKind, SubjectState};
 pub use self::client::{ClientCard, ClientKind, Destination, ListedRecord};
 pub use self::contact::Contact;
 pub use self::disk::DiskNotes;
@@ -87,6 +89,11 @@ pub struct Stage {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Admission>>", optional))]
     pub admissions: Vec<Admission>,
+    /// That of the story's current caption. A narration has its own.
+    /// @internal
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub callout: Option<Callout>,
     pub clients: Vec<ClientCard>,
     pub groups: Vec<GroupCard>,
     /// The controllers of a quorum.
@@ -125,6 +132,7 @@ fn describe(view: &SessionView, board: &Board, viewport: &Viewport) -> Stage {
         tape_roles: with_roles.iter().flat_map(|it| partition::roles(cluster, board, it)).collect(),
         prospects: with_outlook.iter().flat_map(|it| outlook::of_replicas(cluster, board, it, view.clock())).collect(),
         admissions: if viewport.outlook { outlook::admissions(view.session(), board) } else { Vec::new() },
+        callout: callout::of_caption(view.session()),
         clients: client::cards(view.session(), board, &drawn),
         groups: board.groups.iter().flatten().map(|group| group::card(board, group)).collect(),
         voters: quorum::voters(board),

@@ -310,6 +310,20 @@ neverFlushed = never reached the disk
 goneWithDisk = gone with the disk
     .short = gone
 
+# The callout, which points at the subject of the headline. `limit` is replica.lag.time.max.ms, and `needed` is
+# min.insync.replicas. With acks=0 nothing is acknowledged, so a record is only "sent".
+calloutCommitted = Every in-sync replica has it
+    .short = On all in sync
+calloutOnlyCopy = The only copy
+calloutLastCopy = The only copy: will be truncated
+    .short = Will be truncated
+calloutAcknowledgedButLost = Acknowledged, but lost
+calloutSentButLost = Sent, but lost
+calloutLagged = Not caught up for { DURATION($limit) }: out of the ISR
+    .short = Lagged: out of the ISR
+calloutRejected = Rejected: { $inSync } in sync, at least { $needed } needed
+    .short = Rejected: { $inSync } in sync, needs { $needed }
+
 # A follower whose log diverges asks, and the leader answers.
 ownEpochEnds = my epoch { $epoch } ends before offset { $offset }
     .short = my epoch { $epoch } ends before { $offset }

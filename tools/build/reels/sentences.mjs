@@ -23,7 +23,10 @@ export function formatterOf(session) {
   };
 }
 
+/** The ids of labels have a dot. The page words those itself. */
+const isSentence = (field) => typeof field?.id === 'string' && !field.id.includes('.');
+
 /** A narration or a suggestion with its sentences formatted. Null stays null. */
 export function narrationWithText(value, format) {
-  return JSON.parse(JSON.stringify(value, (_, field) => (typeof field?.id === 'string' ? format(field) : field)));
+  return JSON.parse(JSON.stringify(value, (_, field) => (isSentence(field) ? format(field) : field)));
 }

@@ -12,7 +12,7 @@ pub(super) const IMPORTANT: i8 = 1;
 pub(super) const OUTCOME: i8 = 2;
 pub(super) const ASIDE: i8 = -1;
 
-/// A name in `boxLooks` of `web/src/tokens/looks.ts`. Blue is data, amber a fault, and red a loss or a rejection.
+/// A name in `boxLooks` of `web/src/tokens/looks.ts`. Blue is data, amber a fault, and red a loss.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]

@@ -38,7 +38,8 @@ pub fn english(messages: &[Message]) -> String {
 /// The narration with the caption that playback shows, if that is another.
 fn as_played(narration: &Narration) -> Option<Narration> {
     let (headline, text) = narration.while_playing.clone()?;
-    Some(Narration { headline, text, statements: narration.statements_while_playing.clone(), ..narration.clone() })
+    let (statements, subject) = (narration.statements_while_playing.clone(), narration.subject_while_playing.clone());
+    Some(Narration { headline, text, statements, subject, ..narration.clone() })
 }
 
 /// Playback may say less than a pause, but it says nothing twice, and keeps the headline's lesson.

@@ -6,6 +6,7 @@
 
 mod act;
 mod application;
+mod callout;
 mod capacity;
 mod client;
 mod lesson;
@@ -196,6 +197,7 @@ impl Checker<'_> {
                 problems.push(format!("untold: {fact:?}"));
             }
         }
+        problems.extend(self.subject_problem());
         problems.extend(self.loss_problem());
         problems.extend(self.priority_problem());
         problems

@@ -6,6 +6,7 @@ use explain::narration::claim::{
     self, Application, Claim, Loss, Partition, Quorum, Record, Restart, Rule, Shared, Statement, Traffic, Txn,
 };
 use explain::narration::{Action, Narration, Suggestion};
+use explain::stage::{Callout, CalloutKind};
 use explain::{Arg, Message};
 use view::board::ProblemKind;
 use view::session::SessionView;
@@ -16,6 +17,7 @@ use view::why::{Cause, Fact, Question};
 use super::claims::NO_SUCH_THING;
 use super::hidden_causes::hidden_cause;
 use super::menus::Dice;
+use super::narration_at;
 use super::oracle::Oracle;
 use super::random_acts::{Act, Coverage, Fault, check_act, keeps_its_promise, lost_records};
 use super::reported::open;
@@ -112,6 +114,52 @@ fn the_caption_of_playback_is_checked_too() {
         found.contains("while playing, false") && found.contains("while playing, untold: a missing leader"),
         "{found}"
     );
+}
+
+/// Free play's callout after these lines is of this kind and is accepted, but not once it has been changed.
+#[track_caller]
+fn refuses_callout(lines: &str, kind: CalloutKind, change: impl Fn(&mut Callout), problem: &str) {
+    let mut view = SessionView::open(scenario::free_play::STORY).unwrap();
+    let begin = view.session().begin().position;
+    let position = lines.split("; ").fold(begin, |position, line| view.act(position, line).unwrap().position);
+    let callout = narration_at(&mut view, position).subject.and_then(|it| it.callout);
+    assert_eq!(callout.map(|it| it.kind), Some(kind));
+    let mut moment = Moment { view, position };
+    assert_eq!(moment.check(None), Ok(()));
+    let plant =
+        |narration: &mut Narration| narration.subject.iter_mut().flat_map(|it| &mut it.callout).for_each(&change);
+    let found = moment.check(Some(&plant)).expect_err("the planted callout was accepted");
+    assert!(found.contains(problem), "not refused as {problem}: {found}");
+}
+
+#[test]
+fn a_callout_says_what_is_not_so() {
+    let worded = |id| move |callout: &mut Callout| callout.wording = Arg::Message(message(id, []));
+    let lose = |acks| format!("cut b1-b2; cut b1-b3; produce orders D acks={acks}; run 1s; isolate b1; run 12s");
+    refuses_callout(&lose(0), CalloutKind::Lost, worded("stage.calloutAcknowledgedButLost"), "false callout");
+    // A stale leader doesn't know that it has to truncate.
+    refuses_callout(&lose(1), CalloutKind::Lost, worded("stage.calloutLastCopy"), "false callout");
+
+    let as_only_copy = |callout: &mut Callout| {
+        callout.kind = CalloutKind::OnlyCopy;
+        worded("stage.calloutOnlyCopy")(callout);
+    };
+    refuses_callout("produce orders D; run 2s", CalloutKind::Committed, as_only_copy, "false callout");
+
+    let two_in_sync = |callout: &mut Callout| {
+        let args = [("inSync", Arg::Number(2)), ("needed", Arg::Number(3))];
+        callout.wording = Arg::Message(message("stage.calloutRejected", args));
+    };
+    let rejection = "crash b2; crash b3; run 12s; produce orders D; run 1s";
+    refuses_callout(rejection, CalloutKind::Rejected, two_in_sync, "false callout");
+}
+
+#[test]
+fn a_callout_points_at_something_else() {
+    let only_copies = "cut b1-b2; cut b1-b3; produce orders D acks=1; run 1s; produce orders E acks=1; run 1s";
+    let at_earlier = |callout: &mut Callout| (callout.name, callout.offset) = (Some("D".into()), Some(3));
+    refuses_callout(only_copies, CalloutKind::OnlyCopy, at_earlier, "misses the headline's subject");
+    refuses_callout(only_copies, CalloutKind::OnlyCopy, |callout| callout.broker = 2, "false callout");
 }
 
 #[test]
