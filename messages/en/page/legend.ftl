@@ -32,31 +32,32 @@ meanings =
     .atRisk = At risk: acknowledged, but not yet committed or stored on only one broker.
     .lost = A lost record.
     .diverging = The leader doesn’t have this record, so it will be truncated.
-    .water = Committed records sit in the water, which reaches up to the high watermark. Consumers can’t read past it.
+    .water = Committed records sit in the water, which ends at each replica’s last committed record. Consumers can’t
+        read past the line, which is the high watermark.
     .fetch = Where the next record will go. A follower fetches from this offset, and its fetch waits at the leader until
         a record arrives.
     .inFlight = A record in flight.
-    .isr = The in-sync replicas (ISR) are inside the enclosure, and any others are outside it. The minimum is
+    .isr = The in-sync replicas (ISR) have filled tokens, and any others follow after “out”. The minimum is
         min.insync.replicas.
-    .outOfSync = A replica that is running but out of sync. If too few replicas are in sync, the leader’s outline turns
-        amber as well.
+    .outOfSync = A replica that is running but out of sync. Among several tapes it is tinted instead. On a tape, the
+        leader’s outline turns amber if too few replicas are in sync.
     .mayLead = A replica that can be elected while the leader is silent or missing. Where there is no room for words, it is
         outlined, and so is a preferred leader that is waiting to take over.
     .gauge = A timer, the load on a bandwidth-limited network, or the rates at which a log is being written and
         replicated.
     .disk = A disk and its replicas, shaded to show how full it is. A cross means it has failed or is full.
-    .split = A network split. A shaded box around brokers is a rack.
+    .split = A network split, or an isolated broker. A shaded box around brokers is a rack.
     .fold = A fold, showing how many records are hidden. It is red if they are lost, and dashed if compaction has
         removed them.
     .eligible = A replica that is out of sync but still eligible to become leader (ELR).
     .hole = A hole. This log has no record at this offset, but it has later ones.
     .tile = A replica of partition 0 in the whole-cluster view. The leader is filled in and starred. An amber dot means
-        the partition is under-replicated, ‖ means it is stalled, and solid red means it has no leader. Arrows show the
+        the partition is under-replicated, ‖ means it is stalled, and ✕ means it has no leader. Arrows show the
         fetches for the outlined partition. Select a tile to see its logs.
 # Marks that explain themselves when they are pointed at, and are not in the legend.
 marks =
     .chip = A record this client has sent or read. It is blue if committed, outlined if not yet committed, amber if at
-        risk, and red if lost or rejected.
+        risk, and red if lost.
     .offset = An offset, which is a record’s position in its partition’s log.
     .ownWatermark = This follower’s own high watermark. It gets the latest value with its next fetch.
     .stable = The last stable offset. A read_committed consumer stops here.
@@ -68,4 +69,4 @@ marks =
         arrow.
     .arrow = The path a client’s records take. It ends at the broker the client is using, or at a bracket if it uses
         several.
-    .faultyArrow = This link is cut or slow, or leads to a broker that is down or is no longer the leader.
+    .faultyArrow = This link is cut or slow, or leads to a broker that is down or paused.

@@ -140,6 +140,7 @@ export function nextButton(state: StateWithRun, hasSite: boolean, send: Send, is
   const step = isCompact ? suggestion?.step : undefined;
   const count = step ? stepCount(words, step) : nothing;
   return html`<button type="button" class=${cue === null ? 'primary onward' : 'watch-cue quiet'}
+    ?data-is-passing=${cue !== null && !shownRun.isTourOver}
     aria-description=${count} aria-disabled=${cue === null ? nothing : 'true'}
     @click=${() => cue === null && send(intent)}><span
     >${label ?? cue}</span></button>`;

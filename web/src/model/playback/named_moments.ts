@@ -100,5 +100,5 @@ function momentOfPartition(
   const isAccepted = signs.includes('acknowledged') || (rejections === 1 && signs.includes('sent'));
   if (change.kind === 'refused' && isAccepted && !signs.includes('failed'))
     return keepsRoutine || rejections > 1 ? named(place, labels.moments.retried, 'plain', 'isr') : null;
-  return named(place, labels.moments[change.kind], 'loss', 'loss');
+  return named(place, labels.moments[change.kind], 'fault', 'loss');
 }

@@ -46,8 +46,8 @@ export function sendForm({ plan, form, plan: { frame }, layout }: StageScene, se
       ${offersSteadySending(frame) ? keepSending : nothing}
     </div>
     <div class="st-acks" role="radiogroup" aria-label=${labels.waitFor}>
-      <span aria-hidden="true">${labels.waitFor}<i class="st-price-kind"
-        >${kind ? labels.ackTimeKind[kind] : nothing}</i></span>${(['0', '1', 'all'] as const).map(choice)}
+      <span aria-hidden="true">${labels.waitFor}</span>${(['0', '1', 'all'] as const).map(choice)}
+      <span class="st-price-kind" aria-hidden="true" ?hidden=${!kind}>${kind && labels.ackTimeKind[kind]}</span>
     </div>
   </div>`;
 }

@@ -2,7 +2,7 @@
 
 import type { BrokerView, PartitionView } from '../../../types/view';
 import { endpointsOf, fetchFault, messagesInMotion } from '../message';
-import { arrowPaths } from '../parts/arrow_paths';
+import { arrowPaths, clientWireTo } from '../parts/arrow_paths';
 import { describedReplica } from '../parts/described';
 import type { PlacedStage } from '../parts/plan';
 import { isAboutRecords, isRoutine } from '../parts/speech';
@@ -57,18 +57,17 @@ function clientWays({ cards, layout }: PlacedStage, brokers: readonly DrawnBroke
         rect,
         brokers: [broker],
         isDown: false,
-        isStale: false,
       })),
     ),
   );
   return [...cards, ...members].flatMap((card): Way[] => {
-    const { kind, nodes, rect, isDown, isStale } = card;
+    const { kind, nodes, rect, isDown } = card;
     const target = brokers.find(({ broker }) => broker.id === soleBrokerOf(card));
     if (layout.format !== 'wide' || target === undefined || isDown) return [];
     const route = clientRoute(rect, target.rect, layout.body, street);
     // An arrow points the way that records go.
     const line = kind === 'producer' ? route : roundedRoute(route.points.toReversed(), 0);
-    const paths = arrowPaths(line, isStale || target.broker.state === 'down' ? 'faultyWire' : 'wire', layout.em);
+    const paths = arrowPaths(line, clientWireTo(target.broker), layout.em);
     return [{ requesters: nodes, responder: target.broker.node, route, paths }];
   });
 }

@@ -24,8 +24,8 @@ const BUTTON_PADDING = 1.4;
 const CHIP_LOOKS = {
   healthy: 'follower',
   underReplicated: 'diverging',
-  underMinIsr: 'refused',
-  noLeader: 'lost',
+  underMinIsr: 'stalled',
+  noLeader: 'anomalous',
 } as const;
 const CHIP_SYMBOLS = { healthy: '', underReplicated: SYMBOLS.trouble, underMinIsr: '!!', noLeader: SYMBOLS.noLeader };
 
@@ -68,7 +68,7 @@ function chipShapes(frame: Frame, open: readonly string[], area: Rect, type: Typ
       const isOpen = open.includes(name);
       const tooltip = [name, troubleLabel(words, partition)].filter(Boolean).join(': ');
       return {
-        ...chip('tab', rect, isOpen ? 'inSync' : CHIP_LOOKS[healthOf(partition)], text, small),
+        ...chip('tab', rect, isOpen ? 'chosen' : CHIP_LOOKS[healthOf(partition)], text, small),
         key: name,
         attributes: { ...FOCUSABLE, 'aria-label': tooltip, 'aria-pressed': `${isOpen}`, 'data-partition': name },
         interaction: { ...opening(name), entity: { kind: 'partition', name }, tooltip },

@@ -98,13 +98,13 @@ function appearanceOf({ partition, replica }: Tile): { look: BoxLook; symbol: st
   const { standing, named, inElr, divergesAt } = replica;
   const eligible = inElr ? SYMBOLS.eligible : '';
   if (standing === 'believes-to-lead') return { look: 'anomalous', symbol: SYMBOLS.believes };
-  if (health === 'noLeader') return { look: 'lost', symbol: eligible || SYMBOLS.noLeader };
+  if (health === 'noLeader') return { look: 'anomalous', symbol: eligible || SYMBOLS.noLeader };
   // All replicas show a stall, because the leader's may be down, and the partition has no other trouble yet.
   if (isStalled(partition) && health === 'healthy' && standing !== 'offline')
     return { look: named ? 'anomalous' : 'stalled', symbol: SYMBOLS.stalled };
   // A broker that is down keeps its star until the controller names another leader.
   if (standing === 'offline') return { look: 'dormant', symbol: named ? SYMBOLS.leader : eligible };
-  if (standing === 'leads') return { look: health === 'underMinIsr' ? 'refused' : 'committed', symbol: SYMBOLS.leader };
+  if (standing === 'leads') return { look: health === 'underMinIsr' ? 'stalled' : 'committed', symbol: SYMBOLS.leader };
   if (divergesAt !== null) return { look: 'diverging', symbol: SYMBOLS.diverges };
   if (isOutOfSync(replica)) return { look: 'diverging', symbol: eligible };
   return { look: 'follower', symbol: named ? SYMBOLS.believes : '' };
@@ -128,8 +128,9 @@ export function tileShapes(words: Words, tile: Tile, rect: Rect, format: TileFor
     interaction: { ...opening(name), entity: { kind: 'partition', name }, tooltip: description },
   };
   // Without its symbol, a tile's trouble would show by colour alone.
+  const health = healthOf(partition);
   const isMarked =
-    replica.standing === 'leads' ? healthOf(partition) !== 'healthy' : format.kind === 'bare' && look === 'lost';
+    replica.standing === 'leads' ? health !== 'healthy' : format.kind === 'bare' && health === 'noLeader';
   const size = MARK.size * em;
   const overhang = MARK.overhang * em;
   const mark = { x: right(rect) - size + overhang, y: rect.y - overhang, width: size, height: size };

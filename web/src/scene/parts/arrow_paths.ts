@@ -41,6 +41,10 @@ export function connectionName(words: Words, follower: BrokerView, leader: Broke
   return labels.connection({ one: labels.broker(follower), other: labels.broker(leader) });
 }
 
+/** A client's arrow is solid as long as its broker responds, even if that is no longer the leader. */
+export const clientWireTo = (broker: BrokerView | undefined): PathLook =>
+  broker?.state === 'down' || broker?.state === 'paused' ? 'faultyWire' : 'wire';
+
 const SOLID_LOOKS: Partial<Record<PathLook, PathLook>> = { restingWire: 'wire', restingFetchWire: 'fetchWire' };
 
 /** The paths of a line with its head, and the symbol of a fault on it at a share of its length. */

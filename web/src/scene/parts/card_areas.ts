@@ -10,7 +10,7 @@ import { modeOf } from '../mode';
 import { profileOf } from '../profile';
 import { withoutMembers } from './members';
 import type { Card, Room, StageLayout, StagePlan } from './plan';
-import { BUTTON_GAP, buttonHeight, CARD_GAP, HEADING_LINE } from './sizes';
+import { BUTTON_GAP, buttonHeight, CARD_GAP, CARD_PADDING, HEADING_LINE } from './sizes';
 import { isAnyCaptionAbout } from './subjects';
 import { tallyHeight } from './tally';
 
@@ -41,7 +41,7 @@ export interface CardOptions {
 const GUTTER = 2.9;
 /** Without gutters, the arrows of clients run in margins beside the rows. Those of members also pass the cards. */
 const MARGIN = { clients: 1, members: 1.1 };
-/** A `share` is of the stage's width. The sender needs three columns on one line for each choice of acks. */
+/** A `share` is of the stage's width. The sender has the three choices of acks side by side. */
 const WIDTH_BESIDE = { figure: 10, min: 11.5, max: 15, share: 0.17, longLines: 14, sender: 18 };
 const VOTER_WIDTH = { min: 19, max: 26, share: 0.33 };
 /** The width that the brokers keep beside a quorum that the story is about. */
@@ -129,7 +129,10 @@ export function cardsBeside({ width, em }: Room, plan: StagePlan): CardAreas {
     beside: { least: least * em, natural: clamp(natural, least, NATURAL_BESIDE.column) * em },
     place: (y, end) =>
       [left, right].flatMap((side) => {
-        const rect = { x: side === left ? 0 : width - widthOf(side), y, width: widthOf(side), height: end - y };
+        // The send button is in line with the caption, so its card's padding is in the page's margin.
+        const overhang = side.some(hasForm) ? CARD_PADDING * em : 0;
+        const x = side === left ? -overhang : width - widthOf(side);
+        const rect = { x, y, width: widthOf(side) + overhang, height: end - y };
         return side.length > 0 ? { cards: side, rect } : [];
       }),
   };

@@ -1,4 +1,4 @@
-// Gives each card its rectangle. A card is the box of a client, a group or the controller. card_areas.ts has reserved
+// Gives each card its rectangle. A card is the place of a client, a group or the controller. card_areas.ts reserves
 // areas for them: a column on each side of the brokers on a wide stage, and otherwise lines below the brokers.
 //
 // The cards of a line share its width (`spread`). Those of a column share its height by their importance (`stack`). In
@@ -15,16 +15,16 @@ import { withSessions } from './controller';
 import { membersHeights, placeMembers, withoutMembers } from './members';
 import { DENSE_FLOW, flow, type Note, PRIORITY } from './notes';
 import type { Card, MessageNotes, PlacedCard, PlacedStage, StageLayout, StagePlan } from './plan';
-import { BUTTON_GAP, buttonHeight, CARD_GAP } from './sizes';
+import { BUTTON_GAP, buttonHeight, CARD_GAP, CARD_PADDING } from './sizes';
 import { fitsTally, outcomeNotes, tallyHeight } from './tally';
 
 type CardWithRect = Card & Pick<PlacedCard, 'rect' | 'isSlim'>;
 
 /**
- * In em. `padding` is for a card beside the brokers, and `paddingBelow` for one below them. `title` is a font size,
- * and `more` the size of the "…" button. `form` is the height of the send button with the choices of acks.
+ * In em. `paddingBelow` is for a card below the brokers. `title` is a font size, and `more` the size of the "…" button.
+ * `form` is the height of the send button with the choices of acks.
  */
-export const CARD_SIZE = { padding: 0.9, paddingBelow: 0.5, title: 1.12, form: 12.6, belowForm: 1, more: 1.9 };
+export const CARD_SIZE = { paddingBelow: 0.5, title: 1.12, form: 12.6, belowForm: 1, more: 1.9 };
 /** In em: the title's line beside and below the brokers, and the gap after the title. */
 const TITLE = { height: 2.1, heightBelow: 1.4, gap: 0.7 };
 /** The padding above and below, as a share of that at the sides. */
@@ -40,6 +40,8 @@ const TALLY_GAP = 0.3;
 const LEGEND_GAP = 0.6;
 /** In em: a card of fixed size grows by at most this much to end level with a row. */
 const MAX_SNAP = 2.5;
+/** In em: where a tally at the foot of the stage ends, and the most height of the rows beside it. */
+const AT_FOOT = { belowRows: 2.5, inGutter: 2.1, maxRows: 36 };
 /** In em: the most that a tally takes at the right of a card. */
 const TALLY_WIDTH = 20;
 /** In em: what *Keep sending* takes beside the notes on a phone. stage.css places it there. */
@@ -50,7 +52,7 @@ const MAX_ROWS_WITH_FORM_FIRST = 3;
 const CHIP_SIZE = 1.85;
 
 const paddingOf = ({ format, em }: StageLayout): number =>
-  (format === 'wide' ? CARD_SIZE.padding : CARD_SIZE.paddingBelow) * em;
+  (format === 'wide' ? CARD_PADDING : CARD_SIZE.paddingBelow) * em;
 export const titleHeightOf = ({ format, em }: StageLayout): number =>
   (format === 'wide' ? TITLE.height : TITLE.heightBelow) * em;
 export const innerRect = (rect: Rect, layout: StageLayout): Rect =>
@@ -80,7 +82,7 @@ function heightsBeside(card: Card, column: Rect, plan: StagePlan, layout: StageL
   const inner = innerRect(column, layout);
   const form = hasForm(card) ? (CARD_SIZE.form + CARD_SIZE.belowForm - BUTTON_GAP) * em : 0;
   const fixed = (1 + VERTICAL_PADDING) * paddingOf(layout) + titleHeightOf(layout) + buttonsHeight(card, em) + form;
-  const tally = card.tally ? (tallyHeight(card.tally, 2) + LEGEND_GAP) * em : 0;
+  const tally = card.tally ? (tallyHeight(card.tally) + LEGEND_GAP) * em : 0;
   const reserved = fixed + tally + (card.reservedLines ?? 0) * line;
   if (hasFixedSize(card, plan)) return { min: reserved, wanted: reserved, reserved };
   const all = notesHeight(card.notes, inner.width, layout);
@@ -251,6 +253,22 @@ export function placeCards(plan: StagePlan, layout: StageLayout, messageNotesOf:
 }
 
 /**
+ * If a card has its column to itself, its tally stands below the rows' end, like a legend. No arrow runs there, so it
+ * also has the width of the gutter. A stage that is taller than a window would have it out of sight.
+ */
+function tallyAtFoot({ rect, tally }: PlacedCard, layout: StageLayout): Rect | undefined {
+  const { em, format, body, cardAreas } = layout;
+  const isAlone = cardAreas[0]?.cards.length === 1;
+  if (tally === undefined || format !== 'wide' || !isAlone || body.height > AT_FOOT.maxRows * em) return undefined;
+  const height = tallyHeight(tally) * em;
+  const end = Math.min(layout.height, bottom(body) + AT_FOOT.belowRows * em);
+  const y = (tally.isPinned ? Math.max(end, bottom(rect)) : end) - height;
+  const { x } = innerRect(rect, layout);
+  const width = right(rect) + AT_FOOT.inGutter * em - x;
+  return tally.isPinned || y >= bottom(rect) ? { x, y, width, height } : undefined;
+}
+
+/**
  * Divides a card among the send form, a pinned tally, and the `rest`, which has the title and the notes. The tally is
  * the legend of the whole picture, so it stands outside the card's `frame`: below it on a wide stage, and on a phone
  * above it, next to the rows. On a phone, on a short stage and below many rows, the form comes before the title.
@@ -260,16 +278,14 @@ export function divideCard(card: PlacedCard, layout: StageLayout) {
   const { em, format, rows, body, isShort } = layout;
   const inner = innerRect(rect, layout);
   const padded = inflate(rect, -paddingOf(layout));
-  const tallyLines = format === 'wide' ? 2 : 1;
   const gap = (format === 'wide' ? LEGEND_GAP : TALLY_GAP) * em;
-  const ofTally = tally?.isPinned ? tallyHeight(tally, tallyLines) * em + gap : 0;
+  const ofTally = tally?.isPinned ? tallyHeight(tally) * em + gap : 0;
   if (sendsTo === undefined || format === 'wide') {
     const rest = { ...rect, height: rect.height - ofTally };
     return {
       frame: format === 'wide' ? rest : rect,
       formAt: { ...padded, y: inner.y + titleHeightOf(layout), height: (CARD_SIZE.form - BUTTON_GAP) * em },
-      tallyAt: { ...inner, y: bottom(format === 'wide' ? rect : inner) - ofTally + gap },
-      tallyLines,
+      tallyAt: tallyAtFoot(card, layout) ?? { ...inner, y: bottom(format === 'wide' ? rect : inner) - ofTally + gap },
       rest,
     };
   }
@@ -285,42 +301,45 @@ export function divideCard(card: PlacedCard, layout: StageLayout) {
     const tallyAt = { ...rect, x, width: right(inner) - x };
     const y = bottom(formAt);
     const besideSwitch = { x: rect.x, y, width: rect.width - SWITCH_WIDTH * em, height: bottom(rect) - y };
-    return { frame, formAt, tallyAt, tallyLines, rest: besideSwitch };
+    return { frame, formAt, tallyAt, rest: besideSwitch };
   }
   const isFormFirst = rows.length <= MAX_ROWS_WITH_FORM_FIRST;
   if (isFormFirst && !isShort) {
     const y = rect.y + rest.height;
     const tallyAt = { ...inner, y: y + ofForm + gap };
-    return { frame: rect, formAt: { ...padded, y, height: ofForm }, tallyAt, tallyLines, rest: { ...rest, y: rect.y } };
+    return { frame: rect, formAt: { ...padded, y, height: ofForm }, tallyAt, rest: { ...rest, y: rect.y } };
   }
   return {
     frame: rect,
     formAt: { ...padded, y: padded.y + (isFormFirst ? 0 : ofTally), height: ofForm },
     tallyAt: { ...inner, y: padded.y + (isFormFirst ? ofForm + gap : 0) },
-    tallyLines,
     rest,
   };
 }
 
 /**
- * The places where a card could have a tally that isn't pinned, the best first: at its bottom, on two lines or one, or
- * at its right. `rest` is what each leaves of the card.
+ * The places where a card could have a tally that isn't pinned, the best first: below it, at its bottom, or at its
+ * right. `rest` is what each leaves of the card.
  */
-export function tallyPlaces(words: Words, { rect, tally }: PlacedCard, layout: StageLayout) {
+export function tallyPlaces(words: Words, card: PlacedCard, layout: StageLayout) {
+  const { rect, tally } = card;
   if (tally === undefined || tally.isPinned) return [];
   const { em } = layout;
   const inner = innerRect(rect, layout);
-  const atBottom = [2, 1].map((lines) => {
-    const height = tallyHeight(tally, lines) * em;
-    const rest = { ...rect, height: rect.height - height - TALLY_GAP * em };
-    return { lines, tallyAt: { ...inner, y: bottom(inner) - height }, rest };
-  });
+  const height = tallyHeight(tally) * em;
+  const atBottom = {
+    tallyAt: { ...inner, y: bottom(inner) - height },
+    rest: { ...rect, height: rect.height - height - TALLY_GAP * em },
+  };
   const width = Math.min(TALLY_WIDTH * em, inner.width / 2);
-  const tallyAt = { ...inner, x: right(inner) - width, width };
-  const atRight = { lines: 1, tallyAt, rest: { ...rect, width: rect.width - width - paddingOf(layout) } };
-  const hasRoom = ({ lines, tallyAt, rest }: typeof atRight) =>
-    tallyHeight(tally, lines) * em <= inner.height + 1 &&
-    innerRect(rest, layout).height >= titleHeightOf(layout) &&
-    fitsTally(words, tally, tallyAt.width, lines, layout);
-  return [...atBottom, atRight].filter(hasRoom);
+  const atRight = {
+    tallyAt: { ...inner, x: right(inner) - width, width },
+    rest: { ...rect, width: rect.width - width - paddingOf(layout) },
+  };
+  const atFoot = tallyAtFoot(card, layout);
+  const inCard = [atBottom, atRight].filter(
+    ({ rest }) => height <= inner.height + 1 && innerRect(rest, layout).height >= titleHeightOf(layout),
+  );
+  const places = [...(atFoot ? [{ tallyAt: atFoot, rest: rect }] : []), ...inCard];
+  return places.filter(({ tallyAt }) => fitsTally(words, tally, tallyAt.width, layout));
 }

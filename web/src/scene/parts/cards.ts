@@ -1,4 +1,4 @@
-// Draws the cards of clients, groups and the controller.
+// Draws the cards of clients, groups and the controller. A card is no box: it has an outline only while it is down.
 
 import { stageLabels } from '../../text/labels/stage';
 import { type Frame, selectable } from '../frame';
@@ -7,13 +7,14 @@ import { modeOf } from '../mode';
 import { button, layer, MIN_TARGET, type Shape, textShape } from '../shape';
 import { fitsIn, shorten } from '../typesetting';
 import { hasForm } from './card_areas';
+import { backdropOf, hairlines } from './card_edges';
 import { CARD_SIZE, divideCard, flowOptionsOf, innerRect, slimLayout, tallyPlaces, titleHeightOf } from './card_places';
 import { memberShape } from './members';
 import { flow, inFull, moreNote, type Note, notesOf, PRIORITY } from './notes';
 import type { Card, PlacedCard, PlacedStage, StageLayout, StagePlan } from './plan';
 import { priceKind } from './price';
 import { BUTTON_GAP, buttonHeight } from './sizes';
-import { fitsTallyNames, otherCountNotes, outcomeNotes, type Tally, tallyShape } from './tally';
+import { fitsTally, otherCountNotes, outcomeNotes, type Tally, tallyShape } from './tally';
 
 /** In em: after the title, and before the link to *Why*. */
 const GAP = { title: 0.5, why: 0.6 };
@@ -117,11 +118,11 @@ function contentBelowForm(card: PlacedCard, rest: Rect, frame: Frame, layout: St
 function contentWithPinnedTally(card: PlacedCard, tally: Tally, frame: Frame, layout: StageLayout) {
   const { words } = frame;
   const { em, small, measure, format } = layout;
-  const { rest, tallyAt, tallyLines } = divideCard(card, layout);
+  const { rest, tallyAt } = divideCard(card, layout);
   const text = stageLabels(words).why;
   const linkWidth = measure(text, small) + 1;
   const width = tallyAt.width - linkWidth - GAP.why * em;
-  const hasLink = format === 'narrow' && hasForm(card) && fitsTallyNames(words, width, layout);
+  const hasLink = format === 'narrow' && hasForm(card) && fitsTally(words, tally, width, layout);
   const why = hasLink ? card.notes.find(({ part }) => part === 'why') : undefined;
   // On a wide page, the time bar says that the network is slowed down.
   const kind = format !== 'wide' && modeOf(frame).hasSlowNetwork ? priceKind(frame) : undefined;
@@ -136,7 +137,7 @@ function contentWithPinnedTally(card: PlacedCard, tally: Tally, frame: Frame, la
   const hasPlainTitle = !card.entity && !card.shortTitle;
   const isBrief = format === 'narrow' && hasForm(card) && hasPlainTitle;
   const content = (isBrief ? contentBelowForm : contentOf)({ ...card, notes }, rest, frame, layout);
-  const shape = tallyShape(words, tally, hasLink ? { ...tallyAt, width } : tallyAt, tallyLines, layout);
+  const shape = tallyShape(words, tally, hasLink ? { ...tallyAt, width } : tallyAt, layout, format !== 'wide');
   const link = why && { ...why, wordings: [text], attributes: { ...why.attributes, 'aria-label': why.wordings[0] } };
   const linkAt = { ...shape.rect, x: right(tallyAt) - linkWidth, width: linkWidth };
   content.shapes.push(shape, ...flow(link ? [link] : [], linkAt, layout, { isCentred: true }).shapes);
@@ -149,9 +150,9 @@ function contentWithTally(card: PlacedCard, frame: Frame, layout: StageLayout) {
   const { tally, notes, rect } = card;
   if (tally === undefined) return contentOf(card, rect, frame, layout);
   if (tally.isPinned) return contentWithPinnedTally(card, tally, frame, layout);
-  for (const { rest, tallyAt, lines } of tallyPlaces(words, card, layout)) {
+  for (const { rest, tallyAt } of tallyPlaces(words, card, layout)) {
     const content = contentOf({ ...card, notes: [...notes, ...otherCountNotes(words, tally)] }, rest, frame, layout);
-    content.shapes.push(tallyShape(words, tally, tallyAt, lines, layout));
+    content.shapes.push(tallyShape(words, tally, tallyAt, layout, layout.format !== 'wide'));
     if (content.isComplete) return content;
   }
   return contentOf({ ...card, notes: [...notes, ...outcomeNotes(words, tally)] }, rect, frame, layout);
@@ -160,23 +161,16 @@ function contentWithTally(card: PlacedCard, frame: Frame, layout: StageLayout) {
 function cardShape(card: PlacedCard, { frame }: StagePlan, stageLayout: StageLayout): Shape {
   const { words } = frame;
   const layout = card.isSlim ? slimLayout(stageLayout) : stageLayout;
-  const { em, lineHeight, format } = layout;
+  const { lineHeight } = layout;
   const { kind, nodes, rect, members, omittedMembers } = card;
-  const isWide = format === 'wide';
   const content = contentWithTally(card, frame, layout);
   const { area, buttons } = content;
-  const { frame: outline, formAt } = divideCard(card, layout);
-
-  const usualLook = card.isHighlighted ? 'litCard' : 'card';
   const children: Shape[] = [
-    { part: 'card', rect: outline, look: card.isDown ? 'downCard' : usualLook, corners: 'card' },
+    ...backdropOf(divideCard(card, layout).frame, card.isDown, card.isHighlighted),
     ...content.shapes,
+    ...hairlines(members, layout),
     ...members.map((member) => memberShape(words, member, layout)),
   ];
-  if (hasForm(card) && isWide && card.notes.length > 0) {
-    const y = bottom(formAt) + (CARD_SIZE.belowForm * em) / 3;
-    children.push({ part: 'rule', rect: { ...formAt, y, height: 1 }, look: 'lineBar' });
-  }
   if (omittedMembers.length > 0) {
     const y = Math.max(bottom(area), ...members.map((member) => bottom(member.rect)));
     const line = { ...area, y, height: lineHeight };
@@ -207,6 +201,7 @@ function omittedCardShapes({ plan, layout, omittedCards }: PlacedStage): Shape[]
 /** All cards, and the counts of those that are left out. A quorum's extension draws its own. */
 export function cardLayer(stage: PlacedStage): Shape {
   const { plan, layout, cards } = stage;
-  const shapes = cards.flatMap((card) => (card.isVoter ? [] : cardShape(card, plan, layout)));
-  return layer(layout, [...shapes, ...omittedCardShapes(stage)]);
+  const drawn = cards.filter(({ isVoter }) => !isVoter);
+  const shapes = drawn.map((card) => cardShape(card, plan, layout));
+  return layer(layout, [...hairlines(drawn, layout), ...shapes, ...omittedCardShapes(stage)]);
 }

@@ -1,11 +1,11 @@
 // Draws the arrows from producers and to consumers. An arrow ends at the broker that its client is using, and is dashed
-// while that can't work. If a client uses several brokers, its arrow ends at a bracket around all rows.
+// while that can't respond. If a client uses several brokers, its arrow ends at a bracket around all rows.
 
 import { bottom, clamp, middle, right } from '../geometry';
 import { faultyLinks, linkState } from '../message';
 import { CORNER_RADIUS, routeVia, svgPath } from '../route';
 import type { Path } from '../shape';
-import { arrowPaths } from './arrow_paths';
+import { arrowPaths, clientWireTo } from './arrow_paths';
 import { divideCard } from './card_places';
 import type { PlacedCard, PlacedStage } from './plan';
 import { anchorOf, soleBrokerOf } from './sprites';
@@ -41,7 +41,7 @@ function bracketPaths({ kind, rect }: PlacedCard, { x: edge, outwards }: Edge, {
 function pathsToBroker(card: PlacedCard, edge: Edge, stage: PlacedStage): Path[] {
   const { plan, layout } = stage;
   const { em, body, rows, format, width } = layout;
-  const { rect, kind, nodes, isStale } = card;
+  const { rect, kind, nodes } = card;
   const index = plan.brokers.findIndex(({ id }) => id === soleBrokerOf(card));
   const row = rows[index];
   const broker = plan.brokers[index];
@@ -66,7 +66,7 @@ function pathsToBroker(card: PlacedCard, edge: Edge, stage: PlacedStage): Path[]
   const link = linkState(faultyLinks(plan.frame), nodes[0] ?? '', broker.node);
   const fault = isDown || (link === 'slow' && !isShown(plan.frame, 'knows-delays')) ? null : link;
   // The margin beside the rows has no room for the fault's symbol.
-  return arrowPaths(line, isDown || isStale || fault ? 'faultyWire' : 'wire', em, format === 'wide' ? fault : null);
+  return arrowPaths(line, fault ? 'faultyWire' : clientWireTo(broker), em, format === 'wide' ? fault : null);
 }
 
 /** `rackWidth` is the room that the names of racks take left of the rows. */

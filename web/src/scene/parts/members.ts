@@ -7,7 +7,8 @@ import { allot, byImportance, IMPORTANCE } from '../importance';
 import { CORNER_RADIUS, routeVia } from '../route';
 import type { Path, Shape } from '../shape';
 import { shorten } from '../typesetting';
-import { arrowPaths } from './arrow_paths';
+import { arrowPaths, clientWireTo } from './arrow_paths';
+import { backdropOf } from './card_edges';
 import { DENSE_FLOW, flow, moreNote, type Note, notesOf, PRIORITY } from './notes';
 import type { Card, Member, PlacedMember, PlacedStage, StageLayout } from './plan';
 
@@ -100,10 +101,9 @@ export function memberShape(words: Words, member: PlacedMember, layout: StageLay
   const { node, rect, notes, read, isHighlighted, isUnwell } = member;
   const inner = inflate(rect, -PADDING.x * layout.em, -PADDING.y * layout.em);
   const { shapes } = flow([...notes, ...read], inner, layout, { ...DENSE_FLOW, countsIn: words });
-  const usualLook = isHighlighted ? 'litCard' : 'card';
-  const card: Shape = { part: 'card', rect, look: isUnwell ? 'downCard' : usualLook, corners: 'chip' };
+  const children = [...backdropOf(rect, isUnwell, isHighlighted), ...shapes];
   const attributes = { 'data-kind': 'consumer', 'data-client': node };
-  return { part: 'member-card', key: node, rect, children: [card, ...shapes], attributes };
+  return { part: 'member-card', key: node, rect, children, attributes };
 }
 
 /** Each member has a line of its own beside the rows, so that arrows from one broker can be told apart. */
@@ -124,7 +124,7 @@ export function memberPaths({ plan, layout, cards }: PlacedStage): Path[] {
         const atRow = { x: from, y: row.y + (ON_ROW.top + ON_ROW.height * share) * row.height };
         // Arrows that run down to a card beside the rows cross least if the upper member's is the outer one.
         const x = from + (to - from) * (isBeside && atRow.y < atMember.y ? 1 - share : share);
-        const look = plan.brokers[rowIndex]?.state === 'down' ? 'faultyWire' : 'wire';
+        const look = clientWireTo(plan.brokers[rowIndex]);
         return arrowPaths(routeVia(atRow, x, atMember, (isBeside ? CORNER_RADIUS : BELOW.radius) * em), look, em);
       });
     });

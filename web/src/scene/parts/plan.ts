@@ -22,7 +22,7 @@ import type { Tally } from './tally';
 /** The partition of a deleted topic keeps its column, and has no replicas. */
 export type StagePartition = PartitionView & { isDeleted?: boolean };
 
-/** The box of a client, a group, a controller or the metrics. A wide stage has cards beside the brokers. */
+/** The place of a client, a group, a controller or the metrics. A wide stage has cards beside the brokers. */
 export interface Card {
   kind: 'producer' | 'consumer' | 'controller' | 'group' | 'metrics';
   /** The processes whose messages begin and end here. */
@@ -33,8 +33,6 @@ export interface Card {
   notes: Note[];
   /** The brokers that the client is using. Its arrow ends at the only one, or else at all brokers as a group. */
   brokers?: number[];
-  /** The client's metadata has another leader than the controller's. */
-  isStale?: boolean;
   /** Beside the brokers, it keeps room for this many lines of notes, so that its size doesn't follow its content. */
   reservedLines?: number;
   /** Whether the caption mentions the card. */

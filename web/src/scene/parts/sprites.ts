@@ -22,6 +22,9 @@ import { speechOfMessage } from './speech';
  */
 export const INSET = { card: 1.3, row: 0.4 };
 
+/** In em from a card's top. A card has no edge, so a route begins beside its send button or its first lines. */
+const LOWEST = { send: 4.1, text: 3.4 };
+
 export interface Sprite extends Flight {
   /** The shape's rectangle gives only its size, because its position depends on the time. */
   shape: Shape;
@@ -111,9 +114,8 @@ export function anchorOf({ cards, layout, plan, grids }: PlacedStage, node: stri
   if (format !== 'wide') return rect.y < body.y ? null : { x: middle(rect).x, y: bottom(foot) + corridor / 2 };
   // Beside the brokers, the point is level with a group's member, or as nearly as it can be with the client's broker.
   const row = rows[plan.brokers.findIndex(({ id }) => id === soleBrokerOf(card))] ?? rect;
-  const y = member
-    ? middle(member.rect).y
-    : clamp(middle(row).y, rect.y + INSET.card * em, bottom(rect) - INSET.card * em);
+  const lowest = Math.min(rect.y + (card.sendsTo ? LOWEST.send : LOWEST.text) * em, bottom(rect) - INSET.card * em);
+  const y = member ? middle(member.rect).y : clamp(middle(row).y, rect.y + INSET.card * em, lowest);
   return { x: rect.x < body.x ? right(rect) + corridor / 2 : rect.x - corridor / 2, y };
 }
 

@@ -33,10 +33,10 @@ export const isPaginated = ({ topics }: Board): boolean => topics.length > 0;
 
 /** The problems that are counted, each with its label. Worse ones look louder. */
 const COUNTED: Partial<Record<ProblemKind, { label: (typeof TROUBLES)[number] | 'waiting'; look: BoxLook }>> = {
-  offline: { label: 'noLeader', look: 'lost' },
-  rejected: { label: 'waiting', look: 'loss' },
+  offline: { label: 'noLeader', look: 'anomalous' },
+  rejected: { label: 'waiting', look: 'fault' },
   stalled: { label: 'waiting', look: 'fault' },
-  'under-min-isr': { label: 'underMinIsr', look: 'loss' },
+  'under-min-isr': { label: 'underMinIsr', look: 'fault' },
   'under-replicated': { label: 'underReplicated', look: 'fault' },
 };
 

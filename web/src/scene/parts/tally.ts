@@ -18,19 +18,19 @@ export interface Tally extends RunTally {
   isPinned: boolean;
 }
 
-/** In em: the height of an entry on two lines and on one, the font size of a count, and the widest tally. */
-const SIZE = { inGrid: 1.8, inRow: 2.5, digits: 1.25, maxWidth: 28 };
-/** In em. In a row, a mark is as tall as a count and its name together, so that it doesn't pass for a digit. */
-const SWATCH = { width: 0.62, inGrid: 1.35, inRow: 2, gap: 0.4 };
-/** In em: between a count and its name, and before the next entry's mark. */
-const GAP = { name: 0.3, entry: 0.6 };
+/** In em: the height of one line of entries. */
+const LINE = 1.25;
+/** In em. */
+const SWATCH = { width: 0.62, height: 1.05, gap: 0.28 };
+/** In em: between a count and its name, and the least and the most before the next entry's mark. */
+const GAP = { name: 0.22, entry: 0.45, maxEntry: 1.2 };
 /** These counts are kept before the state of a transaction, but after an error. */
 const PINNED_PRIORITY = PRIORITY.pinned + 0.5;
 const TALLY_LOOKS = {
-  safe: 'strongAccent',
+  safe: 'strong',
   waiting: 'strong',
   atRisk: 'fault',
-  failed: 'loss',
+  failed: 'fault',
   lost: 'loss',
   open: 'strong',
   aborted: 'strong',
@@ -75,101 +75,77 @@ export function outcomeNotes(words: Words, tally: Tally): Note[] {
   return notes.map((note, index) => ({ ...note, priority, startsLine: index === 0, isAttached: index > 0 }));
 }
 
-/** In em, with its entries on so many lines. The stage's height is settled before any text is measured. */
-export const tallyHeight = ({ isShared }: Tally, lines = 1): number =>
-  (lines === 1 ? SIZE.inRow : 2 * SIZE.inGrid) + Number(isShared) * LINE_HEIGHT;
+/** In em. It has room for a second line, because the stage's height is settled before any text is measured. */
+export const tallyHeight = ({ isShared }: Tally): number => 2 * LINE + Number(isShared) * LINE_HEIGHT;
 
 const swatchRoom = ({ em }: Typography) => (SWATCH.width + SWATCH.gap) * em;
 
 /**
- * The widths of the columns: four on one line, or two on two lines. They don't depend on the numbers, so that nothing
- * moves. `spare` is the width that the marks and the names leave.
+ * The columns: four on one line, or if that is too narrow, two on two lines. `spare` is the width that they leave. The
+ * counts that rise and fall keep room for a second digit, so that they don't push their neighbours to and fro.
  */
-function divideTally(words: Words, width: number, lines: number, type: Typography) {
-  const names = STATES.map((name) => type.measure(stageLabels(words).tally[name], type.small) + 1);
-  const count = STATES.length / lines;
-  const needs = names.slice(0, count).map((name, column) => {
-    const widest = Math.max(name, names[column + count] ?? 0);
-    return swatchRoom(type) + widest + (column < count - 1 ? GAP.entry * type.em : 0);
+function divideTally(words: Words, { states }: Tally, width: number, type: Typography) {
+  const { em, small, measure } = type;
+  const total = sum(STATES.map((name) => states[name]));
+  const largest = { safe: total, waiting: Math.min(total, 99), atRisk: Math.min(total, 99), lost: 0 };
+  const needs = STATES.map((name) => {
+    const digits = '0'.repeat(`${Math.max(states[name], largest[name])}`.length);
+    const texts = measure(digits, small, true) + measure(stageLabels(words).tally[name], small) + 1;
+    return swatchRoom(type) + texts + GAP.name * em;
   });
-  const spare = width - sum(needs);
-  return { spare, widths: needs.map((need) => need + spare / count) };
+  const within = (widths: number[]) => ({ widths, spare: width - sum(widths) - (widths.length - 1) * GAP.entry * em });
+  const oneLine = within(needs);
+  return oneLine.spare >= 0 ? oneLine : within([0, 1].map((at) => Math.max(needs[at] ?? 0, needs[at + 2] ?? 0)));
 }
-
-/** Whether a tally on one line can write every name in full. */
-export const fitsTallyNames = (words: Words, width: number, type: Typography): boolean =>
-  divideTally(words, width, 1, type).spare >= 0;
 
 /** Whether `tallyShape` can write every name and number in full. */
-export function fitsTally(words: Words, { states }: Tally, width: number, lines: number, type: Typography): boolean {
-  const { spare, widths } = divideTally(words, width, lines, type);
-  const roomAt = (index: number) =>
-    lines === 1 ? (widths[index] ?? 0) - swatchRoom(type) : spare / 2 - GAP.name * type.em;
-  return spare >= 0 && STATES.every((name, index) => fitsIn(roomAt(index) - 1, type, true)(`${states[name]}`));
-}
+export const fitsTally = (words: Words, tally: Tally, width: number, type: Typography): boolean =>
+  divideTally(words, tally, width, type).spare >= 0;
 
-/** A state's mark, followed by its count and its name. If the entry `isStacked`, the name is below the count. */
-function entryShape(
-  words: Words,
-  name: (typeof STATES)[number],
-  count: number,
-  rect: Rect,
-  isStacked: boolean,
-  type: Typography,
-): Shape {
-  const { em, small, measure } = type;
-  const line = LINE_HEIGHT * small;
-  const size = {
-    width: Math.round(SWATCH.width * em),
-    height: Math.round((isStacked ? SWATCH.inRow : SWATCH.inGrid) * em),
-  };
-  const paths = [{ d: markPath(`${name}Mark`, { x: 0, y: 0, ...size }), look: `${name}Mark` } as const];
+/** A state's mark, followed by its count and its name. All three are grey while the count is zero. */
+function entryShape(words: Words, name: (typeof STATES)[number], count: number, rect: Rect, type: Typography): Shape {
+  const { em, small } = type;
+  const size = { width: Math.round(SWATCH.width * em), height: Math.round(SWATCH.height * em) };
+  const mark = `${name}Mark` as const;
+  const look = count === 0 && name !== 'waiting' ? 'dormantMark' : mark;
   const swatch = { x: Math.round(rect.x), y: Math.round(middle(rect).y - size.height / 2), ...size };
   const box = { ...rect, x: rect.x + swatchRoom(type), width: rect.width - swatchRoom(type) };
-  const fullName = stageLabels(words).tally[name];
-  const digits = numerals(count).find(fitsIn(box.width - (isStacked ? 0 : 2 * em), type, true)) ?? '…';
-  const forName = isStacked ? GAP.entry * em : measure(fullName, small) + (GAP.name + GAP.entry) * em;
-  const maxSize = isStacked ? Math.max(small, rect.height - line - 1) : SIZE.digits * em;
-  const fontSize = clamp((small * (box.width - forName)) / measure(digits, small, true), small, maxSize);
-  const look = count === 0 ? 'faded' : TALLY_LOOKS[name];
-  const number = textShape(
-    'count',
-    { ...box, height: rect.height - Number(isStacked) * line },
-    look,
-    digits,
-    type,
-    fontSize,
-  );
-  const x = right(number.rect) + GAP.name * em - 1;
-  const nameAt = isStacked ? { ...box, y: bottom(number.rect), height: line } : { ...box, x, width: right(box) - x };
-  const text = shorten(fullName, fitsIn(nameAt.width, type));
+  const digits = numerals(count).find(fitsIn(box.width - em, type, true)) ?? '…';
+  const number = textShape('count', box, count === 0 ? 'quiet' : TALLY_LOOKS[name], digits, type);
+  const x = box.x + type.measure(digits, small, true) + GAP.name * em;
+  const nameAt = { ...box, x, width: right(box) - x };
+  const text = shorten(stageLabels(words).tally[name], fitsIn(nameAt.width, type));
   const children: Shape[] = [
-    { part: 'swatch', rect: swatch, paths },
+    { part: 'swatch', rect: swatch, paths: [{ d: markPath(mark, { x: 0, y: 0, ...size }), look }] },
     { ...number, attributes: { 'data-count': name } },
     { part: 'note', rect: nameAt, look: count === 0 ? 'quiet' : 'plain', text, fontSize: small },
   ];
   return { part: 'legend-entry', rect, children, attributes: { 'data-state': name } };
 }
 
-/** The four states on one line or two, from the top of `area`. */
+/** The four states, from the top of `area`. A single line stands at the bottom of its room, unless it `isCentred`. */
 export function tallyShape(
   words: Words,
   tally: Tally,
   area: Omit<Rect, 'height'>,
-  lines: number,
   type: Typography,
+  isCentred: boolean,
 ): Shape {
-  const width = Math.min(area.width, SIZE.maxWidth * type.em);
-  const rect = { ...area, width, height: tallyHeight(tally, lines) * type.em };
-  const height = (lines === 1 ? SIZE.inRow : SIZE.inGrid) * type.em;
-  const top = bottom(rect) - lines * height;
-  const { widths } = divideTally(words, width, lines, type);
+  const { em } = type;
+  const rect = { ...area, height: tallyHeight(tally) * em };
+  const { widths, spare } = divideTally(words, tally, area.width, type);
+  const columns = widths.length;
+  const lines = STATES.length / columns;
+  const height = LINE * em;
+  const top = bottom(rect) - (isCentred ? 1 + lines / 2 : lines) * height;
+  const gap = clamp(GAP.entry * em + spare / (columns - 1), GAP.entry * em, GAP.maxEntry * em);
+  const fitted = widths.map((width) => width + Math.min(0, spare) / columns);
   const entries = STATES.map((name, index) => {
-    const column = index % widths.length;
-    const y = top + Math.floor(index / widths.length) * height;
-    const place = { x: rect.x + sum(widths.slice(0, column)), y, width: widths[column] ?? 0, height };
-    return entryShape(words, name, tally.states[name], place, lines === 1, type);
+    const column = index % columns;
+    const x = rect.x + sum(fitted.slice(0, column)) + column * gap;
+    const place = { x, y: top + Math.floor(index / columns) * height, width: fitted[column] ?? 0, height };
+    return entryShape(words, name, tally.states[name], place, type);
   });
-  const heading = flow(headingNotes(words, tally), { ...rect, height: top - rect.y + 1 }, type);
-  return { part: 'tally', rect, children: [...heading.shapes, ...entries] };
+  const above = { ...rect, y: top - LINE_HEIGHT * em, height: LINE_HEIGHT * em + 1 };
+  return { part: 'tally', rect, children: [...flow(headingNotes(words, tally), above, type).shapes, ...entries] };
 }

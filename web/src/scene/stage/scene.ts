@@ -23,7 +23,7 @@ import { footShapes } from './foot';
 import { gridOf, truncatedRecords } from './grid';
 import { elapsedLabel, headingShapes } from './heading';
 import { spritesOf, trailPaths } from './messages';
-import { rowCards, rowShapes } from './rows';
+import { isolationShapes, rowCards, rowShapes } from './rows';
 import { standsStill, stillGrid } from './still_grid';
 import { rulerShapes, waterShapes } from './water';
 
@@ -75,7 +75,13 @@ export function stageScene(plan: StagePlan, layout: StageLayout): StageScene {
     ...stage.arrows.flatMap(fetchPaths),
   ];
   const shapes = [
-    layer(layout, [...behind, ...rowCards(stage, false), ...water, ...rowCards(stage, true)]),
+    layer(layout, [
+      ...behind,
+      ...rowCards(stage, false),
+      ...water,
+      ...rowCards(stage, true),
+      ...isolationShapes(stage),
+    ]),
     layer(layout, rulers, { 'aria-hidden': 'true' }),
     cardShapes,
     tableShape(plan.frame.words, layout, headingShapes(plan, layout), rows),

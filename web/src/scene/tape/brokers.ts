@@ -8,6 +8,7 @@ import { overviewLabels } from '../../text/labels/overview';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import { bottom, inflate, middle, type Rect, rectAround, right } from '../geometry';
 import { brokerButtons, brokerHeader, selectableBroker, stateNotes } from '../parts/broker_rows';
+import { cutLine, rowsBelowIsolation } from '../parts/cut_off';
 import { rackDivider, rackTint, rowsBelowSplit } from '../parts/dividers';
 import { flow, type Note, PRIORITY } from '../parts/notes';
 import type { StagePlan } from '../parts/plan';
@@ -235,12 +236,11 @@ export function rackShapes({ frame, brokers }: StagePlan, layout: TapeLayout): S
   });
 }
 
-/** A dashed line between two brokers that a split keeps apart. */
-export function splitShapes({ frame, brokers }: StagePlan, { rows, producerRow }: TapeLayout): Shape[] {
-  const below = new Set(frame.board.splits?.flatMap((split) => rowsBelowSplit(split, brokers)));
-  return [...below].map((index): Shape => {
-    const y = (bottom(rows[index - 1] ?? producerRow) + (rows[index] ?? producerRow).y) / 2;
-    const paths = [{ d: `M0 0H${producerRow.width}`, look: 'faultyWire' } as const];
-    return { part: 'split', rect: { ...producerRow, y, height: 1 }, paths };
+/** A dashed line between two brokers that a split or an isolation keeps apart. */
+export function splitShapes({ frame: { board }, brokers }: StagePlan, { rows, producerRow }: TapeLayout): Shape[] {
+  const ofSplits = board.splits?.flatMap((split) => rowsBelowSplit(split, brokers)) ?? [];
+  return [...new Set([...ofSplits, ...rowsBelowIsolation(board, brokers)])].map((index) => {
+    const above = rows[index - 1] ?? producerRow;
+    return cutLine(above, (rows[index] ?? above).y - bottom(above));
   });
 }

@@ -54,7 +54,9 @@ export function waterShapes(placed: PlacedTape): Shape[] {
     corners: column.isNarrow ? 'chip' : 'cell',
   });
   const outOfSync = cells.filter(({ broker, isInIsr }) => !isInIsr && broker.state !== 'down');
-  const tints = outOfSync.map(({ row }): Shape => ({ ...boxIn(row), part: 'out-of-sync', look: 'outOfSyncTint' }));
+  // Among several columns, an outline marks the leaders.
+  const outLook = tapes.length === 1 ? 'outOfSyncRow' : 'outOfSyncTint';
+  const tints = outOfSync.map(({ row }): Shape => ({ ...boxIn(row), part: 'out-of-sync', look: outLook }));
   const outlines = cells.flatMap(({ view, row, role, prospect }): Shape[] => {
     // Dashes stand for a fault, so a prospect gets them only in a row that has no line for its words.
     const look = outlineLook(view, underMinIsr) ?? (role.length === 0 && prospect?.isCandidate && 'mayLead');
@@ -68,7 +70,7 @@ export function waterShapes(placed: PlacedTape): Shape[] {
     const d = star({ x: zone.width / 2, y: zone.height / 2 }, Math.min(STAR.share * zone.width, STAR.maxRadius * em));
     return [outline, { part: 'star', rect: zone, paths: [{ d, look: view.standing === 'leads' ? 'solid' : 'faint' }] }];
   });
-  return [...tints, ...water, ...outlines];
+  return [...water, ...tints, ...outlines];
 }
 
 export function lineShapes(placed: PlacedTape): Shape[] {

@@ -28,7 +28,7 @@ function tapeScene(size: StageSize, plan: StagePlan): StageScene {
   const { frame, brokers } = plan;
   const { words } = frame;
   const layout = tapeLayout(size, plan);
-  const { producerRow, rows, em } = layout;
+  const { rows, em } = layout;
   // Messages pass too quickly for their words to be read.
   const stage = placeCards(plan, layout, () => []);
   const cards = cardLayer(stage);
@@ -41,13 +41,7 @@ function tapeScene(size: StageSize, plan: StagePlan): StageScene {
   const water = tapes.flatMap((placed) => [...waterShapes(placed), ...lineShapes(placed)]);
   const feet = tapes.flatMap((placed) => [...footShapes(placed), ...rowWords(placed)]);
   const shapes = [
-    layer(layout, [
-      ...rackShapes(plan, layout),
-      ...tapes.map(guideShape),
-      { part: 'card', key: 'told', rect: producerRow, look: 'card', corners: 'cell' },
-      ...rowCards,
-      ...splitShapes(plan, layout),
-    ]),
+    layer(layout, [...rackShapes(plan, layout), ...tapes.map(guideShape), ...rowCards, ...splitShapes(plan, layout)]),
     layer(layout, water),
     cards,
     tableShape(words, layout, headings, [producerRowShape(plan, tapes, layout), ...brokerRows(plan, tapes, layout)]),

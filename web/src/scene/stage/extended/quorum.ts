@@ -54,7 +54,7 @@ function isQuorumStory(frame: Frame): boolean {
 }
 
 const TOKENS = {
-  active: { symbol: '★', look: 'inSync' },
+  active: { symbol: '★', look: 'chosen' },
   standby: { symbol: '', look: 'waitingCount' },
   down: { symbol: '✕', look: 'anomalous' },
 } as const;
@@ -100,7 +100,7 @@ function sharedCard(words: Words, { controllers }: Board, quorum: QuorumView): C
   return { kind: 'controller', nodes, title: labels.controllers, entity: null, notes, isDown };
 }
 
-const QUORUM_LOOKS = { active: 'quiet', electing: 'anomalous', 'no-majority': 'lost' } as const;
+const QUORUM_LOOKS = { active: 'quiet', electing: 'anomalous', 'no-majority': 'anomalous' } as const;
 
 const quorumState = (words: Words, quorum: QuorumView): Note => ({
   part: 'quorum-state',
@@ -222,7 +222,7 @@ function voterShape(stage: PlacedStage, { rect: place, nodes, notes: speech }: P
   const nameRect = { ...(texts[0]?.rect ?? head), width: measure(words.nodeName(node), small, true) };
   const children: Shape[] = [{ part: 'card', rect, look: state === 'down' ? 'downCard' : 'card', corners: 'card' }];
   if (state !== 'down' && (state === 'paused' || described?.roleLook === 'fault'))
-    children.push({ part: 'out-of-sync', rect, look: 'outOfSyncTint', corners: 'card' });
+    children.push({ part: 'out-of-sync', rect, look: 'outOfSyncRow', corners: 'card' });
   if (isWorking) children.push({ part: 'outline', rect, look: 'leader', corners: 'card' });
   if (captionHighlights(frame, node)) children.push(glow(nameRect, 3));
   const cells = logShapes(frame, member, log, layout);
