@@ -113,6 +113,9 @@ consumer_lag_is_not_replication_lag =
     Consumer lag is how far a consumer is behind the high watermark, while replication lag is how far a follower is
     behind the leader’s log end offset. A stuck follower holds back the high watermark, so consumer lag can be 0 during
     an outage.
+committed_record_is_not_committed_offset =
+    No. A record is committed once every in-sync replica has it and the high watermark has passed it. A committed offset
+    is the place that a consumer group has saved, so a consumer that restarts reads the records after it again.
 a_group_reads_again_what_it_could_not_commit =
     A consumer that takes over a partition starts from the group’s last committed offset. Commits are written to
     __consumer_offsets, and they can fail unnoticed while the consumer keeps reading. Everything read since the last
