@@ -11,7 +11,7 @@ use view::board::{Board, PartitionView, ProcessState};
 use view::time::Clock;
 
 use super::context::Replica;
-use super::note::{Countdown, IMPORTANT, Look, Note, OUTCOME};
+use super::note::{Countdown, Detail, IMPORTANT, Look, Note, OUTCOME, Stress};
 use super::{broker_by_id, replica};
 use crate::label::{Wording, joined, verbatim};
 
@@ -98,7 +98,10 @@ fn describe(replica: Replica<'_>, prospect: Prospect) -> ProspectNotes {
             strong(label!("stage.canLeadInSync")).or(label!("stage.canLeadInSync")).or(spoken.clone())
         }
         Prospect::CanLead | Prospect::CanLeadOnReturn => strong(spoken.clone()).or(spoken.clone()),
-        Prospect::Preferred { .. } => Note::new(Look::Quiet, priority, spoken.clone()),
+        Prospect::Preferred { .. } => Note {
+            stress: Some(Stress { when: Detail::AboutPreferred, priority }),
+            ..Note::new(Look::Quiet, priority, spoken.clone())
+        },
         Prospect::LastKnownLeader | Prospect::CannotLead => Note::new(Look::Plain, priority, spoken.clone()),
     };
     let can_lead = matches!(prospect, Prospect::CanLead | Prospect::CanLeadOnReturn);

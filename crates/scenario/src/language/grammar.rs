@@ -180,7 +180,7 @@ fn write_signs(out: &mut String) {
          has the same name as a sign, the story's name takes precedence.\n\n\
          If a caption's `focus` lists no signs, they are inferred from the caption's English text. For example,\n\
          \"rack\" shows the racks, and \"broker 2\" in the headline highlights that broker. Listing any sign turns\n\
-         this off.\n\n\
+         this off. If `focus` lists partitions, the signs that highlight a part of a log apply only to those.\n\n\
          | sign | effect |\n| --- | --- |\n",
     );
     for (sign, name) in Sign::ALL {
@@ -189,8 +189,8 @@ fn write_signs(out: &mut String) {
             Sign::HighWatermark => "highlights the leader's high watermark",
             Sign::Isr => "highlights the ISR",
             Sign::Followers => {
-                "highlights the followers' roles; combined with `high-watermark`, shows each follower's own high \
-                 watermark"
+                "highlights all followers, or those in `focus`. With `high-watermark`, shows their own high \
+                 watermarks, and with `consumer`, the two kinds of lag"
             }
             Sign::Producer => "highlights the producer, if there is only one",
             Sign::Consumer => "highlights the consumer, if there is only one",

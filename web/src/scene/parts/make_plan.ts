@@ -8,7 +8,7 @@ import { clientCards } from './clients';
 import { withoutLosses } from './lesson';
 import type { Card, Extension, StagePlan } from './plan';
 import { brokersInUse, brokersOnStage, partitionsOnStage, partitionViews } from './selection';
-import { drawsLags, markedConsumers } from './subjects';
+import { hasLagLine, markedConsumers } from './subjects';
 
 /**
  * Returns up to two smaller plans, for a fixed box that is too short for the `whole` plan. The first hides the brokers
@@ -64,7 +64,7 @@ export function stagePlan(given: Frame, extensions: readonly Extension[] = [], l
     omittedBrokers: offered.filter((broker) => !brokers.includes(broker)),
     hasButtons,
     cards: clientCards(frame, partitions, hasButtons),
-    markLines: markedConsumers(frame).length + Number(drawsLags(frame)),
+    markLines: markedConsumers(frame).length + Number(hasLagLine(frame)),
     noteLines: 0,
     diskLines: 0,
     dividers: brokers.map(() => 0),

@@ -85,6 +85,8 @@ export interface Mark {
   importance?: number;
   wordings: readonly string[];
   question: Question;
+  /** A mark of a lower offset on the same line. */
+  first?: Mark | undefined;
 }
 
 /** A replica, or a broker's empty place in a column. Notes about the whole broker go to its main panel. */

@@ -3,7 +3,7 @@
 // `racks` (docs/reference/story-language.md).
 
 import type { Detail } from '../../../types/explain';
-import type { LayerName, RackView, SignName, Term } from '../../../types/view';
+import type { LayerName, RackView, SignName, Subjects, Term } from '../../../types/view';
 import type { Frame } from '../frame';
 import { hasFreePlayNotes, modeOf } from '../mode';
 import { profileOf } from '../profile';
@@ -100,7 +100,14 @@ export function markedConsumers(frame: Frame): string[] {
   return modeOf(frame).isForNewcomers ? nodes.filter((node) => node !== FREE_PLAY_CONSUMER) : nodes;
 }
 
+const isAboutLags = ({ signs }: Subjects) => signs.includes('consumer') && signs.includes('followers');
+
+/** Whether a line below the logs is kept for the replication lag. */
+export const hasLagLine = (frame: Frame): boolean =>
+  profileOf(frame).spellsOut
+    ? frame.board.layers?.includes('consumer') === true && isAnyCaptionAbout(frame, 'followers')
+    : frame.timeline.captions.some(({ subjects }) => isAboutLags(subjects));
+
+/** A figure has the two lags throughout, and the page only while the caption is about them. */
 export const drawsLags = (frame: Frame): boolean =>
-  profileOf(frame).spellsOut &&
-  frame.board.layers?.includes('consumer') === true &&
-  isAnyCaptionAbout(frame, 'followers');
+  hasLagLine(frame) && (profileOf(frame).spellsOut || (!!frame.caption && isAboutLags(frame.caption.subjects)));

@@ -59,20 +59,20 @@ export function countNotes(words: Words, tally: RunTally, names: readonly Count[
 
 const headingNotes = (words: Words, { isShared }: Tally) => notesOf([isShared && stageLabels(words).allProducers]);
 
+/** These counts on a line of their own. If they include the records of other cards, they say so. */
+function countLine(words: Words, tally: Tally, names: readonly Count[], priority: number): Note[] {
+  const counts = countNotes(words, tally, names);
+  const notes = counts.length === 0 ? [] : [...headingNotes(words, tally), ...counts];
+  return notes.map((note, index) => ({ ...note, priority, startsLine: index === 0, isAttached: index > 0 }));
+}
+
 /** The counts that `tallyShape` has no entry for. */
-export const otherCountNotes = (words: Words, tally: RunTally): Note[] =>
-  countNotes(words, tally, OTHERS).map((note, index) => ({
-    ...note,
-    priority: PINNED_PRIORITY,
-    startsLine: index === 0,
-  }));
+export const otherCountNotes = (words: Words, tally: Tally): Note[] => countLine(words, tally, OTHERS, PINNED_PRIORITY);
 
 /** What a card says even without its tally. */
 export function outcomeNotes(words: Words, tally: Tally): Note[] {
-  const counts = countNotes(words, tally, ['atRisk', ...OUTCOMES]);
-  const notes = counts.length === 0 ? [] : [...headingNotes(words, tally), ...counts];
   const priority = OUTCOMES.some((name) => countOf(tally, name) > 0) ? PRIORITY.outcome : PRIORITY.important;
-  return notes.map((note, index) => ({ ...note, priority, startsLine: index === 0, isAttached: index > 0 }));
+  return countLine(words, tally, ['atRisk', ...OUTCOMES], priority);
 }
 
 /** In em. It has room for a second line, because the stage's height is settled before any text is measured. */

@@ -9,6 +9,7 @@ import { IMPORTANCE, isInTrouble, mostImportant } from '../importance';
 import { describedPartition, worded } from '../parts/described';
 import { waterLineCount } from '../parts/log_rows';
 import type { Grid, Mark, StageLayout, StagePlan } from '../parts/plan';
+import { frameAt } from '../parts/sign_scope';
 import { isCaptionAbout, isLayerDrawn } from '../parts/subjects';
 import { profileOf } from '../profile';
 import { brokerStateLabel } from '../replica';
@@ -68,7 +69,7 @@ function marksShapes(grid: Grid, plan: StagePlan, layout: StageLayout, lines: Re
   const omitted = all.filter((mark) => !kept.includes(mark));
   return kept.flatMap((mark, index) => {
     const line = footLine(grid, layout, lines.first + index);
-    if (omitted.length === 0 || index < kept.length - 1) return markShapes(words, mark, line);
+    if (omitted.length === 0 || index < kept.length - 1) return lineShapes(words, mark, line);
     const text = `+${omitted.length}`;
     const width = layout.measure(text, layout.small) + 1;
     const at = { ...line.rect, x: right(line.rect) - width };
@@ -76,7 +77,7 @@ function marksShapes(grid: Grid, plan: StagePlan, layout: StageLayout, lines: Re
     const attributes = { title, 'data-omitted': omitted.length };
     const counter = { ...textShape('omitted', at, 'quiet', text, layout), attributes };
     const rest = { ...line.rect, width: line.rect.width - width - GAP.parts * layout.em };
-    return [...markShapes(words, mark, { ...line, rect: rest }), counter];
+    return [...lineShapes(words, mark, { ...line, rect: rest }), counter];
   });
 }
 
@@ -107,12 +108,12 @@ function firstThatFits(places: readonly Place[], { rect }: FootLine, widthOf: Wi
 /** All partitions have the same wording: the longest that fits every column. */
 function waterLabelShapes(frame: Frame, lines: readonly FootLine[]): Shape[] {
   if (!isLayerDrawn(frame, 'high-watermark')) return [];
-  const isHighlighted = isCaptionAbout(frame, 'high-watermark');
-  const look = isHighlighted ? 'strongAccent' : 'accent';
   const labelsByWording = lines.flatMap((line) => {
     const { grid, layout } = line;
     const water = describedPartition(frame, grid.partition.name)?.water;
     if (!water) return [];
+    const isHighlighted = isCaptionAbout(frameAt(frame, grid.partition), 'high-watermark');
+    const look = isHighlighted ? 'strongAccent' : 'accent';
     const widthOf = (text: string) => layout.measure(text, layout.small, isHighlighted) + 1;
     const x = grid.xOf(water.offset);
     const onTheLeft = (text: string) => ({ text, x: x - GAP.water * layout.em - widthOf(text) });
@@ -137,22 +138,33 @@ function waterLabelShapes(frame: Frame, lines: readonly FootLine[]): Shape[] {
   });
   const common = labelsByWording[0]?.findIndex((_, index) => labelsByWording.every((labels) => labels[index])) ?? -1;
   const labels = labelsByWording.flatMap((ofColumn) => ofColumn.at(common) ?? []);
-  return labels.flatMap((label) => (isHighlighted ? [glow(label.rect, 4), label] : label));
+  return labels.flatMap((label) => (label.look === 'strongAccent' ? [glow(label.rect, 4), label] : label));
 }
 
-/** A mark of several offsets is a bar with its text beside it. A mark of one offset is a text with a pin. */
+/** The mark that comes `first` is drawn first, and this one gets the rest of the line. */
+function lineShapes(words: Words, { first, ...mark }: Mark, line: FootLine): Shape[] {
+  const shapes = first ? markShapes(words, first, line) : [];
+  const x = Math.max(line.rect.x, ...shapes.map(({ rect }) => right(rect) + GAP.parts * line.layout.em));
+  return [...shapes, ...markShapes(words, mark, { ...line, rect: { ...line.rect, x, width: right(line.rect) - x } })];
+}
+
+/**
+ * A mark of several offsets is a bar with its text beside it. A mark of one offset is a text with a pin, and so is one
+ * whose bar would leave no room for its text.
+ */
 function markShapes(words: Words, mark: Mark, line: FootLine): Shape[] {
   const { grid, layout } = line;
   const { y, height } = line.rect;
   const look = mark.isHighlighted ? 'strong' : MARK_LOOKS[mark.kind];
   const widthOf = (text: string) => layout.measure(text, layout.small, isBold(look)) + 1;
-  const x = grid.xOf(mark.offset);
+  const fold = foldAt(grid, mark.offset);
+  const x = grid.xOf(mark.offset) + (fold && fold.from < mark.offset ? fold.width / 2 : 0);
   const width = grid.xOf(mark.end ?? mark.offset) - x;
   const bar = { x, y: y + SPAN_BAR.top * height, width, height: SPAN_BAR.height * height };
-  const hasBar = bar.width > 0;
-  const shapes: Shape[] = hasBar ? [{ part: 'span', rect: bar, look: 'inkBar', corners: 'chip' }] : [];
-  const place = hasBar ? placeBesideBar(mark, bar, line, widthOf) : placeAtPin(mark, line, widthOf);
-  if (place === undefined) return shapes;
+  const besideBar = bar.width > 0 ? placeBesideBar(mark, bar, line, widthOf) : undefined;
+  const shapes: Shape[] = besideBar ? [{ part: 'span', rect: bar, look: 'inkBar', corners: 'chip' }] : [];
+  const place = besideBar ?? placeAtPin(mark, line, widthOf);
+  if (place === undefined) return [];
   const { text } = place;
   const description = stageLabels(words).inPartition({ words: text, partition: grid.partition.name });
   const attributes = { ...FOCUSABLE, 'aria-label': description, 'data-mark': mark.kind };
@@ -163,9 +175,10 @@ function markShapes(words: Words, mark: Mark, line: FootLine): Shape[] {
   ];
 }
 
-function placeBesideBar({ wordings }: Mark, bar: Rect, line: FootLine, widthOf: WidthOf): Place | undefined {
+function placeBesideBar({ kind, wordings }: Mark, bar: Rect, line: FootLine, widthOf: WidthOf): Place | undefined {
   const gap = GAP.parts * line.layout.em;
-  const places = wordings.flatMap((text) => [
+  // The shortest wording of a group's lag leaves out the saved offset, which matters more than the bar.
+  const places = (kind === 'lag' ? wordings.slice(0, -1) : wordings).flatMap((text) => [
     { text, x: bar.x - gap - widthOf(text) },
     { text, x: right(bar) + gap },
   ]);

@@ -1,10 +1,11 @@
 // Says which marks stand below a partition's logs. foot.ts draws them.
 //
-// A figure that draws a consumer, and has a caption about followers, shows the two lags: one bar from the consumer's
-// position to the high watermark, and one from the slowest follower's log end to the leader's.
+// A picture that is about a consumer and the followers shows the two lags: one bar from the consumer's position to the
+// high watermark, and one from the slowest follower's log end to the leader's.
 
 import type { PartitionNotes } from '../../../types/explain';
 import type { PartitionView } from '../../../types/view';
+import { boardLabels } from '../../text/labels/board';
 import { stageLabels } from '../../text/labels/stage';
 import { processName } from '../../text/process_name';
 import type { Frame } from '../frame';
@@ -26,6 +27,17 @@ function tellsLag(frame: Frame, node: string): boolean {
   return (
     profileOf(frame).hasDetail && modeOf(frame).followsCaptions && board.groups === undefined && isSubject && readsAll
   );
+}
+
+/** Where a consumer without a group would resume, if that is behind its position. A group has a mark of its own. */
+function savedMark(frame: Frame, node: string, name: string, position: number): Mark | undefined {
+  const { board, words } = frame;
+  if (!isCaptionAbout(frame, 'saved-offsets') || !profileOf(frame).hasDetail || board.groups) return undefined;
+  const { partitions } = board.consumers.find((consumer) => consumer.node === node) ?? {};
+  const offset = partitions?.find(({ partition }) => partition === name)?.saved ?? position;
+  if (offset >= position) return undefined;
+  const wordings = [boardLabels(words).savedOffset({ offset })];
+  return { kind: 'saved', offset, wordings, isHighlighted: true, question: { kind: 'consumer', node } };
 }
 
 function positionMark(frame: Frame, node: string, offset: number, lags: Lags): Mark {
@@ -77,6 +89,9 @@ export function marksOf({ frame }: StagePlan, partition: PartitionView): Mark[] 
   const positions = partition.replicas
     .flatMap((replica) => consumerPositionsOn(frame.board, partition, replica))
     .filter(({ node }) => marked.includes(node))
-    .map(({ node, position }) => positionMark(frame, node, position, lags));
+    .map(({ node, position }) => ({
+      ...positionMark(frame, node, position, lags),
+      first: savedMark(frame, node, partition.name, position),
+    }));
   return [...described, ...positions, ...(drawsLags(frame) ? replicationLagMarks(frame, partition.name, lags) : [])];
 }

@@ -13,6 +13,7 @@ import { hasPartitionNames } from '../parts/log_rows';
 import { flow, notesOf } from '../parts/notes';
 import type { Column, StageLayout, StagePlan } from '../parts/plan';
 import { allPartitions } from '../parts/selection';
+import { frameAt } from '../parts/sign_scope';
 import { HEADING_LINE } from '../parts/sizes';
 import { stopIndex } from '../parts/stress';
 import { isCaptionAbout, isLayerDrawn } from '../parts/subjects';
@@ -131,7 +132,7 @@ function headingShape(column: Column, plan: StagePlan, layout: StageLayout, isBr
     children.push(...flow(deleted, { ...line, height: HEADING_LINE * layout.em }, layout, { isCentred: true }).shapes);
   } else if (isLineFree && isr) {
     const isAtRight = sole !== undefined || (layout.columns.length === 1 && !hasOwnIsrLine(layout));
-    children.push(isrShape(partition, isr, line, frame, layout, { isAtRight, isBrief }));
+    children.push(isrShape(partition, isr, line, frameAt(frame, partition), layout, { isAtRight, isBrief }));
   }
   const rect = { ...layout.heading, x, width };
   return { part: 'heading', key: name, rect, children, attributes: { role: 'columnheader' } };

@@ -15,6 +15,7 @@ import { shorterPlans, stagePlan } from '../parts/make_plan';
 import { memberPaths } from '../parts/members';
 import { prospectOf } from '../parts/outlook';
 import type { Grid, Panel, StageLayout, StagePlan } from '../parts/plan';
+import { frameAt } from '../parts/sign_scope';
 import { messageNotesOf } from '../parts/speech';
 import { frameHeights } from '../parts/stage_frame';
 import { layer, lineLayer } from '../shape';
@@ -52,9 +53,11 @@ export function stageScene(plan: StagePlan, layout: StageLayout): StageScene {
       if (replica === undefined) return [];
       const described = describedReplica(plan.frame, partition.name, broker.id);
       const truncated = truncatedRecords(plan.frame, partition, replica);
-      const prospect = prospectOf(plan.frame, partition.name, broker.id);
+      const frame = frameAt(plan.frame, partition, broker.id);
+      const prospect = prospectOf(frame, partition.name, broker.id);
       const row = layout.rows[index] as Rect;
-      return [{ plan, layout, broker, partition, replica, described, prospect, truncated, grid, row }];
+      const own = frame === plan.frame ? plan : { ...plan, frame };
+      return [{ plan: own, layout, broker, partition, replica, described, prospect, truncated, grid, row }];
     }),
   );
   const speech = messageNotesOf(plan);
