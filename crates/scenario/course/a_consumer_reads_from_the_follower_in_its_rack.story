@@ -23,10 +23,11 @@ expect b3.orders-0 hw=1
 expect consumer-2.orders-0 position=1
 run until consumer-1.orders-0 position=2
 say leader-first "The consumer that reads from the leader gets B first." "The record is committed, and the acknowledgement is on its way to the producer. Broker 3's high watermark won't move until the next fetch response arrives."
-focus orders-0@1 consumer-1 followers high-watermark racks
+focus orders-0@1 b3 consumer-1 followers high-watermark racks
 expect b3.orders-0 hw=1
 expect consumer-2.orders-0 position=1
 run until consumer-2.orders-0 position=2
 say follower-later "The consumer in rack c gets the record a little later." "That delay is the price of keeping reads within the rack."
+focus orders-0@1 b3 consumer-2 followers high-watermark racks
 expect b3.orders-0 hw=2
 run 20ms

@@ -26,7 +26,7 @@ produce orders value=m3 from=producer
 run until producer acknowledged=2
 run until consumer-2.orders-0 position=4
 reveal
-say open "Four records are committed, but consumer-1 has read only one." "B and C belong to producer 900's open transaction. That transaction starts at the last stable offset, where read_committed consumers stop, so D has to wait too."
+say open "Four records are committed, but consumer-1 has read only one." "B and C belong to an open transaction from admin (producer 900). It starts at the last stable offset, where read_committed consumers stop, so D has to wait too."
 focus orders-0@1 orders-0@2 consumer-1
 expect orders-0 leo=4 hw=4 last-stable-offset=1
 expect consumer-1.orders-0 position=1

@@ -19,9 +19,11 @@ run until b1.orders-0 leo=3
 lose b1>producer-1
 say appended "The leader has appended C, and the producer is waiting." "The followers fetch the record as usual, but the leader's response is going to be lost."
 focus orders-0@2 producer-1
+show for 120us
 run until orders-0 hw=3
 say committed "Record C is committed, and the response is on its way." "The connection will drop before the response arrives."
 focus orders-0@2 producer-1
+show for 120us
 run until producer-1 failed=1
 say failed "The producer reports a failure, but the record was written." "The connection dropped before the response arrived (NETWORK_EXCEPTION). To the producer, that looks the same as a request that never reached the broker."
 focus orders-0@2 producer-1
@@ -43,6 +45,7 @@ lose b1>producer-2
 run until orders-0 hw=5
 say lost-too "The other producer's record, D, is committed at offset 4." "The response is on its way, but it will be lost as well."
 focus orders-0@4 producer-2
+show for 120us
 ask retry "Record D is committed, but its producer gets no response. What does the producer do?"
 answer right "It resends D, and the log has it twice" "producer-2 duplicated=1" "Without idempotence, the leader can't tell a retry from a new record."
 answer wrong "It resends D, and the leader recognises the retry" "producer-2 duplicated=0 acknowledged=2" "That requires enable.idempotence=true, which is the default." replace="producer-2 enable.idempotence=false" with="producer-2"

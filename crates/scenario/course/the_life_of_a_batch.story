@@ -32,6 +32,7 @@ run until b1.orders-0 leo=45
 expect time since=sent at=5.25ms..5.5ms
 say appended "The leader has the records, but they can't be read yet." "Broker 1 appended them at offsets 42 to 44, and they are on their way to both followers. Consumers stop at the high watermark, which is still 42."
 focus orders-0@42 orders-0@43 orders-0@44
+show for 120us
 expect b1.orders-0 leo=45 hw=42 epochs=0@0
 expect orders-0@42 value=ord-1042 producer=producer epoch=0 batch=42
 expect orders-0@44 value=ord-1044 batch=42
@@ -42,10 +43,13 @@ say pulled "Broker 2 has the batch, but broker 1 doesn't know yet." "A follower 
 expect b2.orders-0 leo=45 hw=42 leader-knows=42
 run until b2.orders-0 leader-knows=45
 say one-of-two "One follower is not enough." "With acks=all, the leader waits for every replica in the ISR. That includes broker 3, which is still at offset 42 as far as the leader knows."
+focus orders-0 b3
 expect b3.orders-0 leader-knows=42
 expect orders-0 hw=42 isr=1,2,3
 run until orders-0 hw=45
 say committed "All three records are now committed." "Broker 3 fetched from offset 45. That is now the lowest position in the ISR, so the high watermark moves to 45 and consumers can read up to offset 44."
+focus orders-0@42 orders-0@43 orders-0@44
+show for 120us
 expect b3.orders-0 leader-knows=45
 expect producer acknowledged=42
 run until producer acknowledged=45
@@ -60,7 +64,7 @@ expect b2.orders-0 hw=42
 expect b3.orders-0 hw=42
 run 10ms
 say late "The followers are the last to find out." "They get the new high watermark in their next fetch response. Until then, broker 2's high watermark stays at 42."
-focus followers high-watermark
+focus orders-0 followers high-watermark
 run until b2.orders-0 hw=45 max=1s
 run until b3.orders-0 hw=45 max=1s
 # Both parked for replica.fetch.wait.max.ms = 500 ms: nothing woke them.
@@ -117,19 +121,22 @@ run until orders-0 isr=1,2,3 max=5s
 run until orders-1 isr=1,2,3 max=5s
 settle
 say rejoined "All three replicas are in sync, and broker 2 remains leader." "Broker 1 is the preferred leader, because it is first in the replica list. However, it doesn't regain leadership just by coming back."
-focus orders-0
+focus orders-0 b1 isr preferred
 expect orders-0 leader=2 epoch=1 partition-epoch=2 leo=46 hw=46
 describe orders
 run 20ms
 elect preferred orders-0
 run until b1.orders-0 role=leader
 say preferred "A preferred election makes broker 1 the leader in epoch 2." "Broker 2 still thinks it is the leader, and broker 3 still follows it. Operators can trigger this election, and the controller checks every five minutes."
+focus orders-0
 expect orders-0 leader=1 epoch=2 partition-epoch=3 isr=1,2,3
 expect orders-1 leader=2 epoch=0 isr=1,2,3
 run until b2.orders-0 role=follower
 run until b3.orders-0 epoch=2
 settle
 say fenced "In epoch 2, the old leader rejects its pending requests." "The crosses are broker 2's FENCED_LEADER_EPOCH responses to brokers 1 and 3 and the consumer. New fetches for partition 0 go to broker 1."
+focus orders-0
+show for 180us
 expect b1.orders-0 leo=46 hw=46
 expect b2.orders-0 leo=46 hw=46
 expect b3.orders-0 leo=46 hw=46

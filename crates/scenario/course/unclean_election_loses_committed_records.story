@@ -32,6 +32,7 @@ start b2
 run until b2 state=running max=20s
 run 1s
 say waits "Broker 2 is up, but the partition stays offline." "Broker 1 has crashed, and it has the only copies of records B and C. Broker 2 isn't in sync, so by default Kafka waits for broker 1."
+focus orders-0@1 orders-0@2
 ask fate "An operator now forces broker 2 to become the leader, and later broker 1 returns. What happens to records B and C?"
 answer wrong "They are kept, because they were committed" "orders-0 contains=b1" "They would be kept if the operator had waited for broker 1." replace="elect unclean orders-0" with="run 0s"
 answer wrong "The producer sends them again" "producer sent=5.." "The application would have to do that itself. The producer forgets a record once it is acknowledged."
@@ -42,7 +43,7 @@ describe orders
 elect unclean orders-0
 run until orders-0 leader=2
 say unclean "Broker 2 becomes leader despite missing two committed records." "An operator who can't wait can force an unclean election with kafka-leader-election. Broker 2's log, without B and C, is now the source of truth."
-focus orders-0 b2
+focus orders-0@1 orders-0@2 b2
 show for 10ms
 expect orders-0 epoch=2 partition-epoch=4 isr=2 elr= last-known-elr=
 run until b2.orders-0 role=leader
@@ -55,7 +56,7 @@ focus orders-0 producer
 run until producer acknowledged=4
 run until consumer.orders-0 position=2
 say reused "Record D is at offset 1, where B used to be." "The consumer has read B and C, and now D as well. After a loss like this, a consumer rewinds to the offset where the logs diverged."
-focus orders-0@1
+focus orders-0@1 b2
 expect orders-0@1 value=c1 epoch=2
 expect orders-0 leo=2 hw=2
 run 1s

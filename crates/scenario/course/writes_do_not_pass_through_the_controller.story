@@ -35,6 +35,7 @@ run 20ms
 resume c1
 say resumed "The controller resumes, and reads what is waiting in its sockets." "That includes broker 1's last heartbeat. Here it is read in time to renew the session, which delays the election by 9 s."
 focus c1
+show for 10ms
 run until b2.orders-0 role=leader
 settle
 say elected "The controller elects broker 2." "Only the controller can change a partition's leader. It did so once broker 1's session had expired."

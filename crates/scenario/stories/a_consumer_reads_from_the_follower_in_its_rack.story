@@ -23,11 +23,12 @@ expect b3.orders.placed-0 hw=1
 expect in-rack-c.orders.placed-0 position=1
 run until anywhere.orders.placed-0 position=2
 say leader-first "The consumer that reads from the leader gets k1 first." "The record is committed, and the acknowledgement is on its way to the producer. Broker 3's high watermark won't move until the next fetch response arrives."
-focus orders.placed-0@1 anywhere followers high-watermark racks
+focus orders.placed-0@1 b3 anywhere followers high-watermark racks
 expect b3.orders.placed-0 hw=1
 expect in-rack-c.orders.placed-0 position=1
 run until in-rack-c.orders.placed-0 position=2
 say follower-later "The consumer in rack c gets the record a little later." "That delay is the price of keeping reads within the rack."
+focus orders.placed-0@1 b3 in-rack-c followers high-watermark racks
 expect b3.orders.placed-0 hw=2
 run 20ms
 ---

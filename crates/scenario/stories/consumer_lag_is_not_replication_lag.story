@@ -23,25 +23,28 @@ produce orders.placed o5 from=order-service
 run until orders.placed-0 hw=5
 run until reporting.orders.placed-0 position=2
 say consumer-lag "Consumer lag is 3, but replication lag is 0." "All the replicas are at offset 5, and so is the high watermark. The consumer is at offset 2 and is catching up one batch at a time."
+focus consumer followers
 expect reporting.orders.placed-0 lag=3
 expect b2.orders.placed-0 leo=5 leader-knows=5
 expect b3.orders.placed-0 leo=5 leader-knows=5
 run until reporting.orders.placed-0 position=5
 run 300ms
 say none "There is now no lag of either kind." "The consumer has read up to the high watermark, which is 5."
+focus consumer followers
 expect reporting.orders.placed-0 lag=0
 cut b3-b1
 run 20ms
 produce orders.placed o6 from=order-service
 run 1s
 say replication-lag "Replication lag is 1, but consumer lag is 0." "Broker 3 can't fetch but is still in the ISR, so the high watermark stays at 5. The consumer is already at offset 5, so it has nothing to read."
+focus b3 consumer followers
 expect b1.orders.placed-0 leo=6 hw=5
 expect b3.orders.placed-0 leo=5
 expect reporting.orders.placed-0 position=5 lag=0
 heal b3-b1
 run until reporting.orders.placed-0 position=6 max=60s
 say healed "Broker 3 has caught up, and the consumer has read o6." "A dashboard that only tracks consumer lag would have stayed green throughout this outage."
-focus orders.placed-0@5 reporting
+focus orders.placed-0@5 b3 consumer followers
 settle
 expect orders.placed-0 leo=6 hw=6 isr=1,2,3
 run 20ms

@@ -17,7 +17,7 @@ say one "After its restart, broker 1 is in sync but leads no partitions." "Parti
 expect orders.placed-0 leader=2 epoch=1 isr=1,2,3
 expect orders.placed-1 leader=2 epoch=0
 roll b2
-say two "Now broker 2 leads no partitions, and broker 3 leads two." "Partition 0 is back on broker 1, and partition 1 moved to broker 3. The controller is telling broker 3 that broker 2 has rejoined an ISR as a follower."
+say two "Now broker 2 leads no partitions, and broker 3 leads two." "Partition 0 is back on broker 1, and partition 1 moved to broker 3. The controller is telling broker 1 that broker 2 has rejoined the ISR of partition 0."
 expect orders.placed-0 leader=1 epoch=2 isr=1,2,3
 expect orders.placed-1 leader=3 epoch=1
 expect orders.placed-2 leader=3 epoch=0

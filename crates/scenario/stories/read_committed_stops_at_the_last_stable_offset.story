@@ -21,7 +21,7 @@ run until opened error=NONE
 produce orders.placed m3 from=order-service
 run until order-service acknowledged=2
 run until eager.orders.placed-0 position=4
-say open "The careful consumer has read 1 of 4 committed records." "A and B belong to producer 900's open transaction. That transaction starts at the last stable offset, where read_committed consumers stop, so m3 has to wait too."
+say open "The careful consumer has read 1 of 4 committed records." "A and B belong to an open transaction from admin (producer 900). It starts at the last stable offset, where read_committed consumers stop, so m3 has to wait too."
 focus orders.placed-0@1 orders.placed-0@2 careful
 expect orders.placed-0 leo=4 hw=4 last-stable-offset=1
 expect careful.orders.placed-0 position=1

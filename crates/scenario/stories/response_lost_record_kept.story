@@ -19,9 +19,11 @@ run until b1.orders.placed-0 leo=3
 lose b1>once
 say appended "The leader has appended k1, and the producer is waiting." "The followers fetch the record as usual, but the leader's response is going to be lost."
 focus orders.placed-0@2 once
+show for 120us
 run until orders.placed-0 hw=3
 say committed "Record k1 is committed, and the response is on its way." "The connection will drop before the response arrives."
 focus orders.placed-0@2 once
+show for 120us
 run until once failed=1
 say failed "The producer reports a failure, but the record was written." "The connection dropped before the response arrived (NETWORK_EXCEPTION). To the producer, that looks the same as a request that never reached the broker."
 focus orders.placed-0@2 once
@@ -43,6 +45,7 @@ lose b1>again
 run until orders.placed-0 hw=5
 say lost-too "The other producer's record, k2, is committed at offset 4." "The response is on its way, but it will be lost as well."
 focus orders.placed-0@4 again
+show for 120us
 run until again acknowledged=2
 say retried "The client retries automatically, and k2 is stored twice." "Idempotence is off, so the leader can't recognise the retry. The application sees no error, and consumers will read both copies, since both are committed."
 focus orders.placed-0@4 orders.placed-0@5 again

@@ -32,13 +32,14 @@ start b2
 run until b2 state=running max=20s
 run 1s
 say waits "Broker 2 is up, but the partition stays offline." "Broker 1 has crashed, and it has the only copies of records b1 and b2. Broker 2 isn't in sync, so by default Kafka waits for broker 1."
+focus orders.placed-0@1 orders.placed-0@2
 expect orders.placed-0 leader=none partition-epoch=3
 expect b2.orders.placed-0 leo=1
 describe orders.placed
 elect unclean orders.placed-0
 run until orders.placed-0 leader=2
 say unclean "Broker 2 becomes leader despite missing two committed records." "An operator who can't wait can force an unclean election with kafka-leader-election. Broker 2's log, without b1 and b2, is now the source of truth."
-focus orders.placed-0 b2
+focus orders.placed-0@1 orders.placed-0@2 b2
 show for 10ms
 expect orders.placed-0 epoch=2 partition-epoch=4 isr=2 elr= last-known-elr=
 run until b2.orders.placed-0 role=leader
@@ -51,7 +52,7 @@ focus orders.placed-0 order-service
 run until order-service acknowledged=4
 run until reporting.orders.placed-0 position=2
 say reused "Record c1 is at offset 1, where b1 used to be." "The consumer has read b1 and b2, and now c1 as well. After a loss like this, a consumer rewinds to the offset where the logs diverged."
-focus orders.placed-0@1
+focus orders.placed-0@1 b2
 expect orders.placed-0@1 key=c1 epoch=2
 expect orders.placed-0 leo=2 hw=2
 run 1s
