@@ -347,7 +347,7 @@ narration-in-partition = { $partition ->
 narration-overtaken-by-other-why = Each acks value has its own producer, and Kafka doesn't order the records of different
     producers.
 narration-sequence-not-checked = { SUBJECT($producer) } is idempotent, but the sequence number check didn't catch this batch.
-narration-refused = The write was rejected because too few replicas{ narration-of-partition } are in sync.
+narration-refused = Record { $name } was rejected because too few replicas{ narration-of-partition } are in sync.
 narration-refused-why = acks=all requires { $needed } in-sync { $needed ->
     [one] replica
    *[other] replicas
@@ -379,6 +379,23 @@ narration-not-safe-yet = Record { $name } isn't safe yet.
 narration-still-has-it = Your record hasn't been acknowledged, so the producer still has it and is retrying.
 narration-safe-after-retry = The producer's retry succeeded, so record { $name } is safe after a wait of
     { DURATION($wait) }.
+
+## A loss, a rejection or an outage in a caption that has little room. Keep these as short as the language allows.
+
+narration-short = { $kind ->
+    [leaderless] A partition has no leader.
+    [dead-leader] A leader is unavailable.
+    [paused] A leader is paused.
+    [no-controller] No controller is active.
+    [too-few] Too few replicas are in sync.
+    [blocked] Some commits are held up.
+    [rejected] Some writes are rejected.
+    [failed] A send has failed.
+    [truncated] A log was truncated.
+    [erased] A replica lost data.
+    [unprotected] Writes are accepted, but at risk.
+   *[waiting] Some writes are waiting.
+}
 
 ## Timers. $effect is one of the clauses that follow narration-timer.
 
@@ -719,22 +736,21 @@ narration-steady-unknown-partitions = The producer doesn't know yet that the top
     { narration-steady-partitions }.
 narration-steady-stopped = The producer has stopped sending.
 
-## Lessons: what an experiment in free play has shown. Most follow another sentence of the headline, named in a comment.
+## Lessons: what an experiment in free play has shown. Some follow a headline that a comment names.
 
 # After "Record D is safe."
 narration-lesson-fetched = { $followers ->
-    [1] The follower has fetched it from the leader.
-    [2] Both followers have fetched it from the leader.
-   *[other] All { $followers } followers have fetched it from the leader.
+    [1] The follower has
+    [2] Both followers have
+   *[other] All { $followers } followers have
+} fetched it from the leader{ $have_told ->
+    [true] , and { $followers ->
+        [1] its next fetch
+       *[other] their next fetches
+    } told the leader so.
+   *[false] { "." }
 }
-narration-lesson-next-fetch-told = { $followers ->
-    [1] Its next fetch told the leader so.
-   *[other] Their next fetches told the leader so.
-}
-narration-lesson-waited = It waited { DURATION($wait) } for { broker-list }, which fell behind and no longer { COUNT($brokers) ->
-    [1] counts
-   *[other] count
-} as in sync.
+narration-lesson-waited = Record { $name } is now safe, after waiting { DURATION($wait) } for { broker-list }.
 narration-lesson-at-risk = { $acks ->
     [0] With acks=0, record { $name } counts as sent, but only broker { $broker } has it.
    *[other] With acks={ $acks }, record { $name } is acknowledged, but only broker { $broker } has it.
@@ -751,11 +767,11 @@ narration-lesson-unacknowledged = With acks=all, record { $name } isn't acknowle
 narration-lesson-survived = Record { $name } survived, because the window for losing it is short.
 narration-lesson-survived-why = It had already left broker { $broker } in the response to a follower's fetch.
 narration-lesson-nothing-lost = { $is_contrast ->
-    [true] Nothing was lost this time.
-   *[false] Nothing was lost.
+    [true] With acks={ $acks }, nothing was lost this time.
+   *[false] With acks={ $acks }, nothing was lost.
 }
-narration-lesson-retried = With acks={ $acks }, record { $name } was retried and had to wait { DURATION($wait) }.
-narration-lesson-retried-why = The producer had no acknowledgement, so it kept the record and sent it there.
+narration-lesson-retried-why = The producer had no acknowledgement, so it kept the record and sent it to the new leader,
+    broker { $broker }.
 # After "Broker 1 is back in sync."
 narration-lesson-truncated = { $is_resent ->
     [true] It truncated its old copy of { narration-lesson-records }, which the producer had resent.

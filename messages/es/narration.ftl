@@ -394,7 +394,6 @@ narration-overtaken-by-other-why = Cada valor de acks tiene su productor, y Kafk
 narration-sequence-not-checked = { SUBJECT($producer) } es idempotente, pero la comprobación del número de secuencia no
     detectó este lote.
 # en: 467bba22
-narration-refused = { narration-of-partition }Rechazado: hay muy pocas copias sincronizadas.
 # en: d9d58aab
 narration-refused-why = acks=all necesita { $needed } { $needed ->
     [one] réplica sincronizada
@@ -734,21 +733,8 @@ narration-steady-unknown-partitions = El productor todavía no sabe que el topic
 # en: 7ec08c8a
 narration-steady-stopped = El productor ha dejado de enviar.
 # en: 38b94d3c
-narration-lesson-fetched = { $followers ->
-    [1] El seguidor lo ha copiado del líder.
-    [2] Ambos seguidores lo han copiado del líder.
-   *[other] Los { $followers } seguidores lo han copiado del líder.
-}
 # en: c32b7f33
-narration-lesson-next-fetch-told = { $followers ->
-    [1] El líder lo supo por su siguiente fetch.
-   *[other] El líder lo supo por sus siguientes fetch.
-}
 # en: d63f64f7
-narration-lesson-waited = Esperó { DURATION($wait) } por { broker-list }, que { COUNT($brokers) ->
-    [1] se atrasó y ya no está sincronizado
-   *[other] se atrasaron y ya no están sincronizados
-}.
 # en: 12485842
 narration-lesson-at-risk = { $acks ->
     [0] Con acks=0, { $name } se da por enviado, pero solo lo tiene el broker { $broker }.
@@ -773,14 +759,8 @@ narration-lesson-survived-why = Ya había salido del broker { $broker } en la re
 
 
 # en: e776b842
-narration-lesson-nothing-lost = { $is_contrast ->
-    [true] Esta vez no se perdió nada.
-   *[false] No se perdió nada.
-}
 # en: 678d8b4f
-narration-lesson-retried = Con acks={ $acks }, { $name } se reenvió y tuvo que esperar { DURATION($wait) }.
 # en: c29abf07
-narration-lesson-retried-why = El productor no tenía el ack, así que conservó el registro y lo envió allí.
 # en: 184ea7d9
 narration-lesson-truncated = { $is_resent ->
     [true] Truncó { narration-lesson-records }, que el productor ya había reenviado.

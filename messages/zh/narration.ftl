@@ -355,7 +355,6 @@ narration-overtaken-by-other-why = 每个 acks 值都有自己的生产者，而
 # en: 853a2324
 narration-sequence-not-checked = { SUBJECT($producer) } 是幂等的，但序列号检查没有拦住这个批次。
 # en: 467bba22
-narration-refused = { narration-of-partition }被拒绝：同步副本太少。
 # en: d9d58aab
 narration-refused-why = acks=all 需要 { $needed } 个同步副本（min.insync.replicas）。
 # en: 07d97f75
@@ -656,18 +655,8 @@ narration-steady-unknown-partitions = 生产者还不知道主题增加了 { nar
 # en: 7ec08c8a
 narration-steady-stopped = 生产者已停止发送。
 # en: 38b94d3c
-narration-lesson-fetched = { $followers ->
-    [1] Follower 已从 Leader 拉取了它。
-    [2] 两个 Follower 都已从 Leader 拉取了它。
-   *[other] { $followers } 个 Follower 都已从 Leader 拉取了它。
-}
 # en: c32b7f33
-narration-lesson-next-fetch-told = { $followers ->
-    [1] 它
-   *[other] 它们
-}的下一次拉取把这一点告诉了 Leader。
 # en: d63f64f7
-narration-lesson-waited = 它为 { broker-list } 等了 { DURATION($wait) }，后者因落后而不再算作同步。
 # en: 12485842
 narration-lesson-at-risk = { $acks ->
     [0] 使用 acks=0，记录 { $name } 算作已发送，但只有 Broker { $broker } 有它。
@@ -692,14 +681,8 @@ narration-lesson-survived-why = 它已经随着对 Follower 拉取的响应离�
 
 
 # en: e776b842
-narration-lesson-nothing-lost = { $is_contrast ->
-    [true] 这次没有任何丢失。
-   *[false] 没有任何丢失。
-}
 # en: 678d8b4f
-narration-lesson-retried = 使用 acks={ $acks }，记录 { $name } 经过重试，等了 { DURATION($wait) }。
 # en: c29abf07
-narration-lesson-retried-why = 生产者没有得到确认，所以保留了记录，并把它发往那里。
 # en: 184ea7d9
 narration-lesson-truncated = { $is_resent ->
     [true] 它截断了原有的{ narration-lesson-records }，生产者此前已重发。

@@ -12,7 +12,12 @@ export type DescribedBoard = import('./view').Board & { stage?: Stage };
 
 export type Subject = { "kind": "broker", id: number, } | { "kind": "controller", node: string, } | { "kind": "partition", name: string, } | { "kind": "client", node: string, } | { "kind": "group", name: string, };
 
-export type Narration = { headline: Array<Sentence>, text: Array<Sentence>, subjects: import('./view').Subjects, 
+export type Narration = { headline: Array<Sentence>, text: Array<Sentence>, 
+/**
+ * What to show instead of a text that tells of a loss, a rejection or an outage, where that doesn't fit.
+ * @internal
+ */
+shortText?: Array<Sentence>, subjects: import('./view').Subjects, 
 /**
  * The partition that the caption is about.
  */
@@ -71,7 +76,12 @@ subject?: HeadlineSubject,
  * Like `subject`, for the headline of `while_playing`.
  * @internal
  */
-subjectWhilePlaying?: HeadlineSubject, };
+subjectWhilePlaying?: HeadlineSubject, 
+/**
+ * Like `short_text`, for `while_playing`.
+ * @internal
+ */
+shortTextWhilePlaying?: Array<Sentence>, };
 
 export type NarratedWait = { 
 /**

@@ -33,6 +33,7 @@ mod removal;
 mod restart;
 mod safety_rule;
 mod sent_record;
+mod short_wording;
 mod situation;
 mod stale_leader;
 mod streams;
@@ -69,6 +70,14 @@ const BRIEF_MICROS: i64 = 10_000;
 pub struct Narration {
     pub headline: Vec<Message>,
     pub text: Vec<Message>,
+    /// What to show instead of a text that tells of a loss, a rejection or an outage, where that doesn't fit.
+    /// @internal
+    #[serde(rename = "shortText", skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Message>>", optional))]
+    pub short_text: Vec<Message>,
+    /// The sentences of the text that tell of a loss, a rejection or an outage.
+    #[serde(skip)]
+    pub troubles: Vec<Message>,
     /// The sentences of the headline and of the text again, each with what it claims.
     #[serde(skip)]
     pub statements: Vec<Statement>,
@@ -123,6 +132,11 @@ pub struct Narration {
     #[serde(rename = "subjectWhilePlaying", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub subject_while_playing: Option<HeadlineSubject>,
+    /// Like `short_text`, for `while_playing`.
+    /// @internal
+    #[serde(rename = "shortTextWhilePlaying", skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Message>>", optional))]
+    pub short_text_while_playing: Vec<Message>,
     /// Like `statements`, for `while_playing`.
     #[serde(skip)]
     pub statements_while_playing: Vec<Statement>,
@@ -176,7 +190,7 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
     }
     let is_about_record = facts.iter().any(|it| it.role == Role::Outcome && matches!(it.says.claim, Claim::Record(_)));
     let forecast = wait::forecast(situation, &facts);
-    let Caption { headline, text, mut subjects, partition } = compose(facts, forecast);
+    let Caption { headline, text, troubles, short_text, mut subjects, partition } = compose(facts, forecast);
     playing.take_if(|it| !is_routine && it.headline == headline && it.text == text);
 
     subjects.signs.extend(rack::sign(situation));
@@ -187,7 +201,9 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
         text: messages(&text),
         subject: headline_subject::of(situation, &headline),
         subject_while_playing: playing.as_ref().and_then(|it| headline_subject::of(situation, &it.headline)),
-        is_loss_ongoing: headline.iter().any(is_ongoing),
+        short_text,
+        troubles: messages(&troubles),
+        is_loss_ongoing: headline.iter().chain(&troubles).any(is_ongoing),
         is_lesson: playing.as_ref().map_or(&text, |it| &it.text).iter().any(playing::is_lesson),
         statements: [headline, text].concat(),
         subjects,
@@ -201,6 +217,7 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
         wait: wait::for_playback(situation),
         is_routine,
         while_playing: playing.as_ref().map(|it| (messages(&it.headline), messages(&it.text))),
+        short_text_while_playing: playing.as_ref().map_or_else(Vec::new, |it| it.short_text.clone()),
         statements_while_playing: playing.map_or_else(Vec::new, |it| [it.headline, it.text].concat()),
     })
 }

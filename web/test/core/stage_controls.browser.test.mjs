@@ -94,7 +94,7 @@ for (const [device, { options, use }] of Object.entries(devices)) {
       await press('Crash: broker 3');
       await see(page.getByRole('img', { name: /too few, minimum 3$/ }));
       await press('Send a record');
-      await see(headline(page, 'The write was rejected because too few replicas are in sync.'));
+      await see(headline(page, 'was rejected because too few replicas are in sync.'));
       await see(told(/Dretrying/));
       await see(rowOf(page, 1).locator('.st-refusal'));
       await see(

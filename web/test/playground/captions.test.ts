@@ -42,7 +42,7 @@ const countOf = (step: string) =>
 
 describe('free play', () => {
   it.each([
-    { line: 'crash b2 b3\nrun 15s', result: 'The write was rejected', count: 1, maxMs: 8000 },
+    { line: 'crash b2 b3\nrun 15s', result: 'Record D was rejected', count: 1, maxMs: 8000 },
     // One of these captions stays while broker 3's session of 9 s runs out.
     { line: 'crash b3', result: 'Record D is safe.', count: 3, maxMs: 15_000 },
   ])('keeps each caption of a send that is held up until it can be read: $result', async (send) => {
@@ -148,7 +148,7 @@ describe('a story', () => {
   it('says that a record is rejected, and in the end that the producer gave up', async () => {
     const page = await embed(`${THREE}\nstop b2 b3\nrun 10s`);
     await sendRecord(page);
-    await page.untilText('#headline', 'The write was rejected because too few replicas are in sync.');
+    await page.untilText('#headline', 'was rejected because too few replicas are in sync.');
     expect([page.record(1, 2), page.record(1, 3)]).toEqual([expect.anything(), undefined]);
     await page.press('Wait for the timeout');
     await page.untilText('#headline', /given up|request was rejected/);

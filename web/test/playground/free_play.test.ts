@@ -203,7 +203,7 @@ it('narrates the acts of a story that has no captions', () => {
     return onScreen().caption?.headline;
   };
   expect(headlineAtEnd(`${setUp}\n${acts}`)).toBe(
-    'Broker 2 is now the leader, in epoch 1. Record x is in data-0 twice.',
+    'Record x is in data-0 twice.',
   );
   expect(headlineAtEnd(`${setUp}\nsay own "My own words."\n${acts}`)).toBe('My own words.');
 });
@@ -356,7 +356,8 @@ it('gives a failover under traffic its three moments, and shortens only the wait
   expect(restart.skippedMicros).toBe(0);
   expect(restart.secondsOf(/with records the leader doesn't have/)).toBeGreaterThan(2);
   expect(restart.secondsOf(/^Broker 1 truncated/)).toBeGreaterThan(4);
-  expect(onScreen().caption?.headline).toMatch(/^Broker 1 is back in sync. It had to truncate/);
+  expect(onScreen().caption?.headline).toBe('Broker 1 is back in sync.');
+  expect(onScreen().caption?.text).toMatch(/^It had to truncate/);
 });
 
 it('sends steadily in real time, with the acks that is chosen, and undoes each press', () => {

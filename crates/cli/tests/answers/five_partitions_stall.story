@@ -1,7 +1,7 @@
 # Three partitions have too few in-sync replicas. Writes to two more wait behind their parked requests.
 # Source: SocketServer mutes a connection until it has sent the response to its current request.
 # ask: explain
-# must: in epoch 1. Writes to 5 partitions are waiting
+# must: Writes to 5 partitions are waiting
 # must-not: Writes to 3 partitions are waiting for more
 # ask: why
 # must: Writes to 5 partitions are waiting

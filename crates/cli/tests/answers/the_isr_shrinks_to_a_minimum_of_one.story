@@ -1,6 +1,7 @@
 # min.insync.replicas is 1 by default, so acks=all goes on without any follower. Source: Partition.checkEnoughReplicasReachOffset.
 # ask: explain
-# must: no longer in sync. Even with acks=all, writes to orders-0 are acknowledged with only one copy
+# must: no longer in sync.
+# must: Even with acks=all, writes to orders-0 are acknowledged with only one copy
 # must-not: (?s)only one copy.*stop b3
 cluster brokers=3
 topic orders assignment=1,2,3

@@ -27,7 +27,7 @@ const CHANGE_WEIGHT: u8 = 3;
 const STATION_WEIGHT: u8 = 5;
 /// Steady sending shows what a change has led to after about this time (µs).
 const AFTERMATH: u64 = 2_000_000;
-/// A headline that gets another sentence within this time (µs) was not complete yet.
+/// A caption that gets another fact within this time (µs) was not complete yet.
 const BRIEF: u64 = 10_000;
 
 /// A place in a run, with the caption that is proposed for it.
@@ -177,7 +177,7 @@ fn says_the_same(one: &Narration, other: &Narration) -> bool {
 
 /// Whether a reader who gets the later caption does not need the earlier one.
 fn is_superseded(earlier: &Narrated, later: &Narrated, is_steady: bool) -> bool {
-    let (old, new) = (&earlier.narration.headline, &later.narration.headline);
+    let [old, new] = [earlier, later].map(|it| [&it.narration.headline[..], &it.narration.troubles].concat());
     let micros = later.at.time - earlier.at.time;
     if earlier.act != later.act {
         // One press can be several acts.
@@ -186,7 +186,11 @@ fn is_superseded(earlier: &Narrated, later: &Narrated, is_steady: bool) -> bool 
     let (was, is) = (headline_claims(&earlier.narration), headline_claims(&later.narration));
     let is_under_way =
         was.iter().any(|it| matches!(it, Claim::Record(Record::LooksForLeader | Record::SetsOut | Record::UnderWay)));
-    micros == 0 || old == new || is_under_way || is_steady && was == is || micros < BRIEF && old[0] == new[0]
+    micros == 0
+        || old == new
+        || is_under_way
+        || is_steady && was == is && old.len() == new.len()
+        || micros < BRIEF && old[0] == new[0]
 }
 
 fn headline_claims(narration: &Narration) -> Vec<Claim> {

@@ -83,5 +83,5 @@ fn done(situation: &Situation<'_>, mut fact: Fact) -> Fact {
     fact.gist = is_stop.then(|| Gist { says: say!(Act::AskedToStop, nodes), why: fact.why.clone() });
     fact.says.message = message.unwrap_or(fact.says.message);
     fact.subjects.processes.clone_from(&situation.processes);
-    Fact { is_event: true, ..fact }
+    Fact { is_act: true, ..fact }
 }

@@ -360,12 +360,10 @@ claims! {
     Lesson {
         Fetched = "narration-lesson-fetched",
         LeadsLater = "narration-lesson-leads-later",
-        NextFetchTold = "narration-lesson-next-fetch-told",
         NothingLostNow = "narration-lesson-nothing-lost",
         OneNewLeader = "narration-lesson-one-new-leader",
         Price = "narration-lesson-traffic",
         Recovered = "narration-lesson-recovered",
-        Retried = "narration-lesson-retried",
         RetriedWhy = "narration-lesson-retried-why",
         Survived = "narration-lesson-survived",
         SurvivedWhy = "narration-lesson-survived-why",

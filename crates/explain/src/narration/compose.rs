@@ -1,21 +1,18 @@
-//! Makes a caption from facts. This is the only place that decides which sentences are shown, and where.
+//! Makes a caption from facts: it chooses the headline, and the order and the length of the text. Which facts there are
+//! is decided before: `outage` chooses among the open problems, `wait` whether a timer is named, and `playing` what
+//! playback leaves out.
+//!
+//! The headline has one fact, which the user's act may precede. The text has, in this order, the headline's reason, the
+//! other troubles (losses, rejections and outages), a running timer, and other facts.
 //!
 //! For example, the user has crashed broker 5 in *3 racks* during steady sending, and pauses 2 s later. The forecast has
 //! the session's timer, and `narration::facts` has found three facts:
 //!
-//! | role | sentence |
-//! | --- | --- |
-//! | outcome | You crashed the leader of orders-2. |
-//! | outage | No new leader has been elected yet. |
-//! | secondary | Writes to orders-4 are waiting for a follower that can't fetch. |
-//!
-//! 1. `drop_needless` keeps all three, because none covers another.
-//! 2. `rank` puts them in the order of `Role`: outage, outcome, secondary.
-//! 3. `take_lesson` finds none on the outage. A lesson would have been the whole headline.
-//! 4. `split_off_headline` takes the first two, and puts the act first.
-//! 5. `reserve_ending` gives one of the text's two places to the secondary fact, which is required, and one to the timer.
-//! 6. `fill_text` has no place left for `details`, which are the headline's reasons and the asides.
-//! 7. `closing` adds nothing to a full text. An empty one would have got Kafka's rule, if a fact had one.
+//! | role | sentence | place |
+//! | --- | --- | --- |
+//! | outcome | You crashed the leader of orders-2. | before the headline's fact, because it is the act |
+//! | outage | No new leader has been elected yet. | the headline, because it is the gravest |
+//! | secondary | Writes to orders-4 are waiting for a follower that can't fetch. | the text, before the timer |
 //!
 //! > **You crashed the leader of orders-2. No new leader has been elected yet.** Writes to orders-4 are waiting for a
 //! > follower that can't fetch. After 9 s without a heartbeat (broker.session.timeout.ms), the controller will replace
@@ -25,16 +22,26 @@ use replication::base::sort::sort_by_key;
 use view::problem::ProblemKind;
 use view::timeline::subjects::Subjects;
 
-use super::claim::{Claim, Statement};
+use super::claim::{Claim, Partition, Shared, Statement};
 use super::fact::{Fact, Lesson, Role};
+use super::short_wording;
+use crate::Message;
 
-/// A headline has at most this many sentences. So has the text below it.
-pub const MAX_SENTENCES: usize = 2;
+/// The text has this many sentences, if there is that much to say.
+const USUAL_SENTENCES: usize = 2;
+/// It gets a further one only for the headline's reason, a trouble or a timer.
+const MAX_SENTENCES: usize = 3;
+/// How many facts a caption can state: one in the headline, and the others in the text.
+pub const MAX_FACTS: usize = 1 + MAX_SENTENCES;
 
 #[derive(Debug)]
 pub struct Caption {
     pub headline: Vec<Statement>,
     pub text: Vec<Statement>,
+    /// The sentences of the text that tell of a loss, a rejection or an outage.
+    pub troubles: Vec<Statement>,
+    /// What stays of a text with troubles where room is short: those in their shortest wording, and the timer.
+    pub short_text: Vec<Message>,
     pub subjects: Subjects,
     pub partition: Option<String>,
 }
@@ -48,21 +55,103 @@ pub struct Forecast {
     pub shortening: Option<Statement>,
 }
 
+/// The parts of a text, in their order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Part {
+    /// The sentence that states a harm, if a lesson has taken its place in the headline.
+    Harm,
+    Reason,
+    /// Each is followed by its own reason, if there is room.
+    Trouble(usize),
+    Timer,
+    Other,
+}
+
+/// Collects sentences in the order of their importance, and leaves out those that are said already or don't fit.
+struct Text<'a> {
+    headline: &'a [Statement],
+    sentences: Vec<(Part, Statement)>,
+}
+
+impl Text<'_> {
+    /// Whether the sentence was added. `room` is how long the text may be with it.
+    fn add(&mut self, part: Part, statement: &Statement, room: usize) -> bool {
+        let mut said = self.headline.iter().chain(self.sentences.iter().map(|(_, it)| it));
+        let fits = self.sentences.len() < room && said.all(|it| it.message != statement.message);
+        self.sentences.extend(fits.then(|| (part, statement.clone())));
+        fits
+    }
+}
+
 /// There must be at least one fact.
 pub fn compose(mut facts: Vec<Fact>, forecast: Forecast) -> Caption {
     drop_needless(&mut facts);
-    rank(&mut facts);
-    let lesson = take_lesson(&mut facts);
-    let (leading, rest) = split_off_headline(facts, lesson.is_some());
+    facts.iter_mut().for_each(Fact::name_partition_in_sentences);
+    let (act, mut lead, rest) = choose_headline(facts);
+    let lesson = take_lesson(&mut lead, &rest);
     let headline = match &lesson {
-        Some(lesson) => Vec::from_iter(lesson.headline.iter().map(|it| with_partition_of(&leading[0], it))),
-        None => Vec::from_iter(leading.iter().map(sentence_of)),
+        Some(lesson) => vec![lesson.headline.clone()],
+        None => Vec::from_iter(act.iter().chain([&lead]).map(|it| it.says.clone())),
     };
-    let ending = reserve_ending(&leading, &rest, forecast.timer);
-    let mut text = fill_text(details(&leading, &rest, lesson.as_ref()), &headline, ending);
-    text.extend(closing(&leading, &text, forecast.shortening));
-    let partition = leading.iter().find_map(|fact| fact.partition.clone());
-    Caption { headline, text, subjects: subjects_of(leading), partition }
+    let mut text = Text { headline: &headline, sentences: Vec::new() };
+    let mut reasons = match (&lesson, &act) {
+        (Some(lesson), _) => Vec::from_iter(&lesson.why),
+        (None, Some(act)) if lead.role != Role::Harm => Vec::from_iter(act.why.iter().chain(&lead.why)),
+        (None, _) => Vec::from_iter(lead.why.iter().chain(act.iter().flat_map(|it| &it.why))),
+    }
+    .into_iter();
+    let mut troubles = Vec::new();
+    if lead.role == Role::Harm && lesson.as_ref().is_some_and(|it| it.headline != lead.says) {
+        troubles.extend(reasons.next().filter(|it| text.add(Part::Harm, it, MAX_SENTENCES)).cloned());
+    }
+
+    // The troubles are sure of a place. Of the first reason and the timer, the reason gives way, unless it is a harm's
+    // cause or the point of its fact.
+    let mut told = Vec::from_iter(rest.iter().enumerate().filter(|(_, it)| it.is_trouble()));
+    told.retain(|(index, fact)| text.add(Part::Trouble(*index), &fact.says, MAX_SENTENCES));
+    troubles.extend(told.iter().map(|(_, fact)| fact.says.clone()));
+    let keeps_reason = lead.role == Role::Harm || act.iter().chain([&lead]).any(|it| it.keeps_text);
+    let reason = reasons.find(|it| !forecast.timer.iter().any(|timer| timer.message == it.message));
+    let room_for_timer = MAX_SENTENCES - usize::from(keeps_reason && reason.is_some());
+    let timer = Vec::from_iter(forecast.timer.iter().filter(|it| text.add(Part::Timer, it, room_for_timer)));
+    let short_text = troubles.iter().map(short_wording::of).chain(timer.iter().map(|it| it.message.clone()));
+    let short_text = if troubles.is_empty() { Vec::new() } else { short_text.collect() };
+    reason.into_iter().for_each(|it| _ = text.add(Part::Reason, it, MAX_SENTENCES));
+
+    // A producer that can't find the new leader has no timer, so what it is waiting for takes that place.
+    let reasons_of_troubles = told.iter().filter_map(|(index, fact)| Some((Part::Trouble(*index), fact.why.first()?)));
+    for (part, reason) in reasons_of_troubles.clone().filter(|_| timer.is_empty()) {
+        if matches!(reason.claim, Claim::Shared(Shared::KnowsNoBroker | Shared::StaleMetadata)) {
+            text.add(part, reason, MAX_SENTENCES);
+        }
+    }
+
+    // A rule is a whole text of up to two sentences, so it is left for last, unless it is the point of its fact.
+    let rule = act.iter().chain([&lead]).find_map(|it| it.rule.as_ref());
+    if lead.keeps_text && reason.is_none() && timer.is_empty() && troubles.len() == 1 {
+        lead.rule.iter().for_each(|it| _ = text.add(Part::Reason, it, USUAL_SENTENCES));
+    }
+    // A lesson names the faults that matter, so an act that is no longer news would only repeat one.
+    let others = rest.iter().filter(|it| !(it.is_trouble() || it.is_act && lesson.is_some()));
+    let others = act.iter().filter(|_| lesson.is_some()).chain(others);
+    let (outcomes, asides): (Vec<_>, Vec<_>) = others.partition(|it| it.role == Role::Outcome);
+    let mut optional = Vec::from_iter(reasons.map(|it| (Part::Reason, it)));
+    // An outcome that has missed the headline says more than a second reason, except a lesson's.
+    let index = if lesson.is_some() { optional.len() } else { 0 };
+    optional.splice(index..index, outcomes.iter().map(|it| (Part::Other, &it.says)));
+    optional.extend(reasons_of_troubles);
+    optional.extend(asides.iter().map(|it| (Part::Other, &it.says)));
+    optional.into_iter().for_each(|(part, it)| _ = text.add(part, it, USUAL_SENTENCES));
+    if !rule.is_some_and(|it| text.add(Part::Reason, it, 1)) {
+        forecast.shortening.iter().for_each(|it| _ = text.add(Part::Other, it, USUAL_SENTENCES));
+    }
+
+    sort_by_key(&mut text.sentences, |(part, _)| *part);
+    let text = Vec::from_iter(text.sentences.into_iter().map(|(_, it)| it));
+    let is_stated = |fact: &&Fact| fact.role < Role::Health && text.contains(&fact.says);
+    let stated = Vec::from_iter(act.iter().chain([&lead]).chain(rest.iter().filter(is_stated)));
+    let partition = stated.iter().find_map(|fact| fact.partition.clone());
+    Caption { subjects: subjects_of(&stated), headline, text, troubles, short_text, partition }
 }
 
 /// Drops the facts that another one covers. The outcome goes too if the required facts, not counting a wait, need the
@@ -72,101 +161,58 @@ pub fn drop_needless(facts: &mut Vec<Fact>) {
     facts.retain(|fact| !covered.contains(&fact.says.claim));
     let required =
         facts.iter().filter(|fact| fact.is_required() && fact.says.claim != Claim::Problem(ProblemKind::Stalled));
-    if required.count() >= 2 * MAX_SENTENCES {
+    if required.count() >= MAX_FACTS {
         facts.retain(|fact| fact.role != Role::Outcome);
     }
 }
 
-/// Sorts by role. However much harm there is, the worst outage comes second at the latest, and so is in the headline.
-fn rank(facts: &mut [Fact]) {
-    sort_by_key(facts, |fact| fact.role);
-    if let Some(index @ 2..) = facts.iter().position(|fact| fact.role == Role::Outage) {
-        facts[1..=index].rotate_right(1);
+/// The act that precedes the headline's fact, that fact, and the others by role. The gravest fact leads, except that
+/// some outcomes go before an outage. Beside a loss or a halt and another trouble, the act would read as the cause of both.
+fn choose_headline(mut facts: Vec<Fact>) -> (Option<Fact>, Fact, Vec<Fact>) {
+    sort_by_key(&mut facts, |fact| fact.role);
+    let news = facts.iter().filter(|it| it.role < Role::Health).count();
+    let may_precede = news == 2 || news > 2 && !(facts[0].role == Role::Harm && facts[0].keeps_text);
+    let act =
+        facts.iter().position(|it| may_precede && it.is_act && it.role == Role::Outcome).map(|it| facts.remove(it));
+    let takes_lead =
+        |it: &Fact| it.role == Role::Outcome && facts[0].role == Role::Outage && (facts[0].gives_way || is_watched(it));
+    let lead = facts.remove(facts.iter().position(takes_lead).unwrap_or(0));
+    // However much harm there is, the worst outage is told.
+    let last_place = MAX_SENTENCES - 1;
+    if let Some(index) = facts.iter().position(|it| it.role == Role::Outage).filter(|index| *index > last_place) {
+        facts[last_place..=index].rotate_right(1);
     }
+    (act, lead, facts)
 }
 
-/// The first fact's lesson, which takes the whole headline, unless a required fact needs a place there. A harm's lesson
-/// is worth leaving a secondary fact to the text.
-fn take_lesson(ranked: &mut [Fact]) -> Option<Lesson> {
-    let rivals = if ranked[0].role == Role::Harm { Role::Outage } else { Role::Secondary };
-    let has_rival = ranked[1..].iter().any(|fact| fact.is_required() && fact.role <= rivals);
-    ranked[0].lesson.take().filter(|_| !has_rival)
+/// Whether an outcome is what the user is waiting to hear, or is an election that would puzzle them without its reason.
+fn is_watched(outcome: &Fact) -> bool {
+    use Partition::{ElectedButDown, ElectedFromElr, ElectedLastKnown, ElectedUnclean};
+    let is_unusual = |it: &Statement| {
+        matches!(it.claim, Claim::Partition(ElectedButDown | ElectedFromElr | ElectedLastKnown | ElectedUnclean))
+    };
+    outcome.keeps_text
+        || matches!(outcome.says.claim, Claim::Record(_))
+        || outcome.why.iter().chain([&outcome.says]).any(is_unusual)
 }
 
-/// The facts of the headline, and the rest. The headline reads in this order: the act, what has happened, what is true
-/// now, and an outage.
-fn split_off_headline(mut ranked: Vec<Fact>, has_lesson: bool) -> (Vec<Fact>, Vec<Fact>) {
-    let worthy = ranked.iter().take(MAX_SENTENCES).filter(|fact| fact.role < Role::Health).count();
-    let rest = ranked.split_off(if has_lesson { 1 } else { worthy.max(1) });
-    sort_by_key(&mut ranked, |fact| {
-        (!matches!(fact.says.claim, Claim::Act(_)), !fact.is_event, matches!(fact.role, Role::Outage | Role::Secondary))
-    });
-    (ranked, rest)
+/// A lesson is drawn only if no trouble needs the reader's attention. A harm's lesson bears a secondary one.
+fn take_lesson(lead: &mut Fact, rest: &[Fact]) -> Option<Lesson> {
+    let rivals = if lead.role == Role::Harm { Role::Outage } else { Role::Secondary };
+    lead.lesson.take().filter(|_| !rest.iter().any(|fact| fact.is_required() && fact.role <= rivals))
 }
 
-/// The sentences that are sure of a place, at the end of the text. A required fact displaces the timer, and the timer
-/// displaces all but one reason that has to be kept.
-fn reserve_ending(leading: &[Fact], rest: &[Fact], timer: Vec<Statement>) -> Vec<Statement> {
-    let keeps_reason = leading.iter().any(|fact| fact.keeps_text && !fact.why.is_empty());
-    let mut ending = Vec::from_iter(rest.iter().filter(|fact| fact.is_required()).take(MAX_SENTENCES).map(sentence_of));
-    let room = MAX_SENTENCES.saturating_sub(ending.len() + usize::from(keeps_reason));
-    ending.extend(timer.into_iter().take(room));
-    ending
-}
-
-/// The optional sentences, the best first: each leading fact's first reason and an outcome that missed the headline,
-/// then the second reasons and so on, and the asides last.
-fn details(leading: &[Fact], rest: &[Fact], lesson: Option<&Lesson>) -> Vec<Statement> {
-    let mut by_depth = Vec::new();
-    for fact in leading {
-        let why = lesson.map_or(&fact.why, |lesson| &lesson.why);
-        by_depth.extend(why.iter().map(|it| with_partition_of(fact, it)).enumerate());
-    }
-    let depth = |fact: &Fact| if fact.role == Role::Outcome { 0 } else { usize::MAX };
-    by_depth.extend(rest.iter().filter(|fact| !fact.is_required()).map(|fact| (depth(fact), sentence_of(fact))));
-    sort_by_key(&mut by_depth, |(depth, _)| *depth);
-    by_depth.into_iter().map(|(_, statement)| statement).collect()
-}
-
-/// As many details as fit before the ending, without saying anything twice.
-fn fill_text(details: Vec<Statement>, headline: &[Statement], ending: Vec<Statement>) -> Vec<Statement> {
-    let mut text = Vec::new();
-    for statement in details {
-        let is_new = headline.iter().chain(&text).chain(&ending).all(|it| it.message != statement.message);
-        if is_new && text.len() + ending.len() < MAX_SENTENCES {
-            text.push(statement);
-        }
-    }
-    text.extend(ending);
-    text
-}
-
-/// An empty text gets Kafka's rule. Otherwise a spare place says that the wait is shortened.
-fn closing(leading: &[Fact], text: &[Statement], shortening: Option<Statement>) -> Option<Statement> {
-    let rule = leading.iter().find_map(|fact| Some(with_partition_of(fact, fact.rule.as_ref()?)));
-    rule.filter(|_| text.is_empty()).or(shortening.filter(|_| text.len() < MAX_SENTENCES))
-}
-
-fn subjects_of(leading: Vec<Fact>) -> Subjects {
+fn subjects_of(facts: &[&Fact]) -> Subjects {
     let mut subjects = Subjects::default();
-    for Fact { subjects: own, .. } in leading {
-        add_new(&mut subjects.signs, own.signs);
-        add_new(&mut subjects.processes, own.processes);
-        add_new(&mut subjects.topics, own.topics);
+    for Fact { subjects: own, .. } in facts {
+        add_new(&mut subjects.signs, &own.signs);
+        add_new(&mut subjects.processes, &own.processes);
+        add_new(&mut subjects.topics, &own.topics);
     }
     subjects
 }
 
-fn sentence_of(fact: &Fact) -> Statement {
-    with_partition_of(fact, &fact.says)
-}
-
-/// A copy of one of the fact's sentences, which remembers the partition that the fact is about.
-fn with_partition_of(fact: &Fact, statement: &Statement) -> Statement {
-    Statement { partition: fact.partition.clone(), ..statement.clone() }
-}
-
-fn add_new<T: PartialEq>(known: &mut Vec<T>, mut added: Vec<T>) {
-    added.retain(|item| !known.contains(item));
-    known.append(&mut added);
+fn add_new<T: PartialEq + Clone>(known: &mut Vec<T>, added: &[T]) {
+    let new = Vec::from_iter(added.iter().filter(|item| !known.contains(item)).cloned());
+    known.extend(new);
 }

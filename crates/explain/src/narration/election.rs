@@ -124,7 +124,7 @@ pub fn outcome(situation: &Situation<'_>, of_internal_topics: bool) -> Option<Fa
                 .because(elections.keys().find_map(|id| Some(shorter_log(situation, *id)?.0)))
         }
     };
-    Some(Fact { is_event: true, ..fact }.in_partition(&situation.partition_name(first)))
+    Some(fact.in_partition(&situation.partition_name(first)))
 }
 
 fn of_partition(situation: &Situation<'_>, id: TopicPartition, reason: &Reason, kept: Vec<Statement>) -> Option<Fact> {

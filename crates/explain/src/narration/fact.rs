@@ -3,7 +3,7 @@
 use scenario::language::sign::Sign;
 use view::timeline::subjects::Subjects;
 
-use super::claim::{Claim, Statement};
+use super::claim::{Claim, Partition, Statement, Txn};
 use crate::Arg;
 
 /// The most important first. A caption must state every fact down to `Secondary`, except the `Outcome`.
@@ -27,8 +27,10 @@ pub enum Role {
 pub struct Fact {
     pub role: Role,
     pub says: Statement,
-    /// It says what has happened, and so comes before a fact that says what is true now.
-    pub is_event: bool,
+    /// It confirms the act, and so may precede the headline's fact.
+    pub is_act: bool,
+    /// It is an outage that leaves the headline to the outcome: it predates the act, or only a follower is missing.
+    pub gives_way: bool,
     /// Its reasons and consequences in this run, the most important first.
     pub why: Vec<Statement>,
     /// Kafka's rule behind it. This is a whole text, of one or two sentences, for when there is nothing else to say.
@@ -48,10 +50,11 @@ pub struct Fact {
     pub keeps_text: bool,
 }
 
-/// How to tell a fact if no other is required. People skip the text, so the headline then also says what the fact shows.
+/// How to tell a fact if no other is required. People skip the text, so the headline then says what the fact shows.
 #[derive(Clone, Debug)]
 pub struct Lesson {
-    pub headline: Vec<Statement>,
+    pub headline: Statement,
+    /// If the fact is a harm that the headline doesn't state, the first of these must.
     pub why: Vec<Statement>,
 }
 
@@ -75,7 +78,7 @@ impl Fact {
                 }
             }
         }
-        let (why, rule, lesson, gist, is_halfway, covers, partition, is_event, waits, keeps_text) = Default::default();
+        let (why, rule, lesson, gist, is_halfway, covers, partition, waits, keeps_text) = Default::default();
         Fact {
             role,
             says,
@@ -87,7 +90,8 @@ impl Fact {
             covers,
             partition,
             subjects,
-            is_event,
+            is_act: false,
+            gives_way: false,
             waits,
             keeps_text,
         }
@@ -127,6 +131,24 @@ impl Fact {
     /// Whether a caption must state it, as it must every harm and outage.
     pub fn is_required(&self) -> bool {
         matches!(self.role, Role::Harm | Role::Outage | Role::Secondary)
+    }
+
+    /// Whether it is required, or is an outcome that stands for a rejection or an outage which has no fact of its own.
+    pub fn is_trouble(&self) -> bool {
+        let is_setback = match self.says.claim {
+            Claim::Act(_) => !self.is_act,
+            Claim::Txn(Txn::Exception | Txn::Failed) | Claim::Partition(Partition::Unnoticed) => true,
+            _ => false,
+        };
+        self.is_required() || self.role == Role::Outcome && is_setback
+    }
+
+    /// Lets each of its sentences remember the partition that the fact is about.
+    pub fn name_partition_in_sentences(&mut self) {
+        let of_lesson = self.lesson.iter_mut().flat_map(|it| it.why.iter_mut().chain([&mut it.headline]));
+        for statement in self.why.iter_mut().chain([&mut self.says]).chain(&mut self.rule).chain(of_lesson) {
+            statement.partition.clone_from(&self.partition);
+        }
     }
 }
 

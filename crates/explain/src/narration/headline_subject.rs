@@ -61,7 +61,7 @@ fn of_statement(situation: &Situation<'_>, statement: &Statement) -> Option<Head
             Safe | SafeNow | SafeAfterRetry | WrittenOnce | Unacknowledged | OnlyCopy | Holders | WaitsAtLeader
             | HeldUp | LeaderCutOff | NotSafeYet,
         )
-        | Claim::Lesson(Lesson::Recovered | Lesson::Retried | Lesson::Survived) => (users, fitting(users?)),
+        | Claim::Lesson(Lesson::Recovered | Lesson::NothingLostNow | Lesson::Survived) => (users, fitting(users?)),
         Claim::Record(Refused) => {
             let partition = situation.partition(situation.single_record()?.partition.as_ref()?)?;
             (users, callout::of_rejection(situation.session, situation.partition_id(partition)?, users?))

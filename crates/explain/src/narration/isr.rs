@@ -44,8 +44,7 @@ pub fn newest_change(situation: &Situation<'_>) -> Option<Fact> {
             };
             let has_outage = situation.problems.open().any(|it| it.kind.harms_writes());
             let why = lagged(situation).map(|it| it.says).into_iter();
-            Fact { is_event: true, ..Fact::outcome(says) }
-                .because(why.chain((!has_outage).then(|| say!(Partition::WritingGoesOn))))
+            Fact::outcome(says).because(why.chain((!has_outage).then(|| say!(Partition::WritingGoesOn))))
         }
         _ if is_whole => {
             Fact { rule: Some(say!(Partition::AnyCouldLead)), ..Fact::outcome(say!(Partition::AllInSync)) }

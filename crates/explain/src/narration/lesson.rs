@@ -15,6 +15,7 @@ use view::record::state::{SendState, Storage};
 
 use super::claim::{Record, Shared, Statement};
 use super::fact::{Fact, Lesson};
+use super::isr;
 use super::sent_record::SentRecord;
 use super::situation::{Situation, broker_of};
 use super::tour::Tour;
@@ -36,18 +37,16 @@ pub fn of_safe_record(situation: &Situation<'_>, safe: &Fact) -> Option<Lesson> 
     let lagged = situation.since(Kind::LeftIsr, id).filter(|it| matches!(it.reason, Reason::Lagged(_)));
     let lagged = lagged.filter(|it| it.position <= step).filter_map(broker_of);
     let brokers = Vec::from_iter(lagged.filter(|broker| !partition.isr.contains(broker)));
-    let (lesson, detail) = if wait > LONG_WAIT && !brokers.is_empty() {
-        (say!(Lesson::Waited, wait = in_seconds(wait.0), brokers), None)
-    } else if partition.assigned.iter().all(|broker| record.holders.contains(broker)) {
-        let followers = partition.assigned.len() - 1;
-        // The leader doesn't wait to hear from a follower outside the ISR.
-        let have_all_told = partition.isr.len() == partition.assigned.len();
-        (say!(Lesson::Fetched, followers), have_all_told.then(|| say!(Lesson::NextFetchTold, followers)))
-    } else {
-        return None;
-    };
-    let why = detail.into_iter().chain(safe.why.clone()).collect();
-    Some(Lesson { headline: vec![safe.says.clone(), lesson], why })
+    if wait > LONG_WAIT && !brokers.is_empty() {
+        let waited = say!(Lesson::Waited, name = record.name, wait = in_seconds(wait.0), brokers);
+        let headline = say!(Partition::LeftIsr, partition = situation.name_if_needed(&partition.name), brokers);
+        return Some(Lesson { headline, why: vec![isr::lagged(situation)?.says, waited] });
+    }
+    // The leader doesn't wait to hear from a follower outside the ISR.
+    let (followers, have_told) = (partition.assigned.len() - 1, partition.isr.len() == partition.assigned.len());
+    let why = [say!(Lesson::Fetched, followers, have_told)].into_iter().chain(safe.why.clone()).collect();
+    let have_all_fetched = partition.assigned.iter().all(|broker| record.holders.contains(broker));
+    have_all_fetched.then(|| Lesson { headline: safe.says.clone(), why })
 }
 
 /// For an election in one partition: what became of the user's record, or else that the others weren't affected.
@@ -63,17 +62,16 @@ pub fn of_election(
         let wait =
             record.wait_with_retries(situation).filter(|_| record.was_open_at_act(situation) && record.is_safe())?;
         let (name, acks, is_contrast) = (&record.name, acks_of(record.acks), situation.problems.loss().is_some());
-        let retried = say!(Lesson::Retried, name, acks, wait);
-        let detail = starts_lower.cloned().unwrap_or_else(|| say!(Lesson::RetriedWhy));
-        let headline = vec![say!(Lesson::NothingLostNow, is_contrast), retried];
-        Some(Lesson { headline, why: vec![elected.clone(), detail] })
+        let retried = say!(Lesson::RetriedWhy, broker = elected.message.arg("broker"));
+        let result = starts_lower.cloned().unwrap_or_else(|| say!(Record::SafeAfterRetry, name, wait));
+        Some(Lesson { headline: say!(Lesson::NothingLostNow, acks, is_contrast), why: vec![retried, result] })
     };
     record.and_then(|record| survival(situation, record, elected).or_else(|| retry(record))).or_else(|| {
         let mut others = situation.user_partitions().into_iter().filter(|(other, _)| *other != id);
         let is_first = situation.has_lessons() && others.all(|(_, it)| it.leader.as_ref() == it.replicas.first());
-        let why = vec![elected.clone(), others_keep_leaders.filter(|_| is_first)?.clone()];
+        let why = vec![others_keep_leaders.filter(|_| is_first)?.clone(), elected.clone()];
         let partition = situation.partition_name(id);
-        Some(Lesson { headline: vec![say!(Lesson::OneNewLeader, partition)], why })
+        Some(Lesson { headline: say!(Lesson::OneNewLeader, partition), why })
     })
 }
 
@@ -86,7 +84,7 @@ fn survival(situation: &Situation<'_>, record: &SentRecord, elected: &Statement)
         && record.was_open_at_act(situation)
         && matches!(record.state, SendState::Acknowledged(Storage::Committed | Storage::Uncommitted { .. }));
     let why = vec![say!(Lesson::SurvivedWhy, broker = append.broker.0), elected.clone()];
-    has_survived.then(|| Lesson { headline: vec![say!(Lesson::Survived, name = record.name)], why })
+    has_survived.then(|| Lesson { headline: say!(Lesson::Survived, name = record.name), why })
 }
 
 /// Followers have brought the ISR back to its minimum size, and the record that had to wait for them is safe.
@@ -126,8 +124,8 @@ pub fn no_leadership(situation: &Situation<'_>, back_in_sync: &Statement) -> Opt
     let config = cluster.slot(NodeId::Controller(active?))?.config.controller();
     let interval = config.leader_imbalance_check_interval.saturating_mul(1_000_000); // From s to µs.
     (config.auto_leader_rebalance && situation.has_lessons() && situation.has_controller()).then(|| Lesson {
-        headline: vec![back_in_sync.clone(), say!(Lesson::LeadsLater, interval)],
-        why: vec![say!(Rule::LeadsLaterText)],
+        headline: back_in_sync.clone(),
+        why: vec![say!(Lesson::LeadsLater, interval), say!(Rule::LeadsLaterText)],
     })
 }
 
@@ -137,7 +135,8 @@ pub fn end_of_tour(situation: &Situation<'_>) -> Option<Fact> {
     let is_preferred = election.reason == Reason::Preferred && situation.has_lessons();
     let tour = is_preferred.then(|| Tour::of(situation.session, &situation.problems, None)).filter(Tour::is_over)?;
     let (broker, name) = (broker_of(election)?, situation.partition_name(election.partition?));
-    let (says, why) = (say!(Lesson::TourEnd, broker, name), vec![say!(Rule::TourEndText)]);
-    let lesson = Some(Lesson { headline: vec![says.clone(), Statement::new(Shared::TourRecap, tour.recap())], why });
+    let says = say!(Lesson::TourEnd, broker, name);
+    let why = vec![say!(Rule::TourEndText), says.clone()];
+    let lesson = Some(Lesson { headline: Statement::new(Shared::TourRecap, tour.recap()), why });
     Some(Fact { lesson, keeps_text: true, ..Fact::outcome(says) }.in_partition(&name))
 }

@@ -77,7 +77,7 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
     let lesson = lesson.map(|unaware| {
         let is_ongoing = is_ongoing(situation, newest);
         let of_stale_leader = is_ongoing.then(|| stale_leader::of_ongoing_loss(situation, newest, &unaware)).flatten();
-        of_stale_leader.unwrap_or_else(|| Lesson { headline: vec![says.clone(), unaware], why: why.clone() })
+        of_stale_leader.unwrap_or_else(|| Lesson { headline: says.clone(), why: vec![why[0].clone(), unaware] })
     });
     Some(Fact { why, lesson, partition: name, keeps_text: true, ..Fact::new(Role::Harm, says) }.because(unaware))
 }

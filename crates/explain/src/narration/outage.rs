@@ -20,7 +20,7 @@ use self::clearing::is_clearing;
 use self::wording::{fact, predates_act, whose_wait};
 use super::application;
 use super::claim::{Claim, Partition, Quorum, Record, Restart, Traffic};
-use super::compose::MAX_SENTENCES;
+use super::compose::MAX_FACTS;
 use super::fact::{Fact, Role};
 use super::situation::Situation;
 use crate::problem;
@@ -62,7 +62,7 @@ pub fn facts(situation: &Situation<'_>, earlier: &[Fact], is_playing: bool) -> V
     }
     reported.extend(paused_leaders(situation, &known));
     // If they don't all fit, a wait is the one to leave out, so it mustn't take the headline's place for an outage.
-    if reported.len() + earlier.iter().filter(|it| it.is_required()).count() > 2 * MAX_SENTENCES {
+    if reported.len() + earlier.iter().filter(|it| it.is_required()).count() > MAX_FACTS {
         sort_by_key(&mut reported, |it| it.says.claim == Claim::Problem(Stalled));
     }
     reported.iter_mut().skip(1).for_each(|it| it.role = Role::Secondary);
@@ -75,14 +75,7 @@ pub fn facts(situation: &Situation<'_>, earlier: &[Fact], is_playing: bool) -> V
     let needs_backlog = |it: &Fact| is_played_act(it) || has_cleared_the_way(situation, it);
     if let Some(problem) = backlog.filter(|_| outcome.is_none_or(needs_backlog)) {
         let says = say!(Traffic::StillWaiting, adverb = whose_wait(situation, problem));
-        let mut harms = earlier.iter().filter(|it| it.role == Role::Harm);
-        let role = match has_harm {
-            false => Role::Secondary,
-            // A removal that has lost nothing would fill the headline with the election, as if all were well again.
-            true if harms.all(|it| matches!(it.says.claim, Claim::Removal(_))) => Role::Outage,
-            true => Role::Aside,
-        };
-        return vec![Fact { rule: Some(say!(Rule::Backlog)), ..Fact::new(role, says) }];
+        return vec![Fact { rule: Some(say!(Rule::Backlog)), ..Fact::new(Role::Secondary, says) }];
     }
     let lesser = situation.problems.open().next().filter(|it| outcome.is_none() && !it.kind.harms_writes());
     Vec::from_iter(lesser.map(|it| Fact { role: Role::Health, ..fact(situation, it, None, has_harm) }))
@@ -137,8 +130,10 @@ fn is_users_wait(situation: &Situation<'_>, problem: &Problem) -> bool {
 /// waiting. The reminder goes with the opening caption of the first act after the problem began. From then on, the
 /// picture shows it.
 fn is_old_news(situation: &Situation<'_>, outcome: &Fact, problem: &Problem) -> bool {
-    let holds_up_others =
-        problem.obstacle() == Some(Obstacle::TooFewReplicas) && whose_wait(situation, problem).is_some();
+    // Under traffic, "writes are still accepted" would otherwise stand alone.
+    let holds_up_others = situation.steady.is_none()
+        && problem.obstacle() == Some(Obstacle::TooFewReplicas)
+        && whose_wait(situation, problem).is_some();
     let previous_press = situation.acts.newest_first().find(|act| act.from.time < situation.act.from.time);
     let began = problem.causes.iter().map(|fault| fault.since).fold(problem.since, Ord::max);
     let is_opening = matches!(

@@ -57,15 +57,8 @@ fn keep_act(situation: &Situation<'_>, facts: &mut Vec<Fact>) {
     if facts[index].is_halfway {
         facts[index] = act;
     } else if matches!(act.says.claim, Claim::Act(Act::Stop | Act::Roll | Act::Elect | Act::Unregister)) {
-        // These take effect within milliseconds. The act leaves the headline to a lesson, and to an outcome that would
-        // otherwise stand below a follower's crash.
-        let gives_way =
-            facts[index].lesson.is_some() || facts.iter().any(|it| it.says.claim == Partition::Unnoticed.into());
-        facts.insert(index + usize::from(gives_way), act);
-        // Two outcomes would otherwise push the only trouble out of the headline.
-        if let Some(worst) = facts.iter_mut().filter(|it| it.is_required()).min_by_key(|it| it.role) {
-            worst.role = worst.role.min(Role::Outage);
-        }
+        // These take effect within milliseconds.
+        facts.insert(index, act);
     }
 }
 

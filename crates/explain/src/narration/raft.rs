@@ -20,7 +20,7 @@ pub fn halt(situation: &Situation<'_>) -> Option<Fact> {
         (*because != Halt::DiskFull && cluster.node(id).is_none()).then(|| {
             let (node, why) = (name::node(cluster, id), because.name());
             let fact = Fact::new(Role::Harm, say!(Quorum::ProcessHalted, node));
-            Fact { is_event: true, keeps_text: true, ..fact }.because([say!(Quorum::ProcessHaltedWhy, why)])
+            Fact { keeps_text: true, ..fact }.because([say!(Quorum::ProcessHaltedWhy, why)])
         })
     })
 }

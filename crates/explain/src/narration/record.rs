@@ -86,7 +86,7 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
             })
         }
         (Pending(_), Some(partition)) if record.is_rejected(situation, partition) => {
-            Fact::outcome(say!(Record::Refused, partition = situation.name_if_needed(&partition.name)))
+            Fact::outcome(say!(Record::Refused, name, partition = situation.name_if_needed(&partition.name)))
                 .because(placement::cause(situation, situation.partition_id(partition)?))
                 .because([say!(Record::RefusedWhy, needed = partition.effective_min_insync_replicas)])
                 .because(placement::capped_minimum(situation, partition))

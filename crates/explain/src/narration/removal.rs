@@ -12,7 +12,6 @@ use view::record::name::Names;
 
 use super::claim::{Restart, Statement};
 use super::fact::{Fact, Lesson, Role};
-use super::isr;
 use super::situation::Situation;
 use crate::problem::{is_internal, with_whole_racks};
 
@@ -44,7 +43,7 @@ pub fn removed<'a>(situation: &Situation<'a>, is_wanted: fn(LossCause) -> bool) 
 
 /// Beside a loss, a removal stays out of the headline, where the two would read as the same records.
 fn fact(situation: &Situation<'_>, says: Statement) -> Fact {
-    Fact { is_event: true, ..Fact::new(if situation.lost.is_empty() { Role::Harm } else { Role::Secondary }, says) }
+    Fact::new(if situation.lost.is_empty() { Role::Harm } else { Role::Secondary }, says)
 }
 
 pub fn truth_of(situation: &Situation<'_>, batch: &RecordBatch) -> Option<BatchTruth> {
@@ -77,10 +76,10 @@ pub fn truncation(situation: &Situation<'_>) -> Option<Fact> {
     // A restarted broker's truncation is told twice: first with its reason, and then with its result.
     let lesson = if records.is_some() && situation.is_in_sync(brokers[0]) {
         let had_to = say!(Removal::HadToTruncate, broker, name, is_named, records, is_resent, internal);
-        let why = why.last().cloned().into_iter().chain(isr::keeps_leading(situation)).collect();
-        Lesson { headline: vec![say!(Restart::BackInSync, broker), had_to], why }
+        let why = [had_to].into_iter().chain(why.last().cloned()).collect();
+        Lesson { headline: say!(Restart::BackInSync, broker), why }
     } else {
-        Lesson { headline: vec![says], why: vec![why[0].clone(), say!(Rule::CatchesUp)] }
+        Lesson { headline: says, why: vec![why[0].clone(), say!(Rule::CatchesUp)] }
     };
     Some(Fact { why, lesson: Some(lesson), covers: Some(Restart::BackAsFollower.into()), ..fact })
 }

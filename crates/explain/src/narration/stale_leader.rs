@@ -74,16 +74,16 @@ pub fn of_ongoing_loss(situation: &Situation<'_>, newest: &Loss, unaware: &State
         Some(_) if situation.broker_state(broker.0) == ProcessState::Fenced => {
             let losing = say!(StaleLeader::GoesOnLosing, acks = acks_of(acks));
             let why = still_reached(situation, newest.producer, broker, id).unwrap_or_else(|| unaware.clone());
-            (vec![say!(StaleLeader::Unaware, broker = broker.0, partition), losing], why)
+            (say!(StaleLeader::Unaware, broker = broker.0, partition), vec![losing, why])
         }
         None if situation.ledger.holders(&newest.newest).any(|(holder, ..)| holder == broker) => {
             let is_running = !matches!(situation.broker_state(broker.0), ProcessState::Down | ProcessState::Paused);
             let stepped_down = is_running.then(|| say!(StaleLeader::SteppedDown, broker = broker.0, partition))?;
-            (vec![stepped_down], say!(StaleLeader::MustTruncate, broker = broker.0))
+            (stepped_down, vec![say!(StaleLeader::MustTruncate, broker = broker.0)])
         }
         _ => return None,
     };
-    Some(Lesson { headline, why: vec![why] })
+    Some(Lesson { headline, why })
 }
 
 /// That such a leader has truncated what it had acknowledged. This also tells of the last records that it lost since the
@@ -108,7 +108,7 @@ pub fn gave_way(situation: &Situation<'_>) -> Option<Fact> {
     let (is_named, acks) = (name.is_some(), acks_of(acks));
     let says = say!(StaleLeader::TruncatedLost, broker = broker.0, records, name, is_named, acks);
     let why = vec![say!(Loss::LostWithoutWaiting, broker = broker.0, records)];
-    let lesson = Some(Lesson { headline: vec![says.clone()], why: why.clone() });
-    let fact = Fact { why, lesson, is_event: true, ..Fact::new(Role::Harm, says) };
+    let lesson = Some(Lesson { headline: says.clone(), why: why.clone() });
+    let fact = Fact { why, lesson, ..Fact::new(Role::Harm, says) };
     applies.then(|| fact.in_partition(&situation.partition_name(all[0].partition)))
 }

@@ -28,7 +28,7 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
     let gives_way = outage::outlasts_act(situation);
     if gives_way || situation.problems.open().any(|it| it.kind.harms_writes()) {
         let role = if gives_way { Role::Aside } else { Role::Outcome };
-        return Some(Fact { is_event: true, ..Fact::new(role, say!(Traffic::Acks, acks)) });
+        return Some(Fact { is_act: true, ..Fact::new(role, say!(Traffic::Acks, acks)) });
     }
     let Some(Node::Producer(producer)) = situation.cluster().node(NodeId::Client(sender.producer)) else { return None };
     // The producer hasn't asked about the topic since these partitions were added to it.
@@ -44,10 +44,10 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
     let lesson = match same_press.find_map(|act| new_topic(&act.line.command)) {
         Some(topic) => {
             let done = situation.cluster().partition_named(&topic, 0).is_some();
-            Some(Lesson { headline: vec![say!(Act::Topic, topic, done), says.clone()], why: why.clone() })
+            Some(Lesson { headline: say!(Act::Topic, topic, done), why: vec![says.clone()] })
         }
         None => lesson::price_of_acks(situation)
-            .map(|it| Lesson { headline: vec![it], why: [says.clone()].into_iter().chain(why.clone()).collect() }),
+            .map(|it| Lesson { headline: it, why: [says.clone()].into_iter().chain(why.clone()).collect() }),
     };
     Some(Fact { why, lesson, ..Fact::outcome(says) })
 }

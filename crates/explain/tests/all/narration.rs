@@ -17,6 +17,7 @@ mod predictions;
 mod problems;
 pub mod random_acts;
 mod reported;
+mod shape;
 mod steady;
 mod txn_timeouts;
 mod user;
@@ -39,35 +40,30 @@ pub fn english(messages: &[Message]) -> String {
 fn as_played(narration: &Narration) -> Option<Narration> {
     let (headline, text) = narration.while_playing.clone()?;
     let (statements, subject) = (narration.statements_while_playing.clone(), narration.subject_while_playing.clone());
-    Some(Narration { headline, text, statements, subject, ..narration.clone() })
+    let short_text = narration.short_text_while_playing.clone();
+    Some(Narration { headline, text, statements, subject, short_text, ..narration.clone() })
 }
 
-/// Playback may say less than a pause, but it says nothing twice, and keeps the headline's lesson.
+/// Playback may say less than a pause, but it says nothing twice, and keeps the lesson.
 pub fn check_playback(narration: &Narration) {
-    let Some((headline, _)) = &narration.while_playing else { return };
+    let Some((headline, text)) = &narration.while_playing else { return };
     let said = &narration.statements_while_playing;
     let is_repeat = |index: usize| said[..index].iter().any(|it| it.message == said[index].message);
     assert!(!(0..said.len()).any(is_repeat), "playback says a sentence twice: {said:?}");
-    let mut lessons =
-        narration.statements[..narration.headline.len()].iter().filter(|it| matches!(it.claim, Claim::Lesson(_)));
+    let mut lessons = narration.statements.iter().filter(|it| matches!(it.claim, Claim::Lesson(_)));
     assert!(
-        lessons.all(|it| headline.contains(&it.message)),
+        lessons.all(|it| headline.contains(&it.message) || text.contains(&it.message)),
         "playback has \"{}\" in place of \"{}\"",
-        english(headline),
-        english(&narration.headline)
+        english(&[&headline[..], text].concat()),
+        english(&[&narration.headline[..], &narration.text].concat())
     );
 }
 
-/// Every caption that a test reads must be short. What a tool or a broker has printed counts as part of one sentence.
+/// Every caption that a test reads must have the shape of one.
 fn narration_at(view: &mut SessionView, position: u64) -> Narration {
     view.seek(position);
     let narration = narrate(view, Audience::Page).expect("the user has acted");
     check_playback(&narration);
-    let played = narration.while_playing.iter().flat_map(|(headline, text)| [headline, text]);
-    for part in [&narration.headline, &narration.text].into_iter().chain(played) {
-        let text = english(part);
-        let unquoted = String::from_iter(text.split(['“', '”']).step_by(2));
-        assert!(unquoted.split(". ").count() <= 2, "more than two sentences: {text}\n{part:?}");
-    }
+    as_played(&narration).iter().chain([&narration]).for_each(shape::check);
     narration
 }

@@ -21,44 +21,20 @@ const WAITS_MILLIS: [u64; 10] = [0, 0, 70, 300, 1_100, 4_000, 15_000, 118_000, 1
 
 /// Each step's name, its words, and the headline that it ends on. # stands for any number.
 const STEPS: &[(&str, &str, &str)] = &[
-    ("commit", "send one record", "Record D is safe. Both followers have fetched it from the leader."),
+    ("commit", "send one record", "Record D is safe."),
     ("acknowledge-early", "send one with acks=1", "With acks=1, record E is acknowledged, but only broker 1 has it."),
-    (
-        "lose-record",
-        "crash the leader now",
-        "Record E is lost. The producer reported success (acks=1) and will never find out.",
-    ),
-    (
-        "restart-after-loss",
-        "start broker 1 again",
-        "Broker 1 is back in sync. It had to truncate record E to match the new leader.",
-    ),
+    ("lose-record", "crash the leader now", "Record E is lost."),
+    ("restart-after-loss", "start broker 1 again", "Broker 1 is back in sync."),
     (
         "await-acknowledgement",
         "send one with acks=all",
         "With acks=all, record F isn't acknowledged while only broker 2 has it.",
     ),
-    (
-        "retry",
-        "crash the leader now",
-        "Nothing was lost this time. With acks=all, record F was retried and had to wait # s.",
-    ),
-    (
-        "restart-after-retry",
-        "start broker 2 again",
-        "Broker 2 is back in sync. It truncated its old copy of record F, which the producer had resent.",
-    ),
-    (
-        "drop-follower",
-        "cut off a follower and send",
-        "Record G is safe. It waited # s for broker 3, which fell behind and no longer counts as in sync.",
-    ),
-    (
-        "shrink-isr",
-        "crash the other follower",
-        "Broker 2 is no longer in sync. The partition has too few in-sync replicas for acks=all writes.",
-    ),
-    ("reject", "send another record", "The write was rejected because too few replicas are in sync."),
+    ("retry", "crash the leader now", "With acks=all, nothing was lost this time."),
+    ("restart-after-retry", "start broker 2 again", "Broker 2 is back in sync."),
+    ("drop-follower", "cut off a follower and send", "Broker 3 is no longer in sync."),
+    ("shrink-isr", "crash the other follower", "The partition has too few in-sync replicas for acks=all writes."),
+    ("reject", "send another record", "Record H was rejected because too few replicas are in sync."),
     ("repair", "repair both followers", "Both followers are back in sync, and record H is safe."),
     (
         "keep-sending",
@@ -66,23 +42,11 @@ const STEPS: &[(&str, &str, &str)] = &[
         "Under traffic, acks=all makes each write wait, but puts none at risk.",
     ),
     ("switch-to-acks-1", "switch to acks=1", "With acks=1, writes are quicker, but the newest ones are at risk."),
-    (
-        "isolate-leader",
-        "isolate the leader",
-        "Broker 1 doesn't know it was replaced. Every record it acknowledges is lost.",
-    ),
+    ("isolate-leader", "isolate the leader", "Broker 1 doesn't know it was replaced."),
     ("reconnect-leader", "reconnect broker 1", "Broker 1 saw the newer epoch, and truncated # acknowledged records."),
     ("fail-over", "crash broker 1", "Each partition has its own leader, and only orders-0 needed a new one."),
-    (
-        "rejoin",
-        "start broker 1 again",
-        "Broker 1 is back in sync. It's only a follower for now, but Kafka will make it a leader again within 5 min.",
-    ),
-    (
-        "elect-preferred",
-        "elect the preferred leader",
-        "Broker 1 leads orders-0 again, which ends the tour. In this cluster, you crashed one broker and lost no records.",
-    ),
+    ("rejoin", "start broker 1 again", "Broker 1 is back in sync."),
+    ("elect-preferred", "elect the preferred leader", "In this cluster, you crashed one broker and lost no records."),
 ];
 
 /// Presses *Try* up to the essay, checks each lesson, and returns each step with its captions.
@@ -124,6 +88,20 @@ fn the_tour_has_single_records_then_traffic_then_partitions() {
     let captions_of = |name: &str| &pressed.iter().find(|(it, _)| name_of(it) == name).unwrap().1;
     let all_captions_of = |name| captions_of(name).join("\n");
     assert!(captions_of("commit").last().unwrap().contains("next fetches told the leader"), "{pressed:#?}");
+    for (name, lesson) in [
+        (
+            "lose-record",
+            "| Only broker 1 had the record. The producer reported success (acks=1) and will never find out.",
+        ),
+        ("restart-after-loss", "| It had to truncate record E to match the new leader."),
+        ("restart-after-retry", "| It truncated its old copy of record F, which the producer had resent."),
+        ("drop-follower", "(replica.lag.time.max.ms). Record G is now safe, after waiting"),
+        ("isolate-leader", "| Every record it acknowledges is lost."),
+        ("rejoin", "| It's only a follower for now, but Kafka will make it a leader again within 5 min."),
+        ("elect-preferred", "Broker 1 leads orders-0 again, which ends the tour."),
+    ] {
+        assert!(captions_of(name).last().unwrap().contains(lesson), "{name}: {:#?}", captions_of(name));
+    }
     assert!(all_captions_of("acknowledge-early").contains("last fetches returned empty"), "{pressed:#?}");
     assert!(
         all_captions_of("await-acknowledgement")

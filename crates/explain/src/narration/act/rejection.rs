@@ -46,7 +46,7 @@ pub fn fact(situation: &Situation<'_>) -> Option<Fact> {
         let fact = Fact::outcome(outcome).because([say!(Act::ToolPrinted, printed)]);
         Some(fact.because(is_per_broker.then(|| say!(Rule::MinIsrNotPerBroker))))
     });
-    Some(Fact { is_event: true, keeps_text: true, ..fact? })
+    Some(Fact { keeps_text: true, ..fact? })
 }
 
 /// For the fact that no controller is active: adds that the act's request is waiting for one. Once the request has

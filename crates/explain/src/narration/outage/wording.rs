@@ -55,8 +55,10 @@ pub fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>
     let faults = (outcome.is_none() && !has_own_cause)
         .then(|| problem::causes(world, &faults_behind(situation, problem)))
         .flatten();
-    let lesson =
-        faults.map(|it| Lesson { headline: vec![Statement::new(Shared::Faults, it), says.clone()], why: why.clone() });
+    let lesson = faults.map(|it| Lesson {
+        headline: says.clone(),
+        why: [Statement::new(Shared::Faults, it)].into_iter().chain(why.clone()).collect(),
+    });
     let is_explained = !problem.causes.is_empty() && problem.causes.iter().all(|it| situation.has_caused(it));
     if !is_explained && !has_own_cause {
         why.extend(problem::cause(world, problem).map(|it| Statement::new(Shared::Cause, it)));
@@ -74,8 +76,10 @@ pub fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>
         UnderMinIsr => &[Isr],
         _ => &[],
     };
+    let gives_way =
+        is_old || matches!(problem.kind, DeadFollower | Blocked) || problem.obstacle() == Some(Obstacle::Follower);
     let gist = gist(situation, problem).map(|says| Gist { says, why: why.clone() });
-    Fact { why, lesson, gist, waits, partition: name, ..Fact::new(Role::Outage, says) }.with_signs(signs)
+    Fact { why, lesson, gist, waits, gives_way, partition: name, ..Fact::new(Role::Outage, says) }.with_signs(signs)
 }
 
 fn is_setting_minimum(situation: &Situation<'_>) -> bool {

@@ -28,7 +28,7 @@ fn a_record_on_the_wire_is_never_called_lost() {
 fn a_failed_send_that_is_committed_later_is_not_called_safe() {
     let mut user = User::new();
     user.acts("crash b2\ncrash b3\nproduce orders value=order from=producer\nrun 125s\nstart b2", 5);
-    user.assert_last_caption("The send of record D failed, yet consumers can now read it. Broker 2 is back in sync. |");
+    user.assert_last_caption("The send of record D failed, yet consumers can now read it. |");
     assert!(!user.captions.concat().contains("safe"), "{:#?}", user.captions);
     let board = user.view.board(user.position, &Default::default());
     assert_eq!(board.producers[0].told.as_ref().unwrap().last().unwrap().mark, Some(RecordMark::Stored));
@@ -38,14 +38,14 @@ fn a_failed_send_that_is_committed_later_is_not_called_safe() {
 fn a_leader_that_was_elected_while_it_was_down_is_named() {
     User::new()
         .acts("crash b1\nrun 3s\ncrash b2", 7)
-        .assert_last_caption("Broker 2 was elected leader, but it's down too. orders-0 can't serve reads or writes. |");
+        .assert_last_caption("Broker 2 was elected leader, but it's down too. | orders-0 can't serve reads or writes.");
 }
 
 #[test]
 fn every_partition_with_too_few_replicas_is_counted() {
-    User::of(CLUSTERS[1]).acts("crash b1\ncrash b2", 12).assert_last_caption(
-        "Two partitions got new leaders. Three partitions have too few in-sync replicas for acks=all writes. |",
-    );
+    User::of(CLUSTERS[1])
+        .acts("crash b1\ncrash b2", 12)
+        .assert_last_caption("Three partitions have too few in-sync replicas for acks=all writes. |");
 }
 
 #[test]
@@ -150,7 +150,7 @@ fn a_loss_of_records_with_different_acks_names_neither() {
 fn a_loss_that_is_still_growing_has_no_count_and_says_why_it_goes_on() {
     let mut user = User::new();
     user.keeps_sending(Some("0"), 2).acts("power-loss b1", 15);
-    user.assert_last_caption("Records are being lost. With acks=0, the producer will never find out. |");
+    user.assert_last_caption("Records are being lost. |");
     assert_ends_with(&user, &["keeps sending to it until it refreshes its metadata", "which erased its copy of"]);
 }
 
@@ -165,7 +165,7 @@ fn a_paused_leader_is_told_beside_a_dead_one() {
 fn a_timer_leaves_room_for_the_cause_of_a_loss() {
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("1"), 2).acts("power-loss b1", 1).acts("isolate b2", 14);
-    let mut losses = user.captions.iter().filter(|it| it.contains(" lost")).peekable();
+    let mut losses = user.captions.iter().filter(|it| it.starts_with("Records are being lost")).peekable();
     assert!(losses.peek().is_some() && losses.all(|it| it.contains("cut off")), "{:#?}", user.captions);
 }
 
@@ -216,7 +216,7 @@ fn a_loss_with_acks_all_says_that_nothing_was_acknowledged() {
 fn an_outage_that_an_election_has_caused_is_not_called_old() {
     User::new()
         .acts("crash b2\nrun 1s\nstop b1", 2)
-        .assert_last_caption("Broker 2 was elected leader, but it's down too. orders-0 can't serve reads or writes. |");
+        .assert_last_caption("Broker 2 was elected leader, but it's down too. | orders-0 can't serve reads or writes.");
 }
 
 #[test]

@@ -20,7 +20,7 @@ fn a_record_a_failover_and_a_restart_are_told_step_by_step() {
         "Only broker 1 has record D. | With acks=all, the producer waits until the followers have fetched the record.",
         "Record D has left the leader, but no follower has it yet. | The record is travelling in a fetch response.",
         "Record D has reached a follower, but isn't acknowledged yet. | Followers fetch it from the leader. Their next fetch tells the leader that they have it.",
-        "Record D is safe. Both followers have fetched it from the leader. | Their next fetches told the leader so. Every in-sync replica has the record, so the high watermark has moved past it and consumers can read it.",
+        "Record D is safe. | Both followers have fetched it from the leader, and their next fetches told the leader so. Every in-sync replica has the record, so the high watermark has moved past it and consumers can read it.",
     ]);
     user.acts("crash b1", 12).assert_captions(&[
         CRASHED_LEADER,
@@ -33,10 +33,10 @@ fn a_record_a_failover_and_a_restart_are_told_step_by_step() {
         "Broker 1 is back in sync. | Broker 2 is still the leader.",
     ]);
     user.takes_suggestion("send one with acks=1", 5).takes_suggestion("crash the leader now", 12).assert_last_caption(
-        "Record E is lost. The producer reported success (acks=1) and will never find out. | Only broker 2 had the record. Broker 1 is now the leader, in epoch 2.",
+        "Record E is lost. | Only broker 2 had the record. The producer reported success (acks=1) and will never find out.",
     );
     user.takes_suggestion("start broker 2 again", 5)
-        .assert_last_caption("Broker 2 is back in sync. It had to truncate record E to match the new leader. | Record E is now gone for good. Broker 1 is still the leader.");
+        .assert_last_caption("Broker 2 is back in sync. | It had to truncate record E to match the new leader. Record E is now gone for good.");
     assert!(user.changes().contains(&"Broker 2 truncated offset 4 from orders-0 to match the leader's log.".into()));
 }
 
@@ -112,9 +112,9 @@ fn after_all_brokers_have_crashed_the_suggestion_brings_a_leader_back() {
     let mut other = User { view: user.view.clone(), captions: Vec::new(), ..user };
     user.takes_suggestion("start brokers 2 and 3 again", 5).assert_last_caption("Broker 3 is now the leader, in epoch");
 
-    other.acts("start b2", 5).assert_last_caption(
-        "Broker 2 is back, but isn't eligible to be leader. orders-0 still has no leader. | Broker 2 didn't shut down cleanly",
-    );
+    other
+        .acts("start b2", 5)
+        .assert_last_caption("Broker 2 is back, but isn't eligible to be leader. | Broker 2 didn't shut down cleanly");
     other.takes_suggestion("start broker 3 again", 5).assert_last_caption("Broker 3 is now the leader, in epoch");
 }
 
@@ -131,7 +131,7 @@ fn a_caption_names_its_partition_when_there_are_several() {
             "The controller created orders-2 with broker 3 as the leader."
         ]
     );
-    user.acts("crash b2", 12).assert_last_caption("Each partition has its own leader, and only orders-1 needed a new one. | Broker 3 is now the leader of orders-1, in epoch 1. Leadership is per partition, so the other 2 keep their leaders.");
+    user.acts("crash b2", 12).assert_last_caption("Each partition has its own leader, and only orders-1 needed a new one. | Leadership is per partition, so the other 2 keep their leaders. Broker 3 is now the leader of orders-1, in epoch 1.");
     assert_eq!(
         user.captions[0],
         CRASHED_LEADER
@@ -155,9 +155,8 @@ fn the_wait_for_a_follower_and_the_shrinking_isr_are_told() {
         [("cut b3-b1", "which is cut off from it"), ("slow-disk b3 by=60s", "which has a slow disk")]
     {
         let mut user = User::new();
-        user.acts(fault, 0).acts("produce orders value=v", 50).assert_last_caption("Record D is safe. It waited ");
-        let removal =
-            "counts as in sync. | The leader removed broker 3 from the ISR, because it was last caught up over 30 s";
+        user.acts(fault, 0).acts("produce orders value=v", 50).assert_last_caption("Broker 3 is no longer in sync. |");
+        let removal = "| The leader removed broker 3 from the ISR, because it was last caught up over 30 s";
         assert!(user.captions.last().unwrap().contains(removal), "{:#?}", user.captions);
         let wait = format!("The leader is waiting for broker 3, {obstacle}. After more than 30 s of lag");
         assert!(user.captions.iter().any(|caption| caption.contains(&wait)), "{:#?}", user.captions);
@@ -187,7 +186,9 @@ fn a_setting_is_told_in_words_with_what_follows_from_it() {
     let mut user = User::new();
     user.acts("config topic orders min.insync.replicas=3", 1)
         .assert_last_caption("You set min.insync.replicas to 3 for orders. | With fewer");
-    user.acts("stop b3", 5).assert_last_caption("Broker 3 is no longer in sync. The partition has too few in-sync replicas for acks=all writes. | With fewer than 3 replicas in sync");
+    user.acts("stop b3", 5).assert_last_caption(
+        "The partition has too few in-sync replicas for acks=all writes. | With fewer than 3 replicas in sync",
+    );
     user.acts("slow b1-b2 by=2s", 1).assert_last_caption("Messages between broker 1 and broker 2 now take 2 s longer.");
     user.acts("elect preferred orders-0", 1)
         .assert_last_caption("The request was rejected. | Error ELECTION_NOT_NEEDED: “");
@@ -341,8 +342,8 @@ fn a_started_broker_that_is_not_eligible_gets_an_answer() {
     // Broker 2 leaves an ISR that still has its minimum size, so it doesn't join the ELR (KIP-966).
     user.acts("crash b2", 12).acts("crash b3", 12).acts("crash b1", 12).acts("start b2", 3);
     user.assert_last_caption(
-        "Broker 2 is back. orders-0 still has no leader. | Broker 2 may be missing records, so \
-        the controller is waiting for brokers 1 and 3.",
+        "Broker 2 is back. | Broker 2 may be missing records, so the controller is waiting for brokers 1 and 3. \
+        orders-0 still has no leader.",
     );
 }
 

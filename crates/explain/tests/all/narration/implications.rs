@@ -31,7 +31,7 @@ fn implies_truth(checker: &Checker<'_>, Statement { claim, message, .. }: &State
         Claim::Loss(RecordLost | RecordsLost | MoreLost) | Claim::Problem(ProblemKind::Lost) => {
             checker.has_lost_acknowledged()
         }
-        // Below a headline about writes, a consumer's wait would read as their cause.
+        // Beside a sentence about writes, a consumer's wait would read as their cause.
         Claim::Shared(Shared::Silence) if is_about_writes(checker) => {
             checker.board.producers.iter().any(|it| Some(&it.node) == word(message, "client").as_ref())
         }
@@ -62,8 +62,7 @@ fn implies_truth(checker: &Checker<'_>, Statement { claim, message, .. }: &State
 
 fn is_about_writes(Checker { narration, .. }: &Checker<'_>) -> bool {
     use ProblemKind::*;
-    let headline = &narration.statements[..narration.headline.len()];
-    headline.iter().any(|it| {
+    narration.statements.iter().any(|it| {
         matches!(it.claim, Claim::Problem(Blocked | Rejected | Stalled) | Claim::Traffic(Traffic::StillWaiting))
     })
 }

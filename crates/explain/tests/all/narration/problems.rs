@@ -54,7 +54,7 @@ impl User {
 fn a_change_of_acks_does_not_hide_a_cut_link() {
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("1"), 1).acts("cut b3-b1", 1).keeps_sending(Some("all"), 7).assert_last_caption(
-        "The link between brokers 1 and 3 is cut. Writes to 2 partitions are waiting for a follower that can't fetch. |",
+        "Writes to 2 partitions are waiting for a follower that can't fetch. | The link between brokers 1 and 3 is cut.",
     );
     assert!(
         user.captions[0].starts_with("The producer is using acks=all. New records in 2 partitions still"),
@@ -104,8 +104,8 @@ fn why_tells_of_the_records_that_an_isolated_leader_loses() {
     user.keeps_sending(Some("0"), 1).acts("isolate rack=c", 12);
     let lost = user.board().tally.unwrap().lost;
     user.assert_last_caption(
-        "Records are being lost because brokers 5 and 6 don't know they were replaced. With acks=0, the producer will \
-         never find out. |",
+        "Records are being lost because brokers 5 and 6 don't know they were replaced. | The old leaders, brokers 5 \
+         and 6, were cut off, and the new leaders never received them. With acks=0, the producer will never find out.",
     );
     let why = user.presses_why();
     assert!(
@@ -252,10 +252,9 @@ fn the_caption_of_a_loss_on_a_tape_names_its_cause_and_no_record() {
     // The records that arrive after a fetch's response has left stay on the leader until the next fetch.
     user.keeps_sending(Some("1"), 4)
         .acts("slow b1-b2 by=1s where=wire\nslow b1-b3 by=1s where=wire\nrun 1s\ncrash b1", 15);
-    let text = "are lost. The producer reported success (acks=1) and will never find out. | Broker 1 crashed before the new \
-                leader, broker 2, had replicated them. Broker 2 is now the leader, in epoch 1.";
-    let [_crash, election, _truncation] = &user.captions[..] else { panic!("{:#?}", user.captions) };
-    assert!(election.ends_with(text), "{election}");
+    let text = "are lost. | Broker 1 crashed before the new leader, broker 2, had replicated them.";
+    let [_crash, losses @ ..] = &user.captions[..] else { panic!("{:#?}", user.captions) };
+    assert!((1..=3).contains(&losses.len()) && losses.iter().all(|it| it.contains(text)), "{losses:#?}");
     let said = [user.changes(), user.captions].concat().concat();
     assert!(!said.split("ecord ").any(|rest| rest.chars().nth(1).is_some_and(|it| it.is_ascii_digit())), "{said}");
 }
@@ -450,7 +449,7 @@ fn a_restarted_leader_is_blamed_and_not_the_back_off() {
 fn two_faults_of_one_broker_share_their_subject() {
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("all"), 1).acts("crash b3", 14).acts("isolate b3", 4);
-    user.assert_last_caption("Broker 3 is down and isolated. Three partitions are under-replicated. |");
+    user.assert_last_caption("Three partitions are under-replicated. | Broker 3 is down and isolated.");
     assert_eq!(ENGLISH.format(&user.suggestion().words), "reconnect broker 3, then start it again");
 }
 

@@ -59,7 +59,7 @@ fn four_presses_show_both_latencies_a_loss_and_its_truncation() {
     user.takes_suggestion("isolate the leader", 14);
     let forecast = "the controller will replace broker 1 as leader.";
     assert!(user.captions.iter().any(|caption| caption.contains(forecast)), "{:#?}", user.captions);
-    user.assert_last_caption("Broker 1 doesn't know it was replaced. Every record it acknowledges is lost.");
+    user.assert_last_caption("Broker 1 doesn't know it was replaced. | Every record it acknowledges is lost.");
     user.takes_suggestion("reconnect broker 1", 4);
     assert!(user.captions.iter().all(|caption| !caption.contains("more record")), "{:#?}", user.captions);
     user.assert_last_caption("Broker 1 saw the newer epoch, and truncated");
@@ -127,10 +127,10 @@ fn a_rack_goes_down_and_nothing_is_lost() {
     let mut user = User::of(CLUSTERS[2]);
     user.takes_suggestion("keep sending with acks=all", 4).takes_suggestion("take rack a down", 25);
     user.assert_last_caption("Two partitions got new leaders. | Nothing was lost.");
-    user.acts("crash rack=b", 14).assert_last_caption("Four partitions got new leaders.");
+    user.acts("crash rack=b", 14);
     // Nothing is rejected yet: the requests that the leaders have appended must time out first.
     let words = "Writes to 6 partitions are waiting for more in-sync replicas.";
-    assert!(user.captions.last().unwrap().contains(words), "{:#?}", user.captions);
+    user.assert_last_caption(words);
 }
 
 #[test]
@@ -158,7 +158,7 @@ fn a_topic_and_a_broker_are_added_while_it_sends() {
     let mut user = User::of(CLUSTERS[2]);
     user.keeps_sending(Some("all"), 1).requests(&Request::AddTopic, 0).requests(&Request::AddTopic, 5);
     user.assert_last_caption(
-        "You created the topic shipments. The producer is sending 30 records per second to 12 partitions.",
+        "You created the topic shipments. | The producer is sending 30 records per second to 12 partitions.",
     );
     let board = user.view.board(user.position, &Viewport::default());
     let mut added = board.partitions.iter().filter(|partition| partition.topic == "payments");

@@ -54,7 +54,8 @@ fn a_follower_that_went_silent_before_the_write_is_not_given_another_30_seconds(
         user.acts(&format!("cut b1-b3\nrun {silence}s"), 0).sends("0", "all", 29);
         assert_told(&user, "so in less than 30 s (replica.lag.time.max.ms), broker 3 will be removed from the ISR.");
         assert!(user.captions.iter().all(|it| !it.contains("After more than 30 s")), "{:#?}", user.captions);
-        user.assert_last_caption("Record D is safe.");
+        user.assert_last_caption("Broker 3 is no longer in sync.");
+        assert_told(&user, "Record D is now safe");
     }
 }
 
@@ -85,7 +86,7 @@ fn a_timeout_does_not_push_a_crash_out_of_the_caption() {
     let mut user = User::new();
     user.acts("crash b2 b3", 0).sends("0", "all", 115).acts("crash b1", 6);
     user.assert_last_caption(
-        "A send has failed (delivery.timeout.ms). orders-0 can't serve reads or writes. | You crashed the leader.",
+        "You crashed the leader. A send has failed (delivery.timeout.ms). | orders-0 can't serve reads or writes.",
     );
 }
 
@@ -173,8 +174,8 @@ fn the_cap_on_the_minimum_isr_does_not_take_the_place_of_a_cause() {
     user.acts("config topic orders min.insync.replicas=3\nreassign plan orders-0=1,2", 2);
     user.acts("pause b1", 0).sends("0", "all", 15);
     user.assert_last_caption(
-        "Your record is stuck in a request to broker 1, which isn't the leader. The partition has too few in-sync \
-        replicas for acks=all writes. | The writes are held up because broker 1 is paused.",
+        "Your record is stuck in a request to broker 1, which isn't the leader. | The writes are held up because broker 1 \
+        is paused. The partition has too few in-sync replicas for acks=all writes.",
     );
 }
 

@@ -60,7 +60,7 @@ fn the_captions_before_and_after_the_election_say_why_it_still_gets_writes() {
     let (first, last) = (&visitor.captions[0], visitor.captions.last().unwrap());
     assert!(first.ends_with("but not from clients, so it keeps getting writes."), "{first}");
     assert!(
-        last.contains("| The producer keeps writing to broker 1, because it can still reach that broker"),
+        last.contains("is lost. The producer keeps writing to broker 1, because it can still reach that broker"),
         "{last}"
     );
 }

@@ -31,16 +31,17 @@ impl Checker<'_> {
         };
         Some(match claim {
             Fetched => {
-                number(message, "followers")? as usize + 1 == holders()? && holders()? == record()?.replicas.len()
+                number(message, "followers")? as usize + 1 == holders()?
+                    && holders()? == record()?.replicas.len()
+                    && is_set(message, "have_told") == (holders()? == record()?.isr.len())
             }
-            Waited => has_waited(row()?.committed_at?)? && has_changed("left-isr", "lagged"),
-            Retried => {
-                let ProducerResult::Acknowledged { at, .. } = row()?.told else { return Some(false) };
-                has_waited(at)? && row()?.attempts > 1 && row()?.acks == word(message, "acks")? && is_named()?
+            Waited => has_waited(row()?.committed_at?)? && has_changed("left-isr", "lagged") && is_named()?,
+            RetriedWhy => row()?.attempts > 1 && record()?.leader == broker_of(message),
+            NothingLostNow => {
+                self.lost.is_empty()
+                    && is_set(message, "is_contrast") == (self.ledger.counts.lost > 0)
+                    && row()?.acks == word(message, "acks")?
             }
-            RetriedWhy => row()?.attempts > 1,
-            NothingLostNow => self.lost.is_empty() && is_set(message, "is_contrast") == (self.ledger.counts.lost > 0),
-            NextFetchTold => number(message, "followers")? as usize + 1 == record()?.isr.len() && holders()? > 1,
             Survived => {
                 let was_uncommitted = row()?.committed_at.is_none_or(|at| at >= self.act_time);
                 was_uncommitted
