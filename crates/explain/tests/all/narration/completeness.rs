@@ -8,9 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use explain::Message;
 use explain::inspector::Selection;
-use explain::narration::claim::{
-    Application, Capacity, Claim, Loss, Partition, Quorum, StaleLeader, Statement, Traffic,
-};
+use explain::narration::claim::{Capacity, Claim, Loss, Partition, Quorum, StaleLeader, Statement, Traffic};
 use explain::narration::{Audience, Narration, narrate};
 use explain::why::{Step, ask_all, questions_about};
 use replication::base::error_code::ErrorCode;
@@ -28,6 +26,7 @@ use view::session::SessionView;
 use super::claims::{nested, number, word};
 use super::menus::Dice;
 use super::random_acts::seeds_or;
+use super::user::User;
 use super::{as_played, english, narration_at};
 
 const SECOND: u64 = 1_000_000;
@@ -37,7 +36,7 @@ const FAULTS_PER_SEED: usize = 4;
 const WAITS: [u64; 6] = [1, 3, 4, 7, 12, 12];
 const LAST_WAITS: [u64; 3] = [12, 40, 64];
 /// Seeds that have failed always run.
-const ONCE_FAILED: [u64; 6] = [69, 169, 230, 338, 845, 1061];
+const ONCE_FAILED: [u64; 7] = [69, 169, 230, 338, 553, 845, 1061];
 
 /// A run in which records are sent steadily while random things go wrong.
 pub struct BusyRun {
@@ -199,19 +198,39 @@ fn why(view: &mut SessionView, selection: &Selection) -> Vec<String> {
     answers.map(|(_, it)| english(&[vec![it.title], it.summary, flattened(&it.chain)].concat())).collect()
 }
 
-/// Whether a headline tells of a loss, a halt, or something that stops writes. Without that, all seems to be well.
-fn tells_of_trouble(headline: &[Statement]) -> bool {
-    headline.iter().any(|it| match it.claim {
-        Claim::Problem(kind) => kind.is_outage() || kind == ProblemKind::Lost,
+/// What the ground truth shows to be wrong.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+enum Trouble {
+    Loss,
+    Halt,
+    Rejection,
+    Wait,
+}
+
+/// Whether a caption tells of this trouble, or of the outage that it follows from.
+fn tells_of_trouble(caption: &[Statement], trouble: Trouble) -> bool {
+    use ProblemKind::*;
+    use Trouble::{Halt, Rejection, Wait};
+    caption.iter().any(|it| match it.claim {
         Claim::Loss(it) => {
             use Loss::*;
-            matches!(it, BeingLost | CommittedLost | MoreLost | RecordLost | RecordsLost | UnacknowledgedLost)
+            trouble == Trouble::Loss
+                && matches!(it, BeingLost | CommittedLost | MoreLost | RecordLost | RecordsLost | UnacknowledgedLost)
         }
-        Claim::StaleLeader(it) => matches!(it, StaleLeader::GoesOnLosing | StaleLeader::TruncatedLost),
-        Claim::Partition(it) => matches!(it, Partition::Leaderless | Partition::NoNewLeader | Partition::UnderMinIsr),
-        Claim::Application(it) => matches!(it, Application::SendsFailed | Application::TimedOut),
-        Claim::Quorum(it) => matches!(it, Quorum::NoMajority | Quorum::ProcessHalted),
-        Claim::Capacity(Capacity::Halted) | Claim::Traffic(Traffic::StillWaiting | Traffic::Unprotected) => true,
+        Claim::Problem(Lost)
+        | Claim::StaleLeader(StaleLeader::GoesOnLosing | StaleLeader::MustTruncate | StaleLeader::TruncatedLost) => {
+            trouble == Trouble::Loss
+        }
+        Claim::Problem(Halted) | Claim::Capacity(Capacity::Halted) | Claim::Quorum(Quorum::ProcessHalted) => {
+            trouble == Halt
+        }
+        // A write that was rejected waits for its retry.
+        Claim::Problem(Offline | DeadLeader | Rejected | Stalled)
+        | Claim::Partition(Partition::Leaderless | Partition::NoNewLeader | Partition::UnderMinIsr)
+        | Claim::Traffic(Traffic::StillWaiting) => matches!(trouble, Rejection | Wait),
+        Claim::Problem(NoController | NoInternalTopic)
+        | Claim::Quorum(Quorum::NoMajority)
+        | Claim::Partition(Partition::LeaderPaused) => trouble == Wait,
         _ => false,
     })
 }
@@ -250,7 +269,7 @@ fn check(run: &mut BusyRun, act: u64, lost_before: &BTreeSet<RecordId>, findings
     let mut untold: BTreeMap<String, i64> = BTreeMap::new();
     let newly_lost = truths.values().flat_map(|truth| &truth.lost).filter(|(first, _)| !lost_before.contains(first));
     newly_lost.for_each(|(_, (partition, records))| *untold.entry(partition.clone()).or_default() += records);
-    let mut is_in_trouble = !untold.is_empty();
+    let mut troubles = BTreeSet::from_iter((!untold.is_empty()).then_some(Trouble::Loss));
     for change in changes.iter().filter(|change| change.id == "narration-change-lost") {
         *untold.entry(word(change, "partition").unwrap()).or_default() -= number(change, "records").unwrap();
     }
@@ -265,7 +284,8 @@ fn check(run: &mut BusyRun, act: u64, lost_before: &BTreeSet<RecordId>, findings
         if truth.is_waiting || truth.has_waited {
             expect("explain: every long wait", changes.iter().any(|it| tells_of_wait(it, &node)), &explained);
         }
-        is_in_trouble |= truth.is_waiting || truth.open_errors.contains(ErrorCode::NotEnoughReplicas.name());
+        troubles.extend(truth.is_waiting.then_some(Trouble::Wait));
+        troubles.extend(truth.open_errors.contains(ErrorCode::NotEnoughReplicas.name()).then_some(Trouble::Rejection));
         if truth.lost.is_empty() && truth.open_errors.is_empty() && !truth.is_waiting {
             continue;
         }
@@ -286,16 +306,16 @@ fn check(run: &mut BusyRun, act: u64, lost_before: &BTreeSet<RecordId>, findings
         let is_its_halt = |it: &Message| it.id == "narration-change-halted" && word(it, "node").as_ref() == Some(&name);
         expect("explain: every halt", changes.iter().any(is_its_halt), &explained);
         if let (Some(id), None) = (node.broker(), cluster.node(node)) {
-            is_in_trouble = true;
+            troubles.insert(Trouble::Halt);
             let said = why(&mut run.view, &Selection::Broker { id: id.0 }).join("\n    ");
             expect("why: every halt", said.contains("halted"), &said);
         }
     }
-    if is_in_trouble {
-        let paused = narration_at(&mut run.view, run.position);
-        for Narration { headline, text, statements, .. } in as_played(&paused).into_iter().chain([paused]) {
-            let caption = format!("{} | {}", english(&headline), english(&text));
-            expect("headline: never healthy", tells_of_trouble(&statements[..headline.len()]), &caption);
+    let paused = narration_at(&mut run.view, run.position);
+    for Narration { headline, text, statements, .. } in as_played(&paused).into_iter().chain([paused]) {
+        for trouble in &troubles {
+            let caption = format!("{trouble:?}: {} | {}", english(&headline), english(&text));
+            expect("caption: every trouble", tells_of_trouble(&statements, *trouble), &caption);
         }
     }
 }
@@ -335,13 +355,25 @@ fn every_loss_halt_rejection_and_long_wait_is_told() {
 }
 
 #[test]
-fn a_headline_without_its_outage_is_found_out() {
+fn a_caption_without_its_outage_is_found_out() {
     let mut run = BusyRun::new(0);
     assert!(run.act("crash b1"));
     run.wait(4 * SECOND);
-    let Narration { headline, mut statements, .. } = narration_at(&mut run.view, run.position);
-    statements.truncate(headline.len());
-    assert!(tells_of_trouble(&statements));
-    statements.retain(|it| matches!(it.claim, Claim::Act(_)));
-    assert!(!statements.is_empty() && !tells_of_trouble(&statements));
+    let mut statements = narration_at(&mut run.view, run.position).statements;
+    assert!(tells_of_trouble(&statements, Trouble::Wait) && !tells_of_trouble(&statements, Trouble::Loss));
+    statements.retain(|it| matches!(it.claim, Claim::Act(_) | Claim::Wait(_)));
+    assert!(!statements.is_empty() && !tells_of_trouble(&statements, Trouble::Wait));
+}
+
+/// Broker 1 alone leads orders-0, which still accepts acks=1. The writes to orders-1 can't reach their leader.
+#[test]
+fn accepted_writes_do_not_excuse_a_caption_that_hides_a_stalled_partition() {
+    let story = "cluster brokers=4\ntopic orders assignment=1,2/3,4 min.insync.replicas=2\n\
+        producer producer acks=1 linger.ms=0\nbegin";
+    let mut user = User::of(story);
+    user.acts("produce orders key=a{n} rate=15 endless=true", 1).acts("stop b2", 3).acts("cut producer-b3", 5);
+    let mut statements = user.narration().statements;
+    assert!(tells_of_trouble(&statements, Trouble::Wait), "{:#?}", user.captions);
+    statements.retain(|it| it.claim == Traffic::Unprotected.into());
+    assert!(!statements.is_empty() && !tells_of_trouble(&statements, Trouble::Wait), "{:#?}", user.captions);
 }
