@@ -303,6 +303,13 @@ inMemory = in memory only
     .short = memory
     .shorter = RAM
 onlyCopy = the only copy
+# A note that can't stand at its record names it.
+onlyCopyOf = the only copy of { $name }
+    .short = only copy: { $name }
+ofRecord = { $name }: { $note }
+# Until the first action, beside the leader's log and the first follower's.
+leaderTakesWrites = The leader takes every write
+followersFetch = Followers fetch from it
 justCut = truncated
     .short = cut
 neverFlushed = never reached the disk
@@ -313,7 +320,7 @@ goneWithDisk = gone with the disk
 # The callout, which points at the subject of the headline. `limit` is replica.lag.time.max.ms, and `needed` is
 # min.insync.replicas. With acks=0 nothing is acknowledged, so a record is only "sent".
 calloutCommitted = Every in-sync replica has it
-    .short = On all in sync
+    .short = All in sync have it
 calloutOnlyCopy = The only copy
 calloutLastCopy = The only copy: will be truncated
     .short = Will be truncated

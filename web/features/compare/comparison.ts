@@ -116,6 +116,8 @@ export class Comparison {
       focus,
       caption: null,
       narration: null,
+      subject: null,
+      callout: null,
     };
   }
 

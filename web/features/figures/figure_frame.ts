@@ -1,6 +1,8 @@
 // The frame of a figure: a moment of a run on a stage that is compact and has nothing to select or press.
 
+import { captionStop } from '../../src/engine/timeline';
 import { initialState } from '../../src/model/store/state';
+import { calloutOfStory } from '../../src/model/subjects/callout';
 import { fixedPictureOf } from '../../src/model/subjects/picture';
 import type { Frame } from '../../src/scene/frame';
 import type { Caption } from '../../types/view';
@@ -17,6 +19,7 @@ export function figureFrame({ words, board, timeline, caption = null, ...rest }:
     timeline,
     caption,
     focus: caption?.focus ?? [],
+    callout: caption && captionStop(caption).position === board.position ? calloutOfStory(board, caption.focus) : null,
     picture: fixedPictureOf({ board, caption, focus: caption?.focus ?? [] }),
     time: board.time,
     recentEvents: [],

@@ -31,7 +31,7 @@ const OPTIONS = [
 ] as const;
 
 type FromRun = Pick<ShownRun, 'time' | 'focus' | 'caption' | 'recentEvents' | 'isFreePlay'> &
-  Partial<Pick<ShownRun, 'arrivals'>>;
+  Partial<Pick<ShownRun, 'arrivals' | 'subject' | 'callout'>>;
 
 /**
  * `focus` lists the partitions, processes and records (`orders-0@42`) that the caption (the explaining text) mentions.
@@ -120,6 +120,7 @@ const PICTURE_INPUTS = [
   ...OPTIONS,
   'board',
   'caption',
+  'callout',
   'canAct',
   'acks',
   'acksAtTakeOver',

@@ -80,6 +80,12 @@ export const boxLooks = {
   litSlot: { stroke: 'ink', strokeWidth: 1.5, dashed: true, colour: 'ink' },
   request: { fill: 'wire 14% card', stroke: LANE, strokeWidth: 1.5, colour: 'ink' },
   stressed: { fill: 'ink', colour: 'paper', bold: true },
+  waitingCallout: { fill: 'accent', colour: 'on-accent', bold: true },
+  rejectionCallout: { fill: 'rejection', colour: 'paper', bold: true },
+  calloutError: { colour: 'paper' },
+  recordRing: { stroke: 'accent', strokeWidth: 2 },
+  riskRing: { stroke: 'warning', strokeWidth: 2 },
+  lossRing: { stroke: 'error', strokeWidth: 2 },
   band: { fill: 'card', stroke: 'wire', colour: 'ink' },
   otherBand: { fill: 'ink', colour: 'paper' },
 

@@ -61,7 +61,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
       const isWord = (word) => /\p{L}/u.test(word);
       const words = texts.flatMap(({ words }) => words.split(/\s+/)).filter(isWord);
       console.log(`${words.length} words, the smallest ${Math.min(...texts.map(({ size }) => size))} px`);
-      assert.ok(words.length >= 40 && words.length <= 100, words.join(' '));
+      assert.ok(words.length >= 40 && words.length <= 115, words.join(' '));
       assert.match(words.join(' '), /Can you still lose a record\?/);
       for (const [index, role] of ['leader', 'follower', 'follower'].entries())
         assert.ok(await canSee(rowOf(page, index + 1).getByText(role)), `broker ${index + 1} is seen to be a ${role}`);

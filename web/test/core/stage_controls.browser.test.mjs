@@ -96,7 +96,7 @@ for (const [device, { options, use }] of Object.entries(devices)) {
       await press('Send a record');
       await see(headline(page, 'was rejected because too few replicas are in sync.'));
       await see(told(/Dretrying/));
-      await see(rowOf(page, 1).locator('.st-refusal'));
+      await see(page.locator('.st-stopped'));
       await see(
         page
           .locator('.st-stage')

@@ -79,7 +79,8 @@ it('offers the same wait in a story that the user has taken over', SLOW, async (
   // A phone has this button in its time bar, while the caption may be scrolled away.
   expect(page.text('.time-way .onward')).toBe(OFFER);
   // The note is about the record in the log, and not about the rejected one.
-  expect(page.stageText()).toMatch(/the only copy.*NOT_ENOUGH_REPLICAS/);
+  expect(page.stageText('tail')).toMatch(/^the only copy of [A-Z]$/);
+  expect(page.stageText()).toContain('NOT_ENOUGH_REPLICAS');
   expect(await msToWaitFor(page, 'given up')).toBeLessThan(5000);
 });
 

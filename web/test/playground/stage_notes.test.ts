@@ -369,16 +369,6 @@ describe('the facts that captions state', () => {
 });
 
 describe('where playback stops for a caption', () => {
-  const looksIn = (lines: string, broker: number, part: string) =>
-    partsOf(row(lines, broker), part).map(({ look }) => look);
-  const STALE = 'cut b1-c1; run until b2.t-0 role=leader; run 1s';
-
-  it('the state of a broker that it names is a badge', () => {
-    expect(looksIn(`${STALE}; say a "Broker 1 has not heard of it."`, 1, 'role')).toEqual(['anomalous']);
-    expect(looksIn(`${STALE}; say a "Broker 2 leads."`, 1, 'role')).toEqual(['fault']);
-    expect(looksIn(`${STALE}; say a "Broker 1 has not heard of it."; run 1s`, 1, 'role')).toEqual(['fault']);
-  });
-
   it('a consumer that it names has its lag', () => {
     const behind = 'consumer r; consume t-0 by=r; run 2s; cut r-b1; produce t c from=shop; run 1s';
     expect(textsOf(staged(`${behind}; say a "The consumer is behind."`).shapes, 'mark')).toEqual([

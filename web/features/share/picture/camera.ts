@@ -125,9 +125,9 @@ export class RunCamera implements Camera {
       return { ...frameOf(presenter.state, presenter.state.shownRun as ShownRun), picture: pictureOf(presenter.state) };
     });
     const isHere = ({ position, time }: Place) => position === place.position && time === place.time;
-    // Nothing moves where playback stops for a caption.
+    // Nothing moves where playback stops for a caption. Elsewhere a callout would only flicker.
     const animates = isPlaying && !this.run.timeline.captions.map(captionStop).some(isHere);
-    const panes = [{ frame: { ...frame, animates } }];
+    const panes = [{ frame: { ...frame, animates, callout: animates ? null : (frame.callout ?? null) } }];
     return { storyTitle: this.storyTitle, caption: frame.caption && frame.words.caption(frame.caption), panes };
   }
 }

@@ -12,6 +12,7 @@ import type { SearchResult } from '../run/search_past_end';
 import type { Presenter } from '../store/presenter';
 import type { ShownRun, State } from '../store/state';
 import { BOARD_INTERVAL_MS, BoardPacer } from './board_pacer';
+import { CalloutTime } from './callout_time';
 import {
   frameDelayMs,
   hasSeveralRecordsUnderWay,
@@ -74,6 +75,7 @@ export class Player {
   /** The next frame only paints what the user has just done; computing what follows would delay that picture. */
   #nextFrameOnlyPaints = false;
   readonly #reading = new ReadingTime();
+  readonly #callout = new CalloutTime();
   /** The time of the first frame since the last input or notable moment. */
   #quietSinceMs: number | null = null;
   /**
@@ -215,6 +217,7 @@ export class Player {
     this.#speedFactor = 1;
     this.#destination = this.#continuation = null;
     this.#reading.release();
+    this.#callout.reset();
     this.presenter.liveRun?.cancelSearch();
   }
 
@@ -334,6 +337,8 @@ export class Player {
   #onFrame(now: number, delayMs: number): void {
     const onlyPaints = this.#nextFrameOnlyPaints;
     this.#nextFrameOnlyPaints = false;
+    const { shownRun } = this.presenter;
+    if (shownRun !== null && this.#callout.isDue(shownRun, now)) this.presenter.showCallout();
     if (onlyPaints || this.#reading.isHolding(now)) this.#frames.request();
     else if (this.#isSearchingPastEnd) this.#computeNextSlice();
     else this.#advance(now, delayMs);
@@ -372,6 +377,7 @@ export class Player {
     const isUnhurried = playing === 'forwards' && pace.kind === 'event' && speedFactor === 1 && fixedSpeed === null;
     if (isUnhurried && lastFrame && isBeingRead(lastFrame) && !isLast)
       this.#keepCaptionsReadable(lastFrame, furthestPosition, now);
+    if (playing !== null && lastFrame && !isLast) this.#keepCallout(lastFrame, furthestPosition, now);
     const { shownRun } = this.presenter;
     // Pause once, when a short-lived suggestion appears. If the user presses Play, playback runs past it.
     const isUrgentSuggestionNew = shownRun?.suggestion?.pauses && !lastFrame?.suggestion?.pauses;
@@ -446,6 +452,14 @@ export class Player {
       this.#playback.skip(BRIEF_MS);
       this.#showPoint(point);
     }
+  }
+
+  /** Takes back the newest frame if the callout that it lacks has only just appeared. */
+  #keepCallout(lastFrame: ShownRun, furthestPosition: number, now: number): void {
+    const untilMs = this.#callout.holdsUntil(lastFrame, this.presenter.shownRun ?? lastFrame);
+    if (untilMs <= now) return;
+    this.#reading.holdUntil(untilMs);
+    this.presenter.returnTo(lastFrame, furthestPosition);
   }
 
   #showPoint({ time, minPosition, maxPosition }: SchedulePoint, isPassing?: boolean): void {

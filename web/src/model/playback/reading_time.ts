@@ -84,6 +84,10 @@ export class ReadingTime {
     return now < this.#holdsUntilMs;
   }
 
+  holdUntil(ms: number): void {
+    this.#holdsUntilMs = ms;
+  }
+
   /** Whether this frame's caption has been on screen for much longer than it takes to read. */
   isStale({ caption, wallMs }: ShownRun): boolean {
     const first = this.#first?.frame;

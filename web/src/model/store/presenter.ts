@@ -25,6 +25,7 @@ import { type AnyRun, isInEngine } from '../run/reel_run';
 import type { Run } from '../run/run';
 import { isPastShortTour } from '../run/tour_end';
 import { withEarlierRun } from '../run/tour_recap';
+import { calloutOfStory, isSameCallout } from '../subjects/callout';
 import { acksInUse, fitDraft } from '../subjects/draft';
 import { partitionInView } from '../subjects/question';
 import { initialState, type ShownMenu, type ShownRun, type State } from './state';
@@ -173,6 +174,9 @@ export class Presenter {
     const lanes = this.#lanes(run, plan, partition);
     const recentEvents = reusable?.recentEvents ?? frames.latestEvents(position, eventsNeeded(timeline, board));
     const isGliding = previous !== null && this.state.playing === 'forwards' && isLive(previous);
+    const isWordedForPlayback = this.state.playing !== null && narration?.whilePlaying;
+    const subject = (isWordedForPlayback ? narration.subjectWhilePlaying : narration?.subject) ?? null;
+    const readyCallout = narration === null ? calloutOfStory(board, focus) : (subject?.callout ?? null);
     const shownRun: Omit<ShownRun, 'suggestion' | 'isTourOver'> = {
       ...plan,
       ...lanes,
@@ -184,6 +188,9 @@ export class Presenter {
       furthestWallMs: wallMsAt(schedule, this.#furthestPlace),
       narration,
       caption: narration === null ? captionAt(timeline, position) : this.#captionFor(narration),
+      subject,
+      readyCallout,
+      callout: !isMoving || isSameCallout(readyCallout, previous?.callout ?? null) ? readyCallout : null,
       focus,
       recentEvents,
       arrivals: isGliding ? arrivalsSince(previous, { board, schedule, position, time }, this.state.pace) : [],
@@ -250,6 +257,13 @@ export class Presenter {
   updateCaption(): void {
     const isOutdated = this.#isNarrationOutdated && this.state.playing === null;
     if (isOutdated || this.shownRun?.narration?.whilePlaying) this.refresh();
+    else if (this.state.playing === null) this.showCallout();
+  }
+
+  showCallout(): void {
+    const { shownRun } = this;
+    if (shownRun?.readyCallout && !shownRun.callout)
+      this.set({ shownRun: { ...shownRun, callout: shownRun.readyCallout } });
   }
 
   /** When the run sends with another acks, the choice of acks in the produce form (`draft`) follows. */

@@ -1,6 +1,6 @@
 // The page's state. Only the store writes it, in answer to intents. Every panel reads it.
 
-import type { Narration, Suggestion } from '../../../types/explain';
+import type { Callout, HeadlineSubject, Narration, Suggestion } from '../../../types/explain';
 import type {
   ActView,
   Board,
@@ -49,6 +49,11 @@ export interface ShownRun extends PlaybackPlan {
   caption: (Pick<Caption, 'headline' | 'text' | 'subjects'> & { id?: string }) | null;
   /** The engine's account of what the user's act has led to, if any. `caption` is then made from it. */
   narration: Narration | null;
+  /** What the narration's headline on screen is about. */
+  subject: HeadlineSubject | null;
+  /** The callout that belongs to the caption, and the same once it is on the stage. See playback/callout_time.ts. */
+  readyCallout: Callout | null;
+  callout: Callout | null;
   /** The act that free play offers to try next. */
   suggestion: Suggestion | null;
   /** There is no suggestion, because it would lead beyond the tour of a self-contained embed. */

@@ -48,7 +48,8 @@ function pathsToBroker(card: PlacedCard, edge: Edge, stage: PlacedStage): Path[]
   const anchor = anchorOf(stage, nodes[0] ?? '');
   if (!row || !broker || !anchor) return [];
   const isLeft = edge.outwards < 0;
-  const atRow = { x: edge.x + 2 * edge.outwards, y: middle(row).y };
+  const stopped = isLeft && format === 'wide' && stage.stopped?.broker === broker.id ? stage.stopped.rect : undefined;
+  const atRow = { x: (stopped?.x ?? edge.x) + 2 * edge.outwards, y: middle(row).y };
   // An arrow that is almost level is drawn without a kink.
   const y = Math.abs(anchor.y - atRow.y) < em / 2 ? atRow.y : anchor.y;
   let atCard = { x: isLeft ? right(rect) + 3 : rect.x - 3, y };

@@ -273,6 +273,13 @@ export interface PlacedCard extends Card {
   isSlim?: boolean;
 }
 
+/** A rejected record, at the edge of its broker's row. */
+export interface StoppedRecord {
+  name: string;
+  broker: number;
+  rect: Rect;
+}
+
 /** Everything has its place, and only the shapes are missing. Only lettered logs have grids, panels and arrows. */
 export interface PlacedStage {
   plan: StagePlan;
@@ -280,6 +287,7 @@ export interface PlacedStage {
   grids: readonly Grid[];
   panels: readonly Panel[];
   arrows: readonly Arrow[];
+  stopped?: StoppedRecord | undefined;
   cards: readonly PlacedCard[];
   /** The place of the send button with its choice of acks, which only the page draws. */
   form: { rect: Rect; partition: string } | null;

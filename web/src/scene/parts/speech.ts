@@ -64,7 +64,7 @@ export function messageNotesOf(plan: StagePlan): MessageNotes {
     const { says, isRefusal, isNotedAtLog, wait } = speech;
     const partition = plan.partitions.find(({ name }) => name === speech.partition)?.name;
     const said = says === undefined || (isNotedAtLog && partition) ? [] : worded(frame, says);
-    const style: Partial<Note> = isRefusal ? { look: 'loss', priority: PRIORITY.outcome } : { look: 'accent' };
+    const style: Partial<Note> = isRefusal ? { look: 'fault', priority: PRIORITY.outcome } : { look: 'accent' };
     // A figure's rows have space for few words, and a fetch says something only when logs diverge.
     if (profileOf(frame).spellsOut && !isRefusal && isAboutRecords(message)) style.priority = PRIORITY.outcome + 2;
     const spoken = said.map((label) => (message.held ? `${label} (${boardLabels(words).held})` : label));

@@ -15,7 +15,6 @@ import type { Column, StageLayout, StagePlan } from '../parts/plan';
 import { allPartitions } from '../parts/selection';
 import { frameAt } from '../parts/sign_scope';
 import { HEADING_LINE } from '../parts/sizes';
-import { stopIndex } from '../parts/stress';
 import { isCaptionAbout, isLayerDrawn } from '../parts/subjects';
 import { profileOf } from '../profile';
 import { allShapes, FOCUSABLE, MIN_TARGET, type Shape, textShape } from '../shape';
@@ -142,7 +141,9 @@ function headingShape(column: Column, plan: StagePlan, layout: StageLayout, isBr
 export function elapsedLabel({ frame }: StagePlan, layout: StageLayout): Shape[] {
   const { em, heading, format, isInline } = layout;
   const stops = frame.timeline.captions.map(captionStop);
-  const index = stopIndex(frame);
+  const index = frame.timeline.captions.findIndex(
+    (caption) => captionStop(caption).position === frame.board.position && caption.headline === frame.caption?.headline,
+  );
   const micros = index < 1 ? 0 : (stops[index]?.time ?? 0) - (stops[index - 1]?.time ?? 0);
   const hasLeftColumn = format === 'wide' && heading.x > em;
   if (!profileOf(frame).tellsTime || micros < MIN_ELAPSED_MICROS || !(hasLeftColumn || isInline)) return [];

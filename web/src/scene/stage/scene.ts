@@ -18,12 +18,14 @@ import type { Grid, Panel, StageLayout, StagePlan } from '../parts/plan';
 import { frameAt } from '../parts/sign_scope';
 import { messageNotesOf } from '../parts/speech';
 import { frameHeights } from '../parts/stage_frame';
-import { layer, lineLayer } from '../shape';
+import { layer, lineLayer, type Shape } from '../shape';
 import { arrowsOf, fetchPaths, slotShapes } from './arrows';
+import { type NoteFilter, rowsWithCallout } from './callout';
 import { footShapes } from './foot';
 import { gridOf, truncatedRecords } from './grid';
 import { elapsedLabel, headingShapes } from './heading';
 import { spritesOf, trailPaths } from './messages';
+import { stoppedRecord, stoppedShapes } from './rejection';
 import { isolationShapes, rowCards, rowShapes } from './rows';
 import { standsStill, stillGrid } from './still_grid';
 import { rulerShapes, waterShapes } from './water';
@@ -62,14 +64,20 @@ export function stageScene(plan: StagePlan, layout: StageLayout): StageScene {
   );
   const speech = messageNotesOf(plan);
   const freeStretches = freeStretchesOf(grids, layout);
-  const stage = { ...placeCards(plan, layout, speech), grids, panels, arrows: arrowsOf(panels), freeStretches };
+  const stopped = stoppedRecord(panels);
+  const stage = {
+    ...placeCards(plan, layout, speech),
+    grids,
+    panels,
+    arrows: arrowsOf(panels),
+    freeStretches,
+    stopped,
+  };
   const sprites = spritesOf(stage);
   const added = plan.extensions.flatMap((extension) => extension.draw?.(stage) ?? []);
   const cardShapes = cardLayer(stage);
   const behind = added.flatMap(({ behind = [] }) => behind);
   const above = added.flatMap(({ above }) => above);
-  const rows = rowShapes(stage, speech, countedDownOn(cardShapes));
-  const water = grids.flatMap((grid) => waterShapes(grid, stage, rows));
   const rulers = grids.flatMap((grid) => rulerShapes(grid, plan, layout));
   const paths = [
     ...clientPaths(stage),
@@ -77,26 +85,32 @@ export function stageScene(plan: StagePlan, layout: StageLayout): StageScene {
     ...trailPaths(stage, sprites),
     ...stage.arrows.flatMap(fetchPaths),
   ];
-  const shapes = [
-    layer(layout, [
-      ...behind,
-      ...rowCards(stage, false),
-      ...water,
-      ...rowCards(stage, true),
-      ...isolationShapes(stage),
-    ]),
-    layer(layout, rulers, { 'aria-hidden': 'true' }),
-    cardShapes,
-    tableShape(plan.frame.words, layout, headingShapes(plan, layout), rows),
-    layer(layout, [
-      ...headingControls(plan, layout),
-      ...elapsedLabel(plan, layout),
-      ...footShapes(grids, plan, layout),
-    ]),
-    layer(layout, above),
-    lineLayer(layout, paths),
-    layer(layout, slotShapes(stage, sprites)),
-  ];
+  const around = (rows: Shape[]) => {
+    const water = grids.flatMap((grid) => waterShapes(grid, stage, rows));
+    return [
+      layer(layout, [
+        ...behind,
+        ...rowCards(stage, false),
+        ...water,
+        ...rowCards(stage, true),
+        ...isolationShapes(stage),
+      ]),
+      layer(layout, rulers, { 'aria-hidden': 'true' }),
+      cardShapes,
+      tableShape(plan.frame.words, layout, headingShapes(plan, layout), rows),
+      layer(layout, [
+        ...headingControls(plan, layout),
+        ...elapsedLabel(plan, layout),
+        ...footShapes(grids, plan, layout),
+      ]),
+      layer(layout, above),
+      lineLayer(layout, paths),
+      layer(layout, [...slotShapes(stage, sprites), ...(stopped ? stoppedShapes(stopped, stage) : [])]),
+    ];
+  };
+  const rowsWith = (filter?: NoteFilter) => rowShapes(stage, speech, countedDownOn(cardShapes), filter);
+  const { rows, callout } = rowsWithCallout(stage, rowsWith, around, sprites);
+  const shapes = [...around(rows), layer(layout, callout)];
   return { ...stage, shapes, sprites };
 }
 

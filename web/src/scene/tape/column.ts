@@ -66,6 +66,13 @@ function stripOf(
   return { strip: { ...strip, line: resting, from, lookOf: (run: TapeRun) => restingLook(frame, run) }, hasLeft: true };
 }
 
+/** A replica's row once its marks have stopped gliding. */
+export function restingStrip(placed: PlacedTape, cell: Cell): Strip {
+  const { plan, tape, column, layout } = placed;
+  const band = bandIn(cell.row, markHeight(cell.row, column, layout.em));
+  return stripOf(plan.frame, placed, cell, { line: tape.line, band, lookOf: () => 'safeMark' }).strip;
+}
+
 function breakPath({ x, start }: Column, { y, height }: Rect): string {
   const step = (height + 2 * BREAK.overhang) / (2 * BREAK.bends);
   return `M${start - x} ${y - BREAK.overhang}${`l${BREAK.width} ${step}l${-BREAK.width} ${step}`.repeat(BREAK.bends)}`;

@@ -34,7 +34,7 @@ export const markHeight = (row: Rect, { pitch }: Column, em: number): number =>
   Math.min(MARK.share * row.height, MARK.max * em, MARK.maxPitches * pitch);
 
 export const endOf = ({ start, runs }: LogEnd): number => runs.reduce((end, { records }) => end + records, start);
-const xOf = ({ column, line }: Strip, offset: number) => column.line + (offset - line) * column.pitch;
+export const xOf = ({ column, line }: Strip, offset: number) => column.line + (offset - line) * column.pitch;
 const offsetAt = ({ column, line }: Strip, x: number) => line + (x - column.line) / column.pitch;
 
 /** Calls `visit` with the part of each run that lies between two offsets. */

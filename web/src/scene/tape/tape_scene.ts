@@ -16,6 +16,7 @@ import type { StageSize } from '../parts/sizes';
 import { layer, lineLayer, type Shape } from '../shape';
 import { arrowTargets } from './arrows';
 import { brokerRows, producerRowShape, rackShapes, splitShapes } from './brokers';
+import { placeCallout } from './callout';
 import { tapeCards } from './cards';
 import { columnShape } from './column';
 import { headingShapes } from './heading';
@@ -50,6 +51,7 @@ function tapeScene(size: StageSize, plan: StagePlan): StageScene {
     layer(layout, tapes.map(arrowTargets)),
     lineLayer(layout, clientPaths(stage, layout.rackWidth)),
   ];
+  shapes.push(layer(layout, placeCallout(stage, tapes, shapes)));
   const moving: StageScene['moving'] = (now) => tapes.map((placed) => columnShape(now, placed));
   return { ...stage, shapes, sprites: [], moving };
 }
