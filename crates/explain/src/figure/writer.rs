@@ -19,6 +19,7 @@ use super::producers::Producers;
 use super::standing::Standing;
 use super::voice::{narration_at, user_partitions};
 use super::{FigureStory, set_up_length};
+use crate::stage::Callout;
 
 /// In µs, like all times in this file.
 const MILLISECOND: u64 = 1_000;
@@ -117,7 +118,13 @@ fn with_caption(view: &mut SessionView, played: &[ExecutedLine], mut anchor: Anc
     let claims = claims(history, narration.as_ref());
     anchor.waits.extend(claims.iter().rev().flatten().map(|condition| format!("run until {condition}")));
     anchor.expectations.extend(claims.iter().map(|conditions| format!("expect {}", conditions.join(" and "))));
-    if user_partitions(&history.world().cluster).len() > PARTITIONS_ON_STAGE {
+    // A record in focus gets its ring and its callout. It would also turn a tape into a lettered log.
+    let callout = narration.as_ref().and_then(|it| it.subject.as_ref()?.callout.as_ref());
+    if let Some(Callout { partition, offset: Some(offset), .. }) = callout
+        && !view::steady::is_live(view.session())
+    {
+        anchor.focus = Some(format!("focus {partition}@{offset}"));
+    } else if user_partitions(&history.world().cluster).len() > PARTITIONS_ON_STAGE {
         anchor.focus = narration.and_then(|it| it.partition).map(|partition| format!("focus {partition}"));
     }
     anchor
