@@ -64,7 +64,9 @@ function titleShapes(card: PlacedCard, frame: Frame, layout: StageLayout) {
   const shapes: Shape[] = [{ ...title, ...selection }];
   if (popover) {
     const height = clamp(rect.height, MIN_TARGET, moreSize);
-    const at = { x: right(inner) - moreSize + MORE_OVERHANG * em, y: middle(rect).y - height / 2 };
+    // Above the form it follows the title, which leaves room for the callout of a rejected write.
+    const x = hasForm(card) && format === 'wide' ? right(rect) : right(inner) - moreSize + MORE_OVERHANG * em;
+    const at = { x, y: middle(rect).y - height / 2 };
     const attributes = { 'aria-label': popover.label, title: popover.label };
     const rest = { look: 'strong', attributes, interaction: { popover } } as const;
     shapes.push(button('others', { ...at, width: moreSize, height }, '…', em, rest));

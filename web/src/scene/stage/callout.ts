@@ -35,9 +35,9 @@ function subjectOf({ kind, offset }: Callout, panel: Panel, { stopped }: PlacedS
 }
 
 /** Whether the callout says what this note does. */
-function repeats({ kind, error }: Callout, { part, wordings }: Note): boolean {
-  if (kind === 'rejected') return wordings.some((text) => text.includes(error ?? ''));
-  return part === 'tail' && kind !== 'lagged';
+function repeats({ offset, error }: Callout, { part, wordings }: Note): boolean {
+  if (error !== null) return wordings.some((text) => text.includes(error));
+  return part === 'tail' && offset !== null;
 }
 
 /** Without room for its box. A rejection's own note stays, since that has the record and the error. */
@@ -54,8 +54,8 @@ function asNote(callout: Callout, { plan: { frame }, grid }: Panel): Note {
 }
 
 /**
- * The rows and the callout. `rowsWith` draws the rows, and `around` the picture with those rows. The callout takes no notice
- * of its replica's notes, which come and go. Those that don't repeat it stay, unless one of them is in its way.
+ * The rows and the callout. `rowsWith` draws the rows, and `around` the picture with those rows. The callout takes no
+ * notice of its replica's notes, which come and go. Those that don't repeat it stay, unless one is in its way.
  */
 export function rowsWithCallout(
   stage: PlacedStage,
@@ -70,7 +70,7 @@ export function rowsWithCallout(
   if (callout === null || own === undefined) return { rows: rowsWith(), callout: [] };
   const withNotes = (change: (notes: Note[]) => Note[]) =>
     rowsWith((panel, notes) => (panel === own ? change(notes) : notes));
-  const unsaid = (notes: Note[]) => notes.filter((note) => !repeats(callout, note));
+  const unsaid = (notes: Note[], said = callout) => notes.filter((note) => !repeats(said, note));
 
   const subject = subjectOf(callout, own, stage);
   if (subject !== undefined) {
@@ -81,14 +81,12 @@ export function rowsWithCallout(
     const taken = [...takenBy(picture, stage), ...arrows.flatMap(laneRects), ...resting];
     const whole = { x: 0, y: 0, width: layout.width, height: layout.height };
     const bounds = callout.kind === 'rejected' ? whole : inflate(own.row, -2, layout.rowGap - 1);
-    const shapes = calloutShapes(
-      frame,
-      callout,
-      { subject, bounds, taken, avoided: linesAt(own.row, picture) },
-      layout,
-    );
-    if (shapes.length > 0) {
-      const rows = withNotes(unsaid);
+    const room = { subject, bounds, taken, avoided: linesAt(own.row, picture) };
+    // An error's name that has no room in the callout stays in the row.
+    for (const said of callout.error === null ? [callout] : [callout, { ...callout, error: null }]) {
+      const shapes = calloutShapes(frame, said, room, layout);
+      if (shapes.length === 0) continue;
+      const rows = withNotes((notes) => unsaid(notes, said));
       const covered = (all: Shape[]) =>
         takenBy(all, stage).filter((rect) => shapes.some((shape) => overlaps(inflate(shape.rect, -1), rect))).length;
       return { rows: covered(rows) > covered(bare) ? bare : rows, callout: shapes };
