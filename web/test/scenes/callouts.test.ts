@@ -77,7 +77,7 @@ it.each([
   ['crash b2; crash b3; run 12s; produce orders D; run 1s', 1, 'Rejected: 1 in sync, at least 2 needed'],
   [`${stream('producer-acks-1')}; run 2s; isolate b1; run 14s`, 1, 'Acknowledged, but lost'],
 ])('after %s, a laptop points at broker %i: %s', async (lines, broker, words) => {
-  const pictures = await freePlay()(lines);
+  const pictures = await freePlay(0, { pauses: true })(lines);
   const [laptop] = pictures;
   expect(textOf(partsOf(laptop.shapes, 'callout')).replace(/\s/g, ' ')).toBe(words);
   expect(laptop.frame.callout?.broker).toBe(broker);

@@ -7,13 +7,14 @@ import { partsOf } from '../fixtures/shapes';
 import { newStore, type Picture, picturesOf, untilComputed } from './picture';
 
 /** Returns a function that acts, and gives the pictures on a laptop, a tablet and a phone. */
-export function freePlay(cluster = 0) {
+export function freePlay(cluster = 0, { pauses = false } = {}) {
   const store = newStore();
   onTestFinished(() => store.close());
   store.open({ text: FREE_PLAY_CLUSTERS[cluster] ?? '' });
   return async (lines: string) => {
     expect(store.act(lines.replaceAll('; ', '\n')), lines).toBeNull();
     await untilComputed(store);
+    if (pauses) store.send({ kind: 'pause' });
     return picturesOf(store, { inLanguages: [englishWords] }) as [Picture, Picture, Picture];
   };
 }
