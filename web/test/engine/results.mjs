@@ -40,6 +40,9 @@ const QUESTIONS = [
   { kind: 'what-if', target: 13, fault: 'gone' },
 ];
 
+/** These captions had no stop when their boards were first stored, so they are still sampled where they begin. */
+const SAMPLED_AT_START = ['writes_do_not_pass_through_the_controller/resumed'];
+
 /** @param {string[]} files */
 const publicPartIn = (...files) => withoutInternalFields(files.map((file) => readFileSync(file, 'utf8')));
 
@@ -52,7 +55,9 @@ function* sampleResults() {
   for (const story of STORIES) {
     const session = engine.open(engine.storyText(story));
     const { captions, end } = session.timeline(0);
-    const boards = captions.map(({ stop, position }) => session.board(stop?.position ?? position, viewport));
+    const boards = captions.map(({ id, stop, position }) =>
+      session.board(stop && !SAMPLED_AT_START.includes(`${story}/${id}`) ? stop.position : position, viewport),
+    );
     const ledger = session.ledgerAt(end.position, 4);
     yield [story, { boards: ofEngine(boards, 'DescribedBoard'), ledger: ofEngine(ledger, 'ExplainedLedger') }];
     session.free();

@@ -184,6 +184,13 @@ run 3s`;
   });
 });
 
+it('leads from the story on duplicates to the one on idempotence', async () => {
+  const page = await openPage({ name: 'response_lost_record_kept' });
+  page.store.send({ kind: 'at', at: 'end' });
+  await page.press('Next story');
+  expect(page.store.state.story?.name).toBe('a_retry_after_a_lost_answer_is_recognised');
+});
+
 it('ends a story with the answer to its question, and leads to the next story', async () => {
   const page = await openPage({ name: 'replication_factor_one' });
   // The page has the questions from the cards of the story finder.
