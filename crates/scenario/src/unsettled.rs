@@ -55,6 +55,7 @@ fn phrase(world: &World, what: &NotSettled) -> String {
         NotSettled::SessionRuns(broker) => format!("the session of {broker} has not expired yet"),
         NotSettled::NoActiveController => "the controllers have not elected a leader".into(),
         NotSettled::QuorumMember(node, what) => format!("{} {what}", node_name(cluster, node)),
+        NotSettled::Rolling(node) => format!("{} is being restarted", node_name(cluster, node)),
         NotSettled::Recovering(broker) => format!("{broker} is recovering its logs"),
         NotSettled::NotUnfenced(broker) => format!("{broker} is still fenced"),
         NotSettled::MetadataBehind { broker, applied, end } => {

@@ -172,6 +172,12 @@ pub enum Operation {
         path: Arc<str>,
         act: DirectoryAct,
     },
+    /// Begins a rolling restart of these processes, the first of which has just been told to stop.
+    Roll {
+        nodes: Vec<NodeId>,
+        /// Each broker must be back in its ISRs before the next one is stopped.
+        awaits_isr: bool,
+    },
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

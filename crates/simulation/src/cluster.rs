@@ -16,6 +16,7 @@ mod flight;
 mod power;
 mod queries;
 mod quorum;
+mod roll;
 mod socket;
 mod transfer;
 mod wire;
@@ -42,7 +43,8 @@ use replication::quorum::image::MetadataImage;
 
 pub use self::feed::ActiveFeed;
 pub use self::power::SilentWait;
-use crate::act::{DelayPlace, Direction, StepInput};
+use self::roll::Rolls;
+use crate::act::{DelayPlace, Direction, Operation, StepInput};
 use crate::bandwidth::Bandwidth;
 use crate::chooser::{Chooser, Question, Subject};
 use crate::event::{Deferred, Event, Rejected, Step, StepKind};
@@ -112,6 +114,7 @@ pub struct Cluster {
     pub quorum: Option<Arc<Quorum>>,
     /// `None` until a broker is given a rate.
     pub(crate) bandwidth: Option<Arc<Bandwidth>>,
+    rolls: Rolls,
     /// The last number that `take_seq` returned.
     next_seq: u64,
     /// The number of random draws so far, by subject.
@@ -192,6 +195,7 @@ impl Cluster {
             last_metadata: None,
             quorum: None,
             bandwidth: None,
+            rolls: Rolls::default(),
             next_seq: 0,
             draw_counts: Map::new(),
         }
@@ -251,20 +255,23 @@ impl Cluster {
         let kind = match input {
             StepInput::Due => self.run_next_event(&mut context),
             StepInput::Deliver(connection, direction) => self.deliver(*connection, *direction, &mut context),
-            StepInput::Operate(operation) => {
-                let outcome = match self.quorum {
-                    Some(_) => self.operate_with_quorum(operation, &mut context),
-                    None => self.operate(operation, &mut context),
-                };
-                outcome.map_or_else(StepKind::Rejected, |()| StepKind::Operated)
-            }
+            StepInput::Operate(operation) => self.carry_out(operation, &mut context),
             StepInput::Wait(until) => {
                 let until = self.next_due_at().map_or(*until, |due| due.min(*until));
                 self.now = self.now.max(until);
                 StepKind::Waited
             }
         };
+        self.watch_rolls();
         Step { at: self.now, kind, ..context.step }
+    }
+
+    fn carry_out<W: Observer>(&mut self, operation: &Operation, context: &mut StepContext<'_, '_, W>) -> StepKind {
+        let outcome = match self.quorum {
+            Some(_) => self.operate_with_quorum(operation, context),
+            None => self.operate(operation, context),
+        };
+        outcome.map_or_else(StepKind::Rejected, |()| StepKind::Operated)
     }
 
     pub(crate) fn step_time(&self) -> StepTime {
@@ -292,6 +299,7 @@ impl Cluster {
                 StepKind::Deferred { node }
             }
             Event::Feed(number) => self.feed(number, context),
+            Event::Roll(_) => self.continue_roll(context),
             Event::Transfer(link, direction) => self.finish_transfer(link, direction),
         }
     }
@@ -700,7 +708,7 @@ impl Cluster {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::act::{ClientKind, LinkSelector, Operation};
+    use crate::act::{ClientKind, LinkSelector};
     use crate::chooser::by_seed;
     use replication::base::id::ControllerId;
     use replication::message::Purpose;

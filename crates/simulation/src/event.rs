@@ -29,6 +29,8 @@ pub enum Event {
     Feed(u64),
     /// The last byte of a pipe's first packet is sent, at the rate of a broker's network or disk.
     Transfer(LinkId, Direction),
+    /// The rolling restart that is at this process takes its next step.
+    Roll(NodeId),
 }
 
 /// A call or signal that is delivered once a paused process is resumed.

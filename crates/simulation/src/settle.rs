@@ -89,6 +89,8 @@ pub enum NotSettled {
     QuorumMember(NodeId, &'static str),
     /// A coordinator has a marker, or the completion of a transaction, to write here.
     TransactionEnds(TopicPartition),
+    /// A rolling restart is at this process.
+    Rolling(NodeId),
 }
 
 impl NotSettled {
@@ -227,6 +229,7 @@ fn means_pending_work(timer: Timer) -> bool {
 }
 
 fn check_brokers(world: &World, pending: &mut Vec<NotSettled>) {
+    pending.extend(world.cluster.rolling_nodes().map(NotSettled::Rolling));
     if world.cluster.quorum.is_some() {
         raft::unsettled(&world.cluster, pending);
     }

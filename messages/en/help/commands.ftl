@@ -86,6 +86,7 @@ menu-start = Start
 command-roll = Stops a process, restarts it, and waits until it is back.
 menu-roll = Restart (controlled)
 argument-roll-wait = whether to wait until all its replicas are in sync, or only until it is unfenced; default: isr
+argument-roll-background = returns immediately, while the restart goes on; default: false
 argument-max = the line fails if a wait takes longer than this; default: 1min
 
 command-pause = Freezes the process until it is resumed.

@@ -175,8 +175,8 @@ pub enum Command {
     Roll {
         brokers: Vec<NodeName>,
         wait: RollWait,
-        /// The time-out of each wait in µs, per broker.
-        max: u64,
+        /// The time-out of each wait in µs, per broker. `None` in the background, where the line doesn't wait.
+        max: Option<u64>,
     },
     Pause(Vec<NodeName>),
     Resume(Vec<NodeName>),

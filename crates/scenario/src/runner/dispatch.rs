@@ -151,9 +151,7 @@ impl Runner {
                 let (broker, partition) = (broker(self.node(name, at)?), self.partition(partition, at)?);
                 self.operate(Operation::Retention { broker, partition, below: Offset(*below) }, at)
             }
-            Command::Roll { brokers, wait, max } => {
-                self.targets(brokers, command, line).iter().try_for_each(|name| self.restart(name, *wait, *max, at))
-            }
+            Command::Roll { brokers, wait, max } => self.roll(&self.targets(brokers, command, line), *wait, *max, at),
             Command::Configure { process, settings } => self.configure(process, settings, at),
             Command::Rule { rule, on } => self.operate(Operation::SwitchRule { rule: *rule, on: *on }, at),
             Command::Isolate(names) => self.isolate(names, at),

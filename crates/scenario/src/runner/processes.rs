@@ -130,13 +130,25 @@ impl Runner {
         })
     }
 
-    /// Queues a restart: stops a broker or controller, starts it when its process has ended, and waits until it is
-    /// back. Each wait fails after `max` µs.
-    pub(super) fn restart(&mut self, name: &NodeName, wait: RollWait, max: u64, at: SourceLocation) -> Outcome {
-        let id = self.node(name, at)?;
-        // On a combined node, wait for the broker, which takes longer to come back than the controller. It has the
-        // greater `NodeId`.
-        let id = self.nodes_in_process(id).into_iter().max().unwrap_or(id);
+    /// Restarts brokers or controllers, one at a time. Without `max`, it only stops the first, and leaves the rest to
+    /// the cluster.
+    pub(super) fn roll(&mut self, names: &[NodeName], wait: RollWait, max: Option<u64>, at: SourceLocation) -> Outcome {
+        let mut nodes = Vec::new();
+        for name in names {
+            let id = self.node(name, at)?;
+            // On a combined node, wait for the broker, which takes longer to come back than the controller. It has the
+            // greater `NodeId`.
+            nodes.push(self.nodes_in_process(id).into_iter().max().unwrap_or(id));
+        }
+        if let Some(max) = max {
+            return nodes.into_iter().try_for_each(|id| self.queue_restart(id, wait, max));
+        }
+        nodes.iter().take(1).try_for_each(|first| self.operate(Operation::Stop(*first), at))?;
+        self.operate(Operation::Roll { nodes, awaits_isr: wait == RollWait::Isr }, at)
+    }
+
+    /// Stops a process, starts it when it has ended, and waits until it is back. Each wait fails after `max` µs.
+    fn queue_restart(&mut self, id: NodeId, wait: RollWait, max: u64) -> Outcome {
         self.tasks.push_back(Task::Operate(Operation::Stop(id).into()));
         self.queue_wait(WaitTarget::State(id, "down"), max)?;
         self.tasks.push_back(Task::Operate(Operation::Start(id).into()));

@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use replication::base::id::{NodeId, TopicPartition};
+use replication::base::id::NodeId;
 use replication::base::time::SimTime;
 use simulation::act::{Operation, StepInput};
 use simulation::settle::is_settled;
@@ -131,7 +131,7 @@ impl Runner {
     fn has_reached(&self, goal: &WaitTarget) -> bool {
         match goal {
             WaitTarget::Settled => is_settled(self.history.world()) && !self.is_named_answer_in_flight(),
-            WaitTarget::InSync(id) => self.out_of_sync(*id).next().is_none(),
+            WaitTarget::InSync(id) => self.history.world().cluster.partitions_out_of_sync(*id).next().is_none(),
             _ => self.missing(goal).is_empty(),
         }
     }
@@ -151,27 +151,13 @@ impl Runner {
             WaitTarget::InQuorum(id) => vec![format!("{} has not rejoined the quorum", node_name(cluster, *id))],
             WaitTarget::State(id, wanted) if state(cluster, *id) == *wanted => Vec::new(),
             WaitTarget::State(id, _) => vec![format!("{} is {}", node_name(cluster, *id), state(cluster, *id))],
-            WaitTarget::InSync(id) => self
-                .out_of_sync(*id)
+            WaitTarget::InSync(id) => cluster
+                .partitions_out_of_sync(*id)
                 .map(|partition| format!("the replica of {} is not in the ISR", partition_name(cluster, partition)))
                 .collect(),
             WaitTarget::Answer { tag, .. } if history.track().answer(*tag, history.position()).is_some() => Vec::new(),
             WaitTarget::Answer { api, .. } => vec![format!("no response to {api}")],
         }
-    }
-
-    /// The partitions in whose ISR this broker is missing, except those that `hold-replica` keeps it from fetching.
-    fn out_of_sync(&self, id: NodeId) -> impl Iterator<Item = TopicPartition> {
-        let cluster = &self.history.world().cluster;
-        let partitions = cluster.metadata().into_iter().flat_map(|image| &image.partitions);
-        partitions
-            .filter(move |(_, registration)| {
-                id.broker().is_some_and(|broker| {
-                    registration.replicas.contains(&broker) && !registration.isr.contains(&broker)
-                })
-            })
-            .map(|(partition, _)| *partition)
-            .filter(move |partition| !id.broker().is_some_and(|broker| cluster.is_held_back(broker, *partition)))
     }
 
     fn timed_out(&self, goal: &WaitTarget, max: u64, at: SourceLocation) -> StoryError {

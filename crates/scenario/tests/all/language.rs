@@ -54,6 +54,7 @@ fn every_mistake_has_its_code_and_place() {
         ("produce orders.placed k{n} count=10001", Code::OutOfBounds, 34),
         ("run 7h", Code::BadValue, 5),
         ("roll", Code::MissingArgument, 1),
+        ("roll b1 background=true max=5s", Code::NotPossible, 29),
         ("roll b1 wait=ready", Code::BadValue, 14),
         ("run 601min", Code::OutOfBounds, 5),
         ("topic x replication-factor=4", Code::OutOfBounds, 28),

@@ -137,6 +137,25 @@ fn a_rolling_restart_goes_on_when_each_broker_is_back() {
 }
 
 #[test]
+fn a_restart_in_the_background_takes_no_time_and_ends_like_one_that_is_waited_for() {
+    let clusters = ["", "controllers=3", "controllers=3 process.roles=broker,controller"];
+    let cases = [
+        // Broker 2 is stopped only when broker 1 is in sync again, so leadership goes back to broker 1.
+        "roll b1 b2 background=true\nsettle max=2min\nexpect t-0 leader=1 epoch=2 isr=1,2,3",
+        "cut b1-b2:fetch\nroll b1 b3 background=true\nrun 40s\nexpect b1 state=running\nexpect t-0 isr=2,3",
+        // A second restart of a broker that is shutting down doesn't undo a later crash.
+        "roll b1 background=true\nroll b1 background=true\nsettle\ncrash b1\nrun 20s\nexpect b1 state=down",
+        "roll b1 b2 background=true\ncrash b2\nsettle max=2min\nexpect b1 state=running\nexpect b2 state=down",
+    ];
+    for (cluster, lines) in clusters.iter().flat_map(|cluster| cases.map(|lines| (cluster, lines))) {
+        let text = format!("cluster brokers=3 {cluster}\ntopic t assignment=1,2,3\nbegin\n{lines}");
+        let runner = run(&Story::parse(&text, TOOLS).unwrap()).unwrap_or_else(|error| panic!("{error}\n{text}"));
+        let mut rolls = runner.executed.iter().filter(|it| it.line.text.starts_with("roll"));
+        assert!(rolls.all(|it| it.from.time == it.to.time), "{text}");
+    }
+}
+
+#[test]
 fn run_time_errors_have_a_code_and_a_location() {
     const SET_UP: &str = "cluster brokers=3\ntopic t assignment=1,2,3\n";
     let error = |lines: &str| {

@@ -84,6 +84,7 @@ impl Cluster {
                 }
                 Ok(())
             }
+            Operation::Roll { nodes, awaits_isr } => self.begin_roll(nodes, *awaits_isr),
             Operation::Retention { broker, partition, below } => {
                 let id = NodeId::Broker(*broker);
                 if self.running_slot(id)?.paused {

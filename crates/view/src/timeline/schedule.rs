@@ -40,6 +40,8 @@ pub fn scheduled(cluster: &Cluster, clock: Clock) -> Vec<ScheduledEvent> {
             }
             // A call or signal that waited until its process was resumed.
             Event::Deferred(node, _) => ("late", *node, None, false),
+            // It is due at once, so there is nothing to count down to.
+            Event::Roll(_) => continue,
         };
         if next.iter().all(|known| known.kind != kind) {
             next.push(ScheduledEvent {

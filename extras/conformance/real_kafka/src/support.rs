@@ -93,6 +93,7 @@ fn rejected_form(command: &Command) -> Option<&'static str> {
         Command::Print(Tool::DescribeConfigs { all: true, .. }) => {
             "all=true: Kafka lists many settings that the engine does not model"
         }
+        Command::Roll { max: None, .. } => "roll background=true: the lab waits for each restart",
         Command::HoldRequests(_) => "hold only=requests: the lab holds all that one process sends to another",
         Command::Request { request, .. } => return rejection_of_request(request),
         Command::Cut(links)

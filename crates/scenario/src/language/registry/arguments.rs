@@ -10,7 +10,6 @@ use crate::language::amount::{Amount, bytes_per_second};
 use crate::language::command::{AdminRequest, Command, Records};
 use crate::language::error::{Code, SourceLocation, StoryError, choices};
 use crate::language::limits;
-use crate::language::menu::{FormField, field};
 use crate::language::spec::{Arg, Args, BuildResult, count, optional, repeated, required};
 use crate::language::value::{Kind, NodeName, PartitionName, Value, print_duration};
 
@@ -20,8 +19,6 @@ pub const ANSWER_NAME: Arg = optional("as", Kind::Name, "argument-as");
 pub const SERVERS: &[Arg] = &[repeated("process", Kind::Server, "")];
 pub const PARTITION_ARG: Arg = required("partition", Kind::Partition, "");
 pub const WAIT: Arg = optional("max", Kind::Duration, "argument-max");
-/// The form field for `by=`, the latency that a fault adds.
-pub const DELAY_FIELD: FormField = field("by", "200ms", &["0ms", "20ms", "200ms", "2s"]);
 pub const RECORD_TOMBSTONE: Arg = optional("tombstone", Kind::Bool, "argument-produce-tombstone");
 pub const RECORD_COUNT: Arg = optional("count", count(1, limits::RECORDS_AT_ONCE), "argument-produce-count");
 pub const RECORD_FIRST: Arg = optional("first", count(0, i64::MAX), "argument-produce-first");

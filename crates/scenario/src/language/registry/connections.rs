@@ -4,10 +4,10 @@
 
 use simulation::act::DelayPlace;
 
-use super::arguments::{DELAY_FIELD, SERVERS, nodes, run_duration};
+use super::arguments::{SERVERS, nodes, run_duration};
 use crate::language::command::{Command, Group, Lab};
 use crate::language::error::{Code, StoryError};
-use crate::language::menu::{Menu, MenuTarget, Prefill, prefilled};
+use crate::language::menu::{Menu, MenuTarget, Prefill, field, prefilled};
 use crate::language::spec::{Arg, Args, BuildResult, Extra, Spec, count, optional, required, unwrap_required};
 use crate::language::value::{Kind, LinksName, NodeName};
 
@@ -97,7 +97,8 @@ const SLOW: Spec = Spec {
     ],
     extra: Extra::Nothing,
     example: "slow b2>b1 by=5ms where=wire",
-    menu: Menu::of(&[MenuTarget::Connection]).form(&[DELAY_FIELD]),
+    // At 20 s each way, a round trip outlasts `replica.lag.time.max.ms`, so the follower drops out of the ISR.
+    menu: Menu::of(&[MenuTarget::Connection]).form(&[field("by", "200ms", &["0ms", "20ms", "200ms", "2s", "20s"])]),
     lab: Lab::Rejects("the lab can only hold or deliver a message, and it doesn't compare real timings"),
     build: slow,
 };

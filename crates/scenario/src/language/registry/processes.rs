@@ -1,8 +1,9 @@
 //! The story commands that stop, start and disturb processes and their disks.
 
-use super::arguments::{DELAY_FIELD, PARTITION_ARG, SERVERS, WAIT, nodes, run_duration};
+use super::arguments::{PARTITION_ARG, SERVERS, WAIT, nodes, run_duration};
 use crate::language::command::{Command, Group, Lab, RollWait};
-use crate::language::menu::{Menu, MenuTarget, Prefill, When, prefilled};
+use crate::language::error::{Code, StoryError};
+use crate::language::menu::{Menu, MenuTarget, Prefill, When, field, prefilled};
 use crate::language::spec::{
     Arg, Args, BuildResult, Extra, Spec, count, optional, repeated, required, unwrap_required,
 };
@@ -68,7 +69,11 @@ const ROLL: Spec = Spec {
     name: "roll",
     group: Group::Processes,
     positional: SERVERS,
-    named: &[optional("wait", Kind::Word(&["isr", "unfenced"]), "argument-roll-wait"), WAIT],
+    named: &[
+        optional("wait", Kind::Word(&["isr", "unfenced"]), "argument-roll-wait"),
+        WAIT,
+        optional("background", Kind::Bool, "argument-roll-background"),
+    ],
     extra: Extra::Nothing,
     example: "roll b1 b2 b3",
     menu: Menu::of(&[MenuTarget::Broker, MenuTarget::Rack, MenuTarget::Controller]).when(&[When::Up]),
@@ -81,7 +86,12 @@ fn roll(args: &mut Args<'_>) -> BuildResult {
         Some("unfenced") => RollWait::Unfenced,
         _ => RollWait::Isr,
     };
-    let max = run_duration(args, "max")?;
+    let is_in_background = args.flag("background");
+    if is_in_background && let Some((_, at)) = args.take("max") {
+        let expected = "a restart in the background has no time limit";
+        return Err(StoryError::new(Code::NotPossible, at, "use max= with background=true", expected));
+    }
+    let max = if is_in_background { None } else { Some(run_duration(args, "max")?) };
     let brokers = nodes(args, "process");
     Ok(Command::Roll { brokers, wait, max })
 }
@@ -156,7 +166,11 @@ const SLOW_DISK: Spec = Spec {
     named: &[required("by", Kind::Duration, "argument-slow-disk-by")],
     extra: Extra::Nothing,
     example: "slow-disk b3 by=20ms",
-    menu: Menu::of(&[MenuTarget::Broker, MenuTarget::Controller]).when(&[When::HasDisk]).form(&[DELAY_FIELD]),
+    menu: Menu::of(&[MenuTarget::Broker, MenuTarget::Controller]).when(&[When::HasDisk]).form(&[field(
+        "by",
+        "200ms",
+        &["0ms", "20ms", "200ms", "2s"],
+    )]),
     lab: Lab::Rejects("the lab has no way to slow down a disk"),
     build: |args| Ok(Command::SlowDisk { brokers: nodes(args, "process"), per_append: run_duration(args, "by")? }),
 };
