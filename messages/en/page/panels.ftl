@@ -16,7 +16,6 @@ appliesOnlyTo = { SUBJECT($nodes) } only
 selectMore =
     .label = Select others as well
     .help = Your next action will apply to all of them.
-couldNotRestart = Nothing was changed, because the restart wouldn’t have finished. To do it anyway, use Stop and then Start.
 chooseMore = Now select the others.
 actOnAll = Act on all of them
 clearSelection = Clear selection

@@ -18,8 +18,6 @@ appliesOnlyTo = Solo { SUBJECT($nodes) }
 selectMore =
     .label = Seleccionar otros también
     .help = La próxima acción se aplicará a todos.
-# en: 3cb27290
-couldNotRestart = No se ha cambiado nada, porque el reinicio no habría terminado. Para hacerlo de todos modos, detén el proceso y luego inícialo.
 # en: 64420595
 chooseMore = Ahora elige los demás.
 # en: 011d9f06

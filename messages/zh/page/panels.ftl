@@ -18,8 +18,6 @@ appliesOnlyTo = 仅 { SUBJECT($nodes) }
 selectMore =
     .label = 同时选择其他项
     .help = 下一个操作将作用于所有选中项。
-# en: 3cb27290
-couldNotRestart = 没有做任何更改，因为重启无法完成。如果仍要重启，请先停止再启动。
 # en: 64420595
 chooseMore = 现在选择其他项。
 # en: 011d9f06

@@ -18,7 +18,7 @@ import { connectionTitle, entryLabel, peerLabel, sectionTitle } from '../text/me
 import type { Words } from '../text/words';
 import { button, controlRect, iconButton, placeNear } from './controls';
 import { icon } from './icon';
-import { entryForm, menuError } from './menu_form';
+import { entryForm, errorNote } from './menu_form';
 import { withCode } from './terms';
 import {
   asOptions,
@@ -135,7 +135,7 @@ function entryList(state: State, shownRun: ShownRun, { target }: OpenMenu, menu:
   const filter =
     target.kind === 'connection' && target.to !== null ? trafficFilter(state, target.from, target.to, send) : nothing;
   return html`${filter}
-    ${menuError(state)}
+    ${errorNote(state.menu?.error)}
     ${sections.length + connections.length === 0 ? html`<p class="quiet">${labels.nothingToDo}</p>` : nothing}
     ${menu.undo.map(undoRow)}${rows({ rare: false })}${clusterAndGroupRows(words, shownRun, menu, target, send)}
     ${rareRows.length === 0 ? nothing : collapsible(labels.moreActions, rareRows)}

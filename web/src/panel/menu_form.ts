@@ -17,12 +17,6 @@ export function errorNote(error: StoryError | null | undefined, text = error && 
   return text ? html`<p class="error" role="alert">${text}</p>` : nothing;
 }
 
-/** A restart that can't finish fails only on a copy of the run, so the engine's reason would puzzle the user. */
-export function menuError({ words, menu }: State): TemplateResult | typeof nothing {
-  const isRestart = menu?.error?.code === 'not-settled' && menu.failedLine?.startsWith('roll ');
-  return errorNote(menu?.error, isRestart ? panelsLabels(words).couldNotRestart : undefined);
-}
-
 export function entryForm(
   state: State,
   { entry, line }: { entry: MenuEntry; line: string },
@@ -38,7 +32,7 @@ export function entryForm(
     ${entry.fields.filter((field) => !collapsedFields.includes(field)).map(drawField)}
     ${collapsedFields.length === 0 ? nothing : collapsible(labels.options, collapsedFields.map(drawField))}
     <div class="menu-foot">
-      ${menuError(state)}
+      ${errorNote(state.menu?.error)}
       <button type="submit" class="primary">${entry.label}</button>
       <p class="quiet hint">${labels.storyLine} <code>${line}</code></p>
     </div>

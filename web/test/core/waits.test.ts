@@ -155,38 +155,6 @@ it.each(['Life-Of-A-Batch', 'batch life', 'the_lfie_of_a_btach', 'the_life_of_a_
   },
 );
 
-it('says that a restart which cannot finish has changed nothing, and what to do instead', SLOW, async () => {
-  const page = await open();
-  await act(page, 'cut b1-b2\ncut b1-b3');
-  await page.send(SEND);
-  await untilOffer(page);
-  await page.choose({ kind: 'broker', id: 1 }, /^Restart \(controlled\)/);
-  expect(page.text('.menu .error')).toMatch(/^Nothing was changed.*use Stop and then Start\.$/);
-  expect(page.storyText).not.toContain('roll b1');
-});
-
-it.each([1, 3])('shows broker %i stop and return in a restart, and the clock never jumps', SLOW, async (id) => {
-  const page = await open();
-  const { time } = page.shownRun;
-  await page.choose({ kind: 'broker', id }, /^Restart \(controlled\)/);
-  expect(page.shownRun.time).toBe(time);
-  const broker = () => page.shownRun.board.brokers.find((it) => it.id === id);
-  const isr = () => page.shownRun.board.partitions[0]?.isr;
-  await page.until(() => broker()?.state === 'down');
-  expect(isr()).not.toContain(id);
-  await page.until(() => broker()?.state === 'running' && isr()?.includes(id));
-});
-
-it('carries out a send during a restart once the broker is back', SLOW, async () => {
-  const page = await open();
-  await page.choose({ kind: 'broker', id: 3 }, /^Restart \(controlled\)/);
-  await page.until(() => page.shownRun.board.partitions[0]?.isr.length === 2);
-  await page.send(SEND);
-  expect(page.store.state.draftError).toBeNull();
-  expect(page.storyText).toMatch(/^roll b3$.*^produce /ms);
-  await page.until(() => page.shownRun.board.tally?.states.safe === 4);
-});
-
 it('names each speed by its ratio to real time, and no note states another', SLOW, async () => {
   const page = await open();
   const speeds = () => page.texts('.speed option');

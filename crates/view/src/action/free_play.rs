@@ -109,11 +109,17 @@ fn topic_controls(context: Context<'_>, partitions: &[PartitionView]) -> Option<
         // The story that starts again has no racks.
         false => (topic == TOPIC && board.racks.is_none()).then_some(StepperAction::RemovePartition),
     };
-    let set_replicas = |count: usize| match count > replica_count {
-        true => act(add_replica(context, partitions, count)),
-        false => act(reassign(partitions, |partition| shortened_assignment(partition, count))),
+    let min_isr_line = |count: usize| format!("config topic {topic} min.insync.replicas={count}");
+    let set_replicas = |count: usize| {
+        if count > replica_count {
+            return act(add_replica(context, partitions, count));
+        }
+        // Below the configured minimum, a removed replica would stay in the ELR, and block a later election.
+        let lowering = (count < last.min_insync_replicas as usize).then(|| min_isr_line(count));
+        let removal = reassign(partitions, |partition| shortened_assignment(partition, count));
+        act(join(lowering.into_iter().chain([removal]), "\n"))
     };
-    let set_min_isr = |count: usize| act(format!("config topic {topic} min.insync.replicas={count}"));
+    let set_min_isr = |count: usize| act(min_isr_line(count));
     let steppers = vec![
         stepper(StepperKind::Partitions, partition_count, MAX_PARTITIONS, &set_partitions),
         stepper(StepperKind::Copies, replica_count, MAX_REPLICAS, &set_replicas),

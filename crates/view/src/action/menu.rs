@@ -308,8 +308,9 @@ fn section_for_several(context: Context<'_>, selected: &[String]) -> MenuSection
         let processes = spec.positional.iter().find(|arg| arg.presence == Presence::Repeated)?;
         let nodes = Vec::from_iter(selected.iter().filter(|node| applies(context.board, spec, as_broker(node))));
         let first = as_broker(nodes.first()?);
-        let fixed = nodes.iter().map(|node| (processes.name.to_string(), node.to_string())).collect();
-        let fields = fields(context, spec, first.name, &arguments(context, spec, first).open);
+        let Arguments { mut fixed, open } = arguments(context, spec, first);
+        fixed.extend(nodes[1..].iter().map(|node| (processes.name.to_string(), node.to_string())));
+        let fields = fields(context, spec, first.name, &open);
         let mut entry = entry(spec, MenuTarget::Broker, format!("{} several", spec.name), fixed, fields);
         if nodes.len() < selected.len() {
             entry.applicable_nodes = nodes.into_iter().cloned().collect();

@@ -189,6 +189,29 @@ fn every_entry_of_a_running_cluster_has_a_line_that_parses() {
 }
 
 #[test]
+fn of_the_entries_of_menus_only_the_calls_of_kafka_consumer_groups_let_time_pass() {
+    let mut user = User::of(free_play::CLUSTERS[2]);
+    let member = user.menu(json!({ "kind": "cluster" })).add_member.unwrap();
+    user.run(&member).run("run 20s\nunsubscribe by=member-1\nrun 5s");
+    let targets = [
+        json!({ "kind": "cluster" }),
+        json!({ "kind": "rack", "name": "a" }),
+        json!({ "kind": "several", "nodes": ["b1", "b2"] }),
+        json!({ "kind": "controller", "node": "c1" }),
+        json!({ "kind": "replica", "partition": "orders-0", "broker": 1 }),
+        json!({ "kind": "producer", "node": "producer" }),
+        json!({ "kind": "consumer", "node": "consumer" }),
+        json!({ "kind": "group", "name": "billing" }),
+        json!({ "kind": "connection", "from": "b1", "to": "b2" }),
+    ];
+    let mut lines = Vec::from_iter(targets.into_iter().flat_map(|target| user.entries(target)).map(|entry| entry.line));
+    let now = user.board().time;
+    lines.retain(|line| user.view.clone().act(user.position, line).is_ok_and(|end| end.time > now));
+    // The tool's output needs the coordinator's response. The page plays these from their start.
+    assert_eq!(lines, ["groups reset-offsets billing to=earliest execute=true", "groups delete billing"]);
+}
+
+#[test]
 fn a_transaction_has_the_buttons_that_its_state_allows_and_takes_the_records() {
     let mut user = User::of(SHOP);
     let add = user.menu(json!({ "kind": "cluster" })).add_transactional_producer.unwrap();
@@ -250,13 +273,17 @@ fn the_steppers_of_free_play_do_what_an_operator_would() {
 
     // The replica that is out of sync goes first, and the leader last.
     user.run("crash b3\nrun 12s");
-    for expected in ["orders-0=1,2,4 orders-1=2,1,4", "orders-0=1,2 orders-1=2,1", "orders-0=1 orders-1=2"] {
+    for expected in [
+        "reassign plan orders-0=1,2,4 orders-1=2,1,4",
+        "reassign plan orders-0=1,2 orders-1=2,1",
+        "config topic orders min.insync.replicas=1\nreassign plan orders-0=1 orders-1=2",
+    ] {
         let button = user.stepper(copies).decrease;
-        assert_eq!(user.press(button), format!("reassign plan {expected}"));
+        assert_eq!(user.press(button), expected);
     }
-    // min.insync.replicas is still 2, but Kafka caps it at the number of replicas.
-    let capped = user.stepper(min_isr);
-    assert_eq!((capped.value, capped.decrease, capped.increase), (1, None, None));
+    let lowest = user.stepper(min_isr);
+    assert_eq!((lowest.value, lowest.decrease, lowest.increase), (1, None, None));
+    assert_eq!(user.run("crash b1\nrun 12s\nstart b1\nrun 12s").board().partitions[0].leader, Some(1));
 }
 
 #[test]

@@ -81,8 +81,6 @@ export interface OpenMenu {
   /** The key of the entry whose form is shown. */
   formKey: string | null;
   error: StoryError | null;
-  /** The entry's line, if that caused the error. */
-  failedLine?: string;
 }
 
 /**
