@@ -198,6 +198,16 @@ export class Player {
     return continuation !== null;
   }
 
+  /** Playback is running, or is only interrupted. */
+  get isUnderWay(): boolean {
+    return this.presenter.state.playing !== null || this.#continuation !== null;
+  }
+
+  /** Turns a pause into an interruption, after which playback goes forwards without a target. */
+  playAfterInterruption(): void {
+    this.#continuation = () => this.play('forwards');
+  }
+
   /** Turns an interruption into an ordinary pause. */
   stayPaused(): void {
     this.#continuation = null;
@@ -207,7 +217,7 @@ export class Player {
   dropTarget(): void {
     const { playing } = this.presenter.state;
     if (playing !== null) this.play(playing);
-    else this.#continuation &&= () => this.play('forwards');
+    else if (this.isUnderWay) this.playAfterInterruption();
   }
 
   /** Stops playback without changing the state. */

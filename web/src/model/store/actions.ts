@@ -3,7 +3,7 @@
 // so that an error changes nothing. A long one is computed in slices, between which the page can draw. `presenter`
 // holds the run and the page's state.
 
-import type { ActionRequest, Place, StoryError } from '../../../types/view';
+import type { ActionRequest, ActView, Place, StoryError } from '../../../types/view';
 import { type EngineHost, isStoryError } from '../../engine/engine';
 import { failedLineNotice, sendingUnchanged } from '../../text/problem';
 import { isLive } from '../playback/free_play';
@@ -21,8 +21,9 @@ import { type Acks, type Draft, produceRequest, singleRecordDraft } from '../sub
 import { partitionId, partitionNumbersOf } from '../subjects/partition_name';
 import { senderOf } from '../subjects/sender';
 import { ActPlayer } from './act_player';
-import { openingTab } from './dock';
+import { isTabOpen, openingTab } from './dock';
 import type { Intent } from './intent';
+import { select } from './selection';
 import type { ShownRun } from './state';
 import { hostLists, type StoreCore } from './store_part';
 
@@ -163,22 +164,26 @@ export class Actions extends ActPlayer {
     this.presenter.set({ menu: null });
     const actedAt = this.presenter.shownRun?.position ?? 0;
     this.actInSlices(line, (error) => {
-      if (error !== null) return this.presenter.refresh({ menu: menu && { ...menu, error, failedLine: line } });
-      this.#returnToSkippedPart(actedAt);
+      if (error !== null) return this.presenter.refresh({ menu: menu && { ...menu, error } });
+      // The menu has selected its subject. *Why* should now tell of what follows, and not of that subject.
+      if (menu !== null && !isTabOpen(this.presenter.state, 'inspector')) select(this.presenter, null);
+      this.#returnToSkippedPart(actedAt, menu !== null);
       this.playAfterAct();
     });
   }
 
   /**
-   * An act is shown from the end of its lines. That would skip the very part to watch of a restart, and of a fix in
-   * which an earlier step makes a broker truncate.
+   * An act is shown from the end of its lines. That would skip the very part to watch of a restart, of a menu's tool
+   * that waits for its response, and of a fix in which an earlier step makes a broker truncate.
    */
-  #returnToSkippedPart(actedAt: number): void {
+  #returnToSkippedPart(actedAt: number, isFromMenu: boolean): void {
     const { acts = [], moments = [] } = this.presenter.run?.timeline ?? {};
     const steps = acts.filter(({ position }) => position > actedAt);
     const truncation = moments.slice(countUpTo(moments, actedAt)).find(({ kind }) => kind === 'truncated');
     const isTruncatedBefore = (next?: Place) => next && truncation && truncation.position < next.position;
-    const skipped = steps.find((step, index) => step.command === 'roll' || isTruncatedBefore(steps[index + 1]));
+    const endTime = this.presenter.shownRun?.time ?? 0;
+    const waits = ({ command, time }: ActView) => (isFromMenu || command === 'roll') && time < endTime;
+    const skipped = steps.find((step, index) => waits(step) || isTruncatedBefore(steps[index + 1]));
     if (skipped) this.showAct({ position: skipped.position, time: skipped.time });
   }
 
@@ -241,9 +246,11 @@ export class Actions extends ActPlayer {
     const show = (opened: OpenResult) => {
       if ('error' in opened) return onDone(opened.error);
       const { run } = opened;
+      const carriesOn = at === 'here' && this.player.isUnderWay;
       this.player.halt();
       this.presenter.set({ ...this.branches.begin(run, story, { keepsPrevious: true }), problem: null });
       this.#showDestination({ place: at === 'begin' ? openingPlace(run) : run.extendToTime(timeOnScreen()), story });
+      if (carriesOn) this.player.playAfterInterruption();
       onDone(null);
     };
     const { engineHost } = this.presenter;

@@ -62,7 +62,8 @@ const DETAILS: Record<Detail, (frame: Frame) => boolean> = {
   'about-high-watermark': (frame) => isCaptionAbout(frame, 'high-watermark'),
   'about-preferred': (frame) => isCaptionAbout(frame, 'preferred'),
   'about-racks': (frame) => isCaptionAbout(frame, 'racks'),
-  'about-saved-offsets': (frame) => isCaptionAbout(frame, 'saved-offsets'),
+  // In free play an offset is saved on purpose, to watch it fall behind.
+  'about-saved-offsets': (frame) => !modeOf(frame).followsCaptions || isCaptionAbout(frame, 'saved-offsets'),
   'about-sequences': (frame) => isCaptionAbout(frame, 'sequences'),
   'about-acks': (frame) => usesTerm(frame, 'acks'),
   'about-min-isr': (frame) => usesTerm(frame, 'min-isr'),
