@@ -38,6 +38,14 @@ export class Modal {
       this.isShown = false;
       onClose();
     });
+    // In WebKit, a search field takes Escape even when it has nothing to clear.
+    dialog.addEventListener('keydown', (event) => {
+      const { key, target, isComposing } = event;
+      const isEmptySearch = target instanceof HTMLInputElement && target.type === 'search' && target.value === '';
+      if (key !== 'Escape' || isComposing || !isEmptySearch) return;
+      event.preventDefault();
+      dialog.close();
+    });
     for (const css of [frameStyle, style]) adoptStyle(root, css);
   }
 

@@ -111,6 +111,38 @@ test('shortcuts work before and after a click', async () => {
   await until(async () => !/crash b3/.test(await of('text')), 'the crash is undone');
 });
 
+test("the stage's popups are as tall as what they hold", async () => {
+  const popupHeight = () =>
+    document.querySelector('highwater-playground').shadowRoot.querySelector(':popover-open')?.offsetHeight;
+  await browser.goto(`${address}index.html`);
+  await until(() => of('digest'), 'the engine is there');
+  await browser.click(button('Crash: broker 3'));
+  await browser.click(button('Send a record'));
+  for (const opener of ['settings ▾', 'More ways to send', 'Why.']) {
+    await until(() => browser.run(`() => Boolean((${button(opener)})())`), opener);
+    await browser.click(button(opener));
+    const height = await until(() => browser.run(popupHeight), `${opener} opens`);
+    // The window is 650 px tall, and WebKit would fill it, or the 384 px that an answer may have.
+    assert.ok(height < 380, `${opener}: ${height} px`);
+    await browser.chord(ESCAPE);
+    await until(async () => !(await browser.run(popupHeight)), `${opener} closes`);
+  }
+});
+
+test('Escape closes a dialog from its empty search field', async () => {
+  const isInSearchField = () =>
+    document.querySelector('highwater-playground').shadowRoot.activeElement?.matches('dialog [type=search]');
+  await browser.goto(`${address}index.html`);
+  await until(() => of('digest'), 'the engine is there');
+  await browser.click(button('Inspect'));
+  await until(() => text('.side'), 'the dock is open');
+  await browser.click(button('Change'));
+  await browser.click(button('Settings.*'));
+  await until(() => browser.run(isInSearchField), 'the search field has the focus');
+  await browser.chord(ESCAPE);
+  await until(async () => !(await text('dialog[open]')), 'the dialog closes');
+});
+
 test('text fits in a web font with optical sizes, whatever the root font is', async () => {
   pages.set('inter.woff2', readFileSync(`node_modules/${INTER}`));
   for (const size of [10, 16, 20]) {
