@@ -116,7 +116,7 @@ fn topic_controls(context: Context<'_>, partitions: &[PartitionView]) -> Option<
         }
         // Below the configured minimum, a removed replica would stay in the ELR, and block a later election.
         let lowering = (count < last.min_insync_replicas as usize).then(|| min_isr_line(count));
-        let removal = reassign(partitions, |partition| shortened_assignment(partition, count));
+        let removal = remove_replica(context, partitions, count);
         act(join(lowering.into_iter().chain([removal]), "\n"))
     };
     let set_min_isr = |count: usize| act(min_isr_line(count));
@@ -181,6 +181,13 @@ fn target_replicas(partition: &PartitionView) -> Vec<i32> {
 fn reassign(partitions: &[PartitionView], replicas_of: impl Fn(&PartitionView) -> Vec<i32>) -> String {
     let plan = partitions.iter().map(|partition| format!("{}={}", partition.name, join(replicas_of(partition), ",")));
     format!("reassign plan {}", join(plan, " "))
+}
+
+/// Nothing has to be copied, so a single controller is done within a millisecond. The lines wait for that, and the page
+/// shows only the outcome. A quorum's messages are played slowly enough to watch.
+fn remove_replica(context: Context<'_>, partitions: &[PartitionView], count: usize) -> String {
+    let line = reassign(partitions, |partition| shortened_assignment(partition, count));
+    if context.board.quorum.is_none() { format!("{line}\nrun 5ms") } else { line }
 }
 
 /// The assignment with `count` replicas, in their old order. It keeps the leader first, and then those in sync.

@@ -279,7 +279,7 @@ fn the_steppers_of_free_play_do_what_an_operator_would() {
         "config topic orders min.insync.replicas=1\nreassign plan orders-0=1 orders-1=2",
     ] {
         let button = user.stepper(copies).decrease;
-        assert_eq!(user.press(button), expected);
+        assert_eq!(user.press(button), format!("{expected}\nrun 5ms"));
     }
     let lowest = user.stepper(min_isr);
     assert_eq!((lowest.value, lowest.decrease, lowest.increase), (1, None, None));
