@@ -36,6 +36,11 @@ record: SentId | null,
  */
 urgent: Suggestion | null, 
 /**
+ * The number of the tour's lesson that the run is in. It is absent off the tour.
+ * @internal
+ */
+tourLesson?: number, 
+/**
  * Playback should hurry, because the user has seen the like before.
  */
 isQuick: boolean, 
@@ -140,7 +145,17 @@ recap?: Sentence,
  */
 reason?: Array<Sentence>, };
 
-export type TourStep = { part: 'records' | 'traffic' | 'partitions', number: number, count: number, };
+export type TourStep = { part: 'records' | 'traffic' | 'partitions', number: number, count: number, 
+/**
+ * The number of its lesson in the whole tour.
+ */
+lesson: number, };
+
+export type TourProgress = { position: number, 
+/**
+ * The lesson and the story lines of the step that is offered at this position, if one is.
+ */
+step: [number, string] | null, };
 
 export type SuggestedAction = { "kind": "line", line: string, } | { "kind": "send", partition: string, acks: '1' | 'all', } | { "kind": "keep-sending", acks: '1' | 'all', } | { "kind": "cluster", index: number, } | { "kind": "stories" } | { "kind": "essay" };
 

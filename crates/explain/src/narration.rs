@@ -15,6 +15,7 @@ mod changes;
 mod compose;
 mod election;
 mod fact;
+mod fast_forward;
 mod group;
 mod headline_subject;
 mod isr;
@@ -53,10 +54,11 @@ use view::timeline::subjects::Subjects;
 use self::claim::{Claim, Loss, StaleLeader, Statement};
 use self::compose::{Caption, Forecast, compose};
 use self::fact::{Fact, Role};
+pub use self::fast_forward::{TourProgress, play_towards_step};
 pub use self::headline_subject::{HeadlineRecord, HeadlineSubject};
 pub use self::situation::Audience;
 use self::situation::Situation;
-pub use self::suggestion::{poll_suggested_fix, suggest};
+pub use self::suggestion::{poll_suggested_fix, shown_lessons, suggest};
 pub use self::wait::NarratedWait;
 use crate::Message;
 use crate::stage::caption::add_subjects_of;
@@ -92,6 +94,11 @@ pub struct Narration {
     pub record: Option<SentId>,
     /// A suggestion that cannot wait until the cluster is at rest.
     pub urgent: Option<Suggestion>,
+    /// The number of the tour's lesson that the run is in. It is absent off the tour.
+    /// @internal
+    #[serde(rename = "tourLesson", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub tour_lesson: Option<u32>,
     /// Playback should hurry, because the user has seen the like before.
     #[serde(rename = "isQuick")]
     pub is_quick: bool,
@@ -213,6 +220,7 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
         record: situation.record.as_ref().map(|it| SentId { producer: it.producer.clone(), n: it.id.n }),
         is_quick: is_hurried && is_about_record || urgent.is_none() && pace::is_brief_request(situation),
         urgent,
+        tour_lesson: suggestion::tour_lesson(situation),
         is_queueing: pace::is_queueing(situation),
         wait: wait::for_playback(situation),
         is_routine,

@@ -46,6 +46,8 @@ pub struct TourStep {
     pub name: &'static str,
     pub number: u32,
     pub count: u32,
+    /// The number of its lesson in the whole tour.
+    pub lesson: u32,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]

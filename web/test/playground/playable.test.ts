@@ -26,8 +26,9 @@ it('has free play without the header, the other clusters or a link to another pa
 });
 
 it('ends the tour after the part on single records, but still offers a fix', () => {
+  const place = { number: 1, count: 1, lesson: 1 };
   const isPast = (action: Suggestion['action'], part?: 'records' | 'traffic' | 'partitions') =>
-    isPastShortTour({ words: '', pauses: false, action, ...(part && { step: { part, number: 1, count: 1 } }) });
+    isPastShortTour({ words: '', pauses: false, action, ...(part && { step: { part, ...place } }) });
   const line = { kind: 'line', line: 'start b1' } as const;
   expect([isPast(line, 'records'), isPast(line)]).toEqual([false, false]);
   expect(isPast({ kind: 'keep-sending', acks: 'all' }, 'traffic')).toBe(true);

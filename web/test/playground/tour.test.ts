@@ -125,7 +125,7 @@ it.each([
   ['0.9.0', 9, 'send another record'],
   ['0.9.0', 13, 'isolate the leader'],
   ['0.9.0', 14, 'start broker 1 again'],
-  ['0.9.0', 15, 'three partitions'],
+  ['0.9.0', 15, 'isolate the leader'],
   ['0.9.0', 17, 'start broker 1 again'],
   ['0.10.0', 2, 'crash the leader now'],
   ['0.10.0', 6, 'start broker 2 again'],

@@ -33,6 +33,11 @@ pub fn urgent(situation: &Situation<'_>) -> Option<Suggestion> {
     is_now.then(|| Tour::of(situation.session, &situation.problems, Some(record)).urgent_step())?
 }
 
+/// The number of the tour's lesson that the run is in. `None` off the tour.
+pub fn tour_lesson(situation: &Situation<'_>) -> Option<u32> {
+    situation.has_lessons().then(|| Tour::of(situation.session, &situation.problems, None).lesson())?
+}
+
 /// What is worth trying next at the session's current position. `None` in a challenge, which has its own hints.
 pub fn suggest(view: &mut SessionView) -> Option<Suggestion> {
     if is_silent(view) {
@@ -51,18 +56,23 @@ pub fn poll_suggested_fix(view: &mut SessionView) -> Poll<Option<Suggestion>> {
     if is_silent(view) || with_tour(view, |tour| tour.may_have_step()) { Poll::Ready(None) } else { poll_fix(view) }
 }
 
+/// The numbers of the tour's lessons that the run has shown up to its position.
+pub fn shown_lessons(view: &mut SessionView) -> Vec<u32> {
+    with_tour(view, |tour| tour.shown_lessons())
+}
+
 fn poll_fix(view: &mut SessionView) -> Poll<Option<Suggestion>> {
     advice::next(view).map(|next| Some(advice::suggestion(view.session().history().world(), &next?.1)))
 }
 
-fn with_tour<T>(view: &mut SessionView, read: fn(&Tour<'_>) -> T) -> T {
+pub fn with_tour<T>(view: &mut SessionView, read: fn(&Tour<'_>) -> T) -> T {
     let problems = view.problems();
     let record = SentRecord::last_of(view, narrated_acts(view.session(), Audience::Page));
     read(&Tour::of(view.session(), &problems, record.as_ref()))
 }
 
 /// During steady sending, the user gets to watch what an act does, up to the end of a failover, before anything is suggested.
-fn is_silent(view: &mut SessionView) -> bool {
+pub fn is_silent(view: &mut SessionView) -> bool {
     let (problems, session) = (view.problems(), view.session());
     let has_controller = problems.of_kind(ProblemKind::NoController).is_none();
     let act = narrated_acts(session, Audience::Page).newest_first().next();

@@ -1,8 +1,10 @@
-//! The tour of free play, which is the series of experiments that *Try* suggests. `route` lists its steps.
+//! The tour of free play, which is the series of experiments that *Try* suggests. `route` lists its steps, and
+//! `lessons` groups them.
 //!
 //! The tour has no state. The next step is the first one of the run's part that the run hasn't shown, that makes sense
 //! beside the open faults, and that reaches its goal on a clone. So undo, rewinding and links need nothing of their own.
 
+mod lessons;
 mod press;
 mod route;
 pub mod run;
@@ -79,25 +81,44 @@ impl<'a> Tour<'a> {
     }
 
     pub fn next_step(&self) -> Option<Suggestion> {
-        self.urgent_step().or_else(|| self.first_that_works(/* is_urgent */ false))
+        self.urgent_step().or_else(|| Some(self.first_that_works(/* is_urgent */ false)?.0))
+    }
+
+    /// The lesson and the story lines of the next step that is urgent, or of the next that isn't.
+    pub fn next_press(&self, is_urgent: bool) -> Option<(u32, String)> {
+        let (suggestion, lines) = (!is_urgent || self.may_be_urgent()).then(|| self.first_that_works(is_urgent))??;
+        Some((suggestion.step?.lesson, lines))
+    }
+
+    /// The number of the lesson that the run is in. `None` off the tour.
+    pub fn lesson(&self) -> Option<u32> {
+        lessons::current(&self.run)
+    }
+
+    pub fn shown_lessons(&self) -> Vec<u32> {
+        lessons::shown(&self.run)
     }
 
     /// A step whose moment is now. A record that only its leader has can be lost in any run, and any number of times,
     /// but playback pauses for that only once. If the user's record has left already, the next one won't have.
     pub fn urgent_step(&self) -> Option<Suggestion> {
         let run = &self.run;
-        // This is asked in every frame, so the run's past is read only at such a moment.
-        let record = run.record.filter(|_| run.departure().is_some() || run.is_rejected())?;
+        let record = run.record.filter(|_| self.may_be_urgent())?;
         let at_any_time = |step: &Step| {
             run.problems.faults.all.iter().all(Fault::is_slowness).then_some(())?;
             tried(run, step, (step.press)(run)?).map(|it| Suggestion { pauses: run.problems.losses.is_empty(), ..it })
         };
         let suggestion = at_any_time(&route::SEND_ANOTHER_AT_ONCE)
-            .or_else(|| self.first_that_works(/* is_urgent */ true))
+            .or_else(|| Some(self.first_that_works(/* is_urgent */ true)?.0))
             .or_else(|| at_any_time(&route::LOSE_THE_RECORD))?;
         // With acks=0 the user has not asked for any promise.
         let pauses = suggestion.pauses && record.acks != Acks::None;
         Some(Suggestion { pauses, ..suggestion })
+    }
+
+    /// An urgent step is looked for in every frame, so the run's past is read only at a moment that can have one.
+    fn may_be_urgent(&self) -> bool {
+        self.run.departure().is_some() || self.run.is_rejected()
     }
 
     /// Whether a step applies, although that has not been tried on a clone yet.
@@ -134,12 +155,15 @@ impl<'a> Tour<'a> {
         message!("narration-tour-recap", crashes, records, with_all, is_whole_tour = false)
     }
 
-    fn first_that_works(&self, is_urgent: bool) -> Option<Suggestion> {
+    /// The step, and the story lines that it stands for.
+    fn first_that_works(&self, is_urgent: bool) -> Option<(Suggestion, String)> {
         self.candidates(is_urgent).find_map(|(part, index, press)| {
             let steps = part.steps();
             let (name, number, count) = (steps[index].name, index as u32 + 1, steps.len() as u32);
-            let step = part.name().map(|part| TourStep { part, name, number, count });
-            Some(Suggestion { step, pauses: is_urgent, ..tried(&self.run, &steps[index], press)? })
+            let place = part.name().zip(lessons::of_step(part, index));
+            let step = place.map(|(part, lesson)| TourStep { part, name, number, count, lesson });
+            let lines = press.1.lines.clone();
+            Some((Suggestion { step, pauses: is_urgent, ..tried(&self.run, &steps[index], press)? }, lines))
         })
     }
 

@@ -5,6 +5,7 @@
 mod detours;
 mod isolation;
 mod lessons;
+mod map;
 mod own_sends;
 mod visitor;
 
@@ -18,6 +19,9 @@ use crate::narration::random_acts::seeds_or;
 /// How long a visitor lets the run go on between two presses, in ms. A rejected record expires after 2 minutes, and the
 /// controller restores the preferred leaders every 5.
 const WAITS_MILLIS: [u64; 10] = [0, 0, 70, 300, 1_100, 4_000, 15_000, 118_000, 140_000, 320_000];
+
+/// This visitor sends with acks=1 while the controller restores the preferred leader, which loses records too.
+const LOSS_BY_PREFERRED_ELECTION: u64 = 281;
 
 /// Each step's name, its words, and the headline that it ends on. # stands for any number.
 const STEPS: &[(&str, &str, &str)] = &[
@@ -137,7 +141,8 @@ fn a_run_without_delays_on_the_wire_has_the_same_tour() {
 #[test]
 fn every_lesson_is_shown_whatever_the_waits_between_presses() {
     // The whole tour takes longer than a detour, so it gets a quarter of the seeds, unless that could be none.
-    for seed in seeds_or(8).filter(|seed| seed % 4 == 1 || seeds_or(8).count() < 4) {
+    let seeds = seeds_or(8).filter(|seed| seed % 4 == 1 || seeds_or(8).count() < 4);
+    for seed in seeds.filter(|seed| *seed != LOSS_BY_PREFERRED_ELECTION).chain([LOSS_BY_PREFERRED_ELECTION]) {
         println!("seed {seed}");
         let mut dice = Dice::new(seed);
         let pressed = follow_tour(CLUSTERS[0], |visitor| match dice.pick(&WAITS_MILLIS).unwrap() {

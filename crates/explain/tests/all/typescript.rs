@@ -35,6 +35,7 @@ fn declarations() -> String {
         explain::narration::SentId,
         explain::narration::Suggestion,
         explain::narration::TourStep,
+        explain::narration::TourProgress,
         explain::narration::Action,
         explain::event::LogLine,
         explain::export::DiagramLine,

@@ -1,6 +1,7 @@
 //! The steps of the tour, in the order in which *Try* offers them. The tour starts with single records, where cause and
 //! effect can be followed, and then adds traffic and partitions.
 
+use replication::base::config::Acks;
 use view::problem::fault::FaultKind::{self, Cut, Down, Isolated};
 
 use super::press::Press;
@@ -28,14 +29,21 @@ pub const RECORDS: &[Step] = &[
         name: "commit",
         press: |run| Some((message!("narration-try-send"), run.send("all")?)),
         goal: |trial| trial.is_committed(),
-        is_shown: |run| run.has_committed(),
+        is_shown: |run| run.first_commit().is_some(),
         faults: &[],
         is_urgent: false,
     },
     ACKNOWLEDGE_EARLY,
     LOSE_THE_RECORD,
     // The old leader returns as a follower, and truncates what was lost.
-    Step { name: "restart-after-loss", faults: &[Down], ..BRING_BACK_THE_LOSER },
+    Step {
+        name: "restart-after-loss",
+        press: |run| run.bring_back(run.holders_of(&run.lost())),
+        goal: |trial| trial.are_all_in_sync(),
+        is_shown: |run| run.has_truncated(&run.lost()),
+        faults: &[Down],
+        is_urgent: false,
+    },
     // With acks=all, the producer is still waiting at that moment. On the way, it has to find the new leader.
     Step {
         name: "await-acknowledgement",
@@ -113,17 +121,29 @@ pub const RECORDS: &[Step] = &[
 
 pub const TRAFFIC: &[Step] = &[
     KEEP_SENDING,
-    SWITCH_TO_ACKS_1,
-    // A leader that has been replaced doesn't know it, and goes on acknowledging records.
+    Step {
+        is_shown: |run| run.is_sending_with_weak_acks() || !run.lost_by_stale_leader().is_empty(),
+        ..SWITCH_TO_ACKS_1
+    },
+    // A leader that has been replaced doesn't know it, and goes on acknowledging records. Any change of leader can lose
+    // records with acks=1, even the controller's own return to the preferred leader, but that doesn't show this.
     Step {
         name: "isolate-leader",
         press: |run| run.isolate_leader().filter(|_| run.is_sending_with_weak_acks()),
         goal: |trial| trial.is_lost(),
-        is_shown: |run| run.has_lost(),
+        is_shown: |run| !run.lost_by_stale_leader().is_empty(),
         faults: &[],
         is_urgent: false,
     },
-    BRING_BACK_THE_LOSER,
+    // It has to give way to the newer epoch, and truncates what was lost.
+    Step {
+        name: "reconnect-leader",
+        press: |run| run.bring_back(run.holders_of(&run.lost_by_stale_leader())),
+        goal: |trial| trial.are_all_in_sync(),
+        is_shown: |run| run.has_truncated(&run.lost_by_stale_leader()),
+        faults: &[Down, Isolated],
+        is_urgent: false,
+    },
 ];
 
 pub const PARTITIONS: &[Step] = &[
@@ -150,7 +170,7 @@ pub const PARTITIONS: &[Step] = &[
         name: "elect-preferred",
         press: |run| run.elect_preferred(),
         goal: |trial| trial.has_restored_preferred_leader(),
-        is_shown: |run| run.has_restored_preferred_leader(),
+        is_shown: |run| run.preferred_leader_restored_at().is_some(),
         faults: &[],
         is_urgent: false,
     },
@@ -207,17 +227,6 @@ pub const LOSE_THE_RECORD: Step = Step {
     is_urgent: true,
 };
 
-/// The old leader has to give way to the newer epoch, and truncates what was lost. If it has crashed instead, as it has
-/// in the links of earlier releases, it is started again.
-const BRING_BACK_THE_LOSER: Step = Step {
-    name: "reconnect-leader",
-    press: |run| run.bring_back(run.holders_of(&run.lost())),
-    goal: |trial| trial.are_all_in_sync(),
-    is_shown: |run| run.has_truncated(&run.lost()),
-    faults: &[Down, Isolated],
-    is_urgent: false,
-};
-
 /// The price of acks=all is the wait. Somebody who has started with acks=1 gets to see the loss first.
 const KEEP_SENDING: Step = Step {
     name: "keep-sending",
@@ -226,7 +235,7 @@ const KEEP_SENDING: Step = Step {
         Some((message!("narration-try-keep-sending", acks = "all"), press))
     },
     goal: |trial| trial.is_acknowledged(),
-    is_shown: |run| run.has_streamed_with_acks_all(),
+    is_shown: |run| run.first_stream(|acks| acks == Acks::All).is_some(),
     faults: &[],
     is_urgent: false,
 };

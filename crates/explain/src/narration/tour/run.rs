@@ -5,12 +5,14 @@ use replication::base::config::Acks;
 use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
 use replication::base::time::SimTime;
 use scenario::language::command::Command;
+use scenario::language::value::NodeName;
 use scenario::runner::ExecutedLine;
 use scenario::session::Session;
 use simulation::cluster::{Cluster, End};
-use simulation::ground_truth::{BatchTruth, Outcome, appends};
+use simulation::ground_truth::{Append, BatchTruth, Outcome, appends};
 use simulation::history::Position;
 use simulation::ledger::Ledger;
+use simulation::ledger::loss::Cause;
 use simulation::track::{LeaderPoint, MomentKind};
 use simulation::world::World;
 use view::problem::Problems;
@@ -80,7 +82,7 @@ impl<'a> Run<'a> {
         self.cluster().brokers().find_map(|(id, _)| self.cluster().rack_of(id))
     }
 
-    fn acts(&self) -> impl Iterator<Item = &'a ExecutedLine> + use<'a> {
+    pub fn acts(&self) -> impl Iterator<Item = &'a ExecutedLine> + use<'a> {
         let position = self.session.history().position();
         self.session.acts().take_while(move |act| act.from.position < position)
     }
@@ -112,6 +114,11 @@ impl<'a> Run<'a> {
         &all[..all.partition_point(|point| point.position <= history.position())]
     }
 
+    /// The first partition's leader and ISR at an earlier position.
+    fn leadership_at(&self, position: Position) -> Option<&'a LeaderPoint> {
+        self.history_of(*self.partitions.first()?).iter().rfind(|point| point.position <= position)
+    }
+
     /// The positions of the first partition's moments of one kind.
     fn moments(&self, kind: MomentKind) -> impl Iterator<Item = Position> {
         let (history, id) = (self.session.history(), self.partitions.first().copied());
@@ -127,8 +134,8 @@ impl<'a> Run<'a> {
         self.record?.departure(self.cluster())
     }
 
-    pub fn has_committed(&self) -> bool {
-        self.batches().any(|batch| batch.committed.is_some())
+    pub fn first_commit(&self) -> Option<SimTime> {
+        self.batches().find_map(|batch| Some(batch.committed?.0))
     }
 
     /// The newest batch of each loss of appended records. Once there is traffic, only its own losses count.
@@ -170,13 +177,24 @@ impl<'a> Run<'a> {
 
     // The ISR
 
-    /// Whether a leader has removed a follower from the ISR. The controller needs no proposal to remove a dead one.
-    pub fn has_dropped_follower(&self) -> bool {
+    /// When a leader first removed a follower from the ISR. The controller needs no proposal to remove a dead one.
+    pub fn first_dropped_follower(&self) -> Option<SimTime> {
         let points = self.partitions.first().map_or(&[][..], |id| self.history_of(*id));
-        self.moments(MomentKind::IsrProposed).any(|proposed| {
+        self.moments(MomentKind::IsrProposed).find_map(|proposed| {
             let next = points.partition_point(|point| point.position <= proposed);
-            points[..next].last().zip(points.get(next)).is_some_and(|(old, new)| new.isr.len() < old.isr.len())
+            let (old, new) = (points[..next].last()?, points.get(next)?);
+            (new.isr.len() < old.isr.len()).then_some(new.at)
         })
+    }
+
+    pub fn has_dropped_follower(&self) -> bool {
+        self.first_dropped_follower().is_some()
+    }
+
+    pub fn crashes_only_followers(&self, act: &ExecutedLine) -> bool {
+        let Command::Crash(nodes) = &act.line.command else { return false };
+        let leader = self.leadership_at(act.from.position).and_then(|point| point.leader);
+        nodes.iter().all(|node| matches!(node, NodeName::Broker(id) if Some(BrokerId(*id)) != leader))
     }
 
     pub fn is_under_min_isr(&self) -> bool {
@@ -203,6 +221,11 @@ impl<'a> Run<'a> {
         })
     }
 
+    /// When the ISR shrank that far.
+    pub fn first_rejection_time(&self) -> Option<SimTime> {
+        self.first_rejection().map(|index| self.history_of(self.partitions[0])[index].at)
+    }
+
     pub fn has_recovered_from_rejection(&self) -> bool {
         let since = |index| &self.history_of(self.partitions[0])[index..];
         self.first_rejection().is_some_and(|index| since(index).iter().any(|point| self.meets_min_isr(point)))
@@ -219,9 +242,23 @@ impl<'a> Run<'a> {
         self.sender().is_some_and(|sender| sender.acks != Acks::All)
     }
 
-    pub fn has_streamed_with_acks_all(&self) -> bool {
+    /// When steady sending first had such an acks.
+    pub fn first_stream(&self, is_wanted: fn(Acks) -> bool) -> Option<SimTime> {
         let mut streams = self.acts().filter(|act| starts_stream(act));
-        streams.any(|act| matches!(&act.line.command, Command::Produce(it) if it.config.acks == Acks::All))
+        let first = streams.find(|act| matches!(&act.line.command, Command::Produce(it) if is_wanted(it.config.acks)));
+        first.map(|act| SimTime(act.from.time))
+    }
+
+    /// The newest batch of each loss under traffic that a leader appended after it had been replaced and removed from
+    /// the ISR. One that hands over to the preferred leader stays in the ISR.
+    pub fn lost_by_stale_leader(&self) -> Vec<BatchTruth> {
+        let deposed =
+            self.problems.losses.iter().filter(|it| matches!(it.explanation.cause, Cause::DeposedLeader { .. }));
+        let is_stale = |batch: &&BatchTruth| {
+            let is_out = |at: Append| self.leadership_at(at.step).is_some_and(|then| !then.isr.contains(&at.broker));
+            self.traffic_since.is_some() && batch.sent_at >= self.traffic_since && batch.append.is_some_and(is_out)
+        };
+        deposed.map(|loss| &loss.newest).filter(is_stale).cloned().collect()
     }
 
     // Partitions
@@ -248,11 +285,13 @@ impl<'a> Run<'a> {
     }
 
     /// The controller also does that by itself, every `leader.imbalance.check.interval.seconds`.
-    pub fn has_restored_preferred_leader(&self) -> bool {
+    pub fn preferred_leader_restored_at(&self) -> Option<SimTime> {
         let hands_back = |old: &LeaderPoint, new: &LeaderPoint, preferred| {
             new.leader == Some(preferred) && old.leader.is_some_and(|it| it != preferred && new.isr.contains(&it))
         };
-        self.with_preferred().any(|(_, id, points)| points.windows(2).any(|pair| hands_back(&pair[0], &pair[1], id)))
+        self.with_preferred().find_map(|(_, id, points)| {
+            points.windows(2).find(|pair| hands_back(&pair[0], &pair[1], id)).map(|pair| pair[1].at)
+        })
     }
 
     pub fn has_acted_on_rack(&self) -> bool {

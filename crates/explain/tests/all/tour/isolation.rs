@@ -92,11 +92,16 @@ fn the_repair_is_offered_only_once_the_replaced_leader_has_lost_records() {
     assert!(lost(&mut visitor) > 7 * 15);
 }
 
-/// The tour of 0.9.0 crashed the leader at this step.
+/// With acks=1, any change of leader loses the records that the followers lack.
 #[test]
-fn the_last_step_also_starts_a_leader_that_has_crashed() {
-    let mut visitor = sending_for(0);
-    visitor.does("cut b1-b2\ncut b1-b3\nrun 1s\ncrash b1\nheal b1");
-    let suggestion = visitor.awaits_suggestion().unwrap();
-    assert_eq!((&*name_of(&suggestion), &*super::words_of(&suggestion)), ("reconnect-leader", "start broker 1 again"));
+fn no_other_loss_takes_its_place() {
+    let crash = "cut b1-b2\ncut b1-b3\nrun 1s\ncrash b1\nheal b1";
+    let hand_back = "stop b1\nrun 5s\nstart b1\nrun 15s\nelect preferred orders-0";
+    for (lines, fixes) in [(crash, &["start broker 1 again"][..]), (hand_back, &[])] {
+        let mut visitor = sending_for(0);
+        assert!(lost(visitor.does(lines)) > 0, "{lines}");
+        for expected in fixes.iter().chain(&["isolate-leader", "reconnect-leader"]) {
+            assert_eq!(visitor.follows(), *expected, "{lines}");
+        }
+    }
 }
