@@ -53,12 +53,23 @@ next = Next: { $what }
 skipTo = Skip to: { $what }
 tryThis = Try: { $what }
 tryStory = Try: a story
-# The place of a step in its part of the tour. It shares a line with two links, so keep it short.
-tourStep = Part { $part ->
-    [records] 1
-    [traffic] 2
-   *[partitions] 3
-}, step { $number }/{ $count }
+# The label that opens the map. A lesson's title follows it, except in the short wording.
+lessonOf = Lesson { $number } of { $count }:
+    .short = Lesson { $number }/{ $count }
+lessonTitles =
+    .copy = Copy a record
+    .lose = Lose a record
+    .survive = Survive the same crash
+    .cutOff = Cut off a follower
+    .reject = Get a write rejected
+    .pay = Pay for safety
+    .isolate = Isolate the leader
+    .spread = Spread the leadership
+# The same label off the tour.
+chooseLesson = Choose a lesson
+    .short = Lessons
+# Leads from a story back to free play.
+backToRun = Back to your run
 # For a fix that is too long for the button. `theFix` spells it out below the caption.
 tryFix = Try: the suggested fix
 theFix = Suggested fix: { $steps }.
@@ -142,6 +153,7 @@ parts =
     .editor = the editor
     .share = the Share dialog
     .finder = the story finder
+    .map = the list of lessons
     .course = the course
     .metrics = the metrics charts
     .loss = the data loss search

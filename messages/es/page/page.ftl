@@ -96,12 +96,6 @@ letItCopy = Dejar copiar
 waitOut = Esperar el plazo
 # en: 660cc30f
 tryStory = Prueba: una historia
-# en: 0b92bb4c
-tourStep = Parte { $part ->
-    [records] 1
-    [traffic] 2
-   *[partitions] 3
-}, paso { $number }/{ $count }
 # en: 0daa95c4
 tryFix = Prueba: la solución sugerida
 # en: a47a8f13
@@ -197,6 +191,7 @@ parts =
     .editor = el editor
     .share = el diálogo Compartir
     .finder = el buscador de historias
+    .map = la lista de lecciones
     .course = el curso
     .metrics = los gráficos de métricas
     .loss = la búsqueda de un registro perdido

@@ -93,12 +93,6 @@ letItCopy = 让它复制
 waitOut = 等到超时
 # en: 660cc30f
 tryStory = 试试：看一个故事
-# en: 0b92bb4c
-tourStep = 第 { $part ->
-    [records] 1
-    [traffic] 2
-   *[partitions] 3
-} 部分，第 { $number }/{ $count } 步
 # en: 0daa95c4
 tryFix = 试试：建议的修复方法
 # en: a47a8f13
@@ -191,6 +185,7 @@ parts =
     .editor = 编辑器
     .share = “分享”对话框
     .finder = 故事搜索
+    .map = 课程列表
     .course = 课程
     .metrics = 指标图表
     .loss = 对丢失记录的搜索

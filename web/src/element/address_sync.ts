@@ -114,7 +114,7 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
     const hasNewCaption = shownRun.caption?.headline !== before.shownRun?.caption?.headline;
     // Once the user has left an entry, its link can't be written any more, so their choices don't wait.
     const isPromptAct = hasNewAct && latestAct !== undefined && hasInteracted && Date.now() >= nextPromptWriteAt;
-    if (isPromptAct || (hasNewEntry && isOtherCluster(shownRun))) {
+    if (isPromptAct || (hasNewEntry && (latestAct !== undefined || isOtherCluster(shownRun)))) {
       const { burst, gapMs } = PROMPT_WRITES;
       nextPromptWriteAt = Math.max(nextPromptWriteAt, Date.now() - burst * gapMs) + gapMs;
       return void startWrite(store);

@@ -67,6 +67,13 @@ export function createDialogs(host: HTMLElement, root: ShadowRoot, store: Store,
       create: ({ StoryFinder }) => new StoryFinder(root, store),
       intent: (request) => ({ kind: 'find-story', open: request !== null }),
     }),
+    lazyDialog(store, {
+      part: 'map',
+      request: ({ map }) => map,
+      script: () => import('../../features/map/lesson_map'),
+      create: ({ LessonMap }) => new LessonMap(root, store),
+      intent: (map) => ({ kind: 'map', map }),
+    }),
     ...PAGES.map((feature) => lazyPage(root, store, feature)),
     lazyDialog(store, {
       part: 'metrics',

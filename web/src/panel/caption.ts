@@ -2,7 +2,7 @@
 // A stop is where *Next* leads. A suggestion is an act that free play offers to try.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Suggestion, TourStep } from '../../types/explain';
+import type { Suggestion } from '../../types/explain';
 import type { ListedStory } from '../engine/story_card';
 import { isLive, isSendingSteadily } from '../model/playback/free_play';
 import { actsAfterNextStop, actsUntilNextStop } from '../model/playback/playback_plan';
@@ -19,6 +19,7 @@ import { sitePage } from '../text/site_pages';
 import type { Words } from '../text/words';
 import { captionRoom, isNarrated } from './caption_room';
 import { button, type OptionalTemplate, type StateWithRun } from './controls';
+import { mapRow } from './map_button';
 import { captionWithTerms, showNote } from './terms';
 
 /** The essay's figure in which the reader chooses the moment of the crash. */
@@ -64,7 +65,7 @@ export function caption(state: StateWithRun, { isMinimal, isFullPage, hasSite }:
       <div class="caption-links">
         ${secondaryButton(state, send)}${changesPopover(words, shownRun)}
         ${!isFullPage && answer ? answerPopover(words, answer) : nothing}
-        ${offersWhatIf ? whatIfButton(state, send) : nothing}${tourStep(state)}
+        ${offersWhatIf ? whatIfButton(state, send) : nothing}${isFullPage ? nothing : mapRow(state, send, isMinimal)}
       </div>
     </div>
     ${aboutSuggestion(state)}${sendingLimitNote(state) ?? idleStopNote(state, send)}
@@ -123,13 +124,12 @@ function answerPopover(words: Words, answer: TemplateResult): TemplateResult {
 
 /**
  * In a story this plays to the next stop, or to the end of a wait that is on offer. In free play it carries out the
- * engine's suggestion, or without one ends a pause. A button that `isCompact` tells only screen readers the tour's
- * step.
+ * engine's suggestion, or without one ends a pause.
  *
  * Free play suggests nothing while an act is taking effect. The button then stays, disabled, and so keeps the focus.
  */
 export function nextButton(state: StateWithRun, hasSite: boolean, send: Send, isCompact = false): OptionalTemplate {
-  const { words, shownRun } = state;
+  const { shownRun } = state;
   const suggestion = isLive(shownRun) ? shownRun.suggestion : null;
   if (suggestion?.action.kind === 'essay') return endOfTour(state, hasSite, send);
   const details = isCompact && shownRun.isFreePlay && detailsOfFix(state);
@@ -137,11 +137,9 @@ export function nextButton(state: StateWithRun, hasSite: boolean, send: Send, is
   const [label, intent] = wayOnward(state);
   const cue = label === null ? watchCue(state, isCompact) : null;
   if (label === null && cue === null) return nothing;
-  const step = isCompact ? suggestion?.step : undefined;
-  const count = step ? stepCount(words, step) : nothing;
   return html`<button type="button" class=${cue === null ? 'primary onward' : 'watch-cue quiet'}
     ?data-is-passing=${cue !== null && !shownRun.isTourOver}
-    aria-description=${count} aria-disabled=${cue === null ? nothing : 'true'}
+    aria-disabled=${cue === null ? nothing : 'true'}
     @click=${() => cue === null && send(intent)}><span
     >${label ?? cue}</span></button>`;
 }
@@ -169,12 +167,6 @@ function endOfTour(state: StateWithRun, hasSite: boolean, send: Send): TemplateR
 export function leaveTour(words: Words, hasSite: boolean, send: Send): void {
   if (hasSite) location.assign(sitePage(words, ESSAY));
   else send({ kind: 'find-story', open: true });
-}
-
-const stepCount = (words: Words, step: TourStep) => pageLabels(words).tourStep(step);
-
-function tourStep({ words, shownRun: { suggestion } }: StateWithRun): OptionalTemplate {
-  return suggestion?.step ? html`<span class="tour-step quiet">${stepCount(words, suggestion.step)}</span>` : nothing;
 }
 
 /**

@@ -13,6 +13,7 @@ import type { Words } from '../text/words';
 import { iconButton } from './controls';
 import { icon } from './icon';
 import { languageMenu } from './language_menu';
+import { mapRow, mapRowKey } from './map_button';
 
 type Pages = readonly PageRoute[];
 
@@ -25,9 +26,10 @@ interface Section {
 const IN_COURSE: Section = { name: 'learn', destination: 'learn' };
 
 /** The header is drawn again only when something in it changes, not on every frame. */
-export function header(state: State, send: Send, hasSite: boolean, pages: Pages): unknown {
+export function header(state: State, send: Send, hasSite: boolean, pages: Pages, isFullPage: boolean): unknown {
   const { page, story, shownRun } = state;
-  return guard([page, story, shownRun?.isFreePlay], () => headerContent(state, send, hasSite, pages));
+  const draw = () => headerContent(state, send, hasSite, pages, isFullPage ? mapRow(state, send) : nothing);
+  return guard([page, story, shownRun?.isFreePlay, isFullPage && mapRowKey(state)], draw);
 }
 
 function currentSection({ words, page, story, shownRun }: State, pages: Pages): Section {
@@ -107,7 +109,7 @@ const siteMenuButton = (words: Words) => html`<button type="button" class="site-
   aria-label=${pageLabels(words).siteMenu}>
   <svg viewBox="0 0 24 24" width="24" aria-hidden="true"><path d="M4 6.5h16M4 12h16M4 17.5h16" /></svg></button>`;
 
-function headerContent(state: State, send: Send, hasSite: boolean, pages: Pages): TemplateResult {
+function headerContent(state: State, send: Send, hasSite: boolean, pages: Pages, map: unknown): TemplateResult {
   const { words } = state;
   const labels = pageLabels(words);
   const hasTitle = ['stories', 'ownStory', 'learn'].includes(currentSection(state, pages).name);
@@ -115,13 +117,13 @@ function headerContent(state: State, send: Send, hasSite: boolean, pages: Pages)
     title=${labels.comparedWithKafka}>${labels.tagline}</a>`;
   const title = html`<span class="story-title">${hasTitle ? state.story?.title : nothing}</span>`;
   const siteMenu = () => html`<div class="site-menu" id="site-menu" popover
-    >${siteLinks(state, send, pages)}${title}${siteSearch(words)}</div>`;
+    >${siteLinks(state, send, pages)}${map}${title}${siteSearch(words)}</div>`;
   return html`<div class="header" part="header" ?data-site=${hasSite}>
     ${hasSite ? html`<a class="skip" href="#content" @click=${skipHeader}>${labels.skipToContent}</a>` : nothing}
     <h1 class="brand">
       <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M3 16q2.5-3 5 0t5 0M14 20V4l6 3-6 3" /></svg>
       <span>${labels.name}${hasSite ? tagline : nothing}</span></h1>
-    ${hasSite ? [siteMenu(), languageMenu(words)] : [dialogButtons(state, send, pages), title]}
+    ${hasSite ? [siteMenu(), languageMenu(words)] : [dialogButtons(state, send, pages), map, title]}
     ${iconButton('question', labels.help, () => send({ kind: 'help', open: true }), 'way help-button')}
     <button type="button" class="boxed share-button" aria-haspopup="dialog" aria-label=${labels.share}
       ?disabled=${state.shownRun === null} @click=${() => send({ kind: 'share', open: true })}

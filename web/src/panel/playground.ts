@@ -15,6 +15,7 @@ import { clusterSwitch } from './cluster_switch';
 import type { StateWithRun } from './controls';
 import { header } from './header';
 import { handleShortcut } from './keys';
+import { mapRow } from './map_button';
 import {
   engineNote,
   loadingNote,
@@ -61,10 +62,11 @@ export function playground(state: State, send: Send, page: Page) {
       ?data-one-log=${shownRun?.isFreePlay && userPartitionsOf(shownRun.timeline).length === 1}
       lang=${words.tag} aria-label=${pageLabels(words).playgroundLabel({ story: storyTitle(state.story?.title ?? '') })}
       tabindex="-1" @keydown=${(event: KeyboardEvent) => handleShortcut(event, state, send)}>
-      ${hasHeader ? header(state, send, hasSite, page.pages) : nothing}
+      ${hasHeader ? header(state, send, hasSite, page.pages, isFullPage) : nothing}
       <div class="main" ?data-tapes=${pictureOf(state) === 'tape'} ?data-has-switch=${hasSwitch}
         ?data-many-rows=${hasSwitch && shownRun.board.brokers.length > FEW_ROWS}>
         ${notices(state, page, send)}
+        ${isFullPage ? mapRow(state, send) : nothing}
         ${hasRun(state) ? caption(state, { isMinimal, isFullPage, hasSite }, send) : nothing}
         ${
           isSelectingSeveral

@@ -15,9 +15,9 @@ async function afterFirstLoss(options) {
   return { page, button: (name) => page.getByRole('button', { name, exact: true }) };
 }
 
-test('on a small laptop: the step count, the focus on Play on, tooltips, and the stage beside the dock', async () => {
+test('on a small laptop: the lesson, the focus on Play on, tooltips, and the stage beside the dock', async () => {
   const { page, button } = await afterFirstLoss({ viewport: { width: 1366, height: 650 } });
-  assert.ok(await page.locator('.tour-step').isVisible());
+  assert.ok(await page.locator('.header .map-button').isVisible());
   const main = await button(/^Try/).elementHandle();
   await main.press('Enter');
   await playFor(page, 300);

@@ -83,6 +83,7 @@ const onDemand = [
     },
     isDone: sees((page) => page.locator('.share-preview .figure-caption')),
   },
+  { start: (page) => page.locator('.map-button:visible').click(), isDone: sees((page) => page.locator('.map-entry')) },
   { start: (page) => control(page, 'Learn').click(), isDone: sees((page) => page.locator('.course [data-level]')) },
   tool('Story text', editor),
   tool('Console', (page) => page.getByLabel('Kafka command')),

@@ -36,10 +36,6 @@ const FIRST_STEPS = [
   ['start broker 1 again', 'Broker 1 is back in sync.'],
 ] as const;
 
-/** What stands beside that step. free_play.test.ts checks the total. */
-const countOf = (step: string) =>
-  new RegExp(`^Part 1, step ${FIRST_STEPS.findIndex(([words]) => words === step) + 1}/\\d+$`);
-
 describe('free play', () => {
   it.each([
     { line: 'crash b2 b3\nrun 15s', result: 'Record D was rejected', count: 1, maxMs: 8000 },
@@ -102,18 +98,14 @@ describe('free play', () => {
     await page.send({ kind: 'undo' });
     expect(page.buttons('.caption')).toContain('Try: start broker 1 again');
     await page.openLink(LINK_TO_A_LOSS);
-    expect([page.store.state.playing, page.text('.tour-step')]).toEqual([
-      null,
-      expect.stringMatching(countOf('start broker 1 again')),
-    ]);
+    expect([page.store.state.playing, page.text('.main .map-button')]).toEqual([null, 'Lesson 2 of 8: Lose a record']);
     expect(page.buttons('.caption')).toContain('Try: start broker 1 again');
   });
 
-  it('counts the steps of the tour up to a loss and its truncation, and Start over undoes it all', async () => {
+  it('follows the tour up to a loss and its truncation, and Start over undoes it all', async () => {
     const page = await openFreePlay({ reducedMotion: false });
     for (const [suggestion, told] of FIRST_STEPS) {
       await page.until(() => page.buttons('.caption').includes(`Try: ${suggestion}`));
-      expect(page.text('.tour-step')).toMatch(countOf(suggestion));
       await page.press(`Try: ${suggestion}`);
       await page.untilText('#headline', told);
     }

@@ -9,8 +9,8 @@ import { serveFolder } from './server.mjs';
 
 export const [, snippet = ''] = /```html\n(.*?)```/s.exec(readFileSync('README.md', 'utf8')) ?? [];
 
-/** A send, a send with acks=1, and the crash. */
-const PRESSES_TO_LOSS = 3;
+/** What *Try* offers up to the loss, and after it. */
+const STEPS = ['send one record', 'send one with acks=1', 'crash the leader now', 'start broker 1 again'];
 
 /**
  * Follows *Try* in real time, with one press for each step, until a record is lost.
@@ -23,15 +23,12 @@ export async function playReadmeEmbed(browser, folder) {
   const tryButton = () => document.querySelector('highwater-playground')?.shadowRoot?.querySelector('.onward');
   const shown = () => {
     const root = document.querySelector('highwater-playground')?.shadowRoot;
-    return { step: root?.querySelector('.tour-step')?.textContent, headline: root?.querySelector('h2')?.textContent };
+    return { step: root?.querySelector('.onward')?.textContent, headline: root?.querySelector('h2')?.textContent };
   };
   await browser.goto(address);
-  for (let step = 1; step <= PRESSES_TO_LOSS + 1; step++) {
-    if (step > 1) await browser.click(tryButton);
-    await until(
-      async () => errors.length > 0 || (await browser.run(shown)).step?.includes(` ${step}/`),
-      `step ${step}`,
-    );
+  for (const step of STEPS) {
+    if (step !== STEPS[0]) await browser.click(tryButton);
+    await until(async () => errors.length > 0 || (await browser.run(shown)).step?.includes(step), step);
     assert.deepEqual(errors, []);
   }
   assert.match((await browser.run(shown)).headline, /\blost\b/);

@@ -22,6 +22,9 @@ export function clusterIndexOf(story: string): number {
   return FREE_PLAY_CLUSTERS.map(layout).indexOf(layout(story));
 }
 
+/** The engine recognises free play by the same line. This also works for a run that isn't loaded. */
+export const isFreePlayText = (story: string): boolean => /^say free-play /m.test(story);
+
 /** The name of its reel, the recording that plays before the engine has loaded. */
 export const FREE_PLAY_REEL = 'free_play';
 /** One producer per value of acks. The stage draws them as one producer with a choice of acks. */

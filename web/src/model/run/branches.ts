@@ -5,6 +5,7 @@
 
 import type { ActView, Place } from '../../../types/view';
 import type { PrecomputedAct } from '../../engine/reel';
+import { isFreePlayText } from '../playback/free_play';
 import type { BranchFields, SavedBranches } from '../saved/saved_work';
 import type { Presenter } from '../store/presenter';
 import type { State } from '../store/state';
@@ -30,7 +31,10 @@ const MAX_TITLE_LENGTH = 80;
  */
 type BranchRecord = BranchFields & { story: StoryMetadata | null; forkPoint: ForkPoint | null; run: AnyRun };
 
-type BranchState = Pick<State, 'branches' | 'currentBranch' | 'comparedBranch' | 'actToUndo' | 'branchToRedo'>;
+type BranchState = Pick<
+  State,
+  'branches' | 'currentBranch' | 'comparedBranch' | 'actToUndo' | 'branchToRedo' | 'freePlayBranch'
+>;
 
 /** What to show after switching to a branch. */
 export interface Destination {
@@ -49,6 +53,8 @@ export class Branches {
   #unvisited = new Set<number>();
   /** The user's acts that came with the run, as from a link. In a playable embed they are its author's. */
   #givenActs: readonly ActView[] = [];
+  /** The branch that stays when it is next left, even if the user hasn't changed it. */
+  #kept: BranchRecord | null = null;
 
   constructor(
     private readonly presenter: Presenter,
@@ -73,12 +79,18 @@ export class Branches {
     return this.listed();
   }
 
+  /** Keeps the run on screen when the next one opens, which may take a download. */
+  keepCurrent(): void {
+    this.#kept = this.#current;
+  }
+
   /**
    * Takes the run off the screen. It is kept if the user has changed it, if another forked from it, or with
    * `keepsPrevious`.
    */
-  leave({ keepsPrevious } = { keepsPrevious: false }): void {
+  leave({ keepsPrevious } = { keepsPrevious: this.#kept === this.#current }): void {
     const previous = this.#current;
+    this.#kept = null;
     this.#clearRedoStack();
     this.#savePlace();
     this.presenter.run = this.#current = null;
@@ -281,6 +293,7 @@ export class Branches {
       comparedBranch: lastOfSameStory?.id ?? null,
       actToUndo: this.actToUndo ?? null,
       branchToRedo: this.#redoStack.at(-1) ?? null,
+      freePlayBranch: listed.findLast((b) => b !== current && isFreePlayText(b.run.story))?.id ?? null,
     };
   }
 

@@ -1,6 +1,7 @@
 // A run in the engine: a story played together with the user's acts. It is computed only up to its end; the `extend…`
 // methods compute more. Generator methods yield often, so that the page can draw.
 
+import type { TourProgress } from '../../../types/explain';
 import type { ActView, FailedLine, MomentKindView, Place, RunExtension } from '../../../types/view';
 import { type Engine, isStoryError, type PendingRun, type Session } from '../../engine/engine';
 import type { Frames } from '../../engine/frames';
@@ -198,6 +199,13 @@ export class Run extends ReadableRun {
       strideMicros = steps < UNITS_PER_YIELD ? 2 * strideMicros : Math.ceil((strideMicros * UNITS_PER_YIELD) / steps);
       if (steps > UNITS_PER_YIELD / 2) yield Math.floor((100 * (progress.time - start.time)) / (time - start.time));
     }
+  }
+
+  /** Extends the run a little past a position, and says whether the tour offers a step on the way. */
+  playTowardsStep(position: number): TourProgress {
+    const progress = this.session.playTowardsStep(position);
+    this.#invalidateFrom(position);
+    return progress;
   }
 
   /** Computes the run up to `position`, or until it is over. */

@@ -213,6 +213,17 @@ export class Actions extends ActPlayer {
     this.#switchBranch(id, () => this.branches.goTo(id), this.branches.timeNeededIn(id));
   }
 
+  /** Returns from a story to free play, which carries on unless it was waiting for the user's move. */
+  backToRun(): void {
+    const id = this.presenter.state.freePlayBranch;
+    if (id === null) return;
+    const carryOn = () => {
+      this.prefillDraft();
+      if (!this.presenter.shownRun?.suggestion?.pauses) this.player.play('forwards');
+    };
+    this.#switchBranch(id, () => this.branches.goTo(id), 0, carryOn);
+  }
+
   /**
    * Cancels the action under way, or else goes to just before the last one. The run with that action is kept as a
    * branch.
@@ -229,11 +240,13 @@ export class Actions extends ActPlayer {
   /**
    * Computes branch `id` up to `time` if needed, then calls `makeSwitch`, which returns the place and story to show.
    */
-  #switchBranch(id: number | null, makeSwitch: () => Destination | null, time = 0): void {
+  #switchBranch(id: number | null, makeSwitch: () => Destination | null, time = 0, onShown = () => {}): void {
     const switchAndShow = () => {
       this.player.halt();
       const destination = makeSwitch();
-      if (destination !== null) this.#showDestination(destination);
+      if (destination === null) return;
+      this.#showDestination(destination);
+      onShown();
     };
     const run = this.branches.runOffScreen(id);
     if (run === undefined) switchAndShow();

@@ -22,6 +22,7 @@ const ACTS: readonly Intent['kind'][] = [
   'add-broker',
   'remove-partition',
   'free-play',
+  'lesson',
   'start-over',
   'undo',
   'redo',
@@ -147,13 +148,13 @@ export class Handover extends StorePart {
 
   /** Lets the switches show what the user has chosen. Another cluster starts with *Keep sending* off. */
   #showQueue(): void {
-    const start = this.#queue.findLast((intent) => intent.kind === 'free-play');
+    const start = this.#queue.findLast((intent) => intent.kind === 'free-play' || intent.kind === 'lesson');
     const sending = this.#queue.findLast(
-      ({ kind }) => kind === 'keep-sending' || kind === 'free-play' || kind === 'start-over',
+      ({ kind }) => kind === 'keep-sending' || kind === 'free-play' || kind === 'lesson' || kind === 'start-over',
     );
     this.presenter.set({
       queuedActCount: this.#queue.filter(isAct).length,
-      queuedCluster: start ? (start.cluster ?? 0) : null,
+      queuedCluster: start ? (start.kind === 'free-play' && start.cluster) || 0 : null,
       queuedSending: sending?.kind === 'keep-sending' ? sending.isOn : null,
     });
   }

@@ -109,7 +109,13 @@ export type Intent =
   | { kind: 'draft'; change: Partial<Draft> }
   | { kind: 'produce' }
   | { kind: 'produce-to'; partition: string }
-  | { kind: 'story'; listing: StoryListing }
+  /** With `keepsFreePlay`, there is a way back even to free play in which the user has done nothing. */
+  | { kind: 'story'; listing: Pick<StoryListing, 'name'>; keepsFreePlay?: boolean }
+  | { kind: 'back-to-run' }
+  /** Opens the map of lessons and stories; null closes it. */
+  | { kind: 'map'; map: MapRequest | null }
+  /** Opens the run in which this lesson of the tour begins, and plays its first step. */
+  | { kind: 'lesson'; number: number }
   /** Opens the dock at a tab. `choice` is the menu entry that led there. */
   | { kind: 'tab'; tab: Tab; choice?: MenuChoice }
   | { kind: 'help' | 'find-story' | 'share'; open: boolean }
@@ -139,6 +145,13 @@ export type Intent =
   | { kind: 'stop-computing' }
   /** The button of an error message: try again, play anyway, or open another story. */
   | { kind: 'recover' };
+
+export interface MapRequest {
+  /** The label that has opened it. */
+  at: ScreenRect;
+  /** It is an embed that leads to no story, page or dock. */
+  hasOnlyLessons: boolean;
+}
 
 export interface WhatIfRequest {
   /** Such as `acks=all`, or `moment=2` to move the second act; null while the user chooses. */

@@ -8,9 +8,9 @@ import { StorePart } from './store_part';
 /** Says whether the reason for an interruption still holds. */
 export type Reason = (state: State) => boolean;
 
-/** A menu, a dialog about the moment on screen, a comparison or a page is in front of the run. */
-export const isCovered: Reason = ({ menu, editing, shareOpen, whatIf, page }) =>
-  Boolean(menu || editing || shareOpen || whatIf || page);
+/** A menu, the map, a dialog about the moment on screen, a comparison or a page is in front of the run. */
+export const isCovered: Reason = ({ menu, map, editing, shareOpen, whatIf, page }) =>
+  Boolean(menu || map || editing || shareOpen || whatIf || page);
 
 export class Interruptions extends StorePart {
   readonly #reasons = new Set<Reason>();

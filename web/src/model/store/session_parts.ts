@@ -7,6 +7,7 @@ import { AdviceRunner } from '../run/advice';
 import { Run } from '../run/run';
 import { SliceRunner } from '../run/slices';
 import { Actions } from './actions';
+import { LessonOpener } from './lesson_opener';
 import { LinkOpener } from './link_opener';
 import { openMenu, readMenu } from './menus';
 import type { StoreCore } from './store_part';
@@ -15,6 +16,7 @@ export class SessionParts {
   readonly sliceRunner: SliceRunner;
   readonly actions: Actions;
   readonly links: LinkOpener;
+  readonly lessons: LessonOpener;
   readonly advice: AdviceRunner;
   readonly openMenu = openMenu;
   readonly pastEnd = pastEnd;
@@ -26,6 +28,7 @@ export class SessionParts {
     this.sliceRunner = new SliceRunner(presenter, withPanicRecovery);
     this.actions = new Actions(core, this.sliceRunner);
     this.links = new LinkOpener(core, this.sliceRunner);
+    this.lessons = new LessonOpener(core, this.sliceRunner, this.actions);
     this.advice = new AdviceRunner(presenter, withPanicRecovery);
   }
 }

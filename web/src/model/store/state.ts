@@ -30,7 +30,7 @@ import type { Acks, Draft } from '../subjects/draft';
 import type { Entity } from '../subjects/entity';
 import type { FormValues } from '../subjects/form_values';
 import type { MenuTarget } from '../subjects/target';
-import type { Editing, FailedStory, MenuChoice, ScreenRect, Tab, WhatIfRequest } from './intent';
+import type { Editing, FailedStory, MapRequest, MenuChoice, ScreenRect, Tab, WhatIfRequest } from './intent';
 import type { OpenPage } from './page';
 
 /** The run at the position on screen. Absent while loading and when the story is broken. */
@@ -163,6 +163,8 @@ export class State {
   /** The first act that undo removes. One click may have run several acts, which are undone together. */
   actToUndo: ActView | null = null;
   branchToRedo: number | null = null;
+  /** The branch of free play that was left last, to which a story leads back. */
+  freePlayBranch: number | null = null;
   /** The record in the produce form. */
   draft: Draft = { topic: '', key: '', value: '', partition: 'auto', acks: 'all', headers: '', count: '', rate: '' };
   /** The headline that was on screen when the user chose another acks. Until it changes, the caption explains that. */
@@ -174,6 +176,8 @@ export class State {
   helpOpen = false;
   failedStory: FailedStory | null = null;
   finderOpen = false;
+  /** Null while the map of lessons and stories is closed. */
+  map: MapRequest | null = null;
   /** The page that is shown in the place of the stage. */
   page: OpenPage | null = null;
   /** Set while the run is compared with a changed one, in the place of the stage. */

@@ -504,8 +504,11 @@ export class Store {
     undo: this.#withSession(() => this.#actions.undo()),
     redo: this.#withSession(() => this.#actions.redo()),
 
-    story: ({ listing: { name } }) => {
+    'back-to-run': this.#withSession(() => this.#actions.backToRun()),
+    lesson: this.#withSession(({ number }) => this.#sessionParts.lessons.open(number)),
+    story: ({ listing: { name }, keepsFreePlay }, { shownRun }) => {
       const { host } = this.#presenter;
+      if (keepsFreePlay && shownRun?.isFreePlay) this.#branches.keepCurrent();
       if (host.engine !== null) return this.#stories.open({ name });
       this.#presenter.set({ loadingPart: 'story', isWaitingForDownload: true });
       host.downloads.requestStory(name);
@@ -565,6 +568,7 @@ export class Store {
     rule: this.#withSession(({ rule }) => this.#presenter.set({ rule })),
     help: ({ open }) => this.#presenter.set({ helpOpen: open }),
     'find-story': ({ open }) => this.#presenter.set({ finderOpen: open }),
+    map: ({ map }) => this.#setCover({ map }),
     page: ({ name, request }) => this.#showPage((route) => route.name === name, request),
     paste: ({ pasted }) => this.#showPage((route) => route.takesPastes, pasted),
     'show-run': () => this.#presenter.set({ page: null, whatIf: null }),

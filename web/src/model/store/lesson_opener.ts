@@ -1,0 +1,74 @@
+// Opens a lesson of the tour. The tour has no state, so the run before a lesson is made by pressing each earlier step
+// where it is first offered. These are ordinary acts, which can be undone, rewound and shared.
+
+import type { Engine } from '../../engine/engine';
+import { pageLabels } from '../../text/labels/page';
+import { FREE_PLAY } from '../playback/free_play';
+import { type Computation, freeOnFailure, runToEnd } from '../run/computation';
+import { Run } from '../run/run';
+import type { SliceRunner } from '../run/slices';
+import type { Actions } from './actions';
+import { type StoreCore, StorePart } from './store_part';
+
+/** A run, and the story lines of the step that is offered at one of its positions. */
+interface LessonStart {
+  run: Run;
+  position: number;
+  lines: string;
+}
+
+function* pressUpTo(lesson: number, start: LessonStart): Computation {
+  const { run } = start;
+  for (let lessonsDone = 0; ; yield Math.floor((100 * lessonsDone) / lesson)) {
+    const { position, step } = run.playTowardsStep(start.position);
+    start.position = position;
+    if (step === null) continue;
+    const [lessonOfStep, lines] = step;
+    start.lines = lines;
+    if (lessonOfStep >= lesson) return;
+    lessonsDone = lessonOfStep - 1;
+    start.position = run.adopt(runToEnd(run.tryAct(position, lines))).position;
+  }
+}
+
+function* startOf(lesson: number, engine: Engine): Computation<LessonStart> {
+  const run = new Run(engine, FREE_PLAY);
+  const start = { run, position: run.timeline.begin.position, lines: '' };
+  yield* freeOnFailure(run, pressUpTo(lesson, start));
+  return start;
+}
+
+export class LessonOpener extends StorePart {
+  constructor(
+    core: StoreCore,
+    private readonly sliceRunner: SliceRunner,
+    private readonly actions: Actions,
+  ) {
+    super(...core);
+  }
+
+  /** Opens a lesson of the first cluster, and plays its first step. A run that the user has changed stays a branch. */
+  open(lesson: number): void {
+    const { engineHost } = this.presenter;
+    if (engineHost === null) return;
+    this.sliceRunner.stop();
+    this.player.pause();
+    const computation = startOf(lesson, engineHost.engine);
+    this.sliceRunner.start({ kind: 'opening', computation, onDone: (start) => this.#play(start) }, engineHost);
+  }
+
+  #play({ run, position, lines }: LessonStart): void {
+    const story = { name: null, title: pageLabels(this.presenter.words).freePlay, summary: '' };
+    this.player.halt();
+    this.player.pausesAtSuggestion = true;
+    this.presenter.tourRecap = undefined;
+    this.resetState({ ...this.branches.begin(run, story), story });
+    const place = this.presenter.placeOf(position);
+    this.presenter.replan(place);
+    this.presenter.showAt(place);
+    this.prefillDraft();
+    this.actions.actAndPlay(lines);
+    // Like any other opening, this gets an entry in the browser's history.
+    this.presenter.set({ hasInteracted: false });
+  }
+}
