@@ -182,7 +182,8 @@ fn sent_record(record: &SentRecordView) -> ListedRecord {
         (Some(Safety::Lost), _) => Look::Lost,
     };
     let result_look = match (result, mark) {
-        _ if is_rejected || mark == Some(RecordMark::Lost) => Look::Loss,
+        (_, Some(RecordMark::Lost)) => Look::Loss,
+        _ if is_rejected => Look::Fault,
         (SendResult::Retrying | SendResult::Unknown, _) | (_, Some(_)) => Look::Fault,
         _ => Look::Quiet,
     };
@@ -219,7 +220,7 @@ fn producer_card(board: &Board, producer: &ProducerView, has_problem_of_stream: 
             let state = transaction.state.map(|key| label!("layers.transactionState", key));
             card.transaction.extend(state.map(|state| Note::new(Look::Marker, MEMBER, state)));
             let exception = transaction.exception.as_deref().map(verbatim);
-            card.transaction.extend(exception.map(|it| Note::new(Look::Loss, MEMBER, it).on_new_line()));
+            card.transaction.extend(exception.map(|it| Note::new(Look::Fault, MEMBER, it).on_new_line()));
         }
         None => card.notes.push(Note {
             stress: Some(Stress { when: Detail::AboutAcks, priority: OUTCOME + 3 }),
