@@ -22,8 +22,8 @@ tapes =
         line, its offset and the partition’s name change colour, and “stalled” or “!” follows the offset.
     .overflow = The number of additional records that don’t fit. The box is amber if most of them are at risk. A red box
         counts lost records. Narrow columns omit the plus sign.
-    .leader = The partition’s leader. It is also outlined. A dashed outline without a star is a former leader that hasn’t
-        heard of the election yet.
+    .leader = The partition’s leader. It is also outlined. Among several tapes, a dashed outline without a star is a
+        former leader that hasn’t heard of the election yet.
     .arrow = A follower fetching from the leader. A dot or a packet of marks is a response carrying records. A dashed
         arrow means the link is blocked or slow.
 meanings =

@@ -36,7 +36,7 @@ export const boxLooks = {
 
   card: { fill: 'card', stroke: 'line' },
   litCard: { fill: 'card', stroke: 'accent', strokeWidth: 2 },
-  downCard: { fill: 'raised', stroke: 'wire', dashed: true },
+  downCard: { fill: 'paper', stroke: 'wire', dashed: true },
   leader: { stroke: 'ink 85% card', strokeWidth: 1.5 },
   shortOfReplicas: { stroke: 'warning', strokeWidth: 3 },
   outOfSyncRow: { stroke: 'amber', strokeWidth: 1.5 },
@@ -101,7 +101,7 @@ export const boxLooks = {
   countdown: { fill: 'card', stroke: 'warning', colour: 'warning', bold: true },
   prospect: { fill: 'card', colour: 'ink' },
   mutedLag: { fill: 'card', colour: 'quiet' },
-  lagWhileDown: { fill: 'raised', colour: 'quiet' },
+  lagWhileDown: { fill: 'paper', colour: 'quiet' },
 
   smallIsr: { stroke: 'warning', strokeWidth: 2 },
   inSync: { fill: 'isr', colour: 'ink', bold: true },

@@ -1,28 +1,12 @@
 // Tests the design tokens, the page's CSS colours: each pair of text and background colour must reach the contrast of
 // WCAG AA (4.5 to 1) in both themes. This is tested here because the axe accessibility checker misses text in drawings.
+// The values are those of an export, and colours.browser.test.mjs compares the page's with them.
 
 import { describe, expect, it } from 'vitest';
-import { boxLooks, pathLooks } from '../../src/tokens/looks';
-import { tokens } from '../../src/tokens/tokens';
+import { hexColour, rgbOf } from '../../features/share/picture/palette';
+import { boxLooks, type Look, pathLooks } from '../../src/tokens/looks';
 
 const themes = ['light', 'dark'] as const;
-type Theme = (typeof themes)[number];
-
-/** The red, green and blue of a custom property, each from 0 to 1. */
-function propertyColour(property: string, theme: Theme): number[] {
-  return evaluate(tokens.match(new RegExp(`${property}: (.*?);`))?.[1] ?? property, theme);
-}
-
-function evaluate(css: string, theme: Theme): number[] {
-  const [, base, top, percent] = css.match(/^color-mix\(in srgb, var\(([\w-]+)\), (.*) (\d+)%\)$/) ?? [];
-  if (base && top) return mix(evaluate(top, theme), Number(percent) / 100, propertyColour(base, theme));
-  const [, light, dark] = css.match(/^light-dark\(#(\w{6}), #(\w{6})\)$/) ?? [];
-  const hex = theme === 'light' ? light : dark;
-  if (!hex) throw new Error(`can't read the colour ${css}`);
-  return [0, 2, 4].map((at) => Number.parseInt(hex.slice(at, at + 2), 16) / 255);
-}
-
-const colour = (name: string, theme: Theme) => propertyColour(`--hw-${name}`, theme);
 
 /** Relative luminance of sRGB channels from 0 to 1, by the formula of WCAG. */
 function luminance(channels: number[]): number {
@@ -49,34 +33,39 @@ const pairs = [
   ['warning', 'hatch'],
 ] as [string, string][];
 
-/** As `color-mix(in srgb, …)` does. */
-const mix = (top: number[], share: number, background: number[]) =>
-  top.map((channel, index) => share * channel + (1 - share) * (background[index] ?? 0));
+const WATER = boxLooks.water.fill.replace('transparent', 'card');
 
 describe.each(themes)('in the %s theme', (theme) => {
+  const contrastOf = (...names: [string, string]) => {
+    const [first = [], second = []] = names.map((name) => rgbOf(hexColour(name, theme)).map((value) => value / 255));
+    return contrast(first, second);
+  };
+
   // WCAG asks 3 to 1 of graphics.
-  it('a lane and a request are mixed from the colour of wires, and stand out against a card', () => {
-    const card = propertyColour('--card', theme);
+  it('a lane and a request stand out against a card', () => {
     const { fetchWire, restingFetchWire, tapeFetchWire, thinFetchWire } = pathLooks;
     for (const { stroke } of [fetchWire, restingFetchWire, tapeFetchWire, thinFetchWire, boxLooks.request]) {
-      const [, percent] = stroke.match(/^wire (\d+)% ink$/) ?? [];
-      const lane = mix(colour('wire', theme), Number(percent) / 100, colour('ink', theme));
-      expect(contrast(lane, card)).toBeGreaterThanOrEqual(3);
-      expect(contrast(lane, colour('line', theme))).toBeGreaterThanOrEqual(3);
+      expect(contrastOf(stroke, 'card')).toBeGreaterThanOrEqual(3);
+      expect(contrastOf(stroke, 'line')).toBeGreaterThanOrEqual(3);
     }
   });
 
-  it('a secondary note is readable in the water of a replica that is out of sync', () => {
-    const over = (background: number[], css: string) => {
-      const [name = '', percent = ''] = css.split(' ');
-      const top = name === 'water' ? propertyColour('--water', theme) : colour(name, theme);
-      return mix(top, Number.parseFloat(percent) / 100, background);
-    };
-    const row = [boxLooks.outOfSyncTint.fill, boxLooks.water.fill].reduce(over, propertyColour('--card', theme));
-    expect(contrast(over(colour('ink', theme), boxLooks.muted.colour), row)).toBeGreaterThanOrEqual(4.5);
+  it.each([WATER, boxLooks.water.fill.replace('transparent', 'paper'), 'paper'])(
+    'a mark of a tape, which has no letter, stands out against %s',
+    (ground) => {
+      expect(contrastOf(pathLooks.safeMark.fill, ground)).toBeGreaterThanOrEqual(3);
+    },
+  );
+
+  it('the text of every look is readable on its fill, or without one on a card, in the water and on the page', () => {
+    const faint = Object.entries<Look>(boxLooks).filter(
+      ([, { colour, fill }]) =>
+        colour && (fill ? [fill] : ['card', WATER, 'paper']).some((it) => contrastOf(colour, it) < 4.5),
+    );
+    expect(faint).toEqual([]);
   });
 
   it.each(pairs)('%s is readable on %s', (text, background) => {
-    expect(contrast(colour(text, theme), colour(background, theme))).toBeGreaterThanOrEqual(4.5);
+    expect(contrastOf(text, background)).toBeGreaterThanOrEqual(4.5);
   });
 });

@@ -28,10 +28,9 @@ const LOST = 'cut b1-b2; cut b1-b3; produce t c from=hasty; run 100ms; crash b1;
 describe('logs', () => {
   it('stand in water up to the high watermark, which has one line and one label', () => {
     const drawn = staged(HALF_COPIED);
-    const [water, ...otherWater] = partsOf(drawn.shapes, 'water');
-    expect(otherWater).toEqual([]);
+    const water = partsOf(drawn.shapes, 'water');
     for (const { rect, look } of partsOf(drawn.shapes, 'record'))
-      expect(water && overlaps(water.rect, rect)).toBe(look === 'committed');
+      expect(water.some((ofRow) => overlaps(ofRow.rect, rect))).toBe(look === 'committed');
     expect(looksOf(rowOf(drawn, 2))).toEqual(['committed', 'committed', 'uncommitted']);
     expect(textOf(drawn.shapes).match(/high watermark \d+/g)).toEqual(['high watermark 2']);
     expect(partsOf(drawn.shapes, 'watermark')).toHaveLength(1);
@@ -135,10 +134,10 @@ describe('the ISR', () => {
 
   it.each([
     ['run 1s', ['1 leader']],
-    ['cut b1-b3; produce t c from=hasty; run 60s', ['3 outOfSyncTint', '1 leader']],
+    ['cut b1-b3; produce t c from=hasty; run 60s', ['3 outOfSyncRow', '1 leader']],
     [
       'cut b1-b2; cut b1-b3; produce t c from=hasty; run 60s',
-      ['2 outOfSyncTint', '3 outOfSyncTint', '1 shortOfReplicas', '2 mayLead', '3 mayLead'],
+      ['2 outOfSyncRow', '3 outOfSyncRow', '1 leader', '2 mayLead', '3 mayLead'],
     ],
     ['crash b1; run 1s', ['1 doubtful']],
     ['crash b1; run 20s', ['2 leader']],
@@ -320,13 +319,11 @@ describe('the facts that captions state', () => {
     expect(textsOf(shapes, 'state')).toEqual(['down: stopped', 'down: crashed', 'down: no power']);
   });
 
-  it('include the ISR as an enclosure around its members, with its minimum, and the other replicas outside', () => {
+  it('include the ISR with its members and its minimum, and then the other replicas', () => {
     const isr = partsOf(staged('crash b1; run 12s; crash b2; run 12s').shapes, 'isr');
     const tokens = partsOf(isr, 'token');
-    expect(tokens.map(({ text, look }) => `${text} ${look}`)).toEqual(['3 inSync', '2 eligible', '1 outOfSync']);
-    const [enclosure] = partsOf(isr, 'enclosure');
-    expect(tokens.map(({ rect }) => enclosure && overlaps(rect, enclosure.rect))).toEqual([true, false, false]);
-    expect(textOf(isr)).toBe('in sync (ISR) 3 minimum 2 too few ELR 2 out 1');
+    expect(tokens.map(({ text, look }) => `${text} ${look}`)).toEqual(['3 inSync', '2 eligible', '1 absent']);
+    expect(textOf(isr)).toBe('in sync (ISR) 3 too few minimum 2 ELR 2 out 1');
   });
 
   it('keep the ISR of a figure away from its offsets', () => {

@@ -16,7 +16,6 @@ const picture = picturesOf(store)[0] as Picture;
 
 const rect: Rect = { x: 100, y: 100, width: 100, height: 20 };
 const label: Shape = { part: 'label', rect, text: 'follower', fontSize: 14 };
-const fill: Shape = { part: 'meter-fill', rect: { ...rect, width: 5 }, look: 'faultFill' };
 const line = (d: string): Shape => ({ part: 'lines', rect: { ...rect, x: 0, y: 0 }, paths: [{ d, look: 'wire' }] });
 
 it.each<[string, Shape[], string[]]>([
@@ -36,8 +35,6 @@ it.each<[string, Shape[], string[]]>([
     [{ part: 'bar', rect: { ...rect, y: 109, height: 2 }, look: 'inkBar' }, label],
     ['"follower" is covered by a bar'],
   ],
-  ['a label on a meter that is nearly empty', [fill, label], []],
-  ['that meter above the label', [label, fill], ['"follower" is covered by a meter-fill']],
   ['a line through a label', [line('M110 0L130 300'), label], ['"follower" is crossed by a wire']],
   [
     'two labels in one place',

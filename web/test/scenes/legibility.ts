@@ -88,8 +88,7 @@ function overlappings({ words, rect, shape }: Ink, others: readonly Ink[]): stri
 function coverings(ink: Ink, surfaces: readonly Painted[]): string[] {
   const core = inflate(ink.rect, -0.5);
   const touching = surfaces.filter(({ shape }) => overlaps(core, shape.rect));
-  // A meter's fill is a tint that starts at the meter's edge, however little is left of it.
-  const isThin = ({ part, rect }: Shape) => part !== 'meter-fill' && Math.min(rect.width, rect.height) <= THIN;
+  const isThin = ({ rect }: Shape) => Math.min(rect.width, rect.height) <= THIN;
   const backing = touching.findLast(({ shape, index }) => index <= ink.index && !isThin(shape))?.index ?? -1;
   return touching
     .filter(({ shape, index }) => index > ink.index || (index > backing && isThin(shape)))

@@ -21,7 +21,7 @@ import { illegibleParts } from './legibility';
 import { nameOf, newStore, type Picture, picturesOf, picturesOn, type Screen, shownRunOf } from './picture';
 import screens from './screens.json';
 import { countdownWatcher, wrongIsr, wrongLosses, wrongPrices, wrongSigns } from './trade_off';
-import { wrongArrows, wrongController, wrongEnclosures } from './truth';
+import { wrongArrows, wrongController, wrongIsrTokens } from './truth';
 
 const isLongRun = import.meta.env.HIGHWATER_TAPES !== undefined;
 const clusters = [...startingClusters, ...chosenSeeds('HIGHWATER_TAPES', 1).map((seed) => randomBusyCluster(seed))];
@@ -211,7 +211,7 @@ function watch({ story, fault, secondFault, isReplicated, name }: BusyCluster, r
           ...wrongStalls(picture),
           ...wrongLosses(picture, ledger),
           ...wrongIsr(picture),
-          ...wrongEnclosures(picture),
+          ...wrongIsrTokens(picture),
           ...wrongController(picture),
           ...wrongArrows(picture),
           ...tangledLanes(picture),

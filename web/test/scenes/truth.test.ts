@@ -8,7 +8,7 @@ import { seeded } from '../engine/random.mjs';
 import { partsOf, textOf } from '../fixtures/shapes';
 import { illegibleParts } from './legibility';
 import { nameOf, newStore, type Picture, picturesOf, shownRunOf, untilComputed } from './picture';
-import { wrongArrows, wrongContacts, wrongController, wrongEnclosures } from './truth';
+import { wrongArrows, wrongContacts, wrongController, wrongIsrTokens } from './truth';
 
 const STEADY = 'produce orders key=a{n} rate=15 endless=true';
 const FAULTS = [
@@ -43,7 +43,7 @@ it.each(runs)('seed $seed, cluster $cluster, $picture', async ({ seed, picture, 
   const look = (pictures: Picture[]) => {
     for (const each of pictures) {
       const found = [
-        ...wrongEnclosures(each),
+        ...wrongIsrTokens(each),
         ...wrongController(each),
         ...wrongArrows(each, (arrow) => seen.add(arrow)),
         ...wrongContacts(each, () => seen.add('request')),
@@ -107,11 +107,11 @@ it('an idle producer points at the old leader until it sends again', async () =>
   const store = freePlay();
   const target = async (lines: string) => {
     const [laptop] = await picturesAfter(store, lines);
-    const { brokers, isStale } = laptop?.scene.cards.find(({ kind }) => kind === 'producer') ?? {};
-    return { brokers, isStale };
+    expect(laptop && wrongArrows(laptop)).toEqual([]);
+    return laptop?.scene.cards.find(({ kind }) => kind === 'producer')?.brokers;
   };
-  expect(await target('isolate b1; run 12s')).toEqual({ brokers: [1], isStale: true });
-  expect(await target('heal b1; run 3s; produce orders x; run 3s')).toEqual({ brokers: [2], isStale: false });
+  expect(await target('isolate b1; run 12s')).toEqual([1]);
+  expect(await target('heal b1; run 3s; produce orders x; run 3s')).toEqual([2]);
   store.close();
 });
 
@@ -140,8 +140,8 @@ it('wherever a tape shows an ISR, its name is on the same line', async () => {
     const store = freePlay(cluster);
     for (const picture of await picturesAfter(store, `${STEADY}; run 1s; crash b1; run 3s`)) {
       const titles = partsOf(picture.shapes, 'isr-title');
-      const enclosures = partsOf(picture.shapes, 'enclosure');
-      const unnamed = enclosures.filter(({ rect }) => !titles.some((title) => Math.abs(title.rect.y - rect.y) < 6));
+      const tokens = partsOf(picture.shapes, 'token');
+      const unnamed = tokens.filter(({ rect }) => !titles.some((title) => Math.abs(title.rect.y - rect.y) < 6));
       expect(unnamed, nameOf(picture)).toEqual([]);
     }
     store.close();
@@ -155,10 +155,10 @@ it('the controller does not call a broker fenced once it has been unregistered',
   store.close();
 });
 
-it('an empty ISR encloses nobody, and free play does not speak of the ELR', async () => {
+it('an empty ISR says so, and free play does not speak of the ELR', async () => {
   const store = freePlay();
   const [laptop] = (await picturesAfter(store, `${STEADY}; run 1s; crash b1 b2 b3; run 12s`)) as [Picture];
-  expect(textOf(partsOf(laptop.shapes, 'isr'))).toMatch(/ISR\)? empty minimum 2 no leader out \d \d \d$/);
+  expect(textOf(partsOf(laptop.shapes, 'isr'))).toMatch(/ISR\)? empty no leader minimum 2 out \d \d \d$/);
   store.close();
 });
 

@@ -1,7 +1,8 @@
 // Whether a picture agrees with the engine about the ISR, the controller and the brokers that clients use. These checks
 // read only shapes, as a viewer would. The pictures are in English.
 
-import { bottom, middle, overlaps, type Point, right } from '../../src/scene/geometry';
+import { bottom, middle, type Point, right } from '../../src/scene/geometry';
+import { faultyLinks, linkState } from '../../src/scene/message';
 import { allShapes, type Shape } from '../../src/scene/shape';
 import { partsOf, textOf } from '../fixtures/shapes';
 import type { Picture } from './picture';
@@ -9,24 +10,23 @@ import type { Picture } from './picture';
 const sorted = (ids: readonly number[]) => ids.toSorted((a, b) => a - b).join();
 const numbersIn = (text = '') => (text.match(/\d+/g) ?? []).map(Number);
 
-/** Exactly the members are inside the enclosure. Without room for one, an incomplete ISR is at least counted. */
-export function wrongEnclosures({ frame: { board }, shapes }: Picture): string[] {
+/** Exactly the members have filled tokens, which come first. Without room for them, an incomplete ISR is counted. */
+export function wrongIsrTokens({ frame: { board }, shapes }: Picture): string[] {
   return partsOf(shapes, 'heading').flatMap((heading) => {
     const partition = board.partitions.find(({ name }) => name === heading.key);
     if (partition === undefined || partsOf([heading], 'isr').length === 0) return [];
     const { name, isr, assigned, effectiveMinInsyncReplicas: minimum } = partition;
-    const [enclosure] = partsOf([heading], 'enclosure');
-    const tokens = partsOf([heading], 'token');
-    if (enclosure === undefined) {
+    if (!partsOf([heading], 'isr')[0]?.children?.length) {
       const [count = assigned.length] = numbersIn(partsOf([heading], 'isr-count')[0]?.text);
-      return tokens.length === 0 && count === isr.length ? [] : `the ISR of ${name} has no enclosure`;
+      return count === isr.length ? [] : `the ISR of ${name} is neither drawn nor counted`;
     }
-    const isInside = ({ rect }: Shape) => overlaps(rect, enclosure.rect);
-    const inside = tokens.filter(isInside).map(({ text }) => Number(text));
+    const tokens = partsOf([heading], 'token').sort((a, b) => a.rect.x - b.rect.x);
+    const filled = tokens.filter(({ look }) => look === 'inSync');
+    const members = filled.map(({ text }) => Number(text));
     const [drawnMinimum = minimum] = numbersIn(partsOf([heading], 'minimum')[0]?.text);
     return [
-      ...(sorted(inside) === sorted(isr) ? [] : [`the ISR of ${name} is ${isr}, and encloses ${inside}`]),
-      ...(tokens.every((it) => isInside(it) === (it.look === 'inSync')) ? [] : [`a token of ${name} has a wrong look`]),
+      ...(sorted(members) === sorted(isr) ? [] : [`the ISR of ${name} is ${isr}, and shows ${members}`]),
+      ...(filled.every((token, index) => token === tokens[index]) ? [] : [`a token of ${name} is out of place`]),
       ...(drawnMinimum === minimum ? [] : [`the minimum of ${name} is wrong`]),
     ];
   });
@@ -58,14 +58,14 @@ export function wrongController({ frame: { board, time }, scene, shapes }: Pictu
   const heard = numbersIn(lines.find((line) => /^heartbeats: [\d, ]+$/.test(line)));
   const fills = partsOf(card, 'meter-fill');
   for (const [index, bar] of (fills.length > 0 ? partsOf(card, 'bar') : []).entries()) {
-    const { fenced, state, sessionEnds } = board.brokers.find(({ id }) => `${id}` === bar.text) ?? {};
+    const name = partsOf(card, 'meter-name')[index]?.text;
+    const { fenced, state, sessionEnds } = board.brokers.find(({ id }) => `${id}` === name) ?? {};
     const { rect, look } = fills[index] as Shape;
     // A session lasts 9 s, and a countdown goes by whole seconds.
     const drawn = (9 * rect.width) / bar.rect.width;
     if (Math.abs(drawn - (fenced ? 0 : ((sessionEnds ?? time) - time) / 1e6)) > 1.3)
-      faults.push(`the session of b${bar.text} is wrong`);
-    if (look !== 'faultFill' && (state === 'down' || state === 'paused'))
-      faults.push(`b${bar.text} sends no heartbeats`);
+      faults.push(`the session of b${name} is wrong`);
+    if (look !== 'faultBar' && (state === 'down' || state === 'paused')) faults.push(`b${name} sends no heartbeats`);
   }
   for (const { id, state, sessionEnds } of board.brokers) {
     if (heard.includes(id) && (state === 'down' || state === 'paused')) faults.push(`b${id} sends no heartbeats`);
@@ -92,8 +92,8 @@ function clientLines({ shapes }: Picture) {
 }
 
 /**
- * Each line between a client's card and a broker's row leads to a broker that the client uses, and is solid only if
- * that is a running leader. With one partition, a client that has a broker has such a line.
+ * Each line between a client's card and a broker's row leads to a broker that the client uses, and is solid if
+ * that responds, unless their link has a fault. With one partition, a client that has a broker has such a line.
  */
 export function wrongArrows(picture: Picture, onArrow: (look: string) => void = () => {}): string[] {
   const { frame, scene, shapes } = picture;
@@ -121,9 +121,10 @@ export function wrongArrows(picture: Picture, onArrow: (look: string) => void = 
     return arrows.flatMap(({ broker, look }) => {
       onArrow(look);
       if (!used.some((contact) => contact.broker === broker)) return `${node} does not use b${broker}`;
-      const isRunning = board.brokers.some(({ id, state }) => id === broker && state !== 'down');
-      const works = isRunning && drawn.some(({ leader }) => leader === broker);
-      return works || look === 'faultyWire' ? [] : `the arrow of ${node} is solid, but b${broker} is no running leader`;
+      const responds = board.brokers.some(({ id, state }) => id === broker && state !== 'down' && state !== 'paused');
+      const hasFault = linkState(faultyLinks(frame), `${node}`, `b${broker}`) !== null;
+      const isRight = look === 'wire' ? responds : !responds || hasFault;
+      return isRight ? [] : `the arrow of ${node} to b${broker} is a ${look}`;
     });
   });
 }

@@ -15,7 +15,7 @@ import { withSessions } from './controller';
 import { membersHeights, placeMembers, withoutMembers } from './members';
 import { DENSE_FLOW, flow, type Note, PRIORITY } from './notes';
 import type { Card, MessageNotes, PlacedCard, PlacedStage, StageLayout, StagePlan } from './plan';
-import { BUTTON_GAP, buttonHeight, CARD_GAP, CARD_PADDING } from './sizes';
+import { BUTTON_GAP, buttonHeight, CARD_GAP, CARD_PADDING, TALLY_REACH } from './sizes';
 import { fitsTally, outcomeNotes, tallyHeight } from './tally';
 
 type CardWithRect = Card & Pick<PlacedCard, 'rect' | 'isSlim'>;
@@ -41,7 +41,7 @@ const LEGEND_GAP = 0.6;
 /** In em: a card of fixed size grows by at most this much to end level with a row. */
 const MAX_SNAP = 2.5;
 /** In em: where a tally at the foot of the stage ends, and the most height of the rows beside it. */
-const AT_FOOT = { belowRows: 2.5, inGutter: 2.1, maxRows: 36 };
+const AT_FOOT = { belowRows: 2.5, clearance: 0.8, maxRows: 36 };
 /** In em: the most that a tally takes at the right of a card. */
 const TALLY_WIDTH = 20;
 /** In em: what *Keep sending* takes beside the notes on a phone. stage.css places it there. */
@@ -254,7 +254,7 @@ export function placeCards(plan: StagePlan, layout: StageLayout, messageNotesOf:
 
 /**
  * If a card has its column to itself, its tally stands below the rows' end, like a legend. No arrow runs there, so it
- * also has the width of the gutter. A stage that is taller than a window would have it out of sight.
+ * may reach below the brokers' names, unless the foot needs that room. A stage that is taller than a window would have it out of sight.
  */
 function tallyAtFoot({ rect, tally }: PlacedCard, layout: StageLayout): Rect | undefined {
   const { em, format, body, cardAreas } = layout;
@@ -264,7 +264,7 @@ function tallyAtFoot({ rect, tally }: PlacedCard, layout: StageLayout): Rect | u
   const end = Math.min(layout.height, bottom(body) + AT_FOOT.belowRows * em);
   const y = (tally.isPinned ? Math.max(end, bottom(rect)) : end) - height;
   const { x } = innerRect(rect, layout);
-  const width = right(rect) + AT_FOOT.inGutter * em - x;
+  const width = body.x + (layout.isFootFull ? -AT_FOOT.clearance : TALLY_REACH) * em - x;
   return tally.isPinned || y >= bottom(rect) ? { x, y, width, height } : undefined;
 }
 

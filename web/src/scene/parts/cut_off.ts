@@ -2,8 +2,12 @@
 // split, or one of them is isolated.
 
 import type { Board, BrokerView } from '../../../types/view';
-import { bottom, type Rect } from '../geometry';
+import { bottom, inflate, type Rect, right } from '../geometry';
 import type { Shape } from '../shape';
+import type { StageLayout } from './plan';
+
+/** In em: how far the line reaches into the gutters of a wide stage, so that it is no part of a row's outline. */
+const OVERHANG = 1;
 
 /** Whether all its links to the other brokers and to the controllers are cut. Clients may still reach it. */
 function isIsolated({ brokers, controllers, links }: Board, { node }: BrokerView): boolean {
@@ -20,7 +24,8 @@ export function rowsBelowIsolation(board: Board, brokers: readonly BrokerView[])
 }
 
 /** The line in the gap of this height below `above`. */
-export function cutLine(above: Rect, gap: number): Shape {
-  const paths = [{ d: `M0 0H${above.width}`, look: 'faultyWire' } as const];
-  return { part: 'split', rect: { ...above, y: bottom(above) + gap / 2, height: 1 }, paths };
+export function cutLine(above: Rect, gap: number, { format, em, width }: StageLayout): Shape {
+  const rect = inflate(above, format === 'wide' ? Math.min(OVERHANG * em, above.x, width - right(above)) : 0, 0);
+  const paths = [{ d: `M0 0H${rect.width}`, look: 'faultyWire' } as const];
+  return { part: 'split', rect: { ...rect, y: bottom(above) + gap / 2, height: 1 }, paths };
 }

@@ -10,6 +10,7 @@ import { describedPartition, worded } from '../parts/described';
 import { waterLineCount } from '../parts/log_rows';
 import type { Grid, Mark, StageLayout, StagePlan } from '../parts/plan';
 import { frameAt } from '../parts/sign_scope';
+import { TALLY_REACH } from '../parts/sizes';
 import { isCaptionAbout, isLayerDrawn } from '../parts/subjects';
 import { profileOf } from '../profile';
 import { brokerStateLabel } from '../replica';
@@ -44,7 +45,9 @@ function footLine(grid: Grid, layout: StageLayout, index: number): FootLine {
   // Messages of the cards below cross the foot in the trunk.
   const isCrossed = format !== 'wide' && grid.trunkX !== null && layout.cardAreas.length > 0;
   const end = isCrossed ? (grid.trunkX ?? 0) - grid.trunkWidth / 2 : grid.x + grid.width - GAP.end * em;
-  const x = columns[0]?.partition === grid.partition ? foot.x : grid.x + GAP.start * em;
+  const hasTally = format === 'wide' && index === 0 && layout.cardAreas[0]?.cards[0]?.tally !== undefined;
+  const start = foot.x + (hasTally ? TALLY_REACH * em : 0);
+  const x = columns[0]?.partition === grid.partition ? start : grid.x + GAP.start * em;
   return { grid, layout, rect: { x, y: foot.y + index * height + (index > 0 ? 2 : 0), width: end - x, height } };
 }
 

@@ -237,10 +237,11 @@ export function rackShapes({ frame, brokers }: StagePlan, layout: TapeLayout): S
 }
 
 /** A dashed line between two brokers that a split or an isolation keeps apart. */
-export function splitShapes({ frame: { board }, brokers }: StagePlan, { rows, producerRow }: TapeLayout): Shape[] {
+export function splitShapes({ frame: { board }, brokers }: StagePlan, layout: TapeLayout): Shape[] {
+  const { rows, producerRow } = layout;
   const ofSplits = board.splits?.flatMap((split) => rowsBelowSplit(split, brokers)) ?? [];
   return [...new Set([...ofSplits, ...rowsBelowIsolation(board, brokers)])].map((index) => {
     const above = rows[index - 1] ?? producerRow;
-    return cutLine(above, (rows[index] ?? above).y - bottom(above));
+    return cutLine(above, (rows[index] ?? above).y - bottom(above), layout);
   });
 }

@@ -15,7 +15,7 @@ import { fitsIn, numerals } from '../typesetting';
 import type { Column, TapeLayout } from './layout';
 import { countedLine } from './motion';
 import type { Cell, PlacedTape } from './placed';
-import { roleHeight } from './row_words';
+import { hasRoleInHeader, roleHeight } from './row_words';
 
 const LINE_PX = 2;
 const GAP = 0.35;
@@ -35,7 +35,7 @@ function rowsInWater({ cells, layout, staleTarget }: PlacedTape): Rect[] {
 
 /** It lies behind the rows, and joins the pieces of the line. */
 export function guideShape({ partition, column, layout: { producerRow, foot } }: PlacedTape): Shape {
-  const rect = { x: column.line - 0.5, y: producerRow.y, width: 1, height: foot.y - producerRow.y };
+  const rect = { x: column.line - 0.5, y: bottom(producerRow), width: 1, height: foot.y - bottom(producerRow) };
   return { part: 'guide', key: partition.name, rect, look: 'lineBar' };
 }
 
@@ -57,10 +57,12 @@ export function waterShapes(placed: PlacedTape): Shape[] {
   // Among several columns, an outline marks the leaders.
   const outLook = tapes.length === 1 ? 'outOfSyncRow' : 'outOfSyncTint';
   const tints = outOfSync.map(({ row }): Shape => ({ ...boxIn(row), part: 'out-of-sync', look: outLook }));
-  const outlines = cells.flatMap(({ view, row, role, prospect }): Shape[] => {
+  const outlines = cells.flatMap(({ view, row, role, prospect, broker, isInIsr }): Shape[] => {
     // Dashes stand for a fault, so a prospect gets them only in a row that has no line for its words.
     const look = outlineLook(view, underMinIsr) ?? (role.length === 0 && prospect?.isCandidate && 'mayLead');
-    if (!look) return [];
+    // A stale leader's row says what it is, and dashes around it would hide those of its isolation.
+    const isTold = look === 'doubtful' && !isInIsr && broker.state !== 'down' && hasRoleInHeader(layout);
+    if (!look || isTold) return [];
     const outline: Shape = { ...boxIn(row), part: 'outline', look };
     // A former leader may not have heard of the election yet. It keeps its dashed outline, but not the star.
     // A leader's role has a star of its own.

@@ -31,7 +31,7 @@ function tapeScene(size: StageSize, plan: StagePlan): StageScene {
   const layout = tapeLayout(size, plan);
   const { rows, em } = layout;
   // Messages pass too quickly for their words to be read.
-  const stage = placeCards(plan, layout, () => []);
+  const stage = placeCards(plan, { ...layout, isFootFull: layout.tapes.length > 1 }, () => []);
   const cards = cardLayer(stage);
   const tapes = placeTapes(plan, layout, countedDownOn(cards));
   const corners = layout.format === 'narrow' || (rows[0]?.height ?? 0) < 4 * em ? 'cell' : 'card';
