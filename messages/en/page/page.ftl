@@ -67,7 +67,6 @@ lessonTitles =
     .spread = Spread the leadership
 # The same label off the tour.
 chooseLesson = Choose a lesson
-    .short = Lessons
 # Leads from a story back to free play.
 backToRun = Back to your run
 # For a fix that is too long for the button. `theFix` spells it out below the caption.

@@ -29,7 +29,12 @@ export function mapRowKey(state: State): string {
  */
 export function mapRow(state: State, send: Send, isMinimal = false): unknown {
   const key = mapRowKey(state);
-  const back = () => button(pageLabels(state.words).backToRun, () => send({ kind: 'back-to-run' }), 'plain way-back');
+  const goBack = ({ currentTarget }: Event) => {
+    // The button is about to go, so the label beside it takes the focus.
+    ((currentTarget as Element).nextElementSibling as HTMLElement | null)?.focus();
+    send({ kind: 'back-to-run' });
+  };
+  const back = () => button(pageLabels(state.words).backToRun, goBack, 'plain way-back');
   const row = () =>
     html`<div class="map-row">${key === 'story' ? back() : nothing}
       ${mapButton(state as StateWithRun, send, isMinimal)}</div>`;
@@ -41,13 +46,13 @@ function mapButton(state: StateWithRun, send: Send, isMinimal: boolean) {
   const lessons = lessonsOnOffer(state);
   const number = currentLesson(state) ?? 0;
   const name = lessons[number - 1];
-  const [wording, shortWording] = name ? labels.lessonOf({ number, count: lessons.length }) : labels.chooseLesson;
-  const [place, title] = name ? [wording, labels.lessonTitles[name]] : ['', wording];
+  const [place, shortPlace] = name ? labels.lessonOf({ number, count: lessons.length }) : ['', nothing];
+  const title = name ? labels.lessonTitles[name] : labels.chooseLesson;
   const tick = (_: unknown, index: number) =>
     html`<i data-is=${['past', 'current', 'ahead'][Math.sign(index + 1 - number) + 1]}></i>`;
   const hasOnlyLessons = isMinimal || state.isSelfContained;
   return html`<button type="button" class="plain map-button" aria-haspopup="dialog"
-    aria-label=${`${place} ${title}`.trim()} data-short=${shortWording}
+    aria-label=${`${place} ${title}`.trim()} data-short=${shortPlace}
     @click=${(event: Event) => send({ kind: 'map', map: { at: controlRect(event), hasOnlyLessons } })}
     ><span class="map-ticks">${lessons.map(tick)}</span>
     <span class="map-words">${place} <b>${title}</b></span></button>`;
