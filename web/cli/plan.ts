@@ -6,7 +6,7 @@ import { createReadStream, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { initSync, plan as runPlanner } from '../engine/planner.js';
 import { packageUrl } from '../src/engine/package_url';
-import { decodeText } from '../src/text/file_text';
+import { decodeText, joinFiles, type NamedText } from '../src/text/file_text';
 import type { PlanReport, PlanRequest } from '../types/plan';
 import { escaped } from './terminal';
 
@@ -65,7 +65,7 @@ export async function plan(args: string[]): Promise<number> {
   const paths = positionals.length > 0 ? positionals : [STANDARD_INPUT];
   // If a file cannot be read, the planner gets the error message in place of the text.
   const [text, isReadable] = await Promise.all(paths.map(readText)).then(
-    (texts) => [texts.join('\n'), true] as const,
+    (files) => [joinFiles(files), true] as const,
     (error: Error) => [error.message, false] as const,
   );
   initSync({ module: readFileSync(new URL(packageUrl('../highwater-playground.planner.wasm'))) });
@@ -79,7 +79,7 @@ export async function plan(args: string[]): Promise<number> {
   return report.status;
 }
 
-async function readText(path: string): Promise<string> {
+async function readText(path: string): Promise<NamedText> {
   const chunks: Buffer[] = [];
   let size = 0;
   try {
@@ -90,7 +90,7 @@ async function readText(path: string): Promise<string> {
     }
     const { text } = decodeText(Buffer.concat(chunks));
     if (text.includes('\0')) throw new Error('cannot be read as text; save it as plain text in UTF-8');
-    return text;
+    return { name: path === STANDARD_INPUT ? 'standard input' : path, text };
   } catch (error) {
     throw new Error(`${path}: ${(error as Error).message}`);
   }

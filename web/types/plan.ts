@@ -184,7 +184,12 @@ value: string, origin: Origin,
 /**
  * The line that has the value, or that mentions the fact without one.
  */
-line: number | null, };
+line: number | null, 
+/**
+ * Where that line is, if the input has several files.
+ * @internal
+ */
+inFile?: FileLine, };
 
 export type Fact = "copies" | "min-isr" | "in-sync" | "unclean-election" | "offsets-copies" | "transaction-log" | "controllers" | "storage" | "client" | "acks" | "idempotence" | "unread-lines";
 
@@ -535,7 +540,11 @@ holders: Array<number>, leader: number | null, };
 
 export type Place = "topic" | "topic-resource" | "broker-defaults" | "producer";
 
-export type Edit = { text: string, position: EditPosition, };
+export type Edit = { text: string, position: EditPosition, 
+/**
+ * Where the position's line is, if the input has several files.
+ */
+inFile?: FileLine, };
 
 export type EditPosition = { "kind": "in-line", line: number, } | { "kind": "above-line", line: number, } | { "kind": "environment" } | { "kind": "kafka-resource" } | { "kind": "code" } | { "kind": "anywhere" };
 
@@ -550,6 +559,12 @@ export type StrayLogs = { directory: string,
  * The line that moves them to the container's volume. Absent if a volume has to be mounted on the directory.
  */
 line: string | null, };
+
+export type FileLine = { file: string, 
+/**
+ * From 1.
+ */
+line: number, };
 
 export type Proposal = { 
 /**

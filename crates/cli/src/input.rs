@@ -34,13 +34,14 @@ pub fn read_text(path: &str) -> Result<String, String> {
     Ok(text.into_owned())
 }
 
-/// The texts of several files, joined as if pasted together. No file means standard input.
+/// The planner's input for these files. No file means standard input.
 pub fn read_paste(files: &[String]) -> Result<String, String> {
     if files.is_empty() {
         return read_text("-");
     }
-    let texts: Result<Vec<_>, _> = files.iter().map(|file| read_text(file)).collect();
-    Ok(texts?.join("\n"))
+    let texts = files.iter().map(|file| read_text(file)).collect::<Result<Vec<_>, _>>()?;
+    let names = files.iter().map(|file| if file == "-" { "standard input" } else { file });
+    Ok(planner::join_files(&Vec::from_iter(names.zip(texts.iter().map(String::as_str)))))
 }
 
 /// Recognises UTF-16 by a zero among the first two bytes, since every valid input begins with an ASCII character.

@@ -143,6 +143,7 @@ placeOfVolumes = { $line ->
     [none] For every broker and controller.
    *[other] For every broker and controller. See line { $line } of your text.
 }
+placeOfVolumesInFile = For every broker and controller. See line { $line } of { $file }.
 placeInStrimzi = Under storage, with a size, in a new node pool. Strimzi can’t change the type of an existing pool.
 addBrokers = { $count ->
     [1] Add a broker

@@ -35,6 +35,8 @@ clusterReplaced = This replaced your previous cluster.
 
 # Follows `clusterReplaced`: merges the new paste into the previous cluster.
 addInstead = Merge the two instead
+# Stands for a file's name in a message about a line of that paste, as in "line 3 of the added text".
+addedPaste = the added text
 changePaste = Change the paste
 editCluster = Edit the cluster
 undo = Undo
@@ -191,6 +193,9 @@ origins =
     .tried = all were tried
     .assumed = assumed
     .unknown = line { $line } is inconclusive
+
+# The $line of other messages, if the input has several files.
+lineOfFile = { $line } of { $file }
 
 # In place of "assumed", if that line has the value but does not show that it is in force.
 hint = assumed; line { $line } is only a hint

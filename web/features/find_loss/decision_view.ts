@@ -8,6 +8,7 @@ import { findLossLabels } from '../../src/text/labels/find_loss';
 import { yourClusterLabels } from '../../src/text/labels/your_cluster';
 import type { Words } from '../../src/text/words';
 import type { Basis, Decision, Edit, Hint, LossCase, Recommendation, SettingChange, Weakness } from '../../types/plan';
+import { lineNumber, originInWords } from '../your_cluster/facts';
 import { type Form, fieldLabel } from './form';
 import { DEFAULTS, FIELDS, isExample, OTHER_FIELDS, settingsOfCase } from './question';
 
@@ -175,9 +176,10 @@ function settingSteps(words: Words, change: SettingChange, given: LossCase): Ste
       { task: actionOf(words, change), place: change.isKeyUnknown ? `${labels.keyUnknown} ${place}` : place, cost },
     ];
   }
-  const stepOf = ({ text, position }: Edit, index: number): Step => {
+  const stepOf = ({ text, position, inFile }: Edit, index: number): Step => {
     if (position.kind === 'anywhere') return { line: text, place, cost };
-    const where = labels.positions({ line: 'line' in position ? position.line : 0 })[position.kind];
+    const line = lineNumber(words, 'line' in position ? position.line : 0, inFile);
+    const where = labels.positions({ line })[position.kind];
     // A position is all that a producer's line needs. What else the change takes is said once.
     const isComplete = change.place === 'producer' || index < change.edits.length - 1;
     return { line: text, place: isComplete ? where : `${where} ${place}`, cost };
@@ -187,8 +189,8 @@ function settingSteps(words: Words, change: SettingChange, given: LossCase): Ste
 
 function storageSteps(words: Words, { weakest: { volatility, strayLogs }, facts, isStrimzi }: Decision): Step[] {
   const labels = findLossLabels(words);
-  const line = facts.find(({ fact }) => fact === 'storage')?.line ?? null;
-  const place = labels.placeOfVolumes({ line });
+  const { line = null, inFile } = facts.find(({ fact }) => fact === 'storage') ?? {};
+  const place = inFile ? labels.placeOfVolumesInFile(inFile) : labels.placeOfVolumes({ line });
   const cost = labels.costOfVolumes;
   if (volatility === null) return [];
   if (volatility === 'temporary-folder') return [{ task: labels.moveLogs, place: `${place} ${labels.howToMoveLogs}` }];
@@ -260,13 +262,9 @@ export function assumptionsView(answer: Answer): TemplateResult {
   const { words, decision, request } = answer;
   const labels = findLossLabels(words);
   const clusterLabels = yourClusterLabels(words);
-  const originOf = ({ origin, line }: Basis) =>
-    origin === 'assumed' && line !== null
-      ? clusterLabels.hint({ line })
-      : clusterLabels.origins({ line: line ?? 0 })[origin];
   const fact = (basis: Basis) => html`<div data-origin=${basis.origin}><dt>${clusterLabels.names[basis.fact]}</dt>
     <dd><b>${basis.origin === 'unknown' ? '?' : basis.value}</b>
-      <span class="quiet">${originOf(basis)}</span></dd></div>`;
+      <span class="quiet">${originInWords(words, basis)}</span></dd></div>`;
   const { source } = request;
   const shown = decision.weakest.case;
   const { client, kafka } = { ...DEFAULTS, ...request.settings };

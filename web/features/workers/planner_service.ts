@@ -9,6 +9,8 @@ export interface PlannerInput {
   /** The pasted text. `choices` has what the user has added or corrected, such as a missing `min.insync.replicas`. */
   text: string;
   choices: Choices;
+  /** The file that the text is from, if it is from just one. Messages name it once another is added. */
+  name?: string;
 }
 
 export type PlannerCall =

@@ -6,7 +6,7 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { inputValue } from '../../src/panel/controls';
 import { yourClusterLabels } from '../../src/text/labels/your_cluster';
 import type { Words } from '../../src/text/words';
-import type { Basis, Choices, Fact } from '../../types/plan';
+import type { Basis, Choices, Fact, FileLine } from '../../types/plan';
 import type { Analysis, ClusterModel } from './model';
 
 /** All that the user has chosen. Stored choices have two of the facts in fields of their own. */
@@ -23,6 +23,17 @@ function withFact({ facts }: Choices, fact: Fact, value: string): Partial<Choice
 
 /** Whether a line of the paste has the value, without showing that it is in force. */
 const isHint = ({ origin, line }: Basis) => origin === 'assumed' && line !== null;
+
+/** What follows the word "line". */
+export const lineNumber = (words: Words, line: number, inFile?: FileLine): number | string =>
+  inFile ? yourClusterLabels(words).lineOfFile(inFile) : line;
+
+/** Where a value comes from. */
+export function originInWords(words: Words, basis: Basis): string {
+  const labels = yourClusterLabels(words);
+  const line = lineNumber(words, basis.line ?? 0, basis.inFile);
+  return isHint(basis) ? labels.hint({ line }) : labels.origins({ line })[basis.origin];
+}
 
 export function factTable(words: Words, model: ClusterModel, analysis: Analysis): TemplateResult | typeof nothing {
   const labels = yourClusterLabels(words);
@@ -41,15 +52,14 @@ export function factTable(words: Words, model: ClusterModel, analysis: Analysis)
     </select>`;
   };
   const cell = (basis: Basis) => {
-    const { fact, value, origin, line } = basis;
+    const { fact, value, origin } = basis;
     const options = overview.options[fact];
     // A topic that was built by clicking has its values in the dialog.
     const isOpen = origin !== 'read' && (origin !== 'chosen' || fact in chosen);
-    const source = isHint(basis) ? labels.hint({ line: line ?? 0 }) : labels.origins({ line: line ?? 0 })[origin];
     return html`<div data-origin=${origin}>
       <dt>${labels.names[fact]}</dt>
       <dd>${options && isOpen ? valueList(basis, options) : html`<strong>${value}</strong>`}
-        <span>${source}</span></dd>
+        <span>${originInWords(words, basis)}</span></dd>
     </div>`;
   };
   if (answer.facts.length === 0) return nothing;

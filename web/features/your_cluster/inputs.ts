@@ -66,10 +66,10 @@ Topic: payments  PartitionCount: 3  ReplicationFactor: 2  Configs: min.insync.re
 `;
 
 /** Saves a masked text until the tab is closed. Returns false without one, or if storage is forbidden or full. */
-export function saveInput(text: string | null, choices: PlannerInput['choices']): boolean {
+export function saveInput(text: string | null, choices: PlannerInput['choices'], name?: string): boolean {
   const isSaved = tryStorage(() => {
     sessionStorage.removeItem(STORAGE_KEY);
-    if (text !== null) sessionStorage.setItem(STORAGE_KEY, JSON.stringify({ text, choices }));
+    if (text !== null) sessionStorage.setItem(STORAGE_KEY, JSON.stringify({ text, choices, name }));
     return text !== null;
   });
   return isSaved ?? false;
@@ -77,5 +77,7 @@ export function saveInput(text: string | null, choices: PlannerInput['choices'])
 
 export function loadSavedInput(): PlannerInput | null {
   const input = tryStorage(() => JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? 'null'));
-  return typeof input?.text === 'string' ? { text: input.text, choices: { ...NO_CHOICES, ...input.choices } } : null;
+  if (typeof input?.text !== 'string') return null;
+  const { text, choices, name } = input;
+  return { text, choices: { ...NO_CHOICES, ...choices }, ...(typeof name === 'string' && { name }) };
 }

@@ -3,7 +3,7 @@
 // corrected. The analysis is replaced only after the planner has accepted a change.
 
 import { causeOf } from '../../src/engine/download';
-import { MAX_EDITABLE_CHARACTERS, readTextFiles } from '../../src/text/file_text';
+import { joinFiles, MAX_EDITABLE_CHARACTERS, type NamedText, nameOf, readTextFiles } from '../../src/text/file_text';
 import { yourClusterLabels } from '../../src/text/labels/your_cluster';
 import type { Words } from '../../src/text/words';
 import type { Answer, AnswerView, Choices, Columns, Overview, Question } from '../../types/plan';
@@ -84,12 +84,13 @@ export class ClusterModel {
     this.onChange();
   }
 
-  /** Imports a paste, or files that are read as one text. A story is opened on the stage instead. */
+  /** Imports a paste, or files. A story is opened on the stage instead. */
   async importText(content: string | readonly Blob[]): Promise<void> {
     try {
       const text = typeof content === 'string' ? content : await readWithinLimit(this.#words, content);
       const hasReplaced = this.state.analysis !== null || this.state.undoStack.length > 0;
-      this.#latestPaste = { text, choices: NO_CHOICES };
+      const name = typeof content !== 'string' && content.length === 1 ? nameOf(content[0]) : undefined;
+      this.#latestPaste = { text, choices: NO_CHOICES, ...(name !== undefined && { name }) };
       this.open(this.#latestPaste, { hasReplaced });
     } catch (error) {
       this.#fail(error);
@@ -112,7 +113,8 @@ export class ClusterModel {
   /** Submits the text of the paste field. The choices are kept if the new text contains all of the old one. */
   submitPasteField(pasteFieldText: string): void {
     const input = this.state.analysis?.input;
-    const text = this.state.isAppendingToPaste ? `${input?.text}\n${pasteFieldText}` : pasteFieldText;
+    const text =
+      input && this.state.isAppendingToPaste ? this.#joined(input, { text: pasteFieldText }) : pasteFieldText;
     const isExtended = input !== undefined && input.text !== '' && text.includes(input.text.trim());
     this.open({ text, choices: isExtended ? input.choices : NO_CHOICES });
   }
@@ -120,7 +122,13 @@ export class ClusterModel {
   /** Merges the latest paste into the cluster that it replaced. */
   addToPrevious(): void {
     const previous = this.state.undoStack.at(-1);
-    if (previous) this.open({ ...previous, text: `${previous.text}\n${this.state.analysis?.input.text}` });
+    const latest = this.state.analysis?.input;
+    if (previous && latest) this.open({ text: this.#joined(previous, latest), choices: previous.choices });
+  }
+
+  /** An added paste counts as a file of its own, so that it doesn't continue what the earlier text was saying. */
+  #joined(earlier: NamedText, added: NamedText): string {
+    return joinFiles([earlier, { name: yourClusterLabels(this.#words).addedPaste, ...added }]);
   }
 
   /**
@@ -162,8 +170,8 @@ export class ClusterModel {
   changeChoices(change: (choices: Choices) => Partial<Choices>): void {
     const { analysis } = this.state;
     if (analysis === null) return;
-    const { text, choices } = this.state.pendingInput ?? analysis.input;
-    void this.#request({ text, choices: { ...choices, ...change(choices) } }, analysis.question, {});
+    const { choices, ...input } = this.state.pendingInput ?? analysis.input;
+    void this.#request({ ...input, choices: { ...choices, ...change(choices) } }, analysis.question, {});
   }
 
   showRejection(error: string): void {

@@ -147,7 +147,7 @@ export class ClusterPage {
     const findLoss = () => this.#store.send({ kind: 'page', name: 'check', request: { source } });
     if (this.#store.isFullPage && analysis !== null && analysis.input !== this.#savedInput) {
       this.#savedInput = analysis.input;
-      this.#hasSavingFailed = !saveInput(analysis.storableText, analysis.input.choices);
+      this.#hasSavingFailed = !saveInput(analysis.storableText, analysis.input.choices, analysis.input.name);
     }
     const tabs = checkTabs(words, 'yourCluster', this.#pageHost, (intent) => this.#store.send(intent));
     const hadFocus = this.#root.activeElement !== null;

@@ -1,5 +1,6 @@
 // The page "Your cluster" on the real planner: what it shows of a paste, and what its controls change.
 
+import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import readings from '../../../extras/operator/paste/tests/forms/readings.json';
 import { serve } from '../../features/workers/planner_service';
@@ -63,7 +64,7 @@ function openCluster() {
       const storage = { getItem: items.get.bind(items), setItem: items.set.bind(items), removeItem() {} };
       vi.stubGlobal('sessionStorage', storage);
       const { storableText, input } = model.state.analysis ?? expect.unreachable();
-      saveInput(storableText, input.choices);
+      saveInput(storableText, input.choices, input.name);
       const next: ReturnType<typeof openCluster> = openCluster();
       next.model.open(loadSavedInput() ?? expect.unreachable());
       await vi.waitUntil(() => next.model.state.analysis, { timeout: 60_000, interval: 1 });
@@ -157,6 +158,26 @@ it('gives a move its throttle and duration from typed rates, and warns of a thro
   await view.fill('Writes to all topics', 'billing=20 MB/s');
   await view.fill('Throttle', '5MB/s');
   expect(headline()).toContain('Not with this throttle.');
+});
+
+const manifest = (name: string) =>
+  new File([readFileSync(`extras/operator/planner/tests/files/${name}`, 'utf8').trimEnd()], name);
+
+it.each([
+  ['kafka.yaml', 'node-pool.yaml'],
+  ['node-pool.yaml', 'kafka.yaml'],
+])('reads %s and %s as two files, together, one after another and after a reload', async (first, second) => {
+  const together = openCluster();
+  await together.paste([manifest(first), manifest(second)]);
+  const before = openCluster();
+  await before.paste([manifest(first)]);
+  const inTurn = await before.reloaded();
+  await inTurn.paste([manifest(second)]);
+  await inTurn.view.press('Merge the two instead');
+  for (const { model, view } of [together, inTurn, await together.reloaded()]) {
+    expect(model.state.analysis?.answer.outcome).toBe('harmful');
+    expect(view.text('.facts')).toMatch(/ephemeral\s*line 11 of node-pool\.yaml/);
+  }
 });
 
 it('keeps a paste that was stopped, and can try it again', async () => {

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::clients::{LIBRARIES, Library};
 use crate::facts::{ACKS, IDEMPOTENCE, MIN_ISR, StrayLogs, UNCLEAN_ELECTION};
+use crate::files::{FileLine, number_of};
 
 pub const PERSISTENT: &str = "persistent";
 pub const EPHEMERAL: &str = "ephemeral";
@@ -149,6 +150,11 @@ pub struct Basis {
     pub origin: Origin,
     /// The line that has the value, or that mentions the fact without one.
     pub line: Option<usize>,
+    /// Where that line is, if the input has several files.
+    /// @internal
+    #[serde(rename = "inFile", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub in_file: Option<FileLine>,
 }
 
 /// A valid value that the text gives.
@@ -321,7 +327,7 @@ pub(crate) fn voter_ids(value: &str) -> Option<Vec<i32>> {
 
 impl Basis {
     pub(crate) fn read(fact: Fact, value: impl ToString, line: usize) -> Basis {
-        Basis { fact, value: value.to_string(), origin: Origin::Read, line: Some(line) }
+        Basis { fact, value: value.to_string(), origin: Origin::Read, line: Some(line), in_file: None }
     }
 
     pub fn is_hint(&self) -> bool {
@@ -335,14 +341,14 @@ impl Basis {
 
     /// A value that no line has.
     pub(crate) fn supplied(fact: Fact, value: impl ToString, origin: Origin) -> Basis {
-        Basis { fact, value: value.to_string(), origin, line: None }
+        Basis { fact, value: value.to_string(), origin, line: None, in_file: None }
     }
 }
 
 /// A table's row in aligned columns.
 impl fmt::Display for Basis {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let line = self.line.unwrap_or_default();
+        let line = number_of(self.line.unwrap_or_default(), self.in_file.as_ref());
         let (value, origin) = match self.origin {
             Origin::Read => (self.value.as_str(), format!("line {line}")),
             Origin::Chosen => (self.value.as_str(), "given".into()),

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::basis::{Fact, Statement, Volatility};
 use crate::clients::Library;
 use crate::delivery::Delivery;
+use crate::files::Files;
 use crate::group::{Group, PartitionName};
 use crate::incident::Incident;
 use crate::internal_topic::is_less_safe;
@@ -27,6 +28,7 @@ pub type Settings = BTreeMap<String, String>;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Facts {
+    pub files: Files,
     /// The kinds of input that were recognised.
     pub forms: BTreeSet<Form>,
     /// The text has a diff, of which only the resulting lines were read.
@@ -207,6 +209,8 @@ pub struct Command {
     pub brokers: BTreeSet<i32>,
     /// The output has an id that an earlier output has too, so both are from one cluster.
     pub repeats_an_id: bool,
+    /// Its file has ended, so what follows is not its output.
+    pub has_ended: bool,
 }
 
 /// What tells one cluster from another: its id, those of its topics, and the addresses of its brokers.
@@ -428,7 +432,7 @@ impl Facts {
     /// How a sentence refers to a topic.
     pub(crate) fn title_of(&self, topic: &str) -> String {
         let line = self.topics.get(topic).and_then(|topic| topic.unnamed_in_line);
-        line.map_or_else(|| topic.into(), |line| format!("the topics that line {line} creates"))
+        line.map_or_else(|| topic.into(), |line| format!("the topics that line {} creates", self.files.number(line)))
     }
 
     pub(crate) fn report(&mut self, topic: &str, partition: i32, symptom: Symptom) {
@@ -439,13 +443,20 @@ impl Facts {
     pub(crate) fn identify(&mut self, subject: &str, attribute: &str, value: &str, line: usize) {
         let Identities { known, mismatch, .. } = &mut self.identities;
         let (first, first_line) = known.entry(format!("{subject} {attribute}")).or_insert_with(|| (value.into(), line));
+        let first_line = *first_line;
         if first != value {
+            let [line, first_line] = [line, first_line].map(|line| self.files.number(line));
             mismatch.get_or_insert(format!(
                 "{subject} has a different {attribute} in line {line} than in line {first_line}"
             ));
-        } else if let Some(command) = self.commands.last_mut() {
-            command.repeats_an_id |= *first_line < command.line;
+        } else if let Some(command) = self.open_command() {
+            command.repeats_an_id |= first_line < command.line;
         }
+    }
+
+    /// The command whose output is being read.
+    pub(crate) fn open_command(&mut self) -> Option<&mut Command> {
+        self.commands.last_mut().filter(|command| !command.has_ended)
     }
 
     pub(crate) fn state(&mut self, fact: Fact, value: String, line: usize) {
@@ -535,7 +546,7 @@ impl Facts {
     /// otherwise the later row wins.
     pub(crate) fn add_row(&mut self, topic: &str, partition: i32, new: Row) {
         if new.listed
-            && let Some(command) = self.commands.last_mut()
+            && let Some(command) = self.open_command()
         {
             command.brokers.extend(new.replicas.iter().flatten());
             if !command.topics.contains(topic) {

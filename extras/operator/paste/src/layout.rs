@@ -14,6 +14,7 @@ use crate::basis::{Basis, Fact, Origin, Volatility};
 use crate::clients::{LIBRDKAFKA, Library};
 use crate::delivery::Delivery;
 use crate::facts::{Manager, Quorum, Settings, StrayLogs, Symptom, Tools, Version};
+use crate::files::Files;
 use crate::group::{Group, PartitionName};
 use crate::incident::Incident;
 use crate::notation::{Definition, Notations};
@@ -25,6 +26,7 @@ pub(crate) const EXAMPLE: &str = "example";
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Layout {
+    pub files: Files,
     /// Sorted by id.
     pub brokers: Vec<Broker>,
     /// Sorted by name. Each has at least one partition.

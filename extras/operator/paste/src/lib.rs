@@ -12,6 +12,7 @@ pub mod choices;
 pub mod clients;
 pub mod delivery;
 pub mod facts;
+pub mod files;
 pub mod group;
 pub mod incident;
 pub mod internal_topic;

@@ -8,6 +8,7 @@ use serde::Serialize;
 use crate::clients::{Library, constant_for_acks_all};
 use crate::delivery::{DELIVERY_TIMEOUT, JAVA_DELIVERY_TIMEOUT_MS};
 use crate::facts::{ACKS, IDEMPOTENCE};
+use crate::files::{FileLine, Files};
 
 /// What in the text gives a topic its settings.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
@@ -30,6 +31,10 @@ pub enum Definition {
 pub struct Edit {
     pub text: String,
     pub position: EditPosition,
+    /// Where the position's line is, if the input has several files.
+    #[serde(rename = "inFile", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub in_file: Option<FileLine>,
 }
 
 /// @internal
@@ -122,6 +127,7 @@ pub struct Notations {
     pub(crate) brokers: Option<Notation>,
     /// A framework or an application stands between the text and the producer, so the client's own keys may not work.
     pub(crate) is_producer_wrapped: bool,
+    pub(crate) files: Files,
 }
 
 impl Syntax {
@@ -180,10 +186,6 @@ pub(crate) fn variable(prefix: &str, setting: &str) -> String {
 }
 
 impl Assignment {
-    fn edit(&self, text: String) -> Edit {
-        Edit { text, position: EditPosition::InLine { line: self.line } }
-    }
-
     /// The producer's line with another value, which is spelt like the present one.
     fn rewritten(&self, value: &str, library: &Library) -> Option<String> {
         let template = self.template.as_ref()?;
@@ -206,6 +208,18 @@ impl Assignment {
 }
 
 impl Notations {
+    fn edit(&self, text: String, position: EditPosition) -> Edit {
+        let in_file = match position {
+            EditPosition::InLine { line } | EditPosition::AboveLine { line } => self.files.locate(line),
+            _ => None,
+        };
+        Edit { text, position, in_file }
+    }
+
+    fn replacement(&self, assignment: &Assignment, text: String) -> Edit {
+        self.edit(text, EditPosition::InLine { line: assignment.line })
+    }
+
     fn of<'a>(&'a self, setting: &'a str) -> impl Iterator<Item = &'a Assignment> {
         self.assignments.iter().filter(move |assignment| assignment.setting == setting)
     }
@@ -230,7 +244,7 @@ impl Notations {
         if texts.is_empty() {
             texts.extend(self.brokers.map(|notation| notation.line(setting, value)));
         }
-        texts.into_iter().map(|text| Edit { text, position }).collect()
+        texts.into_iter().map(|text| self.edit(text, position)).collect()
     }
 
     /// The same for the topics whose own lines have the value `given`. `None` if there is no such line, and empty if one
@@ -238,7 +252,7 @@ impl Notations {
     pub fn for_topics(&self, setting: &str, given: &str, value: &str) -> Option<Vec<Edit>> {
         let mut own = self.of(setting).filter(|it| it.holder != Holder::Brokers && it.value == given).peekable();
         own.peek()?;
-        let edits = own.map(|it| Some(it.edit(it.template.as_ref()?.with(value))));
+        let edits = own.map(|it| Some(self.replacement(it, it.template.as_ref()?.with(value))));
         Some(edits.collect::<Option<_>>().unwrap_or_default())
     }
 
@@ -248,7 +262,7 @@ impl Notations {
         let is_weak =
             |it: &&Assignment| it.value != value && number(value).is_none_or(|_| number(&it.value) < number(value));
         let client_line = || library.line(setting, value).filter(|_| !self.is_producer_wrapped);
-        let rewrite = |it: &Assignment| Some(it.edit(it.rewritten(value, library).or_else(client_line)?));
+        let rewrite = |it: &Assignment| Some(self.replacement(it, it.rewritten(value, library).or_else(client_line)?));
         let Some(mut edits) = self.of(setting).filter(is_weak).map(rewrite).collect::<Option<Vec<_>>>() else {
             return Vec::new();
         };
@@ -259,17 +273,19 @@ impl Notations {
             _ => false,
         };
         if is_default_weak || edits.is_empty() {
-            edits.extend(self.omissions.iter().filter(|it| it.setting == setting).map(|it| Edit {
-                text: it.template.with(value),
-                position: EditPosition::AboveLine { line: it.above_line },
-            }));
+            edits.extend(
+                self.omissions
+                    .iter()
+                    .filter(|it| it.setting == setting)
+                    .map(|it| self.edit(it.template.with(value), EditPosition::AboveLine { line: it.above_line })),
+            );
         }
         if edits.is_empty() {
             let own = self.assignments.iter().filter(|it| it.holder == Holder::Producer && library.is_simulated());
             let entry = own.filter_map(|it| it.template.as_ref()).find_map(|it| it.entry_beside(setting, value));
             let is_code = entry.is_some() || !library.is_simulated();
             let position = if is_code { EditPosition::Code } else { EditPosition::Anywhere };
-            edits.extend(client_line().map(|line| Edit { text: entry.unwrap_or(line), position }));
+            edits.extend(client_line().map(|line| self.edit(entry.unwrap_or(line), position)));
         }
         edits
     }

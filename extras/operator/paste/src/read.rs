@@ -9,6 +9,9 @@
 //! for deciding facts, and `unread` accounts for the lines that none of them takes. At the end, `nodes`, `profile` and
 //! `producer_keys` find the values that only some nodes, profiles or channels have.
 //!
+//! An input may have several files (see `crate::files`). Whatever spans lines, such as a document, a table or a continued
+//! value, ends with its file.
+//!
 //! `inclusion`, `setting_source`, `chart`, `application`, `framework_source` and `code_source` find the lines that refer to
 //! something that the text doesn't have (see `crate::unseen`), and `shown` knows what it does have.
 
@@ -65,6 +68,7 @@ mod producer_keys;
 mod profile;
 mod prompt;
 mod properties;
+mod remark;
 mod rpk;
 mod secrets;
 mod setting_source;
@@ -90,6 +94,7 @@ use std::rc::Rc;
 use crate::basis::Fact;
 use crate::delivery::Limit;
 use crate::facts::{EXCERPT, Facts, Row};
+use crate::files::{self, Files};
 use crate::group::PartitionName;
 use crate::limits;
 use crate::notation::{Notation, Syntax};
@@ -105,9 +110,13 @@ const DESCRIBE_START: &str = "Topic: ";
 struct Line {
     /// Its number in the pasted text, from 1.
     number: usize,
+    /// The index of its file.
+    file: usize,
     text: String,
     /// It began with a comment sign.
     commented: bool,
+    /// It is a comment among settings.
+    is_remark: bool,
     /// The column at which `text` begins.
     indent: usize,
     is_indented_with_tab: bool,
@@ -122,9 +131,21 @@ struct Line {
     owner: owner::Owner,
 }
 
+impl Line {
+    fn is_in_file_of(&self, other: &Line) -> bool {
+        self.file == other.file
+    }
+}
+
 #[derive(Default)]
 struct Reader {
     facts: Facts,
+    /// The number of the first line of the file being read.
+    file_start: usize,
+    /// The indexes of the files whose settings go on in the next one, which replaces some of them.
+    overridden_files: BTreeSet<usize>,
+    /// Some setting has listed the controllers.
+    has_configured_voters: bool,
     /// The number of the line being read.
     line: usize,
     /// The `unjoined_length` of the line that is being read.
@@ -216,55 +237,57 @@ pub fn read(text: &str) -> Result<Facts, String> {
         let max_mib = limits::TEXT_BYTES >> 20;
         return Err(format!("The input is larger than {max_mib} MiB, which is the most that Highwater can read."));
     }
-    let text = clean::with_plain_line_breaks(mask_credentials(text));
-    let changed_text = diff::apply(&text);
-    let mut lines = clean::lines(changed_text.as_ref().unwrap_or(&text));
+    let (headings, texts): (Vec<_>, Vec<_>) = files::split(text).into_iter().unzip();
+    let mut texts = Vec::from_iter(texts.into_iter().map(secrets::mask_file).map(clean::with_plain_line_breaks));
+    // The line break before a heading belongs to no file.
+    texts.iter_mut().rev().skip(1).for_each(|text| _ = text.pop());
     let mut reader = Reader::default();
-    reader.facts.is_diff = changed_text.is_some();
+    reader.facts.files = Files::new(headings.into_iter().zip(texts.iter().map(String::as_str)));
+    reader.facts.notations.files = reader.facts.files.clone();
+    for text in &mut texts {
+        if let Some(changed_text) = diff::apply(text) {
+            (*text, reader.facts.is_diff) = (changed_text, true);
+        }
+    }
+    let mut lines = clean::lines(&texts);
     blank_sign::replace(&mut lines);
     let mut lines = reader.load_properties(lines);
     let names_rack = lines.iter().any(settings::names_rack);
     let profiles = profile::Profiles::of(&lines);
-    terraform::extract(&mut lines, &mut reader.facts);
-    let mut documents = json::extract(&mut lines)?.into_iter().peekable();
-    group::extract(&mut lines, &mut reader.facts);
-    let stray_tabs = document::keys_after_stray_tabs(&lines);
-    inclusion::note_templates(&lines, &mut reader.facts);
-    let files = document::extract(&mut lines)?;
-    for line in files.iter().filter_map(|file| file.skipped_line) {
+    let (mut json_documents, mut documents, mut stray_tabs) = (Vec::new(), Vec::new(), Vec::new());
+    let mut budget = limits::DOCUMENT_VALUES;
+    for file in lines.chunk_by_mut(Line::is_in_file_of) {
+        terraform::extract(file, &mut reader.facts);
+        json_documents.push(json::extract(file, &reader.facts.files)?);
+        group::extract(file, &mut reader.facts);
+        stray_tabs.extend(document::keys_after_stray_tabs(file));
+        inclusion::note_templates(file, &mut reader.facts);
+        documents.extend(document::extract(file, &mut budget, &reader.facts.files)?);
+        remark::mark(file);
+    }
+    for line in documents.iter().filter_map(|document| document.skipped_line) {
         let cause = "this isn't valid YAML, or uses an anchor that the input lacks, so settings may be missing.";
         reader.facts.cannot_see_anything(line, cause);
     }
-    reader.shown = Rc::new(shown::Shown::of(&lines, &files));
-    inclusion::note_compose_includes(&files, &lines, &mut reader.facts);
-    inclusion::note_kustomize_bases(&files, &mut reader.facts);
+    reader.shown = Rc::new(shown::Shown::of(&lines, &documents));
+    inclusion::note_compose_includes(&documents, &lines, &mut reader.facts);
+    inclusion::note_kustomize_bases(&documents, &mut reader.facts);
     inclusion::note_start_commands(&lines, &reader.shown, &mut reader.facts);
     inclusion::note_loaded_files(&lines, &mut reader.facts);
-    client_file::extract(&mut lines, &mut reader.facts);
-    if producer_keys::may_have_keys(&text) {
-        let keys = key::Keys::of(&lines, &files);
+    lines.chunk_by_mut(Line::is_in_file_of).for_each(|file| client_file::extract(file, &mut reader.facts));
+    if texts.iter().any(|text| producer_keys::may_have_keys(text)) {
+        let keys = key::Keys::of(&lines, &documents);
         reader.producer_keys = producer_keys::ProducerKeys::of(&keys, &profiles, &mut reader.facts);
         framework_source::note(&keys, &lines, &profiles, &mut reader.facts);
     }
-    let docker_runs = docker_run::find(&lines);
-    owner::mark(&mut lines);
-    for line in unwrap::join(lines) {
-        (reader.line, reader.owner, reader.is_in_document) = (line.number, line.owner, line.is_in_document);
-        reader.unjoined_length = line.unjoined_length;
-        reader.read_line(&line);
-        reader.unjoined_length = None;
-        // Each JSON document is read at its place in the text, as the lines before it may say what it is.
-        while let Some((number, document)) = documents.next_if(|(number, _)| *number <= line.number) {
-            reader.json(number, &document);
-        }
-    }
-    documents.for_each(|(number, document)| reader.json(number, &document));
-    reader.end_row();
-    reader.end_broker_file();
+    let docker_runs = Vec::from_iter(lines.chunk_by(Line::is_in_file_of).flat_map(docker_run::find));
+    lines.chunk_by_mut(Line::is_in_file_of).for_each(owner::mark);
+    let lines = unwrap::join(lines);
+    let files = Vec::from_iter(lines.chunk_by(Line::is_in_file_of));
+    files.iter().zip(json_documents).for_each(|(file, json_documents)| reader.read_file(file, json_documents));
     reader.end_properties();
-    reader.is_in_start_up_log = false;
-    // A file has the desired state, and comes last so that it can be compared with what tools have printed.
-    files.iter().for_each(|file| reader.document(file));
+    // A document has the desired state, and comes last so that it can be compared with what tools have printed.
+    documents.iter().for_each(|document| reader.document(document));
     docker_runs.iter().for_each(|run| reader.docker_run(run));
     for line in stray_tabs {
         reader.unreadable_because(line, "a tab in its indentation; YAML allows only spaces");
@@ -275,7 +298,7 @@ pub fn read(text: &str) -> Result<Facts, String> {
     reader.end_nodes();
     reader.end_racks(names_rack);
     reader.end_chart();
-    reader.end_notation(/* has_documents */ !files.is_empty());
+    reader.end_notation(/* has_documents */ !documents.is_empty());
     reader.end_created_topics();
     reader.end_log_directories();
     reader.end_remarks_on_errors();
@@ -288,13 +311,42 @@ pub fn read(text: &str) -> Result<Facts, String> {
     reader.end_channels();
     reader.end_mentions();
     // A list, or an object that looks like the entry of a log, isn't parsed as a file, so nothing has counted it yet.
-    if reader.facts.topics.is_empty() && reader.facts.brokers.is_empty() && json::is_beyond_limit(&text) {
-        return Err(document::too_large(1));
+    if reader.facts.topics.is_empty()
+        && reader.facts.brokers.is_empty()
+        && let Some(index) = texts.iter().position(|text| json::is_beyond_limit(text))
+    {
+        return Err(document::too_large(files[index][0].number, &reader.facts.files));
     }
     Ok(reader.facts)
 }
 
 impl Reader {
+    /// Offers each line to the readers. Nothing that they have begun goes on in the next file.
+    fn read_file(&mut self, lines: &[Line], json_documents: Vec<(usize, json::Document)>) {
+        self.file_start = lines[0].number;
+        let mut json_documents = json_documents.into_iter().peekable();
+        for line in lines {
+            (self.line, self.owner, self.is_in_document) = (line.number, line.owner, line.is_in_document);
+            self.unjoined_length = line.unjoined_length;
+            self.read_line(line);
+            self.unjoined_length = None;
+            // Each JSON document is read at its place in the text, as the lines before it may say what it is.
+            while let Some((number, document)) = json_documents.next_if(|(number, _)| *number <= line.number) {
+                self.json(number, &document);
+            }
+        }
+        json_documents.for_each(|(number, document)| self.json(number, &document));
+        self.end_row();
+        if !self.overridden_files.contains(&lines[0].file) {
+            self.end_broker_file();
+        }
+        self.facts.commands.last_mut().into_iter().for_each(|command| command.has_ended = true);
+        self.source_code.end_file();
+        (self.topic, self.table, self.filter, self.scope) = Default::default();
+        (self.scope_has_details, self.is_in_start_up_log, self.awaits_cause) = Default::default();
+        (self.current_assignment_follows, self.had_elr_columns) = Default::default();
+    }
+
     fn read_line(&mut self, line: &Line) {
         let text = line.text.as_str();
         // Source: AbstractConfig.logAll.
@@ -306,6 +358,10 @@ impl Reader {
         let is_metric_comment = line.commented && (text.starts_with("HELP ") || text.starts_with("TYPE "));
         if is_metric_comment || self.story_comment(text) || !line.commented && self.tool_failure(text) {
             return;
+        }
+        if line.is_remark && !command::is_command(text) {
+            self.note_manager(text);
+            return self.note_requirement(text);
         }
         // These see every line. Of the readers after them, the first that understands the line has it.
         self.note_manager(text);
@@ -331,13 +387,16 @@ impl Reader {
             return self.read_acks_in_output(text);
         }
         if line.commented && !is_command {
-            return self.comment_line(text);
+            self.note_quoted_failure(text);
+            return self.note_requirement(text);
         }
         self.is_property = !line.is_in_document && place::is_property(text);
         let is_setting = !(is_listing || is_command || brokers::is_node(text)) && self.settings_line(text);
         let is_mentioned = self.read_mentions(text, is_setting.then(|| self.scope.clone()).as_ref());
         if is_listing || is_command || is_setting || line.is_in_document {
-            self.certain_failure(text);
+            if !line.is_remark {
+                self.certain_failure(text);
+            }
         } else if names_brokers || is_mentioned {
             if failure::is_error(text) && !client::is_code(text) {
                 self.error(text);
@@ -350,8 +409,7 @@ impl Reader {
     }
 
     /// A comment switches a setting off. But a root shell's prompt is `#` too, and requirements are often quoted.
-    fn comment_line(&mut self, text: &str) {
-        self.note_quoted_failure(text);
+    fn note_requirement(&mut self, text: &str) {
         if ["==", ">=", "~="].iter().any(|sign| text.contains(sign)) {
             self.note_library(text);
         }

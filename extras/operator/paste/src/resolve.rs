@@ -64,6 +64,7 @@ pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
     let throttled = facts.brokers.iter().filter(|(_, broker)| !broker.throttles.is_empty());
     let is_old = facts.tools.are_before_4_2 || facts.uses_zookeeper || facts.version == Version::Before3_7;
     let layout = Layout {
+        files: facts.files.clone(),
         settings,
         version: facts.version,
         uses_zookeeper: facts.uses_zookeeper,

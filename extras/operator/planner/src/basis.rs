@@ -30,7 +30,8 @@ pub(crate) fn table(layout: &Layout, facts: &[Fact]) -> Vec<Basis> {
         Some(unseen) => Basis { origin: Origin::Unknown, line: Some(unseen.line), ..basis.clone() },
         None => basis.clone(),
     };
-    facts.iter().chain(unread).filter_map(|fact| layout.basis.get(fact)).filter(bears).map(row).collect()
+    let located = |basis: Basis| Basis { in_file: basis.line.and_then(|line| layout.files.locate(line)), ..basis };
+    facts.iter().chain(unread).filter_map(|fact| layout.basis.get(fact)).filter(bears).map(row).map(located).collect()
 }
 
 pub(crate) fn with_origin(table: &[Basis], origin: Origin) -> impl Iterator<Item = &Basis> {
@@ -54,12 +55,21 @@ pub(crate) fn doubts(layout: &Layout, table: &[Basis]) -> Vec<String> {
     let lines = BTreeSet::from_iter(unseen.iter().filter_map(|basis| basis.line));
     let unseen = lines.into_iter().map(|line| {
         let facts = unseen.iter().filter(|basis| basis.line == Some(line)).map(|basis| subject(basis.fact));
-        format!("Because of line {line}, the input doesn't settle {}.", full_list(&Vec::from_iter(facts)))
+        format!(
+            "Because of line {}, the input doesn't settle {}.",
+            layout.files.number(line),
+            full_list(&Vec::from_iter(facts))
+        )
     });
     let doubt = |basis: &Basis| {
-        format!("Line {} doesn't give a clear value for {}.", basis.line.unwrap_or_default(), subject(basis.fact))
+        format!(
+            "Line {} doesn't give a clear value for {}.",
+            layout.files.number(basis.line.unwrap_or_default()),
+            subject(basis.fact)
+        )
     };
     let in_vain = set_in_vain(layout, table).map(|(fact, line)| {
+        let line = layout.files.number(line);
         format!("Line {line} has no effect, and the input doesn't show the value in force for {}.", subject(fact))
     });
     unsettled.into_iter().map(doubt).chain(unseen).chain(in_vain).collect()
@@ -98,7 +108,8 @@ pub(crate) fn request(layout: &Layout, table: &[Basis]) -> Option<String> {
 
 /// Asks for the producer's retries and timeouts that the input takes from elsewhere. `None` if there are none.
 pub(crate) fn request_for_limits(layout: &Layout) -> Option<String> {
-    let open = Vec::from_iter(layout.open_limits.iter().map(|(setting, line)| format!("{setting} (line {line})")));
+    let with_line = |(setting, line): (&&str, &usize)| format!("{setting} (line {})", layout.files.number(*line));
+    let open = Vec::from_iter(layout.open_limits.iter().map(with_line));
     let (settings, numbers) = (full_list(&open), agree(open.len(), "number", "numbers"));
     let mut request = format!("Look up {settings} on the running producer, and write the {numbers} into your input.");
     if layout.library().retries_by_default() {

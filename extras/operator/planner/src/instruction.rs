@@ -1,7 +1,7 @@
 //! Puts edits into words: what to write, and where it goes.
 
+use paste::files::{lines_in_words, number_of};
 use paste::notation::{Edit, EditPosition};
-use paste::words::{agree, list};
 
 /// For a change without a line to copy. `change` is a sentence without its full stop.
 pub(crate) fn unknown_key(change: &str) -> String {
@@ -16,16 +16,15 @@ pub(crate) fn in_positions(edits: &[Edit], elsewhere: &str) -> String {
     let line = |edit: &Edit| if let EditPosition::InLine { line } = edit.position { Some(line) } else { None };
     let groups = edits.chunk_by(|one, other| one.text == other.text && line(one).and(line(other)).is_some());
     let sentences = groups.map(|alike| {
-        let Edit { text, position } = &alike[0];
+        let Edit { text, position, in_file } = &alike[0];
         match position {
             EditPosition::InLine { .. } => {
-                format!(
-                    "Set {text} in {} {}.",
-                    agree(alike.len(), "line", "lines"),
-                    list(alike.iter().filter_map(line))
-                )
+                let lines = alike.iter().filter_map(|edit| Some((line(edit)?, edit.in_file.clone())));
+                format!("Set {text} in {}.", lines_in_words(lines))
             }
-            EditPosition::AboveLine { line } => format!("Add {text} above line {line}."),
+            EditPosition::AboveLine { line } => {
+                format!("Add {text} above line {}.", number_of(*line, in_file.as_ref()))
+            }
             EditPosition::Environment => format!("Set {text} in the environment of every broker and controller."),
             EditPosition::KafkaResource => format!("Set {text} under spec.kafka.config in the Kafka resource."),
             EditPosition::Code => format!("Set {text} where your code creates the producer."),

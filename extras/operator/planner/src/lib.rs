@@ -25,6 +25,7 @@ mod story;
 mod verdict;
 pub mod view;
 
+pub use paste::files::join as join_files;
 pub use paste::mask_credentials;
 pub use scenario::editing::is_plain_story;
 

@@ -101,7 +101,7 @@ impl Reader {
         self.facts.forms.insert(Form::Brokers);
         self.facts.lists_live_brokers = true;
         self.facts.live_lists.entry(self.facts.commands.len()).or_default().insert(id);
-        self.facts.commands.last_mut().into_iter().for_each(|command| command.brokers.extend([id]));
+        self.facts.open_command().into_iter().for_each(|command| command.brokers.extend([id]));
         self.facts.broker(id).alive = Some(true);
     }
 

@@ -45,9 +45,19 @@ pub(super) fn with_plain_line_breaks(text: String) -> String {
     ["\r\n", "\r", "\u{2028}", "\u{85}"].into_iter().fold(text, replace)
 }
 
-/// Splits a paste into cleaned lines. An escaped line break gives several lines with the same number.
-pub(super) fn lines(text: &str) -> Vec<Line> {
+/// Splits the texts of the files into cleaned lines. An escaped line break gives several lines with the same number.
+pub(super) fn lines(texts: &[String]) -> Vec<Line> {
     let mut lines = Vec::new();
+    texts.iter().enumerate().for_each(|(file, text)| add_lines(&mut lines, file, text));
+    // In a properties file a comment sign switches a setting off. If every line has one, the whole text is a quotation.
+    if lines.iter().all(|line| line.commented || line.text.is_empty()) {
+        lines.iter_mut().for_each(|line| line.commented = false);
+    }
+    lines
+}
+
+fn add_lines(lines: &mut Vec<Line>, file: usize, text: &str) {
+    let first_number = lines.last().map_or(0, |line| line.number) + 1;
     let pasted_lines = Vec::from_iter(text.split('\n'));
     let last_comment_end = pasted_lines.iter().rposition(|line| line.contains("*/"));
     let mut in_block_comment = false;
@@ -70,9 +80,11 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
             let is_separator = text.strip_prefix("---").is_some_and(|rest| rest.trim_start().starts_with('#'));
             let text = if is_separator { "---" } else { text };
             lines.push(Line {
-                number: index + 1,
+                number: first_number + index,
+                file,
                 text: text.into(),
                 commented,
+                is_remark: false,
                 indent,
                 is_indented_with_tab: part.chars().take_while(|c| c.is_whitespace()).any(|c| c == '\t'),
                 is_continued: !commented && text.ends_with('\\') && ends_with_odd_backslashes(pasted),
@@ -83,11 +95,6 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
             });
         }
     }
-    // In a properties file a comment sign switches a setting off. If every line has one, the whole text is a quotation.
-    if lines.iter().all(|line| line.commented || line.text.is_empty()) {
-        lines.iter_mut().for_each(|line| line.commented = false);
-    }
-    lines
 }
 
 fn ends_with_odd_backslashes(pasted: &str) -> bool {

@@ -68,6 +68,9 @@ pub(super) struct OpenLimit {
 pub(super) struct SourceCode {
     /// The first line of each word among the libraries' `marks`.
     marks: BTreeMap<&'static str, usize>,
+    /// Those that the current file has, and whether it creates a producer or has a setting that only librdkafka has.
+    marks_in_file: BTreeSet<&'static str>,
+    is_file_of_producer: bool,
     /// The first line with a setting that only librdkafka has.
     own_name: Option<usize>,
     /// An old version of Java's client, and its line: in a build file, or in a log, which may be a broker's.
@@ -89,6 +92,15 @@ pub(super) struct SourceCode {
 }
 
 impl SourceCode {
+    pub fn end_file(&mut self) {
+        (self.marks_in_file, self.is_file_of_producer) = Default::default();
+    }
+
+    fn note_own_name(&mut self, line: usize) {
+        self.own_name.get_or_insert(line);
+        self.is_file_of_producer = true;
+    }
+
     /// If acks is set, but less often than a producer is created: the first producer that no setting follows.
     fn producer_without_acks(&self) -> Option<usize> {
         let settings = BTreeSet::from_iter(self.acks_settings.iter().copied());
@@ -143,7 +155,7 @@ impl Reader {
     /// Takes the client to be librdkafka if only that has a setting of this name.
     pub(super) fn note_client_of(&mut self, name: &str) {
         if is_own_to_librdkafka(name) {
-            self.source_code.own_name.get_or_insert(self.line);
+            self.source_code.note_own_name(self.line);
         }
     }
 
@@ -177,6 +189,7 @@ impl Reader {
             let ends_a_longer_word = mark.starts_with(char::is_uppercase) && text[..at].ends_with(char::is_uppercase);
             if !ends_a_longer_word {
                 self.source_code.marks.entry(mark).or_insert(self.line);
+                self.source_code.marks_in_file.insert(mark);
             }
             false
         });
@@ -193,7 +206,7 @@ impl Reader {
         }
         // Java's setting is `partitioner.class`.
         if text.starts_with("partitioner=") {
-            self.source_code.own_name.get_or_insert(self.line);
+            self.source_code.note_own_name(self.line);
         }
         let names_wrapper = phrases!(WRAPPER_MARKS).any_in(text);
         if names_wrapper {
@@ -206,6 +219,7 @@ impl Reader {
         let creates_producer = creates_producer || text.contains(".WriteMessages(");
         if creates_producer {
             self.facts.producer_created.get_or_insert(self.line);
+            self.source_code.is_file_of_producer = true;
         }
         creates_producer || names_wrapper || limits_delivery
     }
@@ -224,15 +238,19 @@ impl Reader {
         }
     }
 
-    /// Whether the lines so far have named a library or created a producer.
+    /// Whether the file's lines so far have named a library or created a producer.
     pub(super) fn follows_code(&self) -> bool {
-        self.facts.producer_created.is_some()
-            || LIBRARIES.iter().any(|library| self.source_code.line_of(library).is_some())
+        let code = &self.source_code;
+        let mut marks = LIBRARIES.iter().flat_map(|library| library.marks);
+        code.is_file_of_producer
+            || marks.any(|all| all.iter().all(|mark| code.marks_in_file.contains(mark)))
+            || code.old_java().is_some_and(|(name, line)| name != JAVA && line >= self.file_start)
     }
 
     /// Like `follows_code`, and also for the imports and types before the first name of a library.
     pub(super) fn is_inside_code(&self) -> bool {
-        self.source_code.other_lines.last().is_some_and(|(line, _)| line + 1 == self.line) || self.follows_code()
+        let is_above = |(line, _): &(usize, String)| line + 1 == self.line && *line >= self.file_start;
+        self.source_code.other_lines.last().is_some_and(is_above) || self.follows_code()
     }
 
     pub(super) fn set_code_aside(&mut self, text: &str) {

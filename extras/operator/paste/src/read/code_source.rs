@@ -30,7 +30,9 @@ pub(super) fn sources(lines: &[&Line]) -> Sources {
         } else if merges(line, &lines[..at], &variables) {
             sources.others.insert(line.number);
         }
-        let Some(argument) = argument_of_constructor(text(line)).filter(|it| arguments.insert(*it)) else { continue };
+        let Some(argument) = argument_of_constructor(text(line)).filter(|it| arguments.insert((line.file, *it))) else {
+            continue;
+        };
         let origin = match arguments.len() {
             ..=MAX_FOLLOWED => unseen_origin(line, argument, lines),
             _ => Some(*line),
@@ -109,6 +111,8 @@ fn literal_around<'a>(line: &Line, above: &'a [&Line]) -> impl Iterator<Item = &
     let closes = line.text.starts_with(['}', ')']);
     let is_part = closes || line.text.starts_with('.') || line.has_spread && !line.text.contains('=');
     let nearest = above.iter().rev().take(if is_part { MAX_LITERAL_LINES } else { 0 });
+    let file = line.file;
+    let nearest = nearest.filter(move |it| it.file == file);
     let inside = nearest.clone().take_while(|it| it.text.is_empty() || it.indent >= line.indent + usize::from(closes));
     nearest.take(inside.count() + 1).map(|it| text(it))
 }
@@ -160,11 +164,15 @@ fn unseen_origin<'a>(line: &'a Line, argument: &str, lines: &[&'a Line]) -> Opti
     let name = argument.rsplit('.').next().unwrap_or(argument);
     let others = lines.iter().filter(|it| it.number != line.number);
     // Each other line that has the variable, with what follows its name.
-    let uses = Vec::from_iter(others.filter_map(|it| {
+    let mut uses = Vec::from_iter(others.filter_map(|it| {
         let (start, _) = values::identifiers(text(it)).find(|(_, word)| *word == name)?;
         Some((*it, &text(it)[start + name.len()..]))
     }));
     let assignment = regex!(r"^(?:, *\w+)?(?:: *[^=]+)? *:?= *(?:await )?([\w.]+\()?");
+    // If its own file assigns it, a variable of that name in another file is another one.
+    if uses.iter().any(|(at, rest)| at.is_in_file_of(line) && assignment.is_match(rest)) {
+        uses.retain(|(at, _)| at.is_in_file_of(line));
+    }
     let call = uses.iter().find_map(|(at, rest)| Some((*at, assignment.captures(rest)?.get(1)?.as_str())));
     let from_call = call.filter(|(_, call)| !is_shown_function(call, lines)).map(|(at, _)| at);
     let is_assigned = uses.iter().any(|(_, rest)| assignment.is_match(rest));

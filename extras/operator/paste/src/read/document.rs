@@ -9,6 +9,7 @@ use std::rc::Rc;
 use super::fields::{Key, key_named};
 use super::yaml::{self, Node, Problem};
 use super::{DESCRIBE_START, Line, values};
+use crate::files::Files;
 use crate::limits;
 use crate::notation::Syntax;
 
@@ -24,8 +25,9 @@ pub(super) struct Document {
 }
 
 /// Empties the lines of each document, and returns the documents. Fails if one is beyond a limit.
-pub(super) fn extract(lines: &mut [Line]) -> Result<Vec<Document>, String> {
-    let (mut documents, mut budget, mut at) = (Vec::new(), limits::DOCUMENT_VALUES, 0);
+/// `budget` is the number of values that the input may still have.
+pub(super) fn extract(lines: &mut [Line], budget: &mut usize, files: &Files) -> Result<Vec<Document>, String> {
+    let (mut documents, mut at) = (Vec::new(), 0);
     // After a brace that is never closed, looking for the end of every later one would take quadratic time.
     let mut are_braces_closed = true;
     while at < lines.len() {
@@ -39,7 +41,7 @@ pub(super) fn extract(lines: &mut [Line]) -> Result<Vec<Document>, String> {
         } else {
             yaml_length(rest)
         };
-        let document = if length > 0 { take_document(&mut rest[..length], &mut budget)? } else { None };
+        let document = if length > 0 { take_document(&mut rest[..length], budget, files)? } else { None };
         // A block of text in a document may hold another document.
         at += if document.is_some() { 1 } else { length.max(1) };
         documents.extend(document);
@@ -139,7 +141,7 @@ fn indents(lines: &[Line]) -> Vec<usize> {
 }
 
 /// `None`, and the lines stay as they are, unless they are a configuration file.
-fn take_document(lines: &mut [Line], budget: &mut usize) -> Result<Option<Document>, String> {
+fn take_document(lines: &mut [Line], budget: &mut usize, files: &Files) -> Result<Option<Document>, String> {
     let (mut is_left, indents) = (block_lines(lines), indents(lines));
     let (first, mut retried_bytes, mut skipped_line) = (lines[0].number, 0, None);
     for _ in 0..=MAX_SKIPPED_LINES {
@@ -178,8 +180,8 @@ fn take_document(lines: &mut [Line], budget: &mut usize) -> Result<Option<Docume
                 retried_bytes += text.len();
             }
             Ok(_) | Err(Problem::Syntax(_)) => break,
-            Err(Problem::TooDeep) => return Err(too_deep(first)),
-            Err(Problem::TooLarge) => return Err(too_large(first)),
+            Err(Problem::TooDeep) => return Err(too_deep(first, files)),
+            Err(Problem::TooLarge) => return Err(too_large(first, files)),
         }
     }
     Ok(None)
@@ -190,7 +192,8 @@ fn may_shape_document(text: &str) -> bool {
     regex!(r"^(?:- )?(?:[\w./<-]+:\s*(?:$|[*&\[])|\*\w)").is_match(values::beginning(text))
 }
 
-pub(super) fn too_large(line: usize) -> String {
+pub(super) fn too_large(line: usize, files: &Files) -> String {
+    let line = files.number(line);
     format!(
         "The YAML or JSON at line {line} is too large; expected at most {} values, or {} through aliases.",
         limits::DOCUMENT_VALUES,
@@ -198,7 +201,8 @@ pub(super) fn too_large(line: usize) -> String {
     )
 }
 
-pub(super) fn too_deep(line: usize) -> String {
+pub(super) fn too_deep(line: usize, files: &Files) -> String {
+    let line = files.number(line);
     format!("The YAML or JSON at line {line} is nested too deeply; expected at most {} levels.", limits::NESTING)
 }
 

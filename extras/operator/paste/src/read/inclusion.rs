@@ -91,7 +91,8 @@ pub(super) fn note_compose_includes(documents: &[Document], lines: &[Line], fact
 /// The names in the comment or the command right above a line, as in `# kafka.yml` or `$ cat kafka.yml`.
 fn names_in_heading(lines: &[Line], number: usize) -> impl Iterator<Item = &str> {
     const MAX_LINES: usize = 3;
-    let above = lines[..lines.partition_point(|line| line.number < number)].iter().rev().take(MAX_LINES);
+    let (above, rest) = lines.split_at(lines.partition_point(|line| line.number < number));
+    let above = above.iter().rev().take(MAX_LINES).filter(|line| rest.first().is_some_and(|it| it.is_in_file_of(line)));
     above.flat_map(|line| values::names(values::beginning(&line.text))).map(|(_, name)| name)
 }
 

@@ -8,6 +8,7 @@ use super::fields::{Key, key_named};
 use super::mention::{Meaning, Mention};
 use super::{Line, Reader, UNNAMED_TOPIC, values};
 use crate::facts::{Form, Row};
+use crate::files::Files;
 use crate::limits;
 use crate::words::commas;
 
@@ -28,7 +29,7 @@ enum Problem {
 
 /// Removes the documents about partitions from the lines, and returns them with their line numbers. Fails if
 /// some JSON is nested too deeply.
-pub(super) fn extract(lines: &mut [Line]) -> Result<Vec<(usize, Document)>, String> {
+pub(super) fn extract(lines: &mut [Line], files: &Files) -> Result<Vec<(usize, Document)>, String> {
     if !lines.iter().any(|line| line.text.contains('{')) {
         return Ok(Vec::new());
     }
@@ -61,7 +62,7 @@ pub(super) fn extract(lines: &mut [Line]) -> Result<Vec<(usize, Document)>, Stri
                 from = start + 1;
                 continue;
             }
-            Err(Problem::TooDeep) => return Err(too_deep(lines[first].number)),
+            Err(Problem::TooDeep) => return Err(too_deep(lines[first].number, files)),
         };
         from = start + length;
         if !names_partitions(&document) {

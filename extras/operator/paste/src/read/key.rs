@@ -112,8 +112,9 @@ impl Keys {
     /// `lines` are those that are left once the documents have been taken out.
     pub fn of(lines: &[Line], documents: &[Document]) -> Keys {
         let (mut keys, mut file) = (Keys::default(), 0);
-        for line in lines {
-            if begins_file(line) {
+        for (at, line) in lines.iter().enumerate() {
+            let follows_heading = at > 0 && !line.is_in_file_of(&lines[at - 1]);
+            if follows_heading || begins_file(line) {
                 file = line.number;
                 let names_client =
                     phrases!(["producer.properties", "client.properties", "Config values:"]).any_in(&line.text);
@@ -126,8 +127,8 @@ impl Keys {
             let Some(sign) = text.find(['=', ':']) else { continue };
             let (name, value) = (text[..sign].trim_end(), text[sign + 1..].split(" #").next().unwrap_or_default());
             // Source code assigns to plain names too, but not right after a key.
-            let follows_key =
-                keys.all.last().is_some_and(|key| key.line + 1 == line.number && !text.ends_with([',', ';']));
+            let follows_key = !follows_heading
+                && keys.all.last().is_some_and(|key| key.line + 1 == line.number && !text.ends_with([',', ';']));
             let is_key = !name.contains([' ', '\t', '('])
                 && (name.contains(['.', '_']) || place::is_property(text) || follows_key);
             let syntax = if text[sign..].starts_with(':') { Syntax::Yaml } else { Syntax::Property };

@@ -39,7 +39,12 @@ impl Profiles {
         // The first line of the current document, and the keys above the current line with their indentation.
         let (mut start, mut path) = (0, Vec::<(usize, &str)>::new());
         let (mut kafka_lines, mut has_active) = (Vec::new(), false);
+        let mut file = 0;
         for line in lines.iter().filter(|line| !line.text.is_empty()) {
+            if std::mem::replace(&mut file, line.file) != line.file {
+                (start, path) = (line.number, Vec::new());
+                profiles.add_part(start, Vec::new(), start);
+            }
             let text = values::beginning(&line.text);
             if let Some(names) = begins_document(text) {
                 (start, path) = (line.number, Vec::new());

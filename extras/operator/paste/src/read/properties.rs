@@ -2,9 +2,10 @@
 //! end of its line, and the last value of a key counts. Source: java.util.Properties.load; ConfigDef.parseType.
 //!
 //! A paste doesn't mark where one file ends and the next begins, and of several files the weakest decides. So an earlier
-//! value is dropped without a doubt only if the lines around it identify one process.
+//! value is dropped without a doubt only if the lines around it identify one process. A file that identifies none may
+//! have overrides for the one before it, so a value is also replaced across the end of such a file.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::mention::{Meaning, Mention};
 use super::owner::{self, Owner};
@@ -15,6 +16,7 @@ use crate::basis::Fact;
 /// The only keys without a dot that decide an answer.
 const PLAIN_KEYS: [&str; 2] = ["acks", "retries"];
 
+#[derive(Clone)]
 struct Entry {
     /// The index of its line.
     at: usize,
@@ -83,13 +85,59 @@ fn ends_file(line: &Line) -> bool {
 /// The entries that identify a process: one for each file, if every file has the same of these keys.
 fn identities<'a>(entries: &'a [Entry], keys: &[&str]) -> Vec<&'a Entry> {
     let with_key = |key: &&str| {
-        // Kafka would keep the quotes, so a quoted value is from another format.
-        let is_wanted = |it: &&Entry| it.key.eq_ignore_ascii_case(key) && !it.value.starts_with(['"', '\'']);
+        let is_wanted = |it: &&Entry| it.key.eq_ignore_ascii_case(key) && !is_string_of_another_format(it);
         let mut found = Vec::from_iter(entries.iter().filter(is_wanted));
         found.dedup_by(|one, other| key.ends_with(".id") && one.value == other.value);
         found
     };
     keys.iter().map(with_key).max_by_key(Vec::len).unwrap_or_default()
+}
+
+/// YAML, TOML and HOCON have a blank beside their sign, and source code has punctuation after a string.
+fn is_string_of_another_format(Entry { sign, value, .. }: &Entry) -> bool {
+    value.starts_with(['"', '\'']) && (sign != "=" || value.ends_with([',', ';', ')']))
+}
+
+/// The entries that identify nodes, and those that identify clients.
+fn processes(entries: &[Entry]) -> [Vec<&Entry>; 2] {
+    [
+        identities(entries, &["process.roles", "broker.id", "node.id"]),
+        identities(entries, &["bootstrap.servers", "kafka.bootstrap.servers", "spring.kafka.bootstrap-servers"]),
+    ]
+}
+
+fn is_yaml(entry: &Entry) -> bool {
+    entry.sign.contains(':') && !entry.sign.ends_with(':')
+}
+
+fn identifies_process(entries: &[Entry]) -> bool {
+    processes(entries).iter().flatten().any(|identity| !is_yaml(identity))
+}
+
+/// Whether the entries of two files may be for one process: at most one identifies it, and they aren't for different
+/// kinds of process.
+fn may_be_for_one_process(earlier: &[Entry], later: &[Entry]) -> bool {
+    let kinds = |entries: &[Entry]| BTreeSet::from_iter(entries.iter().filter_map(|it| owner::of_setting(&it.key)));
+    let (earlier_kinds, later_kinds) = (kinds(earlier), kinds(later));
+    !(identifies_process(earlier) && identifies_process(later))
+        && (earlier_kinds.is_empty() || later_kinds.is_empty() || earlier_kinds == later_kinds)
+}
+
+/// The entries of a run of lines that begins at the index `start`.
+fn entries_of(run: &[Line], start: usize) -> Vec<Entry> {
+    // The arguments of a call, a block of HOCON and a section of TOML have comments after their values.
+    if !run[0].commented && split(&run[0]).is_none() && run[0].text.ends_with(['(', '{', '[', ']', ',']) {
+        return Vec::new();
+    }
+    let entry = |at: usize| {
+        let (key, sign, value) = split(&run[at]).filter(|_| at == 0 || !run[at - 1].is_continued)?;
+        Some(Entry { at: start + at, key: key.into(), sign: sign.into(), value: values::beginning(value).into() })
+    };
+    let mut entries = Vec::from_iter((0..run.len()).filter_map(entry));
+    // YAML has `key: value` too, so such a line counts only among lines that YAML can't have.
+    let indent = entries.iter().find(|entry| !is_yaml(entry)).map(|entry| run[entry.at - start].indent);
+    entries.retain(|entry| !is_yaml(entry) || Some(run[entry.at - start].indent) == indent);
+    entries
 }
 
 /// How many of the identities stand at or above the entry.
@@ -101,17 +149,23 @@ impl Reader {
     /// Leaves the lines so that the other readers get what Java would, and reports the values that can't be meant.
     pub(super) fn load_properties(&mut self, lines: Vec<Line>) -> Vec<Line> {
         let mut lines = self.join_continued_values(lines);
-        for run in lines.chunk_by_mut(|before, line| before.is_continued || !ends_file(line)) {
-            // The arguments of a call, a block of HOCON and a section of TOML have comments after their values.
-            if !run[0].commented && split(&run[0]).is_none() && run[0].text.ends_with(['(', '{', '[', ']', ',']) {
-                continue;
+        // The entries among which the last value of a key counts, and those of each run of lines.
+        let (mut groups, mut runs, mut start) = (Vec::<Vec<Entry>>::new(), Vec::new(), 0);
+        let mut is_group_open = false;
+        for run in
+            lines.chunk_by(|before, line| before.is_in_file_of(line) && (before.is_continued || !ends_file(line)))
+        {
+            let entries = entries_of(run, start);
+            start += run.len();
+            match groups.last_mut().filter(|_| is_group_open && !ends_file(&run[0])) {
+                Some(group) if may_be_for_one_process(group, &entries) => group.extend_from_slice(&entries),
+                _ => groups.extend((!entries.is_empty()).then(|| entries.clone())),
             }
-            let entry = |at: usize| {
-                let (key, sign, value) = split(&run[at]).filter(|_| at == 0 || !run[at - 1].is_continued)?;
-                Some(Entry { at, key: key.into(), sign: sign.into(), value: values::beginning(value).into() })
-            };
-            self.load_entries(Vec::from_iter((0..run.len()).filter_map(entry)), run);
+            is_group_open = !entries.is_empty() || is_group_open && !ends_file(&run[0]);
+            runs.extend((!entries.is_empty()).then_some(entries));
         }
+        groups.iter().for_each(|entries| self.keep_last_values(entries, &mut lines));
+        runs.iter().for_each(|entries| self.load_entries(entries, &mut lines));
         lines
     }
 
@@ -121,6 +175,9 @@ impl Reader {
         // The last line is an entry that goes on, or else a part of a shell's command that does.
         let (mut is_in_value, mut is_in_command) = (false, false);
         for line in lines {
+            if joined.last().is_some_and(|before| !before.is_in_file_of(&line)) {
+                (is_in_value, is_in_command) = (false, false);
+            }
             let is_mistake = || line.commented || split(&line).is_some_and(|(key, ..)| decides_an_answer(key));
             match joined.last_mut().filter(|_| is_in_value) {
                 Some(before) if is_mistake() => {
@@ -145,44 +202,43 @@ impl Reader {
         joined
     }
 
-    fn load_entries(&mut self, mut entries: Vec<Entry>, lines: &mut [Line]) {
-        // YAML has `key: value` too, so such a line counts only among lines that YAML can't have.
-        let is_yaml = |entry: &Entry| entry.sign.contains(':') && !entry.sign.ends_with(':');
-        let indent = entries.iter().find(|entry| !is_yaml(entry)).map(|entry| lines[entry.at].indent);
-        entries.retain(|entry| !is_yaml(entry) || Some(lines[entry.at].indent) == indent);
-        let nodes = identities(&entries, &["process.roles", "broker.id", "node.id"]);
-        let clients =
-            identities(&entries, &["bootstrap.servers", "kafka.bootstrap.servers", "spring.kafka.bootstrap-servers"]);
-        let is_file = nodes.iter().chain(&clients).any(|identity| !is_yaml(identity));
-        let has_property = entries.iter().any(is_only_a_property);
+    fn keep_last_values(&mut self, entries: &[Entry], lines: &mut [Line]) {
+        let ([nodes, clients], is_file) = (processes(entries), identifies_process(entries));
         let mut by_key = BTreeMap::<&str, Vec<&Entry>>::new();
         for entry in entries.iter().filter(|entry| is_file || !is_yaml(entry)) {
             by_key.entry(&entry.key).or_default().push(entry);
         }
         // If every key is repeated, these are the same few lines from several files, as grep prints them.
-        let may_be_one_file = is_file || by_key.values().any(|same| same.len() == 1);
-        for (key, same) in by_key {
+        if !is_file && by_key.values().all(|same| same.len() > 1) {
+            return;
+        }
+        // A second `process.roles` begins the next node's file.
+        for (key, same) in by_key.into_iter().filter(|(key, _)| *key != "process.roles" && decides_an_answer(key)) {
+            let (own, others) = if is_for_producers(key) { (&clients, &nodes) } else { (&nodes, &clients) };
+            self.drop_replaced(&same, own, others, lines);
+        }
+    }
+
+    fn load_entries(&mut self, entries: &[Entry], lines: &mut [Line]) {
+        let (is_file, has_property) = (identifies_process(entries), entries.iter().any(is_only_a_property));
+        for entry in entries.iter().filter(|entry| is_file || !is_yaml(entry)) {
+            let (key, line) = (&entry.key, &mut lines[entry.at]);
             let decides = decides_an_answer(key);
-            // A second `process.roles` begins the next node's file.
-            if decides && may_be_one_file && key != "process.roles" {
-                let (own, others) = if is_for_producers(key) { (&clients, &nodes) } else { (&nodes, &clients) };
-                self.drop_replaced(&same, own, others, lines);
+            let is_property = is_file || has_property && entry.sign == "=";
+            if decides && is_property {
+                self.property_lines.insert(line.number);
             }
-            for entry in same {
-                let line = &mut lines[entry.at];
-                if decides && (is_file || has_property && entry.sign == "=") {
-                    self.property_lines.insert(line.number);
-                }
-                if !line.commented && is_property_key(key) && has_remark(entry, decides, is_file) {
-                    let explanation = format!(
-                        "in a properties file, a comment or quotes become part of the value of {key:.120}. Leave only \
-                         the value after the key."
-                    );
-                    self.unreadable_because(line.number, explanation);
-                }
-                if decides && is_file && !entry.sign.contains('=') && !is_yaml(entry) {
-                    line.text.replace_range(key.len()..key.len() + entry.sign.len(), "=");
-                }
+            let is_quoted = entry.value.starts_with(['"', '\'']) && !is_string_of_another_format(entry);
+            let is_misread = decides && is_property && is_quoted || has_remark(entry, decides, is_file);
+            if !line.commented && is_property_key(key) && is_misread {
+                let explanation = format!(
+                    "in a properties file, a comment or quotes become part of the value of {key:.120}. Leave only the \
+                     value after the key."
+                );
+                self.unreadable_because(line.number, explanation);
+            }
+            if decides && is_file && !entry.sign.contains('=') && !is_yaml(entry) {
+                line.text.replace_range(key.len()..key.len() + entry.sign.len(), "=");
             }
         }
     }
@@ -201,9 +257,12 @@ impl Reader {
             for Entry { at, key, .. } in earlier.iter().filter(|entry| entry.value != last.value) {
                 let (line, last_line) = (lines[*at].number, lines[last.at].number);
                 lines[*at].commented = true;
+                self.overridden_files.extend(lines[*at].file..lines[last.at].file);
                 if own.is_empty() {
-                    self.facts.repeated_settings.insert(format!("{key:.120} in lines {line} and {last_line}"));
+                    let both = self.facts.files.lines([line, last_line]);
+                    self.facts.repeated_settings.insert(format!("{key:.120} in {both}"));
                 } else {
+                    let last_line = self.facts.files.number(last_line);
                     let reason = format!("line {last_line} sets {key:.120} again, and the last value counts.");
                     self.facts.without_effect.insert(line, (None, reason));
                 }

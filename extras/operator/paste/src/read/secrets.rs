@@ -45,7 +45,11 @@ struct Line<'a> {
     next: &'a str,
 }
 
-pub fn mask_credentials(text: &str) -> String {
+pub fn mask_credentials(input: &str) -> String {
+    crate::files::split(input).into_iter().flat_map(|(heading, text)| [heading.into(), mask_file(text)]).collect()
+}
+
+pub(super) fn mask_file(text: &str) -> String {
     let (mut masked, mut masker) = (String::with_capacity(text.len()), Masker::default());
     // A byte order mark would hide how the first line begins.
     let (mark, text) = text.split_at(text.len() - text.trim_start_matches('\u{feff}').len());

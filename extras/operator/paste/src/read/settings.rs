@@ -206,8 +206,9 @@ impl Reader {
                 if voters.is_empty() && !matches!(value.as_str(), "" | "[]") {
                     self.facts.cannot_see([Fact::Controllers], self.line, "this doesn't show who the voters are.");
                 }
-                if self.facts.quorums.is_empty() {
-                    self.facts.quorums.push(Quorum { line: self.line, voters, ..Quorum::default() });
+                // The last quorum counts, and what a tool has printed counts for more than a setting.
+                if !std::mem::replace(&mut self.has_configured_voters, true) {
+                    self.facts.quorums.insert(0, Quorum { line: self.line, voters, ..Quorum::default() });
                 }
             }
             (_, Scope::Topic(topic)) => self.facts.set_for_topic(topic, name, value, self.line),

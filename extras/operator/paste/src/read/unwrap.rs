@@ -19,7 +19,9 @@ pub(super) fn join(lines: Vec<Line>) -> Vec<Line> {
         // The line that this one may continue. Both or neither must be comments, unless a wrap happened to fall before
         // a comment sign.
         let before = joined.last_mut().filter(|before| {
-            width > 0 && (before.commented == line.commented || last_width >= MIN_WRAPPED_WIDTH && !before.commented)
+            width > 0
+                && before.is_in_file_of(&line)
+                && (before.commented == line.commented || last_width >= MIN_WRAPPED_WIDTH && !before.commented)
         });
         match before.and_then(|before| Some((separator(&before.text, last_width, &line.text)?, before))) {
             Some((separator, before)) if !line.is_in_document => {

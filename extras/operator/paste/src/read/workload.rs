@@ -148,7 +148,10 @@ impl Reader {
         let known =
             if are_brokers { &mut deployment.combined_controllers } else { &mut deployment.separate_controllers };
         *known = known.saturating_add(count);
-        deployment.controllers_line = line;
+        // A sum is only a hint if one of its parts is, whichever comes first.
+        if !is_in_force || !self.facts.hints.contains(&(Fact::Controllers, deployment.controllers_line)) {
+            deployment.controllers_line = line;
+        }
     }
 
     pub(super) fn state_storage(&mut self, survives: bool, line: usize) {

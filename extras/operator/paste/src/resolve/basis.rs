@@ -11,7 +11,7 @@ use crate::facts::{Source, TRANSACTION_SETTINGS, UNCLEAN_ELECTION, Version, Weak
 use crate::internal_topic::{OFFSETS, TRANSACTIONS};
 use crate::layout::NoteKind::{Conflict, NoEffect, NotUnderstood};
 use crate::layout::{About, Describes, Partition, Topic};
-use crate::words::{agree, count, list};
+use crate::words::count;
 
 /// Of each fact. A file of several brokers repeats the same line for each.
 const QUOTED_MENTIONS: usize = 3;
@@ -63,7 +63,11 @@ impl Resolver<'_> {
         self.note_settings_without_effect();
         self.note_defaults_on_brokers_only();
         for Weakest { line, cause } in self.facts.weakest.values() {
-            self.layout.note_about(About::Weakest, Conflict, format!("line {line}: {cause}"));
+            self.layout.note_about(
+                About::Weakest,
+                Conflict,
+                format!("line {}: {cause}", self.facts.files.number(*line)),
+            );
         }
     }
 
@@ -240,6 +244,7 @@ impl Resolver<'_> {
         let unexplained =
             self.unsafe_values_elsewhere(fact).find(|(value, _)| !all.iter().any(|basis| basis.value == *value));
         if let Some((value, line)) = &unexplained {
+            let line = self.facts.files.number(*line);
             let text =
                 format!("line {line}: sets {} to {value}, but none of the listed topics has that value.", fact.name());
             self.layout.note(NotUnderstood, text);
@@ -319,7 +324,7 @@ impl Resolver<'_> {
             lines_by_reason.entry(reason.clone()).or_default().push(*line);
         }
         for (reason, lines) in lines_by_reason {
-            self.layout.note(NoEffect, format!("{} {}: {reason}", agree(lines.len(), "line", "lines"), list(lines)));
+            self.layout.note(NoEffect, format!("{}: {reason}", self.facts.files.lines(lines)));
         }
     }
 
@@ -348,6 +353,7 @@ impl Resolver<'_> {
                         .into(),
                 ),
             };
+            let line = self.facts.files.number(line.to_owned());
             let advice = "Set it on every broker and controller.";
             self.layout.note(kind, format!("line {line}: {name} is set only on the brokers. {consequence} {advice}"));
             self.layout.has_copies_on_brokers_only |= fact == Fact::Copies;
@@ -361,7 +367,7 @@ impl Resolver<'_> {
             let mentions = self.facts.unsettled.range((fact, 0)..=(fact, usize::MAX));
             let quoted = mentions.filter(|((_, line), _)| is_unknown || self.facts.unreadable.contains(line));
             for ((_, line), key) in quoted.take(QUOTED_MENTIONS) {
-                let (name, expected) = (fact.name(), fact.expected());
+                let (line, name, expected) = (self.facts.files.number(*line), fact.name(), fact.expected());
                 let text = format!("line {line}: {key} doesn't give a clear value for {name}; expected {expected}");
                 self.layout.note(NotUnderstood, text);
             }

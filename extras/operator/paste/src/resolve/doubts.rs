@@ -5,7 +5,7 @@ use super::{Resolver, second_cluster};
 use crate::facts::{QUOTED_LINES, ReportedIsr, Symptom, ToolFailure, TopicFacts, Version};
 use crate::layout::NoteKind::{self, Conflict, Error, Missing, NotUnderstood, Read};
 use crate::layout::{Describes, Gap, Partition, Topic};
-use crate::words::{agree, count, list};
+use crate::words::{agree, count};
 
 impl Resolver<'_> {
     pub(super) fn find_doubts(&mut self) {
@@ -63,7 +63,7 @@ impl Resolver<'_> {
                 if !lacks_a_member && *size >= isr.len() {
                     continue;
                 }
-                let subject = format!("{name}-{number} (line {line})");
+                let subject = format!("{name}-{number} (line {})", self.facts.files.number(*line));
                 match row.listed && *line < row.line {
                     true => self.remark(
                         Read,
@@ -151,11 +151,11 @@ impl Resolver<'_> {
     fn quote(&mut self, kind: NoteKind, lines: &[(&usize, &String)]) {
         let (quoted, others) = lines.split_at(lines.len().min(QUOTED_LINES));
         for (line, text) in quoted {
+            let line = self.facts.files.number(**line);
             self.layout.note(kind, format!("line {line}{}{text}", if text.is_empty() { "" } else { ": " }));
         }
         if !others.is_empty() {
-            let numbers = list(others.iter().map(|(line, _)| line));
-            self.layout.note(kind, format!("{} {numbers}", agree(others.len(), "line", "lines")));
+            self.layout.note(kind, self.facts.files.lines(others.iter().map(|(line, _)| **line)));
         }
     }
 }

@@ -30,7 +30,8 @@ impl Resolver<'_> {
     pub(super) fn partition(&mut self, topic: &str, number: i32, row: &Row, min_isr: usize) -> Option<Partition> {
         // Most rows need no remark, so these are written only on demand.
         let name = std::fmt::from_fn(|f| write!(f, "{topic}-{number}"));
-        let name_with_line = std::fmt::from_fn(|f| write!(f, "{name} (line {})", row.line));
+        let files = &self.facts.files;
+        let name_with_line = std::fmt::from_fn(|f| write!(f, "{name} (line {})", files.number(row.line)));
         if u16::try_from(number).is_err() {
             self.layout.gaps.insert(Gap::UnreadableRows);
             self.remark(Missing, &name_with_line, "the partition number is above 65535, so left out.");

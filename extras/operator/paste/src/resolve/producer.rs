@@ -31,7 +31,10 @@ impl Resolver<'_> {
             let line = acks.line.unwrap_or_default();
             self.layout.note(
                 NotUnderstood,
-                format!("line {line}: kafka-go's NewWriter turns acks=0 into acks=all, but its Writer does not."),
+                format!(
+                    "line {}: kafka-go's NewWriter turns acks=0 into acks=all, but its Writer does not.",
+                    self.facts.files.number(line)
+                ),
             );
             acks = self
                 .chosen
@@ -87,7 +90,10 @@ impl Resolver<'_> {
             self.layout.gaps.insert(Gap::UnreadableRows);
             self.layout.note(
                 NotUnderstood,
-                format!("line {}: request.timeout.ms is simulated only from {expected}", limit.line),
+                format!(
+                    "line {}: request.timeout.ms is simulated only from {expected}",
+                    self.facts.files.number(limit.line)
+                ),
             );
         }
         let delivery = Delivery {
@@ -108,8 +114,9 @@ impl Resolver<'_> {
         let needs_few_in_flight = library.is_simulated() && (is_idempotent || insists);
         let too_many_in_flight = if needs_few_in_flight { delivery.too_many_in_flight() } else { None };
         let without_retries = if is_idempotent { delivery.without_retries() } else { None };
+        let number = |line| self.facts.files.number(line);
         let conflicts = [
-            too_many_in_flight.map(|line| {
+            too_many_in_flight.map(number).map(|line| {
                 let who = if insists { "since 4.0, the Java client" } else { "an idempotent producer" };
                 format!(
                     "line {line}: {who} doesn't start with more than {MAX_IN_FLIGHT_FOR_IDEMPOTENCE} requests in flight. \
@@ -120,10 +127,11 @@ impl Resolver<'_> {
                 format!(
                     "line {}: the Java client doesn't start with a delivery timeout below request.timeout.ms plus \
                      linger.ms, which is {shortest}.",
-                    timeout.line
+                    number(timeout.line)
                 )
             }),
             without_retries
+                .map(number)
                 .map(|line| format!("line {line}: an idempotent producer doesn't start with retries=0.")),
         ];
         for conflict in conflicts.into_iter().flatten() {
@@ -152,14 +160,16 @@ impl Resolver<'_> {
                 None => return assumed,
             },
         };
-        self.layout.note(NotUnderstood, format!("line {line}: {doubt}"));
+        self.layout.note(NotUnderstood, format!("line {}: {doubt}", self.facts.files.number(line)));
         Basis { origin: Origin::Unknown, line: Some(line), ..assumed }
     }
 
     fn note_client(&mut self, client: &Basis, library: &Library) {
         let mut note = match (client.origin, client.line) {
             (Origin::Chosen, _) => format!("The producer uses {}, as you chose.", library.title),
-            (Origin::Assumed, Some(line)) => format!("The producer uses {}, as line {line} suggests.", library.title),
+            (Origin::Assumed, Some(line)) => {
+                format!("The producer uses {}, as line {} suggests.", library.title, self.facts.files.number(line))
+            }
             _ if self.facts.has_producer() => {
                 "The producer uses the Java client, because the input doesn't mention a library.".into()
             }

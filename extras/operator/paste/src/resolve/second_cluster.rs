@@ -19,13 +19,14 @@ fn compare_commands(facts: &Facts) -> Option<String> {
     let listed_hosts = BTreeSet::from_iter(facts.identities.hosts.iter().flat_map(|host| host_families(host)));
     let (mut servers, mut families) = (BTreeSet::new(), BTreeSet::new());
     let (mut brokers, mut all_topics) = (BTreeSet::new(), BTreeSet::new());
-    for Command { line, server, lists_all_topics, topics, brokers: own_brokers, repeats_an_id } in &facts.commands {
+    for Command { line, server, lists_all_topics, topics, brokers: own_brokers, repeats_an_id, .. } in &facts.commands {
         let mut own_families = BTreeSet::from_iter(server.iter().flat_map(|server| host_families(server)));
         // All hosts in the list of brokers belong together.
         if !own_families.is_disjoint(&listed_hosts) {
             own_families.insert("(listed)".into());
         }
         let is_new_server = server.as_ref().is_some_and(|server| servers.insert(server)) && servers.len() > 1;
+        let line = facts.files.number(*line);
         if *lists_all_topics && are_unrelated(topics, &all_topics) {
             return Some(format!("the command in line {line} lists all topics, but none of the ones listed earlier"));
         }

@@ -63,7 +63,7 @@ impl SizedTopic {
                 () => {
                     // The other positions are those of the brokers' settings.
                     for edit in edits.iter_mut().filter(|it| !matches!(it.position, EditPosition::InLine { .. })) {
-                        edit.position = EditPosition::Anywhere;
+                        (edit.position, edit.in_file) = (EditPosition::Anywhere, None);
                     }
                     in_positions(&edits, "on every worker")
                 }

@@ -56,7 +56,8 @@ impl Planner {
             }
             RETRIES => {
                 let limit = if change.edits.is_empty() { layout.delivery.retries.as_ref() } else { None };
-                let place = limit.map_or(String::new(), |limit| format!(" See line {}.", limit.line));
+                let place =
+                    limit.map_or(String::new(), |limit| format!(" See line {}.", layout.files.number(limit.line)));
                 WeakSpot::new(Severity::FailsSends, Weakness::NoRetries.describe(), change.instruction() + &place)
             }
             _ => WeakSpot::new(Severity::FailsSends, Weakness::ShortDeliveryTimeout.describe(), change.instruction()),
@@ -80,6 +81,7 @@ pub(super) fn lack_of_idempotence(layout: &Layout) -> Option<WeakSpot> {
         match (layout.delivery.too_many_in_flight(), layout.notations.for_producers(IDEMPOTENCE, "true", library)) {
             // Source: ProducerConfig.postProcessAndValidateIdempotenceConfigs.
             (Some(line), _) => {
+                let line = layout.files.number(line);
                 format!("Lower the number of requests in flight to 5 in line {line}, and turn on idempotence.")
             }
             (None, edits) if edits.is_empty() && !library.is_simulated() => {

@@ -98,7 +98,8 @@ pub(super) fn weak_defaults(layout: &Layout, found: &[Kind]) -> Vec<WeakSpot> {
             (Fact::UncleanElection, "true") => (UncleanElection, Durability { has_unclean_election: true, ..safe }),
             _ => return None,
         };
-        let subject = format!("any topic created with the brokers' default (line {})", default.line?);
+        let subject =
+            format!("any topic created with the brokers' default (line {})", layout.files.number(default.line?));
         (!found.contains(&kind))
             .then(|| kind.weak_spot(&subject, &change_for(layout, kind, Definition::BrokerDefaults, given)))
     };

@@ -71,7 +71,7 @@ impl Form {
     /// `given` is the setting's present value.
     fn topic_change(&self, name: &'static str, given: &str, value: String) -> SettingChange {
         let on_brokers = Fact::Copies.setting().filter(|_| name == REPLICATION_FACTOR).unwrap_or(name);
-        let anywhere = |text: String| vec![Edit { text, position: EditPosition::Anywhere }];
+        let anywhere = |text: String| vec![Edit { text, position: EditPosition::Anywhere, in_file: None }];
         let (place, edits) = match (name, self.definition) {
             (_, Definition::BrokerDefaults) => {
                 (Place::BrokerDefaults, self.notations.for_brokers(on_brokers, given, &value))

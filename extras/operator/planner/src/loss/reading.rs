@@ -55,7 +55,8 @@ impl Reading {
         for basis in &mut self.facts {
             match (basis.origin, &request.acks) {
                 (_, Some(acks)) if basis.fact == Fact::Acks => {
-                    (basis.value, basis.origin, basis.line) = (acks.clone(), Origin::Chosen, None);
+                    (basis.value, basis.origin) = (acks.clone(), Origin::Chosen);
+                    (basis.line, basis.in_file) = (None, None);
                 }
                 // The search takes the lowest possible value.
                 (Origin::Tried, _) => {

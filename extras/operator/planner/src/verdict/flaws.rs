@@ -47,7 +47,11 @@ impl Planner {
 
     fn add_incidents(&self, answer: &mut Answer) {
         for incident in &self.layout.incidents {
-            answer.add_sentence(format!("Line {}: {}", incident.line, incident.kind.explanation));
+            answer.add_sentence(format!(
+                "Line {}: {}",
+                self.layout.files.number(incident.line),
+                incident.kind.explanation
+            ));
             incident.cause.iter().for_each(|cause| answer.add_sentence(format!("Cause: {cause}.")));
             answer.lookup(incident.advice(), None);
         }

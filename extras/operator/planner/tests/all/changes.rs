@@ -33,7 +33,8 @@ fn change(text: &str, name: &str) -> SettingChange {
 
 #[track_caller]
 fn assert_edits(text: &str, name: &str, expected: &[(&str, EditPosition)]) {
-    let expected = Vec::from_iter(expected.iter().map(|&(text, position)| Edit { text: text.into(), position }));
+    let expected =
+        Vec::from_iter(expected.iter().map(|&(text, position)| Edit { text: text.into(), position, in_file: None }));
     let change = change(text, name);
     assert_eq!((&change.edits, change.is_key_unknown), (&expected, expected.is_empty()), "{text}");
 }

@@ -3,6 +3,7 @@
 use paste::basis::{Basis, Fact, Origin, RestsOn, SAFE_COPIES, SAFE_MIN_ISR, Volatility};
 use paste::choices::{CaughtUp, Choices, Controllers, NewTopic};
 use paste::facts::StrayLogs;
+use paste::files::FileLine;
 use paste::layout::{Broker, Note, NoteKind};
 use paste::notation::{Edit, EditPosition};
 use replication::base::config::{ProducerConfig, TopicConfig};
@@ -136,6 +137,7 @@ fn the_typescript_types_are_those_of_the_planner() {
         Volatility::decl,
         RestsOn::decl,
         StrayLogs::decl,
+        FileLine::decl,
         Proposal::decl,
     ];
     let types = declarations.map(|declare| format!("\nexport {}\n", declare(&Config::new()))).concat();

@@ -18,6 +18,7 @@ mod damage;
 mod decision;
 mod deployments;
 mod failover;
+mod files;
 mod follow;
 mod generated;
 mod lag;

@@ -138,7 +138,7 @@ impl File {
         self.add_under(|line| ["environment:", "env:"].contains(&line.split(" &").next().unwrap().trim()), text);
     }
 
-    fn apply(&mut self, Edit { text, position }: &Edit, place: Place, topics: &[String]) {
+    fn apply(&mut self, Edit { text, position, .. }: &Edit, place: Place, topics: &[String]) {
         let is_node = |line: &str| ["node.id", "broker.id"].contains(&key_of(line));
         let is_header = |line: &str| line.contains("Configs:") && topics.iter().any(|topic| line.contains(topic));
         match (*position, place) {
@@ -183,8 +183,9 @@ fn ask(text: &str) -> Option<LossReport> {
 /// The lines to copy, each with the name of its setting and its place.
 fn edits(advice: &Recommendation) -> Vec<(&'static str, Place, Edit)> {
     let of_storage = advice.stray_logs.iter().flat_map(|logs| logs.line.clone());
-    let of_storage =
-        of_storage.map(|text| ("log.dirs", Place::BrokerDefaults, Edit { text, position: EditPosition::Environment }));
+    let of_storage = of_storage.map(|text| {
+        ("log.dirs", Place::BrokerDefaults, Edit { text, position: EditPosition::Environment, in_file: None })
+    });
     let of_settings =
         advice.changes.iter().flat_map(|it| it.edits.iter().map(|edit| (it.name, it.place, edit.clone())));
     // A flag of kafka-topics that the text doesn't have can't be applied to it.
@@ -280,7 +281,7 @@ fn edits_in(weak_spot: &str) -> Vec<Edit> {
             " under spec.kafka.config" => EditPosition::KafkaResource,
             _ => EditPosition::Anywhere,
         };
-        Some(Edit { text: text.into(), position })
+        Some(Edit { text: text.into(), position, in_file: None })
     };
     weak_spot.split(". Set ").skip(1).filter_map(|rest| edit(rest.split(". ").next()?)).collect()
 }

@@ -491,7 +491,7 @@ fn a_key_or_a_title_reports_no_error() {
     }
     plan("acks=all\nlevel=ERROR msg=failed", "weak-spots").exits(3);
     plan("acks=all\nstopOnError: false", "weak-spots").omits(&["Error in the text"]);
-    plan("acks=all\n# java.io.IOException: No space left on device", "weak-spots").exits(3);
+    plan("acks=all\njava.io.IOException: No space left on device", "weak-spots").exits(3);
 }
 
 /// Observed on 4.3.1: with 60 s and 90 s, a send to a frozen leader failed in 2 of 2 runs.
