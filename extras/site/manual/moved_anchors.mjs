@@ -13,7 +13,17 @@ export const MOVED_ANCHORS = {
     verbs: 'inside-the-engine#verbs',
     dependencies: 'inside-the-engine#dependencies',
   },
-  CHANGELOG: { new: 'changelog#050' },
+  CHANGELOG: {
+    new: 'changelog#050',
+    corrections: 'changelog#0120',
+    'corrections-1': 'changelog#0110',
+    'corrections-2': 'changelog#0100',
+    'corrections-3': 'changelog#090',
+    'corrections-4': 'changelog#080',
+    'corrections-5': 'changelog#070',
+    'corrections-6': 'changelog#060',
+    'corrections-7': 'changelog#050',
+  },
   compatibility: {
     corrections: 'changelog#corrected-runs',
     'corrected-answers-of-your-cluster': 'changelog#corrected-answers-of-your-cluster',
