@@ -277,7 +277,8 @@ function sendingLimitNote({ words, idleNotice, shownRun: { board } }: StateWithR
   const note = (text: string) => html`<p class="note" role="status">${text}</p>`;
   if (isSendingSteadily(board) && idleNotice?.searchedMicros === null) return note(labels.sendingAtRunLimit);
   const records = board.sendingEndedAt;
-  return records === undefined
+  // Switching it back on can't help at the run's limit, which `idleStopNote` names.
+  return records === undefined || (idleNotice?.next && idleNotice.searchedMicros === null)
     ? null
     : note(labels.sendingAtStreamLimit({ records: withThousandsSeparators(records) }));
 }
