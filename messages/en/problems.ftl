@@ -460,8 +460,10 @@ fix-lasting-change = { $added_brokers ->
        *[other] , then set min.insync.replicas={ $to_min_isr }
     }
 }
-fix-more-retries = To prevent this, remove retries={ $retries } from { NODE($producer) }. By default, a producer keeps
-    retrying until its delivery timeout.
+fix-more-retries = To keep trying for longer, remove retries={ $retries } from { NODE($producer) }. By default, a
+    producer keeps retrying until its delivery timeout.
+fix-both-limits = To keep trying for longer, remove retries={ $retries } from { NODE($producer) }, and raise { $setting }
+    from { $from } to { $to }. Both must change, because the producer gives up at whichever limit it reaches first.
 fix-longer-timeout = To outlast the failure of any one broker, raise { $setting } on { NODE($producer) } from
     { $from } to { $to }.
 fix-too-few-brokers = To fix this, add { $missing ->

@@ -1,5 +1,5 @@
 # ask: why
-# must: One send from “till” also failed.*\n *To prevent this, remove retries=3
+# must: One send from “till” also failed.*\n *To keep trying for longer, remove retries=3
 # must-not: (?s)remove retries.*also failed
 # Right answer: retries have no effect on the ISR. They could only save the failed send, which has to be named before the advice.
 # Source: the same story without the retries setting ends with the same ISR.

@@ -6,7 +6,7 @@ use replication::base::raft::{Voter, majority};
 use simulation::cluster::End;
 use simulation::world::World;
 use view::name;
-use view::problem::weak_setting::{MissedElection, WeakSetting};
+use view::problem::weak_setting::{MissedElection, ShortTimeout, WeakSetting};
 use view::problem::{Problem, ProblemKind};
 use view::session::SessionView;
 
@@ -28,14 +28,8 @@ pub(super) fn complete(sentences: &mut Vec<Message>, view: &SessionView, problem
     sentences.splice(..0, lost_quorum.into_iter().chain(election));
     sentences.extend(weak.map(|weak| {
         let (id, given, cause) = match weak {
-            WeakSetting::TooFewRetries { producer, retries } => {
-                return message!("fix-more-retries", producer = name::node(&world.cluster, producer), retries);
-            }
-            WeakSetting::ShortDeliveryTimeout { producer, setting, given, enough } => {
-                // As texts, so that they appear without separators, as a configuration file needs them.
-                let (producer, from, to) =
-                    (name::node(&world.cluster, producer), given.to_string(), enough.to_string());
-                return message!("fix-longer-timeout", producer, setting, from, to);
+            WeakSetting::GivesUpEarly { producer, retries, timeout } => {
+                return higher_limits(&name::node(&world.cluster, producer), retries, timeout);
             }
             WeakSetting::TooFewBrokers { setting, replication_factor, brokers } => {
                 let missing = replication_factor - brokers as i32;
@@ -59,6 +53,18 @@ pub(super) fn complete(sentences: &mut Vec<Message>, view: &SessionView, problem
         let (replicas, min_isr) = (given.replicas, given.min_isr);
         message!("fix-lasting", weakness = cause, partition = partition(id), replicas, min_isr, change)
     }));
+}
+
+fn higher_limits(producer: &str, retries: Option<i32>, timeout: Option<ShortTimeout>) -> Message {
+    let Some(ShortTimeout { setting, given, enough }) = timeout else {
+        return message!("fix-more-retries", producer, retries);
+    };
+    // As texts, so that they appear without separators, as a configuration file needs them.
+    let (from, to) = (given.to_string(), enough.to_string());
+    match retries {
+        Some(retries) => message!("fix-both-limits", producer, retries, setting, from, to),
+        None => message!("fix-longer-timeout", producer, setting, from, to),
+    }
 }
 
 /// Sends that have failed since the faults of an answer's `first` problem began may have a setting of their own to blame.

@@ -3,7 +3,7 @@
 //! The values to use are those of the ledger's `durability` and of `scenario::delivery`, which *Check* recommends too. A
 //! loss has its own advice, which `explain` tries on a replay.
 
-use replication::base::config::{Acks, ProcessConfig};
+use replication::base::config::{Acks, ProcessConfig, ProducerConfig};
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use scenario::delivery::{FailureTimers, Probes};
@@ -18,32 +18,21 @@ use super::{Detail, Problem};
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum WeakSetting {
     /// No replica was left to take over.
-    TooFewReplicas {
-        partition: TopicPartition,
-        given: Durability,
-    },
+    TooFewReplicas { partition: TopicPartition, given: Durability },
     /// `min.insync.replicas` needs every replica, or more than there are.
-    MinIsrTooHigh {
-        partition: TopicPartition,
-        given: Durability,
-    },
-    TooFewRetries {
-        producer: NodeId,
-        retries: i32,
-    },
-    /// The producer's delivery timeout doesn't outlast the failure of one broker. The values are in milliseconds.
-    ShortDeliveryTimeout {
-        producer: NodeId,
-        setting: &'static str,
-        given: i64,
-        enough: i64,
-    },
+    MinIsrTooHigh { partition: TopicPartition, given: Durability },
+    /// A send has failed at one of its producer's two limits. The other is given too, if a broker's failure exceeds it.
+    GivesUpEarly { producer: NodeId, retries: Option<i32>, timeout: Option<ShortTimeout> },
     /// `setting` gives an internal topic more replicas than the cluster has brokers.
-    TooFewBrokers {
-        setting: &'static str,
-        replication_factor: i32,
-        brokers: usize,
-    },
+    TooFewBrokers { setting: &'static str, replication_factor: i32, brokers: usize },
+}
+
+/// A delivery timeout that doesn't outlast the failure of one broker. The values are in milliseconds.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct ShortTimeout {
+    pub setting: &'static str,
+    pub given: i64,
+    pub enough: i64,
 }
 
 impl WeakSetting {
@@ -68,15 +57,21 @@ impl WeakSetting {
 fn of_producer(cluster: &Cluster, failure: &FailedSend, probes: &Probes) -> Option<WeakSetting> {
     let producer = NodeId::Client(failure.first.producer);
     let ProcessConfig::Producer(config) = &cluster.slot(producer)?.config.process else { return None };
-    match failure.setting? {
-        "retries" => Some(WeakSetting::TooFewRetries { producer, retries: config.retries }),
-        setting if setting == config.delivery_timeout_setting() => {
-            let timers = FailureTimers::of(cluster);
-            let enough = probes.shortfall(config, /* retries_each_connection */ false, timers).ok()?.delivery_timeout?;
-            Some(WeakSetting::ShortDeliveryTimeout { producer, setting, given: config.delivery_timeout.0, enough })
-        }
-        _ => None,
-    }
+    let shortfall = |config: &ProducerConfig| {
+        probes.shortfall(config, /* retries_each_connection */ false, FailureTimers::of(cluster)).unwrap_or_default()
+    };
+    let (setting, given) = (config.delivery_timeout_setting(), config.delivery_timeout.0);
+    // Running out of retries would cut the stall short that the timeout has to outlast.
+    let timeout = || {
+        let enough = shortfall(&ProducerConfig { retries: i32::MAX, ..config.clone() }).delivery_timeout?;
+        Some(ShortTimeout { setting, given, enough })
+    };
+    let (retries, timeout) = match failure.setting? {
+        "retries" => (Some(config.retries), timeout()),
+        limit if limit == setting => (shortfall(config).retries.map(|_| config.retries), Some(timeout()?)),
+        _ => return None,
+    };
+    Some(WeakSetting::GivesUpEarly { producer, retries, timeout })
 }
 
 fn of_partition(cluster: &Cluster, partition: TopicPartition, failure: Option<&FailedSend>) -> Option<WeakSetting> {
