@@ -38,6 +38,10 @@ loss-rule-off = Broker { $leader } became the leader in epoch { $epoch } with re
 loss-topic-deleted = The topic was deleted.
 loss-metadata-lost = The controllers elected a leader whose metadata log didn't include the topic, so that part of the
     log was lost.
+loss-cancelled-reassignment = Cancelling the reassignment removed every replica that had the record, which Kafka only
+    does if unclean elections are allowed.
+loss-former-replica = Broker { $leader } stayed in the ELR after its replica was removed, so it was elected in epoch
+    { $epoch } with an empty log.
 loss-leader-without = Broker { $leader } is the leader in epoch { $epoch }, and doesn't have the record.
 
 ## The settings that would have prevented a loss or a duplicate
@@ -56,7 +60,7 @@ remedy-acks-all = the record is only acknowledged once every in-sync replica has
     with the next leader if necessary.
 remedy-min-insync-replicas = a write is only accepted when at least { $value } replicas are in sync, which leaves
     another complete replica to take over.
-remedy-clean-election = the partition stays offline until a replica that has the record returns.
+remedy-clean-election = only a replica that has the record can lead, even if the partition is offline until one returns.
 remedy-replication-factor = two other brokers also have the record, and one of them becomes the leader.
 remedy-flush = each record is flushed to disk as it is appended.
 remedy-elr = a replica that left the ISR with every committed record can be elected instead of one that has lost

@@ -39,6 +39,8 @@ pub fn cause(cause: &LossCause) -> Message {
         LossCause::RuleOff { leader, epoch } => message!("loss-rule-off", leader, epoch),
         LossCause::MetadataLost => message!("loss-metadata-lost"),
         LossCause::TopicDeleted => message!("loss-topic-deleted"),
+        LossCause::CancelledReassignment => message!("loss-cancelled-reassignment"),
+        LossCause::FormerReplica { leader, epoch } => message!("loss-former-replica", leader, epoch),
         LossCause::LeaderWithout { leader, epoch } => message!("loss-leader-without", leader, epoch),
     }
 }

@@ -276,6 +276,13 @@ pub enum LossCause {
     TopicDeleted,
     /// The controllers lost the part of the metadata log that had its topic.
     MetadataLost,
+    /// A reassignment was cancelled, which removed every replica that had it.
+    CancelledReassignment,
+    /// The leader had stayed in the ELR when its replica was removed, and was elected with an empty log.
+    FormerReplica {
+        leader: i32,
+        epoch: i32,
+    },
     /// The leader lacks it, and none of the other causes applies.
     LeaderWithout {
         leader: i32,

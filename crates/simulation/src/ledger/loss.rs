@@ -9,6 +9,8 @@
 //!
 //! A *leadership* is one leader epoch of a partition. A *removal* takes a batch out of one replica's log.
 
+use std::ops::RangeInclusive;
+
 use replication::base::cause::Halt;
 use replication::base::config::{Acks, ProcessConfig, TopicConfig};
 use replication::base::epoch::LeaderEpoch;
@@ -89,6 +91,14 @@ pub enum Cause {
         leader: BrokerId,
         epoch: LeaderEpoch,
     },
+    /// A reassignment was cancelled while no original replica was in sync, which removed every replica that had it.
+    CancelledReassignment,
+    /// A broker stayed in the ELR when a reassignment removed its replica. Another added it again, and it was elected with
+    /// an empty log.
+    FormerReplica {
+        leader: BrokerId,
+        epoch: LeaderEpoch,
+    },
     /// A leader without the record took over, for none of the reasons above.
     LeaderWithout {
         leader: BrokerId,
@@ -135,6 +145,8 @@ struct LossFacts<'a> {
     replication_factor: i32,
     /// The size of the ISR when the record was committed, or else when it was acknowledged.
     in_sync: Option<i32>,
+    /// When a cancellation took the ISR away from the replicas that had the record.
+    cancelled_at: Option<SimTime>,
 }
 
 impl Ledger<'_> {
@@ -160,6 +172,7 @@ impl Ledger<'_> {
         let cause = self.cause(&facts, append);
         let at = match (&cause, facts.leadership) {
             (Cause::DeposedLeader { .. }, _) => append.at,
+            (Cause::CancelledReassignment, _) => facts.cancelled_at.unwrap_or(result_at),
             (_, Some(leadership)) => leadership.at,
             (_, None) => facts.removals.last().map_or(result_at, |removal| removal.at),
         };
@@ -202,15 +215,27 @@ impl Ledger<'_> {
         let decided_in_step = batch.committed.map(|(_, step)| step);
         let decided_in_step = decided_in_step.or_else(|| batch.result.map(|result| result.step));
         let image = self.world.cluster.metadata();
+        let leadership = leaderships.iter().find(began_without_record).copied();
+        let until = leadership.map_or(self.world.cluster.steps, |it| it.step);
         LossFacts {
             batch,
             partition,
             removals: self.removals(batch),
-            leadership: leaderships.iter().find(began_without_record).copied(),
+            leadership,
+            cancelled_at: self.unclean_cancellation(partition, append.step..=until),
             topic: image.map_or_else(TopicConfig::default, |image| image.topic_config(partition.topic)),
             replication_factor: tracked.map_or(0, |tracked| tracked.registration.replicas.len() as i32),
             in_sync: decided_in_step.and_then(|step| self.members_in_sync(partition, step)),
         }
+    }
+
+    /// When, within these steps, a reassignment was cancelled with no original replica in the ISR. Nothing else gives the
+    /// ISR of a partition without a leader a new member. Source: PartitionReassignmentRevert.
+    fn unclean_cancellation(&self, partition: TopicPartition, steps: RangeInclusive<u64>) -> Option<SimTime> {
+        let points = &self.track.lanes().get(&partition)?.leaders;
+        let mut changes = points.iter().zip(points.iter().skip(1)).filter(|(_, new)| steps.contains(&new.position));
+        let found = changes.find(|(old, new)| new.leader.is_none() && new.isr.iter().any(|it| !old.isr.contains(it)));
+        found.map(|(_, new)| new.at)
     }
 
     /// The size of the controller's ISR after a step.
@@ -266,8 +291,11 @@ impl Ledger<'_> {
     /// The cause of a loss that neither a disk nor the election explains. With all its rules, Kafka loses such a record
     /// only in one of its known gaps, so a rule that is off is blamed only if none of them has arisen.
     fn unexplained(&self, facts: &LossFacts<'_>, leader: BrokerId, epoch: LeaderEpoch) -> Cause {
-        let is_in_gap = self.world.truth.gaps(facts.partition) != Gaps::default();
-        match self.world.cluster.rules.off().next().filter(|_| !is_in_gap) {
+        let gaps = self.world.truth.gaps(facts.partition);
+        let began_empty = facts.leadership.and_then(|it| it.takeover).is_some_and(|it| it.last_epoch.is_none());
+        match self.world.cluster.rules.off().next().filter(|_| gaps == Gaps::default()) {
+            _ if facts.cancelled_at.is_some() && !self.has_a_copy_survived(facts) => Cause::CancelledReassignment,
+            _ if gaps.trusted_while_added && began_empty => Cause::FormerReplica { leader, epoch },
             Some(_) => Cause::RuleOff { leader, epoch },
             None => Cause::LeaderWithout { leader, epoch },
         }
@@ -286,9 +314,16 @@ impl Ledger<'_> {
     /// The value of `LossExplanation::kept_with` for this cause.
     fn kept_with(&self, facts: &LossFacts<'_>, cause: &Cause) -> Vec<Vec<Setting>> {
         match cause {
-            Cause::TopicDeleted | Cause::MetadataLost | Cause::NeverAppended { .. } | Cause::LeaderWithout { .. } => {
-                Vec::new()
+            // Without unclean elections, the controller rejects such a cancellation.
+            Cause::CancelledReassignment | Cause::LeaderWithout { .. } if facts.cancelled_at.is_some() => {
+                vec![vec![Setting::NoUncleanElection]]
             }
+            Cause::TopicDeleted
+            | Cause::MetadataLost
+            | Cause::NeverAppended { .. }
+            | Cause::CancelledReassignment
+            | Cause::FormerReplica { .. }
+            | Cause::LeaderWithout { .. } => Vec::new(),
             Cause::NotCopied { .. } | Cause::DeposedLeader { .. } => match facts.batch.acks {
                 Some(Acks::All) => Vec::new(),
                 _ => vec![vec![Setting::Acks(Acks::All)]],

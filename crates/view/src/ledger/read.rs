@@ -412,6 +412,8 @@ pub fn cause(cause: Cause) -> LossCause {
         Cause::TopicDeleted => LossCause::TopicDeleted,
         Cause::MetadataLost => LossCause::MetadataLost,
         Cause::RuleOff { leader, epoch } => LossCause::RuleOff { leader: leader.0, epoch: epoch.0 },
+        Cause::CancelledReassignment => LossCause::CancelledReassignment,
+        Cause::FormerReplica { leader, epoch } => LossCause::FormerReplica { leader: leader.0, epoch: epoch.0 },
         Cause::LeaderWithout { leader, epoch } => LossCause::LeaderWithout { leader: leader.0, epoch: epoch.0 },
     }
 }

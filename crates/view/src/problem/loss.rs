@@ -77,6 +77,8 @@ struct Circumstances {
     /// Where the leaders of deleted topics begin their logs. What retention removes from those counts as lost.
     log_starts: Vec<Offset>,
     removals: usize,
+    /// A reassignment can delete the last log that has a record, while no leader changes.
+    logs: usize,
     ends: usize,
     travelling_copies: Set<TravellingCopy>,
 }
@@ -90,7 +92,9 @@ impl Circumstances {
         let deleted = truth.partitions.iter().filter(|(_, it)| it.deleted_at.is_some());
         let logs = deleted.filter_map(|(id, _)| ledger.world.cluster.log(leader(*id)?.0, *id));
         let log_starts = logs.map(|log| log.log_start_offset()).collect();
-        Circumstances { leaders, log_starts, removals: truth.losses.len(), ends: truth.ends.len(), travelling_copies }
+        let logs = ledger.world.cluster.brokers().map(|(_, slot)| slot.disk.logs.len()).sum();
+        let (removals, ends) = (truth.losses.len(), truth.ends.len());
+        Circumstances { leaders, log_starts, removals, logs, ends, travelling_copies }
     }
 }
 

@@ -167,6 +167,7 @@ impl AttackRun {
             Cause::Unflushed { .. } => Some(LossCause::Unflushed),
             Cause::DiskLost { .. } => Some(LossCause::DiskLost),
             Cause::RuleOff { .. } | Cause::LeaderWithout { .. } | Cause::TopicDeleted | Cause::MetadataLost => None,
+            Cause::CancelledReassignment | Cause::FormerReplica { .. } => None,
         });
         let (case, writes_stop_with) = (start.case.summary.clone(), start.brokers_down_to_stop_writes());
         AttackRun { case, story, steps: attack_steps(events, progress), cause, writes_stop_with }

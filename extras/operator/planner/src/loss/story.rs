@@ -489,7 +489,10 @@ fn describe_cause(cause: &Cause) -> String {
                 leader.0
             )
         }
-        Cause::LeaderWithout { leader, .. } => format!("Broker {} became the leader without the record.", leader.0),
+        Cause::LeaderWithout { leader, .. } | Cause::FormerReplica { leader, .. } => {
+            format!("Broker {} became the leader without the record.", leader.0)
+        }
+        Cause::CancelledReassignment => "A cancelled reassignment removed the replicas that had the record.".into(),
         Cause::TopicDeleted => "The record's topic was deleted.".into(),
         Cause::MetadataLost => {
             "The controllers lost the part of the metadata log that contained the record's topic.".into()
