@@ -94,10 +94,15 @@ pub fn wipe(situation: &Situation<'_>) -> Option<Fact> {
         with_whole_racks(situation.cluster(), &Vec::from_iter(brokers.iter().copied().map(NodeId::Broker)), true);
     let (by_power_loss, is_named) = (all[0].cause == LossCause::PowerLoss, names.is_some());
     let (name, last_name) = names.unzip();
-    // A replica that has the last of these batches has those before it too.
+    // A replica that has the first and the last of these batches has those between them too. Retention may have deleted
+    // the first everywhere else.
     let is_kept = |it: &&Removal| {
-        let last = it.batches.iter().rev().find_map(|batch| truth_of(situation, batch));
-        last.is_some_and(|batch| situation.ledger.holders(&batch).next().is_some())
+        let mut batches = it.batches.iter().filter_map(|batch| truth_of(situation, batch));
+        let Some(first) = batches.next() else { return false };
+        let last = batches.next_back();
+        let has_last =
+            |broker| last.as_ref().is_none_or(|last| situation.ledger.holders(last).any(|it| it.0 == broker));
+        situation.ledger.holders(&first).any(|(broker, ..)| has_last(broker))
     };
     let are_kept = all.iter().all(is_kept);
     let why = (by_power_loss || are_kept)

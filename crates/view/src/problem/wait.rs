@@ -214,13 +214,15 @@ pub fn stale_metadata_source(cluster: &Cluster, client: ClientId, id: TopicParti
     let is_cut_off = [(node, controller), (controller, node)].into_iter().any(|(from, to)| {
         is_blocked(&cluster.network.condition_of(Path { from, to, purpose: Some(Purpose::Metadata) }))
     });
-    let at_source = as_broker(cluster.slot(node)?)?.metadata.image.partitions.get(&id)?.leader;
-    let is_unknown = known.leader(id) != Some(leader) && at_source != Some(leader);
+    let leader_at = |it| as_broker(cluster.slot(NodeId::Broker(it))?)?.metadata.image.partitions.get(&id)?.leader;
+    // A leader that hasn't heard of its own election would reject the write, whatever the producer knew.
+    let is_unknown = source != leader && known.leader(id) != Some(leader) && leader_at(source) != Some(leader);
     let reaches = |broker| cluster.can_talk(NodeId::Client(client), NodeId::Broker(broker), Purpose::Client);
     // A former leader that the producer can reach will set it right. If that is the source itself, the next write
-    // makes any other connection the least loaded.
-    let has_other_way =
-        known.leader(id).is_some_and(|former| if former == source { ready.len() > 1 } else { reaches(former) });
+    // makes any other connection the least loaded. So does a write to any other partition of the source.
+    let is_loaded = producer.in_flight().any(|(to, ..)| to == source);
+    let has_other_way = is_loaded && ready.len() > 1
+        || known.leader(id).is_some_and(|former| if former == source { ready.len() > 1 } else { reaches(former) });
     (is_unknown && is_cut_off && reaches(source) && !is_in_flight && !has_other_way).then_some(source)
 }
 

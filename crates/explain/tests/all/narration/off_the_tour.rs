@@ -21,8 +21,8 @@ const WAITS_MILLIS: [u64; 9] = [130, 250, 1_200, 1_200, 3_500, 7_000, 12_000, 12
 /// Past delivery.timeout.ms.
 const TIMEOUT_MILLIS: u64 = 125_000;
 /// Seeds that have found a fault always run.
-const ONCE_FAILED: [u64; 21] =
-    [22, 42, 77, 81, 103, 163, 178, 209, 224, 330, 412, 415, 451, 491, 549, 592, 603, 698, 725, 896, 923];
+const ONCE_FAILED: [u64; 23] =
+    [22, 42, 77, 81, 103, 163, 178, 209, 224, 330, 412, 415, 451, 491, 549, 592, 603, 698, 725, 896, 904, 923, 963];
 
 #[derive(Clone, Copy)]
 enum Move {

@@ -45,9 +45,9 @@ const FUZZER_STORY_MICROS: u64 = 30_000_000;
 const ACTS_PER_FUZZER_STORY: usize = 12;
 
 /// Seeds that have found a false sentence or a useless suggestion always run.
-const ONCE_FAILED: [u64; 37] = [
+const ONCE_FAILED: [u64; 38] = [
     88, 109, 114, 180, 205, 229, 340, 377, 392, 418, 430, 475, 536, 650, 668, 748, 779, 794, 868, 919, 956, 990, 1149,
-    1150, 1189, 1196, 1254, 1315, 1504, 1675, 1676, 1745, 1820, 1874, 1930, 1960, 2594,
+    1150, 1189, 1196, 1254, 1315, 1504, 1675, 1676, 1745, 1820, 1874, 1930, 1960, 2134, 2594,
 ];
 
 pub fn seeds() -> Range<u64> {
