@@ -392,6 +392,20 @@ fn a_committed_record_waits_for_followers() {
     at("a_lost_response_leaves_the_record_committed", 50).finds_false(Record::Replicating, said, &instead_of);
 }
 
+/// The caption at the end of a visitor's lines in free play.
+fn after(lines: &str) -> Moment {
+    let mut view = SessionView::open(scenario::free_play::STORY).unwrap();
+    Moment { position: view.act(view.session().begin().position, lines).unwrap().position, view }
+}
+
+#[test]
+fn no_response_has_arrived_for_a_rejected_record_or_a_first_attempt() {
+    for fault in ["stop b2 b3\nrun 3s", "cut producer-b1"] {
+        let moment = after(&format!("{fault}\nproduce orders value=v from=producer\nrun 1s"));
+        moment.finds_false(Record::ResentWhy, message("narration-resent-why", []), &[]);
+    }
+}
+
 #[test]
 fn a_leader_that_serves_is_not_called_dead() {
     let mut view = SessionView::open(scenario::free_play::STORY).unwrap();

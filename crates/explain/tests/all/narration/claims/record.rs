@@ -5,9 +5,11 @@ use std::collections::BTreeSet;
 use explain::Message;
 use explain::narration::claim;
 use replication::base::id::{BrokerId, NodeId, RecordId};
+use replication::client::network::connection_to;
 use replication::client::producer::RecordState;
 use replication::node::Node;
 use simulation::ground_truth::{BatchTruth, Outcome, appends};
+use simulation::network::Content;
 use simulation::world::World;
 use view::board::{MessageKind, MessageView};
 use view::ledger::{Fate, ProducerResult};
@@ -123,7 +125,11 @@ impl Checker<'_> {
             }
             ResentWhy => {
                 let is_resent = |world: &World| self.batch_in(world).is_some_and(|it| it.attempts > 1);
-                self.awaits_retry()? || self.left_alone(LONGEST_SEND_MICROS, is_resent).is_some()
+                let has_given_up_attempt = self.awaits_retry()? || self.row()?.attempts > 1;
+                has_no_result()?
+                    && self.batch()?.error_response.is_none()
+                    && (has_given_up_attempt
+                        || self.has_lost_connection()? && self.left_alone(LONGEST_SEND_MICROS, is_resent).is_some())
             }
             WrittenOnce => self.row()?.attempts > 1 && at_leader()? == 1 && is_named()?,
             WrittenOnceWhy => is_idempotent()?,
@@ -314,6 +320,14 @@ impl Checker<'_> {
     fn awaits_retry(&self) -> Option<bool> {
         let row = self.row()?;
         Some(row.attempts > 0 && row.told == ProducerResult::Nothing && self.request_of_record().is_none())
+    }
+
+    /// Whether the connection on which the user's record is in flight has been closed, with no response before the close.
+    fn has_lost_connection(&self) -> Option<bool> {
+        let network = &self.cluster().network;
+        let connection = connection_to(self.record_id()?.producer, self.request_of_record()?.0);
+        let Some(link) = network.find(connection) else { return Some(true) };
+        Some(network.link(link).responses.packets.front().is_some_and(|it| matches!(it.content, Content::Closed)))
     }
 
     /// Whether the user's record hasn't been sent, and an earlier one of its partition waits for another attempt.
