@@ -407,6 +407,20 @@ fn no_response_has_arrived_for_a_rejected_record_or_a_first_attempt() {
 }
 
 #[test]
+fn the_lag_limit_is_named_although_a_session_ends_the_wait() {
+    let mut moment = after("isolate b1");
+    assert_eq!(moment.check(None), Ok(()));
+    let plant = |narration: &mut Narration| {
+        let args =
+            [("timer", text("lag")), ("length", Arg::Number(30_000_000)), ("setting", text("replica.lag.time.max.ms"))];
+        let limit = narration.statements_while_playing.iter_mut().find(|it| it.claim == claim::Wait::Limit.into());
+        limit.expect("playback names the session's limit").message = message("narration-limit", args);
+    };
+    let found = moment.check(Some(&plant)).expect_err("the planted caption was accepted");
+    assert!(found.contains("while playing, false: Statement { claim: Wait(Limit)"), "{found}");
+}
+
+#[test]
 fn a_leader_that_serves_is_not_called_dead() {
     let mut view = SessionView::open(scenario::free_play::STORY).unwrap();
     let position = view.act(view.session().begin().position, "crash b3").unwrap().position;

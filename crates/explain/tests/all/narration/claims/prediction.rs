@@ -63,6 +63,10 @@ fn is_in_isr(world: &World, id: TopicPartition, broker: BrokerId) -> bool {
     world.cluster.registration(id).is_some_and(|it| it.isr.contains(&broker))
 }
 
+pub fn is_fenced(world: &World, broker: BrokerId) -> bool {
+    world.cluster.metadata().and_then(|image| image.brokers.get(&broker)).is_none_or(|it| it.fenced)
+}
+
 /// The offset below which some leader has committed every record.
 fn committed(world: &World, id: TopicPartition) -> Option<Offset> {
     Some(world.truth.partitions.get(&id)?.true_high_watermark)

@@ -8,6 +8,7 @@ use simulation::world::World;
 use view::name;
 use view::session::SessionView;
 
+use super::prediction::is_fenced;
 use super::{Checker, number, word, words};
 
 /// The sessions of several brokers may end a heartbeat apart (µs).
@@ -60,10 +61,13 @@ pub fn comes_true(view: &SessionView, narration: &Narration, may_be_undone: bool
             wait.is_offered && later.truth.causes.failed_sends.len() > earlier.truth.causes.failed_sends.len()
         }
         "narration-timer-retry" | "narration-timer-then-retry" => acknowledged(&later) > acknowledged(&earlier),
-        // Either timer ends with a broker out of an ISR, or at least no longer its leader.
-        "narration-limit" => changes
-            .iter()
-            .any(|(_, then, now)| then.isr.iter().any(|it| !now.isr.contains(it)) || then.leader != now.leader),
+        // The end of a session fences the broker that it removes, and a lag check doesn't.
+        "narration-limit" => {
+            let is_session = word(effect, "timer").as_deref() == Some("session");
+            let setting = if is_session { "broker.session.timeout.ms" } else { "replica.lag.time.max.ms" };
+            word(effect, "setting").as_deref() == Some(setting)
+                && removed(&earlier, &at_end).any(|broker| is_fenced(&at_end, broker) == is_session)
+        }
         "narration-timer-offline" => changes
             .iter()
             .any(|(name, _, now)| Some(name) == word(effect, "partition").as_ref() && now.leader.is_none()),
@@ -76,6 +80,15 @@ pub fn comes_true(view: &SessionView, narration: &Narration, may_be_undone: bool
             })
         }),
     }
+}
+
+/// The brokers that have left an ISR between two states, or have at least lost a leadership.
+fn removed(earlier: &World, later: &World) -> impl Iterator<Item = BrokerId> {
+    let both = move |id| earlier.cluster.registration(id).zip(later.cluster.registration(id));
+    later.cluster.partitions().into_iter().filter_map(both).flat_map(|(then, now)| {
+        let deposed = then.leader.filter(|_| then.leader != now.leader);
+        then.isr.iter().copied().filter(|it| !now.isr.contains(it)).chain(deposed)
+    })
 }
 
 impl Checker<'_> {
