@@ -420,6 +420,24 @@ fn the_lag_limit_is_named_although_a_session_ends_the_wait() {
     assert!(found.contains("while playing, false: Statement { claim: Wait(Limit)"), "{found}");
 }
 
+/// Source: Partition.maybeIncrementLeaderHW, which ignores the minimum in Kafka 3.6.
+#[test]
+fn a_high_watermark_that_advances_is_said_to_stand_still() {
+    let story = "cluster brokers=3 kafka=3.6\ntopic t assignment=1,2,3 min.insync.replicas=2\nproducer p acks=1\nsettle\n\
+        begin\nstop b2 b3\nrun 3s\nproduce t value=v count=50 rate=5 from=p\nrun 1s";
+    let view = SessionView::open(story).unwrap();
+    let mut moment = Moment { position: view.session().history().end(), view };
+    let plant = |narration: &mut Narration| {
+        let said =
+            message("narration-too-few", [("needed", Arg::Number(2)), ("holds_high_watermark", Arg::Bool(true))]);
+        narration
+            .statements
+            .push(Statement { partition: Some("t-0".into()), ..Statement::new(Partition::TooFew, said) });
+    };
+    let found = moment.check(Some(&plant)).expect_err("the planted caption was accepted");
+    assert!(found.contains("does not come true: Statement { claim: Partition(TooFew)"), "{found}");
+}
+
 #[test]
 fn a_leader_that_serves_is_not_called_dead() {
     let mut view = SessionView::open(scenario::free_play::STORY).unwrap();

@@ -130,7 +130,9 @@ impl Checker<'_> {
                 let is_short = |world: &World| {
                     record.leader.and_then(|it| world.cluster.leading(it, id)).is_some_and(|it| it.under_min_isr)
                 };
-                is_short(now).then(|| self.never(commits, |it| is_short(it) && has_same_epoch(it)))?
+                // A leader that doesn't know it was replaced goes by its old ISR, and may still raise its own high watermark.
+                let mark = |world: &World| Some(world.cluster.replica(record.leader?, id)?.high_watermark);
+                is_short(now).then(|| self.never(|it| mark(it) > mark(now), |it| is_short(it) && has_same_epoch(it)))?
             }
             Claim::Partition(Partition::WritingGoesOn) => {
                 let sender = view::steady::sender(self.cluster())?.producer;
