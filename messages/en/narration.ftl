@@ -29,10 +29,18 @@ narration-single-copies = { $partitions ->
    *[other] { SPELLED($partitions) } partitions{ problem-internal } have their only replica on { broker-list }, so no
         other broker can take them over.
 }
+narration-one-replica = { $count ->
+    [1] With a single replica, { $partition } has only one copy of each record.
+   *[other] With a single replica each, { $count } partitions have only one copy of their records.
+}
 narration-awaited = { COUNT($brokers) ->
     [0] The controller is waiting for an eligible replica.
    *[other] The controller is waiting for { narration-awaited-brokers }.
 }
+narration-awaits-removed = The controller is waiting for { broker-list }, which { COUNT($brokers) ->
+    [1] is still in the ELR but has no replica
+   *[other] are still in the ELR but have no replicas
+} any more.
 narration-awaited-brokers = { $needs_all ->
     [true] brokers { AND($brokers) }
    *[false] broker { JOIN($brokers, separator: " or ") }
@@ -124,6 +132,10 @@ narration-lagged = { $is_one_leader ->
     [1] it was
    *[other] they were
 } last caught up over { DURATION($limit) } ago (replica.lag.time.max.ms).
+narration-stays-in-sync = { COUNT($brokers) ->
+    [1] Broker { $brokers } stays in sync, because it is less than { DURATION($limit) } behind the leader
+   *[other] Brokers { AND($brokers) } stay in sync, because they are less than { DURATION($limit) } behind their leaders
+} (replica.lag.time.max.ms).
 narration-writing-goes-on = The leader only waits for the in-sync replicas (the ISR), so writes continue.
 narration-all-in-sync = All replicas are in sync.
 narration-any-could-lead = Any of them could become the leader.
@@ -136,6 +148,7 @@ narration-keeps-leading = Broker { $leader } is still the leader.
 ## A broker that has been restarted, and records that have gone from a log
 
 narration-back = Broker { $broker } is back.
+narration-not-back-yet = { narration-brokers-are } running, but not back in the cluster yet.
 narration-registers = { $is_cut_off ->
     [true] Broker { $broker } can't rejoin the cluster while it's cut off from the controller.
    *[false] { $has_old_session ->
@@ -287,6 +300,8 @@ narration-follower-obstacle = { $obstacle ->
 }
 narration-lag-rule = The leader removes a follower from the ISR if it was last caught up over { DURATION($limit) } ago
     (replica.lag.time.max.ms).
+narration-session-rule = Broker { $broker }'s heartbeats have stopped too, so the controller will fence it within about
+    { DURATION($limit) } (broker.session.timeout.ms).
 narration-leader-cut-off = { $acks ->
     [0] The leader is cut off, but still accepts writes.
     [1] The leader is cut off, but still acknowledges writes.
@@ -583,7 +598,7 @@ narration-change-leaderless = { $why ->
 }
 narration-change-elected = { $why ->
     [preferred] { narration-was-elected } because it is the preferred leader.
-    [available] { narration-was-elected } because it was available and known to have every committed record.
+    [available] { narration-was-elected } because it was available, and in the ISR or the ELR.
     [last-known-leader] { narration-was-elected } because the ISR and ELR were empty and it was the last known leader.
     [unclean] { narration-was-elected } in an unclean election, because no replica in the ISR or ELR was available.
     [none] { narration-was-elected }.

@@ -139,7 +139,7 @@ problem-cause = { $kind ->
 problem-stale-metadata = { SUBJECT($node) } gets its metadata from broker { $broker }, which is cut off from the controller
     and doesn't know that broker { $leader } now leads { $partition }.
 problem-shared-connection = The writes to { problem-partitions } are only stuck behind another partition's write on the
-    same connection, because a broker handles a connection's requests one at a time.
+    same connection, in the same request or an earlier one.
 problem-oldest = { $age ->
     [0] The oldest record has only just started waiting.
    *[other] The oldest record has been waiting for { DURATION($age) }.

@@ -302,6 +302,7 @@ fn asides(situation: &Situation<'_>, outcome: Option<&Fact>) -> Vec<Fact> {
         return Vec::new();
     }
     let mut all = Vec::from_iter(rack::placement(situation));
+    all.extend(isr::slow_followers(situation));
     if !outcome.is_some_and(|it| it.keeps_text) {
         all.extend(wait::silence(situation));
         all.extend(isr::lagged(situation));

@@ -31,11 +31,22 @@ pub fn eligible(PartitionRegistration { isr, elr, last_known_elr, .. }: &Partiti
 /// Whose return the controller is waiting for. With `passed_over`, it also says why that broker's wasn't enough.
 pub fn awaited(situation: &Situation<'_>, id: TopicPartition, passed_over: Option<BrokerId>) -> Option<Statement> {
     let AwaitedBrokers { brokers, needs_all } = awaited_brokers(situation.cluster(), id)?;
+    if let Some(removed) = awaits_removed(situation, id).filter(|_| brokers.is_empty()) {
+        return Some(removed);
+    }
     let (broker, brokers) = (passed_over.filter(|_| !brokers.is_empty()), view::name::numbers(&brokers));
     Some(match broker {
         Some(BrokerId(broker)) => say!(Restart::NotEligible, broker, brokers, needs_all),
         None => say!(Partition::Awaited, brokers, needs_all),
     })
+}
+
+/// The members of the ELR whose replicas a reassignment has removed. They can't be elected, but keep the last known leader
+/// from being elected. Source: PartitionChangeBuilder.maybePopulateTargetElr, canElectLastKnownLeader.
+fn awaits_removed(situation: &Situation<'_>, id: TopicPartition) -> Option<Statement> {
+    let record = situation.cluster().registration(id).filter(|it| it.isr.is_empty())?;
+    let brokers = view::name::numbers(record.elr.iter().filter(|it| !record.replicas.contains(it)));
+    (!brokers.is_empty()).then(|| say!(Partition::AwaitsRemoved, brokers))
 }
 
 /// What will give a partition a leader, if the controller isn't waiting for the `awaited` brokers. Either it may elect
@@ -138,15 +149,18 @@ fn of_partition(situation: &Situation<'_>, id: TopicPartition, reason: &Reason, 
     let admission = situation.since(Kind::JoinedIsr, id).filter(|it| broker_of(it) == Some(broker)).last();
     // Free play doesn't draw the ELR, so an election from it would look like an unclean one.
     let is_from_elr = admission.is_some_and(|it| it.reason == Reason::Available) && is_free_play(situation.session);
+    let committed = situation.world().truth.partitions.get(&id).map(|it| it.true_high_watermark);
+    // In some of Kafka's gaps, a member of the ELR lacks committed records.
+    let is_complete = cluster.log(BrokerId(broker), id).map(|log| log.log_end_offset()) >= committed
+        && !situation.lost.iter().any(|it| it.partition == Some(id) && it.has_committed);
     let unusual = match reason {
         Reason::Unclean => Some(say!(Partition::ElectedUnclean)),
         Reason::LastKnownLeader => Some(say!(Partition::ElectedLastKnown)),
         Reason::Preferred => Some(say!(Partition::ElectedPreferred, broker)),
         Reason::Moved => None,
-        _ => is_from_elr.then(|| say!(Partition::ElectedFromElr, broker)),
+        _ => (is_from_elr && is_complete).then(|| say!(Partition::ElectedFromElr, broker)),
     };
     // A follower learns of the high watermark one fetch late, and starts from what it knows when it becomes the leader.
-    let committed = situation.world().truth.partitions.get(&id).map(|it| it.true_high_watermark);
     let is_lower = cluster.acting_leader(id).is_some_and(|(_, it)| Some(it.high_watermark) < committed);
     let is_routine = unusual.is_none() && situation.steady.is_none();
     let starts_lower = (is_routine && is_lower && !kept.is_empty()).then(|| say!(Partition::StartsLower));
@@ -176,7 +190,9 @@ fn nothing_lost(situation: &Situation<'_>, partitions: &[TopicPartition]) -> Vec
         return Vec::new();
     }
     let is_crash = matches!(situation.command(), Command::Crash(_) | Command::PowerLoss(_));
-    let at_risk = situation.steady.filter(|sender| is_crash && sender.acks != Acks::All);
+    // A commit ends the risk only if it takes a second replica.
+    let is_replicated = situation.user_partitions().iter().all(|(_, it)| it.isr.len() > 1);
+    let at_risk = situation.steady.filter(|sender| is_crash && is_replicated && sender.acks != Acks::All);
     let says = match situation.problems.loss() {
         None => say!(Loss::NothingLost),
         Some(_) => say!(Loss::NothingMoreLost),

@@ -4,9 +4,12 @@ use replication::base::id::{BrokerId, TopicPartition};
 use replication::base::set::Set;
 use scenario::language::command::Command;
 use scenario::language::sign::Sign::{Controller, Isr};
+use view::board::health::min_isr;
+use view::board::isr_exit::tolerated_lag;
 use view::event::consequence::{Consequence, Kind, Reason};
 use view::name;
-use view::problem::fault::Fault;
+use view::problem::fault::{Fault, FaultKind};
+use view::problem::health::why_not_fetching;
 use view::problem::{Problem, ProblemKind};
 
 use super::claim::Statement;
@@ -78,6 +81,27 @@ pub fn lagged(situation: &Situation<'_>) -> Option<Fact> {
     Some(Fact::aside(say!(Partition::Lagged, brokers, limit, is_one_leader)))
 }
 
+/// Why the followers with a slow disk or link stay in the ISR under traffic. Any other fault matters more.
+pub fn slow_followers(situation: &Situation<'_>) -> Option<Fact> {
+    let (cluster, faults) = (situation.cluster(), &situation.problems.faults);
+    let is_delay = |fault: &Fault| matches!(fault.kind, FaultKind::SlowDisk | FaultKind::SlowLink);
+    if situation.steady.is_none() || faults.all.is_empty() || !faults.all.iter().all(is_delay) {
+        return None;
+    }
+    let (mut brokers, mut limits) = (Set::new(), Set::new());
+    for (id, record) in situation.user_partitions() {
+        let leader = record.leader?;
+        for &follower in record.replicas.iter().filter(|it| **it != leader) {
+            if !why_not_fetching(cluster, faults, id, leader, follower).is_empty() {
+                limits.insert(tolerated_lag(cluster, id, follower).filter(|_| record.isr.contains(&follower))?.0);
+                brokers.insert(follower);
+            }
+        }
+    }
+    let limit = limits.iter().next().filter(|_| limits.len() == 1)?;
+    Some(Fact::aside(say!(Partition::StaysInSync, brokers = name::numbers(&brokers), limit)))
+}
+
 /// The outcome of a follower's crash, until the controller notices it.
 pub fn crashed_follower(situation: &Situation<'_>) -> Option<Fact> {
     let Command::Crash(_) = situation.command() else { return None };
@@ -100,6 +124,6 @@ pub fn unnoticed(situation: &Situation<'_>, problem: &Problem) -> Statement {
 
 /// What follows for a partition that has fewer in-sync replicas than its minimum.
 pub fn too_few(situation: &Situation<'_>, id: TopicPartition) -> Option<Statement> {
-    let needed = situation.cluster().metadata()?.effective_min_insync_replicas(id);
+    let needed = min_isr(situation.cluster(), id)?;
     Some(say!(Partition::TooFew, needed, holds_high_watermark = situation.min_isr_holds_high_watermark()))
 }

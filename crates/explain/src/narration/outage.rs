@@ -139,7 +139,7 @@ fn is_old_news(situation: &Situation<'_>, outcome: &Fact, problem: &Problem) -> 
     let is_opening = matches!(
         outcome.says.claim,
         Claim::Act(_)
-            | Claim::Restart(Restart::Back | Restart::AreBack)
+            | Claim::Restart(Restart::Back | Restart::AreBack | Restart::NotBackYet)
             | Claim::Record(Record::LooksForLeader | Record::SetsOut)
             | Claim::Traffic(Traffic::Acks)
     );

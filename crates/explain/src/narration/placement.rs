@@ -20,6 +20,15 @@ pub fn single_copies(situation: &Situation<'_>, brokers: &[i32]) -> Option<State
     (partitions > 0).then(|| say!(Placement::SingleCopies, partitions, internal, brokers))
 }
 
+/// A warning about those of the partitions that have a single replica, if there are any.
+pub fn one_replica(situation: &Situation<'_>, partitions: &[TopicPartition]) -> Option<Statement> {
+    let is_single =
+        |id: &&TopicPartition| situation.cluster().registration(**id).is_some_and(|it| it.replicas.len() == 1);
+    let mut single = partitions.iter().filter(is_single);
+    let partition = situation.partition_name(*single.next()?);
+    Some(say!(Placement::OneReplica, count = 1 + single.count(), partition))
+}
+
 /// The cause of a partition's outage in the placement of its replicas.
 pub fn cause(situation: &Situation<'_>, id: TopicPartition) -> Option<Statement> {
     let (cluster, view) = (situation.cluster(), situation.partition(&situation.partition_name(id))?);

@@ -9,6 +9,7 @@ use replication::log::metadata_record::PartitionRegistration;
 use scenario::language::command::Command;
 use scenario::language::sign::Sign::{Controller, Racks};
 use scenario::language::value::NodeName;
+use view::board::health::min_isr;
 use view::board::{BrokerView, RackView};
 
 use super::fact::Fact;
@@ -74,7 +75,9 @@ pub fn placement(situation: &Situation<'_>) -> Option<Fact> {
     use Command::*;
     let racks = named_racks(situation);
     // During steady sending, the outage counts the partitions that are affected.
-    let image = situation.cluster().metadata().filter(|_| !racks.is_empty() && situation.steady.is_none())?;
+    if racks.is_empty() || situation.steady.is_some() || situation.cluster().metadata().is_none() {
+        return None;
+    }
     let is_isolated = view::timeline::act::command_name(&situation.act.line) == "isolate";
     if !is_isolated && !matches!(situation.command(), Crash(_) | Stop(_) | Pause(_) | PowerLoss(_) | LoseDisk(_)) {
         return None;
@@ -88,11 +91,11 @@ pub fn placement(situation: &Situation<'_>) -> Option<Fact> {
     let outside = |record: &PartitionRegistration| record.replicas.iter().filter(|it| !brokers.contains(&it.0)).count();
     let all = situation.user_partitions();
     let partitions = all.iter().filter(|(_, record)| outside(record) == 0).count();
-    let short = all.iter().find(|(id, record)| (outside(record) as i32) < image.effective_min_insync_replicas(*id));
+    let short = all.iter().find(|(id, record)| Some(outside(record) as i32) < min_isr(situation.cluster(), *id));
     Some(Fact::aside(match short.filter(|_| partitions == 0) {
         Some((id, record)) => {
             let (partition, replicas) = (situation.partition_name(*id), record.replicas.len());
-            let (inside, needed) = (replicas - outside(record), image.effective_min_insync_replicas(*id));
+            let (inside, needed) = (replicas - outside(record), min_isr(situation.cluster(), *id)?);
             say!(Placement::RackTooFew, brokers, partition, inside, replicas, needed)
         }
         None => say!(Placement::RackReplicas, brokers, partitions),

@@ -10,7 +10,7 @@ use view::problem::fault::FaultKind;
 use view::problem::health::is_unregistered;
 use view::why::read::waits_for_old_session;
 
-use super::claim::{Record, Restart, Statement};
+use super::claim::{Partition, Record, Restart, Statement};
 use super::fact::{Fact, Gist};
 use super::situation::{Situation, broker_of};
 use super::{capacity, election, isr, lesson, removal};
@@ -25,22 +25,16 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
         let nodes = Vec::from_iter(meant.copied().map(NodeId::Broker));
         say!(Restart::AreBack, nodes = with_whole_racks(cluster, &nodes, true), in_sync)
     };
+    if let Some(fact) = held_up(situation, &all) {
+        return Some(fact);
+    }
     let &id = all.iter().find(|id| !situation.is_in_sync(**id)).or(all.first())?;
     let (broker, is_alone) = (id.0, all.len() == 1);
     let gist = |says: &Statement, why| Gist { says: whole_return(situation, id, back).unwrap_or(says.clone()), why };
-    // A restarted broker takes up its old roles before it can register, but serves nobody until it has.
-    let mut replicas = situation.shown_partitions().flat_map(|it| &it.replicas).filter(|it| it.broker == broker);
-    let lacks_role = |it: &ReplicaView| {
-        it.role == ReplicaRole::Offline && it.storage.as_ref().is_none_or(|it| it.failed_dir.is_none())
-    };
-    if is_unregistered(cluster, id) || !in_sync && replicas.any(lacks_role) {
-        let faults = situation.problems.faults.silencing(cluster, id, cluster.now);
-        let is_cut_off = faults.iter().any(|it| matches!(it.kind, FaultKind::Isolated | FaultKind::Cut));
-        let has_old_session = waits_for_old_session(situation.world(), id);
-        let why = say!(Restart::Registers, broker, is_cut_off, has_old_session);
+    if is_starting(situation, id) {
+        let why = say!(Restart::Registers, broker, is_cut_off = false, has_old_session = false);
         let says = if is_alone { say!(Restart::Back, broker) } else { back() };
-        let is_held_up = is_cut_off || has_old_session || !situation.has_controller();
-        let gist = Some(gist(&says, Vec::from_iter(is_held_up.then(|| why.clone()))));
+        let gist = Some(gist(&says, Vec::new()));
         return Some(Fact { gist, ..returning(says) }.because([why]).with_signs(&[Controller]));
     }
     if let Some(fact) = all.iter().find_map(|id| not_eligible(situation, *id).or_else(|| with_tail(situation, *id))) {
@@ -63,6 +57,31 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
     };
     let gist = (!in_sync).then(|| gist(&fact.says, fact.why.clone()));
     Some(Fact { partition, gist, ..fact }.because(why).with_signs(if in_sync { &[Isr] } else { &[] }))
+}
+
+/// A restarted broker takes up its old roles before it can register, but serves nobody until it has.
+fn is_starting(situation: &Situation<'_>, broker: BrokerId) -> bool {
+    let mut replicas = situation.shown_partitions().flat_map(|it| &it.replicas).filter(|it| it.broker == broker.0);
+    let lacks_role = |it: &ReplicaView| {
+        it.role == ReplicaRole::Offline && it.storage.as_ref().is_none_or(|it| it.failed_dir.is_none())
+    };
+    is_unregistered(situation.cluster(), broker) || !situation.is_in_sync(broker) && replicas.any(lacks_role)
+}
+
+/// The started brokers that something keeps from rejoining the cluster, with the reason of the first.
+fn held_up(situation: &Situation<'_>, started: &[BrokerId]) -> Option<Fact> {
+    let cluster = situation.cluster();
+    let obstacle = |&id: &BrokerId| {
+        let faults = situation.problems.faults.silencing(cluster, id, cluster.now);
+        let is_cut_off = faults.iter().any(|it| matches!(it.kind, FaultKind::Isolated | FaultKind::Cut));
+        let has_old_session = waits_for_old_session(situation.world(), id);
+        (is_cut_off || has_old_session || !situation.has_controller())
+            .then(|| (id.0, say!(Restart::Registers, broker = id.0, is_cut_off, has_old_session)))
+    };
+    let (brokers, why): (Vec<_>, Vec<_>) =
+        started.iter().filter(|id| is_starting(situation, **id)).filter_map(obstacle).unzip();
+    let why = why.into_iter().next()?;
+    Some(returning(say!(Restart::NotBackYet, brokers)).because([why]).with_signs(&[Controller]))
 }
 
 /// Playback's one sentence for all stages of a follower's return, which is `back` unless the only partition has a tail to
@@ -92,9 +111,13 @@ fn not_eligible(situation: &Situation<'_>, started: BrokerId) -> Option<Fact> {
     let fact = match situation.since(Kind::LeftElr, id).find(|it| broker_of(it) == Some(broker)) {
         _ if let Some(pending) = election::pending(situation, id) => back.because([pending]),
         Some(dropped) => {
+            let awaited = election::awaited(situation, id, None);
+            // But for such a member of the ELR, the last known leader would be elected in spite of its crash.
+            let is_stuck = awaited.as_ref().is_some_and(|it| it.claim == Partition::AwaitsRemoved.into());
+            let has_crashed = dropped.reason == Reason::Restarted && !is_stuck;
             Fact::outcome(say!(Restart::DroppedFromElr, partition = situation.name_if_needed(&name), broker))
-                .because((dropped.reason == Reason::Restarted).then(|| say!(Restart::DroppedFromElrWhy, broker)))
-                .because(election::awaited(situation, id, None))
+                .because(has_crashed.then(|| say!(Restart::DroppedFromElrWhy, broker)))
+                .because(awaited)
         }
         None => back.because(election::awaited(situation, id, Some(started))),
     };

@@ -16,7 +16,7 @@ use super::claim::Traffic;
 use super::fact::{Fact, Lesson, Role};
 use super::situation::Situation;
 use super::streams::partitions_sent_to;
-use super::{lesson, outage};
+use super::{lesson, outage, placement};
 use crate::message::acks_of;
 use crate::problem::in_seconds;
 
@@ -95,11 +95,11 @@ fn is_about_to_resign(cluster: &Cluster, broker: BrokerId) -> bool {
         && can_change_isr(cluster, broker)
 }
 
-/// That acks=all waits for no follower, because the leader is alone in an ISR that may be so small. It gives way to any
-/// harm or outage. Source: Partition.checkEnoughReplicasReachOffset.
+/// That acks=all waits for no follower, because the leader is alone in an ISR that may be so small. With other acks, only
+/// a partition without any follower is news. It gives way to any harm or outage.
+/// Source: Partition.checkEnoughReplicasReachOffset.
 pub fn one_copy(situation: &Situation<'_>, earlier: &[Fact]) -> Option<Fact> {
-    situation.steady.filter(|it| it.acks == Acks::All)?;
-    let (cluster, short) = (situation.cluster(), situation.problems.of_kind(ProblemKind::UnderReplicated)?);
+    let (cluster, sender) = (situation.cluster(), situation.steady?);
     let is_stopped = |id| situation.problems.open().any(|it| it.kind.harms_writes() && it.partitions.contains(&id));
     // The high watermark also waits for a follower that is about to join the ISR.
     let is_alone = |id| {
@@ -107,11 +107,16 @@ pub fn one_copy(situation: &Situation<'_>, earlier: &[Fact]) -> Option<Fact> {
         cluster.leading(*leader, id).is_some_and(|it| it.maximal_isr.len() == 1 && !it.under_min_isr)
     };
     let mut all = partitions_sent_to(situation);
-    all.retain(|id| is_alone(*id) && short.partitions.contains(id) && !is_stopped(*id));
+    all.retain(|id| is_alone(*id) && !is_stopped(*id));
     let (count, partition) = (all.len(), situation.partition_name(*all.first()?));
+    let one_replica = placement::one_replica(situation, &all);
     let gives_way = earlier.iter().any(Fact::is_required) || situation.problems.open().any(|it| it.kind.harms_writes());
     let role = if gives_way { Role::Aside } else { Role::Secondary };
-    Some(Fact::new(role, say!(Traffic::OneCopy, count, internal = 0, partition)).because([say!(Traffic::OneCopyWhy)]))
+    if sender.acks != Acks::All {
+        return Some(Fact::new(role, one_replica?));
+    }
+    let why = one_replica.unwrap_or_else(|| say!(Traffic::OneCopyWhy));
+    Some(Fact::new(role, say!(Traffic::OneCopy, count, internal = 0, partition)).because([why]))
 }
 
 /// How long writes have waited, once they no longer do. It is rounded like the labels on the timeline.

@@ -6,8 +6,10 @@
 //! Source: Partition.isUnderReplicated, isUnderMinIsr, effectiveMinIsr; OngoingReassignmentState.replicationFactor.
 
 use replication::base::config::TopicConfig;
+use replication::base::id::TopicPartition;
 use replication::base::version::KafkaVersion;
 use replication::log::metadata_record::PartitionRegistration;
+use simulation::cluster::Cluster;
 
 /// Ordered from best to worst.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Debug)]
@@ -52,6 +54,12 @@ pub fn effective_min_insync_replicas(
     version: KafkaVersion,
 ) -> i32 {
     version.effective_min_isr(config.min_insync_replicas, record.replicas.len() as i32)
+}
+
+/// How many in-sync replicas a partition's leader needs. Unlike the controller's own minimum, Kafka 3.6 doesn't cap it.
+pub fn min_isr(cluster: &Cluster, id: TopicPartition) -> Option<i32> {
+    let config = cluster.metadata()?.topic_config(id.topic);
+    Some(effective_min_insync_replicas(cluster.registration(id)?, &config, cluster.rules.version))
 }
 
 pub fn is_under_min_isr(record: &PartitionRegistration, config: &TopicConfig, version: KafkaVersion) -> bool {

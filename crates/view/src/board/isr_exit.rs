@@ -14,6 +14,7 @@ use serde::Serialize;
 use simulation::cluster::{Cluster, Slot};
 use simulation::network::{Condition, Path};
 
+use super::health::min_isr;
 use crate::long_wait::LONG_WAIT;
 use crate::process::as_broker;
 use crate::time::{Clock, first_after};
@@ -45,6 +46,25 @@ pub fn will_be_fenced(cluster: &Cluster, broker: BrokerId) -> bool {
     is_active && fencing(cluster, broker).and_then(Removal::time).is_some()
 }
 
+/// The controller's session timeout, if it will fence a follower before its leader can remove it for lagging.
+pub fn timeout_before_lag(cluster: &Cluster, partition: TopicPartition, follower: BrokerId) -> Option<Micros> {
+    let fenced_at = fencing(cluster, follower).filter(|_| will_be_fenced(cluster, follower))?.time()?;
+    let leader = cluster.registration(partition)?.leader?;
+    let by_lag = lag_removal(cluster, partition, leader, follower, /* is_counting_down */ true);
+    let timeout = running_controller(cluster)?.1.config.controller().session_timeout.micros();
+    by_lag.is_none_or(|it| !it.is_before(fenced_at)).then_some(timeout)
+}
+
+/// The leader's `replica.lag.time.max.ms`, if a follower is within it, and its delays are too short to exceed it.
+pub fn tolerated_lag(cluster: &Cluster, partition: TopicPartition, follower: BrokerId) -> Option<Micros> {
+    let (leader, _) = cluster.acting_leader(partition)?;
+    let slot = running(cluster, NodeId::Broker(leader))?;
+    let max_lag = slot.config.broker().replica_lag_time_max.micros();
+    let caught_up = as_broker(slot)?.remote_replica(partition, follower)?.last_caught_up?;
+    let is_within = usual_lag(cluster, leader, follower)? < max_lag && cluster.now.since(caught_up) < max_lag;
+    (is_within && !will_be_fenced(cluster, follower)).then_some(max_lag)
+}
+
 /// Whether a leader can have its ISR changed: it is running, and its AlterPartition requests reach a working controller.
 pub fn can_change_isr(cluster: &Cluster, leader: BrokerId) -> bool {
     reaches_controller(cluster, leader, Purpose::AlterPartition)
@@ -71,7 +91,7 @@ pub fn dispensable_followers(cluster: &Cluster, id: TopicPartition) -> Option<Ve
             // A disk that can fill up may halt its broker in the meantime.
             && cluster.capacity(*member).is_none()
     };
-    let has_enough = fetching.iter().filter(|it| stays(it)).count() as i32 >= image.effective_min_insync_replicas(id);
+    let has_enough = fetching.iter().filter(|it| stays(it)).count() as i32 >= min_isr(cluster, id)?;
     (has_enough && stays(&leader) && can_change_isr(cluster, leader) && !blocked.is_empty()).then_some(blocked)
 }
 

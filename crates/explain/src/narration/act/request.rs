@@ -1,6 +1,7 @@
 //! What an administrator's request does, and what to watch. A "move" is a partition reassignment.
 
 use replication::base::config::ConfigResource;
+use replication::base::id::TopicPartition;
 use replication::message::Request;
 use replication::message::admin::{AlterConfigsRequest, ElectionType};
 use replication::message::reassignment::AlterPartitionReassignmentsRequest;
@@ -118,9 +119,16 @@ fn of_moves(situation: &Situation<'_>, request: &AlterPartitionReassignmentsRequ
             old > 0 && new < target.len() && cluster.rules.version.reassignment_waits_for_kept_replicas(new < old);
     }
     if done && !adds && !removes && request.partitions.len() > 1 {
-        return say!(Rule::MovedText);
+        let named = request.partitions.iter().map(|it| &it.partition);
+        let all = Vec::from_iter(named.filter_map(|it| cluster.partition_named(&it.topic, it.partition)));
+        return after_moves(situation, &all);
     }
     say!(Rule::MoveText, adds, removes, waits_for_kept)
+}
+
+/// The text for a reassignment of these partitions that is complete.
+fn after_moves(situation: &Situation<'_>, partitions: &[TopicPartition]) -> Statement {
+    placement::one_replica(situation, partitions).unwrap_or_else(|| say!(Rule::MovedText))
 }
 
 /// Whether a broker has accepted the tool's request to move a log between its directories.
@@ -142,7 +150,7 @@ fn moved(situation: &Situation<'_>, name: &str, brokers: &[i32]) -> Fact {
     let (headline, text) = if is_copied {
         (say!(Act::SameBrokers, name, brokers), say!(Act::DirectoryCopying))
     } else if has_happened(MomentKind::ReplicasChanged) || has_happened(MomentKind::IsrChanged) {
-        (say!(Act::Moved, name, brokers), say!(Rule::MovedText))
+        (say!(Act::Moved, name, brokers), after_moves(situation, id.as_slice()))
     } else if moves_directory(situation) {
         (say!(Act::SameBrokers, name, brokers), say!(Act::DirectoryMoved))
     } else {

@@ -4,7 +4,7 @@ use replication::base::config::Acks;
 use replication::base::id::{BrokerId, NodeId};
 use scenario::language::sign::Sign::Controller;
 use simulation::ground_truth::appends;
-use view::board::isr_exit::{can_change_isr, will_be_fenced};
+use view::board::isr_exit::{can_change_isr, timeout_before_lag, will_be_fenced};
 use view::board::{MessageKind, PartitionView, ProcessState};
 
 use super::obstacle;
@@ -60,10 +60,8 @@ pub fn fact(situation: &Situation<'_>, record: &SentRecord, partition: &Partitio
         return Fact::outcome(place).because([transfer]);
     }
     if !exposure.is_empty() || obstacle.is_some() {
-        let can_remove = can_change_isr(situation.cluster(), leader) && !will_be_fenced(situation.cluster(), leader);
-        let config = situation.cluster().slot(NodeId::Broker(leader)).filter(|_| can_remove && !situation.has_timer());
-        let limit =
-            config.map(|slot| say!(Record::LagRule, limit = slot.config.broker().replica_lag_time_max.micros().0));
+        let (follower, obstacle) = obstacle.unzip();
+        let limit = follower.filter(|_| !situation.has_timer()).and_then(|it| way_out_of_isr(situation, partition, it));
         let waits = exposure.is_empty();
         // "On its way to the followers" can read as if they had it. An obstacle or a timer needs the room more.
         let needs_reminder = place.claim == Record::AcknowledgedAndLeft.into()
@@ -151,7 +149,7 @@ fn follower_obstacle(
     record: &SentRecord,
     partition: &PartitionView,
     counted: &[i32],
-) -> Option<Statement> {
+) -> Option<(BrokerId, Statement)> {
     let (cluster, leader) = (situation.cluster(), BrokerId(partition.leader?).to_string());
     let is_late = cluster.now.since(appends(record.batch.as_ref()?).next_back()?.at) > LATE_AFTER;
     let delays = counted.iter().filter(|broker| partition.isr.contains(broker)).filter_map(|&broker| {
@@ -162,7 +160,17 @@ fn follower_obstacle(
         Some((broker, known.or((is_late && !has_arrived).then_some("late"))?))
     });
     let (broker, obstacle) = delays.min_by_key(|(_, obstacle)| *obstacle == "late")?;
-    Some(say!(Record::FollowerObstacle, broker, obstacle))
+    Some((BrokerId(broker), say!(Record::FollowerObstacle, broker, obstacle)))
+}
+
+/// The rule that will take a follower out of the ISR, if it stays as it is.
+fn way_out_of_isr(situation: &Situation<'_>, partition: &PartitionView, follower: BrokerId) -> Option<Statement> {
+    let (cluster, leader) = (situation.cluster(), BrokerId(partition.leader?));
+    if let Some(limit) = timeout_before_lag(cluster, situation.partition_id(partition)?, follower) {
+        return Some(say!(Record::SessionRule, broker = follower.0, limit = limit.0));
+    }
+    let limit = cluster.slot(NodeId::Broker(leader))?.config.broker().replica_lag_time_max.micros().0;
+    (can_change_isr(cluster, leader) && !will_be_fenced(cluster, leader)).then(|| say!(Record::LagRule, limit))
 }
 
 /// Whether the leader runs, but reaches neither the controller nor its in-sync followers. They seem to lag, but it is the

@@ -225,7 +225,7 @@ fn an_isolated_broker_that_is_started_says_why_it_stays_out() {
         .acts("crash b2\nrun 12s\nisolate b2", 1)
         .assert_last_caption("You isolated broker 2. | A broker that is down stays isolated")
         .acts("start b2", 5)
-        .assert_last_caption("Broker 2 is back. | Broker 2 can't rejoin the cluster while it's cut off");
+        .assert_last_caption("Broker 2 is running, but not back in the cluster yet. | Broker 2 can't rejoin the cluster while it's cut off");
 }
 
 /// Broker 1 has no replica of orders-4, which is the only partition on both broker 2 and broker 5.

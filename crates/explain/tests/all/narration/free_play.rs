@@ -78,7 +78,7 @@ fn a_record_like_an_earlier_one_is_told_briefly() {
 fn an_old_session_is_named_only_while_it_runs() {
     let mut user = User::new();
     user.acts("crash b3", 1).acts("start b3", 2);
-    let old_session = "Broker 3 is back. | Broker 3 can't register again until its old session expires.";
+    let old_session = "Broker 3 is running, but not back in the cluster yet. | Broker 3 can't register again until its old session expires.";
     assert!(user.captions.iter().all(|caption| caption.starts_with(old_session)), "{:#?}", user.captions);
     user.assert_last_caption(&format!("{old_session} After 9 s without a heartbeat (broker.session.timeout.ms)"));
 }

@@ -19,7 +19,7 @@ const STORY: &str = "cluster brokers=3\ntopic t assignment=1,2,3 min.insync.repl
 const STREAM: &str = "produce orders key=k{n} rate=15 endless=true from=producer-acks-1; run 1s";
 
 /// The acts that follow `STORY`.
-const STORIES: [&str; 28] = [
+const STORIES: [&str; 29] = [
     "cut b1-b2; produce t x from=p; run 1s; slow-disk b3 by=1ms; run 1s",
     "config topic t min.insync.replicas=3; cut b1-b2; produce t x from=p; run 1s; slow-disk b3 by=1ms; run 1s",
     "crash c1; cut b1-b2; produce t x from=p; run 2s; slow-disk b3 by=1ms; run 1s",
@@ -28,6 +28,7 @@ const STORIES: [&str; 28] = [
     "isolate b2 b3; run 3s; crash b1; run 3s",
     "slow b2-c1 by=500ms; cut b1-c1; cut b1-b3; produce t x from=quick; run 10s",
     "crash b1; run 20s",
+    "pause b3; produce t x from=p; run 3s",
     "pause b1; produce t x from=blind; run 11s",
     "isolate b2; run 12s; pause b1; produce t x from=p; run 15s",
     "isolate b2; run 12s; crash b1; run 12s; produce t x from=quick; run 5s",
@@ -53,7 +54,7 @@ const STORIES: [&str; 28] = [
 ];
 
 /// The index of a cluster of free play, and a visitor's acts there. `STREAM` stands for steady sending with acks=1.
-const VISITS: [(usize, &str); 11] = [
+const VISITS: [(usize, &str); 15] = [
     (0, "STREAM; cut b1-b3; run 47s; rate producer-acks-1 0; run 1s"),
     (0, "STREAM; isolate b1; run 12s; crash b2; run 12s; heal b1; run 2s"),
     (0, "STREAM; isolate b1; run 12s; heal b1; run 2s"),
@@ -66,6 +67,14 @@ const VISITS: [(usize, &str); 11] = [
         "crash b2 b3; run 12s; STREAM; reset producer-acks-1-b1; run 2s; pause b1; run 12s; start b2 b3; run 12s; \
          elect unclean orders-0; run 3s",
     ),
+    (0, "STREAM; slow b1-b3 by=5s where=wire; run 15s"),
+    (0, "STREAM; reassign plan orders-0=1; run 2s"),
+    (
+        0,
+        "reassign plan orders-0=1,2; run 1s; reassign plan orders-0=1; run 1s; stop b2; run 1s; crash b1; run 12s; \
+         reassign plan orders-0=1,2; run 1s; start b2; run 2s",
+    ),
+    (1, "STREAM; slow-disk b3 by=1s; run 5s"),
     (1, "crash b1; run 12s; start b1; run 5s"),
     (1, "crash b1; run 12s; cut b3-c1; run 2s; start b1; run 12s"),
     (1, "crash b1; run 12s; cut b1-b3; start b1; run 50s"),
@@ -75,8 +84,8 @@ const VISITS: [(usize, &str); 11] = [
 const KINDS: &str = "answer-gets-lost any-replica elr-crashed gone-for-good keeps-retrying lag-rule leader-cut-off \
     leader-paused leaderless leads-nothing lesson-leads-later never-finds-out problem-blocked problem-dead-leader \
     problem-knows-only problem-no-controller problem-no-internal-topic problem-silent-request problem-stale-metadata \
-    registers sent-once session-runs single-copies stale-goes-on-losing stale-must-truncate stands-still \
-    starts-lower too-few turn-to-it undecided-why waits-for-former-leader writing-goes-on";
+    registers sent-once session-rule session-runs single-copies stale-goes-on-losing stale-must-truncate stands-still \
+    starts-lower stays-in-sync too-few turn-to-it undecided-why waits-for-former-leader writing-goes-on";
 
 #[test]
 fn each_kind_of_prediction_comes_true() {

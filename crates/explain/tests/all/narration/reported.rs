@@ -43,6 +43,10 @@ const STORIES: &[&str] = &[
     "a_rolling_restart_calls_its_leader_out_of_sync",
     "a_stale_follower_hides_the_new_leader",
     "failed_sends_are_called_no_loss",
+    "a_cancelled_move_loses_a_record",
+    "a_removed_replica_stays_in_the_elr",
+    "an_isolated_follower_is_given_the_lag_rule",
+    "fewer_than_1_replicas",
 ];
 
 /// A story that was saved from free play has the visitor's acts after its caption.

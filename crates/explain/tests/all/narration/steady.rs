@@ -387,3 +387,58 @@ fn a_crash_stops_the_commits_until_the_new_leader_has_heard_from_its_follower() 
     let [standstill] = user.view.timeline(0).steady.unwrap().standstills[..] else { panic!("one is expected") };
     assert!((7 * SECOND..12 * SECOND).contains(&(standstill.to - standstill.from)), "{standstill:?}");
 }
+
+#[test]
+fn the_button_for_fewer_replicas_ends_at_its_outcome() {
+    let mut user = User::new();
+    let controls = user.view.board(user.position, &Viewport::default()).free_play.unwrap();
+    let Some(StepperAction::Act { line }) = &controls.topics[0].steppers[1].decrease else { panic!("it has no lines") };
+    assert!(
+        user.acts(line, 1).captions.iter().all(|it| it.contains("is now on brokers 1 and 2")),
+        "{:?}",
+        user.captions
+    );
+}
+
+#[test]
+fn a_single_replica_is_a_single_copy_with_any_acks() {
+    for (cluster, plan) in [(0, "orders-0=1"), (1, "orders-0=1 orders-1=2 orders-2=3")] {
+        for acks in ["all", "1", "0"] {
+            let mut user = User::of(CLUSTERS[cluster]);
+            user.keeps_sending(Some(acks), 1).acts(&format!("reassign plan {plan}"), 4);
+            assert!(user.captions.last().unwrap().contains("only one copy"), "{acks}: {:?}", user.captions);
+        }
+    }
+}
+
+/// A follower is in sync if a fetch reaches what was the log's end at its previous fetch. So it lags by two round trips
+/// at most, which are 20 s with 5 s each way, and 80 s with 20 s. Source: Replica.updateFetchStateOrThrow.
+#[test]
+fn a_slow_follower_is_said_to_stay_in_sync_only_if_it_does() {
+    let stays = "Broker 3 stays in sync, because it is less than 30 s behind the leader (replica.lag.time.max.ms).";
+    for acks in ["all", "1"] {
+        for (fault, does_stay) in [
+            ("slow-disk b3 by=1s", true),
+            ("slow b1-b3 by=5s where=wire", true),
+            ("slow b1-b3 by=20s where=wire", false),
+        ] {
+            let mut user = User::new();
+            user.keeps_sending(Some(acks), 1).acts(fault, 12);
+            let played = user.narration().while_playing.map(|(_, text)| english(&text));
+            for caption in user.captions.iter().chain(&played) {
+                assert_eq!(caption.contains(stays), does_stay, "{fault}, acks={acks}: {caption}");
+            }
+        }
+    }
+}
+
+/// Source: ClusterControlManager.registerBroker rejects a new process while the old one's session is valid.
+#[test]
+fn a_broker_that_cannot_register_is_not_back() {
+    let mut user = User::of(CLUSTERS[1]);
+    user.keeps_sending(Some("all"), 1).acts("crash b1", 1).acts("start b1", 3);
+    assert!(user.captions.last().unwrap().contains("Broker 1 is running, but not back"), "{:?}", user.captions);
+    let narration = user.narration();
+    let played = narration.while_playing.map_or(narration.headline, |(headline, _)| headline);
+    assert!(!english(&played).contains("is back"), "{played:?}");
+}

@@ -18,6 +18,7 @@ use simulation::txn::{self, Hold, TxnDescription};
 
 use super::client::PendingRequests;
 use super::{Chain, ChainExt, WhyContext, maybe, one};
+use crate::board::health::min_isr;
 use crate::internal;
 use crate::why::Fact;
 use crate::why::transaction::TxnFact;
@@ -120,7 +121,7 @@ impl WhyContext<'_> {
     fn write_obstacle(&self, id: TopicPartition) -> Option<Chain> {
         let Some(leader) = self.leader(id) else { return Some(self.no_leader(id)) };
         let isr = self.cluster.leading(leader, id).filter(|leading| leading.under_min_isr)?.isr;
-        Some(self.too_few_replicas(id, isr.iter().as_slice(), self.image.effective_min_insync_replicas(id)))
+        Some(self.too_few_replicas(id, isr.iter().as_slice(), min_isr(self.cluster, id)?))
     }
 
     /// Why no coordinator can record anything for this key (a group id or a transactional id); `None` if it can.

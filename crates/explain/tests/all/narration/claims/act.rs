@@ -108,7 +108,7 @@ impl Checker<'_> {
             ConfigBroker => is_of(&["config broker"]),
             Config => is_of(&["config topic", "config cluster"]),
             Configure => is_of(&["config process", "config producer", "config consumer"]),
-            Move => is_of(&["reassign"]),
+            Move => is_of(&["reassign", "reassign plan"]),
             MoveSeveral => is_of(&["reassign plan"]),
             AddBroker => is_of(&["add-broker", "add-controller"]),
             ChangeVoter => is_of(&["add-voter", "remove-voter"]),
@@ -149,9 +149,9 @@ impl Checker<'_> {
             Topic => is_of(&["topic"]) && (is_pending || partitions().is_some()),
             DeleteTopic => is_of(&["delete-topic"]) && (is_pending || partitions().is_none()),
             AddPartitions => is_of(&["create-partitions"]) && (is_pending || partitions() == number(message, "count")),
-            Moved => is_of(&["reassign"]) && is_on_brokers()?,
+            Moved => is_of(&["reassign", "reassign plan"]) && is_on_brokers()?,
             NotMoved => {
-                is_of(&["reassign"])
+                is_of(&["reassign", "reassign plan"])
                     && is_on_brokers()?
                     && self.facts.iter().all(|fact| fact.partition != word(message, "name"))
             }

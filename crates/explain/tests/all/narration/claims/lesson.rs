@@ -127,7 +127,12 @@ impl Checker<'_> {
                     && alone.iter().any(|(name, _)| Some(name) == word(message, "partition").as_ref())
             }
             OneCopyWhy => self.min_isr(self.id_of(&word(self.said(|it| it == OneCopy.into())?, "partition")?)?) == 1,
-            ShortWindow => word(message, "acks")? == sending?.acks && sending?.acks != "all" && self.lost.is_empty(),
+            ShortWindow => {
+                word(message, "acks")? == sending?.acks
+                    && sending?.acks != "all"
+                    && self.lost.is_empty()
+                    && self.user_partitions().iter().all(|(_, it)| it.isr.len() > 1)
+            }
             StillWaiting => {
                 self.ledger.rows.iter().any(|row| row.told == ProducerResult::Nothing && row.sent_at < self.time)
             }

@@ -5,8 +5,10 @@ use explain::narration::claim;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::base::rule::Rule;
+use replication::base::version::KafkaVersion;
 use simulation::cluster::End;
 use simulation::queries::Role;
+use view::ledger::{Fate, LedgerRow};
 
 use super::{Checker, broker_of, brokers_of, is_set, number, word};
 use crate::narration::implications::is_cut_off_from_controller;
@@ -52,6 +54,12 @@ impl Checker<'_> {
             Awaited => {
                 self.are_awaited(id()?, &brokers, is_set(message, "needs_all"))
                     && (brokers.is_empty() || !self.may_elect_uncleanly(id()?))
+            }
+            AwaitsRemoved => {
+                let it = record()?;
+                self.are_awaited(id()?, &[], false)
+                    && !brokers.is_empty()
+                    && brokers.iter().all(|broker| it.elr.contains(broker) && !it.replicas.contains(broker))
             }
             StaleLeader => self.is_stale_leader(broker()?, message)?,
             AnyReplica => {
@@ -152,7 +160,16 @@ impl Checker<'_> {
             }
             ElectedPreferred => elected_as("preferred") && leader() == broker(),
             ElectedFromElr => {
-                happened("joined-isr", broker()?) && !elected_as("unclean") && !elected_as("last-known-leader")
+                let (own, elected) = (self.partition_name.as_ref(), broker()?);
+                let is_missing = |row: &LedgerRow| {
+                    let has_it = row.copies.iter().any(|it| it.broker == elected.0 && it.offset.is_some());
+                    let is_kept = row.copies.iter().any(|it| it.offset.is_some()) && row.fate != Fate::Lost;
+                    row.partition.as_ref() == own && row.committed_at.is_some() && is_kept && !has_it
+                };
+                happened("joined-isr", elected)
+                    && !elected_as("unclean")
+                    && !elected_as("last-known-leader")
+                    && !self.ledger.rows.iter().any(is_missing)
             }
             TurnToIt => is_set(message, "has_followers") == (record()?.isr.len() > 1),
             StartsLower => self.has_committed_beyond_high_watermark()? && self.lost.is_empty(),
@@ -174,6 +191,19 @@ impl Checker<'_> {
                 has_each("left-isr")
                     && changed("left-isr", false, Some("lagged")) > 0
                     && self.is_lag_limit(number(message, "limit")?)
+            }
+            // A follower is that far behind if it lacks a record that its leader appended so long ago.
+            StaysInSync => {
+                let limit = number(message, "limit")?;
+                let lacks_old_record = |row: &LedgerRow| {
+                    let is_old = row.places.last().is_some_and(|it| it.holds && self.time - it.at >= limit);
+                    let is_missing =
+                        |it: &BrokerId| row.copies.iter().any(|of| of.broker == it.0 && of.offset.is_none());
+                    is_old && brokers.iter().any(is_missing)
+                };
+                self.is_lag_limit(limit)
+                    && brokers.iter().all(|it| self.is_in_sync(*it))
+                    && !self.ledger.rows.iter().any(lacks_old_record)
             }
             JoinedIsr => {
                 has_each("joined-isr")
@@ -214,7 +244,11 @@ impl Checker<'_> {
                     && !first.contains(&broker()?)
                     && !self.is_down(broker()?)
             }
-            Back => is_back()?,
+            Back => is_back()? && !self.cannot_register(broker()?),
+            NotBackYet => brokers.iter().all(|id| {
+                let is_fenced = cluster.metadata().is_none_or(|image| !image.is_active(*id));
+                is_started(*id) && (self.has_restarted(*id) || is_fenced)
+            }),
             BackWithTail => is_back()? && self.first_difference(id()?, broker()?, leader()?).is_some(),
             BackWithResentTail => {
                 let (offset, log) =
@@ -241,7 +275,7 @@ impl Checker<'_> {
             }
             AreBack => {
                 let all = Vec::from_iter(self.processes(message, "nodes").into_iter().filter_map(NodeId::broker));
-                all.iter().all(|id| is_started(*id))
+                all.iter().all(|id| is_started(*id) && !self.cannot_register(*id))
                     && all
                         .iter()
                         .all(|id| is_set(message, "in_sync") == (self.is_in_sync(*id) && !self.has_restarted(*id)))
@@ -260,6 +294,12 @@ impl Checker<'_> {
         })
     }
 
+    /// Whether a restarted broker is kept from registering, by a cut or by the session of its previous process.
+    fn cannot_register(&self, broker: BrokerId) -> bool {
+        self.has_restarted(broker)
+            && (is_cut_off_from_controller(self, broker) || view::why::read::waits_for_old_session(self.world, broker))
+    }
+
     pub(super) fn is_controller_running(&self) -> bool {
         let cluster = self.cluster();
         cluster.controllers().any(|id| {
@@ -274,8 +314,13 @@ impl Checker<'_> {
         self.user_partitions().iter().all(|(_, it)| it.isr.contains(&broker) || !it.replicas.contains(&broker))
     }
 
+    /// Source: Partition.effectiveMinIsr, which Kafka 3.6 doesn't have.
     pub(super) fn min_isr(&self, id: TopicPartition) -> usize {
-        self.cluster().metadata().unwrap().effective_min_insync_replicas(id) as usize
+        let configured = self.cluster().metadata().unwrap().topic_config(id.topic).min_insync_replicas as usize;
+        match self.cluster().rules.version {
+            KafkaVersion::V3_6 => configured,
+            _ => configured.min(self.cluster().registration(id).unwrap().replicas.len()),
+        }
     }
 
     /// Whether the leader has a record at or above its high watermark that was committed earlier.

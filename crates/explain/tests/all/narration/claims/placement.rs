@@ -69,6 +69,11 @@ impl Checker<'_> {
                 let stated = number(message, "partitions")?;
                 stated <= all && stated - number(message, "internal")? == own
             }
+            OneReplica => {
+                let all = cluster.partitions().into_iter().filter_map(|id| cluster.registration(id));
+                replicas()?.len() == 1
+                    && number(message, "count")? <= all.filter(|it| it.replicas.len() == 1).count() as i64
+            }
             OnlyReplica => *replicas()? == [BrokerId(number(message, "broker")? as i32)],
             MinIsrCapped | MinIsrOutOfReach => {
                 let configured = i64::from(image.topic_config(id()?.topic).min_insync_replicas);
@@ -83,8 +88,7 @@ impl Checker<'_> {
             }
             RackTooFew => {
                 let inside = replicas()?.iter().filter(|id| brokers_of(message).contains(id)).count() as i64;
-                let needed =
-                    i64::from(image.topic_config(id()?.topic).min_insync_replicas).min(replicas()?.len() as i64);
+                let needed = self.min_isr(id()?) as i64;
                 (number(message, "inside")?, number(message, "needed")?) == (inside, needed)
                     && replicas()?.len() as i64 - inside < needed
                     && has_replica_count()?

@@ -198,7 +198,22 @@ impl Checker<'_> {
                 let (id, follower) = (id()?, broker_of(obstacle)?);
                 let cannot_fetch = !matches!(&*word(obstacle, "obstacle")?, "late" | "slow-disk");
                 let is_over = |it: &World| !is_in_isr(it, id, follower) || leader(it, id) != leader(now, id);
-                cannot_fetch.then(|| self.left_alone(LAG, is_over).is_some_and(|it| !is_in_isr(&it, id, follower)))?
+                let has_lagged = |it: World| !is_in_isr(&it, id, follower) && !is_fenced(&it, follower);
+                cannot_fetch.then(|| self.left_alone(LAG, is_over).is_some_and(has_lagged))?
+            }
+            // The controller looks for expired sessions eight times in each timeout.
+            Claim::Record(Record::SessionRule) => {
+                let (id, follower, limit) = (id()?, broker_of(message)?, number(message, "limit")? as u64);
+                let later = self.left_alone(limit + limit / 8, |it| !is_in_isr(it, id, follower));
+                later.is_some_and(|it| is_fenced(&it, follower))
+            }
+            Claim::Partition(Partition::StaysInSync) => {
+                let (brokers, before) = (brokers_of(message), leaders_and_isrs(now));
+                let has_left = |world: &World| {
+                    let mut both = before.iter().zip(leaders_and_isrs(world));
+                    both.any(|((_, then), (_, isr))| brokers.iter().any(|it| then.contains(it) && !isr.contains(it)))
+                };
+                self.left_alone(LAG, has_left).is_none()
             }
             Claim::Restart(Restart::Registers) if is_set(message, "is_cut_off") => {
                 let broker = broker_of(message)?;

@@ -155,6 +155,11 @@ impl Checker<'_> {
                 let limit = cluster.slot(NodeId::Broker(leader()?))?.config.broker().replica_lag_time_max.0 * 1000;
                 number(message, "limit")? == limit
             }
+            SessionRule => {
+                let controller = cluster.slot(NodeId::Controller(cluster.deciding_controller()?))?;
+                number(message, "limit")? == controller.config.controller().session_timeout.0 * 1000
+                    && self.is_in_isr(&broker_of(message)?.to_string())
+            }
             KeepsRetrying => has_no_result()? && holders()?.is_empty(),
             LeaderCutOff => {
                 let node = NodeId::Broker(leader()?);
