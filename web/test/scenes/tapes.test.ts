@@ -11,6 +11,7 @@ import { bottom, middle, right } from '../../src/scene/geometry';
 import { allShapes, type Shape } from '../../src/scene/shape';
 import { endOf } from '../../src/scene/tape/strip';
 import { boardLabels } from '../../src/text/labels/board';
+import type { LedgerRow } from '../../types/view';
 import { chosenSeeds } from '../engine/seeds.mjs';
 import { runFrame } from '../fixtures/animation_frames';
 import { textOf } from '../fixtures/shapes';
@@ -133,19 +134,31 @@ function wrongSums({ frame: { board }, shapes }: Picture, isReplicated: boolean)
   return faults;
 }
 
-/** A partition whose writes the list of problems has as waiting is marked, and the board counts the stalled. */
-function wrongStalls({ frame: { board }, shapes }: Picture): string[] {
+/** A record that has had no result for longer than this stalls its partition. */
+const STALL_MICROS = 2_000_000;
+
+/**
+ * A partition whose writes are waiting is marked, and the board counts the stalled. The ledger says which writes have
+ * waited for long, and the list of problems which were rejected.
+ */
+function wrongStalls({ frame: { board }, shapes }: Picture, ledger: readonly LedgerRow[]): string[] {
   const marked = partsOf(shapes, 'stalled').map(({ key }) => `${key}`);
   const waits = board.problems?.filter(({ kind }) => kind === 'stalled' || kind === 'rejected') ?? [];
-  const unmarked = waits.flatMap(({ partitions }) => partitions).filter((name) => !marked.includes(name));
+  const overdue = ledger.filter(({ told, sentAt }) => told.kind === 'nothing' && board.time - sentAt > STALL_MICROS);
+  const waiting = new Set([
+    ...overdue.flatMap(({ partition }) => partition ?? []),
+    ...waits.flatMap(({ partitions }) => partitions),
+  ]);
+  const unmarked = [...waiting].filter((name) => !marked.includes(name));
   // "No leader" stands in the same place, from before any record has waited long enough for a stall.
-  const onlyLeaderless = board.partitions.filter(
-    ({ leader, stalledSince }) => leader === null && stalledSince === undefined,
-  );
-  const stalled = marked.filter((name) => !onlyLeaderless.some((partition) => partition.name === name));
+  const hasLeader = (name: string) => board.partitions.some((it) => it.name === name && it.leader !== null);
+  const stalled = marked.filter((name) => hasLeader(name) || waiting.has(name));
   const miscounted = stalled.length === (board.stalledCount ?? 0) ? [] : ['the count of stalled partitions is wrong'];
   return [...unmarked.map((name) => `writes to ${name} wait, but it is not marked`), ...miscounted];
 }
+
+const ledgerOf = (store: Store) =>
+  store.read(({ session }) => session.ledgerAt(shownRunOf(store).position, 10_000).ledger.rows) ?? [];
 
 /** In a healthy cluster each follower has its arrow, of a line and a head, and each broker its button. */
 function missingControls({ frame: { board }, shapes, screen }: Picture, mustBeInSight: boolean): string[] {
@@ -202,13 +215,12 @@ function watch({ story, fault, secondFault, isReplicated, name }: BusyCluster, r
         report(picture, [...check(picture), ...wrongCountdowns(picture)]);
       }
       if (frameCount % PAUSE_EVERY !== 0) continue;
-      const ledger =
-        store.read(({ session }) => session.ledgerAt(shownRunOf(store).position, 10_000).ledger.rows) ?? [];
+      const ledger = ledgerOf(store);
       for (const picture of picturesNow(store, rooms, false))
         report(picture, [
           ...illegibleParts(picture),
           ...wrongSums(picture, isReplicated),
-          ...wrongStalls(picture),
+          ...wrongStalls(picture, ledger),
           ...wrongLosses(picture, ledger),
           ...wrongIsr(picture),
           ...wrongIsrTokens(picture),
@@ -268,6 +280,21 @@ it.each(Object.values(RARE).map(randomBusyCluster))('$name on a laptop', { timeo
 
 it.each(Object.values(RARE_ON_TABLET).map(randomBusyCluster))('$name on a tablet', { timeout: 240_000 }, (cluster) => {
   expect(watch(cluster, screens.slice(1, 2)), cluster.story).toEqual([]);
+});
+
+it('the check notices a board that does not count a stalled partition because it has no leader', () => {
+  const store = newStore();
+  store.open({ text: startingClusters[0]?.story ?? '' });
+  expect(store.act('produce orders key=a{n} rate=15 endless=true\nrun 1s\ncrash b1 b2 b3\nrun 15s')).toBeNull();
+  const picture = picturesOf(store)[0] ?? expect.fail('no picture');
+  const { stalledCount, problems: _, ...board } = picture.frame.board;
+  expect([board.partitions[0]?.leader, stalledCount]).toEqual([null, 1]);
+  expect(wrongStalls(picture, ledgerOf(store))).toEqual([]);
+
+  const partitions = board.partitions.map(({ stalledSince: _, ...partition }) => partition);
+  const planted = { ...picture, frame: { ...picture.frame, board: { ...board, partitions } } };
+  expect(wrongStalls(planted, ledgerOf(store))).toEqual(['the count of stalled partitions is wrong']);
+  store.close();
 });
 
 it.each(startingClusters)('turning on Keep sending moves no control in $name', ({ story }) => {
