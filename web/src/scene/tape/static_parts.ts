@@ -15,7 +15,7 @@ import { fitsIn, numerals } from '../typesetting';
 import type { Column, TapeLayout } from './layout';
 import { countedLine } from './motion';
 import type { Cell, PlacedTape } from './placed';
-import { hasRoleInHeader, roleHeight } from './row_words';
+import { roleHeight } from './row_words';
 
 const LINE_PX = 2;
 const GAP = 0.35;
@@ -61,7 +61,7 @@ export function waterShapes(placed: PlacedTape): Shape[] {
     // Dashes stand for a fault, so a prospect gets them only in a row that has no line for its words.
     const look = outlineLook(view, underMinIsr) ?? (role.length === 0 && prospect?.isCandidate && 'mayLead');
     // A stale leader's row says what it is, and dashes around it would hide those of its isolation.
-    const isTold = look === 'doubtful' && !isInIsr && broker.state !== 'down' && hasRoleInHeader(layout);
+    const isTold = look === 'doubtful' && !isInIsr && broker.state !== 'down' && tapes.length === 1;
     if (!look || isTold) return [];
     const outline: Shape = { ...boxIn(row), part: 'outline', look };
     // A former leader may not have heard of the election yet. It keeps its dashed outline, but not the star.
