@@ -116,7 +116,7 @@ test('a loss with acks=1 becomes a short story with one producer, and captions f
   const { story } = await checkFigure(page, draft, page.shownRun.position);
   assert.match(
     headlines(draft).join('\n'),
-    /^Broker 1 is the leader.*\n.*record D.*\n.*crashed.*\n.*Broker 2 is now the leader.*D is lost\.$/,
+    /^Broker 1 is the leader.*\n.*record D.*\n.*crashed.*\nRecord D is lost\.$/,
   );
   assert.deepEqual(story.match(/^producer .*/gm), ['producer producer acks=1']);
   assert.match(story, /^expect orders-0 leader=2\nexpect producer lost=1$/m);

@@ -5,7 +5,7 @@ import { type NamedMark, successors } from './former_keys';
 
 const STORAGE_KEY = 'figure';
 /** Raise it when a release changes which headlines a run has. The keys of any other format are then migrated. */
-const KEY_FORMAT = 4;
+const KEY_FORMAT = 5;
 
 /** What differs from the proposal at one mark. */
 export interface MarkEdit {
