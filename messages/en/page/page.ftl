@@ -104,11 +104,7 @@ shortClusters =
     .racks = 3 racks
 clusterSwitch = Starting cluster
 startFromCluster = Switch to this cluster. Your current run stays available under Inspect.
-changesButton = What changed ({ $count })
-# These replace `changesButton` and `whatIfAcksAll` where two links share a row on a phone.
-shortLinks =
-    .changes = Changes
-    .whatIfAcksAll = If acks=all?
+changesButton = What changed
 changesTitle = What changed since your last action, most important first
 startOver = Start over
 undo = Undo

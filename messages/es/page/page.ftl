@@ -117,11 +117,7 @@ clusters =
 # en: 25c8b70d
 startFromCluster = Empezar con este clúster. Lo que has hecho aquí se conserva en Examinar.
 # en: eeb4bcc8
-changesButton = Qué cambió ({ $count })
-# en: b9744dd5
-shortLinks =
-    .changes = Cambios
-    .whatIfAcksAll = ¿Y acks=all?
+changesButton = Qué cambió
 # en: b11c86a3
 changesTitle = Qué cambió desde tu acción, primero lo más importante
 # en: c4849fcb

@@ -114,11 +114,7 @@ clusters =
 # en: 25c8b70d
 startFromCluster = 从这个集群开始。你在这里做过的操作保留在“查看”中。
 # en: eeb4bcc8
-changesButton = 变化（{ $count }）
-# en: b9744dd5
-shortLinks =
-    .changes = 变化
-    .whatIfAcksAll = 若 acks=all？
+changesButton = 变化
 # en: b11c86a3
 changesTitle = 你操作之后的变化，最重要的在前
 # en: c4849fcb

@@ -64,7 +64,7 @@ export function changeList({ settings, acts, problem }: WhatIf, state: State, se
     settings.filter(({ isRule, values }) => isRule && values.includes(value)).map((rule) => ruleItem(rule, value));
   return html`<div class="what-if-choices">
     <div class="what-if-title"><h2 tabindex="-1">${labels.heading}</h2>${closeButton(words, send)}</div>
-    <p class="caption-text">${labels.introduction}</p>
+    <p class="caption-body caption-text">${labels.introduction}</p>
     ${problem === null ? nothing : html`<p class="trouble" role="alert">${words.say(problem)}</p>`}
     <ul>${rulesSwitchableTo('on')}${settings.filter(({ isRule }) => !isRule).map(settingItem)}
       ${acts.length === 0 ? nothing : momentItem}</ul>
@@ -77,7 +77,7 @@ export function momentView(words: Words, send: Send): TemplateResult {
   const labels = compareLabels(words);
   return html`<div class="what-if-choices">
     <div class="what-if-title"><h2 tabindex="-1">${labels.momentHeading}</h2>${closeButton(words, send)}</div>
-    <p class="caption-text">${labels.momentIntroduction}</p>
+    <p class="caption-body caption-text">${labels.momentIntroduction}</p>
     <div class="what-if-moment"></div>
     ${button(labels.otherChange, () => send(compareWith(null)))}
   </div>`;
@@ -117,7 +117,7 @@ function bothRuns(
       <button type="button" class="plain suggestion what-if-figures" aria-expanded="false"
         @click=${toggleExpanded}>${labels.figures}</button>
     </div>
-    <p class="caption-text" ?data-is-detail=${!rule}>${words.say(report.summary)}
+    <p class="caption-body caption-text" ?data-is-detail=${!rule}>${words.say(report.summary)}
       ${rule ? labels.theRule({ statement: rule.says }) : nothing}</p>
     <div class="what-if-sides">
       ${report.sides.map((side, index) => runColumn(words, side, { isChanged: index > 0, hasVerdicts }, send))}

@@ -2,7 +2,7 @@
 // A stop is where *Next* leads. A suggestion is an act that free play offers to try.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Suggestion } from '../../types/explain';
+import type { Sentence, Suggestion } from '../../types/explain';
 import type { ListedStory } from '../engine/story_card';
 import { isLive, isSendingSteadily } from '../model/playback/free_play';
 import { actsAfterNextStop, actsUntilNextStop } from '../model/playback/playback_plan';
@@ -18,9 +18,9 @@ import { withThousandsSeparators } from '../text/quantity';
 import { sitePage } from '../text/site_pages';
 import type { Words } from '../text/words';
 import { captionRoom, isNarrated } from './caption_room';
+import { captionWords } from './caption_words';
 import { button, type OptionalTemplate, type StateWithRun } from './controls';
 import { mapRow } from './map_button';
-import { captionWithTerms, showNote } from './terms';
 
 /** The essay's figure in which the reader chooses the moment of the crash. */
 const ESSAY = 'learn/#figure-leader-dies';
@@ -47,50 +47,37 @@ export function caption(state: StateWithRun, { isMinimal, isFullPage, hasSite }:
   const isPlayed = shownRun.isFreePlay || (state.isSelfContained && !shownRun.lesson);
   // Free play's first caption is a `say` line too, but the page's own.
   const isAuthors = shown === null || (shownRun.caption?.id ?? 'free-play') !== 'free-play';
+  const changes = shownRun.narration?.changes ?? [];
+  const afterText = {
+    changes: changes.length > 0 ? changesLink(words) : nothing,
+    offer: (isFullPage && shownRun.isFreePlay && secondaryButton(state, send, 'after-text')) || nothing,
+  } as const;
+  // There is room for one link below the main button. *Inspect* has *What if* too.
+  const link =
+    secondaryButton(state, send, 'suggestion') ??
+    (!isFullPage && answer ? answerPopover(words, answer) : null) ??
+    (offersWhatIf ? whatIfButton(state, send) : nothing);
   return html`<section class="caption" part="caption" aria-labelledby="headline"
     ?data-narrated=${!isFullPage && isNarrated(state)} ?data-played=${isPlayed} ?data-authors=${isAuthors}>
     ${isFullPage ? nothing : captionRoom(state)}
-    <div class="caption-words" @click=${showWholeCaption}>
-      <div class="caption-lines">
-        <h2 id="headline" tabindex="-1">${headline}</h2>
-        <p class="caption-text">${captionWithTerms(words, text)}</p>
-        ${isPlayed ? html`<div class="caption-overflow">${moreButton(words)}</div>` : nothing}
-      </div>
+    <div class="caption-words">
+      ${captionWords(words, { ...shown, headline, text }, afterText)}
       ${isFullPage && answer ? html`<p class="story-answer">${answer}</p>` : nothing}
     </div>
-    ${isFullPage && shownRun.isFreePlay && offersWait(state) ? waitButton(words, send, 'after-text') : nothing}
+    ${changesPopover(words, changes)}
     <div class="caption-way">
       ${state.isSelfContained && shownRun.isFreePlay && detailsOfFix(state) ? fixButton(state) : nothing}
       ${nextButton(state, hasSite, send)}
-      <div class="caption-links">
-        ${secondaryButton(state, send)}${changesPopover(words, shownRun)}
-        ${!isFullPage && answer ? answerPopover(words, answer) : nothing}
-        ${offersWhatIf ? whatIfButton(state, send) : nothing}${isFullPage ? nothing : mapRow(state, send, isMinimal)}
-      </div>
+      <div class="caption-links">${link}${isFullPage ? nothing : mapRow(state, send, isMinimal)}</div>
     </div>
     ${aboutSuggestion(state)}${sendingLimitNote(state) ?? idleStopNote(state, send)}
   </section>`;
-}
-
-/** The style sheet shows it only while the words are cut short. */
-const moreButton = (words: Words) =>
-  html`<button type="button" class="plain caption-more" aria-label=${pageLabels(words).moreOfCaption}></button>`;
-
-/** A tap on words that are cut short opens them over the stage. They stay there even if the run goes on. */
-function showWholeCaption({ target, currentTarget }: Event): void {
-  const box = currentTarget as HTMLElement;
-  const isCutShort = box.querySelector('.caption-more')?.checkVisibility();
-  if (!isCutShort || (target as Element).matches('.term')) return;
-  const [headline = '', text = ''] = [...box.querySelectorAll('h2, p')].map(({ textContent }) => textContent ?? '');
-  const { left, top, width } = box.getBoundingClientRect();
-  showNote(box, headline, text, { left, top, right: left, bottom: top - 8 }, width);
 }
 
 function whatIfButton({ words, shownRun }: StateWithRun, send: Send): TemplateResult {
   const labels = pageLabels(words);
   const change = hasLostWithWeakAcks(shownRun) && acksInUse(shownRun.board) !== 'all' ? 'acks=all' : null;
   return html`<button type="button" class="plain suggestion what-if-button"
-    data-short=${change ? labels.shortLinks.whatIfAcksAll : nothing}
     @click=${() => send({ kind: 'what-if', whatIf: { change, time: 'fault' } })}><span
     >${change ? labels.whatIfAcksAll : labels.whatIf}</span></button>`;
 }
@@ -234,41 +221,40 @@ function nextButtonLabel({ words, shownRun, story, acksAtTakeOver }: StateWithRu
 const offersWait = ({ shownRun, skipNotice }: StateWithRun): boolean =>
   offeredWaitEnd(shownRun) !== null && skipNotice?.waitMicros == null;
 
-/** The style sheet shows one of its two places. On a phone, the row of links scrolls away with the header. */
-const waitButton = (words: Words, send: Send, place: 'suggestion' | 'after-text') =>
-  button(pageLabels(words).waitOut, () => send({ kind: 'wait-out' }), `plain wait-offer ${place}`);
-
 /**
  * Beside *Try*, this offers to wait for a timeout. While paused, it may instead resume playback that a suggestion has
- * paused, or skip to the story's first act on a process, such as a crash.
+ * paused, or skip to the story's first act on a process, such as a crash. The style sheet shows one of its two
+ * places: a phone has it after the text.
  */
-function secondaryButton(state: StateWithRun, send: Send): OptionalTemplate {
+function secondaryButton(state: StateWithRun, send: Send, place: 'suggestion' | 'after-text'): TemplateResult | null {
   const { words, shownRun, playing } = state;
   const labels = pageLabels(words);
   const { timeline, position, suggestion } = shownRun;
-  if (isLive(shownRun) && offersWait(state)) return waitButton(words, send, 'suggestion');
-  if (playing !== null) return nothing;
+  if (isLive(shownRun) && offersWait(state))
+    return button(labels.waitOut, () => send({ kind: 'wait-out' }), `plain wait-offer ${place}`);
+  if (playing !== null) return null;
   if (suggestion?.pauses)
-    return button(labels.letItCopy, () => send({ kind: 'play', direction: 'forwards' }), 'plain suggestion');
+    return button(labels.letItCopy, () => send({ kind: 'play', direction: 'forwards' }), `plain ${place}`);
   const pastActs = timeline.acts.filter((act) => act.position > timeline.begin.position && act.position <= position);
   const isFirstProcessActReached = [...pastActs, ...actsUntilNextStop(shownRun, position)].some((act) =>
     describeProcessAct(words, act),
   );
   const act = actsAfterNextStop(shownRun, position).find((act) => describeProcessAct(words, act));
-  if (act === undefined || isFirstProcessActReached) return nothing;
+  if (act === undefined || isFirstProcessActReached) return null;
   const skip = () => send({ kind: 'go', position: act.position, time: act.time });
-  return button(labels.skipTo({ what: describeProcessAct(words, act) ?? '' }), skip, 'plain suggestion');
+  return button(labels.skipTo({ what: describeProcessAct(words, act) ?? '' }), skip, `plain ${place}`);
 }
 
+const changesLink = (words: Words) =>
+  html`<button type="button" class="plain changes-link"
+    popovertarget="changes">${pageLabels(words).changesButton}</button>`;
+
 /** Lists every change since the user's act. The caption reports only the most important one. */
-function changesPopover(words: Words, { narration }: ShownRun): OptionalTemplate {
-  const labels = pageLabels(words);
-  if (!narration?.changes.length) return nothing;
-  return html`<button type="button" class="plain suggestion" data-short=${labels.shortLinks.changes}
-    popovertarget="changes"><span>${labels.changesButton({ count: narration.changes.length })}</span></button>
-    <ol id="changes" class="changes" popover aria-label=${labels.changesTitle}>
-      ${narration.changes.map((change) => html`<li>${words.say(change)}</li>`)}
-    </ol>`;
+function changesPopover(words: Words, changes: Sentence[]): OptionalTemplate {
+  if (changes.length === 0) return nothing;
+  return html`<ol id="changes" class="changes" popover aria-label=${pageLabels(words).changesTitle}>
+    ${changes.map((change) => html`<li>${words.say(change)}</li>`)}
+  </ol>`;
 }
 
 /** Says which limit has ended steady sending: that of the run, or that of one stream. */

@@ -23,9 +23,12 @@ export function withTerms(words: Words, text: string, markedTerms: Set<Term>): (
   return startsWithTerm ? ['', ...parts] : parts;
 }
 
-/** A caption's text. Nearly every caption has these three words, so it doesn't underline them. */
-export const captionWithTerms = (words: Words, text: string): unknown =>
-  guard([text], () => withTerms(words, text, new Set(['broker', 'leader', 'follower'])));
+/** A caption's text, or its lines. Nearly every caption has these three words, so it doesn't underline them. */
+export const captionWithTerms = (words: Words, ...lines: string[]): unknown =>
+  guard(lines, () => {
+    const marked = new Set<Term>(['broker', 'leader', 'follower']);
+    return lines.flatMap((line, index) => [index > 0 ? html` <br />` : '', withTerms(words, line, marked)]);
+  });
 
 export function glossaryButton(words: Words, label: string, term: Term): TemplateResult {
   const showDefinition = (event: Event) => {

@@ -42,12 +42,9 @@ test('on a small laptop: the lesson, the focus on Play on, tooltips, and the sta
   assert.equal(await page.locator('.st-stage').getAttribute('data-format'), 'wide');
 });
 
-test('on a phone: links of one line, the switch for unclean election, and Apply in sight', async () => {
+test('on a phone: What changed, the switch for unclean election, and Apply in sight', async () => {
   const { page, button } = await afterFirstLoss({ viewport: { width: 390, height: 664 }, hasTouch: true });
-  const links = page.locator('.caption-links');
-  const { width } = await links.boundingBox();
-  await links.evaluate(({ style }) => style.setProperty('width', 'max-content'));
-  assert.equal((await links.boundingBox()).width, width);
+  assert.ok(await isInViewport(button('What changed')));
 
   await page.locator('.st-settings').tap();
   await page.getByRole('switch', { name: 'Unclean leader election', checked: false }).tap();

@@ -1,7 +1,7 @@
 // After an act of the user, the engine narrates what the act has led to, and suggests what to try next. The narration
 // is the caption. A story without captions is narrated in the same way.
 
-import type { Narration, Sentence, Suggestion } from '../../../types/explain';
+import type { HeadlineRecord, Narration, Sentence, Suggestion } from '../../../types/explain';
 import type { ActView } from '../../../types/view';
 import { firstIndexWhere, lastWhere } from '../../engine/sorted';
 import type { Timeline } from '../../engine/timeline';
@@ -10,7 +10,7 @@ import { isSendingSteadily, lookAheadMicros } from '../playback/free_play';
 import { countUpTo, groupMoments, MIN_STOP_WEIGHT, userActSinceCaption } from '../playback/grouping';
 import type { Pace } from '../playback/pacing';
 import { offeredWaitEnd } from '../playback/waits';
-import type { ShownRun } from '../store/state';
+import type { ShownCaption, ShownRun } from '../store/state';
 import type { AnyRun } from './reel_run';
 import type { Run } from './run';
 
@@ -49,10 +49,38 @@ export function mayKeepNarration(before: ShownRun, now: NarratedFrame, movement:
 }
 
 /** During playback, the caption leaves out the details that pass too quickly to be read. */
-export function captionOf(words: Words, narration: Narration, isPlaying: boolean): NonNullable<ShownRun['caption']> {
-  const [headline, text] = (isPlaying && narration.whilePlaying) || [narration.headline, narration.text];
-  const joined = (sentences: Sentence[]) => sentences.map(words.say).join(' ');
-  return { headline: joined(headline), text: joined(text), subjects: narration.subjects };
+export function captionOf(words: Words, narration: Narration, isPlaying: boolean): ShownCaption {
+  const [headline, text, shortText = [], subject] =
+    isPlaying && narration.whilePlaying
+      ? [...narration.whilePlaying, narration.shortTextWhilePlaying, narration.subjectWhilePlaying]
+      : [narration.headline, narration.text, narration.shortText, narration.subject];
+  const sentences = text.map(words.say);
+  return {
+    headline: joined(words, headline),
+    text: sentences.join(' '),
+    subjects: narration.subjects,
+    sentences,
+    shortText: joined(words, shortText),
+    chip: subject?.record && chipOf(words, headline, subject.record),
+  };
+}
+
+const joined = (words: Words, sentences: Sentence[]) => sentences.map(words.say).join(' ');
+
+/** A character for private use, which no language has. */
+const MARK = '\uf8f0';
+
+/** Finds a record's name in any language: the headline is worded again, with marks around the argument that has it. */
+function chipOf(words: Words, headline: Sentence[], { name, state }: HeadlineRecord): ShownCaption['chip'] {
+  const marked = headline.map((sentence) =>
+    typeof sentence === 'object' && sentence.args?.name === name
+      ? { ...sentence, args: { ...sentence.args, name: MARK + name + MARK } }
+      : sentence,
+  );
+  const parts = joined(words, marked).split(MARK);
+  const [before = '', own] = parts;
+  if (own !== name || parts.join('') !== joined(words, headline)) return undefined;
+  return { start: before.length, end: before.length + name.length, state };
 }
 
 /**

@@ -1,6 +1,6 @@
 // The page's state. Only the store writes it, in answer to intents. Every panel reads it.
 
-import type { Callout, HeadlineSubject, Narration, Suggestion } from '../../../types/explain';
+import type { Callout, HeadlineSubject, Narration, SubjectState, Suggestion } from '../../../types/explain';
 import type {
   ActView,
   Board,
@@ -33,6 +33,17 @@ import type { MenuTarget } from '../subjects/target';
 import type { Editing, FailedStory, MapRequest, MenuChoice, ScreenRect, Tab, WhatIfRequest } from './intent';
 import type { OpenPage } from './page';
 
+/** Only a generated caption has more than a headline, a text and subjects. */
+export interface ShownCaption extends Pick<Caption, 'headline' | 'text' | 'subjects'> {
+  id?: string;
+  /** The text, split into the engine's sentences. */
+  sentences?: string[];
+  /** What stays of the text where room is short, if it tells of a loss, a rejection or an outage. */
+  shortText?: string;
+  /** Where the headline names its record. */
+  chip?: { start: number; end: number; state: SubjectState } | undefined;
+}
+
 /** The run at the position on screen. Absent while loading and when the story is broken. */
 export interface ShownRun extends PlaybackPlan {
   board: Board;
@@ -46,7 +57,7 @@ export interface ShownRun extends PlaybackPlan {
   laneRows: LaneRows;
   lanes: Lanes;
   /** A story's caption has an `id`, and is in English. Show it with `words.caption`. */
-  caption: (Pick<Caption, 'headline' | 'text' | 'subjects'> & { id?: string }) | null;
+  caption: ShownCaption | null;
   /** The engine's account of what the user's act has led to, if any. `caption` is then made from it. */
   narration: Narration | null;
   /** What the narration's headline on screen is about. */

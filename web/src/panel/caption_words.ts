@@ -1,0 +1,89 @@
+// The caption's words: the headline with its record as a chip, the text, and the link that follows the text. They are
+// fitted into a room that doesn't change: by their size on a laptop, and by a shorter wording or a cut on a phone.
+
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { ShownCaption } from '../model/store/state';
+import { styled } from '../render/styled';
+import { pageLabels } from '../text/labels/page';
+import type { Words } from '../text/words';
+import type { OptionalTemplate } from './controls';
+import { captionWithTerms, showNote } from './terms';
+import { whenChanged } from './widgets';
+
+/** Two sentences get a line each if neither is longer than this, in letters. */
+const MAX_LETTERS_ON_LINE = 125;
+
+/** A Chinese character is as wide as two letters. */
+const lettersOf = (text: string) => text.length + (text.match(/[\u3000-\u9fff\uff00-\uffef]/g)?.length ?? 0);
+
+/** The links that follow the text. */
+interface Links {
+  changes: OptionalTemplate;
+  /** A laptop has it below the main button instead. */
+  offer: OptionalTemplate;
+}
+
+export function captionWords(words: Words, caption: Omit<ShownCaption, 'subjects'>, { changes, offer }: Links) {
+  const { headline, text, shortText = '', sentences = [text] } = caption;
+  const labels = pageLabels(words);
+  const linkLetters = changes === nothing ? 0 : lettersOf(labels.changesButton) + 2;
+  const [first = '', second = ''] = sentences;
+  const longest = Math.max(lettersOf(first), lettersOf(second) + linkLetters);
+  const hasTwoLines = sentences.length === 2 && longest <= MAX_LETTERS_ON_LINE;
+  const letters = hasTwoLines ? 2 * longest : lettersOf(text) + linkLetters;
+  const lines = hasTwoLines ? sentences : [text];
+  const content = [headline, text, shortText, linkLetters, offer === nothing];
+  return html`<div class="caption-lines" @click=${showWholeCaption}
+    ${styled(`--headline-letters:${lettersOf(headline)};--text-letters:${letters}`)}
+    ${whenChanged(content, (element) => keepFitted(element, shortText))}>
+    <h2 id="headline" tabindex="-1">${headlineWithChip(caption)}</h2>
+    <div class="caption-body">
+      <p class="caption-text">${captionWithTerms(words, ...lines)}</p>
+      <span class="caption-short"></span>
+      <span class="caption-end"><button type="button" class="plain caption-more"
+        aria-label=${labels.moreOfCaption} hidden></button>${changes}${offer}</span>
+    </div>
+  </div>`;
+}
+
+function headlineWithChip({ headline, chip }: Pick<ShownCaption, 'headline' | 'chip'>): TemplateResult | string {
+  if (!chip) return headline;
+  const { start, end, state } = chip;
+  return html`${headline.slice(0, start)}<span class="record-chip"
+    data-state=${state}>${headline.slice(start, end)}</span>${headline.slice(end)}`;
+}
+
+const observers = new WeakMap<Element, ResizeObserver>();
+
+/** Fits the words now, and whenever their room changes, as when the phone is turned or a note takes a line. */
+function keepFitted(lines: HTMLElement, shortText: string): void {
+  const room = lines.parentElement as HTMLElement;
+  observers.get(lines)?.disconnect();
+  // An observer also reports the size that it finds, before the next paint.
+  const observer = new ResizeObserver(() => fitIntoRoom(lines, room, shortText));
+  observers.set(lines, observer);
+  observer.observe(room);
+}
+
+/** A room that grows with its words never cuts them. Otherwise the reason goes first, and then the end of the text. */
+function fitIntoRoom(lines: HTMLElement, room: HTMLElement, shortText: string): void {
+  const [short, more] = lines.querySelectorAll<HTMLElement>('.caption-short, .caption-more');
+  if (!short || !more) return;
+  const fitsAs = (form: 'whole' | 'short' | 'cut', text = '') => {
+    lines.dataset.fit = form;
+    short.textContent = text;
+    more.hidden = form === 'whole';
+    return lines.offsetHeight <= room.offsetHeight + 4;
+  };
+  if (!fitsAs('whole') && !(shortText && fitsAs('short', shortText))) fitsAs('cut', shortText);
+}
+
+/** A tap on words that are cut short opens them over the stage. They stay there even if the run goes on. */
+function showWholeCaption({ target, currentTarget }: Event): void {
+  const lines = currentTarget as HTMLElement;
+  if ((lines.dataset.fit ?? 'whole') === 'whole' || (target as Element).closest('.term, .changes-link, .after-text'))
+    return;
+  const [headline = '', text = ''] = [...lines.querySelectorAll('h2, p')].map(({ textContent }) => textContent ?? '');
+  const { left, top, width } = lines.getBoundingClientRect();
+  showNote(lines, headline, text, { left, top, right: left, bottom: top - 8 }, width);
+}
