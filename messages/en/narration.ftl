@@ -29,6 +29,7 @@ narration-single-copies = { $partitions ->
    *[other] { SPELLED($partitions) } partitions{ problem-internal } have their only replica on { broker-list }, so no
         other broker can take them over.
 }
+narration-min-isr-lowered = min.insync.replicas is now { $configured }, so that it doesn't exceed the number of replicas.
 narration-one-replica = { $count ->
     [1] With a single replica, { $partition } has only one copy of each record.
    *[other] With a single replica each, { $count } partitions have only one copy of their records.

@@ -62,6 +62,7 @@ it('a topic that is cut down to one replica gets its leader back after a crash',
     const fewer = page.shownRun.board.freePlay?.topics[0]?.steppers.find(({ name }) => name === 'copies')?.decrease;
     await page.send({ kind: 'act', line: fewer?.kind === 'act' ? fewer.line : '' });
     await page.until(() => page.shownRun.board.partitions[0]?.assigned.length === count);
+    expect(page.text('.caption').includes('min.insync.replicas is now 1')).toBe(count === 1);
   }
   await page.pressOnStage('Crash: broker 1');
   await page.until(() => page.shownRun.board.partitions[0]?.leader === null);

@@ -386,6 +386,7 @@ claims! {
         MinIsrOutOfReach = "narration-min-isr-out-of-reach",
         OnFenced = "narration-on-fenced",
         OneReplica = "narration-one-replica",
+        MinIsrLowered = "narration-min-isr-lowered",
         OnlyReplica = "why-only-replica",
         RackReplicas = "narration-rack-replicas",
         RackTooFew = "narration-rack-too-few",

@@ -1,8 +1,11 @@
 //! What the narration says when the number or the placement of replicas decides what an act leads to. The act is the
 //! last thing that a user or a story did to the cluster.
 
+use replication::base::config::ConfigResource;
 use replication::base::id::{BrokerId, TopicPartition};
 use replication::log::metadata_record::PartitionRegistration;
+use replication::message::Request;
+use scenario::language::command::{AdminRequest, Command};
 use view::board::PartitionView;
 use view::name;
 use view::why::read::shared_rack;
@@ -27,6 +30,23 @@ pub fn one_replica(situation: &Situation<'_>, partitions: &[TopicPartition]) -> 
     let mut single = partitions.iter().filter(is_single);
     let partition = situation.partition_name(*single.next()?);
     Some(say!(Placement::OneReplica, count = 1 + single.count(), partition))
+}
+
+/// The new `min.insync.replicas`, if the line just before the act has set it to this partition's number of replicas.
+pub fn lowered_minimum(situation: &Situation<'_>, partition: &str) -> Option<Statement> {
+    let lines = situation.session.executed();
+    let before = lines[..lines.partition_point(|it| it.from.position < situation.act.from.position)].last()?;
+    let Command::Admin(AdminRequest { request: Request::AlterConfigs(change), .. }) = &before.line.command else {
+        return None;
+    };
+    let view = situation.partition(partition)?;
+    let configured =
+        situation.cluster().metadata()?.topic_config(situation.partition_id(view)?.topic).min_insync_replicas;
+    let has_set_it = before.from.time == situation.act.from.time
+        && change.resource == ConfigResource::Topic(view.topic.as_str().into())
+        && change.configs.iter().any(|(name, _)| &**name == "min.insync.replicas");
+    (has_set_it && configured as usize == view.assigned.len())
+        .then(|| say!(Placement::MinIsrLowered, partition, configured))
 }
 
 /// The cause of a partition's outage in the placement of its replicas.

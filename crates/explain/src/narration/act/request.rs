@@ -13,7 +13,7 @@ use view::name;
 
 use crate::amount;
 use crate::event::act::altered_settings;
-use crate::narration::claim::Statement;
+use crate::narration::claim::{Claim, Placement, Statement};
 use crate::narration::fact::Fact;
 use crate::narration::situation::Situation;
 use crate::narration::{placement, rack};
@@ -87,10 +87,20 @@ pub fn fact(situation: &Situation<'_>, admin: &AdminRequest, done: bool) -> Opti
         },
         _ => return None,
     };
+    let fact = with_lowered_minimum(situation, &admin.request, fact);
     // The tool remarks on a plan that names directories.
     let mut printed = situation.act.printed.iter().flat_map(|text| text.lines());
     let ignores_directories = printed.any(|line| line.starts_with('#') && line.contains("log_dirs"));
     Some(fact.because(ignores_directories.then(|| say!(Rule::LogDirsIgnored))))
+}
+
+/// *Fewer replicas* may change the minimum ISR size too. Of a reassignment's own text, only a warning stays beside that.
+fn with_lowered_minimum(situation: &Situation<'_>, request: &Request, mut fact: Fact) -> Fact {
+    let Request::AlterPartitionReassignments(plan) = request else { return fact };
+    let first = plan.partitions.first().map(|it| it.partition.to_string());
+    let Some(lowered) = first.and_then(|name| placement::lowered_minimum(situation, &name)) else { return fact };
+    let warning = fact.rule.take().filter(|rule| rule.claim == Claim::Placement(Placement::OneReplica));
+    fact.because(warning.into_iter().chain([lowered]))
 }
 
 /// The fact has no text if the brokers read some of the settings, and the controller another.

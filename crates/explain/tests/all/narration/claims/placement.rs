@@ -74,6 +74,10 @@ impl Checker<'_> {
                 replicas()?.len() == 1
                     && number(message, "count")? <= all.filter(|it| it.replicas.len() == 1).count() as i64
             }
+            MinIsrLowered => {
+                let configured = i64::from(image.topic_config(id()?.topic).min_insync_replicas);
+                number(message, "configured")? == configured && configured == replicas()?.len() as i64
+            }
             OnlyReplica => *replicas()? == [BrokerId(number(message, "broker")? as i32)],
             MinIsrCapped | MinIsrOutOfReach => {
                 let configured = i64::from(image.topic_config(id()?.topic).min_insync_replicas);
