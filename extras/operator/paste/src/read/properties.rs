@@ -16,6 +16,10 @@ use crate::basis::Fact;
 /// The only keys without a dot that decide an answer.
 const PLAIN_KEYS: [&str; 2] = ["acks", "retries"];
 
+/// Besides `bootstrap.servers`, these show that a file has a whole client, and not just overrides for another file.
+const CLIENT_NAMES: [&str; 5] =
+    ["metadata.broker.list", "client.id", "application.id", "spring.application.name", "quarkus.application.name"];
+
 #[derive(Clone)]
 struct Entry {
     /// The index of its line.
@@ -119,7 +123,8 @@ fn identifies_process(entries: &[Entry]) -> bool {
 fn may_be_for_one_process(earlier: &[Entry], later: &[Entry]) -> bool {
     let kinds = |entries: &[Entry]| BTreeSet::from_iter(entries.iter().filter_map(|it| owner::of_setting(&it.key)));
     let (earlier_kinds, later_kinds) = (kinds(earlier), kinds(later));
-    !(identifies_process(earlier) && identifies_process(later))
+    let is_name = |it: &Entry| CLIENT_NAMES.contains(&it.key.as_str());
+    ![earlier, later].iter().all(|entries| identifies_process(entries) || entries.iter().any(is_name))
         && (earlier_kinds.is_empty() || later_kinds.is_empty() || earlier_kinds == later_kinds)
 }
 

@@ -81,6 +81,9 @@ fn a_setting_above_a_node_s_id_belongs_to_that_node() {
 fn one_process_doesn_t_replace_the_setting_of_another() {
     let (broker, producer) = (edited_broker("min.insync.replicas=1"), format!("min.insync.replicas=2\n{PRODUCER}"));
     check(("server", &broker), ("producer", &producer), 1, "line 1 of producer: producers and consumers ignore");
+    for name in ["bootstrap.servers=k:9092", "metadata.broker.list=k:9092", "client.id=till"] {
+        check(("till", &format!("acks=1\n{name}\n")), ("shop", PRODUCER), 1, "Set acks=all in line 1 of till.");
+    }
 }
 
 fn edited_broker(minimum: &str) -> String {
@@ -109,6 +112,16 @@ fn a_message_names_the_file_and_its_line() {
     let weak = "bootstrap.servers=k:9092\nacks=1\n";
     let (_, printed) = weak_spots(&[("app.properties", weak), ("app.properties", weak)]);
     assert!(printed.contains("in line 2 of app.properties and line 2 of app.properties (2)."), "{printed}");
+}
+
+#[test]
+fn a_file_s_name_can_be_in_a_caption() {
+    let script = "kafka-topics.sh --create --topic $NAME --replication-factor 3 --config min.insync.replicas=3\n";
+    let broker = "process.roles=broker,controller\nnode.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2\n";
+    let planner = crate::planner(&join_files(&[(r#""new"\topics.sh"#, script), ("server", broker)]));
+    let answer = crate::what_if(&planner, 1, planner::answer::Fault::Stop);
+    assert!(answer.play.contains("topics.sh creates"), "{}", answer.play);
+    scenario::story::Story::parse(&(answer.setup + &answer.play), kafka_tools::TOOLS).unwrap();
 }
 
 #[test]

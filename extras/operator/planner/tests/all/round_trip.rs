@@ -167,6 +167,11 @@ impl File {
             _ if *position != EditPosition::Code && self.rewrite_all(text) => {}
             (EditPosition::KafkaResource, _) | (_, Place::TopicResource) => {
                 let parent = if place == Place::TopicResource { "spec:" } else { "kafka:" };
+                // Beside a node pool alone, the user has the Kafka resource in another file.
+                if !self.0.iter().any(|(_, line)| ["config:", parent].contains(&line.trim())) {
+                    let resource = "---\napiVersion: kafka.strimzi.io/v1\nkind: Kafka\nspec:\n  kafka:\n    config:";
+                    self.0.extend(resource.lines().map(|line| (None, line.into())));
+                }
                 if !self.add_under(|line| line.trim() == "config:", text) {
                     self.add_under(|line| line.trim() == parent, &format!("config: {{{text}}}"));
                 }
