@@ -144,8 +144,13 @@ impl Planner {
         let interpretations = self.interpretations_for_stopping(brokers)?;
         let drafts =
             interpretations.iter().map(|case| self.draft(question, &case.cluster)).collect::<Result<Vec<_>, _>>()?;
-        let comparison =
-            Comparison { layout: &self.layout, question, interpretations: &interpretations, drafts: &drafts };
+        let comparison = Comparison {
+            layout: &self.layout,
+            question,
+            stopped: brokers,
+            interpretations: &interpretations,
+            drafts: &drafts,
+        };
         let likely = &drafts[0];
 
         let (mut answer, mut missing) = comparison.verdict();

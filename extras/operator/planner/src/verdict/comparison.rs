@@ -14,6 +14,8 @@ use crate::model::interpretation::MissingFact;
 pub(super) struct Comparison<'a> {
     pub layout: &'a Layout,
     pub question: &'a Question,
+    /// The nodes that the question takes away.
+    pub stopped: &'a [i32],
     pub interpretations: &'a Interpretations<'a>,
     pub drafts: &'a [Draft<'a>],
 }
@@ -124,14 +126,17 @@ impl Comparison<'_> {
     /// Unknown facts for which only some of the possible values were tried, so that no steps can be trusted.
     fn partly_covered_facts(&self, is_repair: bool) -> Vec<MissingFact> {
         let isr = lacks_isr(self.interpretations) && !matches!(self.question, Question::Health | Question::Controllers);
-        // Of several brokers that are down, only one is tried as a voter, and the order of the starts depends on which it is.
-        let has_several_down =
-            |cluster: &Cluster| self.layout.brokers.iter().filter(|broker| !cluster.runs(broker.id)).count() > 1;
+        // Of the brokers that are down after the failure, only two are tried as voters, and the starts depend on which they
+        // are: a broker that is started while no controller is active gives up after a minute.
+        let has_untried_voter = |cluster: &Cluster| {
+            let ids = self.layout.brokers.iter().map(|broker| broker.id);
+            ids.filter(|id| !cluster.runs(*id) || self.stopped.contains(id)).count() > 2
+        };
         let voters = is_repair
             && self
                 .interpretations
                 .iter()
-                .any(|case| !case.interpretation.voting_brokers.is_empty() && has_several_down(&case.cluster));
+                .any(|case| !case.interpretation.voting_brokers.is_empty() && has_untried_voter(&case.cluster));
         [isr.then_some(MissingFact::Isr), voters.then_some(MissingFact::BrokersAreVoters)]
             .into_iter()
             .flatten()

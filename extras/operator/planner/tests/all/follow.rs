@@ -14,6 +14,7 @@ use scenario::language::declared::Declarations;
 use scenario::runner::Runner;
 use scenario::story::Story;
 use simulation::cluster::Cluster;
+use simulation::queries::fetches_from;
 
 /// The story line that runs the cluster until it has finished reacting.
 const SETTLE: &str = "settle max=10min";
@@ -32,6 +33,9 @@ pub struct Operator {
 #[derive(Clone, Debug)]
 pub struct PartitionState {
     pub is_writable: bool,
+    /// A follower in the ISR doesn't fetch, so the leader can't acknowledge a write with acks=all. That lasts for as long
+    /// as no controller is active to shrink the ISR.
+    pub is_stalled: bool,
     pub is_in_sync: bool,
     pub replicas: Vec<i32>,
     pub isr: Vec<i32>,
@@ -89,7 +93,12 @@ impl Operator {
         let observed = image.partitions.iter().map(|(id, registration)| {
             let leader = registration.leader.filter(|leader| self.runs(*leader));
             let records = |broker: &BrokerId| cluster.log(*broker, *id).map_or(0, |log| log.log_end_offset().0);
+            let fetches = |broker: &BrokerId| {
+                cluster.node(NodeId::Broker(*broker)).is_some_and(|node| !fetches_from(node, *id).is_empty())
+            };
             let partition = PartitionState {
+                is_stalled: !cluster.controller_is_up()
+                    && registration.isr.iter().any(|member| Some(*member) != leader && !fetches(member)),
                 is_writable: leader.is_some()
                     && registration.isr.len() as i32 >= image.effective_min_insync_replicas(*id),
                 is_in_sync: leader.is_some()
@@ -117,7 +126,8 @@ impl Operator {
                 if after.records < before[&name].records && !step.loses.contains(&name) {
                     return Err(format!("{}: {name} loses records", step.text));
                 }
-                if before[&name].is_writable && !after.is_writable && !step.interrupts.contains(&name) {
+                let took_writes = before[&name].is_writable && !before[&name].is_stalled;
+                if took_writes && !after.is_writable && !step.interrupts.contains(&name) {
                     return Err(format!("{}: {name} stops taking writes", step.text));
                 }
                 // Without a controller, the metadata that `observe` reads does not follow the stop.
@@ -148,6 +158,11 @@ impl Operator {
                         return self.play("run 10s");
                     }
                     self.play(&format!("{SETTLE}\nrun 1s"))?;
+                    // A broker that nobody has fenced can't register again until its old session expires, and `settle`
+                    // doesn't wait for that.
+                    if is_broker && self.cluster().controller_is_up() {
+                        self.play(&format!("run until b{id} state=running"))?;
+                    }
                 }
             }
             Action::Stop(ids) => {

@@ -13,8 +13,9 @@ use crate::follow::Operator;
 use crate::random::{Omissions, Random, RandomCluster};
 use crate::{planner, setup, what_if};
 
-/// Seeds for cases that the first seeds miss: unknown racks, an unknown ISR, outages of combined nodes, racks partly down.
-const RARE_SEEDS: [u64; 14] = [141, 197, 517, 555, 558, 610, 675, 843, 1082, 1124, 1256, 1442, 1643, 1730];
+/// Seeds for cases that the first seeds miss: unknown racks, an unknown ISR, outages of combined nodes, racks partly down,
+/// and starts that bring back a controller.
+const RARE_SEEDS: [u64; 16] = [141, 197, 517, 555, 558, 610, 675, 843, 1082, 1124, 1256, 1442, 1643, 1730, 2560, 2828];
 /// How the errors begin for a question about something that is not in the paste.
 const MISSING_SUBJECT_ERRORS: [&str; 3] =
     ["This cluster has no", "The input doesn't identify any controllers.", "The input has no reassignment."];
@@ -174,4 +175,61 @@ fn the_check_rejects_a_new_broker_that_wipes_the_last_copy() {
     answer.steps.reverse();
     let problem = check_advice(&pasted, &pasted, &question, &answer).unwrap_err();
     assert!(problem.contains("orders-0 loses records"), "{problem}");
+}
+
+/// The start that brings back a controller has effects of its own, and the check must see them at that step.
+#[test]
+fn the_check_rejects_unannounced_harm_when_a_controller_returns() {
+    let pasted = planner(
+        "Topic: a PartitionCount: 1 Configs: unclean.leader.election.enable=true
+         Topic: a Partition: 0 Leader: none Replicas: 4,3 Isr: 3 Elr: N/A LastKnownElr:
+         Topic: b PartitionCount: 1 Configs: min.insync.replicas=2
+         Topic: b Partition: 0 Leader: 4 Replicas: 4,1,2 Isr: 4,1,2 Elr: N/A LastKnownElr:
+         NodeId LogEndOffset Lag LastFetchTimestamp LastCaughtUpTimestamp Status
+         1 1000 0 900000 900000 Leader
+         2 1000 0 900000 900000 Follower
+         3 880 120 840000 840000 Follower",
+    );
+    let question = Question::WhatIf { target: Target::Broker(2), fault: Fault::Crash };
+    let mut answer = what_if(&pasted, 2, Fault::Crash);
+    assert_eq!(check_advice(&pasted, &pasted, &question, &answer), Ok(()));
+    answer.steps = answer.single_steps().cloned().collect();
+    answer.steps.iter_mut().for_each(|step| step.loses.clear());
+    let problem = check_advice(&pasted, &pasted, &question, &answer).unwrap_err();
+    assert!(problem.starts_with("Start broker 2") && problem.contains("a-0 loses records"), "{problem}");
+}
+
+/// Only a partition that took no writes before a step is excused, and not every one while no controller is active.
+#[test]
+fn a_partition_is_stalled_only_by_a_follower_in_its_own_isr() {
+    let mut operator = Operator::new(
+        "cluster ids=1,2,3,4 controller-ids=1,2,3 active=1 process.roles=broker,controller
+         given topic a min.insync.replicas=2
+         given partition a-0 leader=4 replicas=4,2 isr=4,2
+         given partition a-1 leader=4 replicas=4,1 isr=4,1
+         restore down=3
+         producer one acks=all enable.idempotence=false
+         producer other acks=all enable.idempotence=false
+         begin",
+    );
+    operator.play("crash b2\nsettle max=10min").unwrap();
+    assert_eq!(Vec::from_iter(operator.observe().values().map(|it| it.is_stalled)), [true, false]);
+    operator.play("produce a A partition=0 from=one\nproduce a B partition=1 from=other\nrun 1min").unwrap();
+    operator.play("expect one acknowledged=0\nexpect other acknowledged=1").unwrap();
+}
+
+/// A broker exits if it can't register within `initial.broker.registration.timeout.ms`, so the voter must start first.
+#[test]
+fn no_order_of_starts_is_advised_while_any_of_three_brokers_may_be_a_voter() {
+    let pasted = planner(
+        "Topic: a PartitionCount: 2 Configs: min.insync.replicas=1
+         Topic: a Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3
+         Topic: a Partition: 1 Leader: 5 Replicas: 5,4,1 Isr: 5,4,1",
+    );
+    let crash = |ids: &[i32]| {
+        pasted.answer(&Question::WhatIf { target: Target::Brokers(ids.into()), fault: Fault::Crash }).unwrap()
+    };
+    let has_actions = |answer: &Answer| answer.single_steps().any(|step| step.action.is_some());
+    assert!(has_actions(&crash(&[2, 3])) && !has_actions(&crash(&[2, 3, 4])));
+    crate::assert_mentions(&crash(&[2, 3, 4]), "kafka-metadata-quorum");
 }
