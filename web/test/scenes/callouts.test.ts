@@ -168,6 +168,26 @@ function movesOn({ board }: ShownRun): Intent[] {
 }
 
 const FRAME_MS = 100;
+
+it('playback stands still rather than take a callout away within a second', async () => {
+  const store = newStore();
+  onTestFinished(() => store.close());
+  // The headline is about the only copy for 1.5 s, so its callout would last half a second.
+  const lines = `cluster brokers=3; topic t assignment=1,2,3; produce t A acks=1; settle; begin; ${CUT_OFF};
+    produce t B acks=1; run 1500ms; crash b3; run 3s`;
+  store.open({ text: lines.split(/;\s+/).join('\n') });
+  await untilComputed(store);
+  store.send({ kind: 'pace', pace: { kind: 'steady', rate: 1 } });
+  store.send({ kind: 'play', direction: 'forwards' });
+  const kinds = Array.from({ length: 35 }, () => {
+    runFrame(FRAME_MS);
+    return shownRunOf(store).callout?.kind;
+  });
+  expect(kinds.indexOf('onlyCopy') * FRAME_MS).toBeGreaterThanOrEqual(1000);
+  expect(kinds.filter((kind) => kind === 'onlyCopy').length * FRAME_MS).toBeGreaterThanOrEqual(1000);
+  expect(kinds.at(-1)).toBeUndefined();
+});
+
 const keyOf = (callout: ShownRun['callout']) => callout && `${callout.kind} ${callout.partition} ${callout.broker}`;
 
 it.each(chosenSeeds('HIGHWATER_SEEDS', 4, { first: 0 }))('it neither strays nor flickers: seed %i', async (seed) => {
@@ -177,6 +197,8 @@ it.each(chosenSeeds('HIGHWATER_SEEDS', 4, { first: 0 }))('it neither strays nor 
   store.open({ text: FREE_PLAY_CLUSTERS[seed % 4 === 3 ? 1 : 0] ?? '' });
   await untilComputed(store);
   picturesOf(store, { inLanguages: [] });
+  // At a constant pace no caption waits to be read.
+  if (seed % 2 === 1) store.send({ kind: 'pace', pace: { kind: 'steady', rate: 1 } });
   let appearances = 0;
   for (let press = 0; press < 7; press += 1) {
     const moves = movesOn(shownRunOf(store));

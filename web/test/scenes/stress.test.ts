@@ -36,7 +36,7 @@ it('at a rejection, only that, its reason and the faults have colour', async () 
     const error = expect.stringMatching(/^(to producer: )?NOT_ENOUGH_REPLICAS$/);
     expect(colouredTexts(shapes), screen.name).toEqual(['too few', error, 'down: crashed', 'cut link']);
     const { look, rect } = withText(shapes, 'NOT_ENOUGH_REPLICAS');
-    expect(look, 'a filled badge').toBe('lost');
+    expect(look, 'red is only for a loss').toBe('fault');
     const { x } = lineOf(picture);
     // A phone's row is hardly wider than the error's name.
     if (screen.name !== 'phone') expect(rect.x > x || right(rect) < x, screen.name).toBe(true);
@@ -47,9 +47,9 @@ it('at a rejection, only that, its reason and the faults have colour', async () 
   }
 });
 
-it('while the producer retries, the rejection stays a badge, and its card repeats the error in grey', async () => {
+it('while the producer retries, the rejection keeps its colour, and its card repeats the error in grey', async () => {
   for (const picture of withTallLaptop(await freePlay()(`${FOLLOWERS_OUT}; produce orders G; run 4s`))) {
-    expect(partsOf(picture.shapes, 'refusal')[0]?.look, nameOf(picture)).toBe('lost');
+    expect(partsOf(picture.shapes, 'refusal')[0]?.look, nameOf(picture)).toBe('fault');
     expect(withText(partsOf(picture.shapes, 'client'), 'NOT_ENOUGH_REPLICAS').look, nameOf(picture)).toBe('muted');
     expect(illegibleParts(picture), nameOf(picture)).toEqual([]);
   }
