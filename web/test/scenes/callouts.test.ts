@@ -172,9 +172,9 @@ const FRAME_MS = 100;
 it('playback stands still rather than take a callout away within a second', async () => {
   const store = newStore();
   onTestFinished(() => store.close());
-  // The headline is about the only copy for 1.5 s, so its callout would last half a second.
+  // From 0.5 s to 2 s the headline is about the only copy, so its callout would last half a second.
   const lines = `cluster brokers=3; topic t assignment=1,2,3; produce t A acks=1; settle; begin; ${CUT_OFF};
-    produce t B acks=1; run 1500ms; crash b3; run 3s`;
+    produce t B acks=1; run 2s; crash b3; run 3s`;
   store.open({ text: lines.split(/;\s+/).join('\n') });
   await untilComputed(store);
   store.send({ kind: 'pace', pace: { kind: 'steady', rate: 1 } });
