@@ -82,7 +82,7 @@ export const boxLooks = {
   stressed: { fill: 'ink', colour: 'paper', bold: true },
   waitingCallout: { fill: 'accent', colour: 'on-accent', bold: true },
   rejectionCallout: { fill: 'rejection', colour: 'paper', bold: true },
-  calloutError: { colour: 'paper' },
+  calloutError: { fill: 'rejection', colour: 'paper' },
   recordRing: { stroke: 'accent', strokeWidth: 2 },
   riskRing: { stroke: 'warning', strokeWidth: 2 },
   lossRing: { stroke: 'error', strokeWidth: 2 },

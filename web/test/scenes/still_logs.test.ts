@@ -186,7 +186,7 @@ it('says "lost" below the lost records, and never below committed ones', async (
   for (const lines of [STALE_LEADER, 'crash b1; run 1s'])
     for (const picture of await after(lines)) {
       const row = rowOf(picture, 1);
-      const [note] = partsOf(row, 'note').filter(({ text }) => text?.startsWith('lost'));
+      const [note] = partsOf(row, 'tail').filter(({ text }) => text?.includes('lost'));
       const [firstLost] = partsOf(row, 'record').filter(({ look }) => look === 'lost');
       expect(note?.rect.x, nameOf(picture)).toBeGreaterThanOrEqual((firstLost?.rect.x ?? Number.NaN) - 1);
     }

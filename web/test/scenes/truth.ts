@@ -1,7 +1,7 @@
 // Whether a picture agrees with the engine about the ISR, the controller and the brokers that clients use. These checks
 // read only shapes, as a viewer would. The pictures are in English.
 
-import { bottom, middle, type Point, right } from '../../src/scene/geometry';
+import { bottom, inflate, middle, overlaps, type Point, right } from '../../src/scene/geometry';
 import { faultyLinks, linkState } from '../../src/scene/message';
 import { allShapes, type Shape } from '../../src/scene/shape';
 import { partsOf, textOf } from '../fixtures/shapes';
@@ -113,7 +113,11 @@ export function wrongArrows(picture: Picture, onArrow: (look: string) => void = 
     const node = card.nodes.length > 1 ? chosen : card.nodes[0];
     const contacts = board.stage?.clients.find((client) => client.node === node)?.contacts ?? [];
     const arrows = clientLines(picture).flatMap(({ ends, look }) => {
-      const row = rows.find((row) => ends.some((end) => isAtSide(row, end, 4)));
+      // A rejected record stands between the arrow and its row.
+      const [stopped] = partsOf(shapes, 'stopped');
+      const edgeOf = (row: Shape) =>
+        stopped && overlaps(inflate(stopped.rect, 6, 0), row.rect) ? [row, stopped] : [row];
+      const row = rows.find((row) => ends.some((end) => edgeOf(row).some((edge) => isAtSide(edge, end, 4))));
       return row && ends.some((end) => isAtSide(card, end, 5)) ? { broker: Number(row.key), look } : [];
     });
     const used = contacts.filter(({ partition }) => drawn.some(({ name }) => name === partition));
