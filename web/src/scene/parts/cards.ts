@@ -64,8 +64,10 @@ function titleShapes(card: PlacedCard, frame: Frame, layout: StageLayout) {
   const shapes: Shape[] = [{ ...title, ...selection }];
   if (popover) {
     const height = clamp(rect.height, MIN_TARGET, moreSize);
-    // Above the form it follows the title, which leaves room for the callout of a rejected write.
-    const x = hasForm(card) && format === 'wide' ? right(rect) : right(inner) - moreSize + MORE_OVERHANG * em;
+    // Above the form it follows the title, which leaves room for the callout of a rejected write. A title that says
+    // where records go changes, and would move it.
+    const followsTitle = hasForm(card) && format === 'wide' && card.shortTitle === undefined;
+    const x = followsTitle ? right(rect) : right(inner) - moreSize + MORE_OVERHANG * em;
     const at = { x, y: middle(rect).y - height / 2 };
     const attributes = { 'aria-label': popover.label, title: popover.label };
     const rest = { look: 'strong', attributes, interaction: { popover } } as const;
