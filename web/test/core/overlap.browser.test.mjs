@@ -94,7 +94,7 @@ test('the check notices labels of the form that wrap into each other', async () 
     for (const label of choice.querySelectorAll('b'))
       label.style.cssText = 'width: 1em; overflow: visible; white-space: normal; position: absolute';
   });
-  assert.match((await page.evaluate(overlappingTexts)).join(), /"the leader" overlaps "all in sync"/);
+  assert.match((await page.evaluate(overlappingTexts)).join(), /"the leader" overlaps "acks=1"/);
 });
 
 test('a Why link answers in a popover and moves nothing, and leads to the tab', async () => {

@@ -6,7 +6,7 @@ import essay from '../../../extras/site/learn/essay.en.md?raw';
 import { figureFences } from '../../../extras/site/learn/fences.mjs';
 import { figureFrame } from '../../features/figures/figure_frame';
 import { FREE_PLAY } from '../../src/model/playback/free_play';
-import { inflate, overlaps, type Point, rectAround, right } from '../../src/scene/geometry';
+import { overlaps, type Point, rectAround, right } from '../../src/scene/geometry';
 import { slotOf } from '../../src/scene/stage/arrows';
 import { cellRect } from '../../src/scene/stage/grid';
 import { englishWords } from '../../src/text/words';
@@ -126,25 +126,23 @@ it.each([1, 2, 3])('a follower that is %i behind shows the offset that it asks f
   }
 });
 
-it('a response starts from its record if that is the newest, and otherwise from the end of the log', async () => {
+it('a response starts from the end of the log, and so covers no record', async () => {
   const after = freePlay();
-  const startsIn = ({ scene }: Picture, place: 'record' | 'slot') => {
+  const startsInSlot = ({ scene }: Picture) => {
     const { leader } = scene.arrows[0] ?? expect.unreachable();
     const response = scene.sprites.find(
       ({ view, glyph }) => view.kind === 'fetch-answer' && view.to === 'b2' && !glyph,
     );
     const start = rectAround(response?.route.points.at(-1) as Point, 1, 1);
     const record = cellRect(leader, 3);
-    return place === 'slot'
-      ? start.x > right(record) && overlaps(start, slotOf(leader))
-      : overlaps(start, inflate(record, 4));
+    return start.x > right(record) && overlaps(start, slotOf(leader));
   };
   await after('slow b1-b2 by=3s where=wire; run 4s; produce orders value=v from=producer-acks-1');
   let pictures = await after('run 100ms');
   const carriesRecord = ({ frame }: Picture) =>
     frame.board.messages.some(({ kind, to, parts }) => kind === 'fetch-answer' && to === 'b2' && parts[0]?.records);
   for (let step = 0; step < 80 && !carriesRecord(pictures[0]); step += 1) pictures = await after('run 100ms');
-  expect(pictures.map((picture) => startsIn(picture, 'record'))).toEqual([true, true, true]);
+  expect(pictures.map(startsInSlot)).toEqual([true, true, true]);
   pictures = await after('produce orders value=v from=producer-acks-1; run 300ms');
-  expect(pictures.map((picture) => startsIn(picture, 'slot'))).toEqual([true, true, true]);
+  expect(pictures.map(startsInSlot)).toEqual([true, true, true]);
 });

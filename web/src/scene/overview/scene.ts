@@ -8,6 +8,7 @@ import { overviewLabels } from '../../text/labels/overview';
 import type { Frame } from '../frame';
 import { clamp, type Rect, right } from '../geometry';
 import { IMPORTANCE, importanceOfProcess } from '../importance';
+import { GUTTER } from '../parts/card_areas';
 import { placeCards } from '../parts/card_places';
 import { cardLayer } from '../parts/cards';
 import type { Composer, StageScene } from '../parts/composer';
@@ -195,7 +196,8 @@ function overviewScene(size: StageSize, plan: StagePlan): StageScene {
     ),
   ];
 
-  const stage = placeCards(plan, layout, messageNotesOf(plan));
+  // Arrows run around the brokers, so the tally keeps out of the gutter.
+  const stage = placeCards(plan, { ...layout, tallyReach: -GUTTER }, messageNotesOf(plan));
   const { paths, sprites } = focusArrows(stage, focus, drawn, placement);
   const shapes = [
     cardLayer(stage),

@@ -10,7 +10,7 @@ import { modeOf } from '../mode';
 import { profileOf } from '../profile';
 import { withoutMembers } from './members';
 import type { Card, Room, StageLayout, StagePlan } from './plan';
-import { BUTTON_GAP, buttonHeight, CARD_GAP, CARD_PADDING, HEADING_LINE } from './sizes';
+import { BUTTON_GAP, buttonHeight, CARD_GAP, HEADING_LINE } from './sizes';
 import { isAnyCaptionAbout } from './subjects';
 import { tallyHeight } from './tally';
 
@@ -38,7 +38,7 @@ export interface CardOptions {
   hasBriefCards?(room: Room, plan: StagePlan): boolean;
 }
 
-const GUTTER = 2.9;
+export const GUTTER = 2.9;
 /** Without gutters, the arrows of clients run in margins beside the rows. Those of members also pass the cards. */
 const MARGIN = { clients: 1, members: 1.1 };
 /** A `share` is of the stage's width. The sender has the three choices of acks side by side. */
@@ -129,10 +129,7 @@ export function cardsBeside({ width, em }: Room, plan: StagePlan): CardAreas {
     beside: { least: least * em, natural: clamp(natural, least, NATURAL_BESIDE.column) * em },
     place: (y, end) =>
       [left, right].flatMap((side) => {
-        // The send button is in line with the caption, so its card's padding is in the page's margin.
-        const overhang = side.some(hasForm) ? CARD_PADDING * em : 0;
-        const x = side === left ? -overhang : width - widthOf(side);
-        const rect = { x, y, width: widthOf(side) + overhang, height: end - y };
+        const rect = { x: side === left ? 0 : width - widthOf(side), y, width: widthOf(side), height: end - y };
         return side.length > 0 ? { cards: side, rect } : [];
       }),
   };

@@ -15,16 +15,16 @@ import { withSessions } from './controller';
 import { membersHeights, placeMembers, withoutMembers } from './members';
 import { DENSE_FLOW, flow, type Note, PRIORITY } from './notes';
 import type { Card, MessageNotes, PlacedCard, PlacedStage, StageLayout, StagePlan } from './plan';
-import { BUTTON_GAP, buttonHeight, CARD_GAP, CARD_PADDING, TALLY_REACH } from './sizes';
+import { BUTTON_GAP, buttonHeight, CARD_GAP, TALLY_REACH } from './sizes';
 import { fitsTally, outcomeNotes, tallyHeight } from './tally';
 
 type CardWithRect = Card & Pick<PlacedCard, 'rect' | 'isSlim'>;
 
 /**
- * In em. `paddingBelow` is for a card below the brokers. `title` is a font size, and `more` the size of the "…" button.
- * `form` is the height of the send button with the choices of acks.
+ * In em. `padding` is for a card beside the brokers, and `paddingBelow` for one below them. `title` is a font size,
+ * and `more` the size of the "…" button. `form` is the height of the send button with the choices of acks.
  */
-export const CARD_SIZE = { paddingBelow: 0.5, title: 1.12, form: 12.6, belowForm: 1, more: 1.9 };
+export const CARD_SIZE = { padding: 0.9, paddingBelow: 0.5, title: 1.12, form: 12.6, belowForm: 1, more: 1.9 };
 /** In em: the title's line beside and below the brokers, and the gap after the title. */
 const TITLE = { height: 2.1, heightBelow: 1.4, gap: 0.7 };
 /** The padding above and below, as a share of that at the sides. */
@@ -41,7 +41,7 @@ const LEGEND_GAP = 0.6;
 /** In em: a card of fixed size grows by at most this much to end level with a row. */
 const MAX_SNAP = 2.5;
 /** In em: where a tally at the foot of the stage ends, and the most height of the rows beside it. */
-const AT_FOOT = { belowRows: 2.5, clearance: 0.8, maxRows: 36 };
+const AT_FOOT = { belowRows: 2.5, maxRows: 36 };
 /** In em: the most that a tally takes at the right of a card. */
 const TALLY_WIDTH = 20;
 /** In em: what *Keep sending* takes beside the notes on a phone. stage.css places it there. */
@@ -52,7 +52,7 @@ const MAX_ROWS_WITH_FORM_FIRST = 3;
 const CHIP_SIZE = 1.85;
 
 const paddingOf = ({ format, em }: StageLayout): number =>
-  (format === 'wide' ? CARD_PADDING : CARD_SIZE.paddingBelow) * em;
+  (format === 'wide' ? CARD_SIZE.padding : CARD_SIZE.paddingBelow) * em;
 export const titleHeightOf = ({ format, em }: StageLayout): number =>
   (format === 'wide' ? TITLE.height : TITLE.heightBelow) * em;
 export const innerRect = (rect: Rect, layout: StageLayout): Rect =>
@@ -172,7 +172,9 @@ function stack(cards: readonly Card[], whole: Rect, plan: StagePlan, layout: Sta
     const ends = layout.rows.map(bottom).filter((end) => end >= y + height - 1 && end <= maxEnd + 1);
     if (isAtBottom) y = Math.max(y, limit - height);
     const end = (card.kind === 'controller' || card.tally?.isPinned ? undefined : ends[0]) ?? y + height;
-    const rect = { ...column, y, height: end - y };
+    // The send button is in line with the caption, so its card's padding is in the page's margin.
+    const overhang = hasForm(card) ? paddingOf(layout) : 0;
+    const rect = { x: column.x - overhang, y, width: column.width + overhang, height: end - y };
     y = end + gap;
     return { ...card, rect };
   });
@@ -264,7 +266,7 @@ function tallyAtFoot({ rect, tally }: PlacedCard, layout: StageLayout): Rect | u
   const end = Math.min(layout.height, bottom(body) + AT_FOOT.belowRows * em);
   const y = (tally.isPinned ? Math.max(end, bottom(rect)) : end) - height;
   const { x } = innerRect(rect, layout);
-  const width = body.x + (layout.isFootFull ? -AT_FOOT.clearance : TALLY_REACH) * em - x;
+  const width = body.x + (layout.tallyReach ?? TALLY_REACH) * em - x;
   return tally.isPinned || y >= bottom(rect) ? { x, y, width, height } : undefined;
 }
 

@@ -162,8 +162,8 @@ export interface StageLayout extends Typography, Room {
   hasButtonsBeside: boolean;
   /** Whether a corridor runs between the foot and the cards below it. */
   hasCorridorBelow?: boolean;
-  /** Whether the foot's words need all its width, so that the tally can't reach into it. */
-  isFootFull?: boolean;
+  /** In em from the rows' left edge: where a tally at the foot ends, if the picture needs the usual room itself. */
+  tallyReach?: number;
   /** The width of a corridor. */
   corridor: number;
   /** The strip above the rows, the box around them, and the strip below them. */

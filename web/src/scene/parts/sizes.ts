@@ -42,8 +42,6 @@ export const MIN_WIDTH = { medium: 36, narrow: 20 };
 export const CHIP_HEIGHT = 1.55;
 export const CORRIDOR = 2.1;
 export const CARD_GAP = 0.6;
-/** Of a card beside the brokers. */
-export const CARD_PADDING = 0.9;
 /** How far a tally at the foot of a wide stage may reach below the rows. */
 export const TALLY_REACH = 3.5;
 export const HEADING_LINE = 1.55;

@@ -25,13 +25,20 @@ import { placeTapes } from './placed';
 import { rowWords } from './row_words';
 import { footShapes, guideShape, lineShapes, waterShapes } from './static_parts';
 
+/** In em. Several tapes need the whole foot for their words, so the tally ends in the gutter. */
+const TALLY_BESIDE_TAPES = -0.8;
+
 function tapeScene(size: StageSize, plan: StagePlan): StageScene {
   const { frame, brokers } = plan;
   const { words } = frame;
   const layout = tapeLayout(size, plan);
   const { rows, em } = layout;
   // Messages pass too quickly for their words to be read.
-  const stage = placeCards(plan, { ...layout, isFootFull: layout.tapes.length > 1 }, () => []);
+  const stage = placeCards(
+    plan,
+    layout.tapes.length > 1 ? { ...layout, tallyReach: TALLY_BESIDE_TAPES } : layout,
+    () => [],
+  );
   const cards = cardLayer(stage);
   const tapes = placeTapes(plan, layout, countedDownOn(cards));
   const corners = layout.format === 'narrow' || (rows[0]?.height ?? 0) < 4 * em ? 'cell' : 'card';
