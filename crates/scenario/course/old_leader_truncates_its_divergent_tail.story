@@ -35,6 +35,7 @@ start b1
 run until b1.orders-0 role=follower epoch=1
 say return "Broker 1 restarts as a follower." "Its high watermark is 2, and it still has C to E, which the leader doesn't have. We'll hold broker 1's fetches and release them one at a time."
 focus b1 followers high-watermark
+show for 15ms
 expect b1.orders-0 leo=5 hw=2 epoch=1
 run 20ms
 say asking "Broker 1 fetches from offset 5." "Its log ends in epoch 0, but the leader is in epoch 1. Each fetch includes the epoch of the follower's last record, so the leader can compare the logs."

@@ -38,6 +38,7 @@ request write-txn-markers b1 orders-0 producer-id=900 producer-epoch=1 result=co
 run until b1.orders-0 leo=5
 run 100ms
 say marker "Fetches are held, so only the leader has the commit marker." "A transaction ends with a marker, which is also a record. Until the marker is replicated, the last stable offset can't advance, and consumer-1 waits."
+focus orders-0@4 consumer-1
 expect orders-0@4 control=commit producer-id=900
 expect orders-0 hw=4 last-stable-offset=1
 expect ended error=waiting

@@ -48,7 +48,7 @@ expect b3.orders-0 leader-knows=42
 expect orders-0 hw=42 isr=1,2,3
 run until orders-0 hw=45
 say committed "All three records are now committed." "Broker 3 fetched from offset 45. That is now the lowest position in the ISR, so the high watermark moves to 45 and consumers can read up to offset 44."
-focus orders-0@42 orders-0@43 orders-0@44
+focus orders-0@44 orders-0@43 orders-0@42
 show for 120us
 expect b3.orders-0 leader-knows=45
 expect producer acknowledged=42
@@ -136,7 +136,7 @@ run until b3.orders-0 epoch=2
 settle
 say fenced "In epoch 2, the old leader rejects its pending requests." "The crosses are broker 2's FENCED_LEADER_EPOCH responses to brokers 1 and 3 and the consumer. New fetches for partition 0 go to broker 1."
 focus orders-0
-show for 180us
+show for 220us
 expect b1.orders-0 leo=46 hw=46
 expect b2.orders-0 leo=46 hw=46
 expect b3.orders-0 leo=46 hw=46

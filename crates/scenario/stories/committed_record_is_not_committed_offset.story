@@ -16,7 +16,7 @@ settle
 run 1s
 begin
 say record "A committed record is one that every in-sync replica has." "The high watermark is 45, so the records up to offset 44 are committed. The consumer, app, has read them all."
-focus orders-0 high-watermark
+focus orders-0@44 high-watermark
 expect orders-0 leo=45 hw=45 isr=1,2,3
 expect app.orders-0 position=45
 run 1s
@@ -32,8 +32,11 @@ expect orders-0 hw=45
 expect billing.orders-0 saved=30
 run 1s
 start app
+say resumed "After its restart, the consumer is back at offset 30." "It asked the group where to start, and got the committed offset. The high watermark plays no part in that."
+focus orders-0@30 app saved-offsets
+show for 3006ms                         # the group rebalances for 3 s, and then the consumer fetches
 run until app received=60
-say again "The consumer restarts at offset 30, and reads 15 records again." "Records o30 to o44 were committed all along. Replication keeps records safe, but only a committed offset says which of them a group has processed."
+say again "The consumer has read 15 records for the second time." "Records o30 to o44 were committed all along. Replication keeps records safe, but only a committed offset says which of them a group has processed."
 focus orders-0@30 orders-0@44 app saved-offsets
 expect app duplicated=15
 expect app.orders-0 position=45
@@ -64,6 +67,7 @@ run 20ms
   11.990399  b2 (follower) __consumer_offsets-0: hw 3 → 4
   12.489437  > start app
   12.489437  app starts
+  12.489437    -- After its restart, the consumer is back at offset 30.
   12.492332  group billing: app joined
   12.492332  group billing is PreparingRebalance in epoch 2
   15.492955  b3 appends 4 of __consumer_offsets-0: leo 5, hw 4, epoch 0
@@ -76,7 +80,7 @@ run 20ms
   15.493905  app gets orders-0
   15.494528  app starts orders-0 at 30
   15.495762  app reads orders-0 from 30, position 45
-  15.495762    -- The consumer restarts at offset 30, and reads 15 records again.
+  15.495762    -- The consumer has read 15 records for the second time.
   15.993662  b1 (follower) __consumer_offsets-0: hw 4 → 5
   15.993917  b2 (follower) __consumer_offsets-0: hw 4 → 5
   16.495762  > commit by=app

@@ -33,6 +33,7 @@ request write-txn-markers b1 orders.placed-0 producer-id=900 producer-epoch=1 re
 run until b1.orders.placed-0 leo=5
 run 100ms
 say marker "Fetches are held, so only the leader has the commit marker." "A transaction ends with a marker, which is also a record. Until the marker is replicated, the last stable offset can't advance, and the careful consumer waits."
+focus orders.placed-0@4 careful
 expect orders.placed-0@4 control=commit producer-id=900
 expect orders.placed-0 hw=4 last-stable-offset=1
 expect ended error=waiting
