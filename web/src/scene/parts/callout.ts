@@ -35,7 +35,7 @@ const POINTER = { side: 0.6, inset: 0.8 };
 const MAX_LINES = 2;
 /** In px: from everything else. */
 const CLEARANCE = 2;
-/** In px: the page's switch between clusters stands in this corner of a wide stage. */
+/** The page's switch between clusters has this corner of a wide stage. Its width is in em, and its height in px. */
 const CORNER = { x: 0, y: 0, width: 13, height: 36 };
 /** Parts without a text that must stay in sight. */
 const SOLID_PARTS = ['record', 'fetch', 'next', 'bar', 'omitted', 'own-watermark', 'star'];
