@@ -132,6 +132,10 @@ test('the stage and a paste are searched, and only their settings reach the addr
   await answerHas(page, 'Switch to persistent storage');
   assert.doesNotMatch((await page.locator('.check-incidents').textContent()) ?? '✓', /✓/);
 
+  const manifests = ['node-pool.yaml', 'kafka.yaml'].map((file) => `extras/operator/planner/tests/files/${file}`);
+  await page.getByLabel('Open files').setInputFiles(manifests);
+  await answerHas(page, 'line 11 of node-pool.yaml');
+
   const listing =
     'Topic: secret\tPartitionCount: 1\tReplicationFactor: 2\tConfigs:\r\n' +
     '\tTopic: secret\tPartition: 0\tLeader: 7\tReplicas: 7,9\tIsr: 7,9\r\nacks = 1\r\n';

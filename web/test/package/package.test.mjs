@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { fromMarkdown } from 'mdast-util-from-markdown';
 import { GifReader } from 'omggif';
 import { test } from 'vitest';
@@ -292,6 +292,12 @@ test('plan answers one question, and its exit status is the verdict', () => {
     'missing.txt': 1,
   };
   for (const [words, status] of Object.entries(statuses)) assert.equal(ask(words).status, status, words);
+  for (const files of ['kafka.yaml node-pool.yaml', 'node-pool.yaml kafka.yaml']) {
+    const paths = files.split(' ').map((file) => resolve('extras/operator/planner/tests/files', file));
+    const { status, stdout } = command(cwd, 'plan', ...paths, '--weak-spots');
+    assert.equal(status, 1);
+    assert.match(stdout, /ephemeral +line 11 of .*node-pool\.yaml/);
+  }
 });
 
 const pictured = `cluster brokers=2

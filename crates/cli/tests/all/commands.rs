@@ -132,6 +132,19 @@ fn pasted_forms_are_imported_and_planned_from_files_and_in_utf_16() {
 }
 
 #[test]
+fn a_file_and_standard_input_are_two_manifests_in_any_order() {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../extras/operator/planner/tests/files");
+    let (kafka, pool) = (format!("{folder}/kafka.yaml"), std::fs::read_to_string(format!("{folder}/node-pool.yaml")));
+    let pool = format!("\u{feff}{}", pool.unwrap().trim_end().replace('\n', "\r\n"));
+    let pool = Vec::from_iter(pool.encode_utf16().flat_map(u16::to_le_bytes));
+    for [first, second] in [[kafka.as_str(), "-"], ["-", &kafka]] {
+        let (status, answer) = highwater(&["plan", first, second, "--weak-spots"], &pool);
+        assert!(status == Some(1) && answer.contains("line 11 of standard input"), "{answer}");
+        assert!(highwater(&["import", first, second], &pool).1.contains("storage=ephemeral"));
+    }
+}
+
+#[test]
 fn a_question_is_answered_in_the_exit_status() {
     let row = "Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3";
     let with = |setting: &str| format!("{row}\n{setting}");
