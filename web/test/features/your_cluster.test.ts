@@ -1,8 +1,9 @@
 // The page "Your cluster" on the real planner: what it shows of a paste, and what its controls change.
 
-import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import readings from '../../../extras/operator/paste/tests/forms/readings.json';
+import kafka from '../../../extras/operator/planner/tests/files/kafka.yaml?raw';
+import nodePool from '../../../extras/operator/planner/tests/files/node-pool.yaml?raw';
 import { serve } from '../../features/workers/planner_service';
 import { analysisView } from '../../features/your_cluster/answers';
 import { builderForm } from '../../features/your_cluster/builder';
@@ -160,8 +161,7 @@ it('gives a move its throttle and duration from typed rates, and warns of a thro
   expect(headline()).toContain('Not with this throttle.');
 });
 
-const manifest = (name: string) =>
-  new File([readFileSync(`extras/operator/planner/tests/files/${name}`, 'utf8').trimEnd()], name);
+const manifest = (name: string) => new File([(name === 'kafka.yaml' ? kafka : nodePool).trimEnd()], name);
 
 it.each([
   ['kafka.yaml', 'node-pool.yaml'],
