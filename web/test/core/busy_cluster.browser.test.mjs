@@ -63,7 +63,7 @@ for (const [device, options, use] of [
       await press('Keep sending', 'switch');
       await playUntil(page, page.getByRole('button', { name: 'Try: crash a leader' }));
       await press('Try: crash a leader');
-      await see(/(is|are) lost\. The producer reported success \(acks=1\)/);
+      await see(/(is|are) lost\./);
       // Try picks the leader that is next to have a record at risk, which depends on the frame in which it is offered.
       const [, crashed] = (await of(page, 'text')).match(/^crash b(\d)$/m);
       assert.match(await captionText(), RegExp(`^Broker ${crashed} crashed before the new leader`));

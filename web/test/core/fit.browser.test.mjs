@@ -60,7 +60,7 @@ test('on a laptop, a story that is taken over keeps its brokers and an error abo
   await page.goto(`${site.address}?story=acks_1_record_is_lost_when_its_leader_dies&take-over`);
   await waitForEngine(page);
   for (const id of [2, 3]) await control(page, `Crash: broker ${id}`).click();
-  await playUntil(page, headline(page, 'no longer in sync'));
+  await playUntil(page, headline(page, 'too few in-sync replicas'));
   await page.getByRole('radio', { name: /acks=all/ }).click();
   await control(page, 'Send a record').click();
   const error = page.locator('.st-client').getByText('NOT_ENOUGH_REPLICAS');

@@ -31,9 +31,8 @@ it('names the timeout of a send that will fail, and goes there only when asked',
   await page.send(SEND);
   await page.untilText('.caption-text', 'broker.session.timeout.ms), brokers 2 and 3 will be removed from the ISR.');
   await untilOffer(page);
-  expect(page.headline).toBe(
-    'Record D is stuck, and its send will time out. The partition has too few in-sync replicas for acks=all writes.',
-  );
+  expect(page.headline).toBe('Record D is stuck, and its send will time out.');
+  expect(page.text('.caption-text')).toContain('The partition has too few in-sync replicas for acks=all writes.');
   expect(page.text('.caption-text')).toContain('2 min (delivery.timeout.ms), the producer will give up on record D.');
   await page.untilText('.caption .onward', /^Try: start broker/);
 
@@ -69,7 +68,7 @@ it('offers the same wait in a story that the user has taken over', SLOW, async (
   const send = { ...SEND, partition: 'orders.placed-0' };
   await act(page, 'crash b2 b3');
   await page.untilText('.caption-text', 'broker.session.timeout.ms');
-  await page.untilText('#headline', 'no longer in sync');
+  await page.untilText('#headline', 'too few in-sync replicas');
   await page.send({ kind: 'draft', change: { acks: '1' } }, send);
   await page.untilText('#headline', 'Only broker 1 has');
   await page.send({ kind: 'draft', change: { acks: 'all' } }, send);
@@ -103,7 +102,7 @@ it('shows the last wait of single records, says so, and calls no timeout shorter
   }
   await act(page, 'cut b1-b3');
   await page.send(SEND);
-  await page.untilText('#headline', 'Record F is safe');
+  await page.untilText('.caption-text', 'Record F is now safe');
   await page.until(() => page.shownRun.board.producers.every(({ waiting, inFlight }) => waiting + inFlight === 0));
   // The leader checks every 15 s for a follower that has lagged for 30 s.
   const seconds = Number.parseFloat(formOf(page).texts('.st-price').at(-1) ?? '');
