@@ -64,7 +64,10 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
       assert.ok(words.length >= 40 && words.length <= 115, words.join(' '));
       assert.match(words.join(' '), /Can you still lose a record\?/);
       for (const [index, role] of ['leader', 'follower', 'follower'].entries())
-        assert.ok(await canSee(rowOf(page, index + 1).getByText(role)), `broker ${index + 1} is seen to be a ${role}`);
+        assert.ok(
+          await canSee(rowOf(page, index + 1).locator('.st-role', { hasText: role })),
+          `broker ${index + 1} is seen to be a ${role}`,
+        );
       assert.deepEqual(
         texts.filter(({ size }) => size < 14),
         [],
