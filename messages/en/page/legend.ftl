@@ -31,6 +31,8 @@ meanings =
     .unsafe = Waiting: stored here, but not committed or acknowledged yet.
     .atRisk = At risk: acknowledged, but not yet committed or stored on only one broker.
     .lost = A lost record.
+    .rejected = A rejected record. It stops at the broker’s edge, because a rejected attempt appends nothing.
+    .ring = A ring marks the record that the caption is about.
     .diverging = The leader doesn’t have this record, so it will be truncated.
     .water = Committed records sit in the water, which ends at each replica’s last committed record. Consumers can’t
         read past the line, which is the high watermark.
@@ -39,8 +41,8 @@ meanings =
     .inFlight = A record in flight.
     .isr = The in-sync replicas (ISR) have filled tokens, and any others follow after “out”. The minimum is
         min.insync.replicas.
-    .outOfSync = A replica that is running but out of sync. Among several tapes it is tinted instead. On a tape, the
-        leader’s outline turns amber if too few replicas are in sync.
+    .outOfSync = A replica that is running but out of sync. Among several tapes, it is tinted instead of outlined. On a
+        tape, the leader’s outline also turns amber if too few replicas are in sync.
     .mayLead = A replica that can be elected while the leader is silent or missing. Where there is no room for words, it is
         outlined, and so is a preferred leader that is waiting to take over.
     .gauge = A timer, the load on a bandwidth-limited network, or the rates at which a log is being written and

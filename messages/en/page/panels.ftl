@@ -106,12 +106,12 @@ quorumSection = Quorum
 title = Help
 description = This is a simulated Apache Kafka cluster. You can play it, step back, produce your own records, and ask
     why things happen.
-howToRead = Each row on the stage is a broker with its replica of the log, and each box or mark is a record. A solid blue
-    record is committed, and an outlined one is still waiting for that. An amber record is at risk: it has been
-    acknowledged, but isn't committed or is on only one broker. A red record is lost or rejected. The water reaches up to
-    the high watermark. Dashed outlines and arrows, with words in dark amber, show faults. A grey arrow between two logs
-    is a follower fetching from the leader. Internals adds each replica's offsets and epochs, and its position as the
-    leader sees it.
+howToRead = Each row on the stage is a broker with its replica of the log, and each box or mark is a record. A blue
+    record is committed, and an outlined one is still waiting. An amber record is at risk: it has been acknowledged, but
+    isn't committed or is on only one broker. A red record is lost. A ring or a callout points at what the headline is
+    about. The water covers the committed records, and the line is the high watermark. Dashed outlines and arrows, with
+    words in dark amber, show faults. A grey arrow between two logs is a follower fetching from the leader. Internals
+    adds each replica's offsets and epochs, and its position as the leader sees it.
 conformance = How the model compares with a real Kafka cluster
 gallery = All stories, with their embed code
 globalKeys = Keys that work anywhere
@@ -119,7 +119,7 @@ stageKeys = Keys on the stage and the overview
 timeBarKeys = Keys in the time bar
 glossary = Glossary
 tour = In free play, keep pressing Try for a tour: single records first, then traffic, then partitions. You can do
-    something else at any time.
+    something else at any time, or press the lesson's label to jump to another lesson or a story.
 leftOutTitle = What this model leaves out
 leftOutIntroduction = The model follows Kafka 4.3, with the exceptions below. Each one tells you what you won't see as a
     result.

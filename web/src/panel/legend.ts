@@ -44,6 +44,8 @@ const SAMPLES: Record<keyof ReturnType<typeof legendLabels>['meanings'], unknown
   unsafe: sample('uncommitted', 'D'),
   atRisk: sample('atRisk', 'D'),
   lost: sample('lost', 'D'),
+  rejected: sample('refused', 'D'),
+  ring: sample('recordRing'),
   diverging: sample('diverging', 'D'),
   water: sample('water'),
   fetch: sample('slot'),

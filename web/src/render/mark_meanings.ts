@@ -21,6 +21,7 @@ function meaningsBySelector(words: Words): [string, string][] {
     ['.st-record.look-uncommitted', meanings.unsafe],
     ['.st-record.look-lost', meanings.lost],
     ['.st-record.look-diverging', meanings.diverging],
+    ['.st-stopped', meanings.rejected],
     ['.st-water, .st-watermark, .st-water-label', meanings.water],
     ['.st-next, .st-fetch, .st-parked', meanings.fetch],
     ['.st-token.look-eligible', meanings.eligible],
