@@ -59,7 +59,8 @@ function timeOnScreen(page: Page, words: string): number {
 it('under traffic, the captions of an isolated leader stay long enough to be read', async () => {
   const page = await openFreePlay({ reducedMotion: false });
   await page.send({ kind: 'draft', change: { acks: '1' } }, { kind: 'keep-sending', isOn: true });
-  playFor(2000);
+  // With this timing, no further record is lost in the frame after the repair. That would take the headline at once.
+  playFor(2100);
   await page.send({ kind: 'act', line: 'isolate b1' });
   // Its 31 words take 6 s at 300 words a minute.
   expect(timeOnScreen(page, 'so it keeps getting writes')).toBeGreaterThanOrEqual(6000);
