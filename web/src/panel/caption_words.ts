@@ -59,7 +59,7 @@ const observers = new WeakMap<Element, ResizeObserver>();
 function keepFitted(lines: HTMLElement, shortText: string): void {
   const room = lines.parentElement as HTMLElement;
   observers.get(lines)?.disconnect();
-  // An observer also reports the size that it finds, before the next paint.
+  fitIntoRoom(lines, room, shortText);
   const observer = new ResizeObserver(() => fitIntoRoom(lines, room, shortText));
   observers.set(lines, observer);
   observer.observe(room);
