@@ -285,7 +285,7 @@ fn own_watermark(view: &ReplicaView) -> Option<Note> {
     let note = note.when(Detail::HighWatermark).unless(Detail::FreePlay);
     Some(match view.role_status {
         RoleStatus::BelievesToLead => note,
-        _ => Note { priority: OUTCOME, ..note }.when(Detail::AboutHighWatermark).when(Detail::AboutFollowers),
+        _ => Note { priority: OUTCOME + 1, ..note }.when(Detail::AboutHighWatermark).when(Detail::AboutFollowers),
     })
 }
 

@@ -189,14 +189,16 @@ function placeBesideBar({ kind, wordings }: Mark, bar: Rect, line: FootLine, wid
 }
 
 /** If the offset is out of sight, or no wording fits beside the pin, the text has no pin and is as near as it fits. */
-function placeAtPin({ offset, wordings }: Mark, line: FootLine, widthOf: WidthOf): Place | undefined {
+function placeAtPin({ kind, offset, wordings }: Mark, line: FootLine, widthOf: WidthOf): Place | undefined {
   const { grid, rect } = line;
   const pinWidth = widthOf(PIN) - 1;
   const pinX = grid.xOf(offset) + ((foldAt(grid, offset)?.width ?? stepAt(grid, offset)) - pinWidth) / 2;
-  const places = wordings.flatMap((wording) => [
-    { text: `${PIN} ${wording}`, x: pinX },
-    { text: `${wording} ${PIN}`, x: pinX + pinWidth - widthOf(`${wording} ${PIN}`) },
-  ]);
+  const places = wordings.flatMap((wording) => {
+    const onTheRight = { text: `${PIN} ${wording}`, x: pinX };
+    const onTheLeft = { text: `${wording} ${PIN}`, x: pinX + pinWidth - widthOf(`${wording} ${PIN}`) };
+    // What was read since lies to the right of a saved offset.
+    return kind === 'saved' ? [onTheLeft, onTheRight] : [onTheRight, onTheLeft];
+  });
   const isVisible = offset >= (grid.spans[0]?.from ?? grid.endOffset);
   const pinned = isVisible ? firstThatFits(places, line, widthOf) : undefined;
   if (pinned !== undefined) return pinned;

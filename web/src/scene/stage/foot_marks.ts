@@ -89,9 +89,11 @@ export function marksOf({ frame }: StagePlan, partition: PartitionView): Mark[] 
   const positions = partition.replicas
     .flatMap((replica) => consumerPositionsOn(frame.board, partition, replica))
     .filter(({ node }) => marked.includes(node))
-    .map(({ node, position }) => ({
-      ...positionMark(frame, node, position, lags),
-      first: savedMark(frame, node, partition.name, position),
-    }));
+    .map(({ node, position }) => {
+      const mark = positionMark(frame, node, position, lags);
+      const first = savedMark(frame, node, partition.name, position);
+      // The rest of a narrow line has room only for the name.
+      return first ? { ...mark, first, wordings: [...mark.wordings, processName(frame.words, node)] } : mark;
+    });
   return [...described, ...positions, ...(drawsLags(frame) ? replicationLagMarks(frame, partition.name, lags) : [])];
 }
