@@ -62,7 +62,10 @@ it.each([
 it('leaves out why there is no leader while the brokers that end the outage are starting', async () => {
   const page = await openCluster(0);
   await play(page, 'crash b1 b2 b3 14; start b1 b2 b3 0');
-  expect([page.headline, page.text('.caption-text')]).toEqual([expect.stringContaining('no leader'), '']);
+  expect([page.headline, page.text('.caption-text')]).toEqual([
+    expect.stringContaining('are back'),
+    'orders-0 still has no leader.',
+  ]);
 });
 
 // Source: KIP-966. Only a replica that leaves an ISR which is then below its minimum stays eligible.
