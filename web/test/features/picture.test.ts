@@ -75,7 +75,7 @@ describe('a picture of a moment', () => {
       );
       return parseXml(svgOf(board, { picture: 'tape' }));
     };
-    const amber = hexColour('warning 30% amber', 'light');
+    const amber = '#f5a623';
     const amberPaths = (root: XmlElement) => allElements(root).filter((it) => it.attributes.get('fill') === amber);
     // The tally's entry has one.
     expect(amberPaths(svgWith('all'))).toHaveLength(1);

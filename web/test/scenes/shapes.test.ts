@@ -142,7 +142,7 @@ it('a fold of uncommitted records looks different from one of committed records'
     'cluster brokers=2; topic t assignment=1,2; begin; produce t key=k{n} count=40; run 2s; ' +
     'hold-replica b2; produce t key=m{n} count=40; run 1s';
   for (const shapes of await atEnd(story))
-    expect(partsOf(firstRow(shapes), 'fold').map(({ look }) => look)).toEqual(['fold', 'uncommittedFold']);
+    expect(partsOf(firstRow(shapes), 'fold').map(({ look }) => look)).toEqual(['committedFold', 'uncommittedFold']);
 });
 
 it.each([

@@ -32,6 +32,8 @@ export interface Sprite extends Flight {
   glyph: Glyph | null;
   /** The stage's font size in px, which scales the glyph. */
   em: number;
+  /** The stage's right edge. A wide chip in the outermost lane would reach beyond it. */
+  edge: number;
   /** Whether the route is drawn as a dashed line. A message in a follower's lane needs none. */
   hasTrail: boolean;
 }
@@ -91,7 +93,7 @@ export function spriteOf(
     ? { ...chip('mover', rect, 'request', text, small), corners: 'round' }
     : { part: 'mover', rect };
   const shape = { ...(hasRecords ? recordsChip : withoutRecords), ...selection };
-  return { ...flight, view, boardTime: frame.board.time, shape, glyph, em, hasTrail };
+  return { ...flight, view, boardTime: frame.board.time, shape, glyph, em, edge: layout.width, hasTrail };
 }
 
 /** The broker that a client uses, unless it uses several or none. */
@@ -123,10 +125,10 @@ export function anchorOf({ cards, layout, plan, grids }: PlacedStage, node: stri
 export function movingShapes(sprites: readonly Sprite[], { time, reducedMotion }: Frame): Shape[] {
   const shapes: Shape[] = [];
   for (const sprite of sprites) {
-    const { shape, glyph, em } = sprite;
+    const { shape, glyph, em, edge } = sprite;
     const { width, height } = shape.rect;
     const position = positionAt(sprite, time, reducedMotion);
-    const rect = rectAround(position, width, height);
+    const rect = rectAround({ x: Math.min(position.x, edge - width / 2), y: position.y }, width, height);
     if (shapes.some((other) => overlaps(other.rect, rect))) continue;
     const paths =
       glyph && !shape.text && glyphPaths(glyph, { x: width / 2, y: height / 2 }, Math.round(position.angle), em);
