@@ -21,17 +21,24 @@ const shade = (lightness: number, chromaPercent: number) =>
   `color-mix(in oklab, color-mix(in oklab, var(--hw-accent) 10%, oklab(${lightness} none none)) ${chromaPercent}%, ` +
   'oklab(none 0 0))';
 
-/** A host page that sets one of these gets records in its full colours, and not in shades of the accent. */
+/** A host page that sets one of these gets records in its full colours. Each has a twin with its default value. */
 const RECORD_PROPERTIES = ['on-accent', 'on-epoch', ...EPOCHS];
-const ANY_OF_THE_HOST = RECORD_PROPERTIES.reduce((others, name) => `var(--hw-${name}, ${others})`, 'var(--unset)');
+const IS_USUAL = RECORD_PROPERTIES.map((name) => `style(--hw-${name}: var(--usual-${name}))`).join(' and ');
 
-/** This colour if the host page colours the records. Otherwise it is invalid, so a `var()` of it takes its fallback. */
-const ifHostColours = (colour: string) => `color-mix(in srgb, ${colour}, var(--of-host) 0%)`;
+/** Switches to the host's colours. A `var()` of anything that begins with `--is-own` takes its fallback until then. */
+export const OWN_COLOURS = ':host > * { --is-own: ; }';
+
+/** Whether a style query would have found the host's colours, in a browser that has none. */
+export function needsOwnColours(style: { getPropertyValue(name: string): string }): boolean {
+  const differs = (name: string) =>
+    style.getPropertyValue(`--hw-${name}`) !== style.getPropertyValue(`--usual-${name}`);
+  return style.getPropertyValue('--own') === '' && RECORD_PROPERTIES.some(differs);
+}
+
+const withTwin = (name: string, value: string) => `--hw-${name}: ${value}; --usual-${name}: ${value};`;
 
 /**
- * CSS can't ask where a value comes from, only whether there is one. So `RECORD_PROPERTIES` have none on the element
- * itself, and get their defaults one level down. `--own` is the host's colour for a record, if it has one.
- *
+ * A default that is another property is written for both themes, so that it differs from a host's copy of that value.
  * The amber that is mixed with `--hw-warning` is beyond sRGB in the light theme, because that warning is so dark.
  */
 const colours = (themed: Themed) => `
@@ -56,13 +63,15 @@ const colours = (themed: Themed) => `
   --isr: ${themed('#dfdbd0', '#414753')};
   --card: ${themed('#ffffff', 'color-mix(in srgb, var(--hw-paper), #272c36 60%)')};
   --at-risk: color-mix(in srgb, var(--hw-warning) 30%, ${themed('color(srgb 1.132 0.806 0.196)', '#fdbc48')});
-  ${RECORD_PROPERTIES.map((name) => `--hw-${name}: initial;`).join(' ')}
-  --on-accent: var(--hw-on-accent, ${themed('#ffffff', '#12161c')});
-  --on-epoch: var(--hw-on-epoch, var(--on-accent));
-  --own: ${ifHostColours('var(--hw-accent)')};
-  --on-own: var(--hw-on-epoch, var(--hw-on-accent, ${ifHostColours('var(--on-accent)')}));
-  ${forEachEpoch((epoch) => `--own-${epoch}: var(--hw-${epoch}, var(--own));`)}
-  --of-host: ${ANY_OF_THE_HOST};
+  ${withTwin('on-accent', themed('#ffffff', '#12161c'))}
+  ${withTwin('on-epoch', themed('var(--hw-on-accent)', 'var(--hw-on-accent)'))}
+  ${forEachEpoch((epoch) => withTwin(epoch, themed('var(--hw-accent)', 'var(--hw-accent)')))}
+  --is-own: initial;
+}
+:host > * {
+  --own: var(--is-own) var(--hw-accent);
+  --on-own: var(--is-own) var(--hw-on-epoch);
+  ${forEachEpoch((epoch) => `--own-${epoch}: var(--is-own) var(--hw-${epoch});`)}
   --record: var(--own, ${themed(shade(0.807, 65), shade(0.491, 86))});
   --on-record: var(--on-own, ${themed(shade(0.278, 57), '#ffffff')});
   --tape-mark: ${themed(shade(0.631, 91), shade(0.617, 93))};
@@ -77,11 +86,6 @@ const colours = (themed: Themed) => `
  */
 export const tokens = `
 ${colours((light, dark) => `light-dark(${light}, ${dark})`)}
-:host > * {
-  --hw-on-accent: var(--on-accent);
-  --hw-on-epoch: var(--on-epoch);
-  ${forEachEpoch((epoch) => `--hw-${epoch}: var(--own-${epoch}, var(--hw-accent));`)}
-}
 :host {
   --hw-font: system-ui, -apple-system, "Segoe UI", Roboto, "Noto Sans", "DejaVu Sans", sans-serif;
   --hw-mono: ui-monospace, SFMono-Regular, Menlo, Consolas, "DejaVu Sans Mono", monospace;
@@ -94,6 +98,8 @@ ${colours((light, dark) => `light-dark(${light}, ${dark})`)}
   :host, :host([theme]) { color-scheme: light; }
   ${colours((light) => light)}
 }
+@container not (${IS_USUAL}) { ${OWN_COLOURS} }
+@media print, (forced-colors: active) { ${OWN_COLOURS} }
 @media (forced-colors: active) {
   :host, :host([theme]) {
     --hw-paper: Canvas;
@@ -130,7 +136,6 @@ ${colours((light, dark) => `light-dark(${light}, ${dark})`)}
     --hw-line: #999999;
     --hw-wire: #555555;
     --hw-accent: #000000;
-    --hw-on-accent: #ffffff;
     --water: #000000;
     --hw-panel: #f2f2f2;
     --hw-hatch: #cccccc;

@@ -87,11 +87,29 @@ test('a host that colours the records or their letters gets them in full colour'
     '--hw-on-epoch': [ACCENT, ACCENT, own],
     '--hw-on-accent': [ACCENT, ACCENT, own],
   };
+  assert.deepEqual((await coloursWith(page, '--hw-epoch-0: var(--hw-accent)')).record, ACCENT);
   for (const [property, expected] of Object.entries(cases)) {
     const colours = await coloursWith(page, `${property}: rgb(${own})`);
     assert.deepEqual([colours.record, colours.ofNextEpoch, colours['on-record']], expected, property);
     assert.deepEqual([colours.mark, colours.data], [colours.record, colours.record], property);
   }
+});
+
+test('a host’s colours are also found in a browser without style queries', async () => {
+  const prepare = (/** @type {import('playwright-core').Page} */ page) =>
+    page.addInitScript(() => {
+      const { replaceSync } = CSSStyleSheet.prototype;
+      CSSStyleSheet.prototype.replaceSync = function (text) {
+        replaceSync.call(this, text.replaceAll('style(--', 'unknown(--'));
+      };
+    });
+  const style = '--hw-on-accent: rgb(1, 2, 3)';
+  const styled = await openEmbed(site, EMBED.replace('>', ` style="${style}">`), { prepare });
+  const colours = await coloursWith(styled.page, style);
+  assert.deepEqual([colours.record, colours['on-record']], [ACCENT, [1, 2, 3]]);
+  // They are looked for once, so a later change shows that no query is at work.
+  const plain = await openEmbed(site, EMBED, { prepare });
+  assert.ok(isAlike((await coloursWith(plain.page, style)).record, rgbOf('#8fb8ef')));
 });
 
 test('on paper a record is black, with a white letter', async () => {

@@ -103,15 +103,10 @@ it('custom properties are those of the tokens, with their defaults, and are list
   // colours and printing.
   const [defaults = ''] = tokens.split(/@supports|@media/);
   const declared = [...defaults.matchAll(/(--hw-[\w-]+): ([^;]*);/g)].map(([, name, value]) => [name, value]);
-  const first = (name: string) => declared.find(([other]) => other === name)?.[1];
-  // A property that colours records has no value on the element, and its default is the fallback where it is read.
-  const fallback = (name: string) =>
-    defaults.match(new RegExp(`: var\\(${name}, (.*?)\\);`))?.[1]?.replace(/--own\b/, '--hw-accent');
   const documented = manifest.cssProperties.map((property) => [property.name, property.default]);
-  const actual = declared.map(([name = '']) => [name, first(name) === 'initial' ? fallback(name) : first(name)]);
-  expect(Object.fromEntries(documented)).toEqual(
-    Object.fromEntries(actual.map(([name, value]) => [name, value?.replace('--on-accent', '--hw-on-accent')])),
-  );
+  // The full page declares its paper again, further down.
+  const simplified = declared.map(([name, value]) => [name, value?.replace(/light-dark\((.*), \1\)/, '$1')]);
+  expect(Object.fromEntries(documented)).toEqual(Object.fromEntries(simplified.toReversed()));
   expect(namesInTable('custom property').sort()).toEqual(sortedNames(manifest.cssProperties));
 });
 

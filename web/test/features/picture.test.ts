@@ -77,8 +77,8 @@ describe('a picture of a moment', () => {
     };
     const amber = '#f5a623';
     const amberPaths = (root: XmlElement) => allElements(root).filter((it) => it.attributes.get('fill') === amber);
+    expect(amberPaths(svgWith('all'))).toEqual([]);
     // The tally's entry has one.
-    expect(amberPaths(svgWith('all'))).toHaveLength(1);
     expect(amberPaths(svgWith('1')).length).toBeGreaterThan(1);
     expect(svgWith('1').children[1]?.text).toMatch(/t-0: high watermark \d+, \d+ waiting, [1-9]\d* at risk/);
   });

@@ -99,7 +99,7 @@ describe('an animation', () => {
     const speed = 8;
     const frames = captureAnimation(englishWords, camera, wholeRun(camera), speed);
     // Four opaque RGBA colours of the picture's palette. The last two are mixes: the water, and a record at risk.
-    const [paper = [], ...pixelColours] = ['paper', 'card', 'water 15% card', 'warning 30% amber'].map((name) => [
+    const [paper = [], ...pixelColours] = ['paper', 'card', 'water 11% card', 'at-risk'].map((name) => [
       ...rgbOf(hexColour(name, 'light')),
       255,
     ]);

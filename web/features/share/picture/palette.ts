@@ -6,7 +6,7 @@ import { tokens } from '../../../src/tokens/tokens';
 export type Theme = 'light' | 'dark';
 
 /** Matches `--hw-ink: light-dark(#111111, #eeeeee)`. */
-const COLOUR_TOKEN = /--(?:hw-)?([\w-]+): (?:var\([\w-]+, )?light-dark\((#\w+), (#\w+)\)/g;
+const COLOUR_TOKEN = /--(?:hw-)?([\w-]+): light-dark\((#\w+), (#\w+)\)/g;
 
 /** Light, and dark. The page mixes the last ones from properties that a host may set, and an export has no host. */
 const COLOURS: Record<string, (string | undefined)[]> = {

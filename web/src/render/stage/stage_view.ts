@@ -15,6 +15,7 @@ import type { StageSize } from '../../scene/parts/sizes';
 import type { StageHeights } from '../../scene/parts/stage_frame';
 import { logsComposer } from '../../scene/stage/scene';
 import type { Words } from '../../text/words';
+import { needsOwnColours, OWN_COLOURS } from '../../tokens/tokens';
 import { handleInput, type PictureIntents } from '../input';
 import { isInteractive } from '../interaction';
 import { adoptStyle, createElement } from '../nodes';
@@ -85,6 +86,7 @@ export class StageView {
     this.#root.append(this.#popover.element);
     host.append(this.#root);
     adoptStyle(this.#root, looksStyle());
+    if (needsOwnColours(getComputedStyle(this.#root))) adoptStyle(this.#root, OWN_COLOURS);
     // These listeners come first, so that a tooltip is complete when it opens.
     for (const type of ['pointerover', 'focusin']) this.#root.addEventListener(type, this.#onPointedAt);
     this.#root.addEventListener('pointerleave', () => {
