@@ -256,7 +256,8 @@ export function placeCards(plan: StagePlan, layout: StageLayout, messageNotesOf:
 
 /**
  * If a card has its column to itself, its tally stands below the rows' end, like a legend. No arrow runs there, so it
- * may reach below the brokers' names, unless the foot needs that room. A stage that is taller than a window would have it out of sight.
+ * may reach below the brokers' names, unless the foot needs that room. A stage that is taller than a window would have
+ * it out of sight.
  */
 function tallyAtFoot({ rect, tally }: PlacedCard, layout: StageLayout): Rect | undefined {
   const { em, format, body, cardAreas } = layout;
