@@ -44,6 +44,12 @@ loss-rule-off = El broker { $leader } lidera en la época { $epoch } sin él. Ka
 loss-topic-deleted = Su topic se borró.
 # en: b9a550ad
 loss-metadata-lost = Los controladores perdieron la parte del log de metadatos que tenía su topic: eligieron un líder que no la tenía.
+# en: 7765f3af
+loss-cancelled-reassignment = Al cancelar la reasignación se eliminaron todas las réplicas que tenían el registro, algo que
+    Kafka solo hace si se permiten las elecciones no limpias.
+# en: 95031625
+loss-former-replica = El broker { $leader } siguió en el ELR después de eliminarse su réplica, así que fue elegido en la
+    época { $epoch } con el log vacío.
 # en: 3ab80647
 loss-leader-without = El broker { $leader } lidera en la época { $epoch }, sin él.
 # en: 3f8a147e
@@ -64,8 +70,9 @@ remedy-rule-reason = Kafka siempre aplica esta regla.
 remedy-acks-all = el productor solo recibe el ack cuando lo tienen todas las réplicas sincronizadas; hasta entonces lo reenvía, también al siguiente líder.
 # en: befdd6b4
 remedy-min-insync-replicas = con menos de { $value } réplicas sincronizadas, la escritura se rechaza; con esa cantidad, otra réplica completa puede liderar.
-# en: 5a0d9752
-remedy-clean-election = la partición sigue offline hasta que vuelve una réplica que lo tiene.
+# en: 74629d27
+remedy-clean-election = solo puede liderar una réplica que tenga el registro, aunque la partición quede fuera de línea hasta
+    que vuelva una.
 # en: a51824a0
 remedy-replication-factor = otros dos brokers también lo tienen, y uno de ellos lidera.
 # en: 86ef0ef6

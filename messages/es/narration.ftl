@@ -30,10 +30,22 @@ narration-single-copies = { $partitions ->
    *[other] { $partitions } particiones{ problem-internal } tienen su única réplica en { broker-list }, así que ningún otro broker puede
         liderarlas.
 }
+# en: 53b76799
+narration-min-isr-lowered = min.insync.replicas es ahora { $configured }, para no superar el número de réplicas.
+# en: 063450cc
+narration-one-replica = { $count ->
+    [1] Con una sola réplica, { $partition } solo tiene una copia de cada registro.
+   *[other] Con una sola réplica cada una, { $count } particiones solo tienen una copia de sus registros.
+}
 # en: d4c1c783
 narration-awaited = { COUNT($brokers) ->
     [0] El controlador espera a una copia que pueda liderar.
    *[other] El controlador espera { narration-awaited-brokers }.
+}
+# en: 97e86432
+narration-awaits-removed = El controlador espera { COUNT($brokers) ->
+    [1] al broker { $brokers }, que sigue en el ELR pero ya no tiene réplica.
+   *[other] a los brokers { AND($brokers) }, que siguen en el ELR pero ya no tienen réplicas.
 }
 # en: 6a346962
 narration-awaited-brokers = { $needs_all ->
@@ -132,6 +144,11 @@ narration-lagged = { $is_one_leader ->
     [true] El líder dejó
    *[false] Los líderes dejaron
 } fuera del ISR { broker-list }, tras más de { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms).
+# en: 058a3a09
+narration-stays-in-sync = { COUNT($brokers) ->
+    [1] El broker { $brokers } sigue sincronizado, porque va menos de { DURATION($limit) } por detrás del líder
+   *[other] Los brokers { AND($brokers) } siguen sincronizados, porque van menos de { DURATION($limit) } por detrás de sus líderes
+} (replica.lag.time.max.ms).
 # en: e856397f
 narration-writing-goes-on = El líder solo espera a las copias sincronizadas (el ISR), así que se sigue escribiendo.
 # en: 993cd8d4
@@ -147,6 +164,8 @@ narration-joined-isr = { $is_everywhere ->
 narration-keeps-leading = El broker { $leader } sigue liderando.
 # en: 6556a339
 narration-back = El broker { $broker } volvió.
+# en: 714bfe7c
+narration-not-back-yet = { narration-brokers-are } en marcha, pero aún fuera del clúster.
 # en: 467d2278
 narration-registers = { $is_cut_off ->
     [true] El broker { $broker } no puede volver al clúster mientras esté incomunicado con el controlador.
@@ -322,6 +341,9 @@ narration-follower-obstacle = { $obstacle ->
 # en: cd50872d
 narration-lag-rule = El líder saca del ISR a un seguidor que se puso al día por última vez hace más de { DURATION($limit) }
     (replica.lag.time.max.ms).
+# en: 27429141
+narration-session-rule = Los latidos del broker { $broker } también han cesado, así que el controlador lo excluirá en unos
+    { DURATION($limit) } como mucho (broker.session.timeout.ms).
 # en: ecd1b4c5
 narration-leader-cut-off = { $acks ->
     [0] El líder está aislado, pero aún acepta escrituras.
@@ -393,7 +415,8 @@ narration-overtaken-by-other-why = Cada valor de acks tiene su productor, y Kafk
 # en: 853a2324
 narration-sequence-not-checked = { SUBJECT($producer) } es idempotente, pero la comprobación del número de secuencia no
     detectó este lote.
-# en: 467bba22
+# en: c331cc3a
+narration-refused = { narration-of-partition }El registro { $name } se rechazó: hay muy pocas réplicas sincronizadas.
 # en: d9d58aab
 narration-refused-why = acks=all necesita { $needed } { $needed ->
     [one] réplica sincronizada
@@ -582,10 +605,10 @@ narration-change-leaderless = { $why ->
     [none] El broker { $other } dejó de liderar { $partitions }. No se pudo elegir otra réplica.
    *[other] El broker { $other } dejó de liderar { $partitions }: { narration-departure }. No se pudo elegir otra réplica.
 }
-# en: a3fc28c5
+# en: e32a0f4c
 narration-change-elected = { $why ->
     [preferred] { narration-was-elected }, por ser el líder preferido.
-    [available] { narration-was-elected }: estaba disponible, y se sabe que tiene todos los registros a salvo.
+    [available] { narration-was-elected }: estaba disponible, y en el ISR o en el ELR.
     [last-known-leader] { narration-was-elected }, por ser el último líder conocido: el ISR y el ELR estaban vacíos.
     [unclean] { narration-was-elected } en una elección no limpia: no había réplicas disponibles en el ISR ni en el ELR.
     [none] { narration-was-elected }.
@@ -732,9 +755,20 @@ narration-steady-short-window = Con acks={ $acks }, un registro está en riesgo 
 narration-steady-unknown-partitions = El productor todavía no sabe que el topic ha crecido en { narration-steady-partitions }.
 # en: 7ec08c8a
 narration-steady-stopped = El productor ha dejado de enviar.
-# en: 38b94d3c
-# en: c32b7f33
-# en: d63f64f7
+# en: f9610b3a
+narration-lesson-fetched = { $followers ->
+    [1] El seguidor lo ha
+    [2] Ambos seguidores lo han
+   *[other] Los { $followers } seguidores lo han
+} copiado del líder{ $have_told ->
+    [true] , que lo supo por { $followers ->
+        [1] su siguiente fetch.
+       *[other] sus siguientes fetch.
+    }
+   *[false] { "." }
+}
+# en: 1620e790
+narration-lesson-waited = El registro { $name } ya está a salvo, tras esperar { DURATION($wait) } por { broker-list }.
 # en: 12485842
 narration-lesson-at-risk = { $acks ->
     [0] Con acks=0, { $name } se da por enviado, pero solo lo tiene el broker { $broker }.
@@ -756,11 +790,16 @@ narration-lesson-unacknowledged = Con acks=all, { $name } no recibe el ack mient
 narration-lesson-survived = El registro { $name } sobrevivió, porque el margen para perderlo es breve.
 # en: 6cfc0ed3
 narration-lesson-survived-why = Ya había salido del broker { $broker } en la respuesta al fetch de un seguidor.
+# en: 6e0e356a
+narration-lesson-nothing-lost = { $is_contrast ->
+    [true] Con acks={ $acks }, esta vez no se perdió nada.
+   *[false] Con acks={ $acks }, no se perdió nada.
+}
+# en: e9ee706a
+narration-lesson-retried-why = El productor no tenía el ack, así que conservó el registro y lo envió al nuevo líder, el
+    broker { $broker }.
 
 
-# en: e776b842
-# en: 678d8b4f
-# en: c29abf07
 # en: 184ea7d9
 narration-lesson-truncated = { $is_resent ->
     [true] Truncó { narration-lesson-records }, que el productor ya había reenviado.
@@ -882,6 +921,21 @@ narration-fetch-tells = Los seguidores lo obtienen del líder. Su siguiente fetc
 narration-still-has-it = Tu registro no ha recibido el ack, así que el productor aún lo tiene y reintenta.
 # en: 0135f5fb
 narration-safe-after-retry = El reintento del productor funcionó: el registro { $name } está a salvo tras esperar { DURATION($wait) }.
+# en: 7448466e
+narration-short = { $kind ->
+    [leaderless] Una partición no tiene líder.
+    [dead-leader] Un líder no responde.
+    [paused] Un líder está en pausa.
+    [no-controller] No hay controlador activo.
+    [too-few] Faltan réplicas en el ISR.
+    [blocked] Hay confirmaciones atascadas.
+    [rejected] Se rechazan escrituras.
+    [failed] Un envío ha fallado.
+    [truncated] Se truncó un log.
+    [erased] Una réplica perdió datos.
+    [unprotected] Se escribe, pero con riesgo.
+   *[waiting] Hay escrituras en espera.
+}
 # en: 95b2edb9
 narration-timer = { $timer ->
     [session] Tras { DURATION($length) } sin latidos ({ $setting }), { $effect }.
@@ -970,4 +1024,3 @@ narration-try-partitions = tres particiones
 narration-try-elect-preferred = elegir al líder preferido
 # en: b6de3c3e
 narration-try-essay = elegir la caída en el ensayo
-# en: b6d5312f

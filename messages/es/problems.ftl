@@ -120,9 +120,9 @@ problem-cause = { $kind ->
 # en: 517ded19
 problem-stale-metadata = { SUBJECT($node) } obtiene sus metadatos del broker { $broker }, que no llega al controlador y no
     sabe que el broker { $leader } lidera ahora { $partition }.
-# en: 5dadac44
+# en: 8e2f8cae
 problem-shared-connection = Las escrituras en { problem-partitions } solo esperan detrás de la de otra partición en la
-    misma conexión, porque un broker atiende las peticiones de una conexión de una en una.
+    misma conexión, en la misma petición o en una anterior.
 # en: 638c8dd6
 problem-silent-request = El broker { $broker } se quedó sin luz sin cerrar sus conexiones, así que { NODE($client) } espera una respuesta hasta { DURATION($timeout) } ({ $setting }).
 # en: c4c4c8d4
@@ -375,9 +375,12 @@ fix-lasting-change = { $added_brokers ->
        *[other] ; después, pon min.insync.replicas={ $to_min_isr }
     }
 }
-# en: e2894b2f
-fix-more-retries = Para evitarlo, quita retries={ $retries } en { NODE($producer) }. Por defecto, un productor reintenta
-    hasta que vence su plazo de entrega.
+# en: 50958a03
+fix-more-retries = Para que siga intentándolo más tiempo, quita retries={ $retries } en { NODE($producer) }. Por defecto, un
+    productor reintenta hasta que vence su plazo de entrega.
+# en: cc4e2b12
+fix-both-limits = Para que siga intentándolo más tiempo, quita retries={ $retries } en { NODE($producer) } y sube
+    { $setting } de { $from } a { $to }. Hay que cambiar ambos, porque el productor desiste en el primer límite que alcanza.
 # en: 7806b154
 fix-longer-timeout = Para superar el fallo de un broker cualquiera, sube { $setting } de { $from } a { $to } en { NODE($producer) }.
 # en: cc09c193

@@ -41,6 +41,10 @@ loss-rule-off = Broker { $leader } 是 epoch { $epoch } 的 Leader，却没有�
 loss-topic-deleted = 它的主题被删除了。
 # en: b9a550ad
 loss-metadata-lost = 控制器丢失了元数据日志中包含其主题的部分：它们选出的 Leader 没有这部分日志。
+# en: 7765f3af
+loss-cancelled-reassignment = 取消重分配时移除了所有拥有这条记录的副本。只有允许 Unclean 选举时，Kafka 才会这样做。
+# en: 95031625
+loss-former-replica = Broker { $leader } 的副本被移除后，它仍留在 ELR 中，因此带着空日志在 epoch { $epoch } 当选。
 # en: 3ab80647
 loss-leader-without = Broker { $leader } 是 epoch { $epoch } 的 Leader，却没有这条记录。
 # en: 3f8a147e
@@ -61,8 +65,8 @@ remedy-rule-reason = Kafka 始终遵守这条规则。
 remedy-acks-all = 每个同步副本都有了它，生产者才得到答复；在此之前它会重发，也会发给下一任 Leader。
 # en: befdd6b4
 remedy-min-insync-replicas = 同步副本少于 { $value } 个时，生产请求被拒绝；达到这个数时，另一个完整的副本可以当选。
-# en: 5a0d9752
-remedy-clean-election = 分区保持离线，直到拥有它的副本回来。
+# en: 74629d27
+remedy-clean-election = 只有拥有这条记录的副本才能成为 Leader，即使分区要一直离线到这样的副本回来。
 # en: a51824a0
 remedy-replication-factor = 另外两个 Broker 也有它，其中一个会成为 Leader。
 # en: 86ef0ef6

@@ -25,11 +25,20 @@ narration-leaderless = { $partition ->
 narration-leaderless-why = 可用的副本中，没有哪个确知拥有全部安全的记录。
 # en: ad8ef066
 narration-single-copies = 有 { $partitions } 个分区{ problem-internal }唯一的副本在 { broker-list } 上，因此没有其他 Broker 能担任其 Leader。
+# en: 53b76799
+narration-min-isr-lowered = min.insync.replicas 现在是 { $configured }，以免超过副本数。
+# en: 063450cc
+narration-one-replica = { $count ->
+    [1] { $partition } 只有一个副本，所以每条记录只存一份。
+   *[other] { $count } 个分区各只有一个副本，所以它们的记录只存一份。
+}
 # en: d4c1c783
 narration-awaited = { COUNT($brokers) ->
     [0] 控制器在等待一个可以当选的副本。
    *[other] 控制器在等待 { narration-awaited-brokers }。
 }
+# en: 97e86432
+narration-awaits-removed = 控制器在等待 { broker-list }，后者仍在 ELR 中，但已经没有副本。
 # en: 6a346962
 narration-awaited-brokers = { $needs_all ->
     [true] Broker { AND($brokers) }
@@ -114,6 +123,8 @@ narration-lagged = { $is_one_leader ->
     [true] { broker-list } 距上次追上已超过 { DURATION($limit) }（replica.lag.time.max.ms），被 Leader 移出了 ISR。
    *[false] { broker-list } 距上次追上已超过 { DURATION($limit) }（replica.lag.time.max.ms），被各个 Leader 移出了 ISR。
 }
+# en: 058a3a09
+narration-stays-in-sync = Broker { AND($brokers) } 落后 Leader 不到 { DURATION($limit) }（replica.lag.time.max.ms），所以仍算同步。
 # en: e856397f
 narration-writing-goes-on = Leader 只等待同步副本（ISR），所以写入照常进行。
 # en: 993cd8d4
@@ -129,6 +140,8 @@ narration-joined-isr = { $is_everywhere ->
 narration-keeps-leading = Broker { $leader } 仍是 Leader。
 # en: 6556a339
 narration-back = Broker { $broker } 回来了。
+# en: 714bfe7c
+narration-not-back-yet = { narration-brokers-are } 已在运行，但还没有回到集群。
 # en: 467d2278
 narration-registers = { $is_cut_off ->
     [true] 与控制器的连接中断期间，Broker { $broker } 无法重新加入集群。
@@ -287,6 +300,8 @@ narration-follower-obstacle = { $obstacle ->
 }
 # en: cd50872d
 narration-lag-rule = Follower 距上次追上超过 { DURATION($limit) }（replica.lag.time.max.ms），Leader 就会把它移出 ISR。
+# en: 27429141
+narration-session-rule = Broker { $broker } 的心跳也停了，所以控制器会在大约 { DURATION($limit) }（broker.session.timeout.ms）内隔离它。
 # en: ecd1b4c5
 narration-leader-cut-off = { $acks ->
     [0] Leader 被孤立了，但仍在接受写入。
@@ -354,7 +369,8 @@ narration-in-partition = { $partition ->
 narration-overtaken-by-other-why = 每个 acks 值都有自己的生产者，而 Kafka 不保证不同生产者的记录之间的顺序。
 # en: 853a2324
 narration-sequence-not-checked = { SUBJECT($producer) } 是幂等的，但序列号检查没有拦住这个批次。
-# en: 467bba22
+# en: c331cc3a
+narration-refused = { narration-of-partition }同步副本太少，记录 { $name } 被拒绝。
 # en: d9d58aab
 narration-refused-why = acks=all 需要 { $needed } 个同步副本（min.insync.replicas）。
 # en: 07d97f75
@@ -515,10 +531,10 @@ narration-change-leaderless = { $why ->
     [none] Broker { $other } 不再是 { $partitions } 的 Leader。没有其他副本可以当选。
    *[other] Broker { $other } 不再是 { $partitions } 的 Leader：{ narration-departure }。没有其他副本可以当选。
 }
-# en: a3fc28c5
+# en: e32a0f4c
 narration-change-elected = { $why ->
     [preferred] { narration-was-elected }，因为它是首选 Leader。
-    [available] { narration-was-elected }：它可用，且已知它拥有全部安全的记录。
+    [available] { narration-was-elected }，因为它可用，且在 ISR 或 ELR 中。
     [last-known-leader] { narration-was-elected }，因为它是最后已知 Leader：ISR 和 ELR 都空了。
     [unclean] { narration-was-elected }，这是 Unclean 选举：ISR 和 ELR 中都没有可用的副本。
     [none] { narration-was-elected }。
@@ -654,9 +670,17 @@ narration-steady-short-window = 使用 acks={ $acks } 时，记录在提交之�
 narration-steady-unknown-partitions = 生产者还不知道主题增加了 { narration-steady-partitions }。
 # en: 7ec08c8a
 narration-steady-stopped = 生产者已停止发送。
-# en: 38b94d3c
-# en: c32b7f33
-# en: d63f64f7
+# en: f9610b3a
+narration-lesson-fetched = { $followers ->
+    [1] Follower 已
+    [2] 两个 Follower 都已
+   *[other] { $followers } 个 Follower 都已
+}从 Leader 拉取了它{ $have_told ->
+    [true] ，并通过下一次拉取告知了 Leader。
+   *[false] 。
+}
+# en: 1620e790
+narration-lesson-waited = 记录 { $name } 为 { broker-list } 等了 { DURATION($wait) }，现在安全了。
 # en: 12485842
 narration-lesson-at-risk = { $acks ->
     [0] 使用 acks=0，记录 { $name } 算作已发送，但只有 Broker { $broker } 有它。
@@ -678,11 +702,15 @@ narration-lesson-unacknowledged = 使用 acks=all，只有 Broker { $broker } �
 narration-lesson-survived = 记录 { $name } 保住了，因为可能丢失的时间窗口很短。
 # en: 6cfc0ed3
 narration-lesson-survived-why = 它已经随着对 Follower 拉取的响应离开了 Broker { $broker }。
+# en: 6e0e356a
+narration-lesson-nothing-lost = { $is_contrast ->
+    [true] 使用 acks={ $acks }，这次没有任何丢失。
+   *[false] 使用 acks={ $acks }，没有任何丢失。
+}
+# en: e9ee706a
+narration-lesson-retried-why = 生产者没有得到确认，所以保留了记录，并把它发给了新 Leader，即 Broker { $broker }。
 
 
-# en: e776b842
-# en: 678d8b4f
-# en: c29abf07
 # en: 184ea7d9
 narration-lesson-truncated = { $is_resent ->
     [true] 它截断了原有的{ narration-lesson-records }，生产者此前已重发。
@@ -797,6 +825,21 @@ narration-fetch-tells = Follower 从 Leader 拉取它。它们的下一次拉取
 narration-still-has-it = 你的记录还没有得到确认，所以生产者还留着它，正在重试。
 # en: 0135f5fb
 narration-safe-after-retry = 生产者重试成功，记录 { $name } 在等待 { DURATION($wait) } 后安全了。
+# en: 7448466e
+narration-short = { $kind ->
+    [leaderless] 有分区没有 Leader。
+    [dead-leader] 有 Leader 不可用。
+    [paused] 有 Leader 已暂停。
+    [no-controller] 没有活跃控制器。
+    [too-few] 同步副本太少。
+    [blocked] 部分提交受阻。
+    [rejected] 部分写入被拒绝。
+    [failed] 有一次发送失败。
+    [truncated] 有日志被截断。
+    [erased] 有副本丢失了数据。
+    [unprotected] 写入被接受，但有风险。
+   *[waiting] 部分写入在等待。
+}
 # en: 95b2edb9
 narration-timer = { $timer ->
     [session] { DURATION($length) } 没有心跳（{ $setting }）后，{ $effect }。
@@ -883,4 +926,3 @@ narration-try-partitions = 三个分区
 narration-try-elect-preferred = 选举首选 Leader
 # en: b6de3c3e
 narration-try-essay = 在文章中选择崩溃时机
-# en: b6d5312f

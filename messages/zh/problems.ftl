@@ -116,8 +116,8 @@ problem-cause = { $kind ->
 }，因为 { $because }。
 # en: 517ded19
 problem-stale-metadata = { SUBJECT($node) } 从 Broker { $broker } 获取元数据，而它与控制器断开，不知道 { $partition } 的 Leader 现在是 Broker { $leader }。
-# en: 5dadac44
-problem-shared-connection = 这些写入（{ problem-partitions }）只是排在同一连接上另一个分区的写入之后，因为 Broker 对每个连接一次只处理一个请求。
+# en: 8e2f8cae
+problem-shared-connection = 这些写入（{ problem-partitions }）只是排在同一连接上另一个分区的写入之后，后者在同一个请求或更早的请求中。
 # en: 638c8dd6
 problem-silent-request = Broker { $broker } 断电时没有关闭连接，因此 { NODE($client) } 最多要等 { DURATION($timeout) } 才会放弃等待响应（{ $setting }）。
 # en: c4c4c8d4
@@ -347,8 +347,10 @@ fix-lasting-change = { $added_brokers ->
        *[other] ，然后设置 min.insync.replicas={ $to_min_isr }
     }
 }
-# en: e2894b2f
-fix-more-retries = 要避免这种情况，请删除 { NODE($producer) } 的 retries={ $retries }。默认情况下，生产者会一直重试到投递超时。
+# en: 50958a03
+fix-more-retries = 要让它重试更久，请删除 { NODE($producer) } 的 retries={ $retries }。默认情况下，生产者会一直重试到投递超时。
+# en: cc4e2b12
+fix-both-limits = 要让它重试更久，请删除 { NODE($producer) } 的 retries={ $retries }，并把 { $setting } 从 { $from } 调高到 { $to }。两项都要改，因为无论先达到哪个上限，生产者都会放弃。
 # en: 7806b154
 fix-longer-timeout = 要撑过任何一个 Broker 的故障，请把 { NODE($producer) } 的 { $setting } 从 { $from } 调高到 { $to }。
 # en: cc09c193

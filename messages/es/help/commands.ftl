@@ -141,6 +141,8 @@ command-roll = Lo detiene, lo inicia y espera a que vuelva.
 menu-roll = Reiniciar (controlado)
 # en: 4caae23b
 argument-roll-wait = seguir cuando todas sus réplicas estén sincronizadas, o en cuanto sea readmitido; por defecto: isr
+# en: 86956cc7
+argument-roll-background = vuelve de inmediato, mientras el reinicio continúa; por defecto: false
 # en: 7154442f
 argument-max = la línea falla si una espera dura más; por defecto: 1min
 

@@ -316,6 +316,8 @@ placeOfVolumes = { $line ->
     [none] En cada broker y controlador.
    *[other] En cada broker y controlador. Mira la línea { $line } de tu texto.
 }
+# en: 12ada46a
+placeOfVolumesInFile = En cada broker y controlador. Mira la línea { $line } de { $file }.
 # en: a818b810
 placeInStrimzi = Bajo storage, con un size, en un node pool nuevo. Strimzi no puede cambiar el tipo de uno existente.
 # en: 80975464

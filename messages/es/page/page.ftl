@@ -96,6 +96,23 @@ letItCopy = Dejar copiar
 waitOut = Esperar el plazo
 # en: 660cc30f
 tryStory = Prueba: una historia
+# en: d3d69ac1
+lessonOf = Lección { $number } de { $count }:
+    .short = Lección { $number }/{ $count }
+# en: b052689d
+lessonTitles =
+    .copy = Copia un registro
+    .lose = Pierde un registro
+    .survive = Supera la misma caída
+    .cutOff = Aísla un seguidor
+    .reject = Provoca un rechazo
+    .pay = Paga por la seguridad
+    .isolate = Aísla al líder
+    .spread = Reparte el liderazgo
+# en: fce84c3b
+chooseLesson = Elige una lección
+# en: 72017cd2
+backToRun = Volver a tu ejecución
 # en: 0daa95c4
 tryFix = Prueba: la solución sugerida
 # en: a47a8f13
@@ -116,7 +133,7 @@ clusters =
     .racks = Tres racks
 # en: 25c8b70d
 startFromCluster = Empezar con este clúster. Lo que has hecho aquí se conserva en Examinar.
-# en: eeb4bcc8
+# en: 1eae00c3
 changesButton = Qué cambió
 # en: b11c86a3
 changesTitle = Qué cambió desde tu acción, primero lo más importante
@@ -180,7 +197,7 @@ foundWebPage = { $address }: hay una página web en vez de una historia. Comprue
 unreachable = { $address }: no se pudo obtener el archivo. Comprueba la dirección y la conexión; otro origen tiene que
     permitirlo (CORS).
 
-# en: 17e573cb
+# en: 6f200fca
 parts =
     .story = la historia
     .link = el lector de enlaces

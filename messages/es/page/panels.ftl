@@ -122,13 +122,13 @@ title = Ayuda
 # en: 2c967d3e
 description = Un clúster simulado de Apache Kafka: reprodúcelo, retrocede, produce tus propios registros, pregunta por
     qué.
-# en: 9eeef6c4
+# en: 544cb0ff
 howToRead = En el escenario, cada fila es un broker con su réplica del log, y cada casilla o marca es un registro. Un
-    registro azul relleno está confirmado, y uno hueco aún espera. Un registro ámbar está en riesgo: ya tiene su ack,
-    pero no está confirmado o solo está en un broker. Uno rojo se ha perdido o se ha rechazado. El agua llega hasta el
-    high watermark. Los contornos y las flechas discontinuos, con palabras en ámbar oscuro, señalan fallos. Una flecha
-    gris entre dos logs es un seguidor que hace fetch al líder. «Interior» añade los offsets y las épocas de cada
-    réplica, y hasta dónde sabe el líder que ha llegado.
+    registro azul está confirmado, y uno hueco aún espera. Un registro ámbar está en riesgo: ya tiene su ack, pero no
+    está confirmado o solo está en un broker. Uno rojo se ha perdido. Un anillo o una nota señala aquello de lo que habla
+    el titular. El agua cubre los registros confirmados, y la línea es el high watermark. Los contornos y las flechas
+    discontinuos, con palabras en ámbar oscuro, señalan fallos. Una flecha gris entre dos logs es un seguidor que hace
+    fetch al líder. «Interior» añade los offsets y las épocas de cada réplica, y hasta dónde sabe el líder que ha llegado.
 # en: 173406c8
 conformance = Cómo se compara el modelo con un clúster real de Kafka
 # en: ccfd95b6
@@ -141,9 +141,10 @@ stageKeys = Teclas en el escenario y la vista general
 timeBarKeys = Teclas en la barra de tiempo
 # en: 307dc836
 glossary = Glosario
-# en: a0afc620
+# en: b4221aa4
 tour = En el modo libre, sigue pulsando Prueba para hacer un recorrido: primero registros sueltos, luego tráfico y luego
-    particiones. Puedes hacer otra cosa en cualquier momento.
+    particiones. En cualquier momento puedes hacer otra cosa, o pulsar el nombre de la lección para saltar a otra lección
+    o a una historia.
 # en: dc1fb3ed
 leftOutTitle = Lo que este modelo omite
 # en: 68e8bee6

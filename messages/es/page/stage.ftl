@@ -370,6 +370,15 @@ inMemory = solo en memoria
     .shorter = RAM
 # en: 13039592
 onlyCopy = la única copia
+# en: c28b8b17
+onlyCopyOf = la única copia de { $name }
+    .short = única copia: { $name }
+# en: a887bf44
+ofRecord = { $name }: { $note }
+# en: 9c8fd48e
+leaderTakesWrites = Toda escritura va al líder
+# en: 9ae9533f
+followersFetch = Los seguidores le hacen fetch
 # en: 2a7aa93f
 justCut = truncado de su log
     .short = truncado
@@ -379,6 +388,24 @@ neverFlushed = no llegó al disco
 # en: d9575f59
 goneWithDisk = se fue con el disco
     .short = borrado
+# en: 248371e8
+calloutCommitted = Está en toda réplica sincronizada
+    .short = Todo el ISR lo tiene
+# en: b295e702
+calloutOnlyCopy = La única copia
+# en: e06ce4a5
+calloutLastCopy = La única copia: se truncará
+    .short = Se truncará
+# en: 6a807b1a
+calloutAcknowledgedButLost = Con ack, pero perdido
+# en: 614fa1e9
+calloutSentButLost = Enviado, pero perdido
+# en: 5fe47435
+calloutLagged = { DURATION($limit) } sin ponerse al día: fuera del ISR
+    .short = Con lag: fuera del ISR
+# en: 8fd2bc31
+calloutRejected = Rechazado: { $inSync } en el ISR, y el mínimo es { $needed }
+    .short = Rechazado: { $inSync } en ISR, mín. { $needed }
 # en: 5c7b34c3
 ownEpochEnds = mi época { $epoch } acaba antes del offset { $offset }
     .short = mi época { $epoch } acaba antes de { $offset }

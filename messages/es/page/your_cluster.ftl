@@ -43,6 +43,8 @@ failed = No funcionó ({ $detail }). Tu texto sigue aquí; inténtalo de nuevo.
 clusterReplaced = Esto reemplazó tu clúster anterior.
 # en: a3f7fb36
 addInstead = Mejor añadirlo a aquel
+# en: 2dda8c39
+addedPaste = lo añadido
 # en: 321a9aa2
 changePaste = Cambiar el texto
 # en: dc9e0789
@@ -247,6 +249,8 @@ origins =
     .tried = se probó cada valor
     .assumed = supuesto
     .unknown = la línea { $line } no lo aclara
+# en: 3894398e
+lineOfFile = { $line } de { $file }
 # en: da4232ca
 asInThePaste = Como en el texto pegado
 # en: d829164c

@@ -129,6 +129,11 @@ min_isr_equal_to_replication_factor_stops_writes_at_one_failure =
 consumer_lag_is_not_replication_lag =
     El lag del consumidor es su distancia al high watermark, y el de replicación, la de un seguidor al final del log del
     líder. Un seguidor atascado frena el high watermark, así que el lag del consumidor puede ser 0 durante una avería.
+# en: a2ac1e6a
+committed_record_is_not_committed_offset =
+    No. Un registro está confirmado cuando lo tienen todas las réplicas sincronizadas y el high watermark lo ha dejado
+    atrás. Un offset confirmado es la posición que ha guardado un grupo de consumidores, así que un consumidor que se
+    reinicia vuelve a leer los registros a partir de ahí.
 # en: 3b49c968
 a_group_reads_again_what_it_could_not_commit =
     Un miembro que asume una partición empieza en el último offset confirmado del grupo. Esos offsets van a

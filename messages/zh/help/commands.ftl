@@ -134,6 +134,8 @@ command-roll = 停止、启动，并等它恢复。
 menu-roll = 重启（受控）
 # en: 4caae23b
 argument-roll-wait = 等它的所有副本都同步后继续，或一解除隔离就继续；默认：isr
+# en: 86956cc7
+argument-roll-background = 立即返回，重启在后台继续；默认：false
 # en: 7154442f
 argument-max = 某次等待超过此时长，这一行就失败；默认：1min
 

@@ -265,6 +265,8 @@ placeOfVolumes = { $line ->
     [none] 用于每个 Broker 和控制器。
    *[other] 用于每个 Broker 和控制器。见你的文本第 { $line } 行。
 }
+# en: 12ada46a
+placeOfVolumesInFile = 用于每个 Broker 和控制器。见 { $file } 第 { $line } 行。
 # en: a818b810
 placeInStrimzi = 写在新节点池的 storage 下，并指定 size。Strimzi 无法更改已有节点池的存储类型。
 # en: 80975464

@@ -93,6 +93,23 @@ letItCopy = 让它复制
 waitOut = 等到超时
 # en: 660cc30f
 tryStory = 试试：看一个故事
+# en: d3d69ac1
+lessonOf = 第 { $number } 课，共 { $count } 课：
+    .short = 第 { $number }/{ $count } 课
+# en: b052689d
+lessonTitles =
+    .copy = 复制一条记录
+    .lose = 丢失一条记录
+    .survive = 挺过同样的崩溃
+    .cutOff = 断开一个 Follower
+    .reject = 让写入被拒绝
+    .pay = 安全的代价
+    .isolate = 孤立 Leader
+    .spread = 分散 Leader
+# en: fce84c3b
+chooseLesson = 选择一课
+# en: 72017cd2
+backToRun = 回到你的运行
 # en: 0daa95c4
 tryFix = 试试：建议的修复方法
 # en: a47a8f13
@@ -113,7 +130,7 @@ clusters =
     .racks = 三个机架
 # en: 25c8b70d
 startFromCluster = 从这个集群开始。你在这里做过的操作保留在“查看”中。
-# en: eeb4bcc8
+# en: 1eae00c3
 changesButton = 变化
 # en: b11c86a3
 changesTitle = 你操作之后的变化，最重要的在前
@@ -174,14 +191,14 @@ foundWebPage = { $address }：得到的是网页，不是故事。请检查站�
 # en: 5ac9730a
 unreachable = { $address }：无法获取文件。请检查地址和网络连接；跨源访问需要对方允许（CORS）。
 
-# en: 17e573cb
+# en: 6f200fca
 parts =
     .story = 故事
     .link = 链接读取器
     .editor = 编辑器
     .share = “分享”对话框
     .finder = 故事搜索
-    .map = 课程列表
+    .map = 导览目录
     .course = 课程
     .metrics = 指标图表
     .loss = 对丢失记录的搜索

@@ -360,6 +360,15 @@ inMemory = 仅在内存中
     .shorter = 内存
 # en: 13039592
 onlyCopy = 唯一的副本
+# en: c28b8b17
+onlyCopyOf = { $name } 唯一的副本
+    .short = 唯一副本：{ $name }
+# en: a887bf44
+ofRecord = { $name }：{ $note }
+# en: 9c8fd48e
+leaderTakesWrites = Leader 接收所有写入
+# en: 9ae9533f
+followersFetch = Follower 向它拉取
 # en: 2a7aa93f
 justCut = 已从日志中截断
     .short = 截断
@@ -369,6 +378,24 @@ neverFlushed = 未刷盘
 # en: d9575f59
 goneWithDisk = 随磁盘消失
     .short = 已消失
+# en: 248371e8
+calloutCommitted = 每个同步副本都有它
+    .short = 同步副本都有
+# en: b295e702
+calloutOnlyCopy = 唯一的副本
+# en: e06ce4a5
+calloutLastCopy = 唯一的副本：将被截断
+    .short = 将被截断
+# en: 6a807b1a
+calloutAcknowledgedButLost = 已确认，却丢失了
+# en: 614fa1e9
+calloutSentButLost = 已发送，却丢失了
+# en: 5fe47435
+calloutLagged = { DURATION($limit) } 未追上：已移出 ISR
+    .short = 滞后：已移出 ISR
+# en: 8fd2bc31
+calloutRejected = 被拒绝：{ $inSync } 个同步，至少需要 { $needed } 个
+    .short = 被拒绝：同步 { $inSync }，需 { $needed }
 # en: 5c7b34c3
 ownEpochEnds = 我的 epoch { $epoch } 在偏移量 { $offset } 之前结束
     .short = 我的 epoch { $epoch } 在 { $offset } 之前结束

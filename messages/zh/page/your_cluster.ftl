@@ -40,6 +40,8 @@ failed = 没有成功（{ $detail }）。你的文本还在，请重试。
 clusterReplaced = 已替换你之前的集群。
 # en: a3f7fb36
 addInstead = 改为并入之前的集群
+# en: 2dda8c39
+addedPaste = 新增的文本
 # en: 321a9aa2
 changePaste = 修改粘贴内容
 # en: dc9e0789
@@ -237,6 +239,8 @@ origins =
     .tried = 每个值都已尝试
     .assumed = 假设
     .unknown = 第 { $line } 行没有给出
+# en: 3894398e
+lineOfFile = { $line }（{ $file }）
 # en: da4232ca
 asInThePaste = 以粘贴的内容为准
 # en: d829164c

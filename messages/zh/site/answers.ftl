@@ -94,6 +94,9 @@ min_isr_equal_to_replication_factor_stops_writes_at_one_failure =
 # en: aa60c76c
 consumer_lag_is_not_replication_lag =
     消费滞后是消费者到高水位的距离，复制滞后是 Follower 到 Leader 日志末端的距离。卡住的 Follower 会拖住高水位，所以故障期间消费滞后可能为 0。
+# en: a2ac1e6a
+committed_record_is_not_committed_offset =
+    不是。每个同步副本都有了某条记录、且高水位越过它之后，这条记录才算已提交。已提交的偏移量是消费组保存的位置，所以消费者重启后会从那里起把记录再读一遍。
 # en: 3b49c968
 a_group_reads_again_what_it_could_not_commit =
     接手分区的成员从消费组最后提交的偏移量开始读。提交写入 __consumer_offsets，可能在读取照常进行时悄悄失败，于是此后读过的内容会再来一遍。
