@@ -10,7 +10,7 @@ it('offers to switch sending back on only while the run can go on', { timeout: 2
   const page = await openPage({ text: STORY });
   expect(page.store.act('produce t value=v rate=10000 endless=true from=shop\nrun 11s')).toBeNull();
   expect(page.text('.note')).toContain('Switch Keep sending back on');
-  expect(page.store.act('run to 3595s')).toBeNull();
+  expect(page.store.act('run to 3599900ms')).toBeNull();
   await page.send({ kind: 'play', direction: 'forwards' });
   playFor(30_000);
   expect(page.text('.note')).toContain('a run is limited to one hour');
