@@ -93,8 +93,11 @@ test('between two positions only messages change', () =>
       const isInMotion = new Set();
       for (let frame = 0; frame < 100; frame++) {
         const before = playground.position;
+        const hadCallout = stage.querySelector('.st-callout') !== null;
         Reflect.get(globalThis, 'nextFrame')(100);
         const records = observer.takeRecords();
+        // A callout appears a second after its headline, and replaces the notes of its row.
+        if (!hadCallout && stage.querySelector('.st-callout')) continue;
         if (playground.position === before) for (const { target } of records) isInMotion.add(moving.contains(target));
       }
       return [...isInMotion];
