@@ -612,7 +612,12 @@ isAttached?: boolean,
  * It only follows from a fault, as "not in sync" does from a cut link. Free play shows it in grey.
  * @internal
  */
-isSecondary?: boolean, };
+isSecondary?: boolean, 
+/**
+ * Its look is `loss`, but it tells of a rejection or an outage. The page keeps red for lost records.
+ * @internal
+ */
+isNoLoss?: boolean, };
 
 export type Callout = { kind: CalloutKind, 
 /**

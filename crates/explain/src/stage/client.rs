@@ -181,18 +181,18 @@ fn sent_record(record: &SentRecordView) -> ListedRecord {
         (Some(Safety::AtRisk), _) => Look::Uncommitted,
         (Some(Safety::Lost), _) => Look::Lost,
     };
-    let result_look = match (result, mark) {
-        (_, Some(RecordMark::Lost)) => Look::Loss,
-        _ if is_rejected => Look::Fault,
-        (SendResult::Retrying | SendResult::Unknown, _) | (_, Some(_)) => Look::Fault,
-        _ => Look::Quiet,
+    let result = match (result, mark) {
+        (_, Some(RecordMark::Lost)) => Note::new(Look::Loss, 0, wording),
+        _ if is_rejected => Note::failure(0, wording),
+        (SendResult::Retrying | SendResult::Unknown, _) | (_, Some(_)) => Note::new(Look::Fault, 0, wording),
+        _ => Note::new(Look::Quiet, 0, wording),
     };
     ListedRecord {
         name: record.name.clone(),
         look,
         is_at_risk: record.is_at_risk && look != Look::Anomalous,
         epoch: record.epoch,
-        result: Note::new(result_look, 0, wording),
+        result,
         error: record.error.clone().or(rejection.map(String::from)),
         act: record.act,
         is_of_set_up: is_of_set_up(record),
@@ -220,7 +220,7 @@ fn producer_card(board: &Board, producer: &ProducerView, has_problem_of_stream: 
             let state = transaction.state.map(|key| label!("layers.transactionState", key));
             card.transaction.extend(state.map(|state| Note::new(Look::Marker, MEMBER, state)));
             let exception = transaction.exception.as_deref().map(verbatim);
-            card.transaction.extend(exception.map(|it| Note::new(Look::Fault, MEMBER, it).on_new_line()));
+            card.transaction.extend(exception.map(|it| Note::failure(MEMBER, it).on_new_line()));
         }
         None => card.notes.push(Note {
             stress: Some(Stress { when: Detail::AboutAcks, priority: OUTCOME + 3 }),

@@ -45,7 +45,7 @@ fn disk(broker: &BrokerView, path: Option<&str>, usage: (u64, Option<u64>), fail
     let name = path.map_or_else(|| label!("layers.disk"), verbatim);
     let is_filling = capacity.is_some_and(|it| used.saturating_mul(100) >= it.saturating_mul(WARNING_PERCENT));
     let label = match (failure, capacity) {
-        (Some(why), _) => Note::new(Look::Fault, OUTCOME, label!("layers.diskFailed", name, why)),
+        (Some(why), _) => Note::failure(OUTCOME, label!("layers.diskFailed", name, why)),
         (None, Some(capacity)) => {
             let percent = used.saturating_mul(100) / capacity.max(1);
             let wording = label!("layers.diskUse", name, used = bytes(used), capacity = bytes(capacity), percent);

@@ -158,7 +158,7 @@ pub(super) fn isr(partition: &PartitionView) -> Isr {
     };
     let needed = partition.effective_min_insync_replicas;
     let remark = match partition.leader {
-        None => Note::new(Look::Fault, IMPORTANT, label!("board.noLeader")),
+        None => Note::failure(IMPORTANT, label!("board.noLeader")),
         Some(_) if partition.under_min_isr => Note::fault(label!("stage.tooFew", needed)),
         Some(_) if needed > 1 => Note::quiet(label!("stage.needs", needed)),
         Some(_) => Note::quiet(label!("stage.needs", needed)).when(Detail::AboutMinIsr),
@@ -176,9 +176,9 @@ pub(super) fn isr(partition: &PartitionView) -> Isr {
 fn decision(partition: &PartitionView) -> Vec<Note> {
     let (look, who) = match partition.leader {
         Some(broker) => (Look::Plain, label!("stage.brokerLeads", broker)),
-        None => (Look::Fault, label!("board.noLeader")),
+        None => (Look::Loss, label!("board.noLeader")),
     };
-    let note = |wording| Note::new(look, 0, wording).on_new_line();
+    let note = |wording| Note { is_no_loss: look == Look::Loss, ..Note::new(look, 0, wording).on_new_line() };
     let with_epoch = joined(vec![who.clone(), label!("board.epoch", epoch = partition.leader_epoch)], ", ");
     let mut notes = Vec::new();
     push_alternatives(&mut notes, vec![note(with_epoch).when(Detail::Epochs), note(who)]);
