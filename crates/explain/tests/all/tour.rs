@@ -204,8 +204,9 @@ fn the_racks_have_their_own_suggestions_without_a_count() {
 /// One seed for each cluster. `narration::off_the_tour` runs more of them, but isn't part of `npm test`.
 #[test]
 fn the_captions_stay_true_for_a_visitor_who_leaves_it() {
+    use crate::narration::off_the_tour::{self, Restart};
     for seed in [1_000_002, 1_000_003, 1_000_007] {
-        let visited = crate::narration::off_the_tour::visit(seed, &mut Default::default());
+        let visited = off_the_tour::visit(seed, Restart::InBackground, &mut Default::default());
         visited.unwrap_or_else(|problem| panic!("{problem}"));
     }
 }

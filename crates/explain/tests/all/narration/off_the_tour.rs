@@ -20,7 +20,7 @@ const FAULTS: [&str; 12] =
 const WAITS_MILLIS: [u64; 9] = [130, 250, 1_200, 1_200, 3_500, 7_000, 12_000, 12_000, 46_000];
 /// Past delivery.timeout.ms.
 const TIMEOUT_MILLIS: u64 = 125_000;
-/// Seeds that have found a fault always run.
+/// Seeds that have found a fault always run. They found it with restarts that are waited for.
 const ONCE_FAILED: [u64; 23] =
     [22, 42, 77, 81, 103, 163, 178, 209, 224, 330, 412, 415, 451, 491, 549, 592, 603, 698, 725, 896, 904, 923, 963];
 
@@ -37,6 +37,14 @@ struct Visit {
     dice: Dice,
     oracle: Oracle,
     has_traffic: bool,
+    restart: Restart,
+}
+
+/// The line of a restart. The menu's doesn't wait, but a story's or a stored link's does.
+#[derive(Clone, Copy)]
+pub enum Restart {
+    InBackground,
+    WaitedFor,
 }
 
 impl Visit {
@@ -71,7 +79,11 @@ impl Visit {
                     _ => Target::Broker { id: one },
                 };
                 let mut entries = self.view.menu(&target).sections.into_iter().flat_map(|section| section.entries);
-                entries.find(|entry| entry.template.command == command).map(|entry| entry.line)
+                let line = entries.find(|entry| entry.template.command == command)?.line;
+                Some(match self.restart {
+                    Restart::InBackground => line,
+                    Restart::WaitedFor => line.replace(" background=true", ""),
+                })
             }
             Move::Repair => {
                 let board = self.view.board(self.position, &Default::default());
@@ -119,11 +131,11 @@ impl Visit {
 }
 
 /// Eighteen consecutive seeds cover each cluster, with and without traffic, and each acks.
-pub fn visit(seed: u64, coverage: &mut Coverage) -> Result<(), String> {
+pub fn visit(seed: u64, restart: Restart, coverage: &mut Coverage) -> Result<(), String> {
     let view = SessionView::open(CLUSTERS[seed as usize % 3]).unwrap();
     let (position, all_acks) = (view.session().begin().position, ["all", "1", "0"]);
     let (dice, oracle, has_traffic) = (Dice::new(seed), Oracle::default(), seed / 3 % 2 == 1);
-    let mut visit = Visit { view, position, dice, oracle, has_traffic };
+    let mut visit = Visit { view, position, dice, oracle, has_traffic, restart };
     visit.oracle.watch(visit.view.session().history(), 0, position);
     let acks = all_acks[seed as usize / 6 % 3];
     use Move::*;
@@ -138,8 +150,9 @@ pub fn visit(seed: u64, coverage: &mut Coverage) -> Result<(), String> {
 #[test]
 fn every_caption_is_true_and_complete() {
     let (seeds, mut coverage) = (seeds_or(18), Coverage::default());
-    let all = seeds.clone().chain(ONCE_FAILED.into_iter().filter(|seed| !seeds.contains(seed)));
-    let failures = Vec::from_iter(all.filter_map(|seed| visit(seed, &mut coverage).err()));
+    let all = seeds.clone().map(|seed| (seed, Restart::InBackground));
+    let all = all.chain(ONCE_FAILED.map(|seed| (seed, Restart::WaitedFor))).chain([(896, Restart::InBackground)]);
+    let failures = Vec::from_iter(all.filter_map(|(seed, restart)| visit(seed, restart, &mut coverage).err()));
     println!("{} captions, with these sentences: {:?}", coverage.positions, coverage.sentences);
     println!("These predictions were tried: {:?}", coverage.predictions);
     assert!(

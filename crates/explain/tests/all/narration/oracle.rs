@@ -92,7 +92,7 @@ impl Oracle {
         let mut before = history.world_at(from).cluster;
         let mut replay = history.replay_from(from);
         while let Some((observed, after)) = replay.next_up_to(to) {
-            self.remember(&observed);
+            self.remember(&observed, &after.cluster);
             self.add_reported_facts(&observed, &after.cluster);
             self.add_results(&observed, &after.cluster);
             // Copying the cluster at every step would take most of the time.
@@ -104,7 +104,7 @@ impl Oracle {
     }
 
     /// Tracks what later facts need: heartbeats, stops, expired sessions and transactions, ISR proposals and the open request.
-    fn remember(&mut self, ObservedStep { act, step, changes }: &ObservedStep) {
+    fn remember(&mut self, ObservedStep { act, step, changes }: &ObservedStep, after: &Cluster) {
         if let StepKind::Arrived { api: Api::BrokerHeartbeat, direction: Direction::Request, connection, .. } =
             step.kind
         {
@@ -113,6 +113,11 @@ impl Oracle {
         if let StepInput::Operate(Operation::Stop(node)) = act {
             // In a combined node, stopping the controller stops the broker.
             self.told_to_stop.extend(node.broker().or(node.controller().map(|id| BrokerId(id.0))));
+        }
+        // A restart in the background stops its next broker in a step of its own, unless that step starts one.
+        let has_started = changes.iter().any(|change| matches!(change, Change::ProcessStarted { .. }));
+        if (act, &step.kind) == (&StepInput::Due, &StepKind::Operated) && !has_started {
+            self.told_to_stop.extend(after.rolling_nodes().filter_map(NodeId::broker));
         }
         for why in &step.explained {
             if let Why::SessionExpired { broker, .. } = why {
