@@ -18,19 +18,17 @@
 //! > follower that can't fetch. After 9 s without a heartbeat (broker.session.timeout.ms), the controller will replace
 //! > broker 5 as leader of orders-2.
 
+mod text;
+
 use replication::base::sort::sort_by_key;
 use view::problem::ProblemKind;
 use view::timeline::subjects::Subjects;
 
-use super::claim::{Claim, Partition, Shared, Statement};
+use self::text::{MAX_SENTENCES, Text};
+use super::claim::{Claim, Partition, Statement};
 use super::fact::{Fact, Lesson, Role};
-use super::short_wording;
 use crate::Message;
 
-/// The text has this many sentences, if there is that much to say.
-const USUAL_SENTENCES: usize = 2;
-/// It gets a further one only for the headline's reason, a trouble or a timer.
-const MAX_SENTENCES: usize = 3;
 /// How many facts a caption can state: one in the headline, and the others in the text.
 pub const MAX_FACTS: usize = 1 + MAX_SENTENCES;
 
@@ -55,31 +53,36 @@ pub struct Forecast {
     pub shortening: Option<Statement>,
 }
 
-/// The parts of a text, in their order.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Part {
-    /// The sentence that states a harm, if a lesson has taken its place in the headline.
-    Harm,
-    Reason,
-    /// Each is followed by its own reason, if there is room.
-    Trouble(usize),
-    Timer,
-    Other,
+struct Headline {
+    /// It precedes the `lead`.
+    act: Option<Fact>,
+    lead: Fact,
+    /// The lead's, which takes the place of both.
+    lesson: Option<Lesson>,
 }
 
-/// Collects sentences in the order of their importance, and leaves out those that are said already or don't fit.
-struct Text<'a> {
-    headline: &'a [Statement],
-    sentences: Vec<(Part, Statement)>,
-}
+impl Headline {
+    fn facts(&self) -> impl Iterator<Item = &Fact> {
+        self.act.iter().chain([&self.lead])
+    }
 
-impl Text<'_> {
-    /// Whether the sentence was added. `room` is how long the text may be with it.
-    fn add(&mut self, part: Part, statement: &Statement, room: usize) -> bool {
-        let mut said = self.headline.iter().chain(self.sentences.iter().map(|(_, it)| it));
-        let fits = self.sentences.len() < room && said.all(|it| it.message != statement.message);
-        self.sentences.extend(fits.then(|| (part, statement.clone())));
-        fits
+    fn sentences(&self) -> Vec<&Statement> {
+        self.lesson.as_ref().map_or_else(|| self.facts().map(|it| &it.says).collect(), |it| vec![&it.headline])
+    }
+
+    /// The most important first.
+    fn reasons(&self) -> Vec<&Statement> {
+        let of_act = self.act.iter().flat_map(|it| &it.why);
+        match &self.lesson {
+            Some(lesson) => lesson.why.iter().collect(),
+            None if self.lead.role == Role::Harm => self.lead.why.iter().chain(of_act).collect(),
+            None => of_act.chain(&self.lead.why).collect(),
+        }
+    }
+
+    /// Whether a harm's lesson leaves it to its first reason to state the harm.
+    fn hides_harm(&self) -> bool {
+        self.lead.role == Role::Harm && self.lesson.as_ref().is_some_and(|it| it.headline != self.lead.says)
     }
 }
 
@@ -87,71 +90,18 @@ impl Text<'_> {
 pub fn compose(mut facts: Vec<Fact>, forecast: Forecast) -> Caption {
     drop_needless(&mut facts);
     facts.iter_mut().for_each(Fact::name_partition_in_sentences);
-    let (act, mut lead, rest) = choose_headline(facts);
-    let lesson = take_lesson(&mut lead, &rest);
-    let headline = match &lesson {
-        Some(lesson) => vec![lesson.headline.clone()],
-        None => Vec::from_iter(act.iter().chain([&lead]).map(|it| it.says.clone())),
-    };
-    let mut text = Text { headline: &headline, sentences: Vec::new() };
-    let mut reasons = match (&lesson, &act) {
-        (Some(lesson), _) => Vec::from_iter(&lesson.why),
-        (None, Some(act)) if lead.role != Role::Harm => Vec::from_iter(act.why.iter().chain(&lead.why)),
-        (None, _) => Vec::from_iter(lead.why.iter().chain(act.iter().flat_map(|it| &it.why))),
+    let (headline, rest) = choose_headline(facts);
+    let text = Text::new(&headline, &rest, &forecast);
+    let is_stated = |fact: &&Fact| fact.role < Role::Health && text.sentences().any(|it| *it == fact.says);
+    let stated = Vec::from_iter(headline.facts().chain(rest.iter().filter(is_stated)));
+    Caption {
+        headline: headline.sentences().into_iter().cloned().collect(),
+        text: text.sentences().cloned().collect(),
+        troubles: text.troubles().cloned().collect(),
+        short_text: text.shortened(),
+        subjects: subjects_of(&stated),
+        partition: stated.iter().find_map(|fact| fact.partition.clone()),
     }
-    .into_iter();
-    let mut troubles = Vec::new();
-    if lead.role == Role::Harm && lesson.as_ref().is_some_and(|it| it.headline != lead.says) {
-        troubles.extend(reasons.next().filter(|it| text.add(Part::Harm, it, MAX_SENTENCES)).cloned());
-    }
-
-    // The troubles are sure of a place. Of the first reason and the timer, the reason gives way, unless it is a harm's
-    // cause or the point of its fact.
-    let mut told = Vec::from_iter(rest.iter().enumerate().filter(|(_, it)| it.is_trouble()));
-    told.retain(|(index, fact)| text.add(Part::Trouble(*index), &fact.says, MAX_SENTENCES));
-    troubles.extend(told.iter().map(|(_, fact)| fact.says.clone()));
-    let keeps_reason = lead.role == Role::Harm || act.iter().chain([&lead]).any(|it| it.keeps_text);
-    let reason = reasons.find(|it| !forecast.timer.iter().any(|timer| timer.message == it.message));
-    let room_for_timer = MAX_SENTENCES - usize::from(keeps_reason && reason.is_some());
-    let timer = Vec::from_iter(forecast.timer.iter().filter(|it| text.add(Part::Timer, it, room_for_timer)));
-    let short_text = troubles.iter().map(short_wording::of).chain(timer.iter().map(|it| it.message.clone()));
-    let short_text = if troubles.is_empty() { Vec::new() } else { short_text.collect() };
-    reason.into_iter().for_each(|it| _ = text.add(Part::Reason, it, MAX_SENTENCES));
-
-    // A producer that can't find the new leader has no timer, so what it is waiting for takes that place.
-    let reasons_of_troubles = told.iter().filter_map(|(index, fact)| Some((Part::Trouble(*index), fact.why.first()?)));
-    for (part, reason) in reasons_of_troubles.clone().filter(|_| timer.is_empty()) {
-        if matches!(reason.claim, Claim::Shared(Shared::KnowsNoBroker | Shared::StaleMetadata)) {
-            text.add(part, reason, MAX_SENTENCES);
-        }
-    }
-
-    // A rule is a whole text of up to two sentences, so it is left for last, unless it is the point of its fact.
-    let rule = act.iter().chain([&lead]).find_map(|it| it.rule.as_ref());
-    if lead.keeps_text && reason.is_none() && timer.is_empty() && troubles.len() == 1 {
-        lead.rule.iter().for_each(|it| _ = text.add(Part::Reason, it, USUAL_SENTENCES));
-    }
-    // A lesson names the faults that matter, so an act that is no longer news would only repeat one.
-    let others = rest.iter().filter(|it| !(it.is_trouble() || it.is_act && lesson.is_some()));
-    let others = act.iter().filter(|_| lesson.is_some()).chain(others);
-    let (outcomes, asides): (Vec<_>, Vec<_>) = others.partition(|it| it.role == Role::Outcome);
-    let mut optional = Vec::from_iter(reasons.map(|it| (Part::Reason, it)));
-    // An outcome that has missed the headline says more than a second reason, except a lesson's.
-    let index = if lesson.is_some() { optional.len() } else { 0 };
-    optional.splice(index..index, outcomes.iter().map(|it| (Part::Other, &it.says)));
-    optional.extend(reasons_of_troubles);
-    optional.extend(asides.iter().map(|it| (Part::Other, &it.says)));
-    optional.into_iter().for_each(|(part, it)| _ = text.add(part, it, USUAL_SENTENCES));
-    if !rule.is_some_and(|it| text.add(Part::Reason, it, 1)) {
-        forecast.shortening.iter().for_each(|it| _ = text.add(Part::Other, it, USUAL_SENTENCES));
-    }
-
-    sort_by_key(&mut text.sentences, |(part, _)| *part);
-    let text = Vec::from_iter(text.sentences.into_iter().map(|(_, it)| it));
-    let is_stated = |fact: &&Fact| fact.role < Role::Health && text.contains(&fact.says);
-    let stated = Vec::from_iter(act.iter().chain([&lead]).chain(rest.iter().filter(is_stated)));
-    let partition = stated.iter().find_map(|fact| fact.partition.clone());
-    Caption { subjects: subjects_of(&stated), headline, text, troubles, short_text, partition }
 }
 
 /// Drops the facts that another one covers. The outcome goes too if the required facts, not counting a wait, need the
@@ -166,9 +116,10 @@ pub fn drop_needless(facts: &mut Vec<Fact>) {
     }
 }
 
-/// The act that precedes the headline's fact, that fact, and the others by role. The gravest fact leads, except that
-/// some outcomes go before an outage. Beside a loss or a halt and another trouble, the act would read as the cause of both.
-fn choose_headline(mut facts: Vec<Fact>) -> (Option<Fact>, Fact, Vec<Fact>) {
+/// The headline, and the other facts by role. The gravest fact leads, except that
+/// some outcomes go before an outage. Beside a loss or a halt and another trouble, the act would read as the cause
+/// of both.
+fn choose_headline(mut facts: Vec<Fact>) -> (Headline, Vec<Fact>) {
     sort_by_key(&mut facts, |fact| fact.role);
     let news = facts.iter().filter(|it| it.role < Role::Health).count();
     let may_precede = news == 2 || news > 2 && !(facts[0].role == Role::Harm && facts[0].keeps_text);
@@ -176,13 +127,14 @@ fn choose_headline(mut facts: Vec<Fact>) -> (Option<Fact>, Fact, Vec<Fact>) {
         facts.iter().position(|it| may_precede && it.is_act && it.role == Role::Outcome).map(|it| facts.remove(it));
     let takes_lead =
         |it: &Fact| it.role == Role::Outcome && facts[0].role == Role::Outage && (facts[0].gives_way || is_watched(it));
-    let lead = facts.remove(facts.iter().position(takes_lead).unwrap_or(0));
+    let mut lead = facts.remove(facts.iter().position(takes_lead).unwrap_or(0));
     // However much harm there is, the worst outage is told.
     let last_place = MAX_SENTENCES - 1;
     if let Some(index) = facts.iter().position(|it| it.role == Role::Outage).filter(|index| *index > last_place) {
         facts[last_place..=index].rotate_right(1);
     }
-    (act, lead, facts)
+    let lesson = take_lesson(&mut lead, &facts);
+    (Headline { act, lead, lesson }, facts)
 }
 
 /// Whether an outcome is what the user is waiting to hear, or is an election that would puzzle them without its reason.
