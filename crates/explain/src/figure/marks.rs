@@ -190,7 +190,7 @@ fn is_superseded(earlier: &Narrated, later: &Narrated, is_steady: bool) -> bool 
         || old == new
         || is_under_way
         || is_steady && was == is && old.len() == new.len()
-        || micros < BRIEF && old[0] == new[0]
+        || micros < BRIEF && later.narration.statements.iter().any(|it| it.message == old[0])
 }
 
 fn headline_claims(narration: &Narration) -> Vec<Claim> {
