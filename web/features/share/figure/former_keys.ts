@@ -68,6 +68,32 @@ const SUCCESSORS: Record<string, string[]> = {
 export const actOf = (key: string) => key.replace(/ \S+$/, '');
 const nameOf = (sentence: Sentence) => (typeof sentence === 'string' ? '' : sentence.id.replace(/^\w+-/, ''));
 
+/** Up to 0.12.0, such an outage shared the headline with another fact, and the mark was named after the outage. */
+const OUTAGES = [
+  ...['offline', 'dead-leader', 'stalled', 'rejected', 'blocked', 'no-controller'].map((name) => `problem-${name}`),
+  ...['leaderless', 'leader-paused', 'steady-unprotected'].map((name) => `narration-${name}`),
+];
+const isOutage = (sentence: Sentence | undefined) => typeof sentence === 'object' && OUTAGES.includes(sentence.id);
+
+/** The marks with the headlines of two facts that they had up to 0.12.0, and with the keys that followed from those. */
+function withTwoFacts(marks: readonly NamedMark[]): NamedMark[] {
+  const counts = new Map<string, number>();
+  return marks.map((mark) => {
+    const { key, headline, text } = mark;
+    const fact = headline.at(-1);
+    if (fact === undefined) return mark;
+    const event = text.find((sentence) => [...ELECTED, ...LEFT_ISR, ...BACK].includes(nameOf(sentence)));
+    const outage = isOutage(fact) ? undefined : text.find(isOutage);
+    // Too few in-sync replicas only accompanied the event that had led to them.
+    const namesake = outage ?? (nameOf(fact) === 'under-min-isr' ? event : undefined);
+    const name = namesake ? `${actOf(key)} ${nameOf(namesake)}` : key.replace(/-\d+$/, '');
+    const count = (counts.get(name) ?? 0) + 1;
+    counts.set(name, count);
+    const second = outage ?? event;
+    return { key: count > 1 ? `${name}-${count}` : name, headline: second ? [...headline, second] : headline, text };
+  });
+}
+
 /** The first of these marks that says what a mark with this key said. */
 function sayingTheSame(oldKey: string, marks: readonly NamedMark[], part: 'headline' | 'text') {
   const name = oldKey.slice(actOf(oldKey).length + 1).replace(/-\d+$/, '');
@@ -79,7 +105,8 @@ function sayingTheSame(oldKey: string, marks: readonly NamedMark[], part: 'headl
  * Today's key for each old one that has a place among these marks. No two get the same. The keys that a writer has
  * `typed` a caption for take any mark of their act that is left.
  */
-export function successors(oldKeys: readonly string[], typed: readonly string[], marks: readonly NamedMark[]) {
+export function successors(oldKeys: readonly string[], typed: readonly string[], current: readonly NamedMark[]) {
+  const marks = withTwoFacts(current);
   const found = new Map<string, string>();
   const has = (key: string) => marks.some((mark) => mark.key === key);
   const assign = (keys: readonly string[], pick: (old: string, free: NamedMark[]) => NamedMark | undefined) => {
@@ -98,8 +125,12 @@ export function successors(oldKeys: readonly string[], typed: readonly string[],
   assign(oldKeys, (old, free) => sayingTheSame(old, free, 'headline'));
   assign(oldKeys, (old, free) => sayingTheSame(old, free, 'text'));
   // These take marks from the end, so starting with the last key keeps their order.
-  assign(oldKeys.filter((key) => typed.includes(key)).toReversed(), (_, free) => free.at(-1));
-  return found;
+  const indexOf = (key?: string) => marks.findIndex((mark) => mark.key === key);
+  assign(oldKeys.filter((key) => typed.includes(key)).toReversed(), (old, free) => {
+    const next = indexOf(found.get(oldKeys[oldKeys.indexOf(old) + 1] ?? ''));
+    return free.findLast(({ key }) => indexOf(key) < next) ?? free.at(-1);
+  });
+  return new Map([...found].map(([old, key]) => [old, current[indexOf(key)]?.key ?? key]));
 }
 
 /** Adds a mark for a caption whose act has none left, halfway through the act's last stretch. */
