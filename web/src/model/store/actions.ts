@@ -165,8 +165,9 @@ export class Actions extends ActPlayer {
     const actedAt = this.presenter.shownRun?.position ?? 0;
     this.actInSlices(line, (error) => {
       if (error !== null) return this.presenter.refresh({ menu: menu && { ...menu, error } });
-      // The menu has selected its subject. *Why* should now tell of what follows, and not of that subject.
-      if (menu !== null && !isTabOpen(this.presenter.state, 'inspector')) select(this.presenter, null);
+      // The menu has selected its one subject. *Why* should now tell of what follows, and not of that subject.
+      const isSelectedByMenu = menu !== null && menu.target.kind !== 'several';
+      if (isSelectedByMenu && !isTabOpen(this.presenter.state, 'inspector')) select(this.presenter, null);
       this.#returnToSkippedPart(actedAt, menu !== null);
       this.playAfterAct();
     });
