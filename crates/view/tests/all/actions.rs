@@ -191,8 +191,7 @@ fn every_entry_of_a_running_cluster_has_a_line_that_parses() {
 #[test]
 fn of_the_entries_of_menus_only_the_calls_of_kafka_consumer_groups_let_time_pass() {
     let mut user = User::of(free_play::CLUSTERS[2]);
-    let member = user.menu(json!({ "kind": "cluster" })).add_member.unwrap();
-    user.run(&member).run("run 20s\nunsubscribe by=member-1\nrun 5s");
+    user.run("unsubscribe by=ann\nunsubscribe by=bob\nunsubscribe by=cy\nrun 5s");
     let targets = [
         json!({ "kind": "cluster" }),
         json!({ "kind": "rack", "name": "a" }),
@@ -200,7 +199,7 @@ fn of_the_entries_of_menus_only_the_calls_of_kafka_consumer_groups_let_time_pass
         json!({ "kind": "controller", "node": "c1" }),
         json!({ "kind": "replica", "partition": "orders-0", "broker": 1 }),
         json!({ "kind": "producer", "node": "producer" }),
-        json!({ "kind": "consumer", "node": "consumer" }),
+        json!({ "kind": "consumer", "node": "ann" }),
         json!({ "kind": "group", "name": "billing" }),
         json!({ "kind": "connection", "from": "b1", "to": "b2" }),
     ];

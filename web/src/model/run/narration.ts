@@ -70,14 +70,18 @@ const joined = (words: Words, sentences: Sentence[]) => sentences.map(words.say)
 /** A character for private use, which no language has. */
 const MARK = '\uf8f0';
 
+/** The sentence with marks around a record's name. A reel has only its text, in which the name is a word of its own. */
+function withMarkedName(words: Words, sentence: Sentence, name: string): string {
+  const marked = MARK + name + MARK;
+  if (typeof sentence === 'string')
+    return words.say(sentence).replace(/\w+/g, (word) => (word === name ? marked : word));
+  return words.say(sentence.args?.name === name ? { ...sentence, args: { ...sentence.args, name: marked } } : sentence);
+}
+
 /** Finds a record's name in any language: the headline is worded again, with marks around the argument that has it. */
 function chipOf(words: Words, headline: Sentence[], { name, state }: HeadlineRecord): ShownCaption['chip'] {
-  const marked = headline.map((sentence) =>
-    typeof sentence === 'object' && sentence.args?.name === name
-      ? { ...sentence, args: { ...sentence.args, name: MARK + name + MARK } }
-      : sentence,
-  );
-  const parts = joined(words, marked).split(MARK);
+  const marked = headline.map((sentence) => withMarkedName(words, sentence, name));
+  const parts = marked.join(' ').split(MARK);
   const [before = '', own] = parts;
   if (own !== name || parts.join('') !== joined(words, headline)) return undefined;
   return { start: before.length, end: before.length + name.length, state };

@@ -64,9 +64,10 @@ function titleShapes(card: PlacedCard, frame: Frame, layout: StageLayout) {
   const shapes: Shape[] = [{ ...title, ...selection }];
   if (popover) {
     const height = clamp(rect.height, MIN_TARGET, moreSize);
-    // Above the form it follows the title, which leaves room for the callout of a rejected write. A title that says
-    // where records go changes, and would move it.
-    const followsTitle = hasForm(card) && format === 'wide' && card.shortTitle === undefined;
+    // Above the form it follows the title, which leaves room for the callout of a rejected write. Among several
+    // partitions, the title says where records go, so it changes and would move the button.
+    const hasOnePartition = frame.board.partitions.filter(({ isInternal }) => !isInternal).length === 1;
+    const followsTitle = hasForm(card) && format === 'wide' && hasOnePartition && card.shortTitle === undefined;
     const x = followsTitle ? right(rect) : right(inner) - moreSize + MORE_OVERHANG * em;
     const at = { x, y: middle(rect).y - height / 2 };
     const attributes = { 'aria-label': popover.label, title: popover.label };
