@@ -78,7 +78,7 @@ it('offers the same wait in a story that the user has taken over', SLOW, async (
   // A phone has this button in its time bar, while the caption may be scrolled away.
   expect(page.text('.time-way .onward')).toBe(OFFER);
   // The note is about the record in the log, and not about the rejected one.
-  expect(page.stageText('tail')).toMatch(/^the only copy of [A-Z]$/);
+  expect(page.stageText('tail')).toBe('the only copy of ord-1045');
   expect(page.stageText()).toContain('NOT_ENOUGH_REPLICAS');
   expect(await msToWaitFor(page, 'given up')).toBeLessThan(5000);
 });
