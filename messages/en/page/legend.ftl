@@ -22,8 +22,8 @@ tapes =
         line, its offset and the partition’s name change colour, and “stalled” or “!” follows the offset.
     .overflow = The number of additional records that don’t fit. The box is amber if most of them are at risk. A red box
         counts lost records. Narrow columns omit the plus sign.
-    .leader = The partition’s leader. It is also outlined. Among several tapes, a dashed outline without a star is a
-        former leader that hasn’t heard of the election yet.
+    .leader = The partition’s leader. It is also outlined. Among several busy partitions, a dashed outline without a
+        star is a former leader that hasn’t heard of the election yet.
     .arrow = A follower fetching from the leader. A dot or a packet of marks is a response carrying records. A dashed
         arrow means the link is blocked or slow.
 meanings =
@@ -41,8 +41,8 @@ meanings =
     .inFlight = A record in flight.
     .isr = The in-sync replicas (ISR) have filled tokens, and any others follow after “out”. The minimum is
         min.insync.replicas.
-    .outOfSync = A replica that is running but out of sync. Among several tapes, it is tinted instead of outlined. On a
-        tape, the leader’s outline also turns amber if too few replicas are in sync.
+    .outOfSync = A replica that is running but out of sync. Among several busy partitions, it is tinted instead of
+        outlined. In a busy partition, the leader’s outline also turns amber if too few replicas are in sync.
     .mayLead = A replica that can be elected while the leader is silent or missing. Where there is no room for words, it is
         outlined, and so is a preferred leader that is waiting to take over.
     .gauge = A timer, the load on a bandwidth-limited network, or the rates at which a log is being written and

@@ -1,6 +1,6 @@
 # en: 25347b30
 title = Leyenda
-# en: d9a6a89b
+# en: 2a9ef0d7
 meanings =
     .safe = Un registro confirmado. Su nombre es su clave o una letra, y la regla de arriba da su offset.
     .unsafe = En espera: está guardado aquí, pero aún no está confirmado ni tiene su ack.
@@ -39,7 +39,7 @@ marks =
     .fetchArrow = Un seguidor hace fetch a su líder. Los registros viajan contra la flecha, en la respuesta.
     .arrow = El camino de los registros de un cliente. Acaba en el broker que usa, o en un corchete si usa varios.
     .faultyArrow = Este enlace está cortado o es lento, o lleva a un broker que está caído o en pausa.
-# en: 3e71c66b
+# en: 34d451bb
 tapes =
     .safe = A salvo: con ack, confirmado y en al menos dos brokers. En un broker caído, es gris.
     .waiting = En espera: el productor aún no tiene el ack. Con acks=all, todo registro a la derecha de la línea está en espera.

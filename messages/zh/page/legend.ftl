@@ -1,6 +1,6 @@
 # en: 25347b30
 title = 图例
-# en: d9a6a89b
+# en: 2a9ef0d7
 meanings =
     .safe = 已提交的记录。名称是它的键或一个字母，上方的标尺是它的偏移量。
     .unsafe = 等待中：已存在这里，但尚未提交，也尚未确认。
@@ -34,7 +34,7 @@ marks =
     .fetchArrow = Follower 从 Leader 拉取。记录在响应中逆着箭头传送。
     .arrow = 客户端的记录所走的路径。它指向客户端正在使用的 Broker；如果使用多个，则指向括号。
     .faultyArrow = 这条连接已切断或变慢，或者指向已宕机或已暂停的 Broker。
-# en: 3e71c66b
+# en: 34d451bb
 tapes =
     .safe = 安全：已确认、已提交，且至少在两个 Broker 上。在宕机的 Broker 上显示为灰色。
     .waiting = 等待中：生产者还没有收到确认。使用 acks=all 时，线右侧的每条记录都在等待。
