@@ -48,8 +48,8 @@ function pathsToBroker(card: PlacedCard, edge: Edge, stage: PlacedStage): Path[]
   const anchor = anchorOf(stage, nodes[0] ?? '');
   if (!row || !broker || !anchor) return [];
   const isLeft = edge.outwards < 0;
-  const stopped = isLeft && format === 'wide' && stage.stopped?.broker === broker.id ? stage.stopped.rect : undefined;
-  const atRow = { x: (stopped?.x ?? edge.x) + 2 * edge.outwards, y: middle(row).y };
+  const stopped = isLeft && stage.stopped?.broker === broker.id ? stage.stopped.rect : undefined;
+  let atRow = { x: (stopped?.x ?? edge.x) + 2 * edge.outwards, y: middle(row).y };
   // An arrow that is almost level is drawn without a kink.
   const y = Math.abs(anchor.y - atRow.y) < em / 2 ? atRow.y : anchor.y;
   let atCard = { x: isLeft ? right(rect) + 3 : rect.x - 3, y };
@@ -59,6 +59,11 @@ function pathsToBroker(card: PlacedCard, edge: Edge, stage: PlacedStage): Path[]
     const hasMargin = isLeft ? edge.x > 1 : edge.x < width - em / 2;
     if (!hasMargin || body.x === 0 || !isOuter || layout.cardAreas[0]?.rect.y !== rect.y) return [];
     x = isLeft ? 2 : width - 6;
+    // A rejected record fills the margin, so the arrow meets it from below.
+    if (stopped) {
+      x = middle(stopped).x;
+      atRow = { x, y: bottom(stopped) + 2 };
+    }
     atCard = { x, y: divideCard(card, layout).frame.y - 2 };
   }
   const [from, to] = kind === 'producer' ? [atCard, atRow] : [atRow, atCard];
