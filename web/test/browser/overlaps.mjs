@@ -39,7 +39,9 @@ export function overlappingTexts() {
       // This leaves a text only for screen readers.
       ...(clipPath === 'inset(50%)' && { left: 0, right: 0 }),
     };
-    const isLayer = (position === 'fixed' || position === 'sticky') && backgroundColor !== 'rgba(0, 0, 0, 0)';
+    // On a phone, "… more" and the links hide the end of a caption that is cut short.
+    const isOnTop = position === 'fixed' || position === 'sticky' || element.matches('[data-fit=cut] .caption-end');
+    const isLayer = isOnTop && backgroundColor !== 'rgba(0, 0, 0, 0)';
     const context = { clip: shared(outer.clip, own), layer: isLayer ? element : outer.layer };
     contexts.set(element, context);
     return context;

@@ -20,7 +20,7 @@ const inFreePlay = (work) => withBorrowedPage(site, laptop, site.address, work);
 const boxesOf = (locator) => locator.evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
 const names = (page) => page.locator('.rail b').filter({ visible: true });
 
-test('the first screen has fifteen controls around the stage', () =>
+test('the first screen has sixteen controls around the stage', () =>
   inFreePlay(async (page) => {
     const controls = page.locator(':is(.header, .caption, .cluster-switch, .time-bar) :is(button, input, select)');
     const labels = await controls
@@ -32,6 +32,7 @@ test('the first screen has fifteen controls around the stage', () =>
       'Check',
       'Your cluster',
       'Stories',
+      'Lesson 1 of 8: Copy a record',
       'Help',
       'Share',
       'Try: send one record',

@@ -202,9 +202,7 @@ it('narrates the acts of a story that has no captions', () => {
     store.send({ kind: 'go', position: onScreen().timeline.end.position });
     return onScreen().caption?.headline;
   };
-  expect(headlineAtEnd(`${setUp}\n${acts}`)).toBe(
-    'Record x is in data-0 twice.',
-  );
+  expect(headlineAtEnd(`${setUp}\n${acts}`)).toBe('Record x is in data-0 twice.');
   expect(headlineAtEnd(`${setUp}\nsay own "My own words."\n${acts}`)).toBe('My own words.');
 });
 

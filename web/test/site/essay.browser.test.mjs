@@ -80,9 +80,9 @@ test('without scripts, and in print, each figure is a still picture with all its
     assert.equal(await page.getByRole('slider').count(), 0);
     assert.equal(await page.getByRole('button', { name: 'Send D' }).count(), 0);
     assert.equal(await page.locator('#figure-fetching .captions li:visible').count(), 4);
-    // An SVG shape whose colour names an unknown custom property is black.
+    // An SVG shape whose colour names an unknown custom property, without a fallback, is black.
     const unknownColours = await page.evaluate(() => {
-      const names = new Set(document.body.innerHTML.match(/(?<=var\()--[\w-]+/g));
+      const names = new Set(document.body.innerHTML.match(/(?<=var\()--[\w-]+(?=\))/g));
       return [...names].filter((name) => getComputedStyle(document.body).getPropertyValue(name) === '');
     });
     assert.deepEqual(unknownColours, []);
