@@ -1,4 +1,4 @@
-// Stores and compares screenshots. They are stored at half the size, with 16 shades of each colour. Compared by blocks
+// Stores and compares screenshots. They are stored at half the size, with 32 shades of each colour. Compared by blocks
 // of 16 by 16 pixels of the screen, so that another machine's anti-aliasing makes no difference, but what is missing,
 // moved or in another colour does.
 
@@ -11,10 +11,13 @@ export const tolerance = 0.015;
 /** How much a block's colour may differ, as pixelmatch counts: 0 to 1. */
 const threshold = 0.06;
 
+/** With 16 shades, the page's off-white would turn pink. */
+const SHADE = 255 / 31;
+
 /** Decodes a screenshot, and reduces it to the size and the colours of the stored pictures. */
 export function reduced(screenshot) {
   const small = smaller(PNG.sync.read(screenshot), 2);
-  for (let i = 0; i < small.data.length; i++) small.data[i] = Math.round(small.data[i] / 17) * 17;
+  for (let i = 0; i < small.data.length; i++) small.data[i] = Math.round(Math.round(small.data[i] / SHADE) * SHADE);
   return small;
 }
 
