@@ -211,7 +211,7 @@ test('on a phone, a long fix leaves Send and acks in sight, and is shown before 
     for (const part of ['#headline', '.st-send', '.st-acks']) assert.ok(await isInViewport(page.locator(part)), part);
     await control(page, 'Try: the suggested fix').tap();
     assert.ok(await isInViewport(page.locator('#fix')));
-    assert.match(await page.locator('.caption-words').innerText(), /no leader/);
+    assert.ok(await page.locator('.caption-words').getByText('no leader').filter({ visible: true }).count());
     await control(page, 'Apply this fix').tap();
     await playUntil(page, page.locator('[data-broker="2"]:not([data-state=down])'));
     assert.ok(await page.locator('#fix').isHidden());
