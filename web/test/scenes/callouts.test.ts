@@ -9,7 +9,6 @@ import type { ShownRun } from '../../src/model/store/state';
 import { inflate, middle, overlaps, type Rect, right } from '../../src/scene/geometry';
 import { allShapes, type Shape } from '../../src/scene/shape';
 import { englishWords } from '../../src/text/words';
-// @ts-expect-error: a script without types.
 import { seeded } from '../engine/random.mjs';
 import { chosenSeeds } from '../engine/seeds.mjs';
 import { elapsedMs, runFrame } from '../fixtures/animation_frames';
@@ -203,8 +202,9 @@ it.each(chosenSeeds('HIGHWATER_SEEDS', 4, { first: 0 }))('it neither strays nor 
   for (let press = 0; press < 7; press += 1) {
     const moves = movesOn(shownRunOf(store));
     // The first send is committed, so every run has a callout.
-    const move: Intent = press === 0 ? { kind: 'send-record', partition: 'orders-0' } : moves[random(moves.length)];
-    store.send(move);
+    const move: Intent | undefined =
+      press === 0 ? { kind: 'send-record', partition: 'orders-0' } : moves[random(moves.length)];
+    store.send(move ?? expect.unreachable('there is no move'));
     await untilComputed(store);
     // The visitor may take a callout away at any time, so this begins anew with each press.
     let shown = { key: keyOf(shownRunOf(store).callout), atMs: Number.NEGATIVE_INFINITY };
