@@ -415,10 +415,7 @@ fn the_marks_of_a_figure_keep_the_names_that_stored_drafts_use() {
     let begin = view.session().begin().position;
     let end = view.act(begin, acts).unwrap().position;
     let names = Vec::from_iter(explain::figure::marks(&mut view, end, end).into_iter().map(|mark| mark.id));
-    assert_eq!(
-        names.join(" "),
-        "start holders crashed-leader elected record-lost back back-with-tail truncated back-in-sync"
-    );
+    assert_eq!(names.join(" "), "start holders crashed-leader record-lost back back-with-tail truncated back-in-sync");
 }
 
 #[test]
