@@ -111,11 +111,22 @@ test('shortcuts work before and after a click', async () => {
   await until(async () => !/crash b3/.test(await of('text')), 'the crash is undone');
 });
 
+/** Opens free play without what earlier journeys have stored, such as an open dock. */
+async function openAsNewVisitor() {
+  pages.set('blank.html', '<!doctype html><title>Blank</title>');
+  await browser.goto(`${address}blank.html`);
+  await browser.run(() => {
+    localStorage.clear();
+    sessionStorage.clear();
+  });
+  await browser.goto(`${address}index.html`);
+  await until(() => of('digest'), 'the engine is there');
+}
+
 test("the stage's popups are as tall as what they hold", async () => {
   const popupHeight = () =>
     document.querySelector('highwater-playground').shadowRoot.querySelector(':popover-open')?.offsetHeight;
-  await browser.goto(`${address}index.html`);
-  await until(() => of('digest'), 'the engine is there');
+  await openAsNewVisitor();
   await browser.click(button('Crash: broker 3'));
   await browser.click(button('Send a record'));
   for (const opener of ['settings ▾', 'More ways to send', 'Why.']) {
@@ -132,8 +143,7 @@ test("the stage's popups are as tall as what they hold", async () => {
 test('Escape closes a dialog from its empty search field', async () => {
   const isInSearchField = () =>
     document.querySelector('highwater-playground').shadowRoot.activeElement?.matches('dialog [type=search]');
-  await browser.goto(`${address}index.html`);
-  await until(() => of('digest'), 'the engine is there');
+  await openAsNewVisitor();
   await browser.click(button('Inspect'));
   await until(() => text('.side'), 'the dock is open');
   await browser.click(button('Change'));
