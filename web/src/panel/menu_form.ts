@@ -13,7 +13,8 @@ import { withCode } from './terms';
 import { valueField } from './value_field';
 import { asOptions, choiceButtons, collapsible, preventingDefault } from './widgets';
 
-export function errorNote(error: StoryError | null | undefined, text = error && asSentence(error.reason)) {
+export function errorNote(error: StoryError | null | undefined) {
+  const text = error && asSentence(error.reason);
   return text ? html`<p class="error" role="alert">${text}</p>` : nothing;
 }
 
