@@ -90,6 +90,24 @@ impl Files {
     pub fn lines(&self, lines: impl IntoIterator<Item = usize>) -> String {
         lines_in_words(lines.into_iter().map(|line| (line, self.locate(line))))
     }
+
+    /// The text with each "line 3 of kafka.yaml" turned into "line 3 of file 2", by the files' order.
+    pub fn without_names(&self, text: &str) -> String {
+        let (mut result, mut rest) = (String::new(), text);
+        while let Some((before, after)) = rest.split_once(" of ") {
+            result.extend([before, " of "]);
+            rest = after;
+            let names = self.starts.iter().map(|(_, name)| name).zip(1_usize..);
+            let named = names.filter(|(name, _)| !name.is_empty() && after.starts_with(*name));
+            if before.ends_with(|last: char| last.is_ascii_digit())
+                && let Some((name, number)) = named.max_by_key(|(name, _)| name.len())
+            {
+                result.extend(["file ", &number.to_string()]);
+                rest = &after[name.len()..];
+            }
+        }
+        result + rest
+    }
 }
 
 /// Like `Files::number`, for a line that has been located.

@@ -56,8 +56,6 @@ impl Scene {
 }
 
 pub(crate) fn caption(id: &str, headline: &str, text: &str) -> String {
-    // The text may name a file.
-    let text = text.replace('\\', "\\\\").replace('"', "\\\"");
     format!("say {id} \"{headline}\" \"{text}\"\n")
 }
 

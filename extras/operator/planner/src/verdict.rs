@@ -186,7 +186,7 @@ impl Planner {
     }
 
     /// The draft's scenes, with the verdict's caption filled in. The page plays the likely interpretation, so the
-    /// caption is taken from that draft. Its text names topics only as part of a partition name, which matters because
+    /// caption is taken from that draft. Its text names no file, and topics only as part of a partition name, because
     /// sharing anonymises only those.
     fn scenes(&self, likely: &Draft<'_>, answer: &Answer) -> Vec<Scene> {
         // Some voter is down, but the text does not say which, or one is behind. The story would show it healthy, so
@@ -206,7 +206,7 @@ impl Planner {
             Outcome::Harmful => likely.answer.verdict.clone(),
         };
         let worded = |scene: &Scene| match scene {
-            Scene::Verdict => Scene::say("answer", &verdict, &likely.answer.reason),
+            Scene::Verdict => Scene::say("answer", &verdict, &self.layout.files.without_names(&likely.answer.reason)),
             other => other.clone(),
         };
         likely.scenes.iter().map(worded).collect()

@@ -3,6 +3,7 @@
 
 use planner::report::Request;
 use planner::{join_files, mask_credentials};
+use scenario::editing::rename::with_replaced_names;
 use serde_json::{Value, json};
 
 use crate::random::Random;
@@ -115,13 +116,18 @@ fn a_message_names_the_file_and_its_line() {
 }
 
 #[test]
-fn a_file_s_name_can_be_in_a_caption() {
+fn a_story_with_replaced_names_names_no_file() {
     let script = "kafka-topics.sh --create --topic $NAME --replication-factor 3 --config min.insync.replicas=3\n";
     let broker = "process.roles=broker,controller\nnode.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2\n";
-    let planner = crate::planner(&join_files(&[(r#""new"\topics.sh"#, script), ("server", broker)]));
-    let answer = crate::what_if(&planner, 1, planner::answer::Fault::Stop);
-    assert!(answer.play.contains("topics.sh creates"), "{}", answer.play);
-    scenario::story::Story::parse(&(answer.setup + &answer.play), kafka_tools::TOOLS).unwrap();
+    for name in ["payroll.sh", r#""new"\payroll.sh"#, "2 of payroll.sh", "server of payroll", "server"] {
+        let planner = crate::planner(&join_files(&[("server", broker), (name, script)]));
+        let answer = crate::what_if(&planner, 1, planner::answer::Fault::Stop);
+        assert!(answer.reason.contains(&format!("line 1 of {name}")), "{}", answer.reason);
+        assert!(answer.play.contains("line 1 of file 2 creates"), "{}", answer.play);
+        let (story, _) = with_replaced_names(&(answer.setup + &answer.play), "", kafka_tools::TOOLS);
+        assert!(!story.contains("payroll"), "{story}");
+        scenario::story::Story::parse(&story, kafka_tools::TOOLS).unwrap();
+    }
 }
 
 #[test]
