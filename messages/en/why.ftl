@@ -408,7 +408,7 @@ why-does-not-act-yet = Broker { $broker } is listed as the leader of { $partitio
 why-still-acts = Broker { $broker } still believes it is the leader of { $partition } in epoch { $epoch }, and will act
     as leader until it learns otherwise.
 why-no-leader = { $partition } has no leader. { why-candidates }
-why-candidates = Only replicas in the ISR or the ELR are known to have every committed record. The ISR { COUNT($isr) ->
+why-candidates = The controller trusts only the ISR and the ELR to have every committed record. The ISR { COUNT($isr) ->
     [0] is empty
     [1] contains only broker { $isr }
    *[other] contains brokers { AND($isr) }

@@ -356,8 +356,8 @@ why-does-not-act-yet = El controlador eligió al broker { $broker } líder de { 
 why-still-acts = El broker { $broker } aún cree que lidera { $partition }, en la época { $epoch }. Seguirá así hasta nuevo aviso.
 # en: c9c6b79a
 why-no-leader = Nadie lidera { $partition }. { why-candidates }
-# en: 7af7c859
-why-candidates = ISR: { $isr }. ELR: { $elr }. Solo de ellos se sabe que tienen todos los registros confirmados.
+# en: 1626814f
+why-candidates = ISR: { $isr }. ELR: { $elr }. El controlador solo confía en que ellos tengan todos los registros confirmados.
 # en: 234ed492
 why-no-candidates = Nadie lidera { $partition }. { why-last-resort }
 # en: 56b24bca

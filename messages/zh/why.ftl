@@ -335,8 +335,8 @@ why-does-not-act-yet = 控制器已选 Broker { $broker } 为 { $partition } 在
 why-still-acts = Broker { $broker } 仍认为自己是 { $partition } 在 epoch { $epoch } 的 Leader。得到新消息之前，它会一直如此。
 # en: c9c6b79a
 why-no-leader = { $partition } 没有 Leader。{ why-candidates }
-# en: 7af7c859
-why-candidates = ISR：{ $isr }。ELR：{ $elr }。只有它们已知拥有全部已提交的记录。
+# en: 1626814f
+why-candidates = ISR：{ $isr }。ELR：{ $elr }。控制器只认为它们拥有全部已提交的记录。
 # en: 234ed492
 why-no-candidates = { $partition } 没有 Leader。{ why-last-resort }
 # en: 56b24bca

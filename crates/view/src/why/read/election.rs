@@ -227,7 +227,12 @@ impl WhyContext<'_> {
             Some(broker) if ground != ElectionGround::Unclean => Some(self.awaits_election(broker)),
             _ => (leader.is_some() || others.iter().any(is_active)).then(|| self.unclean(id)),
         };
-        let mut branches: Vec<Chain> = Vec::new();
+        // A reassignment leaves a broker in the ELR when it removes its replica. Source: observed on 4.3.1.
+        let removed = record.elr.iter().filter(|member| !record.replicas.contains(member));
+        let mut branches = Vec::from_iter(removed.map(|member| {
+            let (partition, assigned) = (self.partition_name(id), numbers(&record.replicas));
+            one(Fact::NotAReplica { broker: member.0, partition, assigned })
+        }));
         for (other, because) in others {
             let head = one(self.not_elected(id, other, because));
             if !matches!(because, NotElected::NotRegistered | NotElected::Fenced | NotElected::ShuttingDown) {
