@@ -40,8 +40,7 @@ pub fn lowered_minimum(situation: &Situation<'_>, partition: &str) -> Option<Sta
         return None;
     };
     let view = situation.partition(partition)?;
-    let configured =
-        situation.cluster().metadata()?.topic_config(situation.partition_id(view)?.topic).min_insync_replicas;
+    let configured = configured_minimum(situation, view)?;
     let has_set_it = before.from.time == situation.act.from.time
         && change.resource == ConfigResource::Topic(view.topic.as_str().into())
         && change.configs.iter().any(|(name, _)| &**name == "min.insync.replicas");
@@ -65,8 +64,7 @@ pub fn cause(situation: &Situation<'_>, id: TopicPartition) -> Option<Statement>
 
 /// What Kafka makes of a `min.insync.replicas` that is higher than the replication factor.
 pub fn capped_minimum(situation: &Situation<'_>, view: &PartitionView) -> Option<Statement> {
-    let configured =
-        situation.cluster().metadata()?.topic_config(situation.partition_id(view)?.topic).min_insync_replicas;
+    let configured = configured_minimum(situation, view)?;
     let (partition, replicas) = (&view.name, view.assigned.len());
     match view.effective_min_insync_replicas < configured {
         true => Some(say!(Placement::MinIsrCapped, partition, configured, replicas)),
@@ -74,6 +72,11 @@ pub fn capped_minimum(situation: &Situation<'_>, view: &PartitionView) -> Option
             (configured > replicas as i32).then(|| say!(Placement::MinIsrOutOfReach, partition, configured, replicas))
         }
     }
+}
+
+/// The topic's `min.insync.replicas` in the controller's metadata.
+fn configured_minimum(situation: &Situation<'_>, view: &PartitionView) -> Option<i32> {
+    Some(situation.cluster().metadata()?.topic_config(situation.partition_id(view)?.topic).min_insync_replicas)
 }
 
 /// A sentence about the fenced brokers that have a replica in a topic's partitions, if there are any.

@@ -178,7 +178,7 @@ fn rejection_note(Replica { partition, view, .. }: Replica<'_>) -> Option<Note> 
     let (error, attempts) = (refused.error, refused.attempts);
     let tries = label!("stage.refusedTimes", attempts);
     let counted = if attempts > 1 { format!("{error} ×{attempts}") } else { error.into() };
-    let note = Note { is_no_loss: true, ..outcome(Look::Loss, joined(vec![verbatim(error), tries.clone()], "\n")) };
+    let note = Note::failure(OUTCOME, joined(vec![verbatim(error), tries.clone()], "\n")).on_new_line();
     Some(Note {
         chips: vec![Chip { name: refused.name.clone(), look: Look::Refused, offset: None }],
         is_large: true,

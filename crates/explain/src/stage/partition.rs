@@ -174,11 +174,14 @@ pub(super) fn isr(partition: &PartitionView) -> Isr {
 }
 
 fn decision(partition: &PartitionView) -> Vec<Note> {
-    let (look, who) = match partition.leader {
-        Some(broker) => (Look::Plain, label!("stage.brokerLeads", broker)),
-        None => (Look::Loss, label!("board.noLeader")),
+    let who = match partition.leader {
+        Some(broker) => label!("stage.brokerLeads", broker),
+        None => label!("board.noLeader"),
     };
-    let note = |wording| Note { is_no_loss: look == Look::Loss, ..Note::new(look, 0, wording).on_new_line() };
+    let note = |wording| match partition.leader {
+        Some(_) => Note::new(Look::Plain, 0, wording).on_new_line(),
+        None => Note::failure(0, wording).on_new_line(),
+    };
     let with_epoch = joined(vec![who.clone(), label!("board.epoch", epoch = partition.leader_epoch)], ", ");
     let mut notes = Vec::new();
     push_alternatives(&mut notes, vec![note(with_epoch).when(Detail::Epochs), note(who)]);
