@@ -83,7 +83,7 @@ menu-stop = Stop (controlled)
 command-start = Starts the process with its existing disk.
 menu-start = Start
 
-command-roll = Stops a process, restarts it, and waits until it is back.
+command-roll = Stops a process cleanly, and starts it again.
 menu-roll = Restart (controlled)
 argument-roll-wait = whether to wait until all its replicas are in sync, or only until it is unfenced; default: isr
 argument-roll-background = returns immediately, while the restart goes on; default: false
@@ -280,6 +280,8 @@ argument-groups-reset-offsets-shift-by = instead of to=, moves forward by this m
 argument-groups-reset-offsets-by-duration = instead of to=, moves to the first record that is no older than this
 argument-groups-reset-offsets-execute = if true, commits the new offsets and waits for the commit to finish; default: a
     dry run
+argument-groups-background = sends one request to the coordinator, and returns immediately without output; default:
+    false
 
 command-groups-delete = Deletes an empty group and its offsets.
 menu-groups-delete = Delete the group

@@ -135,8 +135,8 @@ command-start = Inicia el proceso con su disco de antes.
 # en: cf326051
 menu-start = Iniciar
 
-# en: bc678eaf
-command-roll = Lo detiene, lo inicia y espera a que vuelva.
+# en: d01cf465
+command-roll = Detiene un proceso de forma ordenada y lo vuelve a iniciar.
 # en: 2a554346
 menu-roll = Reiniciar (controlado)
 # en: 4caae23b
@@ -471,6 +471,8 @@ argument-groups-reset-offsets-shift-by = en vez de to=: avanza esta cantidad de 
 argument-groups-reset-offsets-by-duration = en vez de to=: al primer registro que tenga como mucho esta antigüedad
 # en: e65ad17f
 argument-groups-reset-offsets-execute = true los guarda y espera a que termine; por defecto: una simulación
+# en: 09d313ec
+argument-groups-background = envía una sola solicitud al coordinador y vuelve de inmediato, sin salida; por defecto: false
 
 # en: 236e72c2
 command-groups-delete = Borra un grupo sin miembros, con sus offsets.

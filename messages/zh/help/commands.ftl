@@ -128,8 +128,8 @@ command-start = 用原来的磁盘启动进程。
 # en: cf326051
 menu-start = 启动
 
-# en: bc678eaf
-command-roll = 停止、启动，并等它恢复。
+# en: d01cf465
+command-roll = 正常停止进程，然后重新启动。
 # en: 2a554346
 menu-roll = 重启（受控）
 # en: 4caae23b
@@ -455,6 +455,8 @@ argument-groups-reset-offsets-shift-by = 代替 to=：前移这么多条记录�
 argument-groups-reset-offsets-by-duration = 代替 to=：移到存在时间不超过此值的第一条记录
 # en: e65ad17f
 argument-groups-reset-offsets-execute = true 表示提交并等待完成；默认：只试运行
+# en: 09d313ec
+argument-groups-background = 向协调器发送一次请求后立即返回，没有输出；默认：false
 
 # en: 236e72c2
 command-groups-delete = 删除没有成员的消费组及其偏移量。

@@ -46,12 +46,13 @@ it.each<[string, (page: Page) => Promise<void>]>([
   expect(stateOf(page, 1)).toBe('running');
 });
 
-it("a menu's tool that waits for its response is played from the moment on screen", SLOW, async () => {
+it("an action right after a group's tool happens at the moment on screen", SLOW, async () => {
   const page = await open();
   const line = 'consumer m group.id=billing\nsubscribe orders by=m\nrun 20s\nunsubscribe by=m\nrun 5s';
   await page.send({ kind: 'act', line }, { kind: 'pause' });
   const { time } = page.shownRun;
   await page.choose({ kind: 'group', name: 'billing' }, /^Delete/);
+  await page.pressOnStage('Crash: broker 3');
   expect(page.storyText).toContain('groups delete billing');
   expect(page.shownRun.time).toBe(time);
 });

@@ -71,8 +71,8 @@ pub fn describe(line: &Line, processes: &[String]) -> Message {
         }
         Command::Configure { settings, .. } => name_and_value(&nothing, &configured_settings(settings)),
         Command::Group(GroupCommand::Subscribe { topics, .. }) => name_and_value(topics, &nothing),
-        Command::Group(GroupCommand::ResetOffsets(reset)) => name_and_value(&reset.group, &nothing),
-        Command::Group(GroupCommand::Delete { group }) => name_and_value(group, &nothing),
+        Command::Group(GroupCommand::ResetOffsets { reset, .. }) => name_and_value(&reset.group, &nothing),
+        Command::Group(GroupCommand::Delete { group, .. }) => name_and_value(group, &nothing),
         Command::Admin(admin) => match &admin.request {
             Request::CreateTopics(request) => {
                 name_and_value(&request.topics.first().map(|topic| &*topic.name), &nothing)

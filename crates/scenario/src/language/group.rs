@@ -31,9 +31,14 @@ pub enum GroupCommand {
         group: String,
         offsets: Vec<(PartitionName, i64)>,
     },
-    ResetOffsets(Reset),
+    /// In the background, this and `Delete` send one request to the coordinator, and don't wait for its response.
+    ResetOffsets {
+        reset: Reset,
+        is_in_background: bool,
+    },
     Delete {
         group: String,
+        is_in_background: bool,
     },
 }
 
@@ -41,8 +46,8 @@ impl GroupCommand {
     /// The equivalent call of kafka-consumer-groups; `None` for a call of the consumer's API.
     pub fn command_line(&self) -> Option<String> {
         match self {
-            GroupCommand::ResetOffsets(reset) => Some(reset.command()),
-            GroupCommand::Delete { group } => Some(format!("kafka-consumer-groups.sh --delete --group {group}")),
+            GroupCommand::ResetOffsets { reset, .. } => Some(reset.command()),
+            GroupCommand::Delete { group, .. } => Some(format!("kafka-consumer-groups.sh --delete --group {group}")),
             _ => None,
         }
     }

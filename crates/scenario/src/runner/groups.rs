@@ -1,7 +1,7 @@
 //! Runs a story's consumer group commands: those for one consumer (subscribe, unsubscribe, polling, commit), and those
 //! that act like kafka-consumer-groups (set or reset offsets, delete a group).
 
-use printed::groups;
+use printed::groups::{self, Reset, ResetError};
 use replication::base::coordinator::CoordinatorType;
 use replication::base::error_code::ErrorCode;
 use replication::base::group::{CommittedOffset, NO_GENERATION};
@@ -47,7 +47,7 @@ impl Runner {
             ),
             GroupCommand::GivenOffsets { group, offsets } => {
                 let offsets: Vec<_> = offsets.iter().map(|(name, offset)| (name.named(), *offset)).collect();
-                let reason = match self.commit_as_tool(group, offsets, at)? {
+                let reason = match self.ask_coordinator(group, &commit_as_tool(group, offsets), at)? {
                     ErrorCode::None => return Ok(None),
                     ErrorCode::UnknownMemberId => "the group has members",
                     // Any other error, including a time-out, is reported as a failure to write the offsets.
@@ -55,15 +55,23 @@ impl Runner {
                 };
                 return Err(self.cannot_run(at, reason));
             }
-            GroupCommand::ResetOffsets(reset) => {
+            GroupCommand::ResetOffsets { reset, is_in_background: true } => {
+                return self.reset_in_background(reset, at).map(|()| None);
+            }
+            GroupCommand::ResetOffsets { reset, .. } => {
                 let (offsets, printed) = reset.plan(&self.history.world().cluster);
-                let error =
-                    if offsets.is_empty() { ErrorCode::None } else { self.commit_as_tool(&reset.group, offsets, at)? };
+                if offsets.is_empty() {
+                    return Ok(Some(printed));
+                }
+                let error = self.ask_coordinator(&reset.group, &commit_as_tool(&reset.group, offsets), at)?;
                 return Ok(Some(if error.is_error() { groups::failed(error, "offsetCommit") } else { printed }));
             }
-            GroupCommand::Delete { group } => {
-                let error = self.ask_coordinator(group, &Request::DeleteGroups(group.as_str().into()), at)?;
-                return Ok(Some(groups::deleted(group, error)));
+            GroupCommand::Delete { group, is_in_background } => {
+                let request = Request::DeleteGroups(group.as_str().into());
+                if *is_in_background {
+                    return self.tell_coordinator(group, request, at).map(|()| None);
+                }
+                return Ok(Some(groups::deleted(group, self.ask_coordinator(group, &request, at)?)));
             }
         };
         self.call(self.client(by, at)?, ClientCommand::Group(call), at).map(|()| None)
@@ -79,22 +87,23 @@ impl Runner {
         Ok(())
     }
 
-    /// Commits offsets without being a member of the group, as kafka-consumer-groups does.
-    fn commit_as_tool(
-        &mut self,
-        group: &str,
-        mut offsets: Vec<(NamedPartition, i64)>,
-        at: SourceLocation,
-    ) -> Result<ErrorCode, StoryError> {
-        replication::base::sort::sort(&mut offsets);
-        let offsets = offsets.into_iter().map(|(name, offset)| (name, CommittedOffset::new(Offset(offset), None)));
-        let request = OffsetCommitRequest {
-            group: group.into(),
-            member: None,
-            generation: NO_GENERATION,
-            offsets: offsets.collect(),
+    /// Such a line has no output, so it fails where the tool would only print why it resets nothing.
+    fn reset_in_background(&mut self, reset: &Reset, at: SourceLocation) -> Outcome {
+        match reset.new_offsets(&self.history.world().cluster, &mut String::new()) {
+            Err(ResetError::Cluster(printed) | ResetError::Usage(printed)) => {
+                Err(self.cannot_run(at, printed.trim_start().lines().next().unwrap_or_default()))
+            }
+            Ok(offsets) if offsets.is_empty() => Err(self.cannot_run(at, "the group has members, or no offsets")),
+            Ok(offsets) => self.tell_coordinator(&reset.group, commit_as_tool(&reset.group, offsets), at),
+        }
+    }
+
+    /// Sends the request to the group's present coordinator, once, and doesn't wait.
+    fn tell_coordinator(&mut self, group: &str, request: Request, at: SourceLocation) -> Outcome {
+        let Some(coordinator) = self.history.world().cluster.group_coordinator(group) else {
+            return Err(self.cannot_run(at, "the group has no coordinator"));
         };
-        self.ask_coordinator(group, &Request::OffsetCommit(Box::new(request)), at)
+        self.ask(None, NodeId::Broker(coordinator), request, at).map(drop)
     }
 
     /// Finds the coordinator and sends it the request, with retries until the tool's time-out. Source: AdminApiDriver.
@@ -136,4 +145,17 @@ impl Runner {
             _ => None,
         })
     }
+}
+
+/// The request that commits offsets without being a member of the group, as kafka-consumer-groups does.
+fn commit_as_tool(group: &str, mut offsets: Vec<(NamedPartition, i64)>) -> Request {
+    replication::base::sort::sort(&mut offsets);
+    let offsets = offsets.into_iter().map(|(name, offset)| (name, CommittedOffset::new(Offset(offset), None)));
+    let request = OffsetCommitRequest {
+        group: group.into(),
+        member: None,
+        generation: NO_GENERATION,
+        offsets: offsets.collect(),
+    };
+    Request::OffsetCommit(Box::new(request))
 }

@@ -156,6 +156,23 @@ fn a_restart_in_the_background_takes_no_time_and_ends_like_one_that_is_waited_fo
 }
 
 #[test]
+fn a_group_s_tool_in_the_background_takes_no_time_and_fails_without_a_coordinator() {
+    const SET_UP: &str =
+        "cluster brokers=3\ntopic t assignment=1,2,3\nproduce t a count=3\nsettle\ngiven offsets g t-0@2\nbegin";
+    let (reset, delete) = ("groups reset-offsets g to=latest execute=true", "groups delete g");
+    let run_lines = |lines: String| run(&Story::parse(&format!("{SET_UP}\n{lines}"), TOOLS).unwrap());
+    for (line, outcome) in [(reset, "expect g.t-0 saved=3"), (delete, "groups list\nexpect printed \"\"")] {
+        for option in ["", "background=true"] {
+            let runner = run_lines(format!("{line} {option}\nrun 2s\n{outcome}")).unwrap();
+            let executed = runner.executed.iter().find(|it| it.line.text.starts_with(line)).unwrap();
+            assert_eq!(executed.from.time < executed.to.time, option.is_empty(), "{line} {option}");
+        }
+        let error = run_lines(format!("crash b1 b2 b3\n{line} background=true")).err().unwrap();
+        assert_eq!(error.code, Code::NotPossible, "{line}");
+    }
+}
+
+#[test]
 fn run_time_errors_have_a_code_and_a_location() {
     const SET_UP: &str = "cluster brokers=3\ntopic t assignment=1,2,3\n";
     let error = |lines: &str| {

@@ -68,7 +68,7 @@ fn fixed_value(context: Context<'_>, arg: &Arg, Subject { kind, name }: Subject<
     match (kind, arg_kind(arg.kind), arg.name) {
         // A menu always executes; only the console offers the dry run.
         (_, _, "execute") => Some("true".into()),
-        // The clock must not leap to the end of a restart. In a challenge, the line has to match one of the moves.
+        // The clock must not leap to the end of a line. In a challenge, the line has to match one of the moves.
         (_, _, "background") if context.session.attempt().is_none() => Some("true".into()),
         (_, _, "max") if context.session.attempt().is_none() => Some(String::new()),
         // These stay empty, so that the command covers all topics or connections.

@@ -189,7 +189,7 @@ fn every_entry_of_a_running_cluster_has_a_line_that_parses() {
 }
 
 #[test]
-fn of_the_entries_of_menus_only_the_calls_of_kafka_consumer_groups_let_time_pass() {
+fn no_entry_of_a_menu_lets_time_pass() {
     let mut user = User::of(free_play::CLUSTERS[2]);
     user.run("unsubscribe by=ann\nunsubscribe by=bob\nunsubscribe by=cy\nrun 5s");
     let targets = [
@@ -204,10 +204,20 @@ fn of_the_entries_of_menus_only_the_calls_of_kafka_consumer_groups_let_time_pass
         json!({ "kind": "connection", "from": "b1", "to": "b2" }),
     ];
     let mut lines = Vec::from_iter(targets.into_iter().flat_map(|target| user.entries(target)).map(|entry| entry.line));
+    assert!(lines.iter().any(|line| line.starts_with("groups delete")), "{lines:?}");
     let now = user.board().time;
     lines.retain(|line| user.view.clone().act(user.position, line).is_ok_and(|end| end.time > now));
-    // The tool's output needs the coordinator's response. The page plays these from their start.
-    assert_eq!(lines, ["groups reset-offsets billing to=earliest execute=true", "groups delete billing"]);
+    assert!(lines.is_empty(), "{lines:?}");
+}
+
+#[test]
+fn in_a_challenge_the_menu_s_restart_is_the_line_of_the_move() {
+    let goal =
+        "challenge \"Move the leader\" \"Restart it.\"\nmove \"roll b1\"\ngoal \"It moved\" \"orders-0 leader=2\"\n";
+    let mut user = User::of(&format!("{SHOP}{goal}"));
+    let line = user.entry(json!({ "kind": "broker", "id": 1 }), "roll").unwrap().line;
+    assert_eq!(line, "roll b1");
+    assert_eq!(user.run(&line).board().partitions[0].leader, Some(2));
 }
 
 #[test]

@@ -12,6 +12,7 @@ use replication::message::Request;
 use replication::message::admin::{CreatableTopic, Placement};
 use scenario::language::command::{AdminRequest, Command, Lab, Line, Produce, RawRequest};
 use scenario::language::condition::{ExpectedValue, Subject};
+use scenario::language::group::GroupCommand;
 use scenario::language::value::{LinksName, NodeName};
 use scenario::printed::Tool;
 use scenario::story::Story;
@@ -94,6 +95,10 @@ fn rejected_form(command: &Command) -> Option<&'static str> {
             "all=true: Kafka lists many settings that the engine does not model"
         }
         Command::Roll { max: None, .. } => "roll background=true: the lab waits for each restart",
+        Command::Group(
+            GroupCommand::ResetOffsets { is_in_background: true, .. }
+            | GroupCommand::Delete { is_in_background: true, .. },
+        ) => "background=true: the lab waits for kafka-consumer-groups",
         Command::HoldRequests(_) => "hold only=requests: the lab holds all that one process sends to another",
         Command::Request { request, .. } => return rejection_of_request(request),
         Command::Cut(links)

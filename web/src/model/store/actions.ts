@@ -168,22 +168,22 @@ export class Actions extends ActPlayer {
       // The menu has selected its one subject. *Why* should now tell of what follows, and not of that subject.
       const isSelectedByMenu = menu !== null && menu.target.kind !== 'several';
       if (isSelectedByMenu && !isTabOpen(this.presenter.state, 'inspector')) select(this.presenter, null);
-      this.#returnToSkippedPart(actedAt, menu !== null);
+      this.#returnToSkippedPart(actedAt);
       this.playAfterAct();
     });
   }
 
   /**
-   * An act is shown from the end of its lines. That would skip the very part to watch of a restart, of a menu's tool
-   * that waits for its response, and of a fix in which an earlier step makes a broker truncate.
+   * An act is shown from the end of its lines. That would skip the very part to watch of a restart that waits, and of a
+   * fix in which an earlier step makes a broker truncate.
    */
-  #returnToSkippedPart(actedAt: number, isFromMenu: boolean): void {
+  #returnToSkippedPart(actedAt: number): void {
     const { acts = [], moments = [] } = this.presenter.run?.timeline ?? {};
     const steps = acts.filter(({ position }) => position > actedAt);
     const truncation = moments.slice(countUpTo(moments, actedAt)).find(({ kind }) => kind === 'truncated');
     const isTruncatedBefore = (next?: Place) => next && truncation && truncation.position < next.position;
     const endTime = this.presenter.shownRun?.time ?? 0;
-    const waits = ({ command, time }: ActView) => (isFromMenu || command === 'roll') && time < endTime;
+    const waits = ({ command, time }: ActView) => command === 'roll' && time < endTime;
     const skipped = steps.find((step, index) => waits(step) || isTruncatedBefore(steps[index + 1]));
     if (skipped) this.showAct({ position: skipped.position, time: skipped.time });
   }

@@ -241,10 +241,10 @@ fn of_client(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
         Command::Commit { .. } | Command::Group(GroupCommand::Commit { .. }) => {
             Fact::with_text(say!(Act::Commit, node), say!(Rule::CommitText)).with_signs(&[SavedOffsets])
         }
-        Command::Group(GroupCommand::ResetOffsets(reset)) => {
+        Command::Group(GroupCommand::ResetOffsets { reset, .. }) => {
             Fact::with_text(say!(Act::ResetOffsets, group = reset.group), say!(Rule::EmptyGroupText))
         }
-        Command::Group(GroupCommand::Delete { group }) => {
+        Command::Group(GroupCommand::Delete { group, .. }) => {
             Fact::with_text(say!(Act::DeleteGroup, group), say!(Rule::EmptyGroupText))
         }
         Command::Txn(TxnCommand::AbortHanging { .. } | TxnCommand::ForceTerminate { .. }) => {

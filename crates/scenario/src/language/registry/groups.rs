@@ -15,6 +15,7 @@ pub static COMMANDS: &[Spec] =
 
 const BY: Arg = required("by", Kind::Consumer, "argument-by");
 const GROUP: Arg = required("group", Kind::Text, "argument-group");
+const BACKGROUND: Arg = optional("background", Kind::Bool, "argument-groups-background");
 
 /// The Java client's error for a consumer without a group.id.
 /// Source: ClassicKafkaConsumer.throwIfGroupIdNotDefined.
@@ -152,6 +153,7 @@ const RESET_OFFSETS: Spec = Spec {
         optional("shift-by", count(i32::MIN as i64, i32::MAX as i64), "argument-groups-reset-offsets-shift-by"),
         optional("by-duration", Kind::Duration, "argument-groups-reset-offsets-by-duration"),
         optional("execute", Kind::Bool, "argument-groups-reset-offsets-execute"),
+        BACKGROUND,
     ],
     example: "groups reset-offsets billing orders to=earliest execute=true",
     menu: Menu::of(&[MenuTarget::Group]).when(&[When::GroupIsEmpty]).form(&[field(
@@ -207,15 +209,18 @@ fn reset_offsets(args: &mut Args<'_>) -> BuildResult {
         return Ok(Command::Print(Tool::Groups(GroupsTool::DryRun(reset))));
     }
     args.declared.declare_group(&reset.group);
-    Ok(Command::Group(GroupCommand::ResetOffsets(reset)))
+    Ok(Command::Group(GroupCommand::ResetOffsets { reset, is_in_background: args.flag("background") }))
 }
 
 const DELETE: Spec = Spec {
     name: "groups delete",
     positional: &[GROUP],
-    named: &[],
+    named: &[BACKGROUND],
     example: "groups delete billing",
     menu: Menu::of(&[MenuTarget::Group]).when(&[When::GroupIsEmpty]),
-    build: |args| Ok(Command::Group(GroupCommand::Delete { group: args.required_text("group") })),
+    build: |args| {
+        let (group, is_in_background) = (args.required_text("group"), args.flag("background"));
+        Ok(Command::Group(GroupCommand::Delete { group, is_in_background }))
+    },
     ..RESET_OFFSETS
 };

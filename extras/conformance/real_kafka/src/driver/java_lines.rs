@@ -106,7 +106,7 @@ impl Driver<'_> {
                 });
                 self.cluster.call_client(by, json!({"do": "commit", "offsets": offsets, "sync": sync})).await
             }
-            GroupCommand::GivenOffsets { .. } | GroupCommand::ResetOffsets(_) | GroupCommand::Delete { .. } => {
+            GroupCommand::GivenOffsets { .. } | GroupCommand::ResetOffsets { .. } | GroupCommand::Delete { .. } => {
                 Err(LabError("this command is not a call on a consumer".into()))
             }
         }
