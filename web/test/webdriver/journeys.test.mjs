@@ -153,6 +153,24 @@ test('Escape closes a dialog from its empty search field', async () => {
   await until(async () => !(await text('dialog[open]')), 'the dialog closes');
 });
 
+test.each(['index.html', 'stories/index.html'])("Escape closes the site's search on %s", async (path) => {
+  const isOpen = () => {
+    const roots = [document, document.querySelector('highwater-playground')?.shadowRoot];
+    return roots.some((root) => root?.querySelector('#site-search:popover-open input:focus'));
+  };
+  const openSearch = () => {
+    const roots = [document, document.querySelector('highwater-playground')?.shadowRoot];
+    const opener = roots.map((root) => root?.querySelector('.search-button')).find(Boolean);
+    opener?.click();
+    return Boolean(opener);
+  };
+  await browser.goto(`${address}${path}`);
+  await until(() => browser.run(openSearch), 'the page has its header');
+  await until(() => browser.run(isOpen), 'the search field has the focus');
+  await browser.chord(ESCAPE);
+  await until(async () => !(await browser.run(isOpen)), 'the search closes');
+});
+
 test('text fits in a web font with optical sizes, whatever the root font is', async () => {
   pages.set('inter.woff2', readFileSync(`node_modules/${INTER}`));
   for (const size of [10, 16, 20]) {
