@@ -38,6 +38,7 @@ use crate::board::tally::TallyIndex;
 use crate::board::{Board, ProblemView};
 use crate::long_wait::{LONG_WAIT, LongWaits};
 use crate::name;
+use crate::process::starts_and_ends;
 use crate::time::Clock;
 
 /// A loss ranks first for this long, unless a later fault causes an outage.
@@ -224,8 +225,8 @@ impl Problems {
     }
 }
 
-/// The faults change only with an operation or the end of a process: the newest of the first, and how many of the
-/// second there have been.
+/// The faults change only with an operation, or when a process starts or ends: the newest of the first, and how many
+/// of the others there have been.
 type FaultsKey = (Option<Position>, usize);
 
 /// Reads the list at a session's position, and keeps what the next position needs.
@@ -266,7 +267,7 @@ impl Reader {
     fn faults(&mut self, session: &Session) -> Arc<Faults> {
         let history = session.history();
         let newest_operation = history.choices().range(..history.position()).next_back().map(|(at, _)| *at);
-        let key = (newest_operation, history.world().truth.ends.len());
+        let key = (newest_operation, starts_and_ends(history.world()));
         match &self.faults {
             Some((known, faults)) if *known == key => faults.clone(),
             _ => {

@@ -7,6 +7,7 @@ use replication::partition::Partition;
 use replication::quorum::image::MetadataImage;
 use serde::Serialize;
 use simulation::cluster::{Cluster, End, Slot};
+use simulation::world::World;
 
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
@@ -80,4 +81,10 @@ pub(crate) fn acting_leader(cluster: &Cluster, image: &MetadataImage, id: TopicP
     let record = image.partitions.get(&id)?;
     let acts = |broker: &BrokerId| hosted_partition(cluster, *broker, id).is_some_and(|p| p.as_leader().is_some());
     record.leader.filter(acts).or_else(|| record.replicas.iter().copied().find(acts))
+}
+
+/// How often a process has started or ended. A restart in the background starts one without an operation.
+pub(crate) fn starts_and_ends(world: &World) -> usize {
+    let running = world.cluster.slots.values().filter(|slot| slot.node().is_some()).count();
+    2 * world.truth.ends.len() + running
 }

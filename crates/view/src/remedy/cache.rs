@@ -12,6 +12,7 @@ use super::goal::Goal;
 use super::{Remedy, search};
 use crate::long_wait::LONG_WAIT;
 use crate::problem::fault::Faults;
+use crate::process::starts_and_ends;
 use crate::steady::earlier_acts;
 
 const MAX_SEARCHES: usize = 16;
@@ -21,7 +22,7 @@ const MAX_SEARCHES: usize = 16;
 struct Circumstances {
     newest_operation: Option<Position>,
     metadata_offset: i64,
-    process_ends: usize,
+    starts_and_ends: usize,
     at_stake: Records,
 }
 
@@ -41,7 +42,7 @@ impl Circumstances {
         Circumstances {
             newest_operation: history.choices().range(..history.position()).next_back().map(|(at, _)| *at),
             metadata_offset: world.cluster.metadata_changed_at(),
-            process_ends: world.truth.ends.len(),
+            starts_and_ends: starts_and_ends(world),
             at_stake: match crate::steady::is_sending(&world.cluster) {
                 true => Records::Flowing { is_just_after_act: since_act <= LONG_WAIT.0 },
                 false => Records::Acknowledged(world.truth.senders.values().map(|it| it.acknowledged).sum()),

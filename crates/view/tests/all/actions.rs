@@ -4,7 +4,7 @@ use scenario::free_play;
 use serde_json::{Value, from_value, json};
 use view::action::{MenuEntry, MenuView, line};
 use view::board::viewport::Viewport;
-use view::board::{Board, Control, Stepper, StepperAction};
+use view::board::{Board, Control, ProcessState, Stepper, StepperAction};
 use view::session::SessionView;
 
 const SHOP: &str = "\
@@ -208,6 +208,19 @@ fn no_entry_of_a_menu_lets_time_pass() {
     let now = user.board().time;
     lines.retain(|line| user.view.clone().act(user.position, line).is_ok_and(|end| end.time > now));
     assert!(lines.is_empty(), "{lines:?}");
+}
+
+#[test]
+fn a_restarted_broker_is_a_fault_only_while_it_is_down() {
+    let mut user = User::of(SHOP);
+    let restart = user.entry(json!({ "kind": "broker", "id": 1 }), "roll").unwrap().line;
+    let (from, mut steps_down) = (user.run(&restart).position, 0);
+    for position in from..user.run("settle").position {
+        let is_down = user.view.board(position, &Viewport::default()).brokers[0].state == ProcessState::Down;
+        assert_eq!(user.view.problems().faults.all.len(), usize::from(is_down), "at step {position}");
+        steps_down += usize::from(is_down);
+    }
+    assert!(steps_down > 0);
 }
 
 #[test]
