@@ -53,7 +53,9 @@ pub fn playable_part(text: &str, options: OpenOptions<'_>, tools: Tools) -> Resu
     let text = Session::open_with(&story, OpenOptions { user_actions: &played.join("\n"), ..options }, tools)?.text();
     let number = text_lines(&text).len() as u32 + 1;
     let failed = FailedLine { number, text: rest.first().copied().unwrap_or_default().into(), error };
-    Ok(PlayablePart { text: text + &commented_out(rest), user_actions: String::new(), failed: Some(failed) })
+    // A line may work as an action but not in a story, such as a caption's second `show`.
+    let (_, text, earlier) = play_story(&(text + &commented_out(rest)), options, tools)?;
+    Ok(PlayablePart { text, user_actions: String::new(), failed: earlier.or(Some(failed)) })
 }
 
 /// Plays the story alone up to its first failing line. Returns its session, and its text with the rest commented out.

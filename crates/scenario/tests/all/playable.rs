@@ -54,6 +54,13 @@ fn a_failing_action_ends_the_run() {
 }
 
 #[test]
+fn an_action_that_a_story_cannot_have_ends_the_playable_part() {
+    let story = format!("{START}say idle \"Nothing happens.\"\nshow for 1s\nrun 2s\n");
+    let part = part_of(&story, "run to 3500ms\nshow for 5s\nexplode");
+    assert_eq!(failed_line(&part).1, "show for 5s");
+}
+
+#[test]
 fn a_story_without_a_cluster_and_a_run_beyond_the_work_limit_are_rejected() {
     let code = |text, work_limit| {
         playable_part(text, OpenOptions { work_limit, ..OpenOptions::default() }, TOOLS).unwrap_err().code
