@@ -31,7 +31,7 @@ enum Treatment {
     Skip,
     /// Nothing, because another sentence or an earlier caption has said it.
     AssumeKnown,
-    /// It only says that writes are still waiting, and only if there is no other outage.
+    /// It only says that writes are still waiting, and only if no other outage implies that.
     MentionBacklog,
     /// It gets a sentence.
     Report,
@@ -66,7 +66,14 @@ pub fn facts(situation: &Situation<'_>, earlier: &[Fact], is_playing: bool) -> V
         sort_by_key(&mut reported, |it| it.says.claim == Claim::Problem(Stalled));
     }
     reported.iter_mut().skip(1).for_each(|it| it.role = Role::Secondary);
+    let still_waiting = |problem| {
+        let says = say!(Traffic::StillWaiting, adverb = whose_wait(situation, problem));
+        Fact::new(Role::Secondary, says)
+    };
     if !reported.is_empty() {
+        // Neither of these says that any write is waiting.
+        let hides_wait = |it: &Fact| matches!(it.says.claim, Claim::Problem(Halted | Blocked));
+        reported.extend(backlog.filter(|_| reported.iter().all(hides_wait)).map(still_waiting));
         return reported;
     }
 
@@ -74,8 +81,7 @@ pub fn facts(situation: &Situation<'_>, earlier: &[Fact], is_playing: bool) -> V
     let is_played_act = |it: &Fact| is_playing && situation.steady.is_some() && matches!(it.says.claim, Claim::Act(_));
     let needs_backlog = |it: &Fact| is_played_act(it) || has_cleared_the_way(situation, it);
     if let Some(problem) = backlog.filter(|_| outcome.is_none_or(needs_backlog)) {
-        let says = say!(Traffic::StillWaiting, adverb = whose_wait(situation, problem));
-        return vec![Fact { rule: Some(say!(Rule::Backlog)), ..Fact::new(Role::Secondary, says) }];
+        return vec![Fact { rule: Some(say!(Rule::Backlog)), ..still_waiting(problem) }];
     }
     let lesser = situation.problems.open().next().filter(|it| outcome.is_none() && !it.kind.harms_writes());
     Vec::from_iter(lesser.map(|it| Fact { role: Role::Health, ..fact(situation, it, None, has_harm) }))

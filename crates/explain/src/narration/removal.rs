@@ -3,10 +3,12 @@
 use replication::base::id::{BrokerId, NodeId};
 use replication::base::set::Set;
 use replication::log::record_batch::RecordBatch;
+use scenario::language::command::Command;
 use scenario::language::sign::Sign::Disks;
 use simulation::ground_truth::{BatchTruth, Loss as Removal, LossCause};
 use simulation::ledger::Fate;
 use simulation::ledger::loss::Cause;
+use view::event::consequence::Kind;
 use view::name;
 use view::record::name::Names;
 
@@ -70,7 +72,10 @@ pub fn truncation(situation: &Situation<'_>) -> Option<Fact> {
     let says =
         say!(Removal::Truncated, brokers = name::numbers(&brokers), name, is_named, records, is_resent, internal);
     let fact = fact(situation, says.clone()).in_partition(&situation.partition_name(all[0].partition));
-    if situation.started_brokers() != brokers {
+    // A broker's return doesn't take the headline from a change of leader, unless its own shutdown has caused that.
+    let has_returned = situation.is_in_sync(brokers[0]) && !matches!(situation.command(), Command::Roll { .. });
+    if situation.started_brokers() != brokers || has_returned && situation.has_since(&[Kind::Elected, Kind::Leaderless])
+    {
         return Some(fact.because(why));
     }
     // A restarted broker's truncation is told twice: first with its reason, and then with its result.

@@ -4,11 +4,14 @@
 use view::problem::ProblemKind;
 
 use super::claim::{Application, Claim, Partition, Removal, Statement, Traffic};
-use crate::Message;
+use crate::{Arg, Message};
 
 /// The sentence itself if it is short already.
 pub fn of(trouble: &Statement) -> Message {
+    let is_bare = trouble.message.arg("because").is_none_or(|it| *it == Arg::None);
+    let is_single = trouble.message.arg("count") == Some(&Arg::Number(1));
     let kind = match trouble.claim {
+        Claim::Problem(ProblemKind::Offline) if is_bare && is_single => return trouble.message.clone(),
         Claim::Partition(Partition::Leaderless) | Claim::Problem(ProblemKind::Offline) => "leaderless",
         Claim::Partition(Partition::LeaderPaused) => "paused",
         Claim::Partition(Partition::UnderMinIsr) => "too-few",

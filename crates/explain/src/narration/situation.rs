@@ -35,6 +35,7 @@ use view::steady::SteadySender;
 
 use super::narrated_acts::NarratedActs;
 use super::sent_record::SentRecord;
+use crate::problem::is_internal;
 
 /// How many partitions `relevant_partitions` picks by each of its three criteria.
 const PARTITIONS_PER_CRITERION: usize = 4;
@@ -280,6 +281,12 @@ impl<'a> Situation<'a> {
 
     pub fn named_brokers(&self) -> impl Iterator<Item = BrokerId> {
         self.cluster().brokers().map(|(id, _)| id).filter(|id| self.names_broker(id.0))
+    }
+
+    /// Whether one of the user's partitions has had such a change since the act.
+    pub fn has_since(&self, kinds: &[Kind]) -> bool {
+        let changes = self.consequences.iter().filter(|it| kinds.contains(&it.kind));
+        changes.filter_map(|it| it.partition).any(|id| !is_internal(self.cluster(), id))
     }
 
     /// The running brokers that the act has started, as far as they have a replica of the user's topics.

@@ -78,7 +78,7 @@ pub fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>
     };
     let gives_way =
         is_old || matches!(problem.kind, DeadFollower | Blocked) || problem.obstacle() == Some(Obstacle::Follower);
-    let gist = gist(situation, problem).map(|says| Gist { says, why: why.clone() });
+    let gist = gist(situation, problem, has_harm).map(|says| Gist { says, why: why.clone() });
     Fact { why, lesson, gist, waits, gives_way, partition: name, ..Fact::new(Role::Outage, says) }.with_signs(signs)
 }
 
@@ -90,16 +90,16 @@ fn is_setting_minimum(situation: &Situation<'_>) -> bool {
 
 /// Under traffic, a blocked partition becomes a stalled one after 2 s, others follow it, and a repair clears them in
 /// stages. While the end of that is in sight, playback only says that writes are waiting.
-fn gist(situation: &Situation<'_>, problem: &Problem) -> Option<Statement> {
+fn gist(situation: &Situation<'_>, problem: &Problem, has_harm: bool) -> Option<Statement> {
     let awaited = situation.steady.and(situation.awaited.as_ref())?;
     let do_writes_wait = problem.kind == Stalled || streams::awaits_commits(situation, &problem.partitions);
     // Beside a wait for something else, the sentence has to say which partitions it means.
     let mut obstacles = situation.problems.open().filter_map(Problem::obstacle);
     let waits_for_member = do_writes_wait
         && obstacles.all(|it| matches!(it, Obstacle::Follower | Obstacle::Leader | Obstacle::LeaderNotReady));
-    // Unless the act says so, only the whole sentence tells of a paused broker.
+    // Unless the act says so, only the whole sentence tells of a paused broker. A harm may displace the act.
     let hides_pause = problem.causes.iter().any(|it| it.kind == FaultKind::Paused)
-        && !(matches!(situation.command(), Command::Pause(_)) && situation.consequences.is_empty());
+        && (has_harm || !matches!(situation.command(), Command::Pause(_)) || !situation.consequences.is_empty());
     let adverb = match awaited.effect {
         _ if hides_pause || !matches!(problem.kind, Blocked | Stalled) => return None,
         Effect::Partitions(_) if waits_for_member => {
