@@ -23,6 +23,8 @@ const TIMEOUT_MILLIS: u64 = 125_000;
 /// Seeds that have found a fault always run. They found it with restarts that are waited for.
 const ONCE_FAILED: [u64; 23] =
     [22, 42, 77, 81, 103, 163, 178, 209, 224, 330, 412, 415, 451, 491, 549, 592, 603, 698, 725, 896, 904, 923, 963];
+/// These found it with the menu's restarts.
+const ONCE_FAILED_IN_BACKGROUND: [u64; 8] = [57, 185, 190, 235, 284, 417, 437, 896];
 
 #[derive(Clone, Copy)]
 enum Move {
@@ -150,8 +152,8 @@ pub fn visit(seed: u64, restart: Restart, coverage: &mut Coverage) -> Result<(),
 #[test]
 fn every_caption_is_true_and_complete() {
     let (seeds, mut coverage) = (seeds_or(18), Coverage::default());
-    let all = seeds.clone().map(|seed| (seed, Restart::InBackground));
-    let all = all.chain(ONCE_FAILED.map(|seed| (seed, Restart::WaitedFor))).chain([(896, Restart::InBackground)]);
+    let all = seeds.clone().chain(ONCE_FAILED_IN_BACKGROUND).map(|seed| (seed, Restart::InBackground));
+    let all = all.chain(ONCE_FAILED.map(|seed| (seed, Restart::WaitedFor)));
     let failures = Vec::from_iter(all.filter_map(|(seed, restart)| visit(seed, restart, &mut coverage).err()));
     println!("{} captions, with these sentences: {:?}", coverage.positions, coverage.sentences);
     println!("These predictions were tried: {:?}", coverage.predictions);

@@ -123,6 +123,10 @@ impl Checker<'_> {
             AbortByTool => self.command.starts_with("transaction"),
             Other => false,
             SteadyStopped => self.board.sending.is_none(),
+            Rate if is_of(&["produce"]) => {
+                let has = |argument: &str| self.line.split(' ').any(|word| word == argument);
+                has("endless=true") && has(&format!("rate={}", 1_000_000 / number(message, "every")?))
+            }
             Rate => {
                 is_of(&["rate"])
                     && number(message, "every")

@@ -1,7 +1,7 @@
 //! Checks the headline's subject, and the callout that points at it.
 
 use explain::narration::HeadlineRecord;
-use explain::narration::claim::{Claim, Record, Statement};
+use explain::narration::claim::{Claim, Lesson, Record, Statement};
 use explain::stage::{Callout, CalloutKind, SubjectState};
 use explain::{Arg, Message};
 use replication::base::id::{BrokerId, NodeId};
@@ -38,7 +38,10 @@ impl Checker<'_> {
     fn is_headline_record(&self, record: &HeadlineRecord) -> bool {
         let is_named = self.headline().iter().any(|it| match word(&it.message, "name") {
             Some(name) => name == record.name,
-            None => matches!(it.claim, Claim::Record(_)) && self.row().is_some_and(|row| row.name == record.name),
+            None => {
+                matches!(it.claim, Claim::Record(_) | Claim::Lesson(Lesson::NothingLostNow))
+                    && self.row().is_some_and(|row| row.name == record.name)
+            }
         });
         let agrees = |row: &LedgerRow| {
             let has_succeeded =
