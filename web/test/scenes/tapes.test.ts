@@ -36,6 +36,7 @@ const RARE = {
   lagCheckBeforeFencing: 26,
   backlogThatBarelyFits: 36,
 };
+const RARE_ON_PHONE = { isrWithoutRoomForTokens: 33 };
 const RARE_ON_TABLET = { narrowMeterAndStallAfterResume: 24, lateHeartbeatBeforeLag: 36 };
 
 const FRAME_MS = 100;
@@ -280,6 +281,10 @@ it.each(Object.values(RARE).map(randomBusyCluster))('$name on a laptop', { timeo
 
 it.each(Object.values(RARE_ON_TABLET).map(randomBusyCluster))('$name on a tablet', { timeout: 240_000 }, (cluster) => {
   expect(watch(cluster, screens.slice(1, 2)), cluster.story).toEqual([]);
+});
+
+it.each(Object.values(RARE_ON_PHONE).map(randomBusyCluster))('$name on a phone', { timeout: 240_000 }, (cluster) => {
+  expect(watch(cluster, screens.slice(2, 3)), cluster.story).toEqual([]);
 });
 
 it('the check notices a board that does not count a stalled partition because it has no leader', () => {

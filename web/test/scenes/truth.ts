@@ -16,7 +16,7 @@ export function wrongIsrTokens({ frame: { board }, shapes }: Picture): string[] 
     const partition = board.partitions.find(({ name }) => name === heading.key);
     if (partition === undefined || partsOf([heading], 'isr').length === 0) return [];
     const { name, isr, assigned, effectiveMinInsyncReplicas: minimum } = partition;
-    if (!partsOf([heading], 'isr')[0]?.children?.length) {
+    if (partsOf([heading], 'isr')[0]?.children?.every(({ part }) => part === 'isr-count')) {
       const [count = assigned.length] = numbersIn(partsOf([heading], 'isr-count')[0]?.text);
       return count === isr.length ? [] : `the ISR of ${name} is neither drawn nor counted`;
     }
