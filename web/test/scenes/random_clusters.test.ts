@@ -15,6 +15,7 @@ const DEFAULT_SEEDS = 20;
 
 /** Every run includes the seeds that have found a fault. */
 const RARE = {
+  markBesideTally: 183,
   foldAtRiskBesideStableOffset: 274,
   errorBelowLongKey: 409,
   threeErrorsOnOneCard: 754,

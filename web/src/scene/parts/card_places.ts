@@ -15,7 +15,7 @@ import { withSessions } from './controller';
 import { membersHeights, placeMembers, withoutMembers } from './members';
 import { DENSE_FLOW, flow, type Note, PRIORITY } from './notes';
 import type { Card, MessageNotes, PlacedCard, PlacedStage, StageLayout, StagePlan } from './plan';
-import { BUTTON_GAP, buttonHeight, CARD_GAP, TALLY_REACH } from './sizes';
+import { BUTTON_GAP, buttonHeight, CARD_GAP, TALLY_DEPTH, TALLY_REACH } from './sizes';
 import { fitsTally, outcomeNotes, tallyHeight } from './tally';
 
 type CardWithRect = Card & Pick<PlacedCard, 'rect' | 'isSlim'>;
@@ -40,8 +40,8 @@ const TALLY_GAP = 0.3;
 const LEGEND_GAP = 0.6;
 /** In em: a card of fixed size grows by at most this much to end level with a row. */
 const MAX_SNAP = 2.5;
-/** In em: where a tally at the foot of the stage ends, and the most height of the rows beside it. */
-const AT_FOOT = { belowRows: 2.5, maxRows: 36 };
+/** In em: the most height of the rows beside a tally at the foot of the stage. */
+const MAX_ROWS_BESIDE_TALLY = 36;
 /** In em: the most that a tally takes at the right of a card. */
 const TALLY_WIDTH = 20;
 /** In em: what *Keep sending* takes beside the notes on a phone. stage.css places it there. */
@@ -262,9 +262,10 @@ export function placeCards(plan: StagePlan, layout: StageLayout, messageNotesOf:
 function tallyAtFoot({ rect, tally }: PlacedCard, layout: StageLayout): Rect | undefined {
   const { em, format, body, cardAreas } = layout;
   const isAlone = cardAreas[0]?.cards.length === 1;
-  if (tally === undefined || format !== 'wide' || !isAlone || body.height > AT_FOOT.maxRows * em) return undefined;
+  if (tally === undefined || format !== 'wide' || !isAlone || body.height > MAX_ROWS_BESIDE_TALLY * em)
+    return undefined;
   const height = tallyHeight(tally) * em;
-  const end = Math.min(layout.height, bottom(body) + AT_FOOT.belowRows * em);
+  const end = Math.min(layout.height, bottom(body) + TALLY_DEPTH * em);
   const y = (tally.isPinned ? Math.max(end, bottom(rect)) : end) - height;
   const { x } = innerRect(rect, layout);
   const width = body.x + (layout.tallyReach ?? TALLY_REACH) * em - x;

@@ -44,6 +44,8 @@ export const CORRIDOR = 2.1;
 export const CARD_GAP = 0.6;
 /** How far a tally at the foot of a wide stage may reach below the rows. */
 export const TALLY_REACH = 3.5;
+/** Where such a tally ends, below the last row. */
+export const TALLY_DEPTH = 2.5;
 export const HEADING_LINE = 1.55;
 export const DIVIDER_HEIGHT = 2.2;
 

@@ -4,13 +4,13 @@ import { boardLabels } from '../../text/labels/board';
 import { stageLabels } from '../../text/labels/stage';
 import type { Words } from '../../text/words';
 import type { Frame } from '../frame';
-import { clamp, type Rect, right } from '../geometry';
+import { bottom, clamp, type Rect, right } from '../geometry';
 import { IMPORTANCE, isInTrouble, mostImportant } from '../importance';
 import { describedPartition, worded } from '../parts/described';
 import { waterLineCount } from '../parts/log_rows';
 import type { Grid, Mark, StageLayout, StagePlan } from '../parts/plan';
 import { frameAt } from '../parts/sign_scope';
-import { TALLY_REACH } from '../parts/sizes';
+import { TALLY_DEPTH, TALLY_REACH } from '../parts/sizes';
 import { isCaptionAbout, isLayerDrawn } from '../parts/subjects';
 import { profileOf } from '../profile';
 import { brokerStateLabel } from '../replica';
@@ -45,10 +45,11 @@ function footLine(grid: Grid, layout: StageLayout, index: number): FootLine {
   // Messages of the cards below cross the foot in the trunk.
   const isCrossed = format !== 'wide' && grid.trunkX !== null && layout.cardAreas.length > 0;
   const end = isCrossed ? (grid.trunkX ?? 0) - grid.trunkWidth / 2 : grid.x + grid.width - GAP.end * em;
-  const hasTally = format === 'wide' && index === 0 && layout.cardAreas[0]?.cards[0]?.tally !== undefined;
-  const start = foot.x + (hasTally ? TALLY_REACH * em : 0);
+  const y = foot.y + index * height + (index > 0 ? 2 : 0);
+  const hasTally = format === 'wide' && layout.cardAreas[0]?.cards[0]?.tally !== undefined;
+  const start = foot.x + (hasTally && y < bottom(layout.body) + TALLY_DEPTH * em ? TALLY_REACH * em : 0);
   const x = columns[0]?.partition === grid.partition ? start : grid.x + GAP.start * em;
-  return { grid, layout, rect: { x, y: foot.y + index * height + (index > 0 ? 2 : 0), width: end - x, height } };
+  return { grid, layout, rect: { x, y, width: end - x, height } };
 }
 
 export function footShapes(grids: readonly Grid[], plan: StagePlan, layout: StageLayout): Shape[] {
