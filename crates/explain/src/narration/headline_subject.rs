@@ -67,7 +67,8 @@ fn of_statement(situation: &Situation<'_>, statement: &Statement) -> Option<Head
             (users, callout::of_rejection(situation.session, situation.partition_id(partition)?, users?))
         }
         Claim::Record(SendFailed) => {
-            (users, situation.single_record()?.batch.as_ref().and_then(|it| rejected(situation, it)))
+            let record = situation.single_record()?;
+            (users, record.batch.as_ref().and_then(|batch| rejected(situation, batch, record.id)))
         }
         // The others have the record on its way, where "the only copy" would be over before it is read.
         Claim::Record(_) => (users, None),
@@ -165,14 +166,14 @@ fn rejected_write(situation: &Situation<'_>, statement: &Statement) -> Option<Ca
     let waiting =
         recent.filter(|it| it.result.is_none() && it.partition.is_some_and(|id| concerns(situation, statement, id)));
     waiting
-        .filter_map(|batch| Some((batch.partition, rejected(situation, &batch)?)))
+        .filter_map(|batch| Some((batch.partition, rejected(situation, &batch, batch.first)?)))
         .min_by_key(|it| it.0)
         .map(|it| it.1)
 }
 
-/// For a batch that no log has, and whose last response came from the leader and said that too few are in sync.
-fn rejected(situation: &Situation<'_>, batch: &BatchTruth) -> Option<Callout> {
+/// For a record of a batch that no log has, and whose last response came from the leader and said that too few are in sync.
+fn rejected(situation: &Situation<'_>, batch: &BatchTruth, record: RecordId) -> Option<Callout> {
     let response =
         batch.error_response.filter(|it| it.error == ErrorCode::NotEnoughReplicas && batch.append.is_none())?;
-    callout::of_rejection(situation.session, batch.partition?, batch.first).filter(|it| it.broker == response.broker.0)
+    callout::of_rejection(situation.session, batch.partition?, record).filter(|it| it.broker == response.broker.0)
 }

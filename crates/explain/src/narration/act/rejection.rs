@@ -7,6 +7,7 @@ use replication::message::{Request, Response};
 use scenario::language::command::{AdminRequest, Command};
 use scenario::language::sign::Sign::Controller;
 use simulation::act::{Operation, StepInput};
+use view::event::consequence::Kind;
 use view::name;
 
 use crate::narration::claim::Statement;
@@ -46,7 +47,8 @@ pub fn fact(situation: &Situation<'_>) -> Option<Fact> {
         let fact = Fact::outcome(outcome).because([say!(Act::ToolPrinted, printed)]);
         Some(fact.because(is_per_broker.then(|| say!(Rule::MinIsrNotPerBroker))))
     });
-    Some(Fact { keeps_text: true, ..fact? })
+    // A leader that has been lost since then takes the headline.
+    Some(Fact { keeps_text: !situation.has_since(&[Kind::Leaderless]), ..fact? })
 }
 
 /// For the fact that no controller is active: adds that the act's request is waiting for one. Once the request has

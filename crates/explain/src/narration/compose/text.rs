@@ -5,7 +5,7 @@ use replication::base::sort::sort_by_key;
 
 use super::{Forecast, Headline};
 use crate::Message;
-use crate::narration::claim::{Claim, Shared, Statement};
+use crate::narration::claim::{Claim, Partition, Shared, Statement};
 use crate::narration::fact::{Fact, Role};
 use crate::narration::short_wording;
 
@@ -42,9 +42,12 @@ impl<'a> Text<'a> {
         for (index, fact) in rest.iter().enumerate().filter(|(_, it)| it.is_trouble()) {
             text.add(Part::Trouble(index, false), [&fact.says], MAX_SENTENCES);
         }
-        // Of the first reason and the timer, the reason gives way, unless it is a harm's cause or the point of its fact.
+        // Of the first reason and the timer, the reason gives way, unless it is a harm's cause, the point of its fact,
+        // or the only sign that a follower has lagged.
         let reason = reasons.find(|it| forecast.timer.iter().all(|timer| timer.message != it.message));
-        let keeps_reason = headline.lead.role == Role::Harm || headline.facts().any(|it| it.keeps_text);
+        let keeps_reason = headline.lead.role == Role::Harm
+            || headline.facts().any(|it| it.keeps_text)
+            || reason.is_some_and(|it| it.claim == Partition::Lagged.into());
         text.add(Part::Timer, &forecast.timer, MAX_SENTENCES - usize::from(keeps_reason && reason.is_some()));
         text.add(Part::Reason, reason, MAX_SENTENCES);
         text.add_optional(reason.is_some(), reasons.collect());

@@ -88,6 +88,12 @@ fn is_setting_minimum(situation: &Situation<'_>) -> bool {
     situation.is_just_after_act() && request.configs.iter().any(|(name, _)| &**name == "min.insync.replicas")
 }
 
+/// That takes a broker out of the ELR before it can return.
+fn is_unregistering(situation: &Situation<'_>) -> bool {
+    situation.is_just_after_act()
+        && matches!(situation.command(), Command::Admin(admin) if matches!(admin.request, Request::UnregisterBroker(_)))
+}
+
 /// Under traffic, a blocked partition becomes a stalled one after 2 s, others follow it, and a repair clears them in
 /// stages. While the end of that is in sight, playback only says that writes are waiting.
 fn gist(situation: &Situation<'_>, problem: &Problem, has_harm: bool) -> Option<Statement> {
@@ -153,6 +159,7 @@ fn reasons(situation: &Situation<'_>, problem: &Problem, only: Option<TopicParti
     let record = only.and_then(|id| situation.cluster().registration(id));
     let will_leave_elr = |broker: &BrokerId| {
         situation.cluster().rules.on(Rule::UncleanShutdownLeavesElr)
+            && !is_unregistering(situation)
             && situation.is_down(broker.0)
             && situation.world().truth.last_end(NodeId::Broker(*broker)) != Some(End::Stopped)
     };
