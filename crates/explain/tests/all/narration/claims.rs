@@ -24,7 +24,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use explain::narration::Narration;
-use explain::narration::claim::{Claim, Loss, Partition, Record, Shared, Statement};
+use explain::narration::claim::{Claim, Loss, Partition, Record, Restart, Shared, Statement};
 use explain::{Arg, Message};
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::time::Micros;
@@ -314,6 +314,8 @@ impl Checker<'_> {
                     | Partition::JoinedIsr
                     | Partition::AllInSync
             ),
+            // It says that the broker can't be the leader.
+            Claim::Restart(Restart::DroppedFromElr) => false,
             Claim::Restart(_) => self.command == "start",
             Claim::Act(_) => !crashed_leader,
             _ => false,
