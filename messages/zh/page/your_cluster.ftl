@@ -234,17 +234,17 @@ names =
     .unread-lines = 未能理解的行
 # en: b2b6a42b
 origins =
-    .read = 行 { $line }
+    .read = 行号 { $line }
     .chosen = 你的选择
     .tried = 每个值都已尝试
     .assumed = 假设
-    .unknown = 行 { $line } 没有给出
+    .unknown = 没有给出，行号 { $line }
 # en: 3894398e
 lineOfFile = { $line }（{ $file }）
 # en: da4232ca
 asInThePaste = 以粘贴的内容为准
 # en: d829164c
-hint = 假设；行 { $line } 只是线索
+hint = 假设；只有线索，行号 { $line }
 # en: 504772a0
 reading = 正在读取你的集群…
 # en: f4a1cabd
