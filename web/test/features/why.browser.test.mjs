@@ -78,7 +78,7 @@ test('on a phone a long answer is part of the page: one thing scrolls, and every
   await page.getByRole('tab', { name: 'Why' }).tap();
   const chain = page.locator('.why');
   await unfoldSteps(chain);
-  await chain.getByText(/Only replicas in the ISR or the ELR/).waitFor();
+  await chain.getByText(/trusts only the ISR and the ELR/).waitFor();
   const scrollers = await page.locator('.side-scroll').evaluate((side) => {
     const within = [side, ...side.querySelectorAll('*')];
     return within.filter((one) => /auto|scroll/.test(getComputedStyle(one).overflowY) && one.offsetParent !== null)
