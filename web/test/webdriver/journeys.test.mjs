@@ -153,22 +153,18 @@ test('Escape closes a dialog from its empty search field', async () => {
   await until(async () => !(await text('dialog[open]')), 'the dialog closes');
 });
 
-test.each(['index.html', 'stories/index.html'])("Escape closes the site's search on %s", async (path) => {
-  const isOpen = () => {
-    const roots = [document, document.querySelector('highwater-playground')?.shadowRoot];
-    return roots.some((root) => root?.querySelector('#site-search:popover-open input:focus'));
+test("Escape closes the header's search, in the playground and on a page of the site", async () => {
+  const escapesFrom = async (root) => {
+    const isOpen = `() => Boolean(${root}.querySelector('#site-search:popover-open input:focus'))`;
+    await browser.click(`() => ${root}.querySelector('.search-button')`);
+    await until(() => browser.run(isOpen), 'the search field has the focus');
+    await browser.chord(ESCAPE);
+    await until(async () => !(await browser.run(isOpen)), 'the search closes');
   };
-  const openSearch = () => {
-    const roots = [document, document.querySelector('highwater-playground')?.shadowRoot];
-    const opener = roots.map((root) => root?.querySelector('.search-button')).find(Boolean);
-    opener?.click();
-    return Boolean(opener);
-  };
-  await browser.goto(`${address}${path}`);
-  await until(() => browser.run(openSearch), 'the page has its header');
-  await until(() => browser.run(isOpen), 'the search field has the focus');
-  await browser.chord(ESCAPE);
-  await until(async () => !(await browser.run(isOpen)), 'the search closes');
+  await openAsNewVisitor();
+  await escapesFrom("document.querySelector('highwater-playground').shadowRoot");
+  await browser.goto(`${address}stories/index.html`);
+  await escapesFrom('document');
 });
 
 test('text fits in a web font with optical sizes, whatever the root font is', async () => {
