@@ -95,14 +95,15 @@ function skipHeader(event: Event): void {
   content?.focus();
 }
 
+/** In WebKit, a field of the type `search` would keep Escape from closing the popover. */
 function siteSearch(words: Words): TemplateResult {
   const { search, searchPlaceholder } = pageLabels(words);
   return html`<button type="button" class="search-button" popovertarget="site-search" aria-label=${search}>
     <svg viewBox="0 0 24 24" width="24" aria-hidden="true"><path d="M15 15a6 6 0 1 0-.01.01L20 20" /></svg>
     <span>${search}</span></button>
     <form class="site-search" id="site-search" popover role="search" action=${sitePage(words, 'search/')}>
-    <input type="search" name="q" aria-label=${search} placeholder=${searchPlaceholder}
-      autofocus autocapitalize="off" spellcheck="false" /></form>`;
+    <input type="text" role="searchbox" inputmode="search" name="q" aria-label=${search}
+      placeholder=${searchPlaceholder} autofocus autocapitalize="off" spellcheck="false" /></form>`;
 }
 
 const siteMenuButton = (words: Words) => html`<button type="button" class="site-menu-button" popovertarget="site-menu"
