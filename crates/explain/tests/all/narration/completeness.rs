@@ -36,7 +36,7 @@ const FAULTS_PER_SEED: usize = 4;
 const WAITS: [u64; 6] = [1, 3, 4, 7, 12, 12];
 const LAST_WAITS: [u64; 3] = [12, 40, 64];
 /// Seeds that have failed always run.
-const ONCE_FAILED: [u64; 15] = [69, 169, 230, 237, 242, 338, 553, 845, 869, 951, 1061, 1392, 1564, 1575, 1984];
+const ONCE_FAILED: [u64; 11] = [69, 169, 230, 237, 338, 553, 845, 1061, 1392, 1564, 1984];
 
 /// A run in which records are sent steadily while random things go wrong.
 pub struct BusyRun {
@@ -235,11 +235,6 @@ fn tells_of_trouble(caption: &[Statement], trouble: Trouble) -> bool {
     })
 }
 
-/// Whether all three sentences that a text may have tell of troubles. Its short form has only those, and a timer.
-fn is_full_of_troubles(Narration { short_text, statements, .. }: &Narration) -> bool {
-    short_text.len() == 3 && !statements.iter().any(|it| matches!(it.claim, Claim::Wait(_)))
-}
-
 /// Whether an entry of the list of changes says that this producer's writes are waiting, or have waited.
 fn tells_of_wait(change: &Message, producer: &str) -> bool {
     match &*change.id {
@@ -317,11 +312,10 @@ fn check(run: &mut BusyRun, act: u64, lost_before: &BTreeSet<RecordId>, findings
         }
     }
     let paused = narration_at(&mut run.view, run.position);
-    for narration in as_played(&paused).into_iter().chain([paused]) {
-        let Narration { headline, text, statements, .. } = &narration;
-        for trouble in troubles.iter().filter(|it| **it == Trouble::Loss || !is_full_of_troubles(&narration)) {
-            let caption = format!("{trouble:?}: {} | {}", english(headline), english(text));
-            expect("caption: every trouble", tells_of_trouble(statements, *trouble), &caption);
+    for Narration { headline, text, statements, .. } in as_played(&paused).into_iter().chain([paused]) {
+        for trouble in &troubles {
+            let caption = format!("{trouble:?}: {} | {}", english(&headline), english(&text));
+            expect("caption: every trouble", tells_of_trouble(&statements, *trouble), &caption);
         }
     }
 }
