@@ -82,16 +82,15 @@ pub fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>
     Fact { why, lesson, gist, waits, gives_way, partition: name, ..Fact::new(Role::Outage, says) }.with_signs(signs)
 }
 
-fn is_setting_minimum(situation: &Situation<'_>) -> bool {
-    let Command::Admin(admin) = situation.command() else { return false };
-    let Request::AlterConfigs(request) = &admin.request else { return false };
-    situation.is_just_after_act() && request.configs.iter().any(|(name, _)| &**name == "min.insync.replicas")
+/// The act's request, while the cluster may not have heard of it yet.
+fn recent_request<'a>(situation: &'a Situation<'_>) -> Option<&'a Request> {
+    let Command::Admin(admin) = situation.command() else { return None };
+    situation.is_just_after_act().then_some(&admin.request)
 }
 
-/// That takes a broker out of the ELR before it can return.
-fn is_unregistering(situation: &Situation<'_>) -> bool {
-    situation.is_just_after_act()
-        && matches!(situation.command(), Command::Admin(admin) if matches!(admin.request, Request::UnregisterBroker(_)))
+fn is_setting_minimum(situation: &Situation<'_>) -> bool {
+    let Some(Request::AlterConfigs(request)) = recent_request(situation) else { return false };
+    request.configs.iter().any(|(name, _)| &**name == "min.insync.replicas")
 }
 
 /// Under traffic, a blocked partition becomes a stalled one after 2 s, others follow it, and a repair clears them in
@@ -157,9 +156,11 @@ pub fn whose_wait(situation: &Situation<'_>, problem: &Problem) -> Option<&'stat
 fn reasons(situation: &Situation<'_>, problem: &Problem, only: Option<TopicPartition>) -> Vec<Statement> {
     let too_few = || isr::too_few(situation, problem.partitions_at_fault().next()?);
     let record = only.and_then(|id| situation.cluster().registration(id));
+    // That takes a broker out of the ELR before it can return.
+    let is_unregistering = matches!(recent_request(situation), Some(Request::UnregisterBroker(_)));
     let will_leave_elr = |broker: &BrokerId| {
         situation.cluster().rules.on(Rule::UncleanShutdownLeavesElr)
-            && !is_unregistering(situation)
+            && !is_unregistering
             && situation.is_down(broker.0)
             && situation.world().truth.last_end(NodeId::Broker(*broker)) != Some(End::Stopped)
     };
