@@ -118,14 +118,34 @@ fn identifies_process(entries: &[Entry]) -> bool {
     processes(entries).iter().flatten().any(|identity| !is_yaml(identity))
 }
 
-/// Whether the entries of two files may be for one process: at most one identifies it, and they aren't for different
-/// kinds of process.
-fn may_be_for_one_process(earlier: &[Entry], later: &[Entry]) -> bool {
-    let kinds = |entries: &[Entry]| BTreeSet::from_iter(entries.iter().filter_map(|it| owner::of_setting(&it.key)));
-    let (earlier_kinds, later_kinds) = (kinds(earlier), kinds(later));
-    let is_name = |it: &Entry| CLIENT_NAMES.contains(&it.key.as_str());
-    ![earlier, later].iter().all(|entries| identifies_process(entries) || entries.iter().any(is_name))
-        && (earlier_kinds.is_empty() || later_kinds.is_empty() || earlier_kinds == later_kinds)
+/// The entries among which the last value of a key counts, and what they tell about their process.
+struct Group {
+    entries: Vec<Entry>,
+    is_identified: bool,
+    kinds: BTreeSet<Owner>,
+}
+
+impl Group {
+    fn new(entries: &[Entry]) -> Group {
+        let is_name = |it: &Entry| CLIENT_NAMES.contains(&it.key.as_str());
+        Group {
+            entries: entries.to_vec(),
+            is_identified: identifies_process(entries) || entries.iter().any(is_name),
+            kinds: entries.iter().filter_map(|it| owner::of_setting(&it.key)).collect(),
+        }
+    }
+
+    /// Whether both may be for one process: at most one identifies it, and they aren't for different kinds of process.
+    fn may_take(&self, later: &Group) -> bool {
+        !(self.is_identified && later.is_identified)
+            && (self.kinds.is_empty() || later.kinds.is_empty() || self.kinds == later.kinds)
+    }
+
+    fn take(&mut self, later: Group) {
+        self.entries.extend(later.entries);
+        self.is_identified |= later.is_identified;
+        self.kinds.extend(later.kinds);
+    }
 }
 
 /// The entries of a run of lines that begins at the index `start`.
@@ -154,22 +174,22 @@ impl Reader {
     /// Leaves the lines so that the other readers get what Java would, and reports the values that can't be meant.
     pub(super) fn load_properties(&mut self, lines: Vec<Line>) -> Vec<Line> {
         let mut lines = self.join_continued_values(lines);
-        // The entries among which the last value of a key counts, and those of each run of lines.
-        let (mut groups, mut runs, mut start) = (Vec::<Vec<Entry>>::new(), Vec::new(), 0);
+        let (mut groups, mut runs, mut start) = (Vec::<Group>::new(), Vec::new(), 0);
         let mut is_group_open = false;
         for run in
             lines.chunk_by(|before, line| before.is_in_file_of(line) && (before.is_continued || !ends_file(line)))
         {
             let entries = entries_of(run, start);
             start += run.len();
+            let own = Group::new(&entries);
             match groups.last_mut().filter(|_| is_group_open && !ends_file(&run[0])) {
-                Some(group) if may_be_for_one_process(group, &entries) => group.extend_from_slice(&entries),
-                _ => groups.extend((!entries.is_empty()).then(|| entries.clone())),
+                Some(group) if group.may_take(&own) => group.take(own),
+                _ => groups.extend((!entries.is_empty()).then_some(own)),
             }
             is_group_open = !entries.is_empty() || is_group_open && !ends_file(&run[0]);
             runs.extend((!entries.is_empty()).then_some(entries));
         }
-        groups.iter().for_each(|entries| self.keep_last_values(entries, &mut lines));
+        groups.iter().for_each(|group| self.keep_last_values(&group.entries, &mut lines));
         runs.iter().for_each(|entries| self.load_entries(entries, &mut lines));
         lines
     }
