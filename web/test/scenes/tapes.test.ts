@@ -27,17 +27,19 @@ import { wrongArrows, wrongController, wrongIsrTokens } from './truth';
 const isLongRun = import.meta.env.HIGHWATER_TAPES !== undefined;
 const clusters = [...startingClusters, ...chosenSeeds('HIGHWATER_TAPES', 1).map((seed) => randomBusyCluster(seed))];
 
-/** The seeds that have found a fault, on a laptop and on a tablet. */
-const RARE = {
-  noLeaderBeforeStall: 9,
-  firstRecordOfSecondPartition: 11,
-  onlyLogDestroyed: 17,
-  truncationInShortRow: 18,
-  lagCheckBeforeFencing: 26,
-  backlogThatBarelyFits: 36,
+/** The seeds that have found a fault, by the screen that showed it. */
+const RARE: Record<string, Record<string, number>> = {
+  laptop: {
+    noLeaderBeforeStall: 9,
+    firstRecordOfSecondPartition: 11,
+    onlyLogDestroyed: 17,
+    truncationInShortRow: 18,
+    lagCheckBeforeFencing: 26,
+    backlogThatBarelyFits: 36,
+  },
+  tablet: { narrowMeterAndStallAfterResume: 24, lateHeartbeatBeforeLag: 36 },
+  phone: { isrWithoutRoomForTokens: 33 },
 };
-const RARE_ON_PHONE = { isrWithoutRoomForTokens: 33 };
-const RARE_ON_TABLET = { narrowMeterAndStallAfterResume: 24, lateHeartbeatBeforeLag: 36 };
 
 const FRAME_MS = 100;
 /** A label flickers if it comes back within this many frames. */
@@ -275,16 +277,12 @@ it.each(clusters.map((cluster, index) => ({ ...cluster, index })))('$name', { ti
   expect(watch(cluster, rooms), cluster.story).toEqual([]);
 });
 
-it.each(Object.values(RARE).map(randomBusyCluster))('$name on a laptop', { timeout: 240_000 }, (cluster) => {
-  expect(watch(cluster, screens.slice(0, 1)), cluster.story).toEqual([]);
-});
+const rareClusters = screens.flatMap((screen) =>
+  Object.values(RARE[screen.name] ?? {}).map((seed) => ({ ...randomBusyCluster(seed), screen })),
+);
 
-it.each(Object.values(RARE_ON_TABLET).map(randomBusyCluster))('$name on a tablet', { timeout: 240_000 }, (cluster) => {
-  expect(watch(cluster, screens.slice(1, 2)), cluster.story).toEqual([]);
-});
-
-it.each(Object.values(RARE_ON_PHONE).map(randomBusyCluster))('$name on a phone', { timeout: 240_000 }, (cluster) => {
-  expect(watch(cluster, screens.slice(2, 3)), cluster.story).toEqual([]);
+it.each(rareClusters)('$name on a $screen.name', { timeout: 240_000 }, (cluster) => {
+  expect(watch(cluster, [cluster.screen]), cluster.story).toEqual([]);
 });
 
 it('the check notices a board that does not count a stalled partition because it has no leader', () => {
