@@ -398,20 +398,27 @@ narration-safe-after-retry = The producer's retry succeeded, so record { $name }
 
 ## A loss, a rejection or an outage in a caption that has little room. Keep these as short as the language allows.
 
-narration-short = { $kind ->
-    [leaderless] A partition has no leader.
-    [dead-leader] A leader is unavailable.
-    [paused] A leader is paused.
-    [no-controller] No controller is active.
-    [too-few] Too few replicas are in sync.
-    [blocked] Some commits are held up.
-    [rejected] Some writes are rejected.
-    [failed] A send has failed.
-    [truncated] A log was truncated.
-    [erased] A replica lost data.
-    [unprotected] Writes are accepted, but at risk.
-   *[waiting] Some writes are waiting.
+narration-short = { CAPITALIZE($troubles) }.
+narration-trouble = { $kind ->
+    [leaderless] a partition has no leader
+    [dead-leader] a leader is unavailable
+    [paused] a leader is paused
+    [no-controller] no controller is active
+    [too-few] too few replicas are in sync
+    [blocked] some commits are held up
+    [rejected] some writes are rejected
+    [failed] a send has failed
+    [duplicated] a record was duplicated
+    [overtaken] a record is out of order
+    [truncated] a log was truncated
+    [erased] a replica lost data
+    [unprotected] accepted writes are at risk
+   *[waiting] some writes are waiting
 }
+narration-trouble-halted = { NODE($nodes) } { COUNT($nodes) ->
+    [1] has
+   *[other] have
+} halted
 
 ## Timers. $effect is one of the clauses that follow narration-timer.
 

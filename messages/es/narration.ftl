@@ -921,21 +921,30 @@ narration-fetch-tells = Los seguidores lo obtienen del líder. Su siguiente fetc
 narration-still-has-it = Tu registro no ha recibido el ack, así que el productor aún lo tiene y reintenta.
 # en: 0135f5fb
 narration-safe-after-retry = El reintento del productor funcionó: el registro { $name } está a salvo tras esperar { DURATION($wait) }.
-# en: 7448466e
-narration-short = { $kind ->
-    [leaderless] Una partición no tiene líder.
-    [dead-leader] Un líder no responde.
-    [paused] Un líder está en pausa.
-    [no-controller] No hay controlador activo.
-    [too-few] Faltan réplicas en el ISR.
-    [blocked] Hay confirmaciones atascadas.
-    [rejected] Se rechazan escrituras.
-    [failed] Un envío ha fallado.
-    [truncated] Se truncó un log.
-    [erased] Una réplica perdió datos.
-    [unprotected] Se escribe, pero con riesgo.
-   *[waiting] Hay escrituras en espera.
+# en: 7aadddba
+narration-short = { CAPITALIZE($troubles) }.
+# en: 4b5ff027
+narration-trouble = { $kind ->
+    [leaderless] una partición no tiene líder
+    [dead-leader] un líder no responde
+    [paused] un líder está en pausa
+    [no-controller] no hay controlador activo
+    [too-few] faltan réplicas en el ISR
+    [blocked] hay confirmaciones atascadas
+    [rejected] se rechazan escrituras
+    [failed] un envío ha fallado
+    [duplicated] se duplicó un registro
+    [overtaken] un registro está fuera de orden
+    [truncated] se truncó un log
+    [erased] una réplica perdió datos
+    [unprotected] se escribe con riesgo
+   *[waiting] hay escrituras en espera
 }
+# en: 692d32c3
+narration-trouble-halted = { NODE($nodes) } { COUNT($nodes) ->
+    [1] se paró
+   *[other] se pararon
+} en seco
 # en: 95b2edb9
 narration-timer = { $timer ->
     [session] Tras { DURATION($length) } sin latidos ({ $setting }), { $effect }.

@@ -825,21 +825,27 @@ narration-fetch-tells = Follower 从 Leader 拉取它。它们的下一次拉取
 narration-still-has-it = 你的记录还没有得到确认，所以生产者还留着它，正在重试。
 # en: 0135f5fb
 narration-safe-after-retry = 生产者重试成功，记录 { $name } 在等待 { DURATION($wait) } 后安全了。
-# en: 7448466e
-narration-short = { $kind ->
-    [leaderless] 有分区没有 Leader。
-    [dead-leader] 有 Leader 不可用。
-    [paused] 有 Leader 已暂停。
-    [no-controller] 没有活跃控制器。
-    [too-few] 同步副本太少。
-    [blocked] 部分提交受阻。
-    [rejected] 部分写入被拒绝。
-    [failed] 有一次发送失败。
-    [truncated] 有日志被截断。
-    [erased] 有副本丢失了数据。
-    [unprotected] 写入被接受，但有风险。
-   *[waiting] 部分写入在等待。
+# en: 7aadddba
+narration-short = { $troubles }。
+# en: 4b5ff027
+narration-trouble = { $kind ->
+    [leaderless] 有分区没有 Leader
+    [dead-leader] 有 Leader 不可用
+    [paused] 有 Leader 已暂停
+    [no-controller] 没有活跃控制器
+    [too-few] 同步副本太少
+    [blocked] 部分提交受阻
+    [rejected] 部分写入被拒绝
+    [failed] 有一次发送失败
+    [duplicated] 有记录重复
+    [overtaken] 有记录乱序
+    [truncated] 有日志被截断
+    [erased] 有副本丢失了数据
+    [unprotected] 已接受的写入有风险
+   *[waiting] 部分写入在等待
 }
+# en: 692d32c3
+narration-trouble-halted = { NODE($nodes) } 已终止
 # en: 95b2edb9
 narration-timer = { $timer ->
     [session] { DURATION($length) } 没有心跳（{ $setting }）后，{ $effect }。

@@ -77,10 +77,11 @@ pub struct Narration {
     #[serde(rename = "shortText", skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Message>>", optional))]
     pub short_text: Vec<Message>,
-    /// The sentences of the text that tell of a loss, a rejection or an outage.
+    /// The whole sentence of each loss, rejection or outage that the text tells of.
     #[serde(skip)]
     pub troubles: Vec<Message>,
-    /// The sentences of the headline and of the text again, each with what it claims.
+    /// The sentences of the headline and of the text again, each with what it claims. In place of a sentence that lists
+    /// several troubles, it has the whole sentence of each.
     #[serde(skip)]
     pub statements: Vec<Statement>,
     #[cfg_attr(feature = "typescript", ts(type = "import('./view').Subjects"))]
@@ -197,22 +198,23 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
     }
     let is_about_record = facts.iter().any(|it| it.role == Role::Outcome && matches!(it.says.claim, Claim::Record(_)));
     let forecast = wait::forecast(situation, &facts);
-    let Caption { headline, text, troubles, short_text, mut subjects, partition } = compose(facts, forecast);
+    let Caption { headline, text, statements, troubles, short_text, mut subjects, partition } =
+        compose(facts, forecast);
     playing.take_if(|it| !is_routine && it.headline == headline && it.text == text);
 
     subjects.signs.extend(rack::sign(situation));
-    headline.iter().chain(&text).for_each(|it| add_subjects_of(&it.message, &mut subjects));
+    headline.iter().chain(&statements).for_each(|it| add_subjects_of(&it.message, &mut subjects));
     let is_ongoing = |it: &Statement| [Loss::BeingLost.into(), StaleLeader::GoesOnLosing.into()].contains(&it.claim);
     Some(Narration {
         headline: messages(&headline),
-        text: messages(&text),
+        text,
         subject: headline_subject::of(situation, &headline),
         subject_while_playing: playing.as_ref().and_then(|it| headline_subject::of(situation, &it.headline)),
         short_text,
         troubles: messages(&troubles),
         is_loss_ongoing: headline.iter().chain(&troubles).any(is_ongoing),
-        is_lesson: playing.as_ref().map_or(&text, |it| &it.text).iter().any(playing::is_lesson),
-        statements: [headline, text].concat(),
+        is_lesson: playing.as_ref().map_or(&statements, |it| &it.statements).iter().any(playing::is_lesson),
+        statements: [headline, statements].concat(),
         subjects,
         // Steady sending shows the whole cluster.
         partition: if situation.steady.is_none() { partition } else { None },
@@ -224,9 +226,9 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
         is_queueing: pace::is_queueing(situation),
         wait: wait::for_playback(situation),
         is_routine,
-        while_playing: playing.as_ref().map(|it| (messages(&it.headline), messages(&it.text))),
+        while_playing: playing.as_ref().map(|it| (messages(&it.headline), it.text.clone())),
         short_text_while_playing: playing.as_ref().map_or_else(Vec::new, |it| it.short_text.clone()),
-        statements_while_playing: playing.map_or_else(Vec::new, |it| [it.headline, it.text].concat()),
+        statements_while_playing: playing.map_or_else(Vec::new, |it| [it.headline, it.statements].concat()),
     })
 }
 
@@ -263,7 +265,7 @@ fn facts(situation: &Situation<'_>, news: Vec<Fact>, is_playing: bool) -> Vec<Fa
     let mut outages = outage::facts(situation, &facts, is_playing);
     outages.extend(traffic::unprotected(situation, &facts));
     outages.extend(traffic::one_copy(situation, &facts));
-    // If they don't all fit, a wait is the one to leave out, because the tally shows it too.
+    // A wait comes last, because the tally shows it too.
     sort_by_key(&mut outages, |it| it.says.claim == Claim::Problem(ProblemKind::Stalled));
     let asides = asides(situation, facts.iter().find(|it| it.role == Role::Outcome));
     facts.extend(outages.into_iter().chain(asides));

@@ -5,7 +5,7 @@
 
 use view::problem::ProblemKind;
 
-use crate::Message;
+use crate::{Arg, Message};
 
 /// Builds a `Statement` as `message!` builds a `Message`: `say!(Partition::Elected, broker, epoch = leader_epoch.0)`.
 macro_rules! say {
@@ -77,6 +77,21 @@ pub struct Statement {
 impl Statement {
     pub fn new(claim: impl Into<Claim>, message: Message) -> Statement {
         Statement { claim: claim.into(), message, partition: None }
+    }
+
+    /// The processes that it has as its arguments `broker`, `brokers` or `node`.
+    pub(super) fn processes(&self) -> Vec<String> {
+        let mut all = Vec::new();
+        for (name, value) in &self.message.args {
+            for value in if let Arg::List(all) = value { &all[..] } else { std::slice::from_ref(value) } {
+                match (*name, value) {
+                    ("broker" | "brokers", Arg::Number(id)) => all.push(format!("b{id}")),
+                    ("node", Arg::Text(node)) => all.push(node.clone()),
+                    _ => {}
+                }
+            }
+        }
+        all
     }
 }
 

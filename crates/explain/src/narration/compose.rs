@@ -29,14 +29,16 @@ use super::claim::{Claim, Partition, Statement};
 use super::fact::{Fact, Lesson, Role};
 use crate::Message;
 
-/// How many facts a caption can state: one in the headline, and the others in the text.
-pub const MAX_FACTS: usize = 1 + MAX_SENTENCES;
+/// How many facts can have a sentence each: one in the headline, and the others in the text.
+const MAX_FACTS: usize = 1 + MAX_SENTENCES;
 
 #[derive(Debug)]
 pub struct Caption {
     pub headline: Vec<Statement>,
-    pub text: Vec<Statement>,
-    /// The sentences of the text that tell of a loss, a rejection or an outage.
+    pub text: Vec<Message>,
+    /// What the text states. A sentence that lists several troubles has a statement for each.
+    pub statements: Vec<Statement>,
+    /// Those that tell of a loss, a rejection or an outage.
     pub troubles: Vec<Statement>,
     /// What stays of a text with troubles where room is short: those in their shortest wording, and the timer.
     pub short_text: Vec<Message>,
@@ -92,11 +94,12 @@ pub fn compose(mut facts: Vec<Fact>, forecast: Forecast) -> Caption {
     facts.iter_mut().for_each(Fact::name_partition_in_sentences);
     let (headline, rest) = choose_headline(facts);
     let text = Text::new(&headline, &rest, &forecast);
-    let is_stated = |fact: &&Fact| fact.role < Role::Health && text.sentences().any(|it| *it == fact.says);
+    let is_stated = |fact: &&Fact| fact.role < Role::Health && text.statements().any(|it| *it == fact.says);
     let stated = Vec::from_iter(headline.facts().chain(rest.iter().filter(is_stated)));
     Caption {
         headline: headline.sentences().into_iter().cloned().collect(),
-        text: text.sentences().cloned().collect(),
+        text: text.messages(),
+        statements: text.statements().cloned().collect(),
         troubles: text.troubles().cloned().collect(),
         short_text: text.shortened(),
         subjects: subjects_of(&stated),
@@ -128,11 +131,6 @@ fn choose_headline(mut facts: Vec<Fact>) -> (Headline, Vec<Fact>) {
     let takes_lead =
         |it: &Fact| it.role == Role::Outcome && facts[0].role == Role::Outage && (facts[0].gives_way || is_watched(it));
     let mut lead = facts.remove(facts.iter().position(takes_lead).unwrap_or(0));
-    // However much harm there is, the worst outage is told.
-    let last_place = MAX_SENTENCES - 1;
-    if let Some(index) = facts.iter().position(|it| it.role == Role::Outage).filter(|index| *index > last_place) {
-        facts[last_place..=index].rotate_right(1);
-    }
     let lesson = take_lesson(&mut lead, &facts);
     (Headline { act, lead, lesson }, facts)
 }

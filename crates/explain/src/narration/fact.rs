@@ -4,7 +4,6 @@ use scenario::language::sign::Sign;
 use view::timeline::subjects::Subjects;
 
 use super::claim::{Claim, Partition, Statement, Txn};
-use crate::Arg;
 
 /// The most important first. A caption must state every fact down to `Secondary`, except the `Outcome`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -66,18 +65,9 @@ pub struct Gist {
 }
 
 impl Fact {
-    /// The processes that the sentence has as its arguments `broker`, `brokers` or `node` are highlighted.
+    /// The processes that the sentence names are highlighted.
     pub fn new(role: Role, says: Statement) -> Fact {
-        let mut subjects = Subjects::default();
-        for (name, value) in &says.message.args {
-            for value in if let Arg::List(all) = value { &all[..] } else { std::slice::from_ref(value) } {
-                match (*name, value) {
-                    ("broker" | "brokers", Arg::Number(id)) => subjects.processes.push(format!("b{id}")),
-                    ("node", Arg::Text(node)) => subjects.processes.push(node.clone()),
-                    _ => {}
-                }
-            }
-        }
+        let subjects = Subjects { processes: says.processes(), ..Subjects::default() };
         let (why, rule, lesson, gist, is_halfway, covers, partition, waits, keeps_text) = Default::default();
         Fact {
             role,

@@ -9,7 +9,6 @@ mod wording;
 use std::borrow::Cow;
 
 use replication::base::id::BrokerId;
-use replication::base::sort::sort_by_key;
 use view::board::ProcessState;
 use view::event::consequence::Kind::{Elected, JoinedIsr, LeftIsr};
 use view::problem::Problem;
@@ -20,7 +19,6 @@ use self::clearing::is_clearing;
 use self::wording::{fact, predates_act, whose_wait};
 use super::application;
 use super::claim::{Claim, Partition, Quorum, Record, Restart, Traffic};
-use super::compose::MAX_FACTS;
 use super::fact::{Fact, Role};
 use super::situation::Situation;
 use crate::problem;
@@ -61,10 +59,6 @@ pub fn facts(situation: &Situation<'_>, earlier: &[Fact], is_playing: bool) -> V
         }
     }
     reported.extend(paused_leaders(situation, &known));
-    // If they don't all fit, a wait is the one to leave out, so it mustn't take the headline's place for an outage.
-    if reported.len() + earlier.iter().filter(|it| it.is_required()).count() > MAX_FACTS {
-        sort_by_key(&mut reported, |it| it.says.claim == Claim::Problem(Stalled));
-    }
     reported.iter_mut().skip(1).for_each(|it| it.role = Role::Secondary);
     let still_waiting = |problem| {
         let says = say!(Traffic::StillWaiting, adverb = whose_wait(situation, problem));

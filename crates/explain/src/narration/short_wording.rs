@@ -3,28 +3,65 @@
 
 use view::problem::ProblemKind;
 
-use super::claim::{Application, Claim, Partition, Removal, Statement, Traffic};
-use crate::{Arg, Message};
+use super::claim::{Application, Capacity, Claim, Misplacement, Partition, Quorum, Removal, Statement, Traffic};
+use crate::{Arg, Message, problem};
 
 /// The sentence itself if it is short already.
 pub fn of(trouble: &Statement) -> Message {
     let is_bare = trouble.message.arg("because").is_none_or(|it| *it == Arg::None);
     let is_single = trouble.message.arg("count") == Some(&Arg::Number(1));
+    let is_short = trouble.claim == Claim::Problem(ProblemKind::Offline) && is_bare && is_single
+        || trouble.claim == Traffic::StillWaiting.into();
+    sentence(clause(trouble).filter(|_| !is_short)).unwrap_or_else(|| trouble.message.clone())
+}
+
+pub fn can_list(trouble: &Statement) -> bool {
+    clause(trouble).is_some()
+}
+
+/// One sentence with a clause for each trouble. `None` if there are none.
+pub fn list<'a>(troubles: impl Iterator<Item = &'a Statement>) -> Option<Message> {
+    // Too few in-sync replicas have no fact of their own beside the writes that they hold up.
+    let too_few = |it: &Statement| {
+        (it.claim == Claim::Problem(ProblemKind::Rejected) || it.message.text_arg("obstacle") == Some("too-few"))
+            .then(|| message!("narration-trouble", kind = "too-few"))
+    };
+    sentence(troubles.flat_map(|it| [too_few(it), clause(it)]).flatten())
+}
+
+fn sentence(clauses: impl IntoIterator<Item = Message>) -> Option<Message> {
+    let mut distinct = Vec::new();
+    for clause in clauses {
+        if !distinct.contains(&clause) {
+            distinct.push(clause);
+        }
+    }
+    Some(message!("narration-short", troubles = problem::listed(distinct)?))
+}
+
+fn clause(trouble: &Statement) -> Option<Message> {
+    use ProblemKind::*;
     let kind = match trouble.claim {
-        Claim::Problem(ProblemKind::Offline) if is_bare && is_single => return trouble.message.clone(),
-        Claim::Partition(Partition::Leaderless) | Claim::Problem(ProblemKind::Offline) => "leaderless",
+        // Another sentence may tell of another halt, so this one has to say whose it is.
+        Claim::Problem(Halted) | Claim::Capacity(Capacity::Halted) | Claim::Quorum(Quorum::ProcessHalted) => {
+            let nodes = trouble.processes();
+            return (!nodes.is_empty()).then(|| message!("narration-trouble-halted", nodes));
+        }
+        Claim::Partition(Partition::Leaderless) | Claim::Problem(Offline) => "leaderless",
         Claim::Partition(Partition::LeaderPaused) => "paused",
         Claim::Partition(Partition::UnderMinIsr) => "too-few",
-        Claim::Problem(ProblemKind::Blocked) => "blocked",
-        Claim::Problem(ProblemKind::DeadLeader) => "dead-leader",
-        Claim::Problem(ProblemKind::NoController) => "no-controller",
-        Claim::Problem(ProblemKind::Rejected) => "rejected",
-        Claim::Problem(ProblemKind::Stalled) => "waiting",
+        Claim::Problem(Blocked) => "blocked",
+        Claim::Problem(DeadLeader) => "dead-leader",
+        Claim::Problem(NoController) => "no-controller",
+        Claim::Problem(Rejected) => "rejected",
+        Claim::Problem(Stalled) | Claim::Traffic(Traffic::StillWaiting) => "waiting",
         Claim::Application(Application::SendsFailed | Application::TimedOut) => "failed",
+        Claim::Misplacement(Misplacement::Duplicated) => "duplicated",
+        Claim::Misplacement(Misplacement::Overtaken | Misplacement::OvertakenByOther) => "overtaken",
         Claim::Removal(Removal::Truncated) => "truncated",
         Claim::Removal(Removal::Wiped) => "erased",
         Claim::Traffic(Traffic::Unprotected) => "unprotected",
-        _ => return trouble.message.clone(),
+        _ => return None,
     };
-    message!("narration-short", kind)
+    Some(message!("narration-trouble", kind))
 }

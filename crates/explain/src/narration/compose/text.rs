@@ -1,5 +1,5 @@
 //! The text below a headline. Sentences are added in the order of their importance, as long as they fit, and are then
-//! put in the order of `Part`.
+//! put in the order of `Part`. No trouble is left out: those that don't fit share the last sentence.
 
 use replication::base::sort::sort_by_key;
 
@@ -21,6 +21,8 @@ enum Part {
     Reason,
     /// A fact by its index, and whether this is its reason, which follows it.
     Trouble(usize, bool),
+    /// A trouble that is only a clause of the last sentence.
+    Listed,
     Timer,
     Other,
 }
@@ -40,8 +42,9 @@ impl<'a> Text<'a> {
             text.add(Part::Harm, reasons.next(), MAX_SENTENCES);
         }
         for (index, fact) in rest.iter().enumerate().filter(|(_, it)| it.is_trouble()) {
-            text.add(Part::Trouble(index, false), [&fact.says], MAX_SENTENCES);
+            text.add(Part::Trouble(index, false), [&fact.says], usize::MAX);
         }
+        text.list_excess();
         // Of the first reason and the timer, the reason gives way, unless it is a harm's cause, the point of its fact,
         // or the only sign that a follower has lagged.
         let reason = reasons.find(|it| forecast.timer.iter().all(|timer| timer.message != it.message));
@@ -59,6 +62,13 @@ impl<'a> Text<'a> {
         }
         sort_by_key(&mut text.sentences, |(part, _)| *part);
         text
+    }
+
+    /// Lets the least important troubles share a sentence, if there are more than sentences.
+    fn list_excess(&mut self) {
+        let Some(excess @ 1..) = self.sentences.len().checked_sub(MAX_SENTENCES) else { return };
+        let listed = self.sentences.iter_mut().rev().filter(|(_, it)| short_wording::can_list(it));
+        listed.take(1 + excess).for_each(|(part, _)| *part = Part::Listed);
     }
 
     /// Fills the places that the first reason, the troubles and the timer have left.
@@ -95,7 +105,7 @@ impl<'a> Text<'a> {
     fn add(&mut self, part: Part, statements: impl IntoIterator<Item = &'a Statement>, room: usize) {
         for statement in statements {
             let is_same = |it: &Statement| it.message == statement.message;
-            let is_said = self.headline.sentences().into_iter().any(is_same) || self.sentences().any(is_same);
+            let is_said = self.headline.sentences().into_iter().any(is_same) || self.statements().any(is_same);
             if self.sentences.len() < room && !is_said {
                 self.sentences.push((part, statement));
             }
@@ -106,18 +116,27 @@ impl<'a> Text<'a> {
         self.sentences.iter().filter(move |(part, _)| is_wanted(*part)).map(|(_, it)| *it)
     }
 
-    pub fn sentences(&self) -> impl Iterator<Item = &'a Statement> {
+    pub fn statements(&self) -> impl Iterator<Item = &'a Statement> {
         self.of(|_| true)
     }
 
-    /// The sentences that tell of a loss, a rejection or an outage.
+    pub fn messages(&self) -> Vec<Message> {
+        self.of(|part| part != Part::Listed).map(|it| it.message.clone()).chain(self.list()).collect()
+    }
+
+    fn list(&self) -> Option<Message> {
+        short_wording::list(self.of(|part| part == Part::Listed))
+    }
+
+    /// The statements that tell of a loss, a rejection or an outage.
     pub fn troubles(&self) -> impl Iterator<Item = &'a Statement> {
-        self.of(|part| matches!(part, Part::Harm | Part::Trouble(_, false)))
+        self.of(|part| matches!(part, Part::Harm | Part::Trouble(_, false) | Part::Listed))
     }
 
     /// What stays where room is short: the troubles in their shortest wording, and the timer. Empty without a trouble.
     pub fn shortened(&self) -> Vec<Message> {
+        let unlisted = self.of(|part| matches!(part, Part::Harm | Part::Trouble(_, false))).map(short_wording::of);
         let timer = self.of(|part| part == Part::Timer).filter(|_| self.troubles().next().is_some());
-        self.troubles().map(short_wording::of).chain(timer.map(|it| it.message.clone())).collect()
+        unlisted.chain(self.list()).chain(timer.map(|it| it.message.clone())).collect()
     }
 }

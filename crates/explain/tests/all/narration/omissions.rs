@@ -14,19 +14,24 @@ use super::english;
 use super::implications::is_cut_off_from_controller;
 use super::oracle::Fact;
 
-const OF_NO_LEADER: [&str; 4] = ["no leader", "No new leader", "can't serve", "for a leader"];
+const OF_NO_LEADER: [&str; 5] = ["no leader", "No new leader", "can't serve", "for a leader", "leader is unavailable"];
 const OF_PAUSED_LEADER: [&str; 3] = ["paused", "waiting for the leader", "can't be committed"];
 const OF_TOO_FEW: [&str; 5] = ["too few", "Too few", "lack of in-sync", "more in-sync", "ewer than"];
-const OF_NO_CONTROLLER: [&str; 6] =
-    ["controller is down", "no active controller", "majority", "No controller", "vote", "won the"];
+const OF_NO_CONTROLLER: [&str; 7] = [
+    "controller is down",
+    "no active controller",
+    "majority",
+    "No controller",
+    "no controller is active",
+    "vote",
+    "won the",
+];
 
 /// What the caption leaves out, and what it contradicts.
 pub fn omissions(checker: &Checker<'_>) -> Vec<String> {
     let caption = english(&[&checker.narration.headline[..], &checker.narration.text].concat());
     let required = required(checker);
-    // A caption has four sentences.
-    let untold =
-        required.iter().filter(|(_, words)| required.len() <= 4 && !words.iter().any(|word| caption.contains(word)));
+    let untold = required.iter().filter(|(_, words)| !words.iter().any(|word| caption.contains(word)));
     let mut all = Vec::from_iter(untold.map(|(what, _)| *what));
     // These are part of a sentence, or need room that is only left in a caption with few things to tell.
     let is_committed = |row: &&LedgerRow| row.acks == "all" && matches!(row.told, ProducerResult::Acknowledged { .. });
@@ -77,7 +82,7 @@ fn required(checker: &Checker<'_>) -> Vec<(&'static str, &'static [&'static str]
         (
             has_removal("power-loss") || has_removal("disk-loss"),
             "a wiped log",
-            &["which erased", "which held", "is lost", "are lost", "being lost"],
+            &["which erased", "which held", "is lost", "are lost", "being lost", "replica lost data"],
         ),
         (
             checker.applications.iter().any(|it| it.kind == "send-failed"),
@@ -102,7 +107,7 @@ fn required(checker: &Checker<'_>) -> Vec<(&'static str, &'static [&'static str]
                 && checker.facts.iter().all(|it| it.kind != "halted")
                 && !checker.piling_up().is_empty(),
             "writes that are accepted below the minimum",
-            &["still accepted"],
+            &["still accepted", "ccepted writes are at risk"],
         ),
         (!has_controller, "a missing controller", &OF_NO_CONTROLLER),
     ];

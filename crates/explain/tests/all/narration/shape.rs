@@ -1,20 +1,26 @@
 //! The shape of a caption: one fact in the headline, and a text in which the troubles always have their place. Leaders
 //! follow from the assignments, and times from Kafka's defaults.
 
+use std::collections::BTreeSet;
+
 use explain::Message;
 use explain::narration::Narration;
-use explain::narration::claim::{Claim, Shared, Traffic};
+use explain::narration::claim::{
+    Application, Capacity, Claim, Misplacement, Partition, Quorum, Removal, Shared, Statement, Traffic,
+};
 use scenario::free_play::CLUSTERS;
+use view::board::ProblemKind;
 
+use super::claims::nested;
 use super::user::User;
-use super::{as_played, english, narration_at};
+use super::{ENGLISH, as_played, english, narration_at};
 
 /// What a tool or a broker has printed counts as part of one sentence.
 fn sentences(part: &[Message]) -> usize {
     String::from_iter(english(part).split(['“', '”']).step_by(2)).split(". ").count()
 }
 
-pub fn check(Narration { headline, text, short_text, statements, .. }: &Narration) {
+pub fn check(narration @ Narration { headline, text, short_text, statements, .. }: &Narration) {
     let caption = format!("{} | {}", english(headline), english(text));
     let has_act =
         matches!(statements[0].claim, Claim::Act(_) | Claim::Shared(Shared::Directory) | Claim::Traffic(Traffic::Acks));
@@ -24,6 +30,43 @@ pub fn check(Narration { headline, text, short_text, statements, .. }: &Narratio
     let room = if has_timer || !short_text.is_empty() { 3 } else { 2 };
     assert!(sentences(text) <= room, "the text is too long: {caption}");
     assert!(english(short_text).len() <= english(text).len(), "{} is no shorter: {caption}", english(short_text));
+    assert!(shows_its_statements(narration), "{statements:?} aren't what it says: {caption}");
+}
+
+/// The other checks read the statements, so a visitor must get each of them, whole or as a clause, and nothing else.
+fn shows_its_statements(Narration { headline, text, statements, .. }: &Narration) -> bool {
+    let listed = statements.iter().filter(|it| !headline.contains(&it.message) && !text.contains(&it.message));
+    let lists = text.iter().filter(|it| statements.iter().all(|own| own.message != **it));
+    let said = lists.flat_map(|it| nested(it, "troubles")).flat_map(|it| [nested(it, "others"), nested(it, "last")]);
+    BTreeSet::from_iter(said.flatten().map(|it| ENGLISH.format(it))) == listed.flat_map(clauses).collect()
+}
+
+/// What stands for a sentence in a list of troubles.
+fn clauses(Statement { claim, message, .. }: &Statement) -> Vec<String> {
+    use ProblemKind::*;
+    let (whole, too_few) = (ENGLISH.format(message), "too few replicas are in sync");
+    let own = match claim {
+        Claim::Problem(Halted) | Claim::Capacity(Capacity::Halted) | Claim::Quorum(Quorum::ProcessHalted) => {
+            let subject = whole.split(" ha").next().unwrap().to_lowercase();
+            &format!("{subject} {} halted", if subject.contains(" and ") { "have" } else { "has" })
+        }
+        Claim::Problem(Rejected) => "some writes are rejected",
+        Claim::Problem(Stalled) | Claim::Traffic(Traffic::StillWaiting) => "some writes are waiting",
+        Claim::Problem(Offline) | Claim::Partition(Partition::Leaderless) => "a partition has no leader",
+        Claim::Problem(DeadLeader) => "a leader is unavailable",
+        Claim::Problem(NoController) => "no controller is active",
+        Claim::Problem(Blocked) => "some commits are held up",
+        Claim::Partition(Partition::LeaderPaused) => "a leader is paused",
+        Claim::Partition(Partition::UnderMinIsr) => too_few,
+        Claim::Application(Application::SendsFailed | Application::TimedOut) => "a send has failed",
+        Claim::Misplacement(Misplacement::Duplicated) => "a record was duplicated",
+        Claim::Misplacement(Misplacement::Overtaken | Misplacement::OvertakenByOther) => "a record is out of order",
+        Claim::Removal(Removal::Truncated) => "a log was truncated",
+        Claim::Removal(Removal::Wiped) => "a replica lost data",
+        Claim::Traffic(Traffic::Unprotected) => "accepted writes are at risk",
+        _ => &whole,
+    };
+    [own].into_iter().chain(whole.contains("in-sync replicas").then_some(too_few)).map(String::from).collect()
 }
 
 #[test]
@@ -53,4 +96,31 @@ fn erased_copies_are_never_told_without_the_records_that_survive() {
             assert!(english(&text[..1]).contains("still on another broker"), "{caption}");
         }
     }
+}
+
+/// Broker 3 halts. Without a controller, broker 1 stays the leader of orders-0 after losing its disk, so writes time out.
+fn caption_with_five_troubles() -> Narration {
+    let story = "cluster brokers=3\ntopic orders assignment=1,2,3/2,3,1\n\
+        producer producer acks=1 delivery.timeout.ms=8000 request.timeout.ms=5000\nbegin";
+    let mut user = User::of(story);
+    user.acts("produce orders key=a{n} rate=15 endless=true", 1).acts("crash c1", 1);
+    user.acts("capacity b3 2KB", 7).acts("lose-disk b1", 12).narration()
+}
+
+#[test]
+fn troubles_that_do_not_fit_share_the_last_sentence() {
+    let Narration { headline, text, short_text, .. } = caption_with_five_troubles();
+    let list = "A leader is unavailable, and broker 3 has halted.";
+    assert_eq!(english(&headline), "Sends have failed (delivery.timeout.ms).");
+    assert!(english(&text[..1]).starts_with("Broker 1 lost a disk"), "{}", english(&text));
+    assert_eq!(english(&text[1..]), format!("There is no active controller, so leaders and ISRs can't change. {list}"));
+    assert_eq!(english(&short_text), format!("A replica lost data. No controller is active. {list}"));
+}
+
+#[test]
+fn a_trouble_that_is_only_among_the_statements_is_found_out() {
+    let mut narration = caption_with_five_troubles();
+    assert!(shows_its_statements(&narration));
+    narration.statements.push(Statement::new(Removal::Truncated, narration.changes[0].clone()));
+    assert!(!shows_its_statements(&narration));
 }
