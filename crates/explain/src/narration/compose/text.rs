@@ -64,7 +64,7 @@ impl<'a> Text<'a> {
         text
     }
 
-    /// Lets the least important troubles share a sentence, if there are more than sentences.
+    /// If the troubles need too many sentences, the least important share one. A trouble without a clause keeps its own.
     fn list_excess(&mut self) {
         let Some(excess @ 1..) = self.sentences.len().checked_sub(MAX_SENTENCES) else { return };
         let listed = self.sentences.iter_mut().rev().filter(|(_, it)| short_wording::can_list(it));

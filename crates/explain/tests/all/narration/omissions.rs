@@ -107,7 +107,7 @@ fn required(checker: &Checker<'_>) -> Vec<(&'static str, &'static [&'static str]
                 && checker.facts.iter().all(|it| it.kind != "halted")
                 && !checker.piling_up().is_empty(),
             "writes that are accepted below the minimum",
-            &["still accepted", "ccepted writes are at risk"],
+            &["still accepted", "writes are at risk"],
         ),
         (!has_controller, "a missing controller", &OF_NO_CONTROLLER),
     ];
