@@ -174,13 +174,22 @@ test('a moment is saved as PNG and what led to it as GIF, which can be stopped; 
     let downloads = 0;
     page.on('download', () => downloads++);
     // No frame can be drawn until the test lets it, so the GIF is still being made when Stop is pressed.
-    await page.evaluate(() => Object.defineProperty(Image.prototype, 'onload', { configurable: true, set() {} }));
+    const gate = await page.evaluateHandle(() => {
+      const { decode } = Image.prototype;
+      const gate = { ...Promise.withResolvers(), isReached: false };
+      Image.prototype.decode = function () {
+        gate.isReached = true;
+        return gate.promise.then(() => decode.call(this));
+      };
+      return gate;
+    });
     await control(page, 'Download GIF').click();
+    await page.waitForFunction(({ isReached }) => isReached, gate);
     await dialog(page).getByRole('progressbar').waitFor();
     assert.equal(await seriousViolations(page), '');
     await control(page, 'Stop').click();
+    await gate.evaluate(({ resolve }) => resolve());
     await dialog(page).getByText('Stopped.').waitFor();
-    await page.evaluate(() => delete Image.prototype.onload);
 
     await control(dialog(page), 'Since this caption').click();
     const gif = new GifReader(await saved('Download GIF'));
