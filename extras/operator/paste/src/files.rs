@@ -58,21 +58,24 @@ pub struct FileLine {
 pub struct Files {
     /// The number of each one's first line, in ascending order, and its name.
     starts: Vec<(usize, String)>,
+    /// The names of those that are blank, as a failed export leaves them.
+    pub(crate) empty: Vec<String>,
 }
 
 impl Files {
     /// Takes each file's heading and text. A browser doesn't tell a file's folder, so a repeated name gets a number.
     pub(crate) fn new<'a>(files: impl Iterator<Item = (&'a str, &'a str)>) -> Files {
-        let (mut starts, mut counts, mut start) = (Vec::new(), std::collections::BTreeMap::new(), 1);
+        let (mut all, mut counts, mut start) = (Files::default(), std::collections::BTreeMap::new(), 1);
         for (heading, text) in files {
             if let Some(name) = name_in(heading) {
                 let count = counts.entry(name).and_modify(|count| *count += 1).or_insert(1_usize);
-                starts
-                    .push((start, if *count > 1 { format!("{name:.250} ({count})") } else { format!("{name:.250}") }));
+                let name = if *count > 1 { format!("{name:.250} ({count})") } else { format!("{name:.250}") };
+                all.empty.extend(text.trim_start_matches('\u{feff}').trim().is_empty().then(|| name.clone()));
+                all.starts.push((start, name));
             }
             start += text.split('\n').count();
         }
-        Files { starts }
+        all
     }
 
     /// `None` if the line is in no file with a heading.

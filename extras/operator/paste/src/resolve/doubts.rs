@@ -5,7 +5,7 @@ use super::{Resolver, second_cluster};
 use crate::facts::{QUOTED_LINES, ReportedIsr, Symptom, ToolFailure, TopicFacts, Version};
 use crate::layout::NoteKind::{self, Conflict, Error, Missing, NotUnderstood, Read};
 use crate::layout::{Describes, Gap, Partition, Topic};
-use crate::words::{agree, count};
+use crate::words::{agree, count, list};
 
 impl Resolver<'_> {
     pub(super) fn find_doubts(&mut self) {
@@ -140,6 +140,9 @@ impl Resolver<'_> {
                 "were skipped as prompts, banners or routine messages",
             );
             self.layout.note(Read, format!("{} {kinds}.", count(lines, "line")));
+        }
+        if let names @ [_, ..] = &facts.files.empty[..] {
+            self.layout.note(NotUnderstood, format!("{} {} empty.", list(names), agree(names.len(), "is", "are")));
         }
         // The lines that rule out a "Yes" come first, so that they are among those quoted.
         let mut unread = Vec::from_iter(&facts.unread);

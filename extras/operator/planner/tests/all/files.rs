@@ -41,6 +41,15 @@ fn two_manifests_stay_two_resources() {
 }
 
 #[test]
+fn an_empty_file_is_named() {
+    for blank in ["", "\n", "\u{feff}", " \r\n\r\n"] {
+        check(("kafka.yaml", KAFKA), ("node-pool.yaml", blank), 0, "Not understood: node-pool.yaml is empty.");
+    }
+    let (_, printed) = weak_spots(&[("a", ""), ("kafka.yaml", KAFKA), ("b", "")]);
+    assert!(printed.contains("Not understood: a and b are empty."), "{printed}");
+}
+
+#[test]
 fn a_file_s_end_ends_what_it_was_saying() {
     let weak = ("weak.properties", "acks=1\nbootstrap.servers=k:9092\n");
     for unfinished in [
