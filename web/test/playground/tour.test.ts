@@ -49,6 +49,21 @@ it('a pause during that send shows where the record is, until playback resumes',
   expect(page.headline).toBe('Record D is being written.');
 });
 
+/** The model time from a record's acknowledgement with acks=1 until playback pauses for it. */
+async function delayOfPause(reducedMotion: boolean, restMs: number): Promise<number> {
+  const page = await openFreePlay({ reducedMotion });
+  playFor(restMs);
+  await page.send({ kind: 'send-record', partition: 'orders-0', acks: '1' });
+  await page.playToRest();
+  expect(page.shownRun.suggestion?.pauses).toBe(true);
+  const { time, timeline } = page.shownRun;
+  return time - (timeline.moments.findLast(({ kind }) => kind === 'acknowledged') ?? expect.fail('no result')).time;
+}
+
+it.each([2000, 2100, 2200])('reduced motion pauses as soon as full motion does: after %i ms', async (restMs) => {
+  expect(await delayOfPause(true, restMs)).toBeCloseTo(await delayOfPause(false, restMs), 0);
+});
+
 /** Plays until the caption no longer has these words, and returns how long (ms) it had them. */
 function timeOnScreen(page: Page, words: string): number {
   let ms = 0;

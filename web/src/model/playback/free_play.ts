@@ -8,7 +8,8 @@ import racksText from '../../../../crates/scenario/free_play/racks.story?raw';
 import text from '../../../../crates/scenario/free_play/start.story?raw';
 import type { Narration } from '../../../types/explain';
 import type { Board, Place, SteadySending } from '../../../types/view';
-import type { MomentGroup } from './grouping';
+import type { Timeline } from '../../engine/timeline';
+import { countUpTo, type MomentGroup } from './grouping';
 import { type PlaybackSchedule, ScheduleBuilder } from './schedule';
 import { isSteadyBetween, standstillMicros, steadyPacer } from './steady_pace';
 
@@ -39,6 +40,13 @@ export const isSendingSteadily = ({ sending }: Board): boolean => sending !== un
 /** Whether time goes on for as long as the user watches, and does not come to rest after the last moment. */
 export const isLive = ({ isFreePlay, board }: { isFreePlay: boolean; board: Board }): boolean =>
   isFreePlay || isSendingSteadily(board);
+
+/** The first acknowledgement after the position `from`, and up to `to`. Those of steady sending don't count. */
+export function acknowledgementBetween(run: { timeline: Timeline; board: Board }, from: number, to: number) {
+  const { moments } = run.timeline;
+  const passed = isSendingSteadily(run.board) ? [] : moments.slice(countUpTo(moments, from), countUpTo(moments, to));
+  return passed.find(({ kind }) => kind === 'acknowledged');
+}
 
 /** The rates of steady sending that the producer's menu offers, in records a second. */
 export const SENDING_RATES: readonly number[] = [5, 15, 30, 60, 120];

@@ -14,6 +14,7 @@ import type { ShownRun, State } from '../store/state';
 import { BOARD_INTERVAL_MS, BoardPacer } from './board_pacer';
 import { CalloutTime } from './callout_time';
 import {
+  acknowledgementBetween,
   frameDelayMs,
   hasSeveralRecordsUnderWay,
   isLive,
@@ -22,7 +23,6 @@ import {
   SLOW_MOTION_MS_PER_MICRO,
   speedUpFactor,
 } from './free_play';
-import { countUpTo } from './grouping';
 import {
   EVENT_SPEEDS,
   IDLE_ROUND_MICROS,
@@ -408,10 +408,8 @@ export class Player {
   #returnToRisk(lastFrame: ShownRun): boolean {
     const { shownRun, state } = this.presenter;
     if (state.acksAtTakeOver === null || state.draft.acks !== '1' || !shownRun?.narration?.record) return false;
-    const { moments } = shownRun.timeline;
-    const passed = moments.slice(countUpTo(moments, lastFrame.position), countUpTo(moments, shownRun.position));
-    const acknowledgement = passed.find(({ kind }) => kind === 'acknowledged');
-    if (acknowledgement === undefined || isSendingSteadily(shownRun.board)) return false;
+    const acknowledgement = acknowledgementBetween(shownRun, lastFrame.position, shownRun.position);
+    if (acknowledgement === undefined) return false;
     this.presenter.showAt(acknowledgement);
     const isAtRisk = Boolean(this.presenter.shownRun?.board.tally?.atRisk);
     if (!isAtRisk) this.presenter.showAt(shownRun);
@@ -477,16 +475,22 @@ export class Player {
     if (position !== undefined) this.presenter.showAt({ position, time }, isPassing);
   }
 
-  /** Event pace jumps from segment to segment; a live run and steady pace redraw a few times a second. */
+  /**
+   * Event pace jumps from segment to segment; a live run and steady pace redraw a few times a second. An
+   * acknowledgement is drawn at once, because playback may have to pause while the record can still be lost.
+   */
   #showWithReducedMotion(run: ReadableRun, point: SchedulePoint, now: number): void {
     const { pace, shownRun } = this.presenter.state;
     const isRunning = shownRun !== null && isLive(shownRun);
-    if (pace.kind === 'event' && !isRunning) this.#showPoint({ ...point, time: point.segment.from.time });
-    else if (now - this.#lastRedrawMs >= REDUCED_MOTION_INTERVAL_MS) {
-      this.#lastRedrawMs = now;
-      const position = run.positionAtTimeWithin(point.time, point.minPosition, point.maxPosition);
-      this.presenter.showAt(isRunning ? { position, time: point.time } : this.presenter.placeOf(position));
+    if (pace.kind === 'event' && !isRunning) {
+      this.#showPoint({ ...point, time: point.segment.from.time });
+      return;
     }
+    const position = run.positionAtTimeWithin(point.time, point.minPosition, point.maxPosition);
+    const isUrgent = isRunning && acknowledgementBetween(shownRun, shownRun.position, position) !== undefined;
+    if (!isUrgent && now - this.#lastRedrawMs < REDUCED_MOTION_INTERVAL_MS) return;
+    this.#lastRedrawMs = now;
+    this.presenter.showAt(isRunning ? { position, time: point.time } : this.presenter.placeOf(position));
   }
 
   /** Tells the user what playback is skipping: a long wait, or repeated moments that are shown as one. */
