@@ -157,7 +157,7 @@ impl Problem {
     }
 }
 
-pub(crate) fn add_new<'a, T: Clone + PartialEq + 'a>(known: &mut Vec<T>, added: impl IntoIterator<Item = &'a T>) {
+pub fn add_new<'a, T: Clone + PartialEq + 'a>(known: &mut Vec<T>, added: impl IntoIterator<Item = &'a T>) {
     for item in added {
         if !known.contains(item) {
             known.push(item.clone());

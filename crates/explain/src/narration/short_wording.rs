@@ -1,7 +1,7 @@
 //! The shortest wording of a loss, a rejection or an outage, for a caption that has little room. It says only that such
 //! a thing has happened, and so is true wherever the whole sentence is.
 
-use view::problem::ProblemKind;
+use view::problem::{ProblemKind, add_new};
 
 use super::claim::{Application, Capacity, Claim, Misplacement, Partition, Quorum, Removal, Statement, Traffic};
 use crate::{Arg, Message, problem};
@@ -31,11 +31,7 @@ pub fn list<'a>(troubles: impl Iterator<Item = &'a Statement>) -> Option<Message
 
 fn sentence(clauses: impl IntoIterator<Item = Message>) -> Option<Message> {
     let mut distinct = Vec::new();
-    for clause in clauses {
-        if !distinct.contains(&clause) {
-            distinct.push(clause);
-        }
-    }
+    add_new(&mut distinct, &Vec::from_iter(clauses));
     Some(message!("narration-short", troubles = problem::listed(distinct)?))
 }
 
