@@ -28,7 +28,7 @@ const isLongRun = import.meta.env.HIGHWATER_TAPES !== undefined;
 const clusters = [...startingClusters, ...chosenSeeds('HIGHWATER_TAPES', 1).map((seed) => randomBusyCluster(seed))];
 
 /** The seeds that have found a fault, by the screen that showed it. */
-const RARE: Record<string, Record<string, number>> = {
+const RARE = {
   laptop: {
     noLeaderBeforeStall: 9,
     firstRecordOfSecondPartition: 11,
@@ -277,9 +277,10 @@ it.each(clusters.map((cluster, index) => ({ ...cluster, index })))('$name', { ti
   expect(watch(cluster, rooms), cluster.story).toEqual([]);
 });
 
-const rareClusters = screens.flatMap((screen) =>
-  Object.values(RARE[screen.name] ?? {}).map((seed) => ({ ...randomBusyCluster(seed), screen })),
-);
+const rareClusters = Object.entries(RARE).flatMap(([name, seeds]) => {
+  const screen = screens.find((it) => it.name === name) ?? expect.fail(`no screen is called ${name}`);
+  return Object.values(seeds).map((seed) => ({ ...randomBusyCluster(seed), screen }));
+});
 
 it.each(rareClusters)('$name on a $screen.name', { timeout: 240_000 }, (cluster) => {
   expect(watch(cluster, [cluster.screen]), cluster.story).toEqual([]);
