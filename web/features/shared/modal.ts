@@ -3,7 +3,7 @@
 
 import { keyed } from 'lit/directives/keyed.js';
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
-import { closeButton, optionsFromLabels, tabList } from '../../src/panel/widgets';
+import { closeButton, onDismissal, optionsFromLabels, tabList } from '../../src/panel/widgets';
 import { adoptStyle } from '../../src/render/nodes';
 import type { Words } from '../../src/text/words';
 import frameStyle from './modal.css?inline';
@@ -31,13 +31,13 @@ export class Modal {
     dialog.className = `${frame} ${name}`;
     dialog.setAttribute('aria-labelledby', `${name}-title`);
     if (frame === 'large-dialog') dialog.setAttribute('closedby', 'any');
-    dialog.addEventListener('close', () => {
-      // Report only the user's dismissal. The event also follows our `close()`, and may arrive after the dialog has
-      // reopened.
-      if (!this.isShown || dialog.open) return;
+    const report = () => {
+      // Report only the user's dismissal. `close` also follows our `close()`.
+      if (!this.isShown) return;
       this.isShown = false;
       onClose();
-    });
+    };
+    for (const type of ['cancel', 'close']) dialog.addEventListener(type, onDismissal(report));
     // In WebKit, a search field takes Escape even when it has nothing to clear.
     dialog.addEventListener('keydown', (event) => {
       const { key, target, isComposing } = event;
@@ -45,6 +45,7 @@ export class Modal {
       if (key !== 'Escape' || isComposing || !isEmptySearch) return;
       event.preventDefault();
       dialog.close();
+      report();
     });
     for (const css of [frameStyle, style]) adoptStyle(root, css);
   }

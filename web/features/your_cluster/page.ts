@@ -5,7 +5,7 @@ import { html, nothing, render } from 'lit/html.js';
 import { type PastedContent, requestOf } from '../../src/model/store/page';
 import type { State } from '../../src/model/store/state';
 import type { Store } from '../../src/model/store/store';
-import { setModal } from '../../src/panel/widgets';
+import { onDismissal, setModal } from '../../src/panel/widgets';
 import { adoptStyle, createElement } from '../../src/render/nodes';
 import { sharedStyleSheet } from '../../src/render/sheet';
 import { yourClusterLabels } from '../../src/text/labels/your_cluster';
@@ -150,6 +150,7 @@ export class ClusterPage {
       this.#hasSavingFailed = !saveInput(analysis.storableText, analysis.input.choices, analysis.input.name);
     }
     const tabs = checkTabs(words, 'yourCluster', this.#pageHost, (intent) => this.#store.send(intent));
+    const closeBuilder = onDismissal(() => model.set({ builderOpen: false, error: null }));
     const hadFocus = this.#root.activeElement !== null;
     render(
       html`<section class="cluster" aria-label=${labels.name} aria-busy=${isBusy}>
@@ -163,7 +164,7 @@ export class ClusterPage {
           ${shownAnalysis === null ? nothing : secondOpinion(words, this.#pageHost)}
         </section>
         <div role="status">${this.#status()}</div>
-        <dialog aria-label=${labels.editCluster} @close=${() => model.set({ builderOpen: false, error: null })}>
+        <dialog aria-label=${labels.editCluster} @cancel=${closeBuilder} @close=${closeBuilder}>
           ${builderOpen && analysis !== null ? builderForm(words, model, analysis) : nothing}
         </dialog>`,
       this.#root,

@@ -13,12 +13,13 @@ import { sitePage } from '../text/site_pages';
 import type { Words } from '../text/words';
 import { languageChoice } from './language_choice';
 import { withCode } from './terms';
-import { closeButton, collapsible, setModal, whenChanged } from './widgets';
+import { closeButton, collapsible, onDismissal, setModal, whenChanged } from './widgets';
 
 export function helpDialog({ words, helpOpen, isSelfContained }: State, send: Send, hasSite: boolean): TemplateResult {
   const close = () => send({ kind: 'help', open: false });
   const openOrClose = (dialog: HTMLDialogElement) => setModal(dialog, helpOpen);
-  return html`<dialog class="help" ${whenChanged([helpOpen], openOrClose)} aria-labelledby="help-title" @close=${close}>
+  return html`<dialog class="help" ${whenChanged([helpOpen], openOrClose)} aria-labelledby="help-title"
+    @cancel=${onDismissal(close)} @close=${onDismissal(close)}>
     ${helpOpen ? helpContent(words, close, hasSite, isSelfContained) : nothing}
   </dialog>`;
 }

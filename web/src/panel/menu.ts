@@ -27,6 +27,7 @@ import {
   closeButton,
   collapsible,
   dropDown,
+  onDismissal,
   preventingDefault,
   setModal,
   whenChanged,
@@ -43,8 +44,9 @@ const MAX_OVERHANG_PX = 60;
 export function menuDialog(state: State, send: Send): TemplateResult {
   const { menu: open, shownRun: run } = state;
   const close = () => open !== null && send({ kind: 'menu', target: null });
+  const onClose = onDismissal(close);
   // In a form, Escape returns to the list of entries.
-  const onCancel = open?.formKey == null ? nothing : preventingDefault(() => send({ kind: 'menu-form', key: null }));
+  const onCancel = open?.formKey == null ? onClose : preventingDefault(() => send({ kind: 'menu-form', key: null }));
   // Expanding a section changes the menu's height. The `toggle` event does not bubble, so it is captured.
   const onToggle = { capture: true, handleEvent: (event: Event) => place(event.currentTarget as HTMLElement, open) };
   const onNewContent = (dialog: HTMLDialogElement) => {
@@ -57,7 +59,8 @@ export function menuDialog(state: State, send: Send): TemplateResult {
   const closeIfOnBackdrop = (event: Event) => event.target === event.currentTarget && close();
   return html`<dialog class="menu" aria-labelledby="menu-title" ${closeAtOnce}
     ${whenChanged([JSON.stringify([open?.target, open?.formKey])], onNewContent)}
-    @cancel=${onCancel} @close=${close} @toggle=${onToggle} @keydown=${moveAmongEntries} @click=${closeIfOnBackdrop}>
+    @cancel=${onCancel} @close=${onClose} @toggle=${onToggle} @keydown=${moveAmongEntries}
+    @click=${closeIfOnBackdrop}>
     ${open === null || !run?.menu ? nothing : menuContent(state, run, open, run.menu, send)}
   </dialog>`;
 }

@@ -121,3 +121,17 @@ export function setModal(dialog: HTMLDialogElement, isOpen: boolean): void {
   if (!isOpen) dialog.close();
   else if (!dialog.open) dialog.showModal();
 }
+
+/**
+ * A listener for both `cancel` and `close` of a dialog. `close` comes late, when a quick user may have asked for the
+ * dialog again, so the state has to follow at `cancel`. A browser may skip that event, however. `action` can therefore
+ * be called twice.
+ */
+export const onDismissal =
+  (action: () => void) =>
+  ({ type, target, currentTarget }: Event) => {
+    const dialog = currentTarget as HTMLDialogElement;
+    // The `cancel` of a file field bubbles.
+    if (type === 'cancel' && target === dialog) dialog.close();
+    if (!dialog.open) action();
+  };
