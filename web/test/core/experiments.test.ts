@@ -46,10 +46,49 @@ it.each<[string, (page: Page) => Promise<void>]>([
   expect(stateOf(page, 1)).toBe('running');
 });
 
+/** Isolates and crashes broker 2, and presses the fix, which reconnects it and starts it 5 s later. */
+async function pressFixOfTwoSteps(page: Page): Promise<number> {
+  await page.act('isolate b2', 'crash b2', 'run 15s');
+  await page.untilText('.caption', 'reconnect broker 2, then start it again');
+  await page.send({ kind: 'pause' });
+  const { time } = page.shownRun;
+  await page.send({ kind: 'next' });
+  return time;
+}
+
+it.each([open, openWithTraffic])('a fix of several steps is played from its first: %#', SLOW, async (openPage) => {
+  const page = await openPage();
+  const pressedAt = await pressFixOfTwoSteps(page);
+  expect(page.shownRun.time).toBeCloseTo(pressedAt, -1);
+  expect([page.headline, stateOf(page, 2)]).toEqual(['You reconnected broker 2.', 'down']);
+  await page.untilText('#headline', 'Broker 2 is back in sync');
+});
+
+it('an action during a fix happens at the moment on screen, and replaces the steps to come', SLOW, async () => {
+  const page = await openWithTraffic();
+  await pressFixOfTwoSteps(page);
+  playFor(1000);
+  await page.send({ kind: 'pause' });
+  const { time } = page.shownRun;
+  await page.pressOnStage('Crash: broker 3');
+  expect(page.shownRun.time).toBeCloseTo(time, -1);
+  expect([stateOf(page, 2), stateOf(page, 3)]).toEqual(['down', 'down']);
+  expect(page.storyText).not.toContain('start b2');
+});
+
+it('a fix that begins by waiting for a shutdown shows that wait', SLOW, async () => {
+  const page = await open();
+  await page.act('stop b1');
+  const { time } = page.shownRun;
+  await page.act('run until b1 state=down max=60s\nrun 1s\nstart b1');
+  expect([page.shownRun.time, stateOf(page, 1)]).toEqual([time, 'stopping']);
+  await page.untilText('#headline', 'Broker 1 is back in sync');
+});
+
 it("an action right after a group's tool happens at the moment on screen", SLOW, async () => {
   const page = await open();
-  const line = 'consumer m group.id=billing\nsubscribe orders by=m\nrun 20s\nunsubscribe by=m\nrun 5s';
-  await page.send({ kind: 'act', line }, { kind: 'pause' });
+  await page.act('consumer m group.id=billing', 'subscribe orders by=m', 'run 20s', 'unsubscribe by=m', 'run 5s');
+  await page.send({ kind: 'pause' });
   const { time } = page.shownRun;
   await page.choose({ kind: 'group', name: 'billing' }, /^Delete/);
   await page.pressOnStage('Crash: broker 3');
@@ -84,7 +123,8 @@ it("the slowest of a link's presets drops its follower out of the ISR", SLOW, as
 
 it('a saved offset stays on the stage when the high watermark moves on', SLOW, async () => {
   const page = await open();
-  await page.send({ kind: 'act', line: 'commit orders-0 by=consumer\nrun 1s' }, SEND);
+  await page.act('commit orders-0 by=consumer', 'run 1s');
+  await page.send(SEND);
   await page.untilText('#headline', 'is safe');
   expect(page.stageText()).toContain('saved 3');
 });

@@ -59,9 +59,9 @@ describe('a setting', () => {
     const inDialog = () => [settings.text('.edit-setting [aria-pressed=true]'), settings.text('.edit-mark')];
     const shown = () => [...inDialog(), onStage()?.isOn, onStage()?.isPending];
     expect(shown()).toEqual(['false', '', false, false]);
-    await page.send({ kind: 'act', line: `pause c1\n${onStage()?.line}\nrun 1s` });
+    await page.act('pause c1', onStage()?.line ?? '', 'run 1s');
     expect(shown()).toEqual(['true', 'pending', true, true]);
-    await page.send({ kind: 'act', line: 'resume c1\nrun 1s' });
+    await page.act('resume c1', 'run 1s');
     expect(shown()).toEqual(['true', 'set', true, false]);
     await settings.press('false');
     expect(shown()).toEqual(['false', 'pending', false, true]);

@@ -43,7 +43,7 @@ describe('free play', () => {
     { line: 'crash b3', result: 'Record D is safe.', count: 3, maxMs: 15_000 },
   ])('keeps each caption of a send that is held up until it can be read: $result', async (send) => {
     const page = await openFreePlay({ reducedMotion: false });
-    await page.send({ kind: 'act', line: send.line });
+    await page.act(...send.line.split('\n'));
     await sendRecord(page);
     const shownMs = new Map<string, number>();
     for (; !page.headline.startsWith(send.result); playFor(100)) {

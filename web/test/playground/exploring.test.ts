@@ -26,7 +26,8 @@ it.each([
   ['crash b2 b3\nrun 12s', 'writes'],
 ])("after %j, the producer's Why asks about the outage instead of a written record", async (line, kind) => {
   const page = await openFreePlay();
-  await page.send({ kind: 'send-record', partition: 'orders-0' }, { kind: 'act', line: `run 2s\n${line}` });
+  await page.send({ kind: 'send-record', partition: 'orders-0' });
+  await page.act('run 2s', ...line.split('\n'));
   await page.pressOnStage(/^Why/);
   expect(page.store.state.userQuestion).toEqual({ kind, partition: 'orders-0' });
 });

@@ -166,8 +166,9 @@ it.each([
 it('a truncation in the middle of a suggested fix is shown and told', async () => {
   const page = await openFreePlay();
   await page.send({ kind: 'free-play', cluster: 2 }, { kind: 'keep-sending', isOn: true });
-  await page.send({ kind: 'act', line: 'run 2s\ncrash b1\nrun 3s\ncrash b3\nrun 14s' });
-  await page.send({ kind: 'draft', change: { acks: '1' } }, { kind: 'act', line: 'run 2s\nisolate b5\nrun 20s' });
+  await page.act('run 2s', 'crash b1', 'run 3s', 'crash b3', 'run 14s');
+  await page.send({ kind: 'draft', change: { acks: '1' } });
+  await page.act('run 2s', 'isolate b5', 'run 20s');
   await untilSuggestion(page);
   expect(suggested(page)).toBe('reconnect broker 5, then start broker 3 again');
   await page.send({ kind: 'next' });

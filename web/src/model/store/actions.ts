@@ -3,11 +3,11 @@
 // so that an error changes nothing. A long one is computed in slices, between which the page can draw. `presenter`
 // holds the run and the page's state.
 
-import type { ActionRequest, ActView, Place, StoryError } from '../../../types/view';
+import type { ActionRequest, Place, StoryError } from '../../../types/view';
 import { type EngineHost, isStoryError } from '../../engine/engine';
 import { failedLineNotice, sendingUnchanged } from '../../text/problem';
 import { isLive } from '../playback/free_play';
-import { countUpTo } from '../playback/grouping';
+import { countUpTo, MIN_STOP_WEIGHT } from '../playback/grouping';
 import { PAUSED } from '../playback/player';
 import { offeredWaitEnd } from '../playback/waits';
 import { isSameStory, metadataOfChangedStory, type StoryMetadata } from '../run/branch';
@@ -33,6 +33,9 @@ import { hostLists, type StoreCore } from './store_part';
  */
 type ActResult = { played: PlayedAct; actedAt: Place } | { error: StoryError | null };
 type OnDone = (error: StoryError | null) => void;
+
+/** An admin request takes a few round trips, and is shown from its answer. Anything longer is a wait. */
+const LONGEST_REQUEST_MICROS = 500_000;
 
 export class Actions extends ActPlayer {
   constructor(
@@ -162,30 +165,34 @@ export class Actions extends ActPlayer {
   actAndPlay(line: string): void {
     const { menu } = this.presenter.state;
     this.presenter.set({ menu: null });
-    const actedAt = this.presenter.shownRun?.position ?? 0;
+    this.player.catchUp();
+    const actedAt = this.presenter.shownRun;
     this.actInSlices(line, (error) => {
       if (error !== null) return this.presenter.refresh({ menu: menu && { ...menu, error } });
       // The menu has selected its one subject. *Why* should now tell of what follows, and not of that subject.
       const isSelectedByMenu = menu !== null && menu.target.kind !== 'several';
       if (isSelectedByMenu && !isTabOpen(this.presenter.state, 'inspector')) select(this.presenter, null);
-      this.#returnToSkippedPart(actedAt);
+      if (actedAt !== null) this.#returnToStart(actedAt);
       this.playAfterAct();
     });
   }
 
   /**
-   * An act is shown from the end of its lines. That would skip the very part to watch of a restart that waits, and of a
-   * fix in which an earlier step makes a broker truncate.
+   * An act is shown from the end of its lines. If they wait, as a fix of several steps does, the clock would leap, so
+   * they are played from their start. Only idle time before the first step is skipped, which the tour's timed
+   * sends rely on.
    */
-  #returnToSkippedPart(actedAt: number): void {
-    const { acts = [], moments = [] } = this.presenter.run?.timeline ?? {};
-    const steps = acts.filter(({ position }) => position > actedAt);
-    const truncation = moments.slice(countUpTo(moments, actedAt)).find(({ kind }) => kind === 'truncated');
-    const isTruncatedBefore = (next?: Place) => next && truncation && truncation.position < next.position;
-    const endTime = this.presenter.shownRun?.time ?? 0;
-    const waits = ({ command, time }: ActView) => command === 'roll' && time < endTime;
-    const skipped = steps.find((step, index) => waits(step) || isTruncatedBefore(steps[index + 1]));
-    if (skipped) this.showAct({ position: skipped.position, time: skipped.time });
+  #returnToStart(actedAt: Place): void {
+    const { run, shownRun } = this.presenter;
+    if (run === null || shownRun === null) return;
+    const { acts, moments } = run.timeline;
+    const steps = acts.filter(({ position }) => position > actedAt.position);
+    // A step may have several lines.
+    const firstStep = steps.findLast(({ time }) => time === steps[0]?.time);
+    if (firstStep === undefined) return;
+    const notable = moments.slice(countUpTo(moments, actedAt.position)).find(({ weight }) => weight >= MIN_STOP_WEIGHT);
+    const { position, time } = notable && notable.time < firstStep.time ? actedAt : firstStep;
+    if (shownRun.time - time > LONGEST_REQUEST_MICROS) this.showAct({ position, time });
   }
 
   /** Computes the run up to the end of the wait that is on offer, and hurries there. */
