@@ -15,7 +15,6 @@ export type Subject = { "kind": "broker", id: number, } | { "kind": "controller"
 export type Narration = { headline: Array<Sentence>, text: Array<Sentence>, 
 /**
  * What to show instead of a text that tells of a loss, a rejection or an outage, where that doesn't fit.
- * @internal
  */
 shortText?: Array<Sentence>, subjects: import('./view').Subjects, 
 /**
@@ -37,7 +36,6 @@ record: SentId | null,
 urgent: Suggestion | null, 
 /**
  * The number of the tour's lesson that the run is in. It is absent off the tour.
- * @internal
  */
 tourLesson?: number, 
 /**
@@ -50,41 +48,30 @@ isQuick: boolean,
 isQueueing: boolean, 
 /**
  * It says that records are being lost, without a count, and so stays true while the tally rises.
- * @internal
  */
 isLossOngoing?: boolean, 
 /**
  * A lesson depends on it, so playback gives it its full reading time even during steady sending.
- * @internal
  */
-isLesson?: boolean, 
-/**
- * @internal
- */
-wait?: NarratedWait, 
+isLesson?: boolean, wait?: NarratedWait, 
 /**
  * It is about a healthy send, so playback doesn't stop for it.
- * @internal
  */
 isRoutine?: boolean, 
 /**
  * The headline and the text to show instead during playback.
- * @internal
  */
 whilePlaying?: [Array<Sentence>, Array<Sentence>], 
 /**
  * What the headline is about.
- * @internal
  */
 subject?: HeadlineSubject, 
 /**
  * Like `subject`, for the headline of `while_playing`.
- * @internal
  */
 subjectWhilePlaying?: HeadlineSubject, 
 /**
  * Like `short_text`, for `while_playing`.
- * @internal
  */
 shortTextWhilePlaying?: Array<Sentence>, };
 
@@ -131,17 +118,14 @@ export type Suggestion = { words: Sentence, action: SuggestedAction,
 pauses: boolean, 
 /**
  * Present if it is a step of the tour.
- * @internal
  */
 step?: TourStep, 
 /**
  * Present if the tour goes on in another cluster. It sums up this run, which the tour's last caption can't see.
- * @internal
  */
 recap?: Sentence, 
 /**
  * Why a step that sounds risky is safe here, and what it costs.
- * @internal
  */
 reason?: Array<Sentence>, };
 
@@ -524,22 +508,18 @@ partitions: Array<PartitionNotes>,
 tapeIsrs?: Array<Isr>, 
 /**
  * If the board has at most three tapes: the role of each of their replicas, in their order.
- * @internal
  */
 tapeRoles?: Array<Array<Note>>, 
 /**
  * For the replicas that are drawn, while an election is in sight. Empty unless the viewport asks for the outlook.
- * @internal
  */
 prospects?: Array<ProspectNotes>, 
 /**
  * For the partitions in which the minimum ISR stops a write. Empty unless the viewport asks for the outlook.
- * @internal
  */
 admissions?: Array<Admission>, 
 /**
  * That of the story's current caption. A narration has its own.
- * @internal
  */
 callout?: Callout, clients: Array<ClientCard>, groups: Array<GroupCard>, 
 /**
@@ -610,12 +590,10 @@ isFallback?: boolean,
 isAttached?: boolean, 
 /**
  * It only follows from a fault, as "not in sync" does from a cut link. Free play shows it in grey.
- * @internal
  */
 isSecondary?: boolean, 
 /**
  * Its look is `loss`, but it tells of a rejection or an outage. The page keeps red for lost records.
- * @internal
  */
 isNoLoss?: boolean, };
 
@@ -712,7 +690,6 @@ decision: Array<Note>, water: Water | null, marks: Array<Mark>,
 lags?: Array<Lag>, 
 /**
  * The highest log end offset that a replica has had, while all logs are shorter than that.
- * @internal
  */
 longestEnd?: number, };
 
@@ -752,7 +729,6 @@ explanation: Arg | null,
 /**
  * The former leader's high watermark, while that of the new one is still lower. The records between the two stay
  * committed.
- * @internal
  */
 fellFrom?: number, };
 
@@ -875,7 +851,6 @@ recordCount: number,
 destination?: Destination, 
 /**
  * The brokers that it uses for the partitions that are drawn.
- * @internal
  */
 contacts?: Array<Contact>, };
 

@@ -147,12 +147,10 @@ verdict: string, outcome: Outcome, tone: Tone,
 reason: string, 
 /**
  * The worst first. Only the answer about weak spots has any.
- * @internal
  */
 weakSpots: Array<WeakSpot>, 
 /**
  * What `reason` says besides the `weak_spots`.
- * @internal
  */
 context: string, 
 /**
@@ -187,7 +185,6 @@ value: string, origin: Origin,
 line: number | null, 
 /**
  * Where that line is, if the input has several files.
- * @internal
  */
 inFile?: FileLine, };
 
@@ -270,7 +267,6 @@ kafka?: string,
 facts?: { [key in Fact]?: string }, 
 /**
  * Changes to check as if the input had them, in their order.
- * @internal
  */
 proposals?: Array<Proposal>, };
 
@@ -297,27 +293,22 @@ facts: Array<Basis>,
 condition: string, restsOn: RestsOn, 
 /**
  * How to confirm, on the running system, the values that only a file shows.
- * @internal
  */
 confirmations: Array<Hint>, 
 /**
  * The settings have no weakness, and yet this incident ends worse than with the recommended ones.
- * @internal
  */
 spoiledBy: Incident | null, 
 /**
  * What one failure can stop besides the producer's writes, such as consumer groups.
- * @internal
  */
 otherWeakSpots: Array<string>, 
 /**
  * Sentences that name the lines which keep safe settings from being approved.
- * @internal
  */
 doubts: Array<string>, 
 /**
  * Every weakness in the `recommendations` rests on a value that the input lacks, and that had to be guessed.
- * @internal
  */
 isAdviceGuessed: boolean, 
 /**
@@ -327,7 +318,6 @@ isInconclusive: boolean,
 /**
  * Settings without a weakness may be approved. Each of the `doubts` prevents that, even if it can't change
  * the result of the search.
- * @internal
  */
 mayApprove: boolean, 
 /**
@@ -412,19 +402,13 @@ run: AttackRun,
  */
 remaining: Array<FaultKind>, };
 
-export type SettingChange = { name: 'acks' | 'unclean.leader.election.enable' | 'replication.factor' | 'min.insync.replicas' | 'flush.messages' | 'retries' | 'delivery.timeout.ms', value: string, 
-/**
- * @internal
- */
-place: Place, 
+export type SettingChange = { name: 'acks' | 'unclean.leader.election.enable' | 'replication.factor' | 'min.insync.replicas' | 'flush.messages' | 'retries' | 'delivery.timeout.ms', value: string, place: Place, 
 /**
  * What to write. Empty if the key is unknown, or if the change takes a reassignment or the removal of a line.
- * @internal
  */
 edits: Array<Edit>, 
 /**
  * It isn't known how the user's framework, image or chart takes this setting.
- * @internal
  */
 isKeyUnknown: boolean, };
 
@@ -439,18 +423,12 @@ weaknesses: Array<Weakness>,
 changes: Array<SettingChange>, 
 /**
  * The topics, or only the partitions that are meant if the others of their topic have more or fewer replicas.
- * @internal
  */
 subjects: Array<string>, 
 /**
  * Why the storage is ephemeral, if it is.
- * @internal
  */
-volatility: Volatility | null, 
-/**
- * @internal
- */
-strayLogs: StrayLogs | null, };
+volatility: Volatility | null, strayLogs: StrayLogs | null, };
 
 export type Weakness = "ephemeral-storage" | "one-replica" | "acks-zero" | "acks-one" | "min-isr-one" | "unclean-election" | "rule-off" | "no-spare-replica" | "no-retries" | "short-delivery-timeout" | "dormant-unclean-election";
 
@@ -465,7 +443,6 @@ weakest: Recommendation, others: Array<Recommendation>,
 assumed: Array<Fact>, 
 /**
  * The incidents were played with values that the input doesn't confirm.
- * @internal
  */
 isAssumed: boolean, incidents: Array<IncidentRow>, 
 /**
@@ -490,21 +467,8 @@ brokers: number | null,
 isStrimzi: boolean, 
 /**
  * The producer's library, if another stood in for it.
- * @internal
  */
-unsimulatedClient: string | null, restsOn: RestsOn, 
-/**
- * @internal
- */
-confirmations: Array<Hint>, 
-/**
- * @internal
- */
-otherWeakSpots: Array<string>, 
-/**
- * @internal
- */
-doubts: Array<string>, facts: Array<Basis>, warnings: Array<string>, notes: Array<string>, };
+unsimulatedClient: string | null, restsOn: RestsOn, confirmations: Array<Hint>, otherWeakSpots: Array<string>, doubts: Array<string>, facts: Array<Basis>, warnings: Array<string>, notes: Array<string>, };
 
 export type Verdict = "keep" | "change" | "ask" | "unknown";
 

@@ -265,11 +265,7 @@ rate: number, };
 
 export type LeadersKnowledge = "no-fetch-yet" | "outdated";
 
-export type TopicControls = { topic: string, steppers: Array<Stepper>, 
-/**
- * @internal
- */
-uncleanElection?: SettingSwitch, };
+export type TopicControls = { topic: string, steppers: Array<Stepper>, uncleanElection?: SettingSwitch, };
 
 export type Stepper = { name: StepperKind, value: number, decrease: StepperAction | null, increase: StepperAction | null, };
 
@@ -990,12 +986,10 @@ export type AckTime = { acks: '1' | 'all',
 median: number | null, 
 /**
  * Like `median`, without the time that a new producer took to find the leader.
- * @internal
  */
 typical: number | null, 
 /**
  * In µs, of the newest record that has been acknowledged or has failed, also without that time.
- * @internal
  */
 last: number | null, 
 /**
@@ -1546,7 +1540,6 @@ suffix?: string,
 acks?: string, 
 /**
  * Present if the user has started it by sending with other acks: the producer whose card it shares.
- * @internal
  */
 copyOf?: string, };
 
@@ -1599,7 +1592,6 @@ countsUnanswered: boolean,
 waits: Array<WaitingPeriod>, 
 /**
  * The periods of several seconds in which no record was committed, so that no tape advanced.
- * @internal
  */
 standstills: Array<Period>, };
 
@@ -1897,7 +1889,6 @@ rate?: number,
 topic?: string, 
 /**
  * As in `RecordsToSend`.
- * @internal
  */
 from?: string, } | { "kind": "add-topic" } | { "kind": "add-broker" } | { "kind": "wait-until", micros: number, } | { "kind": "slow-connection", from: string, to: string, millis: number, } | { "kind": "switch-rule", name: string, isOn: boolean, } | { "kind": "configure", scope: ConfigScope, owner: string, name: string, value: string, } | { "kind": "run-tool", command: string, topic: string | null, option: string, } | { "kind": "print-client", client: string, option: string, };
 
@@ -1921,12 +1912,10 @@ rate: string,
 size: string, 
 /**
  * The producer to send from, or with other acks its copy. Without it, one with these acks is preferred.
- * @internal
  */
 from?: string, 
 /**
  * With true, a record without a key gets a letter that no other record has as its name.
- * @internal
  */
 needsLetter?: boolean, };
 
@@ -2051,7 +2040,6 @@ of: string,
 values: Array<ConfigValueView>, 
 /**
  * The changes that the controller has not answered yet. An empty value restores the default.
- * @internal
  */
 pending?: Array<ConfigValueView>, };
 
@@ -2197,7 +2185,6 @@ omitsContents?: boolean,
 omitsUsualDelays?: boolean, 
 /**
  * Also describe who can lead next, and which writes the minimum ISR stops.
- * @internal
  */
 outlook?: boolean, };
 

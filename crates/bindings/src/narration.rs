@@ -35,14 +35,12 @@ impl Session {
     }
 
     /// The numbers of the tour's lessons that the run has shown up to a position.
-    /// @internal
     #[wasm_bindgen(js_name = shownLessons, unchecked_return_type = "number[]")]
     pub fn shown_lessons(&mut self, position: f64) -> JsValue {
         to_js(&narration::shown_lessons(self.at(position)))
     }
 
     /// Extends the run a little past a position, and stops early where the tour first offers its next step.
-    /// @internal
     #[wasm_bindgen(js_name = playTowardsStep, unchecked_return_type = "explain.TourProgress")]
     pub fn play_towards_step(&mut self, position: f64) -> JsValue {
         to_js(&narration::play_towards_step(self.at(position)))

@@ -73,7 +73,6 @@ pub struct Narration {
     pub headline: Vec<Message>,
     pub text: Vec<Message>,
     /// What to show instead of a text that tells of a loss, a rejection or an outage, where that doesn't fit.
-    /// @internal
     #[serde(rename = "shortText", skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Message>>", optional))]
     pub short_text: Vec<Message>,
@@ -96,7 +95,6 @@ pub struct Narration {
     /// A suggestion that cannot wait until the cluster is at rest.
     pub urgent: Option<Suggestion>,
     /// The number of the tour's lesson that the run is in. It is absent off the tour.
-    /// @internal
     #[serde(rename = "tourLesson", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub tour_lesson: Option<u32>,
@@ -107,41 +105,33 @@ pub struct Narration {
     #[serde(rename = "isQueueing")]
     pub is_queueing: bool,
     /// It says that records are being lost, without a count, and so stays true while the tally rises.
-    /// @internal
     #[serde(rename = "isLossOngoing", skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_loss_ongoing: bool,
     /// A lesson depends on it, so playback gives it its full reading time even during steady sending.
-    /// @internal
     #[serde(rename = "isLesson", skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_lesson: bool,
-    /// @internal
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub wait: Option<NarratedWait>,
     /// It is about a healthy send, so playback doesn't stop for it.
-    /// @internal
     #[serde(rename = "isRoutine", skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_routine: bool,
     /// The headline and the text to show instead during playback.
-    /// @internal
     #[serde(rename = "whilePlaying", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub while_playing: Option<(Vec<Message>, Vec<Message>)>,
     /// What the headline is about.
-    /// @internal
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub subject: Option<HeadlineSubject>,
     /// Like `subject`, for the headline of `while_playing`.
-    /// @internal
     #[serde(rename = "subjectWhilePlaying", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub subject_while_playing: Option<HeadlineSubject>,
     /// Like `short_text`, for `while_playing`.
-    /// @internal
     #[serde(rename = "shortTextWhilePlaying", skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Message>>", optional))]
     pub short_text_while_playing: Vec<Message>,

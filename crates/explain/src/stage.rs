@@ -75,22 +75,18 @@ pub struct Stage {
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Isr>>", optional))]
     pub tape_isrs: Vec<Isr>,
     /// If the board has at most three tapes: the role of each of their replicas, in their order.
-    /// @internal
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Vec<Note>>>", optional))]
     pub tape_roles: Vec<Vec<Note>>,
     /// For the replicas that are drawn, while an election is in sight. Empty unless the viewport asks for the outlook.
-    /// @internal
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<ProspectNotes>>", optional))]
     pub prospects: Vec<ProspectNotes>,
     /// For the partitions in which the minimum ISR stops a write. Empty unless the viewport asks for the outlook.
-    /// @internal
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Admission>>", optional))]
     pub admissions: Vec<Admission>,
     /// That of the story's current caption. A narration has its own.
-    /// @internal
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub callout: Option<Callout>,

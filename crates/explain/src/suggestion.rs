@@ -12,17 +12,14 @@ pub struct Suggestion {
     /// Playback stops for it, because the chance passes sooner than one can read.
     pub pauses: bool,
     /// Present if it is a step of the tour.
-    /// @internal
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub step: Option<TourStep>,
     /// Present if the tour goes on in another cluster. It sums up this run, which the tour's last caption can't see.
-    /// @internal
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub recap: Option<Message>,
     /// Why a step that sounds risky is safe here, and what it costs.
-    /// @internal
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub reason: Option<Vec<Message>>,
@@ -35,7 +32,6 @@ impl Suggestion {
 }
 
 /// The place of a step in its part of the tour, counted from 1.
-/// @internal
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct TourStep {

@@ -7,17 +7,6 @@ import { execFileSync } from 'node:child_process';
 import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { releasedRecordings } from '../fixtures/released_recordings.mjs';
-import { interfaceLines } from './interface.mjs';
-import {
-  appendRelease,
-  INTERFACE_FILE,
-  newInterfaceLines,
-  parseResults,
-  RESULTS_FILE,
-  releasedLines,
-  resultLinesNotIn,
-} from './released_lists.mjs';
-import { currentResults } from './results.mjs';
 
 const FIXTURES = 'web/test/fixtures';
 const RECORDINGS = { figure: 'dist/learn/fetching.reel', sweep: 'dist/learn/leader-dies.reel' };
@@ -32,14 +21,6 @@ const release = readJson('package.json').version;
 assert.ok(!existsSync(`${FIXTURES}/released_links/${release}.tsv`), `${release} has been recorded already`);
 assert.ok(existsSync(RECORDINGS.figure), 'the site is missing: run `npm run build` first');
 assert.equal(unpackRecording(readFileSync(RECORDINGS.figure)).engine, release, 'the build is of another version');
-
-function recordLists() {
-  const interfaceNews = newInterfaceLines(releasedLines(INTERFACE_FILE), interfaceLines());
-  const resultNews = resultLinesNotIn(parseResults(releasedLines(RESULTS_FILE)), currentResults());
-  appendRelease(INTERFACE_FILE, release, interfaceNews);
-  appendRelease(RESULTS_FILE, release, resultNews);
-  console.log(`interface: ${interfaceNews.length} new lines\nresults: ${resultNews.length} new lines`);
-}
 
 function recordRecordings() {
   const contentOf = (/** @type {Buffer} */ file) => JSON.stringify({ ...unpackRecording(file), engine: null });
@@ -66,7 +47,6 @@ function recordAddresses() {
   writeJson(anchorsFile, anchors);
 }
 
-recordLists();
 recordRecordings();
 recordAddresses();
 // Each starts from a fresh random seed in its own process. The file of links marks the release as recorded.

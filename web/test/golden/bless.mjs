@@ -1,5 +1,5 @@
-// `node web/test/golden/bless.mjs` records the scenes' texts and the pictures anew, from the last build. It is a part
-// of `npm run bless`. Look at what has changed before you commit it.
+// `node web/test/golden/bless.mjs` records the scenes' texts, the library's states and the pictures anew, from the last
+// build. It is a part of `npm run bless`. Look at what has changed before you commit.
 
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -7,9 +7,13 @@ import { openSite } from '../browser/site.mjs';
 import { storedFile } from './picture.mjs';
 import { takeAll } from './shots.mjs';
 
-execFileSync(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', 'scenes/golden', '--update'], {
-  stdio: 'inherit',
-});
+execFileSync(
+  process.execPath,
+  ['node_modules/vitest/vitest.mjs', 'run', 'scenes/golden', 'library_states', '--update'],
+  {
+    stdio: 'inherit',
+  },
+);
 
 const site = await openSite();
 try {

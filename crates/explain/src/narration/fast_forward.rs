@@ -14,7 +14,6 @@ const STRIDE_MICROS: i64 = 1_000_000;
 const NOTABLE_WEIGHT: u8 = 4;
 
 /// How far a search for the tour's next step has come.
-/// @internal
 #[derive(Serialize, Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct TourProgress {

@@ -17,7 +17,6 @@ use crate::stage::callout::{self, Callout, SubjectState};
 /// A record is looked for among this many of the newest batches of a log or a producer.
 const RECENT_BATCHES: usize = 32;
 
-/// @internal
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct HeadlineSubject {
@@ -31,7 +30,6 @@ pub struct HeadlineSubject {
     pub callout: Option<Callout>,
 }
 
-/// @internal
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct HeadlineRecord {

@@ -35,7 +35,6 @@ const REACHES_LEADER: Micros = Micros(300_000);
 const SHORT_WAIT_MICROS: u64 = 4_000_000;
 
 /// What playback has to know about a wait that is under way.
-/// @internal
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]

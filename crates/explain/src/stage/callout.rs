@@ -16,7 +16,6 @@ use view::record::state::{SendState, Storage};
 
 use crate::label::Wording;
 
-/// @internal
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Callout {
@@ -35,7 +34,6 @@ pub struct Callout {
     pub error: Option<&'static str>,
 }
 
-/// @internal
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -48,7 +46,6 @@ pub enum CalloutKind {
 }
 
 /// Each is also the name of a record's look in `boxLooks` of `web/src/tokens/looks.ts`.
-/// @internal
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]

@@ -36,7 +36,6 @@ pub struct ClientCard {
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub destination: Option<Destination>,
     /// The brokers that it uses for the partitions that are drawn.
-    /// @internal
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Contact>>", optional))]
     pub contacts: Vec<Contact>,

@@ -8,7 +8,6 @@ use simulation::cluster::Cluster;
 use view::board::PartitionView;
 
 /// The broker to which a client sends its requests for a partition.
-/// @internal
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]

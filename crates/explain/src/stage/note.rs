@@ -166,12 +166,10 @@ pub struct Note {
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_attached: bool,
     /// It only follows from a fault, as "not in sync" does from a cut link. Free play shows it in grey.
-    /// @internal
     #[serde(skip_serializing_if = "is_default")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_secondary: bool,
     /// Its look is `loss`, but it tells of a rejection or an outage. The page keeps red for lost records.
-    /// @internal
     #[serde(skip_serializing_if = "is_default")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_no_loss: bool,

@@ -19,7 +19,6 @@ use crate::label::{Wording, joined, verbatim};
 const HOLLOW_STAR: &str = "☆";
 
 /// What the next election holds for one replica.
-/// @internal
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -40,7 +39,6 @@ pub struct ProspectNotes {
 
 /// The values of acks with which a record is accepted and rejected, in a partition that is below its minimum ISR. A
 /// value is in neither list if its record might not reach the leader.
-/// @internal
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Admission {

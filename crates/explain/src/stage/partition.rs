@@ -30,7 +30,6 @@ pub struct PartitionNotes {
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Lag>>", optional))]
     pub lags: Vec<Lag>,
     /// The highest log end offset that a replica has had, while all logs are shorter than that.
-    /// @internal
     #[serde(rename = "longestEnd", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub longest_end: Option<i64>,
@@ -71,7 +70,6 @@ pub struct Water {
     pub explanation: Option<Wording>,
     /// The former leader's high watermark, while that of the new one is still lower. The records between the two stay
     /// committed.
-    /// @internal
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub fell_from: Option<i64>,

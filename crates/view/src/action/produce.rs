@@ -35,12 +35,10 @@ pub struct RecordsToSend {
     /// The size of each value, such as `500KB`. May be empty.
     pub size: String,
     /// The producer to send from, or with other acks its copy. Without it, one with these acks is preferred.
-    /// @internal
     #[serde(default)]
     #[cfg_attr(test, ts(optional))]
     pub from: Option<String>,
     /// With true, a record without a key gets a letter that no other record has as its name.
-    /// @internal
     #[serde(default)]
     #[cfg_attr(test, ts(optional))]
     pub needs_letter: Option<bool>,

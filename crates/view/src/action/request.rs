@@ -32,7 +32,6 @@ pub enum Action {
         #[cfg_attr(test, ts(optional))]
         topic: Option<String>,
         /// As in `RecordsToSend`.
-        /// @internal
         #[cfg_attr(test, ts(optional))]
         from: Option<String>,
     },

@@ -33,10 +33,8 @@ pub struct AckTime {
     /// In µs, of its last 15 acknowledged records. Of two middle values it is the larger.
     pub median: Option<u64>,
     /// Like `median`, without the time that a new producer took to find the leader.
-    /// @internal
     pub typical: Option<u64>,
     /// In µs, of the newest record that has been acknowledged or has failed, also without that time.
-    /// @internal
     pub last: Option<u64>,
     /// When its oldest record without a result was sent, once that has waited for 2 s.
     pub waiting_since: Option<i64>,

@@ -46,7 +46,6 @@ pub struct FreePlayView {
 pub struct TopicControls {
     pub topic: String,
     pub steppers: Vec<Stepper>,
-    /// @internal
     #[cfg_attr(test, ts(as = "Option<SettingSwitch>", optional))]
     pub unclean_election: SettingSwitch,
 }

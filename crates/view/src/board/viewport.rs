@@ -79,7 +79,6 @@ pub struct Viewport {
     #[cfg_attr(test, ts(as = "Option<bool>", optional))]
     pub omits_usual_delays: bool,
     /// Also describe who can lead next, and which writes the minimum ISR stops.
-    /// @internal
     #[serde(default)]
     #[cfg_attr(test, ts(as = "Option<bool>", optional))]
     pub outlook: bool,

@@ -95,7 +95,6 @@ pub struct ConfigView {
     /// A topic's explicit settings, or a process's settings that differ from Kafka's defaults.
     pub values: Vec<ConfigValueView>,
     /// The changes that the controller has not answered yet. An empty value restores the default.
-    /// @internal
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(test, ts(as = "Option<Vec<ConfigValueView>>", optional))]
     pub pending: Vec<ConfigValueView>,

@@ -34,7 +34,6 @@ pub struct ClientName {
     #[cfg_attr(test, ts(optional))]
     pub acks: Option<&'static str>,
     /// Present if the user has started it by sending with other acks: the producer whose card it shares.
-    /// @internal
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub copy_of: Option<String>,

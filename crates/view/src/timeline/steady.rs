@@ -36,7 +36,6 @@ pub struct SteadySending {
     /// The periods in which some write was waiting long for its result.
     pub waits: Vec<WaitingPeriod>,
     /// The periods of several seconds in which no record was committed, so that no tape advanced.
-    /// @internal
     pub standstills: Vec<Period>,
 }
 

@@ -82,7 +82,6 @@ pub enum RestsOn {
 }
 
 /// Why a broker's logs don't last, the most certain reason first.
-/// @internal
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
@@ -151,7 +150,6 @@ pub struct Basis {
     /// The line that has the value, or that mentions the fact without one.
     pub line: Option<usize>,
     /// Where that line is, if the input has several files.
-    /// @internal
     #[serde(rename = "inFile", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub in_file: Option<FileLine>,

@@ -144,7 +144,6 @@ pub struct Weakest {
 }
 
 /// Where a container writes logs that no volume keeps.
-/// @internal
 #[derive(Clone, PartialEq, Eq, Debug, serde::Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct StrayLogs {

@@ -44,7 +44,6 @@ fn name_in(heading: &str) -> Option<&str> {
 }
 
 /// A line of one of several files.
-/// @internal
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct FileLine {

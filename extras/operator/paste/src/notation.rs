@@ -25,7 +25,6 @@ pub enum Definition {
 }
 
 /// Something to write, and where it goes.
-/// @internal
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Edit {
@@ -37,7 +36,6 @@ pub struct Edit {
     pub in_file: Option<FileLine>,
 }
 
-/// @internal
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(tag = "kind", rename_all = "kebab-case")]

@@ -84,11 +84,9 @@ pub struct Answer {
     /// It includes the `weak_spots`.
     pub reason: String,
     /// The worst first. Only the answer about weak spots has any.
-    /// @internal
     #[serde(rename = "weakSpots")]
     pub weak_spots: Vec<WeakSpot>,
     /// What `reason` says besides the `weak_spots`.
-    /// @internal
     pub context: String,
     /// What else may matter. Like the notes, these sentences are left out of the short form.
     pub remarks: Vec<String>,
@@ -110,7 +108,6 @@ pub struct Answer {
     pub play: String,
 }
 
-/// @internal
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct WeakSpot {

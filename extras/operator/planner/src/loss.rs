@@ -120,7 +120,6 @@ pub struct LossRequest {
     #[cfg_attr(feature = "typescript", ts(as = "Option<BTreeMap<Fact, String>>", optional))]
     pub facts: BTreeMap<Fact, String>,
     /// Changes to check as if the input had them, in their order.
-    /// @internal
     #[serde(default)]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Proposal>>", optional))]
     pub proposals: Vec<Proposal>,
@@ -180,25 +179,19 @@ pub struct LossReport {
     pub condition: String,
     pub rests_on: RestsOn,
     /// How to confirm, on the running system, the values that only a file shows.
-    /// @internal
     pub confirmations: Vec<Hint>,
     /// The settings have no weakness, and yet this incident ends worse than with the recommended ones.
-    /// @internal
     pub spoiled_by: Option<Incident>,
     /// What one failure can stop besides the producer's writes, such as consumer groups.
-    /// @internal
     pub other_weak_spots: Vec<String>,
     /// Sentences that name the lines which keep safe settings from being approved.
-    /// @internal
     pub doubts: Vec<String>,
     /// Every weakness in the `recommendations` rests on a value that the input lacks, and that had to be guessed.
-    /// @internal
     pub is_advice_guessed: bool,
     /// A warning may change the result, so that finding no loss says nothing about the user's settings.
     pub is_inconclusive: bool,
     /// Settings without a weakness may be approved. Each of the `doubts` prevents that, even if it can't change
     /// the result of the search.
-    /// @internal
     pub may_approve: bool,
     /// How many sequences of moves were run, and how many different states they led to.
     pub runs: usize,

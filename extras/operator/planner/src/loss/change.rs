@@ -31,18 +31,14 @@ pub struct SettingChange {
     )]
     pub name: &'static str,
     pub value: String,
-    /// @internal
     pub place: Place,
     /// What to write. Empty if the key is unknown, or if the change takes a reassignment or the removal of a line.
-    /// @internal
     pub edits: Vec<Edit>,
     /// It isn't known how the user's framework, image or chart takes this setting.
-    /// @internal
     pub is_key_unknown: bool,
 }
 
 /// Where a setting is changed.
-/// @internal
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]

@@ -32,7 +32,6 @@ pub struct Decision {
     /// The facts that the reader has to supply before the verdict can be to keep the settings.
     pub assumed: Vec<Fact>,
     /// The incidents were played with values that the input doesn't confirm.
-    /// @internal
     pub is_assumed: bool,
     pub incidents: Vec<IncidentRow>,
     /// The runs of the first row that differs, or else of the first in which the record is not simply kept.
@@ -46,15 +45,11 @@ pub struct Decision {
     /// Strimzi runs the brokers, so its resources say what storage they get.
     pub is_strimzi: bool,
     /// The producer's library, if another stood in for it.
-    /// @internal
     pub unsimulated_client: Option<&'static str>,
     // As in `LossReport`.
     pub rests_on: RestsOn,
-    /// @internal
     pub confirmations: Vec<Hint>,
-    /// @internal
     pub other_weak_spots: Vec<String>,
-    /// @internal
     pub doubts: Vec<String>,
     pub facts: Vec<Basis>,
     pub warnings: Vec<String>,

@@ -12,7 +12,6 @@ use serde::Deserialize;
 use super::configuration::{Configuration, MAIN_SETTINGS};
 use super::reading::Reading;
 
-/// @internal
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Proposal {

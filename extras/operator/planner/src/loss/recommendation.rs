@@ -55,12 +55,9 @@ pub struct Recommendation {
     /// In the order in which to make them.
     pub changes: Vec<SettingChange>,
     /// The topics, or only the partitions that are meant if the others of their topic have more or fewer replicas.
-    /// @internal
     pub subjects: Vec<String>,
     /// Why the storage is ephemeral, if it is.
-    /// @internal
     pub volatility: Option<Volatility>,
-    /// @internal
     #[serde(rename = "strayLogs")]
     pub stray_logs: Option<StrayLogs>,
 }
