@@ -99,19 +99,10 @@ const CHROMIUM_NEEDS = {
   'browser:rest': 'fonts',
 };
 
-/** Released names, and the steps that include their tests. @type {Record<string, string[]>} */
-const ALIASES = {
-  core: ['rust', 'wasm', 'web', 'browser', 'repo'],
-  features: ['web', 'browser', 'repo'],
-  site: ['web', 'browser'],
-  extras: ['rust'],
-  wasm: ['wasm', 'web:playground', 'web:rest'],
-};
-
 /** @param {Suite} suite */
 const namesIn = (suite) => Object.values(suite).flatMap((steps) => Object.keys(steps));
 /** @param {string} name @param {string} word */
-const matches = (name, word) => (ALIASES[word] ?? [word]).some((start) => `${name}:`.startsWith(`${start}:`));
+const matches = (name, word) => `${name}:`.startsWith(`${word}:`);
 
 /** @param {Suite} suite @param {string[]} names */
 function withOnly(suite, names) {
