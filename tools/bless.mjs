@@ -1,5 +1,5 @@
-// `npm run bless` records what is compared later: what stories print, their grammar, the view's TypeScript types and
-// the page's scenes and pictures. Read the difference before you commit it.
+// `npm run bless` records what is compared later: what stories print, their grammar, the captions, the TypeScript types
+// and the page's scenes and pictures. Read the difference before you commit it.
 
 import { build } from './build.mjs';
 import { requireChromium } from './run/chromium_setup.mjs';
@@ -12,7 +12,7 @@ await script(async () => {
   must('cargo', ['run', '--quiet', '-p', 'cli', '--', 'bless']);
   must('cargo', ['test', '--quiet', '-p', 'view', '--lib'], { BLESS: '1' });
   must('cargo', ['test', '--quiet', '-p', 'library', '--lib', 'typescript'], { BLESS: '1' });
-  must('cargo', ['test', '--quiet', '-p', 'explain', '--test', 'all', 'typescript'], { BLESS: '1' });
+  must('cargo', ['test', '--quiet', '-p', 'explain', '--test', 'all', '--', 'typescript', 'transcripts'], { BLESS: '1' });
   must('cargo', ['test', '--quiet', '-p', 'planner', '--test', 'planner', 'generated'], { BLESS: '1' });
   must('cargo', ['test', '--quiet', '-p', 'lab', '--test', 'conformance'], { BLESS: '1' });
   build({ quick: true });

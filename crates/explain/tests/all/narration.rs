@@ -19,6 +19,7 @@ pub mod random_acts;
 mod reported;
 mod shape;
 mod steady;
+mod transcripts;
 mod txn_timeouts;
 mod user;
 mod waits;

@@ -7,7 +7,7 @@ mod isolation;
 mod lessons;
 mod map;
 mod own_sends;
-mod visitor;
+pub mod visitor;
 
 use explain::narration::{Action, Suggestion};
 use scenario::free_play::CLUSTERS;
