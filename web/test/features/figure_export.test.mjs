@@ -244,48 +244,85 @@ const otherDrafts = ['0.7.0', '0.8.0', '0.9.0', '0.10.0', '0.11.0', '0.12.0', '0
   (release) => JSON.parse(readFileSync(`web/test/fixtures/released_figures/${release}.json`, 'utf8')).others,
 );
 
+/** An act's line, from a key. @param {string} key */
+const lineOf = (key) => key.replace(/^\S+( \d+)? ?/, '').replace(/ ?\S+$/, '');
+
 test.each(otherDrafts)('released draft %# keeps every caption, each at its own act', async ({ link, draft: json }) => {
   const page = new Page();
   await page.openLink(link.replace('index.html', ''));
   const draft = draftOf(page, newStorage(json));
-  await make(page, draft);
-  /** @param {string} key @param {string} headline */
-  const atAct = (key, headline) => `${key.replace(/ \S+$/, '')}: ${headline}`;
-  const shown = draft.marksInRange.map((mark) => atAct(mark.key, draft.captionOf(mark).headline));
-  const stored = Object.entries(JSON.parse(json).marks).map(([key, { headline }]) => atAct(key, headline));
+  const story = storyOf(page, await make(page, draft));
+  const acts = page.shownRun.timeline.acts.filter(({ byHand, isIncidental }) => byHand && !isIncidental);
+  const shown = draft.marksInRange.map((mark) => {
+    const line = acts.findLast(({ position }) => position <= mark.position)?.line ?? '';
+    return `${line}: ${draft.captionOf(mark).headline}`;
+  });
+  const stored = Object.entries(JSON.parse(json).marks).map(([key, { headline }]) => `${lineOf(key)}: ${headline}`);
   assert.deepEqual(
     shown.filter((caption) => caption.includes('Our caption')),
     stored,
   );
+  assert.equal(story.match(/Our caption/g)?.length, stored.length);
 });
 
-test('the edits of 0.4.0 follow marks that have other headlines now, whenever their run is shared', () => {
-  const renamed = {
-    'h 5 cut b1-b3 under-replicated': 'h 5 cut b1-b3 left-isr',
-    'h 9 crash b1 no-leader': 'h 9 crash b1 lost',
-    'other 7 crash b2 no-leader': 'other 7 crash b2 more-lost',
-  };
-  /** @param {string[]} keys */
-  const marksOf = (...keys) =>
-    keys.map((key) => ({ key, headline: [{ id: `narration-${key.split(' ').at(-1)}` }], text: [] }));
-  const [old = '', ...others] = Object.keys(renamed);
-  const marks = Object.fromEntries([old, ...others].map((key) => [key, { headline: key }]));
-  const storage = newStorage(JSON.stringify({ marks, range: { moment: `7 ${old}`, first: 'h start', last: old } }));
-  const edits = new share.FigureEdits(storage);
-  edits.migrate(marksOf('unrelated start'));
-  edits.change('unrelated start', { headline: 'Saved by this version.' });
-  for (const [old, key] of Object.entries(renamed)) {
-    const reloaded = new share.FigureEdits(storage);
-    reloaded.migrate(marksOf('h start', key, 'h 20 crash b3 lost'));
-    assert.deepEqual([reloaded.of(key).headline, reloaded.of('h 20 crash b3 lost')], [old, {}]);
-  }
-  const last = Object.values(renamed)[0];
-  assert.deepEqual(new share.FigureEdits(storage).range, { moment: `7 ${last}`, first: 'h start', last });
+/** A draft as an earlier release would have stored it, whose acts came `shift` µs later.
+ * @param {ReturnType<typeof newStorage>} storage @param {number} shift */
+function retimed(storage, shift) {
+  const json = JSON.stringify({ ...storage.read(), release: '0.13.0' });
+  return newStorage(json.replace(/(?<=[0-9a-f]{16} )\d+/g, (time) => `${Number(time) + shift}`));
+}
 
-  // An edit of this version stays where it is, even if its mark is missing from a branch.
-  edits.change('h 30 crash b1 crashed-leader', { headline: 'New.' });
-  edits.migrate(marksOf('h 30 crash b1 lost'));
-  assert.deepEqual(edits.of('h 30 crash b1 lost'), {});
+test('captions, the range and hidden marks follow the order of the acts, whatever their times', async () => {
+  const page = await playLoss();
+  for (const line of ['start b1', 'crash b1', 'start b1']) {
+    await page.send({ kind: 'act', line });
+    await page.wait(12 * SECOND);
+  }
+  const storage = newStorage();
+  const draft = draftOf(page, storage);
+  await make(page, draft);
+  for (const [index, mark] of draft.marks.entries()) draft.edit(mark, { headline: `Number ${index}` });
+  draft.include(draft.marks[3] ?? assert.fail(), false);
+  draft.moveEnd('first', 1);
+  draft.moveEnd('last', draft.marks.length - 2);
+  const story = storyOf(page, await make(page, draft));
+  // At 20 s, each crash is nearer to the time of the other.
+  for (const shift of [1, -5 * SECOND, 20 * SECOND])
+    assert.equal(storyOf(page, await make(page, draftOf(page, retimed(storage, shift)))), story);
+});
+
+test('a typed caption whose sentence has gone stays with its act, however many there are', async () => {
+  const page = await playLoss();
+  const storage = newStorage();
+  const draft = draftOf(page, storage);
+  await make(page, draft);
+  const [, , crashed, lost] = draft.marks;
+  assert.ok(crashed && lost);
+  const typeFor = (/** @type {string} */ name) =>
+    draft.edits.change(crashed.key.replace(/\S+$/, name), { headline: `Typed ${name}.` });
+  typeFor('gone');
+  const reopened = draftOf(page, retimed(storage, SECOND));
+  await make(page, reopened);
+  assert.deepEqual(headlines(reopened).slice(2), ['Typed gone.', lost.proposed.headline]);
+
+  const names = Array.from({ length: 20 }, (_, index) => `gone${index}`);
+  names.forEach(typeFor);
+  const { story } = await checkFigure(page, draftOf(page, retimed(storage, SECOND)));
+  assert.deepEqual(story.match(/(?<=Typed )\w+/g), ['gone', ...names]);
+});
+
+test('a caption does not reach a branch on which its moment never comes', async () => {
+  const page = await playLoss();
+  const storage = newStorage();
+  const draft = draftOf(page, storage);
+  await make(page, draft);
+  const [, , crashed, lost] = draft.marks;
+  assert.ok(crashed && lost);
+  draft.edit(lost, { headline: 'Gone.' });
+  await page.send({ kind: 'go', position: crashed.position + 1 });
+  await page.send({ kind: 'act', line: 'start b1' });
+  await page.wait(SECOND);
+  assert.doesNotMatch((await checkFigure(page, draftOf(page, storage))).story, /Gone/);
 });
 
 test('other words need no new frames, and give the figure that a new recording would', async () => {

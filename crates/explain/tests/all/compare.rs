@@ -406,18 +406,6 @@ fn a_comparison_and_a_shared_figure_keep_the_kind_of_delay() {
     }
 }
 
-/// Drafts store their writers' captions under these names. One that changes needs an entry in the page's `former_keys.ts`.
-/// If these change, `web/features/share/figure/former_keys.ts` has to lead the keys of the last release to the new ones.
-#[test]
-fn the_marks_of_a_figure_keep_the_names_that_stored_drafts_use() {
-    let acts = "run 71460us\nproduce orders value=order from=producer-acks-1\nrun 165617us\ncrash b1\nrun 12s\nstart b1\nrun 5s";
-    let mut view = SessionView::open(&FREE_PLAY.replace(" where=wire", "")).unwrap();
-    let begin = view.session().begin().position;
-    let end = view.act(begin, acts).unwrap().position;
-    let names = Vec::from_iter(explain::figure::marks(&mut view, end, end).into_iter().map(|mark| mark.id));
-    assert_eq!(names.join(" "), "start holders crashed-leader record-lost back back-with-tail truncated back-in-sync");
-}
-
 #[test]
 fn a_committed_record_is_not_called_unreadable_while_its_partition_is_offline() {
     let story = "cluster brokers=2\ntopic t assignment=1,2\nproducer app acks=1\nproduce t A from=app\nrun 1s

@@ -49,7 +49,7 @@ function openCaption(words: Words, editor: FigureEditor, mark: Mark) {
   const caption = draft.captionOf(mark);
   const isIncluded = draft.isIncluded(mark);
   const edit = (change: MarkEdit) => {
-    draft.edits.change(mark.key, change);
+    draft.edit(mark, change);
     editor.update();
   };
   const field = (part: keyof Caption) => html`<label class="field"><span>${labels.captionFields[part]}</span>

@@ -9,10 +9,10 @@
 import { RECORDING_LIMITS } from '../../../src/engine/reel_positions';
 import type { ShownRun } from '../../../src/model/store/state';
 import type { Store } from '../../../src/model/store/store';
-import type { FigureMark, FigureStory } from '../../../types/explain';
+import type { FigureMark, FigureStory, Sentence } from '../../../types/explain';
 import type { AskWorker, RecordedFigure } from '../../workers/figure_requests';
-import type { FigureEdits } from './edits';
-import { withMarkFor } from './former_keys';
+import type { FigureEdits, MarkEdit } from './edits';
+import { actOf, matchActs, type NamedMark, placeEdits } from './placement';
 
 /** The proposed range has at most this many marks, unless they are the story's own captions or the writer's. */
 const PROPOSED_MARKS = 10;
@@ -43,6 +43,8 @@ export class FigureDraft {
   #outline: (FigureStory & { reel?: string }) | null = null;
   /** Whether the writer has chosen the range. Otherwise it is our proposal, which `make` may shorten. */
   #isRangeChosen = false;
+  /** Identifies the run and the position on screen. A stored range applies only while these stay the same. */
+  #moment = '';
 
   constructor(
     private readonly store: Store,
@@ -56,7 +58,6 @@ export class FigureDraft {
     if (timeline.partitions.length > RECORDING_LIMITS.partitions) return 'tooManyPartitions';
     if (this.marks.length === 0) {
       this.#setMarks(await ask({ kind: 'find-marks', now: position, end: Math.max(position, end.position) }));
-      this.#restoreOrProposeRange();
     }
 
     const marks = this.marksInRange.filter((mark) => this.isIncluded(mark));
@@ -111,8 +112,12 @@ export class FigureDraft {
     return { headline, text };
   }
 
+  edit({ key, time }: Mark, change: MarkEdit): void {
+    this.edits.change(key, { ...change, time });
+  }
+
   include(mark: Mark, isIncluded: boolean): void {
-    this.edits.change(mark.key, { isLeftOut: !isIncluded });
+    this.edit(mark, { isLeftOut: !isIncluded });
     this.#outline = null;
   }
 
@@ -127,54 +132,66 @@ export class FigureDraft {
     if (from && to) this.edits.range = { moment: this.#moment, first: from.key, last: to.key };
   }
 
-  /** Identifies the run and the position on screen. A stored range applies only while these stay the same. */
-  get #moment(): string {
-    return `${this.onScreen.position} ${this.marks.at(-1)?.key}`;
-  }
-
-  /** Gives each mark its proposed caption, and makes sure that every stored caption has a mark. */
+  /** Gives each mark its proposed caption and its stored edit, and sets the range. */
   #setMarks(found: FigureMark[]): void {
-    const { timeline } = this.onScreen;
+    const { timeline, position, end } = this.onScreen;
     const words = this.store.words.withClients(timeline.clients);
     const storyHash = this.store.read(({ engine, story }) => engine.storyHash(story));
-    this.marks = found.map(({ headline, text, key, ...mark }) => {
+    const proposals = found.map(({ headline, text, key, ...mark }) => {
       // A mark without a headline is one of the story's own captions.
       const written = headline.length === 0 && timeline.captions.find(({ id }) => id === mark.id);
       const narrated = { headline: headline.map(words.say).join(' '), text: text.map(words.say).join(' ') };
-      return { ...mark, key: `${storyHash} ${key}`, proposed: written ? words.caption(written) : narrated };
+      const names: NamedMark['names'] = [headline.map(nameOf), text.map(nameOf)];
+      return { ...mark, key: `${storyHash} ${key}`, names, proposed: written ? words.caption(written) : narrated };
     });
-    // Edits that an earlier release has stored may name marks that now have other keys, or no longer exist.
-    this.edits.migrate(found.map((mark) => ({ ...mark, key: `${storyHash} ${mark.key}` })));
-    const run = {
-      endOfAct: (from: number) => (timeline.acts.find((act) => act.position > from) ?? this.onScreen.end).position,
-      timeAt: (position: number) => this.store.read((run) => run.timeAt(position)) ?? 0,
-    };
-    for (const key of this.edits.captionsWithoutMark) this.marks = withMarkFor(key, this.marks, run);
+    const marks = placeEdits(proposals, this.edits, {
+      nextAct: (from) => timeline.acts.find((act) => act.position > from && !act.isIncidental),
+      timeAt: (at) => this.store.read((run) => run.timeAt(at)) ?? 0,
+      end: end.position,
+    });
+    this.marks = marks;
+    this.#moment = `${position} ${proposals.at(-1)?.key}`;
+    const chosen = this.#storedRange(marks, matchActs(this.edits.oldKeys, proposals));
+    this.#isRangeChosen = chosen !== null;
+    this.range = chosen ?? proposedRange(marks, this.onScreen, this.edits);
   }
 
-  #restoreOrProposeRange(): void {
+  /** An end whose mark has gone moves to that end of its act. */
+  #storedRange(marks: readonly (Mark & { act: string })[], oldActs: Map<string, string>) {
     const stored = this.edits.range;
-    const indexOf = (key?: string) => this.marks.findIndex((mark) => mark.key === key);
-    const chosen = { first: indexOf(stored?.first), last: indexOf(stored?.last) };
-    this.#isRangeChosen = stored?.moment === this.#moment && chosen.first >= 0 && chosen.last >= 0;
-    this.range = this.#isRangeChosen ? chosen : proposedRange(this.marks, this.onScreen, this.edits);
+    if (stored === null) return null;
+    const actFor = (key: string) => oldActs.get(actOf(key)) ?? actOf(key);
+    // Another release has counted other steps, so its range applies while the run ends with the same act.
+    const lastKey = stored.moment.replace(/^\d+ /, '');
+    const isOld = this.edits.oldKeys.includes(lastKey);
+    if (isOld ? actFor(lastKey) !== marks.at(-1)?.act : stored.moment !== this.#moment) return null;
+    const indexOf = (key: string, find: 'findIndex' | 'findLastIndex') => {
+      const index = marks.findIndex((mark) => mark.key === key);
+      return index >= 0 ? index : marks[find](({ act }) => act === actFor(key));
+    };
+    const range = { first: indexOf(stored.first, 'findIndex'), last: indexOf(stored.last, 'findLastIndex') };
+    return range.first >= 0 && range.last >= range.first ? range : null;
   }
 }
 
+/** A message's id without its prefix, as the key of a mark has it. */
+const nameOf = (sentence: Sentence) => (typeof sentence === 'string' ? '' : sentence.id.replace(/^\w+-/, ''));
+
 /**
  * The range that the editor opens with: the marks that lead up to the moment on screen, or the whole story if the user
- * has not acted in it. The range reaches back to the first caption that the writer has typed, so that none is dropped.
+ * has not acted in it. The range has every caption that the writer has typed.
  */
 function proposedRange(marks: readonly Mark[], { position, timeline }: ShownRun, edits: FigureEdits) {
   const acts = timeline.acts.filter((act) => act.byHand && act.position <= position);
   const current = acts.length > 0 ? marks.findLastIndex((mark) => mark.position <= position) : -1;
-  const last = current >= 0 ? current : marks.length - 1;
+  const lastTyped = marks.findLastIndex(({ key }) => edits.isTyped(key));
+  const last = current >= 0 ? Math.max(current, lastTyped) : marks.length - 1;
   if (current < 0 && timeline.captions.length > 1) return { first: 0, last };
   const first = marks.findIndex(({ key }, index) => index > last - PROPOSED_MARKS || edits.isTyped(key));
   const times = marks.slice(first, last + 1).map(({ time }) => time);
   const start = Math.min(...times);
   const end = Math.max(...times);
-  if (end - start <= PROPOSED_TIME.max) return { first, last };
+  if (end - start <= PROPOSED_TIME.max || lastTyped >= 0) return { first, last };
   // The range is too long, so centre it on the last fault, or else on the last action of any kind.
   const act = acts.findLast(({ moment, time }) => moment?.kind === 'change' && time >= start) ?? acts.at(-1);
   const centre = times.find((time) => act && time >= act.time) ?? end;

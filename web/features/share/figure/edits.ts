@@ -1,17 +1,17 @@
 // What a writer has changed in a figure. It outlives the dialog and, on the full page, a reload.
 
+import { version } from '../../../../package.json';
 import type { TabStorage } from '../../../src/model/saved/tab_storage';
-import { type NamedMark, successors } from './former_keys';
 
 const STORAGE_KEY = 'figure';
-/** Raise it when a release changes which headlines a run has. The keys of any other format are then migrated. */
-const KEY_FORMAT = 5;
 
 /** What differs from the proposal at one mark. */
 export interface MarkEdit {
   headline?: string | undefined;
   text?: string | undefined;
   isLeftOut?: boolean | undefined;
+  /** The mark's time in µs, if this release has noted it. */
+  time?: number | undefined;
 }
 
 /** The keys of the first and the last mark, and the moment of the run for which they were chosen. */
@@ -23,57 +23,27 @@ export class FigureEdits {
   readonly #marks = new Map<string, MarkEdit>();
   #range: ChosenRange | null = null;
   #run: string | null;
-  /** The keys of earlier releases. Each waits until its run is shared again, because only then can it be checked. */
-  readonly #oldKeys: Set<string>;
+  /** The keys that other releases have written. Their acts may happen at other times now. */
+  readonly oldKeys: readonly string[];
 
   constructor(private readonly storage: TabStorage) {
-    const { marks, range, run, oldKeys, keyFormat } = Object(storage.read(STORAGE_KEY));
+    const { marks, range, run, oldKeys, release } = Object(storage.read(STORAGE_KEY));
+    const isCurrent = release === version && Array.isArray(oldKeys);
     for (const [key, edit] of Object.entries(Object(marks))) {
-      const { headline, text, isLeftOut } = Object(edit);
-      this.#marks.set(key, { headline: ifString(headline), text: ifString(text), isLeftOut: isLeftOut === true });
+      const { headline, text, isLeftOut, time } = Object(edit);
+      const words = { headline: ifString(headline), text: ifString(text) };
+      this.#marks.set(key, { ...words, isLeftOut: isLeftOut === true, time: isCurrent ? Number(time) || 0 : 0 });
     }
     const { moment, first, last } = Object(range);
     if ([moment, first, last].every(ifString)) this.#range = { moment, first, last };
     this.#run = ifString(run) ?? null;
-    this.#oldKeys = new Set(keyFormat === KEY_FORMAT && Array.isArray(oldKeys) ? oldKeys.map(String) : this.#keys);
+    this.oldKeys = isCurrent ? oldKeys.map(String) : this.keys;
   }
 
-  get #keys(): string[] {
+  /** Those of the edits in the order in which they were made, and then those of the range. */
+  get keys(): string[] {
     const range = this.#range;
     return [...this.#marks.keys(), ...(range ? [range.first, range.last, range.moment.replace(/^\d+ /, '')] : [])];
-  }
-
-  /** Moves what an earlier release stored for a mark that has another key now. `marks` are those of the run. */
-  migrate(marks: readonly NamedMark[]): void {
-    if (this.#oldKeys.size === 0) return;
-    const stored = [...this.#oldKeys].filter((key) => this.#marks.has(key));
-    const free = marks.filter(({ key }) => !this.#marks.has(key) || this.#oldKeys.has(key));
-    const moved = successors(stored, this.captionsWithoutMark, free);
-    const range = this.#range;
-    for (const part of ['moment', 'first', 'last'] as const) {
-      const old = [...this.#oldKeys].find((key) => range?.[part].endsWith(key));
-      const key = old && (moved.get(old) ?? successors([old], [], marks).get(old));
-      if (range && old && key) range[part] = range[part].slice(0, -old.length) + key;
-    }
-    const edits = [...moved].map(([old, key]) => [key, this.of(old)] as const);
-    for (const old of moved.keys()) {
-      this.#oldKeys.delete(old);
-      this.#marks.delete(old);
-    }
-    for (const [key, edit] of edits) {
-      // An old edit that had this key has no mark any more, so it needs a key of its own.
-      if (this.#oldKeys.delete(key) && this.#marks.has(key)) {
-        this.#marks.set(`${key}-former`, this.of(key));
-        this.#oldKeys.add(`${key}-former`);
-      }
-      this.#marks.set(key, edit);
-    }
-    this.#save();
-  }
-
-  /** The keys of the captions that a writer typed in an earlier release, and that no mark has taken over. */
-  get captionsWithoutMark(): string[] {
-    return [...this.#oldKeys].filter((key) => this.isTyped(key));
   }
 
   isTyped(key: string): boolean {
@@ -88,6 +58,13 @@ export class FigureEdits {
   change(key: string, change: MarkEdit): void {
     this.#marks.set(key, { ...this.of(key), ...change });
     this.#save();
+  }
+
+  /** Moves a caption that has no mark of its own into the text of another. */
+  join(key: string, into: string): void {
+    const { headline, text } = this.of(key);
+    this.#marks.delete(key);
+    this.change(into, { text: [this.of(into).text, headline, text].filter(Boolean).join(' '), isLeftOut: false });
   }
 
   get range(): ChosenRange | null {
@@ -111,7 +88,7 @@ export class FigureEdits {
 
   #save(): void {
     const marks = Object.fromEntries(this.#marks);
-    const oldKeys = [...this.#oldKeys];
-    this.storage.write(STORAGE_KEY, { marks, range: this.#range, run: this.#run, oldKeys, keyFormat: KEY_FORMAT });
+    const { oldKeys } = this;
+    this.storage.write(STORAGE_KEY, { marks, range: this.#range, run: this.#run, oldKeys, release: version });
   }
 }

@@ -1,0 +1,113 @@
+// Finds the marks for a stored draft, whose run may since have other times, other marks and other sentences.
+//
+// A key is `STORY ACT NAME`: the story's hash, the act's time and line, and a sentence of the mark's headline. The
+// story's opening and its own captions have no act. Stored keys are never rewritten. Instead, the mark that an edit is
+// placed at takes the edit's key.
+
+import type { FigureEdits } from './edits';
+
+interface Place {
+  key: string;
+  position: number;
+  time: number;
+}
+
+/** `names` has the names of the sentences in the headline, and then of those in the text. */
+export type NamedMark = Place & { id: string; names: [string[], string[]] };
+
+export interface RunOfMarks {
+  /** The next act after a position. Its own position is the one after its first step. */
+  nextAct(position: number): Omit<Place, 'key'> | undefined;
+  timeAt(position: number): number;
+  end: number;
+}
+
+export const actOf = (key: string) => key.replace(/ \S+$/, '');
+const nameOf = (key: string) => key.slice(actOf(key).length + 1);
+const timeOf = (act: string) => Number(act.split(' ')[1]);
+const withoutTime = (act: string) => act.replace(/ \d+ /, ' ');
+
+/**
+ * For the acts of an earlier release's keys, the acts of the run: those with the same line, in the same order. Time
+ * decides only where one side has that line more often.
+ */
+export function matchActs(oldKeys: readonly string[], marks: readonly Place[]): Map<string, string> {
+  const actsOf = (keys: readonly string[]) => [...new Set(keys.map(actOf))].sort((a, b) => timeOf(a) - timeOf(b) || 0);
+  const stored = actsOf(oldKeys);
+  const current = actsOf(marks.map(({ key }) => key));
+  const matches = new Map<string, string>();
+  for (const line of new Set(stored.map(withoutTime))) {
+    const hasLine = (act: string) => withoutTime(act) === line;
+    const sides = [stored.filter(hasLine), current.filter(hasLine)];
+    const [fewer = [], more = []] = sides.toSorted((a, b) => a.length - b.length);
+    let from = 0;
+    fewer.forEach((act, index) => {
+      const distance = (other: string) => Math.abs(timeOf(other) - timeOf(act));
+      const possible = more.slice(from, more.length - fewer.length + index + 1);
+      const nearest = possible.reduce((best, other) => (distance(other) < distance(best) ? other : best));
+      from = more.indexOf(nearest) + 1;
+      matches.set(...((fewer === sides[0] ? [act, nearest] : [nearest, act]) as [string, string]));
+    });
+  }
+  return matches;
+}
+
+/**
+ * The marks with the keys of the edits that belong to them. An edit goes to the first mark of its act that has its
+ * sentence. A typed caption without one goes to the act itself, or else behind the act's previous typed caption, and
+ * gets a new mark if that place is taken.
+ */
+export function placeEdits<Mark extends NamedMark>(found: readonly Mark[], edits: FigureEdits, run: RunOfMarks) {
+  const oldActs = matchActs(edits.oldKeys, found);
+  const actFor = (key: string) => (edits.oldKeys.includes(key) ? oldActs.get(actOf(key)) : actOf(key));
+  const marks = [...found];
+  const keys = new Map<Mark, string>();
+  const isPlaced = (key: string) => [...keys.values()].includes(key);
+  const marksFor = (key: string) => marks.filter((mark) => actOf(mark.key) === actFor(key));
+
+  const typed = edits.keys.filter((key) => edits.isTyped(key));
+  const hasName = (key: string) => marksFor(key).filter((mark) => nameOf(mark.key) === nameOf(key));
+  const hasSentence = (part: 0 | 1) => (key: string) => {
+    // The second mark with a sentence is `NAME-2`, and comes after the first.
+    const plain = key.replace(/-\d+$/, '');
+    const ofAct = marksFor(key);
+    const later = ofAct.slice(ofAct.findIndex((mark) => keys.get(mark) === plain) + 1);
+    return later.filter((mark) => mark.names[part].includes(nameOf(plain)));
+  };
+  for (const fitting of [hasName, hasSentence(0), hasSentence(1)]) {
+    for (const key of new Set([...typed, ...edits.keys])) {
+      const mark = !isPlaced(key) && fitting(key).find((mark) => !keys.has(mark));
+      if (mark) keys.set(mark, key);
+    }
+  }
+
+  for (const key of typed.filter((key) => !isPlaced(key) && timeOf(key) >= 0)) {
+    const ofAct = marksFor(key);
+    const [act] = ofAct;
+    const nextAct = act && run.nextAct(act.position);
+    // On this branch, another act comes before the moment that the caption was typed for.
+    if (!act || (nextAct && nextAct.time < (edits.of(key).time ?? 0))) continue;
+    const earlier = typed.slice(0, typed.indexOf(key));
+    const previous = ofAct.findLast((mark) => earlier.includes(keys.get(mark) ?? ''));
+    const wanted = previous ? ofAct[ofAct.indexOf(previous) + 1] : act;
+    if (wanted && !keys.has(wanted)) {
+      keys.set(wanted, key);
+      continue;
+    }
+    const before = previous ?? act;
+    const index = marks.indexOf(before) + 1;
+    const limit = Math.min(marks[index]?.position ?? run.end + 1, nextAct?.position ?? run.end + 1);
+    const position = before.position + 1;
+    if (position >= limit) {
+      edits.join(key, keys.get(before) ?? before.key);
+      continue;
+    }
+    const time = Math.max(before.time, run.timeAt(position));
+    const added = { ...before, id: `${before.id.replace(/-at-\d+$/, '')}-at-${position}`, position, time };
+    marks.splice(index, 0, added);
+    // The caption that had the act itself moves on by one step.
+    keys.set(added, previous ? key : (keys.get(act) as string));
+    if (!previous) keys.set(act, key);
+  }
+  return marks.map((mark) => ({ ...mark, key: keys.get(mark) ?? mark.key, act: actOf(mark.key) }));
+}
