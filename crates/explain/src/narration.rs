@@ -295,7 +295,7 @@ fn asides(situation: &Situation<'_>, outcome: Option<&Fact>) -> Vec<Fact> {
     }
     let mut all = Vec::from_iter(rack::placement(situation));
     all.extend(isr::slow_followers(situation));
-    if !outcome.is_some_and(|it| it.keeps_text) {
+    if !outcome.is_some_and(|it| it.is_answer) {
         all.extend(wait::silence(situation));
         all.extend(isr::lagged(situation));
         all.extend(election::outcome(situation, /* of_internal_topics */ false).map(Fact::into_aside));

@@ -47,8 +47,8 @@ pub fn confirmation(situation: &Situation<'_>, harms: &[Fact]) -> Option<Fact> {
     let needs_reason = fact.why.is_empty() && situation.consequences.iter().any(|it| it.kind == Kind::Leaderless);
     let has_text = fact.rule.is_some() || situation.has_controller() && !needs_reason;
     // Without the timer, a setting that allows unclean elections would seem to have had no effect.
-    let keeps_text = has_text && situation.is_just_after_act() && !situation.awaits_election();
-    Some(Fact { role, keeps_text, ..fact })
+    let is_answer = has_text && situation.is_just_after_act() && !situation.awaits_election();
+    Some(Fact { role, is_answer, ..fact })
 }
 
 /// Whether the act has come to this harm, which then says more than a confirmation.

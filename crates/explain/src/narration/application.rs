@@ -16,7 +16,7 @@ use simulation::names::send_error;
 use view::name;
 use view::why::delivery;
 
-use super::claim::{Claim, Txn};
+use super::claim::Trait;
 use super::fact::{Fact, Role, grouped};
 use super::situation::Situation;
 use super::{record, txn, wait};
@@ -102,9 +102,7 @@ pub fn failure(situation: &Situation<'_>, has_other_harm: bool) -> Option<Fact> 
         return None;
     }
     let is_crowded = has_other_harm && situation.problems.open().any(|it| it.kind.harms_writes());
-    if !is_crowded
-        && txn::outcome(situation).is_some_and(|it| matches!(it.says.claim, Claim::Txn(Txn::Exception | Txn::Failed)))
-    {
+    if !is_crowded && txn::outcome(situation).is_some_and(|it| it.is(Trait::Setback)) {
         return None;
     }
     let producer = name::node(situation.cluster(), NodeId::Client(newest.first.producer));

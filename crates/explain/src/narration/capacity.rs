@@ -24,7 +24,7 @@ pub fn halt(situation: &Situation<'_>) -> Option<Fact> {
     let halted =
         situation.board.brokers.iter().filter(|it| it.halted.is_some() && has_happened(situation, Kind::Halted, it.id));
     let brokers = Some(Vec::from_iter(halted.map(|broker| broker.id))).filter(|all| !all.is_empty())?;
-    let fact = Fact { keeps_text: true, ..Fact::new(Role::Harm, say!(Capacity::Halted, brokers)) };
+    let fact = Fact::new(Role::Harm, say!(Capacity::Halted, brokers));
     Some(fact.because(placement::single_copies(situation, &brokers)).because([say!(Rule::HaltedText)]))
 }
 

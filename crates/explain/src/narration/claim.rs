@@ -15,15 +15,24 @@ macro_rules! say {
     }};
 }
 
-/// Declares a group of claims for each subject, and the Fluent message of each claim.
+/// Declares a group of claims for each subject, and the Fluent message and the `Trait` of each claim.
 macro_rules! claims {
-    ($($(#[$doc:meta])* $group:ident { $($name:ident = $id:literal,)* })*) => {
+    ($($(#[$doc:meta])* $group:ident { $($name:ident = $id:literal $(is $trait:ident)?,)* })*) => {
         #[derive(Clone, Copy, PartialEq, Eq, Debug)]
         pub enum Claim {
             $($group($group),)*
             /// The effect of one of the cluster's problems, in the words that *Why* has for it.
             Problem(ProblemKind),
             Shared(Shared),
+        }
+
+        impl Claim {
+            const fn declared_trait(self) -> Option<Trait> {
+                match self {
+                    $($($(Claim::$group($group::$name) => Some(Trait::$trait),)?)*)*
+                    _ => None,
+                }
+            }
         }
 
         /// Each declared claim as `say!` names it, with its message's id.
@@ -43,6 +52,39 @@ macro_rules! claims {
             fn from(claim: $group) -> Claim { Claim::$group(claim) }
         })*
     };
+}
+
+/// What is true of every sentence with a claim, and matters to the choice of a caption's sentences.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Trait {
+    /// A loss or a halt, whose cause the reader needs more than any other detail.
+    Grave,
+    /// An outcome that stands for a rejection or an outage which has no fact of its own.
+    Setback,
+    /// An election that would puzzle the reader without its reason.
+    UnusualElection,
+    /// Why a producer can't find the new leader.
+    Stranded,
+    /// Part of every healthy send.
+    Routine,
+    /// An act that takes effect within milliseconds.
+    Immediate,
+    /// What it foretells is over at once, or within a round trip.
+    Fleeting,
+    /// The same, but only during steady sending, which is played in real time.
+    FleetingUnderTraffic,
+    /// Whom a partition without a leader is waiting for.
+    Succession,
+}
+
+impl Claim {
+    pub fn is(self, wanted: Trait) -> bool {
+        match self {
+            Claim::Problem(ProblemKind::Lost) => wanted == Trait::Grave,
+            Claim::Shared(Shared::KnowsNoBroker | Shared::StaleMetadata) => wanted == Trait::Stranded,
+            _ => self.declared_trait() == Some(wanted),
+        }
+    }
 }
 
 /// The other sentences that the narration shares with *Why*, the ledger, the event log and the tour.
@@ -126,7 +168,7 @@ claims! {
         DeleteTopic = "narration-delete-topic",
         DirectoryCopying = "narration-directory-copying",
         DirectoryMoved = "narration-directory-moved",
-        Elect = "narration-elect",
+        Elect = "narration-elect" is Immediate,
         ElectInVain = "narration-elect-in-vain",
         ErrorDetail = "narration-error-detail",
         FencedText = "narration-fenced-text",
@@ -159,7 +201,7 @@ claims! {
         ResetOffsets = "narration-reset-offsets",
         Resume = "narration-resume",
         Retention = "narration-retention",
-        Roll = "narration-roll",
+        Roll = "narration-roll" is Immediate,
         Rule = "narration-rule",
         SameBrokers = "narration-same-brokers",
         Slow = "narration-slow",
@@ -169,7 +211,7 @@ claims! {
         SteadyStopped = "narration-steady-stopped",
         Step = "narration-step",
         StillUnanswered = "narration-still-unanswered",
-        Stop = "narration-stop",
+        Stop = "narration-stop" is Immediate,
         ThrottleNotSet = "narration-throttle-not-set",
         ThrottleNotSetWhy = "narration-throttle-not-set-why",
         Tool = "narration-tool",
@@ -179,26 +221,26 @@ claims! {
         Topic = "narration-topic",
         Unanswered = "narration-unanswered",
         UnansweredText = "narration-unanswered-text",
-        Unregister = "narration-unregister",
+        Unregister = "narration-unregister" is Immediate,
         Verify = "narration-verify",
     }
     /// Who leads a partition, and who is in sync.
     Partition {
         AllInSync = "narration-all-in-sync",
-        AnyCouldLead = "narration-any-could-lead",
-        AnyReplica = "narration-any-replica",
-        Awaited = "narration-awaited",
+        AnyCouldLead = "narration-any-could-lead" is FleetingUnderTraffic,
+        AnyReplica = "narration-any-replica" is Succession,
+        Awaited = "narration-awaited" is Succession,
         AwaitsRemoved = "narration-awaits-removed",
         Elected = "narration-elected",
-        ElectedButDown = "narration-elected-but-down",
-        ElectedFromElr = "narration-elected-from-elr",
-        ElectedLastKnown = "narration-elected-last-known",
+        ElectedButDown = "narration-elected-but-down" is UnusualElection,
+        ElectedFromElr = "narration-elected-from-elr" is UnusualElection,
+        ElectedLastKnown = "narration-elected-last-known" is UnusualElection,
         ElectedPreferred = "narration-elected-preferred",
-        ElectedUnclean = "narration-elected-unclean",
+        ElectedUnclean = "narration-elected-unclean" is UnusualElection,
         ElectionPending = "narration-election-pending",
-        ElrCrashed = "narration-elr-crashed",
+        ElrCrashed = "narration-elr-crashed" is Succession,
         JoinedIsr = "narration-joined-isr",
-        KeepsLeading = "narration-keeps-leading",
+        KeepsLeading = "narration-keeps-leading" is FleetingUnderTraffic,
         Lagged = "narration-lagged",
         LeaderPaused = "narration-leader-paused",
         Leaderless = "narration-leaderless",
@@ -214,9 +256,9 @@ claims! {
         StartsLower = "narration-starts-lower",
         StaysInSync = "narration-stays-in-sync",
         TooFew = "narration-too-few",
-        TurnToIt = "narration-turn-to-it",
+        TurnToIt = "narration-turn-to-it" is FleetingUnderTraffic,
         UnderMinIsr = "narration-under-min-isr",
-        Unnoticed = "narration-unnoticed",
+        Unnoticed = "narration-unnoticed" is Setback,
         WritingGoesOn = "narration-writing-goes-on",
     }
     /// A broker that has been started.
@@ -230,7 +272,7 @@ claims! {
         DroppedFromElr = "narration-dropped-from-elr",
         DroppedFromElrWhy = "narration-dropped-from-elr-why",
         LeadsNothing = "narration-leads-nothing",
-        LogsPart = "narration-logs-part",
+        LogsPart = "narration-logs-part" is FleetingUnderTraffic,
         NotBackYet = "narration-not-back-yet",
         NotEligible = "narration-steady-not-eligible",
         Registers = "narration-registers",
@@ -239,22 +281,22 @@ claims! {
     Record {
         AcknowledgedAndLeft = "narration-acknowledged-and-left",
         AnswerGetsLost = "narration-answer-gets-lost",
-        AnswersAtOnce = "narration-answers-at-once",
+        AnswersAtOnce = "narration-answers-at-once" is Routine,
         AsksForNext = "narration-asks-for-next",
         AtFormerLeader = "narration-at-former-leader",
         AtRisk = "narration-at-risk",
         CountsOn = "narration-counts-on",
         CrashLoses = "narration-lesson-crash-loses",
-        DoneWithoutCopy = "narration-done-without-copy",
+        DoneWithoutCopy = "narration-done-without-copy" is Routine,
         Duplicate = "narration-duplicate",
         FailedButStored = "narration-failed-but-stored",
         FailedWith = "narration-error",
         FollowerObstacle = "narration-follower-obstacle",
         GaveUp = "narration-gave-up",
         GaveUpAfter = "narration-gave-up-after",
-        HasLeft = "narration-has-left",
+        HasLeft = "narration-has-left" is Routine,
         HeldUp = "narration-held-up",
-        Holders = "narration-holders",
+        Holders = "narration-holders" is Routine,
         InProducer = "narration-in-producer",
         KeepsRetrying = "narration-keeps-retrying",
         KeepsTrying = "narration-keeps-trying",
@@ -263,22 +305,22 @@ claims! {
         LeaderCutOff = "narration-leader-cut-off",
         LeaderObstacle = "narration-leader-obstacle",
         LeftButAtRisk = "narration-left-but-at-risk",
-        LeftInResponse = "narration-left-in-response",
+        LeftInResponse = "narration-left-in-response" is Routine,
         LeftInTime = "narration-left-in-time",
-        LooksForLeader = "narration-looks-for-leader",
+        LooksForLeader = "narration-looks-for-leader" is Routine,
         NewLeaderLacks = "narration-new-leader-lacks",
         NoFollowerYet = "narration-no-follower-yet",
         NoLeaderForRecord = "narration-no-leader-for-record",
-        NoPush = "narration-lesson-no-push",
+        NoPush = "narration-lesson-no-push" is Routine,
         NotAtLeader = "narration-not-at-leader",
         NotSafeYet = "narration-not-safe-yet",
         NotWrittenYet = "narration-not-written-yet",
-        OnlyCopy = "narration-lesson-at-risk",
+        OnlyCopy = "narration-lesson-at-risk" is Routine,
         OutdatedLeader = "narration-outdated-leader",
         Redirected = "narration-redirected",
         Refused = "narration-refused",
         RefusedWhy = "narration-refused-why",
-        Replicating = "narration-replicating",
+        Replicating = "narration-replicating" is Routine,
         ResentWhy = "narration-resent-why",
         Safe = "narration-safe",
         SafeAfterRetry = "narration-safe-after-retry",
@@ -288,7 +330,7 @@ claims! {
         SentAstray = "narration-sent-astray",
         SentOnce = "narration-sent-once",
         SessionRule = "narration-session-rule",
-        SetsOut = "narration-sets-out",
+        SetsOut = "narration-sets-out" is Routine,
         StaleLeaderAcknowledges = "narration-stale-leader-acknowledges",
         StandsStill = "narration-stands-still",
         StillHasIt = "narration-still-has-it",
@@ -298,32 +340,32 @@ claims! {
         Undecided = "narration-undecided",
         UndecidedWhy = "narration-undecided-why",
         UnderWay = "narration-under-way",
-        WaitsAtLeader = "narration-lesson-unacknowledged",
-        WaitsFor = "narration-waits-for",
-        WaitsForFollowers = "narration-waits-for-followers",
+        WaitsAtLeader = "narration-lesson-unacknowledged" is Routine,
+        WaitsFor = "narration-waits-for" is Routine,
+        WaitsForFollowers = "narration-waits-for-followers" is Routine,
         WaitsForFormerLeader = "narration-waits-for-former-leader",
         WrittenOnce = "narration-written-once",
         WrittenOnceWhy = "narration-written-once-why",
     }
     /// Lost records.
     Loss {
-        BeingLost = "narration-being-lost",
-        CommittedLost = "narration-committed-lost",
+        BeingLost = "narration-being-lost" is Grave,
+        CommittedLost = "narration-committed-lost" is Grave,
         LostBecause = "narration-lost-because",
         LostDifferently = "narration-lost-differently",
         LostInAll = "problem-lost-in-all",
         LostToLastKnown = "narration-lost-to-last-known",
         LostWithoutWaiting = "narration-lost-without-waiting",
         LostWithRuleOff = "narration-lost-with-rule-off",
-        MoreLost = "problem-more-lost",
+        MoreLost = "problem-more-lost" is Grave,
         NeverFindsOut = "narration-never-finds-out",
         NothingLost = "narration-nothing-lost",
         NothingMoreLost = "narration-steady-nothing-more-lost",
         OnlyItHad = "narration-only-it-had",
-        RecordLost = "narration-record-lost",
-        RecordsLost = "narration-records-lost",
+        RecordLost = "narration-record-lost" is Grave,
+        RecordsLost = "narration-records-lost" is Grave,
         Restored = "narration-restored",
-        UnacknowledgedLost = "narration-unacknowledged-lost",
+        UnacknowledgedLost = "narration-unacknowledged-lost" is Grave,
     }
     /// What a leader that was replaced without knowing it does to the records that it accepts.
     StaleLeader {
@@ -413,7 +455,7 @@ claims! {
     Capacity {
         Copying = "narration-copying",
         FollowerRestarted = "narration-follower-restarted",
-        Halted = "narration-halted",
+        Halted = "narration-halted" is Grave,
         NotCatchingUp = "narration-not-catching-up",
         Recovering = "narration-recovering",
         RecoveringWhy = "narration-recovering-why",
@@ -443,9 +485,9 @@ claims! {
         CommittedText = "narration-txn-committed-text",
         Ending = "narration-txn-ending",
         EndingText = "narration-txn-ending-text",
-        Exception = "narration-txn-exception",
+        Exception = "narration-txn-exception" is Setback,
         ExceptionText = "narration-txn-exception-text",
-        Failed = "narration-txn-failed",
+        Failed = "narration-txn-failed" is Setback,
         FailedText = "narration-txn-failed-text",
         Init = "narration-txn-init",
         InitText = "narration-txn-init-text",
@@ -473,7 +515,7 @@ claims! {
         OnlyControllerDown = "narration-only-controller-down",
         OnlyControllerDownText = "narration-only-controller-down-text",
         OnlyControllerText = "narration-only-controller-text",
-        ProcessHalted = "narration-process-halted",
+        ProcessHalted = "narration-process-halted" is Grave,
         ProcessHaltedWhy = "narration-process-halted-why",
         Prospective = "narration-prospective",
         ProspectiveText = "narration-prospective-text",
@@ -488,9 +530,9 @@ claims! {
         AddControllerText = "narration-add-controller-text",
         AddPartitionsText = "narration-add-partitions-text",
         AliasText = "narration-alias-text",
-        Backlog = "narration-backlog",
+        Backlog = "narration-backlog" is Fleeting,
         CancelMoveText = "narration-cancel-move-text",
-        CatchesUp = "narration-catches-up",
+        CatchesUp = "narration-catches-up" is FleetingUnderTraffic,
         ChangeVoterText = "narration-change-voter-text",
         ClientText = "narration-client-text",
         CommitText = "narration-commit-text",
@@ -505,18 +547,18 @@ claims! {
         CutText = "narration-cut-text",
         DeleteTopicText = "narration-delete-topic-text",
         DirectoryText = "narration-directory-text",
-        ElectText = "narration-elect-text",
+        ElectText = "narration-elect-text" is Fleeting,
         EmptyGroupText = "narration-empty-group-text",
         FetchTells = "narration-fetch-tells",
         GaveUpWhy = "narration-gave-up-why",
         GoesOn = "narration-goes-on",
         HaltedText = "narration-halted-text",
-        HealText = "narration-heal-text",
+        HealText = "narration-heal-text" is Fleeting,
         HoldReplicaText = "narration-hold-replica-text",
         HoldText = "narration-hold-text",
-        LastKnownLeaderRule = "narration-last-known-leader-rule",
+        LastKnownLeaderRule = "narration-last-known-leader-rule" is Succession,
         LeaderDecides = "narration-leader-decides",
-        LeaderlessWhy = "narration-leaderless-why",
+        LeaderlessWhy = "narration-leaderless-why" is Succession,
         LeadsLaterText = "narration-lesson-leads-later-text",
         LogDirsIgnored = "narration-log-dirs-ignored",
         LoseDiskText = "narration-lose-disk-text",
@@ -537,9 +579,9 @@ claims! {
         RequestText = "narration-request-text",
         ResendingDuplicates = "narration-resending-duplicates",
         ResetText = "narration-reset-text",
-        ResumeText = "narration-resume-text",
+        ResumeText = "narration-resume-text" is Fleeting,
         RetentionText = "narration-retention-text",
-        RollText = "narration-roll-text",
+        RollText = "narration-roll-text" is Fleeting,
         RuleText = "narration-rule-text",
         SlowText = "narration-slow-text",
         SplitText = "narration-split-text",

@@ -25,7 +25,7 @@ use view::problem::ProblemKind;
 use view::timeline::subjects::Subjects;
 
 use self::text::{MAX_SENTENCES, Text};
-use super::claim::{Claim, Partition, Statement};
+use super::claim::{Claim, Statement, Trait};
 use super::fact::{Fact, Lesson, Role};
 use crate::Message;
 
@@ -125,7 +125,7 @@ pub fn drop_needless(facts: &mut Vec<Fact>) {
 fn choose_headline(mut facts: Vec<Fact>) -> (Headline, Vec<Fact>) {
     sort_by_key(&mut facts, |fact| fact.role);
     let news = facts.iter().filter(|it| it.role < Role::Health).count();
-    let may_precede = news == 2 || news > 2 && !(facts[0].role == Role::Harm && facts[0].keeps_text);
+    let may_precede = news == 2 || news > 2 && !facts[0].is_grave();
     let act =
         facts.iter().position(|it| may_precede && it.is_act && it.role == Role::Outcome).map(|it| facts.remove(it));
     let takes_lead =
@@ -137,13 +137,9 @@ fn choose_headline(mut facts: Vec<Fact>) -> (Headline, Vec<Fact>) {
 
 /// Whether an outcome is what the user is waiting to hear, or is an election that would puzzle them without its reason.
 fn is_watched(outcome: &Fact) -> bool {
-    use Partition::{ElectedButDown, ElectedFromElr, ElectedLastKnown, ElectedUnclean};
-    let is_unusual = |it: &Statement| {
-        matches!(it.claim, Claim::Partition(ElectedButDown | ElectedFromElr | ElectedLastKnown | ElectedUnclean))
-    };
-    outcome.keeps_text
+    outcome.is_answer
         || matches!(outcome.says.claim, Claim::Record(_))
-        || outcome.why.iter().chain([&outcome.says]).any(is_unusual)
+        || outcome.why.iter().chain([&outcome.says]).any(|it| it.claim.is(Trait::UnusualElection))
 }
 
 /// A lesson is drawn only if no trouble needs the reader's attention. A harm's lesson bears a secondary one.

@@ -3,7 +3,7 @@
 use scenario::language::sign::Sign;
 use view::timeline::subjects::Subjects;
 
-use super::claim::{Claim, Partition, Statement, Txn};
+use super::claim::{Claim, Statement, Trait};
 
 /// The most important first. A caption must state every fact down to `Secondary`, except the `Outcome`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -28,6 +28,8 @@ pub struct Fact {
     pub says: Statement,
     /// It confirms the act, and so may precede the headline's fact.
     pub is_act: bool,
+    /// It is an outcome that answers the act, and whose own text the user is waiting to read.
+    pub is_answer: bool,
     /// It is an outage that leaves the headline to the outcome: it predates the act, or only a follower is missing.
     pub gives_way: bool,
     /// Its reasons and consequences in this run, the most important first.
@@ -45,8 +47,6 @@ pub struct Fact {
     pub subjects: Subjects,
     /// It describes a long wait, which the page fast-forwards.
     pub waits: bool,
-    /// Its text matters more than the reasons for an outage, or the timer of a wait that ends well.
-    pub keeps_text: bool,
 }
 
 /// How to tell a fact if no other is required. People skip the text, so the headline then says what the fact shows.
@@ -68,10 +68,14 @@ impl Fact {
     /// The processes that the sentence names are highlighted.
     pub fn new(role: Role, says: Statement) -> Fact {
         let subjects = Subjects { processes: says.processes(), ..Subjects::default() };
-        let (why, rule, lesson, gist, is_halfway, covers, partition, waits, keeps_text) = Default::default();
+        let (why, rule, lesson, gist, covers, partition) = Default::default();
+        let (is_act, is_answer, gives_way, is_halfway, waits) = Default::default();
         Fact {
             role,
             says,
+            is_act,
+            is_answer,
+            gives_way,
             why,
             rule,
             lesson,
@@ -80,10 +84,7 @@ impl Fact {
             covers,
             partition,
             subjects,
-            is_act: false,
-            gives_way: false,
             waits,
-            keeps_text,
         }
     }
 
@@ -93,7 +94,7 @@ impl Fact {
 
     /// An outcome with a text of its own, as those of groups, transactions and the quorum have.
     pub fn with_text(says: Statement, rule: Statement) -> Fact {
-        Fact { rule: Some(rule), keeps_text: true, ..Fact::outcome(says) }
+        Fact { rule: Some(rule), is_answer: true, ..Fact::outcome(says) }
     }
 
     pub fn aside(says: Statement) -> Fact {
@@ -123,14 +124,19 @@ impl Fact {
         matches!(self.role, Role::Harm | Role::Outage | Role::Secondary)
     }
 
+    pub fn is(&self, wanted: Trait) -> bool {
+        self.says.claim.is(wanted)
+    }
+
+    /// Whether it is a loss or a halt since the act.
+    pub fn is_grave(&self) -> bool {
+        self.role == Role::Harm && self.is(Trait::Grave)
+    }
+
     /// Whether it is required, or is an outcome that stands for a rejection or an outage which has no fact of its own.
     pub fn is_trouble(&self) -> bool {
-        let is_setback = match self.says.claim {
-            Claim::Act(_) => !self.is_act,
-            Claim::Txn(Txn::Exception | Txn::Failed) | Claim::Partition(Partition::Unnoticed) => true,
-            _ => false,
-        };
-        self.is_required() || self.role == Role::Outcome && is_setback
+        let has_act_failed = matches!(self.says.claim, Claim::Act(_)) && !self.is_act;
+        self.is_required() || self.role == Role::Outcome && (has_act_failed || self.is(Trait::Setback))
     }
 
     /// Lets each of its sentences remember the partition that the fact is about.

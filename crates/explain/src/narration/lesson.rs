@@ -138,5 +138,5 @@ pub fn end_of_tour(situation: &Situation<'_>) -> Option<Fact> {
     let says = say!(Lesson::TourEnd, broker, name);
     let why = vec![say!(Rule::TourEndText), says.clone()];
     let lesson = Some(Lesson { headline: Statement::new(Shared::TourRecap, tour.recap()), why });
-    Some(Fact { lesson, keeps_text: true, ..Fact::outcome(says) }.in_partition(&name))
+    Some(Fact { lesson, is_answer: true, ..Fact::outcome(says) }.in_partition(&name))
 }

@@ -79,7 +79,7 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
         let of_stale_leader = is_ongoing.then(|| stale_leader::of_ongoing_loss(situation, newest, &unaware)).flatten();
         of_stale_leader.unwrap_or_else(|| Lesson { headline: says.clone(), why: vec![why[0].clone(), unaware] })
     });
-    Some(Fact { why, lesson, partition: name, keeps_text: true, ..Fact::new(Role::Harm, says) }.because(unaware))
+    Some(Fact { why, lesson, partition: name, ..Fact::new(Role::Harm, says) }.because(unaware))
 }
 
 /// Whether steady sending is still feeding the loss. A count would then be out of date before it is read.

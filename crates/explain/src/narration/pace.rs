@@ -8,7 +8,7 @@ use scenario::runner::ExecutedLine;
 use view::problem::ProblemKind;
 use view::record::state::{SendState, Storage};
 
-use super::claim::{Claim, Record, Statement};
+use super::claim::{Record, Statement, Trait};
 use super::fact::Fact;
 use super::situation::Situation;
 use crate::message::acks_of;
@@ -35,17 +35,7 @@ pub fn is_queueing(situation: &Situation<'_>) -> bool {
 /// The one caption for all stations of a healthy send, which pass too quickly to be read. `None` if the `station` isn't
 /// one of the usual ones.
 pub fn under_way(situation: &Situation<'_>, station: &Fact) -> Option<Fact> {
-    use Record::*;
-    let is_routine = |it: &Statement| {
-        matches!(
-            it.claim,
-            Claim::Record(WaitsFor | LeftInResponse | WaitsForFollowers | AnswersAtOnce | DoneWithoutCopy | NoPush)
-        )
-    };
-    let is_usual = matches!(
-        station.says.claim,
-        Claim::Record(LooksForLeader | SetsOut | Holders | OnlyCopy | WaitsAtLeader | HasLeft | Replicating)
-    ) && station.why.iter().all(is_routine);
+    let is_usual = station.why.iter().chain([&station.says]).all(|it| it.claim.is(Trait::Routine));
     let record = situation.record.as_ref().filter(|_| is_usual)?;
     // With acks=0, a record counts as acknowledged before it is written.
     let is_acknowledged = record.acks == Acks::Leader && record.state.is_acknowledged();

@@ -6,7 +6,7 @@
 
 use replication::base::id::BrokerId;
 
-use super::claim::{Act, Claim, Partition, Restart, Rule, Shared, Statement};
+use super::claim::{Act, Claim, Partition, Shared, Statement, Trait};
 use super::compose::{Caption, compose, drop_needless};
 use super::fact::{Fact, Role};
 use super::situation::Situation;
@@ -39,7 +39,7 @@ fn is_act(fact: &Fact) -> bool {
 fn confirm_throughout(situation: &Situation<'_>, act: &mut Fact) {
     if situation.has_timer() || act.says.claim == Act::Stop.into() {
         act.why.extend(act.rule.take().filter(is_lesson));
-        act.keeps_text = act.why.iter().any(is_lesson);
+        act.is_answer = act.why.iter().any(is_lesson);
     }
     let has_outage = situation.problems.open().any(|it| it.kind.is_outage());
     if act.role == Role::Aside && has_outage && situation.has_timer() && wait::is_passing(situation) {
@@ -49,15 +49,14 @@ fn confirm_throughout(situation: &Situation<'_>, act: &mut Fact) {
 
 /// Brings the act back, if its outcome isn't final or has come too soon for the act to be read.
 fn keep_act(situation: &Situation<'_>, facts: &mut Vec<Fact>) {
-    let Some(index) = facts.iter().position(|it| it.role == Role::Outcome && !is_act(it) && !it.keeps_text) else {
+    let Some(index) = facts.iter().position(|it| it.role == Role::Outcome && !is_act(it) && !it.is_answer) else {
         return;
     };
     let Some(act) = act::confirmation(situation, &[]) else { return };
-    let act = Fact { role: Role::Outcome, rule: None, why: Vec::new(), keeps_text: false, ..act };
+    let act = Fact { role: Role::Outcome, rule: None, why: Vec::new(), is_answer: false, ..act };
     if facts[index].is_halfway {
         facts[index] = act;
-    } else if matches!(act.says.claim, Claim::Act(Act::Stop | Act::Roll | Act::Elect | Act::Unregister)) {
-        // These take effect within milliseconds.
+    } else if act.is(Trait::Immediate) {
         facts.insert(index, act);
     }
 }
@@ -90,20 +89,12 @@ fn merge_outages(facts: &mut Vec<Fact>) {
 
 /// Whether a sentence of the text would be gone before it is read, or only repeats the timer's.
 fn passes(situation: &Situation<'_>, claim: Claim) -> bool {
-    use Rule::*;
     match claim {
-        // What these foretell is over at once, or within a round trip.
-        Claim::Rule(RollText | ElectText | HealText | ResumeText | Backlog) => true,
-        Claim::Rule(CatchesUp)
-        | Claim::Restart(Restart::LogsPart)
-        | Claim::Partition(Partition::AnyCouldLead | Partition::KeepsLeading | Partition::TurnToIt) => {
-            situation.steady.is_some()
-        }
+        _ if claim.is(Trait::FleetingUnderTraffic) => situation.steady.is_some(),
+        _ if claim.is(Trait::Succession) => situation.awaits_election() || is_starting(situation),
         Claim::Partition(Partition::TooFew) => wait::is_passing(situation),
         Claim::Shared(Shared::Cause) => wait::is_passing(situation) || is_starting(situation),
-        Claim::Partition(Partition::AnyReplica | Partition::Awaited | Partition::ElrCrashed)
-        | Claim::Rule(LeaderlessWhy | LastKnownLeaderRule) => situation.awaits_election() || is_starting(situation),
-        _ => false,
+        _ => claim.is(Trait::Fleeting),
     }
 }
 

@@ -19,8 +19,7 @@ pub fn halt(situation: &Situation<'_>) -> Option<Fact> {
         let (Reason::Halt(because), Some(id)) = (&one.reason, one.process) else { return None };
         (*because != Halt::DiskFull && cluster.node(id).is_none()).then(|| {
             let (node, why) = (name::node(cluster, id), because.name());
-            let fact = Fact::new(Role::Harm, say!(Quorum::ProcessHalted, node));
-            Fact { keeps_text: true, ..fact }.because([say!(Quorum::ProcessHaltedWhy, why)])
+            Fact::new(Role::Harm, say!(Quorum::ProcessHalted, node)).because([say!(Quorum::ProcessHaltedWhy, why)])
         })
     })
 }

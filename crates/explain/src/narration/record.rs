@@ -105,7 +105,7 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
     );
     let fact = match &situation.awaited {
         Some(Awaited { effect: Effect::Failed(all), timer: Some(_), .. }) if is_place && all.contains(&record.id) => {
-            Fact { says: say!(Record::Stuck, name), keeps_text: true, ..station }
+            Fact { says: say!(Record::Stuck, name), is_answer: true, ..station }
         }
         _ => station,
     };

@@ -122,8 +122,8 @@ fn not_eligible(situation: &Situation<'_>, started: BrokerId) -> Option<Fact> {
         None => back.because(election::awaited(situation, id, Some(started))),
     };
     // A mere return doesn't take the headline from a leader that has been lost since.
-    let keeps_text = fact.says.claim != Restart::Back.into() || !situation.has_since(&[Kind::Leaderless]);
-    Some(Fact { keeps_text, ..fact }.with_signs(&[Controller]).in_partition(&name))
+    let is_answer = fact.says.claim != Restart::Back.into() || !situation.has_since(&[Kind::Leaderless]);
+    Some(Fact { is_answer, ..fact }.with_signs(&[Controller]).in_partition(&name))
 }
 
 /// That the end of a broker's log differs from the leader's.

@@ -83,7 +83,7 @@ pub fn unprotected(situation: &Situation<'_>, earlier: &[Fact]) -> Option<Fact> 
     let (acks, count, partition) = (acks_of(sender.acks), all.len(), situation.partition_name(first));
     let says = say!(Traffic::Unprotected, acks, count, internal = 0, partition, is_alone, broker);
     // The cause of a loss or of a halt matters more.
-    let gives_way = earlier.iter().any(|it| it.role == Role::Harm && it.keeps_text);
+    let gives_way = earlier.iter().any(Fact::is_grave);
     let role = if gives_way { Role::Aside } else { Role::Secondary };
     Some(Fact { covers: Some(Traffic::Acks.into()), ..Fact::new(role, says) })
 }

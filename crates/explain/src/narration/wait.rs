@@ -73,7 +73,7 @@ pub fn read(view: &mut SessionView) -> Option<Awaited> {
 pub fn forecast(situation: &Situation<'_>, facts: &[Fact]) -> Forecast {
     let is_offered = situation.awaited.as_ref().is_some_and(|awaited| is_offered(situation, awaited));
     // A wait that ends well can be explained a little later, or not at all if it would push out the cause of a loss.
-    let has_room = is_offered || !facts.iter().any(|it| it.keeps_text);
+    let has_room = is_offered || !facts.iter().any(|it| it.is_answer || it.is_grave());
     // A partition that is yet to be created has no name.
     let can_name = |it: &Awaited| match &it.effect {
         Effect::Partitions(changes) => changes.leaders.keys().all(|id| situation.cluster().registration(*id).is_some()),

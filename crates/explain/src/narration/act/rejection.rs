@@ -48,7 +48,7 @@ pub fn fact(situation: &Situation<'_>) -> Option<Fact> {
         Some(fact.because(is_per_broker.then(|| say!(Rule::MinIsrNotPerBroker))))
     });
     // A leader that has been lost since then takes the headline.
-    Some(Fact { keeps_text: !situation.has_since(&[Kind::Leaderless]), ..fact? })
+    Some(Fact { is_answer: !situation.has_since(&[Kind::Leaderless]), ..fact? })
 }
 
 /// For the fact that no controller is active: adds that the act's request is waiting for one. Once the request has

@@ -5,7 +5,7 @@ use replication::base::sort::sort_by_key;
 
 use super::{Forecast, Headline};
 use crate::Message;
-use crate::narration::claim::{Claim, Partition, Shared, Statement};
+use crate::narration::claim::{Partition, Statement, Trait};
 use crate::narration::fact::{Fact, Role};
 use crate::narration::short_wording;
 
@@ -49,7 +49,7 @@ impl<'a> Text<'a> {
         // or the only sign that a follower has lagged.
         let reason = reasons.find(|it| forecast.timer.iter().all(|timer| timer.message != it.message));
         let keeps_reason = headline.lead.role == Role::Harm
-            || headline.facts().any(|it| it.keeps_text)
+            || headline.facts().any(|it| it.is_answer)
             || reason.is_some_and(|it| it.claim == Partition::Lagged.into());
         text.add(Part::Timer, &forecast.timer, MAX_SENTENCES - usize::from(keeps_reason && reason.is_some()));
         text.add(Part::Reason, reason, MAX_SENTENCES);
@@ -80,12 +80,10 @@ impl<'a> Text<'a> {
             _ => None,
         }));
         // A producer that can't find the new leader has no timer, so what it is waiting for takes that place.
-        let is_stranded =
-            |it: &Statement| matches!(it.claim, Claim::Shared(Shared::KnowsNoBroker | Shared::StaleMetadata));
-        for (part, reason) in reasons_of_troubles.iter().filter(|(_, it)| !has_timer && is_stranded(it)) {
+        for (part, reason) in reasons_of_troubles.iter().filter(|(_, it)| !has_timer && it.claim.is(Trait::Stranded)) {
             self.add(*part, [*reason], MAX_SENTENCES);
         }
-        if lead.keeps_text && !has_reason && !has_timer && self.troubles().count() == 1 {
+        if lead.is_answer && !has_reason && !has_timer && self.troubles().count() == 1 {
             self.add(Part::Reason, &lead.rule, USUAL_SENTENCES);
         }
         // An outcome that has missed the headline says more than a further reason, except a lesson's. A lesson names

@@ -63,7 +63,7 @@ pub fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>
     if !is_explained && !has_own_cause {
         why.extend(problem::cause(world, problem).map(|it| Statement::new(Shared::Cause, it)));
     }
-    let has_no_room = outcome.is_some_and(|it| it.keeps_text || it.says.claim == Claim::Record(Record::Refused));
+    let has_no_room = outcome.is_some_and(|it| it.is_answer || it.says.claim == Claim::Record(Record::Refused));
     // The sentence about too few replicas has its reason in it, and the reader has seen the details before the act.
     let is_known = is_old && (problem.kind == UnderMinIsr || problem.obstacle() == Some(Obstacle::TooFewReplicas));
     if has_no_room || is_known {
