@@ -84,7 +84,8 @@ pub fn readable(situation: &Situation<'_>) -> Option<Fact> {
     let batch = all.next()?;
     let is_users = situation.single_record().is_some_and(|it| it.id == batch.first);
     let is_named = batch.records == 1 && all.next().is_none() && (is_users || !situation.has_tape());
-    let says = say!(Application::FailedButReadable, is_named, name = is_named.then(|| situation.last_name(&batch)));
+    let name = is_named.then(|| situation.last_name(&batch));
+    let says = say!(Application::FailedButReadable, is_named, name).naming(name.as_ref());
     let fact = Fact::new(Role::Harm, says).because([say!(Rule::ResendingDuplicates)]).with_signs(&[Producer]);
     Some(fact.in_partition(&situation.partition_name(batch.partition?)))
 }

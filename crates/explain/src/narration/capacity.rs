@@ -9,7 +9,7 @@ use view::board::{BacklogView, Bottleneck, BottleneckKind, Outlook, PartitionVie
 use view::event::consequence::{Kind, Reason};
 use view::process::as_broker;
 
-use super::claim::Statement;
+use super::claim::{Detail, Statement};
 use super::fact::{Fact, Role, grouped};
 use super::placement;
 use super::situation::{Situation, broker_of};
@@ -24,7 +24,8 @@ pub fn halt(situation: &Situation<'_>) -> Option<Fact> {
     let halted =
         situation.board.brokers.iter().filter(|it| it.halted.is_some() && has_happened(situation, Kind::Halted, it.id));
     let brokers = Some(Vec::from_iter(halted.map(|broker| broker.id))).filter(|all| !all.is_empty())?;
-    let fact = Fact::new(Role::Harm, say!(Capacity::Halted, brokers));
+    let nodes = brokers.iter().map(|id| BrokerId(*id).to_string()).collect();
+    let fact = Fact::new(Role::Harm, say!(Capacity::Halted, brokers).with(Detail::Halted(nodes)));
     Some(fact.because(placement::single_copies(situation, &brokers)).because([say!(Rule::HaltedText)]))
 }
 

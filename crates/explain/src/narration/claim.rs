@@ -114,14 +114,38 @@ pub struct Statement {
     pub message: Message,
     /// That of its fact, once it is part of a caption.
     pub partition: Option<String>,
+    pub detail: Option<Detail>,
+}
+
+/// What the code has to know about a sentence besides its claim. Its message's arguments are only for its wording.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Detail {
+    /// The record that it names.
+    Record(String),
+    /// The followers that have left an ISR.
+    Followers(Vec<i32>),
+    /// The processes that have halted.
+    Halted(Vec<String>),
+    /// The writes lack in-sync replicas.
+    TooFewReplicas,
+    /// It has no shorter wording.
+    Brief,
 }
 
 impl Statement {
     pub fn new(claim: impl Into<Claim>, message: Message) -> Statement {
-        Statement { claim: claim.into(), message, partition: None }
+        Statement { claim: claim.into(), message, partition: None, detail: None }
     }
 
-    /// The processes that it has as its arguments `broker`, `brokers` or `node`.
+    pub(super) fn with(self, detail: impl Into<Option<Detail>>) -> Statement {
+        Statement { detail: detail.into(), ..self }
+    }
+
+    pub(super) fn naming(self, record: Option<&String>) -> Statement {
+        self.with(record.cloned().map(Detail::Record))
+    }
+
+    /// For the stage to highlight: the processes that it has as its arguments `broker`, `brokers` or `node`.
     pub(super) fn processes(&self) -> Vec<String> {
         let mut all = Vec::new();
         for (name, value) in &self.message.args {

@@ -9,9 +9,8 @@ use simulation::ground_truth::{BatchTruth, appends};
 use view::event::consequence::{Kind, Reason};
 use view::problem::ProblemKind;
 
-use super::claim::{Claim, Lesson, Loss, Partition, Record, Removal, StaleLeader, Statement};
+use super::claim::{Claim, Detail, Lesson, Loss, Partition, Record, Removal, StaleLeader, Statement};
 use super::situation::{Situation, broker_of};
-use crate::Arg;
 use crate::stage::callout::{self, Callout, SubjectState};
 
 /// A record is looked for among this many of the newest batches of a log or a producer.
@@ -49,8 +48,7 @@ pub fn of(situation: &Situation<'_>, headline: &[Statement]) -> Option<HeadlineS
 
 fn of_statement(situation: &Situation<'_>, statement: &Statement) -> Option<HeadlineSubject> {
     use Record::*;
-    let message = &statement.message;
-    let name = message.text_arg("name").filter(|_| message.arg("is_named") != Some(&Arg::Bool(false)));
+    let name = if let Some(Detail::Record(name)) = &statement.detail { Some(name) } else { None };
     let users = situation.single_record().map(|it| it.id);
     let as_named = |id: &RecordId| name == Some(&situation.name_of(*id));
     let fitting = |id| callout::of_record(situation.session, id, situation.act.from.position, None);
@@ -83,8 +81,7 @@ fn of_statement(situation: &Situation<'_>, statement: &Statement) -> Option<Head
             let newest = || situation.lost.iter().rev().map(|it| situation.world().truth.last_record_of(&it.newest));
             (newest().find(as_named), newest().find_map(fitting))
         }
-        Claim::Removal(Removal::Truncated | Removal::HadToTruncate)
-        | Claim::StaleLeader(StaleLeader::TruncatedLost) => {
+        Claim::Removal(Removal::Truncated) | Claim::StaleLeader(StaleLeader::TruncatedLost) => {
             let removals = situation.world().truth.losses.iter().rev();
             let since_act = removals.take_while(|it| it.step > situation.act.from.position);
             (
@@ -99,8 +96,9 @@ fn of_statement(situation: &Situation<'_>, statement: &Statement) -> Option<Head
             name?;
             (users.filter(as_named).or_else(|| newest_at_leader(situation, statement, &as_named)), None)
         }
-        Claim::Partition(Partition::LeftIsr | Partition::LeftIsrs | Partition::Lagged)
-        | Claim::Lesson(Lesson::Waited) => (None, lagging_follower(situation, statement)),
+        Claim::Partition(Partition::LeftIsr | Partition::LeftIsrs | Partition::Lagged) => {
+            (None, lagging_follower(situation, statement))
+        }
         Claim::Problem(ProblemKind::Rejected) => (None, rejected_write(situation, statement)),
         _ => return None,
     };
@@ -139,16 +137,16 @@ fn newest_at_leader(
     batches.take(RECENT_BATCHES).flat_map(|batch| batch.records.iter()).map(|record| record.id).find(is_wanted)
 }
 
-/// One of the sentence's `brokers` that is out of the ISR because it lagged.
+/// One of the sentence's followers that is out of the ISR because it lagged.
 fn lagging_follower(situation: &Situation<'_>, statement: &Statement) -> Option<Callout> {
-    let Arg::List(named) = statement.message.arg("brokers")? else { return None };
+    let Some(Detail::Followers(named)) = &statement.detail else { return None };
     situation.consequences.iter().filter(|it| it.kind == Kind::LeftIsr).find_map(|change| {
         let (id, broker, &Reason::Lagged(limit)) = (change.partition?, broker_of(change)?, &change.reason) else {
             return None;
         };
         let last = situation.since(Kind::LeftIsr, id).filter(|it| it.process == change.process).last()?;
         let applies = last.position == change.position
-            && named.contains(&Arg::Number(broker.into()))
+            && named.contains(&broker)
             && concerns(situation, statement, id)
             && !situation.cluster().registration(id)?.isr.contains(&BrokerId(broker));
         applies.then(|| callout::of_lagging_follower(situation.partition_name(id), broker, limit))

@@ -12,7 +12,7 @@ use view::problem::fault::{Fault, FaultKind};
 use view::problem::health::why_not_fetching;
 use view::problem::{Problem, ProblemKind};
 
-use super::claim::Statement;
+use super::claim::{Detail, Statement};
 use super::fact::Fact;
 use super::situation::Situation;
 use crate::problem::is_internal;
@@ -47,7 +47,8 @@ pub fn newest_change(situation: &Situation<'_>) -> Option<Fact> {
             };
             let has_outage = situation.problems.open().any(|it| it.kind.harms_writes());
             let why = lagged(situation).map(|it| it.says).into_iter();
-            Fact::outcome(says).because(why.chain((!has_outage).then(|| say!(Partition::WritingGoesOn))))
+            Fact::outcome(says.with(Detail::Followers(brokers)))
+                .because(why.chain((!has_outage).then(|| say!(Partition::WritingGoesOn))))
         }
         _ if is_whole => {
             Fact { rule: Some(say!(Partition::AnyCouldLead)), ..Fact::outcome(say!(Partition::AllInSync)) }
@@ -78,7 +79,7 @@ pub fn lagged(situation: &Situation<'_>) -> Option<Fact> {
     let (first, _, limit) = all.first()?;
     let brokers = name::numbers(&Set::from_iter(all.iter().map(|(_, broker, _)| *broker)));
     let is_one_leader = all.iter().all(|(id, ..)| id == first);
-    Some(Fact::aside(say!(Partition::Lagged, brokers, limit, is_one_leader)))
+    Some(Fact::aside(say!(Partition::Lagged, brokers, limit, is_one_leader).with(Detail::Followers(brokers))))
 }
 
 /// Why the followers with a slow disk or link stay in the ISR under traffic. Any other fault matters more.

@@ -13,7 +13,7 @@ use view::event::consequence::{Kind, Reason};
 use view::long_wait::LONG_WAIT;
 use view::record::state::{SendState, Storage};
 
-use super::claim::{Record, Shared, Statement};
+use super::claim::{Detail, Record, Shared, Statement};
 use super::fact::{Fact, Lesson};
 use super::isr;
 use super::sent_record::SentRecord;
@@ -40,7 +40,10 @@ pub fn of_safe_record(situation: &Situation<'_>, safe: &Fact) -> Option<Lesson> 
     if wait > LONG_WAIT && !brokers.is_empty() {
         let waited = say!(Lesson::Waited, name = record.name, wait = in_seconds(wait.0), brokers);
         let headline = say!(Partition::LeftIsr, partition = situation.name_if_needed(&partition.name), brokers);
-        return Some(Lesson { headline, why: vec![isr::lagged(situation)?.says, waited] });
+        return Some(Lesson {
+            headline: headline.with(Detail::Followers(brokers)),
+            why: vec![isr::lagged(situation)?.says, waited],
+        });
     }
     // The leader doesn't wait to hear from a follower outside the ISR.
     let (followers, have_told) = (partition.assigned.len() - 1, partition.isr.len() == partition.assigned.len());
@@ -62,7 +65,7 @@ pub fn of_election(
         let wait =
             record.wait_with_retries(situation).filter(|_| record.was_open_at_act(situation) && record.is_safe())?;
         let (name, acks, is_contrast) = (&record.name, acks_of(record.acks), situation.problems.loss().is_some());
-        let retried = say!(Lesson::RetriedWhy, broker = elected.message.arg("broker"));
+        let retried = say!(Lesson::RetriedWhy, broker = situation.cluster().registration(id)?.leader?.0);
         let result = starts_lower.cloned().unwrap_or_else(|| say!(Record::SafeAfterRetry, name, wait));
         Some(Lesson { headline: say!(Lesson::NothingLostNow, acks, is_contrast), why: vec![retried, result] })
     };

@@ -39,8 +39,9 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
     // With acks=all, a record is acknowledged only once it is committed.
     let with_all = all.iter().filter(|it| it.explanation.promised && it.newest.acks == Some(Acks::All));
     let committed: u32 = with_all.map(|it| it.records).sum();
+    let named = is_named.then_some(&last);
     let says = match total {
-        _ if !was_promised => say!(Loss::UnacknowledgedLost, records, is_named, name = last),
+        _ if !was_promised => say!(Loss::UnacknowledgedLost, records, is_named, name = last).naming(named),
         _ if records > 1 && is_ongoing(situation, newest) => {
             let stale = Set::from_iter(all.iter().filter_map(|loss| stale_leader::behind_loss(situation, loss)));
             say!(Loss::BeingLost, partition = only, brokers = name::numbers(&stale))
@@ -48,8 +49,9 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
         _ if committed > 0 => {
             let (is_all, is_more) = (committed == records, total.is_some());
             say!(Loss::CommittedLost, records, committed, is_all, is_more, is_named, name = last, partition = only)
+                .naming(named)
         }
-        _ if is_named => say!(Loss::RecordLost, name = last),
+        _ if is_named => say!(Loss::RecordLost, name = last).naming(named),
         Some(total) => say!(Loss::MoreLost, records, total),
         None if situation.has_tape() => {
             Statement::new(Claim::Problem(ProblemKind::Lost), problem::effect(world, &lost))
@@ -140,7 +142,8 @@ pub fn restored(situation: &Situation<'_>) -> Option<Fact> {
     let (brokers, batches) = (Set::from_iter(all.iter().map(|it| it.0)), all.iter().flat_map(|it| &it.1));
     let (newest, records) = (batches.clone().next()?, batches.map(|it| it.records).sum::<u32>());
     let (name, is_named) = (situation.last_name(newest), records == 1 && !situation.has_tape());
-    let says = say!(Loss::Restored, name, records, is_named, brokers = name::numbers(&brokers));
+    let says = say!(Loss::Restored, name, records, is_named, brokers = name::numbers(&brokers))
+        .naming(is_named.then_some(&name));
     Some(Fact::new(Role::Harm, says).in_partition(&situation.partition_name(newest.partition?)))
 }
 

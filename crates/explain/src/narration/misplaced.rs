@@ -74,7 +74,11 @@ pub fn overtaking_by_other_producer(situation: &Situation<'_>) -> Option<Fact> {
     let partition = situation.partition_name(overtaken.partition?);
     let (name, later) = (situation.name_of(overtaken.first), situation.name_of(later.first));
     let says = say!(Misplacement::OvertakenByOther, name, later, partition = situation.name_if_needed(&partition));
-    Some(Fact::new(Role::Harm, says).because([say!(Misplacement::OvertakenByOtherWhy)]).in_partition(&partition))
+    Some(
+        Fact::new(Role::Harm, says.naming(Some(&name)))
+            .because([say!(Misplacement::OvertakenByOtherWhy)])
+            .in_partition(&partition),
+    )
 }
 
 /// Why the leader accepted a batch again.
@@ -107,7 +111,7 @@ fn duplicated(situation: &Situation<'_>, all: &[&Misplaced]) -> Statement {
     if situation.has_tape() {
         return say!(Misplacement::ChangeDuplicated, partition, records, exact);
     }
-    say!(Misplacement::Duplicated, partition, name, records, exact, count = all[0].offsets.len())
+    say!(Misplacement::Duplicated, partition, name, records, exact, count = all[0].offsets.len()).naming(Some(&name))
 }
 
 fn overtaken(situation: &Situation<'_>, all: &[&Misplaced]) -> Option<Statement> {
@@ -116,7 +120,7 @@ fn overtaken(situation: &Situation<'_>, all: &[&Misplaced]) -> Option<Statement>
         let exact = finds_all_misplaced(situation.session.history());
         return Some(say!(Misplacement::ChangeOvertaken, partition, records, exact));
     }
-    Some(say!(Misplacement::Overtaken, partition, name, later = situation.name_of(later)))
+    Some(say!(Misplacement::Overtaken, partition, name, later = situation.name_of(later)).naming(Some(&name)))
 }
 
 /// The batch's producer, and whether it is idempotent.

@@ -7,7 +7,7 @@ use view::board::{MetadataChange, ProcessState, QuorumView};
 use view::event::consequence::{Kind, Reason};
 use view::name;
 
-use super::claim::Statement;
+use super::claim::{Detail, Statement};
 use super::fact::{Fact, Role};
 use super::situation::Situation;
 use crate::Subject;
@@ -19,7 +19,8 @@ pub fn halt(situation: &Situation<'_>) -> Option<Fact> {
         let (Reason::Halt(because), Some(id)) = (&one.reason, one.process) else { return None };
         (*because != Halt::DiskFull && cluster.node(id).is_none()).then(|| {
             let (node, why) = (name::node(cluster, id), because.name());
-            Fact::new(Role::Harm, say!(Quorum::ProcessHalted, node)).because([say!(Quorum::ProcessHaltedWhy, why)])
+            Fact::new(Role::Harm, say!(Quorum::ProcessHalted, node).with(Detail::Halted(vec![node])))
+                .because([say!(Quorum::ProcessHaltedWhy, why)])
         })
     })
 }

@@ -70,7 +70,8 @@ pub fn truncation(situation: &Situation<'_>) -> Option<Fact> {
     let mut why = vec![if is_resent { say!(Removal::NoLoss) } else { say!(Rule::LeaderDecides) }];
     why.extend(is_gone.then(|| say!(Removal::GoneForGood, name, is_named)));
     let says =
-        say!(Removal::Truncated, brokers = name::numbers(&brokers), name, is_named, records, is_resent, internal);
+        say!(Removal::Truncated, brokers = name::numbers(&brokers), name, is_named, records, is_resent, internal)
+            .naming(name.as_ref());
     let fact = fact(situation, says.clone()).in_partition(&situation.partition_name(all[0].partition));
     // A broker's return doesn't take the headline from a change of leader, unless its own shutdown has caused that.
     let has_returned = situation.is_in_sync(brokers[0]) && !matches!(situation.command(), Command::Roll { .. });

@@ -3,15 +3,12 @@
 
 use view::problem::{ProblemKind, add_new};
 
-use super::claim::{Application, Capacity, Claim, Misplacement, Partition, Quorum, Removal, Statement, Traffic};
-use crate::{Arg, Message, problem};
+use super::claim::{Application, Claim, Detail, Misplacement, Partition, Removal, Statement, Traffic};
+use crate::{Message, problem};
 
 /// The sentence itself if it is short already.
 pub fn of(trouble: &Statement) -> Message {
-    let is_bare = trouble.message.arg("because").is_none_or(|it| *it == Arg::None);
-    let is_single = trouble.message.arg("count") == Some(&Arg::Number(1));
-    let is_short = trouble.claim == Claim::Problem(ProblemKind::Offline) && is_bare && is_single
-        || trouble.claim == Traffic::StillWaiting.into();
+    let is_short = trouble.detail == Some(Detail::Brief) || trouble.claim == Traffic::StillWaiting.into();
     sentence(clause(trouble).filter(|_| !is_short)).unwrap_or_else(|| trouble.message.clone())
 }
 
@@ -23,8 +20,7 @@ pub fn can_list(trouble: &Statement) -> bool {
 pub fn list<'a>(troubles: impl Iterator<Item = &'a Statement>) -> Option<Message> {
     // Too few in-sync replicas have no fact of their own beside the writes that they hold up.
     let too_few = |it: &Statement| {
-        (it.claim == Claim::Problem(ProblemKind::Rejected) || it.message.text_arg("obstacle") == Some("too-few"))
-            .then(|| message!("narration-trouble", kind = "too-few"))
+        (it.detail == Some(Detail::TooFewReplicas)).then(|| message!("narration-trouble", kind = "too-few"))
     };
     sentence(troubles.flat_map(|it| [too_few(it), clause(it)]).flatten())
 }
@@ -39,9 +35,8 @@ fn clause(trouble: &Statement) -> Option<Message> {
     use ProblemKind::*;
     let kind = match trouble.claim {
         // Another sentence may tell of another halt, so this one has to say whose it is.
-        Claim::Problem(Halted) | Claim::Capacity(Capacity::Halted) | Claim::Quorum(Quorum::ProcessHalted) => {
-            let nodes = trouble.processes();
-            return (!nodes.is_empty()).then(|| message!("narration-trouble-halted", nodes));
+        _ if let Some(Detail::Halted(nodes)) = &trouble.detail => {
+            return Some(message!("narration-trouble-halted", nodes));
         }
         Claim::Partition(Partition::Leaderless) | Claim::Problem(Offline) => "leaderless",
         Claim::Partition(Partition::LeaderPaused) => "paused",

@@ -106,7 +106,7 @@ pub fn gave_way(situation: &Situation<'_>) -> Option<Fact> {
         && batches.all(|batch| batch.is_some_and(is_lost_for_lack_of_followers));
     let name = names.map(|(first, _)| first).filter(|_| records == 1);
     let (is_named, acks) = (name.is_some(), acks_of(acks));
-    let says = say!(StaleLeader::TruncatedLost, broker = broker.0, records, name, is_named, acks);
+    let says = say!(StaleLeader::TruncatedLost, broker = broker.0, records, name, is_named, acks).naming(name.as_ref());
     let why = vec![say!(Loss::LostWithoutWaiting, broker = broker.0, records)];
     let lesson = Some(Lesson { headline: says.clone(), why: why.clone() });
     let fact = Fact { why, lesson, ..Fact::new(Role::Harm, says) };

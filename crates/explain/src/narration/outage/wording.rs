@@ -16,7 +16,7 @@ use view::problem::fault::{Fault, FaultKind};
 use view::problem::health::is_unregistered;
 use view::problem::wait::Obstacle;
 
-use crate::narration::claim::{Act, Claim, Record, Shared, Statement};
+use crate::narration::claim::{Act, Claim, Detail, Record, Shared, Statement};
 use crate::narration::fact::{Fact, Gist, Lesson, Role};
 use crate::narration::situation::Situation;
 use crate::narration::{election, isr, placement, rack, streams, wait};
@@ -46,7 +46,8 @@ pub fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>
         Blocked if is_setting_minimum(situation) => {
             Statement::new(Claim::Problem(Blocked), problem::blocked(&world.cluster, problem, &[], None, adverb))
         }
-        kind => Statement::new(Claim::Problem(kind), problem::sentence(world, problem, None, adverb)),
+        kind => Statement::new(Claim::Problem(kind), problem::sentence(world, problem, None, adverb))
+            .with(detail(situation, problem)),
     };
     let of_rack = rack::placement(situation).map(|it| it.says);
     let mut why = Vec::from_iter(of_rack.or_else(|| placement::cause(situation, only?)));
@@ -80,6 +81,16 @@ pub fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>
         is_old || matches!(problem.kind, DeadFollower | Blocked) || problem.obstacle() == Some(Obstacle::Follower);
     let gist = gist(situation, problem, has_harm).map(|says| Gist { says, why: why.clone() });
     Fact { why, lesson, gist, waits, gives_way, partition: name, ..Fact::new(Role::Outage, says) }.with_signs(signs)
+}
+
+fn detail(situation: &Situation<'_>, problem: &Problem) -> Option<Detail> {
+    match problem.kind {
+        Halted => Some(Detail::Halted(vec![name::node(situation.cluster(), *problem.processes.first()?)])),
+        Offline if problem.partitions.len() == 1 => Some(Detail::Brief),
+        kind => {
+            (kind == Rejected || problem.obstacle() == Some(Obstacle::TooFewReplicas)).then_some(Detail::TooFewReplicas)
+        }
+    }
 }
 
 /// The act's request, while the cluster may not have heard of it yet.

@@ -84,7 +84,7 @@ fn has_record(world: &World, id: TopicPartition, broker: BrokerId, record: Recor
 
 impl Checker<'_> {
     /// Whether the run does what a sentence predicts. `None` if it predicts nothing that this state can show.
-    pub fn fulfils(&self, Statement { claim, message, partition }: &Statement) -> Option<bool> {
+    pub fn fulfils(&self, Statement { claim, message, partition, .. }: &Statement) -> Option<bool> {
         let checker = Checker { partition_name: word(message, "partition").or(partition.clone()), ..self.clone() };
         (checker.predicts_of_commits(*claim, message))
             .or_else(|| checker.predicts_of_replicas(*claim, message))
