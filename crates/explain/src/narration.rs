@@ -12,9 +12,9 @@ mod act;
 mod application;
 mod capacity;
 mod changes;
-mod compose;
+pub mod compose;
 mod election;
-mod fact;
+pub mod fact;
 mod fast_forward;
 mod group;
 mod headline_subject;
@@ -44,10 +44,8 @@ mod traffic;
 mod txn;
 mod wait;
 
-use replication::base::sort::sort_by_key;
 use scenario::language::command::Command;
 use serde::Serialize;
-use view::problem::ProblemKind;
 use view::session::SessionView;
 use view::timeline::subjects::Subjects;
 
@@ -187,7 +185,7 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
         playing = Some(playing::caption(situation, news));
     }
     let is_about_record = facts.iter().any(|it| it.role == Role::Outcome && matches!(it.says.claim, Claim::Record(_)));
-    let forecast = wait::forecast(situation, &facts);
+    let forecast = wait::forecast(situation);
     let Caption { headline, text, statements, troubles, short_text, mut subjects, partition } =
         compose(facts, forecast);
     playing.take_if(|it| !is_routine && it.headline == headline && it.text == text);
@@ -252,13 +250,10 @@ fn news(situation: &Situation<'_>) -> Vec<Fact> {
 /// comes first.
 fn facts(situation: &Situation<'_>, news: Vec<Fact>, is_playing: bool) -> Vec<Fact> {
     let mut facts = news;
-    let mut outages = outage::facts(situation, &facts, is_playing);
-    outages.extend(traffic::unprotected(situation, &facts));
-    outages.extend(traffic::one_copy(situation, &facts));
-    // A wait comes last, because the tally shows it too.
-    sort_by_key(&mut outages, |it| it.says.claim == Claim::Problem(ProblemKind::Stalled));
-    let asides = asides(situation, facts.iter().find(|it| it.role == Role::Outcome));
-    facts.extend(outages.into_iter().chain(asides));
+    facts.extend(outage::facts(situation, &facts, is_playing));
+    facts.extend([traffic::unprotected(situation), traffic::one_copy(situation)].into_iter().flatten());
+    facts.extend(asides(situation));
+    compose::priority::give_way(&mut facts);
     facts.iter_mut().for_each(|fact| safety_rule::omit_switched_off(fact, &situation.cluster().rules));
     facts
 }
@@ -289,19 +284,17 @@ fn outcome(situation: &Situation<'_>, harms: &[Fact]) -> Option<Fact> {
 }
 
 /// What else has happened, for the text.
-fn asides(situation: &Situation<'_>, outcome: Option<&Fact>) -> Vec<Fact> {
-    if outcome.is_some_and(|it| matches!(it.says.claim, Claim::Txn(_) | Claim::Group(_) | Claim::Quorum(_))) {
-        return Vec::new();
-    }
+fn asides(situation: &Situation<'_>) -> Vec<Fact> {
+    let progress = [
+        wait::silence(situation),
+        isr::lagged(situation),
+        election::outcome(situation, /* of_internal_topics */ false),
+        record::progress(situation),
+        traffic::longest_wait(situation),
+    ];
     let mut all = Vec::from_iter(rack::placement(situation));
     all.extend(isr::slow_followers(situation));
-    if !outcome.is_some_and(|it| it.is_answer) {
-        all.extend(wait::silence(situation));
-        all.extend(isr::lagged(situation));
-        all.extend(election::outcome(situation, /* of_internal_topics */ false).map(Fact::into_aside));
-        all.extend(record::progress(situation));
-        all.extend(traffic::longest_wait(situation));
-    }
+    all.extend(progress.into_iter().flatten().map(Fact::into_progress));
     all.extend(capacity::limits(situation));
     all.extend(changes::of_storage(situation));
     all.extend(application::delivery(situation));

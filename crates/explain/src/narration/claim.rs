@@ -65,6 +65,8 @@ pub enum Trait {
     UnusualElection,
     /// Why a producer can't find the new leader.
     Stranded,
+    /// That accepted writes get only one copy.
+    SingleCopy,
     /// Part of every healthy send.
     Routine,
     /// An act that takes effect within milliseconds.
@@ -432,7 +434,7 @@ claims! {
     /// Steady sending.
     Traffic {
         Acks = "narration-steady-acks",
-        OneCopy = "narration-steady-one-copy",
+        OneCopy = "narration-steady-one-copy" is SingleCopy,
         OneCopyWhy = "narration-steady-one-copy-why",
         Sending = "narration-steady",
         ShortWindow = "narration-steady-short-window",
@@ -466,7 +468,7 @@ claims! {
         MinIsrCapped = "why-min-isr-capped",
         MinIsrOutOfReach = "narration-min-isr-out-of-reach",
         OnFenced = "narration-on-fenced",
-        OneReplica = "narration-one-replica",
+        OneReplica = "narration-one-replica" is SingleCopy,
         MinIsrLowered = "narration-min-isr-lowered",
         OnlyReplica = "why-only-replica",
         RackReplicas = "narration-rack-replicas",

@@ -1,6 +1,5 @@
-//! Makes a caption from facts: it chooses the headline, and the order and the length of the text. Which facts there are
-//! is decided before: `outage` chooses among the open problems, `wait` whether a timer is named, and `playing` what
-//! playback leaves out.
+//! Makes a caption from facts. `priority` decides which facts give way and which one leads, and `text` the order and the
+//! length of the text.
 //!
 //! The headline has one fact, which the user's act may precede. The text has, in this order, the headline's reason, the
 //! other troubles (losses, rejections and outages), a running timer, and other facts.
@@ -18,19 +17,15 @@
 //! > follower that can't fetch. After 9 s without a heartbeat (broker.session.timeout.ms), the controller will replace
 //! > broker 5 as leader of orders-2.
 
+pub mod priority;
 mod text;
 
-use replication::base::sort::sort_by_key;
-use view::problem::ProblemKind;
 use view::timeline::subjects::Subjects;
 
 use self::text::{MAX_SENTENCES, Text};
-use super::claim::{Claim, Statement, Trait};
+use super::claim::Statement;
 use super::fact::{Fact, Lesson, Role};
 use crate::Message;
-
-/// How many facts can have a sentence each: one in the headline, and the others in the text.
-const MAX_FACTS: usize = 1 + MAX_SENTENCES;
 
 #[derive(Debug)]
 pub struct Caption {
@@ -51,8 +46,12 @@ pub struct Caption {
 pub struct Forecast {
     /// Which timer will end it, and what will happen then.
     pub timer: Vec<Statement>,
+    /// The timer is named whatever else there is to say: the user has to decide about the wait, or a lesson needs it.
+    pub is_required: bool,
     /// That the page fast-forwards it.
     pub shortening: Option<Statement>,
+    /// Steady sending has come to a stop, so the reader sees the wait even if no sentence tells of it.
+    pub is_standstill: bool,
 }
 
 struct Headline {
@@ -89,10 +88,11 @@ impl Headline {
 }
 
 /// There must be at least one fact.
-pub fn compose(mut facts: Vec<Fact>, forecast: Forecast) -> Caption {
-    drop_needless(&mut facts);
+pub fn compose(mut facts: Vec<Fact>, mut forecast: Forecast) -> Caption {
+    priority::trim_forecast(&mut forecast, &facts);
+    priority::drop_needless(&mut facts);
     facts.iter_mut().for_each(Fact::name_partition_in_sentences);
-    let (headline, rest) = choose_headline(facts);
+    let (headline, rest) = priority::choose_headline(facts);
     let text = Text::new(&headline, &rest, &forecast);
     let is_stated = |fact: &&Fact| fact.role < Role::Health && text.statements().any(|it| *it == fact.says);
     let stated = Vec::from_iter(headline.facts().chain(rest.iter().filter(is_stated)));
@@ -105,47 +105,6 @@ pub fn compose(mut facts: Vec<Fact>, forecast: Forecast) -> Caption {
         subjects: subjects_of(&stated),
         partition: stated.iter().find_map(|fact| fact.partition.clone()),
     }
-}
-
-/// Drops the facts that another one covers. The outcome goes too if the required facts, not counting a wait, need the
-/// whole caption.
-pub fn drop_needless(facts: &mut Vec<Fact>) {
-    let covered = Vec::from_iter(facts.iter().filter_map(|fact| fact.covers));
-    facts.retain(|fact| !covered.contains(&fact.says.claim));
-    let required =
-        facts.iter().filter(|fact| fact.is_required() && fact.says.claim != Claim::Problem(ProblemKind::Stalled));
-    if required.count() >= MAX_FACTS {
-        facts.retain(|fact| fact.role != Role::Outcome);
-    }
-}
-
-/// The headline, and the other facts by role. The gravest fact leads, except that
-/// some outcomes go before an outage. Beside a loss or a halt and another trouble, the act would read as the cause
-/// of both.
-fn choose_headline(mut facts: Vec<Fact>) -> (Headline, Vec<Fact>) {
-    sort_by_key(&mut facts, |fact| fact.role);
-    let news = facts.iter().filter(|it| it.role < Role::Health).count();
-    let may_precede = news == 2 || news > 2 && !facts[0].is_grave();
-    let act =
-        facts.iter().position(|it| may_precede && it.is_act && it.role == Role::Outcome).map(|it| facts.remove(it));
-    let takes_lead =
-        |it: &Fact| it.role == Role::Outcome && facts[0].role == Role::Outage && (facts[0].gives_way || is_watched(it));
-    let mut lead = facts.remove(facts.iter().position(takes_lead).unwrap_or(0));
-    let lesson = take_lesson(&mut lead, &facts);
-    (Headline { act, lead, lesson }, facts)
-}
-
-/// Whether an outcome is what the user is waiting to hear, or is an election that would puzzle them without its reason.
-fn is_watched(outcome: &Fact) -> bool {
-    outcome.is_answer
-        || matches!(outcome.says.claim, Claim::Record(_))
-        || outcome.why.iter().chain([&outcome.says]).any(|it| it.claim.is(Trait::UnusualElection))
-}
-
-/// A lesson is drawn only if no trouble needs the reader's attention. A harm's lesson bears a secondary one.
-fn take_lesson(lead: &mut Fact, rest: &[Fact]) -> Option<Lesson> {
-    let rivals = if lead.role == Role::Harm { Role::Outage } else { Role::Secondary };
-    lead.lesson.take().filter(|_| !rest.iter().any(|fact| fact.is_required() && fact.role <= rivals))
 }
 
 fn subjects_of(facts: &[&Fact]) -> Subjects {

@@ -30,6 +30,8 @@ pub struct Fact {
     pub is_act: bool,
     /// It is an outcome that answers the act, and whose own text the user is waiting to read.
     pub is_answer: bool,
+    /// It is an aside that only tells what has happened meanwhile, or is yet to happen.
+    pub is_progress: bool,
     /// It is an outage that leaves the headline to the outcome: it predates the act, or only a follower is missing.
     pub gives_way: bool,
     /// Its reasons and consequences in this run, the most important first.
@@ -69,12 +71,13 @@ impl Fact {
     pub fn new(role: Role, says: Statement) -> Fact {
         let subjects = Subjects { processes: says.processes(), ..Subjects::default() };
         let (why, rule, lesson, gist, covers, partition) = Default::default();
-        let (is_act, is_answer, gives_way, is_halfway, waits) = Default::default();
+        let (is_act, is_answer, is_progress, gives_way, is_halfway, waits) = Default::default();
         Fact {
             role,
             says,
             is_act,
             is_answer,
+            is_progress,
             gives_way,
             why,
             rule,
@@ -101,13 +104,18 @@ impl Fact {
         Fact::new(Role::Aside, says)
     }
 
-    pub fn into_aside(self) -> Fact {
-        Fact { role: Role::Aside, ..self }
+    pub fn into_progress(self) -> Fact {
+        Fact { role: Role::Aside, is_progress: true, ..self }
     }
 
     pub fn because(mut self, why: impl IntoIterator<Item = Statement>) -> Fact {
         self.why.extend(why);
         self
+    }
+
+    pub fn drop_reasons(&mut self) {
+        self.why.clear();
+        self.gist.iter_mut().for_each(|gist| gist.why.clear());
     }
 
     pub fn in_partition(self, name: &str) -> Fact {

@@ -7,7 +7,8 @@
 use replication::base::id::BrokerId;
 
 use super::claim::{Act, Claim, Partition, Shared, Statement, Trait};
-use super::compose::{Caption, compose, drop_needless};
+use super::compose::priority::drop_needless;
+use super::compose::{Caption, compose};
 use super::fact::{Fact, Role};
 use super::situation::Situation;
 use super::{act, wait};
@@ -21,7 +22,7 @@ pub fn caption(situation: &Situation<'_>, mut news: Vec<Fact>) -> Caption {
     facts.iter_mut().for_each(|fact| shorten(situation, fact));
     merge_outages(&mut facts);
     let has_lesson = facts.iter().flat_map(|it| &it.why).any(is_lesson);
-    let forecast = wait::while_playing(situation, &facts, has_lesson);
+    let forecast = wait::while_playing(situation, has_lesson);
     compose(facts, forecast)
 }
 

@@ -54,7 +54,7 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
 
 /// That the writes go on in partitions with too few in-sync replicas, because only those with acks=all are rejected.
 /// Source: Partition.appendRecordsToLeader.
-pub fn unprotected(situation: &Situation<'_>, earlier: &[Fact]) -> Option<Fact> {
+pub fn unprotected(situation: &Situation<'_>) -> Option<Fact> {
     let sender = situation.steady.filter(|it| it.acks != Acks::All)?;
     let (cluster, short) = (situation.cluster(), situation.problems.of_kind(ProblemKind::UnderMinIsr)?);
     let Node::Producer(producer) = cluster.node(NodeId::Client(sender.producer))? else { return None };
@@ -82,10 +82,7 @@ pub fn unprotected(situation: &Situation<'_>, earlier: &[Fact]) -> Option<Fact> 
     let broker = all.iter().all(|it| it.1 == leader).then_some(leader.0);
     let (acks, count, partition) = (acks_of(sender.acks), all.len(), situation.partition_name(first));
     let says = say!(Traffic::Unprotected, acks, count, internal = 0, partition, is_alone, broker);
-    // The cause of a loss or of a halt matters more.
-    let gives_way = earlier.iter().any(Fact::is_grave);
-    let role = if gives_way { Role::Aside } else { Role::Secondary };
-    Some(Fact { covers: Some(Traffic::Acks.into()), ..Fact::new(role, says) })
+    Some(Fact { covers: Some(Traffic::Acks.into()), ..Fact::new(Role::Secondary, says) })
 }
 
 /// Whether a broker has begun a controlled shutdown, and can tell the controller so.
@@ -96,9 +93,9 @@ fn is_about_to_resign(cluster: &Cluster, broker: BrokerId) -> bool {
 }
 
 /// That acks=all waits for no follower, because the leader is alone in an ISR that may be so small. With other acks, only
-/// a partition without any follower is news. It gives way to any harm or outage.
+/// a partition without any follower is news. While writes are held up anywhere, this is only an aside.
 /// Source: Partition.checkEnoughReplicasReachOffset.
-pub fn one_copy(situation: &Situation<'_>, earlier: &[Fact]) -> Option<Fact> {
+pub fn one_copy(situation: &Situation<'_>) -> Option<Fact> {
     let (cluster, sender) = (situation.cluster(), situation.steady?);
     let is_stopped = |id| situation.problems.open().any(|it| it.kind.harms_writes() && it.partitions.contains(&id));
     // The high watermark also waits for a follower that is about to join the ISR.
@@ -110,8 +107,8 @@ pub fn one_copy(situation: &Situation<'_>, earlier: &[Fact]) -> Option<Fact> {
     all.retain(|id| is_alone(*id) && !is_stopped(*id));
     let (count, partition) = (all.len(), situation.partition_name(*all.first()?));
     let one_replica = placement::one_replica(situation, &all);
-    let gives_way = earlier.iter().any(Fact::is_required) || situation.problems.open().any(|it| it.kind.harms_writes());
-    let role = if gives_way { Role::Aside } else { Role::Secondary };
+    let has_outage = situation.problems.open().any(|it| it.kind.harms_writes());
+    let role = if has_outage { Role::Aside } else { Role::Secondary };
     if sender.acks != Acks::All {
         return Some(Fact::new(role, one_replica?));
     }

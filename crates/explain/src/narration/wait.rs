@@ -23,7 +23,7 @@ use view::time::Clock;
 
 use super::claim::{Shared, Statement};
 use super::compose::Forecast;
-use super::fact::{Fact, Role};
+use super::fact::Fact;
 use super::sent_record::SentRecord;
 use super::situation::{Audience, Situation, narrated_acts};
 use crate::Message;
@@ -69,17 +69,15 @@ pub fn read(view: &mut SessionView) -> Option<Awaited> {
     view.awaited(if has_reached_leader { Micros(0) } else { REACHES_LEADER })
 }
 
-/// What the caption of these facts says about the wait.
-pub fn forecast(situation: &Situation<'_>, facts: &[Fact]) -> Forecast {
+/// What a caption can say about the wait.
+pub fn forecast(situation: &Situation<'_>) -> Forecast {
     let is_offered = situation.awaited.as_ref().is_some_and(|awaited| is_offered(situation, awaited));
-    // A wait that ends well can be explained a little later, or not at all if it would push out the cause of a loss.
-    let has_room = is_offered || !facts.iter().any(|it| it.is_answer || it.is_grave());
     // A partition that is yet to be created has no name.
     let can_name = |it: &Awaited| match &it.effect {
         Effect::Partitions(changes) => changes.leaders.keys().all(|id| situation.cluster().registration(*id).is_some()),
         _ => true,
     };
-    let awaited = situation.awaited.as_ref().filter(|it| has_room && can_name(it));
+    let awaited = situation.awaited.as_ref().filter(|it| can_name(it));
     let timer = awaited.and_then(|Awaited { timer, effect, until }| {
         let silent = silent_wait(situation).filter(|(_, setting)| Some(*setting) == timer.map(|it| it.setting));
         Some(match silent.filter(|_| *effect == Effect::Acknowledged) {
@@ -88,18 +86,17 @@ pub fn forecast(situation: &Situation<'_>, facts: &[Fact]) -> Forecast {
         })
     });
     // Steady sending is played in real time, unless everything stands still.
-    let waits = match situation.steady {
-        Some(_) => has_standstill(situation),
-        None => timer.is_some() || facts.iter().any(|it| it.waits && it.role < Role::Health),
-    };
-    let is_shortened = waits && !is_offered && situation.audience == Audience::Page;
-    Forecast { timer: timer.unwrap_or_default(), shortening: is_shortened.then(|| say!(Rule::WaitShortened)) }
+    let is_standstill = situation.steady.is_some() && has_standstill(situation);
+    let is_shortened =
+        (situation.steady.is_none() || is_standstill) && !is_offered && situation.audience == Audience::Page;
+    let shortening = is_shortened.then(|| say!(Rule::WaitShortened));
+    Forecast { timer: timer.unwrap_or_default(), is_required: is_offered, shortening, is_standstill }
 }
 
 /// Like `forecast`. Where there is little time to read, the timer's sentence leaves out what will happen: beside a
 /// lesson, and in a standstill of steady sending, which is played in 3 s.
-pub fn while_playing(situation: &Situation<'_>, facts: &[Fact], has_lesson: bool) -> Forecast {
-    let whole = forecast(situation, facts);
+pub fn while_playing(situation: &Situation<'_>, has_lesson: bool) -> Forecast {
+    let whole = forecast(situation);
     let is_hurried = has_lesson || situation.steady.is_some() && are_all_blocked(situation) && !whole.timer.is_empty();
     let awaited = situation.awaited.as_ref().filter(|it| is_hurried && matches!(it.effect, Effect::Partitions(_)));
     let (timer, length, setting) = match awaited.and_then(|it| it.timer) {
@@ -107,7 +104,11 @@ pub fn while_playing(situation: &Situation<'_>, facts: &[Fact], has_lesson: bool
         Some(AwaitedTimer { kind: TimerKind::Lag(length), setting }) => ("lag", length.0, setting),
         _ => return whole,
     };
-    Forecast { timer: vec![say!(Wait::Limit, timer, length, setting)], ..whole }
+    Forecast {
+        timer: vec![say!(Wait::Limit, timer, length, setting)],
+        is_required: whole.is_required || has_lesson,
+        ..whole
+    }
 }
 
 /// Whether there is a wait that playback will get through without being asked.

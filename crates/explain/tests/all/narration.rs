@@ -14,6 +14,7 @@ mod omissions;
 mod oracle;
 mod planted;
 mod predictions;
+mod priority;
 mod problems;
 pub mod random_acts;
 mod reported;

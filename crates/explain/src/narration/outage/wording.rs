@@ -16,7 +16,7 @@ use view::problem::fault::{Fault, FaultKind};
 use view::problem::health::is_unregistered;
 use view::problem::wait::Obstacle;
 
-use crate::narration::claim::{Act, Claim, Detail, Record, Shared, Statement};
+use crate::narration::claim::{Act, Claim, Detail, Shared, Statement};
 use crate::narration::fact::{Fact, Gist, Lesson, Role};
 use crate::narration::situation::Situation;
 use crate::narration::{election, isr, placement, rack, streams, wait};
@@ -64,10 +64,9 @@ pub fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>
     if !is_explained && !has_own_cause {
         why.extend(problem::cause(world, problem).map(|it| Statement::new(Shared::Cause, it)));
     }
-    let has_no_room = outcome.is_some_and(|it| it.is_answer || it.says.claim == Claim::Record(Record::Refused));
     // The sentence about too few replicas has its reason in it, and the reader has seen the details before the act.
     let is_known = is_old && (problem.kind == UnderMinIsr || problem.obstacle() == Some(Obstacle::TooFewReplicas));
-    if has_no_room || is_known {
+    if is_known {
         why.clear();
     }
     let waits = matches!(problem.kind, DeadLeader | DeadFollower) && situation.has_controller();

@@ -1,0 +1,121 @@
+//! What gives way to what. The modules that find facts don't weigh them against each other: they only give each its
+//! `Role`. This file decides what is left out, what leads the headline, and whether there is room for a timer.
+
+use replication::base::sort::sort_by_key;
+use view::problem::ProblemKind;
+
+use super::{Forecast, Headline, MAX_SENTENCES};
+use crate::narration::claim::{Claim, Record, Traffic, Trait};
+use crate::narration::fact::{Fact, Lesson, Role};
+
+/// How many facts can have a sentence each: one in the headline, and the others in the text.
+const MAX_FACTS: usize = 1 + MAX_SENTENCES;
+
+/// A `fact` does this if the caption has another fact that it gives way `to`.
+struct Rule {
+    fact: fn(&Fact) -> bool,
+    to: fn(&Fact) -> bool,
+    does: Yield,
+}
+
+enum Yield {
+    Leave,
+    DropReasons,
+    BecomeAside,
+}
+
+/// They are applied in this order.
+const RULES: [Rule; 5] = [
+    // The outcome for a transaction, a group or the quorum has a complete text.
+    Rule {
+        fact: |it| it.role == Role::Aside && !it.is(Trait::SingleCopy),
+        to: |it| {
+            it.role == Role::Outcome && matches!(it.says.claim, Claim::Txn(_) | Claim::Group(_) | Claim::Quorum(_))
+        },
+        does: Yield::Leave,
+    },
+    // The user wants to read the answer to their act first.
+    Rule { fact: |it| it.is_progress, to: |it| it.is_answer, does: Yield::Leave },
+    Rule {
+        fact: is_outage,
+        to: |it| it.is_answer || it.says.claim == Record::Refused.into(),
+        does: Yield::DropReasons,
+    },
+    // The cause of a loss or of a halt matters more than the next records' risk.
+    Rule { fact: |it| it.says.claim == Traffic::Unprotected.into(), to: Fact::is_grave, does: Yield::BecomeAside },
+    Rule { fact: |it| it.is(Trait::SingleCopy), to: Fact::is_required, does: Yield::BecomeAside },
+];
+
+fn is_outage(fact: &Fact) -> bool {
+    matches!((fact.role, fact.says.claim), (Role::Outage | Role::Secondary, Claim::Problem(_) | Claim::Partition(_)))
+}
+
+fn is_stall(fact: &Fact) -> bool {
+    fact.says.claim == Claim::Problem(ProblemKind::Stalled)
+}
+
+/// Applies the `RULES`. Of the facts with one role, a wait then comes last, because the tally shows it too.
+pub fn give_way(facts: &mut Vec<Fact>) {
+    for rule in RULES {
+        for index in (0..facts.len()).rev() {
+            let mut others = facts.iter().enumerate().filter(|(other, _)| *other != index);
+            if (rule.fact)(&facts[index]) && others.any(|(_, it)| (rule.to)(it)) {
+                match rule.does {
+                    Yield::Leave => drop(facts.remove(index)),
+                    Yield::DropReasons => facts[index].drop_reasons(),
+                    Yield::BecomeAside => facts[index].role = Role::Aside,
+                }
+            }
+        }
+    }
+    sort_by_key(facts, is_stall);
+}
+
+/// Drops the facts that another one covers. The outcome goes too if the required facts, not counting a wait, need the
+/// whole caption.
+pub fn drop_needless(facts: &mut Vec<Fact>) {
+    let covered = Vec::from_iter(facts.iter().filter_map(|fact| fact.covers));
+    facts.retain(|fact| !covered.contains(&fact.says.claim));
+    if facts.iter().filter(|fact| fact.is_required() && !is_stall(fact)).count() >= MAX_FACTS {
+        facts.retain(|fact| fact.role != Role::Outcome);
+    }
+}
+
+/// A timer can be named a little later, or not at all if it would push out an answer or the cause of a loss. That the
+/// page shortens a wait is said only beside that wait.
+pub(super) fn trim_forecast(forecast: &mut Forecast, facts: &[Fact]) {
+    if !forecast.is_required && facts.iter().any(|it| it.is_answer || it.is_grave()) {
+        forecast.timer.clear();
+    }
+    let tells_of_wait = !forecast.timer.is_empty() || facts.iter().any(|it| it.waits && it.role < Role::Health);
+    forecast.shortening.take_if(|_| !tells_of_wait && !forecast.is_standstill);
+}
+
+/// The headline, and the other facts by role. The gravest fact leads, except that
+/// some outcomes go before an outage. Beside a loss or a halt and another trouble, the act would read as the cause
+/// of both.
+pub(super) fn choose_headline(mut facts: Vec<Fact>) -> (Headline, Vec<Fact>) {
+    sort_by_key(&mut facts, |fact| fact.role);
+    let news = facts.iter().filter(|it| it.role < Role::Health).count();
+    let may_precede = news == 2 || news > 2 && !facts[0].is_grave();
+    let act =
+        facts.iter().position(|it| may_precede && it.is_act && it.role == Role::Outcome).map(|it| facts.remove(it));
+    let takes_lead =
+        |it: &Fact| it.role == Role::Outcome && facts[0].role == Role::Outage && (facts[0].gives_way || is_watched(it));
+    let mut lead = facts.remove(facts.iter().position(takes_lead).unwrap_or(0));
+    let lesson = take_lesson(&mut lead, &facts);
+    (Headline { act, lead, lesson }, facts)
+}
+
+/// Whether an outcome is what the user is waiting to hear, or is an election that would puzzle them without its reason.
+fn is_watched(outcome: &Fact) -> bool {
+    outcome.is_answer
+        || matches!(outcome.says.claim, Claim::Record(_))
+        || outcome.why.iter().chain([&outcome.says]).any(|it| it.claim.is(Trait::UnusualElection))
+}
+
+/// A lesson is drawn only if no trouble needs the reader's attention. A harm's lesson bears a secondary one.
+fn take_lesson(lead: &mut Fact, rest: &[Fact]) -> Option<Lesson> {
+    let rivals = if lead.role == Role::Harm { Role::Outage } else { Role::Secondary };
+    lead.lesson.take().filter(|_| !rest.iter().any(|fact| fact.is_required() && fact.role <= rivals))
+}
