@@ -12,7 +12,9 @@ await script(async () => {
   must('cargo', ['run', '--quiet', '-p', 'cli', '--', 'bless']);
   must('cargo', ['test', '--quiet', '-p', 'view', '--lib'], { BLESS: '1' });
   must('cargo', ['test', '--quiet', '-p', 'library', '--lib', 'typescript'], { BLESS: '1' });
-  must('cargo', ['test', '--quiet', '-p', 'explain', '--test', 'all', '--', 'typescript', 'transcripts'], { BLESS: '1' });
+  must('cargo', ['test', '--quiet', '-p', 'explain', '--test', 'all', '--', 'typescript', 'transcripts'], {
+    BLESS: '1',
+  });
   must('cargo', ['test', '--quiet', '-p', 'planner', '--test', 'planner', 'generated'], { BLESS: '1' });
   must('cargo', ['test', '--quiet', '-p', 'lab', '--test', 'conformance'], { BLESS: '1' });
   build({ quick: true });

@@ -12,11 +12,15 @@ export type DescribedBoard = import('./view').Board & { stage?: Stage };
 
 export type Subject = { "kind": "broker", id: number, } | { "kind": "controller", node: string, } | { "kind": "partition", name: string, } | { "kind": "client", node: string, } | { "kind": "group", name: string, };
 
-export type Narration = { headline: Array<Sentence>, text: Array<Sentence>, 
+export type Narration = { 
 /**
- * What to show instead of a text that tells of a loss, a rejection or an outage, where that doesn't fit.
+ * What a pause shows.
  */
-shortText?: Array<Sentence>, subjects: import('./view').Subjects, 
+caption: NarratedCaption, 
+/**
+ * What playback shows instead, if that is another.
+ */
+whilePlaying?: NarratedCaption, subjects: import('./view').Subjects, 
 /**
  * The partition that the caption is about.
  */
@@ -57,23 +61,17 @@ isLesson?: boolean, wait?: NarratedWait,
 /**
  * It is about a healthy send, so playback doesn't stop for it.
  */
-isRoutine?: boolean, 
+isRoutine?: boolean, };
+
+export type NarratedCaption = { headline: Array<Sentence>, text: Array<Sentence>, 
 /**
- * The headline and the text to show instead during playback.
+ * What to show instead of a text that tells of a loss, a rejection or an outage, where that doesn't fit.
  */
-whilePlaying?: [Array<Sentence>, Array<Sentence>], 
+shortText?: Array<Sentence>, 
 /**
  * What the headline is about.
  */
-subject?: HeadlineSubject, 
-/**
- * Like `subject`, for the headline of `while_playing`.
- */
-subjectWhilePlaying?: HeadlineSubject, 
-/**
- * Like `short_text`, for `while_playing`.
- */
-shortTextWhilePlaying?: Array<Sentence>, };
+subject?: HeadlineSubject, };
 
 export type NarratedWait = { 
 /**

@@ -51,7 +51,10 @@ pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
                 .time;
             let Some(narration) = narrate(&mut view, Audience::CommandLine) else { continue };
             match captions.last_mut() {
-                Some((_, last)) if (&last.headline, &last.text) == (&narration.headline, &narration.text) => {
+                Some((_, last))
+                    if (&last.caption.headline, &last.caption.text)
+                        == (&narration.caption.headline, &narration.caption.text) =>
+                {
                     *last = narration
                 }
                 Some((since, last)) if narration.merges_with(last, time - *since) => {
@@ -63,7 +66,7 @@ pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
         let mut printed = Default::default();
         for (time, narration) in &captions {
             // Two captions can differ in arguments that their sentences do not show.
-            let caption = (format_all(&narration.headline), format_all(&narration.text));
+            let caption = (format_all(&narration.caption.headline), format_all(&narration.caption.text));
             if caption != printed {
                 outln!("{}    {}\n{:14}{}", format_time(*time), caption.0, "", caption.1);
                 printed = caption;

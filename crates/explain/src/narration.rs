@@ -49,8 +49,9 @@ use serde::Serialize;
 use view::session::SessionView;
 use view::timeline::subjects::Subjects;
 
-use self::claim::{Claim, Loss, StaleLeader, Statement};
-use self::compose::{Caption, Forecast, compose};
+use self::claim::{Claim, Loss, StaleLeader};
+pub use self::compose::Caption;
+use self::compose::{Focus, Forecast, compose};
 use self::fact::{Fact, Role};
 pub use self::fast_forward::{TourProgress, play_towards_step};
 pub use self::headline_subject::{HeadlineRecord, HeadlineSubject};
@@ -68,19 +69,12 @@ const BRIEF_MICROS: i64 = 10_000;
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Narration {
-    pub headline: Vec<Message>,
-    pub text: Vec<Message>,
-    /// What to show instead of a text that tells of a loss, a rejection or an outage, where that doesn't fit.
-    #[serde(rename = "shortText", skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Message>>", optional))]
-    pub short_text: Vec<Message>,
-    /// The whole sentence of each loss, rejection or outage that the text tells of.
-    #[serde(skip)]
-    pub troubles: Vec<Message>,
-    /// The sentences of the headline and of the text again, each with what it claims. In place of a sentence that lists
-    /// several troubles, it has the whole sentence of each.
-    #[serde(skip)]
-    pub statements: Vec<Statement>,
+    /// What a pause shows.
+    pub caption: Caption,
+    /// What playback shows instead, if that is another.
+    #[serde(rename = "whilePlaying", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub while_playing: Option<Caption>,
     #[cfg_attr(feature = "typescript", ts(type = "import('./view').Subjects"))]
     pub subjects: Subjects,
     /// The partition that the caption is about.
@@ -117,36 +111,19 @@ pub struct Narration {
     #[serde(rename = "isRoutine", skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_routine: bool,
-    /// The headline and the text to show instead during playback.
-    #[serde(rename = "whilePlaying", skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "typescript", ts(optional))]
-    pub while_playing: Option<(Vec<Message>, Vec<Message>)>,
-    /// What the headline is about.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "typescript", ts(optional))]
-    pub subject: Option<HeadlineSubject>,
-    /// Like `subject`, for the headline of `while_playing`.
-    #[serde(rename = "subjectWhilePlaying", skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "typescript", ts(optional))]
-    pub subject_while_playing: Option<HeadlineSubject>,
-    /// Like `short_text`, for `while_playing`.
-    #[serde(rename = "shortTextWhilePlaying", skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Message>>", optional))]
-    pub short_text_while_playing: Vec<Message>,
-    /// Like `statements`, for `while_playing`.
-    #[serde(skip)]
-    pub statements_while_playing: Vec<Statement>,
 }
 
 impl Narration {
     /// Whether this caption takes the place of one that began `micros` ago, so that a reader need not see both: the
     /// earlier one was brief, and this one repeats it except for one sentence that is new, gone or different.
     pub fn merges_with(&self, earlier: &Narration, micros: i64) -> bool {
-        let only_in = |one: &Narration, other: &Narration| {
+        let only_in = |one: &Caption, other: &Caption| {
             let is_new = |sentence: &&Message| !other.headline.contains(sentence) && !other.text.contains(sentence);
             one.headline.iter().chain(&one.text).filter(is_new).count()
         };
-        micros < BRIEF_MICROS && only_in(self, earlier) <= 1 && only_in(earlier, self) <= 1
+        micros < BRIEF_MICROS
+            && only_in(&self.caption, &earlier.caption) <= 1
+            && only_in(&earlier.caption, &self.caption) <= 1
     }
 }
 
@@ -176,7 +153,7 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
         if is_hurried && !pace::precedes_early_acknowledgement(station) {
             *station = under_way;
         } else if is_only_news {
-            playing = Some(compose(vec![under_way.because(pace::next_fetch(situation))], Forecast::default()));
+            playing = Some(compose(vec![under_way.because(pace::next_fetch(situation))], Forecast::default()).0);
         }
     }
     let is_routine = playing.is_some();
@@ -185,24 +162,19 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
         playing = Some(playing::caption(situation, news));
     }
     let is_about_record = facts.iter().any(|it| it.role == Role::Outcome && matches!(it.says.claim, Claim::Record(_)));
-    let forecast = wait::forecast(situation);
-    let Caption { headline, text, statements, troubles, short_text, mut subjects, partition } =
-        compose(facts, forecast);
-    playing.take_if(|it| !is_routine && it.headline == headline && it.text == text);
+    let (mut caption, Focus { mut subjects, partition }) = compose(facts, wait::forecast(situation));
+    playing.take_if(|it| !is_routine && it.of_headline() == caption.of_headline() && it.text == caption.text);
+    for caption in playing.iter_mut().chain([&mut caption]) {
+        caption.subject = headline_subject::of(situation, caption.of_headline());
+    }
 
     subjects.signs.extend(rack::sign(situation));
-    headline.iter().chain(&statements).for_each(|it| add_subjects_of(&it.message, &mut subjects));
-    let is_ongoing = |it: &Statement| [Loss::BeingLost.into(), StaleLeader::GoesOnLosing.into()].contains(&it.claim);
+    caption.statements.iter().for_each(|it| add_subjects_of(&it.message, &mut subjects));
     Some(Narration {
-        headline: messages(&headline),
-        text,
-        subject: headline_subject::of(situation, &headline),
-        subject_while_playing: playing.as_ref().and_then(|it| headline_subject::of(situation, &it.headline)),
-        short_text,
-        troubles: messages(&troubles),
-        is_loss_ongoing: headline.iter().chain(&troubles).any(is_ongoing),
-        is_lesson: playing.as_ref().map_or(&statements, |it| &it.statements).iter().any(playing::is_lesson),
-        statements: [headline, statements].concat(),
+        is_loss_ongoing: caption.claims(Loss::BeingLost) || caption.claims(StaleLeader::GoesOnLosing),
+        is_lesson: playing.as_ref().unwrap_or(&caption).statements.iter().any(playing::is_lesson),
+        caption,
+        while_playing: playing,
         subjects,
         // Steady sending shows the whole cluster.
         partition: if situation.steady.is_none() { partition } else { None },
@@ -214,14 +186,7 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
         is_queueing: pace::is_queueing(situation),
         wait: wait::for_playback(situation),
         is_routine,
-        while_playing: playing.as_ref().map(|it| (messages(&it.headline), it.text.clone())),
-        short_text_while_playing: playing.as_ref().map_or_else(Vec::new, |it| it.short_text.clone()),
-        statements_while_playing: playing.map_or_else(Vec::new, |it| [it.headline, it.statements].concat()),
     })
-}
-
-fn messages(statements: &[Statement]) -> Vec<Message> {
-    statements.iter().map(|it| it.message.clone()).collect()
 }
 
 /// The harms since the act, and its outcome.

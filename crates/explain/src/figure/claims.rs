@@ -24,7 +24,7 @@ const MAX_TERMS: usize = scenario::language::limits::TERMS;
 /// The conditions at the history's position, in one list for each kind of subject. Without a narration, they are those
 /// of a figure's opening caption.
 pub fn claims(history: &History, narration: Option<&Narration>) -> Vec<Vec<String>> {
-    let statements = narration.iter().flat_map(|it| &it.statements);
+    let statements = narration.iter().flat_map(|it| &it.caption.statements);
     let facts = Vec::from_iter(statements.flat_map(|it| facts_of(it.claim)).copied());
     let claimed = conditions(history, narration, &facts);
     // A caption about something that has no fact, such as a cut link, stays while the partition is as it was.

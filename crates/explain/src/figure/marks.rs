@@ -114,7 +114,7 @@ pub fn marks(view: &mut SessionView, now: u64, end: u64) -> Vec<FigureMark> {
         let id = unused(&name, &|id| all.iter().any(|it| it.id == id));
         let line = session.act_from(act.position).map_or("", |act| &act.line.text);
         let key = unused(&format!("{} {line} {name}", act.time), &|key| all.iter().any(|it| it.key == key));
-        all.push(new_mark(at, &id, key, (narration.headline, narration.text)));
+        all.push(new_mark(at, &id, key, (narration.caption.headline, narration.caption.text)));
     }
     sort_by_key(&mut all, |mark| (mark.position, mark.time));
     all
@@ -172,12 +172,13 @@ fn samples(view: &mut SessionView, from: Mark, until: u64, is_steady: bool) -> V
 }
 
 fn says_the_same(one: &Narration, other: &Narration) -> bool {
-    one.headline == other.headline && one.text == other.text
+    one.caption.headline == other.caption.headline && one.caption.text == other.caption.text
 }
 
 /// Whether a reader who gets the later caption does not need the earlier one.
 fn is_superseded(earlier: &Narrated, later: &Narrated, is_steady: bool) -> bool {
-    let [old, new] = [earlier, later].map(|it| [&it.narration.headline[..], &it.narration.troubles].concat());
+    let [old, new] =
+        [earlier, later].map(|it| [&it.narration.caption.headline[..], &it.narration.caption.troubles].concat());
     let micros = later.at.time - earlier.at.time;
     if earlier.act != later.act {
         // One press can be several acts.
@@ -190,11 +191,11 @@ fn is_superseded(earlier: &Narrated, later: &Narrated, is_steady: bool) -> bool 
         || old == new
         || is_under_way
         || is_steady && was == is && old.len() == new.len()
-        || micros < BRIEF && later.narration.statements.iter().any(|it| it.message == old[0])
+        || micros < BRIEF && later.narration.caption.statements.iter().any(|it| it.message == old[0])
 }
 
 fn headline_claims(narration: &Narration) -> Vec<Claim> {
-    narration.statements.iter().take(narration.headline.len()).map(|it| it.claim).collect()
+    narration.caption.of_headline().iter().map(|it| it.claim).collect()
 }
 
 /// Sees to it that a figure can end with the logs and the tally of `now`. `act` is the last one before that.
@@ -206,12 +207,12 @@ fn reach(view: &mut SessionView, now: u64, act: Mark, all: &mut Vec<Narrated>) {
         if with_tally(view, last.at.position) == with_tally(view, now) {
             return;
         }
-        if last.narration.headline == narration.headline {
+        if last.narration.caption.headline == narration.caption.headline {
             if at.time - last.at.time <= AFTERMATH {
                 (last.at, last.narration) = (at, narration);
                 return;
             }
-            narration.text = std::mem::replace(&mut narration.headline, vec![message!("figure-later")]);
+            narration.caption.text = std::mem::replace(&mut narration.caption.headline, vec![message!("figure-later")]);
         }
     }
     all.insert(count, Narrated { at, act, narration });
@@ -225,9 +226,9 @@ fn name_of(narration: &Narration) -> &str {
             Claim::Partition(Partition::NoNewLeader | Partition::UnderMinIsr)
             | Claim::Traffic(Traffic::StillWaiting | Traffic::OneCopy),
         ] => 0,
-        _ => narration.headline.len() - 1,
+        _ => narration.caption.headline.len() - 1,
     };
-    let id = &*narration.headline[index].id;
+    let id = &*narration.caption.headline[index].id;
     id.split_once('-').map_or(id, |(_, name)| name)
 }
 

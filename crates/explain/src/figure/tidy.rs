@@ -39,7 +39,7 @@ pub fn write(view: &mut SessionView, anchors: &[Anchor]) -> Option<FigureStory> 
 
 /// The caption and the records of every log at the view's position, as a text to compare.
 fn shown(view: &mut SessionView) -> String {
-    let caption = narrate(view, Audience::CommandLine).map(|it| [it.headline, it.text].concat());
+    let caption = narrate(view, Audience::CommandLine).map(|it| [it.caption.headline, it.caption.text].concat());
     let mut text = as_one_producer(&view::json::to_string(&caption));
     let history = view.session().history();
     let (cluster, names) = (&history.world().cluster, Names::new(history));

@@ -119,7 +119,7 @@ fn with_caption(view: &mut SessionView, played: &[ExecutedLine], mut anchor: Anc
     anchor.waits.extend(claims.iter().rev().flatten().map(|condition| format!("run until {condition}")));
     anchor.expectations.extend(claims.iter().map(|conditions| format!("expect {}", conditions.join(" and "))));
     // A record in focus gets its ring and its callout. It would also turn a tape into a lettered log.
-    let callout = narration.as_ref().and_then(|it| it.subject.as_ref()?.callout.as_ref());
+    let callout = narration.as_ref().and_then(|it| it.caption.subject.as_ref()?.callout.as_ref());
     if let Some(Callout { partition, offset: Some(offset), .. }) = callout
         && !view::steady::is_live(view.session())
     {

@@ -228,7 +228,7 @@ fn narration_at(view: &mut SessionView, at: Place) -> Vec<ReasonSentence> {
         return vec![ReasonSentence::Label(label!("course.moveCount", moves = 0))];
     };
     let newest_changes = narration.changes.split_off(narration.changes.len().saturating_sub(2));
-    [narration.headline, narration.troubles, newest_changes]
+    [narration.caption.headline, narration.caption.troubles, newest_changes]
         .into_iter()
         .flatten()
         .map(ReasonSentence::Message)

@@ -20,23 +20,53 @@
 pub mod priority;
 mod text;
 
+use serde::Serialize;
 use view::timeline::subjects::Subjects;
 
 use self::text::{MAX_SENTENCES, Text};
-use super::claim::Statement;
+use super::HeadlineSubject;
+use super::claim::{Claim, Statement};
 use super::fact::{Fact, Lesson, Role};
 use crate::Message;
 
-#[derive(Debug)]
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", ts(rename = "NarratedCaption"))]
 pub struct Caption {
-    pub headline: Vec<Statement>,
+    pub headline: Vec<Message>,
     pub text: Vec<Message>,
-    /// What the text states. A sentence that lists several troubles has a statement for each.
-    pub statements: Vec<Statement>,
-    /// Those that tell of a loss, a rejection or an outage.
-    pub troubles: Vec<Statement>,
-    /// What stays of a text with troubles where room is short: those in their shortest wording, and the timer.
+    /// What to show instead of a text that tells of a loss, a rejection or an outage, where that doesn't fit.
+    #[serde(rename = "shortText", skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Message>>", optional))]
     pub short_text: Vec<Message>,
+    /// The whole sentence of each loss, rejection or outage that the text tells of.
+    #[serde(skip)]
+    pub troubles: Vec<Message>,
+    /// The sentences of the headline and of the text again, each with what it claims. In place of a sentence that lists
+    /// several troubles, it has the whole sentence of each.
+    #[serde(skip)]
+    pub statements: Vec<Statement>,
+    /// What the headline is about.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub subject: Option<HeadlineSubject>,
+}
+
+impl Caption {
+    /// The statements of the headline.
+    pub fn of_headline(&self) -> &[Statement] {
+        &self.statements[..self.headline.len()]
+    }
+
+    pub fn claims(&self, claim: impl Into<Claim>) -> bool {
+        let claim = claim.into();
+        self.statements.iter().any(|it| it.claim == claim)
+    }
+}
+
+/// What the stage shows and highlights for a caption.
+#[derive(Debug)]
+pub struct Focus {
     pub subjects: Subjects,
     pub partition: Option<String>,
 }
@@ -88,7 +118,7 @@ impl Headline {
 }
 
 /// There must be at least one fact.
-pub fn compose(mut facts: Vec<Fact>, mut forecast: Forecast) -> Caption {
+pub fn compose(mut facts: Vec<Fact>, mut forecast: Forecast) -> (Caption, Focus) {
     priority::trim_forecast(&mut forecast, &facts);
     priority::drop_needless(&mut facts);
     facts.iter_mut().for_each(Fact::name_partition_in_sentences);
@@ -96,15 +126,16 @@ pub fn compose(mut facts: Vec<Fact>, mut forecast: Forecast) -> Caption {
     let text = Text::new(&headline, &rest, &forecast);
     let is_stated = |fact: &&Fact| fact.role < Role::Health && text.statements().any(|it| *it == fact.says);
     let stated = Vec::from_iter(headline.facts().chain(rest.iter().filter(is_stated)));
-    Caption {
-        headline: headline.sentences().into_iter().cloned().collect(),
+    let caption = Caption {
+        headline: headline.sentences().into_iter().map(|it| it.message.clone()).collect(),
         text: text.messages(),
-        statements: text.statements().cloned().collect(),
-        troubles: text.troubles().cloned().collect(),
         short_text: text.shortened(),
-        subjects: subjects_of(&stated),
-        partition: stated.iter().find_map(|fact| fact.partition.clone()),
-    }
+        troubles: text.troubles().map(|it| it.message.clone()).collect(),
+        statements: headline.sentences().into_iter().chain(text.statements()).cloned().collect(),
+        subject: None,
+    };
+    let partition = stated.iter().find_map(|fact| fact.partition.clone());
+    (caption, Focus { subjects: subjects_of(&stated), partition })
 }
 
 fn subjects_of(facts: &[&Fact]) -> Subjects {

@@ -23,7 +23,7 @@ pub fn caption(situation: &Situation<'_>, mut news: Vec<Fact>) -> Caption {
     merge_outages(&mut facts);
     let has_lesson = facts.iter().flat_map(|it| &it.why).any(is_lesson);
     let forecast = wait::while_playing(situation, has_lesson);
-    compose(facts, forecast)
+    compose(facts, forecast).0
 }
 
 /// Whether a lesson depends on this sentence of the text.

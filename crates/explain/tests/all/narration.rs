@@ -28,7 +28,7 @@ mod waits;
 use std::sync::LazyLock;
 
 use explain::narration::claim::Claim;
-use explain::narration::{Audience, Narration, narrate};
+use explain::narration::{Audience, Caption, Narration, narrate};
 use explain::{Catalog, Message};
 use view::session::SessionView;
 
@@ -40,24 +40,20 @@ pub fn english(messages: &[Message]) -> String {
 
 /// The narration with the caption that playback shows, if that is another.
 fn as_played(narration: &Narration) -> Option<Narration> {
-    let (headline, text) = narration.while_playing.clone()?;
-    let (statements, subject) = (narration.statements_while_playing.clone(), narration.subject_while_playing.clone());
-    let short_text = narration.short_text_while_playing.clone();
-    Some(Narration { headline, text, statements, subject, short_text, ..narration.clone() })
+    Some(Narration { caption: narration.while_playing.clone()?, ..narration.clone() })
 }
 
 /// Playback may say less than a pause, but it says nothing twice, and keeps the lesson.
 pub fn check_playback(narration: &Narration) {
-    let Some((headline, text)) = &narration.while_playing else { return };
-    let said = &narration.statements_while_playing;
+    let Some(Caption { headline, text, statements: said, .. }) = &narration.while_playing else { return };
     let is_repeat = |index: usize| said[..index].iter().any(|it| it.message == said[index].message);
     assert!(!(0..said.len()).any(is_repeat), "playback says a sentence twice: {said:?}");
-    let mut lessons = narration.statements.iter().filter(|it| matches!(it.claim, Claim::Lesson(_)));
+    let mut lessons = narration.caption.statements.iter().filter(|it| matches!(it.claim, Claim::Lesson(_)));
     assert!(
         lessons.all(|it| headline.contains(&it.message) || text.contains(&it.message)),
         "playback has \"{}\" in place of \"{}\"",
         english(&[&headline[..], text].concat()),
-        english(&[&narration.headline[..], &narration.text].concat())
+        english(&[&narration.caption.headline[..], &narration.caption.text].concat())
     );
 }
 
@@ -66,6 +62,6 @@ fn narration_at(view: &mut SessionView, position: u64) -> Narration {
     view.seek(position);
     let narration = narrate(view, Audience::Page).expect("the user has acted");
     check_playback(&narration);
-    as_played(&narration).iter().chain([&narration]).for_each(shape::check);
+    narration.while_playing.iter().chain([&narration.caption]).for_each(shape::check);
     narration
 }

@@ -78,7 +78,6 @@ fn follow_tour(story: &str, mut wait_millis: impl FnMut(&Visitor) -> u64) -> Vec
 fn the_tour_has_single_records_then_traffic_then_partitions() {
     let pressed = follow_tour(CLUSTERS[0], |_| 0);
     for (suggestion, captions) in &pressed {
-        println!("{}\n    {}", words_of(suggestion), captions.join("\n    "));
         assert!(captions.len() <= 5, "{}: {captions:#?}", name_of(suggestion));
     }
     let seen = Vec::from_iter(pressed.iter().map(|(it, _)| (name_of(it), words_of(it))));
@@ -91,26 +90,6 @@ fn the_tour_has_single_records_then_traffic_then_partitions() {
     }
     let captions_of = |name: &str| &pressed.iter().find(|(it, _)| name_of(it) == name).unwrap().1;
     let all_captions_of = |name| captions_of(name).join("\n");
-    assert!(captions_of("commit").last().unwrap().contains("next fetches told the leader"), "{pressed:#?}");
-    for (name, lesson) in [
-        (
-            "lose-record",
-            "| Only broker 1 had the record. The producer reported success (acks=1) and will never find out.",
-        ),
-        ("restart-after-loss", "| It had to truncate record E to match the new leader."),
-        ("restart-after-retry", "| It truncated its old copy of record F, which the producer had resent."),
-        ("drop-follower", "(replica.lag.time.max.ms). Record G is now safe, after waiting"),
-        ("isolate-leader", "| Every record it acknowledges is lost."),
-        ("rejoin", "| It's only a follower for now, but Kafka will make it a leader again within 5 min."),
-        ("elect-preferred", "Broker 1 leads orders-0 again, which ends the tour."),
-    ] {
-        assert!(captions_of(name).last().unwrap().contains(lesson), "{name}: {:#?}", captions_of(name));
-    }
-    assert!(all_captions_of("acknowledge-early").contains("last fetches returned empty"), "{pressed:#?}");
-    assert!(
-        all_captions_of("await-acknowledgement")
-            .contains("Broker 1 rejected the write because it's no longer the leader.")
-    );
     for all in ["await-acknowledgement", "retry", "restart-after-retry", "drop-follower"].map(all_captions_of) {
         assert!(["stuck", "gone for good", "still waiting"].iter().all(|it| !all.contains(it)), "{all}");
     }

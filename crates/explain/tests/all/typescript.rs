@@ -29,6 +29,7 @@ fn declarations() -> String {
     declare!(
         explain::Subject,
         explain::narration::Narration,
+        explain::narration::Caption,
         explain::narration::NarratedWait,
         explain::narration::HeadlineSubject,
         explain::narration::HeadlineRecord,

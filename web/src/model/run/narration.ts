@@ -1,7 +1,7 @@
 // After an act of the user, the engine narrates what the act has led to, and suggests what to try next. The narration
 // is the caption. A story without captions is narrated in the same way.
 
-import type { HeadlineRecord, Narration, Sentence, Suggestion } from '../../../types/explain';
+import type { HeadlineRecord, NarratedCaption, Narration, Sentence, Suggestion } from '../../../types/explain';
 import type { ActView } from '../../../types/view';
 import { firstIndexWhere, lastWhere } from '../../engine/sorted';
 import type { Timeline } from '../../engine/timeline';
@@ -49,11 +49,11 @@ export function mayKeepNarration(before: ShownRun, now: NarratedFrame, movement:
 }
 
 /** During playback, the caption leaves out the details that pass too quickly to be read. */
+export const captionToShow = ({ caption, whilePlaying }: Narration, isPlaying: boolean): NarratedCaption =>
+  (isPlaying && whilePlaying) || caption;
+
 export function captionOf(words: Words, narration: Narration, isPlaying: boolean): ShownCaption {
-  const [headline, text, shortText = [], subject] =
-    isPlaying && narration.whilePlaying
-      ? [...narration.whilePlaying, narration.shortTextWhilePlaying, narration.subjectWhilePlaying]
-      : [narration.headline, narration.text, narration.shortText, narration.subject];
+  const { headline, text, shortText = [], subject } = captionToShow(narration, isPlaying);
   const sentences = text.map(words.say);
   return {
     headline: joined(words, headline),

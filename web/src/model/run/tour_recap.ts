@@ -1,7 +1,7 @@
 // The tour's last part plays in another cluster, and so in another run. The engine sums up each run in the same
 // sentence, and this adds the numbers of the earlier one to the tour's last caption.
 
-import type { Narration, Sentence } from '../../../types/explain';
+import type { NarratedCaption, Narration, Sentence } from '../../../types/explain';
 
 export function withEarlierRun(narration: Narration | null, earlier: Sentence | undefined): Narration | null {
   if (narration === null || typeof earlier !== 'object') return narration;
@@ -13,10 +13,7 @@ export function withEarlierRun(narration: Narration | null, earlier: Sentence | 
     ]);
     return { ...sentence, args: { ...Object.fromEntries(sums), is_whole_tour: true } };
   };
-  const { headline, whilePlaying: brief } = narration;
-  return {
-    ...narration,
-    headline: headline.map(total),
-    ...(brief && { whilePlaying: [brief[0].map(total), brief[1]] }),
-  };
+  const summed = (caption: NarratedCaption) => ({ ...caption, headline: caption.headline.map(total) });
+  const { caption, whilePlaying } = narration;
+  return { ...narration, caption: summed(caption), ...(whilePlaying && { whilePlaying: summed(whilePlaying) }) };
 }

@@ -19,7 +19,14 @@ import { isSameCaption } from '../playback/reading_time';
 import { wallMsAt } from '../playback/schedule';
 import { offeredWaitEnd } from '../playback/waits';
 import { laneRowsOf, lanesOf } from '../run/lanes';
-import { captionOf, mayKeepNarration, type NarratedFrame, narratedAct, suggestionAt } from '../run/narration';
+import {
+  captionOf,
+  captionToShow,
+  mayKeepNarration,
+  type NarratedFrame,
+  narratedAct,
+  suggestionAt,
+} from '../run/narration';
 import { eventsNeeded } from '../run/recent_events';
 import { type AnyRun, isInEngine } from '../run/reel_run';
 import type { Run } from '../run/run';
@@ -174,8 +181,7 @@ export class Presenter {
     const lanes = this.#lanes(run, plan, partition);
     const recentEvents = reusable?.recentEvents ?? frames.latestEvents(position, eventsNeeded(timeline, board));
     const isGliding = previous !== null && this.state.playing === 'forwards' && isLive(previous);
-    const isWordedForPlayback = this.state.playing !== null && narration?.whilePlaying;
-    const subject = (isWordedForPlayback ? narration.subjectWhilePlaying : narration?.subject) ?? null;
+    const subject = (narration && captionToShow(narration, this.state.playing !== null).subject) ?? null;
     const readyCallout = narration === null ? calloutOfStory(board, focus) : (subject?.callout ?? null);
     const shownRun: Omit<ShownRun, 'suggestion' | 'isTourOver'> = {
       ...plan,

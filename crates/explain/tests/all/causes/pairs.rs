@@ -91,7 +91,8 @@ fn sentences(view: &mut SessionView) -> BTreeSet<(String, String)> {
     let viewport = Viewport { open_partitions: view.timeline(0).partitions, ..Viewport::default() };
     let board = view.board(view.session().history().end(), &viewport);
     let caption = narrate(view, Audience::CommandLine);
-    let mut messages: Vec<Message> = caption.map_or(Vec::new(), |it| [it.headline, it.text, it.changes].concat());
+    let mut messages: Vec<Message> =
+        caption.map_or(Vec::new(), |it| [it.caption.headline, it.caption.text, it.changes].concat());
     let all = questions(&board);
     for (_, question) in all.iter().enumerate().filter(|(index, question)| !all[..*index].contains(question)) {
         // Condensing drops some steps, and adds others that link a chain to its question.

@@ -195,7 +195,7 @@ impl Trial<'_> {
     fn try_caption(&mut self, position: Position, since: Position, is_unsent: bool) {
         self.view.seek(position);
         let Some(narration) = narrate(&mut self.view, Audience::CommandLine) else { return };
-        let all = [narration.headline, narration.text, narration.changes].concat();
+        let all = [narration.caption.headline, narration.caption.text, narration.changes].concat();
         all.iter().for_each(|message| self.try_sentence(message, None, false, since));
         if is_unsent {
             let text = english(&all);

@@ -102,7 +102,7 @@ fn a_resumed_leader_gets_few_headlines() {
         // The page reads the caption of steady sending twice a second.
         let mut headlines = Vec::from_iter((1..20).map(|half| {
             let position = user.view.position_at(start + half * 500_000).position.max(from + 1);
-            english(&narration_at(&mut user.view, position).headline)
+            english(&narration_at(&mut user.view, position).caption.headline)
         }));
         headlines.dedup();
         assert!(headlines.len() <= 3, "{acks:?}: {headlines:#?}");
@@ -299,7 +299,8 @@ fn an_acknowledged_record_is_never_said_to_be_being_written() {
         let lines = "produce orders value=v acks=1 from=producer-acks-1";
         let from = user.view.act(user.position, lines).unwrap().position;
         let to = user.view.extend_by(3_000_000).end.position;
-        let headlines = Vec::from_iter((from..=to).map(|at| english(&narration_at(&mut user.view, at).headline)));
+        let headlines =
+            Vec::from_iter((from..=to).map(|at| english(&narration_at(&mut user.view, at).caption.headline)));
         let mut later = headlines.iter().skip_while(|it| !it.contains("F is acknowledged"));
         assert!(later.all(|it| !it.contains("being written")), "{millis} ms: {headlines:#?}");
         let reminders = BTreeSet::from_iter(headlines.iter().filter(|it| it.contains("still waiting")));
@@ -325,8 +326,8 @@ fn a_first_send_has_one_caption_while_it_plays_and_its_stations_otherwise() {
     let to = user.view.extend_by(2_000_000).end.position;
     let (mut paused, mut playing) = (Vec::new(), Vec::new());
     for narration in (from..=to).map(|at| narration_at(&mut user.view, at)) {
-        paused.push(english(&narration.headline));
-        playing.push(english(&narration.while_playing.map_or(narration.headline, |(headline, _)| headline)));
+        paused.push(english(&narration.caption.headline));
+        playing.push(english(&narration.while_playing.unwrap_or(narration.caption).headline));
     }
     paused.dedup();
     playing.dedup();

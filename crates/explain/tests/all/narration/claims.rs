@@ -143,7 +143,7 @@ impl Checker<'_> {
     /// Everything that is wrong or missing.
     pub fn problems(&self) -> Vec<String> {
         let mut problems = Vec::new();
-        for statement @ Statement { message, partition, .. } in &self.narration.statements {
+        for statement @ Statement { message, partition, .. } in &self.narration.caption.statements {
             READ.take();
             match (Checker { partition_name: partition.clone(), ..self.clone() }).holds(statement) {
                 Some(true) => problems.extend(
@@ -153,7 +153,7 @@ impl Checker<'_> {
                 None => problems.push(format!("false: {statement:?} {NO_SUCH_THING}")),
             }
         }
-        let first = self.narration.headline.first().filter(|first| first.id.starts_with("narration-"));
+        let first = self.narration.caption.headline.first().filter(|first| first.id.starts_with("narration-"));
         let named = first.and_then(|first| word(first, "partition"));
         if self.board.sending.is_none() && named.is_some() && named != self.narration.partition {
             problems.push(format!("the headline names another partition: {named:?}"));
@@ -259,8 +259,7 @@ impl Checker<'_> {
 
     /// A loss, a missing leader and an election must not hide behind a lesser headline.
     fn priority_problem(&self) -> Option<String> {
-        let headline =
-            Vec::from_iter(self.narration.statements.iter().take(self.narration.headline.len()).map(|it| it.claim));
+        let headline = Vec::from_iter(self.narration.caption.of_headline().iter().map(|it| it.claim));
         let is_user_partition = |partition: &Option<String>| {
             partition.as_ref().is_some_and(|it| !it.starts_with("__") && self.id_of(it).is_some())
         };
@@ -291,8 +290,8 @@ impl Checker<'_> {
                     | Claim::StaleLeader(_)
             )
         };
-        let has_cause =
-            self.said(is_cause).is_some() || self.narration.text.iter().any(|it| it.id == "problem-silent-acks-0");
+        let has_cause = self.said(is_cause).is_some()
+            || self.narration.caption.text.iter().any(|it| it.id == "problem-silent-acks-0");
         if headline.iter().any(is_loss) && self.said(|it| matches!(it, Claim::Wait(_))).is_some() && !has_cause {
             return Some("a timer stands in place of the loss's cause".into());
         }
@@ -381,7 +380,7 @@ impl Checker<'_> {
 
     /// The first sentence of the caption that has such a claim.
     fn said(&self, is_wanted: impl Fn(Claim) -> bool) -> Option<&Message> {
-        self.narration.statements.iter().find(|it| is_wanted(it.claim)).map(|it| &it.message)
+        self.narration.caption.statements.iter().find(|it| is_wanted(it.claim)).map(|it| &it.message)
     }
 
     /// Whether a sentence is true. `None` if it mentions something that does not exist. No match on claims here or in

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use explain::Message;
 use explain::inspector::Selection;
 use explain::narration::claim::{Capacity, Claim, Loss, Partition, Quorum, StaleLeader, Statement, Traffic};
-use explain::narration::{Audience, Narration, narrate};
+use explain::narration::{Audience, Caption, Narration, narrate};
 use explain::why::{Step, ask_all, questions_about};
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{ClientId, NodeId, RecordId};
@@ -27,7 +27,7 @@ use super::claims::{nested, number, word};
 use super::menus::Dice;
 use super::random_acts::seeds_or;
 use super::user::User;
-use super::{as_played, english, narration_at};
+use super::{english, narration_at};
 
 const SECOND: u64 = 1_000_000;
 const LONG_WAIT: u64 = 2 * SECOND;
@@ -262,7 +262,8 @@ fn check(run: &mut BusyRun, act: u64, lost_before: &BTreeSet<RecordId>, findings
         }
     };
     let (truths, halted) = (producer_truths(&run.view, act), halted(run, act));
-    let Narration { headline, text, changes, .. } = narrate(&mut run.view, Audience::CommandLine).expect("an act");
+    let Narration { caption: Caption { headline, text, .. }, changes, .. } =
+        narrate(&mut run.view, Audience::CommandLine).expect("an act");
     let sentences = [&headline[..], &text, &changes].concat();
     let (explained, cluster) = (english(&sentences), run.view.session().history().world().cluster.clone());
 
@@ -312,7 +313,7 @@ fn check(run: &mut BusyRun, act: u64, lost_before: &BTreeSet<RecordId>, findings
         }
     }
     let paused = narration_at(&mut run.view, run.position);
-    for Narration { headline, text, statements, .. } in as_played(&paused).into_iter().chain([paused]) {
+    for Caption { headline, text, statements, .. } in paused.while_playing.into_iter().chain([paused.caption]) {
         for trouble in &troubles {
             let caption = format!("{trouble:?}: {} | {}", english(&headline), english(&text));
             expect("caption: every trouble", tells_of_trouble(&statements, *trouble), &caption);
@@ -359,7 +360,7 @@ fn a_caption_without_its_outage_is_found_out() {
     let mut run = BusyRun::new(0);
     assert!(run.act("crash b1"));
     run.wait(4 * SECOND);
-    let mut statements = narration_at(&mut run.view, run.position).statements;
+    let mut statements = narration_at(&mut run.view, run.position).caption.statements;
     assert!(tells_of_trouble(&statements, Trouble::Wait) && !tells_of_trouble(&statements, Trouble::Loss));
     statements.retain(|it| matches!(it.claim, Claim::Act(_) | Claim::Wait(_)));
     assert!(!statements.is_empty() && !tells_of_trouble(&statements, Trouble::Wait));
@@ -372,7 +373,7 @@ fn accepted_writes_do_not_excuse_a_caption_that_hides_a_stalled_partition() {
         producer producer acks=1 linger.ms=0\nbegin";
     let mut user = User::of(story);
     user.acts("produce orders key=a{n} rate=15 endless=true", 1).acts("stop b2", 3).acts("cut producer-b3", 5);
-    let mut statements = user.narration().statements;
+    let mut statements = user.narration().caption.statements;
     assert!(tells_of_trouble(&statements, Trouble::Wait), "{:#?}", user.captions);
     statements.retain(|it| it.claim == Traffic::Unprotected.into());
     assert!(!statements.is_empty() && !tells_of_trouble(&statements, Trouble::Wait), "{:#?}", user.captions);

@@ -30,7 +30,7 @@ fn has_leader_after_starting(user: &User, brokers: &[&String]) -> bool {
 
 /// Returns whether the caption names brokers that are all needed.
 fn check_awaited(user: &mut User) -> bool {
-    let Some(sentence) = user.narration().text.into_iter().find(|it| it.arg("needs_all").is_some()) else {
+    let Some(sentence) = user.narration().caption.text.into_iter().find(|it| it.arg("needs_all").is_some()) else {
         return false;
     };
     let brokers = words(&sentence, "brokers");

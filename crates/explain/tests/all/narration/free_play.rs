@@ -12,40 +12,8 @@ const CRASHED_LEADER: &str = "You crashed the leader. No new leader has been ele
     heartbeat (broker.session.timeout.ms), the controller will replace broker 1 as leader. The wait is fast-forwarded.";
 
 #[test]
-fn a_record_a_failover_and_a_restart_are_told_step_by_step() {
-    let mut user = User::new();
-    assert_eq!(narrate(&mut user.view, Audience::Page), None);
-    user.acts("produce orders value=v", 3).assert_captions(&[
-        "Your record is on its way to the leader. | With acks=all, the producer waits for every in-sync replica.",
-        "Only broker 1 has record D. | With acks=all, the producer waits until the followers have fetched the record.",
-        "Record D has left the leader, but no follower has it yet. | The record is travelling in a fetch response.",
-        "Record D has reached a follower, but isn't acknowledged yet. | Followers fetch it from the leader. Their next fetch tells the leader that they have it.",
-        "Record D is safe. | Both followers have fetched it from the leader, and their next fetches told the leader so. Every in-sync replica has the record, so the high watermark has moved past it and consumers can read it.",
-    ]);
-    user.acts("crash b1", 12).assert_captions(&[
-        CRASHED_LEADER,
-        "Broker 2 is now the leader, in epoch 1. | Followers and clients switch to the new leader.",
-        "Broker 2 is now the leader, in epoch 1. | Nothing was lost.",
-    ]);
-    user.takes_suggestion("start broker 1 again", 5).assert_captions(&[
-        "Broker 1 is back. | Broker 1 has to register with the controller to find out its role.",
-        "Broker 1 is back as a follower. | A follower rejoins the ISR once its fetches show it has caught up.",
-        "Broker 1 is back in sync. | Broker 2 is still the leader.",
-    ]);
-    user.takes_suggestion("send one with acks=1", 5).takes_suggestion("crash the leader now", 12).assert_last_caption(
-        "Record E is lost. | Only broker 2 had the record. The producer reported success (acks=1) and will never find out.",
-    );
-    user.takes_suggestion("start broker 2 again", 5)
-        .assert_last_caption("Broker 2 is back in sync. | It had to truncate record E to match the new leader. Record E is now gone for good.");
-    assert!(user.changes().contains(&"Broker 2 truncated offset 4 from orders-0 to match the leader's log.".into()));
-}
-
-#[test]
-fn followers_that_crash_in_quick_succession_are_named_together() {
-    User::new()
-        .acts("crash b2", 1)
-        .acts("crash b3", 1)
-        .assert_last_caption("Brokers 2 and 3 are down, but still in the ISR.");
+fn nothing_is_narrated_before_the_first_act() {
+    assert_eq!(narrate(&mut User::new().view, Audience::Page), None);
 }
 
 /// A new producer fetches metadata before its first record, so no former leader rejects that.
@@ -90,8 +58,9 @@ fn captions_that_differ_in_one_sentence_merge_only_within_milliseconds() {
         let mut view = SessionView::open(story).unwrap();
         let from = view.act(view.session().begin().position, "produce orders value=v acks=1").unwrap().position;
         let to = view.extend_by(3_000_000).end.position;
-        let mut begins =
-            |words: &str| (from..=to).find(|at| english(&narration_at(&mut view, *at).text).contains(words)).unwrap();
+        let mut begins = |words: &str| {
+            (from..=to).find(|at| english(&narration_at(&mut view, *at).caption.text).contains(words)).unwrap()
+        };
         let [appended, answered, safe] = ["without waiting", "is done", "can read it"].map(&mut begins);
         [(appended, answered), (answered, safe)].map(|(earlier, later)| captions_merge(&mut view, earlier, later))
     };
@@ -334,17 +303,6 @@ fn a_restart_ends_with_the_brokers_return_and_names_the_election() {
     User::new()
         .acts("roll b1", 0)
         .assert_last_caption("Broker 1 is back in sync. | Broker 2 is now the leader, in epoch 1.");
-}
-
-#[test]
-fn a_started_broker_that_is_not_eligible_gets_an_answer() {
-    let mut user = User::new();
-    // Broker 2 leaves an ISR that still has its minimum size, so it doesn't join the ELR (KIP-966).
-    user.acts("crash b2", 12).acts("crash b3", 12).acts("crash b1", 12).acts("start b2", 3);
-    user.assert_last_caption(
-        "Broker 2 is back. | Broker 2 may be missing records, so the controller is waiting for brokers 1 and 3. \
-        orders-0 still has no leader.",
-    );
 }
 
 #[test]

@@ -14,7 +14,7 @@ use super::english;
 /// The sentences that imply something false. `before` has the problems that were open when the act began.
 pub fn false_implications(checker: &Checker<'_>, before: &[ProblemView]) -> Vec<String> {
     let misleads = |it: &&Statement| !implies_truth(checker, it) || !is_rightly_called_old(it, before);
-    checker.narration.statements.iter().filter(misleads).map(|it| format!("misleading: {it:?}")).collect()
+    checker.narration.caption.statements.iter().filter(misleads).map(|it| format!("misleading: {it:?}")).collect()
 }
 
 fn implies_truth(checker: &Checker<'_>, Statement { claim, message, .. }: &Statement) -> bool {
@@ -62,7 +62,7 @@ fn implies_truth(checker: &Checker<'_>, Statement { claim, message, .. }: &State
 
 fn is_about_writes(Checker { narration, .. }: &Checker<'_>) -> bool {
     use ProblemKind::*;
-    narration.statements.iter().any(|it| {
+    narration.caption.statements.iter().any(|it| {
         matches!(it.claim, Claim::Problem(Blocked | Rejected | Stalled) | Claim::Traffic(Traffic::StillWaiting))
     })
 }

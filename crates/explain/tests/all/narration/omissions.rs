@@ -29,7 +29,7 @@ const OF_NO_CONTROLLER: [&str; 7] = [
 
 /// What the caption leaves out, and what it contradicts.
 pub fn omissions(checker: &Checker<'_>) -> Vec<String> {
-    let caption = english(&[&checker.narration.headline[..], &checker.narration.text].concat());
+    let caption = english(&[&checker.narration.caption.headline[..], &checker.narration.caption.text].concat());
     let required = required(checker);
     let untold = required.iter().filter(|(_, words)| !words.iter().any(|word| caption.contains(word)));
     let mut all = Vec::from_iter(untold.map(|(what, _)| *what));
@@ -129,7 +129,7 @@ fn blocked_partitions(checker: &Checker<'_>) -> i64 {
 
 /// How many partitions the caption says are in trouble, or 0 if it has no sentence on waiting writes.
 fn counted_partitions(checker: &Checker<'_>) -> i64 {
-    let all = &checker.narration.statements;
+    let all = &checker.narration.caption.statements;
     let counts = all.iter().filter_map(|it| match it.claim {
         Claim::Problem(_) | Claim::Partition(Partition::LeaderPaused | Partition::UnderMinIsr) => {
             number(&it.message, "count")
@@ -147,7 +147,7 @@ fn has_passed_over_longer_log(checker: &Checker<'_>) -> bool {
             checker.facts.iter().filter(|it| it.position > election.position && it.reasons == ["truncation"]);
         later.any(|it| it.partition == election.partition && it.node == Some(broker.to_string()))
     };
-    let (headline, text) = checker.narration.statements.split_at(checker.narration.headline.len());
+    let (headline, text) = checker.narration.caption.statements.split_at(checker.narration.caption.headline.len());
     let has_room = !text.iter().any(|it| matches!(it.claim, Claim::Wait(_)));
     headline.iter().filter(|it| has_room && it.claim == Partition::Elected.into()).any(|statement| {
         let election = checker.facts.iter().rfind(|it| it.kind == "elected" && it.partition == statement.partition);

@@ -5,7 +5,7 @@
 use explain::narration::claim::{
     self, Application, Claim, Loss, Partition, Quorum, Record, Restart, Rule, Shared, Statement, Traffic, Txn,
 };
-use explain::narration::{Action, Narration, Suggestion};
+use explain::narration::{Action, Caption, Narration, Suggestion};
 use explain::stage::{Callout, CalloutKind};
 use explain::{Arg, Message};
 use view::board::ProblemKind;
@@ -59,7 +59,7 @@ impl Moment {
     fn refuses(mut self, dropped: &[Claim], added: Option<Statement>, problem: &str) {
         assert_eq!(self.check(None), Ok(()));
         let plant = |narration: &mut Narration| {
-            let Narration { headline, text, statements, partition, .. } = narration;
+            let Narration { caption: Caption { headline, text, statements, .. }, partition, .. } = narration;
             let is_dropped = |it: &Statement| dropped.contains(&it.claim);
             let place = statements.iter().position(is_dropped);
             let partition = place.map_or(partition.clone(), |place| statements[place].partition.clone());
@@ -106,8 +106,8 @@ fn the_caption_of_playback_is_checked_too() {
     assert_eq!(moment.check(None), Ok(()));
     let plant = |narration: &mut Narration| {
         let said = message("narration-all-in-sync", []);
-        narration.while_playing = Some((vec![said.clone()], Vec::new()));
-        narration.statements_while_playing = vec![Statement::new(Partition::AllInSync, said)];
+        let (headline, statements) = (vec![said.clone()], vec![Statement::new(Partition::AllInSync, said)]);
+        narration.while_playing = Some(Caption { headline, text: Vec::new(), statements, ..narration.caption.clone() });
     };
     let found = moment.check(Some(&plant)).expect_err("the planted caption was accepted");
     assert!(
@@ -122,12 +122,13 @@ fn refuses_callout(lines: &str, kind: CalloutKind, change: impl Fn(&mut Callout)
     let mut view = SessionView::open(scenario::free_play::STORY).unwrap();
     let begin = view.session().begin().position;
     let position = lines.split("; ").fold(begin, |position, line| view.act(position, line).unwrap().position);
-    let callout = narration_at(&mut view, position).subject.and_then(|it| it.callout);
+    let callout = narration_at(&mut view, position).caption.subject.and_then(|it| it.callout);
     assert_eq!(callout.map(|it| it.kind), Some(kind));
     let mut moment = Moment { view, position };
     assert_eq!(moment.check(None), Ok(()));
-    let plant =
-        |narration: &mut Narration| narration.subject.iter_mut().flat_map(|it| &mut it.callout).for_each(&change);
+    let plant = |narration: &mut Narration| {
+        narration.caption.subject.iter_mut().flat_map(|it| &mut it.callout).for_each(&change)
+    };
     let found = moment.check(Some(&plant)).expect_err("the planted callout was accepted");
     assert!(found.contains(problem), "not refused as {problem}: {found}");
 }
@@ -413,7 +414,11 @@ fn the_lag_limit_is_named_although_a_session_ends_the_wait() {
     let plant = |narration: &mut Narration| {
         let args =
             [("timer", text("lag")), ("length", Arg::Number(30_000_000)), ("setting", text("replica.lag.time.max.ms"))];
-        let limit = narration.statements_while_playing.iter_mut().find(|it| it.claim == claim::Wait::Limit.into());
+        let limit = narration
+            .while_playing
+            .iter_mut()
+            .flat_map(|it| &mut it.statements)
+            .find(|it| it.claim == claim::Wait::Limit.into());
         limit.expect("playback names the session's limit").message = message("narration-limit", args);
     };
     let found = moment.check(Some(&plant)).expect_err("the planted caption was accepted");
@@ -431,6 +436,7 @@ fn a_high_watermark_that_advances_is_said_to_stand_still() {
         let said =
             message("narration-too-few", [("needed", Arg::Number(2)), ("holds_high_watermark", Arg::Bool(true))]);
         narration
+            .caption
             .statements
             .push(Statement { partition: Some("t-0".into()), ..Statement::new(Partition::TooFew, said) });
     };

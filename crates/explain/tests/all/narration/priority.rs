@@ -42,9 +42,9 @@ fn caption(names: &str) -> String {
     let timer = Vec::from_iter(timers.iter().map(|_| sentence("timer", Wait::Timer)));
     let mut facts = Vec::from_iter(others.into_iter().map(fact));
     give_way(&mut facts);
-    let caption = compose(facts, Forecast { timer, is_required: timers == ["required-timer"], ..Forecast::default() });
-    let headline = Vec::from_iter(caption.headline.into_iter().map(|it| it.message));
-    [headline, caption.text].map(|all| Vec::from_iter(all.iter().map(|it| &*it.id)).join(" ")).join(" | ")
+    let (caption, _) =
+        compose(facts, Forecast { timer, is_required: timers == ["required-timer"], ..Forecast::default() });
+    [caption.headline, caption.text].map(|all| Vec::from_iter(all.iter().map(|it| &*it.id)).join(" ")).join(" | ")
 }
 
 #[track_caller]

@@ -274,7 +274,7 @@ fn the_caption_and_why_say_that_the_leader_will_drop_a_cut_follower() {
         "{why}"
     );
     user.position = user.view.extend_by(40_000_000).end.position;
-    let headline = english(&user.narration().headline);
+    let headline = english(&user.narration().caption.headline);
     assert_eq!(headline, "Broker 3 is no longer in sync.");
 
     // Without both followers, the leader can't carry on.
@@ -522,7 +522,7 @@ fn answers_at_random_moments() {
         let mut user = User { view: run.view, position: run.position, captions: Vec::new() };
         let (narration, tally) = (user.narration(), user.board().tally);
         println!("\n{seed}: {}\n  {tally:?}", run.lines.join("; "));
-        println!("  caption: {} | {}", english(&narration.headline), english(&narration.text));
+        println!("  caption: {} | {}", english(&narration.caption.headline), english(&narration.caption.text));
         if user.board().problems.is_empty() {
             println!("  nothing is wrong");
             continue;

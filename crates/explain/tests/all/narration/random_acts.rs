@@ -168,8 +168,8 @@ fn every_sentence_is_true_and_no_change_is_untold() {
 fn the_checks_catch_false_and_missing_sentences() {
     fn replace(narration: &mut Narration, claim: Partition, id: &'static str, name: &'static str, value: Arg) {
         let message = Message::new(id.into(), vec![(name, value), ("partition", Arg::None), ("epoch", Arg::Number(0))]);
-        (narration.headline, narration.text) = (vec![message.clone()], Vec::new());
-        narration.statements =
+        (narration.caption.headline, narration.caption.text) = (vec![message.clone()], Vec::new());
+        narration.caption.statements =
             vec![Statement { partition: narration.partition.clone(), ..Statement::new(claim, message) }];
     }
     fn broker_number(change: &Message) -> Option<Arg> {
@@ -183,7 +183,7 @@ fn the_checks_catch_false_and_missing_sentences() {
         replace(narration, Partition::Elected, "narration-elected", "broker", broker);
     };
     let other_leader_as_follower: Fault<'_> = &|narration| {
-        if narration.statements[0].claim == Claim::Act(claim::Act::CrashedLeader)
+        if narration.caption.statements[0].claim == Claim::Act(claim::Act::CrashedLeader)
             && narration.partition.as_deref() != Some("orders-0")
         {
             narration.partition = Some("orders-0".into());
@@ -192,7 +192,7 @@ fn the_checks_catch_false_and_missing_sentences() {
     };
     let silent_shrink: Fault<'_> = &|narration| narration.changes.retain(|change| words(change, "why") != ["lagged"]);
     let wrong_timeout: Fault<'_> = &|narration| {
-        let args = narration.statements.iter_mut().flat_map(|it| &mut it.message.args);
+        let args = narration.caption.statements.iter_mut().flat_map(|it| &mut it.message.args);
         args.filter(|it| **it == ("length", Arg::Number(1_500_000))).for_each(|it| it.1 = Arg::Number(2_500_000));
     };
     let offered = offered();
@@ -395,11 +395,13 @@ pub fn check_act(
         let mut problems = check_caption(&checker, &problems_before, &mut predicted, coverage);
         if let Some((narration, comes_true)) = played {
             let checker = Checker { narration, comes_true, ..checker };
-            let caption = [&narration.headline, &narration.text].map(|part| english(part)).join(" | ");
+            let caption = [&narration.caption.headline, &narration.caption.text].map(|part| english(part)).join(" | ");
             let found = check_caption(&checker, &problems_before, &mut predicted, coverage);
             problems.extend(found.iter().map(|problem| format!("while playing, {problem}: {caption}")));
         }
-        let narrated = [&narration.headline, &narration.text, &narration.changes].map(|part| english(part)).join(" | ");
+        let narrated = [&narration.caption.headline, &narration.caption.text, &narration.changes]
+            .map(|part| english(part))
+            .join(" | ");
         if line.contains(' ') && narrated.contains(line) {
             problems.push("it shows the story line".into());
         }
@@ -429,7 +431,7 @@ pub fn check_act(
                 problems.join("\n")
             ));
         }
-        let sentences = narration.headline.iter().chain(&narration.text).chain(&narration.changes);
+        let sentences = narration.caption.headline.iter().chain(&narration.caption.text).chain(&narration.changes);
         coverage.sentences.extend(sentences.map(|message| short_id(message).to_string()));
         coverage.positions += 1;
     }
@@ -445,7 +447,7 @@ fn check_caption(
     coverage: &mut Coverage,
 ) -> Vec<String> {
     let mut problems = checker.problems();
-    for statement in &checker.narration.statements {
+    for statement in &checker.narration.caption.statements {
         let key = format!("{statement:?}");
         if let Some(is_fulfilled) = (!predicted.contains(&key)).then(|| checker.fulfils(statement)).flatten() {
             coverage.predictions.insert(short_id(&statement.message).into());

@@ -4,23 +4,23 @@
 use std::collections::BTreeSet;
 
 use explain::Message;
-use explain::narration::Narration;
 use explain::narration::claim::{
     Application, Capacity, Claim, Misplacement, Partition, Quorum, Removal, Shared, Statement, Traffic,
 };
+use explain::narration::{Caption, Narration};
 use scenario::free_play::CLUSTERS;
 use view::board::ProblemKind;
 
 use super::claims::nested;
 use super::user::User;
-use super::{ENGLISH, as_played, english, narration_at};
+use super::{ENGLISH, english, narration_at};
 
 /// What a tool or a broker has printed counts as part of one sentence.
 fn sentences(part: &[Message]) -> usize {
     String::from_iter(english(part).split(['“', '”']).step_by(2)).split(". ").count()
 }
 
-pub fn check(narration @ Narration { headline, text, short_text, statements, .. }: &Narration) {
+pub fn check(whole @ Caption { headline, text, short_text, statements, .. }: &Caption) {
     let caption = format!("{} | {}", english(headline), english(text));
     let has_act =
         matches!(statements[0].claim, Claim::Act(_) | Claim::Shared(Shared::Directory) | Claim::Traffic(Traffic::Acks));
@@ -30,11 +30,11 @@ pub fn check(narration @ Narration { headline, text, short_text, statements, .. 
     let room = if has_timer || !short_text.is_empty() { 3 } else { 2 };
     assert!(sentences(text) <= room, "the text is too long: {caption}");
     assert!(english(short_text).len() <= english(text).len(), "{} is no shorter: {caption}", english(short_text));
-    assert!(shows_its_statements(narration), "{statements:?} aren't what it says: {caption}");
+    assert!(shows_its_statements(whole), "{statements:?} aren't what it says: {caption}");
 }
 
 /// The other checks read the statements, so a visitor must get each of them, whole or as a clause, and nothing else.
-fn shows_its_statements(Narration { headline, text, statements, .. }: &Narration) -> bool {
+fn shows_its_statements(Caption { headline, text, statements, .. }: &Caption) -> bool {
     let listed = statements.iter().filter(|it| !headline.contains(&it.message) && !text.contains(&it.message));
     let lists = text.iter().filter(|it| statements.iter().all(|own| own.message != **it));
     let said = lists.flat_map(|it| nested(it, "troubles")).flat_map(|it| [nested(it, "others"), nested(it, "last")]);
@@ -75,7 +75,7 @@ fn a_loss_keeps_its_cause_beside_it_and_the_outage_follows() {
     user.acts("config topic orders unclean.leader.election.enable=true", 1).acts("cut b3-b1", 0).sends("0", "all", 50);
     user.acts("crash b1 b2", 12).acts("elect unclean orders-0", 0);
     let mut user = User { position: user.view.session().acts().last().unwrap().from.position - 1, ..user };
-    let Narration { headline, text, short_text, .. } = user.narration();
+    let Caption { headline, text, short_text, .. } = user.narration().caption;
     assert_eq!(english(&headline), "Record D is lost, although it was committed with acks=all.");
     assert!(english(&text[..1]).contains("unclean"), "{}", english(&text));
     assert_eq!(english(&text[1..]), "The partition has too few in-sync replicas for acks=all writes.");
@@ -90,7 +90,7 @@ fn erased_copies_are_never_told_without_the_records_that_survive() {
     let to = user.acts("power-loss rack=b", 25).position;
     for position in (from + 10..to).step_by(211) {
         let paused = narration_at(&mut user.view, position);
-        for Narration { headline, text, .. } in as_played(&paused).into_iter().chain([paused]) {
+        for Caption { headline, text, .. } in paused.while_playing.into_iter().chain([paused.caption]) {
             let caption = format!("{} | {}", english(&headline), english(&text));
             assert!(english(&headline).ends_with("which erased copies of some records."), "{caption}");
             assert!(english(&text[..1]).contains("still on another broker"), "{caption}");
@@ -109,7 +109,7 @@ fn caption_with_five_troubles() -> Narration {
 
 #[test]
 fn troubles_that_do_not_fit_share_the_last_sentence() {
-    let Narration { headline, text, short_text, .. } = caption_with_five_troubles();
+    let Caption { headline, text, short_text, .. } = caption_with_five_troubles().caption;
     let list = "A leader is unavailable, and broker 3 has halted.";
     assert_eq!(english(&headline), "Sends have failed (delivery.timeout.ms).");
     assert!(english(&text[..1]).starts_with("Broker 1 lost a disk"), "{}", english(&text));
@@ -120,7 +120,7 @@ fn troubles_that_do_not_fit_share_the_last_sentence() {
 #[test]
 fn a_trouble_that_is_only_among_the_statements_is_found_out() {
     let mut narration = caption_with_five_troubles();
-    assert!(shows_its_statements(&narration));
-    narration.statements.push(Statement::new(Removal::Truncated, narration.changes[0].clone()));
-    assert!(!shows_its_statements(&narration));
+    assert!(shows_its_statements(&narration.caption));
+    narration.caption.statements.push(Statement::new(Removal::Truncated, narration.changes[0].clone()));
+    assert!(!shows_its_statements(&narration.caption));
 }

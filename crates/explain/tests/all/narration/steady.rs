@@ -218,10 +218,10 @@ fn the_losses_of_an_isolated_leader_are_told_as_the_tally_counts_them() {
     assert_eq!(suggest(&mut user.view), None, "a fix would hide the loss");
     user.position = user.view.extend_by(8_000_000).end.position;
     assert_eq!(ENGLISH.format(&user.suggestion().words), "reconnect broker 1");
-    assert_eq!(english(&user.narration().headline[..1]), "Broker 1 doesn't know it was replaced for orders-0.");
+    assert_eq!(english(&user.narration().caption.headline[..1]), "Broker 1 doesn't know it was replaced for orders-0.");
     user.acts("heal all", 8);
     let lost = user.view.board(user.position, &Viewport::default()).tally.unwrap().lost;
-    let headline = english(&user.narration().headline);
+    let headline = english(&user.narration().caption.headline);
     assert!(headline.contains(&format!("truncated {lost} acknowledged records.")), "{headline}");
 }
 
@@ -359,7 +359,7 @@ fn a_stream_that_reaches_its_limit_says_so_and_can_be_started_again() {
     user.position = user.view.act(user.position, &format!("{lines}\nrun 11s")).unwrap().position;
     let ended_at = |user: &mut User| user.view.board(user.position, &Viewport::default()).sending_ended_at;
     assert_eq!((sending(&mut user), ended_at(&mut user)), (None, Some(100_000)));
-    assert_eq!(english(&user.narration().headline), "The producer has stopped sending.");
+    assert_eq!(english(&user.narration().caption.headline), "The producer has stopped sending.");
     assert_eq!(sending(user.requests(&at_rate("1", 5), 1)), Some(("1".into(), 5)));
     assert_eq!(ended_at(user.keeps_sending(None, 1)), None);
 }
@@ -424,7 +424,7 @@ fn a_slow_follower_is_said_to_stay_in_sync_only_if_it_does() {
         ] {
             let mut user = User::new();
             user.keeps_sending(Some(acks), 1).acts(fault, 12);
-            let played = user.narration().while_playing.map(|(_, text)| english(&text));
+            let played = user.narration().while_playing.map(|it| english(&it.text));
             for caption in user.captions.iter().chain(&played) {
                 assert_eq!(caption.contains(stays), does_stay, "{fault}, acks={acks}: {caption}");
             }
@@ -439,6 +439,6 @@ fn a_broker_that_cannot_register_is_not_back() {
     user.keeps_sending(Some("all"), 1).acts("crash b1", 1).acts("start b1", 3);
     assert!(user.captions.last().unwrap().contains("Broker 1 is running, but not back"), "{:?}", user.captions);
     let narration = user.narration();
-    let played = narration.while_playing.map_or(narration.headline, |(headline, _)| headline);
+    let played = narration.while_playing.unwrap_or(narration.caption).headline;
     assert!(!english(&played).contains("is back"), "{played:?}");
 }

@@ -6,11 +6,11 @@
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
-use explain::narration::{Action, Narration};
+use explain::narration::{Action, Caption};
 use scenario::free_play::CLUSTERS;
 use view::steady::is_record_traffic;
 
-use super::{as_played, english, narration_at};
+use super::{english, narration_at};
 use crate::tour::visitor::{SECOND, Visitor, words_of};
 
 const LEGEND: &str = "# Written by `npm run bless`. Each caption is `headline | text`, as a pause shows it. Beneath it\n\
@@ -58,8 +58,8 @@ impl Transcript {
         positions.extend(times.map(|time| view.position_at(time).position));
         let mut captions = Vec::from_iter(positions.into_iter().map(|position| {
             let paused = narration_at(view, position);
-            let played = as_played(&paused).map(|it| format!("    playing: {}", line_of(&it)));
-            line_of(&paused) + &played.unwrap_or_default()
+            let played = paused.while_playing.map(|it| format!("    playing: {}", line_of(&it)));
+            line_of(&paused.caption) + &played.unwrap_or_default()
         }));
         captions.dedup();
         self.0.extend(captions);
@@ -81,7 +81,7 @@ impl Transcript {
     }
 }
 
-fn line_of(Narration { headline, text, short_text, .. }: &Narration) -> String {
+fn line_of(Caption { headline, text, short_text, .. }: &Caption) -> String {
     let short = if short_text.is_empty() { String::new() } else { format!(" [{}]", english(short_text)) };
     format!("{} | {}", english(headline), english(text)).trim_end().to_string() + &short + "\n"
 }

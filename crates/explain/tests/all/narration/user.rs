@@ -37,7 +37,7 @@ impl User {
         for position in (from..to).step_by(if is_steady { 23 } else { 1 }).chain([to]) {
             self.position = position;
             let narration = narration_at(&mut self.view, position);
-            let caption = format!("{} | {}", english(&narration.headline), english(&narration.text));
+            let caption = format!("{} | {}", english(&narration.caption.headline), english(&narration.caption.text));
             if self.captions.last() != Some(&caption) {
                 self.captions.push(caption);
             }

@@ -77,7 +77,7 @@ fn commits_are_said_to_resume_only_if_the_leader_can_go_on_without_the_follower(
 fn a_send_that_times_out_is_reported_whatever_the_last_act_was() {
     let mut user = User::new();
     user.acts("crash b2", 0).sends("0", "all", 0).acts("crash b3", 121);
-    let headline = english(&user.narration().headline);
+    let headline = english(&user.narration().caption.headline);
     assert!(headline.starts_with("A send has failed (delivery.timeout.ms)."), "{headline}");
 }
 
@@ -113,9 +113,9 @@ fn what_is_said_of_a_timer_comes_true_and_does_not_depend_on_the_way_there() {
         for micros in [1_000_000, 10_000_000, 21_000_000] {
             user.position = user.view.extend_by(micros).end.position;
             let narration = user.narration();
-            if narration.text.iter().any(|it| it.id == "narration-timer") {
+            if narration.caption.text.iter().any(|it| it.id == "narration-timer") {
                 let is_true = comes_true(&user.view, &narration, /* may_be_undone */ false);
-                assert!(is_true, "seed {seed}: {lines:?}: {}", english(&narration.text));
+                assert!(is_true, "seed {seed}: {lines:?}: {}", english(&narration.caption.text));
                 checked += 1;
             }
             narrations.push((user.position, narration));

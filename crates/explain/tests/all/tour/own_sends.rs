@@ -105,7 +105,7 @@ fn every_prediction_about_a_crash_comes_true_on_a_clone() {
 fn check_prediction(visitor: &Visitor, seed: u64) -> Option<bool> {
     let (mut view, position) = (visitor.view.clone(), visitor.position());
     let narration = narrate(&mut view, Audience::Page)?;
-    let (sentence, predicts_loss) = narration.text.iter().find_map(|sentence| match short_id(sentence) {
+    let (sentence, predicts_loss) = narration.caption.text.iter().find_map(|sentence| match short_id(sentence) {
         "at-risk" | "lesson-crash-loses" | "left-but-at-risk" => Some((sentence, true)),
         "left-in-time" => Some((sentence, false)),
         _ => None,

@@ -108,7 +108,7 @@ impl Visitor {
         let Some(narration) = narrate(&mut self.view, Audience::Page) else { return false };
         check_playback(&narration);
         let time = self.view.current_place().time;
-        let caption = format!("{} | {}", english(&narration.headline), english(&narration.text));
+        let caption = format!("{} | {}", english(&narration.caption.headline), english(&narration.caption.text));
         if captions.last().is_none_or(|(_, last)| *last != caption) {
             captions.pop_if(|(since, _)| time - *since < BRIEF);
             captions.push((time, caption));

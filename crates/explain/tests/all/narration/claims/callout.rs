@@ -16,7 +16,7 @@ fn holders(row: &LedgerRow) -> Vec<i32> {
 
 impl Checker<'_> {
     pub(super) fn subject_problem(&self) -> Option<String> {
-        let subject = self.narration.subject.as_ref()?;
+        let subject = self.narration.caption.subject.as_ref()?;
         if let Some(record) = subject.record.as_ref().filter(|it| !self.is_headline_record(it)) {
             return Some(format!("not the headline's record: {record:?}"));
         }
@@ -32,7 +32,7 @@ impl Checker<'_> {
     }
 
     fn headline(&self) -> &[Statement] {
-        &self.narration.statements[..self.narration.headline.len()]
+        self.narration.caption.of_headline()
     }
 
     fn is_headline_record(&self, record: &HeadlineRecord) -> bool {

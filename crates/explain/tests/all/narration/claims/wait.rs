@@ -25,7 +25,7 @@ const TIMERS: [(&str, i64); 5] = [
 /// The sentence that says what will happen at the end of the wait. A stuck record has one even without a timer.
 pub fn forecast(narration: &Narration) -> Option<&Message> {
     let is_forecast = |claim| matches!(claim, Claim::Wait(_) | Claim::Record(Record::Stuck));
-    narration.statements.iter().rfind(|it| is_forecast(it.claim)).map(|it| &it.message)
+    narration.caption.statements.iter().rfind(|it| is_forecast(it.claim)).map(|it| &it.message)
 }
 
 /// Whether the run, left alone up to the end of the wait, does what the narration has said. A change that
