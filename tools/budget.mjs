@@ -91,7 +91,7 @@ function commandLine() {
 
 /** @param {string} folder */
 function built(folder) {
-  const missing = ['dist/index.html', 'web/engine/engine.js'].find((file) => !existsSync(join(folder, file)));
+  const missing = ['dist/index.html', 'web/engine/glue.js'].find((file) => !existsSync(join(folder, file)));
   if (missing !== undefined) throw new Stop(`${folder} has no ${missing}. Run \`npm run build\` there first.`);
   return folder;
 }

@@ -14,9 +14,6 @@ import { compactFluent, translations } from '../tools/translations/build.mjs';
 
 const top = fileURLToPath(new URL('..', import.meta.url));
 
-/** A shared chunk is named after one of its modules, and moving them can change which. These keep their old names. */
-const RELEASED_CHUNK_NAMES = new Map([['figure_stage', 'figure_frame']]);
-
 export default defineConfig({
   root: top,
   base: './',
@@ -37,7 +34,7 @@ export default defineConfig({
         // A feature and its labels have the same name. Labels that several scripts share get a script of their own.
         chunkFileNames: ({ name, isDynamicEntry, moduleIds }) => {
           const areLabels = !isDynamicEntry && moduleIds.some((id) => id.endsWith(`/text/labels/${name}.ts`));
-          return `highwater-playground.${RELEASED_CHUNK_NAMES.get(name) ?? '[name]'}${areLabels ? '_labels' : ''}.js`;
+          return `highwater-playground.[name]${areLabels ? '_labels' : ''}.js`;
         },
         minify: true,
         // The first picture calls nearly every function of its script. With this hint a browser compiles them in the

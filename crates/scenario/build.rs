@@ -10,18 +10,15 @@ fn main() {
     println!("cargo:rerun-if-changed=stories");
     let index = fs::read_to_string("stories.json").expect("there is a list of stories");
     let groups: Vec<Value> = serde_json::from_str(&index).unwrap_or_else(|error| panic!("stories.json: {error}"));
-    let mut rows = Vec::new();
+    let mut rows = String::new();
     for group in &groups {
         let lacks_rule = group["lacksRule"] == true;
         for story in group["stories"].as_array().expect("a group has a list of stories") {
             let name = story["name"].as_str().expect("a story has a name");
             let text = script(name);
-            let row = format!("ShippedStory {{ name: {name:?}, text: {text:?}, lacks_rule: {lacks_rule} }},\n");
-            rows.push(((lacks_rule, story["releasedPlace"].as_u64().unwrap_or(u64::MAX)), row));
+            rows += &format!("ShippedStory {{ name: {name:?}, text: {text:?}, lacks_rule: {lacks_rule} }},\n");
         }
     }
-    rows.sort_by_key(|(place, _)| *place);
-    let rows = String::from_iter(rows.into_iter().map(|(_, row)| row));
     let out = PathBuf::from(env::var_os("OUT_DIR").expect("cargo sets it"));
     fs::write(out.join("catalog.rs"), format!("&[\n{rows}]")).expect("the build folder can be written");
 }

@@ -67,10 +67,9 @@ async function bind(name, compiled) {
   await run(wasmTool('wasm-bindgen'), ['--target', 'web', ...glue, '--out-dir', folder, '--out-name', name, compiled]);
   hideRawTypes(name);
   stampModule(name, compiled);
-  if (name === 'engine') {
-    // released_engine.mjs writes engine.js from these.
-    for (const suffix of ['js', 'd.ts']) renameSync(join(folder, `engine.${suffix}`), join(folder, `glue.${suffix}`));
-  }
+  if (name !== 'engine') return;
+  // The page's own `engine.ts` wraps these.
+  for (const suffix of ['js', 'd.ts']) renameSync(join(folder, `engine.${suffix}`), join(folder, `glue.${suffix}`));
 }
 
 mkdirSync(folder, { recursive: true });

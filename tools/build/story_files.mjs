@@ -7,7 +7,7 @@ import '../../web/cli/node20.mjs';
 import { Stop } from '../run/command.mjs';
 
 /** @import { Chapter, Level } from '../../web/src/engine/course' */
-/** @typedef {{ name: string, title: string, releasedPlace?: number }} Entry */
+/** @typedef {{ name: string, title: string }} Entry */
 
 glue.initSync({ module: readFileSync(new URL('../../web/engine/engine_bg.wasm', import.meta.url)) });
 

@@ -1,12 +1,11 @@
 // @ts-check
 // Writes what is made from the story files to web/engine: the stories and the course, which the page downloads apart
-// from the engine, their texts for the translations, and the released module. It runs in a process of its own, because
-// it imports the engine that was just built.
+// from the engine, and their texts for the translations. It runs in a process of its own, because it imports
+// the engine that was just built.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root, script } from '../run/command.mjs';
-import { writeReleasedEngine } from './released_engine.mjs';
 import { courseFiles, outlineOf, storyFiles } from './story_files.mjs';
 
 /** @param {string} file @param {unknown} value */
@@ -48,5 +47,4 @@ await script(() => {
     stories: { free_play: freePlay, ...Object.fromEntries(stories.map(({ name, texts }) => [name, texts])) },
     levels: Object.fromEntries(levels.map(({ name, outline }) => [name, outline?.texts ?? []])),
   });
-  writeReleasedEngine(stories);
 });

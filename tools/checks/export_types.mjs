@@ -11,7 +11,7 @@ import { read, report } from './files.mjs';
 if (process.env.BLESS) WORKERS.forEach(recordTypes);
 
 report([
-  ...['engine', 'library', ...WORKERS].flatMap((name) => problems(`web/engine/${name}.d.ts`)),
+  ...['glue', 'library', ...WORKERS].flatMap((name) => problems(`web/engine/${name}.d.ts`)),
   ...WORKERS.filter((name) => !hasRecordedTypes(name)).map(
     (name) => `${recordedTypes(name)} is out of date; \`npm run check\` writes it`,
   ),

@@ -8,13 +8,6 @@ export class LossCheck {
     constructor(text: string, request: string);
 }
 
-export class LossSearch {
-    free(): void;
-    [Symbol.dispose](): void;
-    advance(steps: number): string;
-    constructor(text: string, request: string);
-}
-
 export type InitInput = RequestInfo | URL | Response | BufferSource | WebAssembly.Module;
 
 export interface InitOutput {

@@ -83,27 +83,22 @@ fn a_viewport_selects_partitions_and_a_malformed_one_is_thrown() {
     // Otherwise the board has at most `pageSize` rows, of the partitions whose name contains `nameFilter`.
     assert_eq!(partitions(r#"{"pageSize": 5, "nameFilter": "orders"}"#), Ok(1));
     assert_eq!(partitions(r#"{"pageSize": 5, "nameFilter": "payments"}"#), Ok(0));
-    // The released names still work.
-    assert_eq!(partitions(r#"{"whole": 1e999, "message": null}"#), Ok(1));
-    assert_eq!(partitions(r#"{"count": 5, "find": "orders"}"#), Ok(1));
-    assert_eq!(partitions(r#"{"count": 5, "find": "payments"}"#), Ok(0));
-    assert_eq!(partitions(r#"{"count": 5, "unfolded": ["orders"]}"#), Ok(1));
-    assert_eq!(partitions(r#"{"count": 5, "unfolded": ["orders"], "first": 1}"#), Ok(0));
-    assert_eq!(partitions(r#"{"count": 5, "unfolded": ["orders"], "troubled": true}"#), Ok(0));
+    assert_eq!(partitions(r#"{"pageSize": 5, "expandedTopics": ["orders"]}"#), Ok(1));
+    assert_eq!(partitions(r#"{"pageSize": 5, "expandedTopics": ["orders"], "pageStart": 1}"#), Ok(0));
+    assert_eq!(partitions(r#"{"pageSize": 5, "expandedTopics": ["orders"], "unhealthyOnly": true}"#), Ok(0));
     // Any number is a count: a fraction is cut off, and a negative one is 0.
     assert_eq!(partitions(r#"{"paginationThreshold": 1.5}"#), Ok(1));
     assert_eq!(partitions(r#"{"paginationThreshold": -1}"#), Ok(0));
-    for malformed in [r#"{"open": 3}"#, r#"{"records": null}"#, r#"{"count": 1, "pageSize": 1}"#, "null", "3"] {
+    for malformed in [r#"{"openPartitions": 3}"#, r#"{"records": null}"#, "null", "3"] {
         assert!(partitions(malformed).is_err(), "{malformed}");
     }
 }
 
 #[wasm_bindgen_test]
-fn a_question_is_answered_and_a_malformed_one_gets_no_causes() {
+fn a_question_is_answered_and_a_malformed_one_gets_null() {
     let (mut session, end) = session_at_its_end();
-    // Called only to seek to the end: `why` answers for the position at which the session stands.
-    session.board(end, object("{}")).expect("every field has a default");
-    let mut causes = |question: &str| Array::from(&session.why(object(question))).length();
+    let mut answer = |question: &str| session.answer_at(end, object(question));
+    let mut causes = |question: &str| Array::from(&property(&answer(question), "chain")).length();
     assert!(causes(r#"{"kind": "record", "partition": "orders-0", "offset": 0}"#) > 0);
     assert!(causes(r#"{"kind": "record", "partition": "orders-0", "offset": 0.5}"#) > 0);
     assert!(causes(r#"{"kind": "high-watermark", "partition": "orders-0", "broker": null}"#) > 0);
@@ -114,7 +109,7 @@ fn a_question_is_answered_and_a_malformed_one_gets_no_causes() {
         r#"{"kind": "weather"}"#,
         "null",
     ] {
-        assert_eq!(causes(malformed), 0, "{malformed}");
+        assert!(answer(malformed).is_null(), "{malformed}");
     }
 }
 
@@ -126,5 +121,6 @@ fn opening_in_slices_stops_at_the_deadline_and_gives_the_same_run() {
     assert_eq!(opening.advance_until(past_deadline), Ok(false));
     assert_eq!(opening.advance_until(f64::INFINITY), Ok(true));
     let mut at_once = crate::open(&story, None, None, None, None).expect("a valid story");
-    assert_eq!(opening.finish().expect("it was played").digest(), at_once.digest());
+    let end = property(&property(&at_once.timeline(0.0), "end"), "position").as_f64().expect("a number");
+    assert_eq!(opening.finish().expect("it was played").digest_at(end), at_once.digest_at(end));
 }

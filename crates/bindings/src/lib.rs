@@ -18,8 +18,6 @@ mod lesson;
 mod narration;
 mod opening;
 mod playable;
-mod released_cursor;
-mod released_names;
 mod request;
 mod sweep;
 mod verbs;

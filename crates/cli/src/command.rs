@@ -1,10 +1,9 @@
 //! The list of commands, and the parsing of the command line. Each command's module declares its own arguments.
 
-use std::path::Path;
 use std::process::ExitCode;
 
 use clap::error::{ContextKind, ContextValue};
-use clap::{CommandFactory, FromArgMatches, Parser};
+use clap::{CommandFactory, Parser};
 
 use crate::{bless, budget, completions, find_loss, fuzz, import, lab, narrate, plan, play, why};
 
@@ -46,7 +45,7 @@ enum Command {
 
 /// Runs the command that `arguments` names. The first argument is the program.
 pub fn dispatch(arguments: &[String]) -> Result<ExitCode, String> {
-    let command = match parse(arguments) {
+    let command = match Command::try_parse_from(arguments) {
         Ok(command) => command,
         // `use_stderr` tells a usage error from a request for help or the version. Status 1 means "no" for a question
         // to `plan`, and "loss found" for `find-loss`, so their usage errors exit with 2.
@@ -85,20 +84,6 @@ pub fn dispatch(arguments: &[String]) -> Result<ExitCode, String> {
     result.map(|()| ExitCode::SUCCESS)
 }
 
-fn parse(arguments: &[String]) -> Result<Command, clap::Error> {
-    let is_file_like_option = |word: &String| word.len() > 1 && word.starts_with('-') && Path::new(word).is_file();
-    let matches = Command::command().try_get_matches_from(arguments).or_else(|error| {
-        // A file such as `-draft.story` needs no `--` before it. Allowing hyphens always would take a mistyped option
-        // for a file, so it is only tried when such a file exists.
-        if error.use_stderr() && arguments.iter().any(is_file_like_option) {
-            allow_hyphens_in_files(Command::command()).try_get_matches_from(arguments)
-        } else {
-            Err(error)
-        }
-    })?;
-    Command::from_arg_matches(&matches)
-}
-
 /// Suggests a command for a typo. Clap's own measure of likeness misses two swapped letters in a short word, such as
 /// `rnu`.
 fn with_suggestion(mut error: clap::Error) -> clap::Error {
@@ -113,12 +98,6 @@ fn with_suggestion(mut error: clap::Error) -> clap::Error {
         }
     }
     error
-}
-
-fn allow_hyphens_in_files(command: clap::Command) -> clap::Command {
-    command
-        .mut_args(|arg| if arg.is_positional() { arg.allow_hyphen_values(true) } else { arg })
-        .mut_subcommands(allow_hyphens_in_files)
 }
 
 #[test]

@@ -14,8 +14,7 @@ pub struct ShippedStory {
     pub lacks_rule: bool,
 }
 
-/// Every story, in the order of `releasedPlace`. Those that lack a rule come after the others, and within each half a
-/// story without a place comes last.
+/// Every story, in the order of `stories.json`.
 pub static STORIES: &[ShippedStory] = include!(concat!(env!("OUT_DIR"), "/catalog.rs"));
 
 /// A story by its name.

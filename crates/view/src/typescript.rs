@@ -198,8 +198,6 @@ fn declarations() -> String {
         crate::board::viewport::Viewport,
         crate::why::Question,
         crate::why::Concern,
-        crate::why::Cause,
-        crate::why::Branch,
         crate::event::message_trace::MessageTrace,
         crate::board::metric::MetricView,
         crate::story::playable::PlayablePart,

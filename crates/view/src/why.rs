@@ -184,18 +184,14 @@ pub enum Concern {
 }
 
 /// One link of a chain.
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Debug)]
 pub struct Cause {
-    #[serde(rename = "because")]
-    #[cfg_attr(test, ts(type = "{ kind: string, [field: string]: unknown }"))]
     pub fact: Fact,
     /// Causes that hold at the same time. Only the last fact of a chain has them.
     pub branches: Vec<Branch>,
 }
 
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Debug)]
 pub struct Branch {
     pub chain: Vec<Cause>,
 }
@@ -207,8 +203,7 @@ impl From<Fact> for Cause {
 }
 
 /// How an attempt to send a batch ended.
-#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum AttemptEnd {
     /// The broker answered with an error.
     Refused,
@@ -220,8 +215,7 @@ pub enum AttemptEnd {
 }
 
 /// A part of the time from `send()` to the result.
-#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Phase {
     /// Until it was first sent.
     InProducer,
@@ -240,8 +234,7 @@ pub enum Phase {
 }
 
 /// Why `retention.bytes` has not made a log smaller.
-#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Kept {
     /// Its `cleanup.policy` lacks `delete`.
     ByPolicy,
@@ -254,8 +247,7 @@ pub enum Kept {
 }
 
 /// A transfer that shares a network or disk.
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[serde(rename_all = "camelCase")]
+#[derive(Clone, PartialEq, Debug)]
 pub struct ResourceUser {
     pub kind: &'static str,
     pub from: String,

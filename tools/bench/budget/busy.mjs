@@ -5,7 +5,7 @@ import { MEMORY_FLAGS, watchMemory } from './page_memory.mjs';
 import { quantile } from './report.mjs';
 import { engineReady, traced, withSite } from './site.mjs';
 
-/** Records a second. 0.3.0 has only this rate, and builds are compared at the same one. */
+/** Records a second. */
 const RATE = 15;
 const SENDING_SECONDS = 600;
 /** Long enough for the run to be extended a few times. */
@@ -19,18 +19,12 @@ export const figures = (build) =>
     await tab.goto(site.address);
     await engineReady(tab);
     const button = (/** @type {string} */ name) => tab.getByRole('button', { name, exact: true });
-    // 0.3.0 has links from one cluster to the next, and earlier releases have one cluster.
-    const way = (await button('3 racks').count()) > 0 ? ['3 racks'] : ['Three partitions', 'Three racks'];
-    if ((await button(way[0] ?? '').count()) === 0) return [];
-    for (const name of way) await button(name).click();
+    await button('3 racks').click();
     await tab.getByRole('switch', { name: 'Keep sending' }).click();
-    if (way.length === 1) {
-      await button('More ways to send').click();
-      await button(`${RATE}`).click();
-      await tab.keyboard.press('Escape');
-    }
-    // Earlier releases, which a build may be compared with, say "a second".
-    await tab.getByRole('heading', { name: new RegExp(`${RATE} records (a|per) second`) }).waitFor();
+    await button('More ways to send').click();
+    await button(`${RATE}`).click();
+    await tab.keyboard.press('Escape');
+    await tab.getByRole('heading', { name: `${RATE} records per second` }).waitFor();
     await button('Inspect').click();
     await tab.locator('.time-bar select').selectOption('steady 100');
     while (Number.parseFloat((await tab.locator('.clock').textContent()) ?? '') < SENDING_SECONDS)

@@ -11,7 +11,7 @@ import '../../../web/cli/node20.mjs';
 
 /** @import { Build } from '../../budget.mjs' */
 /** @import { Figure } from './report.mjs' */
-/** @typedef {typeof import('../../../web/engine/engine.js')} Engine */
+/** @typedef {typeof import('../../../web/engine/glue.js')} Engine */
 
 // Optimise a function when it is first called. Otherwise the compiler's threads would count towards what is being
 // measured.
@@ -30,7 +30,7 @@ export async function start({ folder }) {
     modules.get(folder) ?? new WebAssembly.Module(readFileSync(join(folder, 'dist/highwater-playground.wasm')));
   modules.set(folder, module);
   /** @type {Engine} */
-  const engine = await import(`${pathToFileURL(join(folder, 'web/engine/engine.js'))}?${instances++}`);
+  const engine = await import(`${pathToFileURL(join(folder, 'web/engine/glue.js'))}?${instances++}`);
   const { memory } = engine.initSync({ module });
   engine.steadyProduce(3, 3, 40);
   for (const story of [steady(1), singleRecords(10), waitingRecords(10)]) engine.open(story).free();

@@ -33,14 +33,13 @@ export const figures = (build) =>
 export async function playingTab(site, story, picksOne) {
   const tab = await site.newTab();
   await tab.goto(site.hosting(element(story, 'at="5ms"')));
-  // The first of each list of selectors is today's, and the others are those of earlier releases.
-  await tab.locator('.st-tile, .ov-grid, .hw-tile-row').first().waitFor();
+  await tab.locator('.st-tile').first().waitFor();
   await toggleDetails(tab);
   await tab.locator('.time-bar select').selectOption(PACE);
   await toggleDetails(tab);
   if (picksOne) {
-    await tab.locator('.st-tile, .ov-partition, .hw-tile-row .hw-tile-name').nth(5).click();
-    await tab.locator('.st-panel, .hw-strip').first().waitFor();
+    await tab.locator('.st-tile').nth(5).click();
+    await tab.locator('.st-panel').first().waitFor();
   }
   await tab.locator('.time-bar button[aria-label="Play"]').click();
   return tab;

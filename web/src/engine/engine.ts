@@ -1,5 +1,5 @@
 // The engine as the page uses it. The signatures and their documentation come from the exports of crates/bindings,
-// through the declarations that wasm-bindgen writes. This file leaves out what only earlier releases use.
+// through the declarations that wasm-bindgen writes. This file leaves out what only tools and tests use.
 // Each `free` method releases its object's WebAssembly memory.
 
 import type * as glue from '../../engine/glue.js';
@@ -10,24 +10,7 @@ type Without<Exports, Names> = Pick<Exports, Exclude<keyof Exports & string, Nam
 
 type ModuleSetup = 'default' | 'initSync' | 'start' | '__wbg_reset_state';
 type Classes = 'Session' | 'Opening' | 'Shell' | 'Sweep' | 'Walk';
-type UnusedFunctions = 'checkStory' | 'steadyProduce' | 'mistakes' | 'purposes';
-/** See crates/bindings/src/released_names.rs. */
-type RenamedMethods = 'happened' | 'runOn' | 'reach' | 'travelled' | 'byHand';
-/** See crates/bindings/src/released_cursor.rs. */
-type CursorMethods =
-  | 'answer'
-  | 'configs'
-  | 'digest'
-  | 'explainLedger'
-  | 'explainMetrics'
-  | 'ledger'
-  | 'metrics'
-  | 'nextTimer'
-  | 'outcomeDigest'
-  | 'partitionFor'
-  | 'print'
-  | 'scheduled'
-  | 'why';
+type UnusedFunctions = 'checkStory' | 'steadyProduce';
 
 // A method that takes or returns one of the engine's objects is declared again, with the page's type for that object.
 
@@ -63,7 +46,7 @@ export interface Walk extends Without<glue.Walk, 'session'> {
 export interface Session
   extends Without<
     glue.Session,
-    RenamedMethods | CursorMethods | 'traceMessages' | 'judgeRemedy' | 'fork' | 'startAct' | 'finishAct'
+    'traceMessages' | 'judgeRemedy' | 'fork' | 'startAct' | 'finishAct'
   > {
   fork(): Session;
   startAct(...act: Parameters<glue.Session['startAct']>): PendingRun;

@@ -151,11 +151,11 @@ function play({ content: linked, text, noticeForError }, work, counts, link) {
       records: 8,
       paginationThreshold: 40,
       pageSize: 40,
-      fields: 8,
-      idle: true,
+      maxFields: 8,
+      routineMessages: true,
     });
     session.latestEvents(end.position, 12);
-    session.outcomeDigest();
+    session.outcomeDigestAt(end.position);
     session.userActsText();
     session.text();
     session.free();

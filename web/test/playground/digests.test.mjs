@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { beforeAll, test } from 'vitest';
-import { emptyViewport, startEngine } from '../engine/shipped.mjs';
+import { startEngine } from '../engine/shipped.mjs';
 
 const native = new Map();
 let engine;
@@ -29,18 +29,14 @@ test('every story ends in the same state natively and in WebAssembly', () => {
   assert.deepEqual(names.toSorted(), [...native.keys()].toSorted());
   for (const name of names) {
     const run = playToEnd(name);
-    run.session.board(run.end.position, emptyViewport);
-    assert.equal(run.session.digest(), native.get(name), name);
+    assert.equal(run.session.digestAt(run.end.position), native.get(name), name);
     run.session.free();
   }
 });
 
 test('going back and forth changes no state', () => {
   const { session, begin, end: last } = playToEnd('the_life_of_a_batch');
-  const digestAt = (position) => {
-    session.board(position, emptyViewport);
-    return session.digest();
-  };
+  const digestAt = (position) => session.digestAt(position);
   const first = digestAt(begin.position);
   for (let position = begin.position; position <= last.position; position += 7) digestAt(position);
   assert.equal(digestAt(last.position), native.get('the_life_of_a_batch'));

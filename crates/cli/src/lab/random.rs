@@ -81,8 +81,7 @@ fn recording_path(seed: u64, folder: &Path) -> PathBuf {
     folder.join(format!("seed_{seed}.jsonl"))
 }
 
-/// The result of a seed that has been run. Before 0.9.0, the lab saved only the recording or the reason for its failure, so
-/// those are judged now.
+/// The result of a seed that has been run. If the engine panicked on its recording, that is judged now.
 fn saved_result(seed: u64, commit: Option<&str>, folder: &Path) -> LabResult<Option<FirstTry>> {
     let path = folder.join(RESULTS_FILE);
     let text = match fs::read_to_string(&path) {
@@ -94,9 +93,6 @@ fn saved_result(seed: u64, commit: Option<&str>, folder: &Path) -> LabResult<Opt
         return Ok(Some(result));
     }
     let recorded = recording_path(seed, folder);
-    if let Ok(reason) = fs::read_to_string(recorded.with_extension("failed")) {
-        return Ok(Some(FirstTry::judge(seed, commit, Err(&reason))));
-    }
     let recording = recorded.exists().then(|| read_recording(&recorded)).transpose()?;
     Ok(recording.map(|recording| FirstTry::judge(seed, commit, Ok(&recording))))
 }

@@ -22,7 +22,7 @@ use crate::board::{Board, LinkState, TopicView};
 use crate::name;
 use crate::number::saturating;
 
-/// In a request, a missing field is zero, false or empty. The aliases are the names of earlier releases.
+/// In a request, a missing field is zero, false or empty.
 #[derive(Deserialize, Clone, PartialEq, Eq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -35,36 +35,36 @@ pub struct Viewport {
     #[cfg_attr(test, ts(as = "Option<bool>", optional))]
     pub landmarks: bool,
     /// Clusters with more partitions than this are paginated.
-    #[serde(default, deserialize_with = "saturating", alias = "whole")]
+    #[serde(default, deserialize_with = "saturating")]
     pub pagination_threshold: usize,
     /// The first visible row of a paginated cluster.
-    #[serde(default, deserialize_with = "saturating", alias = "first")]
+    #[serde(default, deserialize_with = "saturating")]
     pub page_start: usize,
     /// How many rows of a paginated cluster are visible.
-    #[serde(default, deserialize_with = "saturating", alias = "count")]
+    #[serde(default, deserialize_with = "saturating")]
     pub page_size: usize,
     /// Partitions whose logs are shown, wherever their rows are.
-    #[serde(default, alias = "open")]
+    #[serde(default)]
     #[cfg_attr(test, ts(type = "ReadonlyArray<string>"))]
     pub open_partitions: Vec<String>,
     /// Topics whose partitions have rows.
-    #[serde(default, alias = "unfolded")]
+    #[serde(default)]
     #[cfg_attr(test, ts(type = "ReadonlyArray<string>"))]
     pub expanded_topics: Vec<String>,
     /// Only partitions whose name contains this. A filter expands all topics.
-    #[serde(default, alias = "find")]
+    #[serde(default)]
     pub name_filter: String,
     /// Only partitions that are offline, under min ISR or under-replicated. This also expands all topics.
-    #[serde(default, alias = "troubled")]
+    #[serde(default)]
     pub unhealthy_only: bool,
     /// Include heartbeats and empty fetches.
-    #[serde(default, alias = "idle")]
+    #[serde(default)]
     pub routine_messages: bool,
     /// How many fields of each message to include.
-    #[serde(default, deserialize_with = "saturating", alias = "fields")]
+    #[serde(default, deserialize_with = "saturating")]
     pub max_fields: usize,
     /// The key of the message that is open in the inspector. It is never filtered out, and has all its fields.
-    #[serde(default, alias = "message")]
+    #[serde(default)]
     pub selected_message: Option<String>,
     /// These producers list only their newest record, the newest that they have sent, and those in trouble.
     #[serde(default)]

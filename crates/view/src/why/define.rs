@@ -10,9 +10,6 @@
 //!
 //! A table may begin with `[include Variant(Table), …]`, which makes the facts of other tables part of it.
 
-use std::fmt::Debug;
-
-use serde::Serializer;
 
 macro_rules! facts {
     (
@@ -30,8 +27,7 @@ macro_rules! facts {
         }
     ) => {
         $(#[$table_doc])*
-        #[derive(serde::Serialize, Clone, PartialEq, Debug)]
-        #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
+        #[derive(Clone, PartialEq, Debug)]
         pub enum $table {
             $($($part { fact: $part_table },)+)?
             $($(#[$doc])* $fact $({ $($(#[$field_doc])* $field: $type),* })?,)*
@@ -66,42 +62,3 @@ macro_rules! facts {
 }
 
 pub(super) use facts;
-
-/// Serialises a variant without fields as serde's `rename_all = "kebab-case"` would. The engine's enums need this,
-/// because the engine does not depend on serde.
-pub(super) fn kebab_case<S: Serializer>(variant: &impl Debug, serializer: S) -> Result<S::Ok, S::Error> {
-    let mut name = String::new();
-    for letter in format!("{variant:?}").chars() {
-        if letter.is_ascii_uppercase() && !name.is_empty() {
-            name.push('-');
-        }
-        name.push(letter.to_ascii_lowercase());
-    }
-    serializer.serialize_str(&name)
-}
-
-pub(super) fn optional_kebab_case<S: Serializer>(
-    variant: &Option<impl Debug>,
-    serializer: S,
-) -> Result<S::Ok, S::Error> {
-    match variant {
-        Some(variant) => kebab_case(variant, serializer),
-        None => serializer.serialize_none(),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use replication::base::why::NotElected;
-
-    use crate::why::Fact;
-
-    #[test]
-    fn an_enum_of_the_engine_is_serialised_like_one_of_the_view() {
-        let fact = Fact::NotElected { broker: 2, partition: "t-0".into(), because: NotElected::InElrButIsrNotEmpty };
-        assert_eq!(
-            serde_json::to_string(&fact).unwrap(),
-            r#"{"kind":"not-elected","broker":2,"partition":"t-0","because":"in-elr-but-isr-not-empty"}"#
-        );
-    }
-}

@@ -2,11 +2,10 @@
 
 use replication::base::cause::Fencing;
 use replication::base::why::NotElected;
-use serde::Serialize;
 use simulation::ground_truth::LossCause as RemovalCause;
 
 use super::capacity::CapacityFact;
-use super::define::{facts, kebab_case, optional_kebab_case};
+use super::define::facts;
 use super::delivery::DeliveryFact;
 use super::group::GroupFact;
 use super::placement::PlacementFact;
@@ -98,7 +97,6 @@ facts! {
         /// A replica lost it.
         LostFrom {
             broker: i32,
-            #[serde(serialize_with = "kebab_case")]
             cause: RemovalCause,
             ago: i64,
         } => {
@@ -266,7 +264,6 @@ facts! {
         NotElected {
             broker: i32,
             partition: String,
-            #[serde(serialize_with = "kebab_case")]
             because: NotElected,
         } => {
             match because {
@@ -287,7 +284,6 @@ facts! {
         /// `because` and `ago` are known if the controller has reported them.
         BrokerIsFenced {
             broker: i32,
-            #[serde(serialize_with = "optional_kebab_case")]
             because: Option<Fencing>,
             ago: Option<i64>,
         } => {
@@ -609,8 +605,7 @@ impl Fact {
     }
 }
 
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[serde(rename_all = "camelCase")]
+#[derive(Clone, PartialEq, Debug)]
 pub struct ReplicaPosition {
     pub broker: i32,
     /// As the leader knows it; -1 before the first fetch in this epoch.
@@ -618,8 +613,7 @@ pub struct ReplicaPosition {
 }
 
 /// Why a leader rejected a producer's batch or marker. `known` is the epoch in the leader's producer state.
-#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
-#[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ProducerFaultView {
     OldEpoch { known: i32 },
     NewEpochBeginsAtZero { known: i32 },
@@ -629,8 +623,7 @@ pub enum ProducerFaultView {
 }
 
 /// Why the high watermark waits for a replica that is not in the ISR on record, or is about to leave it.
-#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CountedAs {
     Joining,
     Leaving,
@@ -639,8 +632,7 @@ pub enum CountedAs {
 }
 
 /// Why a broker was elected.
-#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ElectionReason {
     /// It led already; the epoch changed for another reason.
     LedAlready,

@@ -6,38 +6,21 @@
 
 use wasm_bindgen::prelude::*;
 
-/// A search that runs a little at a time, in calls of `advance`.
-#[wasm_bindgen]
-#[derive(Debug)]
-pub struct LossSearch(planner::loss::LossSearch);
-
-#[wasm_bindgen]
-impl LossSearch {
-    /// `text` is the pasted text, and `request` the search's options as JSON. An error, here or in `advance`, is thrown
-    /// in JavaScript as a string for the user.
-    #[wasm_bindgen(constructor)]
-    pub fn new(text: &str, request: &str) -> Result<LossSearch, String> {
-        console_error_panic_hook::set_once();
-        let request = serde_json::from_str(request).map_err(|error| error.to_string())?;
-        planner::loss::LossSearch::new(text, request).map(LossSearch)
-    }
-
-    /// Goes on for about this many steps of the engine, and returns the report so far.
-    pub fn advance(&mut self, steps: u32) -> Result<String, String> {
-        serde_json::to_string(&self.0.advance(steps.into())?).map_err(|error| error.to_string())
-    }
-}
-
-/// Like `LossSearch`, but it goes on to repeat the attack against the recommended settings.
+/// A search that runs a little at a time, and then repeats its attack against the recommended settings.
 #[wasm_bindgen]
 #[derive(Debug)]
 pub struct LossCheck(planner::loss::check::LossCheck);
 
 #[wasm_bindgen]
 impl LossCheck {
+    /// `text` is the pasted text, and `request` the search's options as JSON. An error, here or in a method, is thrown in
+    /// JavaScript as a string for the user.
     #[wasm_bindgen(constructor)]
     pub fn new(text: &str, request: &str) -> Result<LossCheck, String> {
-        LossSearch::new(text, request).map(|search| LossCheck(planner::loss::check::LossCheck::new(search.0)))
+        console_error_panic_hook::set_once();
+        let request = serde_json::from_str(request).map_err(|error| error.to_string())?;
+        let search = planner::loss::LossSearch::new(text, request)?;
+        Ok(LossCheck(planner::loss::check::LossCheck::new(search)))
     }
 
     /// Returns the `Decision`, which needs no call of `advance`.
@@ -51,6 +34,7 @@ impl LossCheck {
         serde_json::to_string(&self.0.search.incident(incident)?).map_err(|error| error.to_string())
     }
 
+    /// Goes on for about this many steps of the engine, and returns the report so far.
     pub fn advance(&mut self, steps: u32) -> Result<String, String> {
         serde_json::to_string(&self.0.advance(steps.into())?).map_err(|error| error.to_string())
     }

@@ -178,9 +178,7 @@ export class Cluster {
 
   /** @returns {import('../../../types/view').LedgerRow[]} */
   get records() {
-    // `ledger` reads at the position of the call before it.
-    this.session.board(this.position, VIEWPORT);
-    return this.session.ledger(10_000).rows;
+    return this.session.ledgerAt(this.position, 10_000).ledger.rows;
   }
 
   /** @param {string} name */
