@@ -9,7 +9,8 @@ use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::types::FluentType;
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
 
-use crate::{Arg, Message, Subject};
+use crate::process_kind::ProcessKind;
+use crate::{Arg, Message};
 
 type Bundle = FluentBundle<FluentResource>;
 
@@ -242,9 +243,9 @@ impl Formats {
     /// "brokers 1 and 2". A name with a space is a phrase already, such as "rack a".
     fn nodes(&self, value: &FluentValue<'_>, starts_sentence: bool) -> Option<String> {
         let names = names(value)?;
-        let noun = |name: &String| match Subject::process(name) {
-            Subject::Broker { .. } => Some(("format-broker", "format-brokers")),
-            Subject::Controller { .. } => Some(("format-controller", "format-controllers")),
+        let noun = |name: &String| match ProcessKind::of(name) {
+            ProcessKind::Broker => Some(("format-broker", "format-brokers")),
+            ProcessKind::Controller => Some(("format-controller", "format-controllers")),
             _ => None,
         };
         let is_client = |name: &String| noun(name).is_none() && !name.contains(' ');

@@ -63,7 +63,7 @@ fn share_a_line(a: &Event, b: &Event) -> bool {
 /// The line that a group of events shares. `group` is not empty.
 pub(crate) fn line(group: &[TimedEvent]) -> LogLine {
     let (first, last) = (&group[0], &group[group.len() - 1]);
-    let message = describe(&first.event, &first.records, &group[1..]).about_its_arguments();
+    let message = describe(&first.event, &first.records, &group[1..]);
     LogLine {
         position: first.position,
         last_position: last.position,
@@ -76,7 +76,7 @@ pub(crate) fn line(group: &[TimedEvent]) -> LogLine {
 }
 
 pub fn message(event: &Event) -> Message {
-    describe(event, &[], &[]).about_its_arguments()
+    describe(event, &[], &[])
 }
 
 /// An event's message. `names` are those of its records, and `merged` the later events that share the line. A message

@@ -10,7 +10,8 @@ use view::event::{Event, TimedEvent};
 use view::session::SessionView;
 
 use crate::event::{self, LogLine, is_repeated_by};
-use crate::{Arg, Message, Subject, ToArg};
+use crate::process_kind::ProcessKind;
+use crate::{Arg, Message, ToArg};
 
 /// The limit for events and for messages. A larger diagram is unreadable.
 const MAX_SHOWN: usize = 300;
@@ -117,8 +118,8 @@ pub fn diagram(view: &mut SessionView, from: u64, to: u64, routine: bool) -> Vec
     let mut lines = Vec::new();
     for (index, node) in participants.iter().enumerate() {
         let statement = format!("participant n{index} as ");
-        let text = match Subject::process(node) {
-            Subject::Client { .. } => message!("export-client", name = node),
+        let text = match ProcessKind::of(node) {
+            ProcessKind::Client => message!("export-client", name = node),
             _ => message!("narration-process", node),
         };
         lines.push(DiagramLine { statement, text, wraps: false });

@@ -1,4 +1,4 @@
-//! Decides what is said about a run, as messages: a sentence's id, its arguments, and the subjects that it is about.
+//! Decides what is said about a run, as messages: a sentence's id and its arguments.
 //!
 //! The wording is in the Fluent files of `messages/`. The page formats messages itself; the command line uses
 //! `Catalog`.
@@ -26,10 +26,10 @@ pub mod loss;
 pub mod metric;
 pub mod narration;
 mod problem;
+mod process_kind;
 mod records;
 mod selection;
 pub mod stage;
-mod subject;
 mod suggestion;
 pub mod sweep;
 pub mod timer;
@@ -42,4 +42,3 @@ mod typescript;
 pub use catalog::Catalog;
 pub use label::Wording;
 pub use message::{Arg, Message, MessageFields, ToArg};
-pub use subject::Subject;

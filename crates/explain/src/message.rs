@@ -8,8 +8,6 @@ use replication::base::config::Acks;
 use serde::ser::SerializeStruct;
 use serde::{Serialize, Serializer};
 
-use crate::Subject;
-
 /// Builds a `Message`: `message!("event-copied", broker, last = end - 1)`. A bare name passes the variable of that name.
 ///
 /// The id must be a literal, because `tests/all/catalog.rs` reads these calls and compares them with the Fluent files.
@@ -37,15 +35,12 @@ pub struct MessageFields {
     /// The id of a message in `messages/`.
     pub id: Cow<'static, str>,
     pub args: Vec<(&'static str, Arg)>,
-    /// What the sentence is about, the most important first.
-    pub subjects: Vec<Subject>,
 }
 
 /// Arguments have names, so their order makes no difference.
 impl PartialEq for MessageFields {
     fn eq(&self, other: &MessageFields) -> bool {
         self.id == other.id
-            && self.subjects == other.subjects
             && self.args.len() == other.args.len()
             && self.args.iter().all(|arg| other.args.contains(arg))
     }
@@ -70,7 +65,7 @@ pub enum Arg {
 
 impl Message {
     pub fn new(id: Cow<'static, str>, args: Vec<(&'static str, Arg)>) -> Message {
-        Message(Box::new(MessageFields { id, args, subjects: Vec::new() }))
+        Message(Box::new(MessageFields { id, args }))
     }
 
     pub(crate) fn from_id(id: &'static str) -> Message {
@@ -84,15 +79,6 @@ impl Message {
         self
     }
 
-    /// Adds a subject, unless the message has it already.
-    #[must_use]
-    pub fn about(mut self, subject: Subject) -> Message {
-        if !self.subjects.contains(&subject) {
-            self.subjects.push(subject);
-        }
-        self
-    }
-
     pub fn arg(&self, name: &str) -> Option<&Arg> {
         self.args.iter().find(|(known, _)| *known == name).map(|(_, value)| value)
     }
@@ -100,31 +86,6 @@ impl Message {
     /// The argument with this name, if it is text.
     pub fn text_arg(&self, name: &str) -> Option<&str> {
         if let Arg::Text(text) = self.arg(name)? { Some(text) } else { None }
-    }
-
-    /// Adds a subject for each argument that names a process, a partition or a group, judging by the argument's name.
-    #[must_use]
-    pub(crate) fn about_its_arguments(mut self) -> Message {
-        for index in 0..self.args.len() {
-            let subject = match &self.args[index] {
-                ("broker" | "leader" | "coordinator", Arg::Number(id)) => Subject::Broker { id: *id as i32 },
-                ("partition", Arg::Text(name)) => Subject::Partition { name: name.clone() },
-                ("group", Arg::Text(name)) => Subject::Group { name: name.clone() },
-                (
-                    "node" | "from" | "to" | "producer" | "consumer" | "client" | "controller" | "leader" | "voter",
-                    Arg::Text(node),
-                ) => Subject::process(node),
-                _ => continue,
-            };
-            self = self.about(subject);
-        }
-        self
-    }
-
-    #[must_use]
-    pub(crate) fn with_subjects_of(mut self, other: &Message) -> Message {
-        self.subjects = other.subjects.clone();
-        self
     }
 }
 
@@ -144,12 +105,12 @@ impl DerefMut for Message {
 
 impl fmt::Debug for Message {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let MessageFields { id, args, subjects } = &*self.0;
-        formatter.debug_struct("Message").field("id", id).field("args", args).field("subjects", subjects).finish()
+        let MessageFields { id, args } = &*self.0;
+        formatter.debug_struct("Message").field("id", id).field("args", args).finish()
     }
 }
 
-/// In JSON, `args` becomes an object. Empty `args` and `subjects` are left out.
+/// In JSON, `args` becomes an object. It is left out if it is empty.
 impl Serialize for Message {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         struct Args<'a>(&'a [(&'static str, Arg)]);
@@ -158,13 +119,10 @@ impl Serialize for Message {
                 serializer.collect_map(self.0.iter().map(|(name, value)| (name, value)))
             }
         }
-        let mut object = serializer.serialize_struct("Message", 3)?;
+        let mut object = serializer.serialize_struct("Message", 2)?;
         object.serialize_field("id", &self.id)?;
         if !self.args.is_empty() {
             object.serialize_field("args", &Args(&self.args))?;
-        }
-        if !self.subjects.is_empty() {
-            object.serialize_field("subjects", &self.subjects)?;
         }
         object.end()
     }

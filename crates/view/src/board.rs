@@ -375,8 +375,6 @@ pub struct ReplicaView {
     pub behind: i64,
     /// The recovery point: everything below this offset is flushed to disk.
     pub flushed: i64,
-    /// The whole log is flushed.
-    pub all_flushed: bool,
     /// The first offset at which its log differs from the leader's. It will truncate to there when it fetches.
     pub diverges_at: Option<i64>,
     /// The newest records, those beside landmarks and the survivors of compaction, oldest first. Empty unless the

@@ -10,7 +10,7 @@ use view::name;
 use super::claim::{Detail, Statement};
 use super::fact::{Fact, Role};
 use super::situation::Situation;
-use crate::Subject;
+use crate::process_kind::ProcessKind;
 
 /// A process that has halted since the act, other than for a full disk, and that is still down.
 pub fn halt(situation: &Situation<'_>) -> Option<Fact> {
@@ -26,7 +26,7 @@ pub fn halt(situation: &Situation<'_>) -> Option<Fact> {
 }
 
 fn names_controller(situation: &Situation<'_>) -> bool {
-    situation.processes.iter().any(|node| matches!(Subject::process(node), Subject::Controller { .. }))
+    situation.processes.iter().any(|node| matches!(ProcessKind::of(node), ProcessKind::Controller))
 }
 
 /// Whether the act breaks or repairs a process or the network. `Group::Processes` has `crash`, `start` and the like.

@@ -12,7 +12,7 @@ use crate::message::sentences;
 pub(super) fn failed(world: &World, problem: &Problem, failures: &Failures, adverb: Option<&str>) -> Message {
     let (producer, records) = (name::node(&world.cluster, problem.processes[0]), problem.records);
     let statement = message!("problem-failed", producer, records, errors = failures.errors, adverb);
-    let cause = failures.setting.map(|setting| message!("why-gave-up", producer, setting).about_its_arguments());
+    let cause = failures.setting.map(|setting| message!("why-gave-up", producer, setting));
     // For a single send that wasn't stored, the steps of an answer say so.
     let stored = (failures.stored > 0 || records > 1).then(|| stored(failures, records));
     match Vec::from_iter([statement].into_iter().chain(cause).chain(stored)) {
@@ -42,5 +42,5 @@ pub(super) fn duplicated(world: &World, problem: &Problem, is_idempotent: bool, 
 
 /// The steps of an answer have the same sentence for this cause, and so won't repeat it.
 fn followed_by(statement: Message, cause: Message) -> Message {
-    sentences(&[statement, cause.about_its_arguments()])
+    sentences(&[statement, cause])
 }

@@ -9,8 +9,8 @@ use view::board::{Board, BrokerView, LinkState, LinkView, ProcessState};
 use super::disk::{self, DiskNotes};
 use super::gauge;
 use super::note::{Countdown, Detail, Look, Note, OUTCOME};
-use crate::Subject;
 use crate::label::{Wording, duration, joined, key_of, process, verbatim};
+use crate::process_kind::ProcessKind;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -128,7 +128,7 @@ fn link_notes(broker: &BrokerView, faulty: &[&LinkView]) -> Vec<Note> {
         let links = Vec::from_iter(faulty.iter().copied().filter(is_own));
         let mut peers = Vec::new();
         for end in links.iter().flat_map(|link| [&link.from, &link.to]) {
-            if !matches!(Subject::process(end), Subject::Broker { .. }) && !peers.contains(end) {
+            if ProcessKind::of(end) != ProcessKind::Broker && !peers.contains(end) {
                 peers.push(end.clone());
             }
         }

@@ -169,10 +169,6 @@ pub struct Note {
     #[serde(skip_serializing_if = "is_default")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_secondary: bool,
-    /// Its look is `loss`, but it tells of a rejection or an outage. The page keeps red for lost records.
-    #[serde(skip_serializing_if = "is_default")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
-    pub is_no_loss: bool,
 }
 
 /// A small box with the name of a record.
@@ -229,9 +225,9 @@ impl Note {
         Note::new(Look::Plain, 0, wording)
     }
 
-    /// A rejection or an outage. Programs read its released look, so that stays.
+    /// A rejection or an outage. Red is kept for lost records.
     pub(super) fn failure(priority: i8, wording: Wording) -> Note {
-        Note { is_no_loss: true, ..Note::new(Look::Loss, priority, wording) }
+        Note::new(Look::Fault, priority, wording)
     }
 
     pub(super) fn fault(wording: Wording) -> Note {

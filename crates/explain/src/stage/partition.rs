@@ -1,5 +1,5 @@
-//! What all replicas of a partition share: the ISR, the water that stands up to the high watermark, the marks below the
-//! logs, and the controller's decision.
+//! What all replicas of a partition share: the ISR, the water that stands up to the high watermark, and the marks below
+//! the logs.
 
 use replication::base::sort::sort_by_key;
 use serde::Serialize;
@@ -10,7 +10,7 @@ use view::why::Question;
 
 use super::context::Replica;
 use super::mark::{Mark, MarkKind};
-use super::note::{Detail, IMPORTANT, Look, Note, push_alternatives};
+use super::note::{Detail, IMPORTANT, Look, Note};
 use super::replica::{self, ReplicaNotes};
 use super::{broker_by_id, group};
 use crate::label::{Wording, joined, verbatim};
@@ -21,8 +21,6 @@ pub struct PartitionNotes {
     pub name: String,
     pub replicas: Vec<ReplicaNotes>,
     pub isr: Isr,
-    /// Who leads, for the controller's card.
-    pub decision: Vec<Note>,
     pub water: Option<Water>,
     pub marks: Vec<Mark>,
     /// Each consumer's lag, and then that of the slowest follower. Only a figure about both draws them.
@@ -97,7 +95,6 @@ pub(super) fn describe(world: &World, board: &Board, partition: &PartitionView) 
         name: partition.name.clone(),
         replicas: replicas.collect(),
         isr: isr(partition),
-        decision: decision(partition),
         water: water(partition),
         marks,
         lags: lags(board, partition),
@@ -169,21 +166,6 @@ pub(super) fn isr(partition: &PartitionView) -> Isr {
         description: joined(vec![members, remark.wordings[0].clone()], " · "),
         remark,
     }
-}
-
-fn decision(partition: &PartitionView) -> Vec<Note> {
-    let who = match partition.leader {
-        Some(broker) => label!("stage.brokerLeads", broker),
-        None => label!("board.noLeader"),
-    };
-    let note = |wording| match partition.leader {
-        Some(_) => Note::new(Look::Plain, 0, wording).on_new_line(),
-        None => Note::failure(0, wording).on_new_line(),
-    };
-    let with_epoch = joined(vec![who.clone(), label!("board.epoch", epoch = partition.leader_epoch)], ", ");
-    let mut notes = Vec::new();
-    push_alternatives(&mut notes, vec![note(with_epoch).when(Detail::Epochs), note(who)]);
-    notes
 }
 
 fn water(partition: &PartitionView) -> Option<Water> {

@@ -32,8 +32,7 @@ fn merge_eligible(branches: &mut Vec<Vec<Step>>) {
     let [first, _, ..] = indices[..] else { return };
     let eligible = Vec::from_iter(branches.extract_if(.., |branch| is_eligible(branch)));
     let brokers = Vec::from_iter(eligible.iter().map(|branch| branch[0].message.arg("broker")));
-    let subjects = eligible.iter().flat_map(|branch| branch[0].message.subjects.clone());
-    let message = subjects.fold(message!("why-all-eligible", brokers), Message::about);
+    let message = message!("why-all-eligible", brokers);
     let rest = eligible.into_iter().flat_map(|branch| branch.into_iter().skip(1));
     branches.insert(first, [Step { message, branches: Vec::new() }].into_iter().chain(rest).collect());
 }

@@ -12,13 +12,11 @@ use crate::{Arg, Message, ToArg, amount, bottleneck};
 
 const MICROS_PER_DAY: i64 = 86_400_000_000;
 
-/// The message is about the processes, partitions and groups among the fact's variables.
 pub(super) fn message(fact: &Fact, records: &Records<'_>) -> Message {
     let wording = fact.wording();
     let args = Vec::from_iter(wording.variables.iter().map(|(name, value)| (*name, arg(value, records))));
     let all = Vec::from_iter(wording.ids.iter().map(|id| Message::new((*id).into(), args.clone())));
-    let first = all[0].clone().about_its_arguments();
-    if all.len() == 1 { first } else { sentences(&all).with_subjects_of(&first) }
+    if let [only] = &all[..] { only.clone() } else { sentences(&all) }
 }
 
 fn arg(value: &Value, records: &Records<'_>) -> Arg {

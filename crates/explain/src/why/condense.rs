@@ -42,10 +42,10 @@ fn open_with_the_reason(title: &Message, said: &Said, chain: &mut Vec<Step>) {
     let (broker, partition) = (first.arg("broker"), first.arg("partition"));
     match (&*title.id, &*first.id, &*next.id) {
         (_, "why-not-in-isr", "why-no-leader" | "why-no-candidates" | "why-does-not-act-yet") => {
-            chain[0].message = message!("why-cannot-join", broker, partition).with_subjects_of(first);
+            chain[0].message = message!("why-cannot-join", broker, partition);
         }
         (_, "why-not-in-isr", "why-metadata-behind") if broker != next.arg("broker") => {
-            chain[0].message = message!("why-leader-unaware", broker).with_subjects_of(first);
+            chain[0].message = message!("why-leader-unaware", broker);
         }
         ("asked-not-in-isr", ..) if broker == next.arg("broker") || !said.0.is_empty() => _ = chain.remove(0),
         ("asked-leads", _, "why-elected") => _ = chain.remove(0),
@@ -93,7 +93,7 @@ impl Said {
             if is_known && !is_needed {
                 continue;
             }
-            let shorter = self.shorter(&message, !branches.is_empty()).map(|it| it.with_subjects_of(&message));
+            let shorter = self.shorter(&message, !branches.is_empty());
             self.0.push(message.clone());
             let (mut merged, mut branches) = (merge(branches).into_iter().peekable(), Vec::new());
             while let Some(branch) = merged.next() {

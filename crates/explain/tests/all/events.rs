@@ -80,7 +80,7 @@ fn an_event_gives_its_numbers_and_its_consequence() {
 }
 
 #[test]
-fn a_rejection_explains_its_error_and_names_its_subjects() {
+fn a_rejection_explains_its_error() {
     let refused = |error: &str| Event::Refused {
         broker: 1,
         api: "Produce".into(),
@@ -93,14 +93,6 @@ fn a_rejection_explains_its_error_and_names_its_subjects() {
         [
             "Broker 1 rejected the Produce request from “shop”. NOT_ENOUGH_REPLICAS: the ISR is smaller than min.insync.replicas. Nothing was written in this attempt.",
             "Broker 1 rejected the Produce request from “shop”. UNHEARD_OF.",
-        ]
-    );
-    assert_eq!(
-        message(&refused("NONE")).subjects,
-        [
-            Subject::Broker { id: 1 },
-            Subject::Client { node: "shop".into() },
-            Subject::Partition { name: "orders-0".into() }
         ]
     );
 }

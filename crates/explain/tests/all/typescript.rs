@@ -9,7 +9,7 @@ const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../web/types/explain
 const HEAD: &str =
     "// The types of the engine's explanations. Written by `npm run bless` from crates/explain; do not edit.
 
-export type Message = { id: string, args?: Record<string, Arg>, subjects?: Array<Subject> };
+export type Message = { id: string, args?: Record<string, Arg> };
 
 export type Arg = null | boolean | number | string | Message | Array<Arg>;
 
@@ -27,7 +27,6 @@ fn declarations() -> String {
         ($($type:ty),* $(,)?) => { $(text.push_str(&format!("\nexport {}\n", <$type>::decl(&config)));)* };
     }
     declare!(
-        explain::Subject,
         explain::narration::Narration,
         explain::narration::Caption,
         explain::narration::NarratedWait,

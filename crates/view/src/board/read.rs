@@ -303,7 +303,6 @@ impl BoardReader<'_> {
             last_stable_offset: hosted.map(|partition| partition.last_stable_offset(log).0),
             behind: (end.0 - log.log_end_offset().0).max(0),
             flushed: log.recovery_point().0,
-            all_flushed: log.recovery_point() >= log.log_end_offset(),
             diverges_at,
             removal_blocked: None,
             leader_unaware: None,

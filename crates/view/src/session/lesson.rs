@@ -82,8 +82,6 @@ pub struct ChallengeMove {
     pub mistake: String,
     /// The processes, topics and partitions that it may act on.
     pub names: Vec<String>,
-    /// A producer sends records.
-    pub is_send: bool,
 }
 
 /// The state of a challenge at one position.
@@ -150,7 +148,6 @@ pub fn challenge(view: &SessionView) -> Option<Challenge> {
         limit: allowed.limit,
         mistake: allowed.mistake.clone(),
         names: act::names(&allowed.line),
-        is_send: matches!(allowed.line.command, Command::Produce(_)),
     });
     Some(Challenge {
         title: challenge.title.clone(),

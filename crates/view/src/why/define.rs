@@ -10,7 +10,6 @@
 //!
 //! A table may begin with `[include Variant(Table), …]`, which makes the facts of other tables part of it.
 
-
 macro_rules! facts {
     (
         $(#[$table_doc:meta])*

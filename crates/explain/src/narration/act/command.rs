@@ -21,7 +21,8 @@ use crate::narration::claim::{Shared, Statement};
 use crate::narration::fact::Fact;
 use crate::narration::situation::Situation;
 use crate::narration::{placement, rack};
-use crate::{Arg, Subject, ToArg, amount};
+use crate::process_kind::ProcessKind;
+use crate::{Arg, ToArg, amount};
 
 /// How many of a crashed producer's newest records are searched for an unsent one.
 const SEARCHED_RECORDS: usize = 256;
@@ -39,9 +40,9 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
     // `nodes` lists every process. `targets`, for headlines, has "rack a" in place of the brokers of a named rack.
     let (nodes, targets) = (&situation.processes, rack::targets(situation, /* starts_sentence */ false));
     let capitalised_targets = || rack::targets(situation, /* starts_sentence */ true);
-    let kinds = Vec::from_iter(situation.processes.iter().map(|node| Subject::process(node)));
-    let is_broker = kinds.iter().any(|kind| matches!(kind, Subject::Broker { .. }));
-    let is_client = kinds.iter().all(|kind| matches!(kind, Subject::Client { .. }));
+    let kinds = Vec::from_iter(situation.processes.iter().map(|node| ProcessKind::of(node)));
+    let is_broker = kinds.iter().any(|kind| matches!(kind, ProcessKind::Broker));
+    let is_client = kinds.iter().all(|kind| matches!(kind, ProcessKind::Client));
     let (headline, broker_text, signs): (_, _, &[_]) = match command {
         Command::Crash(_) => (say!(Act::Crash, nodes = targets), say!(Rule::CrashText, nodes), &[Controller]),
         Command::Stop(_) if is_client => (say!(Act::Close, nodes), say!(Rule::ClientText), &[]),

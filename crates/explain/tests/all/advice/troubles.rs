@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use scenario::language::command::Group;
 use view::session::SessionView;
 
 use crate::narration::menus::{Dice, offered};
@@ -140,10 +141,10 @@ pub fn troubled_cluster(dice: &mut Dice) -> SessionView {
 
 #[test]
 fn every_command_of_the_menus_is_drawn_or_is_no_fault() {
-    let of_servers = offered().into_iter().filter(|command| command.chapter != "Producing and consuming");
-    let known = BTreeSet::from_iter(ACTS.iter().map(|act| act.0).chain(NO_FAULTS).map(String::from));
+    let of_servers = offered().into_iter().filter(|command| command.group != Group::Clients);
+    let known = BTreeSet::from_iter(ACTS.iter().map(|act| act.0).chain(NO_FAULTS));
     let offered = BTreeSet::from_iter(of_servers.map(|command| command.name));
-    assert_eq!(Vec::from_iter(offered.symmetric_difference(&known)), [""; 0], "update ACTS or NO_FAULTS");
+    assert_eq!(Vec::from_iter(offered.symmetric_difference(&known).copied()), [""; 0], "update ACTS or NO_FAULTS");
 }
 
 #[test]

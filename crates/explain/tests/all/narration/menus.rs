@@ -3,9 +3,12 @@
 //! A line is a command as a story writes it, and the board is the view of the cluster that the page shows. The names
 //! `billing`, `writer` and `careful` come from the story in `random_acts.rs`.
 
+use scenario::language::command::Group;
+use scenario::language::registry::COMMANDS;
+use scenario::language::spec::{Arg, Presence, Spec};
 use simulation::chooser::draw;
 use view::board::{Board, ProcessState};
-use view::story::command::{ArgKind, ArgListing, CommandListing, commands};
+use view::story::command::{ArgKind, arg_kind};
 
 /// A producer without idempotence that retries soon. Only some stories have it.
 pub const IMPATIENT: &str = "impatient";
@@ -37,8 +40,8 @@ impl Dice {
 }
 
 /// The commands of the menus that change the run.
-pub fn offered() -> Vec<CommandListing> {
-    commands().into_iter().filter(|command| !command.menus.is_empty() && command.chapter != "Checking").collect()
+pub fn offered() -> Vec<&'static Spec> {
+    COMMANDS.iter().filter(|command| !command.menu.targets.is_empty() && command.group != Group::Checking).collect()
 }
 
 /// Up to half of all acts are drawn from these, which is what makes partitions fail and recover. A repeated command is
@@ -63,12 +66,7 @@ const FOLLOW_UPS: [(&str, &str); 5] =
     [("capacity ", "produce"), ("bandwidth ", "reassign"), ("hold ", "step"), ("pause ", "resume"), (" rate=", "rate")];
 
 /// A command's name and a line. The engine may still reject the line.
-pub fn random_act(
-    dice: &mut Dice,
-    offered: &[CommandListing],
-    board: &Board,
-    last_line: &str,
-) -> Option<(String, String)> {
+pub fn random_act(dice: &mut Dice, offered: &[&Spec], board: &Board, last_line: &str) -> Option<(String, String)> {
     let named = |name: &str| offered.iter().find(|command| command.name == name).cloned();
     let follow_up = FOLLOW_UPS.iter().find(|(earlier, _)| last_line.contains(earlier));
     // Half of the time a follow-up, if there is one. Otherwise any command, or a frequent one.
@@ -77,24 +75,23 @@ pub fn random_act(
         (0 | 1, _) => dice.pick(offered)?,
         _ => named(dice.pick(&FREQUENT)?)?,
     };
-    let mut form =
-        Form { dice, board, command: &command.name, takes_rack: command.menus.iter().any(|menu| menu.of == "rack") };
-    let mut words = vec![command.name.clone()];
-    for arg in command
-        .positional
-        .iter()
-        .filter(|arg| arg.is_required || matches!(arg.kind, ArgKind::Partition | ArgKind::Connection))
-    {
+    let takes_rack = command.menu.targets.iter().any(|target| target.name() == "rack");
+    let mut form = Form { dice, board, command: command.name, takes_rack };
+    let mut words = vec![command.name.to_string()];
+    for arg in command.positional.iter().filter(|arg| {
+        arg.presence != Presence::Optional || matches!(arg_kind(arg.kind), ArgKind::Partition | ArgKind::Connection)
+    }) {
         words.push(form.value(arg)?);
-        if arg.is_repeated && arg.kind == ArgKind::Server && form.dice.index_below(4) == 0 {
+        if arg.presence == Presence::Repeated && arg_kind(arg.kind) == ArgKind::Server && form.dice.index_below(4) == 0
+        {
             words.push(form.value(arg)?);
         }
     }
-    for arg in command.named.iter().filter(|arg| arg.is_required) {
+    for arg in command.named.iter().filter(|arg| arg.presence != Presence::Optional) {
         words.push(format!("{}={}", arg.name, form.value(arg)?));
     }
     words.extend(form.optional_fields());
-    Some((command.name.clone(), words.join(" ")))
+    Some((command.name.to_string(), words.join(" ")))
 }
 
 /// Chooses values for the arguments of one command.
@@ -107,7 +104,7 @@ struct Form<'a> {
 }
 
 impl Form<'_> {
-    fn value(&mut self, arg: &ArgListing) -> Option<String> {
+    fn value(&mut self, arg: &Arg) -> Option<String> {
         let board = self.board;
         let user_partitions = board.partitions.iter().filter(|partition| !partition.topic.starts_with("__"));
         let brokers = Vec::from_iter(board.brokers.iter().map(|it| it.node.clone()));
@@ -117,9 +114,9 @@ impl Form<'_> {
         // Brokers are repeated, so that they are picked more often.
         let processes = [&brokers[..], &brokers, &brokers, &brokers, &controllers, &producers, &consumers].concat();
         let words = |all: &[&str]| Vec::from_iter(all.iter().map(ToString::to_string));
-        let choices = match (arg.kind, &*arg.name) {
+        let choices = match (arg_kind(arg.kind), arg.name) {
             _ if self.takes_rack
-                && arg.kind != ArgKind::Text
+                && arg_kind(arg.kind) != ArgKind::Text
                 && board.racks.is_some()
                 && self.dice.index_below(3) == 0 =>
             {
@@ -150,7 +147,7 @@ impl Form<'_> {
             }
             (ArgKind::Duration, _) => words(&["20ms", "2s", "40s"]),
             (ArgKind::Count, _) => words(&["2", "3"]),
-            (ArgKind::Choice, _) => arg.choices.clone(),
+            (ArgKind::Choice, _) => words(&arg.kind.choices()),
             (_, "rate") if self.command == "bandwidth" => words(&["100KB/s", "1MB/s", "off"]),
             (_, "size") => words(&["1KB", "3MB", "off"]),
             (_, "side") if board.racks.is_some() => words(&["rack=a", "b1,c1"]),

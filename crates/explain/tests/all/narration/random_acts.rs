@@ -12,12 +12,12 @@ use explain::{Arg, Message};
 use fuzzer::FuzzOptions;
 use replication::base::id::{BrokerId, IncarnationId};
 use scenario::free_play::is_free_play;
+use scenario::language::spec::Spec;
 use simulation::cluster::Cluster;
 use view::board::viewport::Viewport;
 use view::board::{ProblemKind, ProblemView};
 use view::ledger::{Fate, LedgerRow, ProducerResult};
 use view::session::SessionView;
-use view::story::command::CommandListing;
 use view::timeline::incidental::is_incidental;
 
 use super::claims::wait::{comes_true, forecast};
@@ -124,7 +124,7 @@ fn every_sentence_is_true_and_no_change_is_untold() {
     let of_fuzzer = all.filter(|seed| seed % SEEDS_PER_FUZZER_STORY == 0);
     failures.extend(of_fuzzer.filter_map(|seed| play_fuzzer_story(seed, &mut coverage).err()));
     let Coverage { commands, sentences, positions, suggestions, facts, .. } = &coverage;
-    let unused = Vec::from_iter(offered.iter().map(|command| &command.name).filter(|name| !commands.contains(*name)));
+    let unused = Vec::from_iter(offered.iter().map(|command| command.name).filter(|name| !commands.contains(*name)));
     println!(
         "{positions} positions, {suggestions} suggestions, {facts} facts, {} kinds of sentence; not done: {unused:?}",
         sentences.len()
@@ -214,12 +214,7 @@ pub type Fault<'a> = &'a dyn Fn(&mut Narration);
 
 /// Does `ACTS_PER_SEED` random acts, and checks the narration at sampled positions after each. `fault` may falsify each
 /// narration first. Returns the first problem.
-fn play(
-    seed: u64,
-    offered: &[CommandListing],
-    coverage: &mut Coverage,
-    fault: Option<Fault<'_>>,
-) -> Result<(), String> {
+fn play(seed: u64, offered: &[&Spec], coverage: &mut Coverage, fault: Option<Fault<'_>>) -> Result<(), String> {
     let dice = &mut Dice::new(seed);
     let story = random_story(dice);
     let view = &mut SessionView::open(&story).unwrap_or_else(|error| panic!("{story}\n{}", error.message));
