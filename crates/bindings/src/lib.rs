@@ -29,6 +29,7 @@ use replication::base::librdkafka::ClientLibrary;
 use replication::base::time::Micros;
 use serde::Serialize;
 use simulation::workload::{Workload, WorkloadConfig, fast_forward};
+use view::event::recent::RecentEvent;
 use view::session::{self, SessionView};
 use view::timeline::lane::Columns;
 use wasm_bindgen::JsValue;
@@ -251,9 +252,10 @@ impl Session {
     }
 
     /// The last `count` events up to a position, oldest first.
-    #[wasm_bindgen(js_name = latestEvents, unchecked_return_type = "view.TimedEvent[]")]
+    #[wasm_bindgen(js_name = latestEvents, unchecked_return_type = "view.RecentEvent[]")]
     pub fn latest_events(&mut self, position: f64, count: u32) -> JsValue {
-        to_js(&self.view.latest_events(to_u64(position), count as usize))
+        let events = self.view.latest_events(to_u64(position), count as usize);
+        to_js(&Vec::from_iter(events.into_iter().map(RecentEvent::from)))
     }
 
     /// Applies a story line at a position, in place of all that followed it, and returns the run's new end. Throws

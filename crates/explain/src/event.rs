@@ -198,7 +198,7 @@ fn describe(event: &Event, names: &[String], merged: &[TimedEvent]) -> Message {
 
 /// The message for an event that is only a kind and named fields: the id is `event-` plus the kind, and the arguments
 /// are the fields. Fluent cannot calculate, so a few kinds get derived arguments too.
-fn describe_plain(event: &Fields<Value>, names: &[String]) -> Message {
+fn describe_plain(event: &Fields, names: &[String]) -> Message {
     let arg = |value: &Value| match value {
         Value::Bool(flag) => flag.to_arg(),
         Value::Number(number) => number.to_arg(),

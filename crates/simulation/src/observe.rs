@@ -9,7 +9,7 @@
 //!   Any number of `Cue`s may follow the weight. They tell playback how to pace and group moments of this kind.
 //!   Its label is in `messages/en/page/moment.ftl`.
 //! - `trace Always text;` is its line in a story's output; `trace Detail text;` appears only in a full trace.
-//! - `page "kind";` hands its fields to the page under that kind, which then needs a sentence in the Fluent catalog.
+//! - `page "kind";` hands its fields to the message of that kind, which needs a sentence in the Fluent catalog.
 //!   With `page custom;` the view builds the page's event itself; with `page none;` the page does not show it.
 //! - `rule expression;` picks the rule of Kafka that it follows, and `where { … }` defines rules (see `rules`).
 

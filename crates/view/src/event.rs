@@ -5,20 +5,17 @@
 pub mod consequence;
 pub mod message_trace;
 pub mod read;
+pub mod recent;
 pub(crate) mod records;
 pub mod rule;
 
 use std::sync::Arc;
 
 use scenario::language::command::Line;
-use serde::ser::SerializeStruct;
-use serde::{Serialize, Serializer};
 use simulation::observe::field::{Fields, Value};
 
 /// An event with its position and time.
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Debug)]
 pub struct TimedEvent {
     /// The position after the step.
     pub position: u64,
@@ -28,25 +25,19 @@ pub struct TimedEvent {
     pub rule: &'static str,
     /// The names of its records: all of them if there are up to three, and otherwise the first and the last. Empty if
     /// one of these has no name.
-    #[serde(skip)]
     pub records: Vec<String>,
 }
 
 /// Brokers are given by id, and partitions by name.
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Debug)]
 pub enum Event {
     /// The user or the story ran this story line.
     Acted {
         line: String,
         /// Present for a `produce` line.
-        #[serde(skip)]
         given: Option<ProduceInput>,
-        #[serde(skip)]
         parsed: Arc<Line>,
         /// The processes that it names.
-        #[serde(skip)]
         processes: Vec<String>,
     },
     /// A producer sent records to a broker.
@@ -101,7 +92,6 @@ pub enum Event {
         /// On a leader: the number of records that this move has committed.
         committed: u32,
         /// The broker has just loaded the replica from its disk.
-        #[serde(skip)]
         is_loaded: bool,
     },
     /// A producer reported success to its application.
@@ -235,9 +225,7 @@ pub enum Event {
         partition: Option<String>,
         text: String,
     },
-    /// Every event whose definition in `simulation::observe` hands its fields to the page unchanged.
-    #[serde(untagged)]
-    #[cfg_attr(test, ts(skip))]
+    /// Every event whose definition in `simulation::observe` hands its fields to its message unchanged.
     Plain(PlainEvent),
 }
 
@@ -255,9 +243,9 @@ pub struct ProduceInput {
     pub size: Option<u64>,
 }
 
-/// An event that is only a kind and its fields. It serialises like a variant of `Event`.
+/// An event that is only a kind and its fields.
 #[derive(Clone, PartialEq, Debug)]
-pub struct PlainEvent(pub Fields<Value>);
+pub struct PlainEvent(pub Fields);
 
 impl Event {
     /// Whether it is a plain event of this kind about this broker.
@@ -267,26 +255,8 @@ impl Event {
     }
 }
 
-impl Serialize for PlainEvent {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut object = serializer.serialize_struct("Event", self.0.fields.len() + 1)?;
-        object.serialize_field("kind", self.0.kind)?;
-        for (name, value) in &self.0.fields {
-            match value {
-                Value::Bool(flag) => object.serialize_field(name, flag),
-                Value::Number(number) => object.serialize_field(name, number),
-                Value::Brokers(ids) => object.serialize_field(name, ids),
-                Value::Text(text) => object.serialize_field(name, text),
-            }?;
-        }
-        object.end()
-    }
-}
-
 /// How a fetch changed the leader's knowledge of the follower's log end offset.
-#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
-#[serde(rename_all = "kebab-case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FetchProgress {
     /// It is the first fetch in this leader epoch.
     First,
@@ -296,9 +266,7 @@ pub enum FetchProgress {
     Less,
 }
 
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Debug)]
 pub struct OutOfSyncView {
     pub broker: i32,
     pub log_end_offset: i64,

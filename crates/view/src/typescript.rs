@@ -1,7 +1,6 @@
 //! Generates the page's types, `web/types/view.ts`, and tests that they are current.
 //! With `BLESS` set in the environment, the test first rewrites that file.
 
-use simulation::observe::Change;
 use ts_rs::{Config, TS};
 
 use crate::event::rule::*;
@@ -108,9 +107,8 @@ fn declarations() -> String {
         ParkedPartView,
         LinkView,
         LinkState,
-        TimedEvent,
-        FetchProgress,
-        OutOfSyncView,
+        recent::RecentEvent,
+        recent::LogChange,
         Ledger,
         LedgerCounts,
         LedgerRow,
@@ -218,16 +216,7 @@ fn declarations() -> String {
     text.push_str(&format!("\nexport type SignName = {};\n", signs.join(" | ")));
     let layers = Vec::from_iter(scenario::language::layer::LAYERS.iter().map(|name| format!("{name:?}")));
     text.push_str(&format!("\nexport type LayerName = {};\n", layers.join(" | ")));
-    text + &events(&config)
-}
-
-/// The TypeScript union of all events: the variants of `Event`, and the simulation's changes that are passed on as is.
-fn events(config: &Config) -> String {
-    let plain = Change::field_types().map(|event| {
-        let fields = event.fields.iter().map(|(name, typescript)| format!(" {name}: {typescript},"));
-        format!("\n| {{ \"kind\": {:?},{} }}", event.kind, fields.collect::<String>())
-    });
-    format!("\nexport {}{};\n", Event::decl(config).trim_end_matches(';'), plain.collect::<String>())
+    text
 }
 
 #[test]

@@ -2,7 +2,7 @@
 // language of the page.
 
 import type { SweepReport } from '../../types/explain';
-import type { Board, TimedEvent, VerbOutline, VerbRun } from '../../types/view';
+import type { Board, RecentEvent, VerbOutline, VerbRun } from '../../types/view';
 import type { StageTimeline } from './timeline';
 
 export type TimedBoard = [time: number, board: Board];
@@ -17,7 +17,7 @@ export interface RecordedSweep {
 /** One board of a run. */
 export interface Shot {
   board: Board;
-  recentEvents: TimedEvent[];
+  recentEvents: RecentEvent[];
   /** The index of the first `when` line that holds. */
   when: number | null;
 }

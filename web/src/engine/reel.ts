@@ -9,7 +9,7 @@ import type {
   MomentKindView,
   Place,
   StoryListing,
-  TimedEvent,
+  RecentEvent,
   TimelinePart,
 } from '../../types/view';
 import { createDeltaReader } from './delta';
@@ -42,7 +42,7 @@ export interface Recording {
   /** The full history of each partition, as the timeline draws it. */
   lanes: Lanes;
   /** The events of all recorded positions. */
-  happened: TimedEvent[];
+  happened: RecentEvent[];
   frames: ReelFrame[];
   /** The user's act as story lines. Only the reel of a `PrecomputedAct` has it. */
   byHand?: string;

@@ -1,7 +1,7 @@
 // Reads a reel, which has one frame for each recorded position.
 
 import type { Answer, Contact, DescribedBoard, LogLine, Narration, Stage } from '../../types/explain';
-import type { Lanes, PartitionView, Place, Question, ReplicaView, TimedEvent, TimelinePart } from '../../types/view';
+import type { Lanes, PartitionView, Place, Question, ReplicaView, RecentEvent, TimelinePart } from '../../types/view';
 import type { Frames } from './frames';
 import type { Recording, ReelFrame } from './reel';
 import { lastWhere } from './sorted';
@@ -41,7 +41,7 @@ export class ReelFrames implements Frames {
     return this.#frameAt(position)?.content().narration ?? null;
   }
 
-  latestEvents(position: number, count: number): TimedEvent[] {
+  latestEvents(position: number, count: number): RecentEvent[] {
     const events = count === 0 ? [] : this.reel.happened.filter((event) => event.position <= position);
     // Like the engine, return all the events that share the oldest one's time, even if that exceeds `count`.
     const oldestTime = events.at(-count)?.time ?? Number.NEGATIVE_INFINITY;

@@ -314,8 +314,8 @@ describe('when the engine panics', () => {
     expect(store.state.shownRun).not.toBeNull();
     store.send({ kind: 'play', direction: 'forwards' });
     runFrames();
-    const lastEvents = store.read((run, { shownRun }) => shownRun && run.session.latestEvents(shownRun.position, 1));
-    expect(lastEvents?.at(-1)?.event.kind).toBe('acknowledged');
+    const lastEvents = store.read((run, { shownRun }) => shownRun && run.session.log(shownRun.position, 1));
+    expect(lastEvents?.at(-1)?.message).toBe('It is acknowledged.');
   });
 
   it('the act that caused it is left out', () => {

@@ -137,8 +137,8 @@ fn find_calls(source: TokenStream, wanted: &str, calls: &mut Vec<Call>) {
 /// A plain event passes a `Change` on field by field. Its message has no `message!` call, because its id is built at
 /// run time. So this builds one message of each kind, and lists it as a call.
 fn plain_event_calls() -> impl Iterator<Item = Call> {
-    Change::field_types().map(|Fields { kind, fields }| {
-        let fields = fields.into_iter().map(|(name, _)| (name, Value::Number(0))).collect();
+    Change::field_names().map(|(kind, names)| {
+        let fields = names.iter().map(|name| (*name, Value::Number(0))).collect();
         let message = explain::event::message(&Event::Plain(PlainEvent(Fields { kind, fields })));
         (message.id.clone().into(), message.args.iter().map(|(name, _)| name.to_string()).collect())
     })

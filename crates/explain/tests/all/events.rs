@@ -1,7 +1,7 @@
 //! The English sentences of the event log.
 
-use explain::event::{log, message};
-use explain::{Catalog, Subject};
+use explain::Catalog;
+use explain::event::log;
 use view::event::{Event, OutOfSyncView, TimedEvent};
 use view::session::SessionView;
 

@@ -62,8 +62,8 @@ macro_rules! events {
                 }
             }
 
-            /// Its kind and fields for the page; `None` for `page custom` and `page none`.
-            pub fn fields(&self, $cluster: &Cluster) -> Option<field::Fields<field::Value>> {
+            /// Its kind and fields for its message; `None` for `page custom` and `page none`.
+            pub fn fields(&self, $cluster: &Cluster) -> Option<field::Fields> {
                 match self {
                     $(Change::$event { $($field),* } => events!(@if_plain $page {
                         field::values($page, &[$(stringify!($field)),*], &[$($field),*], $cluster)
@@ -71,10 +71,10 @@ macro_rules! events {
                 }
             }
 
-            /// The TypeScript types of all that `fields` returns.
-            pub fn field_types() -> impl Iterator<Item = field::Fields<&'static str>> {
+            /// Each kind that `fields` returns, with the names of its fields.
+            pub fn field_names() -> impl Iterator<Item = (&'static str, &'static [&'static str])> {
                 [$(events!(@if_plain $page {
-                    field::Fields { kind: $page, fields: vec![$((stringify!($field), <$type as field::Field>::typescript())),*] }
+                    ($page, &[$(stringify!($field)),*] as &[&str])
                 })),*].into_iter().flatten()
             }
         }

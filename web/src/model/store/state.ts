@@ -15,7 +15,7 @@ import type {
   RuleListing,
   StoryError,
   StoryListing,
-  TimedEvent,
+  RecentEvent,
 } from '../../../types/view';
 import type { LazyPart, Problem } from '../../text/problem';
 import { type CaptionText, englishWords, type Words } from '../../text/words';
@@ -71,7 +71,7 @@ export interface ShownRun extends PlaybackPlan {
   isTourOver: boolean;
   /** The partitions that the caption or the user's last act is about. */
   focus: string[];
-  recentEvents: TimedEvent[];
+  recentEvents: RecentEvent[];
   /** The messages that playback has just delivered, which tapes and tiles still have on their way. */
   arrivals: readonly MessageView[];
   /** Null while no menu is open. */

@@ -48,11 +48,10 @@ const MIN_CELLS_WITH_LONG_LABELS = 5;
 
 /** The records that a replica has just truncated. They stay for a moment after its log's end. */
 export function truncatedRecords({ recentEvents, board }: Frame, partition: PartitionView, replica: ReplicaView) {
-  const lastChange = recentEvents.findLast(({ event }) => {
-    const changesLog = event.kind === 'truncated' || event.kind === 'copied' || event.kind === 'appended';
-    return changesLog && event.partition === partition.name && event.broker === replica.broker;
-  });
-  if (lastChange?.event.kind !== 'truncated' || board.time - lastChange.time > TRUNCATED_VISIBLE_MICROS) return [];
+  const last = recentEvents.findLast(
+    ({ logChange }) => logChange?.partition === partition.name && logChange.broker === replica.broker,
+  );
+  if (!last?.logChange?.isTruncation || board.time - last.time > TRUNCATED_VISIBLE_MICROS) return [];
   return replica.cut ?? [];
 }
 
