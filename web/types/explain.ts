@@ -1,6 +1,6 @@
 // The types of the engine's explanations. Written by `npm run bless` from crates/explain; do not edit.
 
-export type Message = { id: string, args?: Record<string, Arg>, subjects?: Array<Subject> };
+export type Message = { id: string, args?: Record<string, Arg> };
 
 export type Arg = null | boolean | number | string | Message | Array<Arg>;
 
@@ -9,8 +9,6 @@ export type Sentence = Message | string;
 
 /** A board with what the stage shows of it. `stage` is absent if the viewport asks for no records. */
 export type DescribedBoard = import('./view').Board & { stage?: Stage };
-
-export type Subject = { "kind": "broker", id: number, } | { "kind": "controller", node: string, } | { "kind": "partition", name: string, } | { "kind": "client", node: string, } | { "kind": "group", name: string, };
 
 export type Narration = { 
 /**
@@ -589,11 +587,7 @@ isAttached?: boolean,
 /**
  * It only follows from a fault, as "not in sync" does from a cut link. Free play shows it in grey.
  */
-isSecondary?: boolean, 
-/**
- * Its look is `loss`, but it tells of a rejection or an outage. The page keeps red for lost records.
- */
-isNoLoss?: boolean, };
+isSecondary?: boolean, };
 
 export type Callout = { kind: CalloutKind, 
 /**
@@ -677,11 +671,7 @@ fill: BarPart | null, hasFailed: boolean,
  */
 replicas: number | null, };
 
-export type PartitionNotes = { name: string, replicas: Array<ReplicaNotes>, isr: Isr, 
-/**
- * Who leads, for the controller's card.
- */
-decision: Array<Note>, water: Water | null, marks: Array<Mark>, 
+export type PartitionNotes = { name: string, replicas: Array<ReplicaNotes>, isr: Isr, water: Water | null, marks: Array<Mark>, 
 /**
  * Each consumer's lag, and then that of the slowest follower. Only a figure about both draws them.
  */

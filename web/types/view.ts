@@ -85,10 +85,6 @@ ackTimes?: Array<AckTime>, };
 
 export type ProblemView = { kind: ProblemKind, 
 /**
- * When it began.
- */
-since: number, 
-/**
  * The records that are lost, waiting, failed or duplicated, or else the partitions that it affects.
  */
 count: number, 
@@ -127,33 +123,11 @@ export type QuorumView = { state: 'active' | 'electing' | 'no-majority', voters:
  */
 majority: number, 
 /**
- * Voters can be added and removed (KIP-853).
- */
-dynamic: boolean, 
-/**
  * In the order of the board's controllers.
  */
 members: Array<QuorumMemberView>, };
 
-export type BandwidthView = { networkIn: ResourceView | null, networkOut: ResourceView | null, disk: ResourceView | null, };
-
-export type ResourceView = { limit: number, produce: number, replication: number, consume: number, };
-
-export type DiskView = { used: number, capacity: number, 
-/**
- * The part of `used` that is deleted, but whose files have not been removed yet.
- */
-awaitingDeletion: number, };
-
-export type LogDirView = { path: string, used: number, capacity: number | null, replicas: number, 
-/**
- * Its disk takes no write, whether or not the broker has noticed.
- */
-isBroken: boolean, 
-/**
- * `full` or `broken`, if its running broker has taken it offline.
- */
-offline: string | null, };
+export type DiskView = { used: number, capacity: number, };
 
 export type ReplicaStorage = { 
 /**
@@ -179,49 +153,13 @@ from: number,
  */
 survivors: Array<number>, };
 
-export type RecoveryView = { bytes: number, bytesLeft: number, endsAt: number, };
-
-export type ThrottleView = { leader: number | null, follower: number | null, };
-
-export type BacklogView = { bytes: number, outlook: Outlook, 
-/**
- * The average rate at which the follower copies.
- */
-rate: number, 
-/**
- * The average rate at which the leader appends.
- */
-writeRate: number, 
-/**
- * When it will have caught up if nobody acts. Present only if it is catching up.
- */
-endsAt: number | null, 
-/**
- * A replication throttle applies to it.
- */
-throttled: boolean, bottleneck: Bottleneck | null, };
-
-export type Outlook = "catching-up" | "not-catching-up" | "unknown";
-
-export type Bottleneck = { broker: number, kind: BottleneckKind, limit: number, };
-
-export type BottleneckKind = "leader-throttle" | "follower-throttle" | "network-in" | "network-out" | "disk";
-
 export type TransferView = { 
 /**
  * How much of its way it has come, in thousandths. The latency after the last byte is part of the way.
  */
-progress: number, bytesLeft: number, 
-/**
- * 0 while it is stalled or queued behind another message, and when it is complete.
- */
-rate: number, bottleneck: Bottleneck | null, };
+progress: number, };
 
-export type RackView = { name: string, 
-/**
- * The rack as a story line names it: `rack=a`.
- */
-target: string, brokers: Array<number>, state: RackState, 
+export type RackView = { name: string, brokers: Array<number>, state: RackState, 
 /**
  * Its brokers are cut off from all other brokers.
  */
@@ -295,15 +233,11 @@ export type QuorumMemberView = { node: string,
 /**
  * The broker that runs in the same process.
  */
-broker: number | null, isVoter: boolean, 
+broker: number | null, 
 /**
  * None while it is down.
  */
-role: 'leader' | 'follower' | 'observer' | 'unattached' | 'prospective' | 'candidate' | 'resigned' | null, epoch: number, follows: string | null, votedFor: string | null, 
-/**
- * The votes or pre-votes that it has collected, its own included.
- */
-votes: number, highWatermark: number | null, 
+role: 'leader' | 'follower' | 'observer' | 'unattached' | 'prospective' | 'candidate' | 'resigned' | null, epoch: number, follows: string | null, 
 /**
  * Records in its log that the quorum has not committed.
  */
@@ -333,31 +267,7 @@ diverges: boolean, };
 
 export type MetadataChange = "elected" | "voters" | "registered" | "unregistered" | "disks" | "fenced" | "unfenced" | "stopping" | "topic" | "deleted" | "leader" | "isr" | "replicas" | "config" | "producer-ids";
 
-export type GroupView = { name: string, 
-/**
- * `classic` or `consumer`.
- */
-protocol: string, 
-/**
- * Kafka's name of the group's state. None while no coordinator knows the group.
- */
-state: string | null, 
-/**
- * The generation, or the group epoch.
- */
-epoch: number, 
-/**
- * The partition of `__consumer_offsets` that stores the group.
- */
-storedIn: string | null, 
-/**
- * The running leader of that partition.
- */
-coordinator: number | null, loading: boolean, members: Array<MemberView>, offsets: Array<GroupOffsetView>, 
-/**
- * The sum of the lags that are known.
- */
-lag: number | null, 
+export type GroupView = { name: string, members: Array<MemberView>, 
 /**
  * The story lines that add a member. None if there is no topic to read.
  */
@@ -367,49 +277,13 @@ export type MemberView = { node: string,
 /**
  * The coordinator lists it as a member. After a crash this stays true until its session expires.
  */
-listed: boolean, 
-/**
- * Its partitions according to the coordinator.
- */
-owns: Array<string>, 
-/**
- * Its application calls poll().
- */
-polling: boolean, };
+listed: boolean, };
 
-export type GroupOffsetView = { partition: string, 
-/**
- * The committed offset.
- */
-saved: number | null, 
-/**
- * An offset that was sent in a transaction that has not ended yet.
- */
-pending: number | null, 
-/**
- * The leader's high watermark minus the committed offset, as kafka-consumer-groups prints it.
- */
-lag: number | null, };
-
-export type TransactionView = { id: string, 
+export type TransactionView = { 
 /**
  * The producer's own state. None while it is down.
  */
-state: 'initializing' | 'ready' | 'in-transaction' | 'committing' | 'aborting' | 'abortable-error' | 'fatal-error' | null, 
-/**
- * What its last transactional call threw.
- */
-exception: string | null, 
-/**
- * None while no coordinator knows the id.
- */
-coordinated: CoordinatorTxnView | null, };
-
-export type CoordinatorTxnView = { broker: number, 
-/**
- * A partition of `__transaction_state`.
- */
-storedIn: string, state: string, producerId: number, producerEpoch: number, partitions: Array<string>, };
+state: 'initializing' | 'ready' | 'in-transaction' | 'committing' | 'aborting' | 'abortable-error' | 'fatal-error' | null, };
 
 export type HolderView = { producerId: number, node: string | null, 
 /**
@@ -427,17 +301,9 @@ export type BrokerView = { node: string, id: number, rack: string | null, state:
  */
 fenced: boolean, brokerEpoch: number, 
 /**
- * The offset up to which it has applied the metadata log.
- */
-metadataOffset: number, 
-/**
  * The number of metadata records that it has not applied yet.
  */
 metadataBehind: number, 
-/**
- * How many partitions the controller says it leads.
- */
-leads: number, 
 /**
  * Extra time its disk takes per append, in µs.
  */
@@ -449,15 +315,11 @@ lastHeartbeat: number | null,
 /**
  * When its session expires unless another heartbeat arrives. None if it has no session.
  */
-sessionEnds: number | null, 
+sessionEnds: number | null, controls: Array<Control>, 
 /**
- * Present, and true, if it has a session that cannot end now, because no controller could fence it.
+ * It has a `bandwidth`, a `disk`, `dirs` or a `throttle`.
  */
-sessionSuspended?: boolean, controls: Array<Control>, 
-/**
- * Present if its network or disk has a rate.
- */
-bandwidth?: BandwidthView, 
+hasLimits?: boolean, 
 /**
  * Present if its disk has a capacity.
  */
@@ -465,37 +327,13 @@ disk?: DiskView,
 /**
  * How its process ended. Present while it is down, if it has ever run.
  */
-ended?: ProcessEnd, 
-/**
- * Present, and true, if it is down because its disk was full.
- */
-halted?: boolean, 
-/**
- * Present if it has several log directories, or a broken one.
- */
-dirs?: Array<LogDirView>, 
-/**
- * Present while it recovers its logs.
- */
-recovery?: RecoveryView, 
-/**
- * Present if it has a replication throttle.
- */
-throttle?: ThrottleView, };
+ended?: ProcessEnd, };
 
 export type TopicView = { name: string, 
 /**
  * The number of partitions that match the viewport's filters.
  */
-matching: number, noLeader: number, underMinIsr: number, 
-/**
- * Excludes partitions that are under min ISR or have no leader.
- */
-underReplicated: number, 
-/**
- * One letter per partition: `w` healthy, `u` under-replicated, `m` under min ISR, `n` no leader.
- */
-health: string, };
+matching: number, };
 
 export type PartitionView = { 
 /**
@@ -517,7 +355,7 @@ leader: number | null, leaderEpoch: number, partitionEpoch: number,
 /**
  * The assignment; the first is the preferred leader.
  */
-assigned: Array<number>, isr: Array<number>, elr: Array<number>, lastKnownElr: Array<number>, 
+assigned: Array<number>, isr: Array<number>, elr: Array<number>, 
 /**
  * The configured value.
  */
@@ -542,10 +380,6 @@ replicas: Array<ReplicaView>,
  * The last few lost records, by offset. Present only if the partition is open.
  */
 lost?: Array<LostRecordView>, 
-/**
- * How many records it has lost in all. Present if it has lost some, and is open.
- */
-lostCount?: number, 
 /**
  * The offset below which records are committed: the high watermark of the leader, or while none acts, the highest
  * that a leader has reached. Present only if the partition is open.
@@ -597,7 +431,7 @@ removing: boolean, preferred: boolean, logStartOffset: number, logEndOffset: num
 /**
  * As this replica knows it; none when its process is down.
  */
-highWatermark: number | null, lastStableOffset: number | null, 
+highWatermark: number | null, 
 /**
  * How many records it is behind the leader's log, or behind the longest log if there is no leader.
  */
@@ -606,10 +440,6 @@ behind: number,
  * The recovery point: everything below this offset is flushed to disk.
  */
 flushed: number, 
-/**
- * The whole log is flushed.
- */
-allFlushed: boolean, 
 /**
  * The first offset at which its log differs from the leader's. It will truncate to there when it fetches.
  */
@@ -632,37 +462,9 @@ leaderKnows: number | null,
  */
 leadersKnowledge?: LeadersKnowledge, 
 /**
- * The leader's high watermark waits for this follower.
- */
-counts: boolean, 
-/**
  * When the leader last found this follower caught up.
  */
 caughtUpAt: number | null, 
-/**
- * Equal to `caught_up_at` while the leader considers the follower behind, and otherwise none.
- */
-behindSince: number | null, 
-/**
- * For a lagging ISR member: the time after which the leader's next check removes it.
- */
-lagEnds: number | null, 
-/**
- * Present, and true, if it has `lag_ends` but cannot be removed, because the quorum has no majority.
- */
-removalBlocked?: boolean, 
-/**
- * Present, and true, if the controller has added it to the ISR or removed it, and the leader has not heard yet.
- */
-leaderUnaware?: boolean, 
-/**
- * Present, and true, for an ISR member that is behind, but that the leader's high watermark does not wait for.
- */
-ignoredByLeader?: boolean, 
-/**
- * A follower's last epoch, if its log diverges from the acting leader's, or that leader does not have the epoch.
- */
-divergingEpoch?: number, 
 /**
  * On a leader: the open transaction that holds back its last stable offset.
  */
@@ -670,40 +472,19 @@ holder?: HolderView,
 /**
  * The first few records that the last truncation removed. Present until the next append, if the partition is open.
  */
-cut?: Array<LostRecordView>, 
-/**
- * The size of its log. Present if the cluster has a rate, a capacity or a throttle, or the topic a retention
- * setting.
- */
-logBytes?: number, 
-/**
- * Present if copying takes time in this cluster, and this follower is behind.
- */
-backlog?: BacklogView, };
+cut?: Array<LostRecordView>, };
 
 export type EpochView = { epoch: number, startOffset: number, };
 
 export type RecordView = { offset: number, epoch: number, key: string | null, value: string | null, 
 /**
- * The size of the value in bytes, if it was produced with `size=`.
- */
-size?: number, 
-/**
  * The sequence number, if the producer is idempotent.
  */
-sequence?: number, headers: Array<HeaderView>, 
-/**
- * In ms since the story's `begin`.
- */
-timestamp: number, 
+sequence?: number, 
 /**
  * The producer's name. Empty for transaction markers and coordinators' records.
  */
 producer: string, 
-/**
- * The record's number among those of its producer, from 0.
- */
-n: number, 
 /**
  * It is below the high watermark that this replica knows; none when its process is down.
  */
@@ -725,10 +506,6 @@ nature?: RecordNature,
  */
 cleaned?: string, 
 /**
- * For a coordinator's record: a short summary of the offset or state that it stores.
- */
-gist?: string, 
-/**
  * Its key, or a letter. Absent for markers and coordinators' records.
  */
 name?: string, mark?: RecordMark, };
@@ -737,59 +514,23 @@ export type RecordMark = "lost" | "duplicate" | "reordered" | "stored" | "missed
 
 export type SendResult = "waiting" | "retrying" | "written" | "sent" | "failed" | "unknown";
 
-export type SentRecordView = { name: string, 
-/**
- * The record's number among those of its producer, from 0.
- */
-n: number, sentAt: number, 
+export type SentRecordView = { name: string, sentAt: number, 
 /**
  * The position of the act that sent it.
  */
-act: number, 
-/**
- * The epoch of the leader that appended it last.
- */
-epoch: number | null, result: SendResult, 
-/**
- * How many times it was sent.
- */
-attempts: number, 
-/**
- * The offset in the acknowledgement.
- */
-offset: number | null, 
+act: number, result: SendResult, 
 /**
  * Kafka's name of the error, if the send failed.
  */
-error: string | null, mark: RecordMark | null, 
-/**
- * Absent unless a log has it or had it, or the producer has reported success.
- */
-safety?: Safety, 
-/**
- * `open`, `committed` or `aborted`, by the markers in the leader's log. Absent outside transactions.
- */
-transaction?: string, 
-/**
- * The partition and the broker of its latest attempt.
- */
-partition?: string, sentTo?: number, 
-/**
- * Kafka's name of the error in the latest response, while the record is not acknowledged.
- */
-refusal?: string, };
+error: string | null, sentTo?: number, };
 
 export type RawClientView = { node: string, 
-/**
- * The records that this client has sent, each with its result, as in `ProducerView`.
- */
-told: Array<SentRecordView>, 
 /**
  * A producer has written a record that it sent after this client's last one, so this client's failures are past.
  */
 outdated: boolean, };
 
-export type ReadView = { name: string, partition: string, offset: number, epoch: number, mark: RecordMark | null, };
+export type ReadView = { partition: string, };
 
 export type LostRecordView = { name: string, 
 /**
@@ -797,21 +538,11 @@ export type LostRecordView = { name: string,
  */
 offset: number, };
 
-export type Safety = "safe" | "atRisk" | "lost";
-
 export type Tally = { 
-/**
- * Committed, on at least two disks, and not in an open or aborted transaction.
- */
-safe: number, atRisk: number, lost: number, open: number, aborted: number, 
 /**
  * The leader's log has them more than once.
  */
-twice: number, 
-/**
- * What the stage shows. Unlike the counts above, these go by what the producers have been told.
- */
-states: RecordStates, };
+twice: number, states: RecordStates, };
 
 export type RecordStates = { 
 /**
@@ -981,10 +712,6 @@ at: number | null, };
 
 export type AckTime = { acks: '1' | 'all', 
 /**
- * In µs, of its last 15 acknowledged records. Of two middle values it is the larger.
- */
-median: number | null, 
-/**
  * Like `median`, without the time that a new producer took to find the leader.
  */
 typical: number | null, 
@@ -997,7 +724,7 @@ last: number | null,
  */
 waitingSince: number | null, };
 
-export type ProducerTally = { safe: number, atRisk: number, lost: number, };
+export type ProducerTally = { lost: number, };
 
 export type RefusalView = { broker: number, 
 /**
@@ -1007,23 +734,13 @@ name: string,
 /**
  * Kafka's name of the error.
  */
-error: string, 
-/**
- * How many times it was sent.
- */
-attempts: number, };
-
-export type HeaderView = { key: string, value: string, };
+error: string, };
 
 export type ProducerView = { node: string, 
 /**
  * `0`, `1` or `all`.
  */
 acks: string, 
-/**
- * Its client library, `librdkafka`. Absent if it is Java's.
- */
-client?: string, 
 /**
  * Records handed to send() so far.
  */
@@ -1052,12 +769,7 @@ told?: Array<SentRecordView>,
 /**
  * Present if the viewport asks for records.
  */
-tally?: ProducerTally, 
-/**
- * The time from `send()` to the acknowledgement of its newest acknowledged record since `begin`. Present only if
- * the cluster has a bandwidth limit or a throttle.
- */
-latency?: number, };
+tally?: ProducerTally, };
 
 export type ConsumerView = { node: string, isolation: string, partitions: Array<ConsumerPositionView>, 
 /**
@@ -1111,10 +823,6 @@ api: string, from: string, to: string, sentAt: number,
  */
 deliverAt: number | null, held: boolean, 
 /**
- * True for a held answer to a follower if one of its partitions has changed its leader epoch since it was sent.
- */
-outdated?: boolean, 
-/**
  * Its content per partition.
  */
 parts: Array<MessagePartView>, 
@@ -1126,10 +834,6 @@ fields: Array<FieldView>,
  * Routine traffic: an empty fetch or a heartbeat.
  */
 idle: boolean, 
-/**
- * The size of its records. Present if one of them has a size, or if `transfer` is present.
- */
-bytes?: number, 
 /**
  * Present if its records cross a limited network or disk.
  */
@@ -1161,7 +865,7 @@ export type FieldView = { name: string, value: string, };
 
 export type ParkedKind = "produce" | "fetch" | "consumer-fetch";
 
-export type ParkedView = { key: string, kind: ParkedKind, broker: number, from: string, since: number, until: number, parts: Array<ParkedPartView>, };
+export type ParkedView = { key: string, kind: ParkedKind, broker: number, from: string, since: number, parts: Array<ParkedPartView>, };
 
 export type ParkedPartView = { partition: string, 
 /**
@@ -1182,51 +886,25 @@ purpose: string | null, state: LinkState,
 /**
  * The latency (µs) that a slowed connection adds to each message.
  */
-delay?: number, 
-/**
- * Present, and true, if this cut is part of one of the board's splits.
- */
-split?: boolean, };
+delay?: number, };
 
 export type LinkState = "cut" | "held" | "slow";
 
-export type TimedEvent = { 
+export type RecentEvent = { 
 /**
  * The position after the step.
  */
-position: number, time: number, event: Event, 
-/**
- * The name of the rule that it follows, an `EventRule`.
- */
-rule: string, };
+position: number, time: number, logChange?: LogChange, };
 
-export type FetchProgress = "first" | "more" | "less";
+export type LogChange = { broker: number, partition: string, isTruncation: boolean, };
 
-export type OutOfSyncView = { broker: number, logEndOffset: number, 
-/**
- * µs since the leader last found it caught up.
- */
-behindFor: number, };
-
-export type Ledger = { position: number, counts: LedgerCounts, 
+export type Ledger = { counts: LedgerCounts, 
 /**
  * The newest records, followed by older ones that are lost or duplicated. Newest first.
  */
-rows: Array<LedgerRow>, 
-/**
- * The number of records that have no row.
- */
-folded: number, 
-/**
- * How many of those are lost or duplicated.
- */
-foldedHarmed: number, costs: Costs, };
+rows: Array<LedgerRow>, costs: Costs, };
 
-export type LedgerCounts = { sent: number, waiting: number, uncommitted: number, committed: number, undecided: number, notStored: number, lost: number, 
-/**
- * Lost although the producer reported success (with acks=0: sent).
- */
-lostThoughPromised: number, duplicated: number, 
+export type LedgerCounts = { waiting: number, uncommitted: number, committed: number, undecided: number, lost: number, duplicated: number, 
 /**
  * In the leader's log, and part of an aborted transaction.
  */
@@ -1240,7 +918,7 @@ n: number,
 /**
  * As on the stage: its key, or a letter.
  */
-name: string, key: string | null, value: string | null, 
+name: string, key: string | null, 
 /**
  * None while it is not known.
  */
@@ -1256,11 +934,7 @@ attempts: number,
 /**
  * The result that the producer has reported to its application. `fate` says what has really become of the record.
  */
-told: ProducerResult, 
-/**
- * Present if its producer has reported a failure.
- */
-failure?: LedgerFailure, fate: Fate, 
+told: ProducerResult, fate: Fate, 
 /**
  * `open`, `committed` or `aborted`, by the markers in the leader's log; none outside transactions.
  */
@@ -1274,10 +948,6 @@ places: Array<LedgerPlace>,
  */
 copies: Array<LedgerCopy>, 
 /**
- * When a leader's high watermark first passed it.
- */
-committedAt: number | null, 
-/**
  * A consumer can fetch it from the leader.
  */
 readable: boolean, 
@@ -1286,33 +956,15 @@ readable: boolean,
  */
 cleaned?: string, readBy: Array<string>, 
 /**
- * Its removals from logs, oldest first.
+ * The leader's log has it more than once.
  */
-removed: Array<LedgerRemoval>, loss: LedgerLoss | null, 
-/**
- * Settings that would have prevented the duplicate; none if there is no duplicate.
- */
-onceWith: Array<Array<SettingValue>> | null, };
-
-export type LedgerFailure = { 
-/**
- * The setting whose limit the producer had reached.
- */
-setting: string | null, 
-/**
- * The broker that last answered with an error, and that error, unless it is the one reported.
- */
-refusal: [number, string] | null, };
+isDuplicated: boolean, };
 
 export type Fate = "waiting" | "uncommitted" | "committed" | "undecided" | "not-stored" | "lost";
 
 export type ProducerResult = { "kind": "nothing" } | { "kind": "acknowledged", offset: number, at: number, after: number, } | { "kind": "unasked", at: number, after: number, } | { "kind": "failed", error: string, at: number, after: number, } | { "kind": "timed-out", everSent: boolean, at: number, after: number, } | { "kind": "unknown", at: number, after: number, };
 
-export type LedgerPlace = { offset: number, epoch: number, 
-/**
- * The leader that appended it, and when.
- */
-broker: number, at: number, 
+export type LedgerPlace = { offset: number, 
 /**
  * The current leader's log still has it at this offset.
  */
@@ -1332,33 +984,7 @@ offset: number | null,
  */
 flushed: boolean, };
 
-export type RemovalCause = "truncation" | "power-loss" | "disk-loss";
-
-export type LedgerRemoval = { broker: number, by: RemovalCause, 
-/**
- * For a truncation: the partition's leader epoch at that time.
- */
-epoch: number | null, at: number, };
-
-export type LedgerLoss = { cause: LossCause, 
-/**
- * When the loss became certain. The last copy may be removed later.
- */
-at: number, 
-/**
- * The producer reported success (with acks=0: sent).
- */
-promised: boolean, 
-/**
- * Alternatives that would have kept it; the settings within one are needed together. Empty if there is none.
- */
-keptWith: Array<Array<SettingValue>>, };
-
-export type LossCause = { "kind": "never-appended", sentTo: number | null, readBy: number | null, led: boolean, } | { "kind": "not-copied", appendedBy: number, ended: ProcessEnd | null, leader: number, epoch: number, } | { "kind": "deposed-leader", appendedBy: number, leader: number, epoch: number, } | { "kind": "unclean-election", leader: number, epoch: number, asked: boolean, } | { "kind": "last-known-leader", leader: number, epoch: number, } | { "kind": "unflushed", brokers: Array<number>, leader: number | null, epoch: number | null, } | { "kind": "disk-lost", brokers: Array<number>, leader: number | null, epoch: number | null, } | { "kind": "rule-off", leader: number, epoch: number, } | { "kind": "topic-deleted" } | { "kind": "metadata-lost" } | { "kind": "cancelled-reassignment" } | { "kind": "former-replica", leader: number, epoch: number, } | { "kind": "leader-without", leader: number, epoch: number, };
-
 export type ProcessEnd = "stopped" | "crashed" | "power-lost" | "disk-lost" | "halted";
-
-export type SettingValue = { name: string, value: string | null, };
 
 export type Costs = { waited: Array<LatencyView>, brokers: Array<BrokerCost>, replicas: Array<ReplicaCost>, 
 /**
@@ -1575,10 +1201,6 @@ periods: Array<Period>,
  */
 live: Array<Period>, 
 /**
- * The acts that have started it, or changed its acks.
- */
-starts: Array<SteadyStart>, 
-/**
  * For each second since `begin`, the records that producers have reported as successful in it.
  */
 answered: Array<number>, 
@@ -1602,12 +1224,6 @@ export type WaitingPeriod = { from: number, to: number,
 longest: number, };
 
 export type Period = { from: number, to: number, };
-
-export type SteadyStart = { 
-/**
- * That of the act on the timeline.
- */
-position: number, acks: string, };
 
 export type Place = { position: number, time: number, };
 
@@ -1637,15 +1253,7 @@ export type ScheduledEvent = { time: number,
 /**
  * The timer's name, or `message` for an arrival.
  */
-kind: string, 
-/**
- * The timer's process, or the message's receiver.
- */
-node: string, partition: string | null, 
-/**
- * It recurs even in an idle cluster.
- */
-routine: boolean, };
+kind: string, };
 
 export type Lanes = { lanes: Array<Lane>, 
 /**
@@ -1923,15 +1531,7 @@ export type CommandListing = {
 /**
  * The command's first words, such as `crash` or `config topic`.
  */
-name: string, 
-/**
- * The chapter of the story reference, such as `Processes and disks`.
- */
-chapter: string, 
-/**
- * The menus that offer it, if any.
- */
-menus: Array<MenuListing>, help: string, 
+name: string, help: string, 
 /**
  * The first sentence of the help.
  */
@@ -1943,55 +1543,9 @@ summaryId: string,
 /**
  * `crash PROCESS`
  */
-usage: string, words: Array<ArgListing>, 
-/**
- * The `key=value` arguments.
- */
-keys: Array<ArgListing>, 
-/**
- * Kafka settings it takes as `key=value`s.
- */
-settings: Array<SettingListing>, };
-
-export type MenuListing = { 
-/**
- * `broker`, `connection`, `partition`, `topic`, `producer`, `consumer` or `cluster`.
- */
-of: string, label: string, };
-
-export type ArgListing = { name: string, kind: ArgKind, must: boolean, 
-/**
- * It accepts one or more values.
- */
-many: boolean, 
-/**
- * A description of the expected value.
- */
-describe: string, 
-/**
- * Further help; may be empty.
- */
-help: string, 
-/**
- * The allowed values, if they are a fixed set.
- */
-choices: Array<string>, };
+usage: string, };
 
 export type ArgKind = "broker" | "server" | "topic" | "partition" | "producer" | "consumer" | "connection" | "duration" | "count" | "choice" | "text";
-
-export type SettingListing = { 
-/**
- * Kafka's name.
- */
-name: string, 
-/**
- * Kafka's default; may be empty.
- */
-default: string, meaning: string, 
-/**
- * The allowed values, if they are a fixed set.
- */
-choices: Array<string>, };
 
 export type ConfigScope = "topic" | "broker" | "controller" | "producer" | "consumer";
 
@@ -2192,33 +1746,7 @@ export type Question = { "kind": "record", partition: string, offset: number, } 
 
 export type Concern = "worst" | "records" | "stall" | "losses" | "failed-sends" | "duplicates";
 
-export type Cause = { because: { kind: string, [field: string]: unknown }, 
-/**
- * Causes that hold at the same time. Only the last fact of a chain has them.
- */
-branches: Array<Branch>, };
-
-export type Branch = { chain: Array<Cause>, };
-
-export type MessageTrace = { message: MessageView, 
-/**
- * The position after the step in which it arrived or was lost; none if it is in flight when the interval ends.
- */
-ended: number | null, 
-/**
- * It was not delivered: its connection closed, or its receiver was down.
- */
-lost: boolean, };
-
-export type MetricView = { 
-/**
- * `kafka.server:type=ReplicaManager`
- */
-mbean: string, name: string, 
-/**
- * A gauge's current value, or a meter's count since the process started.
- */
-value: number, };
+export type MessageTrace = { message: MessageView, };
 
 export type PlayablePart = { text: string, userActions: string, 
 /**
@@ -2268,7 +1796,7 @@ ending: string | null, };
 
 export type SolutionStep = { "wait": number } | { "line": string };
 
-export type ChallengeMove = { line: string, label: string, limit: number | null, 
+export type ChallengeMove = { line: string, label: string, 
 /**
  * What to tell a player whose mistake this move was. May be empty.
  */
@@ -2276,11 +1804,7 @@ mistake: string,
 /**
  * The processes, topics and partitions that it may act on.
  */
-names: Array<string>, 
-/**
- * A producer sends records.
- */
-isSend: boolean, };
+names: Array<string>, };
 
 export type Mistake = { 
 /**
@@ -2375,86 +1899,3 @@ blamed: Array<number>, };
 export type SignName = "fetches" | "high-watermark" | "isr" | "followers" | "producer" | "consumer" | "controller" | "epochs" | "racks" | "disks" | "preferred" | "saved-offsets" | "quorum" | "generation" | "keys" | "sequences";
 
 export type LayerName = "log" | "offsets" | "roles" | "followers" | "fetches" | "high-watermark" | "isr" | "producer" | "consumer" | "controller" | "epochs" | "disks" | "all";
-
-export type Event = { "kind": "acted", line: string, } | { "kind": "produce-sent", producer: string, to: number, partition: string, records: number, acks: string, } | { "kind": "appended", broker: number, partition: string, baseOffset: number, logEndOffset: number, highWatermark: number, epoch: number, } | { "kind": "copied", broker: number, partition: string, leader: number, baseOffset: number, logEndOffset: number, } | { "kind": "fetched", broker: number, leader: number, partition: string, fetchOffset: number, knew: number, learnt: FetchProgress, } | { "kind": "fetch-answered", broker: number, leader: number, partition: string, baseOffset: number, records: number, highWatermark: number, } | { "kind": "high-watermark-moved", broker: number, partition: string, from: number, to: number, leader: boolean, 
-/**
- * On a leader: the number of records that this move has committed.
- */
-committed: number, } | { "kind": "acknowledged", producer: string, partition: string | null, baseOffset: number | null, records: number, acks: string, after: number, } | { "kind": "send-failed", producer: string, partition: string | null, records: number, error: string, everSent: boolean, } | { "kind": "duplicate-recognised", broker: number, partition: string, producerId: number, epoch: number, sequence: number, lastSequence: number, baseOffset: number, } | { "kind": "producer-epoch-bumped", producer: string, epoch: number | null, } | { "kind": "refused", broker: number, api: string, from: string, partition: string | null, error: string, } | { "kind": "answered", client: string, api: string, from: string, 
-/**
- * Kafka's name of the error, if any.
- */
-error: string | null, fields: Array<FieldView>, } | { "kind": "consumer-read", consumer: string, partition: string, from: number, position: number, } | { "kind": "consumer-saved", consumer: string, partition: string, offset: number, } | { "kind": "isr-changed", partition: string, from: Array<number>, to: Array<number>, 
-/**
- * min.insync.replicas, capped at the number of replicas.
- */
-minInsyncReplicas: number, underMinIsr: boolean, 
-/**
- * Whether too small an ISR stops the high watermark, as it does from Kafka 3.7 on.
- */
-holdsHighWatermark: boolean, } | { "kind": "isr-proposed", broker: number, partition: string, from: Array<number>, to: Array<number>, outOfSync: Array<OutOfSyncView>, 
-/**
- * The brokers that the proposal adds.
- */
-caughtUp: Array<number>, } | { "kind": "leader-elected", partition: string, from: number | null, to: number | null, epoch: number, unclean: boolean, } | { "kind": "became-leader", broker: number, partition: string, epoch: number, logEndOffset: number, highWatermark: number, } | { "kind": "became-follower", broker: number, partition: string, leader: number | null, epoch: number, } | { "kind": "process-crashed", node: string, } | { "kind": "process-stopped", node: string, } | { "kind": "topic-created", topic: string, partitions: number, } | { "kind": "link-cut", from: string, to: string, } | { "kind": "link-healed", from: string, to: string, } | { "kind": "link-held", from: string, to: string, } | { "kind": "link-slowed", from: string, to: string, latency: number, } | { "kind": "finding", invariant: string, partition: string | null, text: string, }
-| { "kind": "replica-deleted", broker: number, partition: string, }
-| { "kind": "log-removed", broker: number, partition: string, }
-| { "kind": "stray-log-found", broker: number, partition: string, }
-| { "kind": "log-start-moved", broker: number, partition: string, from: number, to: number, }
-| { "kind": "log-start-restored", broker: number, partition: string, from: number, to: number, }
-| { "kind": "truncated", broker: number, partition: string, from: number, to: number, }
-| { "kind": "proposal-refused", broker: number, partition: string, error: string, }
-| { "kind": "elr-changed", partition: string, from: Array<number>, to: Array<number>, }
-| { "kind": "replicas-changed", partition: string, from: Array<number>, to: Array<number>, }
-| { "kind": "broker-registered", broker: number, epoch: number, }
-| { "kind": "broker-fenced", broker: number, }
-| { "kind": "broker-unfenced", broker: number, }
-| { "kind": "broker-unregistered", broker: number, }
-| { "kind": "controlled-shutdown-began", broker: number, }
-| { "kind": "partitions-added", topic: string, first: number, count: number, }
-| { "kind": "topic-deleted", topic: string, }
-| { "kind": "config-changed", resource: string, name: string, value: string | null, }
-| { "kind": "quorum-role-changed", controller: string, role: string, epoch: number, }
-| { "kind": "vote-answered", voter: string, candidate: string, epoch: number, pre_vote: boolean, verdict: string, }
-| { "kind": "controller-activated", controller: string, epoch: number, }
-| { "kind": "metadata-appended", controller: string, from: number, to: number, as_leader: boolean, }
-| { "kind": "metadata-committed", controller: string, to: number, }
-| { "kind": "metadata-truncated", node: string, from: number, to: number, }
-| { "kind": "voters-changed", controller: string, voter: string, added: boolean, }
-| { "kind": "controller-found", broker: number, controller: string, }
-| { "kind": "not-controller", controller: string, asker: string, }
-| { "kind": "raft-halted", node: string, why: string, }
-| { "kind": "position-truncated", consumer: string, partition: string, from: number, to: number, }
-| { "kind": "position-reset", consumer: string, partition: string, from: number, to: number, }
-| { "kind": "group-loaded", broker: number, group: string, members: number, }
-| { "kind": "group-rebalances", group: string, cause: string, member: string | null, }
-| { "kind": "group-state-changed", group: string, state: string, epoch: number, }
-| { "kind": "assignment-changed", consumer: string, gained: string, revoked: string, lost: boolean, }
-| { "kind": "member-starts", consumer: string, partition: string, offset: number, }
-| { "kind": "offset-committed", group: string, partition: string, offset: number, }
-| { "kind": "commit-failed", consumer: string, exception: string, error: string, }
-| { "kind": "poll-interval-exceeded", consumer: string, group: string, }
-| { "kind": "poll-failed", consumer: string, exception: string, }
-| { "kind": "process-started", node: string, }
-| { "kind": "process-paused", node: string, }
-| { "kind": "process-resumed", node: string, }
-| { "kind": "txn-call-ended", producer: string, method: string, exception: string | null, error: string | null, }
-| { "kind": "txn-state-changed", broker: number, id: string, state: string, epoch: number, expired: boolean, fenced: boolean, }
-| { "kind": "txn-markers-resumed", broker: number, id: string, state: string, }
-| { "kind": "txn-marker-written", partition: string, offset: number, committed: boolean, }
-| { "kind": "txn-not-verified", broker: number, id: string, partition: string, error: string, }
-| { "kind": "disk-full", broker: number, partition: string, used: number, capacity: number, }
-| { "kind": "start-failed", broker: number, }
-| { "kind": "directory-failed", broker: number, path: string, replicas: number, why: string, halts: boolean, }
-| { "kind": "directory-unreported", broker: number, }
-| { "kind": "directory-changed", broker: number, partition: string, path: string, }
-| { "kind": "compacted", broker: number, partition: string, below: number, removed: number, tombstones: number, }
-| { "kind": "tombstone-missed", broker: number, partition: string, key: string, offset: number, }
-| { "kind": "marker-missed", broker: number, partition: string, offset: number, }
-| { "kind": "topic-auto-created", broker: number, topic: string, client: string, }
-| { "kind": "auto-creation-refused", broker: number, topic: string, client: string, error: string, }
-| { "kind": "recovery-began", broker: number, bytes: number, }
-| { "kind": "recovery-ended", broker: number, }
-| { "kind": "retention-deleted", broker: number, partition: string, to: number, segments: number, bytes: number, cause: string, }
-| { "kind": "follower-restarted", broker: number, partition: string, from: number, to: number, }
-| { "kind": "throttle-changed", broker: number, is_leader: boolean, rate: number | null, };

@@ -162,10 +162,12 @@ pub struct BrokerView {
     pub fenced: bool,
     pub broker_epoch: i64,
     /// The offset up to which it has applied the metadata log.
+    #[serde(skip)]
     pub metadata_offset: i64,
     /// The number of metadata records that it has not applied yet.
     pub metadata_behind: i64,
     /// How many partitions the controller says it leads.
+    #[serde(skip)]
     pub leads: u32,
     /// Extra time its disk takes per append, in µs.
     pub slow_disk: i64,
@@ -174,13 +176,15 @@ pub struct BrokerView {
     /// When its session expires unless another heartbeat arrives. None if it has no session.
     pub session_ends: Option<i64>,
     /// Present, and true, if it has a session that cannot end now, because no controller could fence it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub session_suspended: Option<bool>,
     pub controls: Vec<Control>,
+    /// It has a `bandwidth`, a `disk`, `dirs` or a `throttle`.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub has_limits: bool,
     /// Present if its network or disk has a rate.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub bandwidth: Option<BandwidthView>,
     /// Present if its disk has a capacity.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -191,20 +195,16 @@ pub struct BrokerView {
     #[cfg_attr(test, ts(optional))]
     pub ended: Option<ProcessEnd>,
     /// Present, and true, if it is down because its disk was full.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub halted: Option<bool>,
     /// Present if it has several log directories, or a broken one.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub dirs: Option<Vec<storage::LogDirView>>,
     /// Present while it recovers its logs.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub recovery: Option<RecoveryView>,
     /// Present if it has a replication throttle.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub throttle: Option<ThrottleView>,
 }
 
@@ -216,11 +216,15 @@ pub struct TopicView {
     pub name: String,
     /// The number of partitions that match the viewport's filters.
     pub matching: u32,
+    #[serde(skip)]
     pub no_leader: u32,
+    #[serde(skip)]
     pub under_min_isr: u32,
     /// Excludes partitions that are under min ISR or have no leader.
+    #[serde(skip)]
     pub under_replicated: u32,
     /// One letter per partition: `w` healthy, `u` under-replicated, `m` under min ISR, `n` no leader.
+    #[serde(skip)]
     pub health: String,
 }
 
@@ -246,6 +250,7 @@ pub struct PartitionView {
     pub assigned: Vec<i32>,
     pub isr: Vec<i32>,
     pub elr: Vec<i32>,
+    #[serde(skip)]
     pub last_known_elr: Vec<i32>,
     /// The configured value.
     pub min_insync_replicas: i32,
@@ -262,8 +267,7 @@ pub struct PartitionView {
     #[cfg_attr(test, ts(optional))]
     pub lost: Option<Vec<LostRecordView>>,
     /// How many records it has lost in all. Present if it has lost some, and is open.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub lost_count: Option<u32>,
     /// The offset below which records are committed: the high watermark of the leader, or while none acts, the highest
     /// that a leader has reached. Present only if the partition is open.
@@ -288,10 +292,8 @@ pub struct PartitionView {
     /// The offset after the last record that any leader has committed. It is above `committed` while a new leader's
     /// high watermark catches up. Present only if the partition is open.
     #[serde(skip)]
-    #[cfg_attr(test, ts(skip))]
     pub ever_committed: Option<i64>,
     #[serde(skip)]
-    #[cfg_attr(test, ts(skip))]
     pub(crate) is_open: bool,
 }
 
@@ -370,6 +372,7 @@ pub struct ReplicaView {
     pub log_end_offset: i64,
     /// As this replica knows it; none when its process is down.
     pub high_watermark: Option<i64>,
+    #[serde(skip)]
     pub last_stable_offset: Option<i64>,
     /// How many records it is behind the leader's log, or behind the longest log if there is no leader.
     pub behind: i64,
@@ -395,29 +398,27 @@ pub struct ReplicaView {
     #[cfg_attr(test, ts(optional))]
     pub leaders_knowledge: Option<LeadersKnowledge>,
     /// The leader's high watermark waits for this follower.
-    #[serde(rename = "counts")]
+    #[serde(skip)]
     pub counts_for_high_watermark: bool,
     /// When the leader last found this follower caught up.
     pub caught_up_at: Option<i64>,
     /// Equal to `caught_up_at` while the leader considers the follower behind, and otherwise none.
+    #[serde(skip)]
     pub behind_since: Option<i64>,
     /// For a lagging ISR member: the time after which the leader's next check removes it.
+    #[serde(skip)]
     pub lag_ends: Option<i64>,
     /// Present, and true, if it has `lag_ends` but cannot be removed, because the quorum has no majority.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub removal_blocked: Option<bool>,
     /// Present, and true, if the controller has added it to the ISR or removed it, and the leader has not heard yet.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub leader_unaware: Option<bool>,
     /// Present, and true, for an ISR member that is behind, but that the leader's high watermark does not wait for.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub ignored_by_leader: Option<bool>,
     /// A follower's last epoch, if its log diverges from the acting leader's, or that leader does not have the epoch.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub diverging_epoch: Option<i32>,
     /// On a leader: the open transaction that holds back its last stable offset.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -429,12 +430,10 @@ pub struct ReplicaView {
     pub cut: Option<Vec<LostRecordView>>,
     /// The size of its log. Present if the cluster has a rate, a capacity or a throttle, or the topic a retention
     /// setting.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub log_bytes: Option<u64>,
     /// Present if copying takes time in this cluster, and this follower is behind.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub backlog: Option<BacklogView>,
 }
 
@@ -455,19 +454,21 @@ pub struct RecordView {
     pub key: Option<String>,
     pub value: Option<String>,
     /// The size of the value in bytes, if it was produced with `size=`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub size: Option<u32>,
     /// The sequence number, if the producer is idempotent.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub sequence: Option<i32>,
+    #[serde(skip)]
     pub headers: Vec<HeaderView>,
     /// In ms since the story's `begin`.
+    #[serde(skip)]
     pub timestamp: i64,
     /// The producer's name. Empty for transaction markers and coordinators' records.
     pub producer: String,
     /// The record's number among those of its producer, from 0.
+    #[serde(skip)]
     pub n: u32,
     /// It is below the high watermark that this replica knows; none when its process is down.
     pub committed: Option<bool>,
@@ -484,8 +485,7 @@ pub struct RecordView {
     #[cfg_attr(test, ts(optional))]
     pub cleaned: Option<&'static str>,
     /// For a coordinator's record: a short summary of the offset or state that it stores.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub gist: Option<String>,
     /// Its key, or a letter. Absent for markers and coordinators' records.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -496,10 +496,8 @@ pub struct RecordView {
     pub mark: Option<RecordMark>,
     /// The tally counts it as at risk.
     #[serde(skip)]
-    #[cfg_attr(test, ts(skip))]
     pub is_at_risk: bool,
     #[serde(skip)]
-    #[cfg_attr(test, ts(skip))]
     pub(crate) id: RecordId,
 }
 
@@ -515,9 +513,7 @@ pub enum RecordNature {
     AbortMarker,
 }
 
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Debug)]
 pub struct HeaderView {
     pub key: String,
     pub value: String,
@@ -531,8 +527,7 @@ pub struct ProducerView {
     /// `0`, `1` or `all`.
     pub acks: String,
     /// Its client library, `librdkafka`. Absent if it is Java's.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub client: Option<String>,
     /// Records handed to send() so far.
     pub sent: u32,
@@ -564,8 +559,7 @@ pub struct ProducerView {
     pub tally: Option<ProducerTally>,
     /// The time from `send()` to the acknowledgement of its newest acknowledged record since `begin`. Present only if
     /// the cluster has a bandwidth limit or a throttle.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub latency: Option<i64>,
 }
 
@@ -653,8 +647,7 @@ pub struct MessageView {
     pub deliver_at: Option<i64>,
     pub held: bool,
     /// True for a held answer to a follower if one of its partitions has changed its leader epoch since it was sent.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub outdated: Option<bool>,
     /// Its content per partition.
     pub parts: Vec<MessagePartView>,
@@ -663,8 +656,7 @@ pub struct MessageView {
     /// Routine traffic: an empty fetch or a heartbeat.
     pub idle: bool,
     /// The size of its records. Present if one of them has a size, or if `transfer` is present.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub bytes: Option<u64>,
     /// Present if its records cross a limited network or disk.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -693,10 +685,8 @@ pub struct MessagePartView {
     pub names: Option<Vec<String>>,
     /// In a Fetch response to a follower whose log diverges: an epoch, and its end offset in the leader's log.
     #[serde(skip)]
-    #[cfg_attr(test, ts(skip))]
     pub diverging_epoch: Option<(i32, i64)>,
     #[serde(skip)]
-    #[cfg_attr(test, ts(skip))]
     pub(crate) first_records: Vec<Record>,
 }
 
@@ -727,6 +717,7 @@ pub struct ParkedView {
     pub broker: i32,
     pub from: String,
     pub since: i64,
+    #[serde(skip)]
     pub until: i64,
     pub parts: Vec<ParkedPartView>,
 }
@@ -760,8 +751,7 @@ pub struct LinkView {
     #[cfg_attr(test, ts(optional))]
     pub delay: Option<i64>,
     /// Present, and true, if this cut is part of one of the board's splits.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub split: Option<bool>,
 }
 

@@ -15,13 +15,16 @@ use crate::process::ProcessState;
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Ledger {
+    #[serde(skip)]
     pub position: u64,
     pub counts: LedgerCounts,
     /// The newest records, followed by older ones that are lost or duplicated. Newest first.
     pub rows: Vec<LedgerRow>,
     /// The number of records that have no row.
+    #[serde(skip)]
     pub folded: u32,
     /// How many of those are lost or duplicated.
+    #[serde(skip)]
     pub folded_harmed: u32,
     pub costs: Costs,
 }
@@ -31,14 +34,17 @@ pub struct Ledger {
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LedgerCounts {
+    #[serde(skip)]
     pub sent: u32,
     pub waiting: u32,
     pub uncommitted: u32,
     pub committed: u32,
     pub undecided: u32,
+    #[serde(skip)]
     pub not_stored: u32,
     pub lost: u32,
     /// Lost although the producer reported success (with acks=0: sent).
+    #[serde(skip)]
     pub lost_though_promised: u32,
     pub duplicated: u32,
     /// In the leader's log, and part of an aborted transaction.
@@ -55,6 +61,7 @@ pub struct LedgerRow {
     /// As on the stage: its key, or a letter.
     pub name: String,
     pub key: Option<String>,
+    #[serde(skip)]
     pub value: Option<String>,
     /// None while it is not known.
     pub topic: Option<String>,
@@ -67,8 +74,7 @@ pub struct LedgerRow {
     /// The result that the producer has reported to its application. `fate` says what has really become of the record.
     pub told: ProducerResult,
     /// Present if its producer has reported a failure.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub failure: Option<LedgerFailure>,
     pub fate: Fate,
     /// `open`, `committed` or `aborted`, by the markers in the leader's log; none outside transactions.
@@ -78,12 +84,12 @@ pub struct LedgerRow {
     /// One entry for each current replica, and for each other broker that still has the record.
     pub copies: Vec<LedgerCopy>,
     /// When a leader's high watermark first passed it.
+    #[serde(skip)]
     pub committed_at: Option<i64>,
     /// A consumer can fetch it from the leader.
     pub readable: bool,
     /// It was committed, and retention or a DeleteRecords request has deleted it since.
     #[serde(skip)]
-    #[cfg_attr(test, ts(skip))]
     pub has_expired: bool,
     /// Why compaction has removed it from the leader's log, if it has: `replaced`, `expired`, `aborted` or `no-key`.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -91,9 +97,14 @@ pub struct LedgerRow {
     pub cleaned: Option<&'static str>,
     pub read_by: Vec<String>,
     /// Its removals from logs, oldest first.
+    #[serde(skip)]
     pub removed: Vec<LedgerRemoval>,
+    #[serde(skip)]
     pub loss: Option<LedgerLoss>,
+    /// The leader's log has it more than once.
+    pub is_duplicated: bool,
     /// Settings that would have prevented the duplicate; none if there is no duplicate.
+    #[serde(skip)]
     pub once_with: Option<Vec<Vec<SettingValue>>>,
 }
 
@@ -152,8 +163,7 @@ pub enum ProducerResult {
 }
 
 /// What is known of why a send failed.
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Debug)]
 pub struct LedgerFailure {
     /// The setting whose limit the producer had reached.
     pub setting: Option<String>,
@@ -167,9 +177,12 @@ pub struct LedgerFailure {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LedgerPlace {
     pub offset: i64,
+    #[serde(skip)]
     pub epoch: i32,
     /// The leader that appended it, and when.
+    #[serde(skip)]
     pub broker: i32,
+    #[serde(skip)]
     pub at: i64,
     /// The current leader's log still has it at this offset.
     pub holds: bool,
@@ -189,9 +202,7 @@ pub struct LedgerCopy {
     pub flushed: bool,
 }
 
-#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
-#[serde(rename_all = "kebab-case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RemovalCause {
     /// The replica truncated its log to match the leader's.
     Truncation,
@@ -199,9 +210,7 @@ pub enum RemovalCause {
     DiskLoss,
 }
 
-#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LedgerRemoval {
     pub broker: i32,
     pub by: RemovalCause,
@@ -210,9 +219,7 @@ pub struct LedgerRemoval {
     pub at: i64,
 }
 
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Debug)]
 pub struct LedgerLoss {
     pub cause: LossCause,
     /// When the loss became certain. The last copy may be removed later.
@@ -223,9 +230,7 @@ pub struct LedgerLoss {
     pub kept_with: Vec<Vec<SettingValue>>,
 }
 
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Debug)]
 pub enum LossCause {
     /// It was sent with acks=0, and no leader appended it. `readBy` is the broker that received and dropped it, if any,
     /// and `led` says whether that broker was the leader.
@@ -291,9 +296,7 @@ pub enum LossCause {
 }
 
 /// A setting such as `acks` = `all`. For one of Kafka's safety rules, only the name is given.
-#[derive(Serialize, Clone, PartialEq, Eq, Debug)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SettingValue {
     pub name: String,
     pub value: Option<String>,

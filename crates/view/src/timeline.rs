@@ -134,9 +134,12 @@ pub struct ScheduledEvent {
     /// The timer's name, or `message` for an arrival.
     pub kind: String,
     /// The timer's process, or the message's receiver.
+    #[serde(skip)]
     pub node: String,
+    #[serde(skip)]
     pub partition: Option<String>,
     /// It recurs even in an idle cluster.
+    #[serde(skip)]
     pub routine: bool,
 }
 

@@ -6,12 +6,9 @@ import { isolated } from '../../src/text/names';
 import type { Words } from '../../src/text/words';
 import type { Fate, LedgerCopy, LedgerRow } from '../../types/view';
 
-/** `onceWith` has the settings that would have prevented a duplicate, and is null for any other record. */
-const isDuplicated = (row: LedgerRow) => row.onceWith !== null;
-
 /** The name of the symbol that shows a record's fate. A duplicated record has its own symbol. */
 export type FateSign = Fate | 'twice';
-export const fateSign = (row: LedgerRow): FateSign => (isDuplicated(row) ? 'twice' : row.fate);
+export const fateSign = (row: LedgerRow): FateSign => (row.isDuplicated ? 'twice' : row.fate);
 
 export type CopyPlace = 'onDisk' | 'inPageCache' | 'noCopy';
 export function copyPlace({ offset, flushed }: LedgerCopy): CopyPlace {
@@ -53,6 +50,6 @@ export const ledgerCells = {
     const fate = row.cleaned === undefined ? labels.fates[row.fate] : labels.cleaned({ why: row.cleaned });
     if (row.transaction === 'aborted') return labels.aborted;
     if (row.transaction === 'open') return labels.inOpenTransaction({ fate });
-    return isDuplicated(row) ? labels.duplicated({ fate }) : fate;
+    return row.isDuplicated ? labels.duplicated({ fate }) : fate;
   },
 };

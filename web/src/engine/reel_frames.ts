@@ -143,7 +143,7 @@ export function clipToViewport({ stage, ...board }: DescribedBoard, viewport: Vi
     partitions: board.partitions.map((partition) => ({
       ...omitUnless(
         showsLog(partition.name),
-        ['lost', 'lostCount', 'committed', 'refused'],
+        ['lost', 'committed', 'refused'],
         omitUnless(
           showsLog(partition.name) && viewport.landmarks === true,
           ['landmarks'],

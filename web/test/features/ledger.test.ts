@@ -3,10 +3,6 @@
 // - `fate` is what became of the record, and `told` is the producer's result (`unasked` with acks=0), `after` µs after
 //   sending.
 // - `places` are the offsets at which it was appended; `holds` says that the current leader still has it there.
-// - `keptWith` and `onceWith` list the remedies that would have prevented a loss or a duplicate. A remedy is a list of
-//   settings that are needed together. `onceWith` is null if there is no duplicate, and empty for a duplicate without a
-//   remedy.
-// - `promised` says that the producer had reported success for a lost record.
 
 import { describe, expect, it } from 'vitest';
 import { recordEntityOf } from '../../features/inspect/ledger_state';
@@ -31,7 +27,6 @@ const onOneBroker: LedgerRow = {
   n: 1,
   name: 'm1',
   key: 'm1',
-  value: 'm1',
   topic: 'orders.placed',
   partition: 'orders.placed-0',
   acks: '1',
@@ -39,32 +34,20 @@ const onOneBroker: LedgerRow = {
   attempts: 1,
   told: { kind: 'acknowledged', offset: 1, at: 625_673, after: 5_673 },
   fate: 'uncommitted',
-  places: [{ offset: 1, epoch: 0, broker: 1, at: 625_374, holds: true }],
+  places: [{ offset: 1, holds: true }],
   copies: [copy(1, 1, { leads: true }), copy(2, null), copy(3, null)],
-  committedAt: null,
   readable: false,
   readBy: [],
-  removed: [],
-  loss: null,
-  onceWith: null,
+  isDuplicated: false,
   transaction: null,
 };
-
-const acksAllRemedy = [{ name: 'acks', value: 'all' }];
 
 /** The same record after broker 1 crashed, broker 2 was elected, and broker 1 came back and truncated its log. */
 const lostRow: LedgerRow = {
   ...onOneBroker,
   fate: 'lost',
-  places: [{ offset: 1, epoch: 0, broker: 1, at: 625_374, holds: false }],
+  places: [{ offset: 1, holds: false }],
   copies: [copy(1, null), copy(2, null, { leads: true }), copy(3, null)],
-  removed: [{ broker: 1, by: 'truncation', epoch: 1, at: 11_247_912 }],
-  loss: {
-    cause: { kind: 'not-copied', appendedBy: 1, ended: 'crashed', leader: 2, epoch: 1 },
-    at: 9_227_441,
-    promised: true,
-    keptWith: [acksAllRemedy],
-  },
 };
 
 describe('a row of the ledger', () => {
@@ -109,9 +92,8 @@ describe('a row of the ledger', () => {
   });
 
   it('says that a record is stored twice', () => {
-    const places = [4, 5].map((offset) => ({ offset, epoch: 0, broker: 1, at: 0, holds: true }));
-    const duplicateWithoutRemedy = { places, onceWith: [] };
-    const row: LedgerRow = { ...onOneBroker, ...duplicateWithoutRemedy, fate: 'committed' };
+    const places = [4, 5].map((offset) => ({ offset, holds: true }));
+    const row: LedgerRow = { ...onOneBroker, places, isDuplicated: true, fate: 'committed' };
     expect([cells.fate(englishWords, row), cells.location(englishWords, row)]).toEqual([
       'committed, twice',
       'orders.placed-0 @ 4, 5',

@@ -31,6 +31,7 @@ pub struct AckTime {
     #[cfg_attr(test, ts(type = "'1' | 'all'"))]
     pub acks: String,
     /// In µs, of its last 15 acknowledged records. Of two middle values it is the larger.
+    #[serde(skip)]
     pub median: Option<u64>,
     /// Like `median`, without the time that a new producer took to find the leader.
     pub typical: Option<u64>,

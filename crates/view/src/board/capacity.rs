@@ -4,9 +4,7 @@
 use serde::Serialize;
 
 /// A broker's limited resources. One without a limit is none.
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Debug)]
 pub struct BandwidthView {
     pub network_in: Option<ResourceView>,
     pub network_out: Option<ResourceView>,
@@ -14,9 +12,7 @@ pub struct BandwidthView {
 }
 
 /// A resource's limit, and the rates at which it is used at this instant.
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Debug)]
 pub struct ResourceView {
     pub limit: u64,
     pub produce: u64,
@@ -31,13 +27,12 @@ pub struct DiskView {
     pub used: u64,
     pub capacity: u64,
     /// The part of `used` that is deleted, but whose files have not been removed yet.
+    #[serde(skip)]
     pub awaiting_deletion: u64,
 }
 
 /// The log recovery of a broker that was started after an unclean stop.
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Debug)]
 pub struct RecoveryView {
     pub bytes: u64,
     pub bytes_left: u64,
@@ -45,18 +40,14 @@ pub struct RecoveryView {
 }
 
 /// A broker's `leader.replication.throttled.rate` and `follower.replication.throttled.rate`.
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Debug)]
 pub struct ThrottleView {
     pub leader: Option<u64>,
     pub follower: Option<u64>,
 }
 
 /// What a follower still has to copy. The rates and the end are measured by running a clone of the cluster.
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Debug)]
 pub struct BacklogView {
     pub bytes: u64,
     pub outlook: Outlook,
@@ -71,9 +62,7 @@ pub struct BacklogView {
     pub bottleneck: Option<Bottleneck>,
 }
 
-#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
-#[serde(rename_all = "kebab-case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Outlook {
     CatchingUp,
     NotCatchingUp,
@@ -82,17 +71,14 @@ pub enum Outlook {
 }
 
 /// The limit that decides how fast something is copied.
-#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Bottleneck {
     pub broker: i32,
     pub kind: BottleneckKind,
     pub limit: u64,
 }
 
-#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
-#[serde(rename_all = "kebab-case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum BottleneckKind {
     LeaderThrottle,
     FollowerThrottle,
@@ -114,8 +100,11 @@ impl BottleneckKind {
 pub struct TransferView {
     /// How much of its way it has come, in thousandths. The latency after the last byte is part of the way.
     pub progress: u32,
+    #[serde(skip)]
     pub bytes_left: u64,
     /// 0 while it is stalled or queued behind another message, and when it is complete.
+    #[serde(skip)]
     pub rate: u64,
+    #[serde(skip)]
     pub bottleneck: Option<Bottleneck>,
 }

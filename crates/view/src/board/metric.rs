@@ -4,15 +4,12 @@ use replication::base::id::BrokerId;
 use replication::broker::Broker;
 use replication::broker::lifecycle::BrokerState;
 use replication::broker::quota::Side;
-use serde::Serialize;
 use simulation::cluster::Cluster;
 
 use crate::name;
 use crate::process::as_broker;
 
-#[derive(Serialize, Clone, PartialEq, Eq, Debug)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct MetricView {
     /// `kafka.server:type=ReplicaManager`
     pub mbean: &'static str,

@@ -74,6 +74,7 @@ impl ProblemKind {
 pub struct ProblemView {
     pub kind: ProblemKind,
     /// When it began.
+    #[serde(skip)]
     pub since: i64,
     /// The records that are lost, waiting, failed or duplicated, or else the partitions that it affects.
     pub count: u32,

@@ -11,6 +11,7 @@ use super::Control;
 pub struct RackView {
     pub name: String,
     /// The rack as a story line names it: `rack=a`.
+    #[serde(skip)]
     pub target: String,
     pub brokers: Vec<i32>,
     pub state: RackState,

@@ -12,6 +12,7 @@ pub struct QuorumView {
     /// How many voters an election or a commit needs.
     pub majority: u32,
     /// Voters can be added and removed (KIP-853).
+    #[serde(skip)]
     pub dynamic: bool,
     /// In the order of the board's controllers.
     pub members: Vec<QuorumMemberView>,
@@ -25,6 +26,7 @@ pub struct QuorumMemberView {
     pub node: String,
     /// The broker that runs in the same process.
     pub broker: Option<i32>,
+    #[serde(skip)]
     pub is_voter: bool,
     /// None while it is down.
     #[cfg_attr(
@@ -36,9 +38,12 @@ pub struct QuorumMemberView {
     pub role: Option<&'static str>,
     pub epoch: i32,
     pub follows: Option<String>,
+    #[serde(skip)]
     pub voted_for: Option<String>,
     /// The votes or pre-votes that it has collected, its own included.
+    #[serde(skip)]
     pub votes: u32,
+    #[serde(skip)]
     pub high_watermark: Option<i64>,
     /// Records in its log that the quorum has not committed.
     pub uncommitted: u32,

@@ -179,6 +179,7 @@ impl BoardReader<'_> {
             session_ends: session.map(|(last_heartbeat, length)| self.clock.time(last_heartbeat + length)),
             session_suspended: None,
             controls: Vec::new(),
+            has_limits: false,
             bandwidth: None,
             disk: None,
             ended: None,

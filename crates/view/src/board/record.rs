@@ -46,42 +46,42 @@ pub enum SendResult {
 pub struct SentRecordView {
     pub name: String,
     /// The record's number among those of its producer, from 0.
+    #[serde(skip)]
     pub n: u32,
     pub sent_at: i64,
     /// The position of the act that sent it.
     pub act: u64,
     /// The epoch of the leader that appended it last.
+    #[serde(skip)]
     pub epoch: Option<i32>,
     pub result: SendResult,
     /// How many times it was sent.
+    #[serde(skip)]
     pub attempts: u32,
     /// The offset in the acknowledgement.
+    #[serde(skip)]
     pub offset: Option<i64>,
     /// Kafka's name of the error, if the send failed.
     pub error: Option<String>,
+    #[serde(skip)]
     pub mark: Option<RecordMark>,
     /// Absent unless a log has it or had it, or the producer has reported success.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub safety: Option<Safety>,
     /// The tally counts it as at risk.
     #[serde(skip)]
-    #[cfg_attr(test, ts(skip))]
     pub is_at_risk: bool,
     /// `open`, `committed` or `aborted`, by the markers in the leader's log. Absent outside transactions.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub transaction: Option<&'static str>,
     /// The partition and the broker of its latest attempt.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub partition: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub sent_to: Option<i32>,
     /// Kafka's name of the error in the latest response, while the record is not acknowledged.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub refusal: Option<&'static str>,
 }
 
@@ -128,7 +128,9 @@ pub struct RecordStates {
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ProducerTally {
+    #[serde(skip)]
     pub safe: u32,
+    #[serde(skip)]
     pub at_risk: u32,
     pub lost: u32,
 }
@@ -143,6 +145,7 @@ pub struct RefusalView {
     /// Kafka's name of the error.
     pub error: &'static str,
     /// How many times it was sent.
+    #[serde(skip)]
     pub attempts: u32,
 }
 
@@ -150,10 +153,14 @@ pub struct RefusalView {
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ReadView {
+    #[serde(skip)]
     pub name: String,
     pub partition: String,
+    #[serde(skip)]
     pub offset: i64,
+    #[serde(skip)]
     pub epoch: i32,
+    #[serde(skip)]
     pub mark: Option<RecordMark>,
 }
 
@@ -171,6 +178,7 @@ pub struct LostRecordView {
 pub struct RawClientView {
     pub node: String,
     /// The records that this client has sent, each with its result, as in `ProducerView`.
+    #[serde(skip)]
     pub told: Vec<SentRecordView>,
     /// A producer has written a record that it sent after this client's last one, so this client's failures are past.
     pub outdated: bool,

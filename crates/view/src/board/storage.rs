@@ -2,9 +2,7 @@
 
 use serde::Serialize;
 
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Debug)]
 pub struct LogDirView {
     pub path: String,
     pub used: u64,

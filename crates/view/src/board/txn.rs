@@ -7,6 +7,7 @@ use serde::Serialize;
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TransactionView {
+    #[serde(skip)]
     pub id: String,
     /// The producer's own state. None while it is down.
     #[cfg_attr(
@@ -17,15 +18,15 @@ pub struct TransactionView {
     )]
     pub state: Option<&'static str>,
     /// What its last transactional call threw.
+    #[serde(skip)]
     pub exception: Option<String>,
     /// None while no coordinator knows the id.
+    #[serde(skip)]
     pub coordinated: Option<CoordinatorTxnView>,
 }
 
 /// The coordinator's state of a transaction.
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Debug)]
 pub struct CoordinatorTxnView {
     pub broker: i32,
     /// A partition of `__transaction_state`.

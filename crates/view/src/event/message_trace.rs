@@ -18,8 +18,10 @@ use crate::time::Clock;
 pub struct MessageTrace {
     pub message: MessageView,
     /// The position after the step in which it arrived or was lost; none if it is in flight when the interval ends.
+    #[serde(skip)]
     pub ended: Option<u64>,
     /// It was not delivered: its connection closed, or its receiver was down.
+    #[serde(skip)]
     pub lost: bool,
 }
 

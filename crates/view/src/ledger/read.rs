@@ -142,6 +142,8 @@ impl<'a> LedgerReader<'a> {
         let partition = batch.and_then(|batch| batch.partition);
         let cleaning = batch.and_then(|batch| self.facts.cleaning(batch, index_in_batch));
         let owned = |text: &Option<Arc<str>>| text.as_deref().map(String::from);
+        let once_with =
+            batch.filter(|_| entry.is_duplicated).map(|batch| alternatives(&self.facts.written_once_with(batch)));
         LedgerRow {
             producer: name::node(self.cluster, NodeId::Client(id.producer)),
             n: id.n,
@@ -180,9 +182,8 @@ impl<'a> LedgerReader<'a> {
                 _ => Vec::new(),
             },
             loss: batch.filter(|_| entry.fate == FactFate::Lost).map(|batch| self.loss(self.facts.explain_loss(batch))),
-            once_with: batch
-                .filter(|_| entry.is_duplicated)
-                .map(|batch| alternatives(&self.facts.written_once_with(batch))),
+            is_duplicated: once_with.is_some(),
+            once_with,
         }
     }
 

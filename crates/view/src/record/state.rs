@@ -1,7 +1,6 @@
 //! The state of a record: what its producer has reported, and where the ledger finds it. The caption, the producer's
 //! card, the tally and the timeline all read this one value, so they can't contradict each other.
 
-use serde::Serialize;
 use simulation::ground_truth::BatchTruth;
 use simulation::ledger::{Fate, Ledger};
 
@@ -37,9 +36,7 @@ pub enum Storage {
     Committed,
 }
 
-#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Safety {
     /// It is committed.
     Safe,

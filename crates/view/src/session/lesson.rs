@@ -77,6 +77,7 @@ pub enum SolutionStep {
 pub struct ChallengeMove {
     pub line: String,
     pub label: String,
+    #[serde(skip)]
     pub limit: Option<u32>,
     /// What to tell a player whose mistake this move was. May be empty.
     pub mistake: String,

@@ -28,6 +28,7 @@ pub struct SteadySending {
     /// The parts of `periods` that are played in real time, because the user has taken charge of the sending.
     pub live: Vec<Period>,
     /// The acts that have started it, or changed its acks.
+    #[serde(skip)]
     pub starts: Vec<SteadyStart>,
     /// For each second since `begin`, the records that producers have reported as successful in it.
     pub answered: Vec<u32>,
@@ -55,8 +56,7 @@ pub struct Period {
     pub to: i64,
 }
 
-#[derive(Serialize, Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SteadyStart {
     /// That of the act on the timeline.
     pub position: u64,

@@ -89,7 +89,7 @@ export function racksOnStage(frame: Frame): RackView[] {
 export function needsResources(frame: Frame): boolean {
   if (frame.picture === 'tape') return false;
   const { brokers, partitions } = frame.board;
-  const hasLimit = brokers.some(({ bandwidth, disk, throttle, dirs }) => bandwidth ?? disk ?? throttle ?? dirs);
+  const hasLimit = brokers.some(({ hasLimits }) => hasLimits);
   const hasStorage = partitions.some(({ replicas }) => replicas.some(({ storage }) => storage));
   return hasLimit || hasStorage || frame.board.splits !== undefined || racksOnStage(frame).length > 0;
 }

@@ -31,6 +31,8 @@ pub fn add_capacity(board: &mut Board, world: &World, forecast: Option<&Forecast
         view.ended = world.truth.last_end(node).filter(|_| cluster.node(node).is_none()).map(process_end);
         view.halted = has_halted(cluster, &world.truth, broker).then_some(true);
         view.throttle = backlog::throttle(cluster, broker);
+        view.has_limits =
+            view.bandwidth.is_some() || view.disk.is_some() || view.dirs.is_some() || view.throttle.is_some();
         view.recovery = cluster.log_recovery(broker).map(|recovery| RecoveryView {
             bytes: recovery.bytes,
             bytes_left: recovery.bytes_left,
