@@ -198,11 +198,11 @@ describe('once the story is handed over', () => {
   ])('playback stops while an acks=1 record is at risk, and Play goes on: %s', async (lines, headline) => {
     const page = await open(lines);
     await send(page, '1');
-    expect(page.shownRun.board.tally?.atRisk).toBe(1);
+    expect(page.shownRun.board.tally?.states.atRisk).toBe(1);
     expect(page.headline).toBe(headline);
     expect(page.store.state.playing).toBeNull();
     await page.send({ kind: 'play', direction: 'forwards' });
     await page.playToRest();
-    expect(page.shownRun.board.tally?.atRisk).toBe(0);
+    expect(page.shownRun.board.tally?.states.atRisk).toBe(0);
   });
 });

@@ -256,8 +256,8 @@ it('along the suggestions, the choice of acks, the arrow and the caption agree w
       (named) => named === acks || /With fewer than|will never find out|would have retried/.test(where),
     );
     if (/(is|are) lost[.,]/.test(caption?.headline ?? ''))
-      expect([acks, board.tally?.lost !== 0], where).toEqual(['1', true]);
-    if (/[Nn]othing (is|was) lost\./.test(where)) expect(board.tally?.lost, where).toBe(0);
+      expect([acks, board.tally?.states.lost !== 0], where).toEqual(['1', true]);
+    if (/[Nn]othing (is|was) lost\./.test(where)) expect(board.tally?.states.lost, where).toBe(0);
     // With racks the stage is the whole cluster, which has the arrow of one partition only.
     const isQueued = newest.sentTo === undefined && !board.freePlay?.isSendingSteadily;
     if (newest.result !== 'waiting' || isQueued || board.racks !== undefined) return;

@@ -46,7 +46,7 @@ it('stays paused at a record at risk', async () => {
   await page.send({ kind: 'send-record', partition: 'orders-0', acks: '1' });
   await page.playToRest();
   await page.send(OPEN_MENU, CLOSE_MENU);
-  expect([playing(page), page.shownRun.board.tally?.atRisk]).toEqual([null, 1]);
+  expect([playing(page), page.shownRun.board.tally?.states.atRisk]).toEqual([null, 1]);
 });
 
 it('stops a story at the caption that it was heading for', async () => {

@@ -66,7 +66,7 @@ it.each(['isolate b1', 'power-loss b1'])('a count of lost records never trails t
     runFrame(50);
     const [, count] = onScreen().caption?.headline.match(/(\d+) records are lost/) ?? [];
     if (count === undefined) continue;
-    expect(Number(count)).toBe(onScreen().board.tally?.lost);
+    expect(Number(count)).toBe(onScreen().board.tally?.states.lost);
     counts.add(count);
   }
   expect(counts.size).toBeGreaterThan(1);

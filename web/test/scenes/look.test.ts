@@ -72,7 +72,7 @@ it.each([0, 1, 2])('nothing is red during a rejection or an outage without a los
       const red = allShapes(picture.shapes).filter(
         ({ look, paths = [] }) => (look && isRed(boxLooks[look])) || paths.some((it) => isRed(pathLooks[it.look])),
       );
-      expect(picture.frame.board.tally?.lost).toBe(0);
+      expect(picture.frame.board.tally?.states.lost).toBe(0);
       expect(
         red.map(({ part, text }) => `${part} ${text}`),
         `${lines}, ${nameOf(picture)}`,

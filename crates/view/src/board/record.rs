@@ -85,21 +85,13 @@ pub struct SentRecordView {
     pub refusal: Option<&'static str>,
 }
 
-/// The ledger's records of all producers. One that a log has or had, or that was reported as sent, is in exactly one of
-/// the first five counts.
+/// The ledger's records of all producers.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Tally {
-    /// Committed, on at least two disks, and not in an open or aborted transaction.
-    pub safe: u32,
-    pub at_risk: u32,
-    pub lost: u32,
-    pub open: u32,
-    pub aborted: u32,
     /// The leader's log has them more than once.
     pub twice: u32,
-    /// What the stage shows. Unlike the counts above, these go by what the producers have been told.
     pub states: RecordStates,
 }
 

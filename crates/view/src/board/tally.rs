@@ -109,7 +109,7 @@ impl Tally {
     /// record is still at risk.
     fn without_forecasts(self) -> Tally {
         let states = RecordStates { at_risk: self.states.at_risk + self.states.lost, lost: 0, ..self.states };
-        Tally { at_risk: self.at_risk + self.lost, lost: 0, states, ..self }
+        Tally { states, ..self }
     }
 }
 
@@ -219,14 +219,13 @@ impl Standing {
     fn add(self, records: u32, tally: &mut Tally) {
         let Some(safety) = self.state.safety() else { return };
         let states = &mut tally.states;
-        let (count, state) = match (safety, self.transaction) {
-            (Safety::Lost, _) => (&mut tally.lost, &mut states.lost),
-            (_, Some(Outcome::Open)) => (&mut tally.open, &mut states.open),
-            (_, Some(Outcome::Aborted)) => (&mut tally.aborted, &mut states.aborted),
-            (Safety::Safe, _) if self.has_copy && !self.awaits_outcome => (&mut tally.safe, &mut states.safe),
-            _ => (&mut tally.at_risk, &mut states.at_risk),
+        let state = match (safety, self.transaction) {
+            (Safety::Lost, _) => &mut states.lost,
+            (_, Some(Outcome::Open)) => &mut states.open,
+            (_, Some(Outcome::Aborted)) => &mut states.aborted,
+            (Safety::Safe, _) if self.has_copy && !self.awaits_outcome => &mut states.safe,
+            _ => &mut states.at_risk,
         };
-        *count += records;
         if self.state.is_acknowledged() || safety == Safety::Lost {
             *state += records;
         }
@@ -252,8 +251,8 @@ mod tests {
         tally
     }
 
-    /// Compares the two counts at positions in a scattered order, and returns the tally at the end.
-    fn check(lines: &str) -> Tally {
+    /// Compares the two counts at positions in a scattered order, and returns the states at the end.
+    fn check(lines: &str) -> RecordStates {
         let story = format!("cluster brokers=3\ntopic orders assignment=1,2,3\n{lines}");
         let mut view = SessionView::open(&story).unwrap();
         let end = view.timeline(0).end.position;
@@ -261,7 +260,7 @@ mod tests {
             let tally = view.board(end * share / 20, &Viewport::default()).tally;
             assert_eq!(tally, Some(slow_tally(view.session().history())), "at {share}/20");
         }
-        Tally { states: RecordStates::default(), ..slow_tally(view.session().history()) }
+        slow_tally(view.session().history()).states
     }
 
     #[test]
@@ -270,7 +269,7 @@ mod tests {
         let (copied, uncopied, later) = (produce(200), produce(150), produce(100));
         let tally =
             check(&format!("producer shop acks=1\n{copied}cut b2-b1\ncut b3-b1\n{uncopied}crash b1\nrun 15s\n{later}"));
-        assert_eq!(tally, Tally { safe: 300, lost: 150, ..Tally::default() });
+        assert_eq!(tally, RecordStates { safe: 300, lost: 150, ..RecordStates::default() });
     }
 
     #[test]
@@ -284,7 +283,7 @@ mod tests {
         // A producer's `safe` means committed, whereas the run's also needs a second replica.
         let counts = board.producers.iter().flat_map(|it| it.tally).map(|it| (it.safe, it.at_risk, it.lost));
         assert_eq!(Vec::from_iter(counts), [(2, 0, 3), (4, 0, 0), (0, 0, 0)]);
-        let counts = |tally: Option<Tally>| tally.map(|it| (it.safe, it.at_risk, it.lost));
+        let counts = |tally: Option<Tally>| tally.map(|it| it.states).map(|it| (it.safe, it.at_risk, it.lost));
         assert_eq!(counts(board.tally), Some((2, 4, 3)));
         assert_eq!(counts(board.tally_without_forecasts), Some((2, 7, 0)));
         assert_eq!(view.board(0, &Viewport::default()).tally_without_forecasts, None);
@@ -296,6 +295,6 @@ mod tests {
         let ended = |end| format!("{open}transaction {end} pay\nrun 1s\n");
         let (committed, aborted) = (ended("commit"), ended("abort"));
         let tally = check(&format!("producer pay transactional.id=t\nrun 3s\n{committed}{aborted}{committed}{open}"));
-        assert_eq!(tally, Tally { safe: 160, aborted: 80, open: 80, ..Tally::default() });
+        assert_eq!(tally, RecordStates { safe: 160, aborted: 80, open: 80, ..RecordStates::default() });
     }
 }

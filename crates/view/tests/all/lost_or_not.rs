@@ -41,7 +41,7 @@ fn fates(session: &mut SessionView) -> Vec<(Fate, u64)> {
         let board = session.board(position, &Viewport::default());
         let fate = ledger(session).fate(&newest_batch(&ledger(session)));
         let is_on_timeline = board.sends.iter().any(|send| send.is_lost);
-        let shown = [!session.problems().losses.is_empty(), board.tally.unwrap().lost > 0, is_on_timeline];
+        let shown = [!session.problems().losses.is_empty(), board.tally.unwrap().states.lost > 0, is_on_timeline];
         assert_eq!(shown, [fate == Fate::Lost; 3], "{fate:?} at {position}");
         fates.push((fate, position));
     }

@@ -1,7 +1,7 @@
 //! What the stage draws largest: the committed offset, the tally and a rejected record. Also its layers.
 
 use view::board::viewport::Viewport;
-use view::board::{Board, Tally};
+use view::board::{Board, RecordStates};
 use view::session::SessionView;
 
 const CLUSTER: &str = "cluster brokers=3\ntopic orders assignment=1,2,3 min.insync.replicas=2\n";
@@ -16,18 +16,17 @@ fn after(lines: &str) -> Board {
     board_at(&mut view, end)
 }
 
-/// The counts of the tally that go by the logs alone.
-fn released_counts(board: &Board) -> Option<Tally> {
-    board.tally.map(|tally| Tally { states: Default::default(), ..tally })
-}
-
 #[test]
 fn an_acks_1_record_is_at_risk_until_it_is_lost_and_committed_records_stay_safe_without_a_leader() {
     let written = "producer shop acks=1\nproduce orders a count=2 from=shop\nsettle\n\
                    hold b2>b1:fetch\nhold b3>b1:fetch\nrun 1s\nproduce orders b from=shop\nrun until shop acknowledged=3\n";
     for (ending, at_risk, lost) in [("", 1, 0), ("crash b1\nrun 1s", 1, 0), ("crash b1\nrelease all\nsettle", 0, 1)] {
         let board = after(&format!("{written}{ending}"));
-        assert_eq!(released_counts(&board), Some(Tally { safe: 2, at_risk, lost, ..Tally::default() }), "{ending}");
+        assert_eq!(
+            board.tally.unwrap().states,
+            RecordStates { safe: 2, at_risk, lost, ..RecordStates::default() },
+            "{ending}"
+        );
         assert_eq!(board.partitions[0].committed, Some(2), "{ending}");
     }
 }
@@ -41,7 +40,7 @@ fn a_rejected_record_stays_between_its_tries_and_goes_once_it_is_appended() {
     assert_eq!((rejection.broker, rejection.name.as_str(), rejection.error), (1, "b", "NOT_ENOUGH_REPLICAS"));
     // retry.backoff.ms is 100 ms and doubles up to 1 s, each with a jitter of 20 %.
     assert!((7..=10).contains(&rejection.attempts), "{rejection:?}");
-    assert_eq!(released_counts(&board), Some(Tally { safe: 1, ..Tally::default() }));
+    assert_eq!(board.tally.unwrap().states, RecordStates { safe: 1, waiting: 1, ..RecordStates::default() });
 
     let board = after(&format!("{refused}start b2\nrun until shop acknowledged=2 max=30s"));
     assert_eq!(board.partitions[0].refused, None);

@@ -51,8 +51,6 @@ fn with_acks_all_no_record_is_ever_at_risk_and_with_acks_1_some_nearly_always_ar
     let all = boards(&mut busy("all", "crash b1\nrun 12s"));
     assert!(all.iter().all(|board| states(board).at_risk + states(board).lost == 0));
     assert!(all.iter().flat_map(tapes).flat_map(|tape| &tape.runs).all(|run| !run.is_acknowledged_early));
-    // The released count still takes an uncommitted record for one at risk.
-    assert!(all.iter().any(|board| board.tally.unwrap().at_risk > 0));
     assert!(boards(&mut busy("1", "")).iter().skip(20).all(|board| states(board).at_risk > 0));
 }
 

@@ -411,7 +411,7 @@ export class Player {
     const acknowledgement = acknowledgementBetween(shownRun, lastFrame.position, shownRun.position);
     if (acknowledgement === undefined) return false;
     this.presenter.showAt(acknowledgement);
-    const isAtRisk = Boolean(this.presenter.shownRun?.board.tally?.atRisk);
+    const isAtRisk = Boolean(this.presenter.shownRun?.board.tally?.states.atRisk);
     if (!isAtRisk) this.presenter.showAt(shownRun);
     return isAtRisk;
   }

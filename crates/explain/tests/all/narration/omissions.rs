@@ -170,11 +170,11 @@ fn contradictions(checker: &Checker<'_>, caption: &str) -> Vec<String> {
     let mut expect = |words: &str, holds: bool| {
         wrong.extend((caption.contains(words) && !holds).then(|| format!("contradicted: {words}")))
     };
-    expect("Nothing was lost.", board.tally.unwrap().lost == 0);
+    expect("Nothing was lost.", board.tally.unwrap().states.lost == 0);
     for words in ["Nothing was lost.", "Nothing more was lost."] {
         expect(words, checker.applications.iter().all(|it| it.kind != "send-failed"));
     }
-    expect("so nothing was lost", board.tally.unwrap().lost == 0);
+    expect("so nothing was lost", board.tally.unwrap().states.lost == 0);
     // A count that is still rising would be out of date before anybody has read it.
     let is_rising = |row: &&LedgerRow| {
         time - row.sent_at < 500_000

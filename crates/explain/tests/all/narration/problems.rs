@@ -102,7 +102,7 @@ fn without_a_leader_why_names_the_brokers_that_must_return() {
 fn why_tells_of_the_records_that_an_isolated_leader_loses() {
     let mut user = User::of(CLUSTERS[2]);
     user.keeps_sending(Some("0"), 1).acts("isolate rack=c", 12);
-    let lost = user.board().tally.unwrap().lost;
+    let lost = user.board().tally.unwrap().states.lost;
     user.assert_last_caption(
         "Records are being lost because brokers 5 and 6 don't know they were replaced. | The old leaders, brokers 5 \
          and 6, were cut off, and the new leaders never received them. With acks=0, the producer will never find out.",
@@ -221,7 +221,11 @@ fn a_past_loss_is_left_out_of_the_caption_of_a_new_outage() {
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("1"), 1).acts("isolate b1", 12).acts("heal b1", 3).acts("crash b2", 1);
     user.assert_last_caption("You crashed broker 2. Two partitions can't serve reads or writes. |");
-    assert!(user.board().tally.unwrap().lost > 0 && !user.captions.concat().contains("lost"), "{:#?}", user.captions);
+    assert!(
+        user.board().tally.unwrap().states.lost > 0 && !user.captions.concat().contains("lost"),
+        "{:#?}",
+        user.captions
+    );
 }
 
 #[test]
@@ -503,7 +507,11 @@ fn the_list_is_the_same_however_one_got_to_a_position() {
             let [board, expected] =
                 [&mut run.view, &mut fresh.clone()].map(|it| it.board(position, &Viewport::default()));
             let listed = board.problems.iter().find(|problem| problem.kind.is_loss()).map_or(0, |loss| loss.count);
-            assert_eq!((&board.problems, listed), (&expected.problems, board.tally.unwrap().lost), "{seed}: {share}");
+            assert_eq!(
+                (&board.problems, listed),
+                (&expected.problems, board.tally.unwrap().states.lost),
+                "{seed}: {share}"
+            );
         }
     }
 }

@@ -149,7 +149,7 @@ fn switching_leaves_one_stream_for_each_producer_and_none_running() {
     // The set-up has sent three records.
     assert_eq!(
         steady.answered.iter().sum::<u32>() + 3,
-        user.view.board(user.position, &Viewport::default()).tally.unwrap().safe
+        user.view.board(user.position, &Viewport::default()).tally.unwrap().states.safe
     );
 }
 
@@ -220,7 +220,7 @@ fn the_losses_of_an_isolated_leader_are_told_as_the_tally_counts_them() {
     assert_eq!(ENGLISH.format(&user.suggestion().words), "reconnect broker 1");
     assert_eq!(english(&user.narration().caption.headline[..1]), "Broker 1 doesn't know it was replaced for orders-0.");
     user.acts("heal all", 8);
-    let lost = user.view.board(user.position, &Viewport::default()).tally.unwrap().lost;
+    let lost = user.view.board(user.position, &Viewport::default()).tally.unwrap().states.lost;
     let headline = english(&user.narration().caption.headline);
     assert!(headline.contains(&format!("truncated {lost} acknowledged records.")), "{headline}");
 }
@@ -327,7 +327,7 @@ fn any_story_can_keep_sending_with_each_acks() {
         }
         user.keeps_sending(None, 1).assert_last_caption("The producer has stopped sending.");
         let board = user.view.board(user.position, &Viewport::default());
-        assert!(board.sending.is_none() && board.tally.unwrap().safe >= 56, "{lines}: {:?}", board.tally);
+        assert!(board.sending.is_none() && board.tally.unwrap().states.safe >= 56, "{lines}: {:?}", board.tally);
         // The story's own sending goes on.
         let mut feeds = user.view.session().history().world().cluster.feeds.values();
         assert!(feeds.all(|active| active.feed.is_endless == active.feed.every.is_none()), "{lines}");

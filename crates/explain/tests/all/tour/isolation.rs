@@ -19,7 +19,7 @@ fn sending_for(micros: u64) -> Visitor {
 }
 
 fn lost(visitor: &mut Visitor) -> u32 {
-    visitor.board().tally.unwrap().lost
+    visitor.board().tally.unwrap().states.lost
 }
 
 /// After five minutes the producer refreshes its metadata, and the controller looks for preferred leaders.

@@ -57,7 +57,7 @@ fn at_any_moment_try_leads_to_a_loss_and_a_crash_that_loses_nothing_is_explained
             ways.insert("stuck");
         }
         assert_eq!(visitor.follows(), "lose-record", "{millis} ms");
-        assert!(visitor.board().tally.unwrap().lost > 0, "{millis} ms");
+        assert!(visitor.board().tally.unwrap().states.lost > 0, "{millis} ms");
     }
     assert_eq!(ways, ["another", "stuck", "survived"].into());
 }
@@ -71,9 +71,9 @@ fn after_a_crash_that_loses_nothing_try_leads_to_a_loss_in_every_cluster() {
     for (story, send) in CLUSTERS.into_iter().flat_map(|story| sends.map(|send| (story, send))) {
         let mut visitor = Visitor::of(story);
         visitor.does(&format!("{send}\nrun 900ms\ncrash b1"));
-        assert_eq!(visitor.board().tally.unwrap().lost, 0);
+        assert_eq!(visitor.board().tally.unwrap().states.lost, 0);
         let mut pressed = Vec::new();
-        while visitor.board().tally.unwrap().lost == 0 {
+        while visitor.board().tally.unwrap().states.lost == 0 {
             assert!(pressed.len() < 7, "{pressed:?}");
             pressed.push(visitor.follows());
         }
