@@ -168,7 +168,8 @@ class Checker {
     this.#result.stories += 1;
     let errors: unknown[];
     try {
-      errors = this.#engine.findErrors(story.text);
+      const undecoded = this.#engine.findUndecoded(story.text);
+      errors = undecoded ? [undecoded] : this.#engine.findErrors(story.text);
       if (errors.length === 0) {
         const output = this.#engine.checkStory(story.text);
         const hasRecordedOutput = separatorIndex(story) >= 0;

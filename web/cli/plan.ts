@@ -6,8 +6,9 @@ import { createReadStream, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { initSync, plan as runPlanner } from '../engine/planner.js';
 import { packageUrl } from '../src/engine/package_url';
-import { decodeText, joinFiles, type NamedText } from '../src/text/file_text';
+import { joinFiles, type NamedText } from '../src/text/file_text';
 import type { PlanReport, PlanRequest } from '../types/plan';
+import { plainText } from './source_file';
 import { escaped } from './terminal';
 
 export const PLAN_HELP = `  highwater-playground plan [FILE...] [QUESTION] [--ignore-topic PATTERN] [--json] [--full]
@@ -88,10 +89,8 @@ async function readText(path: string): Promise<NamedText> {
       if (size > MAX_MEBIBYTES * 2 ** 20) throw new Error(`too large; expected at most ${MAX_MEBIBYTES} MiB of text`);
       chunks.push(chunk);
     }
-    const { text } = decodeText(Buffer.concat(chunks));
-    if (text.includes('\0')) throw new Error('cannot be read as text; save it as plain text in UTF-8');
-    return { name: path === STANDARD_INPUT ? 'standard input' : path, text };
   } catch (error) {
     throw new Error(`${path}: ${(error as Error).message}`);
   }
+  return { name: path === STANDARD_INPUT ? 'standard input' : path, text: plainText(path, Buffer.concat(chunks)) };
 }

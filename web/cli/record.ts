@@ -50,6 +50,8 @@ export async function record(patterns: readonly string[], base?: string): Promis
   for (const [out, { path, story, isFigure, isOptional }] of jobs) {
     let content: Uint8Array;
     try {
+      const undecoded = engine.findUndecoded(story.text);
+      if (undecoded) throw undecoded;
       content = recordStory(engine, story.text, { isFigure });
     } catch (error) {
       if (error instanceof WebAssembly.RuntimeError) throw error;

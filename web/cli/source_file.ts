@@ -1,7 +1,8 @@
 // A file that `check` reads, and that `--update` writes back with its byte order mark and line ends.
 
+import { isUtf8 } from 'node:buffer';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { decodeText } from '../src/text/file_text';
+import { decodeText } from '../src/text/decode';
 
 /** Replaces `count` lines from line `from`, counted from 0. */
 export interface Edit {
@@ -10,18 +11,26 @@ export interface Edit {
   lines: string[];
 }
 
+/** Throws for a binary file, and for UTF-16 without its byte order mark. */
+export function plainText(path: string, bytes: Uint8Array): string {
+  const text = decodeText(bytes);
+  if (text.includes('\0')) throw new Error(`${path}: cannot be read as text; save it as plain text in UTF-8`);
+  return text;
+}
+
 export class SourceFile {
   /** The file's text, with every line end changed to `\n`. */
   readonly text: string;
   readonly lines: string[];
+  /** Any other file must not be written back, because its text may differ from its bytes. */
   readonly isUtf8: boolean;
   readonly #lineEnds: string[];
   readonly #byteOrderMark: string;
 
   constructor(readonly path: string) {
     const bytes = readFileSync(path);
-    const { text, encoding } = decodeText(bytes);
-    this.isUtf8 = encoding === 'utf-8';
+    const text = plainText(path, bytes);
+    this.isUtf8 = isUtf8(bytes);
     this.#byteOrderMark = bytes.toString('utf8', 0, 3) === '\ufeff' ? '\ufeff' : '';
     this.#lineEnds = text.match(/\r\n?|\n/g) ?? [];
     this.lines = text.split(/\r\n?|\n/);

@@ -102,6 +102,13 @@ pub fn find_errors(text: &str) -> JsValue {
     to_js(&session::find_errors(text))
 }
 
+/// The first place at which a story's file was not valid UTF-8, unless that is in a comment.
+#[wasm_bindgen(js_name = findUndecoded, unchecked_return_type = "view.StoryError | null")]
+#[must_use]
+pub fn find_undecoded(text: &str) -> JsValue {
+    to_js(&session::find_undecoded(text))
+}
+
 /// A story's script, its summary, and each text that it shows with its id. Throws a `StoryError`.
 #[wasm_bindgen(js_name = storyOutline, unchecked_return_type = "view.StoryOutline")]
 pub fn story_outline(text: &str) -> Result<JsValue, JsValue> {

@@ -4,15 +4,16 @@ use std::fs::File;
 use std::io::{Read, stdin};
 use std::path::Path;
 
-use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use encoding_rs::UTF_8;
 use scenario::catalog::{STORIES, find};
+use scenario::story::check_decoding;
 
 use crate::suggestions;
 
 /// Far above any story or tool output; it keeps a wrong file, or an endless pipe, from filling the memory.
 const MAX_MEBIBYTES: u64 = 64;
 
-/// The text of a file or of `-`, in any encoding that editors and shells save in.
+/// The text of a file or of `-`, in UTF-8 unless a byte order mark says UTF-16.
 pub fn read_text(path: &str) -> Result<String, String> {
     let failed = |error: std::io::Error| format!("{path}: {error}");
     let source: Box<dyn Read> =
@@ -23,13 +24,9 @@ pub fn read_text(path: &str) -> Result<String, String> {
     if bytes.len() as u64 > MAX_MEBIBYTES << 20 {
         return Err(format!("{path}: too large; expected at most {MAX_MEBIBYTES} MiB of text"));
     }
-    // A byte order mark overrides the guess.
-    let (text, encoding, is_damaged) = guess_encoding(&bytes).decode(&bytes);
-    if is_damaged || text.contains('\0') {
+    let (text, ..) = UTF_8.decode(&bytes);
+    if text.contains('\0') {
         return Err(format!("{path}: cannot be read as text; save it as plain text in UTF-8"));
-    }
-    if encoding == WINDOWS_1252 {
-        eprintln!("{path}: not UTF-8, so it was read as Windows-1252");
     }
     Ok(text.into_owned())
 }
@@ -44,22 +41,14 @@ pub fn read_paste(files: &[String]) -> Result<String, String> {
     Ok(planner::join_files(&Vec::from_iter(names.zip(texts.iter().map(String::as_str)))))
 }
 
-/// Recognises UTF-16 by a zero among the first two bytes, since every valid input begins with an ASCII character.
-fn guess_encoding(bytes: &[u8]) -> &'static Encoding {
-    match bytes {
-        [_, 0, ..] => UTF_16LE,
-        [0, _, ..] => UTF_16BE,
-        _ if str::from_utf8(bytes).is_ok() => UTF_8,
-        _ => WINDOWS_1252,
-    }
-}
-
 /// The text of a story, given as a path, as `-` or by the name of a shipped one. `more_names` are not looked up: they
 /// are only further suggestions in the error for an unknown name.
 pub fn read_story(story: &str, more_names: &[String]) -> Result<String, String> {
     let path = Path::new(story);
     if story == "-" || (path.exists() && !path.is_dir()) {
-        return read_text(story);
+        let text = read_text(story)?;
+        check_decoding(&text).map_err(|error| format!("{story}: {error}"))?;
+        return Ok(text);
     }
     match find(story) {
         Ok(listed) => Ok(listed.text.to_string()),

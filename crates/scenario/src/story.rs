@@ -8,7 +8,7 @@ use crate::language::command::{Command, Line};
 use crate::language::declared::Declarations;
 use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::spelling::is_dash;
-use crate::language::token::is_blank;
+use crate::language::token::{is_blank, tokens};
 use crate::language::{limits, line, version};
 use crate::tools::Tools;
 
@@ -104,6 +104,20 @@ pub(crate) fn check_line_number(number: u32) -> Result<(), StoryError> {
     }
     let expected = format!("a story has at most {} lines", limits::LINES);
     Err(StoryError::new(Code::TextTooLong, SourceLocation::new(number, 1), "another line", expected))
+}
+
+/// Fails if decoding a story's file has replaced a character outside a comment, which would change a key or a caption.
+/// The parser itself accepts the replacement character, because a link may have one.
+pub fn check_decoding(text: &str) -> Result<(), StoryError> {
+    for (number, line) in (1..).zip(text_lines(split_recorded(text).0)) {
+        let Some(index) = line.chars().position(|c| c == char::REPLACEMENT_CHARACTER) else { continue };
+        let column = index as u32 + 1;
+        if !tokens(number, line).is_ok_and(|words| words.iter().all(|word| word.end <= column)) {
+            let at = SourceLocation::new(number, column);
+            return Err(StoryError::new(Code::ControlCharacter, at, "U+FFFD", "save the file as UTF-8"));
+        }
+    }
+    Ok(())
 }
 
 /// The lines of a text, whether they end in LF, CRLF or CR.

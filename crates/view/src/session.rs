@@ -101,6 +101,11 @@ pub fn find_errors(text: &str) -> Vec<StoryError> {
     Story::find_errors(text, TOOLS).iter().map(story_error).collect()
 }
 
+/// The first place at which a story's file was not valid UTF-8, unless that is in a comment.
+pub fn find_undecoded(text: &str) -> Option<StoryError> {
+    scenario::story::check_decoding(text).err().as_ref().map(story_error)
+}
+
 /// The remarks on a story without errors: settings that are not modelled, and flags that Kafka would reject.
 pub fn find_remarks(text: &str) -> Vec<StoryError> {
     Story::parse(text, TOOLS).iter().flat_map(Story::remarks).map(|remark| story_error(&remark)).collect()

@@ -81,9 +81,13 @@ export class StoryDraft {
       return;
     }
     const content = await readTextFiles([file]).catch(() => null);
-    if (content !== null) this.replaceWith(content);
+    const undecoded = content && this.store.read(({ engine }) => engine.findUndecoded(content));
     if (content === null) this.message = labels.unreadable({ name });
-    else if (this.errors.length === 0) this.message = labels.fileLoaded({ name });
+    else if (undecoded) this.message = `${name}: ${undecoded.message}`;
+    else {
+      this.replaceWith(content);
+      if (this.errors.length === 0) this.message = labels.fileLoaded({ name });
+    }
   }
 
   /** Puts the text on the stage, unless it has errors. */

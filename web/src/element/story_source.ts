@@ -2,7 +2,6 @@
 
 import { withTimeout } from '../engine/download';
 import type { StoryRequest } from '../model/store/story_opener';
-import { decodeText } from '../text/file_text';
 import { pageLabels } from '../text/labels/page';
 import { type Problem, partMissing, problemText } from '../text/problem';
 import { withTranslatedTitles } from '../text/translation';
@@ -22,7 +21,7 @@ const noStory = (message: string, isTransient = false): NoStory => ({
  */
 export async function loadOwnStory(words: Words, element: HTMLElement): Promise<StoryRequest | NoStory> {
   const src = element.getAttribute('src');
-  if (src) return { ...(await fetchStoryFile(words, src)), isEmbedded: true };
+  if (src) return { ...(await fetchStoryFile(words, src)), isEmbedded: true, isFile: true };
   const inline = inlineStory<Node>(element);
   if (inline !== null) return { text: inline.text, isEmbedded: true };
   const name = element.getAttribute('story');
@@ -41,10 +40,13 @@ async function fetchStoryFile(words: Words, src: string): Promise<{ text: string
 async function fetchText(words: Words, address: string): Promise<{ text: string } | NoStory> {
   const labels = pageLabels(words);
   try {
-    const response = await withTimeout(address, fetch(address));
+    const [response, { decodeText }] = await withTimeout(
+      address,
+      Promise.all([fetch(address), import('../text/decode')]),
+    );
     const { url, status } = response;
     if (!response.ok) return noStory(labels.httpError({ address: url, status }), /* isTransient */ status >= 500);
-    const { text } = decodeText(new Uint8Array(await withTimeout(address, response.arrayBuffer())));
+    const text = decodeText(new Uint8Array(await withTimeout(address, response.arrayBuffer())));
     // Development servers answer every unknown address with the site's own page.
     return /^\s*</.test(text) ? noStory(labels.foundWebPage({ address: url })) : { text };
   } catch {

@@ -42,8 +42,8 @@ test('by keyboard alone the text is changed, its mistake found and mended, and r
   });
 });
 
-// web/test/playground/story_input.test.ts has the other encodings. Node decodes Windows-1252 as Latin-1.
-test('a chosen file in Windows-1252 with curly quotes is the same run, and a dropped one is read too', async () => {
+// web/test/playground/story_input.test.ts has the other encodings.
+test('a chosen file is the same run unless it is in Windows-1252, and a dropped one is read too', async () => {
   await withDetails(site, laptop, async (page) => {
     await openTool(page, 'Story text');
     const story =
@@ -56,8 +56,11 @@ test('a chosen file in Windows-1252 with curly quotes is the same run, and a dro
       await slider(page).press('End');
       return of(page, 'digest');
     };
-    const buffer = Buffer.from(story.replaceAll('\n', '\r\n').replace(/"(.*?)"/g, '\x93$1\x94'), 'latin1');
-    await tab(page).locator('input[type=file]').setInputFiles({ name: 'mine.story', mimeType: 'text/plain', buffer });
+    const choose = (buffer) =>
+      tab(page).locator('input[type=file]').setInputFiles({ name: 'mine.story', mimeType: 'text/plain', buffer });
+    await choose(Buffer.from(story, 'latin1'));
+    await state(page, 'mine.story: line 4, column 12:');
+    await choose(Buffer.from(story.replaceAll('\n', '\r\n').replace(/"(.*?)"/g, '“$1”')));
     await state(page, 'mine.story is loaded,');
     const fromFile = await digestAtTheEnd();
     await text(page).fill(story);

@@ -46,7 +46,6 @@ const littleEndian = (code: number) => [code & 0xff, code >> 8];
 it.each([
   ['UTF-8 with a byte order mark', new TextEncoder().encode(`\ufeff${windows}`)],
   ['UTF-16LE', bytesOf(`\ufeff${windows}`, littleEndian)],
-  ['UTF-16LE without a byte order mark', bytesOf(windows, littleEndian)],
   ['UTF-16BE', bytesOf(`\ufeff${windows}`, (code) => littleEndian(code).reverse())],
 ])('saved as %s', async (_, bytes) => {
   expect(runOf(await readTextFiles([new Blob([bytes])]))).toEqual(clean);

@@ -49,20 +49,27 @@ fn five_stories_run_the_same_in_every_encoding() {
         let windows = format!("\u{feff}{}\n--- \nold output\n", story.text).replace('\n', "\r\n");
         let utf16_le: Vec<u8> = windows.encode_utf16().flat_map(u16::to_le_bytes).collect();
         let utf16_be: Vec<u8> = windows.encode_utf16().flat_map(u16::to_be_bytes).collect();
-        // `[2..]` drops the byte order mark.
-        for saved in [windows.as_bytes(), &utf16_le, &utf16_be, &utf16_le[2..], &utf16_be[2..]] {
+        for saved in [windows.as_bytes(), &utf16_le, &utf16_be] {
             assert_eq!(highwater(&["run", "-"], saved), clean, "{}", story.name);
         }
     }
 }
 
-#[cfg(unix)]
 #[test]
-fn windows_1252_is_read_with_a_notice_and_binary_is_rejected() {
-    let (status, output) = highwater(&["run", "/dev/stdin"], b"cluster brokers=1\nsay a \x93Caf\xe9 open.\x94");
-    assert!(status == Some(0) && output.contains("-- Café open.") && output.contains("Windows-1252"), "{output}");
-    let (status, output) = highwater(&["run", "-"], b"PK\x03\x04\0\0");
-    assert!(status == Some(1) && output.contains("save it as plain text"), "{output}");
+fn another_encoding_is_rejected_outside_comments_and_so_is_binary() {
+    let (status, output) = highwater(&["run", "-"], b"# Caf\xe9\ncluster brokers=1 # \x93one\x94");
+    assert_eq!(status, Some(0), "{output}");
+    for line in [&b"say a \x93Open.\x94"[..], b"say a \"#1 Caf\xe9\"", b"produce t caf\xe9 # caf\xe9"] {
+        let (status, output) = highwater(&["run", "-"], &[b"cluster brokers=1\n", line].concat());
+        assert!(
+            status == Some(1) && output.contains("line 2") && output.contains("save the file as UTF-8"),
+            "{output}"
+        );
+    }
+    for bytes in [b"PK\x03\x04\0\0", b"r\0u\0n\0"] {
+        let (status, output) = highwater(&["run", "-"], bytes);
+        assert!(status == Some(1) && output.contains("save it as plain text"), "{output}");
+    }
 }
 
 #[test]

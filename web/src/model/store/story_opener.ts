@@ -19,7 +19,7 @@ import { hostLists, type StoreCore, StorePart } from './store_part';
 /** A shipped story or a story's text. Null means the first shipped story. */
 export type StoryRequest =
   | { name: string }
-  | { text: string; title?: string; level?: string; isFreePlay?: true; isEmbedded?: true }
+  | { text: string; title?: string; level?: string; isFreePlay?: true; isEmbedded?: true; isFile?: true }
   | null;
 
 export class StoryOpener extends StorePart {
@@ -53,7 +53,7 @@ export class StoryOpener extends StorePart {
       this.presenter.set({ hasInteracted: false });
     } else {
       const story = { name: null, title, summary: '', ...(level !== undefined && { level }) };
-      this.#openText(text, story, at, request.isEmbedded);
+      this.#openText(text, story, at, request);
     }
   }
 
@@ -72,7 +72,7 @@ export class StoryOpener extends StorePart {
     else this.replaceRunWith({ kind: 'story-unknown', name: name ?? '', names: stories.map((story) => story.name) });
   }
 
-  #openText(text: string, story: StoryMetadata, at: string | null, isEmbedded = false): void {
+  #openText(text: string, story: StoryMetadata, at: string | null, { isEmbedded = false, isFile = false } = {}): void {
     const { host } = this.presenter;
     const onOpened = (opened: OpenResult) => {
       if ('run' in opened) return this.#show(opened.run, story, at);
@@ -86,7 +86,11 @@ export class StoryOpener extends StorePart {
       this.presenter.showProblem(problem);
       this.onFailed({ text, error: opened.error });
     };
-    if (host.engine === null) {
+    const undecoded = isFile && host.engine?.findUndecoded(text);
+    if (undecoded) {
+      this.sliceRunner()?.stop();
+      onOpened({ error: undecoded });
+    } else if (host.engine === null) {
       this.sliceRunner()?.stop();
       this.#show(new ReelRun(host.reel, text), story, at);
     } else if (isEmbedded) this.sliceRunner()?.openEmbedded(host, text, onOpened);
