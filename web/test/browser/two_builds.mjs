@@ -5,14 +5,10 @@
 // The second build is made from the first. Besides new stamps, each of its changed modules has another name for one
 // export, as does that module's glue. So a module of one build really fails with the script of the other.
 
-import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
-import { createServer } from 'node:http';
-import { extname } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
 import { moduleFiles } from '../../../tools/build/module_files.mjs';
 import { playgroundPath } from '../../../tools/build/site/playground_files.mjs';
-import { TYPES } from './server.mjs';
+import { staticHost } from './static_host.mjs';
 import { storedXz } from './stored_xz.mjs';
 
 /** Each module's file, and the scripts that have its glue. */
@@ -50,33 +46,28 @@ export async function serveTwoBuilds(cacheable, pages = {}) {
   let changed = [];
   /** The files that were requested since the deploy. @type {string[]} */
   const requested = [];
-  /** @param {string} file @returns {Promise<Buffer>} */
-  const read = async (file) =>
+  /** @param {string} file @returns {Buffer} */
+  const read = (file) =>
     file.endsWith('.xz')
-      ? storedXz(await read(file.slice(0, -'.xz'.length)))
-      : inSecondBuild(file, await readFile(playgroundPath(file)), changed);
+      ? storedXz(read(file.slice(0, -'.xz'.length)))
+      : inSecondBuild(file, readFileSync(playgroundPath(file)), changed);
 
-  const server = createServer(async ({ url = '' }, response) => {
-    const file = new URL(url, 'http://127.0.0.1').pathname.slice(1) || 'index.html';
-    requested.push(file);
-    const body = pages[file] ?? (await read(file).catch(() => null));
-    if (body === null) return response.writeHead(404).end();
-    const headers = {
-      'content-type': TYPES[extname(file)] ?? 'application/octet-stream',
-      'cache-control': cacheable.test(file) ? 'max-age=600' : 'no-cache',
-    };
-    return response.writeHead(200, headers).end(body);
+  const { origin, close } = await staticHost('dist', {
+    replace(file) {
+      requested.push(file);
+      if (!(file in pages) && !existsSync(playgroundPath(file))) return undefined;
+      const headers = { 'cache-control': cacheable.test(file) ? 'max-age=600' : 'no-cache' };
+      return { body: pages[file] ?? read(file), headers };
+    },
   });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
   return {
-    address: `http://127.0.0.1:${port}/`,
+    address: `${origin}/`,
     requested,
     /** By default, all modules have changed. */
     deploy(modules = /** @type {ModuleName[]} */ (Object.keys(MODULES))) {
       changed = modules;
       requested.length = 0;
     },
-    close: () => server.close().closeAllConnections(),
+    close,
   };
 }

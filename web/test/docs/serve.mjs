@@ -1,41 +1,23 @@
 // @ts-check
-// Serves a folder on loopback, as a static host would.
+// Serves a built site, as the hosts of documentation do.
 
-import { once } from 'node:events';
-import { readFileSync, statSync } from 'node:fs';
-import { createServer } from 'node:http';
-import { extname, join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { staticHost } from '../browser/static_host.mjs';
 
-/** @type {Record<string, string>} */
-const types = {
-  '.html': 'text/html; charset=utf-8',
-  '.js': 'text/javascript',
-  '.mjs': 'text/javascript',
-  '.css': 'text/css',
-  '.json': 'application/json',
-  '.svg': 'image/svg+xml',
-  '.xml': 'application/xml',
-  '.wasm': 'application/wasm',
-};
-
-/** @param {string} folder */
-export async function serve(folder, { port = 0, base = '/', headers = {}, wasm = types['.wasm'] } = {}) {
-  const server = createServer((request, answer) => {
-    const path = decodeURIComponent(new URL(request.url ?? '/', 'http://localhost').pathname);
-    const candidates = [path, `${path}/index.html`, `${path}.html`]
-      .filter((one) => one.startsWith(base))
-      .map((one) => join(folder, one.slice(base.length)));
-    const file = candidates.find((one) => statSync(one, { throwIfNoEntry: false })?.isFile());
-    if (file === undefined) {
+/** `wasm` is the type of the modules, for a host that doesn't know it. @param {string} folder */
+export async function serve(folder, { port = 0, base = '/', headers = {}, wasm = '' } = {}) {
+  const { origin, close } = await staticHost(folder, {
+    bases: [base],
+    port,
+    headers,
+    hasCleanUrls: true,
+    replace(file) {
       // Browsers request a favicon.
-      answer.writeHead(/\/favicon\.\w+$/.test(path) ? 204 : 404).end();
-      return;
-    }
-    const type = (extname(file) === '.wasm' ? wasm : types[extname(file)]) ?? 'application/octet-stream';
-    answer.writeHead(200, { 'content-type': type, ...headers });
-    answer.end(readFileSync(file));
+      if (/(^|\/)favicon\.\w+$/.test(file)) return (response) => response.writeHead(204).end();
+      if (wasm && file.endsWith('.wasm'))
+        return { body: readFileSync(join(folder, file)), headers: { 'content-type': wasm } };
+    },
   });
-  await once(server.listen(port, '127.0.0.1'), 'listening');
-  const bound = /** @type {import('node:net').AddressInfo} */ (server.address());
-  return { address: `http://127.0.0.1:${bound.port}${base}`, close: () => server.close() };
+  return { address: origin + base, close };
 }

@@ -1,12 +1,10 @@
 // @ts-check
 // Serves a folder as it is, except that each page reports its errors to the server: WebDriver has no command for that.
 
-import { once } from 'node:events';
-import { readFile } from 'node:fs/promises';
-import { createServer } from 'node:http';
-import { extname, join } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { TYPES } from '../browser/server.mjs';
+import { staticHost } from '../browser/static_host.mjs';
 
 const REPORTER = `<script>{
   const report = (error) => navigator.sendBeacon('/', location.pathname + ': ' + error);
@@ -25,22 +23,19 @@ export async function serveFolder(folder, base = '/') {
   const errors = [];
   /** @type {Map<string, string | Buffer | ((response: import('node:http').ServerResponse) => void)>} */
   const pages = new Map();
-  const server = createServer(async (request, response) => {
-    if (request.method === 'POST') {
-      errors.push(await text(request));
-      return response.end();
-    }
-    const { pathname } = new URL(request.url ?? '', 'http://127.0.0.1');
-    const file = pathname.replace(/\/$/, '/index.html').slice(base.length);
-    const body = pages.get(file) ?? (await readFile(join(folder, file)).catch(() => null));
-    if (body === null || !pathname.startsWith(base)) return response.writeHead(404).end();
-    if (typeof body === 'function') return body(response);
-    response.setHeader('content-type', TYPES[extname(file)] ?? 'application/octet-stream');
-    return response.end(file.endsWith('.html') ? `${body}`.replace('<title', `${REPORTER}<title`) : body);
+  const { origin } = await staticHost(folder, {
+    bases: [base],
+    replace(file, request) {
+      if (request.method === 'POST')
+        return async (response) => {
+          errors.push(await text(request));
+          response.end();
+        };
+      const [isHtml, path] = [file.endsWith('.html'), join(folder, file)];
+      const body = pages.get(file) ?? (isHtml && existsSync(path) ? readFileSync(path) : undefined);
+      if (body === undefined || typeof body === 'function') return body;
+      return { body: isHtml ? `${body}`.replace('<title', `${REPORTER}<title`) : body };
+    },
   });
-  server.on('connection', (socket) => socket.unref());
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  server.unref();
-  const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
-  return { address: `http://127.0.0.1:${port}${base}`, errors, pages };
+  return { address: origin + base, errors, pages };
 }
