@@ -3,6 +3,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, sep } from 'node:path';
+import { parseDocument } from 'yaml';
 
 export interface Generator {
   name: (typeof LAYOUTS)[number]['name'];
@@ -72,7 +73,7 @@ const LAYOUTS = [
     name: 'Antora',
     files: ['antora-playbook.yml', 'playbook.yml'],
     mentions: /^ui:/m,
-    published: (config: string) => [yamlValue(config, ' +supplemental_files') ?? 'supplemental-ui'],
+    published: (config: string) => [yamlValue(config, 'ui', 'supplemental_files') ?? 'supplemental-ui'],
     output: 'build',
   },
   { name: 'Quarto', files: ['_quarto.yml'], published: () => ['.'], output: '_site' },
@@ -126,9 +127,10 @@ function listValue(config: string, name: string): string[] | undefined {
   return list?.match(/['"`][^'"`]+['"`]/g)?.map((quoted) => quoted.slice(1, -1));
 }
 
-/** The value of a key at the top of a YAML text. */
-export function yamlValue(text: string, key: string): string | undefined {
-  return text.match(new RegExp(`^\ufeff?${key}:[ \\t]*['"]?(.+?)['"]?[ \\t]*(?: #.*)?$`, 'm'))?.[1];
+/** The scalar at a path of keys. Undefined if it is empty, or if a tag such as MkDocs' `!ENV [A, b]` computes it. */
+export function yamlValue(text: string, ...path: string[]): string | undefined {
+  const value = parseDocument(text, { schema: 'failsafe' }).getIn(path);
+  return typeof value === 'string' && value !== '' ? value : undefined;
 }
 
 /** With slashes; null if the file is not in the folder. */

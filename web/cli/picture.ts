@@ -116,12 +116,12 @@ export async function pictureCommand(args: string[]): Promise<number> {
   const engine = startEngine();
   await englishWords.loadMessages();
   const { text, title, file: source, line } = loadStory(engine, request.story, request.choice);
-  const undecoded = engine.findUndecoded(text);
-  if (undecoded) throw new Error(`${source}:${line + undecoded.line}: ${undecoded.reason}`);
   const namesNoMoment = !request.isInterval && request.at === undefined && request.change === undefined;
   let run: Run;
   let sweep: RecordedSweep | null;
   try {
+    const undecoded = engine.findUndecoded(text);
+    if (undecoded) throw undecoded;
     run = runToEnd(runWithWrittenActs(engine, text));
     sweep = namesNoMoment ? recordSweep(engine, text) : null;
   } catch (error) {

@@ -64,7 +64,7 @@ function destinationFor({ name, root, config, published }: Generator, page: stri
     case 'Jekyll': {
       // Posts and collections, whose folders start with an underscore, are published at other addresses.
       if (!/(^|\/)_/.test(pathBelow(folder, page) ?? '')) return null;
-      const base = yamlValue(config, 'baseurl')?.replace(/['"]/g, '') ?? '/';
+      const base = yamlValue(config, 'baseurl') ?? '/';
       return { ...atBase(base), folders: [join(folder, 'assets')], servedAs: 'assets/' };
     }
     case 'mdBook':

@@ -2,9 +2,9 @@
 // are served unchanged. That is read from the configuration of VitePress, Docusaurus and MkDocs, without running it.
 // For other generators, and for what a configuration computes, each usual layout is a possibility.
 
-import { readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { ancestors, type Generator, generatorsAbove, option, pathBelow, yamlValue } from './generators';
+import { SourceFile } from './source_file';
 
 export interface Site {
   /** The path that it is published under, such as `/handbook/`. Null if that is unknown. */
@@ -68,7 +68,7 @@ function vitePress({ root, config, published }: Generator, page: string): Site |
 function docusaurus({ root, config, published: folders }: Generator, page: string): Site | null {
   const path = pathBelow(root, page);
   if (path === null) return null;
-  const route = docusaurusRoute(config, path, readFileSync(page, 'utf8'));
+  const route = docusaurusRoute(config, path, new SourceFile(page).text);
   const trailingSlash = config.match(/\btrailingSlash\s*:\s*(true|false)/)?.[1];
   const address = trailingSlash === undefined ? route : route?.replace(/\/?$/, trailingSlash === 'true' ? '/' : '');
   const addresses = address === undefined ? withoutLeadingFolders(path).flatMap(usualAddresses) : [address];
@@ -85,7 +85,7 @@ function docusaurusRoute(config: string, path: string, text: string): string | u
   // Numbers that order the sidebar, as in `01-guide`, are no part of the address.
   const document = path.slice('docs'.length).replace(/\/\d+\s*[-_.]+\s*(?=[^-_.\s\d])/g, '/');
   const folder = document.replace(/[^/]*$/, '');
-  const frontMatter = text.match(/^\ufeff?---\r?\n[\s\S]*?\n---/)?.[0] ?? '';
+  const frontMatter = text.match(/^---\n([\s\S]*?\n)---/)?.[1] ?? '';
   const slug = yamlValue(frontMatter, 'slug');
   const isNamedAsFolder = basename(document).replace(/\.\w+$/, '') === basename(folder);
   const ownRoute = isNamedAsFolder ? folder : withoutEnding(document);

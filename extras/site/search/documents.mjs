@@ -1,7 +1,9 @@
 // @ts-check
 // What the search looks through in one language. The manual is English in all of them.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
+import { parse as parseYaml } from 'yaml';
+import { readText } from '../../../tools/run/read_text.mjs';
 import { pathIn } from '../addresses.mjs';
 import { content } from '../built.mjs';
 import { kafkaErrors } from '../errors/errors.mjs';
@@ -19,7 +21,7 @@ const MIN_USES = 3;
 
 /** The questions that a story or a chapter answers, by its English address. */
 const questions = new Map(
-  parseOutline(readFileSync('extras/site/search/questions.md', 'utf8'))
+  parseOutline(readText('extras/site/search/questions.md'))
     .slice(1)
     .map(({ title, parts }) => [title, itemsOf(parts.lead)]),
 );
@@ -50,11 +52,11 @@ function chaptersOf(kind, { path, title, description, html }) {
 function essayDocuments(lang) {
   const file = `extras/site/learn/essay.${lang}.md`;
   if (!existsSync(file)) return [];
-  const [, frontMatter = '', ...text] = readFileSync(file, 'utf8').split(/^\uFEFF?---\s*$/m);
-  const field = (/** @type {string} */ name) => frontMatter.match(new RegExp(`^${name}: "?(.*?)"?$`, 'm'))?.[1] ?? '';
+  const [, frontMatter = '', ...text] = readText(file).split(/^---\s*$/m);
+  const { title, description } = parseYaml(frontMatter);
   const html = markdown.render(text.join('').replace(/^```.*?^```/gms, ''));
   const path = pathIn('/learn/', lang);
-  return chaptersOf('essay', { path, title: field('title'), description: field('description'), html });
+  return chaptersOf('essay', { path, title, description, html });
 }
 
 /**
