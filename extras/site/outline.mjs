@@ -8,8 +8,9 @@
 // `<!-- en: 1a2b3c4d -->`, so that corrected advice cannot live on in another language.
 
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import MarkdownIt from 'markdown-it';
+import { readText } from '../../tools/run/read_text.mjs';
 
 /** @typedef {{ info: string, content: string }} Fence */
 /** @typedef {{ prose: string, fences: Fence[] }} Text */
@@ -25,8 +26,8 @@ const UNTRANSLATED_PARTS = ['group', 'lines', 'keywords', 'described', 'related'
 
 /** @param {string} source @returns {Section[]} */
 export function parseOutline(source) {
-  const lines = source.replace(/^\uFEFF/, '').split(/\r?\n/);
-  const tokens = parser.parse(lines.join('\n'), {});
+  const lines = source.split('\n');
+  const tokens = parser.parse(source, {});
   /** @type {Section[]} */
   const sections = [];
   /** @type {Part} */
@@ -51,7 +52,7 @@ export function parseOutline(source) {
 /** Empty if there is no such file. @param {string} stem The path without `.en.md`. @param {string} lang */
 export function outlineFile(stem, lang) {
   const path = `${stem}.${lang}.md`;
-  return existsSync(path) ? parseOutline(readFileSync(path, 'utf8')) : [];
+  return existsSync(path) ? parseOutline(readText(path)) : [];
 }
 
 /** A hash of what an English section says, with its commands. Of a story only the captions count. @param {Section} _ */

@@ -54,7 +54,7 @@ export function compileLabels(source, { english, tag = 'text' } = {}) {
 
 /** Fluent skips a message with a syntax error, and one of two with the same id. Here both are errors. */
 function parse(/** @type {string} */ source) {
-  const messages = new FluentResource(source.replace(/^\uFEFF|\r/g, '')).body;
+  const messages = new FluentResource(source).body;
   /** @type {string[]} */
   const ids = source.match(/^[a-zA-Z][\w-]*(?= *=)/gm) ?? [];
   const broken = ids.find((id) => !messages.some((message) => message.id === id));

@@ -3,15 +3,16 @@
 // A translated message has a stamp above it, `# en: 1a2b3c4d`: a hash of the English that it was made from.
 
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { FluentResource } from '@fluent/bundle';
+import { readText } from '../run/read_text.mjs';
 
 /** A message: its stamp, its first line, and the lines that continue it. */
 const MESSAGE = /^(?:# en: (\w+)\n)?(([a-zA-Z][\w-]*) *=.*(?:\n+[ }].*)*)/gm;
 const PLURAL_KEY = /^(zero|one|two|few|many|other)$/;
 
-const read = (file) => (existsSync(file) ? readFileSync(file, 'utf8').replace(/^\uFEFF|\r/g, '') : '');
+const read = (file) => (existsSync(file) ? readText(file) : '');
 const stampOf = (source) => createHash('sha256').update(source.replace(/\s+/g, ' ').trim()).digest('hex').slice(0, 8);
 const messagesIn = (file) =>
   new Map([...read(file).matchAll(MESSAGE)].map(([, stamp, source, id]) => [id, { stamp, source }]));

@@ -4,6 +4,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { root, Stop } from '../run/command.mjs';
+import { readText } from '../run/read_text.mjs';
 import { compileLabels } from './compile_labels.mjs';
 
 const LABEL_MODULES = 'web/src/text/labels';
@@ -21,7 +22,7 @@ export function labelFiles() {
 const exportName = (name) => `${name.replace(/[_-](.)/g, (_, letter) => letter.toUpperCase())}Labels`;
 
 /** @param {string} path */
-export const readEnglish = (path) => readFileSync(join(root, 'messages/en', path), 'utf8');
+export const readEnglish = (path) => readText(join(root, 'messages/en', path));
 
 /** The code of a file's labels in English, or else in the language whose source is `translation`. */
 export function compiledFile(/** @type {string} */ path, /** @type {string | undefined} */ translation = undefined) {

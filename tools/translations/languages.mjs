@@ -1,14 +1,15 @@
 // Reads the folders of `messages` and compares each with the English.
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { root, Stop } from '../run/command.mjs';
+import { readText } from '../run/read_text.mjs';
 
 export const messages = join(root, 'messages');
 
 export function readJson(file) {
   try {
-    return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8').replace(/^\uFEFF/, '')) : {};
+    return existsSync(file) ? JSON.parse(readText(file)) : {};
   } catch (error) {
     throw new Stop(`${file}: ${error.message}`);
   }

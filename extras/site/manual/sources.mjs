@@ -2,9 +2,10 @@
 // The Markdown of the manual, for the site and for the npm package. Both publish it as if all pages were in docs/, so
 // that a page keeps its address when its source moves.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { posix } from 'node:path';
 import { projectManifest, withAddresses } from '../../../tools/build/published.mjs';
+import { readText } from '../../../tools/run/read_text.mjs';
 
 const top = new URL('../../../', import.meta.url);
 
@@ -40,7 +41,7 @@ const RELATIVE_LINK = /(?<=\]\()(?!\w+:)[^)#\s]+/g;
 /** A page's text. A link to a page has that page's name, and any other is relative to docs/. @param {string} file */
 export function manualText(file) {
   const source = manualSources[manualFiles.indexOf(file)] ?? file;
-  const text = readFileSync(new URL(source, top), 'utf8').replace(/^\uFEFF|\r/g, '');
+  const text = readText(new URL(source, top));
   return withAddresses(text, projectManifest).replace(RELATIVE_LINK, (link) => {
     const target = posix.join(posix.dirname(source), link);
     return nameBySource.get(target) ?? posix.join('..', target);
