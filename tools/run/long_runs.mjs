@@ -1,31 +1,69 @@
 // @ts-check
-// Reads the table of long runs in web/test/README.md, and what their commands print.
+// The commands of `npm run test:long`, and how to tell that one has run a test.
 
 import { stripVTControlCharacters } from 'node:util';
-import { Stop } from './command.mjs';
 
-export const LONG_RUNS_PAGE = 'web/test/README.md';
-
-const ROW =
-  /^\|[^|]+\|\s*`((?:HIGHWATER_\w+=\S+ )+(?:cargo long|npx vitest run|npx playwright test) [^`|]+)`\s*\|[^|]*\|$/;
-const TABLE_HEAD = /^\|\s*what\s*\|.*\n[-|: ]+\n/m;
-
-/** The command of each row. Every line from the table's head to the next heading must be a row. @param {string} page */
-export function longRuns(page) {
-  const sections = page.replaceAll('\r\n', '\n').split(/^#+ /m);
-  const section = sections.find((text) => text.startsWith('Long runs\n')) ?? '';
-  const [, ...tables] = section.split(TABLE_HEAD);
-  const rows = tables.join('').match(/\S.*/g);
-  if (rows === null) throw new Stop(`${LONG_RUNS_PAGE} has no table under "Long runs".`);
-  return rows.map((row) => {
-    const command = row.trim().match(ROW)?.[1];
-    if (command !== undefined) return command;
-    throw new Stop(
-      `${LONG_RUNS_PAGE}: this row of the long runs can't be read:\n  ${row}\n` +
-        'Expected three cells, with a command such as `HIGHWATER_SEEDS=200 cargo long NAME` in the second.',
-    );
-  });
-}
+/** Each takes one core, so the slowest come first. */
+export const LONG_RUNS = [
+  // Runbook remedies.
+  'HIGHWATER_SEEDS=200 npx vitest run site/remedies',
+  // Figures made from free play.
+  'HIGHWATER_SEEDS=200 npx vitest run figure_export',
+  // Narration after random actions.
+  'HIGHWATER_SEEDS=2000 cargo long random_acts',
+  // Narration in free play, with overlapping faults.
+  'HIGHWATER_SEEDS=500 cargo long off_the_tour',
+  // Waits in free play, after random faults.
+  'HIGHWATER_SEEDS=200 npx vitest run random_waits',
+  // Random clusters on the stage.
+  'HIGHWATER_CLUSTERS=500 npx vitest run random_clusters',
+  // Tapes.
+  'HIGHWATER_TAPES=40 npx vitest run scenes/tapes',
+  // Translations in Chromium.
+  'HIGHWATER_STORIES=all npx playwright test core/languages',
+  // Mutated links.
+  'HIGHWATER_LINKS=100000 npx vitest run core/links',
+  // The timers that captions name.
+  'HIGHWATER_SEEDS=500 cargo long narration::waits',
+  // Problems that must be reported.
+  'HIGHWATER_SEEDS=2000 cargo long completeness -- --nocapture',
+  // Causes, by experiment.
+  'HIGHWATER_SEEDS=2000 cargo long random_runs -- --nocapture',
+  // Advice, followed for 11 minutes.
+  'HIGHWATER_SEEDS=1000 cargo long random_clusters -- --nocapture',
+  // The tour, with random waits and detours.
+  'HIGHWATER_SEEDS=200 cargo long tour::',
+  // The planner: random clusters with parts of the input left out.
+  'HIGHWATER_PLANNER_SEEDS=2000 cargo long sound::',
+  // The planner: damaged input.
+  'HIGHWATER_PLANNER_SEEDS=2000 cargo long damage::',
+  // The planner: summaries against their parts.
+  'HIGHWATER_SEEDS=200 cargo long consistency::',
+  // The planner: approved producers in a failover.
+  'HIGHWATER_SEEDS=200 cargo long failover::',
+  // The planner: planted secrets.
+  'HIGHWATER_PLANNER_SEEDS=2000 cargo long secrets::',
+  // Sweeps.
+  'HIGHWATER_MOMENTS=1000 npx vitest run features/sweeps',
+  // Verdicts and incidents.
+  'HIGHWATER_SEEDS=1 cargo long decision:: -- --nocapture',
+  // What if ….
+  'HIGHWATER_ALL_STORIES=1 cargo long compare:: -- --nocapture',
+  // Messages on the wire in free play.
+  'HIGHWATER_SEEDS=200 cargo long every_message_on_the_wire',
+  // The fuzzer.
+  'HIGHWATER_SEEDS=200 cargo long the_first_seeds',
+  // First presses while the engine loads.
+  'HIGHWATER_SEEDS=200 npx vitest run first_acts',
+  // The planner's plans, judged as remedies.
+  'HIGHWATER_PLANNER_SEEDS=400 cargo long remedies:: -- --nocapture',
+  // Design challenges.
+  'HIGHWATER_DESIGNS=all cargo long designs:: -- --nocapture',
+  // The budget for advice in 3 racks.
+  'HIGHWATER_SEEDS=100 cargo long out_of_budget -- --nocapture',
+  // Attacks and their fixes.
+  'HIGHWATER_SEEDS=100 cargo long check:: -- --nocapture',
+];
 
 /** Cargo and Vitest succeed even if no test has the name that they were given. @param {string} output */
 export const complainIfNoTestRan = (output) =>

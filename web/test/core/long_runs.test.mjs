@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { test } from 'vitest';
 import { files, read } from '../../../tools/checks/files.mjs';
-import { complainIfNoTestRan, LONG_RUNS_PAGE, longRuns } from '../../../tools/run/long_runs.mjs';
+import { complainIfNoTestRan, LONG_RUNS } from '../../../tools/run/long_runs.mjs';
 import { chosenCount, chosenSeeds } from '../engine/seeds.mjs';
 
 /** Sets a variable, and returns its name. @param {string} text */
@@ -31,24 +31,10 @@ test('an empty or unreadable range is rejected', () => {
   }
 });
 
-test('a row of the table is run or rejected, and never skipped', () => {
-  const command = 'HIGHWATER_SEEDS=2 cargo long tour::';
-  const row = `| the tour | \`${command}\` | 1 |`;
-  const withRow = (/** @type {string} */ second) =>
-    longRuns(
-      `## Long runs\n\nText.\n\n| what | command | n |\n| --- | --- | --- |\n${row}\n${second}\n\n## Next\n\nText.`,
-    );
-  for (const readable of [row.replaceAll('|', '  |  '), row.replace(/ ?\| ?/g, '|'), `\n${row}`])
-    assert.deepEqual(withRow(readable), [command, command]);
-  for (const missing of ['`', '| ', 'HIGHWATER_SEEDS=2 ', '2', 'cargo ', ' tour::'])
-    assert.throws(() => withRow(row.replace(missing, '')), /can't be read/, missing);
-  assert.throws(() => longRuns('## Long runs\n\nText.'), /no table/);
-});
-
-test('each row of our table sets a variable that a test reads', () => {
+test('each long run sets a variable that a test reads', () => {
   const tests = files().filter((file) => /\.test\.\w+$|\/tests\/.*\.rs$/.test(file));
   const known = tests.flatMap((file) => read(file).match(/(?<=env\.|\(['"])HIGHWATER_\w+/g) ?? []);
-  for (const command of longRuns(read(LONG_RUNS_PAGE))) assert.ok(known.includes(command.replace(/=.*/, '')), command);
+  for (const command of LONG_RUNS) assert.ok(known.includes(command.replace(/=.*/, '')), command);
 });
 
 test('a command that succeeds without running a test fails', () => {
