@@ -8,8 +8,8 @@ import type {
   Lanes,
   MomentKindView,
   Place,
-  StoryListing,
   RecentEvent,
+  StoryListing,
   TimelinePart,
 } from '../../types/view';
 import { createDeltaReader } from './delta';

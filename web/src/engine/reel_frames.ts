@@ -1,7 +1,7 @@
 // Reads a reel, which has one frame for each recorded position.
 
 import type { Answer, Contact, DescribedBoard, LogLine, Narration, Stage } from '../../types/explain';
-import type { Lanes, PartitionView, Place, Question, ReplicaView, RecentEvent, TimelinePart } from '../../types/view';
+import type { Lanes, PartitionView, Place, Question, RecentEvent, ReplicaView, TimelinePart } from '../../types/view';
 import type { Frames } from './frames';
 import type { Recording, ReelFrame } from './reel';
 import { lastWhere } from './sorted';

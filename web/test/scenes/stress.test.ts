@@ -94,7 +94,9 @@ it.each([0, 1, 2])('beside tapes, a loss says that it is old, and which acks it 
     expect(textOf(picture.shapes), nameOf(picture)).not.toContain('earlier');
   }
   for (const picture of await after(`heal b1; rate producer-acks-1 0; ${streamFrom('producer')}; run 15s`)) {
-    expect(noteOf(picture), nameOf(picture)).toContain(`${picture.frame.board.tally?.states.lost} lost earlier with acks=1`);
+    expect(noteOf(picture), nameOf(picture)).toContain(
+      `${picture.frame.board.tally?.states.lost} lost earlier with acks=1`,
+    );
     expect(illegibleParts(picture), nameOf(picture)).toEqual([]);
     expect(picturesOn([picture.screen], { ...picture.frame, hidesForecasts: true }).map(noteOf)).toEqual(['']);
   }

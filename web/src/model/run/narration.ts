@@ -43,7 +43,8 @@ function narrationKey({ timeline, groups, board, position, wallMs }: NarratedFra
 /** Whether a frame may keep the narration of the one before. It is read anew when the movement ends. */
 export function mayKeepNarration(before: ShownRun, now: NarratedFrame, movement: Movement): boolean {
   // The caption's count of lost records must be the one beside it.
-  if (before.board.tally?.states.lost !== now.board.tally?.states.lost && !before.narration?.isLossOngoing) return false;
+  if (before.board.tally?.states.lost !== now.board.tally?.states.lost && !before.narration?.isLossOngoing)
+    return false;
   const key = narrationKey(now, movement);
   return key !== null && before.timeline === now.timeline && key === narrationKey(before, movement);
 }

@@ -12,10 +12,10 @@ import type {
   MenuView,
   MessageView,
   Question,
+  RecentEvent,
   RuleListing,
   StoryError,
   StoryListing,
-  RecentEvent,
 } from '../../../types/view';
 import type { LazyPart, Problem } from '../../text/problem';
 import { type CaptionText, englishWords, type Words } from '../../text/words';
