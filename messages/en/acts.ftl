@@ -53,7 +53,7 @@ narration-resume-text = { COUNT($nodes) ->
     [1] The broker resumes with its metadata from before the pause. Watch how it finds out what has changed.
    *[other] The brokers resume with their metadata from before the pause. Watch how they find out what has changed.
 }
-narration-power-loss = { SUBJECT($nodes) } lost power, so any unflushed records are gone.
+narration-power-loss = { SUBJECT($nodes) } lost power, so anything only in memory is gone.
 narration-power-loss-text = By default, Kafka rarely flushes to disk, and relies on replication for durability. Unlike
     a crash, a power loss closes no connections, so clients have to wait for a timeout.
 narration-power-loss-when-down-text = By default, Kafka rarely flushes to disk, and relies on replication for
@@ -107,7 +107,7 @@ narration-heal = { $reconnected ->
     [all] You reconnected the whole cluster.
    *[none] You restored the network { $link }.
 }
-narration-heal-text = The model delivers any waiting messages at once. Real TCP would wait for its next retransmission.
+narration-heal-text = Any waiting messages arrive at TCP's next retransmission.
 narration-goes-on = Any waiting messages are now delivered, unless the link is also cut.
 narration-slow = { $by ->
     [0] Messages { $link } are no longer delayed.

@@ -15,7 +15,7 @@ event-acted = { $command ->
     [roll] A restart of { NODE($nodes) } began.
     [pause] { event-actors } paused.
     [resume] { event-actors } resumed.
-    [power-loss] { event-actors } lost power. Any unflushed data is gone.
+    [power-loss] { event-actors } lost power. Any data that was only in memory is gone.
     [lose-disk] The disk on { NODE($nodes) } was wiped.
     [slow-disk] { $value ->
         [0] Disk speed on { NODE($nodes) } returned to normal.

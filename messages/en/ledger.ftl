@@ -131,8 +131,7 @@ history-holder = { $down ->
    *[false] { $broker }
 }
 history-flushed = It has been flushed to disk on { broker-list }.
-history-in-page-cache = On { broker-list }, it is only in the page cache in the worst case, and then wouldn't
-    survive a power loss.
+history-in-page-cache = On { broker-list }, it is only in the page cache, and wouldn't survive a power loss.
 history-committed = It was committed { $at }, when the high watermark passed it. { history-readers }
 history-never-committed = It was never committed. { history-readers }
 history-not-committed = It hasn't been committed yet. { history-readers }

@@ -205,11 +205,11 @@ narration-wiped-records = { $internal ->
 }
 narration-wiped-why = { $by_power_loss ->
     [true] { $are_kept ->
-        [true] This is the worst case, in which nothing had reached the disk, but { $is_single ->
+        [true] That data hadn't reached the disk yet, but { $is_single ->
             [true] the record is
            *[false] the records are
         } still on another broker.
-       *[false] This is the worst case, in which nothing had reached the disk.
+       *[false] That data hadn't reached the disk yet.
     }
    *[false] { $is_single ->
         [true] The record is
@@ -430,6 +430,8 @@ narration-timer = { $timer ->
     [response] After { DURATION($length) } without a response ({ $setting }), { $effect }.
     [delivery] After trying for { DURATION($length) } ({ $setting }), { $effect }.
     [check] At the next periodic check ({ $setting }), { $effect }.
+    [retransmission] At TCP's next retransmission, { $effect }.
+    [reconnection] At the next attempt to connect, { $effect }.
    *[other] When { $setting } expires, { $effect }.
 }
 narration-limit = { $timer ->
@@ -457,6 +459,7 @@ narration-timer-remove = { $is_partial ->
 }
 narration-timer-rejoin = { broker-list } will fetch again and rejoin the ISR
 narration-timer-retry = the producer will try again
+narration-timer-get-through = the waiting messages will get through
 narration-timer-fail = { $name ->
     [none] { $has_failed ->
         [true] the producer will give up on more records

@@ -116,9 +116,8 @@ why-lost-by-truncation = Broker { $broker } discarded the record { $ago ->
 why-lost-by-power-loss = Broker { $broker } lost power { $ago ->
     [0] just now
    *[other] { DURATION($ago) } ago
-}, before Kafka had flushed the record. { why-worst-case }
-why-worst-case = The simulation assumes the worst case, in which nothing reaches the disk until Kafka flushes it. Linux
-    usually writes to disk within about 30 s.
+}, before the record had reached the disk. { why-linux-delay }
+why-linux-delay = By default, Linux leaves a record in memory for about 30 s (vm.dirty_expire_centisecs).
 why-lost-by-disk-loss = Broker { $broker } lost the disk that held the record { $ago ->
     [0] just now
    *[other] { DURATION($ago) } ago
@@ -147,11 +146,10 @@ why-lies-on = { COUNT($brokers) ->
     [1] The record is in the log on broker { $brokers }.
    *[other] The record is in the logs on brokers { AND($brokers) }.
 }
-why-flushed-nowhere = Kafka leaves flushing to the operating system, and Linux usually writes to disk within about 30 s.
-    The simulation assumes the worst case, in which the record is still only in memory.
+why-flushed-nowhere = It is still only in memory, because Kafka leaves flushing to the operating system.
+    { why-linux-delay }
 why-flushed-everywhere = Every copy has been flushed to disk.
-why-flushed-on = It has been flushed to disk on { $flushed }. For the other replicas, the simulation assumes the worst
-    case, in which the record is still only in memory. Linux usually writes to disk within about 30 s.
+why-flushed-on = It has been flushed to disk on { $flushed }, and is still only in memory elsewhere. { why-linux-delay }
 why-lies-nowhere = No replica of { $partition } has a record at offset { $offset }.
 why-never-stored = The record was never appended by a leader. If a copy still exists, only { NODE($producer) } has it.
 why-not-stored-yet = The record hasn't been appended by a leader yet. It still could be, because a request that contains
@@ -220,6 +218,11 @@ why-answer-on-its-way = The { $api } response from { NODE($from) } to { NODE($to
     [0] is about to arrive
    *[other] is in flight and will arrive in { DURATION($arrives_in) }
 }.
+why-awaits-retransmission = The link works again, but the { $api } { $answer ->
+    [true] response
+   *[false] request
+} from { NODE($from) } to { NODE($to) } is waiting for TCP's next retransmission. It will arrive in
+    { DURATION($arrives_in) }.
 why-being-written = { SUBJECT($node) } has received the records, but needs another { DURATION($ends_in) } to write
     them. Its slow disk adds { DURATION($by) } to every append.
 why-asked = { SUBJECT($from) } is waiting for { NODE($to) } to respond to a { $api } request sent { $ago ->

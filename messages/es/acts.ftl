@@ -70,8 +70,7 @@ narration-resume-text = { COUNT($nodes) ->
     [1] Continúa con sus metadatos de antes de la pausa. Mira cómo se entera de lo que cambió.
    *[other] Continúan con sus metadatos de antes de la pausa. Mira cómo se enteran de lo que cambió.
 }
-# en: 521f2dfb
-narration-power-loss = Corte de luz en { NODE($nodes) }. Los registros no volcados se perdieron.
+narration-power-loss = Corte de luz en { NODE($nodes) }. Se perdió lo que solo estaba en memoria.
 # en: a4e6eaae
 narration-power-loss-text = Por defecto, Kafka casi no vuelca a disco: la durabilidad viene de las otras réplicas. A diferencia de una caída, un corte de luz no cierra ninguna conexión, así que los clientes tienen que agotar un tiempo de espera.
 # en: 2e5758f0
@@ -137,9 +136,7 @@ narration-heal = { $reconnected ->
     [all] Reconectaste todo el clúster.
    *[none] Restableciste la red { $link }.
 }
-# en: 777c0d10
-narration-heal-text = El modelo entrega de inmediato los mensajes en espera. El TCP real esperaría a su próxima
-    retransmisión.
+narration-heal-text = Los mensajes en espera llegan en la próxima retransmisión de TCP.
 # en: c6c1dfcc
 narration-goes-on = Se entregan los mensajes que esperaban, salvo que el enlace también esté cortado.
 # en: 9f7ee859

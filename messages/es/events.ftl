@@ -2,7 +2,6 @@
 event-tool-run = Un operador ejecutó { $program }.
 # en: 33ba1bf6
 event-actors = { SUBJECT($nodes) }
-# en: ac379ab7
 event-acted = { $command ->
     [finish] Empezó la prueba.
     [crash] { event-actors } { COUNT($nodes) ->
@@ -30,7 +29,7 @@ event-acted = { $command ->
         [1] reanudó
        *[other] reanudaron
     }.
-    [power-loss] Corte de luz en { NODE($nodes) }: se perdió todo lo no volcado.
+    [power-loss] Corte de luz en { NODE($nodes) }: se perdió lo que solo estaba en memoria.
     [lose-disk] Se borró el disco en { NODE($nodes) }.
     [capacity] { $value ->
         [none] Se quitó el límite de espacio en disco para { NODE($nodes) }.

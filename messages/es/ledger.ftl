@@ -178,9 +178,7 @@ history-holder = { $down ->
 }
 # en: 24c48db8
 history-flushed = Volcado a disco en { broker-list }.
-# en: aedb9b2b
-history-in-page-cache = En { broker-list }, en el peor caso solo está en la caché de páginas, y entonces no
-    sobreviviría a un corte de luz.
+history-in-page-cache = En { broker-list }, solo está en la caché de páginas, y no sobreviviría a un corte de luz.
 # en: e540c35e
 history-committed = Confirmado { $at }: el high watermark lo había pasado. { history-readers }
 # en: 61dc06a8

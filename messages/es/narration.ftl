@@ -227,14 +227,13 @@ narration-wiped-records = { $internal ->
         }
     }
 }
-# en: b8a8edb9
 narration-wiped-why = { $by_power_loss ->
     [true] { $are_kept ->
-        [true] Es el peor caso, en el que nada había llegado al disco, pero { $is_single ->
+        [true] Esos datos aún no habían llegado al disco, pero { $is_single ->
             [true] el registro sigue
            *[false] los registros siguen
         } en otro broker.
-       *[false] Es el peor caso, en el que nada había llegado al disco.
+       *[false] Esos datos aún no habían llegado al disco.
     }
    *[false] { $is_single ->
         [true] El registro sigue
@@ -945,7 +944,6 @@ narration-trouble-halted = { NODE($nodes) } { COUNT($nodes) ->
     [1] se paró
    *[other] se pararon
 } en seco
-# en: 95b2edb9
 narration-timer = { $timer ->
     [session] Tras { DURATION($length) } sin latidos ({ $setting }), { $effect }.
     [lag] Tras más de { DURATION($length) } de lag ({ $setting }), { $effect }.
@@ -954,6 +952,8 @@ narration-timer = { $timer ->
     [response] Tras { DURATION($length) } sin respuesta ({ $setting }), { $effect }.
     [delivery] Tras { DURATION($length) } de intentos ({ $setting }), { $effect }.
     [check] En la próxima revisión periódica ({ $setting }), { $effect }.
+    [retransmission] En la próxima retransmisión de TCP, { $effect }.
+    [reconnection] En el próximo intento de conexión, { $effect }.
    *[other] Cuando venza { $setting }, { $effect }.
 }
 # en: bcef710f
@@ -985,6 +985,7 @@ narration-timer-remove = { $is_partial ->
 narration-timer-rejoin = se reanudará el fetch y el ISR recuperará { broker-list }
 # en: 2c4221a4
 narration-timer-retry = el productor reintentará
+narration-timer-get-through = los mensajes en espera llegarán
 # en: 8c6e90c1
 narration-timer-fail = { $name ->
     [none] { $has_failed ->

@@ -100,14 +100,11 @@ why-stored-again = { $again ->
 }
 # en: 72f4c838
 why-lost-by-truncation = El broker { $broker } lo truncó de su log hace { DURATION($ago) }, para seguir a su líder.
-# en: 1339a95d
 why-lost-by-power-loss = El broker { $broker } se quedó sin luz { $ago ->
     [0] ahora mismo
    *[other] hace { DURATION($ago) }
-}, antes de que Kafka volcara el registro a disco. { why-worst-case }
-# en: 13d5324b
-why-worst-case = La simulación supone el peor caso, en el que nada llega al disco hasta que Kafka lo vuelca. Linux suele
-    escribir en disco en unos 30 s como mucho.
+}, antes de que el registro llegara al disco. { why-linux-delay }
+why-linux-delay = Por defecto, Linux deja un registro en memoria unos 30 s (vm.dirty_expire_centisecs).
 # en: 34bd7e95
 why-lost-by-disk-loss = El broker { $broker } perdió su disco, y con él este registro, hace { DURATION($ago) }.
 # en: 35cf08ff
@@ -137,14 +134,10 @@ why-lies-on = { COUNT($brokers) ->
     [1] Está en el log del broker { $brokers }.
    *[other] Está en los logs de los brokers { $brokers }.
 }
-# en: e570187d
-why-flushed-nowhere = Kafka deja el volcado al sistema operativo, y Linux suele escribir en disco en unos 30 s como mucho.
-    La simulación supone el peor caso, en el que el registro sigue solo en memoria.
+why-flushed-nowhere = Sigue solo en memoria, porque Kafka deja el volcado al sistema operativo. { why-linux-delay }
 # en: 04dc3d02
 why-flushed-everywhere = Todas las copias están volcadas a disco.
-# en: f5aa6c87
-why-flushed-on = Está volcado a disco en { $flushed }. Para las demás réplicas, la simulación supone el peor caso, en el
-    que el registro sigue solo en memoria. Linux suele escribir en disco en unos 30 s como mucho.
+why-flushed-on = Está volcado a disco en { $flushed }, y en el resto sigue solo en memoria. { why-linux-delay }
 # en: df9b43fd
 why-lies-nowhere = El log de ninguna réplica tiene el offset { $offset } de { $partition }.
 # en: cc398bfa
@@ -917,6 +910,11 @@ why-session-ends-at-once = Si no llega ningún latido del broker { $broker }, su
 # en: b21a69d6
 why-being-written = { SUBJECT($node) } recibió los registros y los está escribiendo, durante { DURATION($ends_in) } más. Su
     disco es lento: cada escritura tarda { DURATION($by) } más.
+why-awaits-retransmission = El enlace vuelve a funcionar, pero la { $answer ->
+    [true] respuesta
+   *[false] petición
+} { $api } que { NODE($from) } envió hacia { NODE($to) } espera a la próxima retransmisión de TCP. Llegará en
+    { DURATION($arrives_in) }.
 # en: d38ce240
 why-longest-phase = El registro pasó { DURATION($micros) } { $what }.
 # en: 2abfccd5

@@ -2,7 +2,6 @@
 event-tool-run = 运维人员运行了 { $program }。
 # en: 33ba1bf6
 event-actors = { SUBJECT($nodes) }
-# en: ac379ab7
 event-acted = { $command ->
     [finish] 检验开始了。
     [crash] { event-actors } 崩溃了。
@@ -12,7 +11,7 @@ event-acted = { $command ->
     [roll] { NODE($nodes) } 开始重启。
     [pause] { event-actors } 暂停了。
     [resume] { event-actors } 恢复了。
-    [power-loss] { event-actors } 断电了，未刷盘的内容全部丢失。
+    [power-loss] { event-actors } 断电了，只在内存中的内容全部丢失。
     [lose-disk] { NODE($nodes) } 的磁盘被清空。
     [capacity] { $value ->
         [none] { NODE($nodes) } 的磁盘空间限制已取消。

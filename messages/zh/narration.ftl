@@ -199,11 +199,10 @@ narration-wiped-records = { $internal ->
         }
     }
 }
-# en: b8a8edb9
 narration-wiped-why = { $by_power_loss ->
     [true] { $are_kept ->
-        [true] 这是最坏的情况，即什么都还没写到磁盘上，但记录仍在其他 Broker 上。
-       *[false] 这是最坏的情况，即什么都还没写到磁盘上。
+        [true] 这些数据还没写到磁盘上，但记录仍在其他 Broker 上。
+       *[false] 这些数据还没写到磁盘上。
     }
    *[false] 记录仍在其他 Broker 上。
 }
@@ -846,7 +845,6 @@ narration-trouble = { $kind ->
 }
 # en: 692d32c3
 narration-trouble-halted = { NODE($nodes) } 已终止
-# en: 95b2edb9
 narration-timer = { $timer ->
     [session] { DURATION($length) } 没有心跳（{ $setting }）后，{ $effect }。
     [lag] 滞后超过 { DURATION($length) }（{ $setting }）后，{ $effect }。
@@ -854,6 +852,8 @@ narration-timer = { $timer ->
     [response] { DURATION($length) } 没有响应（{ $setting }）后，{ $effect }。
     [delivery] 尝试 { DURATION($length) }（{ $setting }）后，{ $effect }。
     [check] 下一次定期检查（{ $setting }）时，{ $effect }。
+    [retransmission] TCP 下一次重传时，{ $effect }。
+    [reconnection] 下一次尝试连接时，{ $effect }。
    *[other] { $setting } 到期时，{ $effect }。
 }
 # en: bcef710f
@@ -885,6 +885,7 @@ narration-timer-remove = { $is_partial ->
 narration-timer-rejoin = { broker-list } 将重新拉取并回到 ISR
 # en: 2c4221a4
 narration-timer-retry = 生产者将重试
+narration-timer-get-through = 等待中的消息将会送达
 # en: 8c6e90c1
 narration-timer-fail = { $name ->
     [none] { $has_failed ->

@@ -7,8 +7,8 @@
 
 use itertools::Itertools;
 use replication::base::config::{
-    BrokerConfig, ConfigResource, DynamicBrokerConfig, ProcessConfig, Setting, TopicConfig, broker_setting_name,
-    dynamic_broker_settings, has_cluster_default,
+    BrokerConfig, ConfigResource, DIRTY_EXPIRY, DynamicBrokerConfig, ProcessConfig, Setting, TopicConfig,
+    broker_setting_name, dynamic_broker_settings, has_cluster_default,
 };
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId};
@@ -26,8 +26,9 @@ const BROKER: &str = "DYNAMIC_BROKER_CONFIG";
 const CLUSTER: &str = "DYNAMIC_DEFAULT_BROKER_CONFIG";
 const STATIC: &str = "STATIC_BROKER_CONFIG";
 const DEFAULT: &str = "DEFAULT_CONFIG";
-/// Kafka does not describe its internal settings. Source: ConfigDef.defineInternal.
-const HIDDEN_BROKER_SETTINGS: [&str; 2] = ["log.initial.task.delay.ms", "producer.id.expiration.check.interval.ms"];
+/// Kafka describes neither its internal settings nor Linux's. Source: ConfigDef.defineInternal.
+const HIDDEN_BROKER_SETTINGS: [&str; 3] =
+    ["log.initial.task.delay.ms", "producer.id.expiration.check.interval.ms", DIRTY_EXPIRY];
 
 /// A real broker has a value for these, which a story need not give.
 const MAY_BE_UNSET: [&str; 4] =

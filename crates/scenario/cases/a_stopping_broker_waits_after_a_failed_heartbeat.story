@@ -4,11 +4,11 @@ cluster brokers=2
 topic first assignment=2,1
 begin
 run 100ms
-cut b1-c1:heartbeat
+hold b1-c1:heartbeat
 run 2500ms
 stop b1
 run 4400ms
-heal b1-c1:heartbeat
+release b1-c1:heartbeat
 run 900ms
 # The heartbeat of 2.0 s is given up at 4.0 s (observed on 4.3.1); the next goes out at 6.0 s and arrives at 7.0 s.
 expect b1 state=down

@@ -45,7 +45,7 @@ pub fn slow_line(connection: &str, by: &str, place: DelayPlace) -> String {
 }
 
 fn place_argument(place: DelayPlace) -> &'static str {
-    if place == DelayPlace::Wire { " where=wire" } else { "" }
+    if place == DelayPlace::Wire { " where=wire" } else { " where=sender" }
 }
 
 /// Gives `BROKER_DELAY` to a connection, or to all those of a broker.

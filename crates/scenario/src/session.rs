@@ -122,14 +122,14 @@ impl Session {
     }
 
     /// The kind of delay that the run began with, which every `slow` line written for the user keeps. It is that of the story's
-    /// first `slow` line, or else that of the default latency.
+    /// first `slow` line, or else that of a plain one.
     pub fn delay_place(&self) -> DelayPlace {
         let mut story = self.executed().iter().take_while(|executed| !executed.is_user_action);
         let first = story.find_map(|executed| match executed.line.command {
             Command::Slow { place, .. } => Some(place),
             _ => None,
         });
-        first.unwrap_or_default()
+        first.unwrap_or(DelayPlace::Wire)
     }
 
     /// Parses a line that only prints, such as `describe`, into the tool that `print` runs.

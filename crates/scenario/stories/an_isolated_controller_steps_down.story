@@ -89,9 +89,9 @@ run 1s
    5.452043  b2>c1 is whole
    5.452043  c1>b3 is whole
    5.452043  b3>c1 is whole
-   5.452421  c1 is follower in quorum epoch 2
-   5.453649  c1 truncates metadata: leo 24 → 18
-   5.454499  c1 copies metadata: leo 18 → 24
+   5.881297  c1 is follower in quorum epoch 2
    5.951651  b3 (follower) orders-0: hw 1 → 2
    5.952078  b2 (follower) orders-0: hw 1 → 2
-   5.952078    -- Controller 1 is now a follower, and its log matches the others.
+   6.254756  c1 truncates metadata: leo 24 → 18
+   6.255606  c1 copies metadata: leo 18 → 25
+   6.255606    -- Controller 1 is now a follower, and its log matches the others.

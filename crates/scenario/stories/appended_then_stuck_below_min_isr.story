@@ -66,17 +66,17 @@ run 20ms
   10.020574  b2>b1 is whole
   10.020574  b1>b3 is whole
   10.020574  b3>b1 is whole
-  10.020777  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
-  10.020908  b1 asks for isr 1 → 1,2 of orders.placed-0
-  10.021030  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
-  10.021242  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
-  10.021361  c1 orders.placed-0: isr 1 → 1,2
-  10.021361  c1 orders.placed-0: elr 2,3 → none
-  10.021660  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
-  10.021723  b1 has isr 1,2 of orders.placed-0
-  10.021723  b1 (leader) orders.placed-0: hw 1 → 2
-  10.021723    -- Record A is committed after all.
-  10.521233  b3 (follower) orders.placed-0: hw 1 → 2
-  10.521486  b1 asks for isr 1,2 → 1,2,3 of orders.placed-0
-  10.521939  c1 orders.placed-0: isr 1,2 → 1,2,3
-  10.521994  b2 (follower) orders.placed-0: hw 1 → 2
+  13.146418  b1 asks for isr 1 → 1,2 of orders.placed-0
+  13.146752  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
+  13.146871  c1 orders.placed-0: isr 1 → 1,2
+  13.146871  c1 orders.placed-0: elr 2,3 → none
+  13.147170  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
+  13.147233  b1 has isr 1,2 of orders.placed-0
+  13.147233  b1 (leader) orders.placed-0: hw 1 → 2
+  13.147233    -- Record A is committed after all.
+  13.150100  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
+  13.150353  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
+  13.150353  b1 asks for isr 1,2 → 1,2,3 of orders.placed-0
+  13.150806  c1 orders.placed-0: isr 1,2 → 1,2,3
+  13.647504  b2 (follower) orders.placed-0: hw 1 → 2
+  13.650556  b3 (follower) orders.placed-0: hw 1 → 2

@@ -130,10 +130,10 @@ run 20ms
    2.924936  > heal b3-b1
    2.924936  b1>b3 is whole
    2.924936  b3>b1 is whole
-   2.925139  b3 copies 5 of orders.placed-0: leo 6, hw 5, epoch 0
-   2.925392  b1 hears that b3 is at 6 of orders.placed-0 (knew 5)
-   2.925392  b1 (leader) orders.placed-0: hw 5 → 6
-   2.927148  b2 (follower) orders.placed-0: hw 5 → 6
-   3.206787  reporting reads orders.placed-0 from 5, position 6
-   3.206787    -- Broker 3 has caught up, and the consumer has read o6.
-   3.425595  b3 (follower) orders.placed-0: hw 5 → 6
+   3.384355  b3 copies 5 of orders.placed-0: leo 6, hw 5, epoch 0
+   3.384608  b1 hears that b3 is at 6 of orders.placed-0 (knew 5)
+   3.384608  b1 (leader) orders.placed-0: hw 5 → 6
+   3.427900  b2 (follower) orders.placed-0: hw 5 → 6
+   3.484882  reporting reads orders.placed-0 from 5, position 6
+   3.484882    -- Broker 3 has caught up, and the consumer has read o6.
+   3.884811  b3 (follower) orders.placed-0: hw 5 → 6

@@ -80,92 +80,92 @@ run 20ms
    0.060000  > heal b3-b1
    0.060000  b1>b3 is whole
    0.060000  b3>b1 is whole
-   0.060203  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
-   0.060334  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
-   0.060456  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
-   0.060456  b1 asks for isr 1 → 1,3 of orders.placed-0
-   0.060752  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
-   0.060909  c1 orders.placed-0: isr 1 → 1,3
-   0.060909  c1 orders.placed-0: elr 2,3 → none
-   0.061271  b1 has isr 1,3 of orders.placed-0
-   0.061271  b1 (leader) orders.placed-0: hw 1 → 2
    0.125023  order-service sends 1 record of orders.placed-0 to b1
-   0.560659  b3 (follower) orders.placed-0: hw 1 → 2
-   0.561086  b2 (follower) orders.placed-0: hw 1 → 2
-   0.561504  b1 asks for isr 1,3 → 1,2,3 of orders.placed-0
-   0.561957  c1 orders.placed-0: isr 1,3 → 1,2,3
-   0.561957    -- The controller has expanded the ISR to brokers 1, 2 and 3.
-   0.561957  > release order-service>b1
-   0.561957  order-service>b1 is whole
-   0.561957  b1 answers the produce of order-service to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
-   0.562032  b1 answers the produce of order-service to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
-   0.562107  b1 answers the produce of order-service to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
-   0.562182  b1 answers the produce of order-service to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
-   0.562257  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
-   0.562257    -- Broker 1 writes p1 first, after rejecting p2 to p5.
-   0.562460  b3 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
-   0.562591  b2 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
-   0.562713  b1 hears that b3 is at 3 of orders.placed-0 (knew 2)
-   0.563009  b1 hears that b2 is at 3 of orders.placed-0 (knew 2)
-   0.563009  b1 (leader) orders.placed-0: hw 2 → 3
-   0.563009  b1 answers the produce of order-service to orders.placed-0: NONE
-   0.563308  order-service is told: 1 record acknowledged, from 2 of orders.placed-0
-   0.665665  order-service sends 1 record of orders.placed-0 to b1
-   0.666039  b1 appends 3 of orders.placed-0: leo 4, hw 3, epoch 0
-   0.666242  b3 copies 3 of orders.placed-0: leo 4, hw 3, epoch 0
-   0.666242  b3 (follower) orders.placed-0: hw 2 → 3
-   0.666373  b2 copies 3 of orders.placed-0: leo 4, hw 3, epoch 0
-   0.666373  b2 (follower) orders.placed-0: hw 2 → 3
-   0.666495  b1 hears that b3 is at 4 of orders.placed-0 (knew 3)
-   0.666791  b1 hears that b2 is at 4 of orders.placed-0 (knew 3)
-   0.666791  b1 (leader) orders.placed-0: hw 3 → 4
-   0.666791  b1 answers the produce of order-service to orders.placed-0: NONE
-   0.667090  order-service is told: 1 record acknowledged, from 3 of orders.placed-0
-   0.674616  order-service sends 1 record of orders.placed-0 to b1
-   0.674990  b1 appends 4 of orders.placed-0: leo 5, hw 4, epoch 0
-   0.675193  b3 copies 4 of orders.placed-0: leo 5, hw 4, epoch 0
-   0.675193  b3 (follower) orders.placed-0: hw 3 → 4
-   0.675324  b2 copies 4 of orders.placed-0: leo 5, hw 4, epoch 0
-   0.675324  b2 (follower) orders.placed-0: hw 3 → 4
-   0.675446  b1 hears that b3 is at 5 of orders.placed-0 (knew 4)
-   0.675742  b1 hears that b2 is at 5 of orders.placed-0 (knew 4)
-   0.675742  b1 (leader) orders.placed-0: hw 4 → 5
-   0.675742  b1 answers the produce of order-service to orders.placed-0: NONE
-   0.676041  order-service is told: 1 record acknowledged, from 4 of orders.placed-0
-   0.679160  order-service sends 1 record of orders.placed-0 to b1
-   0.679534  b1 appends 5 of orders.placed-0: leo 6, hw 5, epoch 0
-   0.679737  b3 copies 5 of orders.placed-0: leo 6, hw 5, epoch 0
-   0.679737  b3 (follower) orders.placed-0: hw 4 → 5
-   0.679868  b2 copies 5 of orders.placed-0: leo 6, hw 5, epoch 0
-   0.679868  b2 (follower) orders.placed-0: hw 4 → 5
-   0.679990  b1 hears that b3 is at 6 of orders.placed-0 (knew 5)
-   0.680286  b1 hears that b2 is at 6 of orders.placed-0 (knew 5)
-   0.680286  b1 (leader) orders.placed-0: hw 5 → 6
-   0.680286  b1 answers the produce of order-service to orders.placed-0: NONE
-   0.680585  order-service sends 1 record of orders.placed-0 to b1
-   0.680585  order-service sends 1 record of orders.placed-0 to b1
-   0.680585  order-service is told: 1 record acknowledged, from 5 of orders.placed-0
-   0.680959  b1 appends 6 of orders.placed-0: leo 7, hw 6, epoch 0
-   0.681162  b3 copies 6 of orders.placed-0: leo 7, hw 6, epoch 0
-   0.681162  b3 (follower) orders.placed-0: hw 5 → 6
-   0.681293  b2 copies 6 of orders.placed-0: leo 7, hw 6, epoch 0
-   0.681293  b2 (follower) orders.placed-0: hw 5 → 6
-   0.681415  b1 hears that b3 is at 7 of orders.placed-0 (knew 6)
-   0.681711  b1 hears that b2 is at 7 of orders.placed-0 (knew 6)
-   0.681711  b1 (leader) orders.placed-0: hw 6 → 7
-   0.681711  b1 answers the produce of order-service to orders.placed-0: NONE
-   0.681786  b1 appends 7 of orders.placed-0: leo 8, hw 7, epoch 0
-   0.681989  b3 copies 7 of orders.placed-0: leo 8, hw 7, epoch 0
-   0.681989  b3 (follower) orders.placed-0: hw 6 → 7
-   0.682010  order-service is told: 1 record acknowledged, from 6 of orders.placed-0
-   0.682120  b2 copies 7 of orders.placed-0: leo 8, hw 7, epoch 0
-   0.682120  b2 (follower) orders.placed-0: hw 6 → 7
-   0.682242  b1 hears that b3 is at 8 of orders.placed-0 (knew 7)
-   0.682538  b1 hears that b2 is at 8 of orders.placed-0 (knew 7)
-   0.682538  b1 (leader) orders.placed-0: hw 7 → 8
-   0.682538  b1 answers the produce of order-service to orders.placed-0: NONE
-   0.682837  order-service is told: 1 record acknowledged, from 7 of orders.placed-0
-   0.682837    -- Records p2 to p6 follow in sequence order.
-   1.182445  b3 (follower) orders.placed-0: hw 7 → 8
-   1.182872  b2 (follower) orders.placed-0: hw 7 → 8
-   1.182872    -- All six records are stored once, in the order they were sent.
+   3.266155  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
+   3.266408  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
+   3.266408  b1 asks for isr 1 → 1,3 of orders.placed-0
+   3.266861  c1 orders.placed-0: isr 1 → 1,3
+   3.266861  c1 orders.placed-0: elr 2,3 → none
+   3.267223  b1 has isr 1,3 of orders.placed-0
+   3.267223  b1 (leader) orders.placed-0: hw 1 → 2
+   3.274408  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
+   3.274826  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
+   3.274826  b1 asks for isr 1,3 → 1,2,3 of orders.placed-0
+   3.275279  c1 orders.placed-0: isr 1,3 → 1,2,3
+   3.275279    -- The controller has expanded the ISR to brokers 1, 2 and 3.
+   3.275279  > release order-service>b1
+   3.275279  order-service>b1 is whole
+   3.275279  b1 answers the produce of order-service to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
+   3.275354  b1 answers the produce of order-service to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
+   3.275429  b1 answers the produce of order-service to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
+   3.275504  b1 answers the produce of order-service to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
+   3.275579  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
+   3.275579    -- Broker 1 writes p1 first, after rejecting p2 to p5.
+   3.275782  b3 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
+   3.275782  b3 (follower) orders.placed-0: hw 1 → 2
+   3.275913  b2 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
+   3.275913  b2 (follower) orders.placed-0: hw 1 → 2
+   3.276035  b1 hears that b3 is at 3 of orders.placed-0 (knew 2)
+   3.276331  b1 hears that b2 is at 3 of orders.placed-0 (knew 2)
+   3.276331  b1 (leader) orders.placed-0: hw 2 → 3
+   3.276331  b1 answers the produce of order-service to orders.placed-0: NONE
+   3.276630  order-service is told: 1 record acknowledged, from 2 of orders.placed-0
+   3.378987  order-service sends 1 record of orders.placed-0 to b1
+   3.379361  b1 appends 3 of orders.placed-0: leo 4, hw 3, epoch 0
+   3.379564  b3 copies 3 of orders.placed-0: leo 4, hw 3, epoch 0
+   3.379564  b3 (follower) orders.placed-0: hw 2 → 3
+   3.379695  b2 copies 3 of orders.placed-0: leo 4, hw 3, epoch 0
+   3.379695  b2 (follower) orders.placed-0: hw 2 → 3
+   3.379817  b1 hears that b3 is at 4 of orders.placed-0 (knew 3)
+   3.380113  b1 hears that b2 is at 4 of orders.placed-0 (knew 3)
+   3.380113  b1 (leader) orders.placed-0: hw 3 → 4
+   3.380113  b1 answers the produce of order-service to orders.placed-0: NONE
+   3.380412  order-service is told: 1 record acknowledged, from 3 of orders.placed-0
+   3.387938  order-service sends 1 record of orders.placed-0 to b1
+   3.388312  b1 appends 4 of orders.placed-0: leo 5, hw 4, epoch 0
+   3.388515  b3 copies 4 of orders.placed-0: leo 5, hw 4, epoch 0
+   3.388515  b3 (follower) orders.placed-0: hw 3 → 4
+   3.388646  b2 copies 4 of orders.placed-0: leo 5, hw 4, epoch 0
+   3.388646  b2 (follower) orders.placed-0: hw 3 → 4
+   3.388768  b1 hears that b3 is at 5 of orders.placed-0 (knew 4)
+   3.389064  b1 hears that b2 is at 5 of orders.placed-0 (knew 4)
+   3.389064  b1 (leader) orders.placed-0: hw 4 → 5
+   3.389064  b1 answers the produce of order-service to orders.placed-0: NONE
+   3.389363  order-service is told: 1 record acknowledged, from 4 of orders.placed-0
+   3.392482  order-service sends 1 record of orders.placed-0 to b1
+   3.392856  b1 appends 5 of orders.placed-0: leo 6, hw 5, epoch 0
+   3.393059  b3 copies 5 of orders.placed-0: leo 6, hw 5, epoch 0
+   3.393059  b3 (follower) orders.placed-0: hw 4 → 5
+   3.393190  b2 copies 5 of orders.placed-0: leo 6, hw 5, epoch 0
+   3.393190  b2 (follower) orders.placed-0: hw 4 → 5
+   3.393312  b1 hears that b3 is at 6 of orders.placed-0 (knew 5)
+   3.393608  b1 hears that b2 is at 6 of orders.placed-0 (knew 5)
+   3.393608  b1 (leader) orders.placed-0: hw 5 → 6
+   3.393608  b1 answers the produce of order-service to orders.placed-0: NONE
+   3.393907  order-service sends 1 record of orders.placed-0 to b1
+   3.393907  order-service sends 1 record of orders.placed-0 to b1
+   3.393907  order-service is told: 1 record acknowledged, from 5 of orders.placed-0
+   3.394281  b1 appends 6 of orders.placed-0: leo 7, hw 6, epoch 0
+   3.394484  b3 copies 6 of orders.placed-0: leo 7, hw 6, epoch 0
+   3.394484  b3 (follower) orders.placed-0: hw 5 → 6
+   3.394615  b2 copies 6 of orders.placed-0: leo 7, hw 6, epoch 0
+   3.394615  b2 (follower) orders.placed-0: hw 5 → 6
+   3.394737  b1 hears that b3 is at 7 of orders.placed-0 (knew 6)
+   3.395033  b1 hears that b2 is at 7 of orders.placed-0 (knew 6)
+   3.395033  b1 (leader) orders.placed-0: hw 6 → 7
+   3.395033  b1 answers the produce of order-service to orders.placed-0: NONE
+   3.395108  b1 appends 7 of orders.placed-0: leo 8, hw 7, epoch 0
+   3.395311  b3 copies 7 of orders.placed-0: leo 8, hw 7, epoch 0
+   3.395311  b3 (follower) orders.placed-0: hw 6 → 7
+   3.395332  order-service is told: 1 record acknowledged, from 6 of orders.placed-0
+   3.395442  b2 copies 7 of orders.placed-0: leo 8, hw 7, epoch 0
+   3.395442  b2 (follower) orders.placed-0: hw 6 → 7
+   3.395564  b1 hears that b3 is at 8 of orders.placed-0 (knew 7)
+   3.395860  b1 hears that b2 is at 8 of orders.placed-0 (knew 7)
+   3.395860  b1 (leader) orders.placed-0: hw 7 → 8
+   3.395860  b1 answers the produce of order-service to orders.placed-0: NONE
+   3.396159  order-service is told: 1 record acknowledged, from 7 of orders.placed-0
+   3.396159    -- Records p2 to p6 follow in sequence order.
+   3.895767  b3 (follower) orders.placed-0: hw 7 → 8
+   3.896194  b2 (follower) orders.placed-0: hw 7 → 8
+   3.896194    -- All six records are stored once, in the order they were sent.

@@ -115,15 +115,15 @@ run 20ms
   14.403969  b2>b1 is whole
   14.403969  b1>b3 is whole
   14.403969  b3>b1 is whole
-  14.404331  c1 unfences b1
-  14.404693  b1 is follower of orders.placed-0 in epoch 1: leo 4, hw 2
-  14.404693    -- Broker 1 reconnects, learns of epoch 1 and becomes a follower.
-  14.405416  b1 truncates orders.placed-0: leo 4 → 2
-  14.405416    -- Broker 1 truncates records A and B.
-  14.405805  b2 hears that b1 is at 2 of orders.placed-0 (knew -1)
-  14.406139  b1 copies 2 of orders.placed-0: leo 3, hw 3, epoch 1
-  14.406139  b1 (follower) orders.placed-0: hw 2 → 3
-  14.406528  b2 hears that b1 is at 3 of orders.placed-0 (knew 2)
-  14.406528  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
-  14.407003  c1 orders.placed-0: isr 2,3 → 1,2,3
-  14.407383    -- The logs match again, but record A is gone.
+  14.544516  b1 is follower of orders.placed-0 in epoch 1: leo 4, hw 2
+  14.544516    -- Broker 1 reconnects, learns of epoch 1 and becomes a follower.
+  14.545239  b1 truncates orders.placed-0: leo 4 → 2
+  14.545239    -- Broker 1 truncates records A and B.
+  14.545628  b2 hears that b1 is at 2 of orders.placed-0 (knew -1)
+  14.545962  b1 copies 2 of orders.placed-0: leo 3, hw 3, epoch 1
+  14.545962  b1 (follower) orders.placed-0: hw 2 → 3
+  14.546351  b2 hears that b1 is at 3 of orders.placed-0 (knew 2)
+  16.791154  c1 unfences b1
+  17.049966  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
+  17.050441  c1 orders.placed-0: isr 2,3 → 1,2,3
+  17.050821    -- The logs match again, but record A is gone.

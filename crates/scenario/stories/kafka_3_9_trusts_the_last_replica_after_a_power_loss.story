@@ -89,7 +89,7 @@ run 20ms
   25.910357  b3>c1 is whole
   25.910357  b1>b3 is whole
   25.910357  b3>b1 is whole
-  25.910690  c1 unfences b3
+  26.093805  c1 unfences b3
   26.154766  b2 is follower of orders-0 in epoch 2: leo 3, hw 3
   26.164364  b3 is follower of orders-0 in epoch 2: leo 3, hw 3
   26.491693  c1 unfences b2

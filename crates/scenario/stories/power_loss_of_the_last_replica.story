@@ -100,29 +100,29 @@ run 20ms
   28.658131  b2>b1 is whole
   28.658131  b2>b3 is whole
   28.658131  b3>b2 is whole
-  28.658891  b2 is offline of orders.placed-0 in epoch 1: leo 3, hw 3
   28.891693  c1 unfences b2
+  29.654671  b2 is offline of orders.placed-0 in epoch 1: leo 3, hw 3
   29.891693    -- Broker 2 is back, but it can't be elected either.
   29.891693  > heal b3
   29.891693  c1>b3 is whole
   29.891693  b3>c1 is whole
   29.891693  b1>b3 is whole
   29.891693  b3>b1 is whole
-  29.892026  c1 unfences b3
-  29.892026  c1 orders.placed-0: isr none → 3
-  29.892026  c1 orders.placed-0: elr 3 → none
-  29.892026  c1 orders.placed-0: leader none → b3 in epoch 2, partition epoch 5
-  29.892026    -- Broker 3 comes back and is elected leader.
-  29.892359  b3 is leader of orders.placed-0 in epoch 2: leo 3, hw 3
-  29.892388  b1 is follower of orders.placed-0 in epoch 2: leo 2, hw 2
-  29.892406  b2 is follower of orders.placed-0 in epoch 2: leo 3, hw 3
-  29.892689  b3 hears that b1 is at 2 of orders.placed-0 (knew -1)
-  29.892790  b3 hears that b2 is at 3 of orders.placed-0 (knew -1)
-  29.892790  b3 asks for isr 3 → 2,3 of orders.placed-0
-  29.892892  b1 copies 2 of orders.placed-0: leo 3, hw 3, epoch 0
-  29.892892  b1 (follower) orders.placed-0: hw 2 → 3
-  29.893193  b3 hears that b1 is at 3 of orders.placed-0 (knew 2)
-  29.893206  c1 orders.placed-0: isr 3 → 2,3
-  30.393697  b3 asks for isr 2,3 → 1,2,3 of orders.placed-0
-  30.394113  c1 orders.placed-0: isr 2,3 → 1,2,3
-  30.395296    -- Record m2 is back on all three brokers.
+  29.893805  c1 unfences b3
+  29.893805  c1 orders.placed-0: isr none → 3
+  29.893805  c1 orders.placed-0: elr 3 → none
+  29.893805  c1 orders.placed-0: leader none → b3 in epoch 2, partition epoch 5
+  29.893805    -- Broker 3 comes back and is elected leader.
+  29.894185  b2 is follower of orders.placed-0 in epoch 2: leo 3, hw 3
+  29.894500  b1 is follower of orders.placed-0 in epoch 2: leo 2, hw 2
+  30.665779  b3 is leader of orders.placed-0 in epoch 2: leo 3, hw 3
+  30.895242  b3 hears that b2 is at 3 of orders.placed-0 (knew -1)
+  30.895242  b3 asks for isr 3 → 2,3 of orders.placed-0
+  30.895305  b3 hears that b1 is at 2 of orders.placed-0 (knew -1)
+  30.895508  b1 copies 2 of orders.placed-0: leo 3, hw 3, epoch 0
+  30.895508  b1 (follower) orders.placed-0: hw 2 → 3
+  30.895658  c1 orders.placed-0: isr 3 → 2,3
+  30.895809  b3 hears that b1 is at 3 of orders.placed-0 (knew 2)
+  31.396313  b3 asks for isr 2,3 → 1,2,3 of orders.placed-0
+  31.396729  c1 orders.placed-0: isr 2,3 → 1,2,3
+  31.397650    -- Record m2 is back on all three brokers.

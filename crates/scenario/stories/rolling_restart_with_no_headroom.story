@@ -150,22 +150,22 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   22.498959  > heal b3-b1:fetch
   22.498959  b1>b3:fetch is whole
   22.498959  b3>b1:fetch is whole
-  22.499365  b3 copies 1..2 of orders.placed-0: leo 3, hw 3, epoch 0
-  22.499365  b3 (follower) orders.placed-0: hw 1 → 3
-  22.499618  b1 hears that b3 is at 3 of orders.placed-0 (knew 1)
-  22.499618  b1 asks for isr 1,2 → 1,2,3 of orders.placed-0
-  22.500071  c1 orders.placed-0: isr 1,2 → 1,2,3
-  22.500071    -- Now that all three are in sync, broker 2 can shut down.
-  22.500071  > roll b2
-  22.500546  c1 orders.placed-0: isr 1,2,3 → 1,3
-  22.500546  c1 fences b2
-  22.500926  b2 stops
-  22.500926  b2 starts
-  22.501781  b2 is follower of orders.placed-0 in epoch 0: leo 3, hw 2
-  22.501781  b2 (follower) orders.placed-0: hw 0 → 2
-  23.002533  b2 (follower) orders.placed-0: hw 2 → 3
-  32.451693  c1 fences b2
-  32.505676  c1 registers b2, broker epoch 29
-  32.518241  c1 unfences b2
-  33.017991  b1 asks for isr 1,3 → 1,2,3 of orders.placed-0
-  33.018444  c1 orders.placed-0: isr 1,3 → 1,2,3
+  22.998994  b2 (follower) orders.placed-0: hw 2 → 3
+  25.028329  b3 copies 1..2 of orders.placed-0: leo 3, hw 3, epoch 0
+  25.028329  b3 (follower) orders.placed-0: hw 1 → 3
+  25.028582  b1 hears that b3 is at 3 of orders.placed-0 (knew 1)
+  25.028582  b1 asks for isr 1,2 → 1,2,3 of orders.placed-0
+  25.029035  c1 orders.placed-0: isr 1,2 → 1,2,3
+  25.029035    -- Now that all three are in sync, broker 2 can shut down.
+  25.029035  > roll b2
+  25.029510  c1 orders.placed-0: isr 1,2,3 → 1,3
+  25.029510  c1 fences b2
+  25.029890  b2 stops
+  25.029890  b2 starts
+  25.030745  b2 is follower of orders.placed-0 in epoch 0: leo 3, hw 3
+  25.030745  b2 (follower) orders.placed-0: hw 0 → 3
+  34.701693  c1 fences b2
+  35.034640  c1 registers b2, broker epoch 29
+  35.047205  c1 unfences b2
+  35.546955  b1 asks for isr 1,3 → 1,2,3 of orders.placed-0
+  35.547408  c1 orders.placed-0: isr 1,3 → 1,2,3

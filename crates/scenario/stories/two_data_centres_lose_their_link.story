@@ -119,76 +119,80 @@ run 20ms
   10.347593  b3>b2 is whole
   10.347593  b2>b4 is whole
   10.347593  b4>b2 is whole
-  10.347856  c2 answers the pre-vote of c3 in epoch 1: has-leader
-  10.348252  b3 copies 1 of orders-0: leo 2, hw 2, epoch 0
-  10.348252  b3 (follower) orders-0: hw 1 → 2
-  10.348505  b1 hears that b3 is at 2 of orders-0 (knew 1)
-  10.348662  c1 answers the pre-vote of c3 in epoch 1: has-leader
-  10.348685  b4 copies 1 of orders-0: leo 2, hw 2, epoch 0
-  10.348685  b4 (follower) orders-0: hw 1 → 2
-  10.349105  b1 hears that b4 is at 2 of orders-0 (knew 1)
-  10.349731  c3 is follower in quorum epoch 1
-  10.349731  c3 copies metadata: leo 20 → 43
-  10.372845  c1 appends metadata: leo 43 → 45
-  10.373174  c3 copies metadata: leo 43 → 45
-  10.373223  c2 copies metadata: leo 43 → 45
-  10.373585  c1 commits metadata: hw 45
-  10.373585  c1 unfences b4
-  10.373585  c1 unfences b3
-  10.848961  b1 asks for isr 1,2 → 1,2,3 of orders-0
-  10.874414  c1 appends metadata: leo 46 → 47
-  10.874743  c3 copies metadata: leo 46 → 47
-  10.874792  c2 copies metadata: leo 46 → 47
-  10.875154  c1 commits metadata: hw 47
-  10.875154  c1 orders-0: isr 1,2 → 1,2,3
-  11.350617  b1 asks for isr 1,2,3 → 1,2,3,4 of orders-0
-  11.376070  c1 appends metadata: leo 48 → 49
-  11.376399  c3 copies metadata: leo 48 → 49
-  11.376448  c2 copies metadata: leo 48 → 49
-  11.376810  c1 commits metadata: hw 49
-  11.376810  c1 orders-0: isr 1,2,3 → 1,2,3,4
-  11.377305    -- The link is restored, and the west site has caught up.
-  12.377305  > crash rack=east c1 c2
-  12.377305  b1 crashes
-  12.377305  b2 crashes
-  12.377305  c1 crashes
-  12.377305  c2 crashes
-  12.377305    -- The east site loses two brokers and two controllers.
-  13.377305  > produce orders o2 from=shop
-  14.224839  c3 is prospective in quorum epoch 1
-  28.377305    -- No leader is elected, and nothing can be written.
-  28.397305  > start c2
-  28.397305  c2 starts
-  28.397305  c2 is follower in quorum epoch 1
-  28.963643  c2 answers the pre-vote of c3 in epoch 1: granted
-  28.963906  c3 is candidate in quorum epoch 2
-  28.964235  c2 is unattached in quorum epoch 2
-  28.964235  c2 answers the vote of c3 in epoch 2: granted
-  28.964498  c3 is leader in quorum epoch 2
-  28.964498  c3 appends metadata: leo 51 → 52
-  28.964827  c2 is follower in quorum epoch 2
-  28.965481  c2 copies metadata: leo 51 → 52
-  28.965841  c3 commits metadata: hw 52
-  28.965841  c3 is the active controller in epoch 2
-  29.148421  b4 learns that c3 leads the quorum
-  29.155304  b3 learns that c3 leads the quorum
-  37.990841  c3 appends metadata: leo 69 → 74
-  37.991104  c2 copies metadata: leo 69 → 74
-  37.991464  c3 commits metadata: hw 74
-  37.991464  c3 orders-0: isr 1,2,3,4 → 2,3,4
-  37.991464  c3 orders-0: leader b1 → b2 in epoch 1, partition epoch 5
-  37.991464  c3 fences b1
-  37.991464  c3 orders-0: isr 2,3,4 → 3,4
-  37.991464  c3 orders-0: leader b2 → b3 in epoch 2, partition epoch 6
-  37.991464  c3 fences b2
-  37.991686  b3 is leader of orders-0 in epoch 2: leo 2, hw 2
-  37.991714  b4 is follower of orders-0 in epoch 2: leo 2, hw 2
-  37.991984  b3 hears that b4 is at 2 of orders-0 (knew -1)
-  38.178645  shop sends 1 record of orders-0 to b3
-  38.179124  b3 appends 2 of orders-0: leo 3, hw 2, epoch 2
-  38.179340  b4 copies 2 of orders-0: leo 3, hw 2, epoch 2
-  38.179610  b3 hears that b4 is at 3 of orders-0 (knew 2)
-  38.179610  b3 (leader) orders-0: hw 2 → 3
-  38.179610  b3 answers the produce of shop to orders-0: NONE
-  38.179993  shop is told: 1 record acknowledged, from 2 of orders-0
-  38.179993    -- With a second controller running, the west site takes over.
+  10.394482  c1 appends metadata: leo 43 → 44
+  10.394860  c2 copies metadata: leo 43 → 44
+  10.395333  c1 commits metadata: hw 44
+  10.395333  c1 unfences b3
+  10.467093  c1 answers the pre-vote of c3 in epoch 1: has-leader
+  11.071474  c2 answers the pre-vote of c3 in epoch 1: has-leader
+  11.072477  c3 is follower in quorum epoch 1
+  11.072477  c3 copies metadata: leo 20 → 45
+  13.367894  c1 appends metadata: leo 50 → 51
+  13.368223  c3 copies metadata: leo 50 → 51
+  13.368272  c2 copies metadata: leo 50 → 51
+  13.368634  c1 commits metadata: hw 51
+  13.368634  c1 unfences b4
+  14.130513  b3 copies 1 of orders-0: leo 2, hw 2, epoch 0
+  14.130513  b3 (follower) orders-0: hw 1 → 2
+  14.130766  b1 hears that b3 is at 2 of orders-0 (knew 1)
+  14.130766  b1 asks for isr 1,2 → 1,2,3 of orders-0
+  14.148604  b4 copies 1 of orders-0: leo 2, hw 2, epoch 0
+  14.148604  b4 (follower) orders-0: hw 1 → 2
+  14.149024  b1 hears that b4 is at 2 of orders-0 (knew 1)
+  14.156219  c1 appends metadata: leo 52 → 53
+  14.156548  c3 copies metadata: leo 52 → 53
+  14.156597  c2 copies metadata: leo 52 → 53
+  14.156959  c1 commits metadata: hw 53
+  14.156959  c1 orders-0: isr 1,2 → 1,2,3
+  14.649780  b1 asks for isr 1,2,3 → 1,2,3,4 of orders-0
+  14.675233  c1 appends metadata: leo 54 → 55
+  14.675562  c3 copies metadata: leo 54 → 55
+  14.675611  c2 copies metadata: leo 54 → 55
+  14.675973  c1 commits metadata: hw 55
+  14.675973  c1 orders-0: isr 1,2,3 → 1,2,3,4
+  14.676468    -- The link is restored, and the west site has caught up.
+  15.676468  > crash rack=east c1 c2
+  15.676468  b1 crashes
+  15.676468  b2 crashes
+  15.676468  c1 crashes
+  15.676468  c2 crashes
+  15.676468    -- The east site loses two brokers and two controllers.
+  16.676468  > produce orders o2 from=shop
+  17.221439  c3 is prospective in quorum epoch 1
+  31.676468    -- No leader is elected, and nothing can be written.
+  31.696468  > start c2
+  31.696468  c2 starts
+  31.696468  c2 is follower in quorum epoch 1
+  33.698030  c2 is prospective in quorum epoch 1
+  33.698390  c3 answers the pre-vote of c2 in epoch 1: granted
+  33.698653  c2 is candidate in quorum epoch 2
+  33.699013  c3 is unattached in quorum epoch 2
+  33.699013  c3 answers the vote of c2 in epoch 2: granted
+  33.699276  c2 is leader in quorum epoch 2
+  33.699276  c2 appends metadata: leo 57 → 58
+  33.699605  c3 is follower in quorum epoch 2
+  33.699605  c3 copies metadata: leo 57 → 58
+  33.699934  c2 commits metadata: hw 58
+  33.699934  c2 is the active controller in epoch 2
+  33.949285  b4 learns that c2 leads the quorum
+  33.956714  b3 learns that c2 leads the quorum
+  42.724934  c2 appends metadata: leo 75 → 80
+  42.725197  c3 copies metadata: leo 75 → 80
+  42.725526  c2 commits metadata: hw 80
+  42.725526  c2 orders-0: isr 1,2,3,4 → 2,3,4
+  42.725526  c2 orders-0: leader b1 → b2 in epoch 1, partition epoch 5
+  42.725526  c2 fences b1
+  42.725526  c2 orders-0: isr 2,3,4 → 3,4
+  42.725526  c2 orders-0: leader b2 → b3 in epoch 2, partition epoch 6
+  42.725526  c2 fences b2
+  42.725727  b4 is follower of orders-0 in epoch 2: leo 2, hw 2
+  42.725948  b3 is leader of orders-0 in epoch 2: leo 2, hw 2
+  42.725997  b3 hears that b4 is at 2 of orders-0 (knew -1)
+  43.225115  shop sends 1 record of orders-0 to b3
+  43.225594  b3 appends 2 of orders-0: leo 3, hw 2, epoch 2
+  43.225810  b4 copies 2 of orders-0: leo 3, hw 2, epoch 2
+  43.226080  b3 hears that b4 is at 3 of orders-0 (knew 2)
+  43.226080  b3 (leader) orders-0: hw 2 → 3
+  43.226080  b3 answers the produce of shop to orders-0: NONE
+  43.226463  shop is told: 1 record acknowledged, from 2 of orders-0
+  43.226463    -- With a second controller running, the west site takes over.

@@ -58,19 +58,19 @@ run 20ms
    9.406020  c1>b3:metadata is whole
    9.406020  b3>c1:metadata is whole
    9.406078  b2 is follower of orders.placed-0 in epoch 2: leo 1, hw 1
-   9.406686  b3 is follower of orders.placed-0 in epoch 2: leo 1, hw 1
-   9.406686  > produce orders.placed k1 acks=1
    9.407248  b1 hears that b2 is at 1 of orders.placed-0 (knew -1)
-   9.412359  producer sends 1 record of orders.placed-0 to b1
-   9.412733  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 2
-   9.412733  b1 answers the produce of producer to orders.placed-0: NONE
-   9.413032  producer is told: 1 record acknowledged, from 1 of orders.placed-0
-   9.413067  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 2
-   9.413485  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
+   9.544297  b3 is follower of orders.placed-0 in epoch 2: leo 1, hw 1
+   9.544297  > produce orders.placed k1 acks=1
+   9.549970  producer sends 1 record of orders.placed-0 to b1
+   9.550344  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 2
+   9.550344  b1 answers the produce of producer to orders.placed-0: NONE
+   9.550643  producer is told: 1 record acknowledged, from 1 of orders.placed-0
+   9.550678  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 2
+   9.551096  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
   53.903256  b1 asks for isr 1,2,3 → 1,2 of orders.placed-0
   53.903709  c1 orders.placed-0: isr 1,2,3 → 1,2
   53.904071  b1 has isr 1,2 of orders.placed-0
   53.904071  b1 (leader) orders.placed-0: hw 1 → 2
-  53.979995  b2 (follower) orders.placed-0: hw 1 → 2
-  69.406686    -- Broker 3 is up and connected, but out of the ISR.
- 189.406686    -- Two minutes later, the follower still hasn't rejoined.
+  54.117606  b2 (follower) orders.placed-0: hw 1 → 2
+  69.544297    -- Broker 3 is up and connected, but out of the ISR.
+ 189.544297    -- Two minutes later, the follower still hasn't rejoined.

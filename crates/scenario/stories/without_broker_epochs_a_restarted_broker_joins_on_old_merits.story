@@ -1,6 +1,7 @@
 # What if the leader and the controller didn't check which incarnation of a broker had fetched, as was the case before 3.5?
 # Source: ReplicationControlManager.ineligibleReplicasForIsr, Partition.isReplicaIsrEligible, Replica.updateFetchStateOrThrow; KIP-903.
-cluster brokers=3
+# Linux is slow to write here, so the power cut takes the whole log.
+cluster brokers=3 vm.dirty_expire_centisecs=360000
 topic orders.placed assignment=1,3,2 min.insync.replicas=2
 rule isr-members-are-current off
 rule proposes-current-incarnation off

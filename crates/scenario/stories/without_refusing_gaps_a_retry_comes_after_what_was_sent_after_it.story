@@ -53,43 +53,43 @@ run 20ms
    0.060000  > heal b3-b1
    0.060000  b1>b3 is whole
    0.060000  b3>b1 is whole
-   0.060203  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
-   0.060334  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
-   0.060456  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
-   0.060456  b1 asks for isr 1 → 1,3 of orders.placed-0
-   0.060752  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
-   0.060909  c1 orders.placed-0: isr 1 → 1,3
-   0.060909  c1 orders.placed-0: elr 2,3 → none
-   0.061271  b1 has isr 1,3 of orders.placed-0
-   0.061271  b1 (leader) orders.placed-0: hw 1 → 2
    0.125023  app sends 1 record of orders.placed-0 to b1
-   0.560659  b3 (follower) orders.placed-0: hw 1 → 2
-   0.561086  b2 (follower) orders.placed-0: hw 1 → 2
-   0.561504  b1 asks for isr 1,3 → 1,2,3 of orders.placed-0
-   0.561957  c1 orders.placed-0: isr 1,3 → 1,2,3
-   0.561957  > release app>b1
-   0.561957  app>b1 is whole
-   0.561957  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
-   0.561957  ! I-23 does not hold for orders.placed-0 (b1): offset=2 producer_id=0 sequence=2
-   0.562160  b3 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
-   0.562291  b2 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
-   0.562413  b1 hears that b3 is at 3 of orders.placed-0 (knew 2)
-   0.562709  b1 hears that b2 is at 3 of orders.placed-0 (knew 2)
-   0.562709  b1 (leader) orders.placed-0: hw 2 → 3
-   0.562709  b1 answers the produce of app to orders.placed-0: NONE
-   0.562784  b1 appends 3 of orders.placed-0: leo 4, hw 3, epoch 0
-   0.562784  ! I-24 does not hold for orders.placed-0 (b1): offset=3 record=1 after_record=2
-   0.562987  b3 copies 3 of orders.placed-0: leo 4, hw 3, epoch 0
-   0.562987  b3 (follower) orders.placed-0: hw 2 → 3
-   0.563008  app is told: 1 record acknowledged, from 2 of orders.placed-0
-   0.563118  b2 copies 3 of orders.placed-0: leo 4, hw 3, epoch 0
-   0.563118  b2 (follower) orders.placed-0: hw 2 → 3
-   0.563240  b1 hears that b3 is at 4 of orders.placed-0 (knew 3)
-   0.563536  b1 hears that b2 is at 4 of orders.placed-0 (knew 3)
-   0.563536  b1 (leader) orders.placed-0: hw 3 → 4
-   0.563536  b1 answers the produce of app to orders.placed-0: NONE
-   0.563835  app is told: 1 record acknowledged, from 3 of orders.placed-0
-   0.563835    -- Record p2 is at offset 2, ahead of p1.
-   1.063443  b3 (follower) orders.placed-0: hw 3 → 4
-   1.063870  b2 (follower) orders.placed-0: hw 3 → 4
-   1.063870    -- Nothing failed and nothing was lost, but the order is wrong.
+   3.266155  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
+   3.266408  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
+   3.266408  b1 asks for isr 1 → 1,3 of orders.placed-0
+   3.266861  c1 orders.placed-0: isr 1 → 1,3
+   3.266861  c1 orders.placed-0: elr 2,3 → none
+   3.267223  b1 has isr 1,3 of orders.placed-0
+   3.267223  b1 (leader) orders.placed-0: hw 1 → 2
+   3.274408  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
+   3.274826  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
+   3.274826  b1 asks for isr 1,3 → 1,2,3 of orders.placed-0
+   3.275279  c1 orders.placed-0: isr 1,3 → 1,2,3
+   3.275279  > release app>b1
+   3.275279  app>b1 is whole
+   3.275279  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
+   3.275279  ! I-23 does not hold for orders.placed-0 (b1): offset=2 producer_id=0 sequence=2
+   3.275482  b3 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
+   3.275482  b3 (follower) orders.placed-0: hw 1 → 2
+   3.275613  b2 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
+   3.275613  b2 (follower) orders.placed-0: hw 1 → 2
+   3.275735  b1 hears that b3 is at 3 of orders.placed-0 (knew 2)
+   3.276031  b1 hears that b2 is at 3 of orders.placed-0 (knew 2)
+   3.276031  b1 (leader) orders.placed-0: hw 2 → 3
+   3.276031  b1 answers the produce of app to orders.placed-0: NONE
+   3.276106  b1 appends 3 of orders.placed-0: leo 4, hw 3, epoch 0
+   3.276106  ! I-24 does not hold for orders.placed-0 (b1): offset=3 record=1 after_record=2
+   3.276309  b3 copies 3 of orders.placed-0: leo 4, hw 3, epoch 0
+   3.276309  b3 (follower) orders.placed-0: hw 2 → 3
+   3.276330  app is told: 1 record acknowledged, from 2 of orders.placed-0
+   3.276440  b2 copies 3 of orders.placed-0: leo 4, hw 3, epoch 0
+   3.276440  b2 (follower) orders.placed-0: hw 2 → 3
+   3.276562  b1 hears that b3 is at 4 of orders.placed-0 (knew 3)
+   3.276858  b1 hears that b2 is at 4 of orders.placed-0 (knew 3)
+   3.276858  b1 (leader) orders.placed-0: hw 3 → 4
+   3.276858  b1 answers the produce of app to orders.placed-0: NONE
+   3.277157  app is told: 1 record acknowledged, from 3 of orders.placed-0
+   3.277157    -- Record p2 is at offset 2, ahead of p1.
+   3.776765  b3 (follower) orders.placed-0: hw 3 → 4
+   3.777192  b2 (follower) orders.placed-0: hw 3 → 4
+   3.777192    -- Nothing failed and nothing was lost, but the order is wrong.

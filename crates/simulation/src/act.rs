@@ -84,8 +84,8 @@ pub enum Operation {
     /// The process stops running but keeps its memory and its connections.
     Pause(NodeId),
     Resume(NodeId),
-    /// The machine goes silent without closing its connections, and loses its unflushed records. By default each log is cut
-    /// at its recovery point; the `Chooser`, which makes the simulation's random decisions, may let more batches survive.
+    /// The machine goes silent without closing its connections, and loses what was only in memory. By default each log is cut
+    /// at `Log::on_disk_below`; the `Chooser`, which makes the simulation's random decisions, may let more batches survive.
     /// If the process is already down, only its disk changes.
     PowerLoss(BrokerId),
     /// A crash that also empties the disk.

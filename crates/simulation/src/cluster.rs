@@ -215,7 +215,7 @@ impl Cluster {
     /// Operations are not listed.
     pub fn enabled(&self) -> Vec<StepInput> {
         let mut acts = Vec::from_iter(self.next_due());
-        for link in self.network.links() {
+        for link in self.network.links().filter(|link| !link.is_orphan) {
             for direction in [Direction::Request, Direction::Response] {
                 let is_running = self.slots.get(&link.receiver(direction)).is_some_and(|slot| !slot.paused);
                 let may_arrive = link.head_arrives_at(direction).is_some()
@@ -301,6 +301,7 @@ impl Cluster {
             Event::Feed(number) => self.feed(number, context),
             Event::Roll(_) => self.continue_roll(context),
             Event::Transfer(link, direction) => self.finish_transfer(link, direction),
+            Event::OrphanTimeout(link) => self.time_out_orphan(link),
         }
     }
 
@@ -840,13 +841,15 @@ mod tests {
     }
 
     #[test]
-    fn closing_a_connection_during_a_cut_drops_its_messages() {
+    fn closing_a_connection_during_a_cut_drops_its_messages_without_records() {
         let mut cluster = two_clients();
         operate(&mut cluster, Operation::Cut(LinkSelector::both(A, B)));
         send_request(&mut cluster, Purpose::Fetch, 1);
         cluster.disconnect(A, connection(Purpose::Fetch));
         send_request(&mut cluster, Purpose::Fetch, 2);
         operate(&mut cluster, Operation::Heal(LinkSelector::both(A, B)));
+        // The handshake is repeated after a second.
+        assert_eq!(arrivals(&mut cluster), [0i64; 0]);
         assert_eq!(arrivals(&mut cluster), [-1, 2]);
     }
 

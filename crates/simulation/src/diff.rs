@@ -104,7 +104,7 @@ fn scope_of_next_event(world: &World) -> Option<Scope> {
             (link.receiver(direction), input)
         }
         Event::Feed(_) | Event::Transfer(..) => return Some(Scope::NoProcess),
-        Event::Deferred(..) | Event::Roll(_) => return None,
+        Event::Deferred(..) | Event::Roll(_) | Event::OrphanTimeout(_) => return None,
     };
     let slot = world.cluster.slot(id)?;
     let mut affected = Vec::new();

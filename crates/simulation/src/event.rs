@@ -31,6 +31,8 @@ pub enum Event {
     Transfer(LinkId, Direction),
     /// The rolling restart that is at this process takes its next step.
     Roll(NodeId),
+    /// Linux gives up on the requests that a closed connection has left behind a cut.
+    OrphanTimeout(LinkId),
 }
 
 /// A call or signal that is delivered once a paused process is resumed.

@@ -170,7 +170,7 @@ impl<'a> Ledger<'a> {
     /// The copies that followers are going to append, in the partitions without an acting leader.
     ///
     /// As with a copy on a disk, it doesn't matter whether the follower is in the ISR, because an unclean election could
-    /// choose any replica. A copy behind a cut counts too, until either side closes the connection.
+    /// choose any replica. A copy behind a cut counts too, until the follower closes the connection.
     pub fn travelling_copies(&self) -> &Set<TravellingCopy> {
         self.travelling_copies.get_or_init(|| {
             let (cluster, mut copies) = (&self.world.cluster, Set::new());

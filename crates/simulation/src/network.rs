@@ -8,18 +8,18 @@
 //! As in Kafka's `SocketServer`, a process mutes a connection until it has answered the current request. The admin
 //! client's raw requests are exempt: each stands for a connection of its own.
 //!
-//! A cut is a black hole. TCP retransmits, so messages arrive after healing unless either side has closed the
-//! connection. Closing drops what the closing side had not received and, unless it is orderly, what it had sent and
-//! is not yet on the wire (see `cluster::wire`). A machine that loses power closes nothing (see `power`). What has
-//! reached the receiver's socket is safe from a cut and from the sender's death (see `cluster::socket`).
+//! A cut is a black hole, whose messages TCP retransmits once it is healed (see `cut`). Closing drops what the closing
+//! side had not received and, unless it is orderly, what has not left it yet (see `cluster::wire`). A machine that loses
+//! power closes nothing (see `power`). What has reached the receiver's socket is safe from a cut and from the sender's
+//! death (see `cluster::socket`).
 //!
 //! Simplified: connecting takes no time beyond the first request; a request to a process that is down is refused. Bandwidth
-//! is limited only where a broker has been given a rate (see `bandwidth`). Linux retransmits at growing intervals, and goes
-//! on after the sender has closed its socket. Here a healed link delivers at once, and a close drops what a cut has blocked.
+//! is limited only where a broker has been given a rate (see `bandwidth`).
 //!
 //! A *link* is the state of one connection. A *held* pipe keeps its packets until they are released or let through one
 //! by one. A *raw* request is sent exactly as a story or tool gives it.
 
+mod cut;
 mod power;
 
 use std::collections::VecDeque;
@@ -109,6 +109,8 @@ pub struct Link {
     pub open: bool,
     /// Whether the other process's machine does.
     accepted: bool,
+    /// It only carries the requests that a closed connection has left behind a cut. `Network::find` never returns it.
+    pub is_orphan: bool,
     pub requests: Pipe,
     pub responses: Pipe,
     /// Unanswered requests, oldest first. A response to any other is dropped.
@@ -172,6 +174,8 @@ pub struct Packet {
     pub place: DelayPlace,
     /// The last part of its way, which stands for the time that slow disks take to append its records.
     pub disk_delay: Micros,
+    /// When TCP sends it again, if a cut that held it back has been healed.
+    pub retransmitted_at: Option<SimTime>,
 }
 
 impl Packet {
@@ -260,7 +264,16 @@ impl Pipe {
             Content::Closed => self.packets.back().map_or(self.condition.place, |last| last.place),
             Content::Retransmission | Content::SetupTimeout => DelayPlace::Sender,
         };
-        self.packets.push_back(Packet { content, sent_at: now, arrives_at, sent_in_step, place, disk_delay });
+        let (sent_at, retransmitted_at) = (now, None);
+        self.packets.push_back(Packet {
+            content,
+            sent_at,
+            arrives_at,
+            sent_in_step,
+            place,
+            disk_delay,
+            retransmitted_at,
+        });
     }
 
     /// No further packet arrives before this time.
@@ -362,8 +375,11 @@ impl Link {
     }
 
     fn push(&mut self, direction: Direction, content: Content, now: SimTime, handling: Handling, sent_in_step: u64) {
-        let delay = self.delay(direction);
-        self.pipe_mut(direction).push(content, now, delay, handling, sent_in_step);
+        // A close on an orphan's link would be taken for that of the client's present connection.
+        if !self.is_orphan {
+            let delay = self.delay(direction);
+            self.pipe_mut(direction).push(content, now, delay, handling, sent_in_step);
+        }
     }
 
     /// Queues a message, or drops it if its connection is gone. `disk_delay` is the latency that slow disks add.
@@ -483,15 +499,6 @@ impl Link {
         }
     }
 
-    /// Retransmits what a cut held back.
-    pub(crate) fn retransmit(&mut self, direction: Direction, now: SimTime) {
-        let delay = self.delay(direction);
-        let pipe = self.pipe_mut(direction);
-        if pipe.condition.cut {
-            pipe.delay_until(now + delay);
-        }
-    }
-
     /// Whether the first packet could be delivered if the pipe were not held.
     pub fn head_arrives_if_let_through(&self, direction: Direction) -> bool {
         let pipe = self.pipe(direction);
@@ -598,6 +605,7 @@ impl Network {
             connection,
             open: false,
             accepted: false,
+            is_orphan: false,
             requests: Pipe::default(),
             responses: Pipe::default(),
             unanswered: Vec::new(),

@@ -376,7 +376,7 @@ pub struct ReplicaView {
     pub last_stable_offset: Option<i64>,
     /// How many records it is behind the leader's log, or behind the longest log if there is no leader.
     pub behind: i64,
-    /// The recovery point: everything below this offset is flushed to disk.
+    /// Everything below this offset is on disk, whether Kafka has flushed it or Linux has written it.
     pub flushed: i64,
     /// The first offset at which its log differs from the leader's. It will truncate to there when it fetches.
     pub diverges_at: Option<i64>,

@@ -95,7 +95,7 @@ menu-pause = Pause (long GC)
 command-resume = Lets the paused process continue.
 menu-resume = Resume
 
-command-power-loss = Loses any unflushed records and closes no connections, so clients wait for a timeout.
+command-power-loss = Loses what is only in memory and closes no connections, so clients wait for a timeout.
 menu-power-loss = Power loss (silent: clients time out)
 
 command-lose-disk = Crashes the process and wipes its disk.
@@ -156,7 +156,7 @@ argument-heal-connection = the connections to restore; default: all
 command-slow = Adds latency to every message.
 menu-slow = Slow
 argument-slow-by = extra latency per message, in each direction the line specifies; 0ms removes it
-argument-slow-where = whether the delay is inside the sender, or begins once a message has left it; default: sender
+argument-slow-where = whether the delay is inside the sender, or begins once a message has left it; default: wire
 
 command-hold = Holds messages just before delivery.
 menu-hold = Hold

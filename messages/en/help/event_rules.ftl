@@ -118,7 +118,7 @@ event-rule-reads-its-disk = At startup, a process knows only what is on its disk
 event-rule-ends-in-order = A clean shutdown flushes every log and leaves a marker file, so the next startup can skip log
     recovery.
 event-rule-ends-at-once = When a process crashes, the operating system closes its connections and keeps its writes in
-    the page cache. A machine that loses power closes no connections, and loses its unflushed records.
+    the page cache. A machine that loses power closes no connections, and loses what hadn't reached its disk.
 event-rule-stands-still = Neither a paused process nor its peers are notified of the pause. The peers only notice
     through timeouts: the controller sees its session expire, and its leaders see it lag.
 event-rule-connection = An open connection never loses, duplicates or reorders messages. When it breaks, any messages in

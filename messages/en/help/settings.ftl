@@ -127,6 +127,8 @@ setting-log-dirs = The broker's log directories, each on its own disk, such as /
 setting-metadata-log-dir = The directory for the metadata log. The broker halts if it loses this directory. Defaults to
     the first of log.dirs.
 setting-log-dir-failure-timeout-ms = A broker shuts down if it can't report a failed log directory within this time.
+setting-vm-dirty_expire_centisecs = A setting of Linux: how long it leaves an append in memory, in hundredths of a second.
+    For the worst case of a power loss, use 360000, which is an hour.
 setting-replica-alter-log-dirs-io-max-bytes-per-second = The maximum rate at which a broker moves data between its log
     directories, in bytes per second.
 setting-default-replication-factor-of-broker = The replication factor for topics this broker creates automatically. If

@@ -90,13 +90,12 @@ argument-request-offset-for-leader-epoch-of = the leader epoch to look up
 details-crash = As with kill -9, its files and the page cache survive.
 
 details-power-loss = New connections get no response either. After a restart, an old connection is reset when its client
-    next sends or retransmits on it. If the process is already down, only its disk is affected. It models the worst case, in
-    which nothing reaches the disk until Kafka flushes it. Linux usually writes to disk within about 30 s.
+    next sends or retransmits on it. If the process is already down, only its disk is affected. A record is on disk
+    once Kafka has flushed it, or 30 to 35 s after its append (`vm.dirty_expire_centisecs`).
 
-details-slow = By default, the delay is inside the sender, like the network's default latency, so a message dies if its
-    sender crashes or loses power before it arrives. With where=wire, the delay begins once the message has left its
-    sender. The message then arrives anyway, and after a crash the close of the connection follows it. A message that is
-    held, behind a cut or only partly transferred hasn't left yet. A later slow replaces an earlier one of either kind.
+details-slow = The delay begins once a message has left its sender, so the message arrives even if the sender crashes. One
+    that is held or only partly transferred hasn't left yet. With where=sender, the delay is inside the sender, like the
+    network's default latency, and the message dies with it. A later slow replaces an earlier one of either kind.
 
 details-stop = This is the controlled shutdown that SIGTERM triggers. The command returns immediately.
 
@@ -145,11 +144,11 @@ details-isolate = Clients can still reach the isolated process. If you isolate a
 
 details-split = A process that is in neither group can still reach both.
 
-details-cut = Messages are queued until the link is healed. If their connection is closed first, the model drops them,
-    whereas Linux may still deliver them.
+details-cut = TCP keeps retransmitting. Records can even arrive after their sender has given up or crashed, if the link is
+    healed within about 53 s.
 
-details-heal = Use it to undo `cut`, `isolate`, `split` and `slow`. The model delivers the queued messages at once,
-    whereas TCP waits for its next retransmission.
+details-heal = Use it to undo `cut`, `isolate`, `split` and `slow`. What a cut has held back arrives at TCP's next
+    retransmission: about 0.2, 0.6, 1.5, 3, 6, 13, 26 or 53 s after it was sent.
 
 details-hold = Use `step` to deliver them one at a time, or `release` to deliver them all.
 

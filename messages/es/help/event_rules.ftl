@@ -167,9 +167,8 @@ event-rule-reads-its-disk = Un proceso que arranca solo sabe lo que hay en su di
 # en: ac4f7a30
 event-rule-ends-in-order = Un apagado limpio vuelca todos los logs y deja una marca, para que el próximo arranque pueda
     omitir la recuperación del log.
-# en: 7b2bb6ce
 event-rule-ends-at-once = Cuando un proceso cae, el sistema operativo cierra sus conexiones y conserva sus escrituras
-    en la caché de páginas. Una máquina sin luz no cierra ninguna conexión, y pierde los registros no volcados.
+    en la caché de páginas. Una máquina sin luz no cierra ninguna conexión, y pierde lo que no había llegado a su disco.
 # en: 16350f1c
 event-rule-stands-still = Ni un proceso en pausa ni los demás reciben aviso de la pausa. Los demás solo la notan por los
     plazos: su sesión en el controlador y su lag en sus líderes.

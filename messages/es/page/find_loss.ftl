@@ -27,11 +27,10 @@ kinds =
     .crash = Caída
     .power-loss = Corte de luz
     .lose-disk = Disco perdido
-# en: 96c2f2e2
 kindHints =
     .isolate = Solo los clientes llegan aún al broker.
     .crash = El proceso termina. Sus datos se conservan.
-    .power-loss = Se pierde lo no volcado a disco.
+    .power-loss = Se pierde lo que solo está en memoria.
     .lose-disk = Se pierden todos los datos del broker.
 # en: 0840ace6
 maxFaults = Máximo de fallos

@@ -26,11 +26,10 @@ kinds =
     .crash = 崩溃
     .power-loss = 断电
     .lose-disk = 磁盘丢失
-# en: 96c2f2e2
 kindHints =
     .isolate = 只有客户端还能连上该 Broker。
     .crash = 进程结束，数据保留。
-    .power-loss = 未刷盘的数据丢失。
+    .power-loss = 只在内存中的数据丢失。
     .lose-disk = 该 Broker 的数据全部丢失。
 # en: 0840ace6
 maxFaults = 故障数上限

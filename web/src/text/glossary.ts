@@ -44,7 +44,7 @@ const otherForms = {
   heartbeat: ['heartbeats'],
   'controlled shutdown': [],
   'log start offset': ['logStartOffset'],
-  'recovery point': ['recoveryPoint'],
+  'recovery point': [],
   'linger.ms': [],
   accumulator: [],
   idempotent: [],

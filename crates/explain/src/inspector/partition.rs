@@ -65,7 +65,7 @@ pub(super) fn replica(partition: &PartitionView, replica: &ReplicaView, now: i64
     if let Some(offset) = replica.last_stable_offset {
         out.field(&"lastStableOffset", &offset, message!("means-last-stable-offset"));
     }
-    out.field(&"recoveryPoint", &replica.flushed, message!("means-recovery-point"));
+    out.field(&"flushedOffset", &replica.flushed, message!("means-recovery-point"));
     // The follower's log end offset as the leader knows it; negative until the leader has heard from it.
     if let Some(offset) = replica.leader_knows {
         let value = if offset < 0 { message!("value-not-heard").to_arg() } else { offset.to_arg() };

@@ -180,10 +180,13 @@ fn sentence(situation: &Situation<'_>, timer: AwaitedTimer, effect: &Effect, unt
         TimerKind::Response(length) => ("response", Some(length.0)),
         TimerKind::Delivery(length) => ("delivery", Some(length.0)),
         TimerKind::Check | TimerKind::Election => ("check", None),
+        TimerKind::Retransmission => ("retransmission", None),
+        TimerKind::Reconnection => ("reconnection", None),
         TimerKind::Other => ("other", None),
     };
     let effect = match effect {
         Effect::Partitions(changes) => of_partitions(situation, changes, kind),
+        Effect::Acknowledged if kind == TimerKind::Retransmission => message!("narration-timer-get-through"),
         Effect::Acknowledged => message!("narration-timer-retry"),
         Effect::Failed(records) => {
             let named = records.first().filter(|_| records.len() == 1 && !situation.has_tape());

@@ -73,7 +73,7 @@ pub(super) fn sentences(
         all.push(statement);
         all.extend(lasting::for_failed_sends(view, &problems[0], &problem));
         if has_unflushed_loss(&problem) && !earlier.iter().any(has_unflushed_loss) {
-            all.push(message!("why-worst-case"));
+            all.push(message!("why-linux-delay"));
         }
         if keeps_replicas(world, &problem) && !earlier.iter().any(|it| keeps_replicas(world, it)) {
             all.push(message!("why-not-replaced"));

@@ -389,10 +389,8 @@ fn the_overtaken_record_is_named_and_not_the_one_that_overtook_it() {
 
 #[test]
 fn a_comparison_and_a_shared_figure_keep_the_kind_of_delay() {
-    let plain = FREE_PLAY.replace(" where=wire", "");
-    for kind in ["", " where=wire"] {
-        let with_kind = |line: &str| format!("{line}{}\n", if line.starts_with("slow ") { kind } else { "" });
-        let text = String::from_iter(plain.lines().map(with_kind))
+    for kind in [" where=sender", " where=wire"] {
+        let text = FREE_PLAY.replace(" where=wire", kind)
             + "produce orders value=order from=producer-acks-1\nrun 200ms\ncrash b1\nrun 12s\n";
         let mut view = SessionView::open(&text).unwrap();
         let end = view.timeline(0).end;

@@ -114,7 +114,7 @@ fn each_press_ends_on_its_lesson() {
 #[test]
 fn a_run_without_delays_on_the_wire_has_the_same_tour() {
     let presses = |story: &str| Vec::from_iter(follow_tour(story, |_| 0).iter().map(|(it, _)| (it.step, words_of(it))));
-    assert_eq!(presses(&CLUSTERS[0].replace(" where=wire", "")), presses(CLUSTERS[0]));
+    assert_eq!(presses(&CLUSTERS[0].replace("where=wire", "where=sender")), presses(CLUSTERS[0]));
 }
 
 #[test]

@@ -16,7 +16,7 @@ use super::iso_duration;
 use super::librdkafka::{ClientLibrary, Partitioner};
 use super::rule::Rules;
 use super::throttled_replicas::ThrottledReplicas;
-use super::time::Millis;
+use super::time::{Micros, Millis};
 use super::version::KafkaVersion;
 
 /// The owner of a dynamic setting.
@@ -487,6 +487,19 @@ settings! {
         auto_create_topics: Option<bool> = "" "auto.create.topics.enable" Kind::Bool;
         default_replication_factor: Option<i32> = "" "default.replication.factor" COUNT;
         num_partitions: Option<i32> = "" "num.partitions" COUNT;
+        dirty_expire_centisecs: i32 = "3000" "vm.dirty_expire_centisecs" COUNT_OR_ZERO;
+    }
+}
+
+/// The one broker setting that is Linux's, and not Kafka's.
+pub const DIRTY_EXPIRY: &str = "vm.dirty_expire_centisecs";
+/// Its value for the worst case of a power loss. No story lasts longer than this hour.
+pub const WORST_DIRTY_EXPIRY: i32 = 360_000;
+
+impl BrokerConfig {
+    /// How long Linux leaves an append in the page cache.
+    pub fn dirty_expiry(&self) -> Micros {
+        Micros(self.dirty_expire_centisecs as u64 * 10_000)
     }
 }
 

@@ -215,6 +215,7 @@ fn copy_next(context: &mut Context<'_>, replica: &Partition) -> Option<u64> {
         return None;
     }
     let future = Arc::make_mut(context.disk.future_logs.get_mut(&id)?);
+    future.mark_dirty(context.at, context.config.broker().dirty_expiry());
     // The append may reset the high watermark of its replica, which is not that of the current log.
     replica.clone().append_as_follower(future, &batches, &context.config.rules).ok()?;
     future.producers.high_watermark_updated(replica.high_watermark.min(future.log_end_offset()));

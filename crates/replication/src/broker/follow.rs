@@ -511,6 +511,9 @@ fn process_partition(
     }
     if fitting_batches > 0 {
         let (partition, log) = (Arc::make_mut(partition), Arc::make_mut(log));
+        if !fetched.records.is_empty() {
+            log.mark_dirty(context.at, context.config.broker().dirty_expiry());
+        }
         match partition.append_as_follower(log, &fetched.records[..fitting_batches], &context.config.rules) {
             Ok(()) => log.missed_in(id, &fetched.records).into_iter().for_each(|why| context.out.explain(why)),
             // The corruption may be transient.

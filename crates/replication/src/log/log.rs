@@ -1,7 +1,7 @@
 //! The log of one replica: its batches in offset order, its start and end offsets, and its leader epochs.
 //!
 //! A log survives a process crash, because appends go to the page cache. Only a power loss removes records, and only
-//! above `recovery_point`. The high watermark is not stored here: a broker keeps it in memory and checkpoints it
+//! those that neither Kafka nor Linux has written to disk. The high watermark is not stored here: a broker keeps it in memory and checkpoints it
 //! (`disk.rs`). Segments and retention are in `segments.rs`, and compaction is in `cleaner.rs`.
 //!
 //! Source: UnifiedLog, LocalLog.
@@ -20,9 +20,13 @@ use crate::base::chunks;
 use crate::base::epoch::LeaderEpoch;
 use crate::base::id::DirectoryId;
 use crate::base::offset::Offset;
+use crate::base::time::{Micros, SimTime};
 
 /// Clones of a log share their chunks, so an append after a clone copies at most this many pointers.
 const BATCHES_PER_CHUNK: usize = 32;
+
+/// Linux looks for old dirty pages at this interval (`vm.dirty_writeback_centisecs`).
+const WRITEBACK_INTERVAL: Micros = Micros(5_000_000);
 
 /// `log_start_offset <= log_end_offset`; the high watermark, kept elsewhere, lies between them.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -45,8 +49,10 @@ pub struct Log {
     highest_start_offset: Offset,
     log_start_offset: Offset,
     log_end_offset: Offset,
-    /// Everything below it is flushed.
+    /// Kafka has flushed everything below it.
     recovery_point: Offset,
+    /// The recent appends, in at most eight groups, oldest first: when Linux will have written a group, and its first offset.
+    dirty: Vec<(SimTime, Offset)>,
     /// Where the cleaner's last pass ended: this log's entry in the file `cleaner-offset-checkpoint`.
     pub(crate) cleaned_below: Offset,
     pub cleaner_index: CleanerIndex,
@@ -82,6 +88,7 @@ impl Log {
             log_start_offset: offset,
             log_end_offset: offset,
             recovery_point: offset,
+            dirty: Vec::new(),
             cleaned_below: offset,
             cleaner_index: CleanerIndex::default(),
             epochs: LeaderEpochCache::default(),
@@ -111,6 +118,25 @@ impl Log {
 
     pub fn recovery_point(&self) -> Offset {
         self.recovery_point
+    }
+
+    /// Everything below it survives a power loss, because Kafka has flushed it or Linux has written it. By default, that is
+    /// every record older than 35 s, and no unflushed one younger than 30 s.
+    ///
+    /// Simplified: Linux writes a file's younger pages along with its oldest, so a real power loss can take less.
+    pub fn on_disk_below(&self, now: SimTime) -> Offset {
+        let first_dirty = self.dirty.iter().find(|(written_at, _)| now < *written_at);
+        first_dirty.map_or(self.log_end_offset, |(_, offset)| *offset).max(self.recovery_point)
+    }
+
+    /// Notes that the next append stays in the page cache for at least `expiry`.
+    pub fn mark_dirty(&mut self, now: SimTime, expiry: Micros) {
+        if self.dirty.last().is_none_or(|(written_at, _)| *written_at <= now + expiry) {
+            self.dirty.retain(|(written_at, _)| now < *written_at);
+            // A long expiry gets longer groups, so that there are never more of them.
+            let length = WRITEBACK_INTERVAL.max(Micros(expiry.0 / 6));
+            self.dirty.push((now + expiry + length, self.log_end_offset));
+        }
     }
 
     /// All batches, oldest first. The first may begin below `log_start_offset`.
@@ -268,6 +294,7 @@ impl Log {
             self.highest_start_offset = self.highest_start_offset.min(target);
             self.log_start_offset = self.log_start_offset.min(target);
             self.recovery_point = self.recovery_point.min(target);
+            self.dirty.iter_mut().for_each(|(_, offset)| *offset = target.min(*offset));
             self.recount_segments();
             // Source: LogManager.maybeTruncateCleanerCheckpointToActiveSegmentBaseOffset.
             self.cleaned_below = self.cleaned_below.min(self.active_segment().base_offset);

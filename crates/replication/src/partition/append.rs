@@ -50,6 +50,7 @@ impl Partition {
         };
         let base_offset = duplicate.map_or(log.log_end_offset(), |original| original.base_offset);
         if duplicate.is_none() {
+            log.mark_dirty(context.at, context.config.broker().dirty_expiry());
             log.append(Arc::new(RecordBatch { base_offset, leader_epoch: self.leader_epoch, ..batch.clone() }));
             self.maybe_flush(log);
         }

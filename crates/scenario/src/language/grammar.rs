@@ -116,9 +116,6 @@ fn write_command(out: &mut String, spec: &Spec) {
         Lab::Skips => writeln!(notes, "- Skipped on a real cluster."),
         Lab::Rejects(why) => writeln!(notes, "- Not supported on a real cluster: {why}."),
     };
-    if matches!(spec.name, "cut" | "heal") {
-        notes.push_str("- [What the model leaves out](not-modelled.md#the-network) says what Linux does instead.\n");
-    }
     if !notes.is_empty() {
         let _ = write!(out, "\n{notes}");
     }

@@ -3,8 +3,8 @@
 use kafka_settings::Scope;
 use kafka_settings::choices;
 use replication::base::config::{
-    BrokerConfig, ConsumerConfig, ControllerConfig, DynamicBrokerConfig, Kind, ProducerConfig, Setting, TopicConfig,
-    is_dynamic_broker_setting,
+    BrokerConfig, ConsumerConfig, ControllerConfig, DIRTY_EXPIRY, DynamicBrokerConfig, Kind, ProducerConfig, Setting,
+    TopicConfig, is_dynamic_broker_setting,
 };
 
 /// These are chosen when a cluster is installed and formatted, and have no ConfigDef.
@@ -88,7 +88,9 @@ fn every_setting_has_the_default_bounds_and_notation_of_its_definition() {
         settings_of!(Scope::Producer, ProducerConfig, JAVA_SETTINGS),
         settings_of!(Scope::Consumer, ConsumerConfig, SETTINGS),
     ] {
-        for setting in settings.iter().filter(|setting| !FEATURES.contains(&setting.name)) {
+        for setting in
+            settings.iter().filter(|setting| !FEATURES.contains(&setting.name) && setting.name != DIRTY_EXPIRY)
+        {
             let (name, kafka) = (setting.name, Definition::of(scope, setting.name));
             // A story has to switch the first on, and a broker without the others leaves them to the controller
             // (extras/site/stories/guides/storage.md).

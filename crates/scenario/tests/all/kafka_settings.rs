@@ -3,7 +3,7 @@
 use kafka_settings::{self as settings, Scope};
 use kafka_tools::TOOLS;
 use replication::base::config::{
-    BrokerConfig, ConsumerConfig, ControllerConfig, DynamicBrokerConfig, ProducerConfig, TopicConfig,
+    BrokerConfig, ConsumerConfig, ControllerConfig, DIRTY_EXPIRY, DynamicBrokerConfig, ProducerConfig, TopicConfig,
 };
 use scenario::language::error::{Code, StoryError};
 use scenario::runner::run;
@@ -47,7 +47,8 @@ fn every_setting_of_the_engine_is_one_of_kafka() {
         (Scope::Consumer, ConsumerConfig::SETTINGS),
     ] {
         for setting in list {
-            assert!(scope.has(setting.name) || features.contains(&setting.name), "{}", setting.name);
+            let name = setting.name;
+            assert!(scope.has(name) || features.contains(&name) || name == DIRTY_EXPIRY, "{name}");
         }
     }
     assert!(settings::topic_defaults().all(|default| Scope::Broker.has(default.name)));

@@ -74,10 +74,13 @@ fn a_send_that_has_failed_is_stored_and_a_retried_one_is_stored_once_with_idempo
 fn what_has_not_arrived_yet_is_not_in_the_socket() {
     let never = "run 1s; resume b2; run 1s; expect b2.t-0 log=A";
     for death in DEATHS {
-        play(&format!("slow b1>b2 by=240ms; pause b2; produce t B from=p; run 100ms; {death} b1; {never}"));
-        for fault in ["cut b1>b2", "hold b1>b2", "lose b1>b2"] {
-            play(&format!("{fault}; pause b2; produce t B from=p; run 1s; {death} b1; heal all; release all; {never}"));
+        play(&format!(
+            "slow b1>b2 by=240ms where=sender; pause b2; produce t B from=p; run 100ms; {death} b1; {never}"
+        ));
+        for fault in ["hold b1>b2", "lose b1>b2"] {
+            play(&format!("{fault}; pause b2; produce t B from=p; run 1s; {death} b1; release all; {never}"));
         }
+        play(&format!("cut b1>b2; pause b2; produce t B from=p; run 1s; {death} b1; {never}"));
     }
     play(
         "pause b1; produce t B from=p; run 50ms; cut p>b1; produce t C from=p; run 1s; resume b1; run 1s; \
@@ -144,7 +147,7 @@ fn a_leader_finishes_a_slow_append_whatever_becomes_of_the_producer_and_the_link
 
 #[test]
 fn a_slow_append_begins_when_the_request_arrives_and_ends_with_its_broker() {
-    let on_its_way = "slow p>b1 by=240ms; produce t B from=p; run 100ms";
+    let on_its_way = "slow p>b1 by=240ms where=sender; produce t B from=p; run 100ms";
     for lines in [format!("slow-disk b1 by=2s; {on_its_way}"), format!("{on_its_way}; slow-disk b1 by=2s")] {
         play(&format!("{lines}; crash p; run 5s; expect t-0 log=A"));
     }

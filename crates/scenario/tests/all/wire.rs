@@ -1,4 +1,4 @@
-//! `slow … where=wire`: a message that has left its sender arrives, whatever happens to the sender.
+//! `slow`: a message that has left its sender arrives, whatever happens to the sender.
 //!
 //! Source: observed on 4.3.1; `docs/trust.md` describes the measurement. Its two records are cases in `cases/wire_*`.
 
@@ -38,24 +38,34 @@ fn assert_arrives(before_send: &str, before_death: &str, arrives: bool) {
 fn a_response_outlives_its_sender_only_on_the_wire() {
     assert_arrives("slow b1-b2 by=240ms where=wire", "run 0s", true);
     assert_arrives("slow b1-b2 by=240ms where=sender", "run 0s", false);
-    assert_arrives("slow b1-b2 by=240ms", "run 0s", false);
+    assert_arrives("slow b1-b2 by=240ms", "run 0s", true);
 }
 
 #[test]
 fn a_later_slow_replaces_an_earlier_one_for_later_messages() {
-    assert_arrives("slow b1-b2 by=240ms; slow b1-b2 by=240ms where=wire", "run 0s", true);
-    assert_arrives("slow b1-b2 by=240ms where=wire; slow b1-b2 by=240ms", "run 0s", false);
-    assert_arrives("slow b1>b2:fetch by=240ms where=wire; slow b1 by=240ms", "run 0s", false);
-    assert_arrives("slow b1-b2 by=240ms; slow b1>b2:fetch by=240ms where=wire", "run 0s", true);
-    assert_arrives("slow b1-b2 by=240ms where=wire", "slow b1-b2 by=240ms", true);
-    assert_arrives("slow b1-b2 by=240ms", "slow b1-b2 by=240ms where=wire", false);
+    assert_arrives("slow b1-b2 by=240ms where=sender; slow b1-b2 by=240ms", "run 0s", true);
+    assert_arrives("slow b1-b2 by=240ms; slow b1-b2 by=240ms where=sender", "run 0s", false);
+    assert_arrives("slow b1>b2:fetch by=240ms; slow b1 by=240ms where=sender", "run 0s", false);
+    assert_arrives("slow b1-b2 by=240ms where=sender; slow b1>b2:fetch by=240ms", "run 0s", true);
+    assert_arrives("slow b1-b2 by=240ms", "slow b1-b2 by=240ms where=sender", true);
+    assert_arrives("slow b1-b2 by=240ms where=sender", "slow b1-b2 by=240ms", false);
 }
 
 #[test]
-fn a_message_that_is_held_cut_off_or_partly_transferred_dies_with_its_sender() {
+fn text_with_the_delays_of_free_play_before_0_7_0_keeps_them_inside_the_sender() {
+    let delays = |last| format!("slow b1-b2 by=170ms # a comment; slow b1-b3 by=190ms; slow b2-b3 by={last}");
+    for (last, log) in [("180ms", "A"), ("181ms", "A,B")] {
+        play(&format!(
+            "{}; produce t B from=p; run until b1.t-0 leo=2; run 50ms; crash b1; run 3s; expect b2.t-0 log={log}",
+            delays(last)
+        ));
+    }
+}
+
+#[test]
+fn a_message_that_is_held_or_partly_transferred_dies_with_its_sender() {
     let slow = "slow b1-b2 by=240ms where=wire";
     assert_arrives(slow, "hold b1>b2", false);
-    assert_arrives(slow, "cut b1>b2", false);
     // 100 KB take 100 ms at 1 MB/s.
     let limited = format!("{slow}; bandwidth b2 1MB/s only=network");
     assert_arrives(&limited, "run 0s", false);
@@ -112,7 +122,7 @@ fn a_restarted_sender_gets_no_response_that_was_meant_for_its_predecessor() {
 
 #[test]
 fn the_lab_rejects_both_kinds() {
-    for line in ["slow b1-b2 by=1s", "slow b1-b2 by=1s where=wire"] {
+    for line in ["slow b1-b2 by=1s", "slow b1-b2 by=1s where=sender"] {
         let story = Story::parse(&format!("{CLUSTER}\n{line}"), TOOLS).unwrap();
         assert!(matches!(story.lines.last().unwrap().lab, Lab::Rejects(_)), "{line}");
     }

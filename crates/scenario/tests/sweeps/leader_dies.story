@@ -6,9 +6,9 @@ produce orders A from=shop
 produce orders B from=shop
 produce orders C from=shop
 settle
-slow shop by=60ms
-slow b1-b2 by=240ms
-slow b1-b3 by=240ms
+slow shop by=60ms where=sender
+slow b1-b2 by=240ms where=sender
+slow b1-b3 by=240ms where=sender
 begin
 draw roles followers high-watermark producer
 produce orders D from=shop

@@ -341,18 +341,21 @@ impl Cluster {
         let is_running = self.slot_mut(id)?.process.is_some();
         if is_running {
             self.kill(id, End::PowerLost, context);
+        } else {
+            self.drop_orphans_of(id);
         }
         let before = self.slot_mut(id)?.disk.clone();
         let mut after = (*before).clone();
         for (partition, log) in &before.logs {
-            let unflushed: Vec<_> = log.batches_from(log.recovery_point()).collect();
+            let on_disk_below = log.on_disk_below(self.now);
+            let unflushed: Vec<_> = log.batches_from(on_disk_below).collect();
             let subject = Subject::SurvivingBatches { broker, partition: *partition };
             let survivors = match unflushed.len() as u64 {
                 0 => continue,
                 max => self.choose(subject, 0, max, context.chooser),
             };
             let end = match unflushed.get(survivors as usize) {
-                Some(first_lost) => first_lost.base_offset.max(log.recovery_point()),
+                Some(first_lost) => first_lost.base_offset.max(on_disk_below),
                 None => continue,
             };
             after.log_mut(*partition).expect("it is a copy").truncate_to(end, NOTHING_EXPIRES);

@@ -95,6 +95,17 @@ impl Cluster {
         }
     }
 
+    /// A machine whose process is already down loses power, and with it what its kernel was still retransmitting.
+    pub(crate) fn drop_orphans_of(&mut self, node: NodeId) {
+        for id in self.network.links_of(node) {
+            if self.network.link(id).connection.to == node {
+                let on_the_wire = self.count_on_the_wire(id, Direction::Response);
+                self.network.link_mut(id).drop_orphaned_responses(on_the_wire);
+                self.reschedule(id, Direction::Response);
+            }
+        }
+    }
+
     /// Does nothing unless the machine had lost power.
     pub(crate) fn power_on(&mut self, node: NodeId) {
         if !self.network.powered_off.remove(&node) {

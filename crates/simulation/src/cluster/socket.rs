@@ -4,18 +4,18 @@
 //! one before. Their kernels go on receiving and acknowledging data. The process reads that data later, whatever has
 //! happened to the sender or the link since, unless it finds out first that it can't write its responses.
 //!
-//! A slow disk adds its time to the way of the Produce request. For that last part of its way, the request counts as
-//! received too, because a leader finishes an append that it has begun.
+//! A slow disk adds its time to the way of a Produce request or a Fetch response. For that last part of its way, the message
+//! counts as received too, because a broker finishes an append that it has begun.
 //!
 //! Only the first packet of a pipe is scheduled, so no step marks the arrival of those behind it. They are counted
 //! instead, just before anything happens that could stop or drop them.
 //!
 //! Simplified: the socket's buffer never fills. A server reads the second request of a closed connection at the close,
-//! and not after its response to the first. The requests behind a slow append are dropped with their connection, and so
-//! is a Fetch response that a follower is appending.
+//! and not after its response to the first. The requests behind a slow append are dropped with their connection. A follower
+//! abandons its append if it closes the connection itself, because its fetch has timed out or the leader has changed.
 //!
-//! Source: SocketServer, Selector.pollSelectionKeys, ReplicaManager.appendRecords; observed on 4.3.1, apart from the slow
-//! append. `docs/trust.md` describes the measurements.
+//! Source: SocketServer, Selector.pollSelectionKeys, ReplicaManager.appendRecords, AbstractFetcherThread.processFetchRequest;
+//! observed on 4.3.1, apart from the slow appends. `docs/trust.md` describes the measurements.
 
 use crate::act::Direction;
 use crate::cluster::Cluster;
@@ -36,7 +36,7 @@ impl Cluster {
         }
         let is_first_still_due = known == 0 && pipe.due.is_some();
         if is_first_still_due {
-            return usize::from(is_request && self.is_appending_first_request(link));
+            return usize::from(self.is_appending_first(link, direction));
         }
         let is_unread = self.is_paused(link.receiver(direction)) || (is_request && link.is_muted());
         if !is_unread {
@@ -54,10 +54,13 @@ impl Cluster {
         known + pipe.packets.iter().enumerate().take(pipe.count_unblocked()).skip(known).take_while(has_arrived).count()
     }
 
-    /// Whether all that is left of the first request's way is the time that a slow disk has added.
-    fn is_appending_first_request(&self, link: &Link) -> bool {
-        let Some((first, (due_at, _))) = link.requests.packets.front().zip(link.requests.due) else { return false };
-        first.disk_delay > Micros(0) && due_at <= self.now + first.disk_delay && self.node(link.connection.to).is_some()
+    /// Whether all that is left of the first message's way is the time that its receiver's slow disk has added.
+    fn is_appending_first(&self, link: &Link, direction: Direction) -> bool {
+        let pipe = link.pipe(direction);
+        let Some((first, (due_at, _))) = pipe.packets.front().zip(pipe.due) else { return false };
+        let is_appending = first.disk_delay > Micros(0) && due_at <= self.now + first.disk_delay;
+        // The delay of a response in the quorum includes its sender's disk.
+        is_appending && first.has_records() && self.node(link.receiver(direction)).is_some()
     }
 
     fn is_paused(&self, node: NodeId) -> bool {

@@ -72,7 +72,7 @@ impl Ledger<'_> {
                 for batch in log.batches() {
                     let size = batch.size_in_bytes() as u64;
                     bytes += size;
-                    if batch.next_offset() <= log.recovery_point() {
+                    if batch.next_offset() <= log.on_disk_below(cluster.now) {
                         flushed += size;
                     }
                 }

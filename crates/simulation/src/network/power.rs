@@ -18,7 +18,7 @@ use crate::act::Direction;
 
 /// TCP's first wait before it retransmits data on a fast network, and before it repeats a handshake.
 const DATA_RETRANSMISSION: Micros = Micros(200_000);
-const HANDSHAKE_RETRANSMISSION: Micros = Micros(1_000_000);
+pub(super) const HANDSHAKE_RETRANSMISSION: Micros = Micros(1_000_000);
 /// Each further wait is twice as long, up to this.
 const MAX_RETRANSMISSION: Micros = Micros(120_000_000);
 
@@ -55,7 +55,7 @@ impl Outage {
 }
 
 /// The first retransmission from `now` on, of something that was first sent at `sent_at`.
-fn next_retransmission(sent_at: SimTime, first_wait: Micros, now: SimTime) -> SimTime {
+pub(super) fn next_retransmission(sent_at: SimTime, first_wait: Micros, now: SimTime) -> SimTime {
     let (mut at, mut wait) = (sent_at + first_wait, first_wait);
     while at < now {
         wait = Micros(wait.0 * 2).min(MAX_RETRANSMISSION);
@@ -72,8 +72,8 @@ impl Pipe {
         received + self.packets.range(received..).take_while(|packet| can_arrive && packet.arrives_at <= now).count()
     }
 
-    /// Drops what a sender without power had not put on the wire. The notice of a connection that it had closed stays.
-    fn drop_messages(&mut self, on_the_wire: usize) {
+    /// Drops what the sender's machine will no longer send. The notice of a connection that it had closed stays.
+    pub(super) fn drop_messages(&mut self, on_the_wire: usize) {
         let unsent = self.packets.split_off(on_the_wire);
         self.truncate(on_the_wire);
         self.packets.extend(unsent.into_iter().filter(|packet| packet.content == Content::Closed));

@@ -49,7 +49,7 @@ pub fn arguments(context: Context<'_>, spec: &Spec, subject: Subject<'_>) -> Arg
         // A run keeps its kind of delay, so the form of `slow` doesn't ask for it.
         if arg.name == "where" {
             let is_on_the_wire = context.session.delay_place() == DelayPlace::Wire;
-            arguments.fixed.extend(is_on_the_wire.then(|| (arg.name.to_string(), "wire".to_string())));
+            arguments.fixed.push((arg.name.to_string(), if is_on_the_wire { "wire" } else { "sender" }.to_string()));
             continue;
         }
         match fixed_value(context, arg, subject) {

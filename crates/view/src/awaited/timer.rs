@@ -2,12 +2,14 @@
 //! too short to be a wait of their own, and pass on the timer that led to them.
 
 use replication::base::config::ProcessConfig;
-use replication::base::id::NodeId;
+use replication::base::id::{BrokerId, NodeId};
 use replication::base::time::{Micros, SimTime};
 use replication::base::timer::Timer;
 use replication::base::why::Why;
 use replication::client::network::ConnectionState;
+use replication::message::{Connection, Purpose};
 use replication::node::Node;
+use simulation::act::Direction;
 use simulation::cluster::Cluster;
 use simulation::event::{Event, Step, StepKind};
 
@@ -32,12 +34,23 @@ pub enum TimerKind {
     Check,
     /// The controller's periodic check for partitions without a leader.
     Election,
+    /// TCP's wait before it sends again what a healed cut has held back. It has no setting.
+    Retransmission,
+    /// A follower gives up on a handshake that a cut has delayed, and connects again.
+    Reconnection,
     Other,
 }
 
 /// The timer that the next step will fire, if any. It has to be read first, because that step forgets its request.
 pub(super) fn next_due(cluster: &Cluster) -> Option<AwaitedTimer> {
-    let (at, Event::Timer(node, timer)) = cluster.queue.iter().next()? else { return None };
+    let (at, node, timer) = match cluster.queue.iter().next()? {
+        (at, Event::Timer(node, timer)) => (at, node, timer),
+        (_, Event::Arrival(link, direction)) => {
+            let retransmits_at = cluster.network.link(*link).pipe(*direction).retransmits_at();
+            return retransmits_at.map(|_| AwaitedTimer { setting: "", kind: TimerKind::Retransmission });
+        }
+        _ => return None,
+    };
     let config = || cluster.slot(*node).map(|slot| &slot.config);
     let (setting, kind) = match timer {
         Timer::FenceStaleBroker => {
@@ -47,6 +60,8 @@ pub(super) fn next_due(cluster: &Cluster) -> Option<AwaitedTimer> {
             ("replica.lag.time.max.ms", TimerKind::Lag(config()?.broker().replica_lag_time_max.micros()))
         }
         Timer::RequestTimeout(_) => return of_request(cluster, *node, *timer, at),
+        // The engine times the whole fetch, whereas Kafka gives up on the handshake at about the same time.
+        Timer::FetchTimeout(leader) if is_reconnecting(cluster, *node, *leader) => ("", TimerKind::Reconnection),
         Timer::DelayedProduce(_) | Timer::FetchTimeout(_) => ("request.timeout.ms", TimerKind::Other),
         Timer::UncleanElectionCheck => ("unclean.leader.election.interval.ms", TimerKind::Election),
         Timer::Rebootstrap => ("metadata.recovery.rebootstrap.trigger.ms", TimerKind::Other),
@@ -59,6 +74,12 @@ pub(super) fn next_due(cluster: &Cluster) -> Option<AwaitedTimer> {
         _ => return None,
     };
     Some(AwaitedTimer { setting, kind })
+}
+
+fn is_reconnecting(cluster: &Cluster, from: NodeId, leader: BrokerId) -> bool {
+    let id = cluster.network.find(Connection { from, to: NodeId::Broker(leader), purpose: Purpose::Fetch });
+    let link = id.map(|id| cluster.network.link(id));
+    link.is_some_and(|link| link.requests.retransmits_at().is_some() && link.is_connecting(Direction::Request))
 }
 
 fn of_request(cluster: &Cluster, node: NodeId, timer: Timer, at: SimTime) -> Option<AwaitedTimer> {
@@ -88,6 +109,7 @@ pub(super) fn of_step(cluster: &Cluster, step: &Step, due: Option<AwaitedTimer>)
     });
     // A follower that has never caught up is removed by the next check, however little time has passed.
     let is_early = step.explained.iter().any(|why| matches!(why, Why::OutOfSync { last_caught_up: None, .. }));
-    let fired = due.filter(|_| matches!(step.kind, StepKind::TimerFired { .. }));
+    let fired =
+        due.filter(|it| it.kind == TimerKind::Retransmission || matches!(step.kind, StepKind::TimerFired { .. }));
     given_up.or(fired.map(|timer| if is_early { AwaitedTimer { kind: TimerKind::Check, ..timer } } else { timer }))
 }

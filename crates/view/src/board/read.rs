@@ -303,7 +303,7 @@ impl BoardReader<'_> {
             high_watermark: hosted.map(|partition| partition.high_watermark.0),
             last_stable_offset: hosted.map(|partition| partition.last_stable_offset(log).0),
             behind: (end.0 - log.log_end_offset().0).max(0),
-            flushed: log.recovery_point().0,
+            flushed: log.on_disk_below(self.cluster.now).0,
             diverges_at,
             removal_blocked: None,
             leader_unaware: None,
@@ -414,7 +414,7 @@ impl BoardReader<'_> {
         RecordView {
             offset,
             committed: hosted.map(|hosted| offset < hosted.high_watermark.0),
-            flushed: offset < log.recovery_point().0,
+            flushed: offset < log.on_disk_below(self.cluster.now).0,
             diverges: diverges_at.is_some_and(|first| offset >= first),
             name: None,
             mark: None,

@@ -250,7 +250,8 @@ impl<'a> LedgerReader<'a> {
                 process: slot.map_or(ProcessState::Down, |slot| process_state(slot, ProcessState::Running)),
                 leads: leader == Some(broker),
                 offset: held.map(|(_, _, place)| place.base_offset.0 + index_in_batch),
-                flushed: held.is_some_and(|(_, log, _)| batch_end.is_some_and(|end| end <= log.recovery_point())),
+                flushed: held
+                    .is_some_and(|(_, log, _)| batch_end.is_some_and(|end| end <= log.on_disk_below(self.cluster.now))),
             }
         };
         brokers.iter().map(|broker| copy(*broker)).collect()

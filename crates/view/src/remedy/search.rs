@@ -360,7 +360,7 @@ impl<'a> Search<'a> {
     }
 
     /// `None` unless the steps are possible, and reach the goal within `limit` of the last one. Time that brokers spend
-    /// on log recovery doesn't count.
+    /// on log recovery doesn't count, and nor does the wait for TCP after a cut is healed.
     async fn attempt(&mut self, steps: Vec<Step>, limit: Micros) -> Result<Option<Attempt<'a>>, Failure> {
         if self.tried.iter().any(|(known, watched)| *known == steps && *watched >= limit) {
             return Ok(None);
@@ -375,6 +375,9 @@ impl<'a> Search<'a> {
             reached_at = self.has_worked(&steps, &trial.world).then(|| reached_at.unwrap_or(time));
             if longest_log_recovery(&trial.world.cluster) > Micros(0) {
                 deadline = deadline.max(time + longest_log_recovery(&trial.world.cluster) + BRIEFLY);
+            }
+            if let Some(retransmission) = trial.world.cluster.last_retransmission() {
+                deadline = deadline.max(retransmission + BRIEFLY);
             }
         }
         let Some(reached_at) = reached_at else {

@@ -42,6 +42,8 @@ pub fn scheduled(cluster: &Cluster, clock: Clock) -> Vec<ScheduledEvent> {
             Event::Deferred(node, _) => ("late", *node, None, false),
             // It is due at once, so there is nothing to count down to.
             Event::Roll(_) => continue,
+            // No process notices it.
+            Event::OrphanTimeout(_) => continue,
         };
         if next.iter().all(|known| known.kind != kind) {
             next.push(ScheduledEvent {

@@ -482,9 +482,9 @@ facts! {
         FollowerHasHighWatermark { broker: i32, partition: String, high_watermark: i64 } => {
             say "why-follower-has-high-watermark";
         }
-        /// A request is on its way, or the `answer` to one.
-        OnItsWay { api: String, answer: bool, from: String, to: String, arrives_in: i64 } => {
-            say "why-answer-on-its-way" if *answer, "why-on-its-way";
+        /// A request is on its way, or the `answer` to one. If it `was_cut_off`, it is waiting for TCP to send it again.
+        OnItsWay { api: String, answer: bool, from: String, to: String, arrives_in: i64, was_cut_off: bool } => {
+            say "why-awaits-retransmission" if *was_cut_off, "why-answer-on-its-way" if *answer, "why-on-its-way";
         }
         /// The receiver has the records of a message, and its slow disk takes `by` to append them.
         BeingWritten { node: String, by: i64, ends_in: i64 } => { say "why-being-written"; }

@@ -328,10 +328,8 @@ fn a_new_value_becomes_a_line_if_it_can_change_while_running() {
 
 #[test]
 fn every_slow_line_has_the_kind_of_delay_that_the_run_began_with() {
-    let plain = free_play::CLUSTERS[1].replace(" where=wire", "");
-    for (own, other) in [("", " where=wire"), (" where=wire", "")] {
-        let with_kind = |line: &str| format!("{line}{}\n", if line.starts_with("slow ") { own } else { "" });
-        let mut user = User::of(&String::from_iter(plain.lines().map(with_kind)));
+    for (own, other) in [(" where=sender", " where=wire"), (" where=wire", " where=sender")] {
+        let mut user = User::of(&free_play::CLUSTERS[1].replace(" where=wire", own));
         // A line that the user has typed doesn't change the run's kind.
         user.run(&format!("slow b1-b2 by=100ms{other}\nisolate b1\nrun 1s"));
         let link = user.board().free_play.unwrap().links.remove(0);

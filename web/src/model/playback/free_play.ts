@@ -19,7 +19,7 @@ export const FREE_PLAY_CLUSTERS: readonly string[] = [FREE_PLAY, partitionsText,
 
 /** Which of them a story is, or -1. One from an earlier release may have another caption and another kind of delay. */
 export function clusterIndexOf(story: string): number {
-  const layout = (text: string) => text.replace(/ where=wire$|^say free-play .*/gm, '');
+  const layout = (text: string) => text.replace(/ where=\w+$|^say free-play .*/gm, '');
   return FREE_PLAY_CLUSTERS.map(layout).indexOf(layout(story));
 }
 

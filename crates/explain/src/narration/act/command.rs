@@ -12,6 +12,7 @@ use simulation::act::DirectoryAct;
 use simulation::cluster::Cluster;
 use simulation::ledger::Fate;
 use simulation::txn;
+use view::awaited::TimerKind;
 use view::name;
 use view::problem::fault::Fault;
 
@@ -175,9 +176,12 @@ fn of_link(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
         Command::Heal(links) => {
             let nodes = rack::targets(situation, /* starts_sentence */ false);
             let says = say!(Act::Heal, link, nodes, reconnected = reconnected(situation, links));
-            // Healing doesn't release messages.
+            // Healing doesn't release messages, and a timeout may come before the retransmission.
             let is_held = situation.cluster().network.conditions().values().any(|it| it.held);
-            if is_held { Fact::outcome(says) } else { Fact::with_text(says, say!(Rule::HealText)) }
+            let timer = situation.awaited.as_ref().and_then(|it| it.timer);
+            let is_overtaken = timer.is_some_and(|it| it.kind != TimerKind::Retransmission);
+            let is_pending = !is_held && !is_overtaken && situation.cluster().last_retransmission().is_some();
+            if is_pending { Fact::with_text(says, say!(Rule::HealText)) } else { Fact::outcome(says) }
         }
         Command::Slow { by, .. } if stays_behind(situation, *by) => Fact::outcome(say!(Act::Slow, link, by)),
         Command::Slow { by, .. } => Fact::with_text(say!(Act::Slow, link, by), say!(Rule::SlowText, by)),

@@ -57,8 +57,11 @@ fn a_truncation_after_a_heal_is_told() {
 
 #[test]
 fn a_power_loss_says_which_records_went_and_who_still_has_them() {
-    let sentences =
-        ["Broker 2 lost power, which erased its copy of records A to C.", "the worst case", "still on another broker"];
+    let sentences = [
+        "Broker 2 lost power, which erased its copy of records A to C.",
+        "hadn't reached the disk",
+        "still on another broker",
+    ];
     assert_ends_with(User::new().acts("power-loss b2", 12), &sentences);
 }
 

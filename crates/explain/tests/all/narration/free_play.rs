@@ -64,9 +64,10 @@ fn captions_that_differ_in_one_sentence_merge_only_within_milliseconds() {
         let [appended, answered, safe] = ["without waiting", "is done", "can read it"].map(&mut begins);
         [(appended, answered), (answered, safe)].map(|(earlier, later)| captions_merge(&mut view, earlier, later))
     };
-    let story = "cluster brokers=3\ntopic orders assignment=1,2,3\nproducer producer acks=1\nproduce orders a\nsettle\nslow b1-b2 by=170ms\nslow b1-b3 by=190ms\nrun 1s\n";
+    let story = "cluster brokers=3\ntopic orders assignment=1,2,3\nproducer producer acks=1\nproduce orders a\nsettle\n\
+                 slow b1-b2 by=170ms where=sender\nslow b1-b3 by=190ms where=sender\nrun 1s\n";
     assert_eq!(merging(&format!("{story}begin")), [true, false]);
-    assert_eq!(merging(&format!("{story}slow producer by=50ms\nbegin")), [false, false]);
+    assert_eq!(merging(&format!("{story}slow producer by=50ms where=sender\nbegin")), [false, false]);
 }
 
 #[test]

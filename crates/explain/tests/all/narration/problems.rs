@@ -79,7 +79,7 @@ fn a_change_of_acks_does_not_hide_a_cut_link() {
         ),
         "{why}"
     );
-    user.takes_suggestion("reconnect the link between brokers 1 and 3", 5);
+    user.takes_suggestion("reconnect the link between brokers 1 and 3", 15);
     assert_eq!(user.board().problems, []);
 }
 
@@ -231,8 +231,11 @@ fn a_past_loss_is_left_out_of_the_caption_of_a_new_outage() {
 #[test]
 fn a_loss_or_an_election_is_paired_only_with_its_own_cause() {
     // The slow links make sure that the leader alone has some records.
-    let crash =
-        |leader, other| format!("slow {leader}-b2 by=900ms\nslow {leader}-{other} by=900ms\nrun 2s\ncrash {leader}");
+    let crash = |leader, other| {
+        format!(
+            "slow {leader}-b2 by=900ms where=sender\nslow {leader}-{other} by=900ms where=sender\nrun 2s\ncrash {leader}"
+        )
+    };
     for (first, seconds, second, expected) in [
         (crash("b1", "b3"), 11, "isolate b2".into(), "| Broker 1 crashed before"),
         (crash("b1", "b3"), 6, "cut b2-b3".into(), "| Broker 1 crashed before"),

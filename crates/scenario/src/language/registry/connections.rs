@@ -96,7 +96,7 @@ const SLOW: Spec = Spec {
         optional("where", Kind::Word(&["sender", "wire"]), "argument-slow-where"),
     ],
     extra: Extra::Nothing,
-    example: "slow b2>b1 by=5ms where=wire",
+    example: "slow b2>b1 by=5ms",
     // At 20 s each way, a round trip outlasts `replica.lag.time.max.ms`, so the follower drops out of the ISR.
     menu: Menu::of(&[MenuTarget::Connection]).form(&[field("by", "200ms", &["0ms", "20ms", "200ms", "2s", "20s"])]),
     lab: Lab::Rejects("the lab can only hold or deliver a message, and it doesn't compare real timings"),
@@ -104,8 +104,8 @@ const SLOW: Spec = Spec {
 };
 
 fn slow(args: &mut Args<'_>) -> BuildResult {
-    let is_on_the_wire = args.text("where").is_some_and(|place| place == "wire");
-    let place = if is_on_the_wire { DelayPlace::Wire } else { DelayPlace::Sender };
+    let is_in_sender = args.text("where").is_some_and(|place| place == "sender");
+    let place = if is_in_sender { DelayPlace::Sender } else { DelayPlace::Wire };
     Ok(Command::Slow { links: args.required_links("connection"), by: run_duration(args, "by")?, place })
 }
 

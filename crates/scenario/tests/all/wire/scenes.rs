@@ -28,7 +28,7 @@ pub fn read(path: &str) -> String {
 }
 
 fn without_wire(story: &str) -> String {
-    story.replace(" where=wire", "")
+    story.replace("where=wire", "where=sender")
 }
 
 /// The delayed messages that vanish in this step, although neither their link nor their receiver has a fault.

@@ -174,7 +174,7 @@ impl WhyContext<'_> {
         // While heartbeats arrive normally, one fact replaces the details of the session.
         if let [.., last] = &chain[..]
             && !chain.iter().any(|cause| matches!(cause.fact, Fact::OldSession { .. }))
-            && matches!(last.fact, Fact::NextHeartbeat { .. } | Fact::OnItsWay { .. })
+            && matches!(last.fact, Fact::NextHeartbeat { .. } | Fact::OnItsWay { was_cut_off: false, .. })
             && let Fact::BrokerIsUnfenced { session_ends_in, .. } = chain[0].fact
         {
             chain = one(Fact::LeadsUntil { broker: leader.0, session_ends_in });

@@ -76,7 +76,7 @@ impl<'a> WhyContext<'a> {
         };
         let holding = logs.iter().filter(|(_, log)| has_record(log));
         let holders: Vec<(BrokerId, bool)> =
-            holding.map(|(broker, log)| (*broker, log.recovery_point().0 > offset)).collect();
+            holding.map(|(broker, log)| (*broker, log.on_disk_below(self.cluster.now).0 > offset)).collect();
         self.holders_fact(id, offset, &holders)
     }
 
@@ -188,7 +188,7 @@ impl<'a> WhyContext<'a> {
         };
         let holders: Vec<(BrokerId, bool)> = ledger
             .holders(batch)
-            .map(|(broker, log, place)| (broker, log.recovery_point() > place.base_offset))
+            .map(|(broker, log, place)| (broker, log.on_disk_below(self.cluster.now) > place.base_offset))
             .collect();
         let location = self.holders_fact(partition, offset, &holders);
         let cleaned = ledger.holders(batch).find_map(|(broker, ..)| self.cleaned(partition, broker, offset));

@@ -98,6 +98,7 @@ impl WhyContext<'_> {
                 from: self.node_name(path.from),
                 to: self.node_name(path.to),
                 arrives_in: self.time_until(packet.arrives_at),
+                was_cut_off: pipe.retransmits_at().is_some_and(|at| self.cluster.now < at),
             });
             chain.add_some(self.process_obstacle(receiver));
         }

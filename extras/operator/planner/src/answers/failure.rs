@@ -58,7 +58,7 @@ impl Planner {
         if impact.lost.iter().any(|index| killed.cluster().partition(*index).leader().is_none()) {
             answer.remark(
                 "If only the process died, all its records are still there. If the machine went down, any records \
-                 that hadn't been flushed will be missing when it restarts.",
+                 that were still only in memory will be missing when it restarts.",
             );
         }
         // The steps bring back the whole rack, with any broker of it that was down before.

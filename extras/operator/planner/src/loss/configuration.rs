@@ -10,7 +10,9 @@ use paste::delivery::{DELIVERY_TIMEOUT, REQUEST_TIMEOUT, RETRIES, SOCKET_TIMEOUT
 use paste::facts::{IDEMPOTENCE, MIN_ISR, Settings};
 use paste::layout::{About, Layout, Note, Partition, Topic};
 use paste::words::{commas, count, list};
-use replication::base::config::{BrokerConfig, ControllerConfig, ProducerConfig, Setting, TopicConfig};
+use replication::base::config::{
+    BrokerConfig, ControllerConfig, DIRTY_EXPIRY, ProducerConfig, Setting, TopicConfig, WORST_DIRTY_EXPIRY,
+};
 use replication::base::id::NodeId;
 use replication::base::librdkafka::{CLIENT_SETTING, ClientLibrary, Property};
 use replication::base::rule::Rule;
@@ -277,8 +279,14 @@ impl Configuration {
     /// timers. A paste and the link to its settings then give the same results.
     pub fn for_incidents(&self, earlier_records: &'static [&'static str]) -> Configuration {
         let mut plain = Configuration { combined_controllers: Vec::new(), earlier_records, ..self.clone() };
-        plain.cluster_settings.retain(|name, _| !name.ends_with(".ms") && !name.ends_with(".seconds"));
         plain
+            .cluster_settings
+            .retain(|name, _| !name.ends_with(".ms") && !name.ends_with(".seconds") && name != DIRTY_EXPIRY);
+        plain
+    }
+
+    pub fn assume_worst_dirty_expiry(&mut self) {
+        self.cluster_settings.entry(DIRTY_EXPIRY.into()).or_insert_with(|| WORST_DIRTY_EXPIRY.to_string());
     }
 
     /// The same configuration without its other producers.

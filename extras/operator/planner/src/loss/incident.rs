@@ -21,6 +21,9 @@ const HANDOVER: Micros = Micros(20_000);
 const FAILOVER_TIMEOUT: Micros = Micros(90_000_000);
 /// A leader drops a follower after at most 1.5 times the default `replica.lag.time.max.ms`.
 const SHRINK_TIMEOUT: Micros = Micros(50_000_000);
+/// The default `replica.lag.time.max.ms`. A record that is sent this long after a cut sees the ISR shrink within 15 s, and so
+/// before Linux has written it to disk.
+const LAG_TIME: Micros = Micros(30_000_000);
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -233,7 +236,12 @@ impl Play {
                 self.trial.stop(follower);
                 self.await_exit(follower);
             }
-            Phase::CutFollowers => followers.iter().for_each(|follower| self.trial.cut(leader, *follower)),
+            Phase::CutFollowers => {
+                followers.iter().for_each(|follower| self.trial.cut(leader, *follower));
+                if !followers.is_empty() {
+                    self.trial.wait_for(LAG_TIME);
+                }
+            }
             Phase::IsolateFollowers => self.fail(FaultKind::Isolate, followers),
             Phase::ShrinkIsr => {
                 self.trial.wait_until(SHRINK_TIMEOUT, |trial| trial.isr_size() == 1);

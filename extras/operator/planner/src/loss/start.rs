@@ -7,7 +7,7 @@ use kafka_tools::TOOLS;
 use paste::basis::Fact;
 use paste::delivery::{DELIVERY_TIMEOUT, REQUEST_TIMEOUT, RETRIES, SOCKET_TIMEOUT};
 use paste::facts::MIN_ISR;
-use replication::base::config::{ProcessConfig, ProducerConfig};
+use replication::base::config::{DIRTY_EXPIRY, ProcessConfig, ProducerConfig, WORST_DIRTY_EXPIRY};
 use replication::base::id::{ClientId, RecordId, TopicPartition};
 use replication::base::librdkafka::{CLIENT_SETTING, ClientLibrary};
 use replication::base::time::{Micros, Millis};
@@ -16,6 +16,7 @@ use replication::quorum::image::ELR_FEATURE;
 use scenario::delivery::{FailureTimers, Probes, Shortfall};
 use scenario::editing::{is_imported, is_plain_story};
 use scenario::language::command::{Command, Group};
+use scenario::rebuild::with_setting;
 use scenario::runner::{Runner, run};
 use scenario::story::Story;
 use simulation::act::StepInput;
@@ -47,7 +48,7 @@ pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, 
     let (mut reading, mut trials) = (Reading::default(), Vec::new());
     let mut configurations = match request.source {
         LossSource::SetUp => {
-            let (mut set_up, mut world) = run_set_up(text)?;
+            let (mut set_up, mut world) = run_set_up(&with_worst_dirty_expiry(text)?)?;
             reading.take_imported_story(text, request)?;
             if !producers(&world.cluster).iter().any(|(_, config)| can_send(config)) {
                 reading.notes.push(
@@ -90,13 +91,23 @@ pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, 
     request.proposals.iter().try_for_each(|proposal| proposal.apply(&mut configurations, &mut reading))?;
     reading.notes.extend(configurations.first().into_iter().flat_map(Configuration::notes_on_software));
     reading.notes.extend(configurations.first().map(|_| HEALTHY_START_NOTE.into()));
-    for configuration in &configurations {
+    for configuration in &mut configurations {
+        configuration.assume_worst_dirty_expiry();
         add_trials_for(configuration, &mut trials)?;
     }
     if trials.is_empty() {
         return Err("There is no topic to send a record to. In a story, create one before `begin`.".into());
     }
     Ok((trials, reading))
+}
+
+/// The search waits for the cluster after each move, and would miss a loss if Linux wrote the record to disk meanwhile. So it
+/// asks for the worst case, unless the story has its own value.
+fn with_worst_dirty_expiry(story: &str) -> Result<String, String> {
+    if story.contains(&format!("{DIRTY_EXPIRY}=")) {
+        return Ok(story.into());
+    }
+    with_setting(story, "", DIRTY_EXPIRY, &WORST_DIRTY_EXPIRY.to_string(), TOOLS).map_err(|error| error.to_string())
 }
 
 /// The configurations in the world of a story.

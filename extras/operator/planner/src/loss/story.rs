@@ -3,7 +3,7 @@
 
 use kafka_tools::TOOLS;
 use paste::words::{agree, brokers, commas, count};
-use replication::base::config::Acks;
+use replication::base::config::{Acks, DIRTY_EXPIRY};
 use replication::base::id::{BrokerId, NodeId};
 use replication::base::version::KafkaVersion;
 use scenario::facts::all_facts;
@@ -13,6 +13,7 @@ use scenario::language::error::StoryError;
 use scenario::language::limits;
 use scenario::language::token::in_quotes;
 use scenario::language::value::print_duration;
+use scenario::rebuild::with_setting;
 use scenario::runner::{Runner, run};
 use scenario::story::Story;
 use serde::Serialize;
@@ -98,7 +99,12 @@ pub(super) fn write(trial: &Trial, occasion: Occasion) -> Result<WrittenRun, Str
 impl<'a> Writer<'a> {
     fn new(trial: &'a Trial, occasion: Occasion) -> Result<Writer<'a>, StoryError> {
         let case = &*trial.case;
-        let set_up = Story::parse(&case.set_up, TOOLS)?;
+        // The search's value for Linux's delay matters only to a power loss.
+        let set_up_text = match trial.faults().any(|fault| fault.kind == FaultKind::PowerLoss) {
+            true => case.set_up.to_string(),
+            false => with_setting(&case.set_up, "", DIRTY_EXPIRY, "", TOOLS)?,
+        };
+        let set_up = Story::parse(&set_up_text, TOOLS)?;
         let runner = run(&set_up)?;
         let all_faults = trial.faults().count();
         let faults = count(all_faults, "fault");
@@ -122,7 +128,7 @@ impl<'a> Writer<'a> {
             partition: format!("{}-{}", case.summary.topic, case.partition.partition),
             runner,
             declared: set_up.declared,
-            text: format!("# {summary}\n# Topic {}.\n{}\n", case.summary, case.set_up),
+            text: format!("# {summary}\n# Topic {}.\n{set_up_text}\n", case.summary),
             leader: None,
             all_faults,
             faults: 0,
@@ -433,7 +439,7 @@ fn describe_fault(kind: FaultKind) -> (&'static str, &'static str) {
         FaultKind::Crash => {
             ("crashes", "The process dies without a clean shutdown. Its files and the page cache survive.")
         }
-        FaultKind::PowerLoss => ("loses power", "Anything it hadn't flushed to disk is gone."),
+        FaultKind::PowerLoss => ("loses power", "Anything that was still only in memory is gone."),
         FaultKind::LoseDisk => ("loses its disk", "The process dies, and the broker will restart with no data."),
     }
 }

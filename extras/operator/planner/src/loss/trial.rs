@@ -343,7 +343,7 @@ impl Trial {
             // Whether the planner keeps the replica from fetching, so that it stays out of sync.
             cluster.is_held_back(broker, partition),
             copy.is_some(),
-            copy.zip(log).is_some_and(|(copy, log)| copy < log.recovery_point()),
+            copy.zip(log).is_some_and(|(copy, log)| copy < log.on_disk_below(cluster.now)),
             controller.is_some(),
             controller.is_some() && controller == cluster.active_controller(),
         ];

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use paste::facts::MIN_ISR;
-use replication::base::config::{BrokerConfig, ConfigResource, ControllerConfig};
+use replication::base::config::{BrokerConfig, ConfigResource, ControllerConfig, WORST_DIRTY_EXPIRY};
 use replication::base::id::{BrokerId, ControllerId, NodeId, TopicId, TopicPartition};
 use replication::base::time::Micros;
 use replication::message::Request;
@@ -159,6 +159,8 @@ fn node(slot: Slot) -> NodeId {
 
 impl Samples {
     pub fn new((broker, controller): (BrokerConfig, ControllerConfig)) -> Samples {
+        // A sample doesn't know the age of its records, and a live cluster always has some that are only in memory.
+        let broker = BrokerConfig { dirty_expire_centisecs: WORST_DIRTY_EXPIRY, ..broker };
         Samples { broker, controller, cache: RefCell::default() }
     }
 

@@ -60,7 +60,9 @@ pub fn comes_true(view: &SessionView, narration: &Narration, may_be_undone: bool
         "narration-timer-fail" | "narration-stuck" => {
             wait.is_offered && later.truth.causes.failed_sends.len() > earlier.truth.causes.failed_sends.len()
         }
-        "narration-timer-retry" | "narration-timer-then-retry" => acknowledged(&later) > acknowledged(&earlier),
+        "narration-timer-retry" | "narration-timer-then-retry" | "narration-timer-get-through" => {
+            acknowledged(&later) > acknowledged(&earlier)
+        }
         // The end of a session fences the broker that it removes, and a lag check doesn't.
         "narration-limit" => {
             let is_session = word(effect, "timer").as_deref() == Some("session");

@@ -49,7 +49,7 @@ pub fn offset_errors(snapshot: Snapshot<'_>, question: &Question, chain: &[Cause
                 let place = usize::try_from(offset - batch.base_offset.0).ok()?;
                 batch.records.get(place).map(|record| (record.id, batch.leader_epoch))
             })?;
-            Some((record, log.recovery_point().0 > *offset))
+            Some((record, log.on_disk_below(snapshot.cluster.now).0 > *offset))
         };
         let sought = record_on(leader.broker).map(|(record, _)| record);
         let ids: Vec<BrokerId> = snapshot.cluster.brokers().map(|(broker, _)| broker).collect();
