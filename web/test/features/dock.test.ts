@@ -3,7 +3,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { Terminal } from '../../features/console/terminal';
 import { consoleOf } from '../fixtures/console_pane';
-import { FIRST_STORY, openDetails, openPage, type Page } from '../fixtures/page';
+import { FIRST_STORY, openDetails, openFreePlay, openPage, type Page } from '../fixtures/page';
 import { textContent, type View } from '../fixtures/view';
 
 /** Goes to the last moment whose event log has these words. */
@@ -57,6 +57,13 @@ it('answers why a produce was rejected, down to a root cause', async () => {
   expect(page.text('.why')).toContain('and min.insync.replicas required 2 replicas.');
   expect(page.text('.why')).toContain('Nothing was written');
   expect(page.texts('.why .chain .root').at(-1)).toMatch(/\S/);
+});
+
+it('lists the newest record first in the ledger, also among those that were sent at one time', async () => {
+  const page = await openFreePlay();
+  for (const acks of ['0', 'all', '1'] as const) await page.send({ kind: 'send-record', partition: 'orders-0', acks });
+  await page.openTab('Ledger');
+  expect(page.texts('.ledger-row .record').join('')).toBe('FEDCBA');
 });
 
 it('finds a lost record in the ledger, with its cause and the setting that would have kept it', async () => {

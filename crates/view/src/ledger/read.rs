@@ -104,8 +104,12 @@ impl<'a> LedgerReader<'a> {
             senders.map(|((client, sender), batches)| self.entries_of(*client, sender, batches)).collect();
         let mut entries = Vec::new();
         // Merges the senders' lists, each of which is already sorted.
-        let newest = |entries: &&mut Vec<Entry<'a>>| entries.last().map(|entry| (entry.sent_at, entry.id));
-        while let Some(entry) = senders.iter_mut().max_by_key(newest).and_then(Vec::pop) {
+        // Records that were sent at the same time are in the order of their acts.
+        let act = |entries: &[Entry<'a>]| entries.last().map(|entry| self.names.sent_by_act(entry.id));
+        let time = |entries: &[Entry<'a>]| entries.last().map(|entry| entry.sent_at);
+        let by_age =
+            |a: &&mut Vec<Entry<'a>>, b: &&mut Vec<Entry<'a>>| time(a).cmp(&time(b)).then_with(|| act(a).cmp(&act(b)));
+        while let Some(entry) = senders.iter_mut().max_by(by_age).and_then(Vec::pop) {
             entries.push(entry);
         }
         entries
