@@ -106,7 +106,7 @@ withScript = Start the code with the script that plays it (needed once per page)
 
 warning = This run contains the names of your topics and racks. Anyone who gets a link, an embed or an export can read
     them.
-offer = You can replace them with topic1, rack1 and so on. Broker ids, replica placement and settings are kept.
+offer = You can replace them with topic1, r1 and so on. Broker ids, replica placement and settings are kept.
 replace = Replace the names
 keep = Share with my names
 pastedNamesTitle = Your cluster, with names replaced

@@ -108,8 +108,8 @@ buildPackage = Crea el paquete con npm run package en la carpeta del código de 
 # en: 8d03e0ec
 warning = Esta ejecución tiene los nombres de tus topics y racks. Quien reciba un enlace, un código insertado o una
     exportación podrá leerlos.
-# en: 4f9db8d5
-offer = Pueden sustituirse por topic1, rack1, etc. Los ids de broker, la distribución y los ajustes se mantienen.
+# en: 09a06a3a
+offer = Pueden sustituirse por topic1, r1, etc. Los ids de broker, la distribución y los ajustes se mantienen.
 # en: 92114b30
 replace = Sustituir los nombres
 # en: bb28e72f

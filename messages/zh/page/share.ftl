@@ -104,8 +104,8 @@ buildPackage = 在 Highwater 的源码文件夹中运行 npm run package 来打�
 
 # en: 8d03e0ec
 warning = 本次运行含有你的主题名和机架名。拿到链接、嵌入代码或导出内容的人都能看到它们。
-# en: 4f9db8d5
-offer = 可以把它们替换为 topic1、rack1 等。Broker ID、副本分布和设置保持不变。
+# en: 09a06a3a
+offer = 可以把它们替换为 topic1、r1 等。Broker ID、副本分布和设置保持不变。
 # en: 92114b30
 replace = 替换名称
 # en: bb28e72f

@@ -1,5 +1,5 @@
 //! Replaces the names of topics, racks and groups in a story that was made from a user's pasted tool output, so that it
-//! can be shared. They become `topic1`, `rack1`, `group1` and so on.
+//! can be shared. They become `topic1`, `r1`, `group1` and so on.
 //!
 //! A topic may be called `topic` or `1`, so a bare name is replaced only where the command takes such a name.
 
@@ -188,7 +188,7 @@ impl Names {
                 }
             }
             if let Some(((length, _), number)) = best {
-                result += &format!("rack{number}");
+                result += &format!("r{number}");
                 rest = &rest[length..];
             }
         }
@@ -219,7 +219,7 @@ impl Names {
         let topic = || self.topics.get("topic", name);
         let bare = match role {
             Role::NewTopic | Role::Topic => topic(),
-            Role::Rack => self.racks.get("rack", name),
+            Role::Rack => self.racks.get("r", name),
             // A tool's numbers are counts and ids far more often than topics.
             Role::ToolCall if name.parse::<u64>().is_ok() => None,
             Role::Entity | Role::ToolCall => topic().or_else(|| self.groups.get("group", name)),

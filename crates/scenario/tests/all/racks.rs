@@ -108,7 +108,7 @@ fn sharing_replaces_racks_that_are_targets() {
     // A story can be shared with neutral names in place of its own. The racks in the user's actions get them too.
     let actions = "crash rack=eu-1a,c\ncut rack=eu-1a-rack=eu-1b:fetch\nsplit c1,rack:c b1";
     let (_, renamed) = with_replaced_names(SET_UP, actions, TOOLS);
-    assert_eq!(renamed, "crash rack=rack1,rack3\ncut rack=rack1-rack=rack2:fetch\nsplit c1,rack:rack3 b1");
+    assert_eq!(renamed, "crash rack=r1,r3\ncut rack=r1-rack=r2:fetch\nsplit c1,rack:r3 b1");
 }
 
 #[test]

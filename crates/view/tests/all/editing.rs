@@ -38,7 +38,7 @@ fn assert_renamed(texts: impl Fn([&str; 4]) -> (String, String), names: [&str; 4
     let (story, user_acts) = texts(names);
     let (renamed, renamed_acts) = with_replaced_names(&format!("# Missing: {}\n{story}", names[0]), &user_acts);
     let (_, without_first_line) = renamed.split_once('\n').unwrap();
-    assert_eq!((without_first_line.to_string(), renamed_acts), texts(["topic1", "topic2", "rack1", "group1"]));
+    assert_eq!((without_first_line.to_string(), renamed_acts), texts(["topic1", "topic2", "r1", "group1"]));
     assert_eq!([&story, &renamed].map(|text| has_pasted_names(text)), [true, false]);
 }
 
