@@ -38,7 +38,9 @@ enum Part {
 impl Part {
     /// The parts that a run can still show, in order.
     fn ahead_of(run: &Run<'_>) -> &'static [Part] {
-        match run.partitions.len() {
+        // A topic that the user has added doesn't take the earlier lessons away.
+        let first_topic = run.partitions.first().map(|id| id.topic);
+        match run.partitions.iter().filter(|id| Some(id.topic) == first_topic).count() {
             _ if !is_free_play(run.session) => &[],
             0 => &[],
             _ if run.first_rack().is_some() => &[Part::Racks],
