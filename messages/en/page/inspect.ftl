@@ -180,8 +180,7 @@ change = { $value ->
 }
 outdated = Pause to update the charts.
 
-## Texts about branches: the alternative runs that arise when the user acts in the past. Each is named after its first
-## action.
+## Texts about branches: the runs that the user can return to.
 
 runCount = { $count ->
     [1] { $count } run. Showing:
@@ -192,8 +191,17 @@ runCount = { $count ->
 ownStory = Untitled story
 
 originalRun = original
-# Describes the original run, which no action started.
-originalDescription = the story without your actions
+ownRun = Your run
+lessonRun = Lesson { $number }: { $title }
+
+# `place` is a cluster of free play or `fromOtherStory`, and `note` is `fromMap`, `actCount` or `withLaterActs`.
+withPlace = { $place }, { $note }
+fromMap = opened from the list of lessons
+actCount = { $acts ->
+    [0] no actions of yours
+    [1] { $acts } action
+   *[other] { $acts } actions
+}
 
 # `from` is the name of the parent run, and `time` is in µs.
 forkedFrom = branches off “{ $from }” at { CLOCK($time) } s
@@ -201,13 +209,16 @@ fromOtherStory = from another story: { $title }
 nameField = Name of the run “{ $name }”
 isCurrent = on screen
 goTo = Go to it
-goToNamed = Go to “{ $name }” at the same time
+goToNamed = { $isSameStory ->
+    [true] Go to “{ $name }” at the same time
+   *[false] Go to “{ $name }”
+}
 compare = Compare with
 compareTitle = Switches between the two runs at the same point in time. Shortcut: \ in the time bar
 undo = Undo
 redo = Redo
 
-# `origin` is `originalDescription` or `forkedFrom`, and `acts` counts the actions after the first.
+# `origin` is `forkedFrom`, and `acts` counts the actions after the first.
 withLaterActs = { $acts ->
     [0] { $origin }
     [1] { $origin }, then { $acts } more action

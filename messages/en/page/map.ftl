@@ -3,7 +3,7 @@
 title = Lessons and stories
 tour = The tour: jump to any lesson
 beyondTour = Beyond the tour: short stories
-# For screen readers, after the title of a lesson that the run has shown.
+# For screen readers, after the title of a lesson that the visitor has seen.
 shown = (done)
 
 # What each lesson is about, in one short line below its title.

@@ -225,8 +225,20 @@ runCount = { $count ->
 ownStory = Una historia de esta página
 # en: ce18236b
 originalRun = original
-# en: c6e5b701
-originalDescription = la historia sin tus acciones
+# en: 530bf290
+ownRun = Tu ejecución
+# en: 4388566b
+lessonRun = Lección { $number }: { $title }
+# en: d4417bf2
+withPlace = { $place }, { $note }
+# en: c827a03c
+fromMap = abierta desde la lista de lecciones
+# en: f62ebcfb
+actCount = { $acts ->
+    [0] sin acciones tuyas
+    [1] { $acts } acción
+   *[other] { $acts } acciones
+}
 # en: 8b10e5ea
 forkedFrom = se separa de «{ $from }» a los { CLOCK($time) } s
 # en: ac7879d8
@@ -237,8 +249,11 @@ nameField = Nombre de la ejecución «{ $name }»
 isCurrent = en pantalla
 # en: 6db1b3ae
 goTo = Ir a ella
-# en: 487b82e0
-goToNamed = Ir a «{ $name }» en el mismo instante
+# en: bd15eaf6
+goToNamed = { $isSameStory ->
+    [true] Ir a «{ $name }» en el mismo instante
+   *[false] Ir a «{ $name }»
+}
 # en: fc877046
 compare = Comparar con
 # en: 96601879

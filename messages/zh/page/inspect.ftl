@@ -217,8 +217,19 @@ runCount = { $count } 次运行。当前显示：
 ownStory = 本页的故事
 # en: ce18236b
 originalRun = 原始
-# en: c6e5b701
-originalDescription = 不含你的操作的故事
+# en: 530bf290
+ownRun = 你的运行
+# en: 4388566b
+lessonRun = 第 { $number } 课：{ $title }
+# en: d4417bf2
+withPlace = { $place }，{ $note }
+# en: c827a03c
+fromMap = 从导览目录打开
+# en: f62ebcfb
+actCount = { $acts ->
+    [0] 不含你的操作
+   *[other] { $acts } 个操作
+}
 # en: 8b10e5ea
 forkedFrom = 在 { CLOCK($time) } s 从“{ $from }”分出
 # en: ac7879d8
@@ -229,8 +240,11 @@ nameField = 运行“{ $name }”的名称
 isCurrent = 正在显示
 # en: 6db1b3ae
 goTo = 前往
-# en: 487b82e0
-goToNamed = 前往“{ $name }”的同一时刻
+# en: bd15eaf6
+goToNamed = { $isSameStory ->
+    [true] 前往“{ $name }”的同一时刻
+   *[false] 前往“{ $name }”
+}
 # en: fc877046
 compare = 对比
 # en: 96601879

@@ -3,17 +3,19 @@
 // calls branches runs.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
+import { clusterIndexOf } from '../../src/model/playback/free_play';
 import { type Branch, isSameStory } from '../../src/model/run/branch';
 import type { Intent, Send } from '../../src/model/store/intent';
 import type { State } from '../../src/model/store/state';
+import { CLUSTERS } from '../../src/panel/cluster_switch';
 import type { OptionalTemplate } from '../../src/panel/controls';
 import { icon } from '../../src/panel/icon';
 import { inspectLabels } from '../../src/text/labels/inspect';
+import { pageLabels } from '../../src/text/labels/page';
 import { storyTitle } from '../../src/text/page';
 import { runName } from './lane_texts';
 
 const SHORTCUTS = { compare: null, undo: 'Control+Z', redo: 'Control+Shift+Z' };
-const MIN_NAME_FIELD_CHARACTERS = 8;
 
 export function branchControls(state: State, send: Send): OptionalTemplate {
   const { words, branches, currentBranch, comparedBranch, actToUndo, branchToRedo, story } = state;
@@ -30,7 +32,7 @@ export function branchControls(state: State, send: Send): OptionalTemplate {
     <div class="past-ways">
       ${
         canCompare
-          ? historyButton('compare', { kind: 'switch-branch', branch: previous.id }, runName(words, previous))
+          ? historyButton('compare', { kind: 'switch-branch', branch: previous.id }, nameOf(previous, state))
           : nothing
       }
       ${actToUndo === null ? nothing : historyButton('undo', { kind: 'undo' }, actToUndo.label)}
@@ -47,34 +49,55 @@ function branchList(state: State, send: Send): TemplateResult {
   const ofOtherStories = branches.filter((branch) => !ofThisStory.includes(branch));
   return html`<details class="branches" part="branches">
     <summary><span>${inspectLabels(words).runCount({ count: branches.length })}
-      <strong>${current && runName(words, current)}</strong></span></summary>
+      <strong>${current && nameOf(current, state)}</strong></span></summary>
     <ul>${[...ofThisStory, ...ofOtherStories].map((branch) => branchItem(branch, state, send))}</ul>
   </details>`;
+}
+
+/** Later runs of the same name are numbered. */
+function nameOf(branch: Branch, { words, branches }: State): string {
+  const name = runName(words, branch);
+  const number = branches.filter((other) => other.id <= branch.id && runName(words, other) === name).length;
+  return number > 1 ? `${name} (${number})` : name;
+}
+
+/** Where a run comes from, and how much the user has done in it. */
+function noteOn({ story, text, forkPoint, firstAct, laterActCount }: Branch, state: State): string {
+  const { words } = state;
+  const labels = inspectLabels(words);
+  const parent = state.branches.find(({ id }) => id === forkPoint?.from);
+  const from = parent === undefined ? labels.originalRun : nameOf(parent, state);
+  const cluster = CLUSTERS[clusterIndexOf(text)];
+  const title = story?.title ? storyTitle(story.title) : labels.ownStory;
+  const otherStory = !isSameStory(story, state.story) && labels.fromOtherStory({ title });
+  const place = cluster ? pageLabels(words).shortClusters[cluster] : otherStory;
+  const withPlace = (note: string) => (place ? labels.withPlace({ place, note }) : note);
+  if (forkPoint !== null)
+    return withPlace(
+      labels.withLaterActs({ origin: labels.forkedFrom({ from, time: forkPoint.time }), acts: laterActCount }),
+    );
+  // Most actions in a lesson's run are the earlier steps of the tour, which the page has played.
+  if (story?.lesson) return withPlace(labels.fromMap);
+  return withPlace(labels.actCount({ acts: firstAct === null ? 0 : 1 + laterActCount }));
 }
 
 function branchItem(branch: Branch, state: State, send: Send): TemplateResult {
   const { words } = state;
   const labels = inspectLabels(words);
-  const { id, forkPoint, story } = branch;
-  const name = runName(words, branch);
+  const { id } = branch;
+  const name = nameOf(branch, state);
   const isCurrent = id === state.currentBranch;
-  const parent = state.branches.find(({ id }) => id === forkPoint?.from);
-  const parentName = parent === undefined ? labels.originalRun : runName(words, parent);
-  const originNote =
-    forkPoint === null ? labels.originalDescription : labels.forkedFrom({ from: parentName, time: forkPoint.time });
-  const storyName = story?.title ? storyTitle(story.title) : labels.ownStory;
-  const storyNote = isSameStory(story, state.story) ? '' : `${labels.fromOtherStory({ title: storyName })}, `;
   const rename = (event: Event) => {
     const { value } = event.target as HTMLInputElement;
     send({ kind: 'rename-branch', branch: id, title: value === name ? (branch.title ?? '') : value });
   };
-  const goToButton = html`<button type="button" class="quiet-button" aria-label=${labels.goToNamed({ name })}
+  const goToButton = html`<button type="button" class="quiet-button"
+    aria-label=${labels.goToNamed({ name, isSameStory: isSameStory(branch.story, state.story) })}
     @click=${() => send({ kind: 'switch-branch', branch: id })}>${labels.goTo}</button>`;
   return html`<li class=${isCurrent ? 'here' : ''}>
     <span class="branch-words"><input class="branch-name" aria-label=${labels.nameField({ name })} .value=${name}
-      maxlength="80" size=${Math.max(MIN_NAME_FIELD_CHARACTERS, name.length)} @change=${rename} />
-      <span class="quiet"
-        >${storyNote}${labels.withLaterActs({ origin: originNote, acts: branch.laterActCount })}</span></span>
+      maxlength="80" @change=${rename} />
+      <span class="quiet">${noteOn(branch, state)}</span></span>
     ${isCurrent ? html`<span class="quiet">${labels.isCurrent}</span>` : goToButton}
   </li>`;
 }

@@ -1,25 +1,28 @@
 // Chooses the texts of the expanded timeline. A lane is one of its rows, a band a stretch of a lane with one leader or
 // ISR, and a mark one event on a lane. Times are in µs.
 
+import { isFreePlayText } from '../../src/model/playback/free_play';
+import type { Branch } from '../../src/model/run/branch';
+import { LESSONS } from '../../src/model/run/tour_lessons';
 import type { LaneMark } from '../../src/panel/lane_data';
 import { labelFor } from '../../src/text/label_file';
 import { inspectLabels } from '../../src/text/labels/inspect';
 import { lanesLabels } from '../../src/text/labels/lanes';
+import { pageLabels } from '../../src/text/labels/page';
 import { formatSeconds } from '../../src/text/quantity';
 import { leaderLabel } from '../../src/text/time_line';
 import type { Words } from '../../src/text/words';
-import type { ActView, Band, LaneOffsets } from '../../types/view';
+import type { Band, LaneOffsets } from '../../types/view';
 
-/** A run's name: the `title` that the user gave it, or else its first action. The original run has no `firstAct`. */
-export function runName(
-  words: Words,
-  run: { title: string | null; firstAct: Pick<ActView, 'label' | 'time'> | null },
-): string {
-  const { title, firstAct } = run;
-  return (
-    title ??
-    (firstAct === null ? inspectLabels(words).originalRun : `${firstAct.label}, ${formatSeconds(firstAct.time)} s`)
-  );
+/** The name that the user gave a run, or else how it began: with a lesson, as free play, or with an action. */
+export function runName(words: Words, { title, story, text, forkPoint, firstAct }: Branch): string {
+  const labels = inspectLabels(words);
+  const lesson = story?.lesson && LESSONS[story.lesson - 1];
+  if (title !== null) return title;
+  if (forkPoint === null && lesson)
+    return labels.lessonRun({ number: story.lesson ?? 0, title: pageLabels(words).lessonTitles[lesson] });
+  if (forkPoint === null && isFreePlayText(text)) return labels.ownRun;
+  return firstAct === null ? labels.originalRun : `${firstAct.label}, ${formatSeconds(firstAct.time)} s`;
 }
 
 /** Without `to`, the interval lasts to the end of the run. */

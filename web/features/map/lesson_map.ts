@@ -39,12 +39,12 @@ function lessonList(store: Store, choose: Choose): TemplateResult {
   const { words, state } = store;
   const labels = mapLabels(words);
   const current = state.shownRun && currentLesson({ ...state, shownRun: state.shownRun });
-  const shown = store.read(({ session }, { shownRun }) => shownRun && session.shownLessons(shownRun.position)) ?? [];
   const entry = (name: LessonName, index: number) => {
     const number = index + 1;
-    const isDone = number !== current && shown.includes(number);
+    const isDone = state.seenLessons.includes(number);
     // The last lesson has a cluster of its own, and begins with its first picture.
-    const intent: Intent = name === 'spread' ? { kind: 'free-play', cluster: 1 } : { kind: 'lesson', number };
+    const intent: Intent =
+      name === 'spread' ? { kind: 'free-play', cluster: 1, origin: { lesson: number } } : { kind: 'lesson', number };
     const done = isDone ? html` <span class="unseen">${labels.shown}</span>` : nothing;
     return html`<li><button type="button" class="map-entry" aria-current=${number === current ? 'step' : nothing}
       ?autofocus=${number === (current ?? 1)} @click=${() => choose(intent)}>

@@ -233,8 +233,19 @@ export class MountedPlayground implements MountedElement {
   /** Like `open`, and shows the page that was open in this entry of the browser's history. */
   readonly #openEntry = (): void => {
     this.#queuePage(this.#history.rememberedPage);
-    this.open();
+    const { branches, currentBranch } = this.store?.state ?? initialState;
+    const left = branches.find(({ id }) => id === this.#history.leftBranch && id !== currentBranch);
+    if (left === undefined) this.open();
+    else this.#returnToBranch(left.id);
   };
+
+  /** An entry's link has the moment, but not how its run was left. */
+  #returnToBranch(branch: number): void {
+    this.#history.isOpening = true;
+    this.#queuePage(this.#history.addressedPage);
+    this.store?.send({ kind: 'back-to-run', branch });
+    this.#finishLoad(++this.#latestLoad);
+  }
 
   #queuePage(page: OpenPage | null): void {
     if (page !== null) this.#queuedIntents.push(pageIntent(page.route, page.request));

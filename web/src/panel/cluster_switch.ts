@@ -8,7 +8,7 @@ import { pageLabels } from '../text/labels/page';
 import type { Words } from '../text/words';
 
 /** In the order of `FREE_PLAY_CLUSTERS`. */
-const CLUSTERS = ['single', 'partitions', 'racks'] as const;
+export const CLUSTERS = ['single', 'partitions', 'racks'] as const;
 
 /** `current` is the index of the cluster on screen, or -1 if that is none of the three. */
 export function clusterSwitch(words: Words, current: number, send: Send): unknown {

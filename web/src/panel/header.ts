@@ -29,7 +29,7 @@ const IN_COURSE: Section = { name: 'learn', destination: 'learn' };
 export function header(state: State, send: Send, hasSite: boolean, pages: Pages, isFullPage: boolean): unknown {
   const { page, story, shownRun } = state;
   const draw = () => headerContent(state, send, hasSite, pages, isFullPage ? mapRow(state, send) : nothing);
-  return guard([page, story, shownRun?.isFreePlay, isFullPage && mapRowKey(state)], draw);
+  return guard([page, story, shownRun?.isFreePlay, state.freePlayBranch, isFullPage && mapRowKey(state)], draw);
 }
 
 function currentSection({ words, page, story, shownRun }: State, pages: Pages): Section {
@@ -41,8 +41,11 @@ function currentSection({ words, page, story, shownRun }: State, pages: Pages): 
   return story?.name ? { name: 'stories', destination: 'learn' } : { name: 'ownStory', destination: 'play' };
 }
 
-/** Free play that is already running is not started again: this only closes the page that may cover it. */
-const toFreePlay = ({ shownRun }: State): Intent => ({ kind: shownRun?.isFreePlay ? 'show-run' : 'free-play' });
+/** Free play is started only if the reader has no run of it, on screen or left for a story. */
+function toFreePlay({ shownRun, freePlayBranch }: State): Intent {
+  if (shownRun?.isFreePlay) return { kind: 'show-run' };
+  return { kind: freePlayBranch === null ? 'free-play' : 'back-to-run' };
+}
 
 const toPage = (route: PageRoute): Intent => pageIntent(route, route.button.request);
 

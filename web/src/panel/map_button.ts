@@ -20,7 +20,9 @@ const hasWayBack = ({ shownRun, freePlayBranch, story, isSelfContained }: StateW
 export function mapRowKey(state: State): string {
   if (state.shownRun === null || state.page !== null || state.whatIf !== null) return '';
   const withRun = state as StateWithRun;
-  return hasLessons(withRun) ? `lesson ${currentLesson(withRun)}` : (hasWayBack(withRun) && 'story') || '';
+  return hasLessons(withRun)
+    ? `lesson ${currentLesson(withRun)} ${state.seenLessons}`
+    : (hasWayBack(withRun) && 'story') || '';
 }
 
 /**
@@ -49,7 +51,7 @@ function mapButton(state: StateWithRun, send: Send, isMinimal: boolean) {
   const [place, shortPlace] = name ? labels.lessonOf({ number, count: lessons.length }) : ['', nothing];
   const title = name ? labels.lessonTitles[name] : labels.chooseLesson;
   const tick = (_: unknown, index: number) =>
-    html`<i data-is=${['past', 'current', 'ahead'][Math.sign(index + 1 - number) + 1]}></i>`;
+    html`<i ?data-seen=${state.seenLessons.includes(index + 1)} ?data-current=${index + 1 === number}></i>`;
   const hasOnlyLessons = isMinimal || state.isSelfContained;
   return html`<button type="button" class="plain map-button" aria-haspopup="dialog"
     aria-label=${`${place} ${title}`.trim()} data-short=${shortPlace}

@@ -57,6 +57,8 @@ export function handleInput(
     if (element === undefined) return;
     const { entity, intent, menu, popover } = element.interaction;
     const { shiftKey } = event as MouseEvent | KeyboardEvent;
+    // The second click of a double click would land on the opposite verb, which has just taken the button's place.
+    if (intent?.kind === 'act' && event instanceof MouseEvent && event.detail > 1) return;
     if (intent?.kind === 'ask') intents.send({ ...intent, at: anchorOf(event, element) });
     else if (intent !== undefined) intents.send(intent);
     else if (menu !== undefined) intents.send({ kind: 'menu', target: menu, at: anchorOf(event, element) });

@@ -164,8 +164,8 @@ export function of(page, what) {
 }
 
 /**
- * The text that the run will have once it has been restored. Playback computes ahead from its second frame on, even
- * while the clock stands still, and the text's last line then says how far. A restored run isn't computed ahead.
+ * The run's text up to its last act. Playback computes ahead from its second frame on, even while the clock stands
+ * still, and a further line then says how far.
  * @param {import('playwright-core').Page} page
  * @returns {Promise<string>}
  */

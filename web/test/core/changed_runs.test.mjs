@@ -141,7 +141,7 @@ test('saved work opens at its time whatever its positions, and a branch plays up
   page.store.act('crash b3');
   await page.wait(2_000_000);
   const work = JSON.parse(JSON.stringify(page.store.savedWork()).replaceAll('crash b2', 'crash b1'));
-  for (const branch of work.branches.all) branch.at.position -= 5;
+  for (const branch of work.branches.all) branch.left.at.position -= 5;
 
   const restored = new Page();
   await restored.restore(work);

@@ -1,9 +1,10 @@
 // @ts-check
 // Back and Forward return to each run as the user has left it, however quickly they moved on.
 
+import assert from 'node:assert/strict';
 import { playFor } from '../browser/clock.mjs';
 import { control, headline, laptop, openTool } from '../browser/controls.mjs';
-import { openPage, waitForEngine } from '../browser/site.mjs';
+import { of, openPage, waitForEngine } from '../browser/site.mjs';
 import { site, test } from '../browser/test.mjs';
 
 /** @import { Page } from 'playwright-core' */
@@ -39,6 +40,25 @@ test('Back and Forward return to the clusters that were chosen', async () => {
     await page.goForward();
     await showsCluster(page, cluster);
   }
+});
+
+test('Back returns to the run itself, which plays on if it was playing', async () => {
+  const page = await openAndCrash();
+  const state = () => Promise.all(['digest', 'playing'].map((name) => of(page, name)));
+  const left = await state();
+  await control(page, '3 logs').click();
+  await showsCluster(page, '3 logs');
+  await page.goBack();
+  await showsCrash(page);
+  assert.deepEqual(await state(), left);
+  await openTool(page, 'Events');
+  assert.equal(await page.locator('.branches').count(), 0, 'the run is not listed twice');
+});
+
+test('a double click on Crash crashes the broker once', async () => {
+  const page = await openAndCrash();
+  await control(page, 'Crash: broker 3').dblclick();
+  assert.deepEqual((await of(page, 'text')).match(/(crash|start) b3/g), ['crash b3']);
 });
 
 for (const reloads of [false, true])

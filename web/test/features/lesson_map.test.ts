@@ -5,6 +5,7 @@ import { mapContent, STORIES } from '../../features/map/lesson_map';
 import { hostForReel } from '../../src/engine/host';
 import { parsePrecomputedActs, parseReel } from '../../src/engine/reel';
 import { FREE_PLAY } from '../../src/model/playback/free_play';
+import { Store } from '../../src/model/store/store';
 import { playFor } from '../fixtures/animation_frames';
 // @ts-expect-error: a script without types.
 import { engineAndReels } from '../fixtures/engine_and_reels.mjs';
@@ -51,6 +52,9 @@ async function expectRestOfTour(page: Page, number: number): Promise<void> {
     expect(label(page), words).toBe(expected);
   }
   expect(page.shownRun.suggestion?.action.kind).toBe('essay');
+  const map = await openMap(page);
+  expect(map.texts('.map-number')).toEqual(NUMBERED.map((it) => (it.number < number ? `${it.number}` : '✓')));
+  await map.press('Close');
 }
 
 async function pageOnReel(): Promise<Page> {
@@ -113,14 +117,14 @@ it("undo takes back a lesson's first step, and then each earlier press", async (
   }
 });
 
-it('time stops under the map, which marks the lessons that the run has shown', async () => {
+it('time stops under the map, which ticks no lesson that a jump has passed over', async () => {
   const page = await openFreePlay();
   await choose(page, 'Survive the same crash');
   const map = await openMap(page);
   const { time } = page.shownRun;
   playFor(1000);
   expect(page.shownRun.time).toBe(time);
-  expect(map.texts('.map-number')).toEqual(['✓', '✓', '3', '4', '5', '6', '7', '8']);
+  expect(map.texts('.map-number')).toEqual(['1', '2', '3', '4', '5', '6', '7', '8']);
   expect(map.text('[aria-current=step] b')).toBe('Survive the same crash');
   await map.press('Close');
   expect(page.store.state.playing).toBe('forwards');
@@ -154,6 +158,42 @@ it('the way back leads to the moment that the visitor left, and its records stil
     expect.arrayContaining(['Try: crash the leader now']),
   ]);
 });
+
+it('the ticks outlast a reload', async () => {
+  const page = await openFreePlay();
+  await page.send({ kind: 'next' });
+  await page.until(() => page.shownRun.suggestion);
+  const { words, storage } = page.store;
+  expect(new Store(words, engineHost, () => {}, true, storage).state.seenLessons).toEqual([1]);
+});
+
+it('the list of runs names each after what the visitor has opened', async () => {
+  const page = await openFreePlay();
+  await page.send({ kind: 'send-record', partition: 'orders-0' }, { kind: 'act', line: 'crash b3' });
+  for (const title of ['Lose a record', 'Cut off a follower', 'Lose a record', 'Spread the leadership'])
+    await choose(page, title);
+  await page.press('Inspect', '.time-bar');
+  expect(page.all('.branch-name').map(({ attributes }) => attributes.value)).toEqual([
+    'Lesson 8: Spread the leadership',
+    'Your run',
+    'Lesson 2: Lose a record',
+    'Lesson 4: Cut off a follower',
+    'Lesson 2: Lose a record (2)',
+  ]);
+  expect(page.texts('.branch-words')[1]).toBe('1 log, 2 actions');
+});
+
+it.each(['audit assignment=1,2,3', 'refunds partitions=3'])(
+  'a new topic %s leaves the remaining lessons on offer',
+  async (topic) => {
+    const page = await openFreePlay();
+    await choose(page, 'Cut off a follower');
+    await page.send({ kind: 'undo' });
+    await page.act(`topic ${topic}`);
+    await page.until(() => page.shownRun.suggestion);
+    expect([label(page), page.shownRun.suggestion?.step?.lesson]).toEqual([expect.stringContaining('Lesson 3'), 4]);
+  },
+);
 
 it('a story that was not opened from free play has neither the label nor a way back', async () => {
   expect((await openPage({ name: STORIES.batch })).all('.map-row')).toEqual([]);

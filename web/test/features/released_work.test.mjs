@@ -41,7 +41,9 @@ for (const file of readdirSync(WORK_FOLDER)) {
       const page = new Page();
       await page.restore(work);
       const { selected, draft, whatIf, problem } = page.store.state;
-      assert.deepEqual([selected, draft.key, whatIf], [work.view.selected, work.view.draft.key, work.view.whatIf]);
+      // Releases up to 0.13.0 stored these in `view`.
+      const chosen = work.branches.all.find(({ id }) => id === work.branches.current)?.left?.choices ?? work.view;
+      assert.deepEqual([selected, draft.key, whatIf], [chosen.selected, chosen.draft?.key, work.view.whatIf]);
       assert.equal(problem, null);
       const corrected = branches.map((it) => ({ ...it, outcome: CORRECTED_OUTCOMES[it.outcome ?? ''] ?? it.outcome }));
       assert.deepEqual(await visitBranches(page), corrected);

@@ -87,7 +87,7 @@ test('when everything is cached, one reload in free play also brings the new Che
   await control(page, 'Share').click();
   await acceptReload(page);
   await waitForEngine(page);
-  assert.equal(await of(page, 'text'), text);
+  assert.equal(await textToRestore(page), text);
   await openBothPages();
   // The cache has answered the first request for each module.
   assert.deepEqual(

@@ -125,7 +125,7 @@ describe('a branch', () => {
     playFor(1000);
     await before.pressOnStage('Crash: broker 3');
     await before.press(/^Undo/);
-    await before.fill(/^Name of the run “crash b1/, 'the leader');
+    await before.fill(/^Name of the run “Your run”/, 'the leader');
 
     const after = new Page();
     after.store.restore(engineHost, JSON.parse(JSON.stringify(before.store.savedWork())), () => expect.unreachable());

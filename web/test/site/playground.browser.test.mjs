@@ -74,7 +74,7 @@ test('the live stage takes over, the header links to the site, and Back returns 
   await page.locator('#results a').first().waitFor();
   await page.goBack();
   await waitForEngine(page);
-  assert.equal(await of(page, 'text'), restored);
+  assert.equal(await textToRestore(page), restored);
   assert.deepEqual(problems, []);
   await page.close();
 });
@@ -88,7 +88,7 @@ test('only the link Play returns to the run of this tab', async () => {
   await link(page, 'Learn').click();
   await page.locator('.site-header').getByRole('link', { name: 'Play', exact: true }).click();
   await waitForEngine(page);
-  assert.equal(await of(page, 'text'), text);
+  assert.equal(await textToRestore(page), text);
 
   await link(page, 'Learn').click();
   await page.locator('.site-header').waitFor();
@@ -221,7 +221,7 @@ test('a tab that is open during an upgrade offers a reload, which keeps the run'
   await page.getByText('A new version of this page is available.').waitFor();
   await Promise.all([page.waitForEvent('load'), control(page, 'Reload').click()]);
   await waitForEngine(page);
-  assert.equal(await of(page, 'text'), text);
+  assert.equal(await textToRestore(page), text);
   await control(page, 'Share').click();
   await page.locator('.share textarea').waitFor();
   await page.close();

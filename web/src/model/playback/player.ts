@@ -5,6 +5,7 @@
 
 import type { Place } from '../../../types/view';
 import { captionStop } from '../../engine/timeline';
+import type { Movement } from '../run/left_run';
 import { captionOf } from '../run/narration';
 import type { ReadableRun } from '../run/readable_run';
 import type { Run } from '../run/run';
@@ -71,7 +72,7 @@ export class Player {
    */
   #idleTraffic: 'hidden' | 'allowed' | 'showing' = 'hidden';
   /** Continues the playback that `interrupt` has paused. Any other pause or movement clears it. */
-  #continuation: (() => void) | null = null;
+  #continuation: (Movement & { carryOn(): void }) | null = null;
   /** The next frame only paints what the user has just done; computing what follows would delay that picture. */
   #nextFrameOnlyPaints = false;
   readonly #reading = new ReadingTime();
@@ -180,7 +181,7 @@ export class Player {
     if (playing === null) return;
     const [destination, speedFactor, idleTraffic] = [this.#destination, this.#speedFactor, this.#idleTraffic];
     this.pause();
-    this.#continuation = () => {
+    const carryOn = () => {
       const { hasInteracted, shownRun: paused } = this.presenter.state;
       // A pause reads the narration anew, and so may reveal the suggestion for which playback was about to pause.
       if (this.pausesAtSuggestion && paused?.suggestion?.pauses && !shownRun?.suggestion?.pauses) return;
@@ -188,24 +189,32 @@ export class Player {
       [this.#destination, this.#speedFactor, this.#idleTraffic] = [destination, speedFactor, idleTraffic];
       this.presenter.set({ hasInteracted });
     };
+    this.#continuation = { direction: playing, until: this.target, carryOn };
   }
 
   /** Ends an interruption. Returns whether there was one. */
   carryOn(): boolean {
     const continuation = this.#continuation;
     this.#continuation = null;
-    continuation?.();
+    continuation?.carryOn();
     return continuation !== null;
   }
 
   /** Playback is running, or is only interrupted. */
   get isUnderWay(): boolean {
-    return this.presenter.state.playing !== null || this.#continuation !== null;
+    return this.movement !== null;
+  }
+
+  /** Null unless playback is under way. */
+  get movement(): Movement | null {
+    const { playing } = this.presenter.state;
+    const movement = playing === null ? this.#continuation : { direction: playing, until: this.target };
+    return movement && { direction: movement.direction, until: movement.until };
   }
 
   /** Turns a pause into an interruption, after which playback goes forwards without a target. */
   playAfterInterruption(): void {
-    this.#continuation = () => this.play('forwards');
+    this.#continuation = { direction: 'forwards', carryOn: () => this.play('forwards') };
   }
 
   /** Turns an interruption into an ordinary pause. */
@@ -380,14 +389,14 @@ export class Player {
       this.#requestNextFrame(now);
       return;
     }
-    const { furthestPosition } = this.presenter;
+    const { furthest } = this.presenter;
     this.#updateSkipNotice(point.segment, mayNotSkip);
     if (!this.presenter.state.reducedMotion || isLast || point.segment.mode === 'hold') this.#showPoint(point);
     else this.#showWithReducedMotion(this.presenter.run, point, now);
     const isUnhurried = playing === 'forwards' && pace.kind === 'event' && speedFactor === 1 && fixedSpeed === null;
     if (isUnhurried && lastFrame && isBeingRead(lastFrame) && !isLast)
-      this.#keepCaptionsReadable(lastFrame, furthestPosition, now);
-    if (playing !== null && lastFrame && !isLast) this.#keepCallout(lastFrame, furthestPosition, now);
+      this.#keepCaptionsReadable(lastFrame, furthest, now);
+    if (playing !== null && lastFrame && !isLast) this.#keepCallout(lastFrame, furthest, now);
     const { shownRun } = this.presenter;
     // Pause once, when a short-lived suggestion appears. If the user presses Play, playback runs past it.
     const isUrgentSuggestionNew = shownRun?.suggestion?.pauses && !lastFrame?.suggestion?.pauses;
@@ -444,12 +453,12 @@ export class Player {
   }
 
   /** Takes back the newest frame if it has replaced a caption too soon, and passes over a new caption that is brief. */
-  #keepCaptionsReadable(lastFrame: ShownRun, furthestPosition: number, now: number): void {
+  #keepCaptionsReadable(lastFrame: ShownRun, furthest: Place, now: number): void {
     const { run, shownRun, state, words } = this.presenter;
     if (run === null || shownRun === null) return;
     const merges = (since: number) => run.session?.captionsMerge(since, shownRun.position) ?? false;
     if (this.#reading.mustHold(lastFrame, shownRun, now, speedOf(state.pace), merges)) {
-      this.presenter.returnTo(lastFrame, furthestPosition);
+      this.presenter.returnTo(lastFrame, furthest);
     } else if (!isSameCaption(lastFrame.caption, shownRun.caption) && !shownRun.suggestion?.pauses) {
       // Looking ahead would cost a second narration for each count that changes.
       if (hasSeveralRecordsUnderWay(shownRun.board)) return;
@@ -463,11 +472,11 @@ export class Player {
   }
 
   /** Takes back the newest frame if the callout that it lacks has only just appeared. */
-  #keepCallout(lastFrame: ShownRun, furthestPosition: number, now: number): void {
+  #keepCallout(lastFrame: ShownRun, furthest: Place, now: number): void {
     const untilMs = this.#callout.holdsUntil(lastFrame, this.presenter.shownRun ?? lastFrame);
     if (untilMs <= now) return;
     this.#reading.holdUntil(untilMs);
-    this.presenter.returnTo(lastFrame, furthestPosition);
+    this.presenter.returnTo(lastFrame, furthest);
   }
 
   #showPoint({ time, minPosition, maxPosition }: SchedulePoint, isPassing?: boolean): void {

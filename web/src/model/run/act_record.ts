@@ -3,7 +3,7 @@
 import type { ActView } from '../../../types/view';
 import type { Session } from '../../engine/engine';
 import type { Timeline } from '../../engine/timeline';
-import { firstUserActAfter, lastUserAct } from './branch';
+import { firstUserActAfter } from './branch';
 import { type Computation, computeUpTo, playOnCopy } from './computation';
 
 /** A story line at a position. A null line is an undo to that position. */
@@ -13,6 +13,11 @@ export interface ActRecord {
   readonly story: string;
   /** The user's acts that came as text, as from a link. */
   readonly initialActsText: string;
+  /**
+   * The indexes of those acts that the same press has caused as the one before. The text does not say that, so the acts
+   * of a link are undone one at a time.
+   */
+  readonly joinedActs: readonly number[];
   readonly changes: readonly Change[];
 }
 
@@ -21,14 +26,26 @@ export function withChange(record: ActRecord, change: Change): ActRecord {
   return { ...record, changes: [...record.changes.filter(({ position }) => position < change.position), change] };
 }
 
-/**
- * One press of a button can cause several acts, which are undone together. The user's acts that came as text are undone
- * one at a time, because the text does not say which of them belong together.
- */
-export function firstActToUndo({ changes }: ActRecord, timeline: Timeline): ActView | undefined {
-  const lastAct = lastUserAct(timeline);
-  const change = changes.findLast(({ position, line }) => line !== null && position < (lastAct?.position ?? 0));
-  return change === undefined ? lastAct : firstUserActAfter(timeline, change.position);
+/** The user's act with which the press began that caused their act number `index`. */
+function startOfPress({ changes, joinedActs }: ActRecord, timeline: Timeline, acts: ActView[], index: number) {
+  const position = acts[index]?.position ?? 0;
+  const change = changes.findLast((change) => change.line !== null && change.position < position);
+  if (change !== undefined) return firstUserActAfter(timeline, change.position);
+  let first = index;
+  while (joinedActs.includes(first)) first -= 1;
+  return acts[first];
+}
+
+/** One press of a button can cause several acts, which are undone together. */
+export function firstActToUndo(record: ActRecord, timeline: Timeline): ActView | undefined {
+  const acts = timeline.acts.filter(({ byHand }) => byHand);
+  return startOfPress(record, timeline, acts, acts.length - 1);
+}
+
+/** The `joinedActs` that go with the text of all the user's acts so far. */
+export function joinedActsOf(record: ActRecord, timeline: Timeline): number[] {
+  const acts = timeline.acts.filter(({ byHand }) => byHand);
+  return [...acts.keys()].filter((index) => startOfPress(record, timeline, acts, index) !== acts[index]);
 }
 
 /** Makes the changes in a session that has just been opened, and computes it at least up to the position `end`. */

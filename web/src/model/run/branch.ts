@@ -1,6 +1,7 @@
 // A branch is a run that the user can return to. A run is left behind as a branch when the user acts in its past, or
 // opens another story or a link. A branch is named after the user's first action in it.
 
+import type { Sentence } from '../../../types/explain';
 import type { ActView, Place } from '../../../types/view';
 import type { Timeline } from '../../engine/timeline';
 import { changedStoryTitle } from '../../text/page';
@@ -14,14 +15,23 @@ export interface StoryMetadata {
   summary: string;
   /** Set if the story is a level of the course. */
   level?: string;
+  /** Set if the map has opened free play at this lesson of the tour. */
+  lesson?: number;
+  /** Sums up the run from which the tour has led to this one. */
+  recap?: Sentence;
   /** The run plays a challenge's solution, so reaching the goal in it does not count. */
   showsSolution?: boolean;
 }
+
+/** How the tour has led to a run of free play. */
+export type TourOrigin = Pick<StoryMetadata, 'lesson' | 'recap'>;
 
 export interface Branch {
   id: number;
   /** The story it started from. */
   story: StoryMetadata | null;
+  /** That story's text. */
+  text: string;
   /** The name that the user gave it. */
   title: string | null;
   /** The act that created it; null for the unchanged story. */
@@ -59,18 +69,10 @@ export function lastUserAct({ acts }: Timeline): ActView | undefined {
   return acts.findLast(({ byHand }) => byHand);
 }
 
-/**
- * Whether the run after a position is worth keeping as a branch: it has acts or captions, or moments that the user has
- * watched.
- */
-export function isWorthKeeping(
-  { acts, captions, moments }: Timeline,
-  position: number,
-  furthestShownPosition: number,
-): boolean {
+/** Whether the run after a place is worth keeping as a branch: it has acts or captions, or the user has watched it. */
+export function isWorthKeeping({ acts, captions }: Timeline, { position, time }: Place, furthestShown: Place): boolean {
   const isAhead = (mark: Place) => mark.position > position;
-  const hasWatchedMoments = furthestShownPosition > position && (moments.at(-1)?.position ?? 0) > position;
-  return acts.some(isAhead) || captions.some(isAhead) || hasWatchedMoments;
+  return acts.some(isAhead) || captions.some(isAhead) || isAhead(furthestShown) || furthestShown.time > time;
 }
 
 /**

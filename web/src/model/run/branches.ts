@@ -6,7 +6,9 @@
 import type { ActView, Place } from '../../../types/view';
 import type { PrecomputedAct } from '../../engine/reel';
 import { isFreePlayText } from '../playback/free_play';
+import type { Player } from '../playback/player';
 import type { BranchFields, SavedBranches } from '../saved/saved_work';
+import { inspectedEntity } from '../store/dock';
 import type { Presenter } from '../store/presenter';
 import type { State } from '../store/state';
 import {
@@ -18,6 +20,7 @@ import {
   type StoryMetadata,
   userActsAfter,
 } from './branch';
+import { type LeftRun, viewOf } from './left_run';
 import { type AnyRun, isInEngine, ReelRun } from './reel_run';
 import type { PlayedAct, Run } from './run';
 
@@ -25,10 +28,6 @@ import type { PlayedAct, Run } from './run';
 const MAX_RUNS_IN_MEMORY = 3;
 const MAX_TITLE_LENGTH = 80;
 
-/**
- * `at` is where the user left the branch, `seen` the furthest position shown, and `acts` what the user did after the
- * fork.
- */
 type BranchRecord = BranchFields & { story: StoryMetadata | null; forkPoint: ForkPoint | null; run: AnyRun };
 
 type BranchState = Pick<
@@ -37,8 +36,7 @@ type BranchState = Pick<
 >;
 
 /** What to show after switching to a branch. */
-export interface Destination {
-  place: Place;
+export interface Destination extends LeftRun {
   story: StoryMetadata | null;
 }
 
@@ -58,6 +56,7 @@ export class Branches {
 
   constructor(
     private readonly presenter: Presenter,
+    private readonly player: Player,
     private readonly runFromSaved: typeof Run.fromSaved,
   ) {}
 
@@ -74,8 +73,9 @@ export class Branches {
     duplicate?.run.free();
     this.#current = duplicate ?? this.#add(run, story, null);
     this.presenter.run = this.#current.run = run;
-    this.presenter.furthestPosition = 0;
+    this.presenter.furthest = run.timeline.begin;
     this.presenter.visitedPlace = null;
+    this.player.pausesAtSuggestion ||= !options?.keepsPrevious;
     return this.listed();
   }
 
@@ -85,14 +85,15 @@ export class Branches {
   }
 
   /**
-   * Takes the run off the screen. It is kept if the user has changed it, if another forked from it, or with
-   * `keepsPrevious`.
+   * Stops the run and takes it off the screen. It is kept if the user has changed it, if another forked from it, or
+   * with `keepsPrevious`.
    */
   leave({ keepsPrevious } = { keepsPrevious: this.#kept === this.#current }): void {
     const previous = this.#current;
     this.#kept = null;
     this.#clearRedoStack();
-    this.#savePlace();
+    this.#saveCurrent();
+    this.player.halt();
     this.presenter.run = this.#current = null;
     if (previous === null) return;
     const isParent = this.#all.some(({ forkPoint }) => forkPoint?.from === previous.id);
@@ -103,22 +104,22 @@ export class Branches {
   }
 
   /**
-   * Adds an act to the run at the position on screen, and keeps the run's old future as a branch. Returns the new end.
+   * Adds an act to the run, and keeps its old future as a branch. `left` is the run as it was when the user acted.
+   * Returns the new end.
    */
-  adoptAct(act: PlayedAct): Place {
-    const { shownRun, furthestPosition } = this.presenter;
+  adoptAct(act: PlayedAct, left: LeftRun): Place {
     const branch = this.#current;
-    if (branch === null || shownRun === null) throw new Error('There is no run to act in.');
-    const { position, time } = shownRun;
+    if (branch === null) throw new Error('There is no run to act in.');
+    const { position, time } = left.at;
     const run = this.#inEngine(branch);
-    const oldFuture = isWorthKeeping(run.timeline, position, furthestPosition) ? run.fork() : null;
+    const oldFuture = isWorthKeeping(run.timeline, left.at, left.timeline.furthest) ? run.fork() : null;
     const end = run.adopt(act);
     this.#clearRedoStack();
     branch.isPrefix = false;
     if (oldFuture !== null) {
       // The old future keeps the branch's identity, and the changed run gets a new one.
       branch.run = oldFuture;
-      this.#savePlace();
+      this.#saveCurrent(left);
       this.#markAsLastShown(branch);
       this.#current = this.#add(run, branch.story, { position, time, from: branch.id });
       this.#unloadOldRuns();
@@ -153,7 +154,7 @@ export class Branches {
     const target = this.#find(id);
     const time = this.presenter.shownRun?.time ?? 0;
     const isSameStoryShown = target && this.#current && isSameStory(this.#current.story, target.story);
-    return isSameStoryShown && target.at.time !== time ? time : 0;
+    return isSameStoryShown && target.left?.at.time !== time ? time : 0;
   }
 
   /** The first act that `undo` removes. A playable embed's reader can't remove those of its author. */
@@ -178,45 +179,58 @@ export class Branches {
   }
 
   /**
-   * Switches to a branch. One of the same story is shown at the time on screen; one of another story, where it was
-   * left.
+   * Switches to a branch, as it was left. One of the same story is there to be compared, and so is shown at the time on
+   * screen.
    */
   goTo(id: number): Destination | null {
     const target = this.#find(id);
     const previous = this.#current;
     const { shownRun } = this.presenter;
-    if (target === undefined || target === previous) return null;
+    if (!target?.left || target === previous) return null;
     this.leave();
     const run = this.#inEngine(target);
     const isComparable = previous !== null && shownRun !== null && run.failedLine === null;
     const keepsTime = isComparable && isSameStory(previous.story, target.story);
-    return this.#makeCurrent(target, keepsTime ? matchingPlace(run, target, previous, shownRun) : target.at);
+    if (!keepsTime) return this.#makeCurrent(target, target.left);
+    return this.#makeCurrent(target, pausedAt(matchingPlace(run, target, previous, shownRun), target.left, previous));
   }
 
-  /** Goes to just before the last action. The run with that action is kept as a branch. */
+  /**
+   * Goes to just before the last action, or if that has forked the run, back to the parent as it was left. The run with
+   * that action is kept as a branch.
+   */
   undo(): Destination | null {
     const branch = this.#current;
     const act = this.actToUndo;
-    if (branch === null || act === undefined) return null;
-    const place = { position: act.position - 1, time: act.time };
+    const left = this.#saveCurrent();
+    if (branch === null || act === undefined || left === null) return null;
     const parent = this.#find(this.undoTarget);
-    this.#savePlace();
+    this.player.halt();
     this.#redoStack.push(branch.id);
-    if (parent !== undefined) return this.#makeCurrent(parent, place);
+    if (parent?.left && branch.forkPoint) {
+      const { position, time } = branch.forkPoint;
+      // The user may have been back to the parent since.
+      const isLeftThere = parent.left.at.time === time && parent.left.at.position === position;
+      return this.#makeCurrent(parent, isLeftThere ? parent.left : pausedAt({ position, time }, parent.left, branch));
+    }
+    const place = { position: act.position - 1, time: act.time };
     const fork = this.#inEngine(branch).fork();
     const prefix = this.#add(fork, branch.story, branch.forkPoint);
     fork.undoTo(place.position);
     prefix.isPrefix = true;
-    return this.#makeCurrent(prefix, place);
+    const timeline = { ...left.timeline, visited: place, furthest: place };
+    return this.#makeCurrent(prefix, { ...left, at: place, movement: null, timeline });
   }
 
   redo(): Destination | null {
     const target = this.#find(this.#redoStack.pop());
     const act = target && lastUserAct(target.run.timeline);
-    if (target === undefined || act === undefined) return null;
-    this.#savePlace();
-    if (this.#current?.isPrefix) this.#drop(this.#current);
-    return this.#makeCurrent(target, act);
+    const previous = this.#current;
+    if (!target?.left || act === undefined || previous === null) return null;
+    this.#saveCurrent();
+    this.player.halt();
+    if (previous.isPrefix) this.#drop(previous);
+    return this.#makeCurrent(target, pausedAt({ position: act.position, time: act.time }, target.left, previous));
   }
 
   rename(id: number, title: string): void {
@@ -230,8 +244,7 @@ export class Branches {
    * and `texts`.
    */
   toSaved(): SavedBranches | null {
-    if (this.#current === null) return null;
-    this.#savePlace();
+    if (this.#current === null || this.#saveCurrent() === null) return null;
     const heads = [...new Set(this.#all.map(({ story }) => story))];
     const texts = [...new Set(this.#all.map(({ run }) => run.story))];
     const all = this.#all.map(({ run, story, forkPoint, ...fields }) => ({
@@ -255,17 +268,20 @@ export class Branches {
     // The page may be in another language now, so shipped stories get their titles anew.
     const listingOf = (story: StoryMetadata) => engine.stories().find(({ name }) => name === story.name);
     const stories = heads.map((head) => head && { ...head, ...listingOf(head) });
-    this.#all = all.map(({ head, text, byHand, played, parted: forkPoint, ...fields }) => ({
+    this.#all = all.map(({ head, text, byHand, played, joinedActs = [], parted: forkPoint, ...fields }) => ({
       ...fields,
       forkPoint,
       story: stories[head] ?? null,
-      run: fields.id === current ? currentRun : this.runFromSaved(engine, texts[text] ?? '', { byHand, played }),
+      run:
+        fields.id === current
+          ? currentRun
+          : this.runFromSaved(engine, texts[text] ?? '', { byHand, played, joinedActs }),
     }));
     this.#lastId = Math.max(...all.map(({ id }) => id));
     this.#redoStack = undone;
     this.#unvisited = new Set(all.map(({ id }) => id));
     const branch = this.#find(current) as BranchRecord;
-    return this.#makeCurrent(branch, branch.at);
+    return this.#makeCurrent(branch, branch.left as LeftRun);
   }
 
   /** The engine panicked and lost all sessions. The caller rebuilds the session of the run on screen. */
@@ -283,8 +299,8 @@ export class Branches {
     const current = this.#current;
     if (current !== null) current.acts = userActsAfter(current.run.timeline, current.forkPoint?.position);
     const listed = this.#all.filter((branch) => branch === current || !branch.isPrefix);
-    const branches = listed.map(({ id, story, title, forkPoint, acts: [firstAct = null, ...laterActs] }) => {
-      return { id, story, title, forkPoint, firstAct, laterActCount: laterActs.length };
+    const branches = listed.map(({ id, story, title, forkPoint, run, acts: [firstAct = null, ...laterActs] }) => {
+      return { id, story, text: run.story, title, forkPoint, firstAct, laterActCount: laterActs.length };
     });
     const lastOfSameStory = listed.findLast((b) => b !== current && isSameStory(b.story, current?.story ?? null));
     return {
@@ -316,8 +332,7 @@ export class Branches {
 
   #add(run: AnyRun, story: StoryMetadata | null, forkPoint: ForkPoint | null): BranchRecord {
     const acts = userActsAfter(run.timeline, forkPoint?.position);
-    const at = run.timeline.begin;
-    const branch = { id: ++this.#lastId, story, title: null, forkPoint, run, acts, at, seen: 0, isPrefix: false };
+    const branch = { id: ++this.#lastId, story, title: null, forkPoint, run, acts, left: null, isPrefix: false };
     this.#all.push(branch);
     return branch;
   }
@@ -326,29 +341,42 @@ export class Branches {
     this.#all = [...this.#all.filter((other) => other !== branch), branch];
   }
 
-  #makeCurrent(branch: BranchRecord, requested: Place): Destination {
-    const isFirstVisit = this.#unvisited.delete(branch.id);
+  #makeCurrent(branch: BranchRecord, left: LeftRun): Destination {
     const run = this.#inEngine(branch);
-    const place = isFirstVisit ? run.placeOfStored(requested) : requested;
-    if (isFirstVisit) branch.seen = Math.min(branch.seen, run.timeline.end.position);
+    const placeOf = this.#unvisited.delete(branch.id) ? run.placeOfStored.bind(run) : (place: Place) => place;
+    const { visited, partition, furthest } = left.timeline;
+    const timeline = { visited: visited && placeOf(visited), partition, furthest: placeOf(furthest) };
+    const movement = left.movement && { ...left.movement, until: left.movement.until && placeOf(left.movement.until) };
+    const destination = { ...left, at: placeOf(left.at), timeline, movement, story: branch.story };
     this.#current = branch;
     this.#markAsLastShown(branch);
     this.presenter.run = run;
-    this.presenter.furthestPosition = Math.max(branch.seen, place.position);
-    this.presenter.visitedPlace = place;
     this.#unloadOldRuns();
     this.presenter.set(this.listed());
-    return { place, story: branch.story };
+    return destination;
   }
 
-  /** Records in the current branch where the user is, and which acts it has. */
-  #savePlace(): void {
+  /** The run on screen, if the user were to leave it now. */
+  get asLeft(): LeftRun | null {
+    const { state, shownRun, visitedPlace: visited, furthest } = this.presenter;
+    if (shownRun === null) return null;
+    const { position, time, plannedPartition: partition } = shownRun;
+    return {
+      at: { position, time },
+      movement: this.player.movement,
+      pausesAtSuggestion: this.player.pausesAtSuggestion,
+      timeline: { visited: visited && { position: visited.position, time: visited.time }, partition, furthest },
+      ...viewOf({ ...state, selected: inspectedEntity(state) }),
+    };
+  }
+
+  /** Records in the current branch how it is left, and which acts it has. */
+  #saveCurrent(left = this.asLeft): LeftRun | null {
     const branch = this.#current;
-    const { shownRun, furthestPosition } = this.presenter;
-    if (branch === null || shownRun === null) return;
-    branch.at = { position: shownRun.position, time: shownRun.time };
-    branch.seen = furthestPosition;
+    if (branch === null || left === null) return null;
+    branch.left = left;
     branch.acts = userActsAfter(branch.run.timeline, branch.forkPoint?.position);
+    return left;
   }
 
   /** Also drops the prefixes that undo has made. The run with all the actions stays as a branch. */
@@ -372,12 +400,19 @@ function isUnchangedStory({ forkPoint, title, acts }: BranchRecord): boolean {
   return forkPoint === null && title === null && acts.length === 0;
 }
 
+/** A run with the timeline it was left with, but paused at another place, and in the previous layout. */
+function pausedAt(at: Place, left: LeftRun, previous: BranchRecord): LeftRun {
+  const { visited } = left.timeline;
+  const timeline = { ...left.timeline, visited: visited && visited.time > at.time ? visited : at };
+  return { ...left, at, movement: null, timeline, layout: (previous.left ?? left).layout };
+}
+
 /**
  * The place in `target`, whose run is `run`, that matches one in `source`: where `target` was left, if that has
  * the same time; before their fork, the same position; otherwise the last position at that time.
  */
 function matchingPlace(run: Run, target: BranchRecord, source: BranchRecord, { position, time }: Place): Place {
-  if (target.at.time === time) return target.at;
+  if (target.left?.at.time === time) return target.left.at;
   const isBeforeFork = (child: BranchRecord, parent: BranchRecord) =>
     child.forkPoint?.from === parent.id && position <= child.forkPoint.position;
   run.extendToTime(time);

@@ -13,7 +13,7 @@ export class LoadedSession {
   /** A replay computes at least up to this position. */
   #replayEnd = 0;
   /** Lets an unloaded run be saved without a replay. Null if the session was lost in a panic instead. */
-  #savedUserActsText: string | null = null;
+  #saved: SavedRun | null = null;
   /** The line of a link or of saved work that no longer holds. The run ends before it. */
   failedLine: FailedLine | null = null;
 
@@ -36,8 +36,7 @@ export class LoadedSession {
 
   /** The run as it was when it was unloaded. Null while it is loaded, or if that is unknown. */
   get saved(): SavedRun | null {
-    if (this.#session !== null || this.#savedUserActsText === null) return null;
-    return { byHand: this.#savedUserActsText, played: this.#replayEnd };
+    return this.#session === null ? this.#saved : null;
   }
 
   /** If the replay is cancelled, it stays unloaded. */
@@ -61,12 +60,12 @@ export class LoadedSession {
   unload(saved: SavedRun): void {
     this.free();
     this.#session = null;
-    [this.#savedUserActsText, this.#replayEnd] = [saved.byHand, saved.played];
+    [this.#saved, this.#replayEnd] = [saved, saved.played];
   }
 
   /** Forgets the session without freeing it, as after a panic. */
   drop(): void {
-    if (this.#session !== null) this.#savedUserActsText = null;
+    if (this.#session !== null) this.#saved = null;
     this.#session = null;
   }
 

@@ -6,10 +6,10 @@ import { mergeTimeline, type Timeline } from '../../engine/timeline';
 import type { Viewport } from '../../engine/viewport';
 
 /**
- * The stored form of a run, whose names are fixed: `byHand` is the user's acts as text, and `played` the position of
- * its end.
+ * The stored form of a run, whose names are fixed: `byHand` is the user's acts as text, `played` the position of its
+ * end, and `joinedActs` as in `ActRecord`.
  */
-export type SavedRun = { byHand: string; played: number };
+export type SavedRun = { byHand: string; played: number; joinedActs?: readonly number[] };
 
 export abstract class ReadableRun {
   #timeline: Timeline | null = null;

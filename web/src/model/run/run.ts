@@ -7,7 +7,7 @@ import { type Engine, isStoryError, type PendingRun, type Session } from '../../
 import type { Frames } from '../../engine/frames';
 import type { Timeline } from '../../engine/timeline';
 import { emptyViewport } from '../../engine/viewport';
-import { type Change, firstActToUndo, withChange } from './act_record';
+import { type Change, firstActToUndo, joinedActsOf, withChange } from './act_record';
 import { type Computation, freeSession, playOnCopy, runToEnd, UNITS_PER_YIELD } from './computation';
 import { LoadedSession } from './loaded_session';
 import { ReadableRun, type SavedRun } from './readable_run';
@@ -44,7 +44,7 @@ export class Run extends ReadableRun {
   ) {
     super();
     this.momentKinds = engine.momentKinds();
-    this.#loaded = new LoadedSession(engine, { story, initialActsText, changes: [] }, session);
+    this.#loaded = new LoadedSession(engine, { story, initialActsText, joinedActs: [], changes: [] }, session);
     this.#loaded.failedLine = failedLine;
   }
 
@@ -52,12 +52,18 @@ export class Run extends ReadableRun {
   static fromSaved(engine: Engine, story: string, saved: SavedRun): Run {
     const run = new Run(engine, story, saved.byHand, null);
     run.#loaded.unload(saved);
+    run.joinActsAs(saved);
     return run;
+  }
+
+  /** If the run was opened with the acts of `saved`, lets undo take them back in the same groups. */
+  joinActsAs({ byHand, joinedActs = [] }: SavedRun): void {
+    if (byHand === this.#loaded.record.initialActsText) this.#loaded.record = { ...this.#loaded.record, joinedActs };
   }
 
   /** An unloaded run stays unloaded. */
   override toSaved(): SavedRun {
-    return this.#loaded.saved ?? super.toSaved();
+    return this.#loaded.saved ?? { ...super.toSaved(), joinedActs: joinedActsOf(this.#loaded.record, this.timeline) };
   }
 
   fork(): Run {

@@ -6,6 +6,9 @@ import type { ShownRun, State } from '../store/state';
 export const LESSONS = ['copy', 'lose', 'survive', 'cutOff', 'reject', 'pay', 'isolate', 'spread'] as const;
 export type LessonName = (typeof LESSONS)[number];
 
+/** The tab's storage has the numbers of the lessons that the visitor has seen under this key. */
+export const SEEN_LESSONS_KEY = 'seen lessons';
+
 /** The tour of a playable embed ends with the part on single records. */
 const SHORT_TOUR_LESSONS = 5;
 

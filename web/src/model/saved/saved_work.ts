@@ -2,8 +2,9 @@
 // it has only the run on screen, and is written with a delay. The saved work has every branch, that is, every version
 // of the run that the user can return to. The names of the fields are a stored format, and must not change.
 
-import type { ActView, Place } from '../../../types/view';
+import type { ActView } from '../../../types/view';
 import { type Branch, lastUserAct, type StoryMetadata } from '../run/branch';
+import type { LeftRun } from '../run/left_run';
 import type { SavedRun } from '../run/readable_run';
 import type { Intent } from '../store/intent';
 import type { ShownRun, State } from '../store/state';
@@ -12,11 +13,8 @@ import type { ShownRun, State } from '../store/state';
 export interface BranchFields extends Pick<Branch, 'id' | 'title'> {
   /** The user's acts on this branch since it forked from its parent, kept up to date until they leave it. */
   acts: readonly ActView[];
-  /**
-   * `at` is the position and time at which the user left the branch, and `seen` the furthest position that was shown.
-   */
-  at: Place;
-  seen: number;
+  /** Null until the user first leaves it. */
+  left: LeftRun | null;
   /** Made by undo. It is a prefix of another branch, so the list of branches omits it. */
   isPrefix: boolean;
 }
@@ -45,8 +43,8 @@ export interface SavedBranches {
 export interface SavedWork {
   format: 1;
   branches: SavedBranches;
-  /** How the page was set. `draft` is the record in the produce form, not yet sent. */
-  view: Pick<State, 'selected' | 'openPartition' | 'pace' | 'idleMessages' | 'diskLayer' | 'draft' | 'whatIf'>;
+  /** How the page was set, whichever run it showed. */
+  view: Partial<State>;
   /** The user's requests (intents) that were still waiting for the engine, with their `kind` under the name `want`. */
   waiting: { want: Intent['kind'] }[];
 }

@@ -44,7 +44,7 @@ export class ActPlayer extends StorePart {
 
   /** Shows the run at `place`, from where the consequences of an act are to be played. */
   protected showAct(place: Place): void {
-    this.presenter.furthestPosition = place.position;
+    this.presenter.furthest = place;
     this.presenter.set({ acksChosenAt: null });
     this.presenter.replanAndShow(place);
   }

@@ -13,9 +13,11 @@ import { offeredWaitEnd } from '../playback/waits';
 import { isSameStory, metadataOfChangedStory, type StoryMetadata } from '../run/branch';
 import type { Destination } from '../run/branches';
 import { type Computation, freeOnFailure, runToEnd } from '../run/computation';
+import { type LeftRun, shownOnlyAt } from '../run/left_run';
 import { openingPlace } from '../run/opening_place';
 import type { PlayedAct, RunSource } from '../run/run';
 import { type OpenResult, prepareRun, type SliceRunner } from '../run/slices';
+import { upgradedWork } from '../saved/earlier_work';
 import type { SavedBranch, SavedWork } from '../saved/saved_work';
 import { type Acks, type Draft, produceRequest, singleRecordDraft } from '../subjects/draft';
 import { partitionId, partitionNumbersOf } from '../subjects/partition_name';
@@ -28,10 +30,10 @@ import type { ShownRun } from './state';
 import { hostLists, type StoreCore } from './store_part';
 
 /**
- * A line that was run on a copy, with the position and time at which the user acted; or its error (null if there is no
- * run).
+ * A line that was run on a copy, with the frame in which the user acted and the run as it was then; or its error (null
+ * if there is no run).
  */
-type ActResult = { played: PlayedAct; actedAt: Place } | { error: StoryError | null };
+type ActResult = { played: PlayedAct; actedAt: Place; left: LeftRun } | { error: StoryError | null };
 type OnDone = (error: StoryError | null) => void;
 
 /** An admin request takes a few round trips, and is shown from its answer. Anything longer is a wait. */
@@ -129,7 +131,8 @@ export class Actions extends ActPlayer {
   *#runOnCopy(line: string): Computation<ActResult> {
     this.player.catchUp();
     const { liveRun: run, shownRun } = this.presenter;
-    if (run === null || shownRun === null) return { error: null };
+    const left = this.branches.asLeft;
+    if (run === null || shownRun === null || left === null) return { error: null };
     const micros = timeToAdvanceTo(shownRun);
     try {
       const lines = micros === undefined ? line : `${this.linesOf({ kind: 'wait-until', micros })}\n${line}`;
@@ -138,7 +141,7 @@ export class Actions extends ActPlayer {
       // freed.
       const finalProgressPercent = 100;
       yield* freeOnFailure(played.copy, [finalProgressPercent]);
-      return { played, actedAt: shownRun };
+      return { played, actedAt: shownRun, left };
     } catch (error) {
       if (!isStoryError(error)) throw error;
       return { error };
@@ -148,10 +151,10 @@ export class Actions extends ActPlayer {
   /** Makes a line that was run on a copy part of the run on screen, and shows its end. */
   #applyToRun(result: ActResult): StoryError | null {
     if ('error' in result) return result.error;
-    const { played, actedAt } = result;
+    const { played, actedAt, left } = result;
     // The user may have moved to another position while the line was computed.
     if (this.presenter.shownRun !== actedAt) this.player.goTo(actedAt);
-    const end = this.branches.adoptAct(played);
+    const end = this.branches.adoptAct(played, left);
     // Show a newly created topic on the stage, unless it was *+ topic*, which stands in the picture of all partitions.
     const creation = this.presenter.run?.timeline.acts.find((act) => act.position > actedAt.position && act.newTopic);
     if (creation !== undefined && !this.presenter.shownRun?.board.freePlay?.canAddBroker)
@@ -221,15 +224,11 @@ export class Actions extends ActPlayer {
     this.#switchBranch(id, () => this.branches.goTo(id), this.branches.timeNeededIn(id));
   }
 
-  /** Returns from a story to free play, which carries on unless it was waiting for the user's move. */
-  backToRun(): void {
-    const id = this.presenter.state.freePlayBranch;
+  /** Returns to a run of another story, and closes what covers the stage. */
+  backToRun(id: number | null): void {
     if (id === null) return;
-    const carryOn = () => {
-      this.prefillDraft();
-      if (!this.presenter.shownRun?.suggestion?.pauses) this.player.play('forwards');
-    };
-    this.#switchBranch(id, () => this.branches.goTo(id), 0, carryOn);
+    this.presenter.set({ page: null, whatIf: null });
+    this.switchTo(id);
   }
 
   /**
@@ -248,13 +247,11 @@ export class Actions extends ActPlayer {
   /**
    * Computes branch `id` up to `time` if needed, then calls `makeSwitch`, which returns the place and story to show.
    */
-  #switchBranch(id: number | null, makeSwitch: () => Destination | null, time = 0, onShown = () => {}): void {
+  #switchBranch(id: number | null, makeSwitch: () => Destination | null, time = 0): void {
     const switchAndShow = () => {
-      this.player.halt();
+      this.player.catchUp();
       const destination = makeSwitch();
-      if (destination === null) return;
-      this.#showDestination(destination);
-      onShown();
+      if (destination !== null) this.#showDestination(destination);
     };
     const run = this.branches.runOffScreen(id);
     if (run === undefined) switchAndShow();
@@ -268,9 +265,12 @@ export class Actions extends ActPlayer {
       if ('error' in opened) return onDone(opened.error);
       const { run } = opened;
       const carriesOn = at === 'here' && this.player.isUnderWay;
-      this.player.halt();
+      if (this.presenter.run !== null) run.joinActsAs(this.presenter.run.toSaved());
       this.presenter.set({ ...this.branches.begin(run, story, { keepsPrevious: true }), problem: null });
-      this.#showDestination({ place: at === 'begin' ? openingPlace(run) : run.extendToTime(timeOnScreen()), story });
+      const place = at === 'begin' ? openingPlace(run) : run.extendToTime(timeOnScreen());
+      const { state } = this.presenter;
+      const anew = !isSameStory(story, state.story) && { selected: null, openPartition: null, overview: null };
+      this.#showDestination({ ...shownOnlyAt(place, { ...state, ...anew }, this.presenter.partitionInView()), story });
       if (carriesOn) this.player.playAfterInterruption();
       onDone(null);
     };
@@ -279,26 +279,20 @@ export class Actions extends ActPlayer {
   }
 
   /** Shows what was saved before a reload. `onDone` is told whether the engine could play it. */
-  restore(host: EngineHost, { branches, view }: SavedWork, onDone: (isRestored: boolean) => void): void {
-    const currentBranch = branches.all.find(({ id }) => id === branches.current) as SavedBranch;
-    const { text: textIndex, byHand: userActsText, at: savedPlace } = currentBranch;
-    const { words } = this.presenter;
+  restore(host: EngineHost, work: SavedWork, onDone: (isRestored: boolean) => void): void {
+    const { branches, view } = upgradedWork(work);
+    const current = branches.all.find(({ id }) => id === branches.current) as SavedBranch;
     const show = (opened: OpenResult) => {
       if ('error' in opened) return onDone(false);
-      if (opened.run.failedLine === null) opened.run.extendToPosition(savedPlace.position);
+      if (opened.run.failedLine === null) opened.run.extendToPosition(current.played);
+      opened.run.joinActsAs(current);
       const destination = this.branches.restore(branches, opened.run);
-      const hasSelection = view.selected !== null;
-      this.presenter.set({
-        ...hostLists(words, host),
-        ...view,
-        story: destination.story,
-        sideOpen: hasSelection,
-      });
-      if (hasSelection) this.presenter.set({ tab: 'inspector' });
+      this.presenter.set({ ...hostLists(this.presenter.words, host), ...view });
       this.#showDestination(destination);
       onDone(true);
     };
-    this.sliceRunner.openStored(host, [branches.texts[textIndex] ?? '', userActsText], show, savedPlace.time);
+    const time = current.left?.timeline.furthest.time;
+    this.sliceRunner.openStored(host, [branches.texts[current.text] ?? '', current.byHand], show, time);
   }
 
   /** Builds the run again in a fresh engine, at the place that was shown. */
@@ -321,18 +315,27 @@ export class Actions extends ActPlayer {
     this.replaceRunWith({ kind: 'engine-stopped-for-good' });
   }
 
-  /** Shows the run that was switched to, paused. If it belongs to another story, the selection is cleared. */
-  #showDestination({ place, story }: Destination): void {
-    if (!isSameStory(story, this.presenter.state.story)) {
-      this.presenter.set({ selected: null, alsoSelected: [], openPartition: null, draftError: null, overview: null });
-      if (this.presenter.state.tab === 'inspector') this.presenter.set({ tab: 'happened' });
+  /** Shows the run that was switched to. */
+  #showDestination({ story, at, movement, pausesAtSuggestion, timeline, layout, choices }: Destination): void {
+    const { presenter, player } = this;
+    const isOtherStory = !isSameStory(story, presenter.state.story);
+    presenter.set({ story, ...layout, ...PAUSED, menu: null });
+    if (isOtherStory) {
+      presenter.set({ ...choices, alsoSelected: [], draftError: null });
+      if (choices.selected === null && presenter.state.tab === 'inspector') presenter.set({ tab: 'happened' });
     }
     // Undo may have removed the partition that the user was looking at.
-    const { run, state } = this.presenter;
-    if (!run?.timeline.partitions.includes(state.openPartition ?? '')) this.presenter.set({ openPartition: null });
-    this.presenter.set({ story, ...PAUSED, menu: null });
-    this.presenter.replanAndShow(place);
-    this.presenter.announce();
+    if (!presenter.run?.timeline.partitions.includes(layout.openPartition ?? ''))
+      presenter.set({ openPartition: null });
+    presenter.furthest = timeline.furthest;
+    presenter.replan(timeline.visited, timeline.partition);
+    const { draft } = presenter.state;
+    presenter.showAt(at);
+    // The choice of acks has followed the change from the other story's board.
+    if (isOtherStory) presenter.set({ draft });
+    presenter.announce();
+    player.pausesAtSuggestion = pausesAtSuggestion;
+    if (movement !== null) player.play(movement.direction, movement.until);
     const failedLine = this.presenter.liveRun?.failedLine;
     if (failedLine && !this.presenter.liveRun?.isChanged)
       this.presenter.showProblem({ kind: 'link', text: failedLineNotice(this.presenter.words, failedLine) });

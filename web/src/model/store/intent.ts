@@ -4,6 +4,7 @@
 import type { ActionRequest, ConfigView, MenuSection, Question, StoryError, StoryListing } from '../../../types/view';
 import type { Pace } from '../playback/pacing';
 import type { Direction } from '../playback/playback';
+import type { TourOrigin } from '../run/branch';
 import type { Acks, Draft } from '../subjects/draft';
 import type { Entity } from '../subjects/entity';
 import type { MenuTarget } from '../subjects/target';
@@ -95,7 +96,7 @@ export type Intent =
    */
   | { kind: 'overview' | 'internals'; isOn: boolean }
   /** Starts free play from its beginning. `cluster` is an index of `FREE_PLAY_CLUSTERS`, by default the first. */
-  | { kind: 'free-play'; cluster?: number }
+  | { kind: 'free-play'; cluster?: number; origin?: TourOrigin }
   /** Returns a self-contained embed to the story or the link that it has opened. */
   | { kind: 'start-over' }
   /** Starts it with one partition fewer than it has now. */
@@ -111,7 +112,8 @@ export type Intent =
   | { kind: 'produce-to'; partition: string }
   /** With `keepsFreePlay`, there is a way back even to free play in which the user has done nothing. */
   | { kind: 'story'; listing: Pick<StoryListing, 'name'>; keepsFreePlay?: boolean }
-  | { kind: 'back-to-run' }
+  /** Returns to a run as it was left, by default to the last one of free play. */
+  | { kind: 'back-to-run'; branch?: number }
   /** Opens the map of lessons and stories; null closes it. */
   | { kind: 'map'; map: MapRequest | null }
   /** Opens the run in which this lesson of the tour begins, and plays its first step. */

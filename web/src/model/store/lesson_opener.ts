@@ -52,16 +52,15 @@ export class LessonOpener extends StorePart {
     const { engineHost } = this.presenter;
     if (engineHost === null) return;
     this.sliceRunner.stop();
-    this.player.pause();
     const computation = startOf(lesson, engineHost.engine);
-    this.sliceRunner.start({ kind: 'opening', computation, onDone: (start) => this.#play(start) }, engineHost);
+    const onDone = (start: LessonStart) => this.#play(lesson, start);
+    const onStopped = () => this.player.resume();
+    // The clock stops without a pause, so that the run is left as the user has had it.
+    if (this.sliceRunner.start({ kind: 'opening', computation, onDone, onStopped }, engineHost)) this.player.suspend();
   }
 
-  #play({ run, position, lines }: LessonStart): void {
-    const story = { name: null, title: pageLabels(this.presenter.words).freePlay, summary: '' };
-    this.player.halt();
-    this.player.pausesAtSuggestion = true;
-    this.presenter.tourRecap = undefined;
+  #play(lesson: number, { run, position, lines }: LessonStart): void {
+    const story = { name: null, title: pageLabels(this.presenter.words).freePlay, summary: '', lesson };
     this.resetState({ ...this.branches.begin(run, story), story });
     const place = this.presenter.placeOf(position);
     this.presenter.replan(place);

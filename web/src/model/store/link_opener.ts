@@ -77,7 +77,6 @@ export class LinkOpener extends StorePart {
     const metadata = run.timeline.isFreePlay ? { ...linked, title: pageLabels(words).freePlay } : linked;
     const { selected, openPartition, pace, idleMessages, diskLayer, whatIf = null } = content;
     const view = { selected, openPartition, idleMessages, diskLayer, whatIf, ...(pace !== null && { pace }) };
-    this.player.halt();
     this.resetState({
       ...hostLists(words, host),
       ...this.branches.begin(run, metadata),

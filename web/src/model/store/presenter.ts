@@ -2,7 +2,7 @@
 // the board, the caption and the timeline's lanes (one partition's history each). All changes of the state go through
 // here. `host` provides the engine or, until that has loaded, a reel.
 
-import type { Narration, Sentence, Suggestion } from '../../../types/explain';
+import type { Narration, Suggestion } from '../../../types/explain';
 import type { Board, Place, StoryListing } from '../../../types/view';
 import type { EngineHost } from '../../engine/engine';
 import type { Host } from '../../engine/host';
@@ -53,9 +53,8 @@ export class Presenter {
   run: AnyRun | null = null;
   /** Where the run's playback slows down, pauses and ends. */
   plan: PlaybackPlan | null = null;
-  /** The last position of this run that was ever shown. */
-  furthestPosition = 0;
-  #furthestPlace: Place = { position: 0, time: 0 };
+  /** The last place of this run that was ever shown. */
+  furthest: Place = { position: 0, time: 0 };
   /** The last place that the user went to. It stays on the timeline even if nothing happens there. */
   visitedPlace: Place | null = null;
   /**
@@ -76,8 +75,6 @@ export class Presenter {
   isSuggestionReady = (_position: number) => true;
   /** Reads the content of the open menu. The parts that need a session set this. */
   readMenu = (_state: State, _run: Run, _position: number): ShownMenu | null => null;
-  /** Sums up the run from which the tour has led to this one. */
-  tourRecap: Sentence | undefined;
 
   constructor(
     words: Words,
@@ -139,10 +136,10 @@ export class Presenter {
   /**
    * Rebuilds the playback plan, after the run or the pace has changed, or so that it includes a newly visited place.
    */
-  replan(visited = this.visitedPlace): void {
+  replan(visited = this.visitedPlace, partition = this.partitionInView()): void {
     this.visitedPlace = visited;
     if (this.run === null) return;
-    this.plan = planPlayback(this.run, this.state.pace, this.partitionInView(), visited);
+    this.plan = planPlayback(this.run, this.state.pace, partition, visited);
     const { timeline } = this.run;
     const words = this.words.withClients(timeline.clients);
     this.state = { ...this.state, words, draft: fitDraft(this.state.draft, timeline) };
@@ -171,8 +168,7 @@ export class Presenter {
     const board = run.board(position, this.viewport);
     const reusable = previous?.board === board ? previous : null;
     if (reusable === null && previous !== null) this.#followAcks(previous.board, board);
-    if (position >= this.furthestPosition)
-      [this.furthestPosition, this.#furthestPlace] = [position, { position, time }];
+    if (position >= this.furthest.position && time >= this.furthest.time) this.furthest = { position, time };
 
     const wallMs = wallMsAt(schedule, { position, time });
     const narration = this.#narrationAt(run, { ...plan, board, position, wallMs }, isMoving);
@@ -191,7 +187,7 @@ export class Presenter {
       position,
       time: Math.max(run.clampTime(position, time), board.time),
       wallMs,
-      furthestWallMs: wallMsAt(schedule, this.#furthestPlace),
+      furthestWallMs: wallMsAt(schedule, this.furthest),
       narration,
       caption: narration === null ? captionAt(timeline, position) : this.#captionFor(narration),
       subject,
@@ -220,7 +216,7 @@ export class Presenter {
     this.#isNarrationOutdated = keepsShown;
     if (keepsShown) return shown.narration;
     const { timeline, position } = next;
-    return narratedAct(timeline, position) && withEarlierRun(run.frames.narration(position), this.tourRecap);
+    return narratedAct(timeline, position) && withEarlierRun(run.frames.narration(position), this.state.story?.recap);
   }
 
   /** A narration is put into words only once, and again when playback starts or stops. */
@@ -248,8 +244,8 @@ export class Presenter {
   }
 
   /** Takes back what has been shown since a frame. That keeps its narration, even one read at an earlier position. */
-  returnTo(frame: ShownRun, furthestPosition: number): void {
-    this.furthestPosition = furthestPosition;
+  returnTo(frame: ShownRun, furthest: Place): void {
+    this.furthest = furthest;
     this.state = { ...this.state, shownRun: frame };
     this.#isNarrationOutdated = true;
     this.showAt(frame);

@@ -12,6 +12,8 @@ import { LinkOpener } from './link_opener';
 import { openMenu, readMenu } from './menus';
 import type { StoreCore } from './store_part';
 
+export { seenLessonsDriver } from './seen_lessons';
+
 export class SessionParts {
   readonly sliceRunner: SliceRunner;
   readonly actions: Actions;

@@ -189,6 +189,8 @@ export class State {
   finderOpen = false;
   /** Null while the map of lessons and stories is closed. */
   map: MapRequest | null = null;
+  /** The numbers of the tour's lessons that the visitor has seen in this tab. */
+  seenLessons: readonly number[] = [];
   /** The page that is shown in the place of the stage. */
   page: OpenPage | null = null;
   /** Set while the run is compared with a changed one, in the place of the stage. */

@@ -27,6 +27,7 @@ import type { StoryMetadata } from '../run/branch';
 import { Branches } from '../run/branches';
 import { type AnyRun, ReelRun } from '../run/reel_run';
 import type { EngineCall, Run, RunSource } from '../run/run';
+import { SEEN_LESSONS_KEY } from '../run/tour_lessons';
 import type { OpenedLink } from '../saved/link_content';
 import { hasWork, type SavedWork } from '../saved/saved_work';
 import { noStorage } from '../saved/tab_storage';
@@ -35,7 +36,7 @@ import { type Entity, isServer, sameEntity } from '../subjects/entity';
 import type { LessonStage } from '../subjects/moves';
 import { ActPlayer } from './act_player';
 import type { Actions } from './actions';
-import { closingDock, inspectedEntity, isInStillTab, isTabOpen, needsSession, openingTab } from './dock';
+import { closingDock, isInStillTab, isTabOpen, needsSession, openingTab } from './dock';
 import { type Download, downloadWithNotices, offerReloadIfNeeded, showFailedDownload } from './downloads';
 import type { Driver, Steer } from './driver';
 import { Handover, movesInTime } from './handover';
@@ -89,6 +90,8 @@ export class Store {
     readonly pages: readonly PageRoute[] = [],
   ) {
     this.#presenter = new Presenter(words, host, redraw, reducedMotion);
+    const seenLessons = storage.read(SEEN_LESSONS_KEY);
+    if (Array.isArray(seenLessons)) this.#presenter.state.seenLessons = seenLessons;
     this.download = downloadWithNotices(this.#presenter, storage !== noStorage);
     this.#player = new Player(
       this.#presenter,
@@ -96,7 +99,9 @@ export class Store {
       () => this.send({ kind: 'play-past-end' }),
       () => this.#sessionParts.pastEnd,
     );
-    this.#branches = new Branches(this.#presenter, (...saved) => this.#sessionParts.runFromSaved(...saved));
+    this.#branches = new Branches(this.#presenter, this.#player, (...saved) =>
+      this.#sessionParts.runFromSaved(...saved),
+    );
     this.#presenter.isSuggestionReady = (position) => this.advice.isReady(position, null);
     this.#stories = new StoryOpener(this.#core, () => sessionScript && this.#sessionParts.sliceRunner);
     this.#stories.isFullPage = this.isFullPage = storage !== noStorage;
@@ -115,6 +120,7 @@ export class Store {
     if (sessionScript === null) throw new Error('The parts that need a session have not been loaded.');
     if (this.#createdSessionParts === null) {
       this.#createdSessionParts = new sessionScript.SessionParts(this.#core, this.#withPanicRecovery.bind(this));
+      this.#drivers.push(sessionScript.seenLessonsDriver(this.storage));
       // In an embed, the link is its author's.
       if (this.isFullPage) this.#createdSessionParts.links.onFailed = this.#editFailedStory;
     }
@@ -255,8 +261,8 @@ export class Store {
   savedWork(): SavedWork | null {
     const branches = hasWork(this.state) ? this.#withPanicRecovery(() => this.#branches.toSaved()) : null;
     if (!branches) return null;
-    const { openPartition, pace, idleMessages, diskLayer, draft, whatIf } = this.state;
-    const view = { selected: inspectedEntity(this.state), openPartition, pace, idleMessages, diskLayer, draft, whatIf };
+    const { pace, idleMessages, diskLayer, whatIf, sideOpen, tab, lanesOpen, internals, keepsInternals } = this.state;
+    const view = { pace, idleMessages, diskLayer, whatIf, sideOpen, tab, lanesOpen, internals, keepsInternals };
     // Released versions stored an intent's `kind` under the name `want`, so that name is part of the format.
     const waiting = this.#handover.queuedActs.map(({ kind, ...fields }) => ({ want: kind, ...fields }));
     return { format: 1, branches, view, waiting };
@@ -266,6 +272,7 @@ export class Store {
   restore(host: EngineHost, work: SavedWork, onFailed: () => void): void {
     const onDone = (isRestored: boolean) => {
       if (!isRestored) return onFailed();
+      for (const reason of [isCovered, isInStillTab]) if (reason(this.state)) this.#interruptions.add(reason);
       this.#handover.restoreQueue(work.waiting.map(({ want: kind, ...fields }) => ({ kind, ...fields }) as Intent));
     };
     this.#withPanicRecovery(() => this.#actions.restore(host, work, onDone));
@@ -504,7 +511,9 @@ export class Store {
     undo: this.#withSession(() => this.#actions.undo()),
     redo: this.#withSession(() => this.#actions.redo()),
 
-    'back-to-run': this.#withSession(() => this.#actions.backToRun()),
+    'back-to-run': this.#withSession(({ branch }, { freePlayBranch }) =>
+      this.#actions.backToRun(branch ?? freePlayBranch),
+    ),
     lesson: this.#withSession(({ number }) => this.#sessionParts.lessons.open(number)),
     story: ({ listing: { name }, keepsFreePlay }, { shownRun }) => {
       const { host } = this.#presenter;
@@ -514,15 +523,16 @@ export class Store {
       host.downloads.requestStory(name);
     },
     'own-story': this.#withSession((story) => this.#stories.open(story)),
-    'free-play': this.#withSession(({ cluster = 0 }) => this.#startFreePlay(FREE_PLAY_CLUSTERS[cluster] ?? FREE_PLAY)),
+    'free-play': this.#withSession(({ cluster = 0, origin }) =>
+      this.#stories.open({ text: FREE_PLAY_CLUSTERS[cluster] ?? FREE_PLAY, isFreePlay: true, origin }),
+    ),
     'start-over': this.#withSession(() => {
       const { engineHost } = this.#presenter;
-      this.#player.pausesAtSuggestion = true;
       if (engineHost !== null) this.#reopen(engineHost);
     }),
     'remove-partition': this.#withSession((_, { shownRun }) => {
       const text = shownRun && this.#presenter.liveRun?.session.freePlayWithoutLastPartition(shownRun.position);
-      if (text) this.#startFreePlay(text);
+      if (text) this.#stories.open({ text, isFreePlay: true });
     }),
     'stop-computing': () => {
       // The queued acts were meant for the result.
@@ -588,12 +598,6 @@ export class Store {
     this.#handle({ kind: 'edit-story', failed });
   };
 
-  #startFreePlay(text: string): void {
-    this.#player.pausesAtSuggestion = true;
-    this.#presenter.tourRecap = undefined;
-    this.#stories.open({ text, isFreePlay: true });
-  }
-
   #openTab(tab: Tab, change: Partial<State>): void {
     this.#presenter.updatePanels({ ...openingTab(this.state, tab), menu: null, ...change });
     if (isInStillTab(this.state)) this.#interruptions.add(isInStillTab);
@@ -636,10 +640,10 @@ export class Store {
     if (step !== undefined) this.#player.pausesAtSuggestion = true;
     if (action.kind === 'stories') this.send({ kind: 'find-story', open: true });
     else if (action.kind === 'line') this.send({ kind: 'act', line: action.line });
-    else if (action.kind === 'cluster') this.send({ kind: 'free-play', cluster: action.index });
+    else if (action.kind === 'cluster')
+      this.send({ kind: 'free-play', cluster: action.index, origin: recap ? { recap } : {} });
     else if (action.kind === 'keep-sending') this.#actions.request(action);
     else if (action.kind === 'send') this.send({ kind: 'send-record', partition: action.partition, acks: action.acks });
-    if (recap !== undefined) this.#presenter.tourRecap = recap;
   }
 
   // ── reel and engine ──
@@ -665,7 +669,6 @@ export class Store {
   /** Another story is about to be shown, so the intents that wait for the old one are dropped. */
   #startStoryOn(host: Host): void {
     this.#useHost(host);
-    this.#presenter.tourRecap = undefined;
     this.#handover.loadedEngine = null;
     this.#handover.takeQueue();
   }

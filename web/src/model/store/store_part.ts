@@ -47,7 +47,7 @@ export class StorePart {
   protected resetState(change: Partial<State>): void {
     const { words, stories, commands, trafficKinds, rules } = this.presenter.state;
     const { lanesOpen, sideOpen, keepsInternals, idleMessages, diskLayer, pace, reducedMotion } = this.presenter.state;
-    const { isSelfContained } = this.presenter.state;
+    const { isSelfContained, seenLessons } = this.presenter.state;
     const view = { lanesOpen, sideOpen, keepsInternals, idleMessages, diskLayer, pace, reducedMotion };
     const tab = isInWorkTab(this.presenter.state) ? this.presenter.state.tab : 'happened';
     const dock = openingTab({ ...initialState, keepsInternals }, tab);
@@ -61,6 +61,7 @@ export class StorePart {
       ...dock,
       ...view,
       isSelfContained,
+      seenLessons,
       hasTakenOver: isSelfContained,
       ...change,
     };

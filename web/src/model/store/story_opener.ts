@@ -7,7 +7,7 @@ import { captionStop } from '../../engine/timeline';
 import { pageLabels } from '../../text/labels/page';
 import { FREE_PLAY } from '../playback/free_play';
 import { isChallenge } from '../playback/playback_plan';
-import { lastUserAct, type StoryMetadata } from '../run/branch';
+import { lastUserAct, type StoryMetadata, type TourOrigin } from '../run/branch';
 import { openingPlace } from '../run/opening_place';
 import { parseMicros } from '../run/parse_time';
 import type { ReadableRun } from '../run/readable_run';
@@ -19,7 +19,15 @@ import { hostLists, type StoreCore, StorePart } from './store_part';
 /** A shipped story or a story's text. Null means the first shipped story. */
 export type StoryRequest =
   | { name: string }
-  | { text: string; title?: string; level?: string; isFreePlay?: true; isEmbedded?: true; isFile?: true }
+  | {
+      text: string;
+      title?: string;
+      level?: string;
+      isFreePlay?: true;
+      origin?: TourOrigin | undefined;
+      isEmbedded?: true;
+      isFile?: true;
+    }
   | null;
 
 export class StoryOpener extends StorePart {
@@ -45,10 +53,10 @@ export class StoryOpener extends StorePart {
       this.#openShipped(request?.name ?? null, at);
       return;
     }
-    const { text, title = '', level } = request;
+    const { text, title = '', level, origin } = request;
     this.presenter.set(hostLists(words, this.presenter.host));
     if (text === FREE_PLAY || request.isFreePlay) {
-      this.#openText(text, { name: null, title: pageLabels(words).freePlay, summary: '' }, at);
+      this.#openText(text, { name: null, title: pageLabels(words).freePlay, summary: '', ...origin }, at);
       this.player.play('forwards');
       this.presenter.set({ hasInteracted: false });
     } else {
@@ -99,7 +107,6 @@ export class StoryOpener extends StorePart {
 
   #show(run: AnyRun, story: StoryMetadata, at: string | null): void {
     const isOtherFreePlay = run.timeline.isFreePlay && this.presenter.shownRun !== null;
-    this.player.halt();
     this.resetState({ ...this.branches.begin(run, story), story });
     this.presenter.replan();
     const requested = (at === null ? null : parsePlace(run, at)) ?? this.#placeToTakeOver(run, story);
