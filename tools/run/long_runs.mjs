@@ -21,6 +21,10 @@ export const LONG_RUNS = [
   'HIGHWATER_TAPES=40 npx vitest run scenes/tapes',
   // Translations in Chromium.
   'HIGHWATER_STORIES=all npx playwright test core/languages',
+  // Clipped text in the tour and in Inspect, in each language.
+  'HIGHWATER_CLIPPING=all npx playwright test core/clipping',
+  // Leaving a run and returning to it.
+  'HIGHWATER_SEEDS=30 npx vitest run left_runs',
   // Mutated links.
   'HIGHWATER_LINKS=100000 npx vitest run core/links',
   // The timers that captions name.

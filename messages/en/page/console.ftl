@@ -77,7 +77,7 @@ consumerOptions =
 ## The labels of the console. Its remarks on a command come from the engine, with the command's output.
 
 command = Kafka command
-placeholder = Type or paste a Kafka command
+placeholder = Type or paste a command
 record = Record to send
 recordPlaceholder = Each line is a record
 run = Run

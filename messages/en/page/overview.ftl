@@ -57,6 +57,7 @@ watermark = high watermark
 whyStalled = Why is it stalled?
 whyLost = Why the loss?
 lost = ✕ { $count } lost
+lostAfterNumber = { $count } lost
 lostEarlier = { $count } lost earlier
 holdsLost = lost records on its disk: { $count }
 truncated = truncated { $count }

@@ -330,6 +330,7 @@ calloutLagged = Not caught up for { DURATION($limit) }: out of the ISR
     .short = Lagged: out of the ISR
 calloutRejected = Rejected: { $inSync } in sync, at least { $needed } needed
     .short = Rejected: { $inSync } in sync, needs { $needed }
+    .shorter = Rejected: ISR { $inSync }, min { $needed }
 
 # A follower whose log diverges asks, and the leader answers.
 ownEpochEnds = my epoch { $epoch } ends before offset { $offset }
@@ -395,6 +396,11 @@ tally =
     .aborted = aborted
     .failed = failed
     .twice = twice
+# `tally.lost` after a number, for languages that inflect it.
+lostAfterCount = { $count ->
+    [one] lost
+   *[other] lost
+}
 counted = { $count } { $what }
 
 # The button that opens the steppers.

@@ -92,8 +92,8 @@ consumerOptions =
 
 # en: 9b154b44
 command = Comando de Kafka
-# en: 861cafb0
-placeholder = Escribe o pega un comando de Kafka
+# en: c9c1ba19
+placeholder = Escribe o pega un comando
 # en: 188656b5
 record = Registro a enviar
 # en: 92c89fbb

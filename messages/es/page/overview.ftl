@@ -68,7 +68,15 @@ whyStalled = ¿Por qué se frenó?
 # en: 2147e80f
 whyLost = ¿Por qué la pérdida?
 # en: 4459ee96
-lost = ✕ { $count } perd.
+lost = { $count ->
+    [one] ✕ { $count } perdido
+   *[other] ✕ { $count } perdidos
+}
+# en: c1746fb3
+lostAfterNumber = { $count ->
+    [one] { $count } perdido
+   *[other] { $count } perdidos
+}
 # en: 3441ee43
 lostEarlier = { $count ->
     [one] { $count } perdido antes

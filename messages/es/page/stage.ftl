@@ -276,7 +276,7 @@ medianAckTime = Mediana del tiempo entre el envío y la confirmación: { DURATIO
 lastAckTime = El último registro esperó { DURATION($micros) } su resultado.
 # en: 6aba94eb
 ackTimeKind =
-    .last = última
+    .last = última espera
     .median = mediana
     .oldest = en curso
 # en: 0fc765dc
@@ -403,9 +403,10 @@ calloutSentButLost = Enviado, pero perdido
 # en: 5fe47435
 calloutLagged = { DURATION($limit) } sin ponerse al día: fuera del ISR
     .short = Con lag: fuera del ISR
-# en: 8fd2bc31
+# en: c8411425
 calloutRejected = Rechazado: { $inSync } en el ISR, y el mínimo es { $needed }
     .short = Rechazado: { $inSync } en ISR, mín. { $needed }
+    .shorter = Rechazo: ISR { $inSync }, mín. { $needed }
 # en: 5c7b34c3
 ownEpochEnds = mi época { $epoch } acaba antes del offset { $offset }
     .short = mi época { $epoch } acaba antes de { $offset }
@@ -477,13 +478,18 @@ tally =
     .safe = a salvo
     .waiting = espera
     .atRisk = riesgo
-    .lost = perd.
+    .lost = perdido
     .open = sin cerrar
     .aborted = con abort
     .failed = con error
     .twice = dos veces
 # en: f2aa6158
 counted = { $count } { $what }
+# en: 1ede92fb
+lostAfterCount = { $count ->
+    [one] perdido
+   *[other] perdidos
+}
 # en: 12d81afe
 topicSettings = { $copies ->
     [1] 1 copia · mínimo { $needed } ▾

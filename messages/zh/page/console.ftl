@@ -91,8 +91,8 @@ consumerOptions =
 
 # en: 9b154b44
 command = Kafka 命令
-# en: 861cafb0
-placeholder = 输入或粘贴 Kafka 命令
+# en: c9c1ba19
+placeholder = 输入或粘贴命令
 # en: 188656b5
 record = 要发送的记录
 # en: 92c89fbb

@@ -66,6 +66,8 @@ whyStalled = 为什么停滞？
 whyLost = 为什么丢失？
 # en: 4459ee96
 lost = ✕ { $count } 丢失
+# en: c1746fb3
+lostAfterNumber = { $count } 丢失
 # en: 3441ee43
 lostEarlier = 此前丢失 { $count }
 # en: 6788670b

@@ -393,9 +393,10 @@ calloutSentButLost = 已发送，却丢失了
 # en: 5fe47435
 calloutLagged = { DURATION($limit) } 未追上：已移出 ISR
     .short = 滞后：已移出 ISR
-# en: 8fd2bc31
+# en: c8411425
 calloutRejected = 被拒绝：{ $inSync } 个同步，至少需要 { $needed } 个
     .short = 被拒绝：同步 { $inSync }，需 { $needed }
+    .shorter = 被拒：ISR { $inSync }，需 { $needed }
 # en: 5c7b34c3
 ownEpochEnds = 我的 epoch { $epoch } 在偏移量 { $offset } 之前结束
     .short = 我的 epoch { $epoch } 在 { $offset } 之前结束
@@ -474,6 +475,8 @@ tally =
     .twice = 重复
 # en: f2aa6158
 counted = { $count } { $what }
+# en: 1ede92fb
+lostAfterCount = 丢失
 # en: 12d81afe
 topicSettings = { $copies } 个副本 · { $needed } 个须同步 ▾
     .short = { $copies } 个副本 · 设置 ▾

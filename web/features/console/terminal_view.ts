@@ -47,6 +47,8 @@ export function createTerminalView(root: ShadowRoot, store: Store, pane: Console
     // Nor does it take the focus from a user who moves through the dock's tabs by keyboard.
     const isChoosingTab = root.activeElement?.matches('[role=tab]:focus-visible');
     if (matchMedia('(pointer: fine)').matches && !isChoosingTab) focus();
+    else if (container?.closest('.full-page'))
+      container.querySelector('textarea')?.scrollIntoView({ block: 'nearest' });
   }
 
   /** Does something in the terminal and shows the result. */

@@ -21,9 +21,12 @@ import { produceForm } from './produce';
 import { layerCheckbox } from './tab_parts';
 import { whyPanel } from './why';
 
-/** Below the stage, a dock that the reader has just opened may be out of sight. Half the window then goes to it. */
+/** This much of a phone's window holds the headline and three brokers. */
+const SHARE_ABOVE_DOCK = 0.53;
+
+/** Below the stage, a dock that the reader has just opened may be out of sight. It then begins about halfway down. */
 function bringIntoView(side: HTMLElement): void {
-  const hidden = side.getBoundingClientRect().top - innerHeight / 2;
+  const hidden = side.getBoundingClientRect().top - SHARE_ABOVE_DOCK * innerHeight;
   const isOpenedByReader = navigator.userActivation?.isActive ?? true;
   if (hidden > 0 && isOpenedByReader && side.closest('.full-page')) scrollBy(0, hidden);
 }

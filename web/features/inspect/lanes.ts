@@ -22,7 +22,7 @@ import { MARK_SHAPES, markRow, seekingToolbar } from './marks';
 
 /** All lengths in this file are px at the default font size. `remOf` scales them with the font. */
 const LANE_HEIGHTS = { leader: 18, isr: 18, offsets: 22, clients: 20, other: 16, acts: 22, axis: 16 };
-const BAND = { height: 14, textX: 6, textY: 10.5 };
+const BAND = { height: 14 };
 const THIN_LANE = { leaderY: 3.5, leaderHeight: 6, isrY: 11.5 };
 const OFFSET_CHART_PADDING = 3;
 const AXIS_TICK_COUNT = 6;
@@ -105,13 +105,14 @@ function bands(
     const endTime = states[i + 1]?.time;
     const description =
       kind === 'isr' ? describe.isr(words, label, state.time, endTime) : describe.leader(words, state, endTime);
-    // A nested svg clips a label that does not fit.
+    // Unlike a text of SVG, this label loses whole words if it does not fit.
     return svg`<svg class="band ${kind === 'isr' ? kind : epochColourClass(state)}" role="button"
       aria-label=${description} tabindex=${i === 0 ? 0 : -1}
       x=${percent(from)} width=${percent(to - from)} y=${remOf((LANE_HEIGHTS[kind] - BAND.height) / 2)}
       height=${remOf(BAND.height)}>
       <rect width="100%" height="100%" rx="2" />
-      <text x=${remOf(BAND.textX)} y=${remOf(BAND.textY)} aria-hidden="true">${label}</text>
+      <foreignObject width="100%" height="100%" aria-hidden="true"
+        >${html`<div class="band-label"><span>${label}</span></div>`}</foreignObject>
       <title>${description}</title>
     </svg>`;
   });

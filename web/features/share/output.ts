@@ -117,14 +117,13 @@ export function rangeFields({ words, choices, choose }: Form, { times }: Subject
   const { begin, end, captionStart, now } = times;
   const timeField = (name: 'from' | 'to') => {
     const onChange = (event: Event) => {
-      const micros = clamp(
-        Math.round((event.target as HTMLInputElement).valueAsNumber * MICROS_PER_SECOND),
-        begin,
-        end,
-      );
+      const field = event.target as HTMLInputElement;
+      const typed = Math.round(field.valueAsNumber * MICROS_PER_SECOND);
+      const micros = Number.isNaN(typed) ? choices[name] : clamp(typed, begin, end);
+      // If that is the value from before, no redraw would replace what was typed.
+      field.value = String(micros / MICROS_PER_SECOND);
       // The other end gives way.
-      if (!Number.isNaN(micros))
-        choose({ from: Math.min(micros, choices.from), to: Math.max(micros, choices.to), [name]: micros });
+      choose({ from: Math.min(micros, choices.from), to: Math.max(micros, choices.to), [name]: micros });
     };
     return html`<label class="share-field">${labels[name]}
       <input class="input" type="number" step="any" min=${begin / MICROS_PER_SECOND} max=${end / MICROS_PER_SECOND}

@@ -66,7 +66,10 @@ function followCaption(root: ShadowRoot, { caption, focus, board }: ShownRun): v
 /** Calls `draw`. Another story or page starts at its top, and a new caption moves no button from under the pointer. */
 export function drawAndScroll(root: ShadowRoot, before: State, state: State, draw: () => void): void {
   const { shownRun } = state;
-  const isNewPage = before.shownRun !== null && (pageOf(before) !== pageOf(state) || hasOpenedStory(before, state));
+  // Below the stage, the dock has had the page scrolled.
+  const hasLeftDock = before.sideOpen && !state.sideOpen;
+  const isNewPage =
+    before.shownRun !== null && (pageOf(before) !== pageOf(state) || hasOpenedStory(before, state) || hasLeftDock);
   const isNewCaption = before.shownRun?.caption !== shownRun?.caption || before.draft !== state.draft;
   const isNewHeadline = before.shownRun?.caption?.headline !== shownRun?.caption?.headline;
   const page = isNewPage || isNewCaption ? root.querySelector<HTMLElement>('.full-page') : null;

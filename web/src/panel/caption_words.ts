@@ -35,13 +35,13 @@ export function captionWords(words: Words, caption: Omit<ShownCaption, 'subjects
   const content = [headline, text, shortText, linkLetters, offer === nothing];
   return html`<div class="caption-lines" @click=${showWholeCaption}
     ${styled(`--headline-letters:${lettersOf(headline)};--text-letters:${letters}`)}
-    ${whenChanged(content, (element) => keepFitted(element, shortText))}>
+    ${whenChanged(content, (element) => keepFitted(element, text, shortText))}>
     <h2 id="headline" tabindex="-1">${headlineWithChip(caption)}</h2>
     <div class="caption-body">
       <p class="caption-text">${captionWithTerms(words, ...lines)}</p>
-      <span class="caption-short"></span>
-      <span class="caption-end"><button type="button" class="plain caption-more"
-        aria-label=${labels.moreOfCaption} hidden></button>${changes}${offer}</span>
+      <span class="caption-short"></span><button type="button" class="plain caption-more"
+        aria-label=${labels.moreOfCaption} hidden></button>
+      <span class="caption-end">${changes}${offer}</span>
     </div>
   </div>`;
 }
@@ -56,17 +56,28 @@ function headlineWithChip({ headline, chip }: Pick<ShownCaption, 'headline' | 'c
 const observers = new WeakMap<Element, ResizeObserver>();
 
 /** Fits the words now, and whenever their room changes, as when the phone is turned or a note takes a line. */
-function keepFitted(lines: HTMLElement, shortText: string): void {
+function keepFitted(lines: HTMLElement, text: string, shortText: string): void {
   const room = lines.parentElement as HTMLElement;
   observers.get(lines)?.disconnect();
-  fitIntoRoom(lines, room, shortText);
-  const observer = new ResizeObserver(() => fitIntoRoom(lines, room, shortText));
+  fitIntoRoom(lines, room, text, shortText);
+  const observer = new ResizeObserver(() => fitIntoRoom(lines, room, text, shortText));
   observers.set(lines, observer);
   observer.observe(room);
 }
 
-/** A room that grows with its words never cuts them. Otherwise the reason goes first, and then the end of the text. */
-function fitIntoRoom(lines: HTMLElement, room: HTMLElement, shortText: string): void {
+const SENTENCE_END = /[.!?](?= )|[。！？]/g;
+/** Chinese has no spaces between its words, so there a clause takes the place of one. */
+const WORD_END = /(?<=\S)(?=[,;:]? |[，、；：])/g;
+
+/** The beginnings of a text that end at each match, the longest first. */
+const beginnings = (text: string, end: RegExp) =>
+  [...text.matchAll(end)].map(({ 0: mark, index }) => text.slice(0, index + mark.length)).reverse();
+
+/**
+ * A room that grows with its words never cuts them. Otherwise the reason goes first, then whole sentences, and last the
+ * end of the first one.
+ */
+function fitIntoRoom(lines: HTMLElement, room: HTMLElement, text: string, shortText: string): void {
   const [short, more] = lines.querySelectorAll<HTMLElement>('.caption-short, .caption-more');
   if (!short || !more) return;
   const fitsAs = (form: 'whole' | 'short' | 'cut', text = '') => {
@@ -75,7 +86,11 @@ function fitIntoRoom(lines: HTMLElement, room: HTMLElement, shortText: string): 
     more.hidden = form === 'whole';
     return lines.offsetHeight <= room.offsetHeight + 4;
   };
-  if (!fitsAs('whole') && !(shortText && fitsAs('short', shortText))) fitsAs('cut', shortText);
+  if (fitsAs('whole')) return;
+  const kept = shortText || text;
+  const sentences = [kept, ...beginnings(kept, SENTENCE_END)];
+  if (sentences.some((start) => fitsAs('short', start))) return;
+  [...beginnings(sentences.at(-1) ?? '', WORD_END), ''].some((start) => fitsAs('cut', start));
 }
 
 /** A tap on words that are cut short opens them over the stage. They stay there even if the run goes on. */

@@ -56,9 +56,11 @@ export function playground(state: State, send: Send, page: Page) {
   const fullPageOnly = (isOpen: boolean, draw: DrawPanel) => (isMinimal ? nothing : onDemand(isOpen, draw));
   const hasSwitch = shownRun?.isFreePlay === true && hasHeader;
   const isSelectingSeveral = state.alsoSelected.length > 0 || state.isAddingToSelection;
+  // A page with its own address hides the run even before its script has loaded.
+  const hidesRun = state.page?.route.address !== undefined;
   const kind = [isFullPage ? 'full-page' : 'embed', isMinimal && 'bare', isSelfContained && 'playable'];
   return html`<section class="playground ${kind.filter(Boolean).join(' ')}"
-      ?data-hides-run=${state.page?.route.address !== undefined}
+      ?data-hides-run=${hidesRun}
       ?data-one-log=${shownRun?.isFreePlay && userPartitionsOf(shownRun.timeline).length === 1}
       lang=${words.tag} aria-label=${pageLabels(words).playgroundLabel({ story: storyTitle(state.story?.title ?? '') })}
       tabindex="-1" @keydown=${(event: KeyboardEvent) => handleShortcut(event, state, send)}>
@@ -67,7 +69,7 @@ export function playground(state: State, send: Send, page: Page) {
         ?data-many-rows=${hasSwitch && shownRun.board.brokers.length > FEW_ROWS}>
         ${notices(state, page, send)}
         ${isFullPage ? mapRow(state, send) : nothing}
-        ${hasRun(state) ? caption(state, { isMinimal, isFullPage, hasSite }, send) : nothing}
+        ${hasRun(state) && !hidesRun ? caption(state, { isMinimal, isFullPage, hasSite }, send) : nothing}
         ${
           isSelectingSeveral
             ? fullPageOnly(isSelectingSeveral, ({ selectionBar }) => selectionBar(state, send))

@@ -129,3 +129,9 @@ export async function playUntil(page, goal) {
     await playToNextChange(page, { strideMs, mostMs });
   }
 }
+
+/** The stage adapts to a new width, and then to the height that it has asked for. @param {Page} page */
+export const untilLaidOut = (page) =>
+  page.evaluate(async () => {
+    for (const _ of [1, 2, 3]) await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+  });

@@ -67,3 +67,22 @@ export function followTry(element, presses, { waitsForPause = false } = {}) {
     { presses, waitsForPause },
   );
 }
+
+/**
+ * Presses *Try*, and plays until the next suggestion. Unlike `followTry`, it measures nothing on the way.
+ * @param {import('playwright-core').Page} page
+ */
+export function pressTry(page) {
+  return page.locator('highwater-playground').evaluate(async ({ shadowRoot }) => {
+    const onward = () => /** @type {HTMLElement | null | undefined} */ (shadowRoot?.querySelector('.caption .onward'));
+    onward()?.click();
+    for (let frames = 0; frames < 3 || !onward(); frames++) {
+      if (frames > 3000) throw new Error('Nothing is offered.');
+      // Scripts load and runs are computed between tasks.
+      if (frames % 20 === 0)
+        do await new Promise((resolve) => setTimeout(resolve));
+        while (shadowRoot?.querySelector('.loading'));
+      await Reflect.get(globalThis, 'nextFrame')(100);
+    }
+  });
+}

@@ -1,12 +1,12 @@
 // @ts-check
-// No two texts of the real page overlap, at any step of the main journeys, with the dock open or closed. Each window is
-// tried with one font and one language. `HIGHWATER_OVERLAP=all` tries every combination.
+// No text of the real page is clipped or overlaps another, at any step of the main journeys, with the dock open or
+// closed. Each window is tried with one font and one language. `HIGHWATER_OVERLAP=all` tries every combination.
 
 import assert from 'node:assert/strict';
-import { playFor, playUntil } from '../browser/clock.mjs';
+import { playFor, playUntil, untilLaidOut } from '../browser/clock.mjs';
 import { laptop } from '../browser/controls.mjs';
 import { useFont } from '../browser/fonts.mjs';
-import { clippedFormTexts, overlappingTexts } from '../browser/overlaps.mjs';
+import { clippedTexts, overlappingTexts } from '../browser/overlaps.mjs';
 import { openPage, waitForEngine } from '../browser/site.mjs';
 import { site, test } from '../browser/test.mjs';
 
@@ -34,12 +34,6 @@ const usualCases = everyCase.filter(({ viewport, font, language }) => {
  * @param {Page} page @param {string} selector
  */
 const press = (page, selector) => page.locator(selector).first().dispatchEvent('click');
-
-/** The stage adapts to a new width, and then to the height that it has asked for. @param {Page} page */
-const untilLaidOut = (page) =>
-  page.evaluate(async () => {
-    for (const _ of [1, 2, 3]) await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
-  });
 
 /** @type {(id: number, verb: string) => string} */
 const verbOf = (id, verb) => `[data-broker="${id}"] [data-verb="${verb}"]`;
@@ -72,7 +66,7 @@ for (const { viewport, font, language } of process.env.HIGHWATER_OVERLAP === 'al
     const faults = [];
     const look = async (/** @type {string} */ when) => {
       await untilLaidOut(page);
-      const found = [...(await page.evaluate(overlappingTexts)), ...(await page.evaluate(clippedFormTexts))];
+      const found = [...(await page.evaluate(overlappingTexts)), ...(await page.evaluate(clippedTexts))];
       faults.push(...found.map((fault) => `${when}: ${fault}`));
     };
     for (const [step, controls, ms] of JOURNEY) {

@@ -145,6 +145,17 @@ test('the story, the picture, the text and the diagram are those of the run', as
   });
 });
 
+test("a GIF's range shows the time that is in force, whatever was typed", () =>
+  withBorrowedPage(site, laptop, site.firstStory, async (page) => {
+    await share(page, 'GIF');
+    const to = dialog(page).getByRole('spinbutton', { name: 'To' });
+    for (const typed of ['9999', '99999', '']) {
+      await to.fill(typed);
+      await to.press('Tab');
+      assert.equal(await to.inputValue(), await to.getAttribute('max'), typed);
+    }
+  }));
+
 test('a moment is saved as PNG and what led to it as GIF, which can be stopped; the run stays put', async () => {
   await withPage(site, laptop, async (page) => {
     await act(page);

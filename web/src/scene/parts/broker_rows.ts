@@ -91,9 +91,12 @@ export function brokerButtons(
     return commandButtons(words, controls, node, area, type, mayWrap);
   const width = others.width * type.em;
   const rest = { ...area, width: area.width - width - others.gap * type.em };
+  const verbs = commandButtons(words, controls, node, rest, type, mayWrap);
+  // In a wide font, so does any other. The broker's name opens the same menu.
+  if (verbs.some(({ text }) => text?.includes('…'))) return commandButtons(words, controls, node, area, type, mayWrap);
   const title = stageLabels(words).others({ node });
   return [
-    ...commandButtons(words, controls, node, rest, type, mayWrap),
+    ...verbs,
     button('others', { ...area, x: right(area) - width, width }, '…', type.small, {
       attributes: { 'aria-label': title, title, 'aria-haspopup': 'dialog' },
       interaction: { entity: { kind: 'broker', id } },

@@ -71,6 +71,8 @@ export interface StageHeights {
  * grows by at most `max`, and in a story on the full page by at least `natural`.
  */
 const CARD_GROWTH = { divisor: 1.5, max: 3.6, natural: 3 };
+/** The `height` in em that a laptop's window leaves to the stage. From this many `rows` on, they may exceed it. */
+const LAPTOP = { height: 32, rows: 5 };
 /** In em, so that a figure with its slider and caption stays within 400 px at the usual font size. */
 const FIGURE_MAX_HEIGHT = { wide: 19, medium: 20.6, narrow: 20.6 };
 
@@ -152,9 +154,13 @@ export function frameHeights(
   const row = growth > 0 ? parts.row.comfortable + growth / parts.rowCount : parts.row.natural;
   const large = inHeight(Number.POSITIVE_INFINITY);
   const preferred = Math.max(minimum, large.heightWith(large.parts.row.preferred));
+  // Nobody scrolls to a broker of which nothing shows.
+  const laptop = LAPTOP.height * MIN_FONT_SIZE;
+  const tightens = room.format === 'wide' && parts.rowCount >= LAPTOP.rows && minimum <= laptop;
+  const natural = heightWith(row, cards.beside.natural);
   return {
     minimum,
-    natural: heightWith(row, cards.beside.natural),
+    natural: tightens ? Math.min(natural, Math.max(laptop, heightWith(0, cards.beside.natural))) : natural,
     preferred,
     rows: rowsIn(large, preferred),
     format: room.format,

@@ -42,6 +42,8 @@ const OUTCOMES = ['lost', ...OTHERS] as const;
 
 type Count = keyof typeof TALLY_LOOKS;
 const countOf = ({ states, twice }: RunTally, name: Count) => (name === 'twice' ? twice : states[name]);
+const nameOf = (words: Words, name: Count, count: number) =>
+  name === 'lost' ? stageLabels(words).lostAfterCount({ count }) : stageLabels(words).tally[name];
 
 /** The counts that are not zero. They are shown together or not at all, because some alone would mislead. */
 export function countNotes(words: Words, tally: RunTally, names: readonly Count[]): Note[] {
@@ -50,7 +52,7 @@ export function countNotes(words: Words, tally: RunTally, names: readonly Count[
     .filter((name) => countOf(tally, name) > 0)
     .map((name, index) => ({
       part: 'count',
-      wordings: [labels.counted({ count: countOf(tally, name), what: labels.tally[name] })],
+      wordings: [labels.counted({ count: countOf(tally, name), what: nameOf(words, name, countOf(tally, name)) })],
       look: TALLY_LOOKS[name],
       attributes: { 'data-count': name },
       isAttached: index > 0,
@@ -90,7 +92,7 @@ function divideTally(words: Words, { states }: Tally, width: number, type: Typog
   const largest = { safe: total, waiting: Math.min(total, 99), atRisk: Math.min(total, 99), lost: 0 };
   const needs = STATES.map((name) => {
     const digits = '0'.repeat(`${Math.max(states[name], largest[name])}`.length);
-    const texts = measure(digits, small, true) + measure(stageLabels(words).tally[name], small) + 1;
+    const texts = measure(digits, small, true) + measure(nameOf(words, name, 0), small) + 1;
     return swatchRoom(type) + texts + GAP.name * em;
   });
   const within = (widths: number[]) => ({ widths, spare: width - sum(widths) - (widths.length - 1) * GAP.entry * em });
@@ -114,7 +116,7 @@ function entryShape(words: Words, name: (typeof STATES)[number], count: number, 
   const number = textShape('count', box, count === 0 ? 'quiet' : TALLY_LOOKS[name], digits, type);
   const x = box.x + type.measure(digits, small, true) + GAP.name * em;
   const nameAt = { ...box, x, width: right(box) - x };
-  const text = shorten(stageLabels(words).tally[name], fitsIn(nameAt.width, type));
+  const text = shorten(nameOf(words, name, count), fitsIn(nameAt.width, type));
   const children: Shape[] = [
     { part: 'swatch', rect: swatch, paths: [{ d: markPath(mark, { x: 0, y: 0, ...size }), look }] },
     { ...number, attributes: { 'data-count': name } },

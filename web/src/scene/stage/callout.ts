@@ -53,6 +53,17 @@ function asNote(callout: Callout, { plan: { frame }, grid }: Panel): Note {
   return { ...note, priority: PRIORITY.outcome, wordings: named, ...atRecord };
 }
 
+/** A record in a phone's margin has no room beside it, so its name and the callout lead the row's notes. */
+function withRejection(callout: Callout, { plan: { frame } }: Panel, { stopped }: PlacedStage, notes: Note[]): Note[] {
+  const chips = [{ name: stopped?.name ?? '', look: 'refused' } as const];
+  const wordings = worded(frame, callout.wording);
+  const first: Note = { part: 'callout-note', wordings, chips, look: 'rejectionCallout', priority: PRIORITY.pinned };
+  // The error's name follows if it fits, and isn't counted otherwise.
+  const glossed = (note: Note) =>
+    repeats(callout, note) ? { ...note, priority: PRIORITY.important, isHeading: true } : note;
+  return [first, ...notes.map(glossed)];
+}
+
 /**
  * The rows and the callout. `rowsWith` draws the rows, and `around` the picture with those rows. The callout takes no
  * notice of its replica's notes, which come and go. Those that don't repeat it stay, unless one is in its way.
@@ -92,6 +103,8 @@ export function rowsWithCallout(
       return { rows: covered(rows) > covered(bare) ? bare : rows, callout: shapes };
     }
   }
+  if (callout.kind === 'rejected' && subject !== undefined)
+    return { rows: withNotes((notes) => withRejection(callout, own, stage, notes)), callout: [] };
   const note = asNote(callout, own);
   const rows = withNotes((notes) => (callout.kind === 'rejected' ? [...notes, note] : [note, ...unsaid(notes)]));
   return { rows, callout: [] };

@@ -33,8 +33,8 @@ const TAG_ROOM = 2;
 const ROOMY_WIDTH = 12;
 const TAG_GAP_PX = 3;
 
-const lostOf = ({ plan: { frame }, tape }: PlacedTape) =>
-  tape.lost > 0 && !frame.hidesForecasts ? lostWordings(frame, tape.lost) : [];
+const lostOf = ({ plan: { frame }, tape }: PlacedTape, followsNumber = false) =>
+  tape.lost > 0 && !frame.hidesForecasts ? lostWordings(frame, tape.lost, followsNumber) : [];
 
 /** In px: the least that a count of lost records takes after a name. */
 const roomFor = ([, count]: readonly string[], layout: TapeLayout) =>
@@ -99,12 +99,10 @@ function columnPlaces(
   const height = Math.max(MIN_TARGET, LINE_HEIGHT * fontSize);
   const y = column.isr.x > column.start ? column.isr.y - 2 : column.isr.y - height + 2;
   const end = nameEnd(column, layout);
-  // After a bare number, "✕ 2 lost" would read as a product.
-  const wordings = short === undefined ? lost : lost.slice(1);
   const text = short ?? partition.name;
   const width = layout.measure(text, fontSize, true) + 1;
   const x = column.start + width + (column.isNarrow ? 0 : TAG_GAP_PX);
-  const tag = tagShape('lost', 'lostCount', wordings, { x, y: y + height / 2 }, end - x, layout);
+  const tag = tagShape('lost', 'lostCount', lost, { x, y: y + height / 2 }, end - x, layout);
   const rect = { x: column.start, y, width: tag ? width : Math.max(width, MIN_TARGET), height };
   return { name: { text, rect, fontSize }, tag, isrLine: column.isr };
 }
@@ -176,7 +174,7 @@ export function headingShapes(plan: StagePlan, tapes: readonly PlacedTape[], lay
   const { areWhole, short, fontSize } = columnNames(tapes, layout);
   const sole = soleHeading(plan, layout);
   const headings = tapes.map((placed, index): Shape => {
-    const lost = lostOf(placed);
+    const lost = lostOf(placed, !sole && !areWhole);
     const places = sole
       ? solePlaces(sole, lost, layout)
       : columnPlaces(placed, areWhole ? undefined : short[index], fontSize, lost);

@@ -14,11 +14,13 @@ const TAG = { height: 1.35, padding: 0.7, tightPadding: 0.15 };
 export const isLossEarlier = (frame: Frame): boolean =>
   modeOf(frame).outlivesLosses && !!frame.board.problems?.some(({ kind }) => kind === 'past-loss');
 
-export const lostWordings = (frame: Frame, count: number): string[] => [
-  overviewLabels(frame.words)[isLossEarlier(frame) ? 'lostEarlier' : 'lost']({ count }),
-  ...numerals(count).map((numeral) => `✕${numeral}`),
-  '✕',
-];
+/** After a partition's bare number, a cross before the count would read as a multiplication. */
+export function lostWordings(frame: Frame, count: number, followsNumber = false): string[] {
+  const { lost, lostEarlier, lostAfterNumber } = overviewLabels(frame.words);
+  const longest = followsNumber ? lostAfterNumber : lost;
+  const counts = numerals(count).map((numeral) => (followsNumber ? numeral : `✕${numeral}`));
+  return [(isLossEarlier(frame) ? lostEarlier : longest)({ count }), ...counts, '✕'];
+}
 
 export const tagHeight = ({ small }: Typography): number => TAG.height * small;
 
