@@ -24,10 +24,11 @@ pub enum Node {
 
 impl Node {
     /// Tells a client which start of its process this is, so that it ignores responses meant for an earlier one.
-    pub fn set_client_incarnation(&mut self, incarnation: IncarnationId) {
+    /// `dice` is a random number, from which it chooses among equally loaded brokers.
+    pub fn set_client_incarnation(&mut self, incarnation: IncarnationId, dice: u64) {
         match self {
-            Node::Producer(producer) => producer.client.set_incarnation(incarnation),
-            Node::Consumer(consumer) => consumer.client.set_incarnation(incarnation),
+            Node::Producer(producer) => producer.client.set_incarnation(incarnation, dice),
+            Node::Consumer(consumer) => consumer.client.set_incarnation(incarnation, dice),
             _ => {}
         }
     }

@@ -5,8 +5,8 @@
 //! the snapshot. Entries with an older epoch are ignored, so a lagging broker cannot roll a client back. Refreshes are
 //! `retry.backoff.ms` apart, and that back-off grows while responses fail or contain nothing new.
 //!
-//! Differs: a bootstrap broker is known by its own id from the start (Kafka numbers them -1, -2, … until the first
-//! response and opens separate connections to them). A leader hint names a broker without its address, so it is always
+//! Differs: a bootstrap broker is known by its own id from the start, so a client that needs that broker takes the
+//! connection over, where Kafka opens a second one. A leader hint names a broker without its address, so it is always
 //! reachable.
 //!
 //! Source: Metadata, MetadataSnapshot, ProducerMetadata; KIP-320, KIP-951, KIP-1102.

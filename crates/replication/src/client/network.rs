@@ -6,13 +6,13 @@
 //! `reconnect.backoff.ms`, which grows with each failure, and refreshes its metadata. Metadata requests go first, to
 //! the least loaded broker.
 //!
-//! Differs: where Kafka scans brokers from a random start, the lowest id wins among equals, because a run must be
-//! repeatable. TCP's own handshake is no message: a connection counts as accepted when ApiVersions gets its response,
-//! or lies in the socket of a paused broker. Idle connections are not closed. A request times out exactly on time,
-//! whereas Java's producer looks for timeouts only after a sleep, which each new batch restarts.
+//! Differs: the first connection goes to the lowest id, where Kafka draws a bootstrap address. TCP's own handshake is no
+//! message: a connection counts as accepted when ApiVersions gets its response, or lies in the socket of a paused
+//! broker. Idle connections are not closed.
 //!
 //! Source: NetworkClient, ClusterConnectionStates, InFlightRequests; KIP-899, KIP-1102.
 
+pub mod sleep;
 mod sparse;
 
 use super::backoff::{exponential_backoff, is_capped};
@@ -60,6 +60,8 @@ pub struct InFlightRequest<A> {
     pub sent_at: SimTime,
     /// The setting that decides when it times out.
     pub timeout_setting: &'static str,
+    /// When its timer fires, if `sleep.rs` has set that.
+    noticed_at: Option<SimTime>,
     pub kind: RequestKind<A>,
 }
 
@@ -72,6 +74,9 @@ pub struct BrokerConnection<A> {
     failed_connects: u32,
     /// When it was last opened or lost.
     last_attempt: SimTime,
+    /// A Java client has opened it to a bootstrap address, and has not needed this broker by its id since. Java numbers
+    /// those addresses -1, -2, …, so the first metadata makes it lose sight of their connections.
+    is_bootstrap: bool,
     /// In the order sent; responses come in the same order.
     pub in_flight: Vec<InFlightRequest<A>>,
 }
@@ -84,6 +89,8 @@ pub struct NetworkClient<A> {
     next_correlation: u64,
     /// Metadata has been asked for without success so far; `Timer::Rebootstrap` is running.
     awaits_metadata: bool,
+    /// Breaks ties between brokers. It comes from the run's seed, and moves on after each choice.
+    dice: u64,
 }
 
 /// The application's request that a response belongs to.
@@ -128,13 +135,20 @@ fn node_of(connection: Connection) -> Option<BrokerId> {
     Some(if connection.purpose == Purpose::Coordinator { coordinator_node(broker) } else { broker })
 }
 
+/// The timer of a request on a ready connection, unless `sleep.rs` sets that, and the setting behind it.
+fn request_timeout(settings: &ClientSettings) -> (Option<Delay>, &'static str) {
+    ((!settings.sleeps).then(|| settings.request_timeout.into()), settings.request_timeout_setting)
+}
+
 impl<A> NetworkClient<A> {
     pub fn new(id: ClientId, metadata: Metadata) -> Self {
-        NetworkClient { id, metadata, connections: Map::new(), next_correlation: 0, awaits_metadata: false }
+        NetworkClient { id, metadata, connections: Map::new(), next_correlation: 0, awaits_metadata: false, dice: 0 }
     }
 
-    /// Gives each start of the process (its incarnation, counted from 1) its own range of 2^32 correlation ids.
-    pub(crate) fn set_incarnation(&mut self, incarnation: IncarnationId) {
+    /// Gives each start of the process (its incarnation, counted from 1) its own range of 2^32 correlation ids, and
+    /// its own random choices among brokers.
+    pub(crate) fn set_incarnation(&mut self, incarnation: IncarnationId, dice: u64) {
+        self.dice = self.dice.wrapping_add(dice);
         self.next_correlation += u64::from(incarnation.0 - 1) << 32;
     }
 
@@ -217,11 +231,19 @@ impl<A> NetworkClient<A> {
         settings: &ClientSettings,
         out: &mut Outbox,
     ) -> Result<(), NodeNotReady> {
+        self.take_over_bootstrap(broker);
         let readiness = self.readiness(broker, settings);
         if self.can_send(broker, settings) == Err(NodeNotReady::NotConnected) {
             self.connect(broker, at, settings, out);
         }
         readiness
+    }
+
+    /// Java would now open a second connection to this broker, which takes about a millisecond. An open bootstrap
+    /// connection stands in for it. Returns whether there was one.
+    fn take_over_bootstrap(&mut self, broker: BrokerId) -> bool {
+        let connection = self.connections.get_mut(&broker);
+        connection.is_some_and(|it| std::mem::take(&mut it.is_bootstrap) && it.state != ConnectionState::Disconnected)
     }
 
     /// Sends a request of the application, which `readiness` must allow.
@@ -234,8 +256,7 @@ impl<A> NetworkClient<A> {
         settings: &ClientSettings,
         out: &mut Outbox,
     ) {
-        let timeout = (settings.request_timeout.into(), settings.request_timeout_setting);
-        self.transmit(broker, request, RequestKind::Application(kind), at, timeout, out);
+        self.transmit(broker, request, RequestKind::Application(kind), at, request_timeout(settings), out);
     }
 
     /// Sends a request that gets no response (acks=0): it is complete when it has left.
@@ -251,14 +272,17 @@ impl<A> NetworkClient<A> {
         request: Request,
         kind: RequestKind<A>,
         at: SimTime,
-        (timeout, timeout_setting): (Delay, &'static str),
+        (timeout, timeout_setting): (Option<Delay>, &'static str),
         out: &mut Outbox,
     ) {
         let correlation = self.next_correlation();
         let Connection { from, to, purpose } = connection_to(self.id, broker);
         out.send(from, to, purpose, correlation, request);
-        out.set_timer(Timer::RequestTimeout(correlation), timeout);
-        self.connection_mut(broker).in_flight.push(InFlightRequest { correlation, sent_at: at, timeout_setting, kind });
+        if let Some(timeout) = timeout {
+            out.set_timer(Timer::RequestTimeout(correlation), timeout);
+        }
+        let request = InFlightRequest { correlation, sent_at: at, timeout_setting, noticed_at: None, kind };
+        self.connection_mut(broker).in_flight.push(request);
     }
 
     fn next_correlation(&mut self) -> CorrelationId {
@@ -272,13 +296,20 @@ impl<A> NetworkClient<A> {
             failed_attempts: 0,
             failed_connects: 0,
             last_attempt: SimTime::ZERO,
+            is_bootstrap: false,
             in_flight: Vec::new(),
         })
     }
 
     /// Source: NetworkClient.initiateConnect; ClusterConnectionStates.connectionSetupTimeoutMs.
     fn connect(&mut self, broker: BrokerId, at: SimTime, settings: &ClientSettings, out: &mut Outbox) {
+        self.dice = self.dice.wrapping_add(1);
+        if self.take_over_bootstrap(broker) {
+            return;
+        }
+        let is_bootstrap = self.metadata.snapshot().is_bootstrap && !settings.has_sparse_connections && broker.0 >= 0;
         let connection = self.connection_mut(broker);
+        connection.is_bootstrap = is_bootstrap;
         connection.state = ConnectionState::Connecting;
         connection.last_attempt = at;
         let (base, max) = (settings.connection_setup_timeout, settings.connection_setup_timeout_max);
@@ -288,7 +319,7 @@ impl<A> NetworkClient<A> {
             false => "socket.connection.setup.timeout.ms",
         };
         let request = Request::ApiVersions(ApiVersionsRequest {});
-        self.transmit(broker, request, RequestKind::ApiVersions, at, (timeout.into(), setting), out);
+        self.transmit(broker, request, RequestKind::ApiVersions, at, (Some(timeout.into()), setting), out);
     }
 
     /// Asks for metadata if that is due and possible. Source: NetworkClient.DefaultMetadataUpdater.maybeUpdate.
@@ -307,10 +338,16 @@ impl<A> NetworkClient<A> {
                 let allow_auto_topic_creation = settings.allows_auto_topic_creation;
                 let request =
                     Request::Metadata(MetadataRequest { allow_auto_topic_creation, ..self.metadata.new_request() });
-                let timeout = (settings.request_timeout.into(), settings.request_timeout_setting);
-                self.transmit(broker, request, RequestKind::Metadata, at, timeout, out);
+                self.transmit(broker, request, RequestKind::Metadata, at, request_timeout(settings), out);
+                self.dice = self.dice.wrapping_add(1);
             }
-            LeastLoaded::Connectable(broker) if !self.any_connecting() => self.connect(broker, at, settings, out),
+            LeastLoaded::Connectable(broker) if !self.any_connecting() => {
+                self.connect(broker, at, settings, out);
+                // A bootstrap connection that is taken over needs no handshake.
+                if self.state(broker) == ConnectionState::Ready {
+                    self.maybe_update_metadata(at, settings, out);
+                }
+            }
             LeastLoaded::Connectable(_) | LeastLoaded::Connecting | LeastLoaded::None => {}
         }
     }
@@ -336,17 +373,48 @@ impl<A> NetworkClient<A> {
         if self.metadata.update_due() {
             return None;
         }
-        match self.least_loaded(settings) {
-            LeastLoaded::Ready(broker) => return Some(broker),
-            LeastLoaded::Connectable(broker) => self.connect(broker, at, settings, out),
-            LeastLoaded::Connecting | LeastLoaded::None => {}
+        // Java sends its first request for a producer id or a coordinator on the bootstrap connection.
+        let is_idle = |it: &BrokerConnection<A>| it.state == ConnectionState::Ready && it.in_flight.is_empty();
+        if !self.any_ready()
+            && let Some((broker, _)) = self.connections.iter().find(|(_, it)| it.is_bootstrap && is_idle(it))
+        {
+            return Some(*broker);
         }
-        None
+        let broker = match self.least_loaded(settings) {
+            LeastLoaded::Ready(broker) => {
+                self.dice = self.dice.wrapping_add(1);
+                broker
+            }
+            LeastLoaded::Connectable(broker) => {
+                self.connect(broker, at, settings, out);
+                broker
+            }
+            LeastLoaded::Connecting | LeastLoaded::None => return None,
+        };
+        (self.state(broker) == ConnectionState::Ready).then_some(broker)
     }
 
-    fn known_brokers(&self) -> impl Iterator<Item = (BrokerId, Option<&BrokerConnection<A>>)> {
-        let nodes = &self.metadata.snapshot().nodes;
-        nodes.iter().map(|broker| (*broker, self.connections.get(broker)))
+    /// The brokers that can be asked for metadata, each with its connection. One to a bootstrap address counts only
+    /// until the first metadata, or for its back-off.
+    pub fn known_brokers(&self) -> impl Iterator<Item = (BrokerId, Option<&BrokerConnection<A>>)> {
+        let snapshot = self.metadata.snapshot();
+        let counts = |it: &&BrokerConnection<A>| {
+            !it.is_bootstrap || snapshot.is_bootstrap || it.state == ConnectionState::BackingOff
+        };
+        snapshot.nodes.iter().map(move |broker| (*broker, self.connections.get(broker).filter(counts)))
+    }
+
+    /// Decides between equally loaded brokers, which Java scans from a random start. The lowest rank wins, and then the
+    /// lowest id.
+    fn rank(&self, broker: BrokerId, settings: &ClientSettings) -> u64 {
+        if self.metadata.snapshot().is_bootstrap || settings.has_sparse_connections {
+            return 0;
+        }
+        // SplitMix64's mixing function.
+        let x = self.dice.wrapping_mul(0x9e37_79b9_7f4a_7c15) ^ (broker.0 as u64).wrapping_mul(0xd1b5_4a32_d192_ed03);
+        let x = (x ^ (x >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        let x = (x ^ (x >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+        x ^ (x >> 31)
     }
 
     fn any_connecting(&self) -> bool {
@@ -362,13 +430,13 @@ impl<A> NetworkClient<A> {
 
     /// Source: NetworkClient.leastLoadedNode.
     fn least_loaded(&self, settings: &ClientSettings) -> LeastLoaded {
-        // Brokers come in ascending order, so among equals the lowest id wins.
         let (mut ready, mut connectable) = (None, None);
         for (broker, connection) in self.known_brokers() {
-            let load = connection.map_or(0, |c| c.in_flight.len());
+            let rank = self.rank(broker, settings);
+            let load = (connection.map_or(0, |c| c.in_flight.len()), rank);
             // `None`, for a broker that was never tried, counts as the oldest attempt.
-            let last_attempt = connection.map(|c| c.last_attempt);
-            match self.can_send(broker, settings) {
+            let last_attempt = (connection.map(|c| c.last_attempt), rank);
+            match connection.map_or(Err(NodeNotReady::NotConnected), |_| self.can_send(broker, settings)) {
                 Ok(()) if ready.is_none_or(|(_, least)| load < least) => ready = Some((broker, load)),
                 Err(NodeNotReady::NotConnected) if connectable.is_none_or(|(_, oldest)| last_attempt < oldest) => {
                     connectable = Some((broker, last_attempt))
@@ -734,6 +802,7 @@ mod tests {
         assert_eq!(chosen(&one), None);
 
         let mut three = connected();
+        assert_eq!(three.ready(B1, SimTime::ZERO, &settings(), &mut Outbox::default()), Ok(()));
         assert_eq!(chosen(&three), Some(1));
         three.connection_mut(BrokerId(2)).state = ConnectionState::Ready;
         send(&mut three, "busy");

@@ -45,6 +45,7 @@ use crate::base::map::Map;
 use crate::base::queue::SharedQueue;
 use crate::base::time::SimTime;
 use crate::base::timer::Timer;
+use crate::base::txn::TxnTimer;
 use crate::base::why::{BatchWaits, Why};
 use crate::input::Input;
 use crate::log::record::Record;
@@ -108,6 +109,8 @@ pub struct Producer {
     delivery_timer: Option<SimTime>,
     /// `close()` was called: everything is sendable, and the process ends when nothing is left.
     closing: bool,
+    /// When the sender's `poll()` last returned, and so when it last looked for requests that have timed out.
+    woke_at: SimTime,
 }
 
 /// Where a record is in the producer, until its result is known.
@@ -153,6 +156,7 @@ impl Producer {
             metadata_wait: None,
             delivery_timer: None,
             closing: false,
+            woke_at: at,
         };
         if let ProcessConfig::Producer(config) = &config.process {
             producer.txn = config.transactional_id.as_deref().map(|name| TxnSession::new(id, name));
@@ -179,6 +183,14 @@ impl Producer {
             self.note_txn_input(input, out);
         }
         let settings = ClientSettings::from(config);
+        // These happen on the application's thread, which wakes the sender only if it has work for it.
+        let is_application_s = matches!(
+            input,
+            Input::Command(Command::Send { .. }) | Input::Timer(Timer::MaxBlock | Timer::Txn(TxnTimer::MaxBlock))
+        );
+        if !is_application_s {
+            self.woke_at = at;
+        }
         match input {
             Input::Message(envelope) => {
                 let metadata_version = self.client.metadata.update_version();
@@ -320,6 +332,7 @@ impl Producer {
             Some(_) => return,
         }
         self.client.metadata.request_update_for_topic(&call.topic);
+        self.woke_at = at;
     }
 
     fn end_metadata_wait(&mut self, out: &mut Outbox) {
@@ -365,7 +378,11 @@ impl Producer {
         {
             return fail_record(name, &record, error, at, out);
         }
+        let is_new_batch = !self.accumulator.has_room_for(partition, &record);
         let bytes = self.accumulator.append(partition, record, at, config);
+        if is_new_batch || self.accumulator.has_full_batch(partition) {
+            self.woke_at = at;
+        }
         if is_sticky {
             self.accumulator.sticky_appended(topic, bytes, snapshot, config);
         }

@@ -8,6 +8,8 @@ pub struct ClientSettings {
     pub request_timeout: Millis,
     /// The setting that `request_timeout` comes from.
     pub request_timeout_setting: &'static str,
+    /// Java's producer notices that timeout only when it wakes, which `network/sleep.rs` describes.
+    pub sleeps: bool,
     pub retry_backoff: Millis,
     pub retry_backoff_max: Millis,
     pub reconnect_backoff: Millis,
@@ -37,6 +39,7 @@ impl From<&ProducerConfig> for ClientSettings {
         ClientSettings {
             request_timeout: config.response_timeout().0,
             request_timeout_setting: config.response_timeout().1,
+            sleeps: !config.is_librdkafka(),
             retry_backoff: config.retry_backoff,
             retry_backoff_max: config.retry_backoff_max,
             reconnect_backoff: config.reconnect_backoff,
@@ -59,6 +62,7 @@ impl From<&ConsumerConfig> for ClientSettings {
         ClientSettings {
             request_timeout: config.request_timeout,
             request_timeout_setting: "request.timeout.ms",
+            sleeps: false,
             retry_backoff: config.retry_backoff,
             retry_backoff_max: config.retry_backoff_max,
             reconnect_backoff: config.reconnect_backoff,

@@ -251,7 +251,7 @@ impl Cluster {
         }
         let controller = self.deciding_controller();
         let bootstrap: Vec<BrokerId> = self.brokers().map(|(broker, _)| broker).collect();
-        let (when, now) = (self.step_time(), self.now);
+        let (when, now, seed) = (self.step_time(), self.now, self.seed);
         let slot = self.slot_mut(id)?;
         let config = slot.config.clone();
         let incarnation = IncarnationId(slot.incarnation + 1);
@@ -271,7 +271,8 @@ impl Cluster {
             }
             (NodeId::Client(id), _) => Node::Admin(Admin::start(id, bootstrap, now, &config, &mut out)),
         };
-        process.set_client_incarnation(incarnation);
+        let dice = crate::chooser::draw(seed, &("least loaded", id, incarnation.0), 0, u64::MAX - 1);
+        process.set_client_incarnation(incarnation, dice);
         slot.incarnation = incarnation.0;
         let mut effects = out.into_effects();
         context.observer.started(&when, id, &process, disk, &effects);

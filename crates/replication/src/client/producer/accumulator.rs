@@ -86,6 +86,16 @@ impl RecordAccumulator {
         !self.queues.is_empty()
     }
 
+    /// Whether the record would join the last batch of its partition, and not open a new one.
+    pub fn has_room_for(&self, partition: TopicPartition, record: &Record) -> bool {
+        self.queues.get(&partition).and_then(|queue| queue.batches.back()).is_some_and(|last| last.has_room_for(record))
+    }
+
+    /// Whether a partition's queue has a batch that takes no more records. Source: RecordAccumulator.tryAppend.
+    pub fn has_full_batch(&self, partition: TopicPartition) -> bool {
+        self.queues.get(&partition).is_some_and(Queue::has_full_batch)
+    }
+
     /// Adds the record to the last batch of its partition, or opens a new one. Returns the bytes by which the queue
     /// grew. Source: RecordAccumulator.append.
     pub fn append(&mut self, partition: TopicPartition, record: Record, at: SimTime, config: &ProducerConfig) -> i64 {
@@ -481,6 +491,10 @@ impl RecordAccumulator {
 }
 
 impl Queue {
+    fn has_full_batch(&self) -> bool {
+        self.batches.len() > 1 || self.batches.front().is_some_and(ProducerBatch::is_full)
+    }
+
     /// Keeps `Timer::RetryBackoff` in step with the first batch. Returns whether its back-off was already over.
     fn set_backoff_timer(
         &mut self,
@@ -523,11 +537,7 @@ impl Queue {
         out: &mut Outbox,
     ) {
         let until = self.batches.front().map(|first| first.created + config.linger);
-        let lingers = |until: &SimTime| {
-            let full = self.batches.len() > 1 || self.batches.front().is_some_and(ProducerBatch::is_full);
-            !full && !closing && *until > at
-        };
-        let wanted = until.filter(lingers);
+        let wanted = until.filter(|until| !self.has_full_batch() && !closing && *until > at);
         if wanted == self.linger_timer {
             return;
         }

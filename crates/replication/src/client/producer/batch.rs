@@ -83,14 +83,19 @@ impl ProducerBatch {
         }
     }
 
-    /// Appends the record if the batch is open and has space, which an empty one always has. Otherwise returns the
-    /// record. Source: ProducerBatch.tryAppend; MemoryRecordsBuilder.hasRoomFor.
+    /// Whether the batch is open and has space, which an empty one always has. Source: MemoryRecordsBuilder.hasRoomFor.
+    pub fn has_room_for(&self, record: &Record) -> bool {
+        let fits = self.size_in_bytes + record.size_in_bytes() <= self.capacity;
+        matches!(&self.records, Records::Open(records) if records.is_empty() || fits)
+    }
+
+    /// Returns the record if there is no room for it. Source: ProducerBatch.tryAppend.
     pub fn try_append(&mut self, record: Record) -> Result<(), Record> {
-        let size = record.size_in_bytes();
+        let has_room = self.has_room_for(&record);
         match &mut self.records {
-            Records::Open(records) if records.is_empty() || self.size_in_bytes + size <= self.capacity => {
+            Records::Open(records) if has_room => {
+                self.size_in_bytes += record.size_in_bytes();
                 records.push(record);
-                self.size_in_bytes += size;
                 Ok(())
             }
             _ => Err(record),

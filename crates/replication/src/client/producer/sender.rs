@@ -17,6 +17,7 @@ use crate::base::offset::Offset;
 use crate::base::time::SimTime;
 use crate::base::why::Why;
 use crate::client::network::LostRequests;
+use crate::client::network::sleep::longest_sleep;
 use crate::client::settings::ClientSettings;
 use crate::log::record_batch::RecordBatch;
 use crate::message::application::{Completion, SendError, SendOutcome};
@@ -130,36 +131,53 @@ pub(super) fn explain_giving_up(batch: &ProducerBatch, setting: &'static str, ou
     }
 }
 
+/// The result of one pass of the sender's loop.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Pass {
+    Sent,
+    /// Java goes on polling: without any sleep while a ready broker has a batch that can't be drained, and after
+    /// `retry.backoff.ms` while it waits for a coordinator or a producer id.
+    Polls,
+    Sleeps,
+}
+
 impl Producer {
     /// Runs the sender loop until a pass sends nothing. Source: Sender.runOnce.
     pub(super) fn run_sender(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) {
         let settings = ClientSettings::from(config);
-        loop {
+        // Java handles timeouts before its next pass. They get a step of their own, at this same instant.
+        if self.client.has_late_request(self.woke_at, config.request_timeout) {
+            return self.client.time_requests(at, at, config.request_timeout, out);
+        }
+        let last_pass = loop {
             let may_send = match self.txn {
                 Some(_) => self.serve_transaction(at, config, out),
                 None => self.ensure_producer_id(at, &settings, out),
             };
-            let sent = may_send && self.send_producer_data(at, config, &settings, out);
+            let pass = if may_send { self.send_producer_data(at, config, &settings, out) } else { Pass::Polls };
             let backoff_ended = self.accumulator.set_timers(at, config, self.is_flushing(), out);
             let has_pending_work = self.transactions.as_ref().is_some_and(TransactionManager::has_pending_work);
-            if !sent && !backoff_ended && !has_pending_work {
-                break;
+            if pass != Pass::Sent && !backoff_ended && !has_pending_work {
+                break pass;
             }
-        }
+        };
+        // It also polls, after `reconnect.backoff.ms`, while it has no broker to ask for metadata.
+        let polls = last_pass == Pass::Polls || self.client.metadata.update_due();
+        let next_look = if polls { at } else { self.woke_at + longest_sleep(config.request_timeout) };
+        self.client.time_requests(next_look, at, config.request_timeout, out);
         let in_flight = self.in_flight().flat_map(|(.., batches)| batches).filter(|batch| !batch.is_done);
         let expiries = in_flight.map(|batch| batch.created + config.delivery_timeout);
         self.set_delivery_timer(expiries.chain(self.accumulator.next_expiry(config)).min(), at, out);
     }
 
-    /// One pass over the ready batches. Returns whether a request was sent.
-    /// Source: Sender.sendProducerData.
+    /// One pass over the ready batches. Source: Sender.sendProducerData.
     fn send_producer_data(
         &mut self,
         at: SimTime,
         config: &ProducerConfig,
         settings: &ClientSettings,
         out: &mut Outbox,
-    ) -> bool {
+    ) -> Pass {
         let ready = self.accumulator.ready(self.client.metadata.snapshot(), at, config, self.is_flushing());
         for topic in ready.unknown_leader_topics {
             // The metadata may have forgotten the topic, because `metadata.max.idle.ms` passed while its batch waited.
@@ -170,8 +188,10 @@ impl Producer {
         }
         self.client.maybe_update_metadata(at, settings, out);
         let mut drained: Vec<(BrokerId, Vec<ProducerBatch>)> = Vec::new();
+        let mut pass = Pass::Sleeps;
         for node in ready.nodes {
             if self.client.ready(node, at, settings, out).is_ok() {
+                pass = Pass::Polls;
                 let snapshot = self.client.metadata.snapshot();
                 let batches = self.accumulator.drain(node, snapshot, at, config, self.transactions.as_mut());
                 if !batches.is_empty() {
@@ -180,11 +200,11 @@ impl Producer {
             }
         }
         self.expire_batches(&mut drained, at, config, out);
-        let sent = !drained.is_empty();
         for (node, batches) in drained {
             self.send_produce_request(node, batches, at, config, settings, out);
+            pass = Pass::Sent;
         }
-        sent
+        pass
     }
 
     /// Reports every batch that has waited for `delivery.timeout.ms`, queued, in flight or just drained. With one
