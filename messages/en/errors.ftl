@@ -56,6 +56,8 @@ error-explained = { $error ->
     [INVALID_TRANSACTION_TIMEOUT] { $error }: transaction.timeout.ms is 0 or exceeds transaction.max.timeout.ms.
     [INVALID_PRODUCER_ID_MAPPING] { $error }: the coordinator doesn't associate this producer ID with the
         transactional.id.
+    [BufferExhaustedException] { $error }: the producer's buffer.memory stayed full for as long as send() may block.
+    [IllegalArgumentException] { $error }: no batch fits in the buffer, because batch.size is larger than buffer.memory.
     [IllegalStateException] { $error }: a transactional producer can only send inside a transaction.
     [TransactionAbortedException] { $error }: the transaction was aborted before the record was sent.
     [INVALID_RECORD] { $error }: clients aren't allowed to send this kind of batch. Nothing was written in this attempt.

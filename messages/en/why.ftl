@@ -566,6 +566,13 @@ why-send-waits-for-metadata = { $behind ->
    *[other] { SUBJECT($producer) } is blocked in send(), waiting for metadata about { $topic }, with { $behind } more
         calls queued behind it. The blocked call
 } will time out in { DURATION($ends_in) } ({ $setting }).
+why-send-waits-for-memory = { SUBJECT($producer) } is blocked in send(), because earlier batches have filled its
+    { BYTES($bytes) } of buffer.memory. Unless one of them completes first, the call will fail in { DURATION($ends_in) }
+    (max.block.ms).{ $behind ->
+    [0] { "" }
+    [one] { " " }One more call is queued behind it.
+   *[other] { " " }{ $behind } more calls are queued behind it.
+}
 why-batch-queued = The producer has { n-records } queued for { $partition }.{ $attempts ->
     [0] { "" }
     [1] { " " }The batch was requeued after a failed attempt.
@@ -929,6 +936,7 @@ why-spent-backing-off = backing off in the producer after a failed attempt (retr
 why-spent-until-answer = waiting for a response to reach the producer
 why-awaited-producer-id = The producer had to get a producer ID first.
 why-awaited-metadata = The producer had to fetch the topic's metadata first.
+why-awaited-memory = The producer was waiting for room in its buffer (buffer.memory).
 why-awaited-linger = The producer was waiting for more records to fill the batch (linger.ms).
 why-awaited-followers = The leader was waiting for { broker-list }.
 why-meanwhile = This is how things stood { $after ->

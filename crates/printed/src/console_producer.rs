@@ -8,7 +8,9 @@ use replication::base::config::{ProcessConfig, ProducerConfig};
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{NodeId, TopicPartition};
 use replication::base::why::Why;
+use replication::client::producer::accumulator::allocation;
 use replication::message::application::{Completion, FailedRecord, SendError, SendOutcome};
+use replication::node::Node;
 use simulation::event::{Step, StepKind};
 use simulation::world::World;
 
@@ -78,6 +80,12 @@ fn disconnection(broker: i32, error: ErrorCode) -> String {
     format!("Disconnected from node {broker}{how}")
 }
 
+/// What is left of `buffer.memory` in the producer whose step this is.
+fn free_memory(step: &Step, world: &World, config: &ProducerConfig) -> Option<i64> {
+    let Node::Producer(producer) = world.cluster.node(step.actor()?)? else { return None };
+    Some(producer.accumulator().free_memory(config))
+}
+
 /// ErrorLoggingCallback's message for a failed record. The exception is printed without a stack trace.
 fn log_failure(
     step: &Step,
@@ -97,6 +105,7 @@ fn log_failure(
         bytes(record.key),
         bytes(record.value)
     );
+    let total = config.buffer_memory;
     // A record without a partition failed before it was put into a batch.
     let text = match (error, partition) {
         (SendError::Timeout { .. }, None) => {
@@ -108,6 +117,27 @@ fn log_failure(
             partition_name(&world.cluster, partition),
             step.at.since(record.created).0 / 1_000,
         ),
+        (SendError::BufferExhausted, _) => format!(
+            "Failed to allocate {} bytes within the configured max blocking time {} ms. Total memory: {total} bytes. \
+             Available memory: {} bytes. Poolable size: {} bytes",
+            allocation(record.serialized, config),
+            config.max_block.0,
+            free_memory(step, world, config).unwrap_or(0),
+            config.batch_size.max(1),
+        ),
+        (SendError::BatchAboveBuffer, _) => format!(
+            "Attempt to allocate {} bytes, but there is a hard limit of {total} on memory allocations.",
+            config.batch_size
+        ),
+        (SendError::Broker(ErrorCode::MessageTooLarge), None)
+            if record.serialized <= config.max_request_size.into() =>
+        {
+            format!(
+                "The message is {} bytes when serialized which is larger than the total memory buffer you have \
+                 configured with the buffer.memory configuration.",
+                record.serialized
+            )
+        }
         (SendError::Broker(ErrorCode::MessageTooLarge), None) => format!(
             "The message is {} bytes when serialized which is larger than {}, which is the value of the \
              max.request.size configuration.",
@@ -121,6 +151,8 @@ fn log_failure(
         SendError::Timeout { .. } => ErrorCode::RequestTimedOut.exception(),
         SendError::Broker(code) => code.exception(),
         SendError::Librdkafka { error, .. } => error.name().into(),
+        SendError::BufferExhausted => "org.apache.kafka.clients.producer.BufferExhaustedException".into(),
+        SendError::BatchAboveBuffer => "java.lang.IllegalArgumentException".into(),
         SendError::NotInTransaction => "java.lang.IllegalStateException".into(),
         SendError::TransactionAborted => "org.apache.kafka.common.errors.TransactionAbortedException".into(),
     };

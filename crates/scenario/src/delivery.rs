@@ -86,6 +86,7 @@ impl Probes {
             acks: defaults.acks,
             transactional_id: None,
             max_request_size: defaults.max_request_size,
+            buffer_memory: defaults.buffer_memory.max(2 * i64::from(producer.batch_size)),
             delivery_timeout: defaults.delivery_timeout,
             ..producer.clone()
         };

@@ -84,6 +84,8 @@ pub fn send_error(error: SendError) -> &'static str {
         SendError::Broker(code) => code.name(),
         SendError::Timeout { .. } => "TimeoutException",
         SendError::Librdkafka { error, .. } => error.name(),
+        SendError::BufferExhausted => "BufferExhaustedException",
+        SendError::BatchAboveBuffer => "IllegalArgumentException",
         SendError::NotInTransaction => "IllegalStateException",
         SendError::TransactionAborted => "TransactionAbortedException",
     }

@@ -163,7 +163,8 @@ setting-linger-ms = How long the producer waits for more records before sending 
 setting-max-in-flight-requests-per-connection = The maximum number of requests that can be awaiting a response from each
     broker.
 setting-max-request-size = The maximum size of a request, in bytes.
-setting-max-block-ms = How long send() can block while waiting for metadata.
+setting-buffer-memory = The memory for batches that are queued or in flight. When it is full, send() blocks.
+setting-max-block-ms = How long send() can block while waiting for metadata or for room in buffer.memory.
 setting-delivery-timeout-ms = The maximum time from send() to success or failure, including retries.
 setting-retries = How many times a failed batch is resent, within the limit of delivery.timeout.ms.
 setting-retry-backoff-ms = The wait before the first retry. It then doubles, up to retry.backoff.max.ms.

@@ -47,6 +47,7 @@ fn awaited(snapshot: &[Cause]) -> Option<Message> {
     snapshot.iter().find_map(|cause| match cause.fact {
         Fact::NoProducerId { .. } => Some(message!("why-awaited-producer-id")),
         Fact::SendWaitsForMetadata { .. } => Some(message!("why-awaited-metadata")),
+        Fact::SendWaitsForMemory { .. } => Some(message!("why-awaited-memory")),
         Fact::Lingers { .. } => Some(message!("why-awaited-linger")),
         _ => {
             let side_by_side =

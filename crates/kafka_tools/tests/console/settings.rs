@@ -13,7 +13,7 @@ fn a_setting_that_is_not_modelled_is_named_in_a_remark() {
     for (command, name) in [
         ("topic other preallocate=true", "preallocate"),
         ("config topic orders flush.ms=1", "flush.ms"),
-        ("echo a | kafka-console-producer --topic orders --command-property buffer.memory=1", "buffer.memory"),
+        ("echo a | kafka-console-producer --topic orders --command-property send.buffer.bytes=1", "send.buffer.bytes"),
     ] {
         let printed = terminal.enter(command);
         assert!(!printed.failed, "{command}: {}", printed.notes);

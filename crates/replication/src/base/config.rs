@@ -568,6 +568,7 @@ settings! {
         transactional_id: Option<String> = "" "transactional.id" Kind::Text;
         transaction_timeout: Millis = "60000" "transaction.timeout.ms" INT_MS_OR_ZERO;
         batch_size: i32 = "16384" "batch.size" COUNT_OR_ZERO;
+        buffer_memory: i64 = "33554432" "buffer.memory" Kind::Int { least: 0, most: i64::MAX };
         linger: Millis = "5" "linger.ms" MS_OR_ZERO;
         max_in_flight: i32 = "5" "max.in.flight.requests.per.connection" COUNT;
         max_request_size: i32 = "1048576" "max.request.size" COUNT_OR_ZERO;

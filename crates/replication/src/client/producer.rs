@@ -1,10 +1,10 @@
 //! The Java producer: `send()` on the application's thread, and a sender that carries batches to the leaders.
 //!
-//! A record waits for its topic's metadata (`max.block.ms`), is given a partition, joins a batch (`batch.size`,
-//! `linger.ms`), travels with one batch of each ready partition of the same leader, and is retried after retriable
-//! errors until `delivery.timeout.ms` is over. After each input (a message, timer or command) the application's
-//! thread runs until it blocks, and then the sender's loop until it has nothing to do. An idempotent producer first
-//! gets a producer id, and then gives its batches sequence numbers (`transaction_manager.rs`).
+//! A record waits for its topic's metadata and for room in `buffer.memory` (together `max.block.ms`), joins a batch of
+//! its partition (`batch.size`, `linger.ms`), travels with one batch of each ready partition of the same leader, and is
+//! retried after retriable errors until `delivery.timeout.ms` is over. After each input (a message, timer or command)
+//! the application's thread runs until it blocks, and then the sender's loop until it has nothing to do. An idempotent
+//! producer first gets a producer id, and then gives its batches sequence numbers (`transaction_manager.rs`).
 //!
 //! Simplified: one application thread, so a `send()` that waits holds back the calls after it; all records of one call
 //! are in the accumulator before the sender runs. Transactions are in `txn`. With `client=librdkafka` the
@@ -28,7 +28,7 @@ pub mod txn;
 
 use std::sync::Arc;
 
-use self::accumulator::RecordAccumulator;
+use self::accumulator::{RecordAccumulator, allocation};
 use self::batch::ProducerBatch;
 use self::identity::IdState;
 use self::librdkafka::Librdkafka;
@@ -61,12 +61,12 @@ pub struct Call {
     pub made: SimTime,
 }
 
-/// The wait of the first pending `send()` for metadata of its topic.
+/// What the first pending `send()` is blocked on.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct MetadataWait {
-    pub since: SimTime,
-    /// The metadata version when the wait began. A newer one ends the wait, or causes another request.
-    update_version: u32,
+enum BlockedOn {
+    /// With the metadata version when it last asked. A newer one ends the wait, or causes another request.
+    Metadata(u32),
+    Memory,
 }
 
 /// An unanswered request, with the state needed to handle its response.
@@ -102,9 +102,10 @@ pub struct Producer {
     librdkafka: Librdkafka,
     /// The transaction state. `None` without a `transactional.id`.
     txn: Option<Box<TxnSession>>,
-    /// In the order called; in Java's producer only the first can be waiting for metadata.
+    /// In the order called; in Java's producer only the first can be blocked.
     calls: SharedQueue<Call>,
-    metadata_wait: Option<MetadataWait>,
+    /// With the time since when. `Timer::MaxBlock` is running.
+    blocked: Option<(BlockedOn, SimTime)>,
     /// When the running `Timer::DeliveryTimeout` fires.
     delivery_timer: Option<SimTime>,
     /// `close()` was called: everything is sendable, and the process ends when nothing is left.
@@ -120,6 +121,8 @@ pub enum RecordState {
     NotCalledYet,
     /// Its `send()` waits for metadata of the topic.
     WaitsForMetadata { since: SimTime },
+    /// Its `send()`, or an earlier one, waits for room in `buffer.memory`.
+    WaitsForMemory,
     /// In the accumulator.
     Queued {
         partition: TopicPartition,
@@ -153,7 +156,7 @@ impl Producer {
             librdkafka: Librdkafka::default(),
             txn: None,
             calls: SharedQueue::default(),
-            metadata_wait: None,
+            blocked: None,
             delivery_timer: None,
             closing: false,
             woke_at: at,
@@ -249,12 +252,17 @@ impl Producer {
             Timer::ProducerIdRetry if self.id_state() == Some(IdState::BackingOff) => {
                 self.set_id_state(IdState::Wanted)
             }
-            Timer::MaxBlock if self.metadata_wait.take().is_some() => {
+            Timer::MaxBlock => {
+                let error = match self.blocked.take() {
+                    Some((BlockedOn::Metadata(_), _)) => SendError::Timeout { ever_sent: false },
+                    Some((BlockedOn::Memory, _)) => SendError::BufferExhausted,
+                    None => return,
+                };
                 self.fail_transaction(ErrorCode::RequestTimedOut);
                 if let Some(call) = self.calls.front() {
                     out.explain(Why::GaveUp { record: call.record.id, setting: "max.block.ms" });
                 }
-                self.fail_call(SendError::Timeout { ever_sent: false }, at, out);
+                self.fail_call(error, at, out);
             }
             _ => {
                 for lost in self.client.timer_fired(timer, at, settings, out) {
@@ -272,8 +280,14 @@ impl Producer {
         if config.is_librdkafka() {
             self.serve(at, config, out);
         } else {
-            while !self.calls.is_empty() && self.send_first(at, config, out) {}
-            self.run_sender(at, config, out);
+            loop {
+                while self.send_first(at, config, out) {}
+                self.run_sender(at, config, out);
+                // The sender frees memory when batches expire, or leave with acks=0.
+                if !self.waits_for_memory() || !self.send_first(at, config, out) {
+                    break;
+                }
+            }
         }
         if self.closing && self.calls.is_empty() && !self.has_undone_batches() {
             out.exit();
@@ -285,18 +299,16 @@ impl Producer {
         self.accumulator.has_undrained() || self.client.in_flight().next().is_some()
     }
 
-    /// Runs the first pending `send()`. Returns false if it has to wait for metadata. Source: KafkaProducer.doSend,
-    /// waitOnMetadata.
+    /// Runs the first pending `send()`. Returns false if there is none, or it blocks.
+    /// Source: KafkaProducer.doSend, waitOnMetadata.
     fn send_first(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) -> bool {
         let Some(call) = self.calls.front() else { return false };
         if let Some(error) = self.transactions.as_ref().and_then(TransactionManager::fatal) {
-            self.end_metadata_wait(out);
             self.fail_call(SendError::Broker(error), at, out);
             return true;
         }
         self.client.metadata.add_topic(&call.topic, at);
         if self.client.metadata.topic_error(&call.topic) == Some(ErrorCode::InvalidTopicException) {
-            self.end_metadata_wait(out);
             self.fail_transaction(ErrorCode::InvalidTopicException);
             self.fail_call(SendError::Broker(ErrorCode::InvalidTopicException), at, out);
             return true;
@@ -307,9 +319,7 @@ impl Producer {
         let required_count = call.record.partition.map_or(1, |partition| partition.saturating_add(1));
         match topic {
             Some(topic) if partition_count >= required_count => {
-                self.end_metadata_wait(out);
-                self.append_first(topic, partition_count, at, config, out);
-                true
+                self.append_first(topic, partition_count, at, config, out)
             }
             _ => {
                 self.wait_for_metadata(at, config, out);
@@ -320,28 +330,36 @@ impl Producer {
 
     /// Asks for the topic when the wait begins, and again after every response that did not have it.
     fn wait_for_metadata(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) {
-        let Some(call) = self.calls.front() else { return };
-        let version = self.client.metadata.update_version();
-        match &mut self.metadata_wait {
-            None => {
-                out.set_timer(Timer::MaxBlock, config.max_block);
-                out.explain(Why::SendWaitsForMetadata { topic: call.topic.clone(), until: at + config.max_block });
-                self.metadata_wait = Some(MetadataWait { since: at, update_version: version });
-            }
-            Some(wait) if wait.update_version < version => wait.update_version = version,
-            Some(_) => return,
+        let Some(topic) = self.calls.front().map(|call| call.topic.clone()) else { return };
+        let on = BlockedOn::Metadata(self.client.metadata.update_version());
+        match self.blocked {
+            None => out.explain(Why::SendWaitsForMetadata { topic: topic.clone(), until: at + config.max_block }),
+            Some((already_on, _)) if already_on == on => return,
+            Some(_) => {}
         }
-        self.client.metadata.request_update_for_topic(&call.topic);
+        self.block(on, at, config, out);
+        self.client.metadata.request_update_for_topic(&topic);
         self.woke_at = at;
     }
 
-    fn end_metadata_wait(&mut self, out: &mut Outbox) {
-        if self.metadata_wait.take().is_some() {
-            out.cancel_timer(Timer::MaxBlock);
+    /// The waits of one call share its `max.block.ms`.
+    fn block(&mut self, on: BlockedOn, at: SimTime, config: &ProducerConfig, out: &mut Outbox) {
+        if self.blocked.is_none() {
+            out.set_timer(Timer::MaxBlock, config.max_block);
         }
+        self.blocked = Some((on, self.blocked.map_or(at, |(_, since)| since)));
     }
 
-    /// Gives the first call's record a partition and a place in a batch. Source: KafkaProducer.doSend, partition.
+    /// The first `send()` returns.
+    fn finish_call(&mut self, out: &mut Outbox) -> Option<Call> {
+        if self.blocked.take().is_some() {
+            out.cancel_timer(Timer::MaxBlock);
+        }
+        self.calls.pop_front()
+    }
+
+    /// Gives the first call's record a partition and a place in a batch. Returns false if it has to wait for memory.
+    /// Source: KafkaProducer.doSend, partition, ensureValidRecordSize; BufferPool.allocate.
     fn append_first(
         &mut self,
         topic: TopicId,
@@ -349,10 +367,8 @@ impl Producer {
         at: SimTime,
         config: &ProducerConfig,
         out: &mut Outbox,
-    ) {
-        let Some(Call { record, topic: name, .. }) = self.calls.pop_front() else {
-            return;
-        };
+    ) -> bool {
+        let Some(Call { record, .. }) = self.calls.front() else { return false };
         let snapshot = self.client.metadata.snapshot();
         let key = record.payload.key_of(record.id);
         let is_sticky = record.partition.is_none() && key.is_none();
@@ -361,31 +377,37 @@ impl Producer {
             (None, Some(key)) => partition_for_key(key.as_bytes(), partitions),
             (None, None) => self.accumulator.sticky_partition(topic, snapshot, config),
         };
-        let record = Record::new(record.id, at.as_millis(), record.payload);
-        if index < 0 {
-            // A ProducerRecord with a negative partition cannot be made.
-            fail_record(name, &record, SendError::Broker(ErrorCode::InvalidRequest), at, out);
-            return;
-        }
-        if record.batch_size_upper_bound() > i64::from(config.max_request_size) {
-            self.fail_transaction(ErrorCode::MessageTooLarge);
-            fail_record(name, &record, SendError::Broker(ErrorCode::MessageTooLarge), at, out);
-            return;
-        }
         let partition = TopicPartition::new(topic, index);
-        if let Some(txn) = &mut self.txn
-            && let Err(error) = txn.add_record(record.id, partition, out)
-        {
-            return fail_record(name, &record, error, at, out);
-        }
+        let record = Record::new(record.id, at.as_millis(), record.payload.clone());
+        let size = record.batch_size_upper_bound();
         let is_new_batch = !self.accumulator.has_room_for(partition, &record);
+        let error = if index < 0 {
+            // A ProducerRecord with a negative partition cannot be made.
+            Some(SendError::Broker(ErrorCode::InvalidRequest))
+        } else if size > config.buffer_memory.min(config.max_request_size.into()) {
+            self.fail_transaction(ErrorCode::MessageTooLarge);
+            Some(SendError::Broker(ErrorCode::MessageTooLarge))
+        } else if i64::from(config.batch_size) > config.buffer_memory {
+            Some(SendError::BatchAboveBuffer)
+        } else if is_new_batch && allocation(size, config) > self.accumulator.free_memory(config) {
+            self.block(BlockedOn::Memory, at, config, out);
+            return false;
+        } else {
+            self.txn.as_mut().and_then(|txn| txn.add_record(record.id, partition, out).err())
+        };
+        if let Some(error) = error {
+            self.fail_call(error, at, out);
+            return true;
+        }
+        self.finish_call(out);
         let bytes = self.accumulator.append(partition, record, at, config);
         if is_new_batch || self.accumulator.has_full_batch(partition) {
             self.woke_at = at;
         }
         if is_sticky {
-            self.accumulator.sticky_appended(topic, bytes, snapshot, config);
+            self.accumulator.sticky_appended(topic, bytes, self.client.metadata.snapshot(), config);
         }
+        true
     }
 
     /// A record that fails in `send()` keeps its transaction from committing, like one that fails later.
@@ -395,14 +417,15 @@ impl Producer {
         }
     }
 
-    /// Batches do not linger while the producer closes, or ends a transaction.
+    /// Batches do not linger while the producer closes, is out of memory, or ends a transaction.
+    /// Source: RecordAccumulator.batchReady.
     fn is_flushing(&self) -> bool {
-        self.closing || self.txn.as_ref().is_some_and(|txn| txn.state.is_completing())
+        self.closing || self.waits_for_memory() || self.txn.as_ref().is_some_and(|txn| txn.state.is_completing())
     }
 
     /// Fails the first `send()` before its record reaches the accumulator.
     fn fail_call(&mut self, error: SendError, at: SimTime, out: &mut Outbox) {
-        if let Some(call) = self.calls.pop_front() {
+        if let Some(call) = self.finish_call(out) {
             let record = Record::new(call.record.id, at.as_millis(), call.record.payload);
             fail_record(call.topic, &record, error, at, out);
         }
@@ -426,13 +449,14 @@ fn failed_record(topic: Option<Arc<str>>, record: &Record, created: SimTime) -> 
 
 /// Read-only accessors for the view and the invariants.
 impl Producer {
-    /// Calls that have not returned; the first may be waiting for metadata.
+    /// Calls that have not returned; the first may be blocked.
     pub fn calls(&self) -> &SharedQueue<Call> {
         &self.calls
     }
 
-    pub fn metadata_wait(&self) -> Option<MetadataWait> {
-        self.metadata_wait
+    /// Whether the first call is blocked because `buffer.memory` has no room for its batch.
+    pub fn waits_for_memory(&self) -> bool {
+        matches!(self.blocked, Some((BlockedOn::Memory, _)))
     }
 
     /// Batches that wait, by partition, the next to be sent first.
@@ -466,8 +490,9 @@ impl Producer {
     pub fn record_state(&self, id: RecordId) -> Option<RecordState> {
         let has_record = |batch: &&ProducerBatch| batch.records().iter().any(|record| record.id == id);
         if let Some((index, call)) = self.calls.iter().enumerate().find(|(_, call)| call.record.id == id) {
-            return Some(match self.metadata_wait {
-                Some(wait) if index == 0 => RecordState::WaitsForMetadata { since: wait.since },
+            return Some(match self.blocked {
+                Some((BlockedOn::Memory, _)) => RecordState::WaitsForMemory,
+                Some((BlockedOn::Metadata(_), since)) if index == 0 => RecordState::WaitsForMetadata { since },
                 _ if self.librdkafka.has_topic(&call.topic) => RecordState::WaitsForMetadata { since: call.made },
                 _ => RecordState::NotCalledYet,
             });
@@ -489,17 +514,11 @@ impl Producer {
         })
     }
 
-    /// Why the first `send()` has not returned.
-    pub fn why_send_waits(&self, config: &ProducerConfig) -> Option<Why> {
-        let (until, _) = self.metadata_deadline(config)?;
-        Some(Why::SendWaitsForMetadata { topic: self.calls.front()?.topic.clone(), until })
-    }
-
-    /// When the first call stops waiting for metadata and fails, and the setting that says so.
-    pub fn metadata_deadline(&self, config: &ProducerConfig) -> Option<(SimTime, &'static str)> {
+    /// When the first call stops waiting and fails, and the setting that says so.
+    pub fn first_call_deadline(&self, config: &ProducerConfig) -> Option<(SimTime, &'static str)> {
         match config.is_librdkafka() {
             true => Some(self.call_deadline(self.calls.front()?, config)),
-            false => Some((self.metadata_wait?.since + config.max_block, "max.block.ms")),
+            false => Some((self.blocked?.1 + config.max_block, "max.block.ms")),
         }
     }
 

@@ -134,11 +134,16 @@ pub enum ReadError {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum SendError {
     /// The exception for this error code, which is not retriable or outlasted the retries. The client itself can raise
-    /// `REQUEST_TIMED_OUT` and `NETWORK_EXCEPTION`, and `MESSAGE_TOO_LARGE` for a record above `max.request.size`.
+    /// `REQUEST_TIMED_OUT` and `NETWORK_EXCEPTION`, and `MESSAGE_TOO_LARGE` for a record above `max.request.size` or
+    /// `buffer.memory`.
     Broker(ErrorCode),
     /// `TimeoutException`: `delivery.timeout.ms` or `max.block.ms` is over. A record that was ever sent may have been
     /// stored.
     Timeout { ever_sent: bool },
+    /// `BufferExhaustedException`: `buffer.memory` had no room for a new batch within `max.block.ms`.
+    BufferExhausted,
+    /// `IllegalArgumentException`: `batch.size` is above `buffer.memory`, so no batch ever fits.
+    BatchAboveBuffer,
     /// `IllegalStateException`: a transactional producer has no transaction open.
     NotInTransaction,
     /// `TransactionAbortedException`: the application aborted before the record was sent.

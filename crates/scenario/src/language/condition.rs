@@ -266,6 +266,8 @@ static PRODUCER: &[FactSpec] = &[
         &[
             "none",
             "TimeoutException",
+            "BufferExhaustedException",
+            "IllegalArgumentException",
             "IllegalStateException",
             "TransactionAbortedException",
             LibrdkafkaError::TimedOut.name(),

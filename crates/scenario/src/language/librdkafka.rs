@@ -67,7 +67,8 @@ pub(super) fn setting<'a>(
         return Ok(Some(property.setting));
     }
     // librdkafka's `metadata.max.age.ms` is the lifetime of a cache, not the interval of the refresh.
-    if NOT_MODELLED.contains(&key) || key == "metadata.max.age.ms" {
+    // It has no `buffer.memory`, but saved stories may set that.
+    if NOT_MODELLED.contains(&key) || matches!(key, "metadata.max.age.ms" | "buffer.memory") {
         return Ok(None);
     }
     if key.starts_with("transaction") && ProducerConfig::default().get(key).is_some() {

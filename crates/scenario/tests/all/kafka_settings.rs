@@ -128,7 +128,7 @@ fn a_setting_that_is_not_modelled_gets_a_remark_and_changes_nothing() {
     assert_eq!(
         digest(
             "cluster brokers=1 num.io.threads=16 num.replica.fetchers=4\ntopic t preallocate=true as=made\n\
-             producer p buffer.memory=1\nconfig topic t compression.type=lz4\nconfig producer p client.id=a"
+             producer p send.buffer.bytes=1\nconfig topic t compression.type=lz4\nconfig producer p client.id=a"
         ),
         digest("cluster brokers=1\ntopic t as=made\nproducer p")
     );

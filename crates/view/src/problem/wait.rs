@@ -227,14 +227,7 @@ pub fn stale_metadata_source(cluster: &Cluster, client: ClientId, id: TopicParti
 }
 
 fn pending(world: &World, producer: &Producer, config: &ProducerConfig) -> Map<Option<TopicPartition>, Pending> {
-    let mut all = Map::new();
-    if let Some(call) = producer.calls().front() {
-        let records = producer.calls().len() as u32;
-        let is_limited = !config.is_librdkafka() || config.delivery_timeout < NO_TIMEOUT;
-        let expiry = if is_limited { producer.metadata_deadline(config) } else { None };
-        let (oldest, errors) = (call.record.id, Set::new());
-        all.insert(None, Pending { oldest, records, sent_to: None, errors, expiry, attempts_left: None });
-    }
+    let mut all: Map<_, Pending> = Map::new();
     let sent =
         producer.in_flight().flat_map(|(to, since, batches)| batches.iter().map(move |it| (it, Some((to, since)))));
     let queued = producer.accumulator().queues().values().flat_map(|queue| queue.batches.iter().map(|it| (it, None)));
@@ -253,6 +246,19 @@ fn pending(world: &World, producer: &Producer, config: &ProducerConfig) -> Map<O
         pending.attempts_left = earliest(pending.attempts_left, attempts_left);
         if batch.attempts > 0 {
             pending.errors.extend(world.truth.record(first).and_then(|(_, truth)| Some(truth?.error_response?.error)));
+        }
+    }
+    if let Some(call) = producer.calls().front() {
+        let records = producer.calls().len() as u32;
+        let is_limited = !config.is_librdkafka() || config.delivery_timeout < NO_TIMEOUT;
+        let expiry = if is_limited { producer.first_call_deadline(config) } else { None };
+        // What keeps the oldest batch in a full buffer also keeps the calls out of it.
+        if let Some(batches) = all.values_mut().min_by_key(|it| it.oldest).filter(|_| producer.waits_for_memory()) {
+            batches.records += records;
+            batches.expiry = earliest(batches.expiry, expiry);
+        } else {
+            let (oldest, errors) = (call.record.id, Set::new());
+            all.insert(None, Pending { oldest, records, sent_to: None, errors, expiry, attempts_left: None });
         }
     }
     all

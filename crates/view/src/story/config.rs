@@ -175,7 +175,8 @@ fn bounds(kind: Kind) -> (String, String) {
 }
 
 fn unit(setting: &Setting) -> &'static str {
-    let counts_bytes = setting.name.contains("bytes") || matches!(setting.name, "batch.size" | "max.request.size");
+    let counts_bytes =
+        setting.name.contains("bytes") || matches!(setting.name, "batch.size" | "buffer.memory" | "max.request.size");
     match setting.kind {
         Kind::Millis { .. } => "ms",
         Kind::Int { .. } if setting.name.ends_with(".seconds") => "s",

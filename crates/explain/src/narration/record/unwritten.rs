@@ -130,7 +130,7 @@ fn lacks_leader(cluster: &Cluster, record: &SentRecord) -> bool {
             let leader = cluster.registration(partition).and_then(|it| it.leader);
             leader.is_none() || producer.client().metadata.snapshot().leader(partition) != leader
         }
-        Some(RecordState::InFlight { .. }) | None => false,
+        Some(RecordState::WaitsForMemory | RecordState::InFlight { .. }) | None => false,
     }
 }
 

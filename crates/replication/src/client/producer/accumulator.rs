@@ -5,9 +5,9 @@
 //! partitions is drained, that is, taken out into one request. Retried batches go back to the front; those of an
 //! idempotent producer in the order of their sequence numbers.
 //!
-//! Not modelled: `buffer.memory`; `send()` never waits for it.
+//! Each of Java's batches holds its share of `buffer.memory` from its first record until the sender is done with it.
 //!
-//! Source: RecordAccumulator.
+//! Source: RecordAccumulator, BufferPool.
 
 use std::collections::VecDeque;
 
@@ -51,6 +51,14 @@ pub struct RecordAccumulator {
     drain_index: Map<BrokerId, TopicPartition>,
     /// The `number` for the next new batch. It identifies the batch, and is not a sequence number.
     next_batch: u64,
+    /// The bytes of `buffer.memory` that batches hold, including those in flight.
+    allocated: i64,
+}
+
+/// The bytes of `buffer.memory` that a new batch takes, however little it comes to hold. `first_record` is the upper bound
+/// of that record's size. Source: RecordAccumulator.append.
+pub fn allocation(first_record: i64, config: &ProducerConfig) -> i64 {
+    if config.is_librdkafka() { 0 } else { first_record.max(config.batch_size.into()) }
 }
 
 /// The result of scanning all queues. Source: RecordAccumulator.ready.
@@ -86,6 +94,16 @@ impl RecordAccumulator {
         !self.queues.is_empty()
     }
 
+    pub fn free_memory(&self, config: &ProducerConfig) -> i64 {
+        config.buffer_memory - self.allocated
+    }
+
+    /// Frees the memory of a batch whose request has ended, and which is not put back. A batch that has expired in flight
+    /// holds it until then. Source: RecordAccumulator.deallocate; Sender.failBatch.
+    pub fn deallocate(&mut self, batch: &ProducerBatch) {
+        self.allocated -= batch.allocated;
+    }
+
     /// Whether the record would join the last batch of its partition, and not open a new one.
     pub fn has_room_for(&self, partition: TopicPartition, record: &Record) -> bool {
         self.queues.get(&partition).and_then(|queue| queue.batches.back()).is_some_and(|last| last.has_room_for(record))
@@ -115,6 +133,8 @@ impl RecordAccumulator {
         let limit = if config.is_librdkafka() { config.max_request_size } else { i32::MAX };
         let capacity = i64::from(config.batch_size.min(limit)).max(BATCH_OVERHEAD + size);
         let mut batch = ProducerBatch::new(self.next_batch, partition, capacity, at);
+        batch.allocated = allocation(record.batch_size_upper_bound(), config);
+        self.allocated += batch.allocated;
         self.next_batch += 1;
         // An empty batch takes any record.
         let _ = batch.try_append(record);
@@ -398,6 +418,7 @@ impl RecordAccumulator {
         for Queue { batches, .. } in self.queues.values_mut() {
             taken.extend(batches.split_off(batches.partition_point(is_kept)));
         }
+        taken.iter().for_each(|batch| self.deallocate(batch));
         taken
     }
 
@@ -432,6 +453,7 @@ impl RecordAccumulator {
                 expired.extend(queue.batches.pop_front());
             }
         }
+        expired.iter().for_each(|batch| self.deallocate(batch));
         expired
     }
 

@@ -34,6 +34,8 @@ pub struct ProducerBatch {
     size_in_bytes: i64,
     /// What it may grow to: `batch.size`, or the first record if that is larger.
     capacity: i64,
+    /// The bytes of `buffer.memory` that it holds. None for a part of a split batch, and with librdkafka.
+    pub(super) allocated: i64,
     /// When its first record was appended; `delivery.timeout.ms` counts from here.
     pub created: SimTime,
     /// How often it was re-enqueued, that is, put back into its queue to be retried.
@@ -68,6 +70,7 @@ impl ProducerBatch {
             records: Records::Open(Vec::new()),
             size_in_bytes: BATCH_OVERHEAD,
             capacity,
+            allocated: 0,
             created,
             attempts: 0,
             free_attempts: 0,

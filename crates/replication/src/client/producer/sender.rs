@@ -364,6 +364,9 @@ impl Producer {
         let (partition, error) = (batch.partition, response.error);
         let action = batch_action(&batch, response, at, config, self.transactions.as_ref());
         self.update_sequences(&batch, action, response, config);
+        if !matches!(action, BatchAction::Retry { .. }) {
+            self.accumulator.deallocate(&batch);
+        }
         match action {
             BatchAction::AlreadyDone => {}
             BatchAction::Split => {

@@ -98,16 +98,20 @@ impl<'a> WhyContext<'a> {
         if producer.txn().is_some_and(|txn| txn.blocked_in().is_some() && txn.awaits_coordinator()) {
             return self.transaction_waits(client, producer, None).unwrap_or_default();
         }
-        let (Some(Why::SendWaitsForMetadata { topic, until }), Some((_, setting))) =
-            (producer.why_send_waits(config), producer.metadata_deadline(config))
+        let (Some(call), Some((until, setting))) = (producer.calls().front(), producer.first_call_deadline(config))
         else {
             return Chain::new();
         };
+        let (name, ends_in) = (self.node_name(NodeId::Client(client)), self.time_until(until));
+        let behind = producer.calls().len() as u32 - 1;
+        if producer.waits_for_memory() {
+            return one(Fact::SendWaitsForMemory { producer: name, bytes: config.buffer_memory, ends_in, behind });
+        }
         let head = one(Fact::SendWaitsForMetadata {
-            producer: self.node_name(NodeId::Client(client)),
-            topic: topic.to_string(),
-            ends_in: self.time_until(until),
-            behind: (!config.is_librdkafka()).then(|| producer.calls().len() as u32 - 1),
+            producer: name,
+            topic: call.topic.to_string(),
+            ends_in,
+            behind: (!config.is_librdkafka()).then_some(behind),
             setting: setting.into(),
         });
         head.then(self.metadata_request(&PendingRequests::of(client, producer.client())))

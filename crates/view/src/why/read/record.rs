@@ -14,6 +14,7 @@ use simulation::ledger::{self, Fate, Ledger};
 
 use super::producer::in_flight;
 use super::{Chain, ChainExt, WhyContext, branch, maybe, one};
+use crate::board::tape::held_batches;
 use crate::ledger::read::{alternatives, cause};
 use crate::name;
 use crate::why::Fact;
@@ -152,6 +153,13 @@ impl<'a> WhyContext<'a> {
             return self.raw_waits(client);
         };
         Some(match producer.record_state(id) {
+            // The oldest batch is the first that can make room.
+            Some(RecordState::WaitsForMemory) => {
+                let batches = self.cluster.slot(NodeId::Client(client)).into_iter().flat_map(held_batches);
+                let oldest = batches.filter_map(|batch| Some(batch.records().first()?.id)).min();
+                let rest = oldest.and_then(|oldest| self.pending_result(oldest));
+                self.call_waits(client, producer, config).then(rest.unwrap_or_default())
+            }
             Some(RecordState::WaitsForMetadata { .. } | RecordState::NotCalledYet) => {
                 self.call_waits(client, producer, config)
             }
