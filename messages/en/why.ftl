@@ -567,7 +567,7 @@ why-send-waits-for-metadata = { $behind ->
         calls queued behind it. The blocked call
 } will time out in { DURATION($ends_in) } ({ $setting }).
 why-send-waits-for-memory = { SUBJECT($producer) } is blocked in send(), because earlier batches have filled its
-    { BYTES($bytes) } of buffer.memory. Unless one of them completes first, the call will fail in { DURATION($ends_in) }
+    { $size } of buffer.memory. Unless one of them completes first, the call will fail in { DURATION($ends_in) }
     (max.block.ms).{ $behind ->
     [0] { "" }
     [one] { " " }One more call is queued behind it.

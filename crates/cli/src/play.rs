@@ -106,6 +106,12 @@ fn check_one(file: &str) -> Outcome {
     let text = read_story(file, &[])?;
     let sweep_checked = sweep::check_first(&parse(file, &text)?).map_err(|error| format!("{file}: {error}"))?;
     let (story, mut runner) = run_story(file, &text)?;
+    // All that an administrative line prints is why it has had no effect.
+    for executed in runner.executed.iter().filter(|it| it.line.tool.is_none()) {
+        if let (Command::Admin(_), Some(remark)) = (&executed.line.command, &executed.printed) {
+            eprint!("{file}: line {}: {}", executed.line.at.line, remark.trim_start_matches("# "));
+        }
+    }
     let unexpected_violations = unexpected(&story, &mut runner.history);
     let world = runner.history.world();
     for (at, violation) in runner.history.track().violations() {

@@ -1,9 +1,7 @@
-//! With `auto.create.topics.enable=true`, a client that asks for the metadata of a missing topic brings it into being.
+//! Unless `auto.create.topics.enable` is false, a client that asks for the metadata of a missing topic creates it.
 //!
 //! The broker responds that the topic is unknown, and asks the controller to create it. The client finds it when it
 //! asks again. The broker keeps trying for a minute, even if the client has gone.
-//!
-//! Differs: Kafka's default is true. Here a story has to set it.
 //!
 //! Source: KafkaApis.getTopicMetadata, DefaultAutoTopicCreationManager.
 
@@ -39,7 +37,7 @@ impl Broker {
         request: &MetadataRequest,
     ) {
         let config = context.config.broker();
-        if config.auto_create_topics != Some(true) || !request.allow_auto_topic_creation {
+        if config.auto_create_topics == Some(false) || !request.allow_auto_topic_creation {
             return;
         }
         self.pending_topics.retain(|pending| pending.until > context.at);

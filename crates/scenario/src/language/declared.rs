@@ -52,7 +52,8 @@ pub struct Declarations {
     pub version: KafkaVersion,
     /// The cluster is too old to assign replicas to log directories.
     pub lacks_directories: bool,
-    /// A broker has `auto.create.topics.enable=true`, so a client may name a topic that no line has created.
+    /// A line says `auto.create.topics.enable=true`, so a client may name a topic that no line has created. That is
+    /// also the default, but without those words such a name is taken for a typo.
     pub creates_topics: bool,
     /// The highest `num.partitions` of any process: a topic that creates itself may have that many.
     pub most_automatic_partitions: i32,
@@ -239,8 +240,7 @@ impl Declarations {
     /// Number of partitions of a topic.
     pub fn topic(&self, name: &str, at: SourceLocation) -> Result<i32, StoryError> {
         // A deleted topic may come back with another number of partitions.
-        let may_come_back = self.creates_topics && self.deleted_topics.contains(name);
-        let least = if may_come_back { self.most_automatic_partitions } else { 0 };
+        let least = if self.deleted_topics.contains(name) { self.most_automatic_partitions } else { 0 };
         self.topics.get(name).map(|partitions| least.max(*partitions)).ok_or_else(|| {
             let topics: Vec<_> = self.topics.keys().map(String::as_str).collect();
             let expected = did_you_mean(name, &topics).unwrap_or_else(|| format!("topics are {}", choices(&topics)));

@@ -37,7 +37,10 @@ impl Runner {
             Command::HoldReplica { broker, partition, held } => {
                 self.hold_replica(*broker, partition.as_ref(), *held, at)
             }
-            Command::Admin(request) => self.administer(request, at),
+            Command::Admin(request) => {
+                let remark = self.remark_on_recreated_topic(request);
+                return self.administer(request, at).map(|()| remark);
+            }
             Command::Txn(command) => self.txn(command, at),
             Command::Producer { name, config } => self.add_client(name, ClientKind::Producer((**config).clone()), at),
             Command::Consumer { name, config } => self.add_client(name, ClientKind::Consumer((**config).clone()), at),

@@ -11,11 +11,12 @@ use replication::message::{Connection, Purpose, Request, Response};
 use replication::node::Node;
 use simulation::act::{ClientKind, Direction};
 use simulation::network::Link;
+use simulation::observe::MomentKind;
 
 use super::waiting::WaitTarget;
-use super::{Outcome, Runner, SET_UP_TIMEOUT};
+use super::{ExecutedLine, Outcome, Runner, SET_UP_TIMEOUT};
 use crate::facts::NamedRequest;
-use crate::language::command::{AdminRequest, RawRequest};
+use crate::language::command::{AdminRequest, Command, RawRequest};
 use crate::language::error::{SourceLocation, StoryError};
 use crate::language::value::{NodeName, PartitionName};
 use crate::raw_request::raw_request;
@@ -62,6 +63,27 @@ impl Runner {
             _ if matches!(request, Request::CreateTopics(_)) => self.queue_wait(WaitTarget::Settled, SET_UP_TIMEOUT),
             _ => Ok(()),
         }
+    }
+
+    /// After `begin`, a line doesn't wait for the controller's response. So this says that a `topic` line comes too
+    /// late, because a client has brought the topic back since it was deleted.
+    pub(super) fn remark_on_recreated_topic(&self, admin: &AdminRequest) -> Option<String> {
+        let (Request::CreateTopics(request), None) = (&admin.request, &admin.name) else { return None };
+        let name = &request.topics.first()?.name;
+        let deletes_it = |executed: &&ExecutedLine| {
+            matches!(&executed.line.command, Command::Admin(AdminRequest { request: Request::DeleteTopics(it), .. })
+                if it.topic == *name)
+        };
+        let deleted_at = self.executed.iter().rfind(deletes_it).map_or(0, |executed| executed.from.position);
+        let moments = self.history.track().moments_up_to(self.history.position()).rev();
+        let mut since = moments.take_while(|moment| moment.position > deleted_at);
+        let exists = self.history.world().cluster.metadata()?.topic_ids.contains_key(name);
+        (exists && since.any(|moment| moment.kind == MomentKind::TopicAutoCreated)).then(|| {
+            format!(
+                "# Topic '{name}' already exists, so this line has no effect. A client's request has created it with \
+                 the default settings (auto.create.topics.enable).\n"
+            )
+        })
     }
 
     /// What kafka-reassign-partitions prints if it rejects a plan itself, without asking the controller.

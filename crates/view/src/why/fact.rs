@@ -342,6 +342,7 @@ facts! {
         /// A `send()` waits for room in `buffer.memory`, which has `bytes`, and calls behind it wait for it.
         SendWaitsForMemory { producer: String, bytes: i64, ends_in: i64, behind: u32 } => {
             say "why-send-waits-for-memory";
+            with size = Value::Bytes(*bytes as u64);
         }
         /// A partition's queue in the producer. `attempts` are those of its oldest batch.
         BatchQueued { partition: String, records: u32, batches: u32, attempts: u32 } => {
