@@ -60,11 +60,12 @@ impl Default for FailureTimers {
     }
 }
 
-/// How long one request to a frozen leader can wait, in milliseconds. The engine times a request out punctually, but the
-/// Java client looks for timeouts only after sleeping, and each new batch restarts that sleep. This is a bound and no
-/// measurement, so it needs no margin. Source: NetworkClient.poll, Sender.sendProducerData; observed on 4.3.1.
+/// How long a send to a frozen or isolated leader can take under steady traffic, in milliseconds. Its batch lingers,
+/// Java's producer takes up to twice `request.timeout.ms` to give that leader up, and a second remains for reaching the
+/// new one. Source: NetworkClient.poll, Sender.sendProducerData; observed on 4.3.1.
 fn longest_request(producer: &ProducerConfig) -> i64 {
-    if producer.is_librdkafka() { 0 } else { (2 * producer.request_timeout.0).min(UNLIMITED) }
+    let of_java = producer.linger.0.saturating_add(2 * producer.request_timeout.0 + 1_000);
+    if producer.is_librdkafka() { 0 } else { of_java.min(UNLIMITED) }
 }
 
 /// The failures that have been played, by the producer and the timers. Many topics share one producer.

@@ -209,6 +209,8 @@ phases =
     .crash-others = The other brokers crash
     .start-follower = The stale broker returns
     .recover = Every broker is back
+needsResend = A lone send can keep retrying a leader that is cut off, and no setting reliably prevents that. If the send
+    fails, your application is told, and must resend the record.
 needsElr = Older records can still be lost if the last in-sync replica loses power before flushing them. Eligible leader
     replicas prevent that, and are on in clusters created with Kafka 4.1 or later.
 needsZones = Unflushed records can still be lost if all brokers lose power at once. Running the brokers in different

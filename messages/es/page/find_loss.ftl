@@ -389,6 +389,9 @@ phases =
     .crash-others = Caen los demás brokers
     .start-follower = Vuelve el broker atrasado
     .recover = Vuelven todos los brokers
+# en: 1e45f5ec
+needsResend = Un envío aislado puede seguir reintentando en un líder incomunicado, y ningún ajuste lo evita con
+    seguridad. Si el envío falla, tu aplicación recibe el error y debe reenviar el registro.
 # en: 59859677
 needsElr = Aún pueden perderse registros anteriores si la última réplica sincronizada sufre un corte de luz antes de
     volcarlos a disco. El ELR lo evita, y está activo en los clústeres creados con Kafka 4.1 o posterior.

@@ -335,6 +335,8 @@ phases =
     .crash-others = 其他 Broker 崩溃
     .start-follower = 数据陈旧的 Broker 恢复
     .recover = 所有 Broker 都已恢复
+# en: 1e45f5ec
+needsResend = 单独的一次发送可能一直向被孤立的 Leader 重试，没有哪个配置能可靠地避免这一点。如果发送失败，应用会收到错误，必须重新发送该记录。
 # en: 59859677
 needsElr = 如果最后一个同步副本在刷盘前断电，较早的记录仍可能丢失。ELR 可以避免这种情况，用 Kafka 4.1 或更高版本创建的集群默认启用。
 # en: 1f715a4b

@@ -21,6 +21,8 @@ export function incidentsView(answer: Answer, open: IncidentRuns, press: (incide
   const notApplicable = html`<span class="quiet">${labels.notApplicable}</span>`;
   const cell = (outcome: IncidentOutcome | null) =>
     html`<td>${outcome ? outcomeBadge(words, earned(outcome)) : notApplicable}</td>`;
+  const cutOff = decision.incidents.find(({ incident }) => incident === 'leader-cut-off');
+  const isStuck = [cutOff?.given, cutOff?.changed].some((outcome) => outcome === 'waits' || outcome === 'fails');
   // The button's click reaches the row.
   const row = ({ incident, given, changed }: IncidentRow) => html`<tr @click=${() => press(incident)}>
     <th scope="row"><button type="button" aria-pressed=${incident === open.incident}
@@ -32,6 +34,7 @@ export function incidentsView(answer: Answer, open: IncidentRuns, press: (incide
       <tbody>${decision.incidents.map(row)}</tbody>
     </table>
     <div class="check-remaining quiet">
+      ${isStuck ? html`<p>${labels.needsResend}</p>` : nothing}
       ${decision.remaining.includes('last-replica-standing') ? html`<p>${labels.needsElr}</p>` : nothing}
       <p>${decision.remaining.includes('all-lose-power') ? labels.needsZones : nothing} ${labels.needsBackups}</p>
     </div>

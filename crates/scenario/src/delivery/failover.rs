@@ -77,8 +77,8 @@ impl Failover {
                 runs_out_of_retries |= run.has_failed();
             }
         }
-        // A leader that is cut off still accepts connections, so each attempt costs a retry. It may also go on serving
-        // its old metadata, which no timeout outlasts, so this stall doesn't count.
+        // A leader that is cut off still accepts connections, so each attempt costs a retry. A lone send may go on
+        // retrying there, which no timeout outlasts, so this stall doesn't count.
         let others = BROKERS[1..].iter().map(|id| NodeId::Broker(*id)).chain([NodeId::Controller(CONTROLLER)]);
         let cuts =
             Vec::from_iter(others.map(|other| Operation::Cut(LinkSelector::both(NodeId::Broker(LEADER), other))));

@@ -77,9 +77,12 @@ impl Resolver<'_> {
             return;
         }
         let (mut given, is_java) = (self.facts.delivery.clone(), library.family == JAVA);
-        // A request of the Java client can wait for twice its timeout.
+        let default_linger = if self.is_before_4(library) { 0 } else { JAVA_LINGER_MS };
+        let linger = given.others.get(LINGER).map_or(default_linger, |limit| limit.value);
+        // A send of the Java client can linger, wait for twice its request's timeout, and need a second for the retry.
+        let longest_send = |request_timeout: i32| i64::from(linger) + 2 * i64::from(request_timeout) + 1_000;
         let deadline = given.timeout.as_ref().map_or(JAVA_DELIVERY_TIMEOUT_MS, |limit| limit.value.into());
-        let too_long = given.longest_request_timeout.take().filter(|it| is_java && 2 * i64::from(it.value) > deadline);
+        let too_long = given.longest_request_timeout.take().filter(|it| is_java && longest_send(it.value) > deadline);
         given.request_timeout = too_long.or(given.request_timeout);
         // Another library may have no delivery timeout for its request timeout to conflict with.
         let has_timeout = is_java || library.name == LIBRDKAFKA || given.timeout.is_some();
@@ -104,8 +107,6 @@ impl Resolver<'_> {
             ..given
         };
         let request_timeout = delivery.request_timeout.as_ref().map_or(JAVA_REQUEST_TIMEOUT_MS, |limit| limit.value);
-        let default_linger = if self.is_before_4(library) { 0 } else { JAVA_LINGER_MS };
-        let linger = delivery.others.get(LINGER).map_or(default_linger, |limit| limit.value);
         let shortest = request_timeout.saturating_add(linger);
         let too_short = delivery.timeout.as_ref().filter(|timeout| is_java && timeout.value < shortest);
         let is_idempotent = idempotence.is_some_and(|basis| basis.value == "true");

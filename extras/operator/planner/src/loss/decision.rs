@@ -175,6 +175,8 @@ impl LossSearch {
         let harmful = Vec::from_iter(self.comparison()?.rows.iter().filter(|row| match row.given {
             None | Some(IncidentOutcome::Kept) => false,
             Some(IncidentOutcome::Waits) => row.incident == Incident::Restart,
+            // A lone send keeps retrying an isolated leader, whatever the producer's limits are.
+            Some(IncidentOutcome::Fails) => row.incident != Incident::LeaderCutOff,
             Some(_) => true,
         }));
         if harmful.is_empty() {

@@ -17,7 +17,7 @@ use super::trial::{Move, SEND_TIMEOUT, Trial};
 /// The other brokers know of a new leader by then, and the old leader has not exited yet. It learns of its successor
 /// after at most twice this time, plus `linger.ms`.
 const HANDOVER: Micros = Micros(20_000);
-/// Three times Java's `request.timeout.ms`, after each of which the producer looks for a new leader.
+/// Three times the default `request.timeout.ms`, and above librdkafka's `socket.timeout.ms`.
 const FAILOVER_TIMEOUT: Micros = Micros(90_000_000);
 /// A leader drops a follower after at most 1.5 times the default `replica.lag.time.max.ms`.
 const SHRINK_TIMEOUT: Micros = Micros(50_000_000);

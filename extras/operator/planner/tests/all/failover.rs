@@ -70,6 +70,27 @@ fn no_approved_producer_fails_a_send_that_the_defaults_deliver() {
     assert!(approved > 0 && failed.is_empty(), "{approved} approved, and these fail:\n{}", failed.join("\n"));
 }
 
+/// Observed on 4.3.1: under traffic, a send to an isolated leader waits for twice `request.timeout.ms`, so it fails with
+/// `delivery.timeout.ms=60000`.
+#[test]
+fn a_timeout_that_steady_traffic_outlasts_gets_a_change_that_helps() {
+    for (request_timeout, deadline) in [(30_000, 60_000), (45_000, 90_000), (60_000, 120_000)] {
+        let mut producer = [format!("request.timeout.ms={request_timeout}"), format!("delivery.timeout.ms={deadline}")];
+        let text = format!("{}\nacks=all\n{}", healthy(), producer.join("\n"));
+        let decision = decide(&text, pasted(&[(Fact::Client, "java"), (Fact::UncleanElection, "false")]));
+        assert_eq!(decision.verdict, Verdict::Change, "{producer:?}");
+        assert!(!delivers("java", &producer, "isolate b1", 1), "{producer:?}");
+        producer[1] = format!("delivery.timeout.ms={}", decision.weakest.changes[0].value);
+        assert!(is_approved("java", &producer) && delivers("java", &producer, "isolate b1", 1), "{producer:?}");
+    }
+}
+
+/// The lone send of that incident fails with any limit below the length of the cut.
+#[test]
+fn a_failed_send_to_an_isolated_leader_does_not_decide_the_verdict() {
+    assert!(is_approved("java", &["delivery.timeout.ms=62000".into()]));
+}
+
 /// The planner approves the exact defaults without a run, so one retry fewer makes it play them.
 #[test]
 fn the_defaults_pass() {

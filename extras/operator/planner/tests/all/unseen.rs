@@ -498,8 +498,8 @@ fn a_key_or_a_title_reports_no_error() {
 #[test]
 fn a_java_request_can_wait_twice_its_timeout() {
     let text = input("unseen/g-");
-    plan(&text, "weak-spots").exits(1).says(&["delivery.timeout.ms=120000 in line 4"]);
-    for (timeout, expected) in [("119999", Outcome::Harmful), ("120000", Outcome::Ok)] {
+    plan(&text, "weak-spots").exits(1).says(&["delivery.timeout.ms=180000 in line 4"]);
+    for (timeout, expected) in [("121004", Outcome::Harmful), ("121005", Outcome::Ok)] {
         assert_eq!(verdict(&text.replace("90000", timeout)), Some(expected));
     }
     assert_eq!(verdict(&text.replace('=', " ")), Some(Outcome::Harmful));

@@ -144,8 +144,8 @@ fn the_delivery_timeout_has_to_cover_the_linger_time() {
 /// A leader without power closes no connection, so the producer waits for its request to time out.
 #[test]
 fn a_delivery_timeout_has_to_outlast_a_request_to_a_leader_without_power() {
-    // The engine times a request out punctually, but Kafka's producer can take twice as long.
-    for (timeout, fails, is_too_short) in [(60_000, true, true), (90_000, false, true), (120_000, false, false)] {
+    // This lone request times out after 60 s. Under traffic, it can take twice as long.
+    for (timeout, fails, is_too_short) in [(60_000, true, true), (90_000, false, true), (121_000, false, false)] {
         let producer = format!("delivery.timeout.ms={timeout} request.timeout.ms=60000 linger.ms=0");
         run(&format!(
             "cluster brokers=3\ntopic orders assignment=1,2,3\nproducer shop {producer}\nproduce orders a from=shop\n\
@@ -156,13 +156,13 @@ fn a_delivery_timeout_has_to_outlast_a_request_to_a_leader_without_power() {
         assert_eq!(weaknesses(&text) == [Weakness::ShortDeliveryTimeout], is_too_short, "{text}");
         plan(&text, "weak-spots").exits(is_too_short.into());
     }
-    // Twice the request's 5 min.
+    // Twice the request's 5 min and a second, rounded up to minutes.
     for lines in ["request.timeout.ms=300000", "request.timeout.ms=300000\ndelivery.timeout.ms=120000"] {
         let text = format!("{SAFE}{lines}");
-        assert_eq!(lines_to_change(&text), ["delivery.timeout.ms=600000"]);
-        plan(&text, "weak-spots").exits(1).says(&["Set delivery.timeout.ms=600000"]);
+        assert_eq!(lines_to_change(&text), ["delivery.timeout.ms=660000"]);
+        plan(&text, "weak-spots").exits(1).says(&["Set delivery.timeout.ms=660000"]);
         let link = report(&text).cases[0].settings.join("\n") + "\nreplication.factor=3";
-        assert_eq!(decide(&link, as_on_the_page()).weakest.changes[0].value, "600000");
+        assert_eq!(decide(&link, as_on_the_page()).weakest.changes[0].value, "660000");
     }
 }
 
