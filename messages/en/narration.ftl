@@ -230,8 +230,11 @@ narration-asks-for-next = “{ $offset }?” is a follower asking the leader for
 narration-not-written-yet = The leader doesn't have your record yet.
 narration-at-former-leader = Your record is stuck in a request to broker { $broker }, which isn't the leader.
 narration-sent-astray = Your record was sent to broker { $broker }, which is no longer the leader.
-narration-waits-for-former-leader = The producer waits up to { DURATION($timeout) } ({ $setting }) for broker { $broker } to
-    respond.
+narration-waits-for-former-leader = { $is_late ->
+    [true] The producer can wait up to { DURATION($timeout) } for broker { $broker } to respond, because it only checks
+        { $setting } when its sender wakes.
+   *[false] The producer waits up to { DURATION($timeout) } ({ $setting }) for broker { $broker } to respond.
+}
 narration-stale-leader-acknowledges = The stale leader, broker { $broker }, is acknowledging the record anyway.
 narration-outdated-leader = The producer still thinks broker { $broker } is the leader.
 narration-outdated-leader-text = Producers aren't told about elections. They find out from a rejected write or from
@@ -428,6 +431,8 @@ narration-timer = { $timer ->
     [earlier-lag] Lag counts from when a follower was last caught up, so in less than { DURATION($length) } ({ $setting }),
         { $effect }.
     [response] After { DURATION($length) } without a response ({ $setting }), { $effect }.
+    [late-response] The sender only checks { $setting } when it wakes, so after { DURATION($length) } without a
+        response, { $effect }.
     [delivery] After trying for { DURATION($length) } ({ $setting }), { $effect }.
     [check] At the next periodic check ({ $setting }), { $effect }.
     [retransmission] At TCP's next retransmission, { $effect }.

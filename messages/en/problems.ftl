@@ -312,9 +312,16 @@ problem-saturated = { $limit } is saturated{ $partition ->
 ## What tells a client that a broker has lost power.
 
 problem-silent-request = Broker { $broker } lost power without closing its connections, so { NODE($client) } waits up to
-    { DURATION($timeout) } for a response ({ $setting }).
+    { DURATION($timeout) } for a response ({ $is_late ->
+    [true] twice { $setting }, which it only checks when its sender wakes
+   *[false] { $setting }
+}).
 problem-silent-connect = Broker { $broker } has no power, so { NODE($client) } keeps trying to connect until
     { $setting } expires.
+problem-retries-former-leader = { SUBJECT($client) } is retrying at broker { $broker }, because that broker's
+    REQUEST_TIMED_OUT triggers no metadata refresh.
+problem-full-buffer = { SUBJECT($client) } has filled its buffer.memory, so each send() blocks until there is room or
+    max.block.ms expires.
 problem-knows-only = { SUBJECT($client) } has only { broker-list } in its metadata, so it can't ask another broker for
     the new leader.
 problem-silent-acks-0 = Broker { $broker } lost power without closing its connections, so { NODE($client) } keeps

@@ -74,7 +74,11 @@ narration-change-tombstone-missed = { SUBJECT($node) } kept the deleted key { $k
 narration-change-marker-missed = { SUBJECT($node) } missed the end of a transaction in { $partitions } because the
     leader removed the marker (delete.retention.ms) before it was replicated.
 narration-change-auto-created = { SUBJECT($node) } requested { $topic }, which didn't exist, so the topic was
-    created with the default settings (auto.create.topics.enable).
+    created with { $replicas ->
+    [none] the default settings
+    [1] only one replica
+   *[other] { $replicas } replicas
+} (auto.create.topics.enable).
 
 ## Why, and the ledger
 

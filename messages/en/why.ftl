@@ -261,6 +261,12 @@ why-connection-unanswered = { SUBJECT($to) } has no power, so it neither accepts
 why-connection-reset = { SUBJECT($to) } has restarted, and will reset the connection when the next packet arrives on it.
     { SUBJECT($from) } will find out within { DURATION($arrives_in) }.
 why-gives-up = { SUBJECT($node) } will time out and close the connection in { DURATION($ends_in) } ({ $setting }).
+why-times-out-late = { SUBJECT($node) } will time out and close the connection in { DURATION($ends_in) }, unless a new
+    batch or a response changes that. Java's producer only checks request.timeout.ms when its sender thread wakes up, so
+    a request can wait twice that long.
+why-retries-former-leader = { SUBJECT($node) } is retrying at broker { $broker }, which is no longer the leader. That
+    broker responded with REQUEST_TIMED_OUT before the producer noticed its own timeout, and this error neither closes
+    the connection nor refreshes the metadata.
 why-tries-again = { $setting ->
     [none] { SUBJECT($node) } will retry in { DURATION($ends_in) }.
    *[other] { SUBJECT($node) } will retry in { DURATION($ends_in) } ({ $setting }).
@@ -601,8 +607,7 @@ why-in-flight-limit = { $limit ->
    *[other] { SUBJECT($node) } already has { $limit } requests in flight to broker { $broker },
 } which is the most that max.in.flight.requests.per.connection allows.
 why-knows-no-leader = { SUBJECT($node) }'s metadata lists no leader for { $partition }.
-why-asks-stale-broker = { problem-stale-metadata } A real producer chooses among equally loaded brokers at random, so it
-    might have asked another one.
+why-asks-stale-broker = { problem-stale-metadata } It only asks the least loaded of the brokers that it is connected to.
 why-metadata-first = { SUBJECT($node) } has to refresh its metadata before it sends anything else.
 why-position-unsettled = { $resets ->
     [true] { SUBJECT($consumer) } has no position in { $partition } yet, so it is asking the leader for the earliest or

@@ -1,4 +1,4 @@
-# en: daa07e22
+# en: 30ffc40a
 error-explained = { $error ->
     [NONE] { $error }: sin error.
     [OFFSET_OUT_OF_RANGE] { $error }: el log de este broker no tiene ese offset.
@@ -39,6 +39,8 @@ error-explained = { $error ->
     [TRANSACTION_ABORTABLE] { $error }: la transacción ya no puede confirmarse.
     [INVALID_TRANSACTION_TIMEOUT] { $error }: transaction.timeout.ms es 0 o supera transaction.max.timeout.ms.
     [INVALID_PRODUCER_ID_MAPPING] { $error }: el coordinador no conoce este id de productor para el transactional.id.
+    [BufferExhaustedException] { $error }: buffer.memory siguió lleno todo el tiempo que send() puede esperar.
+    [IllegalArgumentException] { $error }: ningún lote cabe en el búfer, porque batch.size es mayor que buffer.memory.
     [IllegalStateException] { $error }: un productor transaccional solo envía dentro de una transacción.
     [TransactionAbortedException] { $error }: la transacción se abortó antes de enviar el registro.
     [INVALID_RECORD] { $error }: un cliente no puede enviar un lote así. Este intento no escribió nada.

@@ -257,9 +257,12 @@ narration-not-written-yet = El líder aún no tiene tu registro.
 narration-at-former-leader = Tu registro está atascado en una petición al broker { $broker }, que no lidera.
 # en: 4be314ec
 narration-sent-astray = Tu registro se envió al broker { $broker }, que ya no lidera.
-# en: ea4aeb51
-narration-waits-for-former-leader = El productor espera hasta { DURATION($timeout) } ({ $setting }) a que responda el
-    broker { $broker }.
+# en: b2112b23
+narration-waits-for-former-leader = { $is_late ->
+    [true] El productor puede esperar hasta { DURATION($timeout) } a que responda el broker { $broker }, porque solo
+        comprueba { $setting } cuando su hilo de envío se despierta.
+   *[false] El productor espera hasta { DURATION($timeout) } ({ $setting }) a que responda el broker { $broker }.
+}
 # en: 38baf97b
 narration-stale-leader-acknowledges = Aun así, el líder obsoleto, el broker { $broker }, está enviando el ack del registro.
 # en: 91fd601b
@@ -950,6 +953,7 @@ narration-timer = { $timer ->
     [earlier-lag] El lag cuenta desde que el seguidor se puso al día por última vez, así que en menos de
         { DURATION($length) } ({ $setting }), { $effect }.
     [response] Tras { DURATION($length) } sin respuesta ({ $setting }), { $effect }.
+    [late-response] El hilo de envío solo comprueba { $setting } al despertar, así que tras { DURATION($length) } sin respuesta, { $effect }.
     [delivery] Tras { DURATION($length) } de intentos ({ $setting }), { $effect }.
     [check] En la próxima revisión periódica ({ $setting }), { $effect }.
     [retransmission] En la próxima retransmisión de TCP, { $effect }.

@@ -123,10 +123,17 @@ problem-stale-metadata = { SUBJECT($node) } obtiene sus metadatos del broker { $
 # en: 8e2f8cae
 problem-shared-connection = Las escrituras en { problem-partitions } solo esperan detrás de la de otra partición en la
     misma conexión, en la misma petición o en una anterior.
-# en: 638c8dd6
-problem-silent-request = El broker { $broker } se quedó sin luz sin cerrar sus conexiones, así que { NODE($client) } espera una respuesta hasta { DURATION($timeout) } ({ $setting }).
+# en: ddb3890c
+problem-silent-request = El broker { $broker } se quedó sin luz sin cerrar sus conexiones, así que { NODE($client) } espera una respuesta hasta { DURATION($timeout) } ({ $is_late ->
+    [true] el doble de { $setting }, que solo comprueba cuando su hilo de envío se despierta
+   *[false] { $setting }
+}).
 # en: c4c4c8d4
 problem-silent-connect = El broker { $broker } no tiene luz, así que { NODE($client) } sigue intentando conectarse hasta que vence { $setting }.
+# en: 1adb261f
+problem-retries-former-leader = { SUBJECT($client) } reintenta en el broker { $broker }, porque su REQUEST_TIMED_OUT no provoca una actualización de los metadatos.
+# en: 96d7fbb1
+problem-full-buffer = { SUBJECT($client) } ha llenado su buffer.memory, así que cada send() se bloquea hasta que hay sitio o vence max.block.ms.
 # en: 3520b2ae
 problem-knows-only = { SUBJECT($client) } solo tiene { broker-list } en sus metadatos, así que no puede preguntar a otro broker por el nuevo líder.
 # en: ab4768ae

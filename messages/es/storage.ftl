@@ -65,8 +65,12 @@ narration-change-compacted = { SUBJECT($node) } compactó su log de { $partition
 narration-change-tombstone-missed = { SUBJECT($node) } conservó la clave borrada { $key } en { $partitions }: su líder había eliminado el tombstone tras delete.retention.ms, antes de que se copiara.
 # en: 701894b9
 narration-change-marker-missed = { SUBJECT($node) } se perdió el final de una transacción en { $partitions }: su líder había eliminado el marcador tras delete.retention.ms, antes de que se copiara.
-# en: cb2e87dd
-narration-change-auto-created = { SUBJECT($node) } preguntó por { $topic }, que no existía, así que se creó con los valores por defecto (auto.create.topics.enable).
+# en: d16ceb3b
+narration-change-auto-created = { SUBJECT($node) } preguntó por { $topic }, que no existía, así que se creó con { $replicas ->
+    [none] los valores por defecto
+    [1] una sola réplica
+   *[other] { $replicas } réplicas
+} (auto.create.topics.enable).
 # en: a9097dbe
 why-places-by-count = El broker { $broker } pone una réplica nueva en el directorio con menos réplicas. No mira sus tamaños, y nunca traslada ninguna por sí mismo.
 # en: fe4bef27

@@ -226,6 +226,14 @@ why-connection-unanswered = { SUBJECT($to) } no tiene luz, así que ni acepta ni
 why-connection-reset = { SUBJECT($to) } se ha reiniciado, y cortará la conexión cuando le llegue el próximo paquete. { SUBJECT($from) } se enterará en { DURATION($arrives_in) } como mucho.
 # en: 67feb0c2
 why-gives-up = { SUBJECT($node) } se rendirá en { DURATION($ends_in) } ({ $setting }) y cerrará la conexión.
+# en: 93f1f9ed
+why-times-out-late = { SUBJECT($node) } se rendirá y cerrará la conexión en { DURATION($ends_in) }, salvo que un lote
+    nuevo o una respuesta lo cambie. El productor de Java solo comprueba request.timeout.ms cuando su hilo de envío se
+    despierta, así que una petición puede esperar el doble.
+# en: 5ed20f6b
+why-retries-former-leader = { SUBJECT($node) } reintenta en el broker { $broker }, que ya no es el líder. Ese broker
+    respondió con REQUEST_TIMED_OUT antes de que el productor notara su propio plazo, y ese error ni cierra la conexión
+    ni actualiza los metadatos.
 # en: e8749949
 why-tries-again = { $setting ->
     [none] { SUBJECT($node) } reintentará en { DURATION($ends_in) }.
@@ -489,6 +497,14 @@ why-send-waits-for-metadata = { $behind ->
     [one] send() de { NODE($producer) } espera los metadatos de { $topic }, con { $behind } llamada detrás.
    *[other] send() de { NODE($producer) } espera los metadatos de { $topic }, con { $behind } llamadas detrás.
 } Fallará en { DURATION($ends_in) } ({ $setting }).
+# en: 222fd33c
+why-send-waits-for-memory = send() de { NODE($producer) } está bloqueado, porque los lotes anteriores han llenado sus
+    { $size } de buffer.memory. Si ninguno termina antes, la llamada fallará en { DURATION($ends_in) }
+    (max.block.ms).{ $behind ->
+    [0] { "" }
+    [one] { " " }Hay otra llamada detrás.
+   *[other] { " " }Hay { $behind } llamadas más detrás.
+}
 # en: 9dfeab4a
 why-batch-queued = { $attempts ->
     [0] La cola del productor tiene { n-records } para { $partition }.
@@ -524,9 +540,9 @@ why-in-flight-limit = { SUBJECT($node) } tiene { $limit ->
 } al broker { $broker } sin respuesta, que es su límite (max.in.flight.requests.per.connection).
 # en: 1af17259
 why-knows-no-leader = Los metadatos de { NODE($node) } no indican ningún líder de { $partition }.
-# en: ddb298a2
-why-asks-stale-broker = { problem-stale-metadata } Un productor real elige al azar entre los brokers con la misma carga,
-    así que podría haber preguntado a otro.
+# en: 2555777c
+why-asks-stale-broker = { problem-stale-metadata } Solo pregunta al broker menos cargado de aquellos a los que está
+    conectado.
 # en: ffba31b8
 why-metadata-first = { SUBJECT($node) } pide metadatos antes de enviar nada más.
 # en: bdc4edbf
@@ -923,6 +939,8 @@ why-other-phase = Además, el registro pasó { DURATION($micros) } { $what }.
 why-awaited-producer-id = El productor tuvo que obtener antes un ID de productor.
 # en: 15add8cd
 why-awaited-metadata = El productor tuvo que obtener antes los metadatos.
+# en: 3cfea21e
+why-awaited-memory = El productor esperaba a tener sitio en su búfer (buffer.memory).
 # en: d857db4b
 why-awaited-linger = El productor esperaba más registros para llenar el lote (linger.ms).
 # en: 327a546f

@@ -1,4 +1,4 @@
-# en: daa07e22
+# en: 30ffc40a
 error-explained = { $error ->
     [NONE] { $error }：没有错误。
     [OFFSET_OUT_OF_RANGE] { $error }：这个 Broker 的日志中没有该偏移量。
@@ -39,6 +39,8 @@ error-explained = { $error ->
     [TRANSACTION_ABORTABLE] { $error }：事务已无法提交。
     [INVALID_TRANSACTION_TIMEOUT] { $error }：transaction.timeout.ms 为 0，或大于 transaction.max.timeout.ms。
     [INVALID_PRODUCER_ID_MAPPING] { $error }：协调器不知道这个 transactional.id 对应此生产者 ID。
+    [BufferExhaustedException] { $error }：在 send() 允许阻塞的时间内，生产者的 buffer.memory 一直是满的。
+    [IllegalArgumentException] { $error }：batch.size 大于 buffer.memory，任何批次都放不进缓冲区。
     [IllegalStateException] { $error }：事务生产者只能在事务中发送。
     [TransactionAbortedException] { $error }：记录发出之前，事务已被中止。
     [INVALID_RECORD] { $error }：客户端不能发送这样的批次。这次尝试没有写入任何内容。

@@ -223,8 +223,11 @@ narration-not-written-yet = Leader 还没有你的记录。
 narration-at-former-leader = 你的记录卡在发给 Broker { $broker } 的请求中，而它不是 Leader。
 # en: 4be314ec
 narration-sent-astray = 你的记录发给了 Broker { $broker }，而它已不是 Leader。
-# en: ea4aeb51
-narration-waits-for-former-leader = 生产者会等待 Broker { $broker } 响应，最长 { DURATION($timeout) }（{ $setting }）。
+# en: b2112b23
+narration-waits-for-former-leader = { $is_late ->
+    [true] 生产者等待 Broker { $broker } 响应最长可达 { DURATION($timeout) }，因为它只在发送线程醒来时才检查 { $setting }。
+   *[false] 生产者会等待 Broker { $broker } 响应，最长 { DURATION($timeout) }（{ $setting }）。
+}
 # en: 38baf97b
 narration-stale-leader-acknowledges = 过时的 Leader，即 Broker { $broker }，却仍在确认这条记录。
 # en: 91fd601b
@@ -850,6 +853,7 @@ narration-timer = { $timer ->
     [lag] 滞后超过 { DURATION($length) }（{ $setting }）后，{ $effect }。
     [earlier-lag] 滞后从 Follower 上次追上时算起，所以不到 { DURATION($length) }（{ $setting }），{ $effect }。
     [response] { DURATION($length) } 没有响应（{ $setting }）后，{ $effect }。
+    [late-response] 发送线程只在醒来时才检查 { $setting }，所以 { DURATION($length) } 没有响应后，{ $effect }。
     [delivery] 尝试 { DURATION($length) }（{ $setting }）后，{ $effect }。
     [check] 下一次定期检查（{ $setting }）时，{ $effect }。
     [retransmission] TCP 下一次重传时，{ $effect }。

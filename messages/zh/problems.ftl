@@ -118,10 +118,17 @@ problem-cause = { $kind ->
 problem-stale-metadata = { SUBJECT($node) } 从 Broker { $broker } 获取元数据，而它与控制器断开，不知道 { $partition } 的 Leader 现在是 Broker { $leader }。
 # en: 8e2f8cae
 problem-shared-connection = 这些写入（{ problem-partitions }）只是排在同一连接上另一个分区的写入之后，后者在同一个请求或更早的请求中。
-# en: 638c8dd6
-problem-silent-request = Broker { $broker } 断电时没有关闭连接，因此 { NODE($client) } 最多要等 { DURATION($timeout) } 才会放弃等待响应（{ $setting }）。
+# en: ddb3890c
+problem-silent-request = Broker { $broker } 断电时没有关闭连接，因此 { NODE($client) } 最多要等 { DURATION($timeout) } 才会放弃等待响应（{ $is_late ->
+    [true] { $setting } 的两倍，因为它只在发送线程醒来时才检查
+   *[false] { $setting }
+}）。
 # en: c4c4c8d4
 problem-silent-connect = Broker { $broker } 已断电，因此 { NODE($client) } 会一直尝试连接，直到 { $setting } 到期。
+# en: 1adb261f
+problem-retries-former-leader = { SUBJECT($client) } 正在向 Broker { $broker } 重试，因为它返回的 REQUEST_TIMED_OUT 不会触发元数据刷新。
+# en: 96d7fbb1
+problem-full-buffer = { SUBJECT($client) } 的 buffer.memory 已满，所以每次 send() 都会阻塞，直到腾出空间或 max.block.ms 到期。
 # en: 3520b2ae
 problem-knows-only = { SUBJECT($client) } 的元数据中只有 { broker-list }，因此无法向其他 Broker 询问新的 Leader。
 # en: ab4768ae

@@ -61,8 +61,12 @@ narration-change-compacted = { SUBJECT($node) } 压实了它的 { $partitions } 
 narration-change-tombstone-missed = { SUBJECT($node) } 在 { $partitions } 中保留了已删除的键 { $key }：墓碑还没被复制，它的 Leader 就在 delete.retention.ms 之后将其移除了。
 # en: 701894b9
 narration-change-marker-missed = { SUBJECT($node) } 错过了 { $partitions } 中一个事务的结束：标记还没被复制，它的 Leader 就在 delete.retention.ms 之后将其移除了。
-# en: cb2e87dd
-narration-change-auto-created = { SUBJECT($node) } 请求了不存在的 { $topic }，于是它按默认值被创建（auto.create.topics.enable）。
+# en: d16ceb3b
+narration-change-auto-created = { SUBJECT($node) } 请求了不存在的 { $topic }，于是它被自动创建，{ $replicas ->
+    [none] 使用默认配置
+    [1] 只有一个副本
+   *[other] 有 { $replicas } 个副本
+}（auto.create.topics.enable）。
 # en: a9097dbe
 why-places-by-count = Broker { $broker } 把新副本放进副本最少的目录。它不看大小，也从不自行迁移副本。
 # en: fe4bef27

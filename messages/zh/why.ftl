@@ -213,6 +213,10 @@ why-connection-unanswered = { SUBJECT($to) } 已断电，既不接受也不拒�
 why-connection-reset = { SUBJECT($to) } 已重启，会在下一个数据包到达时重置该连接。{ SUBJECT($from) } 最迟在 { DURATION($arrives_in) } 后得知。
 # en: 67feb0c2
 why-gives-up = { SUBJECT($node) } 将在 { DURATION($ends_in) } 后放弃（{ $setting }）并关闭连接。
+# en: 93f1f9ed
+why-times-out-late = { SUBJECT($node) } 将在 { DURATION($ends_in) } 后超时并关闭连接，除非新的批次或响应改变这个时间。Java 生产者只在发送线程醒来时才检查 request.timeout.ms，所以一个请求可能等待两倍的时间。
+# en: 5ed20f6b
+why-retries-former-leader = { SUBJECT($node) } 正在向 Broker { $broker } 重试，但它已不是 Leader。该 Broker 在生产者发现自己超时之前就返回了 REQUEST_TIMED_OUT，而这个错误既不会关闭连接，也不会刷新元数据。
 # en: e8749949
 why-tries-again = { $setting ->
     [none] { SUBJECT($node) } 将在 { DURATION($ends_in) } 后重试。
@@ -461,6 +465,11 @@ why-send-waits-for-metadata = { $behind ->
     [0] { SUBJECT($producer) } 的 send() 在等待 { $topic } 的元数据。
    *[other] { SUBJECT($producer) } 的 send() 在等待 { $topic } 的元数据，后面还排着 { $behind } 次调用。
 }它将在 { DURATION($ends_in) } 后失败（{ $setting }）。
+# en: 222fd33c
+why-send-waits-for-memory = { SUBJECT($producer) } 的 send() 被阻塞，因为之前的批次已占满 { $size } 的 buffer.memory。除非其中一个批次先完成，否则这次调用将在 { DURATION($ends_in) } 后失败（max.block.ms）。{ $behind ->
+    [0] { "" }
+   *[other] 后面还排着 { $behind } 次调用。
+}
 # en: 9dfeab4a
 why-batch-queued = { $attempts ->
     [0] 生产者的队列中有 { n-records }要发往 { $partition }。
@@ -491,8 +500,8 @@ why-no-producer-id = { SUBJECT($node) } 是幂等的，但还没有生产者 ID�
 why-in-flight-limit = { SUBJECT($node) } 发往 Broker { $broker } 的请求有 { $limit } 个没有响应，已达上限（max.in.flight.requests.per.connection）。
 # en: 1af17259
 why-knows-no-leader = { SUBJECT($node) } 的元数据中没有 { $partition } 的 Leader。
-# en: ddb298a2
-why-asks-stale-broker = { problem-stale-metadata }真实的生产者会在负载相同的 Broker 中随机选择，所以它也可能去问另一个。
+# en: 2555777c
+why-asks-stale-broker = { problem-stale-metadata }它只会询问已连接的 Broker 中负载最低的那个。
 # en: ffba31b8
 why-metadata-first = { SUBJECT($node) } 先请求元数据，再发送其他内容。
 # en: bdc4edbf
@@ -842,6 +851,8 @@ why-other-phase = 它还用了 { DURATION($micros) } { $what }。
 why-awaited-producer-id = 生产者必须先获取生产者 ID。
 # en: 15add8cd
 why-awaited-metadata = 生产者必须先获取元数据。
+# en: 3cfea21e
+why-awaited-memory = 生产者在等待缓冲区腾出空间（buffer.memory）。
 # en: d857db4b
 why-awaited-linger = 生产者在等待更多记录来填满批次（linger.ms）。
 # en: 327a546f

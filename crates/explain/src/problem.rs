@@ -8,8 +8,9 @@ mod send;
 pub mod silence;
 
 use replication::base::coordinator::is_internal_topic;
-use replication::base::id::{ClientId, NodeId, TopicPartition};
+use replication::base::id::{ClientId, NodeId, RecordId, TopicPartition};
 use replication::base::set::Set;
+use replication::base::time::Micros;
 use replication::node::Node;
 use simulation::cluster::Cluster;
 use simulation::world::World;
@@ -17,7 +18,7 @@ use view::board::isr_exit::dispensable_followers;
 use view::name;
 use view::problem::fault::Fault;
 use view::problem::health::added_and_removed;
-use view::problem::wait::{Obstacle, stale_metadata_source};
+use view::problem::wait::{Obstacle, outlasted_timeout, retried_former_leader, stale_metadata_source};
 use view::problem::{Detail, Problem, ProblemKind};
 
 use self::fault::clauses;
@@ -95,6 +96,8 @@ pub fn of_wait(world: &World, problem: &Problem) -> Vec<Message> {
     let errors = Vec::from_iter(wait.errors.iter().map(|error| error.name()));
     let mut all = Vec::from_iter(problem.processes.iter().find_map(silent));
     all.extend(knows_no_broker(world, problem));
+    all.extend(retries_former_leader(world, wait.oldest));
+    all.extend(full_buffer(cluster, wait.oldest.producer));
     let bystanders = Vec::from_iter(wait.bystanders.iter().copied());
     all.extend(bystanders.first().map(|first| {
         let (count, internal) = (bystanders.len(), count_internal(cluster, &bystanders));
@@ -121,6 +124,29 @@ pub fn knows_no_broker(World { cluster, .. }: &World, problem: &Problem) -> Opti
     let (client, brokers) = (name::node(cluster, client), name::numbers(&known.nodes));
     (!known.is_bootstrap && known.nodes.iter().all(|broker| !image.is_active(*broker)))
         .then(|| message!("problem-knows-only", client, brokers))
+}
+
+/// That a former leader's error keeps a producer retrying there.
+pub fn retries_former_leader(World { cluster, truth }: &World, record: RecordId) -> Option<Message> {
+    let (broker, client) = (retried_former_leader(cluster, truth, record)?.0, NodeId::Client(record.producer));
+    Some(message!("problem-retries-former-leader", client = name::node(cluster, client), broker))
+}
+
+/// That a producer's `send()` is waiting for room in `buffer.memory`.
+pub fn full_buffer(cluster: &Cluster, producer: ClientId) -> Option<Message> {
+    let client = NodeId::Client(producer);
+    let is_blocked = matches!(cluster.node(client)?, Node::Producer(producer) if producer.waits_for_memory());
+    is_blocked.then(|| message!("problem-full-buffer", client = name::node(cluster, client)))
+}
+
+/// How long a client's request can wait in all (µs), if its timer now says `wait`, and whether that is beyond its
+/// timeout. Each new batch of Java's producer moves that timer, so then only the upper bound holds.
+pub fn longest_wait(cluster: &Cluster, client: NodeId, wait: Micros) -> (u64, bool) {
+    let is_sending = cluster.feeds.values().any(|it| NodeId::Client(it.client) == client && it.feed.every.is_some());
+    match outlasted_timeout(cluster, client, if is_sending { Micros(u64::MAX) } else { wait }) {
+        Some(timeout) => (2 * timeout.micros().0, true),
+        None => (wait.0, false),
+    }
 }
 
 /// That a producer doesn't hear of a partition's leader, because it asks a broker that hasn't heard of it either.

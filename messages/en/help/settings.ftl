@@ -135,8 +135,8 @@ setting-default-replication-factor-of-broker = The replication factor for topics
     it is empty, the controller's value applies.
 setting-num-partitions-of-broker = The partition count for topics this broker creates automatically. If it is empty, the
     controller's value applies.
-setting-auto-create-topics-enable = Whether a topic that doesn't exist is created when a client requests it. Kafka's
-    default is true. If it is left empty here, only the console's clients create topics this way.
+setting-auto-create-topics-enable = Whether a topic that doesn't exist is created when a client requests it. Empty
+    means true. A story can only name a topic that no line has created if it sets this explicitly.
 setting-allow-auto-create-topics = Whether this consumer allows the broker to create a topic it requests if that topic
     doesn't exist.
 setting-segment-ms = A new segment is rolled when a record is this much newer than the first record in the current

@@ -200,8 +200,8 @@ setting-vm-dirty_expire_centisecs = Un ajuste de Linux: cuánto tiempo deja una 
     segundo. Para el peor caso de un corte de luz, usa 360000, que es una hora.
 # en: fb0cca17
 setting-replica-alter-log-dirs-io-max-bytes-per-second = Bytes por segundo que un broker traslada entre sus directorios de logs.
-# en: edd5215c
-setting-auto-create-topics-enable = Si un cliente que pregunta por un topic inexistente lo crea. En Kafka es true por defecto; si aquí se deja vacío, solo lo hacen los clientes de la consola.
+# en: 10e443f9
+setting-auto-create-topics-enable = Si un cliente que pregunta por un topic inexistente lo crea. Vacío significa true. Una historia solo puede nombrar un topic que ninguna línea ha creado si lo activa explícitamente.
 # en: 349392d3
 setting-allow-auto-create-topics = Si este consumidor deja que los brokers creen un topic inexistente por el que pregunta.
 # en: 70f4b00f
@@ -242,8 +242,10 @@ setting-linger-ms = Cuánto espera un lote a más registros.
 setting-max-in-flight-requests-per-connection = Peticiones sin respuesta permitidas por broker.
 # en: 05c9d4de
 setting-max-request-size = La mayor petición, en bytes.
-# en: 2a95f57a
-setting-max-block-ms = Cuánto puede esperar send() a los metadatos.
+# en: 6de2fe93
+setting-buffer-memory = La memoria para los lotes en cola o en vuelo. Cuando se llena, send() se bloquea.
+# en: b5279dfd
+setting-max-block-ms = Cuánto puede esperar send() a los metadatos o a tener sitio en buffer.memory.
 # en: 1f3bdb06
 setting-delivery-timeout-ms = Tiempo máximo desde send() hasta el éxito o el fallo, reintentos incluidos.
 # en: 65006bfb

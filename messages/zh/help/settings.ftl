@@ -169,8 +169,8 @@ setting-log-dir-failure-timeout-ms = Broker 在这段时间内无法报告日志
 setting-vm-dirty_expire_centisecs = Linux 的设置：追加的数据在内存中停留多久，单位为百分之一秒。要得到断电的最坏情况，请用 360000，即一小时。
 # en: fb0cca17
 setting-replica-alter-log-dirs-io-max-bytes-per-second = Broker 每秒在其日志目录之间迁移的字节数。
-# en: edd5215c
-setting-auto-create-topics-enable = 客户端请求不存在的主题时是否创建它。Kafka 默认为 true；在这里留空时，只有控制台的客户端会创建。
+# en: 10e443f9
+setting-auto-create-topics-enable = 客户端请求不存在的主题时是否创建它。留空表示 true。只有显式设置了它，故事才能使用没有任何一行创建过的主题。
 # en: 349392d3
 setting-allow-auto-create-topics = 这个消费者是否允许 Broker 创建它所请求但不存在的主题。
 # en: 70f4b00f
@@ -205,8 +205,10 @@ setting-linger-ms = 批次等待更多记录的时间。
 setting-max-in-flight-requests-per-connection = 每个 Broker 允许的未响应请求数。
 # en: 05c9d4de
 setting-max-request-size = 最大请求，单位为字节。
-# en: 2a95f57a
-setting-max-block-ms = send() 等待元数据的最长时间。
+# en: 6de2fe93
+setting-buffer-memory = 用于排队中和在途批次的内存。占满后，send() 会阻塞。
+# en: b5279dfd
+setting-max-block-ms = send() 等待元数据或等待 buffer.memory 腾出空间的最长时间。
 # en: 1f3bdb06
 setting-delivery-timeout-ms = 从 send() 到成功或失败的最长时间，包括重试。
 # en: 65006bfb

@@ -31,6 +31,7 @@ const DETAILS: &[&str] = &[
     "why-waits-in-socket",
     "why-behind",
     "why-gives-up",
+    "why-times-out-late",
     "why-tries-again",
     "why-next-heartbeat",
     "why-next-registration",

@@ -157,7 +157,10 @@ fn sentence(situation: &Situation<'_>, change: &Consequence, partitions: &Set<To
         Kind::TombstoneMissed => message!("narration-change-tombstone-missed", node, partitions, key = why),
         Kind::MarkerMissed => message!("narration-change-marker-missed", node, partitions),
         Kind::AutoCreationRefused => message!("narration-change-auto-creation-refused", node, error = why),
-        Kind::AutoCreated => message!("narration-change-auto-created", node, topic = why),
+        Kind::AutoCreated => {
+            let first = situation.cluster().partition_named(why, 0).and_then(|id| situation.cluster().registration(id));
+            message!("narration-change-auto-created", node, topic = why, replicas = first.map(|it| it.replicas.len()))
+        }
         Kind::MetadataLost => message!("narration-change-metadata-lost", node),
         Kind::RecoveryBegan => message!("narration-change-recovery-began", node),
         Kind::RecoveryEnded => message!("narration-change-recovery-ended", node),

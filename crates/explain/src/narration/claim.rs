@@ -83,7 +83,9 @@ impl Claim {
     pub fn is(self, wanted: Trait) -> bool {
         match self {
             Claim::Problem(ProblemKind::Lost) => wanted == Trait::Grave,
-            Claim::Shared(Shared::KnowsNoBroker | Shared::StaleMetadata) => wanted == Trait::Stranded,
+            Claim::Shared(
+                Shared::KnowsNoBroker | Shared::StaleMetadata | Shared::RetriesFormerLeader | Shared::FullBuffer,
+            ) => wanted == Trait::Stranded,
             _ => self.declared_trait() == Some(wanted),
         }
     }
@@ -96,6 +98,8 @@ pub enum Shared {
     Cause,
     KnowsNoBroker,
     StaleMetadata,
+    RetriesFormerLeader,
+    FullBuffer,
     Silence,
     LedgerCause,
     Change,

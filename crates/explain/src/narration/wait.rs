@@ -4,7 +4,7 @@
 //! This applies wherever the user decides what happens next: in free play, and in a story that they have taken over.
 
 use replication::base::error_code::ErrorCode;
-use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
+use replication::base::id::{BrokerId, ClientId, NodeId, RecordId, TopicPartition};
 use replication::base::set::Set;
 use replication::base::time::{Micros, SimTime};
 use replication::node::Node;
@@ -80,7 +80,9 @@ pub fn forecast(situation: &Situation<'_>) -> Forecast {
     let awaited = situation.awaited.as_ref().filter(|it| can_name(it));
     let timer = awaited.and_then(|Awaited { timer, effect, until }| {
         let silent = silent_wait(situation).filter(|(_, setting)| Some(*setting) == timer.map(|it| it.setting));
-        Some(match silent.filter(|_| *effect == Effect::Acknowledged) {
+        // Only the forecast knows how long a late timeout will take.
+        let is_late = timer.is_some_and(|it| matches!(it.kind, TimerKind::LateResponse(_)));
+        Some(match silent.filter(|_| *effect == Effect::Acknowledged && !is_late) {
             Some((silence, _)) => vec![silence.says, say!(Wait::TimerThenRetry)],
             None => vec![sentence(situation, (*timer)?, effect, *until)],
         })
@@ -144,14 +146,26 @@ fn silent_wait(situation: &Situation<'_>) -> Option<(Fact, &'static str)> {
     Some((Fact::aside(Statement::new(Shared::Silence, silence::sentence(cluster, client, &wait))), wait.setting))
 }
 
-/// Why a waiting producer can't get to the new leader, if that is more than a matter of moments.
+/// Why a waiting producer can't get to the new leader, if that is more than a matter of moments, or can't take records.
 pub fn stranded_producer(situation: &Situation<'_>, problem: &Problem) -> Option<Statement> {
     let knows_only =
         problem::knows_no_broker(situation.world(), problem).map(|it| Statement::new(Shared::KnowsNoBroker, it));
     let (cluster, &client) = (situation.cluster(), problem.processes.first().filter(|_| problem.kind.is_wait())?);
     let silent = || Some(silence::sentence(cluster, client, &silence::holding_up(cluster, client)?));
     let stale = || problem.partitions.iter().find_map(|id| stale_metadata(situation, client.client()?, Some(*id)));
-    knows_only.or_else(|| Some(Statement::new(Shared::Silence, silent()?))).or_else(stale)
+    full_buffer(situation, client.client()?)
+        .or(knows_only)
+        .or_else(|| Some(Statement::new(Shared::Silence, silent()?)))
+        .or_else(|| retries_former_leader(situation, problem.wait()?.oldest))
+        .or_else(stale)
+}
+
+pub fn retries_former_leader(situation: &Situation<'_>, record: RecordId) -> Option<Statement> {
+    Some(Statement::new(Shared::RetriesFormerLeader, problem::retries_former_leader(situation.world(), record)?))
+}
+
+pub fn full_buffer(situation: &Situation<'_>, producer: ClientId) -> Option<Statement> {
+    Some(Statement::new(Shared::FullBuffer, problem::full_buffer(situation.cluster(), producer)?))
 }
 
 /// That the broker which a producer asks for metadata doesn't know the partition's leader.
@@ -178,6 +192,7 @@ fn sentence(situation: &Situation<'_>, timer: AwaitedTimer, effect: &Effect, unt
         TimerKind::Session(length) => ("session", Some(length.0)),
         TimerKind::Lag(length) => ("lag", Some(length.0)),
         TimerKind::Response(length) => ("response", Some(length.0)),
+        TimerKind::LateResponse(length) => ("late-response", Some(length.0)),
         TimerKind::Delivery(length) => ("delivery", Some(length.0)),
         TimerKind::Check | TimerKind::Election => ("check", None),
         TimerKind::Retransmission => ("retransmission", None),

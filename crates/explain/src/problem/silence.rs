@@ -56,10 +56,11 @@ fn needs(producer: &Producer, broker: BrokerId) -> bool {
 }
 
 pub fn sentence(cluster: &Cluster, client: NodeId, wait: &SilentWait) -> Message {
+    let (timeout, is_late) = super::longest_wait(cluster, client, wait.until.since(wait.since));
     let (client, broker, setting) = (name::node(cluster, client), wait.broker.0, wait.setting);
     match wait.is_connecting {
         true => message!("problem-silent-connect", client, broker, setting),
-        false => message!("problem-silent-request", client, broker, setting, timeout = wait.until.since(wait.since).0),
+        false => message!("problem-silent-request", client, broker, setting, timeout, is_late),
     }
 }
 

@@ -61,7 +61,7 @@ pub struct InFlightRequest<A> {
     /// The setting that decides when it times out.
     pub timeout_setting: &'static str,
     /// When its timer fires, if `sleep.rs` has set that.
-    noticed_at: Option<SimTime>,
+    pub noticed_at: Option<SimTime>,
     pub kind: RequestKind<A>,
 }
 

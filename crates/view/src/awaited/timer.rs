@@ -13,6 +13,8 @@ use simulation::act::Direction;
 use simulation::cluster::Cluster;
 use simulation::event::{Event, Step, StepKind};
 
+use crate::problem::wait::outlasted_timeout;
+
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct AwaitedTimer {
     pub setting: &'static str,
@@ -28,6 +30,8 @@ pub enum TimerKind {
     Lag(Micros),
     /// The time without a response to a producer's request.
     Response(Micros),
+    /// The same, where Java's producer notices the timeout late. The time is how long the request waits.
+    LateResponse(Micros),
     /// The time for which a producer tries to deliver a record.
     Delivery(Micros),
     /// A periodic check, whenever the wait began.
@@ -83,13 +87,18 @@ fn is_reconnecting(cluster: &Cluster, from: NodeId, leader: BrokerId) -> bool {
 }
 
 fn of_request(cluster: &Cluster, node: NodeId, timer: Timer, at: SimTime) -> Option<AwaitedTimer> {
-    let Node::Producer(producer) = cluster.node(node)? else { return None };
+    let slot = cluster.slot(node)?;
+    let (Node::Producer(producer), ProcessConfig::Producer(config)) = (slot.node()?, &slot.config.process) else {
+        return None;
+    };
     producer.client().connections().values().find_map(|connection| {
         let request = connection.in_flight.iter().find(|it| Timer::RequestTimeout(it.correlation) == timer)?;
+        let wait = at.since(request.sent_at);
         let kind = match connection.state {
             // The first timeout has a random jitter, and the second counts from when the connection was accepted.
             ConnectionState::Connecting | ConnectionState::CheckingApiVersions => TimerKind::Other,
-            _ => TimerKind::Response(at.since(request.sent_at)),
+            _ if outlasted_timeout(cluster, node, wait).is_some() => TimerKind::LateResponse(wait),
+            _ => TimerKind::Response(wait.min(config.response_timeout().0.micros())),
         };
         Some(AwaitedTimer { setting: request.timeout_setting, kind })
     })

@@ -10,13 +10,15 @@ use replication::base::map::Map;
 use replication::base::set::Set;
 use replication::base::sort::sort_by_key;
 use replication::base::time::{Micros, Millis, SimTime};
+use replication::client::network::sleep::longest_sleep;
 use replication::client::network::{ConnectionState, RequestKind, connection_to};
-use replication::client::producer::Producer;
 use replication::client::producer::batch::ProducerBatch;
 use replication::client::producer::identity::IdState;
+use replication::client::producer::{Producer, RecordState};
 use replication::message::Purpose;
 use replication::node::Node;
 use simulation::cluster::Cluster;
+use simulation::ground_truth::GroundTruth;
 use simulation::ledger;
 use simulation::network::Path;
 use simulation::world::World;
@@ -196,20 +198,61 @@ pub fn send_limit(cluster: &Cluster, record: RecordId) -> Option<&'static str> {
     (config.delivery_timeout < NO_TIMEOUT).then(|| config.delivery_timeout_setting())
 }
 
+/// A Java producer's `request.timeout.ms`, if a wait for a response that lasts this long is more than one sleep of its
+/// sender. Something has then woken the sender too early for it to notice the timeout.
+pub fn outlasted_timeout(cluster: &Cluster, client: NodeId, wait: Micros) -> Option<Millis> {
+    let ProcessConfig::Producer(config) = &cluster.slot(client)?.config.process else { return None };
+    (!config.is_librdkafka() && wait > longest_sleep(config.request_timeout)).then_some(config.request_timeout)
+}
+
+/// The former leader at which Java's producer keeps retrying a record. It has responded with `REQUEST_TIMED_OUT`, and
+/// that error neither closes the connection nor refreshes the metadata. Source: Sender.completeBatch.
+pub fn retried_former_leader(cluster: &Cluster, truth: &GroundTruth, record: RecordId) -> Option<BrokerId> {
+    let slot = cluster.slot(NodeId::Client(record.producer))?;
+    let (Node::Producer(producer), ProcessConfig::Producer(config)) = (slot.node()?, &slot.config.process) else {
+        return None;
+    };
+    let response = truth.record(record)?.1?.error_response.filter(|it| it.error == ErrorCode::RequestTimedOut)?;
+    let (partition, to) = match producer.record_state(record)? {
+        RecordState::InFlight { partition, to, .. } => (partition, to),
+        RecordState::Queued { partition, .. } => (partition, producer.client().metadata.snapshot().leader(partition)?),
+        _ => return None,
+    };
+    let is_replaced = cluster.registration(partition)?.leader.is_some_and(|leader| leader != to);
+    let is_connected = producer.client().state(to) == ConnectionState::Ready;
+    (response.broker == to && is_replaced && is_connected && !config.is_librdkafka()).then_some(to)
+}
+
 /// The broker from which a producer gets its metadata, if that keeps it from hearing of a partition's leader: the broker
 /// is cut off from the controller, and doesn't know the leader either. A producer asks the least loaded broker that it
-/// is connected to, so it never tries another. Source: NetworkClient.leastLoadedNode.
+/// is connected to, so it never tries another, unless Java's finds one with the same load.
+/// Source: NetworkClient.leastLoadedNode.
 pub fn stale_metadata_source(cluster: &Cluster, client: ClientId, id: TopicPartition) -> Option<BrokerId> {
-    let Node::Producer(producer) = cluster.node(NodeId::Client(client))? else { return None };
+    let slot = cluster.slot(NodeId::Client(client))?;
+    let (Node::Producer(producer), ProcessConfig::Producer(config)) = (slot.node()?, &slot.config.process) else {
+        return None;
+    };
+    let ready = Vec::from_iter(producer.client().known_brokers().filter_map(|(broker, connection)| {
+        let requests = &connection.filter(|it| it.state == ConnectionState::Ready)?.in_flight;
+        Some((requests.iter().filter(|it| !matches!(it.kind, RequestKind::Metadata)).count(), broker))
+    }));
+    let &(least, source) = ready.iter().min()?;
+    let mut asked = ready.iter().filter(|it| it.0 == least && (it.1 == source || !config.is_librdkafka()));
+    asked.all(|(_, broker)| misleads(cluster, producer, id, *broker, ready.len() > 1) == Some(true)).then_some(source)
+}
+
+/// Whether a producer that asks `source` for metadata stays unaware of a partition's leader.
+fn misleads(
+    cluster: &Cluster,
+    producer: &Producer,
+    id: TopicPartition,
+    source: BrokerId,
+    has_other_connection: bool,
+) -> Option<bool> {
+    let client = producer.client().id();
     let (known, leader) = (producer.client().metadata.snapshot(), cluster.registration(id)?.leader?);
     // A request in flight waits for its response, not for metadata.
     let is_in_flight = producer.in_flight().any(|(.., batches)| batches.iter().any(|batch| batch.partition == id));
-    let connections = producer.client().connections().iter();
-    let ready = connections.filter(|(broker, it)| it.state == ConnectionState::Ready && known.nodes.contains(broker));
-    let ready = Vec::from_iter(ready);
-    let &(&source, _) = ready
-        .iter()
-        .min_by_key(|(_, it)| it.in_flight.iter().filter(|it| !matches!(it.kind, RequestKind::Metadata)).count())?;
     let (node, controller) = (NodeId::Broker(source), NodeId::Controller(cluster.deciding_controller()?));
     let is_cut_off = [(node, controller), (controller, node)].into_iter().any(|(from, to)| {
         is_blocked(&cluster.network.condition_of(Path { from, to, purpose: Some(Purpose::Metadata) }))
@@ -221,9 +264,9 @@ pub fn stale_metadata_source(cluster: &Cluster, client: ClientId, id: TopicParti
     // A former leader that the producer can reach will set it right. If that is the source itself, the next write
     // makes any other connection the least loaded. So does a write to any other partition of the source.
     let is_loaded = producer.in_flight().any(|(to, ..)| to == source);
-    let has_other_way = is_loaded && ready.len() > 1
-        || known.leader(id).is_some_and(|former| if former == source { ready.len() > 1 } else { reaches(former) });
-    (is_unknown && is_cut_off && reaches(source) && !is_in_flight && !has_other_way).then_some(source)
+    let has_other_way = is_loaded && has_other_connection
+        || known.leader(id).is_some_and(|former| if former == source { has_other_connection } else { reaches(former) });
+    Some(is_unknown && is_cut_off && reaches(source) && !is_in_flight && !has_other_way)
 }
 
 fn pending(world: &World, producer: &Producer, config: &ProducerConfig) -> Map<Option<TopicPartition>, Pending> {

@@ -518,6 +518,10 @@ facts! {
         StateThen { ago: i64 } => { say "why-state-then"; }
         /// The sender's request or connection times out in `ends_in`.
         GivesUp { node: String, setting: String, ends_in: i64 } => { say "why-gives-up"; }
+        /// The same for Java's producer, whose sender has gone to sleep again since it sent the request.
+        TimesOutLate { node: String, ends_in: i64 } => { say "why-times-out-late"; }
+        /// Java's producer retries at a former leader, which has responded with `REQUEST_TIMED_OUT`.
+        RetriesFormerLeader { node: String, broker: i32 } => { say "why-retries-former-leader"; }
         /// The receiver of a request has closed the connection, and the sender has yet to learn of it.
         ConnectionClosed { from: String, to: String, arrives_in: i64 } => { say "why-connection-closed"; }
         /// `to` has no power, or has lost it since it accepted the connection, which is then half-open.

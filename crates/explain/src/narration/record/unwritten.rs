@@ -47,6 +47,7 @@ pub fn fact(situation: &Situation<'_>, record: &SentRecord, leader: Option<i32>)
             Some(error) => (!error.is_error()).then(|| say!(Record::StaleLeaderAcknowledges, broker)),
             None => Some(limit),
         });
+        let next = wait::retries_former_leader(situation, record.id).or(next);
         return holders.because([say!(Record::NotAtLeader)]).because(next);
     }
     if !is_late && let Some(fact) = leader.and_then(|leader| finds_leader(situation, record, leader)) {
@@ -84,7 +85,7 @@ pub fn fact(situation: &Situation<'_>, record: &SentRecord, leader: Option<i32>)
         error => say!(Record::LastAnswer, error = error.name()),
     });
     let is_queued = (is_late || is_behind) && record.result().is_none() && request_of(situation, record).is_none();
-    let why = (stranded.or(blocked))
+    let why = (wait::full_buffer(situation, record.id.producer).or(stranded).or(blocked))
         .or_else(|| record.loses_answer(situation).then(|| say!(Record::AnswerGetsLost)))
         .or(rejection)
         .or_else(|| capacity::transfer(situation, producer, NodeId::Broker(BrokerId(leader?))))
@@ -172,7 +173,9 @@ fn request_of(situation: &Situation<'_>, record: &SentRecord) -> Option<Request>
         Some((slot.timers.get(&Timer::RequestTimeout(request.correlation))?.at, request.timeout_setting))
     });
     let (end, setting) = timeouts.min()?;
-    let limit = say!(Record::WaitsForFormerLeader, broker = to.0, timeout = end.since(since).0, setting);
+    let (timeout, is_late) =
+        problem::longest_wait(situation.cluster(), NodeId::Client(record.id.producer), end.since(since));
+    let limit = say!(Record::WaitsForFormerLeader, broker = to.0, timeout, is_late, setting);
     let response = requests.iter().filter(|request| request.sent_at == since).find_map(|request| {
         let response = on_its_way(situation.cluster(), connection_to(record.id.producer, to), request.correlation)?;
         Some(response.partitions.iter().find(|it| it.partition == partition)?.error)

@@ -14,8 +14,8 @@ use replication::client::producer::{Producer, SentRequest as ProducerRequest};
 use replication::node::Node;
 
 use super::client::{PendingRequests, client_connection};
-use super::{Chain, ChainExt, RETRY_BACKOFF, WhyContext, branch, one};
-use crate::problem::wait::stale_metadata_source;
+use super::{Chain, ChainExt, RETRY_BACKOFF, WhyContext, branch, maybe, one};
+use crate::problem::wait::{retried_former_leader, stale_metadata_source};
 use crate::why::Fact;
 
 /// A Produce request without an answer: its broker, its correlation id, when it was sent, and its batches.
@@ -239,9 +239,13 @@ impl<'a> WhyContext<'a> {
     }
 
     /// When a Produce request was sent, and what delays its response.
-    pub(super) fn in_flight(&self, client: ClientId, (broker, correlation, since, _): InFlight<'_>) -> Chain {
+    pub(super) fn in_flight(&self, client: ClientId, (broker, correlation, since, batches): InFlight<'_>) -> Chain {
         let connection = client_connection(client, broker);
-        self.asked_once("Produce", connection, since, self.request(connection, correlation))
+        let mut records = batches.iter().filter_map(|batch| batch.records().first());
+        let is_misled = records.any(|record| retried_former_leader(self.cluster, self.truth, record.id).is_some());
+        let retry =
+            is_misled.then(|| Fact::RetriesFormerLeader { node: self.node_name(connection.from), broker: broker.0 });
+        maybe(retry).then(self.asked_once("Produce", connection, since, self.request(connection, correlation)))
     }
 }
 

@@ -19,6 +19,7 @@ use simulation::network::{Condition, Content, Link, Outage, Path};
 use super::{Chain, ChainExt, WhyContext, branch, maybe, one};
 use crate::board::LinkState;
 use crate::board::message;
+use crate::problem::wait::outlasted_timeout;
 use crate::why::Fact;
 
 impl WhyContext<'_> {
@@ -78,6 +79,8 @@ impl WhyContext<'_> {
         } else if pipe.in_socket {
             chain.add(Fact::WaitsInSocket { api, node: self.node_name(receiver) });
             chain.add_some(self.process_obstacle(receiver));
+            let timeout = self.request_timeout(link.connection, correlation);
+            chain.add_some(timeout.filter(|it| matches!(it, Fact::TimesOutLate { .. })));
         } else if let Some(busy_with) = blocking_request(link, direction) {
             chain.add(Fact::AnswersOneAtATime {
                 node: self.node_name(receiver),
@@ -381,7 +384,17 @@ impl WhyContext<'_> {
         let connecting = link.filter(|link| link.outage().is_off() && !link.responses.is_blocked());
         let setup = if_earlier(connecting.and_then(Link::setup_times_out_at));
         let (setting, ends_in) = setup.map_or((setting, ends_in), |time| ("socket.connection.setup.timeout.ms", time));
+        if setting == "request.timeout.ms" && self.has_slept_again(connection) == Some(true) {
+            return Some(Fact::TimesOutLate { node, ends_in });
+        }
         Some(Fact::GivesUp { node, setting: setting.to_string(), ends_in })
+    }
+
+    /// Whether a producer will notice the timeout of a connection's oldest request later than after one sleep.
+    fn has_slept_again(&self, connection: Connection) -> Option<bool> {
+        let (producer, _) = self.producer(connection.from.client()?)?;
+        let request = producer.client().connections().get(&connection.to.broker()?)?.in_flight.first()?;
+        Some(outlasted_timeout(self.cluster, connection.from, request.noticed_at?.since(request.sent_at)).is_some())
     }
 
     /// The fact that the end of a connection is on its way to the process that opened it, if it is.

@@ -47,6 +47,7 @@ fn is_root(fact: &Fact) -> bool {
         | LinkIs { .. }
         | ProcessIs { .. }
         | GivesUp { .. }
+        | TimesOutLate { .. }
         | ConnectionSilent { .. }
         | ConnectionReset { .. }
         | TriesAgain { .. }

@@ -7,6 +7,7 @@ use explain::Message;
 use explain::narration::claim::{self, Claim, Misplacement, Record};
 use replication::base::config::ProcessConfig;
 use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
+use replication::base::timer::Timer;
 use replication::client::producer::RecordState;
 use replication::log::metadata_record::PartitionRegistration;
 use replication::node::Node;
@@ -106,8 +107,8 @@ impl Checker<'_> {
     }
 
     /// The broker to which the user's record is in flight, and how long in all that request can wait (µs): until the
-    /// first request on its connection times out.
-    pub fn request_of_record(&self) -> Option<(BrokerId, i64)> {
+    /// producer notices that the first request on its connection has timed out. With it, twice that timeout.
+    pub fn request_of_record(&self) -> Option<(BrokerId, [i64; 2])> {
         let row = self.row()?;
         let node = self.process(&row.producer)?;
         let slot = self.cluster().slot(node)?;
@@ -118,8 +119,9 @@ impl Checker<'_> {
             return None;
         };
         let ProcessConfig::Producer(config) = &slot.config.process else { return None };
-        let oldest = producer.client().connections().get(&to)?.in_flight.first()?.sent_at;
-        Some((to, (oldest + config.request_timeout).since(since).0 as i64))
+        let oldest = producer.client().connections().get(&to)?.in_flight.first()?.correlation;
+        let end = slot.timers.get(&Timer::RequestTimeout(oldest)).map_or(self.cluster().now, |timer| timer.at);
+        Some((to, [end.since(since).0 as i64, 2_000 * config.request_timeout.0]))
     }
 
     pub fn is_not_at_former_leader(&self) -> bool {

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use explain::narration::claim::Shared;
 use explain::{Arg, Message};
 use replication::base::id::{BrokerId, NodeId};
+use replication::client::producer::batch::ProducerBatch;
 use replication::log::metadata_record::PartitionRegistration;
 use replication::node::Node;
 use simulation::cluster::End;
@@ -144,6 +145,25 @@ impl Checker<'_> {
                 let at_source = view::process::as_broker(cluster.slot(NodeId::Broker(source))?)?;
                 number(message, "leader")? == i64::from(leader.0)
                     && at_source.metadata.image.partitions.get(&id)?.leader != Some(leader)
+            }
+            Shared::RetriesFormerLeader | Shared::FullBuffer => {
+                let slot = cluster.slot(self.process(&word(message, "client")?)?)?;
+                let Node::Producer(producer) = slot.node()? else { return None };
+                let is_misled = |batch: &ProducerBatch| {
+                    let response = self.world.truth.record(batch.records()[0].id)?.1?.error_response?;
+                    let is_replaced = cluster.registration(batch.partition)?.leader? != response.broker;
+                    Some(
+                        is_replaced
+                            && response.error.name() == "REQUEST_TIMED_OUT"
+                            && response.broker == broker_of(message)?,
+                    )
+                };
+                let queued = producer.accumulator().queues().values().flat_map(|queue| &queue.batches);
+                let mut batches = queued.chain(producer.in_flight().flat_map(|(.., batches)| batches)).peekable();
+                match message.id == "problem-full-buffer" {
+                    true => !producer.calls().is_empty() && batches.peek().is_some(),
+                    false => batches.any(|batch| is_misled(batch) == Some(true)),
+                }
             }
             Shared::Silence => {
                 let broker = NodeId::Broker(BrokerId(number(message, "broker")? as i32));

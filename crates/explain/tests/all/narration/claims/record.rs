@@ -103,10 +103,10 @@ impl Checker<'_> {
             }
             NotWrittenYet => holders().is_none_or(|all| all.is_empty()) && self.is_not_at_former_leader(),
             AtFormerLeader | WaitsForFormerLeader => {
-                let (to, timeout) = self.request_of_record()?;
+                let (to, limits) = self.request_of_record()?;
                 number(message, "broker")? == i64::from(to.0)
                     && leader()? != to
-                    && number(message, "timeout").is_none_or(|stated| stated == timeout)
+                    && number(message, "timeout").is_none_or(|stated| limits.contains(&stated))
                     && !self.is_responding(to)
             }
             KeepsTrying => has_no_result()? && self.gives_up_as_told(message),
@@ -317,7 +317,7 @@ impl Checker<'_> {
                 believed.is_none() || believed != self.cluster().registration(partition).and_then(|it| it.leader)
             }
             Some(RecordState::NotCalledYet | RecordState::WaitsForMetadata { .. }) => true,
-            Some(RecordState::InFlight { .. }) | None => false,
+            Some(RecordState::WaitsForMemory | RecordState::InFlight { .. }) | None => false,
         })
     }
 

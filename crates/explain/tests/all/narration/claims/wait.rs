@@ -110,7 +110,10 @@ impl Checker<'_> {
             Some("earlier-lag") => since_act < number(message, "length")?,
             _ => true,
         };
+        // The length of a late timeout is that of the wait, and not the setting's.
+        let is_late = word(message, "timer").as_deref() == Some("late-response");
         Some(match claim {
+            Wait::Timer if is_late => self.comes_true && !is_set_so(number(message, "length")?),
             Wait::Timer => self.comes_true && takes_as_long && number(message, "length").is_none_or(is_set_so),
             Wait::Limit => self.comes_true && is_set_so(number(message, "length")?),
             Wait::TimerThenRetry => self.comes_true,

@@ -340,7 +340,7 @@ pub fn holds(snapshot: Snapshot<'_>, fact: &Fact) -> Option<bool> {
             own.any(|link| link.open && link.responses.due.is_some_and(|(at, _)| snapshot.is_due_in(at, *ends_in)))
         }
         // A timer fires at that time, or a fetcher has a deadline then.
-        GivesUp { node, ends_in, .. } | TriesAgain { node, ends_in, .. } => {
+        GivesUp { node, ends_in, .. } | TimesOutLate { node, ends_in } | TriesAgain { node, ends_in, .. } => {
             let slot = &snapshot.cluster.slots[&snapshot.node(node)];
             let timer = slot.timers.values().any(|alarm| snapshot.is_due_in(alarm.at, *ends_in));
             let watched = as_broker(slot).is_some_and(|process| {
