@@ -4,7 +4,7 @@ cluster brokers=2
 topic t assignment=1,2 leader.replication.throttled.replicas=*
 producer app
 config broker b1 leader.replication.throttled.rate=1000
-settle
+run 1s
 begin
 produce t k{n} count=3 size=1MB from=app
 run until app acknowledged=3 max=200ms

@@ -1,7 +1,7 @@
 # Consumers of both protocols read two topics by assign(). One topic is deleted, and they commit both.
 # Source: the values of the expect lines were observed on Kafka 4.3.1.
 # Kafka (two runs): the commit throws, but the offset of the topic that still exists is saved, refunds-0 saved=1, in both protocols.
-cluster brokers=1 offsets.topic.num.partitions=1 group.initial.rebalance.delay.ms=0 group.consumer.min.heartbeat.interval.ms=1000 group.consumer.heartbeat.interval.ms=1000
+cluster brokers=1 offsets.topic.num.partitions=1 group.initial.rebalance.delay.ms=0 group.consumer.min.heartbeat.interval.ms=1000 group.consumer.heartbeat.interval.ms=1000 auto.create.topics.enable=false
 topic __consumer_offsets assignment=1
 run 2s
 expect __consumer_offsets-0 leader=1 isr=1 replicas=1

@@ -1,6 +1,6 @@
 # Waiting requests fail when their topic is deleted. Java clients go by its name, and carry on in a new topic of that name.
 # Source: ReplicaManager.stopPartitions, getPartitionOrError; KafkaApis.handleProduceRequest; Sender.sendProduceRequest; LogManager.deleteLogs.
-cluster brokers=2
+cluster brokers=2 auto.create.topics.enable=false
 topic t assignment=1,2
 producer app
 consumer reader auto.offset.reset=earliest

@@ -1,5 +1,5 @@
 # Two groups read a topic that is deleted and later created again. They lose partition and offset, and start from the beginning.
-cluster brokers=1 offsets.topic.num.partitions=1 group.initial.rebalance.delay.ms=0 group.consumer.min.heartbeat.interval.ms=1000 group.consumer.heartbeat.interval.ms=1000
+cluster brokers=1 offsets.topic.num.partitions=1 group.initial.rebalance.delay.ms=0 group.consumer.min.heartbeat.interval.ms=1000 group.consumer.heartbeat.interval.ms=1000 auto.create.topics.enable=false
 topic __consumer_offsets assignment=1
 topic orders assignment=1
 request produce b1 orders-0 key=old{n} count=2 as=first

@@ -1,6 +1,6 @@
 # librdkafka fails a record for a missing topic after about 30 s, before its message.timeout.ms.
 # Source: observed on Kafka 4.3.1 with librdkafka 2.16.2.
-cluster brokers=1
+cluster brokers=1 auto.create.topics.enable=false
 topic gone assignment=1
 delete-topic gone
 settle

@@ -1,6 +1,6 @@
 # The call is retried for the deleted topic until max.block.ms is over. The other offset is pending meanwhile.
 # Source: KafkaApis.handleTxnOffsetCommitRequest; TransactionManager.TxnOffsetCommitHandler.
-cluster brokers=1 offsets.topic.num.partitions=1 group.initial.rebalance.delay.ms=0 transaction.state.log.num.partitions=1
+cluster brokers=1 offsets.topic.num.partitions=1 group.initial.rebalance.delay.ms=0 transaction.state.log.num.partitions=1 auto.create.topics.enable=false
 topic __consumer_offsets assignment=1
 topic __transaction_state assignment=1
 topic orders assignment=1

@@ -53,140 +53,140 @@ run 20ms
    0.020000  > transaction begin shop
    0.020000  shop beginTransaction(): ok
    0.020000  > produce orders o{n} count=3 first=1 from=shop
-   0.025673  shop sends 3 records of orders-0 to b1
-   0.026436  b2 appends 1 of __transaction_state-0: leo 2, hw 1, epoch 0
-   0.026725  b3 copies 1 of __transaction_state-0: leo 2, hw 1, epoch 0
-   0.026770  b1 copies 1 of __transaction_state-0: leo 2, hw 1, epoch 0
-   0.027086  b2 hears that b3 is at 2 of __transaction_state-0 (knew 1)
-   0.027159  b2 hears that b1 is at 2 of __transaction_state-0 (knew 1)
-   0.027159  b2 (leader) __transaction_state-0: hw 1 → 2
-   0.027159  b2 records transaction shop-1: Ongoing, epoch 0
-   0.027493  b1 appends 0..2 of orders-0: leo 3, hw 0, epoch 0
-   0.027696  b3 copies 0..2 of orders-0: leo 3, hw 0, epoch 0
-   0.027827  b2 copies 0..2 of orders-0: leo 3, hw 0, epoch 0
-   0.027949  b1 hears that b3 is at 3 of orders-0 (knew 0)
-   0.028245  b1 hears that b2 is at 3 of orders-0 (knew 0)
-   0.028245  b1 (leader) orders-0: hw 0 → 3
-   0.028245  b1 answers the produce of shop to orders-0: NONE
-   0.028544  shop is told: 3 records acknowledged, from 0 of orders-0
-   0.028544    -- Records o1 to o3 are written at offsets 0, 1 and 2.
-   0.048544  > transaction commit shop
-   0.048815  b2 appends 2 of __transaction_state-0: leo 3, hw 2, epoch 0
-   0.049104  b3 copies 2 of __transaction_state-0: leo 3, hw 2, epoch 0
-   0.049104  b3 (follower) __transaction_state-0: hw 1 → 2
-   0.049149  b1 copies 2 of __transaction_state-0: leo 3, hw 2, epoch 0
-   0.049149  b1 (follower) __transaction_state-0: hw 1 → 2
-   0.049465  b2 hears that b3 is at 3 of __transaction_state-0 (knew 2)
-   0.049538  b2 hears that b1 is at 3 of __transaction_state-0 (knew 2)
-   0.049538  b2 (leader) __transaction_state-0: hw 2 → 3
-   0.049538  b2 records transaction shop-1: PrepareCommit, epoch 1
-   0.049755  shop commitTransaction(): ok
-   0.049956  b1 appends 3 of orders-0: leo 4, hw 3, epoch 0
-   0.049956  3 of orders-0 is a marker: commit
-   0.050159  b3 copies 3 of orders-0: leo 4, hw 3, epoch 0
-   0.050159  b3 (follower) orders-0: hw 0 → 3
-   0.050290  b2 copies 3 of orders-0: leo 4, hw 3, epoch 0
-   0.050290  b2 (follower) orders-0: hw 0 → 3
-   0.050412  b1 hears that b3 is at 4 of orders-0 (knew 3)
-   0.050708  b1 hears that b2 is at 4 of orders-0 (knew 3)
-   0.050708  b1 (leader) orders-0: hw 3 → 4
-   0.050708    -- The commit takes up an offset too.
-   0.050982  app reads orders-0 from 0, position 4
-   0.050982    -- The application receives three records, but never the marker.
-   0.051042  b2 appends 3 of __transaction_state-0: leo 4, hw 3, epoch 0
-   0.051331  b3 copies 3 of __transaction_state-0: leo 4, hw 3, epoch 0
-   0.051331  b3 (follower) __transaction_state-0: hw 2 → 3
-   0.051376  b1 copies 3 of __transaction_state-0: leo 4, hw 3, epoch 0
-   0.051376  b1 (follower) __transaction_state-0: hw 2 → 3
-   0.051692  b2 hears that b3 is at 4 of __transaction_state-0 (knew 3)
-   0.051765  b2 hears that b1 is at 4 of __transaction_state-0 (knew 3)
-   0.051765  b2 (leader) __transaction_state-0: hw 3 → 4
-   0.051765  b2 records transaction shop-1: CompleteCommit, epoch 1
-   0.070982  > commit orders-0 offset=3 by=app
-   0.071328  b3 appends 5 of __consumer_offsets-0: leo 6, hw 5, epoch 0
-   0.071531  b1 copies 5 of __consumer_offsets-0: leo 6, hw 5, epoch 0
-   0.071617  b2 copies 5 of __consumer_offsets-0: leo 6, hw 5, epoch 0
-   0.071832  b3 hears that b1 is at 6 of __consumer_offsets-0 (knew 5)
-   0.072001  b3 hears that b2 is at 6 of __consumer_offsets-0 (knew 5)
-   0.072001  b3 (leader) __consumer_offsets-0: hw 5 → 6
-   0.072001  group billing has committed 3 of orders-0
-   0.072278    -- The lag is 1, but there is nothing left to read.
-   0.072278  > groups describe billing
+   0.025488  shop sends 3 records of orders-0 to b1
+   0.026251  b2 appends 1 of __transaction_state-0: leo 2, hw 1, epoch 0
+   0.026540  b3 copies 1 of __transaction_state-0: leo 2, hw 1, epoch 0
+   0.026585  b1 copies 1 of __transaction_state-0: leo 2, hw 1, epoch 0
+   0.026901  b2 hears that b3 is at 2 of __transaction_state-0 (knew 1)
+   0.026974  b2 hears that b1 is at 2 of __transaction_state-0 (knew 1)
+   0.026974  b2 (leader) __transaction_state-0: hw 1 → 2
+   0.026974  b2 records transaction shop-1: Ongoing, epoch 0
+   0.027308  b1 appends 0..2 of orders-0: leo 3, hw 0, epoch 0
+   0.027511  b3 copies 0..2 of orders-0: leo 3, hw 0, epoch 0
+   0.027642  b2 copies 0..2 of orders-0: leo 3, hw 0, epoch 0
+   0.027764  b1 hears that b3 is at 3 of orders-0 (knew 0)
+   0.028060  b1 hears that b2 is at 3 of orders-0 (knew 0)
+   0.028060  b1 (leader) orders-0: hw 0 → 3
+   0.028060  b1 answers the produce of shop to orders-0: NONE
+   0.028359  shop is told: 3 records acknowledged, from 0 of orders-0
+   0.028359    -- Records o1 to o3 are written at offsets 0, 1 and 2.
+   0.048359  > transaction commit shop
+   0.048630  b2 appends 2 of __transaction_state-0: leo 3, hw 2, epoch 0
+   0.048919  b3 copies 2 of __transaction_state-0: leo 3, hw 2, epoch 0
+   0.048919  b3 (follower) __transaction_state-0: hw 1 → 2
+   0.048964  b1 copies 2 of __transaction_state-0: leo 3, hw 2, epoch 0
+   0.048964  b1 (follower) __transaction_state-0: hw 1 → 2
+   0.049280  b2 hears that b3 is at 3 of __transaction_state-0 (knew 2)
+   0.049353  b2 hears that b1 is at 3 of __transaction_state-0 (knew 2)
+   0.049353  b2 (leader) __transaction_state-0: hw 2 → 3
+   0.049353  b2 records transaction shop-1: PrepareCommit, epoch 1
+   0.049570  shop commitTransaction(): ok
+   0.049771  b1 appends 3 of orders-0: leo 4, hw 3, epoch 0
+   0.049771  3 of orders-0 is a marker: commit
+   0.049974  b3 copies 3 of orders-0: leo 4, hw 3, epoch 0
+   0.049974  b3 (follower) orders-0: hw 0 → 3
+   0.050105  b2 copies 3 of orders-0: leo 4, hw 3, epoch 0
+   0.050105  b2 (follower) orders-0: hw 0 → 3
+   0.050227  b1 hears that b3 is at 4 of orders-0 (knew 3)
+   0.050523  b1 hears that b2 is at 4 of orders-0 (knew 3)
+   0.050523  b1 (leader) orders-0: hw 3 → 4
+   0.050523    -- The commit takes up an offset too.
+   0.050797  app reads orders-0 from 0, position 4
+   0.050797    -- The application receives three records, but never the marker.
+   0.050857  b2 appends 3 of __transaction_state-0: leo 4, hw 3, epoch 0
+   0.051146  b3 copies 3 of __transaction_state-0: leo 4, hw 3, epoch 0
+   0.051146  b3 (follower) __transaction_state-0: hw 2 → 3
+   0.051191  b1 copies 3 of __transaction_state-0: leo 4, hw 3, epoch 0
+   0.051191  b1 (follower) __transaction_state-0: hw 2 → 3
+   0.051507  b2 hears that b3 is at 4 of __transaction_state-0 (knew 3)
+   0.051580  b2 hears that b1 is at 4 of __transaction_state-0 (knew 3)
+   0.051580  b2 (leader) __transaction_state-0: hw 3 → 4
+   0.051580  b2 records transaction shop-1: CompleteCommit, epoch 1
+   0.070797  > commit orders-0 offset=3 by=app
+   0.071143  b3 appends 5 of __consumer_offsets-0: leo 6, hw 5, epoch 0
+   0.071346  b1 copies 5 of __consumer_offsets-0: leo 6, hw 5, epoch 0
+   0.071432  b2 copies 5 of __consumer_offsets-0: leo 6, hw 5, epoch 0
+   0.071647  b3 hears that b1 is at 6 of __consumer_offsets-0 (knew 5)
+   0.071816  b3 hears that b2 is at 6 of __consumer_offsets-0 (knew 5)
+   0.071816  b3 (leader) __consumer_offsets-0: hw 5 → 6
+   0.071816  group billing has committed 3 of orders-0
+   0.072093    -- The lag is 1, but there is nothing left to read.
+   0.072093  > groups describe billing
 
 GROUP           TOPIC           PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG             CONSUMER-ID            HOST            CLIENT-ID
 billing         orders          0          3               4               1               jZP2AfVBiG67u8uSDWQoTA /127.0.0.1      app
-   0.092278  > transaction begin shop
-   0.092278  shop beginTransaction(): ok
-   0.092278  > produce orders o4 from=shop
-   0.092278  > transaction commit shop
-   0.092278  shop sends 1 record of orders-0 to b1
-   0.093041  b2 appends 4 of __transaction_state-0: leo 5, hw 4, epoch 0
-   0.093330  b3 copies 4 of __transaction_state-0: leo 5, hw 4, epoch 0
-   0.093330  b3 (follower) __transaction_state-0: hw 3 → 4
-   0.093375  b1 copies 4 of __transaction_state-0: leo 5, hw 4, epoch 0
-   0.093375  b1 (follower) __transaction_state-0: hw 3 → 4
-   0.093691  b2 hears that b3 is at 5 of __transaction_state-0 (knew 4)
-   0.093764  b2 hears that b1 is at 5 of __transaction_state-0 (knew 4)
-   0.093764  b2 (leader) __transaction_state-0: hw 4 → 5
-   0.093764  b2 records transaction shop-1: Ongoing, epoch 1
-   0.094098  b1 appends 4 of orders-0: leo 5, hw 4, epoch 0
-   0.094301  b3 copies 4 of orders-0: leo 5, hw 4, epoch 0
-   0.094301  b3 (follower) orders-0: hw 3 → 4
-   0.094432  b2 copies 4 of orders-0: leo 5, hw 4, epoch 0
-   0.094432  b2 (follower) orders-0: hw 3 → 4
-   0.094554  b1 hears that b3 is at 5 of orders-0 (knew 4)
-   0.094850  b1 hears that b2 is at 5 of orders-0 (knew 4)
-   0.094850  b1 (leader) orders-0: hw 4 → 5
-   0.094850  b1 answers the produce of shop to orders-0: NONE
-   0.095149  shop is told: 1 record acknowledged, from 4 of orders-0
-   0.095420  b2 appends 5 of __transaction_state-0: leo 6, hw 5, epoch 0
-   0.095709  b3 copies 5 of __transaction_state-0: leo 6, hw 5, epoch 0
-   0.095709  b3 (follower) __transaction_state-0: hw 4 → 5
-   0.095754  b1 copies 5 of __transaction_state-0: leo 6, hw 5, epoch 0
-   0.095754  b1 (follower) __transaction_state-0: hw 4 → 5
-   0.096070  b2 hears that b3 is at 6 of __transaction_state-0 (knew 5)
-   0.096143  b2 hears that b1 is at 6 of __transaction_state-0 (knew 5)
-   0.096143  b2 (leader) __transaction_state-0: hw 5 → 6
-   0.096143  b2 records transaction shop-1: PrepareCommit, epoch 2
-   0.096360  shop commitTransaction(): ok
-   0.096561  b1 appends 5 of orders-0: leo 6, hw 5, epoch 0
-   0.096561  5 of orders-0 is a marker: commit
-   0.096764  b3 copies 5 of orders-0: leo 6, hw 5, epoch 0
-   0.096764  b3 (follower) orders-0: hw 4 → 5
-   0.096895  b2 copies 5 of orders-0: leo 6, hw 5, epoch 0
-   0.096895  b2 (follower) orders-0: hw 4 → 5
-   0.097017  b1 hears that b3 is at 6 of orders-0 (knew 5)
-   0.097313  b1 hears that b2 is at 6 of orders-0 (knew 5)
-   0.097313  b1 (leader) orders-0: hw 5 → 6
-   0.097587  app reads orders-0 from 4, position 6
-   0.097587  > commit orders-0 offset=5 by=app
-   0.097647  b2 appends 6 of __transaction_state-0: leo 7, hw 6, epoch 0
-   0.097933  b3 appends 6 of __consumer_offsets-0: leo 7, hw 6, epoch 0
-   0.097936  b3 copies 6 of __transaction_state-0: leo 7, hw 6, epoch 0
-   0.097936  b3 (follower) __transaction_state-0: hw 5 → 6
-   0.097981  b1 copies 6 of __transaction_state-0: leo 7, hw 6, epoch 0
-   0.097981  b1 (follower) __transaction_state-0: hw 5 → 6
-   0.098136  b1 copies 6 of __consumer_offsets-0: leo 7, hw 6, epoch 0
-   0.098136  b1 (follower) __consumer_offsets-0: hw 5 → 6
-   0.098222  b2 copies 6 of __consumer_offsets-0: leo 7, hw 6, epoch 0
-   0.098222  b2 (follower) __consumer_offsets-0: hw 5 → 6
-   0.098297  b2 hears that b3 is at 7 of __transaction_state-0 (knew 6)
-   0.098370  b2 hears that b1 is at 7 of __transaction_state-0 (knew 6)
-   0.098370  b2 (leader) __transaction_state-0: hw 6 → 7
-   0.098370  b2 records transaction shop-1: CompleteCommit, epoch 2
-   0.098437  b3 hears that b1 is at 7 of __consumer_offsets-0 (knew 6)
-   0.098606  b3 hears that b2 is at 7 of __consumer_offsets-0 (knew 6)
-   0.098606  b3 (leader) __consumer_offsets-0: hw 6 → 7
-   0.098606  group billing has committed 5 of orders-0
-   0.098883    -- After another transaction, the lag is 1 again.
-   0.118883  > commit by=app
-   0.119229  b3 appends 7 of __consumer_offsets-0: leo 8, hw 7, epoch 0
-   0.119432  b1 copies 7 of __consumer_offsets-0: leo 8, hw 7, epoch 0
-   0.119432  b1 (follower) __consumer_offsets-0: hw 6 → 7
-   0.119518  b2 copies 7 of __consumer_offsets-0: leo 8, hw 7, epoch 0
-   0.119518  b2 (follower) __consumer_offsets-0: hw 6 → 7
-   0.119733  b3 hears that b1 is at 8 of __consumer_offsets-0 (knew 7)
-   0.119902  b3 hears that b2 is at 8 of __consumer_offsets-0 (knew 7)
-   0.119902  b3 (leader) __consumer_offsets-0: hw 7 → 8
-   0.119902  group billing has committed 6 of orders-0
-   0.120179    -- Committing the position brings the lag to 0.
+   0.092093  > transaction begin shop
+   0.092093  shop beginTransaction(): ok
+   0.092093  > produce orders o4 from=shop
+   0.092093  > transaction commit shop
+   0.092093  shop sends 1 record of orders-0 to b1
+   0.092856  b2 appends 4 of __transaction_state-0: leo 5, hw 4, epoch 0
+   0.093145  b3 copies 4 of __transaction_state-0: leo 5, hw 4, epoch 0
+   0.093145  b3 (follower) __transaction_state-0: hw 3 → 4
+   0.093190  b1 copies 4 of __transaction_state-0: leo 5, hw 4, epoch 0
+   0.093190  b1 (follower) __transaction_state-0: hw 3 → 4
+   0.093506  b2 hears that b3 is at 5 of __transaction_state-0 (knew 4)
+   0.093579  b2 hears that b1 is at 5 of __transaction_state-0 (knew 4)
+   0.093579  b2 (leader) __transaction_state-0: hw 4 → 5
+   0.093579  b2 records transaction shop-1: Ongoing, epoch 1
+   0.093913  b1 appends 4 of orders-0: leo 5, hw 4, epoch 0
+   0.094116  b3 copies 4 of orders-0: leo 5, hw 4, epoch 0
+   0.094116  b3 (follower) orders-0: hw 3 → 4
+   0.094247  b2 copies 4 of orders-0: leo 5, hw 4, epoch 0
+   0.094247  b2 (follower) orders-0: hw 3 → 4
+   0.094369  b1 hears that b3 is at 5 of orders-0 (knew 4)
+   0.094665  b1 hears that b2 is at 5 of orders-0 (knew 4)
+   0.094665  b1 (leader) orders-0: hw 4 → 5
+   0.094665  b1 answers the produce of shop to orders-0: NONE
+   0.094964  shop is told: 1 record acknowledged, from 4 of orders-0
+   0.095235  b2 appends 5 of __transaction_state-0: leo 6, hw 5, epoch 0
+   0.095524  b3 copies 5 of __transaction_state-0: leo 6, hw 5, epoch 0
+   0.095524  b3 (follower) __transaction_state-0: hw 4 → 5
+   0.095569  b1 copies 5 of __transaction_state-0: leo 6, hw 5, epoch 0
+   0.095569  b1 (follower) __transaction_state-0: hw 4 → 5
+   0.095885  b2 hears that b3 is at 6 of __transaction_state-0 (knew 5)
+   0.095958  b2 hears that b1 is at 6 of __transaction_state-0 (knew 5)
+   0.095958  b2 (leader) __transaction_state-0: hw 5 → 6
+   0.095958  b2 records transaction shop-1: PrepareCommit, epoch 2
+   0.096175  shop commitTransaction(): ok
+   0.096376  b1 appends 5 of orders-0: leo 6, hw 5, epoch 0
+   0.096376  5 of orders-0 is a marker: commit
+   0.096579  b3 copies 5 of orders-0: leo 6, hw 5, epoch 0
+   0.096579  b3 (follower) orders-0: hw 4 → 5
+   0.096710  b2 copies 5 of orders-0: leo 6, hw 5, epoch 0
+   0.096710  b2 (follower) orders-0: hw 4 → 5
+   0.096832  b1 hears that b3 is at 6 of orders-0 (knew 5)
+   0.097128  b1 hears that b2 is at 6 of orders-0 (knew 5)
+   0.097128  b1 (leader) orders-0: hw 5 → 6
+   0.097402  app reads orders-0 from 4, position 6
+   0.097402  > commit orders-0 offset=5 by=app
+   0.097462  b2 appends 6 of __transaction_state-0: leo 7, hw 6, epoch 0
+   0.097748  b3 appends 6 of __consumer_offsets-0: leo 7, hw 6, epoch 0
+   0.097751  b3 copies 6 of __transaction_state-0: leo 7, hw 6, epoch 0
+   0.097751  b3 (follower) __transaction_state-0: hw 5 → 6
+   0.097796  b1 copies 6 of __transaction_state-0: leo 7, hw 6, epoch 0
+   0.097796  b1 (follower) __transaction_state-0: hw 5 → 6
+   0.097951  b1 copies 6 of __consumer_offsets-0: leo 7, hw 6, epoch 0
+   0.097951  b1 (follower) __consumer_offsets-0: hw 5 → 6
+   0.098037  b2 copies 6 of __consumer_offsets-0: leo 7, hw 6, epoch 0
+   0.098037  b2 (follower) __consumer_offsets-0: hw 5 → 6
+   0.098112  b2 hears that b3 is at 7 of __transaction_state-0 (knew 6)
+   0.098185  b2 hears that b1 is at 7 of __transaction_state-0 (knew 6)
+   0.098185  b2 (leader) __transaction_state-0: hw 6 → 7
+   0.098185  b2 records transaction shop-1: CompleteCommit, epoch 2
+   0.098252  b3 hears that b1 is at 7 of __consumer_offsets-0 (knew 6)
+   0.098421  b3 hears that b2 is at 7 of __consumer_offsets-0 (knew 6)
+   0.098421  b3 (leader) __consumer_offsets-0: hw 6 → 7
+   0.098421  group billing has committed 5 of orders-0
+   0.098698    -- After another transaction, the lag is 1 again.
+   0.118698  > commit by=app
+   0.119044  b3 appends 7 of __consumer_offsets-0: leo 8, hw 7, epoch 0
+   0.119247  b1 copies 7 of __consumer_offsets-0: leo 8, hw 7, epoch 0
+   0.119247  b1 (follower) __consumer_offsets-0: hw 6 → 7
+   0.119333  b2 copies 7 of __consumer_offsets-0: leo 8, hw 7, epoch 0
+   0.119333  b2 (follower) __consumer_offsets-0: hw 6 → 7
+   0.119548  b3 hears that b1 is at 8 of __consumer_offsets-0 (knew 7)
+   0.119717  b3 hears that b2 is at 8 of __consumer_offsets-0 (knew 7)
+   0.119717  b3 (leader) __consumer_offsets-0: hw 7 → 8
+   0.119717  group billing has committed 6 of orders-0
+   0.119994    -- Committing the position brings the lag to 0.

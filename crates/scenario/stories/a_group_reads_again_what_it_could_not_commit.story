@@ -52,16 +52,16 @@ run 20ms
 ---
    0.000000    -- Two members share one partition, so only one of them reads.
    0.000000  > produce orders o{n} count=2 from=shop
-   0.005673  shop sends 2 records of orders-0 to b1
-   0.006047  b1 appends 0..1 of orders-0: leo 2, hw 0, epoch 0
-   0.006381  b2 copies 0..1 of orders-0: leo 2, hw 0, epoch 0
-   0.006799  b1 hears that b2 is at 2 of orders-0 (knew 0)
-   0.006799  b1 (leader) orders-0: hw 0 → 2
-   0.006799  b1 answers the produce of shop to orders-0: NONE
-   0.007098  shop is told: 2 records acknowledged, from 0 of orders-0
+   0.005976  shop sends 2 records of orders-0 to b1
+   0.006350  b1 appends 0..1 of orders-0: leo 2, hw 0, epoch 0
+   0.006684  b2 copies 0..1 of orders-0: leo 2, hw 0, epoch 0
+   0.007102  b1 hears that b2 is at 2 of orders-0 (knew 0)
+   0.007102  b1 (leader) orders-0: hw 0 → 2
+   0.007102  b1 answers the produce of shop to orders-0: NONE
+   0.007401  shop is told: 2 records acknowledged, from 0 of orders-0
    0.007404  app-1 reads orders-0 from 0, position 2
    0.007404    -- Consumer app-1 has read o0 and o1.
-   0.507133  b2 (follower) orders-0: hw 0 → 2
+   0.507436  b2 (follower) orders-0: hw 0 → 2
    4.999723  b3 appends 3 of __consumer_offsets-0: leo 4, hw 4, epoch 0
    4.999723  b3 (leader) __consumer_offsets-0: hw 3 → 4
    4.999723  group billing has committed 2 of orders-0

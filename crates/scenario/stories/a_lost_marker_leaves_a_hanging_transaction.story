@@ -77,7 +77,7 @@ run 20ms
    2.095916  b2 copies 2..3 of __transaction_state-0: leo 4, hw 4, epoch 0
    2.095916  b2 (follower) __transaction_state-0: hw 2 → 4
    2.096300  b3 hears that b2 is at 4 of __transaction_state-0 (knew 2)
-   9.495547  c1 fences b2
+   9.495358  c1 fences b2
   10.098283  c1 registers b2, broker epoch 23
   10.110848  c1 unfences b2
   10.607741  b3 asks for isr 3 → 2,3 of __transaction_state-0
@@ -88,7 +88,7 @@ run 20ms
   11.518076  c1 orders-0: leader none → b2 in epoch 2, partition epoch 3, unclean
   11.518445  admin has the answer to ElectLeaders
   11.518456  b2 is leader of orders-0 in epoch 2: leo 1, hw 1
-  11.755547  c1 fences b1
+  11.755358  c1 fences b1
   12.381631  > consume orders-0 by=app
   12.381631  > produce orders o1 from=shop
   12.387884  shop sends 1 record of orders-0 to b2
@@ -100,7 +100,7 @@ run 20ms
   37.388514    -- The transaction hangs, and app is stuck at offset 0.
   37.388514  > kafka-transactions find-hanging topic=orders max-transaction-timeout=0
 Topic 	Partition	ProducerId	ProducerEpoch	CoordinatorEpoch	StartOffset	LastTimestamp	Duration(min)	
-orders	0        	1000      	0            	-1              	0          	120          	0            	
+orders	0        	1000      	0            	-1              	0          	121          	0            	
   37.408514  > kafka-transactions abort orders-0 start-offset=0
   37.408767  b2 appends 2 of orders-0: leo 3, hw 3, epoch 2
   37.408767  b2 (leader) orders-0: hw 2 → 3

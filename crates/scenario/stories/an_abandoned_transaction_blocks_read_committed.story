@@ -45,44 +45,44 @@ run 20ms
    0.020000  > transaction begin pay
    0.020000  pay beginTransaction(): ok
    0.020000  > produce orders p1 from=pay
-   0.025673  pay sends 1 record of orders-0 to b1
-   0.026436  b2 appends 1 of __transaction_state-0: leo 2, hw 1, epoch 0
-   0.026725  b3 copies 1 of __transaction_state-0: leo 2, hw 1, epoch 0
-   0.026770  b1 copies 1 of __transaction_state-0: leo 2, hw 1, epoch 0
-   0.027086  b2 hears that b3 is at 2 of __transaction_state-0 (knew 1)
-   0.027159  b2 hears that b1 is at 2 of __transaction_state-0 (knew 1)
-   0.027159  b2 (leader) __transaction_state-0: hw 1 → 2
-   0.027159  b2 records transaction pay-1: Ongoing, epoch 0
-   0.027493  b1 appends 1 of orders-0: leo 2, hw 1, epoch 0
-   0.027696  b3 copies 1 of orders-0: leo 2, hw 1, epoch 0
-   0.027827  b2 copies 1 of orders-0: leo 2, hw 1, epoch 0
-   0.027949  b1 hears that b3 is at 2 of orders-0 (knew 1)
-   0.028245  b1 hears that b2 is at 2 of orders-0 (knew 1)
-   0.028245  b1 (leader) orders-0: hw 1 → 2
-   0.028245  b1 answers the produce of pay to orders-0: NONE
-   0.028544  pay is told: 1 record acknowledged, from 1 of orders-0
-   0.028544    -- The pay producer has an open transaction at offset 1.
-   0.048544  > crash pay
-   0.048544  pay crashes
-   0.048544  > produce orders o{n} count=2 first=2 from=shop
-   0.053544  shop sends 2 records of orders-0 to b1
-   0.053887  b1 appends 2..3 of orders-0: leo 4, hw 2, epoch 0
-   0.054090  b3 copies 2..3 of orders-0: leo 4, hw 2, epoch 0
-   0.054090  b3 (follower) orders-0: hw 1 → 2
-   0.054221  b2 copies 2..3 of orders-0: leo 4, hw 2, epoch 0
-   0.054221  b2 (follower) orders-0: hw 1 → 2
-   0.054343  b1 hears that b3 is at 4 of orders-0 (knew 2)
-   0.054639  b1 hears that b2 is at 4 of orders-0 (knew 2)
-   0.054639  b1 (leader) orders-0: hw 2 → 4
-   0.054639  b1 answers the produce of shop to orders-0: NONE
-   0.054913  shop is told: 2 records acknowledged, from 2 of orders-0
-   0.054913    -- The pay producer has crashed, blocking the shop's records.
-   0.527375  b3 (follower) __transaction_state-0: hw 1 → 2
-   0.527493  b1 (follower) __transaction_state-0: hw 1 → 2
-   0.554546  b3 (follower) orders-0: hw 2 → 4
-   0.554973  b2 (follower) orders-0: hw 2 → 4
-   2.054913    -- The pay producer is gone, but its transaction stays open.
-   2.054913  > kafka-transactions describe pay-1
+   0.025488  pay sends 1 record of orders-0 to b1
+   0.026251  b2 appends 1 of __transaction_state-0: leo 2, hw 1, epoch 0
+   0.026540  b3 copies 1 of __transaction_state-0: leo 2, hw 1, epoch 0
+   0.026585  b1 copies 1 of __transaction_state-0: leo 2, hw 1, epoch 0
+   0.026901  b2 hears that b3 is at 2 of __transaction_state-0 (knew 1)
+   0.026974  b2 hears that b1 is at 2 of __transaction_state-0 (knew 1)
+   0.026974  b2 (leader) __transaction_state-0: hw 1 → 2
+   0.026974  b2 records transaction pay-1: Ongoing, epoch 0
+   0.027308  b1 appends 1 of orders-0: leo 2, hw 1, epoch 0
+   0.027511  b3 copies 1 of orders-0: leo 2, hw 1, epoch 0
+   0.027642  b2 copies 1 of orders-0: leo 2, hw 1, epoch 0
+   0.027764  b1 hears that b3 is at 2 of orders-0 (knew 1)
+   0.028060  b1 hears that b2 is at 2 of orders-0 (knew 1)
+   0.028060  b1 (leader) orders-0: hw 1 → 2
+   0.028060  b1 answers the produce of pay to orders-0: NONE
+   0.028359  pay is told: 1 record acknowledged, from 1 of orders-0
+   0.028359    -- The pay producer has an open transaction at offset 1.
+   0.048359  > crash pay
+   0.048359  pay crashes
+   0.048359  > produce orders o{n} count=2 first=2 from=shop
+   0.053359  shop sends 2 records of orders-0 to b1
+   0.053702  b1 appends 2..3 of orders-0: leo 4, hw 2, epoch 0
+   0.053905  b3 copies 2..3 of orders-0: leo 4, hw 2, epoch 0
+   0.053905  b3 (follower) orders-0: hw 1 → 2
+   0.054036  b2 copies 2..3 of orders-0: leo 4, hw 2, epoch 0
+   0.054036  b2 (follower) orders-0: hw 1 → 2
+   0.054158  b1 hears that b3 is at 4 of orders-0 (knew 2)
+   0.054454  b1 hears that b2 is at 4 of orders-0 (knew 2)
+   0.054454  b1 (leader) orders-0: hw 2 → 4
+   0.054454  b1 answers the produce of shop to orders-0: NONE
+   0.054728  shop is told: 2 records acknowledged, from 2 of orders-0
+   0.054728    -- The pay producer has crashed, blocking the shop's records.
+   0.527190  b3 (follower) __transaction_state-0: hw 1 → 2
+   0.527308  b1 (follower) __transaction_state-0: hw 1 → 2
+   0.554361  b3 (follower) orders-0: hw 2 → 4
+   0.554788  b2 (follower) orders-0: hw 2 → 4
+   2.054728    -- The pay producer is gone, but its transaction stays open.
+   2.054728  > kafka-transactions describe pay-1
 CoordinatorId	TransactionalId	ProducerId	ProducerEpoch	TransactionState	TransactionTimeoutMs	CurrentTransactionStartTimeMs	TransactionDurationMs	TopicPartitions	
 2            	pay-1          	1000      	0            	Ongoing         	15000               	645                          	2029                 	orders-0       	
   19.398455  b2 appends 2 of __transaction_state-0: leo 3, hw 2, epoch 0

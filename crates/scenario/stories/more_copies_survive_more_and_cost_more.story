@@ -43,87 +43,87 @@ run 20ms
    0.000278  b1 hears that b4 is at 0 of five-0 (knew -1)
    0.020000  > produce three k0 from=order-service
    0.020000  > produce five k0 from=order-service
-   0.025673  order-service sends 1 record of three-0 to b1
-   0.025673  order-service sends 1 record of five-0 to b1
-   0.026047  b1 appends 0 of three-0: leo 1, hw 0, epoch 0
-   0.026047  b1 appends 0 of five-0: leo 1, hw 0, epoch 0
-   0.026250  b3 copies 0 of three-0: leo 1, hw 0, epoch 0
-   0.026254  b5 copies 0 of five-0: leo 1, hw 0, epoch 0
-   0.026381  b2 copies 0 of three-0: leo 1, hw 0, epoch 0
-   0.026383  b4 copies 0 of five-0: leo 1, hw 0, epoch 0
-   0.026503  b1 hears that b3 is at 1 of three-0 (knew 0)
-   0.026503  b1 hears that b3 is at 0 of five-0 (knew -1)
-   0.026512  b1 hears that b5 is at 1 of five-0 (knew 0)
-   0.026706  b3 copies 0 of five-0: leo 1, hw 0, epoch 0
-   0.026799  b1 hears that b2 is at 1 of three-0 (knew 0)
-   0.026799  b1 (leader) three-0: hw 0 → 1
-   0.026799  b1 hears that b2 is at 0 of five-0 (knew -1)
-   0.026803  b1 hears that b4 is at 1 of five-0 (knew 0)
-   0.026959  b1 hears that b3 is at 1 of five-0 (knew 0)
-   0.027133  b2 copies 0 of five-0: leo 1, hw 0, epoch 0
-   0.027551  b1 hears that b2 is at 1 of five-0 (knew 0)
-   0.027551  b1 (leader) five-0: hw 0 → 1
-   0.027551  b1 answers the produce of order-service to three-0: NONE
-   0.027551  b1 answers the produce of order-service to five-0: NONE
-   0.027850  order-service is told: 1 record acknowledged, from 0 of three-0
-   0.027850  order-service is told: 1 record acknowledged, from 0 of five-0
-   0.526719  b5 (follower) five-0: hw 0 → 1
-   0.527139  b4 (follower) five-0: hw 0 → 1
-   0.527162  b3 (follower) three-0: hw 0 → 1
-   0.527162  b3 (follower) five-0: hw 0 → 1
-   0.527885  b2 (follower) three-0: hw 0 → 1
-   0.527885  b2 (follower) five-0: hw 0 → 1
-   0.527885    -- Record k0 has three copies in one topic, five in the other.
-   0.547885  > stop b3
-   0.548301  c1 three-0: isr 1,2,3 → 1,2
-   0.548301  c1 five-0: isr 1,2,3,4,5 → 1,2,4,5
-   0.548301  c1 fences b3
-   0.548634  b3 stops
-   0.548634  > produce three k1 from=order-service
-   0.548634  > produce five k1 from=order-service
-   0.553634  order-service sends 1 record of five-0 to b1
-   0.553634  order-service sends 1 record of three-0 to b1
-   0.554008  b1 appends 1 of three-0: leo 2, hw 1, epoch 0
-   0.554008  b1 appends 1 of five-0: leo 2, hw 1, epoch 0
-   0.554215  b5 copies 1 of five-0: leo 2, hw 1, epoch 0
-   0.554342  b2 copies 1 of three-0: leo 2, hw 1, epoch 0
-   0.554342  b2 copies 1 of five-0: leo 2, hw 1, epoch 0
-   0.554344  b4 copies 1 of five-0: leo 2, hw 1, epoch 0
-   0.554473  b1 hears that b5 is at 2 of five-0 (knew 1)
-   0.554760  b1 hears that b2 is at 2 of three-0 (knew 1)
-   0.554760  b1 (leader) three-0: hw 1 → 2
-   0.554760  b1 hears that b2 is at 2 of five-0 (knew 1)
-   0.554764  b1 hears that b4 is at 2 of five-0 (knew 1)
-   0.554764  b1 (leader) five-0: hw 1 → 2
-   0.554764  b1 answers the produce of order-service to five-0: NONE
-   0.554764  b1 answers the produce of order-service to three-0: NONE
-   0.555063  order-service is told: 1 record acknowledged, from 1 of five-0
-   0.555063  order-service is told: 1 record acknowledged, from 1 of three-0
-   1.054680  b5 (follower) five-0: hw 1 → 2
-   1.055094  b2 (follower) three-0: hw 1 → 2
-   1.055094  b2 (follower) five-0: hw 1 → 2
-   1.055100  b4 (follower) five-0: hw 1 → 2
-   1.055100    -- With one broker down, both topics accept k1.
-   1.075100  > stop b2
-   1.075575  c1 three-0: isr 1,2 → 1
-   1.075575  c1 three-0: elr none → 2
-   1.075575  c1 five-0: isr 1,2,4,5 → 1,4,5
-   1.075575  c1 fences b2
-   1.075955  b2 stops
-   1.075955  > produce three k2 from=order-service
-   1.075955  > produce five k2 from=order-service
-   1.080955  order-service sends 1 record of three-0 to b1
-   1.080955  order-service sends 1 record of five-0 to b1
-   1.081329  b1 appends 2 of five-0: leo 3, hw 2, epoch 0
-   1.081536  b5 copies 2 of five-0: leo 3, hw 2, epoch 0
-   1.081665  b4 copies 2 of five-0: leo 3, hw 2, epoch 0
-   1.081794  b1 hears that b5 is at 3 of five-0 (knew 2)
-   1.082085  b1 hears that b4 is at 3 of five-0 (knew 2)
-   1.082085  b1 (leader) five-0: hw 2 → 3
-   1.082085  b1 answers the produce of order-service to three-0: NOT_ENOUGH_REPLICAS
-   1.082085  b1 answers the produce of order-service to five-0: NONE
-   1.082384  order-service is told: 1 record to three-0 failed, NOT_ENOUGH_REPLICAS
-   1.082384  order-service is told: 1 record acknowledged, from 2 of five-0
-   1.582001  b5 (follower) five-0: hw 2 → 3
-   1.582421  b4 (follower) five-0: hw 2 → 3
-   2.075955    -- With two brokers down, only the five-replica topic accepts k2.
+   0.026058  order-service sends 1 record of three-0 to b1
+   0.026058  order-service sends 1 record of five-0 to b1
+   0.026432  b1 appends 0 of three-0: leo 1, hw 0, epoch 0
+   0.026432  b1 appends 0 of five-0: leo 1, hw 0, epoch 0
+   0.026635  b3 copies 0 of three-0: leo 1, hw 0, epoch 0
+   0.026639  b5 copies 0 of five-0: leo 1, hw 0, epoch 0
+   0.026766  b2 copies 0 of three-0: leo 1, hw 0, epoch 0
+   0.026768  b4 copies 0 of five-0: leo 1, hw 0, epoch 0
+   0.026888  b1 hears that b3 is at 1 of three-0 (knew 0)
+   0.026888  b1 hears that b3 is at 0 of five-0 (knew -1)
+   0.026897  b1 hears that b5 is at 1 of five-0 (knew 0)
+   0.027091  b3 copies 0 of five-0: leo 1, hw 0, epoch 0
+   0.027184  b1 hears that b2 is at 1 of three-0 (knew 0)
+   0.027184  b1 (leader) three-0: hw 0 → 1
+   0.027184  b1 hears that b2 is at 0 of five-0 (knew -1)
+   0.027188  b1 hears that b4 is at 1 of five-0 (knew 0)
+   0.027344  b1 hears that b3 is at 1 of five-0 (knew 0)
+   0.027518  b2 copies 0 of five-0: leo 1, hw 0, epoch 0
+   0.027936  b1 hears that b2 is at 1 of five-0 (knew 0)
+   0.027936  b1 (leader) five-0: hw 0 → 1
+   0.027936  b1 answers the produce of order-service to three-0: NONE
+   0.027936  b1 answers the produce of order-service to five-0: NONE
+   0.028235  order-service is told: 1 record acknowledged, from 0 of three-0
+   0.028235  order-service is told: 1 record acknowledged, from 0 of five-0
+   0.527104  b5 (follower) five-0: hw 0 → 1
+   0.527524  b4 (follower) five-0: hw 0 → 1
+   0.527547  b3 (follower) three-0: hw 0 → 1
+   0.527547  b3 (follower) five-0: hw 0 → 1
+   0.528270  b2 (follower) three-0: hw 0 → 1
+   0.528270  b2 (follower) five-0: hw 0 → 1
+   0.528270    -- Record k0 has three copies in one topic, five in the other.
+   0.548270  > stop b3
+   0.548686  c1 three-0: isr 1,2,3 → 1,2
+   0.548686  c1 five-0: isr 1,2,3,4,5 → 1,2,4,5
+   0.548686  c1 fences b3
+   0.549019  b3 stops
+   0.549019  > produce three k1 from=order-service
+   0.549019  > produce five k1 from=order-service
+   0.554019  order-service sends 1 record of five-0 to b1
+   0.554019  order-service sends 1 record of three-0 to b1
+   0.554393  b1 appends 1 of three-0: leo 2, hw 1, epoch 0
+   0.554393  b1 appends 1 of five-0: leo 2, hw 1, epoch 0
+   0.554600  b5 copies 1 of five-0: leo 2, hw 1, epoch 0
+   0.554727  b2 copies 1 of three-0: leo 2, hw 1, epoch 0
+   0.554727  b2 copies 1 of five-0: leo 2, hw 1, epoch 0
+   0.554729  b4 copies 1 of five-0: leo 2, hw 1, epoch 0
+   0.554858  b1 hears that b5 is at 2 of five-0 (knew 1)
+   0.555145  b1 hears that b2 is at 2 of three-0 (knew 1)
+   0.555145  b1 (leader) three-0: hw 1 → 2
+   0.555145  b1 hears that b2 is at 2 of five-0 (knew 1)
+   0.555149  b1 hears that b4 is at 2 of five-0 (knew 1)
+   0.555149  b1 (leader) five-0: hw 1 → 2
+   0.555149  b1 answers the produce of order-service to five-0: NONE
+   0.555149  b1 answers the produce of order-service to three-0: NONE
+   0.555448  order-service is told: 1 record acknowledged, from 1 of five-0
+   0.555448  order-service is told: 1 record acknowledged, from 1 of three-0
+   1.055065  b5 (follower) five-0: hw 1 → 2
+   1.055479  b2 (follower) three-0: hw 1 → 2
+   1.055479  b2 (follower) five-0: hw 1 → 2
+   1.055485  b4 (follower) five-0: hw 1 → 2
+   1.055485    -- With one broker down, both topics accept k1.
+   1.075485  > stop b2
+   1.075960  c1 three-0: isr 1,2 → 1
+   1.075960  c1 three-0: elr none → 2
+   1.075960  c1 five-0: isr 1,2,4,5 → 1,4,5
+   1.075960  c1 fences b2
+   1.076340  b2 stops
+   1.076340  > produce three k2 from=order-service
+   1.076340  > produce five k2 from=order-service
+   1.081340  order-service sends 1 record of three-0 to b1
+   1.081340  order-service sends 1 record of five-0 to b1
+   1.081714  b1 appends 2 of five-0: leo 3, hw 2, epoch 0
+   1.081921  b5 copies 2 of five-0: leo 3, hw 2, epoch 0
+   1.082050  b4 copies 2 of five-0: leo 3, hw 2, epoch 0
+   1.082179  b1 hears that b5 is at 3 of five-0 (knew 2)
+   1.082470  b1 hears that b4 is at 3 of five-0 (knew 2)
+   1.082470  b1 (leader) five-0: hw 2 → 3
+   1.082470  b1 answers the produce of order-service to three-0: NOT_ENOUGH_REPLICAS
+   1.082470  b1 answers the produce of order-service to five-0: NONE
+   1.082769  order-service is told: 1 record to three-0 failed, NOT_ENOUGH_REPLICAS
+   1.082769  order-service is told: 1 record acknowledged, from 2 of five-0
+   1.582386  b5 (follower) five-0: hw 2 → 3
+   1.582806  b4 (follower) five-0: hw 2 → 3
+   2.076340    -- With two brokers down, only the five-replica topic accepts k2.

@@ -77,17 +77,17 @@ run 20ms
   10.148140  shop is told: 1 record acknowledged, from 1 of orders-0
   10.148140    -- The orders topic accepts o1.
   10.248140  > produce payments p1 from=till
-  10.254380  till sends 1 record of payments-0 to b3
-  10.254726  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
-  10.341756  till sends 1 record of payments-0 to b3
-  10.342102  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
-  10.517405  till sends 1 record of payments-0 to b3
-  10.517751  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
+  10.255253  till sends 1 record of payments-0 to b3
+  10.255599  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
+  10.342629  till sends 1 record of payments-0 to b3
+  10.342975  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
+  10.518278  till sends 1 record of payments-0 to b3
+  10.518624  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
   10.647973  b4 (follower) orders-0: hw 1 → 2
-  10.941515  till sends 1 record of payments-0 to b3
-  10.941861  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
-  11.690095  till sends 1 record of payments-0 to b3
-  11.690441  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
+  10.942388  till sends 1 record of payments-0 to b3
+  10.942734  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
+  11.690968  till sends 1 record of payments-0 to b3
+  11.691314  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
   12.248140    -- The payments topic rejects p1, and its producer keeps retrying.
   12.268140  > start rack=a
   12.268140  b1 starts
@@ -109,23 +109,23 @@ run 20ms
   12.270052  b3 hears that b2 is at 2 of orders-0 (knew 1)
   12.281038  c1 unfences b1
   12.281180  c1 unfences b2
-  12.633576  till sends 1 record of payments-0 to b3
-  12.633922  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
+  12.634449  till sends 1 record of payments-0 to b3
+  12.634795  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
   12.769760  b3 asks for isr 3 → 1,3 of payments-0
   12.770176  c1 payments-0: isr 3 → 1,3
   12.770725  b3 asks for isr 3,4 → 2,3,4 of orders-0
   12.770725  b3 asks for isr 1,3 → 1,2,3 of payments-0
   12.771141  c1 orders-0: isr 3,4 → 2,3,4
   12.771890  c1 payments-0: isr 1,3 → 1,2,3
-  13.561854  till sends 1 record of payments-0 to b3
-  13.562200  b3 appends 1 of payments-0: leo 2, hw 1, epoch 2
-  13.562403  b1 copies 1 of payments-0: leo 2, hw 1, epoch 2
-  13.562489  b2 copies 1 of payments-0: leo 2, hw 1, epoch 2
-  13.562704  b3 hears that b1 is at 2 of payments-0 (knew 1)
-  13.562873  b3 hears that b2 is at 2 of payments-0 (knew 1)
-  13.562873  b3 (leader) payments-0: hw 1 → 2
-  13.562873  b3 answers the produce of till to payments-0: NONE
-  13.563150  till is told: 1 record acknowledged, from 1 of payments-0
-  14.062907  b1 (follower) payments-0: hw 1 → 2
-  14.063162  b2 (follower) payments-0: hw 1 → 2
-  14.063162    -- Zone a is back, and p1 is written.
+  13.562727  till sends 1 record of payments-0 to b3
+  13.563073  b3 appends 1 of payments-0: leo 2, hw 1, epoch 2
+  13.563276  b1 copies 1 of payments-0: leo 2, hw 1, epoch 2
+  13.563362  b2 copies 1 of payments-0: leo 2, hw 1, epoch 2
+  13.563577  b3 hears that b1 is at 2 of payments-0 (knew 1)
+  13.563746  b3 hears that b2 is at 2 of payments-0 (knew 1)
+  13.563746  b3 (leader) payments-0: hw 1 → 2
+  13.563746  b3 answers the produce of till to payments-0: NONE
+  13.564023  till is told: 1 record acknowledged, from 1 of payments-0
+  14.063780  b1 (follower) payments-0: hw 1 → 2
+  14.064035  b2 (follower) payments-0: hw 1 → 2
+  14.064035    -- Zone a is back, and p1 is written.

@@ -63,14 +63,14 @@ run 20ms
    0.026638  order-service sends 1 record of orders.placed-0 to b2
    0.026909  b2 answers the produce of order-service to orders.placed-0: NOT_LEADER_OR_FOLLOWER
    0.027126  order-service sends 1 record of orders.placed-0 to b1
-   0.027575  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 1
-   0.027575  b1 answers the produce of order-service to orders.placed-0: NONE
-   0.027778  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 1
-   0.027874  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
-   0.027874    -- Record k1 reaches broker 1 on the second attempt.
-   0.027909  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 1
-   0.028031  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
-   0.028327  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
-   0.028327  b1 (leader) orders.placed-0: hw 1 → 2
-   0.528234  b3 (follower) orders.placed-0: hw 1 → 2
-   0.528661  b2 (follower) orders.placed-0: hw 1 → 2
+   0.027500  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 1
+   0.027500  b1 answers the produce of order-service to orders.placed-0: NONE
+   0.027703  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 1
+   0.027799  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
+   0.027799    -- Record k1 reaches broker 1 on the second attempt.
+   0.027834  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 1
+   0.027956  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
+   0.028252  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
+   0.028252  b1 (leader) orders.placed-0: hw 1 → 2
+   0.528159  b3 (follower) orders.placed-0: hw 1 → 2
+   0.528586  b2 (follower) orders.placed-0: hw 1 → 2

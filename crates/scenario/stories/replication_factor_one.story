@@ -66,31 +66,31 @@ run 20ms
    0.532098  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
    0.552098  > crash b1
    0.552098  b1 crashes
-   8.805838  c1 notes-0: isr 1 → none
-   8.805838  c1 notes-0: elr none → 1
-   8.805838  c1 notes-0: leader b1 → none in epoch 1, partition epoch 1
-   8.805838  c1 orders.placed-0: isr 1,2,3 → 2,3
-   8.805838  c1 orders.placed-0: leader b1 → b2 in epoch 1, partition epoch 1
-   8.805838  c1 fences b1
-   8.805838    -- The notes topic is offline. Broker 2 takes over orders.placed.
-   8.806171  b3 is follower of orders.placed-0 in epoch 1: leo 2, hw 1
-   8.806218  b2 is leader of orders.placed-0 in epoch 1: leo 2, hw 1
-   8.806532  b2 hears that b3 is at 2 of orders.placed-0 (knew -1)
-   8.806532  b2 (leader) orders.placed-0: hw 1 → 2
-   9.306821  b3 (follower) orders.placed-0: hw 1 → 2
-   9.805838  > start b1
-   9.805838  b1 starts
-   9.806291  c1 notes-0: elr 1 → none
-   9.806291  c1 registers b1, broker epoch 17
-   9.806653  b1 is offline of notes-0 in epoch 1: leo 2, hw 0
-   9.806653  b1 is follower of orders.placed-0 in epoch 1: leo 2, hw 0
-   9.807042  b2 hears that b1 is at 2 of orders.placed-0 (knew -1)
-   9.818736  c1 unfences b1
-   9.818736  c1 notes-0: isr none → 1
-   9.818736  c1 notes-0: leader none → b1 in epoch 2, partition epoch 3, unclean
-   9.819098  b1 is leader of notes-0 in epoch 2: leo 2, hw 2
-   9.819098  b1 (leader) notes-0: hw 0 → 2
-  10.307376  b1 (follower) orders.placed-0: hw 0 → 2
-  10.307765  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
-  10.308240  c1 orders.placed-0: isr 2,3 → 1,2,3
-  10.308620    -- Broker 1 is back, and the notes topic is online again.
+   8.705535  c1 notes-0: isr 1 → none
+   8.705535  c1 notes-0: elr none → 1
+   8.705535  c1 notes-0: leader b1 → none in epoch 1, partition epoch 1
+   8.705535  c1 orders.placed-0: isr 1,2,3 → 2,3
+   8.705535  c1 orders.placed-0: leader b1 → b2 in epoch 1, partition epoch 1
+   8.705535  c1 fences b1
+   8.705535    -- The notes topic is offline. Broker 2 takes over orders.placed.
+   8.705868  b3 is follower of orders.placed-0 in epoch 1: leo 2, hw 1
+   8.705915  b2 is leader of orders.placed-0 in epoch 1: leo 2, hw 1
+   8.706229  b2 hears that b3 is at 2 of orders.placed-0 (knew -1)
+   8.706229  b2 (leader) orders.placed-0: hw 1 → 2
+   9.206518  b3 (follower) orders.placed-0: hw 1 → 2
+   9.705535  > start b1
+   9.705535  b1 starts
+   9.705988  c1 notes-0: elr 1 → none
+   9.705988  c1 registers b1, broker epoch 18
+   9.706350  b1 is offline of notes-0 in epoch 1: leo 2, hw 0
+   9.706350  b1 is follower of orders.placed-0 in epoch 1: leo 2, hw 0
+   9.706739  b2 hears that b1 is at 2 of orders.placed-0 (knew -1)
+   9.718433  c1 unfences b1
+   9.718433  c1 notes-0: isr none → 1
+   9.718433  c1 notes-0: leader none → b1 in epoch 2, partition epoch 3, unclean
+   9.718795  b1 is leader of notes-0 in epoch 2: leo 2, hw 2
+   9.718795  b1 (leader) notes-0: hw 0 → 2
+  10.207073  b1 (follower) orders.placed-0: hw 0 → 2
+  10.207462  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
+  10.207937  c1 orders.placed-0: isr 2,3 → 1,2,3
+  10.208317    -- Broker 1 is back, and the notes topic is online again.

@@ -184,50 +184,50 @@ say end "All three replicas have the 46 records that were sent." "After one cras
    9.732625  b3 is follower of orders.placed-0 in epoch 1: leo 45, hw 45
    9.732629  b2 is leader of orders.placed-0 in epoch 1: leo 45, hw 45
   10.009176  b2 hears that b3 is at 45 of orders.placed-0 (knew -1)
-  10.026252  order-service sends 1 record of orders.placed-0 to b2
-  10.026586  b2 appends 45 of orders.placed-0: leo 46, hw 45, epoch 1
-  10.026840  b3 copies 45 of orders.placed-0: leo 46, hw 45, epoch 1
-  10.027157  b2 hears that b3 is at 46 of orders.placed-0 (knew 45)
-  10.027157  b2 (leader) orders.placed-0: hw 45 → 46
-  10.027157  b2 answers the produce of order-service to orders.placed-0: NONE
-  10.027424  order-service is told: 1 record acknowledged, from 45 of orders.placed-0
-  10.027424    -- Writes resume at offset 45.
-  10.362024  reporting reads orders.placed-0 from 45, position 46
-  10.362024    -- The consumer continues reading from broker 2.
-  10.527411  b3 (follower) orders.placed-0: hw 45 → 46
-  11.362024  > start b1
-  11.362024  b1 starts
-  11.362299  c1 registers b1, broker epoch 16
-  11.362519  b1 is follower of orders.placed-0 in epoch 1: leo 45, hw 0
-  11.362519  b1 is follower of orders.placed-1 in epoch 0: leo 0, hw 0
-  11.362519    -- The old leader comes back as a follower.
-  11.362813  b2 hears that b1 is at 45 of orders.placed-0 (knew -1)
-  11.363034  b1 copies 45 of orders.placed-0: leo 46, hw 46, epoch 1
-  11.363034  b1 (follower) orders.placed-0: hw 0 → 46
-  11.363034    -- Broker 1 has ord-1045, the record it missed.
-  11.363328  b2 hears that b1 is at 46 of orders.placed-0 (knew 45)
-  11.373784  c1 unfences b1
-  11.863843  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
-  11.863843  b2 asks for isr 2,3 → 1,2,3 of orders.placed-1
-  11.864177  c1 orders.placed-0: isr 2,3 → 1,2,3
-  11.864778  c1 orders.placed-1: isr 2,3 → 1,2,3
-  11.865045    -- All three replicas are in sync, and broker 2 remains leader.
-  11.865045  > describe orders.placed
+  10.028629  order-service sends 1 record of orders.placed-0 to b2
+  10.028963  b2 appends 45 of orders.placed-0: leo 46, hw 45, epoch 1
+  10.029217  b3 copies 45 of orders.placed-0: leo 46, hw 45, epoch 1
+  10.029534  b2 hears that b3 is at 46 of orders.placed-0 (knew 45)
+  10.029534  b2 (leader) orders.placed-0: hw 45 → 46
+  10.029534  b2 answers the produce of order-service to orders.placed-0: NONE
+  10.029801  order-service is told: 1 record acknowledged, from 45 of orders.placed-0
+  10.029801    -- Writes resume at offset 45.
+  10.359832  reporting reads orders.placed-0 from 45, position 46
+  10.359832    -- The consumer continues reading from broker 2.
+  10.529788  b3 (follower) orders.placed-0: hw 45 → 46
+  11.359832  > start b1
+  11.359832  b1 starts
+  11.360107  c1 registers b1, broker epoch 16
+  11.360327  b1 is follower of orders.placed-0 in epoch 1: leo 45, hw 0
+  11.360327  b1 is follower of orders.placed-1 in epoch 0: leo 0, hw 0
+  11.360327    -- The old leader comes back as a follower.
+  11.360621  b2 hears that b1 is at 45 of orders.placed-0 (knew -1)
+  11.360842  b1 copies 45 of orders.placed-0: leo 46, hw 46, epoch 1
+  11.360842  b1 (follower) orders.placed-0: hw 0 → 46
+  11.360842    -- Broker 1 has ord-1045, the record it missed.
+  11.361136  b2 hears that b1 is at 46 of orders.placed-0 (knew 45)
+  11.371592  c1 unfences b1
+  11.861651  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
+  11.861651  b2 asks for isr 2,3 → 1,2,3 of orders.placed-1
+  11.861985  c1 orders.placed-0: isr 2,3 → 1,2,3
+  11.862586  c1 orders.placed-1: isr 2,3 → 1,2,3
+  11.862853    -- All three replicas are in sync, and broker 2 remains leader.
+  11.862853  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 2	ReplicationFactor: 3	Configs: min.insync.replicas=1
 	Topic: orders.placed	Partition: 0	Leader: 2	Replicas: 1,2,3	Isr: 1,2,3	Elr: 	LastKnownElr: 
 	Topic: orders.placed	Partition: 1	Leader: 2	Replicas: 2,3,1	Isr: 1,2,3	Elr: 	LastKnownElr: 
-  11.885045  > elect preferred orders.placed-0
-  11.885518  c1 orders.placed-0: leader b2 → b1 in epoch 2, partition epoch 3
-  11.885738  b1 is leader of orders.placed-0 in epoch 2: leo 46, hw 46
-  11.885738    -- A preferred election makes broker 1 the leader in epoch 2.
-  11.885781  b3 is follower of orders.placed-0 in epoch 2: leo 46, hw 46
-  11.885785  b2 is follower of orders.placed-0 in epoch 2: leo 46, hw 46
-  11.885785    -- In epoch 2, the old leader rejects its pending requests.
-  11.885785  > describe orders.placed
+  11.882853  > elect preferred orders.placed-0
+  11.883326  c1 orders.placed-0: leader b2 → b1 in epoch 2, partition epoch 3
+  11.883546  b1 is leader of orders.placed-0 in epoch 2: leo 46, hw 46
+  11.883546    -- A preferred election makes broker 1 the leader in epoch 2.
+  11.883589  b3 is follower of orders.placed-0 in epoch 2: leo 46, hw 46
+  11.883593  b2 is follower of orders.placed-0 in epoch 2: leo 46, hw 46
+  11.883593    -- In epoch 2, the old leader rejects its pending requests.
+  11.883593  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 2	ReplicationFactor: 3	Configs: min.insync.replicas=1
 	Topic: orders.placed	Partition: 0	Leader: 1	Replicas: 1,2,3	Isr: 1,2,3	Elr: 	LastKnownElr: 
 	Topic: orders.placed	Partition: 1	Leader: 2	Replicas: 2,3,1	Isr: 1,2,3	Elr: 	LastKnownElr: 
-  11.885896  admin has the answer to ElectLeaders
-  11.886061  b1 hears that b2 is at 46 of orders.placed-0 (knew -1)
-  11.886261  b1 hears that b3 is at 46 of orders.placed-0 (knew -1)
-  11.985785    -- All three replicas have the 46 records that were sent.
+  11.883704  admin has the answer to ElectLeaders
+  11.883869  b1 hears that b2 is at 46 of orders.placed-0 (knew -1)
+  11.884069  b1 hears that b3 is at 46 of orders.placed-0 (knew -1)
+  11.983593    -- All three replicas have the 46 records that were sent.

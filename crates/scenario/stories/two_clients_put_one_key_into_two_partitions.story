@@ -33,30 +33,30 @@ run 20ms
    0.000357  b2 hears that b1 is at 0 of orders-1 (knew -1)
    0.000418  b1 hears that b2 is at 0 of orders-0 (knew -1)
    0.020000  > produce orders key=ann value=ordered from=java-app
-   0.102094  java-app sends 1 record of orders-0 to b1
-   0.102468  b1 appends 0 of orders-0: leo 1, hw 0, epoch 0
-   0.102802  b2 copies 0 of orders-0: leo 1, hw 0, epoch 0
-   0.103220  b1 hears that b2 is at 1 of orders-0 (knew 0)
-   0.103220  b1 (leader) orders-0: hw 0 → 1
-   0.103220  b1 answers the produce of java-app to orders-0: NONE
-   0.103519  java-app is told: 1 record acknowledged, from 0 of orders-0
-   0.103519    -- The Java producer puts the key “ann” in partition 0.
-   0.123519  > produce orders key=ann value=paid from=python-app
-   0.129149  python-app sends 1 record of orders-1 to b2
-   0.129499  b2 appends 0 of orders-1: leo 1, hw 0, epoch 0
-   0.129833  b1 copies 0 of orders-1: leo 1, hw 0, epoch 0
-   0.130222  b2 hears that b1 is at 1 of orders-1 (knew 0)
-   0.130222  b2 (leader) orders-1: hw 0 → 1
-   0.130222  b2 answers the produce of python-app to orders-1: NONE
-   0.130502  python-app is told: 1 record acknowledged, from 0 of orders-1
-   0.130502    -- The librdkafka client puts the key “ann” in partition 1.
-   0.150502  > produce orders key=ann value=shipped from=python-fixed
-   0.155502  python-fixed sends 1 record of orders-0 to b1
-   0.155843  b1 appends 1 of orders-0: leo 2, hw 1, epoch 0
-   0.156177  b2 copies 1 of orders-0: leo 2, hw 1, epoch 0
-   0.156177  b2 (follower) orders-0: hw 0 → 1
-   0.156595  b1 hears that b2 is at 2 of orders-0 (knew 1)
-   0.156595  b1 (leader) orders-0: hw 1 → 2
-   0.156595  b1 answers the produce of python-fixed to orders-0: NONE
-   0.156868  python-fixed is told: 1 record acknowledged, from 1 of orders-0
-   0.156868    -- With partitioner=murmur2_random, librdkafka matches Java.
+   0.202397  java-app sends 1 record of orders-0 to b1
+   0.202771  b1 appends 0 of orders-0: leo 1, hw 0, epoch 0
+   0.203105  b2 copies 0 of orders-0: leo 1, hw 0, epoch 0
+   0.203523  b1 hears that b2 is at 1 of orders-0 (knew 0)
+   0.203523  b1 (leader) orders-0: hw 0 → 1
+   0.203523  b1 answers the produce of java-app to orders-0: NONE
+   0.203822  java-app is told: 1 record acknowledged, from 0 of orders-0
+   0.203822    -- The Java producer puts the key “ann” in partition 0.
+   0.223822  > produce orders key=ann value=paid from=python-app
+   0.229452  python-app sends 1 record of orders-1 to b2
+   0.229802  b2 appends 0 of orders-1: leo 1, hw 0, epoch 0
+   0.230136  b1 copies 0 of orders-1: leo 1, hw 0, epoch 0
+   0.230525  b2 hears that b1 is at 1 of orders-1 (knew 0)
+   0.230525  b2 (leader) orders-1: hw 0 → 1
+   0.230525  b2 answers the produce of python-app to orders-1: NONE
+   0.230805  python-app is told: 1 record acknowledged, from 0 of orders-1
+   0.230805    -- The librdkafka client puts the key “ann” in partition 1.
+   0.250805  > produce orders key=ann value=shipped from=python-fixed
+   0.255805  python-fixed sends 1 record of orders-0 to b1
+   0.256146  b1 appends 1 of orders-0: leo 2, hw 1, epoch 0
+   0.256480  b2 copies 1 of orders-0: leo 2, hw 1, epoch 0
+   0.256480  b2 (follower) orders-0: hw 0 → 1
+   0.256898  b1 hears that b2 is at 2 of orders-0 (knew 1)
+   0.256898  b1 (leader) orders-0: hw 1 → 2
+   0.256898  b1 answers the produce of python-fixed to orders-0: NONE
+   0.257171  python-fixed is told: 1 record acknowledged, from 1 of orders-0
+   0.257171    -- With partitioner=murmur2_random, librdkafka matches Java.

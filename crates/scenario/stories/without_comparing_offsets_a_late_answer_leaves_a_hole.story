@@ -48,45 +48,45 @@ run 20ms
    0.605862  producer sends 1 record of orders.placed-0 to b3
    0.606341  b3 answers the produce of producer to orders.placed-0: NOT_LEADER_OR_FOLLOWER
    0.606724  producer sends 1 record of orders.placed-0 to b1
-   0.607173  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 1
-   0.607173  b1 answers the produce of producer to orders.placed-0: NONE
-   0.607472  producer is told: 1 record acknowledged, from 1 of orders.placed-0
-   0.607507  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 1
-   0.607507  > hold b1>b2:fetch
-   0.607507  b1>b2:fetch is held
-   0.607925  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
-   0.617507  > produce orders.placed k2 acks=1 partition=0
-   0.622507  producer sends 1 record of orders.placed-0 to b1
-   0.622881  b1 appends 2 of orders.placed-0: leo 3, hw 1, epoch 1
-   0.622881  b1 answers the produce of producer to orders.placed-0: NONE
-   0.623180  producer is told: 1 record acknowledged, from 2 of orders.placed-0
-   0.717507    -- Broker 2 requested offset 2, but the response with k2 is held.
-   0.717507  > elect preferred orders.placed-0
-   0.717968  c1 orders.placed-0: leader b1 → b3 in epoch 2, partition epoch 3
-   0.718301  b3 is leader of orders.placed-0 in epoch 2: leo 1, hw 1
-   0.718330  b1 is follower of orders.placed-0 in epoch 2: leo 3, hw 1
-   0.718337  admin has the answer to ElectLeaders
-   0.718348  b2 is follower of orders.placed-0 in epoch 2: leo 2, hw 1
-   0.719021  b2 truncates orders.placed-0: leo 2 → 1
-   0.719405  b3 hears that b2 is at 1 of orders.placed-0 (knew -1)
-   0.818348    -- Broker 3 now leads partition 0, and broker 2 has truncated k1.
-   0.818348  > stop b3
-   0.818764  c1 lets b3 shut down
-   0.818764  c1 orders.placed-0: isr 1,2,3 → 1,2
-   0.818764  c1 orders.placed-0: leader b3 → b1 in epoch 3, partition epoch 4
-   0.818764  c1 orders.placed-1: isr 1,2,3 → 1,2
-   0.819097  b3 is follower of orders.placed-0 in epoch 3: leo 1, hw 1
-   0.819126  b1 is leader of orders.placed-0 in epoch 3: leo 3, hw 1
-   0.819144  b2 is follower of orders.placed-0 in epoch 3: leo 1, hw 1
-   0.819144  > step b1>b2:fetch
-   0.819144  b2 copies 1..2 of orders.placed-0: leo 3, hw 1, epoch 1
-   0.819144  ! I-01 does not hold for orders.placed-0 (b2): base_offset=2 expected=1
-   0.819144  ! I-07 does not hold for orders.placed-0 (b1, b2): offset=2
-   0.819562  b1 hears that b2 is at 3 of orders.placed-0 (knew -1)
-   0.819562  b1 (leader) orders.placed-0: hw 1 → 3
-   0.819562  ! I-09 does not hold for orders.placed-0 (b1, b2): offset=2 high_watermark=3
-   0.819562  ! I-10 does not hold for orders.placed-0 (b1, b2): offset=2 high_watermark=3
-   0.829144    -- The stale response puts k2 at offset 2, leaving offset 1 empty.
-   0.829144  > release all
-   0.829144  b1>b2:fetch is whole
-   0.829144  b1>b3:fetch is whole
+   0.607098  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 1
+   0.607098  b1 answers the produce of producer to orders.placed-0: NONE
+   0.607397  producer is told: 1 record acknowledged, from 1 of orders.placed-0
+   0.607432  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 1
+   0.607432  > hold b1>b2:fetch
+   0.607432  b1>b2:fetch is held
+   0.607850  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
+   0.617432  > produce orders.placed k2 acks=1 partition=0
+   0.622432  producer sends 1 record of orders.placed-0 to b1
+   0.622806  b1 appends 2 of orders.placed-0: leo 3, hw 1, epoch 1
+   0.622806  b1 answers the produce of producer to orders.placed-0: NONE
+   0.623105  producer is told: 1 record acknowledged, from 2 of orders.placed-0
+   0.717432    -- Broker 2 requested offset 2, but the response with k2 is held.
+   0.717432  > elect preferred orders.placed-0
+   0.717893  c1 orders.placed-0: leader b1 → b3 in epoch 2, partition epoch 3
+   0.718226  b3 is leader of orders.placed-0 in epoch 2: leo 1, hw 1
+   0.718255  b1 is follower of orders.placed-0 in epoch 2: leo 3, hw 1
+   0.718262  admin has the answer to ElectLeaders
+   0.718273  b2 is follower of orders.placed-0 in epoch 2: leo 2, hw 1
+   0.718946  b2 truncates orders.placed-0: leo 2 → 1
+   0.719330  b3 hears that b2 is at 1 of orders.placed-0 (knew -1)
+   0.818273    -- Broker 3 now leads partition 0, and broker 2 has truncated k1.
+   0.818273  > stop b3
+   0.818689  c1 lets b3 shut down
+   0.818689  c1 orders.placed-0: isr 1,2,3 → 1,2
+   0.818689  c1 orders.placed-0: leader b3 → b1 in epoch 3, partition epoch 4
+   0.818689  c1 orders.placed-1: isr 1,2,3 → 1,2
+   0.819022  b3 is follower of orders.placed-0 in epoch 3: leo 1, hw 1
+   0.819051  b1 is leader of orders.placed-0 in epoch 3: leo 3, hw 1
+   0.819069  b2 is follower of orders.placed-0 in epoch 3: leo 1, hw 1
+   0.819069  > step b1>b2:fetch
+   0.819069  b2 copies 1..2 of orders.placed-0: leo 3, hw 1, epoch 1
+   0.819069  ! I-01 does not hold for orders.placed-0 (b2): base_offset=2 expected=1
+   0.819069  ! I-07 does not hold for orders.placed-0 (b1, b2): offset=2
+   0.819487  b1 hears that b2 is at 3 of orders.placed-0 (knew -1)
+   0.819487  b1 (leader) orders.placed-0: hw 1 → 3
+   0.819487  ! I-09 does not hold for orders.placed-0 (b1, b2): offset=2 high_watermark=3
+   0.819487  ! I-10 does not hold for orders.placed-0 (b1, b2): offset=2 high_watermark=3
+   0.829069    -- The stale response puts k2 at offset 2, leaving offset 1 empty.
+   0.829069  > release all
+   0.829069  b1>b2:fetch is whole
+   0.829069  b1>b3:fetch is whole

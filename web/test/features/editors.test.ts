@@ -117,8 +117,8 @@ describe('a setting', () => {
     await settings.fill('Search settings', 'log.retention.hours');
     expect(settings.text('.edit-other')).toContain('default for the topic setting retention.ms');
     expect(settings.texts('.edit-name')).toContain('retention.ms');
-    await settings.fill('Search settings', 'buffer.memory');
-    expect(settings.text('.edit-other')).toMatch(/not modelled: buffer\.memory/i);
+    await settings.fill('Search settings', 'compression.type');
+    expect(settings.text('.edit-other')).toMatch(/not modelled: compression\.type/i);
   });
 });
 

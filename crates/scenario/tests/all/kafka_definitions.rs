@@ -92,7 +92,7 @@ fn every_setting_has_the_default_bounds_and_notation_of_its_definition() {
             settings.iter().filter(|setting| !FEATURES.contains(&setting.name) && setting.name != DIRTY_EXPIRY)
         {
             let (name, kafka) = (setting.name, Definition::of(scope, setting.name));
-            // A story has to switch the first on, and a broker without the others leaves them to the controller
+            // A story may name unknown topics only if it sets the first, and a broker without the others leaves them to the controller
             // (extras/site/stories/guides/storage.md).
             let is_unset =
                 ["auto.create.topics.enable", "num.partitions", "default.replication.factor"].contains(&name);

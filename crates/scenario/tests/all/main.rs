@@ -24,6 +24,7 @@ mod mistakes;
 mod not_modelled;
 mod playable;
 mod printed;
+mod producer;
 mod questions;
 mod quorum;
 mod racks;

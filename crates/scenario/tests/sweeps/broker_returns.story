@@ -11,5 +11,5 @@ sweep "The broker goes on" over=2500ms
 resume b1
 settle
 
-# linger.ms (5 ms) and request.timeout.ms, less the way of the answer
-expect outcomes safe 2004ms..2006ms failed
+# linger.ms (5 ms) and request.timeout.ms, which the sender's sleep overruns by 2 ms, less the way of the answer
+expect outcomes safe 2006ms..2008ms failed

@@ -1,5 +1,5 @@
 # A topic that the producer has known for more than 30 s is believed to be deleted at the first answer.
-cluster brokers=1
+cluster brokers=1 auto.create.topics.enable=false
 topic t assignment=1
 producer p client=librdkafka
 produce t a from=p

@@ -1,5 +1,5 @@
 # A record for a missing topic holds back no other, and is written if the topic appears in time.
-cluster brokers=1
+cluster brokers=1 auto.create.topics.enable=false
 topic gone assignment=1
 topic t assignment=1
 delete-topic gone

@@ -76,14 +76,11 @@ fn a_run_without_results_is_a_mismatch_for_every_producer() {
     assert_eq!((agreeing, cases), (0, 4));
 }
 
-/// `not-modelled.md` gives this cause: Kafka's producer asks a random broker for metadata, and the engine's the one with
-/// the lowest ID. If the followers swap their IDs, that is the healthy follower instead of the faulty one.
+/// The engine of the trial always asked the broker with the lowest ID for metadata. Now the seed chooses.
 #[test]
-fn each_difference_goes_away_if_the_producer_asks_the_other_follower() {
+fn each_difference_goes_away_if_the_producer_may_ask_either_follower() {
     for result in PAIRS.iter().filter(|result| !differing_cells(result).is_empty()) {
-        let mut header = result.runs[0].header.clone();
-        header.steady_story = header.steady_story.map(|story| story.replace("=1,2,3", "=1,3,2").replace(" b2", " b3"));
-        let predictions = predict(&header, None).expect("the engine plays it");
+        let predictions = predict(&result.runs[0].header, None).expect("the engine plays it");
         let still_differing = differing_cells(&SteadyResult { runs: result.runs.clone(), predictions });
         assert!(!still_differing.iter().any(|cell| DIFFERENCES.contains(&cell.as_str())), "{still_differing:?}");
     }

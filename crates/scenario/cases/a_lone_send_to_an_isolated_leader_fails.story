@@ -1,0 +1,11 @@
+# Kafka 4.3.1: TimeoutException after 120 s, 8 of 8.
+cluster brokers=3
+topic orders assignment=1,2,3 min.insync.replicas=2
+producer shop
+produce orders warm from=shop
+settle
+begin
+isolate b1
+produce orders A from=shop
+run 130s
+expect shop failed=1
