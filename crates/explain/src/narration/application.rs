@@ -7,7 +7,6 @@ use std::borrow::Cow;
 
 use replication::base::config::Acks;
 use replication::base::id::NodeId;
-use replication::message::application::SendError;
 use scenario::language::sign::Sign::Producer;
 use simulation::ground_truth::BatchTruth;
 use simulation::ground_truth::causes::FailedSend;
@@ -108,16 +107,11 @@ pub fn failure(situation: &Situation<'_>, has_other_harm: bool) -> Option<Fact> 
         return None;
     }
     let producer = name::node(situation.cluster(), NodeId::Client(newest.first.producer));
-    let says = match expired_setting(newest) {
+    let says = match wait::expired_setting(newest) {
         Some(setting) => say!(Application::TimedOut, is_single, setting),
         None => say!(Application::SendsFailed, producer, error = send_error(newest.error)),
     };
     Some(Fact::new(Role::Harm, says).because(wait::stale_metadata(situation, newest.first.producer, newest.partition)))
-}
-
-/// The time limit behind a failure, unless its error says more.
-pub fn expired_setting(failed: &FailedSend) -> Option<&'static str> {
-    failed.setting.filter(|setting| *setting != "retries" && failed.error != SendError::BufferExhausted)
 }
 
 /// Whether sends have failed since the act, but none with acks=all, which alone `min.insync.replicas` rejects.

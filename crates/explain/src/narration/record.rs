@@ -21,7 +21,7 @@ use super::claim::{Claim, Record};
 use super::fact::{Fact, Role};
 use super::sent_record::SentRecord;
 use super::situation::Situation;
-use super::{application, isr, lesson, misplaced, placement, wait};
+use super::{isr, lesson, misplaced, placement, wait};
 use crate::message::acks_of;
 
 /// From this delay per append (µs) on, a disk is named as the cause of a wait at once.
@@ -37,7 +37,7 @@ pub fn harm(situation: &Situation<'_>) -> Option<Fact> {
         (Failed(storage), Some(ProducerResult::Failed(error))) if is_just_sent => {
             let failed =
                 situation.world().truth.causes.failed_sends.iter().rfind(|it| it.first.producer == record.id.producer);
-            let (says, why) = match failed.and_then(application::expired_setting) {
+            let (says, why) = match failed.and_then(wait::expired_setting) {
                 Some(setting) => (say!(Record::GaveUp), say!(Record::GaveUpAfter, setting)),
                 None if error.is_timeout() => (say!(Record::GaveUp), say!(Rule::GaveUpWhy)),
                 None => (say!(Record::SendFailed), say!(Record::FailedWith, error = send_error(error))),

@@ -7,11 +7,13 @@ use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, ClientId, NodeId, RecordId, TopicPartition};
 use replication::base::set::Set;
 use replication::base::time::{Micros, SimTime};
+use replication::message::application::SendError;
 use replication::node::Node;
 use scenario::free_play::is_free_play;
 use scenario::runner::ExecutedLine;
 use scenario::session::Session;
 use serde::Serialize;
+use simulation::ground_truth::causes::FailedSend;
 use view::awaited::{Awaited, AwaitedTimer, Effect, PartitionChanges, TimerKind};
 use view::board::isr_exit::isr_exit;
 use view::event::consequence::{Kind, Reason};
@@ -166,6 +168,11 @@ pub fn retries_former_leader(situation: &Situation<'_>, record: RecordId) -> Opt
 
 pub fn full_buffer(situation: &Situation<'_>, producer: ClientId) -> Option<Statement> {
     Some(Statement::new(Shared::FullBuffer, problem::full_buffer(situation.cluster(), producer)?))
+}
+
+/// The time limit behind a failure, unless its error says more.
+pub fn expired_setting(failed: &FailedSend) -> Option<&'static str> {
+    failed.setting.filter(|setting| *setting != "retries" && failed.error != SendError::BufferExhausted)
 }
 
 /// That the broker which a producer asks for metadata doesn't know the partition's leader.

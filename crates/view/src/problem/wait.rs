@@ -10,7 +10,6 @@ use replication::base::map::Map;
 use replication::base::set::Set;
 use replication::base::sort::sort_by_key;
 use replication::base::time::{Micros, Millis, SimTime};
-use replication::client::network::sleep::longest_sleep;
 use replication::client::network::{ConnectionState, RequestKind, connection_to};
 use replication::client::producer::batch::ProducerBatch;
 use replication::client::producer::identity::IdState;
@@ -198,11 +197,12 @@ pub fn send_limit(cluster: &Cluster, record: RecordId) -> Option<&'static str> {
     (config.delivery_timeout < NO_TIMEOUT).then(|| config.delivery_timeout_setting())
 }
 
-/// A Java producer's `request.timeout.ms`, if a wait for a response that lasts this long is more than one sleep of its
-/// sender. Something has then woken the sender too early for it to notice the timeout.
+/// A Java producer's `request.timeout.ms`, if a wait for a response exceeds that by enough for a reader to wonder.
+/// Something has then woken the sender too early for it to notice the timeout.
 pub fn outlasted_timeout(cluster: &Cluster, client: NodeId, wait: Micros) -> Option<Millis> {
     let ProcessConfig::Producer(config) = &cluster.slot(client)?.config.process else { return None };
-    (!config.is_librdkafka() && wait > longest_sleep(config.request_timeout)).then_some(config.request_timeout)
+    let timeout = config.request_timeout.micros().0;
+    (!config.is_librdkafka() && wait.0 > timeout + timeout / 20).then_some(config.request_timeout)
 }
 
 /// The former leader at which Java's producer keeps retrying a record. It has responded with `REQUEST_TIMED_OUT`, and

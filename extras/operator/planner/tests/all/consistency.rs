@@ -57,13 +57,17 @@ fn loses_a_record(run: &IncidentRun) -> bool {
 
 /// Where the answers to one text disagree.
 fn contradictions(text: &str, plays_cells: bool) -> Vec<String> {
-    use IncidentOutcome::{Kept, Lost, LostEarlier, Offline, Waits};
+    use IncidentOutcome::{Fails, Kept, Lost, LostEarlier, Offline, Waits};
     let mut found = Vec::new();
     let checked = answered(text);
     if let Some((search, decision)) = &checked {
         for row in &decision.incidents {
             // Without an ELR, no setting keeps the unflushed records of the last replica in the ISR (KIP-966).
-            let is_unpreventable = (row.incident, row.given) == (Incident::LeaderAlone, Some(LostEarlier));
+            // Nor does any save a lone send to an isolated leader.
+            let is_unpreventable = matches!(
+                (row.incident, row.given),
+                (Incident::LeaderAlone, Some(LostEarlier)) | (Incident::LeaderCutOff, Some(Fails))
+            );
             if decision.verdict == Verdict::Keep && !matches!(row.given, None | Some(Kept | Waits)) && !is_unpreventable
             {
                 found.push(format!("Keep, but {:?} ends as {:?}", row.incident, row.given));

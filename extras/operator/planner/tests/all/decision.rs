@@ -56,21 +56,22 @@ pub fn assert_outcome_is_true(IncidentRun { outcome, story, .. }: &IncidentRun) 
 }
 
 /// The expected cells follow from Kafka's contract. acks=all needs the minimum ISR and reaches all of the ISR, and
-/// weaker acks survive no change of leader at the wrong moment.
+/// weaker acks survive no change of leader at the wrong moment. A lone send keeps retrying an isolated leader, as
+/// observed on 4.3.1.
 #[test]
 fn each_incident_ends_as_kafka_promises() {
     for (text, kafka, expected) in [
-        (settings(3, 2, false, "all"), "4.3", "Kept Kept Kept Kept Waits Kept"),
+        (settings(3, 2, false, "all"), "4.3", "Kept Waits Kept Kept Waits Kept"),
         // Without the ELR, the last member of the ISR leads again with whatever is left on its disk (KIP-966).
-        (settings(3, 2, false, "all"), "3.9", "Kept Kept Kept Kept LostEarlier Kept"),
+        (settings(3, 2, false, "all"), "3.9", "Kept Waits Kept Kept LostEarlier Kept"),
         (settings(2, 2, false, "all"), "3.6", "Waits Waits Kept LostEarlier LostEarlier Waits"),
-        (settings(3, 1, false, "all"), "3.6", "Kept Kept Kept Kept Lost Kept"),
-        (settings(3, 2, true, "all"), "4.3", "Kept Kept Kept Kept Waits Lost"),
-        (settings(4, 1, true, "all"), "4.3", "Kept Kept Kept Kept Lost Lost"),
+        (settings(3, 1, false, "all"), "3.6", "Kept Waits Kept Kept Lost Kept"),
+        (settings(3, 2, true, "all"), "4.3", "Kept Waits Kept Kept Waits Lost"),
+        (settings(4, 1, true, "all"), "4.3", "Kept Waits Kept Kept Lost Lost"),
         (settings(3, 2, false, "1"), "4.3", "Lost Lost Lost Lost Lost Lost"),
         (settings(3, 2, false, "0"), "4.3", "Lost Lost Lost Lost Lost Lost"),
         (settings(3, 3, false, "all"), "4.3", "Waits Waits Kept Waits Waits Waits"),
-        (settings(2, 1, false, "all"), "4.3", "Kept Kept Kept Lost Lost Kept"),
+        (settings(2, 1, false, "all"), "4.3", "Kept Waits Kept Lost Lost Kept"),
         (settings(1, 1, false, "all"), "4.3", "Waits Kept Lost - Lost -"),
         (settings(1, 1, false, "0"), "4.3", "Lost Kept Lost - Lost -"),
     ] {

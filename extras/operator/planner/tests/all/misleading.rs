@@ -61,7 +61,7 @@ fn ephemeral_storage_does_not_survive_an_outage() {
     let decision = decide(&input("06-ephemeral-storage"), pasted(&[]));
     assert_eq!(decision.verdict, Verdict::Change);
     assert_eq!(decision.weakest.weaknesses, [Weakness::EphemeralStorage]);
-    assert_eq!(column(&decision), "Kept Kept Kept Kept Waits Lost");
+    assert_eq!(column(&decision), "Kept Waits Kept Kept Waits Lost");
 }
 
 #[test]

@@ -156,13 +156,14 @@ fn a_delivery_timeout_has_to_outlast_a_request_to_a_leader_without_power() {
         assert_eq!(weaknesses(&text) == [Weakness::ShortDeliveryTimeout], is_too_short, "{text}");
         plan(&text, "weak-spots").exits(is_too_short.into());
     }
-    // Twice the request's 5 min and a second, rounded up to minutes.
+    // metadata.max.age.ms wakes the sender just before the request's 5 min are over, so it waits twice that long. With a
+    // quarter more, that rounds up to 13 min.
     for lines in ["request.timeout.ms=300000", "request.timeout.ms=300000\ndelivery.timeout.ms=120000"] {
         let text = format!("{SAFE}{lines}");
-        assert_eq!(lines_to_change(&text), ["delivery.timeout.ms=660000"]);
-        plan(&text, "weak-spots").exits(1).says(&["Set delivery.timeout.ms=660000"]);
+        assert_eq!(lines_to_change(&text), ["delivery.timeout.ms=780000"]);
+        plan(&text, "weak-spots").exits(1).says(&["Set delivery.timeout.ms=780000"]);
         let link = report(&text).cases[0].settings.join("\n") + "\nreplication.factor=3";
-        assert_eq!(decide(&link, as_on_the_page()).weakest.changes[0].value, "660000");
+        assert_eq!(decide(&link, as_on_the_page()).weakest.changes[0].value, "780000");
     }
 }
 
