@@ -1,10 +1,10 @@
 // Places the answer to *Why?* so that the brokers it explains stay in sight. Sizes are in px, within the window.
 
 import type { ScreenRect } from '../../src/model/store/intent';
-import { placeNear } from '../../src/panel/controls';
+import { placeNear } from '../../src/render/place_near';
 import { clamp } from '../../src/scene/geometry';
 
-/** Between the answer and the brokers, the edges, or the link that has opened it. */
+/** Between the answer and the brokers, or the edges. */
 const GAP = 6;
 /** A narrower answer is hard to read. */
 const MIN_WIDTH = 200;
@@ -35,17 +35,12 @@ const distance = (one: ScreenRect, other: ScreenRect) =>
 function placeIn(popover: HTMLElement, area: ScreenRect, anchor: ScreenRect, stageTop: number): boolean {
   if (area.right - area.left < MIN_WIDTH) return false;
   popover.style.setProperty('--room-width', `${area.right - area.left}px`);
-  const { width, height } = popover.getBoundingClientRect();
-  const maxTop = area.bottom - height;
+  const maxTop = area.bottom - popover.getBoundingClientRect().height;
   if (maxTop < area.top) return false;
-  const below = anchor.bottom + GAP;
   // It covers its own link rather than the caption.
-  const above = Math.max(anchor.top - GAP - height, stageTop);
-  const top = clamp(below > maxTop ? above : below, area.top, maxTop);
-  popover.style.setProperty('--left', `${clamp(anchor.left, area.left, area.right - width)}px`);
-  popover.style.setProperty('--top', `${top}px`);
+  placeNear(popover, anchor, { ...area, top: clamp(stageTop, area.top, maxTop) });
   // The answer may grow while the run goes on.
-  popover.style.setProperty('--room-height', `${area.bottom - top}px`);
+  popover.style.setProperty('--room-height', `${area.bottom - popover.getBoundingClientRect().top}px`);
   return true;
 }
 

@@ -29,19 +29,6 @@ export function iconButton(name: Icon, label: string, onClick: (event: Event) =>
     @click=${onClick}>${icon(name)}</button>`;
 }
 
-/** Puts an open popover or dialog below its anchor, or else above it, or else beside it. */
-export function placeNear(element: HTMLElement, anchor: ScreenRect): void {
-  const gapPx = 4;
-  const marginPx = 8;
-  const { width, height } = element.getBoundingClientRect();
-  const maxLeft = innerWidth - width - marginPx;
-  const maxTop = innerHeight - height - marginPx;
-  const top = [anchor.bottom + gapPx, anchor.top - gapPx - height].find((top) => top >= marginPx && top <= maxTop);
-  const left = top === undefined ? anchor.right + marginPx : anchor.left;
-  element.style.setProperty('--left', `${Math.max(marginPx, Math.min(left, maxLeft))}px`);
-  element.style.setProperty('--top', `${top ?? Math.max(marginPx, maxTop)}px`);
-}
-
 /** Resolves to false if the browser does not allow copying. */
 export async function copyText(text: string): Promise<boolean> {
   try {

@@ -10,13 +10,14 @@ import type { OpenMenu, ShownMenu, ShownRun, State } from '../model/store/state'
 import { isServer } from '../model/subjects/entity';
 import { CONNECTION_FIELDS, runsWithoutForm } from '../model/subjects/form_values';
 import { type MenuTarget, nodeOf } from '../model/subjects/target';
+import { placeNear } from '../render/place_near';
 import { labelFor } from '../text/label_file';
 import { pageLabels } from '../text/labels/page';
 import { panelsLabels } from '../text/labels/panels';
 import { stageLabels } from '../text/labels/stage';
 import { connectionTitle, entryLabel, peerLabel, sectionTitle } from '../text/menu';
 import type { Words } from '../text/words';
-import { button, controlRect, iconButton, placeNear } from './controls';
+import { button, controlRect, iconButton } from './controls';
 import { icon } from './icon';
 import { entryForm, errorNote } from './menu_form';
 import { withCode } from './terms';

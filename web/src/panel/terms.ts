@@ -3,9 +3,10 @@
 import { guard } from 'lit/directives/guard.js';
 import { html, type TemplateResult } from 'lit/html.js';
 import type { ScreenRect } from '../model/store/intent';
+import { placeNear } from '../render/place_near';
 import { definitionOf, headingOf, markTerms, type Term } from '../text/glossary';
 import type { Words } from '../text/words';
-import { controlRect, placeNear } from './controls';
+import { controlRect } from './controls';
 
 /** Renders text between backticks as code. */
 export function withCode(text: string): (string | TemplateResult)[] {

@@ -3,9 +3,10 @@
 import { ref } from 'lit/directives/ref.js';
 import { html, type TemplateResult } from 'lit/html.js';
 import type { ScreenRect } from '../model/store/intent';
+import { placeNear } from '../render/place_near';
 import { pageLabels } from '../text/labels/page';
 import type { Words } from '../text/words';
-import { iconButton, inputValue, placeNear } from './controls';
+import { iconButton, inputValue } from './controls';
 
 export type Options<Value extends string> = readonly (readonly [value: Value, label: string])[];
 

@@ -5,13 +5,11 @@ import { html, nothing, render, type TemplateResult } from 'lit/html.js';
 import type { SettingSwitch, Stepper, StepperAction } from '../../../types/view';
 import { SENDING_RATES } from '../../model/playback/free_play';
 import type { ScreenRect, Send } from '../../model/store/intent';
-import { clamp } from '../../scene/geometry';
 import { allShapes, type Popover, type Shape } from '../../scene/shape';
 import { stageLabels } from '../../text/labels/stage';
 import type { Words } from '../../text/words';
-import { createElement, scaleOf } from '../nodes';
-
-const GAP_PX = 6;
+import { createElement } from '../nodes';
+import { placeNear } from '../place_near';
 
 /** A button at its limit stays focusable, so that the keyboard does not lose its place. */
 function stepper(words: Words, { name, value, decrease, increase }: Stepper, send: Send): TemplateResult {
@@ -73,15 +71,9 @@ export class StagePopover {
     this.#open = { label: popover.label, at };
     this.#draw(popover, at);
     element.showPopover();
-    const { width, height } = element.getBoundingClientRect();
-    // Below its button if that is within the stage, so that the time bar stays free.
-    const end = Math.min(innerHeight, element.parentElement?.getBoundingClientRect().bottom ?? innerHeight);
-    const above = at.top - GAP_PX - height;
-    const below = Math.min(at.bottom + GAP_PX, innerHeight - GAP_PX - height);
-    const top = at.bottom + GAP_PX + height > end && above >= GAP_PX ? above : below;
-    const scale = scaleOf(element);
-    element.style.left = `${clamp(at.left, GAP_PX, innerWidth - width - GAP_PX) / scale}px`;
-    element.style.top = `${Math.max(GAP_PX, top) / scale}px`;
+    // Within the stage, so that the time bar stays free.
+    const stageEnd = element.parentElement?.getBoundingClientRect().bottom ?? innerHeight;
+    placeNear(element, at, stageEnd < innerHeight ? { bottom: stageEnd } : {});
     (element.querySelector<HTMLElement>('[aria-pressed=true]') ?? element.querySelector('button'))?.focus();
   }
 
