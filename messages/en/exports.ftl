@@ -2,6 +2,7 @@
 
 export-event = { CLOCK($time) }{ "  " }{ $event }
 export-event-in = { CLOCK($time) }{ "  " }{ $partition }: { $event }
+export-turning-point = { CLOCK($time) }{ "  " }{ JOIN($sentences, separator: " ") }
 export-truncated = The interval is too long to show in full.
 
 export-in-flight = { $label } (in flight)
@@ -60,7 +61,6 @@ figure-cluster = { $partitions ->
     [one] { $brokers } broker.
    *[other] { $brokers } brokers.
 }
-figure-later = Some time later.
 figure-crashed-leader = The leader{ narration-of-partition } has crashed.
 figure-crash = { SUBJECT($nodes) } crashed.
 figure-stop = { SUBJECT($nodes) } started a controlled shutdown.
@@ -69,5 +69,10 @@ figure-pause = { SUBJECT($nodes) } paused.
 figure-resume = { SUBJECT($nodes) } resumed.
 figure-isolate = A network fault has isolated { NODE($nodes) }.
 figure-cut = The network has been cut { $link }.
-figure-heal = The network has been restored { $link }.
+figure-heal = { $reconnected ->
+    [processes] The network has been restored for { NODE($nodes) }.
+    [all] The whole network has been restored.
+   *[other] The network has been restored { $link }.
+}
+figure-waited = Writes are succeeding again, after waiting up to { DURATION($wait) }.
 figure-add-broker = { SUBJECT($node) } has joined the cluster.

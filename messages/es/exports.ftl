@@ -2,6 +2,8 @@
 export-event = { CLOCK($time) }{ "  " }{ $event }
 # en: 7760b2af
 export-event-in = { CLOCK($time) }{ "  " }{ $partition }: { $event }
+# en: 41347b00
+export-turning-point = { CLOCK($time) }{ "  " }{ JOIN($sentences, separator: " ") }
 # en: 870a77a5
 export-truncated = El intervalo es demasiado largo para mostrarlo entero.
 # en: 5529804f
@@ -69,8 +71,6 @@ figure-cluster = { $partitions ->
     [one] { $brokers } broker.
    *[other] { $brokers } brokers.
 }
-# en: 3ef1562c
-figure-later = Un rato después.
 # en: 2af9b5f4
 figure-crashed-leader = { narration-of-partition }El líder se ha caído.
 # en: bbacb49c
@@ -87,7 +87,13 @@ figure-resume = Fin de la pausa: { NODE($nodes) }.
 figure-isolate = Sin conexión con el resto: { NODE($nodes) }.
 # en: 71bffe14
 figure-cut = La red está cortada { $link }.
-# en: 3edfd0af
-figure-heal = La red vuelve a funcionar { $link }.
+# en: b2dec299
+figure-heal = { $reconnected ->
+    [processes] La red vuelve a funcionar para { NODE($nodes) }.
+    [all] Toda la red vuelve a funcionar.
+   *[other] La red vuelve a funcionar { $link }.
+}
+# en: 57da39d2
+figure-waited = Las escrituras vuelven a completarse, tras esperar hasta { DURATION($wait) }.
 # en: 95a78fac
 figure-add-broker = { SUBJECT($node) } se une al clúster.

@@ -2,6 +2,8 @@
 export-event = { CLOCK($time) }{ "  " }{ $event }
 # en: 7760b2af
 export-event-in = { CLOCK($time) }{ "  " }{ $partition }：{ $event }
+# en: 41347b00
+export-turning-point = { CLOCK($time) }{ "  " }{ JOIN($sentences, separator: "") }
 # en: 870a77a5
 export-truncated = 区间太长，无法完整显示。
 # en: 5529804f
@@ -63,8 +65,6 @@ figure-isr = { COUNT($brokers) ->
 }
 # en: f878fa0f
 figure-cluster = { $brokers } 个 Broker 上有 { $partitions } 个分区。
-# en: 3ef1562c
-figure-later = 过了一会儿。
 # en: 2af9b5f4
 figure-crashed-leader = { narration-of-partition }Leader 崩溃了。
 # en: bbacb49c
@@ -81,7 +81,13 @@ figure-resume = { SUBJECT($nodes) } 恢复了。
 figure-isolate = { SUBJECT($nodes) } 被网络隔离了。
 # en: 71bffe14
 figure-cut = { $link }的网络被切断了。
-# en: 3edfd0af
-figure-heal = { $link }的网络恢复了。
+# en: b2dec299
+figure-heal = { $reconnected ->
+    [processes] { NODE($nodes) } 的网络恢复了。
+    [all] 整个网络恢复了。
+   *[other] { $link }的网络恢复了。
+}
+# en: 57da39d2
+figure-waited = 写入已恢复，最长等待了 { DURATION($wait) }。
 # en: 95a78fac
 figure-add-broker = { SUBJECT($node) } 加入了集群。

@@ -179,7 +179,19 @@ key: string,
 /**
  * Empty for a caption of the story, which the timeline has under `id`.
  */
-headline: Array<Sentence>, text: Array<Sentence>, };
+headline: Array<Sentence>, text: Array<Sentence>, 
+/**
+ * As a key has them: the names of the headline's sentences, and then those of all that the page says there.
+ */
+names: [Array<string>, Array<string>], 
+/**
+ * A fault is in force, or another problem is open.
+ */
+isTroubled: boolean, 
+/**
+ * It is no turning point, and only offered as the place for a caption that a writer has typed.
+ */
+isSpare: boolean, };
 
 export type FigureStory = { 
 /**

@@ -2,14 +2,17 @@
 //!
 //! A `Message` is a sentence, which the caller formats and escapes. A `MessageView` is a Kafka request or response.
 
+use replication::base::time::SimTime;
 use serde::Serialize;
 use view::board::viewport::Viewport;
 use view::board::{MessageKind, MessageView};
 use view::event::message_trace::MessageTrace;
 use view::event::{Event, TimedEvent};
 use view::session::SessionView;
+use view::steady::live_sender;
 
 use crate::event::{self, LogLine, is_repeated_by};
+use crate::narration::turning_points::{TurningPoint, stretches, turning_points};
 use crate::process_kind::ProcessKind;
 use crate::{Arg, Message, ToArg};
 
@@ -45,23 +48,46 @@ fn timed(line: &LogLine) -> Message {
     }
 }
 
+/// Under steady sending, whose records would fill the log within seconds, the turning points with their positions.
+/// Empty otherwise.
+fn incident(view: &mut SessionView, from: u64, to: u64) -> Vec<(u64, Message)> {
+    let mut acts = stretches(view.session(), to);
+    acts.retain(|it| it.until >= from);
+    let mut places = [from, to].into_iter().chain(acts.iter().map(|it| it.until));
+    let is_steady = places.any(|position| {
+        view.seek(position);
+        live_sender(view.session()).is_some()
+    });
+    let (clock, acts) = (view.clock(), &acts[..acts.len().min(MAX_SHOWN + 1)]);
+    let points = if is_steady { turning_points(view, acts, to) } else { Vec::new() };
+    let line = |point: &TurningPoint| {
+        let sentences = [point.headline_messages(), point.text.clone()].concat();
+        (point.at.position, message!("export-turning-point", time = clock.time(SimTime(point.time)), sentences))
+    };
+    points.iter().filter(|it| it.at.position >= from).map(line).collect()
+}
+
 /// The lines of the event log, with each caption after the step that led to it. An empty text is an empty line.
 pub fn text(view: &mut SessionView, from: u64, to: u64) -> Vec<Arg> {
-    let (events, is_truncated) = events(view, from, to);
-    let log = event::log(&events);
-    let mut log = log.iter().peekable();
+    let mut log = incident(view, from, to);
+    let mut is_truncated = log.len() > MAX_SHOWN;
+    log.truncate(MAX_SHOWN);
+    if log.is_empty() {
+        let found;
+        (found, is_truncated) = events(view, from, to);
+        log.extend(event::log(&found).iter().map(|line| (line.position, timed(line))));
+    }
+    let mut log = log.into_iter().peekable();
     let mut lines = Vec::new();
     for caption in view.session().captions().iter().filter(|caption| (from..=to).contains(&caption.at.position)) {
-        while let Some(line) = log.next_if(|line| line.position <= caption.at.position) {
-            lines.push(timed(line).to_arg());
+        while let Some((_, line)) = log.next_if(|(position, _)| *position <= caption.at.position) {
+            lines.push(line.to_arg());
         }
         for line in ["", &caption.headline, &caption.text, ""] {
             lines.push(line.to_arg());
         }
     }
-    for line in log {
-        lines.push(timed(line).to_arg());
-    }
+    lines.extend(log.map(|(_, line)| line.to_arg()));
     if is_truncated {
         lines.push("".to_arg());
         lines.push(message!("export-truncated").to_arg());

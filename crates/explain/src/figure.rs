@@ -7,7 +7,7 @@
 mod claims;
 mod marks;
 mod producers;
-mod standing;
+pub(crate) mod standing;
 mod tidy;
 mod voice;
 mod writer;

@@ -41,6 +41,7 @@ mod streams;
 mod suggestion;
 mod tour;
 mod traffic;
+pub mod turning_points;
 mod txn;
 mod wait;
 
@@ -139,8 +140,11 @@ pub struct SentId {
 pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> {
     let awaited = if audience == Audience::Page { wait::read(view) } else { None };
     let situation = &Situation { awaited, ..Situation::read(view, audience)? };
+    Some(narration_of(situation, news(situation)))
+}
+
+fn narration_of(situation: &Situation<'_>, news: Vec<Fact>) -> Narration {
     let urgent = suggestion::urgent(situation);
-    let news = news(situation);
     let mut facts = facts(situation, news.clone(), /* is_playing */ false);
     // A first send is slow enough to pause and step through, so only playback passes over its stations.
     let is_healthy = urgent.is_none() && pace::is_healthy_send(situation);
@@ -157,7 +161,7 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
         }
     }
     let is_routine = playing.is_some();
-    let is_watched = audience == Audience::Page && wait::is_up_to_user(situation.session, situation.act);
+    let is_watched = situation.audience == Audience::Page && wait::is_up_to_user(situation.session, situation.act);
     if is_watched && !is_routine && situation.just_sent().is_none() {
         playing = Some(playing::caption(situation, news));
     }
@@ -170,7 +174,7 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
 
     subjects.signs.extend(rack::sign(situation));
     caption.statements.iter().for_each(|it| add_subjects_of(&it.message, &mut subjects));
-    Some(Narration {
+    Narration {
         is_loss_ongoing: caption.claims(Loss::BeingLost) || caption.claims(StaleLeader::GoesOnLosing),
         is_lesson: playing.as_ref().unwrap_or(&caption).statements.iter().any(playing::is_lesson),
         caption,
@@ -186,7 +190,7 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
         is_queueing: pace::is_queueing(situation),
         wait: wait::for_playback(situation),
         is_routine,
-    })
+    }
 }
 
 /// The harms since the act, and its outcome.

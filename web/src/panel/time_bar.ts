@@ -1,5 +1,5 @@
 // The time bar: playback buttons, the timeline, and the button of the Inspect dock. While the dock is open, the bar
-// is expanded: it also has single steps, every pace and the clock, and offers the timeline as several rows (lanes).
+// is expanded: it also has single steps, every pace and the step's number, and offers the timeline as several rows (lanes).
 // Its keys work while it has the focus. In the style sheet, a narrow window hides what is `roomy`.
 
 import { guard } from 'lit/directives/guard.js';
@@ -61,7 +61,7 @@ export function timeBar(
     aria-label=${timeLabels(words).timeBar}
       @keydown=${(event: KeyboardEvent) => handleKey(event, state, isExpanded, send)}>
     <div class="controls">${guard(controlInputs, () => playbackControls(state, isExpanded, send))}</div>
-    <div class="time-axis">${timeLine(state, send, onDemand)}${timeNotes(state)}</div>
+    <div class="time-axis">${timeLine(state, send, onDemand)}${isExpanded ? nothing : runTime(shownRun)}${timeNotes(state)}</div>
     <div class="time-way">${onward}</div>
     <div class="views">
       ${
@@ -115,6 +115,12 @@ function playbackControls(state: StateWithRun, isExpanded: boolean, send: Send):
     <output class="clock" aria-live="off">${formatSeconds(shownRun.time)} s<span
       class="quiet"
         > ${labels.stepNumber({ steps: shownRun.position - shownRun.timeline.begin.position })}</span></output>`;
+}
+
+/** Playback fast-forwards waits, so only this tells how long they were. A story's steps may be milliseconds apart. */
+function runTime(shownRun: ShownRun): TemplateResult {
+  const seconds = formatSeconds(shownRun.time);
+  return html`<span class="run-time">${isLive(shownRun) ? seconds.slice(0, -2) : seconds} s</span>`;
 }
 
 /**

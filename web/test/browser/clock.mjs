@@ -93,7 +93,7 @@ export function playToNextChange(page, times) {
       /** @param {MutationRecord} record */
       const isChange = ({ target, attributeName, oldValue }) => {
         const element = target instanceof Element ? target : target.parentElement;
-        if (element?.closest('.st-motion, .clock')) return false;
+        if (element?.closest('.st-motion, .clock, .run-time')) return false;
         if (attributeName === null) return true;
         return !element?.closest('.playhead, .rail, .scrubber') && element?.getAttribute(attributeName) !== oldValue;
       };

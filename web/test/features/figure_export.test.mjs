@@ -116,12 +116,12 @@ test('a loss with acks=1 becomes a short story with one producer, and captions f
   const { story } = await checkFigure(page, draft, page.shownRun.position);
   assert.match(
     headlines(draft).join('\n'),
-    /^Broker 1 is the leader.*\n.*record D.*\n.*crashed.*\nRecord D is lost\.$/,
+    /^Broker 1 is the leader.*\n(.*record D.*\n)+.*crashed.*\nBroker 2 is now the leader.*\nRecord D is lost\.$/,
   );
   assert.deepEqual(story.match(/^producer .*/gm), ['producer producer acks=1']);
-  assert.match(story, /^expect orders-0 leader=2\nexpect producer lost=1$/m);
+  assert.match(story, /^expect orders-0 leader=2$.*^expect producer lost=1$/ms);
   assert.doesNotMatch(story, /steps=|\dus\b|\byou\b/i);
-  assert.ok(story.split('\n').length <= 36, story);
+  assert.ok(story.split('\n').length <= 44, story);
 });
 
 test('any text survives as a caption, in Markdown and in HTML', async () => {
@@ -134,6 +134,7 @@ test('any text survives as a caption, in Markdown and in HTML', async () => {
     '</script></pre></highwater-playground> <!-- &amp; <b>',
     '“curly” ‘quotes’ – it’s {{ x }} $& key=value 日本語 🙂',
   ];
+  draft.moveEnd('last', texts.length - 1);
   draft.marksInRange.forEach((mark, i) => {
     draft.edits.change(mark.key, { headline: texts[i], text: `${texts[i]}\r\n\tnext` });
   });
@@ -156,12 +157,12 @@ test('edits outlast another range, a reload and more play, and do not reach anot
   const storage = newStorage();
   const draft = draftOf(page, storage);
   await make(page, draft);
-  const [, sent, crashed, lost] = draft.marks;
-  assert.ok(sent && crashed && lost);
+  const [sent, lost] = [draft.marks[1], draft.marks.at(-1)];
+  assert.ok(sent && lost);
   draft.edits.change(sent.key, { headline: 'Sent.' });
   draft.edits.change(lost.key, { headline: 'Gone.' });
-  draft.include(crashed, false);
-  draft.moveEnd('first', 3);
+  for (const mark of draft.marks.slice(2, -1)) draft.include(mark, false);
+  draft.moveEnd('first', draft.marks.length - 1);
   assert.doesNotMatch((await checkFigure(page, draft)).story, /Sent\./);
   draft.moveEnd('first', 1);
   const saidIn = async (/** @type {Draft} */ one) =>
@@ -194,19 +195,37 @@ test('the proposed range fits the limits, and a range that does not fit says so'
   assert.equal(await make(page, draft), 'tooManyEvents');
 });
 
-test('of a long run, the time around the last fault is proposed', async () => {
+test('of a long run, the last incident is proposed with its outcome, however long the wait', async () => {
   const page = await playLoss();
   await page.send({ kind: 'act', line: 'start b1' });
   await page.wait(100 * SECOND);
-  const faultTime = page.shownRun.time;
   await page.send({ kind: 'act', line: 'crash b2' });
-  await page.wait(100 * SECOND);
-  await page.send({ kind: 'send-record', partition: 'orders-0', acks: 'all' });
-  await page.wait(2 * SECOND);
+  await page.wait(200 * SECOND);
+  await page.send({ kind: 'act', line: 'start b2' });
+  await page.wait(5 * SECOND);
   const draft = draftOf(page);
-  const { story } = await checkFigure(page, draft);
-  assert.match(story, /^begin$.*^expect b2 state=down$.*^expect orders-0 leader=[13]/ms);
-  for (const { time } of draft.marksInRange) assert.ok(Math.abs(time - faultTime) < 30 * SECOND, story);
+  await checkFigure(page, draft, page.shownRun.position);
+  assert.match(headlines(draft)[0] ?? '', /^The leader has crashed/);
+  assert.equal(headlines(draft).at(-1), 'Broker 2 is back in sync.');
+});
+
+test.each([
+  ['isolate b1', 'heal b1', '1', 0],
+  ['crash b2 b3', 'start b2', 'all', 0],
+  ['power-loss rack=a', 'start rack=a', 'all', 2],
+])('under traffic, the figure of %s has every mark of the incident', async (fault, repair, acks, cluster) => {
+  const page = new Page();
+  await page.send({ kind: 'free-play', cluster });
+  await page.send({ kind: 'draft', change: { acks } });
+  await page.send({ kind: 'keep-sending', isOn: true });
+  await page.wait(3 * SECOND);
+  for (const line of [fault, repair]) {
+    await page.send({ kind: 'act', line });
+    await page.wait(60 * SECOND);
+  }
+  const draft = draftOf(page);
+  await checkFigure(page, draft);
+  assert.deepEqual(draft.marksInRange.filter((mark) => mark.time >= 3 * SECOND - 1e5), draft.marks.slice(2));
 });
 
 test('a figure and a draft of 0.4.0 open whole', async () => {
@@ -220,12 +239,12 @@ test('a figure and a draft of 0.4.0 open whole', async () => {
     const story = share.findExamples(/** @type {never} */ ({ path: 'page.md', text }))[0]?.story?.text ?? '';
     engine.checkStory(story);
     share.checkFigureLimits(engine, story);
-    // The draft has a chosen range, and leaves a caption out.
-    assert.deepEqual(
-      captions.map(({ id }) => id),
-      story.match(/(?<=^say )\S+/gm),
-    );
   }
+  // The draft has a chosen range, and leaves the crash out.
+  assert.deepEqual(
+    captions.map(({ id }) => id),
+    ['free-play', 'lesson-at-risk', 'elected', 'record-lost'],
+  );
 });
 
 test.each(['0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0', '0.10.0', '0.11.0', '0.12.0', '0.13.0'])(
@@ -296,14 +315,14 @@ test('a typed caption whose sentence has gone stays with its act, however many t
   const storage = newStorage();
   const draft = draftOf(page, storage);
   await make(page, draft);
-  const [, , crashed, lost] = draft.marks;
-  assert.ok(crashed && lost);
+  const [crashed, elected, lost] = draft.marks.slice(-3);
+  assert.ok(crashed && elected && lost);
   const typeFor = (/** @type {string} */ name) =>
     draft.edits.change(crashed.key.replace(/\S+$/, name), { headline: `Typed ${name}.` });
   typeFor('gone');
   const reopened = draftOf(page, retimed(storage, SECOND));
   await make(page, reopened);
-  assert.deepEqual(headlines(reopened).slice(2), ['Typed gone.', lost.proposed.headline]);
+  assert.deepEqual(headlines(reopened).slice(-3), ['Typed gone.', elected.proposed.headline, lost.proposed.headline]);
 
   const names = Array.from({ length: 20 }, (_, index) => `gone${index}`);
   names.forEach(typeFor);
@@ -316,8 +335,8 @@ test('a caption does not reach a branch on which its moment never comes', async 
   const storage = newStorage();
   const draft = draftOf(page, storage);
   await make(page, draft);
-  const [, , crashed, lost] = draft.marks;
-  assert.ok(crashed && lost);
+  const [crashed, elected, lost] = draft.marks.slice(-3);
+  assert.ok(crashed && elected && lost);
   draft.edit(lost, { headline: 'Gone.' });
   await page.send({ kind: 'go', position: crashed.position + 1 });
   await page.send({ kind: 'act', line: 'start b1' });
@@ -417,7 +436,12 @@ test('the figure of any run of free play passes check, and ends with its logs an
   for (const seed of seeds) {
     const { page, random } = await playAtRandom(seed);
     const draft = draftOf(page);
-    const { story, captions } = await checkFigure(page, draft, page.shownRun.position);
+    // Steady sending goes on after the outcome, so its figure has only the losses in common with the end of the run.
+    const { position, board } = page.shownRun;
+    const end = board.sending === undefined ? position : undefined;
+    const { story, captions } = await checkFigure(page, draft, end);
+    const last = page.store.read((run) => logsAndTally(run.session, draft.marksInRange.at(-1)?.position ?? 0));
+    assert.equal(last?.tally?.states.lost, board.tally?.states.lost, story);
     assert.equal(story.match(/^say .*\n(focus .*\n)?expect /gm)?.length, captions.length, story);
     assert.doesNotThrow(() => share.recordAndWalk(engine, story), story);
     counts.withOneProducerLine += Number(story.match(/^producer producer/gm)?.length === 1);
@@ -425,7 +449,7 @@ test('the figure of any run of free play passes check, and ends with its logs an
     // All that comes before a later start moves into the set-up.
     draft.moveEnd('first', random(draft.range.last + 1));
     const later = await make(page, draft);
-    if (later !== 'tooManyEvents') await checkFigure(page, draft, page.shownRun.position, later);
+    if (later !== 'tooManyEvents') await checkFigure(page, draft, end, later);
     page.store.close();
   }
   console.log(JSON.stringify(counts));

@@ -207,3 +207,14 @@ it('ends a story with the answer to its question, and leads to the next story', 
   expect(store.state.story?.name).not.toBe('replication_factor_one');
   expect(page.storyText).not.toBe(storyText);
 });
+
+describe('the collapsed time bar', () => {
+  it("shows the run's time, although playback fast-forwards the wait for an election", async () => {
+    const page = await openFreePlay();
+    await page.send({ kind: 'act', line: 'crash b1' });
+    await page.until(() => page.headline.startsWith('Broker 2 is now the leader'));
+    expect(page.shownRun.time).toBeGreaterThan(7e6);
+    expect(page.text('.run-time')).toMatch(/^\d+\.\d s$/);
+    expect(Number.parseFloat(page.text('.run-time'))).toBeCloseTo(page.shownRun.time / 1e6, 0);
+  });
+});

@@ -14,7 +14,7 @@ use view::problem::ProblemKind;
 
 use super::voice::user_partitions;
 use crate::narration::Narration;
-use crate::narration::claim::{Act, Application, Claim, Misplacement, Partition, Record, Restart, Shared};
+use crate::narration::claim::{self, Act, Application, Claim, Misplacement, Partition, Record, Restart, Shared};
 
 /// A caption about many partitions or brokers is checked on so many of them.
 const MAX_SUBJECTS: usize = 3;
@@ -48,8 +48,10 @@ fn facts_of(claim: Claim) -> &'static [&'static str] {
         Claim::Restart(_) => &["state"],
         Claim::Record(Safe | SafeNow | SafeAfterRetry | NotSafeYet | StandsStill | Replicating | HeldUp) => &["hw"],
         Claim::Record(Holders) | Claim::Removal(_) => &["leo"],
-        Claim::Record(AtRisk | DoneWithoutCopy | LeftButAtRisk) => &["acknowledged"],
-        Claim::Loss(_) | Claim::Problem(ProblemKind::Lost) => &["lost"],
+        Claim::Record(AtRisk | OnlyCopy | DoneWithoutCopy | LeftButAtRisk) => &["acknowledged"],
+        Claim::Loss(_) | Claim::Problem(ProblemKind::Lost) | Claim::StaleLeader(claim::StaleLeader::TruncatedLost) => {
+            &["lost"]
+        }
         Claim::Record(GaveUp | SendFailed | FailedButStored)
         | Claim::Application(Application::TimedOut | Application::SendsFailed | Application::FailedButReadable) => {
             &["failed"]

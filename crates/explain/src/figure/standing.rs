@@ -1,11 +1,13 @@
 //! What a figure has to have in common with its run at each caption.
 
-use replication::base::id::NodeId;
+use replication::base::id::{NodeId, TopicPartition};
 use scenario::facts::state;
 use simulation::world::World;
 use view::board::Tally;
 use view::board::viewport::Viewport;
 use view::session::SessionView;
+
+use super::voice::user_partitions;
 
 /// The bounds of every log, the leaders and ISRs, the states of the servers, and how many sends have had which result.
 /// It has no time and no client's id, so it also compares runs that differ by a millisecond or an unused producer.
@@ -16,9 +18,18 @@ pub struct Standing {
 }
 
 impl Standing {
-    pub fn of(World { cluster, truth, .. }: &World) -> Standing {
+    pub fn of(world: &World) -> Standing {
+        Standing::of_partitions(world, world.cluster.partitions())
+    }
+
+    /// Without the internal topics, to which a consumer group never stops writing.
+    pub fn of_user_topics(world: &World) -> Standing {
+        Standing::of_partitions(world, user_partitions(&world.cluster))
+    }
+
+    fn of_partitions(World { cluster, truth, .. }: &World, partitions: Vec<TopicPartition>) -> Standing {
         let mut numbers = Vec::new();
-        for partition in cluster.partitions() {
+        for partition in partitions {
             for (broker, log) in cluster.logs(partition) {
                 numbers.extend([broker.0.into(), log.log_start_offset().0, log.log_end_offset().0]);
             }

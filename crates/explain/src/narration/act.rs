@@ -64,7 +64,8 @@ fn speaks_for_act(situation: &Situation<'_>, harm: &Fact) -> bool {
 
 /// The fact as an event of the act's processes. A figure's reader hasn't done what the stage has buttons for.
 fn done(situation: &Situation<'_>, mut fact: Fact) -> Fact {
-    let [nodes, node, link, partition] = ["nodes", "node", "link", "partition"].map(|name| fact.says.message.arg(name));
+    let [nodes, node, link, partition, reconnected] =
+        ["nodes", "node", "link", "partition", "reconnected"].map(|name| fact.says.message.arg(name));
     let message = match fact.says.claim {
         _ if situation.audience != Audience::Figure => None,
         Claim::Act(Act::CrashedLeader) => Some(message!("figure-crashed-leader", partition)),
@@ -75,7 +76,7 @@ fn done(situation: &Situation<'_>, mut fact: Fact) -> Fact {
         Claim::Act(Act::Resume) => Some(message!("figure-resume", nodes)),
         Claim::Act(Act::Isolate) => Some(message!("figure-isolate", nodes)),
         Claim::Act(Act::Cut) => Some(message!("figure-cut", link)),
-        Claim::Act(Act::Heal) => Some(message!("figure-heal", link)),
+        Claim::Act(Act::Heal) => Some(message!("figure-heal", link, nodes, reconnected)),
         Claim::Act(Act::AddBroker) => Some(message!("figure-add-broker", node)),
         _ => None,
     };

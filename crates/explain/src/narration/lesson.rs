@@ -135,7 +135,7 @@ pub fn no_leadership(situation: &Situation<'_>, back_in_sync: &Statement) -> Opt
 /// The last step is a preferred leader election, whether the user or the controller has triggered it.
 pub fn end_of_tour(situation: &Situation<'_>) -> Option<Fact> {
     let election = situation.consequences.iter().rfind(|it| it.kind == Kind::Elected)?;
-    let is_preferred = election.reason == Reason::Preferred && situation.has_lessons();
+    let is_preferred = election.reason == Reason::Preferred && situation.has_tour();
     let tour = is_preferred.then(|| Tour::of(situation.session, &situation.problems, None)).filter(Tour::is_over)?;
     let (broker, name) = (broker_of(election)?, situation.partition_name(election.partition?));
     let says = say!(Lesson::TourEnd, broker, name);

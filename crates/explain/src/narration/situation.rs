@@ -47,7 +47,7 @@ const CONFIRMATION_MICROS: u64 = 3_000_000;
 pub enum Audience {
     /// The user's acts are narrated until the story's next caption, and the story's acts if it has no captions.
     Page,
-    /// Like `Page`, for a reader who has done nothing. Its writer draws the conclusions, and no wait is shortened.
+    /// Like `Page`, for a reader who has done nothing. There is no tour, and no wait is shortened.
     Figure,
     /// The story's acts are narrated too.
     CommandLine,
@@ -256,7 +256,11 @@ impl<'a> Situation<'a> {
     }
 
     pub fn has_lessons(&self) -> bool {
-        self.audience != Audience::Figure && is_free_play(self.session)
+        is_free_play(self.session)
+    }
+
+    pub fn has_tour(&self) -> bool {
+        self.audience != Audience::Figure && self.has_lessons()
     }
 
     /// The time since the act began, in µs.

@@ -35,7 +35,7 @@ pub fn urgent(situation: &Situation<'_>) -> Option<Suggestion> {
 
 /// The number of the tour's lesson that the run is in. `None` off the tour.
 pub fn tour_lesson(situation: &Situation<'_>) -> Option<u32> {
-    situation.has_lessons().then(|| Tour::of(situation.session, &situation.problems, None).lesson())?
+    situation.has_tour().then(|| Tour::of(situation.session, &situation.problems, None).lesson())?
 }
 
 /// What is worth trying next at the session's current position. `None` in a challenge, which has its own hints.

@@ -1,6 +1,6 @@
 //! The text export and the sequence diagram.
 
-use explain::{Catalog, export};
+use explain::{Arg, Catalog, export};
 use scenario::catalog;
 use view::session::SessionView;
 
@@ -114,4 +114,26 @@ fn a_long_interval_is_cut_and_says_so() {
     for (lines, most) in [(text, 302), (diagram(story, false), 601)] {
         assert!(lines.len() <= most && lines[lines.len() - 1].ends_with("too long to show in full."), "{lines:#?}");
     }
+}
+
+#[test]
+fn under_steady_sending_the_event_log_has_the_turning_points_with_their_times() {
+    let acts = "produce orders key=a{n} value=v rate=15 endless=true from=producer-acks-1
+        run 3s\nisolate b1\nrun 20s\nheal b1\nrun 30s";
+    let (catalog, mut view) = (Catalog::english(), SessionView::open(scenario::free_play::STORY).unwrap());
+    let begin = view.session().begin().position;
+    let end = view.act(begin, acts).unwrap().position;
+    let log = Vec::from_iter(export::text(&mut view, begin, end).into_iter().filter_map(|line| match line {
+        Arg::Message(line) => Some(catalog.format(&line)),
+        _ => None,
+    }));
+    let time_of = |words: &str| -> f64 {
+        let line = log.iter().find(|line| line.contains(words)).unwrap_or_else(|| panic!("no {words} in {log:#?}"));
+        line.split_whitespace().next().unwrap().parse().unwrap()
+    };
+    assert!(log.len() <= 8, "{log:#?}");
+    // The last heartbeat was up to 2 s before the fault, and the session lasts 9 s.
+    assert!((7.0..9.5).contains(&(time_of("Broker 2 is now the leader") - time_of("isolated broker 1"))), "{log:#?}");
+    assert!(time_of("acknowledged records") >= time_of("restored"));
+    assert!(log.last().unwrap().contains("All replicas are in sync"), "{log:#?}");
 }

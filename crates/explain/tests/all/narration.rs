@@ -21,6 +21,7 @@ mod reported;
 mod shape;
 mod steady;
 mod transcripts;
+mod turning_points;
 mod txn_timeouts;
 mod user;
 mod waits;

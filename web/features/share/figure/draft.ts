@@ -1,7 +1,7 @@
 // The draft of a figure, which a writer makes in *Share* from the run on screen. A figure is a short story with
 // captions that can be embedded in a page.
 //
-// The engine finds the run's *marks*: the moments that could get a caption. The writer chooses a range of them, leaves
+// The engine finds the run's *marks*: its turning points, and a story's own captions. The writer chooses a range of them, leaves
 // some out, and rewords their captions. `FigureEdits` stores those choices. To make the figure, a worker writes an
 // *outline*, which is a story without captions that plays through the chosen marks. The draft inserts a `say` line for
 // each mark, and the worker records the resulting story.
@@ -9,19 +9,19 @@
 import { RECORDING_LIMITS } from '../../../src/engine/reel_positions';
 import type { ShownRun } from '../../../src/model/store/state';
 import type { Store } from '../../../src/model/store/store';
-import type { FigureMark, FigureStory, Sentence } from '../../../types/explain';
+import type { FigureMark, FigureStory } from '../../../types/explain';
 import type { AskWorker, RecordedFigure } from '../../workers/figure_requests';
 import type { FigureEdits, MarkEdit } from './edits';
-import { actOf, matchActs, type NamedMark, placeEdits } from './placement';
+import { actOf, lineOf, matchActs, placeEdits } from './placement';
 
-/** The proposed range has at most this many marks, unless they are the story's own captions or the writer's. */
-const PROPOSED_MARKS = 10;
-/** In µs. A proposed range that would last longer than `max` is cut down to the time around its last fault. */
-const PROPOSED_TIME = { max: 120e6, before: 30e6, after: 60e6 };
+/** The proposed range has the usual number of marks, or more to include the start of the last incident. */
+const PROPOSED_MARKS = { usual: 10, max: 16 };
+/** In µs. A proposed range that would last longer than `max` begins at most `before` the last incident. */
+const PROPOSED_TIME = { max: 120e6, before: 30e6 };
 
 export type Caption = Record<'headline' | 'text', string>;
 /** `key` identifies the mark in the stored edits, and `proposed` is its caption until the writer changes that. */
-export type Mark = Pick<FigureMark, 'position' | 'time' | 'id' | 'key'> & { proposed: Caption };
+export type Mark = Pick<FigureMark, 'position' | 'time' | 'id' | 'key' | 'isTroubled'> & { proposed: Caption };
 
 export type Figure = Required<RecordedFigure> & {
   story: string;
@@ -57,7 +57,8 @@ export class FigureDraft {
     const { position, end, timeline } = this.onScreen;
     if (timeline.partitions.length > RECORDING_LIMITS.partitions) return 'tooManyPartitions';
     if (this.marks.length === 0) {
-      this.#setMarks(await ask({ kind: 'find-marks', now: position, end: Math.max(position, end.position) }));
+      const typedFor = this.edits.keys.filter((key) => this.edits.isTyped(key)).map(lineOf);
+      this.#setMarks(await ask({ kind: 'find-marks', now: position, end: Math.max(position, end.position), typedFor }));
     }
 
     const marks = this.marksInRange.filter((mark) => this.isIncluded(mark));
@@ -141,8 +142,7 @@ export class FigureDraft {
       // A mark without a headline is one of the story's own captions.
       const written = headline.length === 0 && timeline.captions.find(({ id }) => id === mark.id);
       const narrated = { headline: headline.map(words.say).join(' '), text: text.map(words.say).join(' ') };
-      const names: NamedMark['names'] = [headline.map(nameOf), text.map(nameOf)];
-      return { ...mark, key: `${storyHash} ${key}`, names, proposed: written ? words.caption(written) : narrated };
+      return { ...mark, key: `${storyHash} ${key}`, proposed: written ? words.caption(written) : narrated };
     });
     const marks = placeEdits(proposals, this.edits, {
       nextAct: (from) => timeline.acts.find((act) => act.position > from && !act.isIncidental),
@@ -150,7 +150,7 @@ export class FigureDraft {
       end: end.position,
     });
     this.marks = marks;
-    this.#moment = `${position} ${proposals.at(-1)?.key}`;
+    this.#moment = `${position} ${proposals.findLast(({ isSpare }) => !isSpare)?.key}`;
     const chosen = this.#storedRange(marks, matchActs(this.edits.oldKeys, proposals));
     this.#isRangeChosen = chosen !== null;
     this.range = chosen ?? proposedRange(marks, this.onScreen, this.edits);
@@ -174,9 +174,6 @@ export class FigureDraft {
   }
 }
 
-/** A message's id without its prefix, as the key of a mark has it. */
-const nameOf = (sentence: Sentence) => (typeof sentence === 'string' ? '' : sentence.id.replace(/^\w+-/, ''));
-
 /**
  * The range that the editor opens with: the marks that lead up to the moment on screen, or the whole story if the user
  * has not acted in it. The range has every caption that the writer has typed.
@@ -187,16 +184,13 @@ function proposedRange(marks: readonly Mark[], { position, timeline }: ShownRun,
   const lastTyped = marks.findLastIndex(({ key }) => edits.isTyped(key));
   const last = current >= 0 ? Math.max(current, lastTyped) : marks.length - 1;
   if (current < 0 && timeline.captions.length > 1) return { first: 0, last };
-  const first = marks.findIndex(({ key }, index) => index > last - PROPOSED_MARKS || edits.isTyped(key));
-  const times = marks.slice(first, last + 1).map(({ time }) => time);
-  const start = Math.min(...times);
-  const end = Math.max(...times);
-  if (end - start <= PROPOSED_TIME.max || lastTyped >= 0) return { first, last };
-  // The range is too long, so centre it on the last fault, or else on the last action of any kind.
-  const act = acts.findLast(({ moment, time }) => moment?.kind === 'change' && time >= start) ?? acts.at(-1);
-  const centre = times.find((time) => act && time >= act.time) ?? end;
-  return {
-    first: first + times.findIndex((time) => time >= centre - PROPOSED_TIME.before),
-    last: first + times.findLastIndex((time) => time <= centre + PROPOSED_TIME.after),
-  };
+  // An incident lasts for as long as something is wrong.
+  const troubled = marks.findLastIndex(({ isTroubled }, index) => isTroubled && index <= last);
+  const start = marks.findLastIndex(({ isTroubled }, index) => !isTroubled && index < troubled) + 1;
+  const incident = troubled > last - PROPOSED_MARKS.usual && troubled >= 0 ? start : last;
+  const timeOf = (index: number) => marks[index]?.time ?? 0;
+  const earliest = Math.min(timeOf(last) - PROPOSED_TIME.max, timeOf(incident) - PROPOSED_TIME.before);
+  const isProposed = ({ time }: Mark, index: number) =>
+    time >= earliest && index > last - (index >= incident ? PROPOSED_MARKS.max : PROPOSED_MARKS.usual);
+  return { first: marks.findIndex((mark, index) => isProposed(mark, index) || edits.isTyped(mark.key)), last };
 }

@@ -4,20 +4,15 @@
 // story's opening and its own captions have no act. Stored keys are never rewritten. Instead, the mark that an edit is
 // placed at takes the edit's key.
 
+import type { FigureMark } from '../../../types/explain';
+import type { Place } from '../../../types/view';
 import type { FigureEdits } from './edits';
 
-interface Place {
-  key: string;
-  position: number;
-  time: number;
-}
-
-/** `names` has the names of the sentences in the headline, and then of those in the text. */
-export type NamedMark = Place & { id: string; names: [string[], string[]] };
+type NamedMark = Omit<FigureMark, 'headline' | 'text'>;
 
 export interface RunOfMarks {
   /** The next act after a position. Its own position is the one after its first step. */
-  nextAct(position: number): Omit<Place, 'key'> | undefined;
+  nextAct(position: number): Place | undefined;
   timeAt(position: number): number;
   end: number;
 }
@@ -25,13 +20,14 @@ export interface RunOfMarks {
 export const actOf = (key: string) => key.replace(/ \S+$/, '');
 const nameOf = (key: string) => key.slice(actOf(key).length + 1);
 const timeOf = (act: string) => Number(act.split(' ')[1]);
+export const lineOf = (key: string) => actOf(key).split(' ').slice(2).join(' ');
 const withoutTime = (act: string) => act.replace(/ \d+ /, ' ');
 
 /**
  * For the acts of an earlier release's keys, the acts of the run: those with the same line, in the same order. Time
  * decides only where one side has that line more often.
  */
-export function matchActs(oldKeys: readonly string[], marks: readonly Place[]): Map<string, string> {
+export function matchActs(oldKeys: readonly string[], marks: readonly NamedMark[]): Map<string, string> {
   const actsOf = (keys: readonly string[]) => [...new Set(keys.map(actOf))].sort((a, b) => timeOf(a) - timeOf(b) || 0);
   const stored = actsOf(oldKeys);
   const current = actsOf(marks.map(({ key }) => key));
@@ -55,40 +51,46 @@ export function matchActs(oldKeys: readonly string[], marks: readonly Place[]): 
 /**
  * The marks with the keys of the edits that belong to them. An edit goes to the first mark of its act that has its
  * sentence. A typed caption without one goes to the act itself, or else behind the act's previous typed caption, and
- * gets a new mark if that place is taken.
+ * gets a new mark if that place is taken. Spare marks remain only if they have a typed caption.
  */
 export function placeEdits<Mark extends NamedMark>(found: readonly Mark[], edits: FigureEdits, run: RunOfMarks) {
   const oldActs = matchActs(edits.oldKeys, found);
   const actFor = (key: string) => (edits.oldKeys.includes(key) ? oldActs.get(actOf(key)) : actOf(key));
-  const marks = [...found];
+  // An old key may have meant another moment than the mark that has the same key now.
+  const isOutdated = (key: string) => edits.oldKeys.includes(key) && timeOf(key) >= 0;
+  const marks = found.map((mark) => ({ ...mark, key: isOutdated(mark.key) ? `${mark.key}+` : mark.key }));
   const keys = new Map<Mark, string>();
   const isPlaced = (key: string) => [...keys.values()].includes(key);
   const marksFor = (key: string) => marks.filter((mark) => actOf(mark.key) === actFor(key));
 
   const typed = edits.keys.filter((key) => edits.isTyped(key));
-  const hasName = (key: string) => marksFor(key).filter((mark) => nameOf(mark.key) === nameOf(key));
-  const hasSentence = (part: 0 | 1) => (key: string) => {
-    // The second mark with a sentence is `NAME-2`, and comes after the first.
-    const plain = key.replace(/-\d+$/, '');
-    const ofAct = marksFor(key);
-    const later = ofAct.slice(ofAct.findIndex((mark) => keys.get(mark) === plain) + 1);
-    return later.filter((mark) => mark.names[part].includes(nameOf(plain)));
+  const previousOf = (key: string) => {
+    const earlier = typed.slice(0, Math.max(0, typed.indexOf(key)));
+    return marksFor(key).findLast((mark) => earlier.includes(keys.get(mark) ?? ''));
   };
-  for (const fitting of [hasName, hasSentence(0), hasSentence(1)]) {
-    for (const key of new Set([...typed, ...edits.keys])) {
-      const mark = !isPlaced(key) && fitting(key).find((mark) => !keys.has(mark));
+  const hasKey = (key: string) => marks.filter((mark) => mark.key === key);
+  const hasSentence = (part: 0 | 1) => (key: string) => {
+    // `NAME-2` is the second mark with a sentence. It follows the caption of the first, if that is typed too.
+    const first = key.replace(/-\d+$/, '');
+    const name = nameOf(edits.isTyped(key) && !typed.includes(first) ? first : key);
+    return marksFor(key).filter((mark) => mark.names[part].includes(name));
+  };
+  for (const fitting of [hasKey, hasSentence(0), hasSentence(1)]) {
+    for (const key of [...new Set([...typed, ...edits.keys])].filter((key) => !isPlaced(key))) {
+      const free = fitting(key).filter((mark) => !keys.has(mark) && (!mark.isSpare || edits.isTyped(key)));
+      // Where a sentence occurs twice, the captions keep the order in which they were typed.
+      const mark = free.find(({ position }) => position > (previousOf(key)?.position ?? -1)) ?? free[0];
       if (mark) keys.set(mark, key);
     }
   }
 
   for (const key of typed.filter((key) => !isPlaced(key) && timeOf(key) >= 0)) {
     const ofAct = marksFor(key);
-    const [act] = ofAct;
+    const act = ofAct.find((mark) => !mark.isSpare || keys.has(mark));
     const nextAct = act && run.nextAct(act.position);
     // On this branch, another act comes before the moment that the caption was typed for.
     if (!act || (nextAct && nextAct.time < (edits.of(key).time ?? 0))) continue;
-    const earlier = typed.slice(0, typed.indexOf(key));
-    const previous = ofAct.findLast((mark) => earlier.includes(keys.get(mark) ?? ''));
+    const previous = previousOf(key);
     const wanted = previous ? ofAct[ofAct.indexOf(previous) + 1] : act;
     if (wanted && !keys.has(wanted)) {
       keys.set(wanted, key);
@@ -96,18 +98,28 @@ export function placeEdits<Mark extends NamedMark>(found: readonly Mark[], edits
     }
     const before = previous ?? act;
     const index = marks.indexOf(before) + 1;
-    const limit = Math.min(marks[index]?.position ?? run.end + 1, nextAct?.position ?? run.end + 1);
-    const position = before.position + 1;
-    if (position >= limit) {
+    let limit = Math.min(marks[index]?.position ?? run.end + 1, nextAct?.position ?? run.end + 1);
+    const upToHere = ofAct.slice(0, ofAct.indexOf(before) + 1);
+    if ((ofAct[0] as Mark).position + upToHere.length >= limit) {
       edits.join(key, keys.get(before) ?? before.key);
       continue;
     }
-    const time = Math.max(before.time, run.timeAt(position));
-    const added = { ...before, id: `${before.id.replace(/-at-\d+$/, '')}-at-${position}`, position, time };
+    const added = {
+      ...before,
+      id: `${before.id.replace(/-at-\d+$/, '')}-at-${keys.size}`,
+      position: before.position + 1,
+    };
     marks.splice(index, 0, added);
+    // If the next step is taken, the earlier marks move back.
+    for (const mark of [added, ...upToHere.toReversed()]) {
+      limit = Math.min(mark.position, limit - 1);
+      if (mark === added || limit < mark.position) Object.assign(mark, { position: limit, time: run.timeAt(limit) });
+    }
     // The caption that had the act itself moves on by one step.
     keys.set(added, previous ? key : (keys.get(act) as string));
     if (!previous) keys.set(act, key);
   }
-  return marks.map((mark) => ({ ...mark, key: keys.get(mark) ?? mark.key, act: actOf(mark.key) }));
+  return marks
+    .filter((mark) => !mark.isSpare || keys.has(mark))
+    .map((mark) => ({ ...mark, key: keys.get(mark) ?? mark.key, act: actOf(mark.key) }));
 }

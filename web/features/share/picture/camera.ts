@@ -5,7 +5,6 @@
 import { type Engine, hostWithoutRestart } from '../../../src/engine/engine';
 import { captionStop } from '../../../src/engine/timeline';
 import type { Viewport } from '../../../src/engine/viewport';
-import { userActSinceCaption } from '../../../src/model/playback/grouping';
 import type { PlaybackPlan } from '../../../src/model/playback/playback_plan';
 import type { SchedulePoint } from '../../../src/model/playback/schedule';
 import type { Run } from '../../../src/model/run/run';
@@ -25,17 +24,13 @@ export interface Camera {
   /** The schedule maps the page's playing time to places. It is computed at least up to `end`. */
   planUpTo(end: Place): Pick<PlaybackPlan, 'schedule'>;
   positionOf(point: SchedulePoint): number;
-  /**
-   * The places of a few still pictures that summarise an interval. It may stop early once it has more than `maxCount`.
-   */
-  stills(interval: Interval, maxCount: number): Place[];
+  /** The places of a few still pictures that summarise an interval. Some have a caption of their own. */
+  stills(interval: Interval): (Place & Partial<Pick<Shot, 'caption'>>)[];
   shot(place: Place, options?: { isPlaying: boolean }): Shot;
 }
 
 /** Records to request per log: as many as the widest stage has cells. */
 const RECORDS_PER_LOG = 32;
-/** After a user's act, captions are sampled at no more than this many moments. */
-const MAX_SAMPLES = 100;
 
 /**
  * Makes a frame (the input of drawing) that has the records of every log on the stage. A viewport tells the engine
@@ -95,27 +90,18 @@ export class RunCamera implements Camera {
     return this.run.positionAtTimeWithin(time, minPosition, maxPosition);
   }
 
-  /**
-   * One place for each caption: where playback pauses for a story's caption, or where a sentence about the user's act
-   * first appears.
-   */
-  stills({ from, to }: Interval, maxCount: number): Place[] {
-    const { timeline } = this.run;
-    const isWithin = ({ position }: Place) => position >= from.position && position <= to.position;
-    const moments = this.planUpTo(to).groups.map(({ place }) => place);
-    const afterActs = moments.filter((place) => isWithin(place) && userActSinceCaption(timeline, place.position));
-    const samples = afterActs.filter((_, index) => index % Math.ceil(afterActs.length / MAX_SAMPLES) === 0);
-    const candidates = [...timeline.captions.map(captionStop).filter(isWithin), ...samples];
-    const stills: Place[] = [];
-    let previousText = '';
-    for (const place of [...candidates.sort((a, b) => a.position - b.position), to]) {
-      const { caption } = this.shot(place);
-      const text = `${caption?.headline} ${caption?.text}`;
-      if (text !== previousText) stills.push(place);
-      if (stills.length > maxCount) break;
-      previousText = text;
-    }
-    return stills.length > 1 || from.time === to.time ? stills : [from, to];
+  /** The marks that a figure would have: the story's captions, and the turning points. */
+  stills({ from, to }: Interval) {
+    const words = this.state.words.withClients(this.run.timeline.clients);
+    const marks = this.run.session.figureMarks(from.position, to.position, to.position, '');
+    const stills = marks
+      .filter(({ position }) => position >= from.position)
+      .map(({ position, time, headline, text }) => {
+        const caption = { headline: headline.map(words.say).join(' '), text: text.map(words.say).join(' ') };
+        return { position, time, ...(headline.length > 0 && { caption }) };
+      });
+    if (from.time === to.time) return [to];
+    return stills.length > 1 ? stills : [from, to];
   }
 
   shot(place: Place, { isPlaying } = { isPlaying: false }): Shot {

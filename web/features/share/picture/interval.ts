@@ -26,9 +26,9 @@ export function animationOf(words: Words, count: number, shotAt: (index: number)
 }
 
 export function captureStoryboard(words: Words, camera: Camera, interval: Interval): Shot[] {
-  const places = camera.stills(interval, MAX_STILLS);
+  const places = camera.stills(interval);
   if (places.length > MAX_STILLS) throw new RangeError(shareLabels(words).tooManyCaptions({ most: MAX_STILLS }));
-  return places.map((place) => camera.shot(place));
+  return places.map(({ position, time, ...own }) => ({ ...camera.shot({ position, time }), ...own }));
 }
 
 export function captureAnimation(words: Words, camera: Camera, { from, to }: Interval, speed: number) {

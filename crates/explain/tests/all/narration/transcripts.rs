@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
+use explain::figure::{FigureMark, marks};
 use explain::narration::{Action, Caption};
 use scenario::free_play::CLUSTERS;
 use view::steady::is_record_traffic;
@@ -22,6 +23,16 @@ const READING_INTERVAL: usize = 2_500_000;
 /// Story lines, `send ACKS` or `keep sending ACKS`, and for how many seconds the visitor then watches.
 type Step<'a> = (&'a str, u64);
 
+fn perform(visitor: &mut Visitor, (step, seconds): Step<'_>) {
+    let lines = match step.rsplit_once(' ') {
+        Some(("send", acks)) => visitor.lines_to_send(acks).unwrap(),
+        Some(("keep sending", acks)) => visitor.lines_to_keep_sending(Some(acks)).unwrap(),
+        _ => step.into(),
+    };
+    visitor.view.act(visitor.position(), &lines).unwrap_or_else(|error| panic!("{step}: {}", error.message));
+    visitor.waits(seconds * SECOND);
+}
+
 struct Transcript(String);
 
 impl Transcript {
@@ -34,13 +45,7 @@ impl Transcript {
         writeln!(self.0, "\n== {title}").unwrap();
         let visitor = &mut Visitor::of(CLUSTERS[cluster]);
         for &(step, seconds) in steps {
-            let lines = match step.rsplit_once(' ') {
-                Some(("send", acks)) => visitor.lines_to_send(acks).unwrap(),
-                Some(("keep sending", acks)) => visitor.lines_to_keep_sending(Some(acks)).unwrap(),
-                _ => step.into(),
-            };
-            visitor.view.act(visitor.position(), &lines).unwrap_or_else(|error| panic!("{step}: {}", error.message));
-            visitor.waits(seconds * SECOND);
+            perform(visitor, (step, seconds));
             self.add_act(&format!("{}, and wait {seconds} s", step.replace('\n', "; ")), visitor);
         }
     }
@@ -133,6 +138,37 @@ fn incidents_under_traffic() {
         }
     }
     transcript.check("incidents_under_traffic");
+}
+
+/// Each figure is shared after the repair. Where it ended otherwise before the repair, that ending comes first.
+#[test]
+fn figures_of_the_incidents() {
+    fn figure(visitor: &mut Visitor) -> Vec<String> {
+        let end = visitor.position();
+        let line = |it: &FigureMark| {
+            let caption = format!("{} | {}", english(&it.headline), english(&it.text));
+            format!("{:5.1} s  {}\n", it.time as f64 / 1e6, caption.trim_end())
+        };
+        marks(&mut visitor.view.clone(), 0, end, end, &[]).iter().map(line).collect()
+    }
+    let mut transcript =
+        Transcript("# Written by `npm run bless`. Each mark of a figure is `headline | text`.\n".into());
+    for (title, cluster, (fault, seconds), repair) in INCIDENTS {
+        for (acks, sending) in ["1", "all"].into_iter().flat_map(|acks| [(acks, "keep sending"), (acks, "send")]) {
+            let (send, visitor) = (format!("{sending} {acks}"), &mut Visitor::of(CLUSTERS[cluster]));
+            let steps =
+                if sending == "send" { [(fault, 1), (&send, seconds)] } else { [(&*send, 3), (fault, seconds)] };
+            steps.into_iter().for_each(|step| perform(visitor, step));
+            let before = figure(visitor);
+            perform(visitor, (repair, 70));
+            let after = figure(visitor);
+            let shared = before.iter().zip(&after).take_while(|(one, other)| one == other).count();
+            write!(transcript.0, "\n== {title}, {sending} with acks={acks}\n{}", after[..shared].concat()).unwrap();
+            transcript.0.extend(before[shared..].iter().map(|line| format!("    if shared before the repair: {line}")));
+            transcript.0 += &after[shared..].concat();
+        }
+    }
+    transcript.check("figures_of_the_incidents");
 }
 
 #[rustfmt::skip]
