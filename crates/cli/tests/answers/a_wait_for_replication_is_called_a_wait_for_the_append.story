@@ -9,10 +9,10 @@ producer shop enable.idempotence=false request.timeout.ms=3000
 produce orders A from=shop
 settle
 begin
-cut b2-b1
+hold b2-b1
 produce orders B from=shop
 run 100ms
 expect b1.orders-0 log=A,B
 run 3.5s
-heal all
+release all
 run until shop acknowledged=2
