@@ -70,6 +70,7 @@ narration-resume-text = { COUNT($nodes) ->
     [1] Continúa con sus metadatos de antes de la pausa. Mira cómo se entera de lo que cambió.
    *[other] Continúan con sus metadatos de antes de la pausa. Mira cómo se enteran de lo que cambió.
 }
+# en: 300e4597
 narration-power-loss = Corte de luz en { NODE($nodes) }. Se perdió lo que solo estaba en memoria.
 # en: a4e6eaae
 narration-power-loss-text = Por defecto, Kafka casi no vuelca a disco: la durabilidad viene de las otras réplicas. A diferencia de una caída, un corte de luz no cierra ninguna conexión, así que los clientes tienen que agotar un tiempo de espera.
@@ -136,6 +137,7 @@ narration-heal = { $reconnected ->
     [all] Reconectaste todo el clúster.
    *[none] Restableciste la red { $link }.
 }
+# en: ca2d05fd
 narration-heal-text = Los mensajes en espera llegan en la próxima retransmisión de TCP.
 # en: c6c1dfcc
 narration-goes-on = Se entregan los mensajes que esperaban, salvo que el enlace también esté cortado.

@@ -2,6 +2,7 @@
 event-tool-run = Un operador ejecutó { $program }.
 # en: 33ba1bf6
 event-actors = { SUBJECT($nodes) }
+# en: f84f4fa0
 event-acted = { $command ->
     [finish] Empezó la prueba.
     [crash] { event-actors } { COUNT($nodes) ->

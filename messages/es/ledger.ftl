@@ -178,6 +178,7 @@ history-holder = { $down ->
 }
 # en: 24c48db8
 history-flushed = Volcado a disco en { broker-list }.
+# en: 1d8ce381
 history-in-page-cache = En { broker-list }, solo está en la caché de páginas, y no sobreviviría a un corte de luz.
 # en: e540c35e
 history-committed = Confirmado { $at }: el high watermark lo había pasado. { history-readers }

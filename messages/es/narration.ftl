@@ -227,6 +227,7 @@ narration-wiped-records = { $internal ->
         }
     }
 }
+# en: d13a13e1
 narration-wiped-why = { $by_power_loss ->
     [true] { $are_kept ->
         [true] Esos datos aún no habían llegado al disco, pero { $is_single ->
@@ -947,6 +948,7 @@ narration-trouble-halted = { NODE($nodes) } { COUNT($nodes) ->
     [1] se paró
    *[other] se pararon
 } en seco
+# en: 478d642f
 narration-timer = { $timer ->
     [session] Tras { DURATION($length) } sin latidos ({ $setting }), { $effect }.
     [lag] Tras más de { DURATION($length) } de lag ({ $setting }), { $effect }.
@@ -989,6 +991,7 @@ narration-timer-remove = { $is_partial ->
 narration-timer-rejoin = se reanudará el fetch y el ISR recuperará { broker-list }
 # en: 2c4221a4
 narration-timer-retry = el productor reintentará
+# en: c163d498
 narration-timer-get-through = los mensajes en espera llegarán
 # en: 8c6e90c1
 narration-timer-fail = { $name ->

@@ -100,10 +100,12 @@ why-stored-again = { $again ->
 }
 # en: 72f4c838
 why-lost-by-truncation = El broker { $broker } lo truncó de su log hace { DURATION($ago) }, para seguir a su líder.
+# en: 6a6eaf4c
 why-lost-by-power-loss = El broker { $broker } se quedó sin luz { $ago ->
     [0] ahora mismo
    *[other] hace { DURATION($ago) }
 }, antes de que el registro llegara al disco. { why-linux-delay }
+# en: 599940c7
 why-linux-delay = Por defecto, Linux deja un registro en memoria unos 30 s (vm.dirty_expire_centisecs).
 # en: 34bd7e95
 why-lost-by-disk-loss = El broker { $broker } perdió su disco, y con él este registro, hace { DURATION($ago) }.
@@ -134,9 +136,11 @@ why-lies-on = { COUNT($brokers) ->
     [1] Está en el log del broker { $brokers }.
    *[other] Está en los logs de los brokers { $brokers }.
 }
+# en: 4e07088a
 why-flushed-nowhere = Sigue solo en memoria, porque Kafka deja el volcado al sistema operativo. { why-linux-delay }
 # en: 04dc3d02
 why-flushed-everywhere = Todas las copias están volcadas a disco.
+# en: 6d50c795
 why-flushed-on = Está volcado a disco en { $flushed }, y en el resto sigue solo en memoria. { why-linux-delay }
 # en: df9b43fd
 why-lies-nowhere = El log de ninguna réplica tiene el offset { $offset } de { $partition }.
@@ -926,6 +930,7 @@ why-session-ends-at-once = Si no llega ningún latido del broker { $broker }, su
 # en: b21a69d6
 why-being-written = { SUBJECT($node) } recibió los registros y los está escribiendo, durante { DURATION($ends_in) } más. Su
     disco es lento: cada escritura tarda { DURATION($by) } más.
+# en: 677f3e8e
 why-awaits-retransmission = El enlace vuelve a funcionar, pero la { $answer ->
     [true] respuesta
    *[false] petición

@@ -64,6 +64,7 @@ narration-resume-text = { COUNT($nodes) ->
     [1] 它带着暂停前的元数据恢复运行。看看它如何得知变化。
    *[other] 它们带着暂停前的元数据恢复运行。看看它们如何得知变化。
 }
+# en: 300e4597
 narration-power-loss = { SUBJECT($nodes) } 断电了。只在内存中的内容丢失了。
 # en: a4e6eaae
 narration-power-loss-text = 默认情况下，Kafka 几乎不刷盘：持久性来自其他副本。与崩溃不同，断电不会关闭任何连接，客户端只能等到超时。
@@ -123,6 +124,7 @@ narration-heal = { $reconnected ->
     [all] 你重新连接了整个集群。
    *[none] 你恢复了 { $link }的网络。
 }
+# en: ca2d05fd
 narration-heal-text = 等待中的消息会在 TCP 下一次重传时送达。
 # en: c6c1dfcc
 narration-goes-on = 等待中的消息继续传递，除非该链路同时被切断。

@@ -2,6 +2,7 @@
 event-tool-run = 运维人员运行了 { $program }。
 # en: 33ba1bf6
 event-actors = { SUBJECT($nodes) }
+# en: f84f4fa0
 event-acted = { $command ->
     [finish] 检验开始了。
     [crash] { event-actors } 崩溃了。

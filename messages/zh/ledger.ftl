@@ -152,6 +152,7 @@ history-holder = { $down ->
 }
 # en: 24c48db8
 history-flushed = 已在 { broker-list } 上刷盘。
+# en: 1d8ce381
 history-in-page-cache = 在 { broker-list } 上，它只在页缓存中，断电就会丢失。
 # en: e540c35e
 history-committed = { $at }提交：高水位越过了它。{ history-readers }

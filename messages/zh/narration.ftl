@@ -199,6 +199,7 @@ narration-wiped-records = { $internal ->
         }
     }
 }
+# en: d13a13e1
 narration-wiped-why = { $by_power_loss ->
     [true] { $are_kept ->
         [true] 这些数据还没写到磁盘上，但记录仍在其他 Broker 上。
@@ -848,6 +849,7 @@ narration-trouble = { $kind ->
 }
 # en: 692d32c3
 narration-trouble-halted = { NODE($nodes) } 已终止
+# en: 478d642f
 narration-timer = { $timer ->
     [session] { DURATION($length) } 没有心跳（{ $setting }）后，{ $effect }。
     [lag] 滞后超过 { DURATION($length) }（{ $setting }）后，{ $effect }。
@@ -889,6 +891,7 @@ narration-timer-remove = { $is_partial ->
 narration-timer-rejoin = { broker-list } 将重新拉取并回到 ISR
 # en: 2c4221a4
 narration-timer-retry = 生产者将重试
+# en: c163d498
 narration-timer-get-through = 等待中的消息将会送达
 # en: 8c6e90c1
 narration-timer-fail = { $name ->

@@ -95,10 +95,12 @@ why-stored-by = { DURATION($ago) } 前，Broker { $broker } 作为 { $partition 
 why-stored-again = 它被重发，又写入了 { $again } 次。
 # en: 72f4c838
 why-lost-by-truncation = { DURATION($ago) } 前，Broker { $broker } 为跟随 Leader 把它从日志中截断了。
+# en: 6a6eaf4c
 why-lost-by-power-loss = { $ago ->
     [0] 就在刚才
    *[other] { DURATION($ago) } 前
 }，Broker { $broker } 在这条记录落盘之前断电了。{ why-linux-delay }
+# en: 599940c7
 why-linux-delay = 默认情况下，Linux 会让记录在内存中停留约 30 秒（vm.dirty_expire_centisecs）。
 # en: 34bd7e95
 why-lost-by-disk-loss = { DURATION($ago) } 前，Broker { $broker } 丢失了磁盘，这条记录也随之丢失。
@@ -126,9 +128,11 @@ why-newest-lost = 以下步骤追踪最近丢失的那条记录。
 why-kept-with = 使用 { fix-settings } 本可以避免：{ $reason }
 # en: ded3cf07
 why-lies-on = 它在 Broker { $brokers } 的日志里。
+# en: 4e07088a
 why-flushed-nowhere = 它仍只在内存中，因为 Kafka 把刷盘交给操作系统。{ why-linux-delay }
 # en: 04dc3d02
 why-flushed-everywhere = 每个副本都已刷盘。
+# en: 6d50c795
 why-flushed-on = 它已在 { $flushed } 上刷盘，在其他副本上仍只在内存中。{ why-linux-delay }
 # en: df9b43fd
 why-lies-nowhere = 没有哪个副本的日志包含 { $partition } 的偏移量 { $offset }。
@@ -839,6 +843,7 @@ why-unclean-election-ignored = unclean.leader.election.enable=true，但 Kafka 3
 why-session-ends-at-once = 如果收不到 Broker { $broker } 的心跳，它的会话将在 { DURATION($ends_in) } 后结束。控制器随即隔离它，并把它移出所在的 ISR。
 # en: b21a69d6
 why-being-written = { SUBJECT($node) } 已收到记录，正在写入，还需要 { DURATION($ends_in) }。它的磁盘很慢：每次追加要多花 { DURATION($by) }。
+# en: 677f3e8e
 why-awaits-retransmission = 链路已恢复，但从 { NODE($from) } 到 { NODE($to) } 的 { $api } { $answer ->
     [true] 响应
    *[false] 请求

@@ -156,6 +156,7 @@ command-resume = Deja continuar al proceso pausado.
 # en: f61f4783
 menu-resume = Reanudar
 
+# en: 59c63ba9
 command-power-loss = Pierde lo que solo está en memoria y no cierra ninguna conexión, así que los clientes agotan un tiempo de espera.
 # en: b2b7464d
 menu-power-loss = Corte de luz (sin aviso a los clientes)
@@ -255,6 +256,7 @@ command-slow = Añade latencia a cada mensaje.
 menu-slow = Frenar
 # en: db36e0ce
 argument-slow-by = latencia extra por mensaje, en cada sentido que indique la línea; 0ms la quita
+# en: b881bb4c
 argument-slow-where = si el retardo ocurre dentro del emisor, o empieza cuando el mensaje ya ha salido; por defecto: wire
 
 # en: 522165f5

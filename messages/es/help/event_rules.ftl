@@ -167,6 +167,7 @@ event-rule-reads-its-disk = Un proceso que arranca solo sabe lo que hay en su di
 # en: ac4f7a30
 event-rule-ends-in-order = Un apagado limpio vuelca todos los logs y deja una marca, para que el próximo arranque pueda
     omitir la recuperación del log.
+# en: a4458b04
 event-rule-ends-at-once = Cuando un proceso cae, el sistema operativo cierra sus conexiones y conserva sus escrituras
     en la caché de páginas. Una máquina sin luz no cierra ninguna conexión, y pierde lo que no había llegado a su disco.
 # en: 16350f1c

@@ -196,6 +196,7 @@ setting-log-dirs = Los directorios de logs del broker, cada uno en su disco: /da
 setting-metadata-log-dir = El directorio del log de metadatos, sin el cual el broker se para en seco; por defecto, el primero de log.dirs.
 # en: 0d930881
 setting-log-dir-failure-timeout-ms = Un broker que no logra informar del fallo de un directorio de logs en este tiempo se apaga.
+# en: 8d16cd75
 setting-vm-dirty_expire_centisecs = Un ajuste de Linux: cuánto tiempo deja una escritura en memoria, en centésimas de
     segundo. Para el peor caso de un corte de luz, usa 360000, que es una hora.
 # en: fb0cca17

@@ -27,6 +27,7 @@ kinds =
     .crash = Caída
     .power-loss = Corte de luz
     .lose-disk = Disco perdido
+# en: 3be26a41
 kindHints =
     .isolate = Solo los clientes llegan aún al broker.
     .crash = El proceso termina. Sus datos se conservan.

@@ -149,6 +149,7 @@ command-resume = 让暂停的进程继续运行。
 # en: f61f4783
 menu-resume = 恢复
 
+# en: 59c63ba9
 command-power-loss = 丢失只在内存中的内容，且不关闭任何连接，客户端只能等到超时。
 # en: b2b7464d
 menu-power-loss = 断电（无响应，客户端等到超时）
@@ -248,6 +249,7 @@ command-slow = 给每条消息增加延迟。
 menu-slow = 减速
 # en: db36e0ce
 argument-slow-by = 每条消息的额外延迟，作用于这一行指定的每个方向；0ms 表示撤除
+# en: b881bb4c
 argument-slow-where = 延迟发生在发送方内部，还是从消息离开发送方之后开始；默认：wire
 
 # en: 522165f5

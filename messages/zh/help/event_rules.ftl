@@ -108,6 +108,7 @@ event-rule-poll-throws = 消费者靠重试或重新加入无法解决的错误�
 event-rule-reads-its-disk = 刚启动的进程只知道磁盘上的内容。Broker 不会自行恢复原来的角色：由元数据告诉它担任哪些分区的 Leader 和 Follower。
 # en: ac4f7a30
 event-rule-ends-in-order = 正常关闭会把每条日志刷盘并留下标记，下次启动就可以跳过日志恢复。
+# en: a4458b04
 event-rule-ends-at-once = 进程崩溃时，操作系统会关闭它的连接，它写过的内容仍在页缓存中。断电的机器不会关闭任何连接，并会丢失尚未落盘的内容。
 # en: 16350f1c
 event-rule-stands-still = 暂停的进程和其他进程都不会收到暂停的通知。其他进程只能通过超时察觉：控制器看它的会话，Leader 看它的滞后。

@@ -166,6 +166,7 @@ setting-log-dirs = Broker 的日志目录，各在一块磁盘上：/data/1,/dat
 setting-metadata-log-dir = 元数据日志所在的目录，没有它 Broker 会终止；默认：log.dirs 的第一个。
 # en: 0d930881
 setting-log-dir-failure-timeout-ms = Broker 在这段时间内无法报告日志目录故障，就会关闭。
+# en: 8d16cd75
 setting-vm-dirty_expire_centisecs = Linux 的设置：追加的数据在内存中停留多久，单位为百分之一秒。要得到断电的最坏情况，请用 360000，即一小时。
 # en: fb0cca17
 setting-replica-alter-log-dirs-io-max-bytes-per-second = Broker 每秒在其日志目录之间迁移的字节数。

@@ -26,6 +26,7 @@ kinds =
     .crash = 崩溃
     .power-loss = 断电
     .lose-disk = 磁盘丢失
+# en: 3be26a41
 kindHints =
     .isolate = 只有客户端还能连上该 Broker。
     .crash = 进程结束，数据保留。
