@@ -43,7 +43,8 @@ export class FigureEdits {
   /** Those of the edits in the order in which they were made, and then those of the range. */
   get keys(): string[] {
     const range = this.#range;
-    return [...this.#marks.keys(), ...(range ? [range.first, range.last, range.moment.replace(/^\d+ /, '')] : [])];
+    const ofRange = range ? [range.first, range.last, range.moment.replace(/^\d+ /, '')] : [];
+    return [...new Set([...this.#marks.keys(), ...ofRange])];
   }
 
   isTyped(key: string): boolean {

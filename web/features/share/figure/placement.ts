@@ -73,7 +73,8 @@ export function placeEdits<Mark extends NamedMark>(found: readonly Mark[], edits
     // `NAME-2` is the second mark with a sentence. It follows the caption of the first, if that is typed too.
     const first = key.replace(/-\d+$/, '');
     const name = nameOf(edits.isTyped(key) && !typed.includes(first) ? first : key);
-    return marksFor(key).filter((mark) => mark.names[part].includes(name));
+    // A mark that only mentions the sentence is not the one that the writer has left out.
+    return marksFor(key).filter((mark) => mark.names[edits.isTyped(key) ? part : 0].includes(name));
   };
   for (const fitting of [hasKey, hasSentence(0), hasSentence(1)]) {
     for (const key of [...new Set([...typed, ...edits.keys])].filter((key) => !isPlaced(key))) {
