@@ -197,7 +197,7 @@ impl Names {
 
     /// Splits the text into words, and replaces those that are known names.
     fn in_text(&self, text: &str, role: Role) -> String {
-        let is_separator = |c: char| !c.is_ascii_alphanumeric() && !matches!(c, '.' | '-' | '_');
+        let is_separator = |c: char| !c.is_alphanumeric() && !matches!(c, '.' | '-' | '_');
         let mut result = String::new();
         let mut follows_word_rack = false;
         for piece in text.split_inclusive(is_separator) {

@@ -338,7 +338,7 @@ pub(super) fn has_only_topic_characters(text: &str) -> bool {
 }
 
 fn is_rack_name(text: &str) -> bool {
-    text.len() <= limits::NAME_CHARACTERS && has_only_topic_characters(text)
+    text.len() <= limits::NAME_CHARACTERS && text.chars().all(|c| c.is_alphanumeric() || matches!(c, '.' | '-' | '_'))
 }
 
 /// Like `check_new_topic`, but also fails for a name that a condition would take for a replica's.
