@@ -300,6 +300,10 @@ confirmations: Array<Hint>,
  */
 spoiledBy: Incident | null, 
 /**
+ * The settings that each cause that by themselves.
+ */
+spoilers: Array<Spoiler>, 
+/**
  * What one failure can stop besides the producer's writes, such as consumer groups.
  */
 otherWeakSpots: Array<string>, 
@@ -341,7 +345,11 @@ settings: Array<string>, };
 
 export type LossOutcome = { "kind": "searching", faults: number, done: number, total: number, } | { "kind": "lost", case: number, faults: Array<InjectedFault>, story: string, } | { "kind": "not-found", neverAcknowledged: Array<number>, refusingWithOneDown: Array<number>, };
 
-export type InjectedFault = { kind: FaultKind, broker: number, };
+export type InjectedFault = { kind: FaultKind, 
+/**
+ * Of a rack that fails as one, the first.
+ */
+broker: number, };
 
 export type CheckReport = { search: LossReport, 
 /**
@@ -377,6 +385,10 @@ export type AttackStep = { act: AttackAct,
  * The broker that it happens to.
  */
 broker: number | null, 
+/**
+ * That broker's rack, if it happens to all of it.
+ */
+rack: string | null, 
 /**
  * The position in the story.
  */
@@ -468,9 +480,15 @@ isStrimzi: boolean,
 /**
  * The producer's library, if another stood in for it.
  */
-unsimulatedClient: string | null, restsOn: RestsOn, confirmations: Array<Hint>, otherWeakSpots: Array<string>, doubts: Array<string>, facts: Array<Basis>, warnings: Array<string>, notes: Array<string>, };
+unsimulatedClient: string | null, spoilers: Array<Spoiler>, restsOn: RestsOn, confirmations: Array<Hint>, otherWeakSpots: Array<string>, doubts: Array<string>, facts: Array<Basis>, warnings: Array<string>, notes: Array<string>, };
 
 export type Verdict = "keep" | "change" | "ask" | "unknown";
+
+export type Spoiler = { 
+/**
+ * As `name=value`.
+ */
+setting: string, line: number | null, inFile: FileLine | null, };
 
 export type IncidentRow = { incident: Incident, 
 /**

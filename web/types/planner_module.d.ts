@@ -10,9 +10,9 @@ export class Planner {
 
 export function isPlainStory(text: string): boolean;
 
-export function maskCredentials(text: string): string;
-
 export function plan(request: string, text: string, is_readable: boolean): string;
+
+export function storable(text: string): string | undefined;
 
 export type InitInput = RequestInfo | URL | Response | BufferSource | WebAssembly.Module;
 

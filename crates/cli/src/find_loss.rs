@@ -199,6 +199,7 @@ fn print_verdict(report: &LossReport) {
     report.other_weak_spots.iter().for_each(|spot| eprintln!("Weak spot: {spot}"));
     if let Some(incident) = report.spoiled_by {
         eprintln!("The four main settings are right, but another one fails this incident: {}", incident.title());
+        report.spoilers.iter().for_each(|spoiler| eprintln!("  - {spoiler}"));
     }
     if !advice.is_empty() && !report.condition.is_empty() {
         eprintln!("This advice applies if {}.", report.condition);
@@ -239,8 +240,8 @@ fn print_what_was_tried(args: &Args, report: &LossReport) {
         }
     }
     outln!(
-        "Each run sends one record. Faults hit the brokers that host a replica, in any order, either before the send\n\
-         or after the acknowledgement. The cluster reacts to each fault, and brokers come back in any order.\n\
+        "Each run sends one record. Faults hit a broker that hosts a replica, or a rack that hosts several, before the send\n\
+         or after the acknowledgement. They come in any order, the cluster reacts to each, and brokers return in any order.\n\
          Not tried: faults at other moments, cutting single links, client or separate controller faults, and other \
          latencies."
     );

@@ -92,6 +92,13 @@ weaknesses =
     .dormant-unclean-election = This version ignores the unclean election setting in KRaft mode, but with ZooKeeper or
         after an upgrade it can lose records.
 otherCause = The four main settings are right, but another one stops writes or loses a record in the runs below.
+namedCause = The four main settings are right, but { AND($settings) } { $count ->
+    [1] stops writes or loses
+   *[other] stop writes or lose
+} a record in the runs below.
+settingInLine = { $setting } in line { $line }
+sendersCause = The four main settings are right, but the sender’s input has another one that stops writes or loses a
+    record. This link doesn’t include it, so the runs below don’t show it.
 ask = { $count ->
     [1] One more value is needed.
    *[other] { $count } more values are needed.
@@ -303,6 +310,11 @@ acts =
     .reconnect = Broker { $broker } reconnects
     .wait = The controller reacts
     .await-election = The election timer fires
+rackActs =
+    .isolate = Rack { $rack } is cut off
+    .crash = Rack { $rack } crashes
+    .power-loss = Rack { $rack } loses power
+    .lose-disk = Rack { $rack } loses its disks
 asGiven = With these settings
 withChange = With the change
 record =

@@ -17,6 +17,11 @@ otherFormats = You can also paste any mix of server.properties, Strimzi resource
 sample = Example: two lines of kafka-topics --describe output, and Highwater’s answer
 privacyNote = What you paste stays in this browser.
 notSaved = This browser can’t store your cluster, so it will be lost if you reload or leave this page.
+notKept = Your tab stores only what Highwater understood. In { $count ->
+    [1] line
+   *[other] lines
+} { AND($lines) }, ••• stands for text that wasn’t kept. The answers are the same.
+moreLines = { $count } more
 readPaste = Read it
 openFile = Open a file
 tryExample = Try an example

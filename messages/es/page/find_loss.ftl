@@ -108,6 +108,12 @@ acts =
     .reconnect = El broker { $broker } se reconecta
     .wait = El controlador reacciona
     .await-election = Vence el plazo de elección
+# en: ac27925b
+rackActs =
+    .isolate = El rack { $rack } queda aislado
+    .crash = El rack { $rack } cae
+    .power-loss = El rack { $rack } pierde la luz
+    .lose-disk = El rack { $rack } pierde sus discos
 # en: b7061f12
 asGiven = Con estos ajustes
 # en: 8a1f3770
@@ -263,6 +269,16 @@ weaknesses =
 # en: b92ba757
 otherCause = Los cuatro ajustes principales son correctos, pero otro detiene las escrituras o pierde un registro en las
     ejecuciones de abajo.
+# en: 63ad4c20
+namedCause = Los cuatro ajustes principales son correctos, pero { AND($settings) } { $count ->
+    [1] detiene las escrituras o pierde
+   *[other] detienen las escrituras o pierden
+} un registro en las ejecuciones de abajo.
+# en: d6287bac
+settingInLine = { $setting } en la línea { $line }
+# en: be6ee6ff
+sendersCause = Los cuatro ajustes principales son correctos, pero la entrada del remitente tiene otro que detiene las
+    escrituras o pierde un registro. Este enlace no lo incluye, así que las ejecuciones de abajo no lo muestran.
 # en: bc6246f4
 ask = { $count ->
     [1] Falta un valor.

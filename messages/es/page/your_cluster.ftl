@@ -181,6 +181,13 @@ controllerButtonLabel = { $action } (controlador { $id })
 kafkaVersion = Versión de Kafka
 # en: d4cb809b
 notSaved = Este navegador no puede guardar tu clúster, así que se perderá si recargas o sales de esta página.
+# en: 4f2e5dc2
+notKept = Tu pestaña solo guarda lo que Highwater ha entendido. En { $count ->
+    [1] la línea
+   *[other] las líneas
+} { AND($lines) }, ••• sustituye al texto que no se ha guardado. Las respuestas son las mismas.
+# en: 72f46bcb
+moreLines = { $count } más
 
 # en: 4da7b710
 brokers = Brokers

@@ -88,6 +88,12 @@ acts =
     .reconnect = Broker { $broker } 恢复连接
     .wait = 控制器作出反应
     .await-election = 选举定时器触发
+# en: ac27925b
+rackActs =
+    .isolate = 机架 { $rack } 被切断
+    .crash = 机架 { $rack } 崩溃
+    .power-loss = 机架 { $rack } 断电
+    .lose-disk = 机架 { $rack } 丢失磁盘
 # en: b7061f12
 asGiven = 使用这些设置
 # en: 8a1f3770
@@ -221,6 +227,12 @@ weaknesses =
     .dormant-unclean-election = 此版本在 KRaft 模式下忽略 Unclean 选举配置，但使用 ZooKeeper 或升级后可能丢失记录。
 # en: b92ba757
 otherCause = 四项主要配置都正确，但在下面的运行中，另一项配置导致写入中断或记录丢失。
+# en: 63ad4c20
+namedCause = 四项主要配置都正确，但在下面的运行中，{ AND($settings) }导致写入中断或记录丢失。
+# en: d6287bac
+settingInLine = { $setting }（第 { $line } 行）
+# en: be6ee6ff
+sendersCause = 四项主要配置都正确，但发送者的输入中另有一项配置会导致写入中断或记录丢失。此链接不包含该配置，因此下面的运行不会体现它。
 # en: bc6246f4
 ask = 还需要 { $count } 个值。
 # en: 1893f2c1

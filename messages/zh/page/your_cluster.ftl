@@ -177,6 +177,10 @@ controllerButtonLabel = { $action }（控制器 { $id }）
 kafkaVersion = Kafka 版本
 # en: d4cb809b
 notSaved = 此浏览器无法保存你的集群，刷新或离开本页后它就会丢失。
+# en: 4f2e5dc2
+notKept = 标签页只保存 Highwater 能识别的内容。以下各行中的 ••• 代表未保存的文本：{ AND($lines) }。答案不受影响。
+# en: 72f46bcb
+moreLines = 另外 { $count } 行
 
 # en: 4da7b710
 brokers = Broker

@@ -17,6 +17,7 @@ const PARAMETERS = [
   'request.timeout.ms',
   'socket.timeout.ms',
   'storage',
+  'findings',
   'client',
   'kafka',
   'failures',

@@ -43,7 +43,8 @@ function topicsInWords(words: Words, { subjects }: Recommendation): string {
 export function verdictView({ words, decision, request }: Answer): TemplateResult {
   const labels = findLossLabels(words);
   const changes = [...new Set(request.source?.proposals?.map(({ name, value }) => `${name}=${value}`))];
-  const { tone, headline, sentences } = verdictInWords(words, decision, changes.length > 0);
+  const isFromLink = !request.source && request.settings?.findings !== undefined;
+  const { tone, headline, sentences } = verdictInWords(words, decision, changes.length > 0, isFromLink);
   if (changes.length > 0) sentences.push(labels.withProposals({ changes }));
   return isExample(request)
     ? html`<h3>${labels.example}</h3><p>${labels.whyExample} <b>${headline}</b> ${sentences.join(' ')}</p>`
@@ -70,7 +71,17 @@ function findingSoFar(words: Words, { verdict, otherWeakSpots, doubts }: Decisio
   return verdict === 'unknown' || doubts.length > 0 ? labels.isUnknown : '';
 }
 
-function verdictInWords(words: Words, decision: Decision, isProposed: boolean) {
+/** What is wrong if the four main settings are right. */
+function otherCause(words: Words, { spoilers }: Decision, isFromLink: boolean): string {
+  const labels = findLossLabels(words);
+  const settings = spoilers.map(({ setting, line, inFile }) =>
+    line === null ? setting : labels.settingInLine({ setting, line: lineNumber(words, line, inFile ?? undefined) }),
+  );
+  if (settings.length > 0) return labels.namedCause({ settings, count: settings.length });
+  return isFromLink ? labels.sendersCause : labels.otherCause;
+}
+
+function verdictInWords(words: Words, decision: Decision, isProposed: boolean, isFromLink: boolean) {
   const { verdict, weakest, others, assumed, restsOn, unsimulatedClient: client } = decision;
   const labels = findLossLabels(words);
   const say = (tone: string, headline: string, ...sentences: string[]) => ({ tone, headline, sentences });
@@ -86,7 +97,7 @@ function verdictInWords(words: Words, decision: Decision, isProposed: boolean) {
     'bad',
     (weakest.volatility ? labels.moveToVolumes : labels.change)({ count: weakest.changes.length }),
     ...(isAboutAll ? [] : [labels.concerns({ topics: topicsInWords(words, weakest) })]),
-    ...(causes.length > 0 ? causes : [labels.otherCause]),
+    ...(causes.length > 0 ? causes : [otherCause(words, decision, isFromLink)]),
     ...(othersToChange ? [labels.othersToChange] : []),
     ...(client === null ? [] : [labels.notSimulated({ client })]),
   );
@@ -106,10 +117,11 @@ export function adviceView(answer: Answer): TemplateResult {
     ${other.changes.length > 0 ? changesOf(other) : labels.nothingToChange}</li>`;
   const doubts = verdict === 'change' ? [] : decision.doubts;
   const warnings = [...decision.otherWeakSpots, ...doubts, ...decision.warnings];
+  const isConfirmable = decision.restsOn === 'file' && decision.confirmations.length > 0;
   const hasOthers = verdict === 'change' && decision.others.length > 0;
   return html`${misspelt ? misspeltNote : nothing}
     ${verdict === 'change' ? changeView(answer) : nothing}
-    ${verdict === 'keep' && decision.restsOn === 'file' ? confirmationView(answer) : nothing}
+    ${verdict === 'keep' && isConfirmable ? confirmationView(answer) : nothing}
     ${verdict === 'ask' ? questions(answer) : nothing}
     ${warnings.map((warning) => html`<p class="check-warning" lang="en">${warning}</p>`)}
     ${hasOthers ? html`<ul class="check-others">${decision.others.map(otherTopics)}</ul>` : nothing}`;

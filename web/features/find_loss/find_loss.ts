@@ -182,7 +182,8 @@ export class CheckPage implements Driver {
     const request = this.#request;
     const { source, ...withoutSource } = request;
     const settingsWith = (change: CheckSettings) => changed(chosenSettings(request), change);
-    const set = (change: CheckSettings) => this.#ask({ ...withoutSource, settings: settingsWith(change) });
+    const set = (change: CheckSettings) =>
+      this.#ask({ ...withoutSource, settings: settingsWith({ ...change, ...(source && { findings: '' }) }) });
     return {
       words: this.store.words,
       request,

@@ -56,7 +56,7 @@ export function settingsSummary({ words, request }: Form): string {
 export function settingsForm(form: Form): TemplateResult {
   const { words } = form;
   const labels = findLossLabels(words);
-  const { level, settings = {} } = form.request;
+  const { level, source, settings = {} } = form.request;
   // The level has three brokers.
   const row = (field: Field) =>
     settingRow(form, field.name, fieldLabel(words, field), asOptions(level ? field.values.slice(0, 3) : field.values));
@@ -73,11 +73,12 @@ export function settingsForm(form: Form): TemplateResult {
     'retries',
     'delivery.timeout.ms',
     'storage',
+    'findings',
   ] as const;
   const removable = (name: (typeof rare)[number]) => html`<p class="check-rare"><code>${name}=${settings[name]}</code>
     ${button(labels.remove, () => form.set({ [name]: '' }), 'plain')}</p>`;
   return html`<div class="check-settings">${FIELDS.filter(({ name }) => name !== 'storage').map(row)}</div>
-    ${rare.filter((name) => name in settings).map(removable)}
+    ${rare.filter((name) => name in settings && !(name === 'findings' && source)).map(removable)}
     ${level ? nothing : [collapsible(labels.paste, pasteField(form)), collapsible(more, softwareFields)]}`;
 }
 

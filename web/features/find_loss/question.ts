@@ -3,7 +3,7 @@
 
 import type { Store } from '../../src/model/store/store';
 import { findLossLabels } from '../../src/text/labels/find_loss';
-import type { Decision, FaultKind, LossCase, LossRequest, Recommendation } from '../../types/plan';
+import type { Decision, FaultKind, LossCase, LossRequest, Recommendation, Weakness } from '../../types/plan';
 import type { LossInput } from '../workers/loss_service';
 import { type CheckRequest, type CheckSettings, checkSettingsOf } from './address';
 import engineDefaults from './default_settings.json';
@@ -85,20 +85,38 @@ export const settingsOfCase = ({ copies, settings }: LossCase): CheckSettings =>
   'replication.factor': `${copies}`,
 });
 
+type Answered = Pick<Decision, 'verdict' | 'weakest' | 'assumed' | 'otherWeakSpots' | 'doubts' | 'restsOn'>;
+
+/** These depend on more than the address has, such as the brokers' timers. */
+const BEYOND_ADDRESS: Weakness[] = ['rule-off', 'no-retries', 'short-delivery-timeout'];
+
+/** What the verdict has found beyond the settings in the address. Without it, a link would give a better verdict. */
+function findingsOf({ verdict, weakest, otherWeakSpots, doubts, restsOn }: Answered): string {
+  const isChange = verdict === 'change';
+  const findings = {
+    change: isChange && weakest.weaknesses.every((weakness) => BEYOND_ADDRESS.includes(weakness)),
+    'weak-spot': otherWeakSpots.length > 0,
+    doubt: !isChange && doubts.length > 0,
+    file: !isChange && restsOn === 'file',
+  };
+  return Object.entries(findings)
+    .flatMap(([name, applies]) => (applies ? [name] : []))
+    .join();
+}
+
 /**
  * The settings of a paste or the stage, for the form and the address. A link must not turn an assumption into an
  * assurance, so an assumed value is left out unless it is one to change.
  */
-export function settingsOf({
-  verdict,
-  weakest,
-  assumed,
-}: Pick<Decision, 'verdict' | 'weakest' | 'assumed'>): CheckSettings {
+export function settingsOf(decision: Answered): CheckSettings {
+  const { verdict, weakest, assumed } = decision;
+  const findings = findingsOf(decision);
   const lacksParameter = OTHER_FIELDS.some(({ fact }) => assumed.includes(fact));
   if (verdict === 'unknown' || (verdict === 'ask' && lacksParameter)) return {};
   const isAssumed = (name: string) => FIELDS.some((field) => field.name === name && assumed.includes(field.fact));
   const isWeak = (name: string) => verdict === 'change' && weakest.changes.some((change) => change.name === name);
-  const settings = keeping(settingsOfCase(weakest.case), (name) => !isAssumed(name) || isWeak(name));
+  const confirmed = keeping(settingsOfCase(weakest.case), (name) => !isAssumed(name) || isWeak(name));
+  const settings = { ...confirmed, ...(findings !== '' && { findings }) };
   if (weakest.volatility) return { ...settings, storage: 'ephemeral' };
   // Without the parameter, storage counts as persistent.
   return isAssumed('storage') ? { ...settings, storage: 'unknown' } : settings;
@@ -113,7 +131,8 @@ export function withChange(request: CheckRequest, { changes, subjects, volatilit
     return { ...request, source: { ...source, proposals } };
   }
   const change = Object.fromEntries(pairs.map(({ name, value }) => [name, value]));
-  return { ...request, settings: changed(chosenSettings(request), change) };
+  const findings = request.settings?.findings?.replace(/^change,?/, '') ?? '';
+  return { ...request, settings: changed(chosenSettings(request), { ...change, findings }) };
 }
 
 export function hasDefaultAnswer(request: CheckRequest): boolean {

@@ -80,8 +80,8 @@ function attackView(words: Words, { attack, fix }: CheckReport): unknown {
   });
   return playerSlot(attack, {
     title: labels.storyTitle,
-    steps: attack.steps.map(({ act, broker }) => ({
-      name: labels.acts({ broker: broker ?? 0 })[act],
+    steps: attack.steps.map(({ act, broker, rack }) => ({
+      name: rack === null ? labels.acts({ broker: broker ?? 0 })[act] : labels.rackActs({ rack })[act as FaultKind],
       isFailure: FAULT_KINDS.some((kind) => kind === act),
     })),
     runs: [runOf(attack, labels.asGiven), ...(fix ? [runOf(fix.run, labels.withChange)] : [])],

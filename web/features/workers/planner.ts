@@ -9,13 +9,13 @@ import type { PlannerCall, PlannerInput } from './planner_service';
 import { loadWorker, WorkerClient } from './worker_client';
 
 /**
- * What each kind of call returns: whether the paste is a story to play instead; the paste without its credentials; the
+ * What each kind of call returns: whether the paste is a story to play instead; what may be stored of the paste; the
  * cluster's brokers, topics and groups; the verdict on a question, with the steps to take; and the partitions for the
  * grid beside that verdict, one for each column.
  */
 type PlannerResults = {
   'is-story': boolean;
-  'masked-text': string;
+  'storable-text': string | null;
   overview: Overview;
   answer: AnswerView;
   columns: Columns;

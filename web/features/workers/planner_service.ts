@@ -1,7 +1,7 @@
 // The worker's script for the planner, a WebAssembly module. The planner reads pasted output of Kafka's tools, and
 // plans maintenance of that cluster: whether a broker can be restarted safely, for example, and by which steps.
 
-import init, { isPlainStory, maskCredentials, Planner } from '../../engine/planner.js';
+import init, { isPlainStory, Planner, storable } from '../../engine/planner.js';
 import type { Choices, Question } from '../../types/plan';
 import { createService } from './worker_service';
 
@@ -19,8 +19,8 @@ export type PlannerCall =
    * output.
    */
   | { kind: 'is-story' }
-  /** The text with its credentials masked, which gets the same answers. */
-  | { kind: 'masked-text' }
+  /** What was understood of the text, which gets the same answers. */
+  | { kind: 'storable-text' }
   /** A summary of the pasted cluster. */
   | { kind: 'overview' }
   /** The verdict on one of the page's fixed questions, such as "What if broker 2 crashes?", with the steps to take. */
@@ -36,7 +36,7 @@ export const serve = createService<PlannerInput, PlannerCall, Planner>(
   ({ text, choices }) => new Planner(text, JSON.stringify(choices)),
   (getPlanner, call, { text }) => {
     if (call.kind === 'is-story') return JSON.stringify(isPlainStory(text));
-    if (call.kind === 'masked-text') return JSON.stringify(maskCredentials(text));
+    if (call.kind === 'storable-text') return JSON.stringify(storable(text) ?? null);
     if (call.kind === 'overview') return getPlanner().overview();
     const question = JSON.stringify(call.question);
     if (call.kind === 'answer') return getPlanner().answer(question);

@@ -65,7 +65,7 @@ Topic: payments  PartitionCount: 3  ReplicationFactor: 2  Configs: min.insync.re
   Topic: payments  Partition: 2  Leader: 1005  Replicas: 1005,1002  Isr: 1005,1002
 `;
 
-/** Saves a masked text until the tab is closed. Returns false without one, or if storage is forbidden or full. */
+/** Saves a text until the tab is closed. Returns false without one, or if storage is forbidden or full. */
 export function saveInput(text: string | null, choices: PlannerInput['choices'], name?: string): boolean {
   const isSaved = tryStorage(() => {
     sessionStorage.removeItem(STORAGE_KEY);

@@ -24,7 +24,7 @@ export const PARTITIONS_PER_PAGE = 40;
  */
 export interface Analysis extends AnswerView {
   input: PlannerInput;
-  /** The input's text with its credentials masked. Null if it is too long to be stored. */
+  /** What was understood of the input's text. Null if it can't be stored. */
   storableText: string | null;
   overview: Overview;
   question: Question;
@@ -95,6 +95,15 @@ export class ClusterModel {
     } catch (error) {
       this.#fail(error);
     }
+  }
+
+  /** Shows what the tab has stored. It is reduced first, because earlier releases stored every line. */
+  async restore(input: PlannerInput): Promise<void> {
+    const { signal } = this.#latestRequest;
+    this.#stateOnStop = { resume: () => void this.open(input) };
+    this.set({ pendingInput: input, isReading: true });
+    const text = await this.#storableText(input).catch(() => null);
+    if (!signal.aborted) this.open({ ...input, text: text ?? input.text });
   }
 
   /** If the planner cannot be loaded, the sample stays without its answer, and the first paste reports the cause. */
@@ -248,7 +257,7 @@ export class ClusterModel {
   }
 
   async #storableText(input: PlannerInput): Promise<string | null> {
-    return input.text.length < MAX_STORED_CHARACTERS ? this.planner.ask(input, { kind: 'masked-text' }) : null;
+    return input.text.length < MAX_STORED_CHARACTERS ? this.planner.ask(input, { kind: 'storable-text' }) : null;
   }
 
   #fail(error: unknown, change: Partial<ClusterState> = {}): void {

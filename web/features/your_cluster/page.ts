@@ -64,14 +64,13 @@ export class ClusterPage {
   open(pasted: PastedContent | true): void {
     const restored = !this.#wasOpened && this.#store.isFullPage ? loadSavedInput() : null;
     this.#wasOpened = true;
-    this.#savedInput ??= restored;
     this.#draw();
     const handedPaste = this.#store.isFullPage ? takeHandedPaste() : null;
     const content = pasted === true ? handedPaste : pasted.content;
     if (content !== null) {
       if (restored !== null) this.#model.set({ undoStack: [restored] });
       void this.#model.importText(content);
-    } else if (restored !== null) this.#model.open(restored);
+    } else if (restored !== null) void this.#model.restore(restored);
     else {
       this.#root.querySelector('textarea')?.focus({ preventScroll: true });
       void this.#model.answerSample();

@@ -9,6 +9,10 @@ import { button, copyableCommand, errorNote, linkButton } from './controls';
 import { BUILDER_START, EXAMPLE_PASTE, SAMPLE } from './inputs';
 import type { ClusterModel } from './model';
 
+/** `MASK` in the planner's reader. */
+const PLACEHOLDER = '•••';
+const MAX_NAMED_LINES = 12;
+
 /**
  * If the playground is showing a story that was made from a real cluster, `importedStory` is its text, offered as an
  * input.
@@ -41,6 +45,7 @@ export function pasteForm(words: Words, model: ClusterModel, importedStory: stri
       @paste=${onPaste}
       @input=${({ target }: Event) => model.set({ pasteFieldText: (target as HTMLTextAreaElement).value })}></textarea>
     ${errorNote(error)}
+    ${notKept(words, pasteFieldText ?? '')}
     <div class="row">
       ${button(labels.readPaste, () => model.submitPasteField(pasteFieldText ?? ''), { variant: 'primary' })}
       <label class="file">${labels.openFile}<input type="file" multiple @change=${onFilesChosen} /></label>
@@ -61,6 +66,16 @@ export function pasteForm(words: Words, model: ClusterModel, importedStory: stri
       <p class="muted">${labels.securedCluster}</p>
     </details>
   </div>`;
+}
+
+/** Names the lines that have a placeholder from the tab's storage. */
+function notKept(words: Words, text: string): TemplateResult | typeof nothing {
+  if (!text.includes(PLACEHOLDER)) return nothing;
+  const numbers = text.split('\n').flatMap((line, index) => (line.includes(PLACEHOLDER) ? [`${index + 1}`] : []));
+  const labels = yourClusterLabels(words);
+  const more = numbers.length - MAX_NAMED_LINES;
+  const lines = [...numbers.slice(0, MAX_NAMED_LINES), ...(more > 0 ? [labels.moreLines({ count: more })] : [])];
+  return html`<p class="muted not-kept">${labels.notKept({ lines, count: numbers.length })}</p>`;
 }
 
 function sample(words: Words, answer: Answer | null): TemplateResult {

@@ -9,6 +9,11 @@ import of040 from '../fixtures/released_checks/0.4.0.json';
 import of050 from '../fixtures/released_checks/0.5.0.json';
 import of060 from '../fixtures/released_checks/0.6.0.json';
 
+const NOTHING_ELSE: Pick<Decision, 'otherWeakSpots' | 'doubts' | 'restsOn'> = {
+  otherWeakSpots: [],
+  doubts: [],
+  restsOn: 'output',
+};
 const PAGE = 'https://example.org/highwater/';
 const settingsIn = (query: string) => checkSettingsIn(new URL(PAGE + query));
 
@@ -70,17 +75,17 @@ test('of a paste, the address gets the settings, but no name and no assumption t
     volatility: 'ephemeral-volume',
     strayLogs: null,
   };
-  expect(settingsOf({ verdict: 'change', weakest, assumed: ['copies', 'acks'] })).toEqual({
+  expect(settingsOf({ ...NOTHING_ELSE, verdict: 'change', weakest, assumed: ['copies', 'acks'] })).toEqual({
     'min.insync.replicas': '2',
     'unclean.leader.election.enable': 'false',
     acks: '1',
     storage: 'ephemeral',
     kafka: '3.9',
   });
-  expect(settingsOf({ verdict: 'unknown', weakest, assumed: [] })).toEqual({});
+  expect(settingsOf({ ...NOTHING_ELSE, verdict: 'unknown', weakest, assumed: [] })).toEqual({});
   const sound = { ...weakest, weaknesses: [], changes: [], volatility: null };
-  expect(settingsOf({ verdict: 'ask', weakest: sound, assumed: ['storage'] }).storage).toBe('unknown');
-  expect(settingsOf({ verdict: 'ask', weakest: sound, assumed: ['transaction-log'] })).toEqual({});
+  expect(settingsOf({ ...NOTHING_ELSE, verdict: 'ask', weakest: sound, assumed: ['storage'] }).storage).toBe('unknown');
+  expect(settingsOf({ ...NOTHING_ELSE, verdict: 'ask', weakest: sound, assumed: ['transaction-log'] })).toEqual({});
 });
 
 test('the defaults do not pass for the choices of a reader whose only parameter is misspelt', () => {
@@ -91,9 +96,23 @@ test('the link to a producer without retries is no better than the answer for it
   const { weakest } = defaultAnswer as unknown as Decision;
   const settings = ['acks=all', 'min.insync.replicas=2', 'retries=0'];
   const found = settingsOf({
+    ...NOTHING_ELSE,
     verdict: 'change',
     weakest: { ...weakest, case: { ...weakest.case, settings } },
     assumed: [],
   });
   expect(withCheckSettings(PAGE, found).search).toContain('&retries=0');
+});
+
+test('the address says what else was found, and nothing about where', () => {
+  const { weakest: weak } = defaultAnswer as unknown as Decision;
+  const weakest = { ...weak, weaknesses: [], changes: [] };
+  const findings = (decision: Partial<Decision>) =>
+    settingsOf({ ...NOTHING_ELSE, verdict: 'keep', weakest, assumed: [], ...decision }).findings;
+  expect(findings({})).toBeUndefined();
+  expect(findings({ verdict: 'change', weakest: weak })).toBeUndefined();
+  expect(findings({ verdict: 'change' })).toBe('change');
+  expect(findings({ verdict: 'change', weakest: { ...weakest, weaknesses: ['no-retries'] } })).toBe('change');
+  expect(findings({ otherWeakSpots: ['payroll has one replica.'], restsOn: 'file' })).toBe('weak-spot,file');
+  expect(findings({ verdict: 'ask', assumed: ['acks'], doubts: ['Line 3 of payroll.yml'] })).toBe('doubt');
 });

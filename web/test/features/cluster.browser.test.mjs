@@ -126,22 +126,44 @@ test('the page opens with the paste box and an answered example, and reads files
     assert.equal(await page.locator('#paste').inputValue(), '<img src=x> hello');
   }));
 
-test('the tab stores no credential, and a reload gives the same answer', () =>
+test('the tab stores only what was understood, also of a paste that 0.13.0 kept', () =>
   withPage(site, laptop, async (/** @type {Page} */ page) => {
-    const secrets = 'sasl.jaas.config=a.B required \\\n  password="zq7xj";\nDATABASE_URL=postgres://app:zq7xj@db/app';
-    await paste(page, `${secrets}\nprops.put("acks", "all");\n${cluster}`);
+    const text = readFileSync('extras/operator/planner/tests/answers/paste_with_passwords.txt', 'utf8');
     const weakSpots = async () => {
       await button(page, 'Weak spots').click();
       await page.locator('.headline').getByText('Are there weak spots?').waitFor();
       return page.locator('.paste-warnings, .headline, .facts, .steps').allInnerTexts();
     };
-    const before = await weakSpots();
-    assert.match(before.join(), /line 3: DATABASE_URL=•••.*line 4 is only a hint/s);
-    const stored = await page.evaluate(() => JSON.stringify([sessionStorage, localStorage, history.state]));
-    assert.match(stored, /billing/);
-    assert.doesNotMatch(stored + (await page.locator('.cluster').textContent()), /zq7xj/);
-    await page.reload();
-    assert.deepEqual(await weakSpots(), before);
+    const assertNothingKept = async () => {
+      const stored = await page.evaluate(() => JSON.stringify([sessionStorage, localStorage, history.state]));
+      assert.match(stored, /orders/);
+      assert.doesNotMatch(stored + page.url(), /madeUpPw/);
+    };
+    const box = async () => {
+      await button(page, 'Change the paste').click();
+      return page.locator('#paste').inputValue();
+    };
+    await paste(page, text);
+    const [, ...before] = await weakSpots();
+    await assertNothingKept();
+    assert.equal(await box(), text);
+
+    const asReleased = JSON.stringify({ text: text.replace('madeUpPw4', '•••'), choices: {} });
+    for (const saved of [null, asReleased]) {
+      if (saved !== null) await page.evaluate((saved) => sessionStorage.setItem('highwater.cluster', saved), saved);
+      await page.reload();
+      const [warnings, ...after] = await weakSpots();
+      assert.match(warnings ?? '', /line 2/);
+      assert.deepEqual(after, before);
+      await assertNothingKept();
+      assert.doesNotMatch(await box(), /madeUpPw/);
+      await page.getByText('In lines 1, 2, 3 and 7, ••• stands for text that wasn’t kept.').waitFor();
+    }
+    await button(page, 'Back to the answers').click();
+    await button(page, 'Experiment with this cluster').click();
+    await page.locator('.st-row').first().waitFor();
+    assert.doesNotMatch(await of(page, 'text'), /madeUpPw/);
+    await assertNothingKept();
   }));
 
 test('a cluster that is built in the dialog survives a reload', () =>

@@ -78,6 +78,29 @@ test('the page opens with its answer, plays both runs, and keeps the settings in
   assert.deepEqual(problems, []);
 });
 
+test('a link gives no better verdict than its sender saw', async () => {
+  const { page, problems } = await openPage(site, still);
+  const listing = (/** @type {string} */ configs) =>
+    `Topic: secret PartitionCount: 1 ReplicationFactor: 3 Configs: min.insync.replicas=2${configs}\n` +
+    'Topic: secret Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3\nacks=all\n';
+  for (const [text, cause, verdict] of /** @type {const} */ ([
+    [`${listing('')}enable.idempotence=false`, 'idempot', 'there is another weak spot'],
+    [listing(',max.message.bytes=10'), 'max.message.bytes=10 in line 1 stops writes', 'These settings are not enough'],
+  ])) {
+    await page.goto(`${site.address}?check`);
+    await page.getByText('Paste a configuration', { exact: true }).click();
+    await page.locator('.check textarea').fill(text);
+    await control(page, 'Check this text').click();
+    await answerHas(page, cause);
+    await answerHas(page, verdict);
+    assert.doesNotMatch(await query(page), /secret/);
+    await page.reload();
+    await answerHas(page, verdict);
+  }
+  await page.close();
+  assert.deepEqual(problems, []);
+});
+
 test('the stage and a paste are searched, and only their settings reach the address', async () => {
   const { page, problems } = await openPage(site, still);
   await page.goto(site.address);

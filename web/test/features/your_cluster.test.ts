@@ -67,7 +67,7 @@ function openCluster() {
       const { storableText, input } = model.state.analysis ?? expect.unreachable();
       saveInput(storableText, input.choices, input.name);
       const next: ReturnType<typeof openCluster> = openCluster();
-      next.model.open(loadSavedInput() ?? expect.unreachable());
+      await next.model.restore(loadSavedInput() ?? expect.unreachable());
       await vi.waitUntil(() => next.model.state.analysis, { timeout: 60_000, interval: 1 });
       return next;
     },

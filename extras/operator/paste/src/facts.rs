@@ -9,7 +9,6 @@ use crate::delivery::Delivery;
 use crate::files::Files;
 use crate::group::{Group, PartitionName};
 use crate::incident::Incident;
-use crate::internal_topic::is_less_safe;
 use crate::notation::Notations;
 use crate::unseen::Unseen;
 
@@ -95,6 +94,10 @@ pub struct Facts {
     /// The first line of code that creates a producer.
     pub producer_created: Option<usize>,
     pub has_terraform: bool,
+    /// A line that another tool merges with an earlier definition, and the command that prints the result.
+    pub merge: Option<(usize, &'static str)>,
+    /// The services that run the nodes weren't read, because of that `merge`.
+    pub has_unread_services: bool,
     pub deployment: Deployment,
     /// The first of each kind.
     pub incidents: Vec<Incident>,
@@ -110,7 +113,7 @@ pub struct Facts {
     /// What logs, metrics and health checks report about partitions, without their replicas.
     pub symptoms: BTreeSet<(PartitionName, Symptom)>,
     /// Settings that the text gives twice for the same owner, with different values.
-    pub repeated_settings: BTreeSet<String>,
+    pub repeated_settings: BTreeMap<String, Winner>,
     /// Partitions that a reassignment plan names twice, or for which it has no replicas or one broker twice.
     pub invalid_targets: BTreeSet<String>,
     /// The lowest replication throttle among the brokers' settings, in bytes per second.
@@ -133,6 +136,13 @@ pub struct Facts {
     pub tool_failures: BTreeSet<ToolFailure>,
     /// How many lines are known to say nothing about replication, such as prompts.
     pub irrelevant_lines: usize,
+}
+
+/// Which of two values for one setting counts.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Winner {
+    Last,
+    LessSafe,
 }
 
 /// The nodes, profiles or channels that decide a fact, because the others have a safer value.
@@ -325,6 +335,8 @@ pub struct TopicFacts {
     pub settings: Settings,
     /// The lines of `replication_factor` and of the deciding `settings`, where no row has them.
     pub lines: BTreeMap<Fact, usize>,
+    /// The line of each of `settings`.
+    pub setting_lines: BTreeMap<String, usize>,
     /// The line of the header in which kafka-topics listed its settings.
     pub configs_line: Option<usize>,
     /// A lower bound for its `min.insync.replicas`, from the ISRs that `--under-min-isr-partitions` lists. Zero if
@@ -495,14 +507,27 @@ impl Facts {
         has_settings || has_limit || !self.libraries.is_empty() || self.producer_created.is_some()
     }
 
-    pub(crate) fn set_for_topic(&mut self, topic: &str, name: String, value: String, line: usize) {
-        let fact = [Fact::MinIsr, Fact::UncleanElection].into_iter().find(|fact| fact.setting() == Some(&name));
-        let subject = fact.map(|_| name.clone());
-        self.topic(topic).lines.extend(fact.map(|fact| (fact, line)));
-        let old = self.topic(topic).settings.insert(name, value.clone());
-        if old.is_some_and(|old| !old.eq_ignore_ascii_case(&value)) {
-            self.repeated_settings.extend(subject.map(|name| format!("{name} of {topic}")));
+    /// Whether the text describes the brokers in a form that isn't read.
+    pub(crate) fn hides_brokers(&self) -> bool {
+        self.has_terraform || self.has_unread_services
+    }
+
+    /// A tool's later output replaces its earlier one. Of two files, the less safe value counts.
+    pub(crate) fn set_for_topic(&mut self, name: &str, setting: String, value: String, line: usize) {
+        let fact = [Fact::MinIsr, Fact::UncleanElection].into_iter().find(|fact| fact.setting() == Some(&setting));
+        let (is_written, topic) = (self.file_lines.contains(&line), self.topics.entry(name.into()).or_default());
+        if let Some(old) = topic.settings.get(&setting) {
+            if fact.is_some() && !old.eq_ignore_ascii_case(&value) {
+                let winner = if is_written { Winner::LessSafe } else { Winner::Last };
+                self.repeated_settings.insert(format!("{setting} of {name}"), winner);
+            }
+            if is_written && safety(&setting, old) <= safety(&setting, &value) {
+                return;
+            }
         }
+        topic.lines.extend(fact.map(|fact| (fact, line)));
+        topic.setting_lines.insert(setting.clone(), line);
+        topic.settings.insert(setting, value);
     }
 
     /// Records a broker setting, unless a source of higher precedence has set it. A throttle goes into
@@ -516,21 +541,27 @@ impl Facts {
         if let (MIN_ISR, Ok(min_isr @ 1..)) = (name.as_str(), value.parse::<u16>()) {
             self.default_min_isr.entry(source).or_default().insert(min_isr.into());
         }
-        // Of `min.insync.replicas`, each value is tried.
-        let is_decisive = name == UNCLEAN_ELECTION || name == "default.replication.factor";
-        let has_same_source = self.sources.get(&name).is_some_and(|known| known.0 == source);
-        if is_decisive
-            && has_same_source
-            && self.settings.get(&name).is_some_and(|old| !old.eq_ignore_ascii_case(&value))
-        {
-            self.repeated_settings.insert(name.clone());
-        }
-        // Of the nodes' settings for the transaction log, the least safe counts.
-        let is_milder = self.settings.get(&name).is_some_and(|old| {
-            let (old, new) = (Fact::Copies.safety(old), Fact::Copies.safety(&value));
-            TRANSACTION_SETTINGS.contains(&name.as_str()) && is_less_safe(&name, old, new)
-        });
-        if self.sources.get(&name).is_none_or(|known| known.0 < source || known.0 == source && !is_milder) {
+        let known = self.sources.get(&name).copied().zip(self.settings.get(&name));
+        let replaces = match known {
+            None => true,
+            Some(((known_source, _), _)) if known_source != source => known_source < source,
+            Some(((_, known_line), old)) => {
+                // Of `min.insync.replicas`, each value is tried.
+                let is_decisive = name == UNCLEAN_ELECTION || name == "default.replication.factor";
+                let is_of_nodes = source == Source::Static
+                    && (is_decisive || name == MIN_ISR || self.files.index(known_line) != self.files.index(line));
+                let winner = if is_of_nodes || TRANSACTION_SETTINGS.contains(&name.as_str()) {
+                    Winner::LessSafe
+                } else {
+                    Winner::Last
+                };
+                if is_decisive && !old.eq_ignore_ascii_case(&value) {
+                    self.repeated_settings.insert(name.clone(), winner);
+                }
+                winner == Winner::Last || safety(&name, &value) <= safety(&name, old)
+            }
+        };
+        if replaces {
             self.sources.insert(name.clone(), (source, line));
             self.settings.insert(name, value);
         }
@@ -593,6 +624,22 @@ impl Facts {
         };
         topic.rows.insert(partition, merged);
     }
+}
+
+/// A sort key for the values of a setting of brokers or topics: the lower, the less safe. An invalid value comes first.
+pub(crate) fn safety(setting: &str, value: &str) -> (i64, String) {
+    let value = value.to_ascii_lowercase();
+    let rank = match (value.parse::<i64>(), value.as_str()) {
+        // A minimum of 1 loses records, and apart from that the highest is the first to stop writes.
+        (Ok(minimum @ 2..), _) if setting == MIN_ISR || setting.ends_with("min.isr") => i64::MAX - minimum,
+        // A longer time delays a failover, and a longer interval a flush.
+        (Ok(number), _) if setting.ends_with(".ms") || setting.ends_with(".messages") => number.saturating_neg(),
+        (Ok(number), _) => number,
+        (_, "true") => 0,
+        (_, "false") => 1,
+        _ => i64::MIN,
+    };
+    (rank, value)
 }
 
 impl Row {

@@ -77,9 +77,14 @@ impl Files {
         all
     }
 
+    /// The same number for all lines of one file.
+    pub(crate) fn index(&self, line: usize) -> usize {
+        self.starts.partition_point(|(start, _)| *start <= line)
+    }
+
     /// `None` if the line is in no file with a heading.
     pub fn locate(&self, line: usize) -> Option<FileLine> {
-        let (start, name) = self.starts[..self.starts.partition_point(|(start, _)| *start <= line)].last()?;
+        let (start, name) = self.starts[..self.index(line)].last()?;
         Some(FileLine { file: name.clone(), line: line - start + 1 })
     }
 

@@ -64,12 +64,3 @@ impl InternalTopic {
         [self.copies_setting].into_iter().chain(self.minimum_setting)
     }
 }
-
-/// Whether `new` is a less safe value of a topic's setting than `old`. A minimum of 1 loses records, and apart from that
-/// the highest is the first to stop writes.
-pub(crate) fn is_less_safe(setting: &str, new: usize, old: usize) -> bool {
-    match setting.ends_with("min.isr") {
-        true => old != 1 && (new == 1 || new > old),
-        false => new < old,
-    }
-}

@@ -38,6 +38,10 @@ pub struct Layout {
     pub min_isr_unknown: bool,
     pub scope: Scope,
     pub gaps: BTreeSet<Gap>,
+    /// For `Gap::Merge`, the command that prints the merged files.
+    pub merging_command: &'static str,
+    /// The name of each rack whose name in the text had to be changed, by that name.
+    pub renamed_racks: BTreeMap<String, String>,
     pub open: OpenQuestions,
     pub ignored_topics: Vec<String>,
     /// Some reassignment is running, perhaps of an ignored topic.
@@ -140,6 +144,8 @@ pub enum Gap {
     SecondCluster,
     /// Terraform, which is not read, describes the cluster.
     Terraform,
+    /// Compose, Helm or Kustomize would merge some of the files.
+    Merge,
     /// Brokers answered the tools, but no controller did.
     ControllerTimeout,
     UnreadablePlan,
@@ -171,6 +177,7 @@ impl Gap {
             self,
             SecondCluster
                 | Terraform
+                | Merge
                 | ControllerTimeout
                 | UnreadablePlan
                 | UnreadableRows

@@ -26,5 +26,5 @@ pub mod shell;
 pub mod unseen;
 pub mod words;
 
-pub use read::{is_name_character, mask_credentials, read};
+pub use read::{is_name_character, read, storable};
 pub use resolve::resolve;

@@ -10,7 +10,8 @@
 //! `producer_keys` find the values that only some nodes, profiles or channels have.
 //!
 //! An input may have several files (see `crate::files`). Whatever spans lines, such as a document, a table or a continued
-//! value, ends with its file.
+//! value, ends with its file. `merge` finds the files that another tool would combine. No reader but `comment` takes a fact
+//! from a comment.
 //!
 //! `inclusion`, `setting_source`, `chart`, `application`, `framework_source` and `code_source` find the lines that refer to
 //! something that the text doesn't have (see `crate::unseen`), and `shown` knows what it does have.
@@ -35,6 +36,7 @@ mod client;
 mod client_file;
 mod code_source;
 mod command;
+mod comment;
 mod compose;
 mod container;
 mod creation;
@@ -59,16 +61,17 @@ mod log_directory;
 mod log_entry;
 mod manifest;
 mod mention;
+mod merge;
 mod metrics;
 mod mount;
 mod nodes;
 mod owner;
 mod place;
+mod placeholder;
 mod producer_keys;
 mod profile;
 mod prompt;
 mod properties;
-mod remark;
 mod rpk;
 mod secrets;
 mod setting_source;
@@ -77,6 +80,7 @@ mod shown;
 mod side_effect;
 mod spelling;
 mod statement;
+mod storable;
 mod story;
 mod table;
 mod terraform;
@@ -93,12 +97,12 @@ use std::rc::Rc;
 
 use crate::basis::Fact;
 use crate::delivery::Limit;
-use crate::facts::{EXCERPT, Facts, Row};
+use crate::facts::{Facts, Form, Row};
 use crate::files::{self, Files};
 use crate::group::PartitionName;
 use crate::limits;
-use crate::notation::{Notation, Syntax};
-pub use secrets::mask_credentials;
+use crate::notation::{Holder, Notation, Syntax};
+pub use storable::storable;
 pub use values::is_name_character;
 
 /// The name of a topic whose rows come without one.
@@ -110,9 +114,13 @@ const DESCRIBE_START: &str = "Topic: ";
 struct Line {
     /// Its number in the pasted text, from 1.
     number: usize,
+    /// That of the last line that `unwrap` has joined to it.
+    last_number: usize,
     /// The index of its file.
     file: usize,
     text: String,
+    /// The same with the escapes in its strings, which YAML needs. `None` if that makes no difference.
+    escaped_text: Option<Box<str>>,
     /// It began with a comment sign.
     commented: bool,
     /// It is a comment among settings.
@@ -142,8 +150,13 @@ struct Reader {
     facts: Facts,
     /// The number of the first line of the file being read.
     file_start: usize,
-    /// The indexes of the files whose settings go on in the next one, which replaces some of them.
-    overridden_files: BTreeSet<usize>,
+    /// Every line has a comment sign, and is read without it.
+    is_quotation: bool,
+    /// The numbers of the lines that were read as the output of a tool, of the comments, and of the other lines that the
+    /// readers were offered.
+    output_lines: Vec<usize>,
+    comment_lines: Vec<usize>,
+    other_lines: Vec<usize>,
     /// Some setting has listed the controllers.
     has_configured_voters: bool,
     /// The number of the line being read.
@@ -200,6 +213,7 @@ struct Reader {
     broker_containers: BTreeMap<i32, usize>,
     shown: Rc<shown::Shown>,
     charts: chart::Charts,
+    merges: merge::Merges,
     applications: application::Applications,
     /// The setting being read belongs to a job or a program that a file runs beside the brokers.
     is_beside_brokers: bool,
@@ -233,6 +247,10 @@ enum Filter {
 
 /// Collects the facts that a pasted text states. Fails only if the text is beyond a limit.
 pub fn read(text: &str) -> Result<Facts, String> {
+    Ok(Reader::of(text)?.facts)
+}
+
+fn read_all(text: &str, may_be_quotation: bool) -> Result<Reader, String> {
     if text.len() > limits::TEXT_BYTES {
         let max_mib = limits::TEXT_BYTES >> 20;
         return Err(format!("The input is larger than {max_mib} MiB, which is the most that Highwater can read."));
@@ -250,6 +268,10 @@ pub fn read(text: &str) -> Result<Facts, String> {
         }
     }
     let mut lines = clean::lines(&texts);
+    reader.is_quotation = may_be_quotation && lines.iter().all(|line| line.commented || line.text.is_empty());
+    lines.iter_mut().for_each(|line| line.commented &= !reader.is_quotation);
+    reader.comment_lines = lines.iter().filter(|line| line.commented).map(|line| line.number).collect();
+    placeholder::extract(&mut lines, &mut reader.facts);
     blank_sign::replace(&mut lines);
     let mut lines = reader.load_properties(lines);
     let names_rack = lines.iter().any(settings::names_rack);
@@ -258,18 +280,23 @@ pub fn read(text: &str) -> Result<Facts, String> {
     let mut budget = limits::DOCUMENT_VALUES;
     for file in lines.chunk_by_mut(Line::is_in_file_of) {
         terraform::extract(file, &mut reader.facts);
+        let is_blank = |line: &Line| line.text.trim_start().is_empty();
+        let were_blank = Vec::from_iter(file.iter().map(is_blank));
         json_documents.push(json::extract(file, &reader.facts.files)?);
         group::extract(file, &mut reader.facts);
+        let taken = file.iter().zip(were_blank).filter(|(line, was_blank)| is_blank(line) && !was_blank);
+        reader.output_lines.extend(taken.map(|(line, _)| line.number));
         stray_tabs.extend(document::keys_after_stray_tabs(file));
         inclusion::note_templates(file, &mut reader.facts);
         documents.extend(document::extract(file, &mut budget, &reader.facts.files)?);
-        remark::mark(file);
+        comment::mark(file);
     }
     for line in documents.iter().filter_map(|document| document.skipped_line) {
         let cause = "this isn't valid YAML, or uses an anchor that the input lacks, so settings may be missing.";
         reader.facts.cannot_see_anything(line, cause);
     }
     reader.shown = Rc::new(shown::Shown::of(&lines, &documents));
+    reader.find_merged_services(&documents);
     inclusion::note_compose_includes(&documents, &lines, &mut reader.facts);
     inclusion::note_kustomize_bases(&documents, &mut reader.facts);
     inclusion::note_start_commands(&lines, &reader.shown, &mut reader.facts);
@@ -317,10 +344,24 @@ pub fn read(text: &str) -> Result<Facts, String> {
     {
         return Err(document::too_large(files[index][0].number, &reader.facts.files));
     }
-    Ok(reader.facts)
+    Ok(reader)
 }
 
 impl Reader {
+    fn of(text: &str) -> Result<Reader, String> {
+        let reader = read_all(text, /* may_be_quotation */ true)?;
+        // A comment sign before every line can quote a tool's output. Before settings, it switches them off.
+        let Facts { forms, file_lines, notations, deployment, .. } = &reader.facts;
+        let has_settings = deployment.configures_brokers
+            || notations.assignments.iter().any(|assignment| assignment.holder != Holder::Unknown)
+            || !file_lines.is_empty() && forms.iter().all(|form| *form == Form::Settings);
+        if reader.is_quotation && has_settings {
+            read_all(text, /* may_be_quotation */ false)
+        } else {
+            Ok(reader)
+        }
+    }
+
     /// Offers each line to the readers. Nothing that they have begun goes on in the next file.
     fn read_file(&mut self, lines: &[Line], json_documents: Vec<(usize, json::Document)>) {
         self.file_start = lines[0].number;
@@ -328,7 +369,14 @@ impl Reader {
         for line in lines {
             (self.line, self.owner, self.is_in_document) = (line.number, line.owner, line.is_in_document);
             self.unjoined_length = line.unjoined_length;
-            self.read_line(line);
+            if line.commented {
+                self.comment(line);
+            } else if line.text.contains(char::is_alphanumeric) {
+                let is_output = self.read_line(line);
+                // What was joined to a row of kafka-topics has had to fit it.
+                let last = if line.text.starts_with(DESCRIBE_START) { line.last_number } else { line.number };
+                if is_output { &mut self.output_lines } else { &mut self.other_lines }.extend(line.number..=last);
+            }
             self.unjoined_length = None;
             // Each JSON document is read at its place in the text, as the lines before it may say what it is.
             while let Some((number, document)) = json_documents.next_if(|(number, _)| *number <= line.number) {
@@ -337,9 +385,7 @@ impl Reader {
         }
         json_documents.for_each(|(number, document)| self.json(number, &document));
         self.end_row();
-        if !self.overridden_files.contains(&lines[0].file) {
-            self.end_broker_file();
-        }
+        self.end_broker_file();
         self.facts.commands.last_mut().into_iter().for_each(|command| command.has_ended = true);
         self.source_code.end_file();
         (self.topic, self.table, self.filter, self.scope) = Default::default();
@@ -347,21 +393,16 @@ impl Reader {
         (self.current_assignment_follows, self.had_elr_columns) = Default::default();
     }
 
-    fn read_line(&mut self, line: &Line) {
+    /// Returns whether the line is the output of a tool that a reader knows.
+    fn read_line(&mut self, line: &Line) -> bool {
         let text = line.text.as_str();
         // Source: AbstractConfig.logAll.
         self.is_in_start_up_log = text.ends_with("Config values:") || self.is_in_start_up_log && text.contains(" =");
-        if self.describe_line(text) || !text.contains(char::is_alphanumeric) {
-            return;
+        if self.describe_line(text) {
+            return true;
         }
-        self.facts.listing.is_excerpt |= text.starts_with(EXCERPT);
-        let is_metric_comment = line.commented && (text.starts_with("HELP ") || text.starts_with("TYPE "));
-        if is_metric_comment || self.story_comment(text) || !line.commented && self.tool_failure(text) {
-            return;
-        }
-        if line.is_remark && !command::is_command(text) {
-            self.note_manager(text);
-            return self.note_requirement(text);
+        if self.story_comment(text) || self.tool_failure(text) {
+            return false;
         }
         // These see every line. Of the readers after them, the first that understands the line has it.
         self.note_manager(text);
@@ -369,7 +410,8 @@ impl Reader {
         self.note_volume_flags(text);
         let names_brokers = self.java_nodes(text);
         let is_command = self.command_line(text);
-        let is_output = (!line.commented && (self.story_line(text) || self.rpk_line(text)))
+        let is_output = self.story_line(text)
+            || self.rpk_line(text)
             || self.metric_line(text)
             || self.feature_line(text)
             || self.table_line(text)
@@ -380,23 +422,16 @@ impl Reader {
             || self.log_line(text);
         // A record that code sends has a topic and a partition too.
         let is_record = || !text.contains("eplica") && client::is_code(text) && self.follows_code();
-        // The comments of a chart's values have examples of topics.
-        let is_example = line.commented && line.is_in_document;
-        let is_listing = !is_output && !is_example && !is_record() && self.listing_line(text);
+        let is_listing = !is_output && !is_record() && self.listing_line(text);
         if is_output || is_listing && self.row.line == self.line && self.row.replicas.is_some() {
-            return self.read_acks_in_output(text);
-        }
-        if line.commented && !is_command {
-            self.note_quoted_failure(text);
-            return self.note_requirement(text);
+            self.read_acks_in_output(text);
+            return !is_command && !prompt::is_prompt(text);
         }
         self.is_property = !line.is_in_document && place::is_property(text);
         let is_setting = !(is_listing || is_command || brokers::is_node(text)) && self.settings_line(text);
         let is_mentioned = self.read_mentions(text, is_setting.then(|| self.scope.clone()).as_ref());
         if is_listing || is_command || is_setting || line.is_in_document {
-            if !line.is_remark {
-                self.certain_failure(text);
-            }
+            self.certain_failure(text);
         } else if names_brokers || is_mentioned {
             if failure::is_error(text) && !client::is_code(text) {
                 self.error(text);
@@ -406,13 +441,7 @@ impl Reader {
         } else {
             self.unread_line(text);
         }
-    }
-
-    /// A comment switches a setting off. But a root shell's prompt is `#` too, and requirements are often quoted.
-    fn note_requirement(&mut self, text: &str) {
-        if ["==", ">=", "~="].iter().any(|sign| text.contains(sign)) {
-            self.note_library(text);
-        }
+        names_brokers && !prompt::is_prompt(text)
     }
 
     /// Reads the tools' headings and status lines: what the next lines are about, or which throttle was set.

@@ -250,7 +250,7 @@ impl Resolver<'_> {
         let is_for_brokers = deployment.configures_brokers || deployment.has_broker_settings;
         let has_second_value = |fact: &Fact| match fact {
             Fact::MinIsr => self.facts.default_min_isr.values().any(|values| values.len() > 1),
-            _ => fact.setting().is_some_and(|name| self.facts.repeated_settings.contains(name)),
+            _ => fact.setting().is_some_and(|name| self.facts.repeated_settings.contains_key(name)),
         };
         // No default of the brokers would change what a topic overrides.
         let is_overridden = self.facts.unsafe_under_a_topic.iter().any(has_second_value);

@@ -37,6 +37,14 @@ pub(crate) fn weak_spots_outside_the_search(layout: &Layout) -> Vec<WeakSpot> {
     of_topics.chain(quorum).chain(weak_producer::lack_of_idempotence(layout)).collect()
 }
 
+/// For a topic whose replicas are in these racks.
+pub(crate) fn weak_spot_of_racks(topic: &str, racks: &[Option<&str>], min_isr: usize) -> Option<WeakSpot> {
+    Some(match weak_spots::weakness_of_racks(racks, min_isr)? {
+        kind @ weak_spots::Kind::RackWritesAlone => kind.weak_spot(topic, &weak_spots::choice_for_two_racks(racks)),
+        kind => kind.weak_spot(topic, "Spread the replicas over three racks."),
+    })
+}
+
 impl Planner {
     /// Answers what a fault of a broker or rack would do. If the target is down, a stop or crash becomes the question
     /// of starting it.

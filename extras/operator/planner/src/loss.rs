@@ -4,8 +4,8 @@
 //! clone of one, with the moves made so far, and `story` writes it down. `decision` gives the answer: the
 //! `recommendation` with its `change`s, and what each `incident` does with and without it.
 //!
-//! This file searches for the fewest faults after which an acknowledged record is gone. A *move* is a fault, the repair
-//! of a broker, the sending of the record, or a wait. Trials are visited in the order of their number of faults.
+//! This file searches for the fewest faults after which an acknowledged record is gone. A *move* is a fault of a broker or
+//! a rack, the repair of a broker, the sending of the record, or a wait. Trials are visited in the order of their number of faults.
 //! `check` repeats the first that loses the record against the recommended settings.
 
 pub mod change;
@@ -14,6 +14,7 @@ mod configuration;
 pub mod decision;
 pub mod incident;
 pub mod proposal;
+mod racks;
 mod reading;
 pub mod recommendation;
 mod start;
@@ -28,7 +29,8 @@ use paste::basis::{Basis, Fact, RestsOn};
 use serde::{Deserialize, Serialize};
 
 use crate::answer::Hint;
-use decision::Comparison;
+use crate::answers::weak_spot_of_racks;
+use decision::{Comparison, Spoiler};
 use incident::Incident;
 use proposal::Proposal;
 use reading::Reading;
@@ -148,6 +150,7 @@ pub struct LossCase {
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct InjectedFault {
     pub kind: FaultKind,
+    /// Of a rack that fails as one, the first.
     pub broker: i32,
 }
 
@@ -182,6 +185,8 @@ pub struct LossReport {
     pub confirmations: Vec<Hint>,
     /// The settings have no weakness, and yet this incident ends worse than with the recommended ones.
     pub spoiled_by: Option<Incident>,
+    /// The settings that each cause that by themselves.
+    pub spoilers: Vec<Spoiler>,
     /// What one failure can stop besides the producer's writes, such as consumer groups.
     pub other_weak_spots: Vec<String>,
     /// Sentences that name the lines which keep safe settings from being approved.
@@ -219,6 +224,7 @@ pub struct LossSearch {
     comparison: OnceCell<Result<Comparison, String>>,
     /// As in `LossReport`.
     spoiled_by: Option<Incident>,
+    spoilers: Vec<Spoiler>,
     /// Summaries of the states reached so far.
     visited: BTreeSet<Signature>,
     /// Moves that add no fault. They go first, so a state is always reached with the fewest faults.
@@ -253,11 +259,17 @@ impl LossSearch {
         request.allow.sort();
         request.allow.dedup();
         let search = LossSearch::starting_with(starts, reading, request);
-        Ok(LossSearch { spoiled_by: search.spoiling_incident()?, ..search })
+        let spoiled_by = search.spoiling_incident()?;
+        let spoilers = spoiled_by.map(|incident| search.spoilers_of(incident)).unwrap_or_default();
+        Ok(LossSearch { spoiled_by, spoilers, ..search })
     }
 
     fn starting_with(starts: Vec<Trial>, mut reading: Reading, request: LossRequest) -> LossSearch {
         let recommendations = recommendations(&starts, &reading);
+        let of_racks = starts
+            .iter()
+            .filter_map(|it| weak_spot_of_racks(&it.case.summary.topic, &it.racks(), it.case.summary.min_isr()));
+        reading.remaining_weak_spots.extend(BTreeSet::from_iter(of_racks.map(|spot| spot.to_string())));
         if !recommendations.iter().flat_map(|one| &one.weaknesses).any(|it| reading.shows(*it)) {
             reading.other_weak_spots.append(&mut reading.remaining_weak_spots);
         }
@@ -267,6 +279,7 @@ impl LossSearch {
             recommendations,
             comparison: OnceCell::new(),
             spoiled_by: None,
+            spoilers: Vec::new(),
             reading,
             visited: BTreeSet::new(),
             free_moves: VecDeque::new(),
@@ -321,6 +334,7 @@ impl LossSearch {
             rests_on: self.reading.rests_on(),
             confirmations: self.reading.confirmations.clone(),
             spoiled_by: self.spoiled_by,
+            spoilers: self.spoilers.clone(),
             other_weak_spots: self.reading.other_weak_spots.clone(),
             doubts: self.reading.doubts.clone(),
             is_advice_guessed: self.weaknesses().next().is_some()

@@ -101,17 +101,20 @@ struct Json<'a> {
 }
 
 /// A number is a broker's id. Anything else, or anything after `rack:`, is a rack's name.
-fn parse_target(text: &str) -> Target {
+fn parse_target(text: &str, planner: &Planner) -> Target {
     match (text.strip_prefix("rack:"), text.parse()) {
         (None, Ok(id)) => Target::Broker(id),
-        (rack, _) => Target::Rack(rack.unwrap_or(text).into()),
+        (rack, _) => {
+            let written = rack.unwrap_or(text);
+            Target::Rack(planner.layout.renamed_racks.get(written).map_or(written, String::as_str).into())
+        }
     }
 }
 
 /// What the values of one option name together.
 fn parse_targets(values: &[String], planner: &Planner) -> Result<Target, String> {
     let items = values.iter().flat_map(|value| value.split(',')).map(str::trim).filter(|item| !item.is_empty());
-    match &Vec::from_iter(items.map(parse_target))[..] {
+    match &Vec::from_iter(items.map(|item| parse_target(item, planner)))[..] {
         [] => Err("Expected a broker id, a rack name, or a comma-separated list of them.".into()),
         [only] => Ok(only.clone()),
         several => {

@@ -1,8 +1,10 @@
 //! Picks, from the Kafka settings in the text that the user pasted, those that affect the planner's answers, and turns
 //! them into the configuration of the simulated brokers and controllers.
 
+use std::collections::BTreeMap;
+
 pub(crate) use paste::facts::UNCLEAN_ELECTION;
-use paste::facts::{MIN_ISR, Settings};
+use paste::facts::{Facts, MIN_ISR, Settings};
 use paste::layout::{About, Gap, Layout, NoteKind};
 use paste::words::count;
 use replication::base::config::{BrokerConfig, ControllerConfig, TopicConfig};
@@ -26,9 +28,12 @@ const TOPIC_SETTINGS: [(&str, &str); 4] = [
     (MIN_ISR, MIN_ISR),
     (UNCLEAN_ELECTION, UNCLEAN_ELECTION),
     (FLUSH_MESSAGES, "log.flush.interval.messages"),
-    ("max.message.bytes", "message.max.bytes"),
+    (MAX_MESSAGE_BYTES, "message.max.bytes"),
 ];
 pub(crate) const FLUSH_MESSAGES: &str = "flush.messages";
+pub(crate) const MAX_MESSAGE_BYTES: &str = "max.message.bytes";
+/// Any larger `max.message.bytes` admits the records of the runs.
+const SMALL_MESSAGE_BYTES: i64 = 1_000;
 pub(crate) const ZOOKEEPER_CAVEAT: &str = "The cluster uses ZooKeeper, but this answer follows KRaft's rules.";
 
 /// Removes from `layout` (the cluster as it was read from the text) the settings that are not listed above, and writes
@@ -73,6 +78,19 @@ pub(crate) fn keep_modelled_settings(layout: &mut Layout) {
     for name in invalid.keys() {
         layout.note(NoteKind::NotUnderstood, format!("{name} has an invalid value, so the default is used."));
     }
+}
+
+/// For each setting that may apply to the topic or its producer: the name that the text has for it, and its line.
+pub(crate) fn lines_of_settings(facts: &Facts, topic: &str) -> BTreeMap<String, (String, usize)> {
+    let of_topic = |written: &str| TOPIC_SETTINGS.iter().find(|(_, on_broker)| *on_broker == written).map(|it| it.0);
+    let of_brokers = facts.sources.iter().map(|(name, (_, line))| (name, line));
+    let in_text = of_brokers.chain(facts.topics.get(topic).into_iter().flat_map(|topic| &topic.setting_lines));
+    let in_text = in_text.map(|(name, line)| (of_topic(name).unwrap_or(name).into(), (name.clone(), *line)));
+    in_text.chain(facts.delivery.limits().map(|(name, it)| (name.into(), (it.name.clone(), it.line)))).collect()
+}
+
+pub(crate) fn may_reject_records(max_message_bytes: &str) -> bool {
+    max_message_bytes.parse().is_ok_and(|bytes: i64| bytes < SMALL_MESSAGE_BYTES)
 }
 
 pub(crate) fn allows_unclean_election(topic: &Settings) -> bool {

@@ -59,11 +59,11 @@ pub fn is_plain_story(text: &str) -> bool {
     planner::is_plain_story(text)
 }
 
-/// The paste as the page may store it. It gets the same answers.
-#[wasm_bindgen(js_name = maskCredentials)]
+/// The paste as the page may store it: only what was understood. It gets the same answers.
+#[wasm_bindgen]
 #[must_use]
-pub fn mask_credentials(text: &str) -> String {
-    planner::mask_credentials(text)
+pub fn storable(text: &str) -> Option<String> {
+    planner::storable(text)
 }
 
 /// The `plan` command. If the input could not be read, `text` says why.

@@ -40,6 +40,9 @@ const MARKUP: [(&str, &str); 14] = [
     ("`", ""),
 ];
 
+/// How they begin and end in Java or C, and in XML.
+const BLOCK_COMMENTS: [(&str, &str); 2] = [("/*", "*/"), ("<!--", "-->")];
+
 pub(super) fn with_plain_line_breaks(text: String) -> String {
     let replace = |text: String, other: &str| if text.contains(other) { text.replace(other, "\n") } else { text };
     ["\r\n", "\r", "\u{2028}", "\u{85}"].into_iter().fold(text, replace)
@@ -49,30 +52,32 @@ pub(super) fn with_plain_line_breaks(text: String) -> String {
 pub(super) fn lines(texts: &[String]) -> Vec<Line> {
     let mut lines = Vec::new();
     texts.iter().enumerate().for_each(|(file, text)| add_lines(&mut lines, file, text));
-    // In a properties file a comment sign switches a setting off. If every line has one, the whole text is a quotation.
-    if lines.iter().all(|line| line.commented || line.text.is_empty()) {
-        lines.iter_mut().for_each(|line| line.commented = false);
-    }
     lines
 }
 
 fn add_lines(lines: &mut Vec<Line>, file: usize, text: &str) {
     let first_number = lines.last().map_or(0, |line| line.number) + 1;
     let pasted_lines = Vec::from_iter(text.split('\n'));
-    let last_comment_end = pasted_lines.iter().rposition(|line| line.contains("*/"));
-    let mut in_block_comment = false;
+    let last_ends = BLOCK_COMMENTS.map(|(_, end)| pasted_lines.iter().rposition(|line| line.contains(end)));
+    // Without line breaks of its own, the text has come out of JSON or HTML, and its escaped ones end a comment.
+    let has_own_lines = text.trim().contains('\n');
+    let mut open_comment = None;
     for (index, pasted) in pasted_lines.into_iter().enumerate() {
-        // A comment of Java or C whose end was cut off counts only as far as its lines begin with a star.
+        // A comment whose end was cut off counts only as far as its lines begin with a star.
         let start = pasted.trim_start();
-        let goes_on = start.starts_with('*') || last_comment_end >= Some(index);
-        let is_block_comment = start.starts_with("/*") || in_block_comment && goes_on;
-        let code_follows = is_block_comment && start.split_once("*/").is_some_and(|(_, code)| !code.trim().is_empty());
-        in_block_comment = is_block_comment && !start.contains("*/");
+        let goes_on = |kind: &usize| start.starts_with('*') || last_ends[*kind] >= Some(index);
+        let kind = open_comment.filter(goes_on).or(BLOCK_COMMENTS.iter().position(|(sign, _)| start.starts_with(sign)));
+        let rest = kind.and_then(|kind| start.split_once(BLOCK_COMMENTS[kind].1)).map(|(_, code)| code.trim());
+        let mut is_in_comment = kind.is_some() && rest.is_none_or(str::is_empty);
+        open_comment = kind.filter(|_| rest.is_none());
+        let escaped = with_escapes_in_strings(pasted);
+        let mut escaped_parts = escaped.as_ref().map(|escaped| escaped.split('\n'));
         // An escaped line break in an indented line is inside a string of a file, and must not end that file.
         let mut outer_indent = None;
         for part in strip_markup(pasted).split('\n') {
             let (text, has_sign) = without_prefixes(part);
-            let commented = has_sign || is_block_comment && !code_follows;
+            let commented = has_sign || is_in_comment;
+            is_in_comment |= has_sign && has_own_lines && outer_indent.is_none();
             // `text` is the end of the part. A prefix counts as indentation, as it is the same in every line of a file.
             let indent = part.trim_end().len() - text.len() + outer_indent.unwrap_or(0);
             outer_indent.get_or_insert(if indent > 0 { indent + 1 } else { 0 });
@@ -81,8 +86,10 @@ fn add_lines(lines: &mut Vec<Line>, file: usize, text: &str) {
             let text = if is_separator { "---" } else { text };
             lines.push(Line {
                 number: first_number + index,
+                last_number: first_number + index,
                 file,
                 text: text.into(),
+                escaped_text: escaped_parts.as_mut().map(|parts| without_prefixes(parts.next().unwrap_or("")).0.into()),
                 commented,
                 is_remark: false,
                 indent,
@@ -95,6 +102,19 @@ fn add_lines(lines: &mut Vec<Line>, file: usize, text: &str) {
             });
         }
     }
+}
+
+/// Like `strip_markup`, but `\"` and `\\` stay. `None` unless one of them follows a quote of the line's own.
+fn with_escapes_in_strings(pasted: &str) -> Option<String> {
+    /// Each with a character from a private use area, which stands in for it.
+    const KEPT: [(&str, &str); 2] = [("\\\\", "\u{e000}"), ("\\\"", "\u{e001}")];
+    let (before, _) = pasted.split_once('\\')?;
+    // A whole text in one string, or in an entry of a log, has these escapes only from its journey.
+    let is_wrapped = pasted.starts_with(['"', '{']) && pasted.contains("\\n");
+    (before.contains('"') && !is_wrapped && KEPT.iter().any(|(escape, _)| pasted.contains(escape))).then(|| {
+        let hidden = KEPT.iter().fold(pasted.to_string(), |text, (escape, stand_in)| text.replace(escape, stand_in));
+        KEPT.iter().fold(strip_markup(&hidden), |text, (escape, stand_in)| text.replace(stand_in, escape))
+    })
 }
 
 fn ends_with_odd_backslashes(pasted: &str) -> bool {
@@ -182,7 +202,7 @@ fn normalize_character(c: char) -> Option<char> {
 pub(super) fn without_prefixes(line: &str) -> (&str, bool) {
     let (mut text, mut commented) = (line.trim(), false);
     loop {
-        let rest = if let Some(rest) = ["#", "//", "-- ", ";"].iter().find_map(|sign| text.strip_prefix(sign)) {
+        let rest = if let Some(rest) = ["#", "//", "-- ", ";", "REM "].iter().find_map(|sign| text.strip_prefix(sign)) {
             commented = true;
             rest
         } else if let Some(rest) = text.strip_prefix('!').filter(|rest| is_after_comment_sign(rest)) {
@@ -201,7 +221,8 @@ pub(super) fn without_prefixes(line: &str) -> (&str, bool) {
 
 /// A properties file also has comments that begin with `!`. In YAML and in code, that sign means something else.
 fn is_after_comment_sign(rest: &str) -> bool {
-    rest.starts_with(' ') || regex!(r"^[\w.-]+=[^=]").is_match(values::beginning(rest))
+    rest.starts_with(' ')
+        || regex!(r"^[\w.-]+(?: ?[=:][^=]|\.\w+ \w)|^[A-Z][a-z]+:? [a-zA-Z]").is_match(values::beginning(rest))
 }
 
 /// The text after a log collector's prefix, if it has one. Docker Compose writes `name | `, kubectl `[pod/name] `, and

@@ -178,12 +178,7 @@ impl Reader {
         known.get_or_insert((version, self.line));
     }
 
-    /// Notes the libraries' names in the text. Returns whether it creates a producer, or limits its retries.
-    pub(super) fn note_library(&mut self, text: &str) -> bool {
-        // A broker logs this when it starts, and has Java's client in it. Source: ZooKeeper's Environment.logEnv.
-        if text.contains("environment:java.class.path") {
-            return false;
-        }
+    pub(super) fn note_library_names(&mut self, text: &str) {
         let marks = phrases!(LIBRARIES.iter().flat_map(|library| library.marks).copied().flatten().copied());
         marks.search(text.as_bytes(), &mut |at, mark| {
             let ends_a_longer_word = mark.starts_with(char::is_uppercase) && text[..at].ends_with(char::is_uppercase);
@@ -194,6 +189,15 @@ impl Reader {
             false
         });
         self.note_java_version(text);
+    }
+
+    /// Notes the libraries' names in the text. Returns whether it creates a producer, or limits its retries.
+    pub(super) fn note_library(&mut self, text: &str) -> bool {
+        // A broker logs this when it starts, and has Java's client in it. Source: ZooKeeper's Environment.logEnv.
+        if text.contains("environment:java.class.path") {
+            return false;
+        }
+        self.note_library_names(text);
         let limits_delivery = self.read_delivery(text, None);
         let constructs = text.contains(".Writer{")
             || phrases!(["KafkaProducer", "sarama.New"]).any_in(text)

@@ -102,6 +102,12 @@ impl<'a> Container<'a> {
         self.variables.iter().any(|(_, name, value)| name == "log.dirs" && value.contains('$'))
     }
 
+    /// `None` also for a part of a definition.
+    pub fn id(&self) -> Option<i32> {
+        let (.., id) = self.variables.iter().find(|(_, name, _)| name == "node.id" || name == "broker.id")?;
+        id.parse().ok().filter(|_| self.starts_kafka)
+    }
+
     pub fn roles(&self) -> Roles {
         let variable = self.variables.iter().find(|(_, name, _)| name == "process.roles");
         variable.map_or(Roles::BROKER, |(.., value)| Roles::parse(value))

@@ -37,7 +37,7 @@ pub(super) fn find(lines: &[Line]) -> Vec<DockerRun> {
 
 /// The words after `run` without their quotes, each with its line.
 fn arguments(command: &[Line]) -> impl Iterator<Item = (usize, String)> {
-    let words = command.iter().flat_map(|line| {
+    let words = command.iter().filter(|line| !line.commented).flat_map(|line| {
         let word = regex!(r#"(?:"[^"]*"|'[^']*'|\$\([^)]*\)|[^\s"'])+"#);
         word.find_iter(line.text.trim_end_matches('\\')).map(|it| (line.number, it.as_str().replace(['"', '\''], "")))
     });

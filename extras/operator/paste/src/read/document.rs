@@ -70,7 +70,8 @@ fn begins_json(text: &str) -> bool {
 fn json_length(lines: &[Line]) -> Option<usize> {
     let mut depth = 0;
     let last = lines.iter().position(|line| {
-        depth += line.text.matches('{').count() as i64 - line.text.matches('}').count() as i64;
+        let text = if line.commented { "" } else { &line.text };
+        depth += text.matches('{').count() as i64 - text.matches('}').count() as i64;
         depth <= 0
     });
     last.map(|last| last + 1)
@@ -155,7 +156,7 @@ fn take_document(lines: &mut [Line], budget: &mut usize, files: &Files) -> Resul
                 && line.text != "..."
             {
                 text.extend(std::iter::repeat_n(' ', *indent));
-                text.push_str(&line.text);
+                text.push_str(line.escaped_text.as_deref().unwrap_or(&line.text));
             }
             text.push('\n');
         }

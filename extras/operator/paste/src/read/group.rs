@@ -191,11 +191,15 @@ pub(super) fn extract(lines: &mut [Line], facts: &mut Facts) {
     let default_table = Table::from_header(USUAL_TITLES).expect("these are the tool's titles");
     // Until the text names a group, rows get the same placeholder name as a topic without one: "unnamed".
     let mut reader = GroupReader { facts, table: None, default_table, last_named_group: UNNAMED_TOPIC.into() };
-    for at in 0..lines.len() {
-        let text = &lines[at].text;
-        if text.len() <= MAX_ROW_BYTES && text.contains(char::is_alphanumeric) {
-            let taken = reader.read(&lines[at..]).unwrap_or(0);
-            lines[at..at + taken].iter_mut().for_each(|line| line.text.clear());
+    for run in lines.chunk_by_mut(|before, line| !before.commented && !line.commented) {
+        for at in 0..run.len() {
+            let Line { text, commented, .. } = &run[at];
+            // A root shell's command may name the group.
+            let is_read = !commented || text.contains(" --");
+            if is_read && text.len() <= MAX_ROW_BYTES && text.contains(char::is_alphanumeric) {
+                let taken = reader.read(&run[at..]).unwrap_or(0);
+                run[at..at + taken].iter_mut().for_each(|line| line.text.clear());
+            }
         }
     }
     if !facts.groups.is_empty() {

@@ -4,8 +4,8 @@ use super::delivery::template_of_number;
 use super::mention::squeeze;
 use super::{Reader, values};
 use crate::basis::{Fact, SAFE_COPIES, SAFE_MIN_ISR};
-use crate::facts::{Source, TRANSACTION_SETTINGS};
-use crate::internal_topic::{InternalTopic, OTHERS, TRANSACTIONS, is_less_safe};
+use crate::facts::{Source, TRANSACTION_SETTINGS, safety};
+use crate::internal_topic::{InternalTopic, OTHERS, TRANSACTIONS};
 use crate::notation::{Holder, Template};
 
 /// The setting that a name stands for, as a property, a variable or the key of a chart.
@@ -50,7 +50,7 @@ impl Reader {
             }
             if !TRANSACTION_SETTINGS.contains(&setting) {
                 let known = self.facts.internal_settings.entry(setting).or_insert(value);
-                if is_less_safe(setting, value, *known) {
+                if safety(setting, &value.to_string()) < safety(setting, &known.to_string()) {
                     *known = value;
                 }
             } else if value < safe && !is_printed {

@@ -38,7 +38,7 @@ pub(super) fn extract(lines: &mut [Line], files: &Files) -> Result<Vec<(usize, D
     let mut line_starts = Vec::new();
     for line in lines.iter() {
         line_starts.push(text.len());
-        text.push_str(&line.text);
+        text.push_str(if line.commented { "" } else { &line.text });
     }
     // Python prints single quotes. In JSON they are apostrophes, so the text is first tried as it is.
     let from_python = text.contains('\'').then(|| text.replace('\'', "\""));
@@ -69,8 +69,8 @@ pub(super) fn extract(lines: &mut [Line], files: &Files) -> Result<Vec<(usize, D
             continue;
         }
         documents.push((lines[first].number, Ok(document)));
-        for (line, line_start) in lines[first..].iter_mut().zip(&line_starts[first..]).take_while(|(_, at)| **at < from)
-        {
+        let covered_lines = lines[first..].iter_mut().zip(&line_starts[first..]).take_while(|(_, at)| **at < from);
+        for (line, line_start) in covered_lines.filter(|(line, _)| !line.commented) {
             // Overwrite the document with blanks, so that the line readers do not read it again.
             let covered = start.saturating_sub(*line_start)..line.text.len().min(from - line_start);
             line.text.replace_range(covered.clone(), &" ".repeat(covered.len()));

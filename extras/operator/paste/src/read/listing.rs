@@ -286,9 +286,9 @@ fn unread_part<'a>(field: &Field<'a>) -> &'a str {
     if rest.contains(may_be_value) { rest.trim_start() } else { "" }
 }
 
-/// A question mark may stand for a character that was lost.
+/// A question mark may stand for a character that was lost, and a mask for a word that wasn't stored.
 fn may_be_value(c: char) -> bool {
-    c.is_alphanumeric() || c == '?'
+    c.is_alphanumeric() || c == '?' || super::secrets::MASK.starts_with(c)
 }
 
 /// Whether a topic's name or id is followed by only the beginning of the key that kafka-topics prints next.

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use super::mention::squeeze;
 use super::{Reader, values};
 use crate::basis::{Fact, Volatility};
-use crate::facts::Source;
 
 const TEMPORARY: [&[&str]; 6] =
     [&["tmp"], &["temp"], &["var", "tmp"], &["private", "tmp"], &["dev", "shm"], &["windows", "temp"]];
@@ -15,9 +14,9 @@ pub(super) const PLACEHOLDER: &str = "the input doesn't show which directory the
 /// Whether a directory lasts depends on lines that may follow it.
 #[derive(Default)]
 pub(super) struct LogDirectories {
-    /// Each with its line, and with whether it is a `log.dir`, which counts only if there is no `log.dirs`.
+    /// Each with its line, and with whether it is a `log.dir`, which counts only if its file has no `log.dirs`.
     temporary: Vec<(Vec<String>, usize, bool)>,
-    has_log_dirs: bool,
+    files_with_log_dirs: BTreeSet<usize>,
     /// The temporary folders on which a container has a lasting volume.
     mounted: BTreeSet<Vec<String>>,
 }
@@ -67,7 +66,9 @@ impl Reader {
         let value = assigned.as_ref().map_or("", |found| &found[1]);
         let (name_of_setting, known) = (squeeze(name), &mut self.log_directories);
         let is_single = name_of_setting.ends_with("logdir") && !name_of_setting.contains("metadata");
-        known.has_log_dirs |= name_of_setting.ends_with("logdirs") && !matches!(value, "" | "null");
+        if name_of_setting.ends_with("logdirs") && !matches!(value, "" | "null") {
+            known.files_with_log_dirs.insert(self.facts.files.index(self.line));
+        }
         if !is_denied && is_temporary(value) {
             let temporary = paths(value).filter(|path| is_in_temporary_folder(path));
             known.temporary.extend(temporary.map(|path| (path, self.line, is_single)));
@@ -78,15 +79,12 @@ impl Reader {
         }
     }
 
-    /// A whole `server.properties` that doesn't set the directory has Kafka's default, unless its package or its command
-    /// has another. An excerpt says nothing. Source: ServerLogConfigs.LOG_DIR_DEFAULT.
+    /// A node's `server.properties` that doesn't set the directory has Kafka's default, unless its package or its command
+    /// has another. An excerpt without the node's id says nothing. Source: ServerLogConfigs.LOG_DIR_DEFAULT.
     pub(super) fn end_properties(&mut self) {
-        let has = |names: &[&str]| names.iter().any(|name| self.shown.sets(name));
-        let is_whole = has(&["node.id", "broker.id"]) && has(&["process.roles", "zookeeper.connect"]);
-        let listeners = self.facts.sources.get("listeners").filter(|(source, _)| *source == Source::Static);
-        if let Some(&(_, line)) = listeners
-            && is_whole
-            && self.shown.has_properties
+        let has_mode = ["process.roles", "zookeeper.connect"].iter().any(|name| self.shown.sets(name));
+        if let Some(line) = self.shown.line_of_id
+            && has_mode
             && self.shown.log_dirs().is_none()
         {
             let cause = "this broker's file doesn't set log.dirs, and Kafka's default is in /tmp.";
@@ -115,10 +113,10 @@ impl Reader {
 
     /// A broker prints the default of `log.dir` even if `log.dirs` replaces it. Source: KafkaConfig.logDirs.
     pub(super) fn end_log_directories(&mut self) {
-        let LogDirectories { temporary, has_log_dirs, mounted } = std::mem::take(&mut self.log_directories);
+        let LogDirectories { temporary, files_with_log_dirs, mounted } = std::mem::take(&mut self.log_directories);
         for (path, line, is_single) in temporary {
             let is_on_volume = (1..=path.len()).any(|folders| mounted.contains(&path[..folders]));
-            if !(is_on_volume || is_single && has_log_dirs) {
+            if !(is_on_volume || is_single && files_with_log_dirs.contains(&self.facts.files.index(line))) {
                 self.facts.note_volatile_logs(Volatility::TemporaryFolder, line);
             }
         }

@@ -90,6 +90,7 @@ impl Reader {
                 }
                 for (key, value) in entries {
                     if is_compose && key.text().starts_with("x-")
+                        || *path == ["services"] && self.merges.services.contains(key.text())
                         || is_chart && chart::is_unused(node, key.text(), value)
                     {
                         continue;
@@ -325,7 +326,10 @@ impl Reader {
     ) {
         let is_printed = |name: &String| {
             let topic = self.facts.topics.get(name);
-            topic.is_some_and(|topic| topic.configs_line.is_some() || topic.settings.contains_key(key))
+            let is_printed = |line: &usize| !self.facts.file_lines.contains(line);
+            topic.is_some_and(|topic| {
+                topic.configs_line.is_some() || topic.setting_lines.get(key).is_some_and(is_printed)
+            })
         };
         let scope = scope.filter(|scope| !matches!(scope, Scope::Topic(name) if is_printed(name)));
         self.take(mention, key, Some(written), scope, quote);
@@ -346,15 +350,18 @@ impl Reader {
             .and_then(|name| values::name(name.text()));
         let count: Option<usize> = copies.and_then(|copies| Fact::Copies.parse(copies.text())?.parse().ok());
         let has_own_copies = name.is_some_and(|name| {
-            let topic = self.facts.topic(name);
+            let topic = self.facts.topics.entry(name.into()).or_default();
             topic.is_resource |= runner == Runner::Strimzi;
             topic.partition_count = topic.partition_count.or(partitions.and_then(|count| values::number(count.text())));
-            let is_first = topic.replication_factor.is_none() && topic.rows.is_empty() && count.is_some();
-            if is_first {
+            // Of two files, the one with fewer replicas counts.
+            let is_written = topic.lines.get(&Fact::Copies).is_some_and(|line| self.facts.file_lines.contains(line));
+            let is_weakest = topic.replication_factor.is_none() || is_written && count < topic.replication_factor;
+            let counts = is_weakest && topic.rows.is_empty() && count.is_some();
+            if counts {
                 topic.replication_factor = count;
                 topic.lines.extend(copies.map(|copies| (Fact::Copies, copies.line)));
             }
-            is_first
+            counts
         });
         self.facts.file_lines.extend(copies.map(|copies| copies.line));
         if runner != Runner::Strimzi || node.get("spec.replicas").is_none() {

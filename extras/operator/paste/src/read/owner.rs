@@ -28,15 +28,6 @@ const PRODUCER_SETTINGS: [&str; 7] = [
 const CONSUMER_SETTINGS: [&str; 4] =
     ["key.deserializer", "value.deserializer", "auto.offset.reset", "max.poll.interval.ms"];
 
-/// The owner of a setting that only one kind of process has.
-pub(super) fn of_setting(name: &str) -> Option<Owner> {
-    match () {
-        () if PRODUCER_SETTINGS.contains(&name) => Some(Owner::Any),
-        () if CONSUMER_SETTINGS.contains(&name) || name == "group.id" => Some(Owner::OtherClient),
-        () => settings::is_only_for_brokers(name).then_some(Owner::OtherProcess),
-    }
-}
-
 /// The name of the property that a line sets. What kafka-configs prints is no property.
 pub(super) fn name_of(line: &Line) -> Option<&str> {
     let name = line.text.split_once('=')?.0.trim_end();

@@ -2,25 +2,21 @@
 //! end of its line, and the last value of a key counts. Source: java.util.Properties.load; ConfigDef.parseType.
 //!
 //! A paste doesn't mark where one file ends and the next begins, and of several files the weakest decides. So an earlier
-//! value is dropped without a doubt only if the lines around it identify one process. A file that identifies none may
-//! have overrides for the one before it, so a value is also replaced across the end of such a file.
+//! value is dropped without a doubt only if the lines around it identify one process. No value is replaced
+//! across the end of a file: a process reads only one.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::mention::{Meaning, Mention};
 use super::owner::{self, Owner};
 use super::settings::QUORUM_SETTINGS;
 use super::{Line, Reader, delivery, internal_topic, values};
 use crate::basis::Fact;
+use crate::facts::Winner;
 
 /// The only keys without a dot that decide an answer.
 const PLAIN_KEYS: [&str; 2] = ["acks", "retries"];
 
-/// Besides `bootstrap.servers`, these show that a file has a whole client, and not just overrides for another file.
-const CLIENT_NAMES: [&str; 5] =
-    ["metadata.broker.list", "client.id", "application.id", "spring.application.name", "quarkus.application.name"];
-
-#[derive(Clone)]
 struct Entry {
     /// The index of its line.
     at: usize,
@@ -118,36 +114,6 @@ fn identifies_process(entries: &[Entry]) -> bool {
     processes(entries).iter().flatten().any(|identity| !is_yaml(identity))
 }
 
-/// The entries among which the last value of a key counts, and what they tell about their process.
-struct Group {
-    entries: Vec<Entry>,
-    is_identified: bool,
-    kinds: BTreeSet<Owner>,
-}
-
-impl Group {
-    fn new(entries: &[Entry]) -> Group {
-        let is_name = |it: &Entry| CLIENT_NAMES.contains(&it.key.as_str());
-        Group {
-            entries: entries.to_vec(),
-            is_identified: identifies_process(entries) || entries.iter().any(is_name),
-            kinds: entries.iter().filter_map(|it| owner::of_setting(&it.key)).collect(),
-        }
-    }
-
-    /// Whether both may be for one process: at most one identifies it, and they aren't for different kinds of process.
-    fn may_take(&self, later: &Group) -> bool {
-        !(self.is_identified && later.is_identified)
-            && (self.kinds.is_empty() || later.kinds.is_empty() || self.kinds == later.kinds)
-    }
-
-    fn take(&mut self, later: Group) {
-        self.entries.extend(later.entries);
-        self.is_identified |= later.is_identified;
-        self.kinds.extend(later.kinds);
-    }
-}
-
 /// The entries of a run of lines that begins at the index `start`.
 fn entries_of(run: &[Line], start: usize) -> Vec<Entry> {
     // The arguments of a call, a block of HOCON and a section of TOML have comments after their values.
@@ -174,23 +140,17 @@ impl Reader {
     /// Leaves the lines so that the other readers get what Java would, and reports the values that can't be meant.
     pub(super) fn load_properties(&mut self, lines: Vec<Line>) -> Vec<Line> {
         let mut lines = self.join_continued_values(lines);
-        let (mut groups, mut runs, mut start) = (Vec::<Group>::new(), Vec::new(), 0);
-        let mut is_group_open = false;
+        let (mut runs, mut start) = (Vec::new(), 0);
         for run in
             lines.chunk_by(|before, line| before.is_in_file_of(line) && (before.is_continued || !ends_file(line)))
         {
-            let entries = entries_of(run, start);
+            runs.extend(Some(entries_of(run, start)).filter(|entries| !entries.is_empty()));
             start += run.len();
-            let own = Group::new(&entries);
-            match groups.last_mut().filter(|_| is_group_open && !ends_file(&run[0])) {
-                Some(group) if group.may_take(&own) => group.take(own),
-                _ => groups.extend((!entries.is_empty()).then_some(own)),
-            }
-            is_group_open = !entries.is_empty() || is_group_open && !ends_file(&run[0]);
-            runs.extend((!entries.is_empty()).then_some(entries));
         }
-        groups.iter().for_each(|group| self.keep_last_values(&group.entries, &mut lines));
-        runs.iter().for_each(|entries| self.load_entries(entries, &mut lines));
+        for entries in &runs {
+            self.keep_last_values(entries, &mut lines);
+            self.load_entries(entries, &mut lines);
+        }
         lines
     }
 
@@ -282,10 +242,9 @@ impl Reader {
             for Entry { at, key, .. } in earlier.iter().filter(|entry| entry.value != last.value) {
                 let (line, last_line) = (lines[*at].number, lines[last.at].number);
                 lines[*at].commented = true;
-                self.overridden_files.extend(lines[*at].file..lines[last.at].file);
                 if own.is_empty() {
                     let both = self.facts.files.lines([line, last_line]);
-                    self.facts.repeated_settings.insert(format!("{key:.120} in {both}"));
+                    self.facts.repeated_settings.insert(format!("{key:.120} in {both}"), Winner::Last);
                 } else {
                     let last_line = self.facts.files.number(last_line);
                     let reason = format!("line {last_line} sets {key:.120} again, and the last value counts.");

@@ -1,8 +1,7 @@
 //! Masks the credentials in a text: the values of secret-like keys, JAAS settings, key blocks and passwords in addresses.
 //!
-//! The readers see only the masked text, and the page stores only that. Masking it again changes nothing, so a stored
-//! paste gets the same answers. Every line keeps its number and its indentation, and a mask never covers the name of a
-//! deciding fact.
+//! The readers see only the masked text, so no answer can repeat a credential. Masking it again changes nothing. Every line
+//! keeps its number and its indentation, and a mask never covers the name of a deciding fact.
 
 use std::ops::Range;
 
@@ -43,10 +42,6 @@ struct Line<'a> {
     indent: usize,
     previous: &'a str,
     next: &'a str,
-}
-
-pub fn mask_credentials(input: &str) -> String {
-    crate::files::split(input).into_iter().flat_map(|(heading, text)| [heading.into(), mask_file(text)]).collect()
 }
 
 pub(super) fn mask_file(text: &str) -> String {

@@ -206,9 +206,14 @@ impl Reader {
                 if voters.is_empty() && !matches!(value.as_str(), "" | "[]") {
                     self.facts.cannot_see([Fact::Controllers], self.line, "this doesn't show who the voters are.");
                 }
-                // The last quorum counts, and what a tool has printed counts for more than a setting.
+                // The last quorum counts, and what a tool has printed counts for more than a setting. Of the settings,
+                // the one with the fewest voters does.
+                let quorum = Quorum { line: self.line, voters, ..Quorum::default() };
+                let safety = |it: &Quorum| (it.voters.is_empty(), it.voters.len(), it.voters.clone());
                 if !std::mem::replace(&mut self.has_configured_voters, true) {
-                    self.facts.quorums.insert(0, Quorum { line: self.line, voters, ..Quorum::default() });
+                    self.facts.quorums.insert(0, quorum);
+                } else if safety(&quorum) < safety(&self.facts.quorums[0]) {
+                    self.facts.quorums[0] = quorum;
                 }
             }
             (_, Scope::Topic(topic)) => self.facts.set_for_topic(topic, name, value, self.line),
@@ -242,6 +247,7 @@ impl Reader {
         if let Some(id) = id
             && is_broker
         {
+            rack.iter().for_each(|rack| self.facts.identify(&format!("broker {id}"), "rack", rack, self.line));
             let broker = self.facts.broker(id);
             broker.rack = rack.or(broker.rack.take());
         }

@@ -12,6 +12,8 @@ pub(super) struct Shown {
     /// The text has a broker's properties, or its variables, outside any document.
     pub has_properties: bool,
     pub has_variables: bool,
+    /// The first line of those properties that has a node's id.
+    pub line_of_id: Option<usize>,
     /// It has a script that creates topics, outside any container.
     pub has_topic_command: bool,
     /// A comment or a command names Bitnami's chart in version 32 or later, which has no `extraConfig`.
@@ -36,6 +38,13 @@ impl Shown {
             let is_variable = without_lead(&line.text).starts_with("KAFKA_");
             let is_of_a_file = !line.is_in_document && settings::is_only_for_brokers(&name);
             shown.has_properties |= is_of_a_file && !is_variable;
+            if is_of_a_file
+                && !is_variable
+                && ["node.id", "broker.id"].contains(&&*name)
+                && !line.text.contains(" sensitive=")
+            {
+                shown.line_of_id.get_or_insert(line.number);
+            }
             shown.has_variables |= is_of_a_file && line.text.starts_with("KAFKA_");
             shown.values.entry(name).or_default().insert(value);
         }

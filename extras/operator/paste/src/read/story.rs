@@ -5,7 +5,7 @@
 use super::{Reader, settings, values};
 use crate::basis::Fact;
 use crate::clients::Library;
-use crate::facts::{FLAWED, FROM_A_FILE, FROM_THE_PASTE, IDEMPOTENCE, Quorum, Row, Source};
+use crate::facts::{EXCERPT, FLAWED, FROM_A_FILE, FROM_THE_PASTE, IDEMPOTENCE, Quorum, Row, Source};
 
 impl Reader {
     /// Returns whether the line is one of the story commands that describe a cluster.
@@ -62,6 +62,7 @@ impl Reader {
 
     /// Reads the comment with what the story's commands cannot say. Returns whether the line is that.
     pub(super) fn story_comment(&mut self, text: &str) -> bool {
+        self.facts.listing.is_excerpt |= text.starts_with(EXCERPT);
         let Some(words) = text.strip_prefix(FROM_THE_PASTE) else { return false };
         for word in words.split_whitespace() {
             let (flag, value) = word.split_once('=').unwrap_or((word, ""));

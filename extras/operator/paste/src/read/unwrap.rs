@@ -3,6 +3,7 @@
 use super::command::is_command;
 use super::fields::{Key, fields};
 use super::mention::Mention;
+use super::secrets::MASK;
 use super::{DESCRIBE_START, Line, log_entry, prompt, table, unread, values};
 
 /// Terminals are wider than this many bytes, even after a prefix is removed, so a shorter command or log line ended by
@@ -16,12 +17,14 @@ pub(super) fn join(lines: Vec<Line>) -> Vec<Line> {
     let mut last_width = 0;
     for line in lines {
         let width = line.text.len();
-        // The line that this one may continue. Both or neither must be comments, unless a wrap happened to fall before
-        // a comment sign.
+        // The line that this one may continue. Both or neither must be comments, unless a log entry was wrapped before
+        // a number such as `#18`.
         let before = joined.last_mut().filter(|before| {
+            let is_number_in_entry = || line.text.starts_with(char::is_numeric) && log_entry::is_entry(&before.text);
             width > 0
+                && line.text != MASK
                 && before.is_in_file_of(&line)
-                && (before.commented == line.commented || last_width >= MIN_WRAPPED_WIDTH && !before.commented)
+                && (before.commented == line.commented || line.commented && is_number_in_entry())
         });
         match before.and_then(|before| Some((separator(&before.text, last_width, &line.text)?, before))) {
             Some((separator, before)) if !line.is_in_document => {
@@ -30,6 +33,7 @@ pub(super) fn join(lines: Vec<Line>) -> Vec<Line> {
                 }
                 before.unjoined_length.get_or_insert(before.text.len());
                 before.text.extend([separator, &line.text]);
+                before.last_number = line.number;
             }
             _ => joined.push(line),
         }
@@ -90,7 +94,10 @@ fn separator(before: &str, width: usize, next: &str) -> Option<&'static str> {
 fn separator_in_command(before: &str, next: &str) -> Option<&'static str> {
     let is_another_command = prompt::is_prompt(next) || regex!(r"kafka-[a-z-]+(?:\.sh|\.bat)? |cat ").is_match(next);
     let has_flags = next.starts_with("--") || next.contains(" --");
-    let is_rest_of_word = next.chars().all(values::is_name_character) || regex!(r"^[\w.,:-]*:\d+$").is_match(next);
+    // No letter goes on with a port or a file's extension. The next line may be a password that was typed ahead.
+    let is_complete = regex!(r":\d+$|\.properties$").is_match(before) && next.contains(char::is_alphabetic);
+    let is_rest_of_word =
+        next.chars().all(values::is_name_character) && !is_complete || regex!(r"^[\w.,:-]*:\d+$").is_match(next);
     let awaits_value = ["--bootstrap-server", "--command-config", "--topic"].iter().any(|flag| before.ends_with(flag));
     let continues = is_rest_of_word || awaits_value || has_flags && !is_another_command;
     continues.then_some(if awaits_value || next.starts_with("--") { " " } else { "" })

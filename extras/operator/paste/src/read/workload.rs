@@ -90,12 +90,19 @@ impl Reader {
                     .any_of(&["replicacount", "persistence", "controller", "broker", "storage.type"])
                     .is_some()
                     || node.any_of(&["replicas", "brokers"]).is_some_and(|count| count.text().parse::<u16>().is_ok());
-                let has_sign = node.any_of(&CHART_KEYS).is_some()
-                    || is_broker_image(node.text_at("image.repository"))
-                    || is_named && node.any_of(&["replicacount", "persistence", "config"]).is_some();
-                Some((is_sized && has_sign && (is_named || path.is_empty())).then(|| self.chart(node))?)
+                let has_sign = || {
+                    node.any_of(&CHART_KEYS).is_some()
+                        || self.has_default_of_brokers(node)
+                        || is_broker_image(node.text_at("image.repository"))
+                        || is_named && node.any_of(&["replicacount", "persistence", "config"]).is_some()
+                };
+                let is_chart = is_sized && (is_named || path.is_empty()) && has_sign();
+                Some(is_chart.then(|| self.chart(node))?)
             }
         };
+        if brokers.is_some() || node.text_at("kind") == "KafkaNodePool" {
+            self.note_workload(node, is_service);
+        }
         if brokers == Some(Subject::Brokers(Runner::Strimzi)) {
             self.workload_notations.push(Some(Notation::of("", Syntax::Yaml, EditPosition::KafkaResource)));
         }
@@ -109,6 +116,19 @@ impl Reader {
         Some(brokers.unwrap_or(Subject::Other))
     }
 
+    /// Whether the map has the brokers' default replication factor, as a key, a variable or in a block of text.
+    fn has_default_of_brokers(&self, node: &Node) -> bool {
+        let names_it =
+            |text: &str| phrases!(any_case ["default.replication.factor", "default_replication_factor"]).any_in(text);
+        let is_in_entry = |key: &Node, value: &Node| {
+            names_it(key.text())
+                || value.is_text() && value.text().is_empty() && names_it(&self.shown.text_of(node, key, value))
+        };
+        names_it(node.text())
+            || node.entries().iter().any(|(key, value)| is_in_entry(key, value))
+            || node.children().any(|child| self.has_default_of_brokers(child))
+    }
+
     /// The number of replicas of a workload. Zero if it is a placeholder.
     pub(super) fn node_count(&mut self, count: &Node) -> usize {
         count.text().parse().unwrap_or_else(|_| {
@@ -117,9 +137,9 @@ impl Reader {
         })
     }
 
-    /// A whole Kafka resource has listeners. Without storage of its own, it leaves the nodes to its pools.
+    /// Without storage of its own, a Kafka resource leaves the nodes to its pools.
     fn note_missing_node_pools(&mut self, kafka: &Node) {
-        if kafka.get("listeners").is_some() && kafka.get("storage").is_none() {
+        if kafka.get("storage").is_none() {
             let roles = [("broker", Fact::Storage), ("controller", Fact::Controllers)];
             let missing = roles.into_iter().filter(|(role, _)| !self.shown.pooled_roles.contains(*role));
             let cause = "this cluster has nodes in a KafkaNodePool that the input doesn't show.";

@@ -2,7 +2,7 @@
 //! metrics report. Whatever does not fit gets a note, and a `Gap` that rules out a "Yes".
 
 use super::{Resolver, second_cluster};
-use crate::facts::{QUOTED_LINES, ReportedIsr, Symptom, ToolFailure, TopicFacts, Version};
+use crate::facts::{QUOTED_LINES, ReportedIsr, Symptom, ToolFailure, TopicFacts, Version, Winner};
 use crate::layout::NoteKind::{self, Conflict, Error, Missing, NotUnderstood, Read};
 use crate::layout::{Describes, Gap, Partition, Topic};
 use crate::words::{agree, count, list};
@@ -13,8 +13,19 @@ impl Resolver<'_> {
             self.layout.gaps.insert(Gap::SecondCluster);
             self.layout.note(Conflict, format!("The input seems to describe two clusters: {sign}."));
         }
-        for setting in &self.facts.repeated_settings {
-            self.remark(Conflict, setting, "set twice, with different values. The last one is used.");
+        for (setting, winner) in &self.facts.repeated_settings {
+            let text = match winner {
+                Winner::Last => "set twice, with different values. The last one is used.",
+                Winner::LessSafe => "set twice, with different values. The less safe one is used.",
+            };
+            self.remark(Conflict, setting, text);
+        }
+        if let Some((line, command)) = self.facts.merge {
+            let line = self.facts.files.number(line);
+            let text = "this is merged with another definition, which Highwater doesn't do";
+            self.layout.gaps.insert(Gap::Merge);
+            self.layout.merging_command = command;
+            self.layout.note(NotUnderstood, format!("line {line}: {text}. Paste the output of `{command}` instead."));
         }
         self.compare_lists_of_brokers();
         self.compare_reported_isrs();

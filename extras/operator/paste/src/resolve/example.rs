@@ -74,7 +74,7 @@ impl<'a> Resolver<'a> {
                 || name.starts_with("log.flush.")
         };
         let has_settings = facts.deployment.configures_brokers
-            || facts.has_terraform
+            || facts.hides_brokers()
             || facts.volatile_logs.is_some()
             || !facts.topics.is_empty()
             || facts.settings.keys().any(has_setting)

@@ -162,18 +162,23 @@ impl Resolver<'_> {
         }
     }
 
-    /// The chosen or pasted rack, reduced to a valid name. A remark says so if that changed it.
+    /// The chosen or pasted rack, with a name that a story can have. A remark says so if that changed it.
     fn rack(&mut self, id: i32) -> Option<String> {
-        let written = self.choices.racks.get(&id).or_else(|| self.facts.brokers.get(&id)?.rack.as_ref())?.trim();
-        let name: String = written.chars().take(60).map(|c| if is_name_character(c) { c } else { '-' }).collect();
-        if name != written {
-            self.remark(
-                Read,
-                format!("broker {id}"),
-                "the rack name was reduced to at most 60 letters, digits, dots and dashes.",
-            );
+        let (facts, choices) = (self.facts, self.choices);
+        let written = choices.racks.get(&id).or_else(|| facts.brokers.get(&id)?.rack.as_ref())?.trim();
+        let valid = |c: char| if is_name_character(c) || c.is_alphanumeric() { c } else { '-' };
+        let reduced = String::from_iter(written.chars().take(60).map(valid));
+        if reduced == written {
+            return (!reduced.is_empty()).then_some(reduced);
         }
-        (!name.is_empty()).then_some(name)
+        let remark = "the rack name was reduced to at most 60 letters, digits, dots and dashes.";
+        self.remark(Read, format!("broker {id}"), remark);
+        // Different racks must stay different.
+        let renamed = &mut self.layout.renamed_racks;
+        let pasted = || facts.brokers.values().filter_map(|broker| broker.rack.as_ref());
+        let mut names = [reduced.clone()].into_iter().chain((2..).map(|number| format!("{reduced:.56}-{number}")));
+        let free = names.find(|name| !renamed.values().chain(pasted()).any(|taken| taken == name))?;
+        Some(renamed.entry(written.into()).or_insert(free).clone())
     }
 
     /// Whether the broker runs according to a list of brokers, a log line or the quorum. `None` if none of them says.

@@ -25,9 +25,12 @@ fn producer(text: &str) -> String {
 #[test]
 fn a_python_dict_is_read_however_it_was_pasted() {
     for distort in DISTORTIONS {
-        // In a text that is all comments, the setting that is commented out cannot be told from the others.
-        let text = distort(&PYTHON.replace("    # 'acks': 0,\n", ""));
-        assert_eq!(producer(&text), "librdkafka 1 false", "{text}");
+        let text = distort(PYTHON);
+        match text.trim_start().starts_with(['#', '/']) {
+            // Code that is commented out sets nothing.
+            true => assert_eq!(layout(&text).topics, [], "{text}"),
+            false => assert_eq!(producer(&text), "librdkafka 1 false", "{text}"),
+        }
     }
     assert_eq!(producer(PYTHON), "librdkafka 1 false");
     let read = layout(PYTHON);

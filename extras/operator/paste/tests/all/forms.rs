@@ -36,7 +36,13 @@ fn every_form_is_read_correctly_and_completely() {
 #[test]
 fn line_ends_blanks_prefixes_and_escapes_change_nothing() {
     for (file, reading) in readings() {
-        DISTORTIONS.iter().for_each(|distort| assert_read_as(&distort(&form(&file)), &reading));
+        for text in DISTORTIONS.map(|distort| distort(&form(&file))) {
+            // A comment sign quotes the output of a tool, but switches a setting off.
+            match file.contains("properties") && text.trim_start().starts_with(['#', '/']) {
+                true => assert_eq!(layout(&text).topics, [], "{text}"),
+                false => assert_read_as(&text, &reading),
+            }
+        }
     }
 }
 

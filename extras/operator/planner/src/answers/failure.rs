@@ -39,7 +39,7 @@ impl Planner {
             answer.add_sentence(format!(
                 "Until the controller notices the crash, which takes up to {} s, writes with acks=all stall on every \
                  partition where {} is in the ISR.",
-                cluster.session_timeout_seconds(),
+                cluster.seconds_to_notice_a_crash(),
                 if matches!(target, Target::Brokers(_)) { "one of them".into() } else { self.describe_target(target) },
             ));
             answer.add_sentence(format!(

@@ -24,6 +24,7 @@ pub(super) enum Kind {
     MinIsrAboveCopies,
     OneRack,
     TooManyInARack,
+    RackWritesAlone,
     NoSpareCopy,
     NoneToSpareNow,
     MinIsrOne,
@@ -32,7 +33,7 @@ pub(super) enum Kind {
 use Kind::*;
 
 /// Each kind with its label and consequence, in the order of the enum. The plan removes them in this order.
-const WEAK_SPOTS: [(Kind, &str, &str); 8] = [
+const WEAK_SPOTS: [(Kind, &str, &str); 9] = [
     (SingleCopy, "Only one replica", "every restart takes the partition offline, and losing one disk loses its data"),
     (
         MinIsrAboveCopies,
@@ -42,6 +43,11 @@ const WEAK_SPOTS: [(Kind, &str, &str); 8] = [
     ),
     (OneRack, "All replicas in one rack", "the partition goes offline if that rack fails"),
     (TooManyInARack, "Too many replicas in one rack", "acks=all writes are rejected if that rack fails"),
+    (
+        RackWritesAlone,
+        "One rack can acknowledge writes alone",
+        "after one rack fails, the other takes acks=all writes by itself, and they are lost if it fails too",
+    ),
     (NoSpareCopy, "min.insync.replicas requires every replica", "every restart blocks acks=all writes"),
     (
         NoneToSpareNow,
@@ -58,11 +64,34 @@ impl Kind {
         let (_, label, consequence) = WEAK_SPOTS[self as usize];
         let severity = match self {
             SingleCopy => Severity::OneReplica,
-            MinIsrAboveCopies | MinIsrOne | UncleanElection => Severity::LosesRecords,
+            MinIsrAboveCopies | RackWritesAlone | MinIsrOne | UncleanElection => Severity::LosesRecords,
             OneRack | TooManyInARack | NoSpareCopy | NoneToSpareNow => Severity::StopsWrites,
         };
         WeakSpot::new(severity, format!("{label} for {subject}: {consequence}."), change)
     }
+}
+
+/// The weak spot of replicas that span only one or two racks. `racks` has the rack of each.
+pub(super) fn weakness_of_racks(racks: &[Option<&str>], min_isr: usize) -> Option<Kind> {
+    let names = BTreeSet::from_iter(racks);
+    match racks.len() - most_in_a_rack(racks) {
+        _ if names.contains(&None) || names.len() > 2 || names.len() == racks.len() => None,
+        0 => Some(OneRack),
+        left if left < min_isr => Some(TooManyInARack),
+        left => (left >= SAFE_MIN_ISR).then_some(RackWritesAlone),
+    }
+}
+
+fn most_in_a_rack(racks: &[Option<&str>]) -> usize {
+    racks.iter().map(|rack| racks.iter().filter(|other| *other == rack).count()).max().unwrap_or(0)
+}
+
+/// No setting removes `RackWritesAlone` without a price.
+pub(super) fn choice_for_two_racks(racks: &[Option<&str>]) -> String {
+    format!(
+        "min.insync.replicas={} prevents that, but stops writes when a rack fails. Replicas in a third rack avoid both.",
+        most_in_a_rack(racks) + 1
+    )
 }
 
 impl Planner {
@@ -167,7 +196,7 @@ impl Planner {
         before: &Cluster,
         plan: &Plan<'_>,
     ) -> Result<(), String> {
-        let is_about_racks = |(spot, ..): &(Kind, _, _)| matches!(spot, OneRack | TooManyInARack);
+        let is_about_racks = |(spot, ..): &(Kind, _, _)| matches!(spot, OneRack | TooManyInARack | RackWritesAlone);
         for (spot, label, consequence) in WEAK_SPOTS.into_iter().filter(is_about_racks) {
             let found = self.newly_weak(before, plan.cluster(), spot, &plan.cluster().changed_since(before))?;
             if !found.is_empty() {
@@ -186,7 +215,12 @@ impl Planner {
         partitions: &[usize],
     ) -> Result<Vec<usize>, String> {
         let mut found = self.with_weak_spot(after, spot, partitions)?;
-        for old_spot in [spot, SingleCopy].into_iter().chain((spot == TooManyInARack).then_some(OneRack)) {
+        let worse: &[Kind] = match spot {
+            TooManyInARack => &[OneRack],
+            RackWritesAlone => &[OneRack, TooManyInARack],
+            _ => &[],
+        };
+        for &old_spot in [spot, SingleCopy].iter().chain(worse) {
             let old = self.with_weak_spot(before, old_spot, &found)?;
             found.retain(|index| old.binary_search(index).is_err());
         }
@@ -243,6 +277,10 @@ impl Planner {
         })
     }
 
+    pub(super) fn racks_of(&self, partition: &Partition<'_>) -> Vec<Option<&str>> {
+        partition.target().into_iter().map(|id| self.rack_of(id)).collect()
+    }
+
     fn share_a_rack(&self, brokers: &[i32]) -> bool {
         let mut racks = brokers.iter().map(|id| self.rack_of(*id));
         racks.next().is_some_and(|first| first.is_some() && racks.all(|rack| rack == first))
@@ -262,6 +300,9 @@ impl Planner {
                 let racks = Vec::from_iter(partition.target().into_iter().filter_map(|id| self.rack_of(id)));
                 let has_repeat = (1..racks.len()).any(|at| racks[..at].contains(&racks[at]));
                 has_repeat && min_isr < copies && !self.has_weak_spot(partition, OneRack)
+            }
+            RackWritesAlone => {
+                copies >= 2 * SAFE_MIN_ISR && weakness_of_racks(&self.racks_of(partition), min_isr) == Some(spot)
             }
             NoSpareCopy => min_isr == copies,
             NoneToSpareNow => min_isr < copies && state.isr.len() <= min_isr,
@@ -292,7 +333,7 @@ impl Planner {
             plan.heal(&LaggingReplicas::of(plan.cluster(), &found))?;
             match spot {
                 NoneToSpareNow => Ok(()),
-                OneRack | TooManyInARack => {
+                OneRack | TooManyInARack | RackWritesAlone => {
                     self.add_replicas(plan, &found, /* one_per_rack */ true, /* copies */ 0)
                 }
                 _ => {

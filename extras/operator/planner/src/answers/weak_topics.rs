@@ -10,6 +10,7 @@ use replication::base::config::Acks;
 use simulation::ledger::durability::Durability;
 
 use super::weak_spots::Kind::{self, *};
+use super::weak_spots::choice_for_two_racks;
 use crate::Planner;
 use crate::answer::WeakSpot;
 use crate::loss::change::{Form, REPLICATION_FACTOR};
@@ -28,6 +29,7 @@ impl Planner {
             OneRack if !has_steps => "Fixing this requires a running broker in another rack.",
             TooManyInARack if !has_steps => "Fixing this requires running brokers in more racks.",
             OneRack | TooManyInARack => "Move replicas to other racks.",
+            RackWritesAlone => &choice_for_two_racks(&self.racks_of(&self.likely().partition(found[0]))),
             NoneToSpareNow => "Bring the missing replicas back into the ISR.",
             UncleanElection => "Set unclean.leader.election.enable=false on each of these topics.",
             _ => "Use three replicas on running brokers, with min.insync.replicas=2.",
@@ -79,7 +81,7 @@ fn change_for(layout: &Layout, kind: Kind, definition: Definition, given: Durabi
         SingleCopy => &[REPLICATION_FACTOR],
         MinIsrAboveCopies | NoSpareCopy | MinIsrOne => &[REPLICATION_FACTOR, MIN_ISR],
         UncleanElection => &[UNCLEAN_ELECTION],
-        OneRack | TooManyInARack | NoneToSpareNow => &[],
+        OneRack | TooManyInARack | RackWritesAlone | NoneToSpareNow => &[],
     };
     let changes = Form::of(layout, definition).topic_changes(given);
     let mut sentences = Vec::from_iter(changes.iter().filter(|it| names.contains(&it.name)).map(|it| it.instruction()));

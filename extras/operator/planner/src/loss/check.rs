@@ -10,7 +10,7 @@ use super::reading::Reading;
 use super::recommendation::missing_recommendations;
 use super::start::start_of;
 use super::story::{self, Occasion, Progress, RecordState, WrittenRun};
-use super::trial::{Event, Trial};
+use super::trial::{Case, Event, Trial};
 use super::{FaultKind, LossCase, LossOutcome, LossReport, LossSearch};
 use crate::settings::UNCLEAN_ELECTION;
 
@@ -79,6 +79,8 @@ pub struct AttackStep {
     pub act: AttackAct,
     /// The broker that it happens to.
     pub broker: Option<i32>,
+    /// That broker's rack, if it happens to all of it.
+    pub rack: Option<String>,
     /// The position in the story.
     pub position: u32,
     pub record: RecordState,
@@ -170,32 +172,46 @@ impl AttackRun {
             Cause::CancelledReassignment | Cause::FormerReplica { .. } => None,
         });
         let (case, writes_stop_with) = (start.case.summary.clone(), start.brokers_down_to_stop_writes());
-        AttackRun { case, story, steps: attack_steps(events, progress), cause, writes_stop_with }
+        AttackRun { case, story, steps: attack_steps(&start.case, events, progress), cause, writes_stop_with }
+    }
+}
+
+fn act_of(kind: FaultKind) -> AttackAct {
+    match kind {
+        FaultKind::Isolate => AttackAct::Isolate,
+        FaultKind::Crash => AttackAct::Crash,
+        FaultKind::PowerLoss => AttackAct::PowerLoss,
+        FaultKind::LoseDisk => AttackAct::LoseDisk,
     }
 }
 
 /// One step for each fault, repair and send. A wait belongs to the fault or repair before it.
-fn attack_steps(events: &[Event], progress: Vec<Progress>) -> Vec<AttackStep> {
+fn attack_steps(case: &Case, events: &[Event], progress: Vec<Progress>) -> Vec<AttackStep> {
     let mut steps = Vec::<AttackStep>::new();
     for (event, Progress { position, record, holders, leader }) in events.iter().zip(progress.into_iter().skip(1)) {
+        let mut rack = None;
         let (act, broker) = match *event {
             Event::Delay(_) => continue,
             // Only incidents have these.
             Event::Stop(_) | Event::Cut(..) | Event::HoldMetadata(_) | Event::ReleaseMetadata(_) => continue,
             Event::Send | Event::UnacknowledgedSend(_) => (AttackAct::Send, None),
-            Event::Fault(FaultKind::Isolate, broker) => (AttackAct::Isolate, Some(broker.0)),
-            Event::Fault(FaultKind::Crash, broker) => (AttackAct::Crash, Some(broker.0)),
-            Event::Fault(FaultKind::PowerLoss, broker) => (AttackAct::PowerLoss, Some(broker.0)),
-            Event::Fault(FaultKind::LoseDisk, broker) => (AttackAct::LoseDisk, Some(broker.0)),
+            Event::Fault(kind, broker) => (act_of(kind), Some(broker.0)),
+            Event::RackFault(kind, broker) => {
+                rack = case.rack_with(broker).map(|rack| rack.name.clone());
+                (act_of(kind), Some(broker.0))
+            }
             Event::Start(broker) | Event::Resume(broker) => (AttackAct::Start, Some(broker.0)),
             Event::Heal(broker, _) => (AttackAct::Reconnect, Some(broker.0)),
             Event::AwaitElection(_) => (AttackAct::AwaitElection, None),
             Event::Wait(_) => match steps.pop_if(|step| step.act != AttackAct::Send) {
-                Some(step) => (step.act, step.broker),
+                Some(step) => {
+                    rack = step.rack;
+                    (step.act, step.broker)
+                }
                 None => (AttackAct::Wait, None),
             },
         };
-        steps.push(AttackStep { act, broker, position, record, holders, leader });
+        steps.push(AttackStep { act, broker, rack, position, record, holders, leader });
     }
     steps
 }

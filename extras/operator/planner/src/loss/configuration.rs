@@ -7,7 +7,8 @@ use std::rc::Rc;
 use paste::basis::{EPHEMERAL, Fact, SAFE_COPIES, Volatility};
 use paste::choices::Choices;
 use paste::delivery::{DELIVERY_TIMEOUT, REQUEST_TIMEOUT, RETRIES, SOCKET_TIMEOUT};
-use paste::facts::{IDEMPOTENCE, MIN_ISR, Settings};
+use paste::facts::{Facts, IDEMPOTENCE, MIN_ISR, Settings};
+use paste::files::Files;
 use paste::layout::{About, Layout, Note, Partition, Topic};
 use paste::words::{commas, count, list};
 use replication::base::config::{
@@ -23,16 +24,21 @@ use simulation::world::World;
 
 use super::LossRequest;
 use super::change::{Form, REPLICATION_FACTOR, SettingChange};
+use super::decision::Spoiler;
+use super::racks::{rack_of, spread};
 use super::reading::Reading;
 use super::start::{MAX_COPIES, producers, user_partitions};
 use crate::producer::{client_of, producer_config, producer_settings, startable};
 use crate::settings::{
-    FLUSH_MESSAGES, UNCLEAN_ELECTION, allows_unclean_election, keep_modelled_settings, modelled_version,
+    FLUSH_MESSAGES, MAX_MESSAGE_BYTES, UNCLEAN_ELECTION, allows_unclean_election, keep_modelled_settings,
+    lines_of_settings, may_reject_records, modelled_version,
 };
 
 const DEFAULT_PRODUCER: &str = "producer";
 /// Among lines of settings, this name stands for parameters of the page's address that were not understood.
 const MISSPELT: &str = "misspelt";
+/// This one stands for what the sender of a link was told, and the other settings don't show.
+const FINDINGS: &str = "findings";
 /// The producer's settings that the page's address can have, besides acks. They stay when the client changes.
 const LIMITS: [&str; 4] = [RETRIES, DELIVERY_TIMEOUT, REQUEST_TIMEOUT, SOCKET_TIMEOUT];
 /// The settings that a verdict is about.
@@ -47,6 +53,8 @@ pub(super) const MAIN_SETTINGS: [(Fact, &str); 4] = [
 pub(super) struct Configuration {
     pub topic: String,
     pub replicas: Vec<i32>,
+    /// The rack of each broker that has one.
+    racks: Rc<BTreeMap<i32, String>>,
     topic_settings: Settings,
     cluster_settings: Settings,
     /// Controllers that run inside brokers, and so share their faults. Empty if the controllers are
@@ -68,6 +76,9 @@ pub(super) struct Configuration {
     /// As in `Recommendation`.
     pub subjects: Rc<[String]>,
     pub form: Form,
+    /// Where the paste has each setting: the name that it uses there, and the line.
+    setting_lines: BTreeMap<String, (String, usize)>,
+    files: Rc<Files>,
     /// The keys of the records that the set-up sends.
     earlier_records: &'static [&'static str],
 }
@@ -98,6 +109,8 @@ impl Configuration {
             senders.push(default_producer(acks, client));
         }
         let probes = Rc::<Probes>::default();
+        let racks = cluster.brokers().filter_map(|(id, _)| Some((id.0, rack_of(cluster, id)?.into())));
+        let racks = Rc::new(BTreeMap::from_iter(racks));
         distinct(user_partitions(cluster).filter_map(|(partition, topic)| {
             let registration = cluster.registration(partition)?;
             let staying = registration.replicas.iter().filter(|id| !registration.removing_replicas.contains(id));
@@ -109,6 +122,7 @@ impl Configuration {
             let configuration = Configuration {
                 topic: topic.into(),
                 replicas: staying.map(|id| id.0).collect(),
+                racks: racks.clone(),
                 topic_settings: non_default_settings(TopicConfig::SETTINGS, |name| config.get(name)),
                 cluster_settings,
                 combined_controllers: voters.clone(),
@@ -121,6 +135,8 @@ impl Configuration {
                 alike_topics: Vec::new(),
                 subjects: Rc::default(),
                 form: Form::default(),
+                setting_lines: BTreeMap::new(),
+                files: Rc::default(),
                 earlier_records: &[],
             };
             Some((configuration, partition.partition))
@@ -129,7 +145,8 @@ impl Configuration {
 
     /// The configurations in a paste, one for each kind of partition. What was assumed or skipped goes into `reading`.
     pub fn of_paste(text: &str, request: &LossRequest, reading: &mut Reading) -> Result<Vec<Configuration>, String> {
-        let layout = read_layout(text, request)?;
+        let mut pasted = paste::read(text)?;
+        let layout = read_layout(&mut pasted, request)?;
         reading.take_layout(&layout, request);
         let notes = &mut reading.notes;
         let acks = request.acks.as_deref().unwrap_or(layout.value(Fact::Acks));
@@ -163,9 +180,13 @@ impl Configuration {
         settings.insert("acks".into(), acks.into());
         settings.retain(|name, _| name != IDEMPOTENCE || acks == "all");
         let probes = Rc::<Probes>::default();
+        let racks =
+            Rc::new(BTreeMap::from_iter(layout.brokers.iter().filter_map(|it| Some((it.id, it.rack.clone()?)))));
+        let files = Rc::new(layout.files.clone());
         let configuration = |topic: &Topic, partition: &Partition| Configuration {
             topic: topic.name.clone(),
             replicas: partition.replicas.iter().copied().filter(|id| !partition.removing.contains(id)).collect(),
+            racks: racks.clone(),
             topic_settings: topic.settings.clone(),
             cluster_settings: layout.settings.clone(),
             combined_controllers: voters.clone(),
@@ -178,13 +199,18 @@ impl Configuration {
             alike_topics: Vec::new(),
             subjects: Rc::default(),
             form: Form::of(&layout, topic.definition),
+            setting_lines: BTreeMap::new(),
+            files: files.clone(),
             earlier_records: &[],
         };
         let mut all =
             distinct(partitions.map(|(topic, partition)| (configuration(topic, partition), partition.number)));
         let title =
             |name: &String| if layout.has_topic(name) { layout.topic(name).title.clone() } else { name.clone() };
-        all.iter_mut().for_each(|one| one.subjects = one.subjects.iter().map(title).collect());
+        for one in &mut all {
+            one.subjects = one.subjects.iter().map(title).collect();
+            one.setting_lines = lines_of_settings(&pasted, &one.topic);
+        }
         Ok(all)
     }
 
@@ -193,6 +219,7 @@ impl Configuration {
         let mut configuration = Configuration {
             topic: "orders".into(),
             replicas: (1..).take(SAFE_COPIES).collect(),
+            racks: Rc::default(),
             topic_settings: Settings::new(),
             cluster_settings: Settings::new(),
             combined_controllers: Vec::new(),
@@ -205,14 +232,18 @@ impl Configuration {
             alike_topics: Vec::new(),
             subjects: ["orders".into()].into(),
             form: Form::default(),
+            setting_lines: BTreeMap::new(),
+            files: Rc::default(),
             earlier_records: &[],
         };
-        let mut missing = Vec::from(MAIN_SETTINGS);
+        let (mut missing, mut findings) = (Vec::from(MAIN_SETTINGS), "");
         for line in text.lines() {
             let (name, value) = line.split_once('=').unwrap_or((line, ""));
             let invalid = |expected| format!("{line:.60}: expected {expected}.");
             if name == MISSPELT {
                 (reading.has_flaw, reading.is_inconclusive) = (true, true);
+            } else if name == FINDINGS {
+                findings = value;
             } else if name == Fact::Storage.flag() && value == "unknown" {
                 // The link to the answer for a paste passes on its doubt.
                 reading.assumed.push(Fact::Storage);
@@ -225,6 +256,7 @@ impl Configuration {
             missing.retain(|(_, setting)| *setting != name);
         }
         reading.assumed.splice(..0, missing.into_iter().map(|(fact, _)| fact));
+        findings.split_terminator(',').for_each(|finding| reading.take_finding_of_sender(finding));
         Ok(configuration)
     }
 
@@ -310,6 +342,29 @@ impl Configuration {
         plain
     }
 
+    /// For each setting that `with_defaults` drops: that setting, and those defaults with it.
+    pub fn with_each_other_setting(&self) -> Vec<(Spoiler, Configuration)> {
+        let parts: [fn(&mut Configuration) -> &mut Settings; 3] =
+            [|it| &mut it.topic_settings, |it| &mut it.cluster_settings, |it| &mut it.producers[0].1];
+        let mut all = Vec::new();
+        for part in parts {
+            for (name, value) in part(&mut self.clone()).iter() {
+                let mut alone = self.with_defaults();
+                if part(&mut alone).insert(name.clone(), value.clone()).is_none() {
+                    let (name, line) =
+                        self.setting_lines.get(name).map_or((name, None), |(name, line)| (name, Some(*line)));
+                    let in_file = line.and_then(|line| self.files.locate(line));
+                    all.push((Spoiler { setting: format!("{name}={value}"), line, in_file }, alone));
+                }
+            }
+        }
+        all
+    }
+
+    fn rack_spread(&self) -> usize {
+        spread(self.replicas.iter().map(|id| self.racks.get(id).map(String::as_str)))
+    }
+
     fn version(&self) -> KafkaVersion {
         self.cluster_settings.get(VERSION_SETTING).and_then(|name| KafkaVersion::named(name)).unwrap_or_default()
     }
@@ -356,7 +411,12 @@ impl Configuration {
     /// The story lines that create this cluster.
     pub fn set_up(&self) -> String {
         let Configuration { topic, combined_controllers: voters, .. } = self;
-        let brokers = commas(BTreeSet::from_iter(self.replicas.iter().chain(voters)));
+        let ids = BTreeSet::from_iter(self.replicas.iter().chain(voters));
+        let mut brokers = commas(&ids);
+        if self.rack_spread() < self.replicas.len() {
+            brokers +=
+                &format!(" racks={}", commas(ids.iter().map(|id| self.racks.get(id).map_or("", String::as_str))));
+        }
         let quorum = match voters.is_empty() {
             true => String::new(),
             false => format!(" controller-ids={} process.roles=broker,controller", commas(voters)),
@@ -381,17 +441,16 @@ impl Configuration {
 }
 
 /// Reads the cluster that a paste describes. If it has settings only, a topic is made up for them.
-fn read_layout(text: &str, request: &LossRequest) -> Result<Layout, String> {
+fn read_layout(pasted: &mut Facts, request: &LossRequest) -> Result<Layout, String> {
     let mut facts = request.facts.clone();
     facts.extend(request.acks.clone().map(|acks| (Fact::Acks, acks)));
     facts.extend(request.client.clone().map(|client| (Fact::Client, client)));
-    let mut pasted = paste::read(text)?;
     // A version that the user has chosen wins over the image's.
     if request.kafka.as_deref().and_then(KafkaVersion::named) >= Some(KafkaVersion::V4_3) {
         pasted.deployment.versions.clear();
     }
-    request.proposals.iter().for_each(|proposal| proposal.apply_to_producer(&mut pasted, &mut facts));
-    let mut layout = paste::resolve(&pasted, &Choices { facts, ..Choices::default() })?;
+    request.proposals.iter().for_each(|proposal| proposal.apply_to_producer(pasted, &mut facts));
+    let mut layout = paste::resolve(pasted, &Choices { facts, ..Choices::default() })?;
     if layout.topics.is_empty() {
         let warnings = String::from_iter(layout.warnings().map(|note| format!("\n{note}")));
         return Err(format!(
@@ -408,8 +467,8 @@ fn read_layout(text: &str, request: &LossRequest) -> Result<Layout, String> {
     Ok(layout)
 }
 
-/// Merges configurations that differ only in topic name, broker ids and `max.message.bytes`, and that are changed in
-/// the same place. Each comes with the number of its partition.
+/// Merges configurations that differ only in topic name, brokers and a harmless `max.message.bytes`, and that are
+/// changed in the same place. The one in the fewest racks stands for the others. Each comes with the number of its partition.
 fn distinct(all: impl Iterator<Item = (Configuration, i32)>) -> Vec<Configuration> {
     let (mut kept, mut indexes) = (Vec::<Configuration>::new(), BTreeMap::new());
     // By topic, and by the index of a kept configuration, the partitions that it stands for.
@@ -417,27 +476,33 @@ fn distinct(all: impl Iterator<Item = (Configuration, i32)>) -> Vec<Configuratio
     for (one, partition) in all {
         let on_controllers = one.replicas.iter().filter(|id| one.combined_controllers.contains(id)).count();
         let mut settings = one.topic_settings.clone();
-        settings.remove("max.message.bytes");
+        settings.retain(|name, value| name != MAX_MESSAGE_BYTES || may_reject_records(value));
         let index =
             *indexes.entry((one.replicas.len(), on_controllers, settings, one.form.definition)).or_insert(kept.len());
         members.entry(one.topic.clone()).or_default().entry(index).or_default().push(partition);
         match kept.get_mut(index) {
             None => kept.push(one),
-            Some(first) if *first.alike_topics.last().unwrap_or(&first.topic) == one.topic => {}
-            Some(first) => first.alike_topics.push(one.topic),
+            Some(first) if one.rack_spread() < first.rack_spread() => *first = one,
+            Some(_) => {}
         }
     }
     let mut subjects = vec![Vec::new(); kept.len()];
     for (topic, kinds) in members {
         let is_uniform = BTreeSet::from_iter(kinds.keys().map(|index| kept[*index].replicas.len())).len() == 1;
         for (index, partitions) in kinds {
+            if kept[index].topic != topic {
+                kept[index].alike_topics.push(topic.clone());
+            }
             match is_uniform {
                 true => subjects[index].push(topic.clone()),
                 false => subjects[index].extend(partitions.iter().map(|number| format!("{topic}-{number}"))),
             }
         }
     }
-    kept.into_iter().zip(subjects).map(|(one, subjects)| Configuration { subjects: subjects.into(), ..one }).collect()
+    kept.iter_mut().zip(subjects).for_each(|(one, subjects)| one.subjects = subjects.into());
+    // If no settings have a weakness, the incidents are played with the first.
+    kept.sort_by_key(|one| !one.topic_settings.get(MAX_MESSAGE_BYTES).is_some_and(|bytes| may_reject_records(bytes)));
+    kept
 }
 
 fn default_producer(acks: Option<&str>, client: Option<String>) -> (String, Settings) {

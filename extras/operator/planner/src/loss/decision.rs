@@ -1,6 +1,7 @@
 //! The answer that the page leads with: keep the settings or change them, and what the incidents do to either.
 
 use paste::basis::{Basis, Fact, RestsOn};
+use paste::files::{FileLine, number_of};
 use serde::Serialize;
 
 use super::LossSearch;
@@ -47,6 +48,7 @@ pub struct Decision {
     /// The producer's library, if another stood in for it.
     pub unsimulated_client: Option<&'static str>,
     // As in `LossReport`.
+    pub spoilers: Vec<Spoiler>,
     pub rests_on: RestsOn,
     pub confirmations: Vec<Hint>,
     pub other_weak_spots: Vec<String>,
@@ -64,6 +66,24 @@ pub struct IncidentRow {
     pub given: Option<IncidentOutcome>,
     /// Absent if there is nothing to change.
     pub changed: Option<IncidentOutcome>,
+}
+
+/// A setting that makes an incident end worse, although the four main settings are right.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub struct Spoiler {
+    /// As `name=value`.
+    pub setting: String,
+    pub line: Option<usize>,
+    pub in_file: Option<FileLine>,
+}
+
+impl std::fmt::Display for Spoiler {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(&self.setting)?;
+        self.line.iter().try_for_each(|line| write!(f, " (line {})", number_of(*line, self.in_file.as_ref())))
+    }
 }
 
 /// The runs behind the cells of an `IncidentRow`.
@@ -131,6 +151,7 @@ impl LossSearch {
             brokers: reading.brokers,
             is_strimzi: reading.is_strimzi,
             unsimulated_client: reading.unsimulated_client,
+            spoilers: self.spoilers.clone(),
             rests_on: reading.rests_on(),
             confirmations: reading.confirmations.clone(),
             other_weak_spots: reading.other_weak_spots.clone(),
@@ -186,6 +207,15 @@ impl LossSearch {
         Ok(harmful.into_iter().find(|row| recommended.outcome(row.incident) != row.given).map(|row| row.incident))
     }
 
+    /// Tries each of the other settings alone.
+    pub(super) fn spoilers_of(&self, incident: Incident) -> Vec<Spoiler> {
+        let Some(given) = self.configuration() else { return Vec::new() };
+        let outcome = |it: &Configuration| TestCluster::new(it, /* is_ephemeral */ false).ok()?.outcome(incident);
+        let usual = outcome(&given.with_defaults());
+        let spoils = |(_, alone): &(Spoiler, Configuration)| outcome(alone).is_some_and(|it| Some(it) != usual);
+        given.with_each_other_setting().into_iter().filter(spoils).map(|(spoiler, _)| spoiler).collect()
+    }
+
     fn verdict(&self) -> Verdict {
         let reading = &self.reading;
         // A fact that stays open although the reader has supplied it is not worth asking for again.
@@ -194,6 +224,7 @@ impl LossSearch {
             reading.has_flaw || reading.is_inconclusive || !reading.assumed.is_empty() || !reading.doubts.is_empty();
         match () {
             () if self.weaknesses().any(|it| reading.shows(it)) || self.spoiled_by.is_some() => Verdict::Change,
+            () if reading.is_spoiled_for_sender => Verdict::Change,
             () if can_ask && !reading.has_flaw => Verdict::Ask,
             () if is_open || self.weaknesses().next().is_some() => Verdict::Unknown,
             () => Verdict::Keep,

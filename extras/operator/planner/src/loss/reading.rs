@@ -3,7 +3,8 @@
 use paste::basis::{Basis, Fact, Origin, RestsOn, Volatility};
 use paste::choices::Choices;
 use paste::facts::{FROM_THE_PASTE, Manager, StrayLogs};
-use paste::layout::{Describes, Layout};
+use paste::layout::{Describes, Layout, Partition};
+use paste::words::{agree, list};
 
 use super::configuration::MAIN_SETTINGS;
 use super::recommendation::Weakness;
@@ -40,6 +41,8 @@ pub(super) struct Reading {
     pub remaining_weak_spots: Vec<String>,
     pub doubts: Vec<String>,
     pub unsimulated_client: Option<&'static str>,
+    /// The sender of a link had to change a setting that the link may lack.
+    pub is_spoiled_for_sender: bool,
 }
 
 impl Reading {
@@ -85,6 +88,7 @@ impl Reading {
         self.unsimulated_client = Some(layout.library()).filter(|it| !it.is_simulated()).map(|it| it.title);
         (self.volatility, self.stray_logs) = (layout.volatility, layout.stray_logs.clone());
         self.other_weak_spots = hazards::beside_the_partitions(layout).iter().map(ToString::to_string).collect();
+        self.other_weak_spots.extend(present_outage(layout));
         self.remaining_weak_spots = weak_spots_outside_the_search(layout).iter().map(ToString::to_string).collect();
         self.is_strimzi = layout.manager == Manager::Strimzi;
         self.facts.retain(|basis| basis.fact != Fact::Storage || request.depends_on_storage());
@@ -125,6 +129,24 @@ impl Reading {
         Ok(())
     }
 
+    /// Takes a word that a link has for what its sender was told. The link can't have the cause, which names the sender's
+    /// topics and lines.
+    pub fn take_finding_of_sender(&mut self, finding: &str) {
+        let lacked = "This link has only the main settings, so ask its sender for the details.";
+        match finding {
+            "change" => self.is_spoiled_for_sender = true,
+            "weak-spot" => self.other_weak_spots.push(format!("The sender's input has another weak spot. {lacked}")),
+            "file" => {
+                self.rests_on = RestsOn::File;
+                self.warnings
+                    .push("The sender took these settings from a file, and not from the running system.".into());
+            }
+            // The doubt is about the values that the reader is asked for.
+            "doubt" if self.assumed.is_empty() => {}
+            _ => self.doubts.push(format!("A line of the sender's input leaves a value open. {lacked}")),
+        }
+    }
+
     /// Whether the weakness rests on no guessed value.
     pub fn shows(&self, weakness: Weakness) -> bool {
         !self.guessed.iter().any(|fact| weakness.depends_on(*fact))
@@ -137,4 +159,21 @@ impl Reading {
     pub fn condition(&self) -> String {
         basis::condition(&self.facts).unwrap_or_default().into()
     }
+}
+
+/// The search starts with every replica in sync, so it says nothing about the listed partitions that take no writes.
+fn present_outage(layout: &Layout) -> Option<String> {
+    let stopped = layout.topics.iter().filter(|topic| !topic.made_up && !topic.marked_for_deletion).flat_map(|topic| {
+        let is_stopped = |it: &&Partition| it.leader.is_none() || it.isr.len() < topic.min_isr.min(it.replicas.len());
+        topic.partitions.iter().filter(is_stopped).map(|it| format!("{}-{}", topic.name, it.number))
+    });
+    let stopped = Vec::from_iter(stopped);
+    (!stopped.is_empty()).then(|| {
+        format!(
+            "{} {} writes with acks=all right now, because too few replicas are in sync. Your cluster (highwater plan \
+             on the command line) shows why, and what to do.",
+            list(&stopped),
+            agree(stopped.len(), "rejects", "reject")
+        )
+    })
 }

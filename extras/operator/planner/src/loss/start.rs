@@ -25,10 +25,11 @@ use simulation::ledger::durability::Durability;
 use simulation::world::World;
 
 use super::configuration::Configuration;
+use super::racks::{shared_racks, spread};
 use super::reading::Reading;
 use super::trial::{Case, Trial};
 use super::{LossCase, LossRequest, LossSource};
-use crate::settings::{FLUSH_MESSAGES, UNCLEAN_ELECTION};
+use crate::settings::{FLUSH_MESSAGES, MAX_MESSAGE_BYTES, UNCLEAN_ELECTION, may_reject_records};
 
 /// The largest replication factor that is searched. The number of states grows steeply with it.
 pub const MAX_COPIES: usize = 6;
@@ -252,6 +253,7 @@ fn add_trials(
                 configuration,
                 partition,
                 replicas: replicas.clone(),
+                racks: shared_racks(cluster, replicas),
                 record: RecordId { producer, n: cluster.sent_by(producer) },
                 durability: Durability {
                     replicas: replicas.len() as i32,
@@ -266,12 +268,19 @@ fn add_trials(
                 // A new active controller starts each session anew, and TCP takes a while to notice a healed link.
                 reaction_timeout: Micros(2_000 * session as u64 + 20_000_000),
             };
-            let trial = Trial::new(case, world.clone());
+            let mut trial = Trial::new(case, world.clone());
             let is_alike = |other: &Trial| {
                 other.case.summary.settings == trial.case.summary.settings
                     && other.replica_states() == trial.replica_states()
             };
             match trials[first_added..].iter_mut().find(|other| is_alike(other)) {
+                Some(other) if spread(trial.racks().into_iter()) < spread(other.racks().into_iter()) => {
+                    let (case, replaced) = (Rc::make_mut(&mut trial.case), &other.case);
+                    case.index = replaced.index;
+                    case.alike_topics =
+                        [&replaced.alike_topics[..], std::slice::from_ref(&replaced.summary.topic)].concat();
+                    *other = trial;
+                }
                 Some(other) => Rc::make_mut(&mut other.case).alike_topics.push(topic.into()),
                 None => trials.push(trial),
             }
@@ -303,6 +312,7 @@ fn relevant_settings(
         Some(format!("{MIN_ISR}={}", topic.min_insync_replicas)),
         topic.unclean_leader_election.then(|| format!("{UNCLEAN_ELECTION}=true")),
         (topic.flush_messages < i64::MAX).then(|| format!("{FLUSH_MESSAGES}={}", topic.flush_messages)),
+        topic.get(MAX_MESSAGE_BYTES).filter(|it| may_reject_records(it)).map(|it| format!("{MAX_MESSAGE_BYTES}={it}")),
         shortfall.retries.map(|_| format!("{RETRIES}={}", producer.retries)),
         shortfall.delivery_timeout.map(|_| format!("{DELIVERY_TIMEOUT}={}", producer.delivery_timeout.0)),
         wait(REQUEST_TIMEOUT),

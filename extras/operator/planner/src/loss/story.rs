@@ -192,6 +192,16 @@ impl<'a> Writer<'a> {
                     _ => self.say(&format!("Fault {} of {}: broker {id} {what}.", self.faults, self.all_faults), text),
                 }
             }
+            Event::RackFault(kind, broker) => {
+                let rack = self.case.rack_with(*broker).expect("only a rack of the case fails");
+                self.run_and_write(&format!("{} rack={}", kind.command(), rack.name))?;
+                self.faults += 1;
+                let what = if *kind == FaultKind::LoseDisk { "loses its disks" } else { describe_fault(*kind).0 };
+                self.say(
+                    &format!("Fault {} of {}: rack {} {what}.", self.faults, self.all_faults, rack.name),
+                    &format!("This hits {} at once.", brokers(&Vec::from_iter(rack.brokers.iter().map(|id| id.0)))),
+                )
+            }
             Event::Stop(BrokerId(id)) => {
                 self.run_and_write(&format!("stop b{id}"))?;
                 self.say(

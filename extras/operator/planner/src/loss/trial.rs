@@ -29,6 +29,7 @@ use simulation::track::Track;
 use simulation::world::World;
 
 use super::configuration::Configuration;
+use super::racks::{Rack, rack_of};
 use super::{FaultKind, InjectedFault, LossCase};
 
 /// The key of the record that the search tries to lose.
@@ -55,6 +56,8 @@ pub(super) struct Case {
     pub configuration: Option<Configuration>,
     pub partition: TopicPartition,
     pub replicas: Vec<BrokerId>,
+    /// Those that have several of the replicas.
+    pub racks: Vec<Rack>,
     /// The record that the search tries to lose.
     pub record: RecordId,
     pub durability: Durability,
@@ -66,10 +69,30 @@ pub(super) struct Case {
     pub reaction_timeout: Micros,
 }
 
+impl Case {
+    /// One of `racks`.
+    pub fn rack_with(&self, broker: BrokerId) -> Option<&Rack> {
+        self.racks.iter().find(|rack| rack.brokers.contains(&broker))
+    }
+
+    /// The brokers that have no replica, and fail only with their rack.
+    fn bystanders(&self) -> impl Iterator<Item = BrokerId> {
+        self.racks.iter().flat_map(|rack| &rack.brokers).copied().filter(|id| !self.replicas.contains(id))
+    }
+}
+
+/// What a fault hits.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Reach {
+    Broker,
+    /// All brokers of that broker's rack.
+    Rack,
+}
+
 /// One choice of the search. Making it adds one or more `Event`s to a trial.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Move {
-    Fault(FaultKind, BrokerId, AfterFault),
+    Fault(FaultKind, BrokerId, Reach, AfterFault),
     Send,
     /// Times the send so that the record reaches the leader while the follower that would lead next has no fetch
     /// waiting there.
@@ -94,6 +117,8 @@ pub(super) enum AfterFault {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum Event {
     Fault(FaultKind, BrokerId),
+    /// Hits all brokers of that broker's rack.
+    RackFault(FaultKind, BrokerId),
     /// Begins a controlled shutdown.
     Stop(BrokerId),
     Cut(BrokerId, BrokerId),
@@ -131,8 +156,8 @@ pub(super) struct Signature {
     is_acknowledged: bool,
     /// How many more faults that damage a disk the search may inject; `None` if they have no limit of their own.
     disk_faults_left: Option<usize>,
-    /// The `replica_state` bits of each replica, sorted.
-    replicas: Vec<u32>,
+    /// The `placed_state` of each replica, sorted.
+    replicas: Vec<(u32, Vec<u32>)>,
 }
 
 #[derive(Clone, Debug)]
@@ -153,7 +178,9 @@ impl Trial {
 
     pub fn faults(&self) -> impl Iterator<Item = InjectedFault> {
         self.events.iter().filter_map(|event| match event {
-            Event::Fault(kind, broker) => Some(InjectedFault { kind: *kind, broker: broker.0 }),
+            Event::Fault(kind, broker) | Event::RackFault(kind, broker) => {
+                Some(InjectedFault { kind: *kind, broker: broker.0 })
+            }
             _ => None,
         })
     }
@@ -195,9 +222,10 @@ impl Trial {
             if kind == FaultKind::Isolate && self.links_to_servers(broker).is_empty() {
                 continue;
             }
-            moves.extend(
-                follow_ups.iter().filter(|(_, applies)| *applies).map(|(then, _)| Move::Fault(kind, broker, *then)),
-            );
+            for reach in [Reach::Broker].into_iter().chain(self.intact_rack(broker).map(|_| Reach::Rack)) {
+                let follow_ups = follow_ups.iter().filter(|(_, applies)| *applies);
+                moves.extend(follow_ups.map(|(then, _)| Move::Fault(kind, broker, reach, *then)));
+            }
         }
         moves
     }
@@ -205,8 +233,11 @@ impl Trial {
     /// Makes a move. Returns false if the move's record was not acknowledged. Such a run has nothing to lose.
     pub fn make(&mut self, next: Move) -> bool {
         match next {
-            Move::Fault(kind, broker, then) => {
-                self.inject(kind, broker);
+            Move::Fault(kind, broker, reach, then) => {
+                match reach {
+                    Reach::Broker => self.inject(kind, broker),
+                    Reach::Rack => self.inject_into_rack(kind, broker),
+                }
                 match then {
                     AfterFault::Wait => self.wait(),
                     AfterFault::Send => return self.send(self.case.reaction_timeout),
@@ -234,6 +265,7 @@ impl Trial {
         for event in events {
             match *event {
                 Event::Fault(kind, broker) => trial.inject(kind, broker),
+                Event::RackFault(kind, broker) => trial.inject_into_rack(kind, broker),
                 Event::Start(broker) | Event::Resume(broker) | Event::Heal(broker, _) => trial.bring_back(broker),
                 Event::Send | Event::UnacknowledgedSend(_) => trial.send_or_leave_pending(SEND_TIMEOUT),
                 Event::Stop(_) | Event::Cut(..) | Event::HoldMetadata(_) | Event::ReleaseMetadata(_) => {
@@ -289,7 +321,7 @@ impl Trial {
     pub fn accepts_writes_with_one_down(&self) -> bool {
         self.distinct_replicas(|health| health == Health::Healthy).into_iter().all(|broker| {
             let mut trial = self.clone();
-            trial.make(Move::Fault(FaultKind::Crash, broker, AfterFault::Wait)) && trial.make(Move::Send)
+            trial.make(Move::Fault(FaultKind::Crash, broker, Reach::Broker, AfterFault::Wait)) && trial.make(Move::Send)
         })
     }
 
@@ -297,7 +329,8 @@ impl Trial {
     pub fn brokers_down_to_stop_writes(&self) -> usize {
         let mut trial = self.clone();
         let still_accepts = self.case.replicas.iter().take_while(|broker| {
-            trial.make(Move::Fault(FaultKind::Crash, **broker, AfterFault::Wait)) && trial.clone().make(Move::Send)
+            trial.make(Move::Fault(FaultKind::Crash, **broker, Reach::Broker, AfterFault::Wait))
+                && trial.clone().make(Move::Send)
         });
         still_accepts.count() + 1
     }
@@ -305,18 +338,34 @@ impl Trial {
     // ── the abstract state ──
 
     pub fn signature(&self, disk_faults_left: Option<usize>) -> Signature {
-        Signature {
-            case: self.case.index,
-            is_acknowledged: self.is_acknowledged(),
-            disk_faults_left,
-            replicas: self.replica_states(),
-        }
+        let mut replicas = Vec::from_iter(self.case.replicas.iter().map(|broker| self.placed_state(*broker)));
+        replicas.sort_unstable();
+        Signature { case: self.case.index, is_acknowledged: self.is_acknowledged(), disk_faults_left, replicas }
     }
 
     pub fn replica_states(&self) -> Vec<u32> {
         let mut states = Vec::from_iter(self.case.replicas.iter().map(|broker| self.replica_state(*broker)));
         states.sort_unstable();
         states
+    }
+
+    /// The rack of each replica.
+    pub fn racks(&self) -> Vec<Option<&str>> {
+        self.case.replicas.iter().map(|broker| rack_of(&self.world.cluster, *broker)).collect()
+    }
+
+    /// The broker's rack, if that can fail as one now.
+    fn intact_rack(&self, broker: BrokerId) -> Option<&Rack> {
+        self.case.rack_with(broker).filter(|rack| rack.brokers.iter().all(|id| self.health(*id) == Health::Healthy))
+    }
+
+    /// The state of a replica, and those of the replicas that can fail together with it.
+    fn placed_state(&self, broker: BrokerId) -> (u32, Vec<u32>) {
+        let brokers = self.intact_rack(broker).map_or(&[][..], |rack| &rack.brokers);
+        let in_rack = brokers.iter().filter(|id| self.case.replicas.contains(id));
+        let mut states = Vec::from_iter(in_rack.map(|id| self.replica_state(*id)));
+        states.sort_unstable();
+        (self.replica_state(broker), states)
     }
 
     /// The facts about a replica that decide elections and the record's fate, one bit for each.
@@ -364,7 +413,7 @@ impl Trial {
     fn distinct_replicas(&self, is_wanted: impl Fn(Health) -> bool) -> Vec<BrokerId> {
         let mut seen = std::collections::BTreeSet::new();
         let wanted = self.case.replicas.iter().copied().filter(|broker| is_wanted(self.health(*broker)));
-        wanted.filter(|broker| seen.insert(self.replica_state(*broker))).collect()
+        wanted.filter(|broker| seen.insert(self.placed_state(*broker))).collect()
     }
 
     fn health(&self, broker: BrokerId) -> Health {
@@ -470,6 +519,16 @@ impl Trial {
 
     pub fn inject(&mut self, kind: FaultKind, broker: BrokerId) {
         self.events.push(Event::Fault(kind, broker));
+        self.fail(kind, broker);
+    }
+
+    fn inject_into_rack(&mut self, kind: FaultKind, broker: BrokerId) {
+        self.events.push(Event::RackFault(kind, broker));
+        let case = self.case.clone();
+        case.rack_with(broker).iter().flat_map(|rack| &rack.brokers).for_each(|id| self.fail(kind, *id));
+    }
+
+    fn fail(&mut self, kind: FaultKind, broker: BrokerId) {
         match kind {
             FaultKind::Isolate => {
                 // Only the links to brokers and controllers are cut. Clients still reach the broker.
@@ -520,7 +579,9 @@ impl Trial {
     }
 
     fn repair(&mut self, broker: BrokerId) {
-        self.bring_back(broker);
+        let case = self.case.clone();
+        let is_in_rack = |id: &BrokerId| case.rack_with(broker).is_some_and(|rack| rack.brokers.contains(id));
+        case.bystanders().filter(is_in_rack).chain([broker]).for_each(|id| self.bring_back(id));
         self.wait();
     }
 
@@ -540,8 +601,9 @@ impl Trial {
     }
 
     pub fn heal(&mut self, broker: BrokerId) {
-        let others = self.case.replicas.iter().filter(|id| **id != broker && self.health(**id) == Health::Isolated);
-        let isolated = Vec::from_iter(others.map(|id| NodeId::Broker(*id)));
+        let all = self.case.replicas.iter().copied().chain(self.case.bystanders());
+        let others = all.filter(|id| *id != broker && self.health(*id) == Health::Isolated);
+        let isolated = Vec::from_iter(others.map(NodeId::Broker));
         let mut healed = self.links_of(broker);
         if !isolated.is_empty() {
             let cluster = &self.world.cluster;

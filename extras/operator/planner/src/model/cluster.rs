@@ -272,8 +272,11 @@ impl Cluster {
         Ok(crashes)
     }
 
-    pub fn session_timeout_seconds(&self) -> u64 {
-        self.samples.controller.session_timeout.micros().0.div_ceil(1_000_000)
+    /// The longest that a crash goes unnoticed. The controller looks for expired sessions only periodically.
+    pub fn seconds_to_notice_a_crash(&self) -> String {
+        let controller = &self.samples.controller;
+        let tenths = (controller.session_timeout.micros().0 + controller.session_check_interval().0 + 50_000) / 100_000;
+        format!("{}.{}", tenths / 10, tenths % 10)
     }
 
     pub fn apply(&mut self, partition: usize, event: Event) -> Result<(), String> {

@@ -38,6 +38,8 @@ impl Planner {
                 self.withhold(answer, describe_gap(flaw));
             }
             if answer.outcome == Outcome::Unknown {
+                // Whatever else the input seems to lack may be in the merged file.
+                answer.steps.retain(|_| flaw != Gap::Merge);
                 answer.steps.push(self.step_against(flaw));
             }
             return draft;
@@ -63,6 +65,10 @@ impl Planner {
             Gap::Terraform => {
                 Step::lookup("Paste the output of this command instead.", self.tool("topics", "--describe"))
             }
+            Gap::Merge => Step::lookup(
+                format!("Run `{}` for this cluster, and paste its output instead.", self.layout.merging_command),
+                None,
+            ),
             Gap::UnreadablePlan | Gap::UnreadableRows => {
                 Step::lookup("Correct the lines that were not understood.", None)
             }

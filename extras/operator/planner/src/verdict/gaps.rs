@@ -14,6 +14,7 @@ pub(super) fn describe_gap(gap: Gap) -> &'static str {
              them up."
         }
         Gap::Terraform => "The input lists no partitions, and not all of its settings could be read.",
+        Gap::Merge => "The input defines the same nodes more than once, and doesn't show which values count.",
         Gap::ControllerTimeout => "The requests that need a controller timed out.",
         Gap::UnreadablePlan => "Part of the reassignment plan could not be read.",
         Gap::UnreadableRows => "Some entries in the input could not be read.",

@@ -95,7 +95,7 @@ fn a_rack_fails_as_a_whole() {
 #[test]
 fn a_crash_gives_the_wait_for_the_session_and_that_for_a_dead_machine() {
     let reason = what_if(&planner(CLUSTER), 1, Fault::Crash).reason;
-    assert!(reason.contains("up to 9 s") && reason.contains("request.timeout.ms, which is 30 s"), "{reason}");
+    assert!(reason.contains("up to 10.1 s") && reason.contains("request.timeout.ms, which is 30 s"), "{reason}");
 }
 
 /// ReplicationControlManager.handleBrokerUnfenced elects from the ISR only.

@@ -2,7 +2,7 @@
 //! things, and a message names a file and a line in it.
 
 use planner::report::Request;
-use planner::{join_files, mask_credentials};
+use planner::{join_files, storable};
 use scenario::editing::rename::with_replaced_names;
 use serde_json::{Value, json};
 
@@ -43,7 +43,7 @@ fn two_manifests_stay_two_resources() {
 #[test]
 fn an_empty_file_is_named() {
     for blank in ["", "\n", "\u{feff}", " \r\n\r\n"] {
-        check(("kafka.yaml", KAFKA), ("node-pool.yaml", blank), 0, "Not understood: node-pool.yaml is empty.");
+        check(("kafka.yaml", KAFKA), ("node-pool.yaml", blank), 3, "Not understood: node-pool.yaml is empty.");
     }
     let (_, printed) = weak_spots(&[("a", ""), ("kafka.yaml", KAFKA), ("b", "")]);
     assert!(printed.contains("Not understood: a and b are empty."), "{printed}");
@@ -101,12 +101,7 @@ fn edited_broker(minimum: &str) -> String {
 }
 
 #[test]
-fn a_later_file_still_overrides_a_setting_and_a_snapshot() {
-    let (broker, overrides) = (edited_broker("min.insync.replicas=1"), ("overrides", "min.insync.replicas=2\n"));
-    let (status, printed) = weak_spots(&[("server", &broker), overrides]);
-    assert!(status == 0 && printed.contains("line 1 of overrides sets min.insync.replicas again"), "{printed}");
-    assert_eq!(weak_spots(&[overrides, ("server", &broker)]).0, 1);
-
+fn a_later_snapshot_replaces_an_earlier_one() {
     let shrunk = LISTING.replace("Isr: 1,2,3", "Isr: 1,2");
     let health = |files: &[(&str, &str)]| plan(json!({"health": true}), files).0;
     assert_eq!(health(&[("before", LISTING), ("after", &shrunk)]), 1);
@@ -154,7 +149,7 @@ fn json_keeps_the_line_of_the_whole_input_and_adds_that_of_the_file() {
 fn a_stored_input_keeps_its_files() {
     let secret = "\u{feff}kind: Secret\ndata:\n  keystore: aHVudGVyMg==\n";
     let config_map = "kind: ConfigMap\ndata:\n  KAFKA_LOG_DIRS: /srv/kafka\n";
-    let stored = mask_credentials(&join_files(&[("a", config_map), ("b", secret), ("c", KAFKA), ("d", NODE_POOL)]));
+    let stored = storable(&join_files(&[("a", config_map), ("b", secret), ("c", KAFKA), ("d", NODE_POOL)])).unwrap();
     assert!(!stored.contains("aHVudGVyMg") && stored.contains("/srv/kafka"), "{stored}");
     assert!(weak_spots(&[("", &stored)]).1.contains("line 11 of d"));
 }

@@ -123,6 +123,7 @@ fn the_typescript_types_are_those_of_the_planner() {
         Weakness::decl,
         Decision::decl,
         Verdict::decl,
+        planner::loss::decision::Spoiler::decl,
         IncidentRow::decl,
         IncidentRuns::decl,
         IncidentRun::decl,

@@ -38,7 +38,7 @@ pub fn search(text: &str, request: LossRequest) -> LossReport {
 /// The number of faults in the story that the search finds, if any.
 /// That story has to pass `highwater check`, keep to the request, and lose its record.
 #[track_caller]
-fn fewest_for(text: &str, request: LossRequest) -> Option<usize> {
+pub fn fewest_for(text: &str, request: LossRequest) -> Option<usize> {
     let LossOutcome::Lost { story: text, faults, .. } = search(text, request.clone()).outcome else { return None };
     let story = Story::parse(&text, TOOLS).unwrap_or_else(|error| panic!("{error}\n{text}"));
     let mut runner = scenario::runner::run(&story).unwrap_or_else(|error| panic!("{error}\n{text}"));

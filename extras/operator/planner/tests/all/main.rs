@@ -4,6 +4,7 @@
 
 mod advice;
 mod agreement;
+mod all_clears;
 mod answers;
 mod applications;
 mod assurances;
@@ -36,6 +37,7 @@ mod remedies;
 mod report;
 mod restored;
 mod round_trip;
+mod rules;
 mod secrets;
 mod sizes;
 mod sound;

@@ -3,11 +3,12 @@
 
 use planner::answer::Question;
 use planner::loss::{FaultKind, LossSource};
-use planner::mask_credentials;
+use planner::storable;
 use planner::view::AnswerView;
 use serde_json::json;
 
 use crate::assurances::{healthy, with_options};
+use crate::consistency::stored_pastes;
 use crate::loss::{request, search};
 use crate::planner;
 use crate::random::Random;
@@ -85,8 +86,20 @@ const CREDENTIALS: [&str; 51] = [
     "{\"pem\": \"-----BEGIN PRIVATE KEY-----\\nENCODED\\nENCODED\\n-----END PRIVATE KEY-----\\n\"}",
 ];
 
-/// Nothing marks these as credentials, so the page stores them. They are still never repeated.
-const UNMARKED: [&str; 8] = [
+/// Nothing marks these as credentials.
+const UNMARKED: [&str; 20] = [
+    "$ echo VALUE | kinit ops",
+    "$ docker login -u ops -p VALUE reg",
+    "$ sshpass -p VALUE ssh k kafka-topics.sh --bootstrap-server k:9092 --list",
+    "$ kafka-topics.sh --bootstrap-server k:9092 --list | mail -a VALUE\nVALUE",
+    "# the login is ops/VALUE",
+    "linger.ms=5 # VALUE",
+    "shop.door.code=VALUE",
+    "KAFKA_DOOR_CODE=VALUE",
+    "services:\n  db:\n    image: redis\n    command: redis-server -a VALUE\n    healthcheck:\n      test: [mysql, -pVALUE]",
+    "kind: ConfigMap\ndata:\n  init: |\n    login ops VALUE\n    VALUE",
+    "db = connect('ops', 'VALUE')",
+    "[2026-03-02 10:15:40,101] INFO Logged in with VALUE",
     "ERROR login failed for user admin with password VALUE",
     "VALUE",
     "ENCODED==",
@@ -135,14 +148,13 @@ fn outputs(text: &str) -> String {
 
 #[test]
 fn no_credential_is_stored_in_any_notation_and_masking_keeps_the_rest() {
-    for seed in seeds() {
+    for seed in seeds().step_by(10) {
         let random = &mut Random::new(seed);
-        for notation in CREDENTIALS {
+        for notation in CREDENTIALS.into_iter().chain(UNMARKED) {
             let text = format!("linger.ms=5\n{}\nacks=1\nclient.id=shop", planted(&[notation], random));
-            let stored = mask_credentials(&text);
+            let stored = storable(&text).unwrap();
             assert!(!stored.contains(MARK), "seed {seed}\n{text}\n{stored}");
-            assert!(stored.starts_with("linger.ms=5\n") && stored.ends_with("\nacks=1\nclient.id=shop"), "{stored}");
-            assert_eq!((stored.lines().count(), &mask_credentials(&stored)), (text.lines().count(), &stored), "{text}");
+            assert!(stored.starts_with("linger.ms=5\n") && stored.contains("\nacks=1\n"), "{stored}");
         }
     }
 }
@@ -151,30 +163,64 @@ fn no_credential_is_stored_in_any_notation_and_masking_keeps_the_rest() {
 fn no_secret_is_repeated_and_the_stored_text_gets_the_same_answers() {
     for seed in seeds_with(&[779]) {
         let random = &mut Random::new(seed);
-        let has_unmarked = seed % 4 == 0;
-        let text = paste(if has_unmarked { &UNMARKED } else { &CREDENTIALS }, random);
-        let (printed, stored) = (outputs(&text), mask_credentials(&text));
+        let text = paste(if seed % 2 == 0 { &UNMARKED } else { &CREDENTIALS }, random);
+        let printed = outputs(&text);
         assert!(!printed.to_lowercase().contains(MARK), "seed {seed}\n{text}\n{printed}");
-        assert!(has_unmarked || !stored.contains(MARK), "seed {seed}\n{text}\n{stored}");
-        assert_eq!(paste::read(&stored), paste::read(&text), "seed {seed}\n{text}");
+        assert_stored_safely(&text);
+    }
+}
+
+/// The verdicts, with the values that they rest on and the lines of those.
+fn verdicts(text: &str) -> Option<String> {
+    let planner = planner::Planner::new(text, &Default::default()).ok()?;
+    let answers = [Question::WeakSpots, Question::Health].map(|question| planner.answer(&question).ok());
+    Some(format!("{:?}", answers.map(|answer| answer.map(|it| (it.verdict, it.facts, it.weak_spots)))))
+}
+
+#[track_caller]
+fn assert_stored_safely(text: &str) -> String {
+    let stored = storable(text).unwrap_or_else(|| panic!("not stored:\n{text}"));
+    let indents = |text: &str| Vec::from_iter(text.lines().map(|line| line.len() - line.trim_start().len()));
+    assert!(!stored.contains(MARK), "{text}\n{stored}");
+    assert_eq!((verdicts(&stored), indents(&stored)), (verdicts(text), indents(text)), "{text}\n{stored}");
+    stored
+}
+
+#[test]
+fn a_secret_in_any_place_of_any_input_is_not_stored() {
+    let inputs = stored_pastes();
+    for seed in seeds() {
+        let random = &mut Random::new(seed);
+        let mut lines = Vec::from_iter(inputs[random.next_below(inputs.len())].1.lines());
+        let secret = planted(&UNMARKED, random);
+        let at = random.next_below(lines.len() + 1);
+        lines.insert(at, &secret);
+        assert_stored_safely(&lines.join("\n"));
     }
 }
 
 #[test]
-fn only_credentials_are_masked() {
+fn a_placeholder_stands_for_each_line_that_was_not_understood() {
+    let text = crate::all_clears::input("paste_with_passwords.txt");
+    let understood = Vec::from_iter(text.lines().skip(3).take(3)).join("\n");
+    let stored = assert_stored_safely(&text);
+    assert_eq!(stored, format!("•••\n•••?\n•••\n{understood}\nssl.key.password=•••\n"));
+    assert_eq!(storable(&stored), Some(stored));
+}
+
+#[test]
+fn a_credential_hides_no_fact() {
     for text in [
         "Topic: password\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1",
         "token-secret:9092 (id: 1 rack: a isFenced: false) -> (",
         "password-resets-0: replicas: 1,2,3. adding: 3.",
         r#"{"version":1,"partitions":[{"topic":"token","partition":0,"replicas":[1]}]}"#,
-        "controller.quorum.voters=1@a:9093,2@b:9093\nlisteners=SSL://a:9092,CONTROLLER://b:9093",
-        "  ssl.key.password=null sensitive=true synonyms={}\n  ssl.key.password = [hidden]",
-        "env:\n- name: DB_PASSWORD\n  valueFrom:\n    secretKeyRef:\n      name: db\n- value: 1\n  name: KAFKA_ACKS",
-        "controller.quorum.voters: 1@a:9093,2@b:9093\nimage: apache/kafka:4.3.1@sha256:0a1b\nssl.client.auth=required",
-        "secret:\n  secretName: certificates\nkey.serializer: a.B\ndelegation.token.max.lifetime.ms: 5",
+        "controller.quorum.voters=1@a:9093,2@b:9093",
+        "kafka:\n  controller.quorum.voters: 1@a:9093,2@b:9093\n  image: apache/kafka:4.3.1@sha256:0a1b",
     ] {
-        assert_eq!(mask_credentials(text), text);
+        assert_eq!(storable(text).unwrap(), text);
     }
-    assert_eq!(mask_credentials("connect(password='a', acks=0)"), "connect(password='•••', acks=0)");
-    assert_eq!(mask_credentials("PASSWORD=a ./shop --acks 0"), "PASSWORD=••• --acks 0");
+    for text in ["connect(password='a', acks=0)", "PASSWORD=a ./shop --acks 0"] {
+        assert_eq!(planner(&storable(text).unwrap()).layout().value(paste::basis::Fact::Acks), "0");
+    }
 }

@@ -167,7 +167,7 @@ fn a_template_or_an_included_file_can_set_anything() {
         assert_unknown(&format!("{server}{line}\n"), line, "--min-isr");
     }
     assert_unknown(&edited(&server, "/srv/kafka/a,/srv/kafka/b", "${DATA}"), "log.dirs", "--storage");
-    assert_unknown(&edited(&server, "log.dirs", "#log.dirs"), "listeners", "--storage");
+    assert_unknown(&edited(&server, "log.dirs", "#log.dirs"), "node.id", "--storage");
     assert_unknown(&edited(&server, "=1@k1:9093,2@k2:9093,3@k3:9093", "=${VOTERS}"), "voters", "--voters");
     assert_unknown(&edited(&sound("dynamic-quorum"), ",k2:9093,k3:9093", ""), "bootstrap", "--voters");
     let strimzi = sound("strimzi-with-node-pools");

@@ -485,7 +485,8 @@ fn a_partition_that_differs_from_its_topic_is_named() {
 fn a_diff_is_read_as_the_file_after_the_change() {
     let diff = input("a-diff");
     let git = format!("diff --git a/server.properties b/server.properties\nindex 1a2b3c4..5d6e7f8 100644\n{diff}");
-    let yaml = "@@ -1,5 +1,5 @@\n kind: Kafka\n spec:\n   kafka:\n     config:\n       default.replication.factor: 3\n\
+    let yaml = "@@ -1,5 +1,5 @@\n kind: Kafka\n spec:\n   kafka:\n     storage: {type: persistent-claim}\n     \
+                config:\n       default.replication.factor: 3\n\
                 -      min.insync.replicas: 1\n+      min.insync.replicas: 2";
     for text in [
         diff.clone(),
