@@ -1,7 +1,7 @@
 // The map's focus, keys and layout, and the browser's history. lesson_map.test.ts has where its entries lead.
 
 import assert from 'node:assert/strict';
-import { playUntil } from '../browser/clock.mjs';
+import { playFor, playUntil, untilLaidOut } from '../browser/clock.mjs';
 import { control, laptop, phone } from '../browser/controls.mjs';
 import { of, openPage, waitForEngine } from '../browser/site.mjs';
 import { site, test } from '../browser/test.mjs';
@@ -59,4 +59,26 @@ test('the map by keyboard and on a phone, and Back from one of its stories', asy
   await control(map(page), 'kafka-topics --describe').tap();
   await page.locator('.console-tab').getByText('PartitionCount').first().waitFor();
   assert.deepEqual(problems, []);
+});
+
+test('the rows come back from a story in the places that they had', async () => {
+  const { page } = await openPage(site, laptop);
+  await page.goto(site.address);
+  await waitForEngine(page);
+  const choose = async (entry) => {
+    await page.locator('.map-button:visible').click();
+    await control(map(page), entry).click();
+  };
+  const places = async () => {
+    await untilLaidOut(page);
+    return page.locator('.st-row').evaluateAll((rows) => rows.map((row) => row.getBoundingClientRect().toJSON()));
+  };
+  await choose(/Isolate the leader/);
+  await page.locator('.st-tape').first().waitFor();
+  await playFor(page, 1000);
+  await control(page, 'Pause').click();
+  const left = await places();
+  await choose(/^The controller/);
+  await control(page, 'Back to your run').click();
+  assert.deepEqual([await places(), await of(page, 'playing')], [left, undefined]);
 });

@@ -38,6 +38,8 @@ type Script = {
 /** Up to this multiple of its preferred height, an embed's stage keeps its rows and gives the rest to its cards. */
 const MAX_SLACK = 1.3;
 
+const hasSender = ({ cards }: StagePlan) => cards.some(({ sendsTo }) => sendsTo !== undefined);
+
 export class StageView {
   readonly #stillParts = createElement('div', 'st-shapes');
   readonly #movingParts = createElement('div', 'st-shapes st-motion');
@@ -69,6 +71,8 @@ export class StageView {
   #isSizeUnobserved = false;
   /** Null on the full page. */
   #heldHeight: HeldHeight | null = null;
+  /** Whether the last plan had a card with the send button. */
+  #hadSender = false;
   #frame: Frame | null = null;
   #scene: StageScene | null = null;
   /** The last requested viewport (the part of the board that the engine sends), as JSON. */
@@ -221,8 +225,9 @@ export class StageView {
     const isResized = differs('--stage-natural-height', natural) || differs('--stage-preferred-height', preferred);
     style?.setProperty('--stage-natural-height', `${natural}`);
     style?.setProperty('--stage-preferred-height', `${preferred}`);
-    // The corner changes the stage's height. Left to `#draw`, it would have the first picture laid out twice.
-    if (this.#root.dataset.format === undefined) this.#offerCorner(format, plan);
+    // The corner changes the stage's height. Left to `#draw`, it would come after the measuring, and if the height
+    // then returns to what it was, as on the way back from a story, no observer would report that.
+    if (hasSender(plan) !== this.#hadSender) this.#offerCorner(format, plan);
     // Measuring forces a layout, but without it the rows would flicker as the page grows. A hidden stage has no width.
     if ((isResized || this.#isSizeUnobserved) && this.#root.clientWidth > 0) this.#availableSize = null;
     if (isResized && !this.#isSizeUnobserved) {
@@ -237,9 +242,9 @@ export class StageView {
   }
 
   /** The page puts its switch between clusters into the free corner above the producer's card. */
-  #offerCorner(format: string, { cards }: StagePlan): void {
-    const hasCorner = format === 'wide' && cards.some(({ sendsTo }) => sendsTo !== undefined);
-    this.#root.parentElement?.toggleAttribute('data-has-corner', hasCorner);
+  #offerCorner(format: string, plan: StagePlan): void {
+    this.#hadSender = hasSender(plan);
+    this.#root.parentElement?.toggleAttribute('data-has-corner', format === 'wide' && this.#hadSender);
   }
 
   #resize(hasNewFont: boolean): void {
