@@ -90,7 +90,7 @@ function fitIntoRoom(lines: HTMLElement, room: HTMLElement, text: string, shortT
   const kept = shortText || text;
   const sentences = [kept, ...beginnings(kept, SENTENCE_END)];
   if (sentences.some((start) => fitsAs('short', start))) return;
-  [...beginnings(sentences.at(-1) ?? '', WORD_END), ''].some((start) => fitsAs('cut', start));
+  if (!beginnings(sentences.at(-1) ?? '', WORD_END).some((start) => fitsAs('cut', start))) fitsAs('short');
 }
 
 /** A tap on words that are cut short opens them over the stage. They stay there even if the run goes on. */

@@ -177,8 +177,8 @@ function timeNotes(state: StateWithRun): TemplateResult {
   const speedNote = slowdown
     ? html`<span class="speed-note">${speedName(words, slowdown / pace.speed)}</span>`
     : nothing;
-  return html`${shownRun.isFreePlay && shownRun.board.ackTimes ? scaleNote : nothing}<p
-    class="fold-note">${playbackNote(state) || speedNote}</p>`;
+  return html`<div class="time-notes"><p class="fold-note">${playbackNote(state) || speedNote}</p>
+    ${shownRun.isFreePlay && shownRun.board.ackTimes ? scaleNote : nothing}</div>`;
 }
 
 /** A shortened wait, a burst of similar events, what the curve of steady sending shows, or the story's step. */

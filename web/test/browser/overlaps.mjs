@@ -87,11 +87,11 @@ export function overlappingTexts() {
  */
 export function clippedTexts() {
   const root = /** @type {ShadowRoot} */ (document.querySelector('highwater-playground')?.shadowRoot);
-  // A band's label leaves out whole words.
+  // A band's label leaves out whole words, and the time bar whole notes.
+  const unread = '.unseen, .skip, .st-motion, .band-label, .time-notes, textarea, option';
   const isShown = (/** @type {Element} */ element) =>
-    element.closest(
-      '.unseen, .skip, .st-motion, .band-label, textarea, option, details:not([open]) > :not(summary)',
-    ) === null && element.checkVisibility({ visibilityProperty: true, opacityProperty: true });
+    element.closest(`${unread}, details:not([open]) > :not(summary)`) === null &&
+    element.checkVisibility({ visibilityProperty: true, opacityProperty: true });
   /** @type {(box: DOMRect, within: Element | null, slack: number) => boolean} */
   const isCut = (box, within, slack) => {
     let [across, down] = [true, true];
