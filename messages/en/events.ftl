@@ -216,8 +216,8 @@ event-elr-changed = { COUNT($to) ->
    *[other] The ELR changed from { COUNT($from) ->
         [0] empty
        *[other] { JOIN($from, separator: ",") }
-    } to { JOIN($to, separator: ",") }. Its members are outside the ISR, but have every committed record and can be
-        elected.
+    } to { JOIN($to, separator: ",") }. Its members are outside the ISR, but the controller trusts them to have
+        every committed record.
 }
 event-leader-elected = { $to ->
     [none] { $from ->

@@ -771,16 +771,10 @@ narration-steady-stopped = The producer has stopped sending.
 
 # After "Record D is safe."
 narration-lesson-fetched = { $followers ->
-    [1] The follower has
-    [2] Both followers have
-   *[other] All { $followers } followers have
-} fetched it from the leader{ $have_told ->
-    [true] , and { $followers ->
-        [1] its next fetch
-       *[other] their next fetches
-    } told the leader so.
-   *[false] { "." }
-}
+    [1] The follower has fetched it from the leader, and its next fetch
+    [2] Both followers have fetched it from the leader, and their next fetches
+   *[other] All { $followers } followers have fetched it from the leader, and their next fetches
+} told the leader so.
 narration-lesson-waited = Record { $name } is now safe, after waiting { DURATION($wait) } for { broker-list }.
 narration-lesson-at-risk = { $acks ->
     [0] With acks=0, record { $name } counts as sent, but only broker { $broker } has it.
@@ -827,7 +821,7 @@ narration-lesson-traffic = { $acks ->
     [all] Under traffic, acks=all makes each write wait, but puts none at risk.
    *[other] With acks={ $acks }, writes are quicker, but the newest ones are at risk.
 }
-narration-lesson-one-new-leader = Each partition has its own leader, and only { $partition } needed a new one.
+narration-lesson-one-new-leader = Each partition has one leader, and only { $partition } needed a new one.
 narration-tour-end = Broker { $broker } leads { $name } again, which ends the tour.
 narration-tour-end-text = With acks=all, a record is acknowledged only once every in-sync replica has it.
 # $with_all of the lost $records were sent with acks=all.

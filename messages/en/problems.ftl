@@ -282,9 +282,9 @@ fault-held = { $capital ->
    *[false] messages between { $ends } are being held
 }
 fault-slow-link = { $capital ->
-    [true] The link between { $ends } adds { DURATION($by) } to each message
-   *[false] the link between { $ends } adds { DURATION($by) } to each message
-}
+    [true] The
+   *[false] the
+} link between { $ends } delays messages by up to { DURATION($by) }
 fault-slow-disk = { fault-nodes }{ fault-also } { COUNT($nodes) ->
     [1] has a slow disk, which adds
    *[other] have slow disks, which add

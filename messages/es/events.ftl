@@ -223,10 +223,10 @@ event-reason-never-caught-up = el broker { $broker } no había alcanzado ni una 
 event-reason-caught-up = el broker { $broker } alcanzó el high watermark
 # en: 82af8fac
 event-proposal-refused = El controlador rechazó el ISR que propuso el broker { $broker }. { error-explained }
-# en: 90faebcb
+# en: af311300
 event-elr-changed = { COUNT($to) ->
     [0] El ELR se vació; era { $from }.
-   *[other] ELR { $from } → { $to }. Sus miembros tienen todos los registros confirmados y pueden liderar, aunque no estén en el ISR.
+   *[other] ELR { $from } → { $to }. Sus miembros no están en el ISR, pero el controlador confía en que tienen todos los registros confirmados.
 }
 # en: a3e98015
 event-leader-elected = { $to ->

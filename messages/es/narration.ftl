@@ -758,17 +758,11 @@ narration-steady-short-window = Con acks={ $acks }, un registro está en riesgo 
 narration-steady-unknown-partitions = El productor todavía no sabe que el topic ha crecido en { narration-steady-partitions }.
 # en: 7ec08c8a
 narration-steady-stopped = El productor ha dejado de enviar.
-# en: f9610b3a
+# en: 7cc296d5
 narration-lesson-fetched = { $followers ->
-    [1] El seguidor lo ha
-    [2] Ambos seguidores lo han
-   *[other] Los { $followers } seguidores lo han
-} copiado del líder{ $have_told ->
-    [true] , que lo supo por { $followers ->
-        [1] su siguiente fetch.
-       *[other] sus siguientes fetch.
-    }
-   *[false] { "." }
+    [1] El seguidor lo ha copiado del líder, que lo supo por su siguiente fetch.
+    [2] Ambos seguidores lo han copiado del líder, que lo supo por sus siguientes fetch.
+   *[other] Los { $followers } seguidores lo han copiado del líder, que lo supo por sus siguientes fetch.
 }
 # en: 1620e790
 narration-lesson-waited = El registro { $name } ya está a salvo, tras esperar { DURATION($wait) } por { broker-list }.
@@ -831,8 +825,8 @@ narration-lesson-traffic = { $acks ->
     [all] Con tráfico, acks=all hace esperar cada escritura, pero no la arriesga.
    *[other] Con acks={ $acks } se escribe más rápido, pero lo más reciente corre peligro.
 }
-# en: 2f11df33
-narration-lesson-one-new-leader = Cada partición tiene su líder, y solo { $partition } necesitó otro.
+# en: 8efbe85c
+narration-lesson-one-new-leader = Cada partición tiene un líder, y solo { $partition } necesitó otro.
 # en: 8742349b
 narration-tour-end = El broker { $broker } vuelve a liderar { $name }. Fin del recorrido.
 # en: 28c372dd

@@ -286,11 +286,11 @@ fault-held = { $capital ->
     [true] Los mensajes entre { $ends } están retenidos
    *[false] los mensajes entre { $ends } están retenidos
 }
-# en: eeeb5b31
+# en: d1400c29
 fault-slow-link = { $capital ->
-    [true] La conexión entre { $ends } añade { DURATION($by) } a cada mensaje
-   *[false] la conexión entre { $ends } añade { DURATION($by) } a cada mensaje
-}
+    [true] La
+   *[false] la
+} conexión entre { $ends } retrasa los mensajes hasta { DURATION($by) }
 # en: ec7492a5
 fault-slow-disk = { fault-nodes }{ fault-also } { COUNT($nodes) ->
     [1] tiene un disco lento, que añade

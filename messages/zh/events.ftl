@@ -194,10 +194,10 @@ event-reason-never-caught-up = Broker { $broker } 一次也没有追上这个 Le
 event-reason-caught-up = Broker { $broker } 已到达高水位
 # en: 82af8fac
 event-proposal-refused = 控制器拒绝了 Broker { $broker } 提议的 ISR。{ error-explained }
-# en: 90faebcb
+# en: af311300
 event-elr-changed = { COUNT($to) ->
     [0] ELR 被清空；原来是 { $from }。
-   *[other] ELR { $from } → { $to }。其成员拥有全部已提交记录，虽不在 ISR 中，也可以当选。
+   *[other] ELR { $from } → { $to }。其成员不在 ISR 中，但控制器认为它们拥有全部已提交记录。
 }
 # en: a3e98015
 event-leader-elected = { $to ->

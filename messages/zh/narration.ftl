@@ -673,15 +673,12 @@ narration-steady-short-window = 使用 acks={ $acks } 时，记录在提交之�
 narration-steady-unknown-partitions = 生产者还不知道主题增加了 { narration-steady-partitions }。
 # en: 7ec08c8a
 narration-steady-stopped = 生产者已停止发送。
-# en: f9610b3a
+# en: 7cc296d5
 narration-lesson-fetched = { $followers ->
     [1] Follower 已
     [2] 两个 Follower 都已
    *[other] { $followers } 个 Follower 都已
-}从 Leader 拉取了它{ $have_told ->
-    [true] ，并通过下一次拉取告知了 Leader。
-   *[false] 。
-}
+}从 Leader 拉取了它，并通过下一次拉取告知了 Leader。
 # en: 1620e790
 narration-lesson-waited = 记录 { $name } 为 { broker-list } 等了 { DURATION($wait) }，现在安全了。
 # en: 12485842
@@ -741,8 +738,8 @@ narration-lesson-traffic = { $acks ->
     [all] 有流量时，acks=all 让每次写入都等待，但不会让它有风险。
    *[other] 使用 acks={ $acks }，写入更快，但最新的写入有风险。
 }
-# en: 2f11df33
-narration-lesson-one-new-leader = 每个分区都有自己的 Leader，只有 { $partition } 需要更换。
+# en: 8efbe85c
+narration-lesson-one-new-leader = 每个分区有一个 Leader，只有 { $partition } 需要更换。
 # en: 8742349b
 narration-tour-end = Broker { $broker } 再次成为 { $name } 的 Leader，导览到此结束。
 # en: 28c372dd

@@ -263,10 +263,10 @@ fault-held = { $capital ->
     [true] { $ends } 之间的消息被扣留
    *[false] { $ends } 之间的消息被扣留
 }
-# en: eeeb5b31
+# en: d1400c29
 fault-slow-link = { $capital ->
-    [true] { $ends } 之间的连接使每条消息延迟 { DURATION($by) }
-   *[false] { $ends } 之间的连接使每条消息延迟 { DURATION($by) }
+    [true] { $ends } 之间的连接使消息最多延迟 { DURATION($by) }
+   *[false] { $ends } 之间的连接使消息最多延迟 { DURATION($by) }
 }
 # en: ec7492a5
 fault-slow-disk = { fault-nodes } 的磁盘{ fault-also }很慢，每次追加要多花 { DURATION($by) }

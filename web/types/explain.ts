@@ -768,6 +768,10 @@ outcomes: Array<Note>,
  */
 tail: Array<Note>, 
 /**
+ * From this offset on, no other replica has its records.
+ */
+onlyCopiesFrom?: number, 
+/**
  * What it has truncated last. The page shows it for a moment, in place of `tail`.
  */
 truncation?: Truncation, 

@@ -86,6 +86,9 @@ pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
 
 /// The positions from `first` to `last` that have a moment, and `first` and `last` themselves.
 fn positions_to_narrate(view: &SessionView, first: u64, last: u64) -> Set<u64> {
+    // An instantaneous act may take several steps, and the cluster is never in the states between them.
+    let act = view.session().acts().find(|it| (it.from.position + 1..=it.to.position).contains(&first));
+    let first = act.filter(|it| it.from.time == it.to.time).map_or(first, |it| it.to.position.min(last));
     let moments = view.session().history().track().moments_from(first);
     let moments = Vec::from_iter(moments.take_while(|moment| moment.position <= last));
     let spaced = moments.iter().step_by(moments.len().div_ceil(MAX_MOMENTS).max(1));

@@ -509,6 +509,11 @@ impl Broker {
         if !is_wrong_broker || !config.rules.version.gives_leader_hints() {
             return None;
         }
+        self.known_leader(partition)
+    }
+
+    /// The leader according to this broker's replica or, if it has none, to its metadata.
+    pub fn known_leader(&self, partition: TopicPartition) -> Option<CurrentLeader> {
         if let Some(hosted) = self.partitions.get(&partition) {
             return Some(hosted.current_leader());
         }

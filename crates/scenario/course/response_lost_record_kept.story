@@ -60,7 +60,7 @@ expect producer-2 acknowledged=2 failed=0
 settle
 expect orders-0 leo=6 hw=6
 expect b3.orders-0@5 value=k2
-say end "The log now has two copies each of C and D." "Both duplicates came from lost responses. With idempotence (the default), the leader would have caught the retry of D, but not the second send() of C."
-focus orders-0@2 orders-0@3 orders-0@4 orders-0@5
+say end "With idempotence, D would have been stored only once." "It is on by default, and lets the leader recognise a retry. It doesn't help when the application calls send() again, because that creates a new record."
+focus orders-0@4 orders-0@5
 show for 10ms
 run 20ms

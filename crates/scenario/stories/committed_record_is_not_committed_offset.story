@@ -15,12 +15,12 @@ run until app received=45
 settle
 run 1s
 begin
-say record "A committed record is one that every in-sync replica has." "The high watermark is 45, so the records up to offset 44 are committed. The consumer, app, has read them all."
+say record "A committed record is one below the high watermark." "The high watermark is 45, so the records up to offset 44 are committed. The consumer, app, has read them all."
 focus orders-0@44 high-watermark
 expect orders-0 leo=45 hw=45 isr=1,2,3
 expect app.orders-0 position=45
 run 1s
-say offset "A committed offset is the place that a group has saved." "The billing group last committed offset 30. The consumer has read up to 45 since then, but that position exists only in its memory."
+say offset "A committed offset is the place that a group has saved." "The billing group last committed offset 30. The consumer's position is now 45, but that exists only in its memory."
 focus orders-0@30 saved-offsets
 expect billing.orders-0 saved=30 lag=15
 run 1s
@@ -50,7 +50,7 @@ expect billing.orders-0 saved=45 lag=0
 expect orders-0 hw=45
 run 20ms
 ---
-   0.000000    -- A committed record is one that every in-sync replica has.
+   0.000000    -- A committed record is one below the high watermark.
    1.000000    -- A committed offset is the place that a group has saved.
    2.000000  > crash app
    2.000000  app crashes

@@ -55,8 +55,8 @@ expect again acknowledged=2 failed=0
 settle
 expect orders.placed-0 leo=6 hw=6
 expect b3.orders.placed-0@5 key=k2
-say end "The log now has two copies each of k1 and k2." "Both duplicates came from lost responses. With idempotence (the default), the leader would have caught the retry of k2, but not the second send() of k1."
-focus orders.placed-0@2 orders.placed-0@3 orders.placed-0@4 orders.placed-0@5
+say end "With idempotence, k2 would have been stored only once." "It is on by default, and lets the leader recognise a retry. It doesn't help when the application calls send() again, because that creates a new record."
+focus orders.placed-0@4 orders.placed-0@5
 show for 10ms
 run 20ms
 ---
@@ -119,4 +119,4 @@ run 20ms
    1.842840    -- The client retries automatically, and k2 is stored twice.
    2.342473  b3 (follower) orders.placed-0: hw 5 → 6
    2.342900  b2 (follower) orders.placed-0: hw 5 → 6
-   2.342900    -- The log now has two copies each of k1 and k2.
+   2.342900    -- With idempotence, k2 would have been stored only once.

@@ -60,7 +60,10 @@ down = down
 canLead = can lead
 canLeadInSync = in sync: can lead
 canLeadOnReturn = can lead once it’s back
-    .short = can lead
+    .short = on return
+# The controller doesn’t know yet that the broker is down or paused.
+mayBeElected = may still be elected
+    .short = electable
 lastKnownLeader = last known leader
     .short = led last
 cannotLead = can’t lead

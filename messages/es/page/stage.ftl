@@ -70,8 +70,11 @@ down = caído
 canLead = elegible
 # en: db431124
 canLeadInSync = en el ISR: elegible
-# en: eba16fd0
+# en: 4a7b97f1
 canLeadOnReturn = elegible cuando vuelva
+    .short = al volver
+# en: b9a472f1
+mayBeElected = aún puede ser elegido
     .short = elegible
 # en: 9342f4a6
 lastKnownLeader = último líder conocido

@@ -69,9 +69,12 @@ down = 宕机
 canLead = 可当选
 # en: db431124
 canLeadInSync = 已同步：可当选
-# en: eba16fd0
+# en: 4a7b97f1
 canLeadOnReturn = 恢复后可当选
-    .short = 可当选
+    .short = 恢复后
+# en: b9a472f1
+mayBeElected = 仍可能被选中
+    .short = 可被选中
 # en: 9342f4a6
 lastKnownLeader = 最后已知的 Leader
     .short = 上任 Leader

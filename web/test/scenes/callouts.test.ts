@@ -3,6 +3,7 @@
 // `HIGHWATER_SEEDS=40` plays more runs, and `HIGHWATER_SEEDS=17..18` chosen ones.
 
 import { expect, it, onTestFinished } from 'vitest';
+import { FREE_PLAY_CLUSTERS } from '../../src/model/playback/free_play';
 import { FREE_PLAY_CLUSTERS, isSendingSteadily } from '../../src/model/playback/free_play';
 import type { Intent } from '../../src/model/store/intent';
 import type { ShownRun } from '../../src/model/store/state';
@@ -116,6 +117,15 @@ it('two notes name the roles in a single log, until the first action', async () 
     expect(notes(picture), nameOf(picture)).toEqual(['The leader takes every write', 'Followers fetch from it']);
   expect((await after('produce orders D')).flatMap(notes)).toEqual([]);
   expect((await freePlay(1)('run 1s')).flatMap(notes)).toEqual([]);
+  // In What if …? and in Story text, the action is a line of the story.
+  const store = newStore();
+  onTestFinished(() => store.close());
+  store.open({ text: `${FREE_PLAY_CLUSTERS[0]}\ncrash b1\nrun 1s` });
+  await untilComputed(store);
+  store.send({ kind: 'at', at: '3.5s' });
+  const pictures = picturesOf(store);
+  expect(textOf(pictures[0]?.shapes ?? [])).toContain('crashed');
+  expect(pictures.flatMap(notes)).toEqual([]);
 });
 
 async function storyAt(name: string, caption: string): Promise<Picture[]> {

@@ -18,7 +18,8 @@ async function stepOf(name: string, at: string) {
   await untilComputed(store);
   store.send({ kind: 'at', at });
   const pictures = picturesOf(store, { inLanguages: [englishWords] }) as [Picture, Picture, Picture];
-  return { pictures, laptop: pictures[0], text: shownRunOf(store).caption?.text ?? '' };
+  const { headline = '', text = '' } = shownRunOf(store).caption ?? {};
+  return { pictures, laptop: pictures[0], headline, text };
 }
 
 const withText = (shapes: readonly Shape[], pattern: RegExp) =>
@@ -32,6 +33,15 @@ it('the caption names the broker to which the controller is sending its news', a
   const { laptop, text } = await stepOf('leadership_drifts_and_is_rebalanced', 'two');
   const [, broker] = /telling (broker \d)/.exec(text) ?? expect.fail(text);
   expect(textOf(laptop.shapes)).toContain(`to ${broker}: ISR changed`);
+});
+
+it('the picture marks the records that the caption names', async () => {
+  const unclean = await stepOf('unclean_election_loses_committed_records', 'waits');
+  expect(unclean.text).toContain('the only copies of records b1 and b2');
+  expect(textOf(partsOf(unclean.laptop.shapes, 'tail'))).toContain('b1–b2');
+  const duplicates = await stepOf('response_lost_record_kept', 'end');
+  expect(textOf(duplicates.laptop.shapes)).toContain('k2 twice');
+  expect(`${duplicates.headline} ${duplicates.text}`.match(/\bk\d/g)).toEqual(['k2']);
 });
 
 it('a session that is said to be renewed has its 9 s again', async () => {

@@ -45,10 +45,12 @@ pub fn of_safe_record(situation: &Situation<'_>, safe: &Fact) -> Option<Lesson> 
             why: vec![isr::lagged(situation)?.says, waited],
         });
     }
-    // The leader doesn't wait to hear from a follower outside the ISR.
-    let (followers, have_told) = (partition.assigned.len() - 1, partition.isr.len() == partition.assigned.len());
-    let why = [say!(Lesson::Fetched, followers, have_told)].into_iter().chain(safe.why.clone()).collect();
-    let have_all_fetched = partition.assigned.iter().all(|broker| record.holders.contains(broker));
+    // A former leader has a copy that it never fetched, and a replica outside the ISR may be one.
+    let have_all_fetched =
+        partition.assigned.iter().all(|it| partition.isr.contains(it) && record.holders.contains(it))
+            && situation.since(Kind::Elected, id).next().is_none();
+    let fetched = say!(Lesson::Fetched, followers = partition.assigned.len() - 1);
+    let why = [fetched].into_iter().chain(safe.why.clone()).collect();
     have_all_fetched.then(|| Lesson { headline: safe.says.clone(), why })
 }
 

@@ -218,7 +218,8 @@ impl<'a> Situation<'a> {
         let is_send = matches!(self.command(), Command::Produce(_)) && self.steady.is_none();
         // A producer has a `state` only while it is down or paused.
         let is_running = |name| self.board.producers.iter().any(|it| it.node == name && it.state.is_none());
-        self.single_record().filter(|record| is_send && is_running(record.producer.as_str()))
+        self.single_record()
+            .filter(|record| is_send && (record.result().is_some() || is_running(record.producer.as_str())))
     }
 
     pub fn name_of(&self, record: RecordId) -> String {

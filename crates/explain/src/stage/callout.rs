@@ -10,6 +10,7 @@ use scenario::session::Session;
 use serde::Serialize;
 use simulation::ground_truth::BatchTruth;
 use simulation::ledger::{Fate, Ledger};
+use view::board::health::min_isr;
 use view::name;
 use view::record::name::Names;
 use view::record::state::{SendState, Storage};
@@ -128,7 +129,7 @@ pub(crate) fn of_lagging_follower(partition: String, broker: i32, limit: i64) ->
 pub(crate) fn of_rejection(session: &Session, partition: TopicPartition, id: RecordId) -> Option<Callout> {
     let cluster = &session.history().world().cluster;
     let registration = cluster.registration(partition)?;
-    let (in_sync, needed) = (registration.isr.len(), cluster.metadata()?.effective_min_insync_replicas(partition));
+    let (in_sync, needed) = (registration.isr.len(), min_isr(cluster, partition)?);
     let broker = registration.leader?.0;
     (in_sync < needed as usize).then(|| Callout {
         kind: CalloutKind::Rejected,

@@ -232,6 +232,11 @@ pub(super) fn truncation(Replica { partition, broker, view, .. }: Replica<'_>) -
     Some(Truncation { looks, notes })
 }
 
+/// The named records at the end of its log that no other replica has, the newest first.
+pub(super) fn only_copies(replica: Replica<'_>) -> impl Iterator<Item = &RecordView> {
+    replica.view.records.iter().rev().take_while(move |record| record.name.is_some() && is_only_copy(replica, record))
+}
+
 pub(super) fn tail_notes(replica: Replica<'_>) -> Vec<Note> {
     let Replica { board, view, .. } = replica;
     // With one of Kafka's safety rules switched off, a diverging record may stay.
@@ -250,7 +255,7 @@ pub(super) fn tail_notes(replica: Replica<'_>) -> Vec<Note> {
         };
         alternatives.push(about(record, note.on_new_line().when(Detail::Forecasts)));
     }
-    if let Some(record) = view.records.last().filter(|last| last.name.is_some() && is_only_copy(replica, last)) {
+    if let Some(record) = only_copies(replica).next() {
         let wording = label!("stage.onlyCopy");
         let note =
             if view.role == ReplicaRole::Offline { Note::fault(wording) } else { Note::new(Look::Strong, 0, wording) };

@@ -80,7 +80,9 @@ pub(super) fn of_replicas(
 }
 
 fn describe(replica: Replica<'_>, prospect: Prospect) -> ProspectNotes {
+    let is_running = !matches!(replica.broker.state, ProcessState::Down | ProcessState::Paused);
     let (spoken, handover) = match prospect {
+        Prospect::CanLead if !is_running => (label!("stage.mayBeElected"), None),
         Prospect::CanLead => (label!("stage.canLead"), None),
         Prospect::CanLeadOnReturn => (label!("stage.canLeadOnReturn"), None),
         Prospect::LastKnownLeader => (label!("stage.lastKnownLeader"), None),
@@ -95,6 +97,7 @@ fn describe(replica: Replica<'_>, prospect: Prospect) -> ProspectNotes {
         Prospect::CanLead if is_in_sync && replica.broker.state == ProcessState::Running => {
             strong(label!("stage.canLeadInSync")).or(label!("stage.canLeadInSync")).or(spoken.clone())
         }
+        Prospect::CanLead if !is_running => Note::new(Look::Plain, priority, spoken.clone()),
         Prospect::CanLead | Prospect::CanLeadOnReturn => strong(spoken.clone()).or(spoken.clone()),
         Prospect::Preferred { .. } => Note {
             stress: Some(Stress { when: Detail::AboutPreferred, priority }),

@@ -32,6 +32,10 @@ pub struct ReplicaNotes {
     pub outcomes: Vec<Note>,
     /// About the end of the log: records that will be truncated, or have no other copy.
     pub tail: Vec<Note>,
+    /// From this offset on, no other replica has its records.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub only_copies_from: Option<i64>,
     /// What it has truncated last. The page shows it for a moment, in place of `tail`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
@@ -68,6 +72,7 @@ pub(super) fn describe(replica: Replica<'_>) -> ReplicaNotes {
         fetch: fetch::of(replica),
         outcomes: log::outcome_notes(replica),
         tail: log::tail_notes(replica),
+        only_copies_from: log::only_copies(replica).last().map(|record| record.offset),
         truncation: log::truncation(replica),
         lag,
         own_watermark: own_watermark(replica.view),

@@ -28,6 +28,18 @@ fn act_lines(story_lines: &[&str]) -> Vec<String> {
     lines(events.filter(|event| matches!(event, Event::Acted { .. })))
 }
 
+/// Broker 2 enters the ELR as its replica is removed. Source: observed on Kafka 4.3.1.
+#[test]
+fn the_elr_is_only_said_to_be_trusted() {
+    let mut session =
+        SessionView::open(&crate::catalog::read("crates/cli/tests/answers/a_removed_replica_stays_in_the_elr.story"))
+            .unwrap();
+    let end = session.timeline(0).end.position;
+    let all = lines(session.events_between(0, end, usize::MAX).into_iter().map(|it| it.event));
+    let line = all.iter().find(|it| it.contains("The ELR changed from empty to 2.")).expect("broker 2 enters it");
+    assert!(line.contains("trusts them") && !line.contains("can be elected"), "{line}");
+}
+
 #[test]
 fn a_restarted_follower_takes_its_high_watermark_from_its_disk() {
     let story = "cluster brokers=3\ntopic t assignment=1,2,3\nproduce t a count=3\nrun 10s\nbegin\n\

@@ -120,10 +120,10 @@ fn only_an_in_sync_replica_can_replace_a_silent_leader() {
 }
 
 #[test]
-fn a_crashed_follower_can_lead_if_its_session_outlasts_the_leaders() {
+fn a_crashed_follower_may_be_elected_if_its_session_outlasts_the_leaders() {
     assert_eq!(one_log().then("crash b2; run 4s; crash b1").prospects(), "2 cannotLead, 3 canLead");
     let mut play = one_log().then("crash b1; run 4s; crash b2");
-    assert_eq!(play.prospects(), "2 canLead, 3 canLead");
+    assert_eq!(play.prospects(), "2 mayBeElected, 3 canLead");
     assert_eq!(play.then("run 6500ms").partition("orders-0").leader, Some(2));
 }
 
@@ -248,13 +248,15 @@ fn check_prospects(play: &mut Play, confirmed: &mut Confirmed) {
             // A silent leader has no mark, and may be elected again when it is back.
             Some((next, _)) if Some(*next) == partition.leader => {}
             Some((next, _)) => {
-                assert!(shown.contains(&(*next, "canLead")), "{context}");
+                let state = board.brokers.iter().find(|it| it.id == *next).unwrap().state;
+                let is_running = !matches!(state, ProcessState::Down | ProcessState::Paused);
+                assert!(shown.contains(&(*next, if is_running { "canLead" } else { "mayBeElected" })), "{context}");
                 confirm(if partition.isr.contains(next) { "from the ISR" } else { "from outside the ISR" });
             }
             // A leader that was only late keeps its place.
             None if !is_gone => {}
             None => {
-                assert!(shown.iter().all(|(_, kind)| *kind != "canLead"), "{context}");
+                assert!(shown.iter().all(|(_, kind)| !["canLead", "mayBeElected"].contains(kind)), "{context}");
                 for (broker, kind) in &shown {
                     let mut returned = clone.clone();
                     // A broker that was cut off during its shutdown completes that first.

@@ -48,7 +48,7 @@ const STEPS: &[(&str, &str, &str)] = &[
     ("switch-to-acks-1", "switch to acks=1", "With acks=1, writes are quicker, but the newest ones are at risk."),
     ("isolate-leader", "isolate the leader", "Broker 1 doesn't know it was replaced."),
     ("reconnect-leader", "reconnect broker 1", "Broker 1 saw the newer epoch, and truncated # acknowledged records."),
-    ("fail-over", "crash broker 1", "Each partition has its own leader, and only orders-0 needed a new one."),
+    ("fail-over", "crash broker 1", "Each partition has one leader, and only orders-0 needed a new one."),
     ("rejoin", "start broker 1 again", "Broker 1 is back in sync."),
     ("elect-preferred", "elect the preferred leader", "In this cluster, you crashed one broker and lost no records."),
 ];

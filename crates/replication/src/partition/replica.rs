@@ -109,8 +109,11 @@ impl Replica {
 
     /// Whether it is at the leader's log end, or was within `lag_time_max`. Source: ReplicaState.isCaughtUp.
     pub fn is_caught_up(&self, leader_log_end_offset: Offset, at: SimTime, lag_time_max: Millis) -> bool {
-        self.log_end_offset == leader_log_end_offset
-            || self.last_caught_up.is_some_and(|caught_up| at.since(caught_up) <= lag_time_max.micros())
+        self.log_end_offset == leader_log_end_offset || self.was_caught_up_within(lag_time_max, at)
+    }
+
+    pub fn was_caught_up_within(&self, lag_time_max: Millis, at: SimTime) -> bool {
+        self.last_caught_up.is_some_and(|caught_up| at.since(caught_up) <= lag_time_max.micros())
     }
 }
 

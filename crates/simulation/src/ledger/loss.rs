@@ -1,9 +1,9 @@
 //! Why a record was lost, and which settings would have kept it.
 //!
 //! The loss is traced to the first leader that took over without the record since it was last kept. The cause is how
-//! that leader was elected, or what had happened to its own copy. A setting is suggested only if it would have changed
-//! this very case: either the record would have been kept, or its send would have failed. Its value is always one that
-//! `durability` recommends.
+//! that leader was elected, or what had happened to its own copy or to all copies. A setting is suggested only if it would
+//! have changed this very case: either the record would have been kept, or its send would have failed. Its value is always
+//! one that `durability` recommends.
 //!
 //! Source: the guarantees of acks, min.insync.replicas, unclean.leader.election.enable and KIP-966.
 //!
@@ -173,7 +173,7 @@ impl Ledger<'_> {
         let at = match (&cause, facts.leadership) {
             (Cause::DeposedLeader { .. }, _) => append.at,
             (Cause::CancelledReassignment, _) => facts.cancelled_at.unwrap_or(result_at),
-            (_, Some(leadership)) => leadership.at,
+            (_, Some(leadership)) => self.last_copy_erased_at(&facts).unwrap_or(leadership.at),
             (_, None) => facts.removals.last().map_or(result_at, |removal| removal.at),
         };
         let is_committed = batch.committed.is_some();
@@ -189,6 +189,12 @@ impl Ledger<'_> {
     fn has_a_copy_survived(&self, facts: &LossFacts<'_>) -> bool {
         let after = |removal: &Removal| facts.leadership.is_some_and(|leadership| removal.step > leadership.step);
         self.holders(facts.batch).next().is_some() || facts.removals.iter().any(after)
+    }
+
+    /// When a power loss or a lost disk took the record's last copy, if that was before a leader took over without it.
+    fn last_copy_erased_at(&self, facts: &LossFacts<'_>) -> Option<SimTime> {
+        let last = facts.removals.last().filter(|removal| removal.cause != LossCause::Truncation)?;
+        (facts.cancelled_at.is_none() && !self.has_a_copy_survived(facts)).then_some(last.at)
     }
 
     /// The settings that would have prevented a duplicate of this batch.
@@ -260,12 +266,15 @@ impl Ledger<'_> {
         let own_removal = facts.removals.iter().filter(before).rfind(|removal| removal.broker == leader);
         let elected = Some((leader, epoch));
         // If the new leader once had the record and its disk lost it, that is the cause, however it was elected.
-        // Otherwise the election is. A clean one can lose only uncommitted records, unless a rule is off.
+        // Otherwise the election is, if a copy was left. A clean one can lose only uncommitted records, unless a rule is off.
         match (own_removal.map(|removal| removal.cause), leadership.election) {
             (Some(LossCause::PowerLoss), _) => {
                 Cause::Unflushed { brokers: facts.hit_by(LossCause::PowerLoss), elected }
             }
             (Some(LossCause::DiskLoss), _) => Cause::DiskLost { brokers: facts.hit_by(LossCause::DiskLoss), elected },
+            (_, Election::Unclean | Election::LastKnownLeader) if self.last_copy_erased_at(facts).is_some() => {
+                self.cause_without_election(facts, append)
+            }
             (_, Election::Unclean) => Cause::UncleanElection { leader, epoch, asked: leadership.asked },
             (_, Election::LastKnownLeader) => Cause::LastKnownLeader { leader, epoch },
             (_, Election::Clean) if facts.batch.committed.is_none() => Cause::NotCopied {

@@ -50,7 +50,7 @@ pub struct Fault {
     pub nodes: Vec<NodeId>,
     /// The other ends of the links. For a fault of a process, the other role of its combined node.
     pub peers: Vec<NodeId>,
-    /// What a slow link or disk adds, in µs.
+    /// What a slow disk adds, or the slowest of the links, in µs.
     pub delay: u64,
     /// The path of a broken disk.
     pub path: Option<Arc<str>>,

@@ -1,16 +1,16 @@
 //! Tells the lines that one press of the page adds for its own sake from the act that the user asked for.
 //!
-//! Links and *What if …?* keep a run only as story text, so such a line is recognised by the lines that run at the same
-//! instant.
+//! Links and *What if …?* keep a run only as story text, so such a line is recognised by the lines around it, most of which run
+//! at the same instant.
 
 use std::mem::discriminant;
 
 use scenario::free_play::{MAX_USUAL_DELAY, PRODUCERS};
-use scenario::language::command::Command;
+use scenario::language::command::{Command, Line};
 use scenario::language::value::{LinksName, NodeName};
 use scenario::runner::ExecutedLine;
 
-use super::act::{links, main_command};
+use super::act::{command_name, links, main_command};
 
 /// Whether `lines[index]` only prepares or completes another act.
 pub fn is_incidental(lines: &[ExecutedLine], index: usize) -> bool {
@@ -50,6 +50,7 @@ pub fn is_incidental(lines: &[ExecutedLine], index: usize) -> bool {
         }),
         // acks is fixed for a producer, so for another value one stops sending, and another is restarted and takes over.
         Rate { every: None, .. } => after.any(sends),
+        Stop(names) if ends_console_input(&lines[..index], names) => true,
         Stop(names) if is_one_client(names) => after.next() == Some(&Start(names.clone())) && after.any(sends),
         Start(names) if is_one_client(names) => before.next() == Some(&Stop(names.clone())) && after.any(sends),
         // Free play's consumer is assigned the partitions that it has yet to read.
@@ -64,6 +65,18 @@ pub fn is_free_play(lines: &[ExecutedLine]) -> bool {
         .iter()
         .find(|it| matches!(it.line.command, Command::Say { .. }))
         .is_some_and(|it| it.line.text.starts_with("say free-play "))
+}
+
+/// Whether this is a console producer that has just sent its input, at the end of which it closes.
+fn ends_console_input(earlier: &[ExecutedLine], names: &[NodeName]) -> bool {
+    let [NodeName::Client(client)] = names else { return false };
+    let is_own_send = |it: &&Line| matches!(&it.command, Command::Produce(produce) if produce.from.name == *client);
+    let mut acts = earlier.iter().rev().map(|it| &*it.line).filter(|it| it.group.acts());
+    acts.next().filter(is_own_send).is_some()
+        && acts.any(|it| {
+            matches!(&it.command, Command::Producer { name, .. } if name == client)
+                && command_name(it) == "console-producer"
+        })
 }
 
 fn started_producer(command: &Command) -> Option<&str> {

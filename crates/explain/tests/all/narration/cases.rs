@@ -337,3 +337,21 @@ fn a_first_send_has_one_caption_while_it_plays_and_its_stations_otherwise() {
     assert_eq!(playing, ["Record D is being written.", paused.last().unwrap()]);
     assert_eq!(paused.len(), 5, "{paused:#?}");
 }
+
+/// Kafka 3.6 doesn't cap the minimum at the number of replicas. Source: Partition.appendRecordsToLeader.
+#[test]
+fn the_callout_of_a_rejection_names_the_leaders_own_minimum() {
+    let story =
+        "cluster brokers=3 kafka=3.6\ntopic orders assignment=1,2 min.insync.replicas=3\nstop b2\nrun 5s\nbegin";
+    let callout = User::of(story).acts("produce orders A", 2).narration().caption.subject.unwrap().callout.unwrap();
+    let wording = serde_json::to_string(&callout.wording).unwrap();
+    assert!(wording.contains(r#""needed":3"#), "{wording}");
+}
+
+#[test]
+fn an_isolated_leader_is_not_said_to_have_fetched_its_own_record() {
+    let mut user = User::new();
+    user.acts("isolate b1", 0).sends("0", "all", 45);
+    assert!(user.captions.iter().any(|it| it.starts_with("Record D is safe.")), "{:#?}", user.captions);
+    assert!(user.captions.iter().all(|it| !it.contains("followers have fetched it")), "{:#?}", user.captions);
+}

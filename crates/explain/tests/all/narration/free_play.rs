@@ -101,7 +101,7 @@ fn a_caption_names_its_partition_when_there_are_several() {
             "The controller created orders-2 with broker 3 as the leader."
         ]
     );
-    user.acts("crash b2", 12).assert_last_caption("Each partition has its own leader, and only orders-1 needed a new one. | Leadership is per partition, so the other 2 keep their leaders. Broker 3 is now the leader of orders-1, in epoch 1.");
+    user.acts("crash b2", 12).assert_last_caption("Each partition has one leader, and only orders-1 needed a new one. | Leadership is per partition, so the other 2 keep their leaders. Broker 3 is now the leader of orders-1, in epoch 1.");
     assert_eq!(
         user.captions[0],
         CRASHED_LEADER

@@ -114,7 +114,8 @@ impl<'a> WhyContext<'a> {
 
     /// Why a member is still in the ISR, and when it will leave if it makes no progress.
     fn why_in_isr(&self, id: TopicPartition, acting: &ActingLeader<'_>, replica: BrokerId) -> Chain {
-        let max_lag = acting.slot.config.broker().replica_lag_time_max.micros();
+        let lag_time_max = acting.slot.config.broker().replica_lag_time_max;
+        let max_lag = lag_time_max.micros();
         let leader = (acting.broker, acting.slot);
         let Some((lag_ends, _)) = self.lag_end(id, leader, replica) else {
             if let Some(obstacle) = self.down_or_paused(NodeId::Broker(acting.broker.id)) {
@@ -123,8 +124,8 @@ impl<'a> WhyContext<'a> {
             }
             // The member is at the leader's log end, so only the end of its session can remove it.
             // Source: Replica.isCaughtUp.
-            let caught_up = acting.leader.replica(replica).and_then(|known| known.last_caught_up);
-            let is_overdue = caught_up.is_none_or(|at| at + max_lag < self.now());
+            let known = acting.broker.remote_replica(id, replica);
+            let is_overdue = !known.is_some_and(|it| it.was_caught_up_within(lag_time_max, self.now()));
             return match self.session_end(replica) {
                 Some(ends) => maybe(self.process_obstacle(NodeId::Broker(replica))).then(one(ends)),
                 None => one(Fact::AtLeadersEnd { broker: replica.0, limit: max_lag.0 as i64, is_overdue }),

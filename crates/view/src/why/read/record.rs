@@ -3,6 +3,7 @@
 //! A chain is a list of facts in which each explains the one before it. It may end in several branches.
 //! The ledger is the simulation's account of what became of each record sent. A producer's records count from 0.
 
+use replication::base::config::Acks;
 use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::client::producer::RecordState;
@@ -239,6 +240,7 @@ pub(super) fn loss(history: &History, producer: &str, n: u32) -> Option<Chain> {
     // Keep only the append: copies that remain of a lost record do not matter.
     chain.truncate(1);
     let lost = ledger.explain_loss(batch);
+    let was_unflushed = lost.promised && matches!(lost.cause, ledger::loss::Cause::Unflushed { .. });
     chain.add(Fact::Lost {
         cause: cause(lost.cause),
         committed: batch.committed.is_some(),
@@ -251,8 +253,10 @@ pub(super) fn loss(history: &History, producer: &str, n: u32) -> Option<Chain> {
             ago: context.time_since(removal.at),
         });
     }
-    let acks = ledger::acks(world, id.producer, Some(batch)).map(name::acks);
-    chain.add(Fact::Promised { acks: acks.unwrap_or_default() });
+    // What acks=all doesn't guarantee is a flush, which explains no other loss.
+    if let Some(acks) = ledger::acks(world, id.producer, Some(batch)).filter(|it| *it != Acks::All || was_unflushed) {
+        chain.add(Fact::Promised { acks: name::acks(acks) });
+    }
     chain.add(Fact::KeptWith { ways: alternatives(&lost.kept_with), promised: lost.promised });
     Some(chain)
 }

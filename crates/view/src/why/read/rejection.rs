@@ -258,13 +258,13 @@ impl WhyContext<'_> {
     }
 
     fn does_not_lead(&self, from: NodeId, broker: BrokerId, id: TopicPartition) -> Chain {
-        let replica = hosted_partition(self.cluster, broker, id);
+        let known = self.broker(broker).and_then(|(process, _)| process.known_leader(id));
         let head = one(Fact::DoesNotLead {
             broker: broker.0,
             partition: self.partition_name(id),
-            leader: replica.and_then(|held| held.leader()).map(|leader| leader.0),
-            epoch: self.leader_epoch_on(broker, id),
-            leads: replica.is_some_and(|held| held.as_leader().is_some()),
+            leader: known.and_then(|it| it.leader).map(|leader| leader.0),
+            epoch: known.map_or(-1, |it| it.leader_epoch.0),
+            leads: hosted_partition(self.cluster, broker, id).is_some_and(|held| held.as_leader().is_some()),
         });
         head.then(self.who_is_outdated(from, broker, id))
     }

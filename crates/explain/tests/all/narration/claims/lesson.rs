@@ -33,7 +33,8 @@ impl Checker<'_> {
             Fetched => {
                 number(message, "followers")? as usize + 1 == holders()?
                     && holders()? == record()?.replicas.len()
-                    && is_set(message, "have_told") == (holders()? == record()?.isr.len())
+                    && holders()? == record()?.isr.len()
+                    && self.facts_in_partition("elected").next().is_none()
             }
             Waited => has_waited(row()?.committed_at?)? && has_changed("left-isr", "lagged") && is_named()?,
             RetriedWhy => row()?.attempts > 1 && record()?.leader == broker_of(message),

@@ -366,9 +366,12 @@ pub fn holds(snapshot: Snapshot<'_>, fact: &Fact) -> Option<bool> {
                 first.is_some_and(|batch| snapshot.is_due_in(batch.created + config.linger, *ends_in))
             })
         }
-        AtLeadersEnd { broker, .. } => {
-            snapshot.some_leader(|id, acting_leader| acting_leader.knows(*broker) == Some(acting_leader.end(id)))
-        }
+        AtLeadersEnd { broker, limit, is_overdue } => snapshot.some_leader(|id, acting_leader| {
+            let known = acting_leader.process.remote_replica(id, BrokerId(*broker));
+            let lag = known.and_then(|it| it.last_caught_up).map(|at| snapshot.cluster.now.since(at).0 as i64);
+            acting_leader.knows(*broker) == Some(acting_leader.end(id))
+                && *is_overdue == lag.is_none_or(|it| it > *limit)
+        }),
         LeaderIsInIsr { broker, partition } => {
             let id = snapshot.partition(partition);
             snapshot.record(id).isr.contains(&BrokerId(*broker))
