@@ -143,8 +143,10 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
     Some(narration_of(situation, news(situation)))
 }
 
-fn narration_of(situation: &Situation<'_>, news: Vec<Fact>) -> Narration {
+fn narration_of(situation: &Situation<'_>, mut news: Vec<Fact>) -> Narration {
     let urgent = suggestion::urgent(situation);
+    let is_fresh = situation.is_act_being_read() || urgent.as_ref().is_some_and(|it| it.pauses);
+    news.iter_mut().for_each(|it| it.is_fresh = is_fresh);
     let mut facts = facts(situation, news.clone(), /* is_playing */ false);
     // A first send is slow enough to pause and step through, so only playback passes over its stations.
     let is_healthy = urgent.is_none() && pace::is_healthy_send(situation);

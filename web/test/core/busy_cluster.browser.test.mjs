@@ -67,6 +67,7 @@ for (const [device, options, use] of [
       // Try picks the leader that is next to have a record at risk, which depends on the frame in which it is offered.
       const [, crashed] = (await of(page, 'text')).match(/^crash b(\d)$/m);
       assert.match(await captionText(), RegExp(`^Broker ${crashed} crashed before the new leader`));
+      assert.match(await captionText(), /The producer reported success \(acks=1\)/);
     });
 
     await test.step('a topic is added, and a rack goes down', async () => {

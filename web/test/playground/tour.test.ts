@@ -65,17 +65,19 @@ it.each([2000, 2100, 2200])('reduced motion pauses as soon as full motion does: 
 });
 
 /** Plays until the caption no longer has these words, and returns how long (ms) it had them. */
-function timeOnScreen(page: Page, words: string): number {
+function timeOnScreen(page: Page, words: string, part = '.caption'): number {
   let ms = 0;
-  for (; page.text('.caption').includes(words) && ms < 20_000; ms += FRAME_MS) playFor(FRAME_MS);
+  for (; page.text(part).includes(words) && ms < 20_000; ms += FRAME_MS) playFor(FRAME_MS);
   return ms;
 }
 
-it('under traffic, the captions of an isolated leader stay long enough to be read', async () => {
+/** Whether a record is lost or truncated in the frames after the repair depends on the brokers' timers. */
+const TRAFFIC_MS = [1500, 2000, 2100, 2300, 2700, 3400];
+
+it.each(TRAFFIC_MS)('after %i ms of traffic, the captions of an isolated leader can be read', async (trafficMs) => {
   const page = await openFreePlay({ reducedMotion: false });
   await page.send({ kind: 'draft', change: { acks: '1' } }, { kind: 'keep-sending', isOn: true });
-  // With this timing, no further record is lost in the frame after the repair. That would take the headline at once.
-  playFor(2100);
+  playFor(trafficMs);
   await page.send({ kind: 'act', line: 'isolate b1' });
   // Its 31 words take 6 s at 300 words a minute.
   expect(timeOnScreen(page, 'so it keeps getting writes')).toBeGreaterThanOrEqual(6000);
@@ -83,7 +85,8 @@ it('under traffic, the captions of an isolated leader stay long enough to be rea
   expect(page.text('.caption-text')).toContain('because it can still reach that broker');
   await page.send({ kind: 'next' });
   expect(page.headline).toBe('You reconnected broker 1.');
-  expect(timeOnScreen(page, 'You reconnected broker 1.')).toBeGreaterThanOrEqual(1500);
+  expect(timeOnScreen(page, 'You reconnected broker 1.', '#headline')).toBeGreaterThanOrEqual(1500);
+  await page.untilText('#headline', /^Broker 1 saw the newer epoch, and truncated \d+ acknowledged records/);
 });
 
 it('after "Let it copy", the record moves on without another wait for the caption', async () => {

@@ -61,6 +61,10 @@ pub enum Trait {
     Grave,
     /// An outcome that stands for a rejection or an outage which has no fact of its own.
     Setback,
+    /// Writes are waiting, or being rejected.
+    Stall,
+    /// That the producer doesn't know of a loss, which is what makes it a lesson.
+    Unreported,
     /// An election that would puzzle the reader without its reason.
     UnusualElection,
     /// Why a producer can't find the new leader.
@@ -71,6 +75,8 @@ pub enum Trait {
     Routine,
     /// An act that takes effect within milliseconds.
     Immediate,
+    /// An act that ends a fault, and whose outcome doesn't say so.
+    Repair,
     /// What it foretells is over at once, or within a round trip.
     Fleeting,
     /// The same, but only during steady sending, which is played in real time.
@@ -83,6 +89,7 @@ impl Claim {
     pub fn is(self, wanted: Trait) -> bool {
         match self {
             Claim::Problem(ProblemKind::Lost) => wanted == Trait::Grave,
+            Claim::Problem(ProblemKind::Stalled | ProblemKind::Rejected) => wanted == Trait::Stall,
             Claim::Shared(
                 Shared::KnowsNoBroker | Shared::StaleMetadata | Shared::RetriesFormerLeader | Shared::FullBuffer,
             ) => wanted == Trait::Stranded,
@@ -202,7 +209,7 @@ claims! {
         ElectInVain = "narration-elect-in-vain",
         ErrorDetail = "narration-error-detail",
         FencedText = "narration-fenced-text",
-        Heal = "narration-heal",
+        Heal = "narration-heal" is Repair,
         Hold = "narration-hold",
         HoldReplica = "narration-hold-replica",
         Isolate = "narration-isolate",
@@ -224,12 +231,12 @@ claims! {
         Rate = "narration-rate",
         RateText = "narration-rate-text",
         RejectedWith = "narration-request-error",
-        Release = "narration-release",
+        Release = "narration-release" is Repair,
         Request = "narration-request",
         RequestRefused = "narration-request-refused",
         Reset = "narration-reset",
         ResetOffsets = "narration-reset-offsets",
-        Resume = "narration-resume",
+        Resume = "narration-resume" is Repair,
         Retention = "narration-retention",
         Roll = "narration-roll" is Immediate,
         Rule = "narration-rule",
@@ -313,7 +320,7 @@ claims! {
         AnswerGetsLost = "narration-answer-gets-lost",
         AnswersAtOnce = "narration-answers-at-once" is Routine,
         AsksForNext = "narration-asks-for-next",
-        AtFormerLeader = "narration-at-former-leader",
+        AtFormerLeader = "narration-at-former-leader" is Stall,
         AtRisk = "narration-at-risk",
         CountsOn = "narration-counts-on",
         CrashLoses = "narration-lesson-crash-loses",
@@ -325,7 +332,7 @@ claims! {
         GaveUp = "narration-gave-up",
         GaveUpAfter = "narration-gave-up-after",
         HasLeft = "narration-has-left" is Routine,
-        HeldUp = "narration-held-up",
+        HeldUp = "narration-held-up" is Stall,
         Holders = "narration-holders" is Routine,
         InProducer = "narration-in-producer",
         KeepsRetrying = "narration-keeps-retrying",
@@ -340,15 +347,15 @@ claims! {
         LooksForLeader = "narration-looks-for-leader" is Routine,
         NewLeaderLacks = "narration-new-leader-lacks",
         NoFollowerYet = "narration-no-follower-yet",
-        NoLeaderForRecord = "narration-no-leader-for-record",
+        NoLeaderForRecord = "narration-no-leader-for-record" is Stall,
         NoPush = "narration-lesson-no-push" is Routine,
         NotAtLeader = "narration-not-at-leader",
         NotSafeYet = "narration-not-safe-yet",
-        NotWrittenYet = "narration-not-written-yet",
+        NotWrittenYet = "narration-not-written-yet" is Stall,
         OnlyCopy = "narration-lesson-at-risk" is Routine,
         OutdatedLeader = "narration-outdated-leader",
         Redirected = "narration-redirected",
-        Refused = "narration-refused",
+        Refused = "narration-refused" is Stall,
         RefusedWhy = "narration-refused-why",
         Replicating = "narration-replicating" is Routine,
         ResentWhy = "narration-resent-why",
@@ -364,7 +371,7 @@ claims! {
         StaleLeaderAcknowledges = "narration-stale-leader-acknowledges",
         StandsStill = "narration-stands-still",
         StillHasIt = "narration-still-has-it",
-        Stuck = "narration-stuck",
+        Stuck = "narration-stuck" is Stall,
         TurnedAway = "narration-turned-away",
         Unacknowledged = "narration-resent",
         Undecided = "narration-undecided",
@@ -388,7 +395,7 @@ claims! {
         LostWithoutWaiting = "narration-lost-without-waiting",
         LostWithRuleOff = "narration-lost-with-rule-off",
         MoreLost = "problem-more-lost" is Grave,
-        NeverFindsOut = "narration-never-finds-out",
+        NeverFindsOut = "narration-never-finds-out" is Unreported,
         NothingLost = "narration-nothing-lost",
         NothingMoreLost = "narration-steady-nothing-more-lost",
         OnlyItHad = "narration-only-it-had",

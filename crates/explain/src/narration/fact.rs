@@ -5,9 +5,11 @@ use view::timeline::subjects::Subjects;
 
 use super::claim::{Claim, Statement, Trait};
 
-/// The most important first. A caption must state every fact down to `Secondary`, except the `Outcome`.
+/// The most important first. A caption must state every `Harm`, `Outage` and `Secondary`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Role {
+    /// During playback: an act that the user has had no time to read yet.
+    UnreadAct,
     /// Since the act: a loss, a failed send, a halt, a duplicate or a truncation.
     Harm,
     /// The worst problem that keeps records from being written or committed.
@@ -30,6 +32,8 @@ pub struct Fact {
     pub is_act: bool,
     /// It is an outcome that answers the act, and whose own text the user is waiting to read.
     pub is_answer: bool,
+    /// It is an outcome so soon after the act, or at a lesson's pause, that it may keep a stall out of the headline.
+    pub is_fresh: bool,
     /// It is an aside that only tells what has happened meanwhile, or is yet to happen.
     pub is_progress: bool,
     /// It is an outage that leaves the headline to the outcome: it predates the act, or only a follower is missing.
@@ -71,12 +75,13 @@ impl Fact {
     pub fn new(role: Role, says: Statement) -> Fact {
         let subjects = Subjects { processes: says.processes(), ..Subjects::default() };
         let (why, rule, lesson, gist, covers, partition) = Default::default();
-        let (is_act, is_answer, is_progress, gives_way, is_halfway, waits) = Default::default();
+        let (is_act, is_answer, is_fresh, is_progress, gives_way, is_halfway, waits) = Default::default();
         Fact {
             role,
             says,
             is_act,
             is_answer,
+            is_fresh,
             is_progress,
             gives_way,
             why,

@@ -17,6 +17,7 @@ pub fn caption(situation: &Situation<'_>, mut news: Vec<Fact>) -> Caption {
     news.iter_mut().filter(|it| is_act(it)).for_each(|it| confirm_throughout(situation, it));
     let mut facts = super::facts(situation, news, /* is_playing */ true);
     keep_act(situation, &mut facts);
+    hold_act(situation, &mut facts);
     // A fact covers another by its claim, which a gist may change.
     drop_needless(&mut facts);
     facts.iter_mut().for_each(|fact| shorten(situation, fact));
@@ -60,6 +61,16 @@ fn keep_act(situation: &Situation<'_>, facts: &mut Vec<Fact>) {
     } else if act.is(Trait::Immediate) {
         facts.insert(index, act);
     }
+}
+
+/// Steady sending is played in real time, so a harm could replace the act before it is read. It waits in the text.
+fn hold_act(situation: &Situation<'_>, facts: &mut Vec<Fact>) {
+    if situation.steady.is_none() || !situation.is_act_being_read() || facts.iter().all(|it| it.role != Role::Harm) {
+        return;
+    }
+    let confirmed = facts.iter().position(|it| it.is_act).map(|index| facts.remove(index));
+    let act = confirmed.or_else(|| act::confirmation(situation, &[]).filter(|it| it.is(Trait::Repair)));
+    facts.extend(act.map(|act| Fact { role: Role::UnreadAct, ..act }));
 }
 
 fn shorten(situation: &Situation<'_>, fact: &mut Fact) {

@@ -41,6 +41,8 @@ use crate::problem::is_internal;
 const PARTITIONS_PER_CRITERION: usize = 4;
 /// For this long (µs), the headline confirms an act and nothing new is suggested during steady sending.
 const CONFIRMATION_MICROS: u64 = 3_000_000;
+/// For this long (µs), no stall takes the headline from an act, and during playback no harm does either.
+const READING_MICROS: u64 = 1_500_000;
 
 /// Who reads the narration, which decides whose acts are narrated.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -272,6 +274,10 @@ impl<'a> Situation<'a> {
     /// Whether the caption still has to confirm the act.
     pub fn is_just_after_act(&self) -> bool {
         is_just_after(self.session, self.act)
+    }
+
+    pub fn is_act_being_read(&self) -> bool {
+        self.micros_since_act() < READING_MICROS
     }
 
     /// Whether the logs are drawn as tapes, on which the records of a stream have no names.

@@ -50,7 +50,7 @@ fn is_outage(fact: &Fact) -> bool {
     matches!((fact.role, fact.says.claim), (Role::Outage | Role::Secondary, Claim::Problem(_) | Claim::Partition(_)))
 }
 
-fn is_stall(fact: &Fact) -> bool {
+fn is_wait(fact: &Fact) -> bool {
     fact.says.claim == Claim::Problem(ProblemKind::Stalled)
 }
 
@@ -68,7 +68,7 @@ pub fn give_way(facts: &mut Vec<Fact>) {
             }
         }
     }
-    sort_by_key(facts, is_stall);
+    sort_by_key(facts, is_wait);
 }
 
 /// Drops the facts that another one covers. The outcome goes too if the required facts, not counting a wait, need the
@@ -76,7 +76,7 @@ pub fn give_way(facts: &mut Vec<Fact>) {
 pub fn drop_needless(facts: &mut Vec<Fact>) {
     let covered = Vec::from_iter(facts.iter().filter_map(|fact| fact.covers));
     facts.retain(|fact| !covered.contains(&fact.says.claim));
-    if facts.iter().filter(|fact| fact.is_required() && !is_stall(fact)).count() >= MAX_FACTS {
+    if facts.iter().filter(|fact| fact.is_required() && !is_wait(fact)).count() >= MAX_FACTS {
         facts.retain(|fact| fact.role != Role::Outcome);
     }
 }
@@ -91,17 +91,22 @@ pub(super) fn trim_forecast(forecast: &mut Forecast, facts: &[Fact]) {
     forecast.shortening.take_if(|_| !tells_of_wait && !forecast.is_standstill);
 }
 
-/// The headline, and the other facts by role. The gravest fact leads, except that
-/// some outcomes go before an outage. Beside a loss or a halt and another trouble, the act would read as the cause
-/// of both.
+/// The headline, and the other facts by role. The gravest fact leads, except that some outcomes go before an outage, as
+/// long as that doesn't hide a stall. Beside a loss or a halt and another trouble, the act would read as the cause of both.
 pub(super) fn choose_headline(mut facts: Vec<Fact>) -> (Headline, Vec<Fact>) {
     sort_by_key(&mut facts, |fact| fact.role);
     let news = facts.iter().filter(|it| it.role < Role::Health).count();
     let may_precede = news == 2 || news > 2 && !facts[0].is_grave();
     let act =
         facts.iter().position(|it| may_precede && it.is_act && it.role == Role::Outcome).map(|it| facts.remove(it));
-    let takes_lead =
-        |it: &Fact| it.role == Role::Outcome && facts[0].role == Role::Outage && (facts[0].gives_way || is_watched(it));
+    // Playback words a stall as `StillWaiting`. As a secondary fact, that is a backlog whose obstacle is gone.
+    let has_stall = facts[0].says.claim == Traffic::StillWaiting.into()
+        || facts.iter().any(|it| it.is_required() && it.is(Trait::Stall));
+    let takes_lead = |it: &Fact| {
+        (it.role, facts[0].role) == (Role::Outcome, Role::Outage)
+            && (facts[0].gives_way || is_watched(it))
+            && (!has_stall || it.is_fresh || it.is(Trait::Stall))
+    };
     let mut lead = facts.remove(facts.iter().position(takes_lead).unwrap_or(0));
     let lesson = take_lesson(&mut lead, &facts);
     (Headline { act, lead, lesson }, facts)

@@ -44,15 +44,25 @@ impl<'a> Text<'a> {
         for (index, fact) in rest.iter().enumerate().filter(|(_, it)| it.is_trouble()) {
             text.add(Part::Trouble(index, false), [&fact.says], usize::MAX);
         }
-        text.list_excess();
+        // A loss keeps its cause, and that the producer doesn't know of it, however many troubles there are.
+        let unreported = reasons.clone().find(|it| it.claim.is(Trait::Unreported));
+        let reserved = if unreported.is_some() && !headline.hides_harm() { 2 } else { 0 };
+        text.list_excess(MAX_SENTENCES - reserved);
         // Of the first reason and the timer, the reason gives way, unless it is a harm's cause, the point of its fact,
         // or the only sign that a follower has lagged.
         let reason = reasons.find(|it| forecast.timer.iter().all(|timer| timer.message != it.message));
         let keeps_reason = headline.lead.role == Role::Harm
             || headline.facts().any(|it| it.is_answer)
             || reason.is_some_and(|it| it.claim == Partition::Lagged.into());
-        text.add(Part::Timer, &forecast.timer, MAX_SENTENCES - usize::from(keeps_reason && reason.is_some()));
-        text.add(Part::Reason, reason, MAX_SENTENCES);
+        text.add(
+            Part::Timer,
+            &forecast.timer,
+            MAX_SENTENCES - reserved.max(usize::from(keeps_reason && reason.is_some())),
+        );
+        // A loss and a wait have room for only one reason, and a stranded producer's explains a wait of minutes.
+        let is_stranded = text.reasons_of_troubles().iter().any(|(_, it)| it.claim.is(Trait::Stranded));
+        let reason = reason.filter(|_| reserved == 0 || !is_stranded);
+        text.add(Part::Reason, reason.into_iter().chain(unreported), MAX_SENTENCES);
         text.add_optional(reason.is_some(), reasons.collect());
         // A rule is a whole text of up to two sentences.
         let is_empty = text.sentences.is_empty();
@@ -65,8 +75,8 @@ impl<'a> Text<'a> {
     }
 
     /// If the troubles need too many sentences, the least important share one. A trouble without a clause keeps its own.
-    fn list_excess(&mut self) {
-        let Some(excess @ 1..) = self.sentences.len().checked_sub(MAX_SENTENCES) else { return };
+    fn list_excess(&mut self, room: usize) {
+        let Some(excess @ 1..) = self.sentences.len().checked_sub(room) else { return };
         let listed = self.sentences.iter_mut().rev().filter(|(_, it)| short_wording::can_list(it));
         listed.take(1 + excess).for_each(|(part, _)| *part = Part::Listed);
     }
@@ -75,10 +85,7 @@ impl<'a> Text<'a> {
     fn add_optional(&mut self, has_reason: bool, further_reasons: Vec<&'a Statement>) {
         let (Headline { act, lead, lesson }, rest) = (self.headline, self.rest);
         let has_timer = self.sentences.iter().any(|(part, _)| *part == Part::Timer);
-        let reasons_of_troubles = Vec::from_iter(self.sentences.iter().filter_map(|(part, _)| match *part {
-            Part::Trouble(index, _) => Some((Part::Trouble(index, true), rest[index].why.first()?)),
-            _ => None,
-        }));
+        let reasons_of_troubles = self.reasons_of_troubles();
         // A producer that can't find the new leader has no timer, so what it is waiting for takes that place.
         for (part, reason) in reasons_of_troubles.iter().filter(|(_, it)| !has_timer && it.claim.is(Trait::Stranded)) {
             self.add(*part, [*reason], MAX_SENTENCES);
@@ -99,15 +106,27 @@ impl<'a> Text<'a> {
         self.add(Part::Other, others.map(|it| &it.says), USUAL_SENTENCES);
     }
 
+    fn reasons_of_troubles(&self) -> Vec<(Part, &'a Statement)> {
+        Vec::from_iter(self.sentences.iter().filter_map(|(part, _)| match *part {
+            Part::Trouble(index, _) => Some((Part::Trouble(index, true), self.rest[index].why.first()?)),
+            _ => None,
+        }))
+    }
+
     /// Adds those that haven't been said, until the text has `room` sentences.
     fn add(&mut self, part: Part, statements: impl IntoIterator<Item = &'a Statement>, room: usize) {
         for statement in statements {
             let is_same = |it: &Statement| it.message == statement.message;
             let is_said = self.headline.sentences().into_iter().any(is_same) || self.statements().any(is_same);
-            if self.sentences.len() < room && !is_said {
+            if self.length() < room && !is_said {
                 self.sentences.push((part, statement));
             }
         }
+    }
+
+    /// In sentences.
+    fn length(&self) -> usize {
+        self.of(|part| part != Part::Listed).count() + self.of(|part| part == Part::Listed).take(1).count()
     }
 
     fn of(&self, is_wanted: fn(Part) -> bool) -> impl Iterator<Item = &'a Statement> {

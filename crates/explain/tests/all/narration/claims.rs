@@ -24,7 +24,9 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use explain::narration::Narration;
-use explain::narration::claim::{Claim, Loss, Partition, Record, Restart, Shared, Statement};
+use explain::narration::claim::{
+    Capacity, Claim, Loss, Partition, Quorum, Record, Restart, Shared, Statement, Traffic,
+};
 use explain::{Arg, Message};
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::time::Micros;
@@ -137,6 +139,34 @@ fn broker_of(message: &Message) -> Option<BrokerId> {
 
 fn brokers_of(message: &Message) -> Vec<BrokerId> {
     words(message, "brokers").iter().map(|id| BrokerId(id.parse().unwrap())).collect()
+}
+
+/// Whether a headline says that writes don't get through, or tells of a harm.
+fn is_stall_or_worse(claim: &Claim) -> bool {
+    use {ProblemKind::*, Record::*};
+    match claim {
+        Claim::Problem(it) => {
+            matches!(it, Lost | Halted | NoController | NoInternalTopic | Offline | DeadLeader | Rejected | Stalled)
+        }
+        Claim::Partition(it) => matches!(it, Partition::Leaderless | Partition::NoNewLeader),
+        Claim::Record(it) => matches!(
+            it,
+            AtFormerLeader
+                | HeldUp
+                | NoLeaderForRecord
+                | NotWrittenYet
+                | Refused
+                | Stuck
+                | GaveUp
+                | SendFailed
+                | Duplicate
+        ),
+        Claim::Loss(_) | Claim::StaleLeader(_) | Claim::Removal(_) | Claim::Misplacement(_) | Claim::Application(_) => {
+            true
+        }
+        Claim::Capacity(Capacity::Halted) | Claim::Quorum(Quorum::ProcessHalted) => true,
+        _ => *claim == Traffic::StillWaiting.into(),
+    }
 }
 
 impl Checker<'_> {
@@ -257,7 +287,7 @@ impl Checker<'_> {
         (listed != lost).then(|| format!("told as lost: {listed:?}, lost: {lost:?}"))
     }
 
-    /// A loss, a missing leader and an election must not hide behind a lesser headline.
+    /// A loss, a missing leader, an election, a stall and a rejection must not hide behind a lesser headline.
     fn priority_problem(&self) -> Option<String> {
         let headline = Vec::from_iter(self.narration.caption.of_headline().iter().map(|it| it.claim));
         let is_user_partition = |partition: &Option<String>| {
@@ -277,6 +307,21 @@ impl Checker<'_> {
                     | Claim::StaleLeader(_)
             )
         };
+        // The act holds the headline for 1.5 s, and a lesson for its pause. `omissions` finds the trouble in the text.
+        let is_fresh = self.time - self.act_time < 1_500_000;
+        let is_playing = self.narration.while_playing.as_ref() == Some(&self.narration.caption);
+        if is_fresh
+            && is_playing
+            && self.board.sending.is_some()
+            && matches!(headline[..], [Claim::Act(_) | Claim::Traffic(Traffic::Acks)])
+        {
+            return None;
+        }
+        let is_held = is_fresh || self.narration.urgent.as_ref().is_some_and(|it| it.pauses);
+        let stall = self.said(|it| matches!(it, Claim::Problem(ProblemKind::Stalled | ProblemKind::Rejected)));
+        if stall.is_some() && !is_held && !headline.iter().any(is_stall_or_worse) {
+            return Some("the headline does not tell of the stall or the rejection".into());
+        }
         if self.lost.iter().any(|row| is_user_partition(&row.partition)) && !headline.iter().any(is_loss) {
             return Some("the headline does not tell the loss".into());
         }

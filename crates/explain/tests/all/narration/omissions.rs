@@ -2,7 +2,7 @@
 //! not contradict the producer's card or the tally. Only too few in-sync replicas may be left to the picture, and only
 //! where there were too few before the act.
 
-use explain::narration::claim::{Claim, Partition};
+use explain::narration::claim::{Claim, Loss, Partition};
 use replication::base::id::{BrokerId, NodeId};
 use replication::log::metadata_record::PartitionRegistration;
 use replication::message::Purpose;
@@ -37,6 +37,14 @@ pub fn omissions(checker: &Checker<'_>) -> Vec<String> {
     let is_committed = |row: &&LedgerRow| row.acks == "all" && matches!(row.told, ProducerResult::Acknowledged { .. });
     if checker.harmed().iter().any(is_committed) && !checker.narration.is_loss_ongoing {
         all.extend((!caption.contains("committed with acks=all")).then_some("a loss of committed records"));
+    }
+    let was_acknowledged_early =
+        |row: &&LedgerRow| row.acks == "1" && matches!(row.told, ProducerResult::Acknowledged { .. });
+    let leads_with_loss = checker.narration.caption.of_headline().iter().any(|it| {
+        matches!(it.claim, Claim::Loss(_) | Claim::Problem(ProblemKind::Lost)) && it.claim != Loss::Restored.into()
+    });
+    if leads_with_loss && checker.harmed().iter().any(was_acknowledged_early) && !caption.contains("reported success") {
+        all.push("that the producer reported success");
     }
     if required.len() <= 2 && (1..blocked_partitions(checker)).contains(&counted_partitions(checker)) {
         all.push("some blocked partitions");

@@ -18,8 +18,10 @@ fn fact(name: &str) -> Fact {
     };
     match name {
         "loss" => new(Role::Harm, Loss::RecordLost.into()),
+        "acked-loss" => new(Role::Harm, Loss::RecordLost.into()).because([sentence("unreported", Loss::NeverFindsOut)]),
         "truncation" => new(Role::Harm, Removal::Truncated.into()),
         "offline" => new(Role::Outage, Claim::Problem(Offline)),
+        "stalled" => Fact { gives_way: true, ..new(Role::Outage, Claim::Problem(Stalled)) },
         "too-few" => new(Role::Secondary, Partition::UnderMinIsr.into()),
         "also-stalled" => new(Role::Secondary, Claim::Problem(Stalled)),
         "unprotected" => new(Role::Secondary, Traffic::Unprotected.into()),
@@ -28,6 +30,9 @@ fn fact(name: &str) -> Fact {
         "answer" => Fact { is_answer: true, ..new(Role::Outcome, Partition::Elected.into()) },
         "election" => new(Role::Outcome, Partition::Elected.into()),
         "unusual-election" => new(Role::Outcome, Partition::ElectedButDown.into()),
+        "fresh" => Fact { is_fresh: true, ..new(Role::Outcome, Partition::Elected.into()) },
+        "refused" => new(Role::Outcome, Record::Refused.into()),
+        "unread" => new(Role::UnreadAct, Act::Heal.into()),
         "quorum" => new(Role::Outcome, Quorum::Won.into()),
         "record" => new(Role::Outcome, Record::Holders.into()),
         "aside" => new(Role::Aside, Partition::StaysInSync.into()),
@@ -70,6 +75,28 @@ fn the_act_precedes_a_trouble_but_not_a_loss_and_another() {
         ("act loss", "act loss | loss? act?"),
         ("act truncation offline", "act truncation | truncation? offline"),
         ("act loss offline", "loss | loss? offline"),
+    ]);
+}
+
+#[test]
+fn a_stall_leads_unless_something_is_worse_or_the_act_is_being_read() {
+    check(&[
+        ("election stalled", "stalled | stalled? election"),
+        ("record stalled", "stalled | stalled? record"),
+        ("record offline also-stalled", "offline | offline? also-stalled"),
+        ("loss stalled", "loss | loss? stalled"),
+        ("refused stalled", "refused | refused? stalled"),
+        ("fresh stalled", "fresh | fresh? stalled"),
+        ("unread loss", "unread | unread? loss"),
+    ]);
+}
+
+#[test]
+fn a_loss_keeps_its_cause_and_the_producers_belief() {
+    check(&[
+        ("acked-loss election", "acked-loss | acked-loss? unreported"),
+        ("acked-loss offline required-timer", "acked-loss | acked-loss? unreported offline"),
+        ("acked-loss offline too-few also-stalled", "acked-loss | acked-loss? unreported narration-short"),
     ]);
 }
 

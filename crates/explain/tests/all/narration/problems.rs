@@ -259,7 +259,8 @@ fn the_caption_of_a_loss_on_a_tape_names_its_cause_and_no_record() {
     // The records that arrive after a fetch's response has left stay on the leader until the next fetch.
     user.keeps_sending(Some("1"), 4)
         .acts("slow b1-b2 by=1s where=wire\nslow b1-b3 by=1s where=wire\nrun 1s\ncrash b1", 15);
-    let text = "are lost. | Broker 1 crashed before the new leader, broker 2, had replicated them.";
+    let text = "are lost. | Broker 1 crashed before the new leader, broker 2, had replicated them. The producer reported \
+                success (acks=1) and will never find out.";
     let [_crash, losses @ ..] = &user.captions[..] else { panic!("{:#?}", user.captions) };
     assert!((1..=3).contains(&losses.len()) && losses.iter().all(|it| it.contains(text)), "{losses:#?}");
     let said = [user.changes(), user.captions].concat().concat();

@@ -78,7 +78,8 @@ fn a_loss_keeps_its_cause_beside_it_and_the_outage_follows() {
     let Caption { headline, text, short_text, .. } = user.narration().caption;
     assert_eq!(english(&headline), "Record D is lost, although it was committed with acks=all.");
     assert!(english(&text[..1]).contains("unclean"), "{}", english(&text));
-    assert_eq!(english(&text[1..]), "The partition has too few in-sync replicas for acks=all writes.");
+    assert_eq!(english(&text[1..2]), "The producer reported success (acks=all) and will never find out.");
+    assert_eq!(english(&text[2..]), "The partition has too few in-sync replicas for acks=all writes.");
     assert_eq!(english(&short_text), "Too few replicas are in sync.");
 }
 
