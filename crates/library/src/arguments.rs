@@ -18,7 +18,7 @@ pub struct ProduceOptions {
     pub key: Option<String>,
     /// By default the producer's partitioner chooses.
     pub partition: Option<u16>,
-    /// The default is `'all'`.
+    /// By default the producer's own, which is `'all'` unless the story or a `producer` line sets another.
     pub acks: Option<Acks>,
 }
 
@@ -39,7 +39,7 @@ pub struct StateOptions {
     /// An earlier time to look at. The default is now.
     #[cfg_attr(test, ts(as = "Option<f64>"))]
     pub at: Option<Millis>,
-    /// How many of the newest records each log and `sends` have. The default is 100, and `Infinity` gives all.
+    /// How many of the newest records each log and `sends` have. By default a log has 100, and `sends` has all.
     #[cfg_attr(test, ts(as = "Option<f64>"))]
     pub records: Option<Count>,
 }

@@ -2,7 +2,9 @@
 
 #![expect(clippy::float_arithmetic, reason = "JavaScript's times are floats, which become whole microseconds here")]
 
+use replication::base::id::NodeId;
 use replication::base::time::SimTime;
+use scenario::language::command::Command;
 use scenario::language::error::Code;
 use scenario::language::limits;
 use scenario::language::token::in_quotes;
@@ -17,7 +19,8 @@ use crate::mistake::Mistake;
 use crate::state::{self, State};
 
 pub const DEFAULT_STORY: &str = "cluster brokers=3\ntopic orders assignment=1,2,3 min.insync.replicas=2";
-const DEFAULT_RECORDS: Count = Count(100);
+/// The producer that a `produce` line uses unless it names another.
+const PRODUCER: &str = "producer";
 const MICROS_PER_MS: f64 = 1000.0;
 
 #[derive(Clone, Debug)]
@@ -56,12 +59,31 @@ impl Run {
         if let Some(partition) = options.partition {
             line += &format!(" partition={partition}");
         }
-        // Without `acks=`, a line would use the acks of the first record that was ever sent.
-        match options.acks.unwrap_or(Acks::ALL) {
-            Acks::ALL => line += " acks=all",
-            Acks(number) => line += &format!(" acks={number}"),
+        match self.acks_argument(options.acks) {
+            Some(Acks::ALL) => line += " acks=all",
+            Some(Acks(number)) => line += &format!(" acks={number}"),
+            None => {}
         }
         self.act_for_caller(&line)
+    }
+
+    /// The `acks=` of a `produce` line. Without one, the line uses the producer itself, and so its acks.
+    fn acks_argument(&mut self, wanted: Option<Acks>) -> Option<Acks> {
+        let history = self.session.history_mut();
+        history.seek(history.end());
+        let cluster = &history.world().cluster;
+        let Some(producer) = cluster.client_named(PRODUCER) else { return wanted };
+        if cluster.node(NodeId::Client(producer)).is_none() {
+            // The line has to fail whatever its acks, but a copy of the producer would still send.
+            return None;
+        }
+        // A call's first record starts the producer with that record's acks, which must not become the default.
+        let is_started_by_call = || {
+            let starts =
+                |command: &Command| matches!(command, Command::Produce(it) if it.from.new && it.from.name == PRODUCER);
+            self.session.acts().any(|act| act.is_user_action && starts(&act.line.command))
+        };
+        wanted.or_else(|| is_started_by_call().then_some(Acks::ALL))
     }
 
     pub fn crash(&mut self, broker: u32) -> Result<(), Mistake> {
@@ -114,8 +136,8 @@ impl Run {
         } else {
             history.seek_time(SimTime(time))
         }
-        let Count(records) = options.records.unwrap_or(DEFAULT_RECORDS);
-        Ok(state::read(self.session.history(), SimTime(time), records, &|SimTime(time)| self.in_ms(time)))
+        let limit = options.records.map(|Count(count)| count);
+        Ok(state::read(self.session.history(), SimTime(time), limit, &|SimTime(time)| self.in_ms(time)))
     }
 
     /// Passes each event of the period to `visit`. If there are too many, it fails, possibly after passing some.

@@ -19,7 +19,7 @@ pub struct State {
     pub partitions: Vec<Partition>,
     /// The Produce and Fetch requests and responses in flight.
     pub messages: Vec<Message>,
-    /// The newest records that were passed to any producer, oldest first.
+    /// Every record that was passed to any producer, oldest first, unless the option `records` limits them.
     pub sends: Vec<SentRecord>,
     /// How many records have been passed to producers. If `sends` is shorter, the option `records` has cut it.
     pub send_count: usize,

@@ -176,8 +176,37 @@ fn logs_and_sends_have_the_newest_records() {
         in_log
     };
     assert_eq!(values(Some(Count(3))), ["a149", "b0", "b1"]);
-    assert_eq!([None, Some(Count(0)), Some(Count(usize::MAX))].map(|count| values(count).len()), [100, 0, 152]);
-    assert_eq!(now(&mut run).send_count, 152);
+    assert_eq!([Count(0), Count(usize::MAX)].map(|count| values(Some(count)).len()), [0, 152]);
+    let state = now(&mut run);
+    assert_eq!((state.partitions[0].replicas[2].records.len(), state.sends.len(), state.send_count), (100, 152, 152));
+}
+
+fn send_with_acks_1(run: &mut Run) -> Result<(), Mistake> {
+    run.produce("orders", "A", &ProduceOptions { acks: Some(Acks(1)), ..ProduceOptions::default() })
+}
+
+#[test]
+fn a_send_has_the_acks_of_its_producer_but_not_of_an_earlier_call() {
+    for (set_up, default) in
+        [("", Acks::ALL), ("producer producer acks=0", Acks(0)), ("produce orders v acks=1", Acks(1))]
+    {
+        let mut run = Run::new(&format!("{DEFAULT_STORY}\n{set_up}")).unwrap();
+        send_with_acks_1(&mut run).unwrap();
+        send(&mut run, "B");
+        let newest = Vec::from_iter(now(&mut run).sends.iter().rev().take(2).map(|it| it.acks));
+        assert_eq!(newest, [default, Acks(1)], "{set_up}");
+    }
+}
+
+#[test]
+fn other_acks_do_not_get_around_a_fault_of_the_producer() {
+    let mut run = default_run();
+    run.act("producer producer\ncut producer").unwrap();
+    send_with_acks_1(&mut run).unwrap();
+    run.advance(Millis(1_000.0)).unwrap();
+    assert_eq!(now(&mut run).sends[0].result, SendResult::Pending);
+    run.act("crash producer").unwrap();
+    assert!(mistake(&mut run, send_with_acks_1).ends_with("producer is down"));
 }
 
 #[test]

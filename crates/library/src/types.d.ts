@@ -10,7 +10,7 @@ key?: string | null,
  */
 partition?: number | null,
 /**
- * The default is `'all'`.
+ * By default the producer's own, which is `'all'` unless the story or a `producer` line sets another.
  */
 acks?: Acks | null,
 };
@@ -21,7 +21,7 @@ export type StateOptions = {
  */
 at?: number | null,
 /**
- * How many of the newest records each log and `sends` have. The default is 100, and `Infinity` gives all.
+ * How many of the newest records each log and `sends` have. By default a log has 100, and `sends` has all.
  */
 records?: number | null,
 };
@@ -38,7 +38,7 @@ partitions: Array<Partition>,
  */
 messages: Array<Message>,
 /**
- * The newest records that were passed to any producer, oldest first.
+ * Every record that was passed to any producer, oldest first, unless the option `records` limits them.
  */
 sends: Array<SentRecord>,
 /**

@@ -23,8 +23,12 @@ use super::*;
 /// Converts a time of the simulation to the caller's.
 pub type InMs<'a> = &'a dyn Fn(SimTime) -> f64;
 
-/// The state at `now`, when the history's latest step is the one at its current position.
-pub fn read(history: &History, now: SimTime, records: usize, in_ms: InMs<'_>) -> State {
+/// How many of its newest records a log has by default.
+const DEFAULT_LOG_RECORDS: usize = 100;
+
+/// The state at `now`, when the history's latest step is the one at its current position. `limit` is the option `records`.
+pub fn read(history: &History, now: SimTime, limit: Option<usize>, in_ms: InMs<'_>) -> State {
+    let (records, sends) = (limit.unwrap_or(DEFAULT_LOG_RECORDS), limit.unwrap_or(usize::MAX));
     let cluster = &history.world().cluster;
     let broker = |(id, _): (BrokerId, _)| Broker { id: id.0, state: facts::state(cluster, NodeId::Broker(id)) };
     let registrations = cluster.metadata().into_iter().flat_map(|image| &image.partitions);
@@ -44,7 +48,7 @@ pub fn read(history: &History, now: SimTime, records: usize, in_ms: InMs<'_>) ->
         brokers: cluster.brokers().map(broker).collect(),
         partitions: registrations.map(|(id, registration)| partition(cluster, *id, registration, records)).collect(),
         messages,
-        sends: newest_sends(history, records).into_iter().filter_map(|sent| send(&ledger, sent, in_ms)).collect(),
+        sends: newest_sends(history, sends).into_iter().filter_map(|sent| send(&ledger, sent, in_ms)).collect(),
         send_count: history.world().truth.senders.values().map(|sender| sender.records.len()).sum(),
         consumers: consumers(cluster, now),
     }
