@@ -208,6 +208,9 @@ impl Operation {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum ClientKind {
     Producer(ProducerConfig),
+    /// A producer that sends for another one's application, with other acks. It shares the faults of that producer's links,
+    /// and pauses with it.
+    CopyOf(ClientId, ProducerConfig),
     Consumer(ConsumerConfig),
     Admin,
 }

@@ -436,8 +436,8 @@ impl Cluster {
     /// Drops a message on arrival and resets its connection. Both sides are notified.
     fn lose(&mut self, id: LinkId, direction: Direction, packet: Packet) -> StepKind {
         // The fault takes only one message. It may have been set for this kind of traffic or for all, so both are
-        // cleared.
-        let path = self.network.link(id).path(direction);
+        // cleared, for a producer and its copies together.
+        let path = self.network.of_originals(self.network.link(id).path(direction));
         self.network.change(path.into(), &|condition| condition.lose = false);
         self.network.change(path.without_purpose().into(), &|condition| condition.lose = false);
         self.reset(id);

@@ -19,6 +19,7 @@
 //! A *link* is the state of one connection. A *held* pipe keeps its packets until they are released or let through one
 //! by one. A *raw* request is sent exactly as a story or tool gives it.
 
+mod copies;
 mod cut;
 mod power;
 
@@ -58,6 +59,8 @@ pub struct Network {
     index: Arc<Map<(u64, u64), LinkId>>,
     /// Injected faults by path. Each pipe caches those that apply to it.
     conditions: Map<Path, Condition>,
+    /// The original of each copy of a producer.
+    originals: Map<NodeId, NodeId>,
     /// The processes that lost power while they were running, and have not been started since.
     pub(crate) powered_off: Set<NodeId>,
 }
@@ -546,7 +549,14 @@ fn expects_response(envelope: &Envelope) -> bool {
 
 impl Network {
     pub(crate) fn new(seed: u64) -> Self {
-        Network { seed, links: Vec::new(), index: Arc::default(), conditions: Map::new(), powered_off: Set::new() }
+        Network {
+            seed,
+            links: Vec::new(),
+            index: Arc::default(),
+            conditions: Map::new(),
+            originals: Map::new(),
+            powered_off: Set::new(),
+        }
     }
 
     /// All links ever used, in order of first use.
@@ -648,7 +658,7 @@ impl Network {
     /// Changes the faults on these paths, for future links too, and returns the affected pipes. A change to all
     /// purposes of a pair also applies to each purpose with its own entry.
     pub(crate) fn change(&mut self, links: LinkSelector, change: &dyn Fn(&mut Condition)) -> Vec<(LinkId, Direction)> {
-        for (from, to) in directions(links) {
+        for (from, to) in self.directions(links) {
             let path = Path { from, to, purpose: links.purpose };
             change(self.conditions.entry(path).or_default());
             for (other, condition) in &mut self.conditions {
@@ -668,14 +678,14 @@ impl Network {
 
     /// The existing pipes on these paths.
     pub(crate) fn pipes_of(&self, links: LinkSelector) -> Vec<(LinkId, Direction)> {
-        let mut pipes = Vec::new();
+        let (mut pipes, directions) = (Vec::new(), self.directions(links));
         for (n, link) in self.links.iter().enumerate() {
             if links.purpose.is_some_and(|purpose| purpose != link.connection.purpose) {
                 continue;
             }
             for direction in [Direction::Request, Direction::Response] {
                 let path = link.path(direction);
-                if directions(links).any(|pair| pair == (path.from, path.to)) {
+                if directions.contains(&(path.from, path.to)) {
                     pipes.push((LinkId(n as u32), direction));
                 }
             }
@@ -692,11 +702,4 @@ fn packed(connection: Connection) -> (u64, u64) {
         NodeId::Client(id) => 2 << 32 | u64::from(id.0),
     };
     (word(connection.from), word(connection.to) << 4 | connection.purpose as u64)
-}
-
-/// The sender and receiver of each direction that `links` covers.
-fn directions(links: LinkSelector) -> impl Iterator<Item = (NodeId, NodeId)> {
-    let forward = (links.from, links.to);
-    let back = links.both_ways.then_some((links.to, links.from));
-    std::iter::once(forward).chain(back)
 }

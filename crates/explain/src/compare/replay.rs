@@ -220,7 +220,9 @@ impl<'a> Replay<'a> {
         let is_changed = self.rewriter.producers.contains(&name.as_str()) && PRODUCERS.contains(&name.as_str());
         let Change { setting: Setting::Acks, value } = self.rewriter.change else { return None };
         let model = self.first.iter().find(|other| match &other.line.command {
-            Command::Producer { name, config } => PRODUCERS.contains(&name.as_str()) && acks_word(config.acks) == value,
+            Command::Producer { name, config, .. } => {
+                PRODUCERS.contains(&name.as_str()) && acks_word(config.acks) == value
+            }
             _ => false,
         })?;
         let settings = model.line.text.trim().splitn(3, ' ').nth(2).unwrap_or_default();

@@ -39,7 +39,7 @@ impl Rewriter<'_> {
                 words.rename("request.required.acks", "acks");
                 words.replace(name, value)
             }
-            (Setting::Client, Command::Producer { name: producer, config })
+            (Setting::Client, Command::Producer { name: producer, config, .. })
                 if self.producers.contains(&producer.as_str())
                     && config.transactional_id.is_none()
                     && words.begin_with(&["producer"]) =>
@@ -115,6 +115,7 @@ pub fn with_explicit_producer(line: &Line) -> Option<Vec<String>> {
     let Command::Produce(produce) = &line.command else { return None };
     let (name, config) = (&produce.from.name, &produce.config);
     let mut start = Words::new(&format!("producer {name}"));
+    start.set("copy-of", produce.copy_of.as_deref().unwrap_or_default());
     // Write only the settings that differ from the default and do not follow from acks.
     for (setting, value) in config.explicit_settings() {
         if setting != "enable.idempotence" || config.acks == Acks::All {

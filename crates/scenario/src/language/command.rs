@@ -140,6 +140,8 @@ pub enum Command {
     Producer {
         name: String,
         config: Box<ProducerConfig>,
+        /// The producer whose faults it shares.
+        copy_of: Option<String>,
     },
     Consumer {
         name: String,
@@ -352,6 +354,8 @@ pub struct Produce {
     pub from: ClientRef,
     /// The producer's settings, used only if it is new.
     pub config: Box<ProducerConfig>,
+    /// If it is a new copy with other acks, the producer that the line names.
+    pub copy_of: Option<String>,
     pub records: Records,
     /// The partition that the application chose; `None` leaves it to the partitioner.
     pub partition: Option<i32>,

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use replication::base::config::ProducerConfig;
 use replication::base::id::{ClientId, RecordId};
 use replication::base::time::Micros;
 use replication::log::record::Header;
@@ -31,6 +32,18 @@ impl Runner {
 
     pub(super) fn add_client(&mut self, name: &str, kind: ClientKind, at: SourceLocation) -> Outcome {
         self.operate(Operation::AddClient { name: name.into(), kind }, at)
+    }
+
+    pub(super) fn producer_kind(
+        &self,
+        config: &ProducerConfig,
+        copy_of: Option<&str>,
+        at: SourceLocation,
+    ) -> Result<ClientKind, StoryError> {
+        Ok(match copy_of {
+            Some(original) => ClientKind::CopyOf(self.client(original, at)?, config.clone()),
+            None => ClientKind::Producer(config.clone()),
+        })
     }
 
     /// The client that a line names, started first if this line is the one that introduces it.
@@ -86,7 +99,7 @@ impl Runner {
     }
 
     pub(super) fn produce(&mut self, produce: &Produce, at: SourceLocation) -> Outcome {
-        let kind = ClientKind::Producer((*produce.config).clone());
+        let kind = self.producer_kind(&produce.config, produce.copy_of.as_deref(), at)?;
         let id = self.client_or_new(&produce.from, kind, at)?;
         let (topic, partition, records) = (Arc::from(produce.topic.as_str()), produce.partition, &produce.records);
         let headers = records

@@ -42,7 +42,9 @@ impl Runner {
                 return self.administer(request, at).map(|()| remark);
             }
             Command::Txn(command) => self.txn(command, at),
-            Command::Producer { name, config } => self.add_client(name, ClientKind::Producer((**config).clone()), at),
+            Command::Producer { name, config, copy_of } => {
+                self.add_client(name, self.producer_kind(config, copy_of.as_deref(), at)?, at)
+            }
             Command::Consumer { name, config } => self.add_client(name, ClientKind::Consumer((**config).clone()), at),
             Command::Produce(produce) => self.produce(produce, at),
             Command::Rate { producer, every } => {

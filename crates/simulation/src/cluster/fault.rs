@@ -48,10 +48,22 @@ impl Cluster {
                 self.clients.push(name.clone());
                 let config = match kind {
                     ClientKind::Producer(config) => ProcessConfig::Producer(config.clone()),
+                    ClientKind::CopyOf(original, config) => {
+                        self.network.add_copy(id, NodeId::Client(*original));
+                        ProcessConfig::Producer(config.clone())
+                    }
                     ClientKind::Consumer(config) => ProcessConfig::Consumer(config.clone()),
                     ClientKind::Admin => ProcessConfig::Admin,
                 };
-                self.add_process(id, config, context)
+                self.add_process(id, config, context)?;
+                match kind {
+                    ClientKind::CopyOf(original, _)
+                        if self.slot(NodeId::Client(*original)).is_some_and(|slot| slot.paused) =>
+                    {
+                        self.pause(id)
+                    }
+                    _ => Ok(()),
+                }
             }
             Operation::Command { client, command } => {
                 let id = NodeId::Client(*client);
@@ -119,15 +131,8 @@ impl Cluster {
                 self.kill(*id, End::Crashed, context);
                 Ok(())
             }
-            Operation::Pause(id) => {
-                let slot = self.running_slot(*id)?;
-                if std::mem::replace(&mut slot.paused, true) {
-                    return Err(Rejected::AlreadyPaused(*id));
-                }
-                self.update_transfers_of(*id);
-                Ok(())
-            }
-            Operation::Resume(id) => self.resume(*id),
+            Operation::Pause(id) => self.on_node_and_copies(*id, Cluster::pause),
+            Operation::Resume(id) => self.on_node_and_copies(*id, Cluster::resume),
             Operation::PowerLoss(id) => self.lose_power(*id, context),
             Operation::LoseDisk(id) => self.lose_disk(*id, context),
             Operation::SlowDisk { broker, per_append } => {
@@ -299,6 +304,23 @@ impl Cluster {
         if let Some(controller) = self.colocated_node(id).filter(|other| self.node(*other).is_some()) {
             self.kill(controller, End::Crashed, context);
         }
+    }
+
+    /// A copy that is down, or already in the wanted state, is skipped.
+    fn on_node_and_copies(&mut self, id: NodeId, operate: fn(&mut Cluster, NodeId) -> Outcome) -> Outcome {
+        operate(self, id)?;
+        for copy in self.network.with_copies(id).into_iter().skip(1) {
+            let _ = operate(self, copy);
+        }
+        Ok(())
+    }
+
+    fn pause(&mut self, id: NodeId) -> Outcome {
+        if std::mem::replace(&mut self.running_slot(id)?.paused, true) {
+            return Err(Rejected::AlreadyPaused(id));
+        }
+        self.update_transfers_of(id);
+        Ok(())
     }
 
     /// Resumes a process. It first handles the waiting inputs in the order of arrival, then its overdue timers.

@@ -79,9 +79,6 @@ pub(super) fn lines(context: Context<'_>, records: &RecordsToSend, loses_answer:
         lines.push(format!("lose b{leader}>{producer}"));
     }
     lines.push(produce_line(&with_key(context, records), producer));
-    if let (Some(producer), Some(_)) = (producer, &records.from) {
-        lines.extend(sending::connect_new_copy(context, producer, &records.acks));
-    }
     lines.join("\n")
 }
 

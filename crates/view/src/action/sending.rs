@@ -5,7 +5,7 @@
 
 use replication::base::id::{ClientId, NodeId, RecordId};
 use replication::node::Node;
-use scenario::free_play::{CONSUMER, TOPIC, slow_line};
+use scenario::free_play::{CONSUMER, TOPIC};
 use simulation::ground_truth::Sender;
 use simulation::world::World;
 
@@ -25,30 +25,6 @@ pub(super) fn ordinary_producer<'a>(board: &'a Board, acks: &str) -> Option<&'a 
 /// The name that a `produce` line gives to the copy of a producer with other acks.
 pub(super) fn copy_name(producer: &str, acks: &str) -> String {
     format!("{producer}-acks-{acks}")
-}
-
-/// The lines that follow a `produce` line which starts a copy of `producer`. They give the copy the same delays and cuts.
-/// To the reader the two are one producer, so only their acks may make their results differ.
-pub(super) fn connect_new_copy(context: Context<'_>, producer: &str, acks: &str) -> Vec<String> {
-    let (cluster, copy) = (context.cluster(), copy_name(producer, acks));
-    let has_other_acks = |id: &ClientId| steady::acks_of(cluster, *id).is_some_and(|own| name::acks(own) != acks);
-    let original = cluster.client_named(producer).filter(has_other_acks);
-    let (Some(original), None) = (original, cluster.client_named(&copy)) else { return Vec::new() };
-    let mut lines = Vec::new();
-    for (path, condition) in cluster.network.conditions() {
-        let link = match (path.from, path.to, path.purpose) {
-            (NodeId::Client(id), NodeId::Broker(broker), None) if id == original => format!("{copy}>b{}", broker.0),
-            (NodeId::Broker(broker), NodeId::Client(id), None) if id == original => format!("b{}>{copy}", broker.0),
-            _ => continue,
-        };
-        if let Some(delay) = condition.slow {
-            lines.push(slow_line(&link, &format!("{}us", delay.0), condition.place));
-        }
-        if condition.cut {
-            lines.push(format!("cut {link}"));
-        }
-    }
-    lines
 }
 
 /// Free play's consumer without a group, if it is running and this is its topic.

@@ -59,9 +59,6 @@ pub(super) fn keep_sending(
     lines.extend(preparation);
     let rate = rate.unwrap_or_else(|| chosen_rate(context));
     lines.extend(stream_lines(context, &producer, acks, rate, resumed.len(), &added));
-    if from.is_some() {
-        lines.extend(sending::connect_new_copy(context, &producer, acks));
-    }
     Some(lines.join("\n"))
 }
 

@@ -33,7 +33,7 @@ pub fn is_incidental(lines: &[ExecutedLine], index: usize) -> bool {
     match main_command(&lines[index].line) {
         // What is done to a link of free play's producer is repeated for those with other acks.
         command if repeats_for_stand_in(command) && is_free_play(lines) => true,
-        // A producer's copy with other acks gets the delays and cuts of the original.
+        // Links made before 0.14.0 repeat a producer's delays and cuts for its new copy.
         Slow { links, .. } | Cut(links) if is_of_new_copy(links) => true,
         // A new process is slowed down like the others, and a healed link gets its usual delay again.
         Slow { links, by, .. } if *by <= MAX_USUAL_DELAY => {

@@ -133,7 +133,9 @@ impl Rerun {
         // A client opens its first connection in the step that adds it.
         for Operated { operation, .. } in &mut self.operations {
             match operation {
-                Operation::AddClient { kind: ClientKind::Producer(config), .. } => change_producer(config),
+                Operation::AddClient { kind: ClientKind::Producer(config) | ClientKind::CopyOf(_, config), .. } => {
+                    change_producer(config)
+                }
                 Operation::AddClient { kind: ClientKind::Consumer(config), .. } => {
                     _ = changed(config.get(name)).map(|it| config.set(name, &it))
                 }

@@ -28,7 +28,7 @@ const PRODUCER: Spec = Spec {
     name: "producer",
     group: Group::Clients,
     positional: &[required("name", Kind::NewClient, "")],
-    named: &[],
+    named: &[optional("copy-of", Kind::Producer, "argument-producer-copy-of")],
     extra: Extra::Settings(&[ProducerConfig::SETTINGS]),
     example: "producer billing acks=1",
     menu: Menu::of(&[MenuTarget::Cluster])
@@ -49,7 +49,7 @@ fn producer(args: &mut Args<'_>) -> BuildResult {
     if config.transactional_id.is_some() {
         args.declared.expect_internal_topic(CoordinatorType::Transaction);
     }
-    Ok(Command::Producer { name, config })
+    Ok(Command::Producer { name, config, copy_of: args.text("copy-of") })
 }
 
 const CONSOLE_PRODUCER: Spec = Spec {
@@ -159,14 +159,14 @@ fn produce(args: &mut Args<'_>) -> BuildResult {
         }
         _ => None,
     };
-    let (from, config) = find_or_declare_producer(args)?;
+    let (from, config, copy_of) = find_or_declare_producer(args)?;
     let mut records = records(args)?;
     let every = args.number("rate").map(record_interval);
     let is_endless = args.bool("endless") == Some(true);
     if is_endless {
         make_endless(args, &mut records, every)?;
     }
-    Ok(Command::Produce(Produce { every, topic, from, config, records, partition, is_endless }))
+    Ok(Command::Produce(Produce { every, topic, from, config, copy_of, records, partition, is_endless }))
 }
 
 /// An endless stream gets as many records as a whole run may have. They do not count towards that limit, because a run
@@ -293,9 +293,12 @@ fn record_interval(rate: i64) -> u64 {
     1_000_000 / rate as u64
 }
 
-/// The producer that sends a `produce` line's records, and its settings. `acks` is fixed for a Java producer, so a line
-/// with a different value uses a second producer: a copy of the one that it names (`base`), such as `shop-acks-1`.
-fn find_or_declare_producer(args: &mut Args<'_>) -> Result<(ClientRef, Box<ProducerConfig>), StoryError> {
+/// A producer, its settings, and its original if it is a new copy.
+type Sender = (ClientRef, Box<ProducerConfig>, Option<String>);
+
+/// The producer that sends a `produce` line's records. `acks` is fixed for a Java producer, so a line with a different
+/// value uses a second producer: a copy of the one that it names (`base`), such as `shop-acks-1`.
+fn find_or_declare_producer(args: &mut Args<'_>) -> Result<Sender, StoryError> {
     let (acks, idempotence) = (args.acks("acks"), args.bool("enable.idempotence"));
     let base = match args.text_at("from") {
         Some((name, at)) => {
@@ -318,9 +321,10 @@ fn find_or_declare_producer(args: &mut Args<'_>) -> Result<(ClientRef, Box<Produ
             let expected = format!("{base} cannot change idempotence after it has started; add another producer");
             return Err(StoryError::new(Code::ConfigConflict, args.at, found, expected));
         }
-        return Ok((ClientRef { name: base, new: false }, Box::new(config.clone())));
+        return Ok((ClientRef { name: base, new: false }, Box::new(config.clone()), None));
     }
     // If `base` does not exist yet, this line starts it. Otherwise it needs a copy, which is named after its acks.
+    let copy_of = declared.is_some().then(|| base.clone());
     let name = match declared {
         None => base,
         Some(_) => {
@@ -332,7 +336,7 @@ fn find_or_declare_producer(args: &mut Args<'_>) -> Result<(ClientRef, Box<Produ
         }
     };
     if let Some(Client::Producer(config)) = args.declared.clients.get(&name) {
-        return Ok((ClientRef { name, new: false }, Box::new(config.clone())));
+        return Ok((ClientRef { name, new: false }, Box::new(config.clone()), None));
     }
     args.declared.client_name_is_free(&name, args.at)?;
     let is_idempotence_off_by_acks =
@@ -344,7 +348,7 @@ fn find_or_declare_producer(args: &mut Args<'_>) -> Result<(ClientRef, Box<Produ
     let is_given = |name: &str| name == "acks" || (name == "enable.idempotence" && idempotence.is_some());
     let config = resolve_producer(config, &is_given, args.at)?;
     args.declared.clients.insert(name.clone(), Client::Producer((*config).clone()));
-    Ok((ClientRef { name, new: true }, config))
+    Ok((ClientRef { name, new: true }, config, copy_of))
 }
 
 const CLOSE: Spec = Spec {

@@ -30,7 +30,7 @@ impl Driver<'_> {
                 self.snapshot_if_stable().await?;
                 result = self.cluster.run_command(&tool_command(command).unwrap_or_default()).await?;
             }
-            Command::Producer { name, config } => self.add_producer(name, config).await?,
+            Command::Producer { name, config, .. } => self.add_producer(name, config).await?,
             Command::Consumer { name, config } => self.add_consumer(name, config).await?,
             Command::Produce(produce) => {
                 // `new` means that this line is the first to name the client.

@@ -99,7 +99,7 @@ impl Driver<'_> {
         }
         match command {
             Command::Admin(admin) => self.administer(admin, &line.text).await,
-            Command::Producer { name, config } => {
+            Command::Producer { name, config, .. } => {
                 self.clients.add_producer(name, config);
                 Ok(())
             }
