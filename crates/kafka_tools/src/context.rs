@@ -2,13 +2,15 @@
 //!
 //! A command changes the cluster only by adding lines to the story, the text from which the run is replayed.
 
-use printed::{Text, Tool};
+use printed::{Printout, Text, Tool, admin, forwarding, waiting};
 use replication::base::map::Map;
+use replication::base::time::Millis;
+use replication::client::admin::API_TIMEOUT;
 use scenario::tools::{Effect, Host, Output, SECOND, Stream};
 use simulation::cluster::Cluster;
 
 use crate::failure::{Failure, Outcome};
-use crate::kafka::{Job, metadata};
+use crate::kafka::Job;
 use crate::text::base_name;
 
 /// The name under which a story remembers a tool's latest request.
@@ -46,6 +48,8 @@ pub struct Context<'a> {
     pub stdin: Option<String>,
     /// Whether the output goes to a pipe, a file or a story, so that the command may not leave a `job` running.
     pub must_end: bool,
+    /// The running tool has `--bootstrap-controller`, so it needs no broker.
+    pub is_bootstrapped_at_controller: bool,
     pub output: Output,
     /// Set in `Mode::Check`.
     pub effect: Option<Effect>,
@@ -58,7 +62,18 @@ pub struct Context<'a> {
 impl<'a> Context<'a> {
     pub fn new(host: &'a mut dyn Host, files: &'a mut Files, mode: Mode) -> Self {
         let (must_end, output) = (mode != Mode::Console, Output::default());
-        Context { host, files, mode, stdin: None, must_end, output, effect: None, job: None, draft: None }
+        Context {
+            host,
+            files,
+            mode,
+            stdin: None,
+            must_end,
+            is_bootstrapped_at_controller: false,
+            output,
+            effect: None,
+            job: None,
+            draft: None,
+        }
     }
 
     pub fn cluster(&self) -> &Cluster {
@@ -117,16 +132,29 @@ impl<'a> Context<'a> {
         self.announce(Effect::Change(Some(named_request(line))))
     }
 
-    /// Fails with the tool's time-out if no broker is up. Tools have to ask for this check, because the story commands
-    /// that print for them read the controller's metadata even then.
-    pub fn require_broker(&self) -> Outcome {
-        metadata::image(self.cluster()).map(drop)
+    /// A clone of the cluster at the moment when a read-only tool's first `call` finds a broker. The error is the
+    /// message of its TimeoutException.
+    pub fn connected_clone(&self, call: &str) -> Result<Cluster, String> {
+        let mut cluster = self.cluster().clone();
+        if !self.is_bootstrapped_at_controller {
+            waiting::connect(&mut cluster, API_TIMEOUT, call)?;
+        }
+        Ok(cluster)
     }
 
-    /// Announces a read-only tool that needs a broker, and the story command that prints the same.
-    pub fn announce_broker_query(&mut self, tool: Option<Tool>) -> Outcome {
-        self.announce(Effect::Query(tool))?;
-        self.require_broker()
+    /// Lets model time pass until a tool that changes the cluster has found a broker for its first call, and one that
+    /// can forward its last call to the controller. If it times out, `report` gives the output for that message.
+    pub fn connect(&mut self, timeout: Millis, [first, last]: [&str; 2], report: &dyn Fn(&str) -> String) -> Outcome {
+        if self.is_bootstrapped_at_controller || self.wait_for_cluster(timeout, &forwarding::has_forwarder)? {
+            return Ok(());
+        }
+        let has_broker = waiting::any_broker(self.cluster()).is_some();
+        Err(report(&if has_broker { admin::timed_out_call(last) } else { waiting::no_node(first) }).into())
+    }
+
+    /// Like `wait_until`, for a state of the cluster.
+    pub fn wait_for_cluster(&mut self, timeout: Millis, holds: &dyn Fn(&Cluster) -> bool) -> Outcome<bool> {
+        self.wait_until(timeout.micros().0, &mut |host| holds(host.cluster()))
     }
 
     /// Runs a read-only tool that also exists as a story command.
@@ -138,6 +166,11 @@ impl<'a> Context<'a> {
     pub fn print(&mut self, tool: &Tool) -> Outcome {
         let text = self.host.print(tool).text();
         self.finish(text)
+    }
+
+    /// The same for a clone that has waited.
+    pub fn print_of(&mut self, cluster: &Cluster, tool: &Tool) -> Outcome {
+        self.finish(printed::query(cluster, tool).map_or(Ok(String::new()), Printout::text))
     }
 
     /// Runs story lines, and returns what the last one printed. Many lines are far cheaper in one call than one by one.

@@ -153,6 +153,7 @@ impl KafkaTool {
         if options.check_bootstrap_controller(context).is_ok() {
             context.note_ignored(&self.unmodelled_flags(&|name| options.has(name)));
         }
+        context.is_bootstrapped_at_controller = options.has("bootstrap-controller");
         let outcome = options.check_repetitions().and_then(|()| (self.run)(&mut options, context));
         let while_parsing = false;
         outcome.map_err(|failure| self.reported(failure, while_parsing))

@@ -26,6 +26,7 @@ use simulation::history::{History, Position};
 
 use super::reassignment::{any_in_progress, json, json_entry, json_of_entries, plural};
 use super::topics::{ids, partitions_of};
+use super::waiting::no_node;
 use super::{Printout, Text, hash_order};
 use crate::text::duplicates;
 
@@ -116,10 +117,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
             let first = response.errors().into_iter().find(|(error, _)| error.is_error());
             first.map(|(error, message)| (error, message.unwrap_or(error.message()).to_string()))
         }
-        Some(_) if is_for_fenced_broker => {
-            let text = "Timed out waiting for a node assignment. Call: incrementalAlterConfigs";
-            Some((ErrorCode::RequestTimedOut, text.into()))
-        }
+        Some(_) if is_for_fenced_broker => Some((ErrorCode::RequestTimedOut, no_node(call_name(request)))),
         Some(_) => Some((ErrorCode::RequestTimedOut, timed_out_call(call_name(request)))),
         None => None,
     };
@@ -153,16 +151,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
                 failed = response.partitions.iter().any(|(_, error, _)| is_failed_election(*error));
                 election_output(election, response)
             }
-            (Some(_), _) => {
-                let failure = "Timeout waiting for election results";
-                let exception = ErrorCode::RequestTimedOut.exception();
-                format!(
-                    "{failure}\n{failure}\norg.apache.kafka.tools.AdminCommandFailedException: {failure}\nCaused by: \
-                     {exception}: {}\n{}\n",
-                    timed_out_call(call_name(request)),
-                    cause
-                )
-            }
+            (Some(_), _) => election_timed_out(&timed_out_call(call_name(request)), &cause),
             _ => String::new(),
         },
         Request::AlterPartitionReassignments(request) => {
@@ -212,6 +201,15 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
         _ => return None,
     };
     Some(Printout { command, output, done: answer.is_some(), failed })
+}
+
+/// What `kafka-leader-election` prints for a TimeoutException with this message and `cause` lines.
+pub fn election_timed_out(message: &str, cause: &str) -> String {
+    let (failure, exception) = ("Timeout waiting for election results", ErrorCode::RequestTimedOut.exception());
+    format!(
+        "{failure}\n{failure}\norg.apache.kafka.tools.AdminCommandFailedException: {failure}\nCaused by: \
+         {exception}: {message}\n{cause}\n"
+    )
 }
 
 /// What `kafka-reassign-partitions` prints when the controller does not answer ListPartitionReassignments.
@@ -267,7 +265,7 @@ pub fn execution_failure(error: ErrorCode, text: &str) -> String {
 
 /// The message for a call that timed out, without its timestamps and number of attempts. Source: Call.handleTimeoutFailure;
 /// observed on 4.3.1, with a controller that does not answer.
-pub(super) fn timed_out_call(name: &str) -> String {
+pub fn timed_out_call(name: &str) -> String {
     format!("Call(callName={name}, deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)")
 }
 
@@ -281,6 +279,11 @@ pub(super) fn cancelled_call(name: &str) -> String {
 /// What a tool prints for an exception that it does not catch: the error, its trace and the `cause` lines.
 pub(super) fn uncaught(error: ErrorCode, text: &str, cause: &str) -> String {
     format!("{}: {text}\n{}{cause}\n", error.exception(), execution_failure(error, text))
+}
+
+/// The same for a TimeoutException without a cause.
+pub fn timed_out(message: &str) -> String {
+    uncaught(ErrorCode::RequestTimedOut, message, "")
 }
 
 pub(super) fn uncaught_timeout(call: &str) -> String {

@@ -1,7 +1,7 @@
 //! `kafka-configs --describe`: each setting with its synonyms, which are its values at every level, the winning one first.
 //!
 //! Differs: `--all` lists only the settings that the model has. A topic is described as by a broker without defaults of
-//! its own, where Kafka's tool asks any broker.
+//! its own, where Kafka's tool asks any broker. A broker is described even if it has just crashed.
 //!
 //! Source: ConfigCommand.describeResourceConfig, ConfigHelper.describeConfigs; observed on 4.3.1.
 
@@ -13,11 +13,12 @@ use replication::base::config::{
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId};
 use replication::base::map::Map;
+use replication::client::admin::API_TIMEOUT;
 use replication::quorum::image::MetadataImage;
 use simulation::cluster::Cluster;
 
 use super::admin::execution_failure;
-use super::{Text, hash_order, topics};
+use super::{Text, hash_order, topics, waiting};
 use kafka_settings::{described, described_default};
 
 // The levels at which a setting can have a value, from the strongest to the weakest.
@@ -60,12 +61,10 @@ pub fn arguments(entities: &Entities, all: bool) -> String {
 }
 
 /// The output of `--describe`. `arguments` is needed because the tool repeats them when it fails.
-pub fn describe(cluster: &Cluster, entities: &Entities, all: bool, arguments: &str) -> Text {
-    let Some(image) = cluster.metadata().filter(|_| cluster.brokers().any(|(_, slot)| slot.process.is_some())) else {
-        let call = if matches!(entities, Entities::Topics(_)) { "listTopics" } else { "listNodes" };
-        let message = format!("Timed out waiting for a node assignment. Call: {call}");
-        return Err(error_heading(arguments) + &execution_failure(ErrorCode::RequestTimedOut, &message));
-    };
+pub fn describe(cluster: &mut Cluster, entities: &Entities, all: bool, arguments: &str) -> Text {
+    let call = if matches!(entities, Entities::Topics(_)) { "listTopics" } else { "listNodes" };
+    waiting::connect(cluster, API_TIMEOUT, call).map_err(|message| timed_out(arguments, &message))?;
+    let Some(image) = cluster.metadata() else { return Ok(String::new()) };
     let missing =
         |kind: &str, name: &str| format!("The {kind} '{name}' doesn't exist and doesn't have dynamic config.\n");
     let mut brokers = topics::live_brokers(image).into_iter();
@@ -89,6 +88,11 @@ pub fn describe(cluster: &Cluster, entities: &Entities, all: bool, arguments: &s
         }
         Entities::BrokerDefaults => describe_defaults(image),
     })
+}
+
+/// What the tool prints for a TimeoutException with this message.
+pub fn timed_out(arguments: &str, message: &str) -> String {
+    error_heading(arguments) + &execution_failure(ErrorCode::RequestTimedOut, message)
 }
 
 pub fn error_heading(arguments: &str) -> String {

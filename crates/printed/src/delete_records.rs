@@ -1,6 +1,7 @@
 //! `kafka-delete-records`: what it prints about the answer to one DeleteRecords request.
 //!
-//! Differs: Kafka's tool looks for the leader again after a lost connection or a retriable error; here it prints that error.
+//! Differs: once it has sent its request, Kafka's tool looks for the leader again after a lost connection or a retriable
+//! error; here it prints that error.
 //!
 //! Source: DeleteRecordsCommand.execute; observed on 4.3.1.
 
@@ -10,7 +11,8 @@ use replication::message::application::Answer;
 use replication::message::delete_records::DeleteRecordsRequest;
 use simulation::cluster::Cluster;
 
-use super::Printout;
+use super::admin::timed_out_call;
+use super::{PartitionName, Printout, waiting};
 use simulation::names::partition_name;
 
 pub const HEADING: &str = "Executing records delete operation\nRecords delete operation completed:\n";
@@ -36,4 +38,11 @@ pub fn answered(request: &DeleteRecordsRequest, before: &Cluster, answer: Option
     }
     let command = "kafka-delete-records.sh --offset-json-file offsets.json".into();
     Printout { command, output, done: answer.is_some(), failed: false }
+}
+
+/// The line for a partition whose leader the tool has not found in time.
+pub fn timed_out(cluster: &Cluster, name: &PartitionName) -> String {
+    let call = "deleteRecords(api=METADATA)";
+    let message = if waiting::any_broker(cluster).is_some() { timed_out_call(call) } else { waiting::no_node(call) };
+    format!("partition: {name}\terror: {}: {message}\n", ErrorCode::RequestTimedOut.exception())
 }

@@ -1,7 +1,7 @@
 //! The output of `kafka-consumer-groups`: listing and deleting groups, and what `describe.rs` and `reset.rs` share.
 //!
-//! Differs: without a coordinator the tool retries for some seconds before it fails; here it fails at once. Describing a
-//! group does not create `__consumer_offsets`. Described groups and partitions are sorted where Kafka has hash order.
+//! Differs: describing a group does not create `__consumer_offsets`. Described groups and partitions are sorted where
+//! Kafka has hash order.
 //!
 //! Source: ConsumerGroupCommand.
 
@@ -11,18 +11,21 @@ mod reset;
 use replication::base::config::GroupProtocol;
 use replication::base::coordinator::OFFSETS_TOPIC;
 use replication::base::error_code::ErrorCode;
-use replication::base::id::{NamedPartition, NodeId};
+use replication::base::id::{BrokerId, NamedPartition};
+use replication::base::map::Map;
 use replication::base::time::Millis;
 use simulation::cluster::Cluster;
 use simulation::group::GroupSummary;
 
-pub use self::describe::{details, notice};
+pub use self::describe::describe;
 pub use self::reset::ResetError;
 pub use self::reset::{Reset, ResetTo};
 use super::admin::{execution_failure, timed_out_call};
 use super::hash_order;
 use super::offsets::{self, Time};
 use super::table::{Row, row, width};
+use super::topics::listed_brokers;
+use super::waiting::{self, no_node};
 use crate::text::join_lines;
 
 /// The default of `--timeout`, which the tool passes to every call. Source: ConsumerGroupCommandOptions.
@@ -64,29 +67,22 @@ impl GroupsTool {
         }
     }
 
-    pub(super) fn output(&self, cluster: &Cluster) -> String {
-        if let Some(timeout) = without_brokers(cluster) {
-            return timeout;
-        }
-        match self {
-            GroupsTool::List { state, protocol } => list(cluster, &existing(cluster), *state, *protocol),
-            GroupsTool::Describe { group: None, show, verbose } => {
-                let describe = |group| notice(group) + &details(cluster, group, *show, *verbose);
-                existing(cluster).iter().map(describe).collect()
+    pub(super) fn output(&self, cluster: &mut Cluster) -> String {
+        let described = |cluster: &mut Cluster, name: &str, show, verbose| {
+            describe(cluster, name, show, verbose).map(|(notice, table)| notice + &table)
+        };
+        let (Ok(output) | Err(output)) = match self {
+            GroupsTool::List { state, protocol } => {
+                existing(cluster, *state || *protocol).map(|groups| list(cluster, &groups, *state, *protocol))
             }
-            GroupsTool::Describe { group: Some(name), show, verbose } => match find(cluster, name) {
-                Ok(group) => notice(&group) + &details(cluster, &group, *show, *verbose),
-                Err(printed) => printed,
-            },
-            GroupsTool::DryRun(reset) => reset.plan(cluster).1,
-        }
+            GroupsTool::Describe { group: None, show, verbose } => existing(cluster, false).and_then(|groups| {
+                groups.iter().map(|group| described(cluster, &group.name, *show, *verbose)).collect()
+            }),
+            GroupsTool::Describe { group: Some(name), show, verbose } => described(cluster, name, *show, *verbose),
+            GroupsTool::DryRun(reset) => Ok(reset.plan(cluster).1),
+        };
+        output
     }
-}
-
-/// What the tool prints when no broker runs.
-pub fn without_brokers(cluster: &Cluster) -> Option<String> {
-    let all_down = cluster.brokers().all(|(_, slot)| slot.node().is_none());
-    all_down.then(|| execution_failed(ErrorCode::RequestTimedOut, "Timed out waiting for a node assignment."))
 }
 
 /// What the tool prints when the brokers cannot filter by these types. Such brokers have only classic groups, so the
@@ -95,41 +91,62 @@ pub fn unsupported_types(cluster: &Cluster, types: &[&str]) -> Option<String> {
     if cluster.rules.version.lists_group_types() || types.is_empty() || types.contains(&"Classic") {
         return None;
     }
-    let (id, broker) = cluster.metadata()?.brokers.iter().find(|(_, broker)| !broker.fenced)?;
-    let message = format!(
-        "Error listing groups on {id}:9092 (id: {} rack: {} isFenced: false): The broker only supports ListGroups v4, \
-         but we need v5 or newer to request groups by type. Requested group types: [Consumer].",
-        id.0,
-        broker.rack.as_deref().unwrap_or("null"),
-    );
-    Some(execution_failed(ErrorCode::UnsupportedVersion, &message))
+    let message = "The broker only supports ListGroups v4, but we need v5 or newer to request groups by type. \
+                   Requested group types: [Consumer].";
+    Some(execution_failed(
+        ErrorCode::UnsupportedVersion,
+        &listing_error(cluster, *listed_brokers(cluster).first()?, message),
+    ))
 }
 
-/// The groups that a coordinator knows, sorted by name.
-pub fn existing(cluster: &Cluster) -> Vec<GroupSummary> {
-    cluster.groups().into_iter().filter(|group| group.state.is_some()).collect()
+/// Source: KafkaAdminClient.ListGroupsResults.addError.
+fn listing_error(cluster: &Cluster, id: BrokerId, message: &str) -> String {
+    let rack = cluster.metadata().and_then(|image| image.brokers.get(&id)?.rack.as_deref()).unwrap_or("null");
+    format!("Error listing groups on {id}:9092 (id: {} rack: {rack} isFenced: false): {message}", id.0)
 }
 
-/// A group to describe, or the error that the tool prints.
-pub fn find(cluster: &Cluster, name: &str) -> Result<GroupSummary, String> {
-    let missing = || execution_failed(ErrorCode::GroupIdNotFound, &format!("Group {name} not found."));
-    look_up(cluster, name)?.ok_or_else(missing)
+/// The groups that the coordinators know, sorted by name, or the error that the tool prints. It asks every unfenced
+/// broker, and waits for those that are loading their groups. Without `--state` or `--type`, which `is_detailed` stands
+/// for, it wraps an exception once more. Source: KafkaAdminClient.listGroups, ConsumerGroupCommand.listConsumerGroups.
+pub fn existing(cluster: &mut Cluster, is_detailed: bool) -> Result<Vec<GroupSummary>, String> {
+    let failed = |cause: &str| {
+        let future = format!("java.util.concurrent.ExecutionException: {cause}\n");
+        match is_detailed {
+            true => format!("{FAILED} {cause}\n{future}Caused by: {cause}\n"),
+            false => {
+                format!("{FAILED} {future}java.lang.RuntimeException: {future}Caused by: {future}Caused by: {cause}\n")
+            }
+        }
+    };
+    let timeout = ErrorCode::RequestTimedOut.exception();
+    waiting::connect(cluster, TIMEOUT, "findAllBrokers").map_err(|message| {
+        failed("org.apache.kafka.common.KafkaException: Failed to find brokers to send ListGroups")
+            + &format!("Caused by: {timeout}: {message}\n")
+    })?;
+    waiting::ask_each(cluster, TIMEOUT, listed_brokers(cluster))
+        .map_err(|id| failed(&format!("{timeout}: {}", listing_error(cluster, id, &no_node("listGroups")))))?;
+    waiting::wait(cluster, TIMEOUT, &mut |cluster| cluster.groups().iter().all(|group| !group.loading));
+    Ok(cluster.groups().into_iter().filter(|group| group.state.is_some()).collect())
 }
 
 /// What the coordinator knows of a group; `Err` is what the tool prints when none answers.
-fn look_up(cluster: &Cluster, name: &str) -> Result<Option<GroupSummary>, String> {
-    let group = cluster.group(name);
-    let coordinator = cluster.group_coordinator(name).and_then(|id| cluster.slot(NodeId::Broker(id)));
-    let coordinator_answers = match cluster.partition_named(OFFSETS_TOPIC, 0) {
-        Some(_) => coordinator.is_some_and(|slot| !slot.paused) && !group.as_ref().is_some_and(|group| group.loading),
+fn look_up(cluster: &mut Cluster, name: &str) -> Result<Option<GroupSummary>, String> {
+    let call = "describeConsumerGroups(api=FIND_COORDINATOR)";
+    waiting::connect(cluster, TIMEOUT, call)
+        .map_err(|message| execution_failed(ErrorCode::RequestTimedOut, &message))?;
+    let mut coordinator_answers = |cluster: &Cluster| match cluster.partition_named(OFFSETS_TOPIC, 0) {
+        Some(_) => {
+            cluster.group_coordinator(name).is_some_and(|id| waiting::responds(cluster, id))
+                && !cluster.group(name).is_some_and(|group| group.loading)
+        }
         // The tool's own FindCoordinator would create the topic, given enough brokers.
         None => cluster.brokers().all(|(_, slot)| {
             slot.config.broker().offsets_topic_replication_factor as usize <= cluster.brokers().count()
         }),
     };
-    match coordinator_answers {
-        true => Ok(group.filter(|group| group.state.is_some())),
-        false => Err(failed(ErrorCode::RequestTimedOut, "describeConsumerGroups(api=FIND_COORDINATOR)")),
+    match waiting::wait(cluster, TIMEOUT, &mut coordinator_answers) {
+        true => Ok(cluster.group(name).filter(|group| group.state.is_some())),
+        false => Err(failed(ErrorCode::RequestTimedOut, call)),
     }
 }
 
@@ -172,8 +189,21 @@ fn table(columns: &[(&str, usize, bool)], rows: &[Row]) -> String {
     format!("\n{}\n", lines.join("\n"))
 }
 
-fn offset_at(cluster: &Cluster, name: &NamedPartition, time: Time) -> Option<i64> {
-    offsets::offset(cluster, cluster.partition_named(&name.topic, name.partition)?, time).ok()?
+/// The offsets of those partitions that have a leader when the tool asks, or the error that it prints if one of them
+/// gives none in time. Source: OffsetsUtils.filterNoneLeaderPartitions, getLogOffsets.
+fn offsets_at(cluster: &mut Cluster, names: &[NamedPartition], time: Time) -> Result<Map<NamedPartition, i64>, String> {
+    let with_leader = names.iter().filter_map(|name| {
+        let id = cluster.partition_named(&name.topic, name.partition)?;
+        cluster.registration(id)?.leader.map(|_| (name, id))
+    });
+    let (names, ids): (Vec<_>, Vec<_>) = with_leader.unzip();
+    let mut found = Map::new();
+    for (name, result) in names.into_iter().zip(offsets::list_offsets(cluster, &ids, time, TIMEOUT)) {
+        if let Some(offset) = result.map_err(|_| failed(ErrorCode::RequestTimedOut, "listOffsets(api=METADATA)"))? {
+            found.insert(name.clone(), offset);
+        }
+    }
+    Ok(found)
 }
 
 /// How the output begins when the command fails with an exception.
@@ -197,8 +227,16 @@ pub fn deleted(group: &str, error: ErrorCode) -> String {
     if !error.is_error() {
         return format!("Deletion of requested consumer groups ('{group}') was successful.\n");
     }
-    let cause = format!("{}: {}", error.exception(), message(error, "deleteConsumerGroups"));
-    format!("{DELETION_FAILED}* Group '{group}' could not be deleted due to: {cause}\n")
+    not_deleted(group, error, &message(error, "deleteConsumerGroups"))
+}
+
+/// The same if no broker responds.
+pub fn deleted_without_broker(group: &str) -> String {
+    not_deleted(group, ErrorCode::RequestTimedOut, &no_node("deleteConsumerGroups(api=FIND_COORDINATOR)"))
+}
+
+fn not_deleted(group: &str, error: ErrorCode, message: &str) -> String {
+    format!("{DELETION_FAILED}* Group '{group}' could not be deleted due to: {}: {message}\n", error.exception())
 }
 
 const DELETION_FAILED: &str = "\nError: Deletion of some consumer groups failed:\n";

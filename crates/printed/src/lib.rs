@@ -4,8 +4,8 @@
 //! follows from the state at one position. An admin tool's follows from the response to its earlier request, and a
 //! console client's from all steps so far.
 //!
-//! Differs: a read-only tool takes no time here. In Kafka it asks brokers, which may have different metadata or keep it
-//! waiting. Commands are shown without `--bootstrap-server`.
+//! Differs: a read-only tool waits on a clone (see `waiting`), so it takes no time in the run. In Kafka it asks brokers,
+//! which may have different metadata. Commands are shown without `--bootstrap-server`.
 //!
 //! Source: org.apache.kafka.tools.
 
@@ -37,6 +37,7 @@ pub mod text;
 pub mod throttle;
 pub mod topics;
 pub mod txn;
+pub mod waiting;
 
 /// A partition by its topic's name, such as `orders.placed-0`.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -150,6 +151,8 @@ impl Tool {
 
 /// The output of a read-only tool; `None` for any other.
 pub fn query(cluster: &Cluster, tool: &Tool) -> Option<Printout> {
+    let command = tool.query_command()?;
+    let cluster = &mut cluster.clone();
     let output = match tool {
         Tool::Describe(options @ topics::DescribeOptions { from: Some(broker), .. })
             if !forwarding::reaches_controller(cluster, options.from) =>
@@ -161,7 +164,7 @@ pub fn query(cluster: &Cluster, tool: &Tool) -> Option<Printout> {
         Tool::Describe(options) => topics::try_describe(cluster, options),
         Tool::DescribeQuorum(report) => raft::describe(cluster, *report),
         Tool::Transactions(query) => query.output(cluster),
-        Tool::LogDirs => Ok(log_dirs::describe(cluster, &log_dirs::brokers(cluster), &[])),
+        Tool::LogDirs => log_dirs::describe(cluster, &[], &[]),
         Tool::ReassignmentList | Tool::ReassignmentVerify(_) if !forwarding::reaches_controller(cluster, None) => {
             Err(admin::listing_timed_out())
         }
@@ -176,14 +179,11 @@ pub fn query(cluster: &Cluster, tool: &Tool) -> Option<Printout> {
         Tool::ReassignmentGenerate { topics, brokers } => generate::generate(cluster, topics, brokers),
         Tool::RequestOutput(_) | Tool::ConsoleProducer(_) | Tool::ConsoleConsumer { .. } => return None,
     };
-    Some(Printout::of(tool.query_command()?, output))
+    Some(Printout::of(command, output))
 }
 
 /// A tool's output at the history's current position. `tag` gives the position at which a named request was sent.
 pub fn print(history: &mut History, tool: &Tool, tag: impl Fn(&str) -> Option<u32>) -> Printout {
-    if let Tool::DescribeQuorum(report) = tool {
-        return raft::describe_after_election(history.world(), *report);
-    }
     if let Some(printout) = query(&history.world().cluster, tool) {
         return printout;
     }

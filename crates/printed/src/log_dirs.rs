@@ -1,4 +1,4 @@
-//! `kafka-log-dirs --describe`: the size of every replica, on each broker that is running and unfenced.
+//! `kafka-log-dirs --describe`: the size of every replica, on each broker that is unfenced.
 //!
 //! `offsetLag` is 0 even for a lagging follower: Kafka computes it as the replica's own high watermark minus its own log
 //! end, but at least 0. Only the copy that a move builds up in another directory has one.
@@ -6,32 +6,38 @@
 //! Source: LogDirsCommand, ReplicaManager.getLogEndOffsetLag; observed on 4.3.1.
 
 use itertools::Itertools;
-use replication::base::id::NodeId;
-use replication::base::id::{BrokerId, TopicPartition};
+use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::client::admin::API_TIMEOUT;
 use replication::log::directories::LogDir;
 use replication::log::disk::Disk;
 use simulation::cluster::Cluster;
 
-use super::hash_order;
-use super::reassignment::is_alive;
-use super::topics::ids;
+use super::admin::timed_out;
+use super::topics::{ids, listed_brokers};
+use super::{Text, hash_order, waiting};
 use simulation::names::Label;
 
-/// The brokers that the tool can ask.
-pub fn brokers(cluster: &Cluster) -> Vec<BrokerId> {
-    let running = cluster.brokers().filter(|(_, slot)| slot.process.is_some()).map(|(id, _)| id);
-    hash_order::broker_set(running.filter(|id| is_alive(cluster, *id)).collect())
-}
-
-/// The tool's output for these brokers. An empty list of topics stands for all.
-pub fn describe(cluster: &Cluster, brokers: &[BrokerId], topics: &[&str]) -> String {
+/// The tool's output. An empty list of brokers or topics stands for all.
+pub fn describe(cluster: &mut Cluster, wanted: &[BrokerId], topics: &[&str]) -> Text {
+    waiting::connect(cluster, API_TIMEOUT, "listNodes").map_err(|message| timed_out(&message))?;
+    let mut brokers = hash_order::broker_set(listed_brokers(cluster));
+    let missing = Vec::from_iter(wanted.iter().copied().filter(|id| !brokers.contains(id)));
+    if !missing.is_empty() {
+        let (missing, existing) = (ids(&missing), ids(&brokers));
+        return Err(format!(
+            "ERROR: The given brokers do not exist from --broker-list: {missing}. Current existent brokers: {existing}\n"
+        ));
+    }
+    brokers.retain(|id| wanted.is_empty() || wanted.contains(id));
+    let heading = "Querying brokers for log directories information\n";
+    waiting::ask_each(cluster, API_TIMEOUT, brokers.clone())
+        .map_err(|_| heading.to_string() + &timed_out(&waiting::no_node("describeLogDirs")))?;
     let mut described = brokers.iter().map(|id| broker(cluster, *id, topics));
-    format!(
-        "Querying brokers for log directories information\nReceived log directory information from brokers {}\n\
-         {{\"brokers\":[{}],\"version\":1}}\n",
-        ids(brokers),
+    Ok(format!(
+        "{heading}Received log directory information from brokers {}\n{{\"brokers\":[{}],\"version\":1}}\n",
+        ids(&brokers),
         described.join(",")
-    )
+    ))
 }
 
 /// One broker's entry in the JSON.

@@ -1,8 +1,6 @@
 //! `kafka-get-offsets`: one line per partition, `topic:partition:offset`.
 //!
-//! Differs: for a partition without a leader, or whose leader is down, paused or not ready, the tool retries for a minute
-//! (`default.api.timeout.ms`) before it reports the error. Here it reports it at once, without the timestamps and the
-//! number of attempts.
+//! Differs: the message of a timeout has no timestamps and no number of attempts.
 //!
 //! Source: GetOffsetShell.
 
@@ -12,24 +10,18 @@ use replication::base::config::Isolation;
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{NodeId, TopicPartition};
 use replication::base::sort::sort;
+use replication::base::time::Millis;
 use replication::base::version::KafkaVersion;
+use replication::client::admin::API_TIMEOUT;
 use replication::message::fetch::Reader;
 use replication::message::list_offsets::OffsetSpec;
 use replication::node::Node;
 use simulation::cluster::Cluster;
 
 use super::Text;
-use super::admin::timed_out_call;
+use super::admin::{timed_out, timed_out_call};
 use super::topics::is_internal;
-
-/// Printed after a minute if no broker is reachable.
-/// Source: GetOffsetShell.mainNoExit; observed on 4.3.1.
-const NO_BROKER: &str = "Error occurred: org.apache.kafka.common.errors.TimeoutException: Timed out waiting for a node assignment. Call: \
-                      listTopics\n\
-                      java.util.concurrent.ExecutionException: org.apache.kafka.common.errors.TimeoutException: Timed out waiting for \
-                      a node assignment. Call: listTopics\n\
-                      Caused by: org.apache.kafka.common.errors.TimeoutException: Timed out waiting for a node assignment. Call: \
-                      listTopics\n\n";
+use super::waiting;
 
 /// The arguments of the tool.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -127,7 +119,7 @@ pub fn command(query: &OffsetsQuery) -> String {
 }
 
 /// The tool's output: the skipped partitions, then the offsets.
-pub fn get_offsets(cluster: &Cluster, query: &OffsetsQuery) -> Text {
+pub fn get_offsets(cluster: &mut Cluster, query: &OffsetsQuery) -> Text {
     let is_wanted = |topic: &str, partition| {
         query.topic.as_deref().is_none_or(|wanted| wanted == topic)
             && query.partition.is_none_or(|wanted| wanted == partition)
@@ -139,19 +131,18 @@ pub fn get_offsets(cluster: &Cluster, query: &OffsetsQuery) -> Text {
 /// For the wanted partitions: standard error, which names those that were skipped, and standard output.
 /// Partitions are sorted by name as text, so that 10 comes before 2.
 pub fn select(
-    cluster: &Cluster,
+    cluster: &mut Cluster,
     time: Time,
     is_wanted: &dyn Fn(&str, i32) -> bool,
 ) -> Result<(String, String), String> {
-    let runs = |id: &NodeId| matches!(id, NodeId::Broker(_)) && cluster.node(*id).is_some();
-    if !cluster.slots.keys().any(runs) {
-        return Err(NO_BROKER.into());
-    }
+    // Source: GetOffsetShell.mainNoExit; observed on 4.3.1.
+    waiting::connect(cluster, API_TIMEOUT, "listTopics")
+        .map_err(|message| format!("Error occurred: {}", timed_out(&message)))?;
     let mut found = Vec::new();
     if let Some(image) = cluster.metadata() {
         for id in image.partitions.keys() {
             if let Some(topic) = image.topic_name(id.topic).filter(|topic| is_wanted(topic, id.partition)) {
-                found.push((format!("{topic}-{}", id.partition), topic, *id));
+                found.push((format!("{topic}-{}", id.partition), topic.to_string(), *id));
             }
         }
     }
@@ -161,8 +152,9 @@ pub fn select(
     sort(&mut found);
     // Skipped partitions are reported while the offsets are collected, so before all of them.
     let (mut skipped, mut out) = (String::new(), String::new());
-    for (name, topic, id) in &found {
-        match offset(cluster, *id, time) {
+    let results = list_offsets(cluster, &Vec::from_iter(found.iter().map(|(.., id)| *id)), time, API_TIMEOUT);
+    for ((name, topic, id), result) in found.iter().zip(results) {
+        match result {
             Ok(Some(offset)) => {
                 let _ = writeln!(out, "{topic}:{}:{offset}", id.partition);
             }
@@ -195,8 +187,24 @@ pub fn select(
     Ok((skipped, out))
 }
 
-/// The leader's answer to a read_uncommitted ListOffsets; `Ok(None)` if the log has no offset for this time.
-pub(super) fn offset(cluster: &Cluster, id: TopicPartition, time: Time) -> Result<Option<i64>, ErrorCode> {
+/// `Ok(None)` if the log has no offset for the time.
+type Listed = Result<Option<i64>, ErrorCode>;
+
+/// Asks each partition's leader, and asks again after a retriable error. Source: ListOffsetsHandler.
+pub(super) fn list_offsets(cluster: &mut Cluster, ids: &[TopicPartition], time: Time, timeout: Millis) -> Vec<Listed> {
+    let is_open = |result: &Listed| result.is_err_and(ErrorCode::is_retriable);
+    let mut results = vec![Err(ErrorCode::RequestTimedOut); ids.len()];
+    waiting::wait(cluster, timeout, &mut |cluster| {
+        for (id, result) in ids.iter().zip(&mut results).filter(|(_, result)| is_open(result)) {
+            *result = offset(cluster, *id, time);
+        }
+        !results.iter().any(is_open)
+    });
+    results
+}
+
+/// The leader's answer to a read_uncommitted ListOffsets.
+fn offset(cluster: &Cluster, id: TopicPartition, time: Time) -> Listed {
     let registration = cluster.registration(id).ok_or(ErrorCode::UnknownTopicOrPartition)?;
     let leader = registration.leader.ok_or(ErrorCode::LeaderNotAvailable)?;
     if time.least_request_version() > cluster.rules.version.list_offsets_version() {
@@ -205,7 +213,7 @@ pub(super) fn offset(cluster: &Cluster, id: TopicPartition, time: Time) -> Resul
     let Some(spec) = time.spec() else {
         return Ok(None);
     };
-    let is_up = cluster.slot(NodeId::Broker(leader)).is_some_and(|slot| !slot.paused);
+    let is_up = waiting::responds(cluster, leader);
     let Some(Node::Broker(broker)) = cluster.node(NodeId::Broker(leader)).filter(|_| is_up) else {
         return Err(ErrorCode::RequestTimedOut);
     };

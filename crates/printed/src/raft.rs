@@ -17,16 +17,14 @@ use replication::message::application::Answer;
 use replication::message::{Purpose, Request};
 use replication::node::Node;
 use replication::quorum::raft::Progress;
-use simulation::act::StepInput;
 use simulation::cluster::Cluster;
 use simulation::digest::Digest;
 use simulation::queries::image_of;
-use simulation::world::World;
 
 use super::admin::{uncaught, uncaught_timeout};
 use super::table::{pretty_table, row};
 use super::topics::uuid_text;
-use super::{Printout, Text, forwarding, hash_order};
+use super::{Printout, Text, forwarding, hash_order, waiting};
 
 /// Source: LeaderState.OBSERVER_SESSION_TIMEOUT_MS.
 const OBSERVER_SESSION: Millis = Millis(300_000);
@@ -86,17 +84,9 @@ impl Replica {
     }
 }
 
-/// Like `describe`, but it first waits for an election that is under way, as the tool does. The election is simulated
-/// on a copy of the world, so the user's run does not move.
-pub(super) fn describe_after_election(world: &World, report: Report) -> Printout {
-    let (mut ahead, deadline) = (world.clone(), world.cluster.now + API_TIMEOUT);
-    while ahead.cluster.quorum_state() == "electing" && ahead.cluster.next_due_at().is_some_and(|due| due < deadline) {
-        ahead.act(&StepInput::Due);
-    }
-    Printout::of(report.command(), describe(&ahead.cluster, report))
-}
-
-pub(super) fn describe(cluster: &Cluster, report: Report) -> Text {
+/// The tool first waits for an election that is under way.
+pub(super) fn describe(cluster: &mut Cluster, report: Report) -> Text {
+    waiting::wait(cluster, API_TIMEOUT, &mut |cluster| cluster.quorum_state() != "electing");
     match (description(cluster).filter(|_| forwarding::reaches_controller(cluster, None)), report) {
         (Some(description), Report::Status) => Ok(status(cluster, &description)),
         (Some(description), Report::Replication { human_readable }) => {

@@ -20,7 +20,7 @@ use replication::quorum::image::MetadataImage;
 use simulation::cluster::Cluster;
 use simulation::digest::Digest;
 
-use super::{Text, admin, forwarding, hash_order};
+use super::{Text, admin, forwarding, hash_order, waiting};
 use kafka_settings::{described, described_default};
 
 /// The arguments of `--describe`.
@@ -105,12 +105,9 @@ fn image(cluster: &Cluster, from: Option<i32>) -> Option<&MetadataImage> {
     }
 }
 
-const NO_BROKER: &str =
-    "Error while executing topic command : Timed out waiting for a node assignment. Call: listTopics\n";
-
 /// The metadata from which the tool lists topics, or its time-out.
 pub fn metadata(cluster: &Cluster, from: Option<i32>) -> Result<&MetadataImage, String> {
-    image(cluster, from).ok_or_else(|| NO_BROKER.into())
+    image(cluster, from).ok_or_else(|| admin::topic_failure(&waiting::no_node("listTopics")))
 }
 
 /// The names of all topics, sorted.
@@ -128,6 +125,11 @@ pub fn partitions_of<'a>(image: &'a MetadataImage, topic: &str) -> Vec<(i32, &'a
 /// The brokers that a Metadata response lists: those that are not fenced.
 pub fn live_brokers(image: &MetadataImage) -> Vec<BrokerId> {
     image.brokers.iter().filter(|(_, broker)| !broker.fenced).map(|(id, _)| *id).collect()
+}
+
+/// The same for the controller's metadata.
+pub(super) fn listed_brokers(cluster: &Cluster) -> Vec<BrokerId> {
+    cluster.metadata().map(live_brokers).unwrap_or_default()
 }
 
 /// `--list`: sorted names, and an empty line if there are none. Source: TopicCommand.listTopics.

@@ -7,9 +7,10 @@
 mod abort;
 
 use replication::base::error_code::ErrorCode;
-use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::id::{BrokerId, TopicPartition};
 use replication::base::map::Map;
 use replication::base::sort::{sort, sort_by_key};
+use replication::client::admin::API_TIMEOUT;
 use replication::log::producer_state::ProducerStateEntry;
 use replication::log::txn_metadata::TxnMetadata;
 use simulation::cluster::Cluster;
@@ -18,6 +19,8 @@ use simulation::txn::{self, TxnDescription};
 
 pub use self::abort::{abort_command, abort_request, answered, terminate_command, terminate_request};
 use crate::table::{pretty_table, row};
+use crate::topics::listed_brokers;
+use crate::waiting::{self, no_node, responds, wait};
 use crate::{PartitionName, Text, hash_order};
 
 const TOOL: &str = "kafka-transactions.sh";
@@ -63,7 +66,7 @@ impl Query {
         }
     }
 
-    pub fn output(&self, cluster: &Cluster) -> Text {
+    pub fn output(&self, cluster: &mut Cluster) -> Text {
         match self {
             Query::List { longer_than_ms } => list(cluster, *longer_than_ms),
             Query::Describe(id) => describe(cluster, id),
@@ -77,22 +80,31 @@ fn failure(what: &str, cause: &str) -> String {
     format!("Failed to {what}: {cause}. Enable debug logging for additional detail.\n")
 }
 
-fn timed_out(call: &str) -> String {
-    format!("Timed out waiting for a node assignment. Call: {call}")
+/// Whether the tool can ask the coordinator of this id. Its own FindCoordinator would create `__transaction_state`.
+pub fn reaches_coordinator(cluster: &Cluster, id: &str) -> bool {
+    match txn::state_partition(cluster, id) {
+        Some(_) => txn::coordinator(cluster, id).is_some_and(|broker| responds(cluster, broker)),
+        None => waiting::any_broker(cluster).is_some(),
+    }
 }
 
-fn is_responsive(cluster: &Cluster, broker: BrokerId) -> bool {
-    cluster.slot(NodeId::Broker(broker)).is_some_and(|slot| slot.process.is_some() && !slot.paused)
+/// Waits until the partitions' producers can be described by `broker`, or else by their leaders.
+fn await_replicas(cluster: &mut Cluster, partitions: &[TopicPartition], broker: Option<BrokerId>) {
+    wait(cluster, API_TIMEOUT, &mut |cluster| match broker {
+        Some(broker) => responds(cluster, broker),
+        None => partitions.iter().all(|id| waiting::leader(cluster, *id).is_some()),
+    });
 }
 
 fn or_none(number: Option<i64>) -> String {
     number.map_or_else(|| "None".into(), |number| number.to_string())
 }
 
-fn list(cluster: &Cluster, longer_than_ms: Option<i64>) -> Text {
-    if !cluster.brokers().any(|(broker, _)| is_responsive(cluster, broker)) {
-        return Err(failure("list transactions", &timed_out("listTransactions(api=METADATA)")));
-    }
+fn list(cluster: &mut Cluster, longer_than_ms: Option<i64>) -> Text {
+    let failed = |cause: String| failure("list transactions", &cause);
+    waiting::connect(cluster, API_TIMEOUT, "listTransactions(api=METADATA)").map_err(failed)?;
+    waiting::ask_each(cluster, API_TIMEOUT, listed_brokers(cluster))
+        .map_err(|_| failed(no_node("listTransactions(api=LIST_TRANSACTIONS)")))?;
     // An id without a transaction passes any duration filter: in Kafka its start time is -1, which is long ago.
     let is_listed = |known: &TxnDescription<'_>| {
         let age = known.metadata.started.map(|started| cluster.now.as_millis() - started.as_millis());
@@ -110,12 +122,10 @@ fn list(cluster: &Cluster, longer_than_ms: Option<i64>) -> Text {
     Ok(pretty_table("TransactionalId Coordinator ProducerId TransactionState", rows.collect()))
 }
 
-fn describe(cluster: &Cluster, id: &str) -> Text {
+fn describe(cluster: &mut Cluster, id: &str) -> Text {
     let failed = |cause: String| failure(&format!("describe transaction state of transactional-id `{id}`"), &cause);
-    if txn::state_partition(cluster, id).is_some()
-        && !txn::coordinator(cluster, id).is_some_and(|broker| is_responsive(cluster, broker))
-    {
-        return Err(failed(timed_out("describeTransactions(api=FIND_COORDINATOR)")));
+    if !wait(cluster, API_TIMEOUT, &mut |cluster| reaches_coordinator(cluster, id)) {
+        return Err(failed(no_node("describeTransactions(api=FIND_COORDINATOR)")));
     }
     let TxnDescription { coordinator, metadata, .. } = txn::describe(cluster, id).ok_or_else(|| {
         failed(format!(
@@ -154,9 +164,9 @@ fn producers(
     broker: Option<BrokerId>,
 ) -> Result<&Map<i64, ProducerStateEntry>, String> {
     let asked = broker.or_else(|| Some(cluster.acting_leader(partition?)?.0));
-    let (partition, asked) = partition.zip(asked).ok_or_else(|| timed_out("describeProducers(api=METADATA)"))?;
-    if !is_responsive(cluster, asked) {
-        return Err(timed_out("describeProducers(api=DESCRIBE_PRODUCERS)"));
+    let (partition, asked) = partition.zip(asked).ok_or_else(|| no_node("describeProducers(api=METADATA)"))?;
+    if !responds(cluster, asked) {
+        return Err(no_node("describeProducers(api=DESCRIBE_PRODUCERS)"));
     }
     let log = cluster.log(asked, partition).ok_or_else(|| {
         format!(
@@ -168,12 +178,13 @@ fn producers(
     Ok(log.producers.producers())
 }
 
-fn describe_producers(cluster: &Cluster, name: &PartitionName, broker: Option<BrokerId>) -> Text {
-    let producers =
-        producers(cluster, cluster.partition_named(&name.topic, name.partition), broker).map_err(|cause| {
-            let on = broker.map_or_else(|| "leader".into(), |broker| format!("broker {}", broker.0));
-            failure(&format!("describe producers for partition {name} on {on}"), &cause)
-        })?;
+fn describe_producers(cluster: &mut Cluster, name: &PartitionName, broker: Option<BrokerId>) -> Text {
+    let partition = cluster.partition_named(&name.topic, name.partition);
+    await_replicas(cluster, partition.as_slice(), broker);
+    let producers = producers(cluster, partition, broker).map_err(|cause| {
+        let on = broker.map_or_else(|| "leader".into(), |broker| format!("broker {}", broker.0));
+        failure(&format!("describe producers for partition {name} on {on}"), &cause)
+    })?;
     let rows = producers.iter().map(|(id, entry)| {
         let start = or_none(entry.current_txn_first_offset.map(|first| first.0));
         row(&[
@@ -217,8 +228,9 @@ fn searched_partitions(cluster: &Cluster, search: &HangingSearch) -> Result<Vec<
 }
 
 /// Lists the open transactions that have been idle for too long, and for which no coordinator will write a marker.
-fn find_hanging(cluster: &Cluster, search: &HangingSearch) -> Text {
+fn find_hanging(cluster: &mut Cluster, search: &HangingSearch) -> Text {
     let partitions = searched_partitions(cluster, search)?;
+    await_replicas(cluster, &partitions, search.broker);
     let failed = |cause: String| {
         // Kafka prints the broker as a Java `Optional`.
         let on = search.broker.map_or_else(|| "Optional.empty".into(), |broker| format!("Optional[{}]", broker.0));

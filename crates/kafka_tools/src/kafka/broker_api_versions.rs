@@ -4,7 +4,7 @@
 //!
 //! Source: BrokerApiVersionsCommand, Node.toString.
 
-use replication::base::id::NodeId;
+use printed::waiting;
 use scenario::tools::Effect;
 
 use super::metadata;
@@ -25,14 +25,14 @@ pub static TOOL: KafkaTool = KafkaTool {
 fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     context.announce(Effect::Query(None))?;
     let cluster = context.cluster();
-    let Some(image) = cluster.metadata().filter(|_| metadata::running_broker(cluster).is_some()) else {
+    let Some(image) = cluster.metadata().filter(|_| waiting::any_broker(cluster).is_some()) else {
         let address = options.get("bootstrap-server").unwrap_or("localhost:9092");
         let message = format!("Request METADATA failed on brokers [{address} (id: -1 rack: null isFenced: false)]");
         return Err(Failure::exception("java.lang.RuntimeException", &message));
     };
     let mut text = String::new();
     for (id, broker) in image.brokers.iter().filter(|(_, broker)| !broker.fenced) {
-        let is_answering = cluster.slot(NodeId::Broker(*id)).is_some_and(|slot| slot.process.is_some() && !slot.paused);
+        let is_answering = waiting::responds(cluster, *id);
         let result = if is_answering { "(\n)" } else { "ERROR: org.apache.kafka.common.errors.DisconnectException" };
         let rack = broker.rack.as_deref().unwrap_or("null");
         text += &format!("{} (id: {} rack: {rack} isFenced: false) -> {result}\n", metadata::address(*id), id.0);

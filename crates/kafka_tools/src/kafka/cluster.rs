@@ -1,12 +1,11 @@
 //! kafka-cluster. Source: ClusterTool.
 
-use printed::{hash_order, raft};
-use replication::base::error_code::ErrorCode;
+use printed::{admin, hash_order, raft};
 use replication::base::id::BrokerId;
+use replication::client::admin::API_TIMEOUT;
 use scenario::tools::Effect;
 use simulation::cluster::Cluster;
 
-use super::metadata;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::options::{
@@ -45,14 +44,13 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
         };
     }
     if subcommand == "unregister" {
-        return context.finish_with_request(&format!("unregister b{}", options.int_argument("id")?));
+        let line = format!("unregister b{}", options.int_argument("id")?);
+        context.announce_request(&line)?;
+        context.connect(API_TIMEOUT, ["unregisterBroker"; 2], &admin::timed_out)?;
+        return context.finish_with_request(&line);
     }
     context.announce(Effect::Query(None))?;
-    let cluster = context.cluster();
-    if metadata::running_broker(cluster).is_none() {
-        let message = "Timed out waiting for a node assignment. Call: listNodes";
-        return Err(Failure::line(&Failure::execution(ErrorCode::RequestTimedOut, message).message_and_trace()));
-    }
+    let cluster = &context.connected_clone("listNodes").map_err(|message| admin::timed_out(&message))?;
     context.finish(Ok(match subcommand {
         "cluster-id" => format!("Cluster ID: {}\n", raft::cluster_id(cluster)),
         _ => endpoints(cluster, options.has("include-fenced-brokers")),

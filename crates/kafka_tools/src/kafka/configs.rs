@@ -2,7 +2,7 @@
 
 use kafka_settings::{Scope, is_among};
 use printed::admin::execution_failure;
-use printed::configs::{Entities, describe, error_heading};
+use printed::configs::{Entities, describe, error_heading, timed_out};
 use printed::hash_order;
 use printed::text::duplicates;
 use replication::base::config::{
@@ -11,6 +11,7 @@ use replication::base::config::{
 };
 use replication::base::config_errors::validate_topic_name;
 use replication::base::error_code::ErrorCode;
+use replication::base::time::Millis;
 use scenario::tools::Effect;
 
 use crate::context::Context;
@@ -59,6 +60,8 @@ pub static TOOL: KafkaTool = KafkaTool {
     ..KafkaTool::DEFAULT
 };
 
+/// Source: ConfigCommand.alterResourceConfig.
+const ALTER_TIMEOUT: Millis = Millis(30_000);
 const ENTITY_TYPES: &str = "topics clients users brokers ips client-metrics groups broker-loggers";
 /// Flags that give an entity's type and name at once.
 const SHORTHANDS: &str = "topic client user broker broker-logger ip client-metrics group client-defaults user-defaults broker-defaults ip-defaults";
@@ -86,7 +89,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     if options.has("all") {
         context.note("Only the settings that the model has are listed.");
     }
-    context.finish(describe(context.cluster(), &entities, options.has("all"), &options.args.join(" ")))
+    context.finish(describe(&mut context.cluster().clone(), &entities, options.has("all"), &options.args.join(" ")))
 }
 
 /// The topics or brokers that the flags name. Kafka's other entity types are rejected as not modelled.
@@ -164,7 +167,11 @@ fn alter(entities: &Entities, options: &Options<'_>, context: &mut Context<'_>) 
         return Err(Failure::rejection("No setting that the model has is left to change.").marked_not_modelled());
     }
 
-    let text = context.request(&format!("config {target}{}", settings.story_words()))?;
+    let line = format!("config {target}{}", settings.story_words());
+    context.announce_request(&line)?;
+    let arguments = options.args.join(" ");
+    context.connect(ALTER_TIMEOUT, ["incrementalAlterConfigs"; 2], &|message| timed_out(&arguments, message))?;
+    let text = context.request(&line)?;
     // A failure's first line repeats the arguments, as rebuilt from the request. Show them as they were typed instead.
     let with_arguments =
         |failure: String| failure_heading(options) + failure.split_once('\n').map_or("", |(_, trace)| trace);

@@ -1,19 +1,22 @@
 //! kafka-console-consumer. It adds a consumer to the simulated cluster, through lines of the story (the text from which
 //! the run is replayed).
 //!
-//! Simplified: without a group id, Kafka's tool joins a new group with a random name. This one waits as long as that
-//! takes, and then assigns the partitions to itself.
+//! Simplified: it subscribes to the topics that match `--include` when it starts, and to no later ones.
 //!
 //! Source: ConsoleConsumer, ConsoleConsumerOptions, DefaultMessageFormatter.
 
 use printed::console_consumer::{Formatter, for_each_record, total};
 use printed::topics::is_internal;
+use printed::waiting::leader;
 use printed::{PartitionName, Tool};
 use replication::base::config::ConsumerConfig;
-use replication::base::id::TopicPartition;
+use replication::base::coordinator::OFFSETS_TOPIC;
+use replication::base::id::{NamedPartition, TopicPartition};
 use replication::base::offset::Offset;
+use replication::client::consumer;
 use scenario::tools::{Effect, Host, SECOND};
 use simulation::cluster::Cluster;
+use simulation::digest::Digest;
 use simulation::history::Position;
 use simulation::names::partition_name;
 
@@ -74,6 +77,8 @@ const MAX_WAITS: usize = 5;
 /// How long to wait for joining or leaving a group: longer than a first rebalance, and than two heartbeats of the
 /// consumer protocol.
 const JOIN_TIMEOUT: u64 = 12 * SECOND;
+/// How long a consumer that can't be left running waits for its first read. That outlasts a failover and a rebalance.
+const START_TIMEOUT: u64 = 30 * SECOND;
 
 /// The tool prints its parser's message, and does not catch what is thrown while it checks the flags. It reads the
 /// topics only later, when exceptions go to its log. Source: ConsoleConsumer.main.
@@ -95,13 +100,16 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     }
     let started = context.cluster().now.0;
     let consumer = Consumer::start(&given, context)?;
-    if consumer.has_group && given.timeout.is_none() {
-        consumer.await_assignment(context)?;
+    if given.timeout.is_none() {
+        consumer.await_start(context)?;
     }
     // The time to join a group counts towards `--timeout-ms`. Source: ConsumerWrapper.receive.
     let first_wait = given.timeout.map(|timeout| timeout.saturating_sub(context.cluster().now.0 - started));
     let is_quiet = consumer.read_until_quiet(first_wait.unwrap_or(SECOND), given.timeout.unwrap_or(SECOND), context)?;
     let has_ended = consumer.is_done(context.host) || (is_quiet && given.timeout.is_some());
+    if given.partition.is_none() {
+        consumer.explain_missing_assignment(context);
+    }
     if has_ended || context.must_end {
         consumer.stop(context)?;
     } else {
@@ -142,18 +150,11 @@ fn partitions_to_read(given: &ConsumerOptions<'_>, context: &mut Context<'_>) ->
     Ok(partitions)
 }
 
-/// How long the first member of a new classic group waits for its assignment, in µs.
-fn initial_rebalance_delay(cluster: &Cluster) -> u64 {
-    let config = cluster.brokers().next().map(|(_, slot)| slot.config.broker());
-    config.map_or(0, |config| config.group_initial_rebalance_delay.micros().0)
-}
-
 /// A running console consumer. `name` is its client's name in the story.
 #[derive(Clone, Debug)]
 pub struct Consumer {
     name: String,
     formatter: Formatter,
-    has_group: bool,
     /// Whether it commits when it closes: it is in a group, and enable.auto.commit is on.
     commits: bool,
     /// The number of steps that the run had taken when it started.
@@ -163,38 +164,28 @@ pub struct Consumer {
 impl Consumer {
     fn start(given: &ConsumerOptions<'_>, context: &mut Context<'_>) -> Outcome<Consumer> {
         let name = context.free_name("console-consumer");
-        let line = format!("consumer {name}{}", given.settings.story_words());
+        let has_named_group = given.settings.get("group.id").is_some();
+        let commits = has_named_group && given.settings.is_true("enable.auto.commit", true);
+        let mut settings = given.settings.clone();
+        if !has_named_group && given.partition.is_none() {
+            // Source: ConsoleConsumerOptions.buildConsumerProps, where the number is random.
+            settings.set("group.id", &format!("console-consumer-{}", Digest::of(&name) % 100_000));
+            settings.set("enable.auto.commit", "false");
+        }
+        let line = format!("consumer {name}{}", settings.story_words());
         context.announce(Effect::Client { start: line.clone(), topic: given.topic.map(String::from) })?;
         let partitions = partitions_to_read(given, context)?;
-        let has_group = given.settings.get("group.id").is_some();
-        let commits = has_group && given.settings.is_true("enable.auto.commit", true);
         let (formatter, started_at) = (given.formatter.clone(), context.cluster().steps);
-        let consumer = Consumer { name, formatter, has_group, commits, started_at };
+        let consumer = Consumer { name, formatter, commits, started_at };
         context.act(&line)?;
-        match (partitions.is_empty(), has_group) {
-            (true, _) => {}
-            (false, true) => consumer.subscribe(&partitions, context)?,
-            (false, false) => consumer.assign(&partitions, given, context)?,
+        match (partitions.first(), given.partition) {
+            (None, _) => {}
+            (Some(_), None) => consumer.subscribe(&partitions, context)?,
+            (Some(only), Some(_)) => {
+                context.act(&format!("consume {only} from={} by={}", given.start, consumer.name))?;
+            }
         }
         Ok(consumer)
-    }
-
-    /// Assigns the partitions, once Kafka's tool would have got them from the group that it makes up.
-    fn assign(&self, partitions: &[PartitionName], given: &ConsumerOptions<'_>, context: &mut Context<'_>) -> Outcome {
-        let delay = if given.joins_classic_group() { initial_rebalance_delay(context.cluster()) } else { 0 };
-        if given.timeout.is_some_and(|timeout| timeout < delay) {
-            context.note(&format!(
-                "The time-out ended before the consumer had joined its new group, which takes {} ms \
-                 (group.initial.rebalance.delay.ms). Raise --timeout-ms, or name a --partition.",
-                delay / 1_000
-            ));
-            return Ok(());
-        }
-        if delay > 0 {
-            context.sleep(delay)?;
-        }
-        let line = |partition| format!("consume {partition} from={} by={}\n", given.start, self.name);
-        context.act(&partitions.iter().map(line).collect::<String>()).map(drop)
     }
 
     fn subscribe(&self, partitions: &[PartitionName], context: &mut Context<'_>) -> Outcome {
@@ -203,13 +194,49 @@ impl Consumer {
         context.act(&format!("subscribe {} by={}", topics.join(" "), self.name)).map(drop)
     }
 
-    /// A member that gets no partition waits for the whole `JOIN_TIMEOUT`.
-    fn await_assignment(&self, context: &mut Context<'_>) -> Outcome {
-        let mut has_partitions = |host: &mut dyn Host| {
-            let consumer = host.cluster().client_named(&self.name).and_then(|id| host.cluster().consumer(id));
-            consumer.is_some_and(|consumer| !consumer.assigned().is_empty())
+    /// `None` once it has exited.
+    fn process<'a>(&self, cluster: &'a Cluster) -> Option<&'a consumer::Consumer> {
+        cluster.consumer(cluster.client_named(&self.name)?)
+    }
+
+    fn assigned(&self, cluster: &Cluster) -> Vec<NamedPartition> {
+        self.process(cluster).map_or_else(Vec::new, |consumer| consumer.assigned().keys().cloned().collect())
+    }
+
+    /// Waits for its partitions and, unless it is left running, for their leaders. A member that gets no partition
+    /// waits for the whole timeout.
+    fn await_start(&self, context: &mut Context<'_>) -> Outcome {
+        let must_end = context.must_end;
+        let mut can_read = |host: &mut dyn Host| {
+            let (cluster, assigned) = (host.cluster(), self.assigned(host.cluster()));
+            let has_leader = |name: &NamedPartition| {
+                cluster.partition_named(&name.topic, name.partition).and_then(|id| leader(cluster, id)).is_some()
+            };
+            !assigned.is_empty() && (!must_end || assigned.iter().all(has_leader))
         };
-        context.wait_until(JOIN_TIMEOUT, &mut has_partitions).map(drop)
+        context.wait_until(if must_end { START_TIMEOUT } else { JOIN_TIMEOUT }, &mut can_read).map(drop)
+    }
+
+    /// Kafka's tool prints nothing while it waits for its group, so a note says why.
+    fn explain_missing_assignment(&self, context: &mut Context<'_>) {
+        let cluster = context.cluster();
+        let Some(group) = self.process(cluster).and_then(|it| it.group()).filter(|it| !it.topics.is_empty()) else {
+            return;
+        };
+        if !self.assigned(cluster).is_empty() {
+            return;
+        }
+        let reason = match cluster.group_coordinator(&group.name) {
+            Some(_) => {
+                "Its group has assigned it no partition. A new classic group waits for group.initial.rebalance.delay.ms."
+            }
+            None if cluster.partition_named(OFFSETS_TOPIC, 0).is_some() => "Its group has no coordinator.",
+            None => {
+                "Its group has no coordinator, because __consumer_offsets doesn't exist. Creating that topic takes as \
+                 many brokers as offsets.topic.replication.factor."
+            }
+        };
+        context.note(&format!("The consumer has nothing to read. {reason} With --partition, it needs no group."));
     }
 
     /// Lets model time pass until `--max-messages` is reached, or no record has come for `quiet_micros`; the first
@@ -242,7 +269,7 @@ impl Consumer {
         self.formatter.max_messages.is_some_and(|count| self.output(host).ends_with(&total(count)))
     }
 
-    /// Prints the records and their total, closes the consumer, and waits until it has left its group.
+    /// Prints the records and their total, closes the consumer, and waits until it has left its group and exited.
     pub fn stop(&self, context: &mut Context<'_>) -> Outcome {
         let received = self.received(context.host);
         let printed = received.len().min(self.formatter.max_messages.map_or(usize::MAX, |count| count as usize));
@@ -255,11 +282,8 @@ impl Consumer {
             self.commit_unprinted(&received[printed..], context)?;
         }
         context.act(&format!("close {}", self.name))?;
-        let mut has_left = |host: &mut dyn Host| {
-            let (id, groups) = (host.cluster().client_named(&self.name), host.cluster().groups());
-            !groups.iter().any(|group| group.members.iter().any(|member| Some(member.id.client) == id))
-        };
-        context.wait_until(JOIN_TIMEOUT, &mut has_left).map(drop)
+        let mut has_exited = |host: &mut dyn Host| self.process(host.cluster()).is_none();
+        context.wait_until(JOIN_TIMEOUT, &mut has_exited).map(drop)
     }
 
     /// The partition and offset of each record that the consumer has handed to the tool, in order.

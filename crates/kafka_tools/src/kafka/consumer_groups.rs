@@ -4,7 +4,7 @@
 
 use itertools::Itertools;
 use printed::groups::{self, GroupsTool, Reset, ResetError, ResetTo, Show};
-use printed::{Tool, hash_order};
+use printed::{Tool, hash_order, waiting};
 use replication::base::iso_duration;
 use replication::base::set::Set;
 use scenario::tools::Effect;
@@ -90,7 +90,7 @@ fn named_groups(action: &str, options: &Options<'_>) -> Outcome<Vec<String>> {
 }
 
 /// Announces the command's effect (see `Context::announce`), and returns the groups to work on: those named, or else
-/// all. If no broker runs, it prints the tool's time-out and returns none. `effect` gets the group's name if exactly
+/// all. If those can't be listed, it prints the tool's error and returns none. `effect` gets the group's name if exactly
 /// one is named, because the equivalent command in a story names at most one.
 fn announce(
     groups: Vec<String>,
@@ -98,12 +98,11 @@ fn announce(
     context: &mut Context<'_>,
 ) -> Outcome<Vec<String>> {
     context.announce(effect(groups.first().filter(|_| groups.len() == 1).map(String::as_str)))?;
-    if let Some(timeout) = groups::without_brokers(context.cluster()) {
-        context.stdout(&timeout);
-        return Ok(Vec::new());
+    if !groups.is_empty() {
+        return Ok(groups);
     }
-    let all = || groups::existing(context.cluster()).iter().map(|group| group.name.to_string()).collect();
-    Ok(if groups.is_empty() { all() } else { groups })
+    let existing = groups::existing(&mut context.cluster().clone(), false).inspect_err(|error| context.stdout(error));
+    Ok(existing.unwrap_or_default().iter().map(|group| group.name.to_string()).collect())
 }
 
 fn list(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
@@ -114,16 +113,14 @@ fn list(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
         return context.query(Tool::Groups(GroupsTool::List { state, protocol }));
     }
     context.announce(Effect::Query(None))?;
-    let listed: Vec<_> = groups::existing(context.cluster())
-        .into_iter()
-        .filter(|group| {
+    let cluster = &mut context.cluster().clone();
+    let (Ok(output) | Err(output)) = groups::existing(cluster, true).map(|mut listed| {
+        listed.retain(|group| {
             (types.is_empty() || types.contains(&groups::type_name(group)))
                 && (states.is_empty() || states.contains(&group.state.unwrap_or_default().name()))
-        })
-        .collect();
-    let cluster = context.cluster();
-    let rejection = groups::without_brokers(cluster).or_else(|| groups::unsupported_types(cluster, &types));
-    let output = rejection.unwrap_or_else(|| groups::list(cluster, &listed, state, protocol));
+        });
+        groups::unsupported_types(cluster, &types).unwrap_or_else(|| groups::list(cluster, &listed, state, protocol))
+    });
     context.finish(Ok(output))
 }
 
@@ -159,15 +156,19 @@ fn describe(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
         Effect::Query((group.is_some() || options.has("all-groups")).then_some(tool))
     };
     for name in announce(named, &effect, context)? {
-        match groups::find(context.cluster(), &name) {
-            Ok(group) => {
-                context.stderr(&groups::notice(&group));
-                context.stdout(&groups::details(context.cluster(), &group, show, verbose));
+        match groups::describe(&mut context.cluster().clone(), &name, show, verbose) {
+            Ok((notice, table)) => {
+                context.stderr(&notice);
+                context.stdout(&table);
             }
             Err(error) => context.stdout(&error),
         }
     }
     Ok(())
+}
+
+fn await_broker(context: &mut Context<'_>) -> Outcome<bool> {
+    context.wait_for_cluster(groups::TIMEOUT, &|cluster| waiting::any_broker(cluster).is_some())
 }
 
 fn delete(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
@@ -178,9 +179,11 @@ fn delete(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     )?;
     let line = |group: &str| format!("groups delete {}", quoted(group));
     let names = announce(named, &|group| Effect::Change(group.map(line)), context)?;
+    let has_broker = !names.is_empty() && await_broker(context)?;
     let mut outputs = Vec::new();
     for group in hash_order::string_set(names.iter().map(String::as_str).collect()) {
-        outputs.push((group, context.act(&line(group))?));
+        outputs
+            .push((group, if has_broker { context.act(&line(group))? } else { groups::deleted_without_broker(group) }));
     }
     context.finish(Ok(groups::deleted_together(&outputs)))
 }
@@ -222,6 +225,7 @@ fn reset(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
         let (offsets, mut printed) = reset.plan(context.cluster());
         // A reset that Kafka rejects changes nothing, so it stays out of the story.
         if execute && !offsets.is_empty() {
+            await_broker(context)?;
             printed = context.act(&story_line(&reset))?;
         }
         if options.has("export") && !offsets.is_empty() && !printed.starts_with(groups::FAILED) {

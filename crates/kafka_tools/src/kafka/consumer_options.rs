@@ -28,7 +28,7 @@ pub struct ConsumerOptions<'a> {
     pub topic: Option<&'a str>,
     pub filter: TopicFilter,
     pub partition: Option<i32>,
-    /// Where a consumer without a group id begins: `earliest`, `latest` or an offset.
+    /// Where `--partition` begins: `earliest`, `latest` or an offset.
     pub start: String,
     /// `--timeout-ms`, in µs.
     pub timeout: Option<u64>,
@@ -43,7 +43,7 @@ impl<'a> ConsumerOptions<'a> {
         let names_old_first = true;
         context.stdout(&options.replace_deprecated("command", "Option", names_old_first)?);
         let settings = parse_settings(options, context)?;
-        let start = parse_start(options, &settings)?;
+        let start = parse_start(options)?;
         let timeout = options.long("timeout-ms")?.and_then(|ms| u64::try_from(ms).ok());
         if let Some(class) = options.removed_class("formatter") {
             let note = "There is no such class. Kafka 4 has its formatters in org.apache.kafka.tools.consumer.";
@@ -64,10 +64,6 @@ impl<'a> ConsumerOptions<'a> {
         formatter.max_messages = count.filter(|count| *count != -1).map(|count| count.max(0) as u64);
         let timeout = timeout.map(|ms| ms.min(MAX_TIMEOUT_MS) * 1_000);
         Ok(ConsumerOptions { topic: options.get("topic"), filter, partition, start, timeout, settings, formatter })
-    }
-
-    pub fn joins_classic_group(&self) -> bool {
-        self.partition.is_none() && is_classic(&self.settings)
     }
 
     /// Why the first `poll()` would throw, whatever the cluster holds.
@@ -130,10 +126,6 @@ fn parse_settings(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<P
     Ok(settings)
 }
 
-fn is_classic(settings: &Properties) -> bool {
-    settings.get("group.protocol").is_none_or(|protocol| !protocol.trim().eq_ignore_ascii_case("consumer"))
-}
-
 /// Checks the settings for the group that Kafka's tool makes up, and removes the one that a consumer without a group
 /// cannot have. Nobody reads that group's commits.
 fn check_own_group(settings: &mut Properties) -> Outcome {
@@ -146,14 +138,10 @@ fn check_own_group(settings: &mut Properties) -> Outcome {
     check_consumer(&config, &|name| settings.get(name).is_some()).map_err(|(_, message)| Failure::rejection(message))
 }
 
-fn parse_start(options: &Options<'_>, settings: &Properties) -> Outcome<String> {
+fn parse_start(options: &Options<'_>) -> Outcome<String> {
     let Some(given) = options.get("offset") else {
         // With --partition the tool seeks by itself, whatever auto.offset.reset says.
-        let is_earliest = match options.has("partition") {
-            true => options.has("from-beginning"),
-            false => settings.get("auto.offset.reset") == Some("earliest"),
-        };
-        return Ok(if is_earliest { "earliest" } else { "latest" }.into());
+        return Ok(if options.has("from-beginning") { "earliest" } else { "latest" }.into());
     };
     match (given.to_ascii_lowercase(), given.parse::<i64>()) {
         (_, Ok(offset @ 0..)) => Ok(offset.to_string()),

@@ -1,8 +1,10 @@
 //! kafka-delete-records: one request to the leader of each partition. Source: DeleteRecordsCommand.
 
-use printed::delete_records::HEADING;
+use printed::delete_records::{HEADING, timed_out};
 use printed::text::duplicates;
-use printed::topics;
+use printed::waiting;
+use replication::base::sort::sort_by_key;
+use replication::client::admin::API_TIMEOUT;
 use scenario::tools::Effect;
 
 use super::json_file::{self, Format};
@@ -50,26 +52,31 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     }
     context.announce(Effect::Change(None))?;
 
-    // Look up every leader before the first request, so that a rejection deletes nothing.
-    let (cluster, mut lines) = (context.cluster(), Vec::new());
+    // Look up every partition before the first request, so that a rejection deletes nothing.
+    let mut pending = Vec::new();
     for (name, offset) in &wanted {
-        let registration = metadata::registration(cluster, name).ok_or_else(|| metadata::no_partition(name))?;
-        let leader = cluster.metadata().and_then(|image| topics::leader(image, registration)).ok_or_else(|| {
-            Failure::rejection(format!("{name} has no leader. Kafka’s tool would time out. Nothing was deleted."))
-        })?;
+        let id = context.cluster().partition_named(&name.topic, name.partition);
         let before = match *offset {
             ALL_COMMITTED => String::new(),
             // A story line has no negative offsets. The largest is just as out of range.
             ..0 => format!(" before={}", i64::MAX),
             _ => format!(" before={offset}"),
         };
-        lines.push(format!("request delete-records {leader} {name}{before}"));
+        pending.push((id.ok_or_else(|| metadata::no_partition(name))?, name, before));
     }
-    for (index, line) in lines.iter().enumerate() {
-        // The first `?` passes on Highwater's rejection, the second the tool's own failure.
-        let output = context.request(line)??;
-        // Each request prints the heading; keep only the first.
-        context.stdout(output.strip_prefix(HEADING).filter(|_| index > 0).unwrap_or(&output));
+    // The tool sends its requests side by side, so a partition without a leader doesn't hold up the others.
+    sort_by_key(&mut pending, |(id, ..)| waiting::leader(context.cluster(), *id).is_none());
+    let deadline = context.cluster().now + API_TIMEOUT;
+    context.stdout(HEADING);
+    for (id, name, before) in pending {
+        let time_left = deadline.since(context.cluster().now).0;
+        context.wait_until(time_left, &mut |host| waiting::leader(host.cluster(), id).is_some())?;
+        let output = match waiting::leader(context.cluster(), id) {
+            // The first `?` passes on Highwater's rejection, the second the tool's own failure.
+            Some(leader) => context.request(&format!("request delete-records {leader} {name}{before}"))??,
+            None => timed_out(context.cluster(), name),
+        };
+        context.stdout(output.strip_prefix(HEADING).unwrap_or(&output));
     }
     Ok(())
 }

@@ -66,7 +66,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
                 topics.binary_search(&topic).is_ok() && ranges.iter().any(|range| range.contains(&partition))
             })
     };
-    let (skipped, offsets) = offsets::select(context.cluster(), time, &is_wanted)?;
+    let (skipped, offsets) = offsets::select(&mut context.cluster().clone(), time, &is_wanted)?;
     context.stderr(&skipped);
     context.finish(Ok(offsets))
 }

@@ -5,13 +5,18 @@
 //!
 //! Source: metadata_print in kcat.c; KRaftMetadataCache.
 
-use printed::topics;
+use printed::{topics, waiting};
+use replication::base::time::Millis;
 use scenario::tools::Effect;
+use simulation::cluster::Cluster;
 
 use super::metadata;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::options::{HELP, KafkaTool, Options, flag, switch, unmodelled};
+
+/// The default of `-m`.
+const TIMEOUT: Millis = Millis(5_000);
 
 pub static TOOL: KafkaTool = KafkaTool {
     name: "kcat",
@@ -66,9 +71,14 @@ pub fn check_mode(args: &[String]) -> Outcome {
 
 fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     context.announce(Effect::Query(None))?;
-    let cluster = context.cluster();
+    let cluster = &mut context.cluster().clone();
     let named = options.get("b").and_then(|address| metadata::named_broker(cluster, address));
-    let asked = named.or(metadata::running_broker(cluster));
+    let responding = |cluster: &Cluster| match named {
+        Some(id) => waiting::responds(cluster, id).then_some(id),
+        None => waiting::any_broker(cluster),
+    };
+    waiting::wait(cluster, TIMEOUT, &mut |cluster| responding(cluster).is_some());
+    let asked = responding(cluster);
     let Some((asked, image)) = asked.and_then(|id| Some((id, topics::metadata(cluster, Some(id.0)).ok()?))) else {
         return Err(Failure::line(
             "% ERROR: Failed to acquire metadata: Local: Broker transport failure (Are the brokers reachable? Also try \

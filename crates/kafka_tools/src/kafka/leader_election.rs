@@ -1,6 +1,8 @@
 //! kafka-leader-election. Source: LeaderElectionCommand.
 
+use printed::admin::election_timed_out;
 use printed::text::duplicates;
+use replication::base::time::Millis;
 
 use super::json_file::{self, Format};
 use crate::context::Context;
@@ -36,6 +38,8 @@ pub static TOOL: KafkaTool = KafkaTool {
     ..KafkaTool::DEFAULT
 };
 
+/// Source: LeaderElectionCommand.mainNoExit.
+const TIMEOUT: Millis = Millis(30_000);
 const FORMAT: Format =
     Format { list: "partitions", more_fields: |_| String::new(), invalid: "Replica election data is empty" };
 
@@ -64,7 +68,10 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     // The request is made by a line of the story, the run's script. There, a list of partitions needs `elect each`.
     let command = if names.len() > 1 { "elect each" } else { "elect" };
     let names: String = names.iter().map(|name| format!(" {}", quoted(name))).collect();
-    context.finish_with_request(&format!("{command} {election}{names}"))
+    let line = format!("{command} {election}{names}");
+    context.announce_request(&line)?;
+    context.connect(TIMEOUT, ["electLeaders"; 2], &|message| election_timed_out(message, ""))?;
+    context.finish_with_request(&line)
 }
 
 /// The names of the partitions to elect a leader for. An empty list stands for all.

@@ -1,11 +1,9 @@
 //! What tools look up before they act: brokers, topics and partitions.
 
 pub use printed::partitions::{partitions, registration, topic_names};
-use printed::{PartitionName, topics};
+use printed::{PartitionName, waiting};
 use replication::base::id::{BrokerId, NodeId};
-use replication::quorum::image::MetadataImage;
 use simulation::cluster::Cluster;
-use simulation::queries::is_running;
 
 use crate::context::{Context, wait_for_last_change};
 use crate::failure::{Failure, Outcome};
@@ -16,23 +14,10 @@ use crate::text::quoted;
 /// hundreds of times what an ordinary pattern takes on the largest cluster.
 const FILTER_FUEL: usize = 20_000_000;
 
-/// The first broker that serves clients.
-pub fn running_broker(cluster: &Cluster) -> Option<BrokerId> {
-    cluster.brokers().find(|(_, slot)| !slot.paused && slot.node().is_some_and(is_running)).map(|(id, _)| id)
-}
-
 /// The broker that an address such as `b2` names.
 pub fn named_broker(cluster: &Cluster, address: &str) -> Option<BrokerId> {
     let id = BrokerId(address.strip_prefix('b')?.parse().ok()?);
     cluster.slot(NodeId::Broker(id)).map(|_| id)
-}
-
-/// The controller's metadata, or the tool's time-out if every broker is down.
-pub fn image(cluster: &Cluster) -> Outcome<&MetadataImage> {
-    let all_down = cluster.brokers().all(|(_, slot)| slot.node().is_none());
-    // `None` asks the controller. With every broker down, ask the first one instead, which gives the tool's time-out.
-    let asked = cluster.brokers().next().filter(|_| all_down).map(|(id, _)| id.0);
-    Ok(topics::metadata(cluster, asked)?)
 }
 
 pub fn no_partition(name: &PartitionName) -> Failure {
@@ -75,7 +60,9 @@ pub fn auto_create(topic: &str, context: &mut Context<'_>) -> Outcome {
     if context.cluster().partition_named(topic, 0).is_some() {
         return Ok(());
     }
-    context.require_broker()?;
+    if waiting::any_broker(context.cluster()).is_none() {
+        return Err(Failure::rejection(format!("There is no topic {topic}, and no broker is running to create it.")));
+    }
     if context.cluster().brokers().all(|(_, slot)| slot.config.broker().auto_create_topics == Some(false)) {
         return Err(Failure::rejection(format!(
             "There is no topic {topic}, and auto.create.topics.enable is false, so Kafka’s client would wait for it."

@@ -1,7 +1,10 @@
 //! kafka-metadata-quorum. Source: MetadataQuorumCommand.
 
 use printed::Tool;
+use printed::admin::timed_out;
 use printed::raft::{self, CONTROLLER_ID_OFFSET, Report};
+use replication::client::admin::API_TIMEOUT;
+use scenario::tools::Effect;
 
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
@@ -26,7 +29,7 @@ pub static TOOL: KafkaTool = KafkaTool {
         flag("command-config", "FILE", "With add-controller: a file with its node.id, or a name such as c4.properties"),
         unmodelled("dry-run", ""),
         BOOTSTRAP_SERVER,
-        flag("bootstrap-controller", "HOST:PORT", "The same here as --bootstrap-server"),
+        flag("bootstrap-controller", "HOST:PORT", "Ask a controller instead of a broker"),
         HELP.short('h'),
     ],
     report: |exception, _| format!("kafka-metadata-quorum: error: {}", exception.message_line()),
@@ -39,10 +42,16 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     options.check_bootstrap_controller(context).map_err(|it| Failure::line(&it.message_and_trace()))?;
     match subcommand {
         _ if options.has("dry-run") => Err(Failure::not_modelled("--dry-run")),
-        "describe" => context.query(Tool::DescribeQuorum(parse_report(options).map_err(Failure::line)?)),
+        "describe" => describe(parse_report(options).map_err(Failure::line)?, context),
         "add-controller" => add(options, context),
         _ => remove(options, context),
     }
+}
+
+fn describe(report: Report, context: &mut Context<'_>) -> Outcome {
+    context.announce(Effect::Query(Some(Tool::DescribeQuorum(report))))?;
+    let cluster = context.connected_clone("describeMetadataQuorum").map_err(|message| timed_out(&message))?;
+    context.print_of(&cluster, &Tool::DescribeQuorum(report))
 }
 
 fn parse_report(options: &Options<'_>) -> Result<Report, &'static str> {
@@ -66,7 +75,10 @@ fn add(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let id = id.ok_or_else(|| {
         Failure::rejection("Say which controller: put node.id=N into that file, or name it like c4.properties.")
     })?;
-    context.finish_with_request(&format!("add-voter {}", controller(id, context)))
+    let line = format!("add-voter {}", controller(id, context));
+    context.announce_request(&line)?;
+    context.connect(API_TIMEOUT, ["addRaftVoter"; 2], &timed_out)?;
+    context.finish_with_request(&line)
 }
 
 fn remove(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
@@ -76,6 +88,7 @@ fn remove(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     }
     let line = format!("remove-voter {}", controller(id, context));
     context.announce_request(&line)?;
+    context.connect(API_TIMEOUT, ["removeRaftVoter"; 2], &timed_out)?;
     // Fail with the tool's time-out if the quorum cannot be described.
     context.host.print(&Tool::DescribeQuorum(Report::Status)).text()?;
     if !raft::is_voter(context.cluster(), id, directory) {

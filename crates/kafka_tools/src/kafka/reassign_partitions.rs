@@ -10,9 +10,10 @@ use replication::base::config::DIRECTORY_MOVE_RATE;
 use replication::base::error_code::ErrorCode;
 use replication::base::id::BrokerId;
 use replication::base::sort::sort;
+use replication::client::admin::API_TIMEOUT;
 use replication::message::admin::AlterConfigsRequest;
 use replication::quorum::directories::DIRECTORY_ASSIGNMENT_SUPPORTED;
-use scenario::tools::{Effect, SECOND};
+use scenario::tools::Effect;
 use simulation::cluster::Cluster;
 
 use super::directory_moves;
@@ -33,8 +34,8 @@ const PLAN_FILE: &str = "reassignment-json-file";
 const TOPICS_FILE: &str = "topics-to-move-json-file";
 
 const DIRECTORY_THROTTLE: &str = "replica-alter-log-dirs-throttle";
-/// How long the Admin client looks for a broker: `default.api.timeout.ms`.
-const API_TIMEOUT: u64 = 60 * SECOND;
+/// The first call of every action but `--generate`.
+const LIST_CALL: &str = "listPartitionReassignments";
 
 pub static TOOL: KafkaTool = KafkaTool {
     name: "kafka-reassign-partitions",
@@ -99,8 +100,9 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     options.check_bootstrap_controller(context)?;
     match action {
         "list" => {
-            context.announce_broker_query(Some(Tool::ReassignmentList))?;
-            context.print(&Tool::ReassignmentList)
+            context.announce(Effect::Query(Some(Tool::ReassignmentList)))?;
+            let cluster = context.connected_clone(LIST_CALL).map_err(|message| timed_out(&message))?;
+            context.print_of(&cluster, &Tool::ReassignmentList)
         }
         "generate" => generate(options, context),
         _ => {
@@ -117,6 +119,10 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
             }
         }
     }
+}
+
+fn timed_out(message: &str) -> String {
+    format!("Error: {}", admin::timed_out(message))
 }
 
 /// Fails if a list has duplicates; `{}` in the message stands for them.
@@ -150,8 +156,9 @@ fn generate(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
         topics: topics.clone(),
         brokers: brokers.clone(),
     })))?;
-    topics.iter().try_for_each(|topic| check_topic(context.cluster(), topic))?;
-    context.finish(printed::generate::generate(context.cluster(), &topics, &brokers))
+    let cluster = &context.connected_clone("listNodes").map_err(|message| timed_out(&message))?;
+    topics.iter().try_for_each(|topic| check_topic(cluster, topic))?;
+    context.finish(printed::generate::generate(cluster, &topics, &brokers))
 }
 
 /// Fails as the tool does if the topic does not exist.
@@ -252,6 +259,7 @@ fn execute(plan: &Plan, moves: &[Move], options: &Options<'_>, context: &mut Con
         line += " allow-replication-factor-change=false";
     }
     context.announce_request(&rate.map_or(line.clone(), |rate| format!("{line} throttle={rate}B/s")))?;
+    context.connect(API_TIMEOUT, [LIST_CALL; 2], &timed_out)?;
 
     let cluster = context.cluster();
     plan.iter().try_for_each(|(name, _)| check_topic(cluster, &name.topic))?;
@@ -299,7 +307,7 @@ fn set_throttle(plan: &Plan, rate: u64, context: &mut Context<'_>) -> Outcome {
         context.stdout(&throttle::confirmation(rate));
         return Ok(());
     }
-    context.wait_for_timeout(API_TIMEOUT)?;
+    context.wait_for_timeout(API_TIMEOUT.micros().0)?;
     let note = "The move has not started: the tool cannot set the throttle on a broker that is down (KAFKA-13392). It has \
                 set it on the other brokers, so the same command without --throttle starts a throttled move.";
     Err(Failure::from(reassignment::UNREACHABLE.to_string()).with_note(note.into()))
@@ -341,6 +349,7 @@ fn clear_throttles(plan: &Plan, context: &mut Context<'_>) -> Outcome {
 fn verify(plan: &Plan, moves: &[Move], clears_throttles: bool, context: &mut Context<'_>) -> Outcome {
     let tool = || Tool::ReassignmentVerify(plan.to_vec());
     context.announce(Effect::Query(clears_throttles.then(tool)))?;
+    context.connect(API_TIMEOUT, [LIST_CALL; 2], &timed_out)?;
     if !forwarding::reaches_controller(context.cluster(), None) {
         return context.print(&tool());
     }
@@ -357,7 +366,10 @@ fn verify(plan: &Plan, moves: &[Move], clears_throttles: bool, context: &mut Con
 /// Cancels the plan's moves. Unlike `--verify`, it clears the throttles even while other moves are in progress.
 fn cancel(plan: &Plan, moves: &[Move], clears_throttles: bool, context: &mut Context<'_>) -> Outcome {
     let names: String = plan.iter().map(|(name, _)| format!(" {name}")).collect();
-    let text = context.request(&format!("reassign cancel{names}"))??;
+    let line = format!("reassign cancel{names}");
+    context.announce_request(&line)?;
+    context.connect(API_TIMEOUT, [LIST_CALL; 2], &timed_out)?;
+    let text = context.request(&line)??;
     // A move between directories is cancelled by one to the current directory.
     let moves_back = Vec::from_iter(modelled(moves, context).iter().filter_map(|one| {
         let (current, future) = one.paths(context.cluster())?;

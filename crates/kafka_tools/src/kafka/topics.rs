@@ -3,10 +3,12 @@
 use itertools::Itertools;
 use kafka_settings::{Scope, is_among};
 use printed::topics::{self, DescribeFilter, DescribeOptions};
-use printed::{Tool, admin, forwarding};
+use printed::{Tool, admin, forwarding, waiting};
 use replication::base::config::TopicConfig;
 use replication::base::id::BrokerId;
+use replication::client::admin::API_TIMEOUT;
 use scenario::tools::Effect;
+use simulation::cluster::Cluster;
 
 use super::metadata::{self, TopicFilter};
 use crate::context::Context;
@@ -111,16 +113,19 @@ fn check_flags(action: &'static str, options: &Options<'_>) -> Outcome {
     PARTITION_FILTERS.split(' ').try_for_each(|filter| options.forbid(filter, "topics-with-overrides"))
 }
 
-fn matching_topics(filter: &TopicFilter, options: &Options<'_>, context: &Context<'_>) -> Outcome<Vec<String>> {
-    context.require_broker()?;
-    let names = filter.select(metadata::topic_names(context.cluster()))?;
+fn connected_clone(context: &Context<'_>) -> Outcome<Cluster> {
+    Ok(context.connected_clone("listTopics").map_err(|message| admin::topic_failure(&message))?)
+}
+
+fn matching_topics(filter: &TopicFilter, options: &Options<'_>, cluster: &Cluster) -> Outcome<Vec<String>> {
+    let names = filter.select(metadata::topic_names(cluster))?;
     let is_wanted = |name: &&str| !(options.has("exclude-internal") && topics::is_internal(name));
     Ok(names.into_iter().filter(is_wanted).map(ToString::to_string).collect())
 }
 
 /// Like `matching_topics`, but fails if `--topic` matches nothing, unless `--if-exists` is given.
-fn require_matching_topics(filter: &TopicFilter, options: &Options<'_>, context: &Context<'_>) -> Outcome<Vec<String>> {
-    let names = matching_topics(filter, options, context)?;
+fn require_matching_topics(filter: &TopicFilter, options: &Options<'_>, cluster: &Cluster) -> Outcome<Vec<String>> {
+    let names = matching_topics(filter, options, cluster)?;
     match options.get("topic") {
         Some(topic) if names.is_empty() && !topic.is_empty() && !options.has("if-exists") => {
             Err(Failure::illegal_argument(&format!("Topic '{topic}' does not exist as expected")))
@@ -132,7 +137,7 @@ fn require_matching_topics(filter: &TopicFilter, options: &Options<'_>, context:
 fn list(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let exclude_internal = options.has("exclude-internal");
     context.announce(Effect::Query((!options.has("topic")).then_some(Tool::ListTopics { exclude_internal })))?;
-    let names = matching_topics(filter, options, context)?;
+    let names = matching_topics(filter, options, &connected_clone(context)?)?;
     // Without a topic, that is one empty line. Source: observed on 4.3.1.
     context.finish(Ok(names.join("\n") + "\n"))
 }
@@ -152,11 +157,12 @@ fn describe(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'
     };
     context.announce(Effect::Query(has_story_equivalent.then_some(Tool::Describe(described))))?;
 
-    let cluster = context.cluster();
+    let cluster = &connected_clone(context)?;
     let names = match id {
-        None => require_matching_topics(filter, options, context)?,
+        None => require_matching_topics(filter, options, cluster)?,
         Some(id) => {
-            let found = metadata::image(cluster)?.topic_ids.iter().find(|(_, known)| topics::uuid(**known) == id);
+            let found =
+                topics::metadata(cluster, None)?.topic_ids.iter().find(|(_, known)| topics::uuid(**known) == id);
             if found.is_none() && !options.has("if-exists") {
                 return Err(Failure::illegal_argument(&format!("TopicId '{id}' does not exist as expected")));
             }
@@ -165,7 +171,7 @@ fn describe(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'
     };
     let from = address.and_then(|address| metadata::named_broker(cluster, address)).map(|broker| broker.0);
     let text = topics::describe_named(cluster, from, names.iter().map(String::as_str).collect(), &filters);
-    let advice = metadata::running_broker(cluster).map_or(String::new(), |broker| {
+    let advice = waiting::any_broker(cluster).map_or(String::new(), |broker| {
         format!("Here, --bootstrap-server {broker} prints what that broker believes, without the controller.")
     });
     context.finish(text).map_err(|failure| failure.with_note(advice))
@@ -196,6 +202,8 @@ fn create(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     }
     context.announce_request(&line)?;
     configs.check(Scope::Topic)?;
+    let timed_out = |message: &str| admin::collision_warning(topic).to_string() + &admin::topic_failure(message);
+    context.connect(API_TIMEOUT, ["createTopics"; 2], &timed_out)?;
     let cluster = context.cluster();
     let is_skipped = options.has("if-not-exists") && cluster.partition_named(topic, 0).is_some();
     if is_skipped && forwarding::reaches_controller(cluster, None) {
@@ -255,8 +263,10 @@ fn alter_or_delete(filter: &TopicFilter, options: &Options<'_>, context: &mut Co
         [only] => context.announce_request(&line(only, context)?)?,
         _ => context.announce(Effect::Change(None))?,
     }
+    let call = if count.is_some() { "createPartitions" } else { "deleteTopics" };
+    context.connect(API_TIMEOUT, ["listTopics", call], &admin::topic_failure)?;
     let mut result = Ok(String::new());
-    for topic in require_matching_topics(filter, options, context)? {
+    for topic in require_matching_topics(filter, options, context.cluster())? {
         // The line's own output is that of a command which lists the existing partitions as they are. The typed list may
         // pass the tool's checks where that one does not.
         let text = context.request(&line(&topic, context)?)?.map_err(|failure| {

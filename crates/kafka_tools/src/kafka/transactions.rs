@@ -1,8 +1,9 @@
 //! kafka-transactions. Source: TransactionsCommand.
 
-use printed::txn::{HangingSearch, Query, abort_request, terminate_request};
-use printed::{PartitionName, Tool};
+use printed::txn::{HangingSearch, Query, abort_request, reaches_coordinator, terminate_request};
+use printed::{PartitionName, Tool, waiting};
 use replication::base::id::BrokerId;
+use replication::client::admin::API_TIMEOUT;
 
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
@@ -84,6 +85,10 @@ fn abort(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let start = options.long_argument("start-offset")?;
     let line = format!("kafka-transactions abort {} start-offset={start}", quoted(&partition.to_string()));
     context.announce_request(&line)?;
+    context.wait_for_cluster(API_TIMEOUT, &|cluster| {
+        let id = cluster.partition_named(&partition.topic, partition.partition);
+        id.is_none_or(|id| waiting::leader(cluster, id).is_some())
+    })?;
     // Build the request only to fail early: if the tool would not send it, `line` is not added to the run's script.
     abort_request(context.cluster(), &partition, start)?;
     context.finish_with_request(&line)
@@ -92,6 +97,7 @@ fn abort(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
 fn terminate(id: &str, context: &mut Context<'_>) -> Outcome {
     let line = format!("kafka-transactions force-terminate {}", quoted(id));
     context.announce_request(&line)?;
+    context.wait_for_cluster(API_TIMEOUT, &|cluster| reaches_coordinator(cluster, id))?;
     // As in `abort`, this only checks that the request can be sent.
     terminate_request(context.cluster(), id)?;
     context.finish_with_request(&line)

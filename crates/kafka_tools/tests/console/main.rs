@@ -1,6 +1,7 @@
 //! The console's shell and Kafka's tools, on real runs.
 
 mod clients;
+mod outages;
 mod pasting;
 mod plans;
 mod recorded;

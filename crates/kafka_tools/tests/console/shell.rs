@@ -70,7 +70,7 @@ fn the_run_is_the_same_when_its_story_is_opened_again() {
         Session::open_with(STORY, OpenOptions { user_actions: &user_actions, ..OpenOptions::default() }, TOOLS)
             .unwrap();
     again.history_mut().seek(terminal.position());
-    assert_eq!(again.print(&again.printing("get-offsets").unwrap()).output, "orders:0:3\n");
+    assert_eq!(again.print(&again.printing("get-offsets orders").unwrap()).output, "orders:0:3\n");
     assert_eq!(again.history().world().state_digest(), terminal.session.history().world().state_digest());
 }
 

@@ -7,15 +7,6 @@ const RACKS: &str =
     "cluster brokers=3 racks=east,west,east\ntopic orders assignment=1,2/3,1\ntopic one assignment=3\nbegin";
 
 #[test]
-fn tools_time_out_without_a_broker() {
-    for command in ["kafka-topics --list", "kafka-configs --describe --topic orders", "kafka-cluster list-endpoints"] {
-        let printed = Terminal::open(STORY).enter(&format!("crash b1 b2 b3 b4; {command}"));
-        assert!(printed.failed);
-        assert_contains(&printed.output, "Timed out waiting for a node assignment");
-    }
-}
-
-#[test]
 fn a_request_times_out_while_the_controller_is_down() {
     let mut terminal = Terminal::open(STORY);
     assert_eq!(terminal.enter("crash c1; kafka-topics --list").output, "orders\npayments\n");

@@ -7,6 +7,7 @@ use std::fmt::Display;
 
 use itertools::Itertools;
 use replication::base::config::GroupProtocol;
+use replication::base::error_code::ErrorCode;
 use replication::base::group::{GroupState, MemberId};
 use replication::base::id::NamedPartition;
 use replication::base::sort::sort_by_key;
@@ -15,27 +16,30 @@ use simulation::digest::Digest;
 use simulation::group::{GroupSummary, MemberSummary};
 use simulation::names::Label;
 
-use super::{Show, offset_at, table};
+use super::{Show, execution_failed, look_up, offsets_at, table};
 use crate::offsets::Time;
 use crate::table::row;
 use crate::topics::uuid_text;
 
 const HOST: &str = "/127.0.0.1";
 
-/// What the tool says on standard error before the table.
-pub fn notice(group: &GroupSummary) -> String {
+/// What the tool prints on standard error and on standard output, or its error.
+pub fn describe(cluster: &mut Cluster, name: &str, show: Show, verbose: bool) -> Result<(String, String), String> {
+    let missing = || execution_failed(ErrorCode::GroupIdNotFound, &format!("Group {name} not found."));
+    let group = look_up(cluster, name)?.ok_or_else(missing)?;
+    let table = match show {
+        Show::Offsets => offsets(cluster, &group, verbose)?,
+        Show::Members => members(cluster, &group, verbose),
+        Show::State => state(&group, verbose),
+    };
+    Ok((notice(&group), table))
+}
+
+fn notice(group: &GroupSummary) -> String {
     match group.state {
         Some(GroupState::Stable) => String::new(),
         Some(GroupState::Empty) => format!("\nConsumer group '{}' has no active members.\n", group.name),
         _ => format!("\nWarning: Consumer group '{}' is rebalancing.\n", group.name),
-    }
-}
-
-pub fn details(cluster: &Cluster, group: &GroupSummary, show: Show, verbose: bool) -> String {
-    match show {
-        Show::Offsets => offsets(cluster, group, verbose),
-        Show::Members => members(cluster, group, verbose),
-        Show::State => state(group, verbose),
     }
 }
 
@@ -61,14 +65,16 @@ fn unless_classic<'a>(group: &GroupSummary, value: &'a dyn Display) -> &'a dyn D
     if group.protocol == GroupProtocol::Classic { &"-" } else { value }
 }
 
-fn offsets(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
+fn offsets(cluster: &mut Cluster, group: &GroupSummary, verbose: bool) -> Result<String, String> {
+    let names = group.members.iter().flat_map(|member| &member.assigned).chain(group.offsets.keys());
+    // LOG-END-OFFSET is what ListOffsets gives a consumer: the high watermark.
+    let ends = offsets_at(cluster, &Vec::from_iter(names.cloned()), Time::Latest)?;
     let mut members: Vec<_> = group.members.iter().collect();
     sort_by_key(&mut members, |member| Reverse(member.assigned.len()));
     let mut rows = Vec::new();
     let mut add = |name: &NamedPartition, owner: Option<MemberId>| {
         let committed = group.offsets.get(name);
-        // LOG-END-OFFSET is what ListOffsets gives a consumer: the high watermark.
-        let (current, end) = (committed.map(|committed| committed.offset.0), offset_at(cluster, name, Time::Latest));
+        let (current, end) = (committed.map(|committed| committed.offset.0), ends.get(name).copied());
         rows.push(row(&[
             &group.name,
             &name.topic,
@@ -99,7 +105,7 @@ fn offsets(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
         ("HOST", 15, true),
         ("CLIENT-ID", 0, true),
     ];
-    if rows.is_empty() { String::new() } else { table(&columns, &rows) }
+    Ok(if rows.is_empty() { String::new() } else { table(&columns, &rows) })
 }
 
 fn members(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {

@@ -2,13 +2,15 @@
 //!
 //! Source: ConsumerGroupCommand.resetOffsets, OffsetsUtils.
 
+use std::slice;
+
 use replication::base::error_code::ErrorCode;
 use replication::base::group::GroupState;
 use replication::base::id::NamedPartition;
 use replication::base::set::Set;
 use simulation::cluster::Cluster;
 
-use super::{FAILED, failed, look_up, offset_at, table};
+use super::{FAILED, failed, look_up, offsets_at, table};
 use crate::hash_order;
 use crate::log_line::{Level, log_line};
 use crate::offsets::Time;
@@ -95,6 +97,7 @@ impl Reset {
 
     /// The offsets to commit; none if the group is active. What the tool prints before its table goes to `notices`.
     pub fn new_offsets(&self, cluster: &Cluster, notices: &mut String) -> Result<NewOffsets, ResetError> {
+        let cluster = &mut cluster.clone();
         let group = look_up(cluster, &self.group)?;
         if let Some(state) = group.as_ref().and_then(|group| group.state).filter(|state| *state != GroupState::Empty) {
             let (group, state) = (&self.group, state.name());
@@ -171,15 +174,16 @@ impl Reset {
     /// The new offset of one partition, whose committed offset is `current`. Warnings are added to `notices`.
     fn new_offset(
         &self,
-        cluster: &Cluster,
+        cluster: &mut Cluster,
         name: &NamedPartition,
         current: Option<i64>,
         notices: &mut String,
     ) -> Result<i64, ResetError> {
-        let bound = |time| {
-            offset_at(cluster, name, time)
-                .ok_or_else(|| failed(ErrorCode::RequestTimedOut, "listOffsets(api=METADATA)"))
-        };
+        let now = cluster.now;
+        let mut offset_at =
+            |time| offsets_at(cluster, slice::from_ref(name), time).map(|found| found.get(name).copied());
+        let mut bound =
+            |time| offset_at(time)?.ok_or_else(|| failed(ErrorCode::RequestTimedOut, "listOffsets(api=METADATA)"));
         let (start, end) = (bound(Time::Earliest)?, bound(Time::Latest)?);
         let wanted = match (self.to, current) {
             (ResetTo::Earliest, _) => start,
@@ -187,15 +191,13 @@ impl Reset {
             (ResetTo::Current, Some(current)) => return Ok(current),
             (ResetTo::Offset(offset), _) => offset,
             (ResetTo::ShiftBy(records), current) => current.unwrap_or(0).saturating_add(records),
-            (ResetTo::Age(ms), _) => {
-                offset_at(cluster, name, Time::At((cluster.now.as_millis() - ms).max(0))).unwrap_or_else(|| {
-                    let NamedPartition { topic, partition } = name;
-                    *notices += &format!(
-                        "\nWarn: Partition {partition} from topic {topic} is empty. Falling back to latest known offset.\n"
-                    );
-                    end
-                })
-            }
+            (ResetTo::Age(ms), _) => offset_at(Time::At((now.as_millis() - ms).max(0)))?.unwrap_or_else(|| {
+                let NamedPartition { topic, partition } = name;
+                *notices += &format!(
+                    "\nWarn: Partition {partition} from topic {topic} is empty. Falling back to latest known offset.\n"
+                );
+                end
+            }),
         };
         let offset = wanted.max(start).min(end);
         if offset != wanted {

@@ -1,7 +1,7 @@
 //! `kafka-transactions abort` and `forceTerminateTransaction`: the request that each makes, and what it prints.
 //! Success prints nothing.
 //!
-//! Differs: the tool finds the leader or coordinator at once, and does not look for it again.
+//! Differs: once the tool has found the leader or coordinator, it does not look for it again.
 //!
 //! Source: TransactionsCommand, AbortTransactionHandler, FenceProducersHandler.
 
@@ -19,9 +19,10 @@ use simulation::cluster::Cluster;
 use simulation::names::Label;
 use simulation::txn;
 
-use super::{TOOL, failure, producers, timed_out};
+use super::{TOOL, failure, producers};
 use crate::PartitionName;
 use crate::Printout;
+use crate::waiting::no_node;
 
 /// The broker and the request that the tool sends to it, or the error that the tool prints instead.
 type RequestOrError = Result<(BrokerId, Request), String>;
@@ -65,7 +66,7 @@ pub fn abort_request(cluster: &Cluster, name: &PartitionName, start_offset: i64)
 /// Builds the request that force-terminates a transaction. The tool initialises the id as a new producer would.
 pub fn terminate_request(cluster: &Cluster, id: &str) -> RequestOrError {
     let coordinator = txn::coordinator(cluster, id)
-        .ok_or_else(|| not_terminated(id, &timed_out("fenceProducer(api=FIND_COORDINATOR)")))?;
+        .ok_or_else(|| not_terminated(id, &no_node("fenceProducer(api=FIND_COORDINATOR)")))?;
     let init = InitTxn { transactional_id: id.into(), timeout: REQUEST_TIMEOUT, current: None };
     Ok((coordinator, Request::InitProducerId(InitProducerIdRequest { transaction: Some(Box::new(init)) })))
 }
@@ -86,7 +87,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
         Request::InitProducerId(InitProducerIdRequest { transaction: Some(init) }) => {
             let id = &init.transactional_id;
             let cause = match error {
-                ErrorCode::RequestTimedOut => timed_out("fenceProducer(api=INIT_PRODUCER_ID)"),
+                ErrorCode::RequestTimedOut => no_node("fenceProducer(api=INIT_PRODUCER_ID)"),
                 _ => format!("InitProducerId request for transactionalId `{id}` failed due to unexpected error"),
             };
             (terminate_command(id), not_terminated(id, &cause))
