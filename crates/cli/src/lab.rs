@@ -5,6 +5,7 @@ mod files;
 mod random;
 mod record;
 mod replay;
+mod trial;
 
 use clap::ValueHint;
 use real_kafka::error::LabResult;
@@ -46,6 +47,10 @@ enum LabCommand {
     Replay(replay::Args),
     /// Run random stories on real clusters, and count how many end as they do on the engine
     Random(random::Args),
+    /// Store the engine's predictions for the stories of a trial, which Kafka has not run yet
+    Predict(trial::Args),
+    /// Run each predicted story of a trial once, on one cluster at a time; resumes where the last run stopped
+    Trial(trial::Args),
 }
 
 pub fn run(args: &Args) -> Result<(), String> {
@@ -65,5 +70,7 @@ async fn execute(command: &LabCommand) -> LabResult<()> {
         LabCommand::Record(args) => record::record(args).await,
         LabCommand::Replay(args) => replay::replay(args).await,
         LabCommand::Random(args) => random::random(args).await,
+        LabCommand::Predict(args) => trial::predict(args),
+        LabCommand::Trial(args) => trial::run(args).await,
     }
 }

@@ -64,7 +64,7 @@ pub fn recorded_names() -> LabResult<Vec<String>> {
 }
 
 /// The sorted names of a folder's files with this extension.
-fn names_in(folder: &str, extension: &str) -> std::io::Result<Vec<String>> {
+pub fn names_in(folder: &str, extension: &str) -> std::io::Result<Vec<String>> {
     let paths = fs::read_dir(folder)?.filter_map(|entry| Some(entry.ok()?.path()));
     let wanted = paths.filter(|path| path.extension().is_some_and(|found| found == extension));
     let mut names: Vec<String> = wanted.filter_map(|path| Some(path.file_stem()?.to_str()?.to_string())).collect();

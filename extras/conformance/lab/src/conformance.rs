@@ -50,21 +50,32 @@ fn regression_tests(results: &[StoryResult]) -> usize {
     results.iter().filter(|result| !result.differs()).count()
 }
 
+/// The runs of each chart.
+#[derive(Default, Debug)]
+pub struct SteadyResults<'a> {
+    pub outages: &'a [SteadyResult],
+    pub incident: &'a [SteadyResult],
+    pub pairs: &'a [SteadyResult],
+    pub single_faults: &'a [SteadyResult],
+}
+
 /// The whole page as HTML.
-pub fn page(
-    results: &[StoryResult],
-    pairs: &[SteadyResult],
-    single_faults: &[SteadyResult],
-    trials: &Trials,
-) -> String {
+pub fn page(results: &[StoryResult], steady: &SteadyResults<'_>, trials: &Trials) -> String {
     let mut html = String::from(include_str!("conformance/head.html"));
     let _ = write!(
         html,
-        "<h1>How closely Highwater matches Kafka</h1>\n<h2>Pairs of faults</h2>\n{}{}{}{}{}<h2>Recorded stories</h2>\n\
+        "<h1>How closely Highwater matches Kafka</h1>\n{}{}{}{}{}{}{}<h2>Recorded stories</h2>\n\
          <p>The engine matches {} of the {} recorded on Apache Kafka {}. We corrected it until it did, so these are \
          regression tests. The first tries above tell you more about a story that nobody has run yet.</p>\n{}",
-        chart::pairs_section(pairs, &trials.pairs),
-        chart::single_faults_section(single_faults, &trials.single_faults),
+        chart::trial_section("Long outages", "a long fault of the leader", steady.outages, &trials.outages),
+        chart::trial_section("Check's second incident", "an isolated leader", steady.incident, &trials.incident),
+        chart::trial_section(
+            "Pairs of faults",
+            "two faults in a row under steady traffic",
+            steady.pairs,
+            &trials.pairs
+        ),
+        chart::single_faults_section(steady.single_faults, &trials.single_faults),
         chart::method(),
         trials.sections(),
         example::example(results),

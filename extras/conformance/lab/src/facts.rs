@@ -37,10 +37,13 @@ pub fn is_busy(facts: &Facts) -> bool {
 
 /// Whether a producer has records without a result.
 pub fn has_pending_records(facts: &Facts) -> bool {
-    facts.values().any(|facts| {
-        let count = |name: &str| facts.get(name).and_then(|value| value.parse::<i64>().ok()).unwrap_or(0);
-        count("sent") > count("acknowledged") + count("failed")
-    })
+    facts.values().any(has_open_sends)
+}
+
+/// The same for the facts of one producer.
+pub fn has_open_sends(facts: &BTreeMap<String, String>) -> bool {
+    let count = |name: &str| facts.get(name).and_then(|value| value.parse::<i64>().ok()).unwrap_or(0);
+    count("sent") > count("acknowledged") + count("failed")
 }
 
 /// Whether a value is the wanted one, or lies in a wanted range such as `3..5`.

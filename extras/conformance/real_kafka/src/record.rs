@@ -157,13 +157,7 @@ pub async fn record(kafka: &Kafka, name: &str, text: &str) -> LabResult<Recordin
 
 /// Like `record`, and calls `watch` with each line as it is recorded.
 pub async fn record_watched(kafka: &Kafka, name: &str, text: &str, watch: Option<fn(&Line)>) -> LabResult<Recording> {
-    let story = runnable_story(name, text)?;
-    let cluster_line = story.lines.iter().find_map(|line| match &line.command {
-        Command::Cluster(cluster_line) => Some(cluster_line),
-        _ => None,
-    });
-    let cluster_line = cluster_line.ok_or_else(|| LabError(format!("{name} has no cluster")))?;
-    let spec = cluster_spec(cluster_line, &story, text)?;
+    let (story, spec) = story_and_cluster(name, text)?;
     let version = story.declared.version;
     let kafka = &if version == kafka.version { kafka.clone() } else { kafka_of(version).await? };
     let mut recorder = Recorder::new(watch);
@@ -197,6 +191,18 @@ pub async fn record_watched(kafka: &Kafka, name: &str, text: &str, watch: Option
         lines.iter_mut().for_each(drop_records);
     }
     Ok(Recording { header, lines })
+}
+
+/// A story that the lab can run, and the cluster that it starts for it.
+pub fn story_and_cluster(name: &str, text: &str) -> LabResult<(Story, ClusterSpec)> {
+    let story = runnable_story(name, text)?;
+    let cluster_line = story.lines.iter().find_map(|line| match &line.command {
+        Command::Cluster(cluster_line) => Some(cluster_line),
+        _ => None,
+    });
+    let cluster_line = cluster_line.ok_or_else(|| LabError(format!("{name} has no cluster")))?;
+    let spec = cluster_spec(cluster_line, &story, text)?;
+    Ok((story, spec))
 }
 
 /// A steady run has thousands of records, and only their outcome is compared.

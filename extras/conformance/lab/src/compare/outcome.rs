@@ -12,10 +12,10 @@ impl Comparer {
         self.line = kafka.last_snapshot().map_or(0, |snapshot| snapshot.line);
         for prediction in predictions {
             let Prediction { producer, measure, values, .. } = prediction;
-            let found = prediction.on_kafka(kafka);
-            let on_kafka = found.map_or("not measured".into(), |value| measure.print_range(&[value]));
-            let (field, ours) = (format!("{producer}, {}", measure.label()), measure.print_range(values));
-            let agree = found.is_some_and(|value| prediction.allows(value));
+            let on_kafka =
+                measure.print_runs(prediction.on_kafka(kafka).as_slice(), prediction.is_open_on_kafka(kafka));
+            let ours = measure.print_runs(values, prediction.may_stay_open());
+            let (field, agree) = (format!("{producer}, {}", measure.label()), prediction.agrees_with(kafka));
             self.count(measure.label(), &field, &json!(on_kafka), &json!(ours), agree);
             self.result.measurements.push(format!("{field}: {on_kafka} on Kafka and {ours} on the engine."));
         }

@@ -21,7 +21,7 @@ impl SteadyResult {
     }
 
     pub fn agrees(&self, prediction: &Prediction) -> bool {
-        self.runs.iter().all(|run| prediction.on_kafka(run).is_some_and(|value| prediction.allows(value)))
+        self.runs.iter().all(|run| prediction.agrees_with(run))
     }
 
     /// A cell's values from both sides.
@@ -31,7 +31,7 @@ impl SteadyResult {
 
     /// The predictions for each producer.
     fn rows(&self) -> impl Iterator<Item = &[Prediction]> {
-        self.predictions.chunks(Measure::ALL.len())
+        self.predictions.chunk_by(|one, next| one.producer == next.producer)
     }
 }
 
@@ -44,6 +44,7 @@ pub struct Tally {
     /// Those with a loss on either side. Two zeros agree too, but show little.
     pub with_loss: usize,
     pub with_duplicate: usize,
+    pub with_failed_send: usize,
     /// Those with a wide prediction for any measure.
     pub wide: usize,
 }
@@ -62,17 +63,22 @@ impl Tally {
             agreeing: rows.len() - rows_with(&|result, cell| !result.agrees(cell)),
             with_loss: rows_with_any(Measure::Lost),
             with_duplicate: rows_with_any(Measure::Duplicated),
+            with_failed_send: rows_with_any(Measure::Failed),
             wide: rows_with(&|_, cell| cell.is_wide()),
         }
     }
 }
 
-/// The trial of predictions, in which a follower's fault is followed by the leader's.
-pub(super) fn pairs_section(results: &[SteadyResult], trial: &TrafficTrial) -> String {
-    let Tally { cases, agreeing, with_loss, with_duplicate, wide } = Tally::of(results);
+/// A trial in which we predicted what `faults` would cost a producer. Nothing until one of its stories has run.
+pub(super) fn trial_section(title: &str, faults: &str, results: &[SteadyResult], trial: &TrafficTrial) -> String {
+    if results.is_empty() {
+        return String::new();
+    }
+    let Tally { cases, agreeing, with_loss, with_duplicate, with_failed_send, wide } = Tally::of(results);
+    let failed = if with_failed_send > 0 { format!(", {with_failed_send} had a failed send") } else { String::new() };
     format!(
-        "<p>We predicted what two faults in a row would cost a producer under steady traffic, and then caused them on a real \
-         Kafka cluster. The prediction was right in {agreeing} of {cases} cases. Of all cases, {with_loss} had a loss, and \
+        "<h2>{title}</h2>\n<p>We predicted what {faults} would cost a producer, and then measured that on a real \
+         Kafka cluster. The prediction was right in {agreeing} of {cases} cases. Of all cases, {with_loss} had a loss{failed}, and \
          {with_duplicate} had a duplicate. In {wide}, the predicted range is so wide that agreeing with it shows little.</p>\n{}",
         chart(results, trial)
     )
@@ -94,41 +100,51 @@ pub(super) fn single_faults_section(results: &[SteadyResult], trial: &TrafficTri
 
 /// The chart, why some of its cases differ, and the conditions of its runs.
 fn chart(results: &[SteadyResult], trial: &TrafficTrial) -> String {
-    let mut html = String::from(
+    // Short faults fail no send, and a column of zeros would only take room.
+    let has_failures = largest(results, Measure::Failed) > 0;
+    let mut html = format!(
         "<p>Each dot is one run: <b class=\"kafka\">● Kafka</b> above, <b class=\"engine\">○ Highwater</b> below.</p>\n\
          <table class=\"outcomes\">\n<thead><tr><th scope=\"col\">Producer</th><th scope=\"col\">Records lost</th>\
-         <th scope=\"col\">Duplicates</th><th scope=\"col\">Longest wait</th></tr></thead>\n",
+         <th scope=\"col\">Duplicates</th>{}<th scope=\"col\">Longest wait</th></tr></thead>\n",
+        if has_failures { "<th scope=\"col\">Failed sends</th>" } else { "" }
     );
+    let columns = 4 + usize::from(has_failures);
     for result in results {
         let fault = escaped(result.runs[0].header.summary.trim_end_matches('.'));
-        let _ = writeln!(html, "<tbody>\n<tr><th scope=\"rowgroup\" colspan=\"4\">{fault}</th></tr>");
+        let _ = writeln!(html, "<tbody>\n<tr><th scope=\"rowgroup\" colspan=\"{columns}\">{fault}</th></tr>");
         for row in result.rows() {
             let _ = write!(html, "<tr><th scope=\"row\">{}</th>", escaped(&row[0].settings));
-            html.extend(row.iter().map(|prediction| cell(result, prediction, largest(results, prediction.measure))));
+            let shown = row.iter().filter(|prediction| has_failures || prediction.measure != Measure::Failed);
+            html.extend(shown.map(|prediction| cell(result, prediction, largest(results, prediction.measure))));
             html.push_str("</tr>\n");
         }
         html.push_str("</tbody>\n");
     }
-    let (differences, conditions) = (difference_list(&trial.differences), prose(&trial.conditions));
-    html + &format!("</table>\n<h3>What differs</h3>\n{differences}<h3>The runs on Kafka</h3>\n<p>{conditions}</p>\n")
+    html.push_str("</table>\n");
+    if !trial.differences.is_empty() {
+        html += &format!("<h3>What differs</h3>\n{}", difference_list(&trial.differences));
+    }
+    html + &format!("<h3>The runs on Kafka</h3>\n<p>{}</p>\n", prose(&trial.conditions))
 }
 
-/// How the cases of both charts are judged.
+/// How the cases of the charts are judged.
 pub(super) fn method() -> String {
     let tolerance = Measure::LongestWait.print_range(&[TOLERANCE_MS]);
     format!(
         "<h2>How we measured</h2>\n\
          <p>A record is lost if its producer reported success but the final leader's log doesn't have it. The wait runs from \
-         <code>send()</code> to the result. Highwater ran each story {SEEDS} times, at different points between two heartbeats \
+         <code>send()</code> to the result, so a send that is still open at the end has none. \
+         Highwater ran each story {SEEDS} times, at different points between two heartbeats \
          and two lag checks.</p>\n\
          <p>A case agrees if the wait in every Kafka run is within {tolerance} of Highwater's range, which allows for one more retry by the \
-         producer and one by a follower. The lost records can be off by the number sent in that time, but never by more \
-         than Highwater's highest count. The duplicates can be off by one record. If Highwater never loses or duplicates \
-         anything, Kafka must not either, and if Highwater always does, so must every run on Kafka. These rules were all set \
-         before the pairs of faults ran. The last two were set after the single faults had been recorded.</p>\n\
+         producer and one by a follower. The lost records and the failed sends can be off by the number sent \
+         in that time, but never by more \
+         than Highwater's highest count. The duplicates can be off by one record. If Highwater never loses, duplicates or fails \
+         a send, Kafka must not either, and if Highwater always does, so must every run on Kafka. The last two rules were set \
+         after the single faults had been recorded, and before the pairs ran. Failed sends weren't compared for the pairs.</p>\n\
          <p>The two networks fail differently. On the real cluster, <code>cut</code> and <code>isolate</code> close the \
-         connections, so both sides notice at once. In the playground, and in Highwater's runs above, a cut is silent and \
-         requests wait until they time out.</p>\n"
+         connections, so both sides notice at once. Highwater's runs above close them too, except for the pairs, which were \
+         predicted with the playground's cut. That is silent, so requests wait until they time out.</p>\n"
     )
 }
 
@@ -139,8 +155,8 @@ fn largest(results: &[SteadyResult], measure: Measure) -> u64 {
 }
 
 fn cell(result: &SteadyResult, prediction: &Prediction, largest: u64) -> String {
-    let strip = |class: &str, name: &str, values: &[u64], verdict: &str| {
-        let range = prediction.measure.print_range(values);
+    let strip = |class: &str, name: &str, values: &[u64], is_open: bool, verdict: &str| {
+        let range = prediction.measure.print_runs(values, is_open);
         let dots = String::from_iter(values.iter().map(|value| {
             let per_mille = value * 1000 / largest.max(1);
             format!("<circle cx=\"{}.{}%\" cy=\"50%\" r=\"4\"/>", per_mille / 10, per_mille % 10)
@@ -150,6 +166,7 @@ fn cell(result: &SteadyResult, prediction: &Prediction, largest: u64) -> String 
         )
     };
     let verdict = if result.agrees(prediction) { "" } else { " <b class=\"differs\">differs</b>" };
-    let kafka = strip("kafka", "Kafka", &result.on_kafka(prediction), verdict);
-    format!("<td>{kafka}{}</td>", strip("engine", "Highwater", &prediction.values, ""))
+    let is_open = result.runs.iter().any(|run| prediction.is_open_on_kafka(run));
+    let kafka = strip("kafka", "Kafka", &result.on_kafka(prediction), is_open, verdict);
+    format!("<td>{kafka}{}</td>", strip("engine", "Highwater", &prediction.values, prediction.may_stay_open(), ""))
 }

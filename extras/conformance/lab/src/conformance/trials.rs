@@ -13,7 +13,9 @@ use crate::random::first_try::{FirstTry, Outcome, Score};
 #[derive(Deserialize, Clone, Debug)]
 #[serde(deny_unknown_fields)]
 pub struct Trials {
-    /// Pairs of faults under traffic, which were predicted before Kafka ran them.
+    /// This trial and the next two are predicted before Kafka runs them.
+    pub outages: TrafficTrial,
+    pub incident: TrafficTrial,
     pub pairs: TrafficTrial,
     pub single_faults: TrafficTrial,
     pub random: RandomTrial,

@@ -3,9 +3,11 @@
 
 mod acks_all_loss;
 mod figures;
+mod outages;
 mod page;
 mod pairs;
 mod planted;
+mod predicted;
 mod random;
 mod recordings;
 mod steady;

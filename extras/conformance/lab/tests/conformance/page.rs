@@ -4,9 +4,10 @@
 use std::fs;
 use std::path::Path;
 
-use lab::conformance::page;
 use lab::conformance::trials::Trials;
+use lab::conformance::{SteadyResults, page};
 
+use crate::outages::{INCIDENT, OUTAGES};
 use crate::pairs::PAIRS;
 use crate::steady::STEADY;
 use crate::{RESULTS, results};
@@ -24,7 +25,8 @@ pub fn trials() -> Trials {
 
 #[test]
 fn the_page_says_what_the_recordings_say() {
-    let wanted = page(&RESULTS, &PAIRS, &STEADY, &trials());
+    let steady = SteadyResults { outages: &OUTAGES, incident: &INCIDENT, pairs: &PAIRS, single_faults: &STEADY };
+    let wanted = page(&RESULTS, &steady, &trials());
     if std::env::var_os("BLESS").is_some() {
         fs::write(Path::new(CRATE_DIR).join("conformance.html"), wanted).expect("the file can be written");
     } else {
@@ -55,7 +57,7 @@ fn a_difference_is_shown_on_the_page_with_both_values() {
         kafka: 41.into(),
         ours: 42.into(),
     });
-    let page = page(&results, &[], &[], &trials());
+    let page = page(&results, &SteadyResults::default(), &trials());
     assert!(page.contains("a &lt;story&gt;, snapshot after 3 (line 9), b1 hw: Kafka has 41, ours is 42"));
     assert!(page.contains("The engine matches 0 of the 1 story"));
 }
