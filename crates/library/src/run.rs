@@ -72,7 +72,7 @@ impl Run {
         let history = self.session.history_mut();
         history.seek(history.end());
         let cluster = &history.world().cluster;
-        let Some(producer) = cluster.client_named(PRODUCER) else { return wanted };
+        let Some(producer) = cluster.client_named(PRODUCER) else { return wanted.or(Some(Acks::ALL)) };
         if cluster.node(NodeId::Client(producer)).is_none() {
             // The line has to fail whatever its acks, but a copy of the producer would still send.
             return None;

@@ -69,6 +69,8 @@ fn the_run_is_the_same_when_its_story_is_opened_again() {
     let mut again =
         Session::open_with(STORY, OpenOptions { user_actions: &user_actions, ..OpenOptions::default() }, TOOLS)
             .unwrap();
+    // The consumer has taken a moment to leave its group since the last action.
+    again.extend_by(scenario::tools::SECOND);
     again.history_mut().seek(terminal.position());
     assert_eq!(again.print(&again.printing("get-offsets orders").unwrap()).output, "orders:0:3\n");
     assert_eq!(again.history().world().state_digest(), terminal.session.history().world().state_digest());

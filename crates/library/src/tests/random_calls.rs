@@ -132,7 +132,7 @@ fn the_story_repeats_the_run_and_frames_change_nothing() {
         let mut played = Session::open(&story, NO_TOOLS).unwrap_or_else(|error| panic!("{error}\n{story}"));
         let (begin, end) = (played.begin().time, played.end().time);
         let in_ms = |time: SimTime| (time.0 as f64 - begin as f64) / 1000.0;
-        let replayed = crate::state::read(played.history(), SimTime(end), usize::MAX, &in_ms);
+        let replayed = crate::state::read(played.history(), SimTime(end), Some(usize::MAX), &in_ms);
         assert_eq!(replayed, state, "{story}");
 
         let mut in_frames = play(seed, 7);
