@@ -45,8 +45,10 @@ function asNote(callout: Callout, { plan: { frame }, grid }: Panel): Note {
   const { state, kind, offset, name } = callout;
   const wordings = worded(frame, callout.wording);
   const note = { part: 'callout-note', wordings, look: CALLOUT_LOOKS[state][1], startsLine: true };
-  // Beside the rejection's own note it is only a gloss, and so isn't counted if it is left out.
-  if (kind === 'rejected') return { ...note, priority: PRIORITY.important, isHeading: true };
+  // Beside the rejection's own note it is only a gloss, and so isn't counted if it is left out. Its tersest
+  // wording isn't worth another note's place.
+  if (kind === 'rejected')
+    return { ...note, wordings: wordings.slice(0, -1), priority: PRIORITY.important, isHeading: true };
   if (offset === null) return { ...note, priority: PRIORITY.outcome };
   const named = wordings.map((note) => stageLabels(frame.words).ofRecord({ name: printable(name ?? ''), note }));
   const atRecord = isInSight(grid, offset) && { atRecord: { offset, wordings } };
@@ -103,7 +105,7 @@ export function rowsWithCallout(
       return { rows: covered(rows) > covered(bare) ? bare : rows, callout: shapes };
     }
   }
-  if (callout.kind === 'rejected' && subject !== undefined)
+  if (callout.kind === 'rejected' && subject !== undefined && layout.format === 'narrow')
     return { rows: withNotes((notes) => withRejection(callout, own, stage, notes)), callout: [] };
   const note = asNote(callout, own);
   const rows = withNotes((notes) => (callout.kind === 'rejected' ? [...notes, note] : [note, ...unsaid(notes)]));
