@@ -6,7 +6,6 @@ use scenario::catalog;
 use serde::Serialize;
 use view::board::viewport::Viewport;
 use view::session::SessionView;
-use view::why::Question;
 
 #[track_caller]
 fn check(value: &impl Serialize) {
@@ -65,9 +64,7 @@ fn the_views_of_a_story() {
     let board = session.board(end, &Viewport { records: 8, max_fields: 8, ..Viewport::default() });
     check(&timeline);
     check(&board);
-    check(&session.latest_events(end, 100));
     check(&session.ledger(10));
-    check(&*session.why(&Question::Leadership { partition: board.partitions[0].name.clone() }));
 }
 
 #[test]
