@@ -70,29 +70,29 @@ run 20ms
    5.020000  b1>order-service is whole
    5.220000    -- Record k2 is stored, and the sequence restarts at 0.
    5.220000  > produce orders.placed k2 from=order-service
-   5.234367  order-service sends 1 record of orders.placed-0 to b1
-   5.234741  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
-   5.234944  b3 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
-   5.235075  b2 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
-   5.235197  b1 hears that b3 is at 3 of orders.placed-0 (knew 2)
-   5.235493  b1 hears that b2 is at 3 of orders.placed-0 (knew 2)
-   5.235493  b1 (leader) orders.placed-0: hw 2 → 3
-   5.235493  b1 answers the produce of order-service to orders.placed-0: NONE
-   5.235792  order-service is told: 1 record acknowledged, from 2 of orders.placed-0
-   5.235792    -- Record k2 is acknowledged with sequence number 0.
-   5.535792  > produce orders.placed k1 from=order-service
-   5.535792  order-service sends 1 record of orders.placed-0 to b1
-   5.536166  b1 appends 3 of orders.placed-0: leo 4, hw 3, epoch 0
-   5.536369  b3 copies 3 of orders.placed-0: leo 4, hw 3, epoch 0
-   5.536369  b3 (follower) orders.placed-0: hw 2 → 3
-   5.536500  b2 copies 3 of orders.placed-0: leo 4, hw 3, epoch 0
-   5.536500  b2 (follower) orders.placed-0: hw 2 → 3
-   5.536622  b1 hears that b3 is at 4 of orders.placed-0 (knew 3)
-   5.536918  b1 hears that b2 is at 4 of orders.placed-0 (knew 3)
-   5.536918  b1 (leader) orders.placed-0: hw 3 → 4
-   5.536918  b1 answers the produce of order-service to orders.placed-0: NONE
-   5.537217  order-service is told: 1 record acknowledged, from 3 of orders.placed-0
-   5.537217    -- The application resends k1, and now it is in the log twice.
-   6.036825  b3 (follower) orders.placed-0: hw 3 → 4
-   6.037252  b2 (follower) orders.placed-0: hw 3 → 4
-   6.037252    -- The first attempt at k1 failed, but it was stored anyway.
+   5.236367  order-service sends 1 record of orders.placed-0 to b1
+   5.236741  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
+   5.236944  b3 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
+   5.237075  b2 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
+   5.237197  b1 hears that b3 is at 3 of orders.placed-0 (knew 2)
+   5.237493  b1 hears that b2 is at 3 of orders.placed-0 (knew 2)
+   5.237493  b1 (leader) orders.placed-0: hw 2 → 3
+   5.237493  b1 answers the produce of order-service to orders.placed-0: NONE
+   5.237792  order-service is told: 1 record acknowledged, from 2 of orders.placed-0
+   5.237792    -- Record k2 is acknowledged with sequence number 0.
+   5.537792  > produce orders.placed k1 from=order-service
+   5.537792  order-service sends 1 record of orders.placed-0 to b1
+   5.538166  b1 appends 3 of orders.placed-0: leo 4, hw 3, epoch 0
+   5.538369  b3 copies 3 of orders.placed-0: leo 4, hw 3, epoch 0
+   5.538369  b3 (follower) orders.placed-0: hw 2 → 3
+   5.538500  b2 copies 3 of orders.placed-0: leo 4, hw 3, epoch 0
+   5.538500  b2 (follower) orders.placed-0: hw 2 → 3
+   5.538622  b1 hears that b3 is at 4 of orders.placed-0 (knew 3)
+   5.538918  b1 hears that b2 is at 4 of orders.placed-0 (knew 3)
+   5.538918  b1 (leader) orders.placed-0: hw 3 → 4
+   5.538918  b1 answers the produce of order-service to orders.placed-0: NONE
+   5.539217  order-service is told: 1 record acknowledged, from 3 of orders.placed-0
+   5.539217    -- The application resends k1, and now it is in the log twice.
+   6.038825  b3 (follower) orders.placed-0: hw 3 → 4
+   6.039252  b2 (follower) orders.placed-0: hw 3 → 4
+   6.039252    -- The first attempt at k1 failed, but it was stored anyway.
