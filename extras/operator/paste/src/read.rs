@@ -372,7 +372,10 @@ impl Reader {
             if line.commented {
                 self.comment(line);
             } else if line.text.contains(char::is_alphanumeric) {
-                let is_output = self.read_line(line);
+                // A line may count as output only because of the next, which `unwrap` has taken for its rest.
+                let topics = phrases!(any_case ["topic", "partition", "isr", "replica", "(id:", "current"]);
+                let is_output = self.read_line(line)
+                    && line.unjoined_length.is_none_or(|length| topics.any_in(&line.text[..length]));
                 // What was joined to a row of kafka-topics has had to fit it.
                 let last = if line.text.starts_with(DESCRIBE_START) { line.last_number } else { line.number };
                 if is_output { &mut self.output_lines } else { &mut self.other_lines }.extend(line.number..=last);

@@ -17,14 +17,12 @@ pub(super) fn join(lines: Vec<Line>) -> Vec<Line> {
     let mut last_width = 0;
     for line in lines {
         let width = line.text.len();
-        // The line that this one may continue. Both or neither must be comments, unless a log entry was wrapped before
-        // a number such as `#18`.
+        // The line that this one may continue. Both or neither must be comments.
         let before = joined.last_mut().filter(|before| {
-            let is_number_in_entry = || line.text.starts_with(char::is_numeric) && log_entry::is_entry(&before.text);
             width > 0
                 && line.text != MASK
                 && before.is_in_file_of(&line)
-                && (before.commented == line.commented || line.commented && is_number_in_entry())
+                && (before.commented == line.commented || line.commented && is_false_comment(&before.text, &line.text))
         });
         match before.and_then(|before| Some((separator(&before.text, last_width, &line.text)?, before))) {
             Some((separator, before)) if !line.is_in_document => {
@@ -40,6 +38,12 @@ pub(super) fn join(lines: Vec<Line>) -> Vec<Line> {
         last_width = width;
     }
     joined
+}
+
+/// Whether a wrap may have put a comment sign at the start of `next`: the `//` of a listener, or a log entry's `#18`.
+fn is_false_comment(before: &str, next: &str) -> bool {
+    before.strip_suffix(':').is_some_and(|scheme| scheme.ends_with(|last: char| last.is_ascii_uppercase()))
+        || next.starts_with(char::is_numeric) && log_entry::is_entry(before)
 }
 
 /// The text to put between two lines, or `None` if `next` does not continue `before`. `width` is the length of the last
