@@ -5,6 +5,7 @@
 # must: Topic 'orders' already exists, so this line has no effect
 cluster brokers=3
 topic orders assignment=1,2,3
+consumer app
 consume orders-0 by=app
 settle
 begin

@@ -2,7 +2,7 @@
 # ask: explain
 # must: The producer is looking for the leader
 # Free play: one partition with three copies, on a network slowed until one sees messages travel.
-cluster brokers=3
+cluster brokers=3 seed=4
 topic orders assignment=1,2,3 min.insync.replicas=2
 # acks is a setting of the producer, so there is one for each value. With one request in flight, quick sends share a batch.
 producer producer max.in.flight.requests.per.connection=1

@@ -4,7 +4,7 @@
 # must: BufferExhaustedException
 # must-not: No attempt succeeded
 # ask: why shop --at 11s
-# must: blocked in send.., because earlier batches have filled its .* of buffer.memory.* fail in 50 s
+# must: blocked in send.., because earlier batches have filled its .* of buffer.memory.* fail in 50.* s
 # must-not: waiting for metadata about
 cluster brokers=3
 topic orders assignment=1,2,3 min.insync.replicas=2

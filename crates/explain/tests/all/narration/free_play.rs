@@ -322,7 +322,7 @@ fn a_loss_names_the_election_if_another_replica_still_had_the_record() {
 #[test]
 fn a_producer_with_other_acks_is_not_taken_for_one_that_has_forgotten_the_leader() {
     let mut user = User::new();
-    user.sends("0", "1", 1).acts("isolate b1", 0).sends("0", "all", 45).sends("0", "1", 1);
+    user.sends("0", "1", 1).acts("isolate b1", 0).sends("0", "all", 70).sends("0", "1", 1);
     let caption = "The producer still thinks broker 1 is the leader. | Each acks setting has a producer of its own";
     assert!(user.captions.iter().any(|it| it.starts_with(caption)), "{:#?}", user.captions);
 }

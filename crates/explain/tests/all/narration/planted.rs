@@ -171,8 +171,12 @@ fn a_record_is_on_its_way_while_nothing_travels() {
 
 #[test]
 fn a_producer_waits_for_a_timeout_while_its_acknowledgement_travels() {
-    let args =
-        [("broker", Arg::Number(1)), ("timeout", Arg::Number(30_000_000)), ("setting", text("request.timeout.ms"))];
+    let args = [
+        ("broker", Arg::Number(1)),
+        ("timeout", Arg::Number(30_000_000)),
+        ("setting", text("request.timeout.ms")),
+        ("is_late", Arg::Bool(false)),
+    ];
     at("a_stale_leader_acknowledges", 8_650).finds_false(
         Record::WaitsForFormerLeader,
         message("narration-waits-for-former-leader", args),
@@ -289,6 +293,7 @@ fn a_producer_waits_for_a_timeout_on_a_connection_that_is_about_to_be_reset() {
         ("broker", Arg::Number(1)),
         ("setting", text("request.timeout.ms")),
         ("timeout", Arg::Number(30_000_000)),
+        ("is_late", Arg::Bool(false)),
     ];
     // The request leaves after linger.ms. Before that, the sentence is false for another reason.
     let mut view = open("a_restarted_broker_resets_at_once");
