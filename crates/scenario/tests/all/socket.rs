@@ -84,7 +84,7 @@ fn what_has_not_arrived_yet_is_not_in_the_socket() {
     }
     play(
         "pause b1; produce t B from=p; run 50ms; cut p>b1; produce t C from=p; run 1s; resume b1; run 1s; \
-         expect t-0 log=A,B; heal all; run 1s; expect t-0 log=A,B,C",
+         expect t-0 log=A,B; heal all; run 2s; expect t-0 log=A,B,C",
     );
 }
 

@@ -130,7 +130,8 @@ fn a_power_loss_loses_no_record_that_an_eligible_replica_holds() {
 
     let end = at_end(&mut session);
     assert_eq!((end.counts.committed, end.counts.lost), (3, 0));
-    assert_eq!(held(of_key(&end, "m2")), [(1, false), (2, false), (3, false)]);
+    // Brokers 2 and 3 have had it for long enough that Linux has written it.
+    assert_eq!(held(of_key(&end, "m2")), [(1, false), (2, true), (3, true)]);
 }
 
 #[test]
