@@ -2,7 +2,7 @@
 # must: One record was lost because brokers 1 and 2 lost
 # must-not: unclean election chose|flushed to disk
 # ask: explain
-# must-not: (?s)elect unclean.*lost
+# must-not: (?s)elect unclean.*Record A
 # Both copies were gone 25 s before the election.
 cluster brokers=3
 topic parcels assignment=1,2,3 min.insync.replicas=2

@@ -65,6 +65,8 @@ pub enum Trait {
     Stall,
     /// That the producer doesn't know of a loss, which is what makes it a lesson.
     Unreported,
+    /// That records which have left a log aren't lost.
+    Reassurance,
     /// An election that would puzzle the reader without its reason.
     UnusualElection,
     /// Why a producer can't find the new leader.
@@ -417,10 +419,10 @@ claims! {
     Removal {
         GoneForGood = "narration-gone-for-good",
         HadToTruncate = "narration-lesson-truncated",
-        NoLoss = "narration-truncated-no-loss",
+        NoLoss = "narration-truncated-no-loss" is Reassurance,
         Truncated = "narration-truncated",
         Wiped = "narration-wiped",
-        WipedWhy = "narration-wiped-why",
+        WipedWhy = "narration-wiped-why" is Reassurance,
     }
     /// Duplicated and overtaken records.
     Misplacement {

@@ -32,7 +32,7 @@ pub struct Fact {
     pub is_act: bool,
     /// It is an outcome that answers the act, and whose own text the user is waiting to read.
     pub is_answer: bool,
-    /// It is an outcome so soon after the act, or at a lesson's pause, that it may keep a stall out of the headline.
+    /// It is told so soon after the act, or at a lesson's pause, that it may keep a stall out of the headline.
     pub is_fresh: bool,
     /// It is an aside that only tells what has happened meanwhile, or is yet to happen.
     pub is_progress: bool,

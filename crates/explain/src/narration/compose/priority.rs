@@ -91,25 +91,39 @@ pub(super) fn trim_forecast(forecast: &mut Forecast, facts: &[Fact]) {
     forecast.shortening.take_if(|_| !tells_of_wait && !forecast.is_standstill);
 }
 
-/// The headline, and the other facts by role. The gravest fact leads, except that some outcomes go before an outage, as
-/// long as that doesn't hide a stall. Beside a loss or a halt and another trouble, the act would read as the cause of both.
+/// The headline, and the other facts by role. Beside a loss or a halt and another trouble, the act would read as the cause
+/// of both.
 pub(super) fn choose_headline(mut facts: Vec<Fact>) -> (Headline, Vec<Fact>) {
     sort_by_key(&mut facts, |fact| fact.role);
     let news = facts.iter().filter(|it| it.role < Role::Health).count();
     let may_precede = news == 2 || news > 2 && !facts[0].is_grave();
     let act =
         facts.iter().position(|it| may_precede && it.is_act && it.role == Role::Outcome).map(|it| facts.remove(it));
-    // Playback words a stall as `StillWaiting`. As a secondary fact, that is a backlog whose obstacle is gone.
-    let has_stall = facts[0].says.claim == Traffic::StillWaiting.into()
-        || facts.iter().any(|it| it.is_required() && it.is(Trait::Stall));
-    let takes_lead = |it: &Fact| {
-        (it.role, facts[0].role) == (Role::Outcome, Role::Outage)
-            && (facts[0].gives_way || is_watched(it))
-            && (!has_stall || it.is_fresh || it.is(Trait::Stall))
-    };
-    let mut lead = facts.remove(facts.iter().position(takes_lead).unwrap_or(0));
+    let mut lead = facts.remove(lead_among(&facts));
     let lesson = take_lesson(&mut lead, &facts);
     (Headline { act, lead, lesson }, facts)
+}
+
+/// The gravest of the facts, which are sorted by role, with two exceptions. Some outcomes go before an outage, as long as
+/// that doesn't hide a stall. And a stall goes before records that have left a log without being lost.
+fn lead_among(facts: &[Fact]) -> usize {
+    // Playback words a stall as `StillWaiting`. As a secondary fact, that is a backlog whose obstacle is gone.
+    let is_stall = |it: &Fact| {
+        it.is_required() && it.is(Trait::Stall)
+            || it.role == Role::Outage && it.says.claim == Traffic::StillWaiting.into()
+    };
+    let gravest = &facts[0];
+    let takes_lead = |it: &Fact| {
+        it.role == Role::Outcome
+            && (gravest.gives_way || is_watched(it))
+            && (it.is_fresh || it.is(Trait::Stall) || !facts.iter().any(is_stall))
+    };
+    let is_old_removal = |it: &Fact| matches!(it.says.claim, Claim::Removal(_)) && !it.is_fresh;
+    let exception = match gravest.role {
+        Role::Outage => facts.iter().position(takes_lead),
+        _ => facts.iter().position(|it| !is_old_removal(it)).filter(|index| is_stall(&facts[*index])),
+    };
+    exception.unwrap_or(0)
 }
 
 /// Whether an outcome is what the user is waiting to hear, or is an election that would puzzle them without its reason.

@@ -48,6 +48,11 @@ impl<'a> Text<'a> {
         let unreported = reasons.clone().find(|it| it.claim.is(Trait::Unreported));
         let reserved = if unreported.is_some() && !headline.hides_harm() { 2 } else { 0 };
         text.list_excess(MAX_SENTENCES - reserved);
+        // Below an outage, a removal on its own would read as a loss.
+        let reassurance = text.reasons_of_troubles().into_iter().find(|(_, it)| it.claim.is(Trait::Reassurance));
+        if let Some((part, reason)) = reassurance.filter(|_| headline.lead.role == Role::Outage) {
+            text.add(part, [reason], MAX_SENTENCES);
+        }
         // Of the first reason and the timer, the reason gives way, unless it is a harm's cause, the point of its fact,
         // or the only sign that a follower has lagged.
         let reason = reasons.find(|it| forecast.timer.iter().all(|timer| timer.message != it.message));

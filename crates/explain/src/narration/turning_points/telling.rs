@@ -12,7 +12,7 @@ use view::problem::ProblemKind;
 use super::TurningPoint;
 use super::occasion::Occasion;
 use crate::narration::claim::{
-    Claim, Lesson, Loss, Partition, Record, Removal, Restart, Rule, StaleLeader, Statement, Traffic,
+    Claim, Lesson, Loss, Partition, Record, Removal, Restart, Rule, StaleLeader, Statement, Traffic, Trait,
 };
 use crate::narration::fact::Fact;
 use crate::narration::situation::Situation;
@@ -95,6 +95,11 @@ pub fn tell(situation: &Situation<'_>, occasions: Vec<Occasion>, earlier: &[Turn
     let is_beside_the_point = |it: &&Statement| match it.claim {
         // How soon the network delivers again is a matter of TCP, and no part of the incident.
         Claim::Rule(Rule::HealText) => true,
+        // It would dangle without its removal, which the text doesn't repeat.
+        claim if claim.is(Trait::Reassurance) => {
+            let mut in_text = caption.statements.iter().skip(caption.headline.len());
+            in_text.any(|it| matches!(it.claim, Claim::Removal(_)) && was_told(&it.message))
+        }
         Claim::Act(_) | Claim::Rule(_) => previous.is_some_and(|previous| previous.text.contains(&it.message)),
         claim => tells(Occasion::WaitEnd, claim) && said.iter().any(|own| tells(Occasion::WaitEnd, own.claim)),
     };

@@ -351,7 +351,7 @@ fn the_callout_of_a_rejection_names_the_leaders_own_minimum() {
 #[test]
 fn an_isolated_leader_is_not_said_to_have_fetched_its_own_record() {
     let mut user = User::new();
-    user.acts("isolate b1", 0).sends("0", "all", 45);
+    user.acts("isolate b1", 0).sends("0", "all", 70);
     assert!(user.captions.iter().any(|it| it.starts_with("Record D is safe.")), "{:#?}", user.captions);
     assert!(user.captions.iter().all(|it| !it.contains("followers have fetched it")), "{:#?}", user.captions);
 }

@@ -141,7 +141,7 @@ fn brokers_of(message: &Message) -> Vec<BrokerId> {
     words(message, "brokers").iter().map(|id| BrokerId(id.parse().unwrap())).collect()
 }
 
-/// Whether a headline says that writes don't get through, or tells of a harm.
+/// Whether a headline says that writes don't get through, or tells of something worse.
 fn is_stall_or_worse(claim: &Claim) -> bool {
     use {ProblemKind::*, Record::*};
     match claim {
@@ -161,9 +161,7 @@ fn is_stall_or_worse(claim: &Claim) -> bool {
                 | SendFailed
                 | Duplicate
         ),
-        Claim::Loss(_) | Claim::StaleLeader(_) | Claim::Removal(_) | Claim::Misplacement(_) | Claim::Application(_) => {
-            true
-        }
+        Claim::Loss(_) | Claim::StaleLeader(_) | Claim::Misplacement(_) | Claim::Application(_) => true,
         Claim::Capacity(Capacity::Halted) | Claim::Quorum(Quorum::ProcessHalted) => true,
         _ => *claim == Traffic::StillWaiting.into(),
     }
@@ -319,7 +317,13 @@ impl Checker<'_> {
         }
         let is_held = is_fresh || self.narration.urgent.as_ref().is_some_and(|it| it.pauses);
         let stall = self.said(|it| matches!(it, Claim::Problem(ProblemKind::Stalled | ProblemKind::Rejected)));
-        if stall.is_some() && !is_held && !headline.iter().any(is_stall_or_worse) {
+        // A removal that loses nothing is no worse than a stall, but may stay in the headline while something else is.
+        let is_worse = |it: Claim| {
+            is_stall_or_worse(&it)
+                && !matches!(it, Claim::Problem(ProblemKind::Stalled | ProblemKind::Rejected) | Claim::Traffic(_))
+        };
+        let may_stay = matches!(headline.last(), Some(Claim::Removal(_))) && self.said(is_worse).is_some();
+        if stall.is_some() && !is_held && !may_stay && !headline.iter().any(is_stall_or_worse) {
             return Some("the headline does not tell of the stall or the rejection".into());
         }
         if self.lost.iter().any(|row| is_user_partition(&row.partition)) && !headline.iter().any(is_loss) {

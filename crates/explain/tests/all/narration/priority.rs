@@ -85,6 +85,8 @@ fn a_stall_leads_unless_something_is_worse_or_the_act_is_being_read() {
         ("record stalled", "stalled | stalled? record"),
         ("record offline also-stalled", "offline | offline? also-stalled"),
         ("loss stalled", "loss | loss? stalled"),
+        ("truncation stalled", "stalled | stalled? truncation"),
+        ("truncation offline also-stalled", "truncation | truncation? offline also-stalled"),
         ("refused stalled", "refused | refused? stalled"),
         ("fresh stalled", "fresh | fresh? stalled"),
         ("unread loss", "unread | unread? loss"),

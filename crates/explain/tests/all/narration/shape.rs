@@ -93,8 +93,8 @@ fn erased_copies_are_never_told_without_the_records_that_survive() {
         let paused = narration_at(&mut user.view, position);
         for Caption { headline, text, .. } in paused.while_playing.into_iter().chain([paused.caption]) {
             let caption = format!("{} | {}", english(&headline), english(&text));
-            assert!(english(&headline).ends_with("which erased copies of some records."), "{caption}");
-            assert!(english(&text[..1]).contains("still on another broker"), "{caption}");
+            let (_, rest) = caption.split_once("which erased copies of some records.").expect(&caption);
+            assert!(rest.split(". ").next().unwrap().contains("still on another broker"), "{caption}");
         }
     }
 }
