@@ -3,11 +3,11 @@
 # ask: explain
 # must: has given up on your record\.\n +Client shop gets its metadata from broker 2
 # ask: why --at 60s
-# must: gets its metadata from broker 2.*might have asked another
+# must: gets its metadata from broker 2.*only asks the least loaded
 # ask: why
-# must: gets its metadata from broker 2.*might have asked another
+# must: gets its metadata from broker 2.*only asks the least loaded
 # ask: why shop
-# must: gets its metadata from broker 2.*might have asked another
+# must: gets its metadata from broker 2.*only asks the least loaded
 cluster brokers=3
 topic orders assignment=1,2,3 min.insync.replicas=2
 producer shop acks=1
