@@ -18,6 +18,8 @@ use crate::files;
 /// How many bytes the bisection may read in all. A shorter text counts as `MIN_TRIAL_BYTES`.
 const BUDGET_BYTES: usize = 8 << 20;
 const MIN_TRIAL_BYTES: usize = 4 << 10;
+/// For a word that matters only because it is there. The readers skip a line without a letter or a digit.
+const ANY_WORD: &str = "•••x";
 /// Their values say what a part of a manifest is.
 const STRUCTURAL_KEYS: &str =
     "apiVersion kind name topic topicName image type version target mountPath strimzi.io/cluster";
@@ -62,6 +64,8 @@ pub fn storable(input: &str) -> Option<String> {
     bisection.try_masks(&candidates)?;
     let needed_lines = std::mem::take(&mut bisection.rejected);
     bisection.try_masks(&Vec::from_iter(needed_lines.iter().flat_map(|line| word_masks(&text, line.range.clone()))))?;
+    let needed_words = std::mem::take(&mut bisection.rejected).into_iter();
+    bisection.try_masks(&Vec::from_iter(needed_words.map(|word| Mask { text: ANY_WORD, ..word })))?;
     let result = masked(&text, &bisection.accepted[omitted_count..]);
     (essentials(read(&result).ok()?) == essentials(reader.facts)).then_some(result)
 }
