@@ -88,7 +88,7 @@ impl Flag {
 pub const BOOTSTRAP_SERVER: Flag = flag("bootstrap-server", "HOST:PORT", "Optional here: any address is this cluster")
     .choices("localhost:9092")
     .repeatable();
-pub const BOOTSTRAP_CONTROLLER: Flag = unmodelled("bootstrap-controller", "HOST:PORT");
+pub const BOOTSTRAP_CONTROLLER: Flag = flag("bootstrap-controller", "HOST:PORT", "Ask a controller instead of a broker");
 pub const COMMAND_CONFIG: Flag = unmodelled("command-config", "FILE");
 pub const HELP: Flag = switch("help", "List the flags");
 pub const VERSION: Flag = switch("version", "Print the Kafka version that is modelled");
@@ -149,10 +149,7 @@ impl KafkaTool {
         if self.subcommands.is_empty() && !self.takes_operands && !options.operands.is_empty() {
             context.note(&format!("Kafka ignores words that belong to no flag: {}.", options.operands.join(", ")));
         }
-        // On an old controller `--bootstrap-controller` does have an effect: the tool fails.
-        if options.check_bootstrap_controller(context).is_ok() {
-            context.note_ignored(&self.unmodelled_flags(&|name| options.has(name)));
-        }
+        context.note_ignored(&self.unmodelled_flags(&|name| options.has(name)));
         context.is_bootstrapped_at_controller = options.has("bootstrap-controller");
         let outcome = options.check_repetitions().and_then(|()| (self.run)(&mut options, context));
         let while_parsing = false;

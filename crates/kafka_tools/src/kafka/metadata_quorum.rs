@@ -8,7 +8,7 @@ use scenario::tools::Effect;
 
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
-use crate::options::{BOOTSTRAP_SERVER, HELP, KafkaTool, Options, flag, switch, unmodelled};
+use crate::options::{BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, HELP, KafkaTool, Options, flag, switch, unmodelled};
 use crate::properties::Properties;
 
 pub static TOOL: KafkaTool = KafkaTool {
@@ -29,7 +29,7 @@ pub static TOOL: KafkaTool = KafkaTool {
         flag("command-config", "FILE", "With add-controller: a file with its node.id, or a name such as c4.properties"),
         unmodelled("dry-run", ""),
         BOOTSTRAP_SERVER,
-        flag("bootstrap-controller", "HOST:PORT", "Ask a controller instead of a broker"),
+        BOOTSTRAP_CONTROLLER,
         HELP.short('h'),
     ],
     report: |exception, _| format!("kafka-metadata-quorum: error: {}", exception.message_line()),

@@ -74,7 +74,7 @@ fn a_change_needs_a_broker_that_reaches_the_controller() {
 #[test]
 fn a_tool_that_is_bootstrapped_at_the_controller_needs_no_broker() {
     let printed = after("crash b1 b2 b3 b4").enter("kafka-cluster unregister --id 1 --bootstrap-controller c1:9093");
-    assert_eq!(printed.output, "Broker 1 is no longer registered.\n");
+    assert_eq!(printed, ok("Broker 1 is no longer registered.\n"));
 }
 
 #[test]

@@ -149,7 +149,7 @@ expect printed """#,
 #[test]
 fn get_offsets_skips_unreachable_partitions_and_says_why() {
     check(
-        r#"cluster brokers=2
+        r#"cluster brokers=3
 topic t assignment=1/2
 crash b2
 run until t-1 leader=none
