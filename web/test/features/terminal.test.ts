@@ -26,6 +26,13 @@ it('applies pasted commands to the run, and replaying the recorded actions gives
   expect(replayed.digestAt(position)).toBe(store.digest);
 });
 
+it('tells what became of a piped record, and not that its producer has closed', () => {
+  const { enter, store } = open();
+  enter('echo hello | kafka-console-producer --topic orders');
+  const headline = store.read((run) => run.session.narration(run.timeline.end.position))?.caption.headline ?? [];
+  expect(headline.map(englishWords.say)).toEqual([expect.stringMatching(/^Record \w+ is safe\.$/)]);
+});
+
 it('reports an undone command as no longer in effect', () => {
   const { enter, store, terminal } = open();
   enter('kafka-topics --delete --topic orders');

@@ -381,7 +381,10 @@ it('stops with a message at the limit of model time, and keeps the run', { timeo
   store.send({ kind: 'keep-sending', isOn: true });
   playFor(30_000);
   expect([store.state.playing, store.state.idleNotice]).toMatchObject([null, { searchedMicros: null }]);
-  expect(onScreen().board.tally).toMatchObject({ safe: expect.toSatisfy((safe: number) => safe > 50), lost: 0 });
+  expect(onScreen().board.tally?.states).toMatchObject({
+    safe: expect.toSatisfy((safe: number) => safe > 50),
+    lost: 0,
+  });
   expect(store.storyText).toContain('endless=true');
 });
 

@@ -3,7 +3,6 @@
 // `HIGHWATER_SEEDS=40` plays more runs, and `HIGHWATER_SEEDS=17..18` chosen ones.
 
 import { expect, it, onTestFinished } from 'vitest';
-import { FREE_PLAY_CLUSTERS } from '../../src/model/playback/free_play';
 import { FREE_PLAY_CLUSTERS, isSendingSteadily } from '../../src/model/playback/free_play';
 import type { Intent } from '../../src/model/store/intent';
 import type { ShownRun } from '../../src/model/store/state';

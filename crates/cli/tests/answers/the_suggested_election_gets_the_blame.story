@@ -1,8 +1,9 @@
 # ask: why
 # must: One record was lost because brokers 1 and 2 lost
-# must-not: unclean election chose|flushed to disk
-# ask: explain
-# must-not: (?s)elect unclean.*Record A
+# must-not: unclean election chose
+# ask: why producer
+# must: The record was lost 35 s ago
+# must-not: flushed to disk
 # Both copies were gone 25 s before the election.
 cluster brokers=3
 topic parcels assignment=1,2,3 min.insync.replicas=2
