@@ -142,8 +142,14 @@ pub(super) struct TestCluster {
 
 impl TestCluster {
     pub fn new(configuration: &Configuration, is_ephemeral: bool) -> Result<TestCluster, String> {
-        let start = |records| start_of(&configuration.for_incidents(records));
-        Ok(TestCluster { empty: start(&[])?, with_records: start(&["A", "B", "C"])?, is_ephemeral })
+        let empty = start_of(&configuration.for_incidents(&[]))?;
+        let mut with_records = configuration.for_incidents(&["A", "B", "C"]);
+        // Without eligible leader replicas, `LeaderAlone` also loses the records from before its cut, if the ISR shrinks in
+        // the seconds before Linux writes them. The lag check's timing decides that, so the cell shows the worst case.
+        if !empty.has_elr() {
+            with_records.assume_worst_dirty_expiry();
+        }
+        Ok(TestCluster { empty, with_records: start_of(&with_records)?, is_ephemeral })
     }
 
     pub fn brokers_down_to_stop_writes(&self) -> usize {
