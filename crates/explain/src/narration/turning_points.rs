@@ -155,7 +155,9 @@ fn complete(
         matches!(old.claim, Claim::Record(_)) && last.headline.len() > 1
             || told.headline.iter().any(|new| is_about(new.claim, old.claim))
     };
-    let has_room = told.headline.len() <= last.headline.len() || occasion == WaitEnd;
+    // An election or a truncation keeps its own moment, but anything else can share it with the end of a wait.
+    let has_room = told.headline.len() <= last.headline.len()
+        || occasion == WaitEnd && !last.occasions.iter().any(|it| matches!(it, Election | Truncation));
     (is_replaced || has_room && last.headline.iter().all(is_kept)).then_some(TurningPoint { time: last.time, ..told })
 }
 
