@@ -411,11 +411,11 @@ export type ReplicaView = { broker: number,
 /**
  * The role according to the broker's own metadata.
  */
-role: ReplicaRole, standing: RoleStatus, 
+role: ReplicaRole, roleStatus: RoleStatus, 
 /**
  * It is the leader in the controller's metadata, even if it is down or does not know yet.
  */
-named: boolean, 
+isRecordedLeader: boolean, 
 /**
  * The leader epoch it acts in.
  */
@@ -1362,7 +1362,7 @@ label: string,
 /**
  * It is the user's act, not the story's.
  */
-byHand: boolean, 
+isUserAction: boolean, 
 /**
  * Present, and true, if the page has added it to another act. It is not shown as an act of its own.
  */

@@ -354,10 +354,8 @@ pub struct ReplicaView {
     pub broker: i32,
     /// The role according to the broker's own metadata.
     pub role: ReplicaRole,
-    #[serde(rename = "standing")]
     pub role_status: RoleStatus,
     /// It is the leader in the controller's metadata, even if it is down or does not know yet.
-    #[serde(rename = "named")]
     pub is_recorded_leader: bool,
     /// The leader epoch it acts in.
     pub leader_epoch: i32,

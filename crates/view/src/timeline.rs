@@ -184,7 +184,6 @@ pub struct ActView {
     /// A short form of the line. Empty for an act of the story.
     pub label: String,
     /// It is the user's act, not the story's.
-    #[serde(rename = "byHand")]
     pub is_user_action: bool,
     /// Present, and true, if the page has added it to another act. It is not shown as an act of its own.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -217,7 +217,7 @@ export class ChallengePlay {
     this.context.steer(({ shownRun }, player) => {
       if (shownRun === null) return;
       const { position, time, timeline } = shownRun;
-      const start: Place = timeline.acts.find(({ byHand }) => byHand) ?? timeline.begin;
+      const start: Place = timeline.acts.find(({ isUserAction }) => isUserAction) ?? timeline.begin;
       player.goTo({ position: start.position, time: start.time });
       player.playTo({ position, time });
     });

@@ -99,7 +99,7 @@ function explain(
   partition: string | null,
 ): Omit<Explanation, 'fix'> {
   const inspectorContent = selected && (session?.inspect(board.position, viewport, selected) ?? null);
-  const hasUsersProblem = board.problems !== undefined && timeline.acts.some(({ byHand }) => byHand);
+  const hasUsersProblem = board.problems !== undefined && timeline.acts.some(({ isUserAction }) => isUserAction);
   const candidates: (Question | null | undefined)[] = [
     userQuestion ?? inspectorContent?.questions[0]?.question,
     hasUsersProblem && selected === null ? { kind: 'problem', about: 'worst' } : null,

@@ -53,7 +53,7 @@ export class SharedRun implements Subject {
     this.title = isShippedOrCourseLevel ? storyTitle(story.title) : untitled;
     const begin = timeline.begin.time;
     const now = Math.floor(time);
-    const starts = [...timeline.captions, ...timeline.acts.filter(({ byHand }) => byHand)];
+    const starts = [...timeline.captions, ...timeline.acts.filter(({ isUserAction }) => isUserAction)];
     const earlierStarts = starts.filter((start) => start.position < position && start.time < board.time);
     const captionStart = Math.max(begin, ...earlierStarts.map((start) => start.time));
     // A comparison has a timeline of its own. Any other run ends where the time bar does.

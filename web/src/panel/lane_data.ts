@@ -55,7 +55,7 @@ function computeLaneData(state: StateWithRun): LaneData {
     clients: clientEvents.map((event) => mark(event, event.sign, { event })),
     acts: [
       // The sign 'by-hand' is for the user's acts, 'told' for the story's, and 'finding' for a violated invariant.
-      ...actsAfterSetup.map((act) => mark(act, act.byHand ? 'by-hand' : 'told', { act })),
+      ...actsAfterSetup.map((act) => mark(act, act.isUserAction ? 'by-hand' : 'told', { act })),
       ...timeline.findings.map((violation) => mark(violation, 'finding', { violation })),
       ...forks(state).map(({ point, branch }) => mark(point, 'fork', { branch })),
     ].sort((a, b) => a.x - b.x || a.position - b.position),

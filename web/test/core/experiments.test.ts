@@ -41,7 +41,7 @@ it.each<[string, (page: Page) => Promise<void>]>([
   const { time } = page.shownRun;
   await act(page);
   expect(page.shownRun.time).toBeCloseTo(time, -1);
-  expect(page.shownRun.timeline.acts.filter(({ byHand }) => byHand).length).toBeGreaterThan(1);
+  expect(page.shownRun.timeline.acts.filter(({ isUserAction }) => isUserAction).length).toBeGreaterThan(1);
   await page.send({ kind: 'act', line: 'run 60s' });
   expect(stateOf(page, 1)).toBe('running');
 });

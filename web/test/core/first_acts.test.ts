@@ -48,7 +48,7 @@ function freePlayOnReel() {
 /** The part of the run that is on screen. Its acts are marked `byHand` if they are the user's. */
 const runOnScreen = (store: Store) => store.state.shownRun as ShownRun;
 const placeOf = (store: Store): Place => ({ position: runOnScreen(store).position, time: runOnScreen(store).time });
-const userActsOf = (store: Store) => runOnScreen(store).timeline.acts.filter(({ byHand }) => byHand);
+const userActsOf = (store: Store) => runOnScreen(store).timeline.acts.filter(({ isUserAction }) => isUserAction);
 // An intent is a request of the user to the store. A `draft` intent edits the produce form.
 const sendRecord: Intent = { kind: 'send-record', partition: 'orders-0' };
 const sendWith = (acks: '0' | '1' | 'all'): Intent[] => [{ kind: 'draft', change: { acks } }, sendRecord];
@@ -165,7 +165,7 @@ test('a recording that ends before the engine is there waits for it, and then pl
   const { time, board } = runOnScreen(store);
   expect(store.state.isWaitingForDownload).toBe(true);
   // The recording reaches the election: the controller has named broker 2 as leader.
-  expect(board.partitions[0]?.replicas.find(({ named: isNamedLeader }) => isNamedLeader)?.broker).toBe(2);
+  expect(board.partitions[0]?.replicas.find(({ isRecordedLeader }) => isRecordedLeader)?.broker).toBe(2);
   store.engineLoaded(host);
   playFor(2_000);
   expect(runOnScreen(store).time).toBeGreaterThan(time);

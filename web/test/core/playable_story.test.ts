@@ -96,7 +96,7 @@ it("gives a copy the delays of the story's producer", async () => {
   await send(page, '1');
   // 100 ms each way, and 5 ms of lingering.
   expect([millisOf(page, '1'), millisOf(page, 'all')]).toEqual([210, 210]);
-  expect(page.shownRun.timeline.acts.filter((act) => act.byHand && !act.isIncidental)).toHaveLength(1);
+  expect(page.shownRun.timeline.acts.filter((act) => act.isUserAction && !act.isIncidental)).toHaveLength(1);
   await page.press('Undo', '.time-bar');
   expect(page.storyText).not.toContain('shop-acks-1');
 });
@@ -104,7 +104,7 @@ it("gives a copy the delays of the story's producer", async () => {
 it("cuts a copy off from the brokers that the story's producer can't reach", async () => {
   const page = await open('producer shop; begin; produce payments k1 from=shop; settle; cut shop-b1');
   await page.send({ kind: 'draft', change: { acks: '1' } }, { kind: 'send-record', partition: 'payments-0' });
-  expect(page.shownRun.timeline.acts.filter((act) => act.byHand && !act.isIncidental)).toHaveLength(1);
+  expect(page.shownRun.timeline.acts.filter((act) => act.isUserAction && !act.isIncidental)).toHaveLength(1);
   await page.send({ kind: 'act', line: 'run 5s' }, { kind: 'pause' });
   expect(namesInLog(page)).toEqual(['k1']);
   await page.send({ kind: 'act', line: 'heal all' }, { kind: 'act', line: 'run 40s' }, { kind: 'pause' });
@@ -121,7 +121,8 @@ it('shows no wait for a new producer that had to wait for an election', async ()
 });
 
 describe("the author's set-up", () => {
-  const actsOf = ({ shownRun }: Page) => shownRun.timeline.acts.flatMap(({ byHand, line }) => (byHand ? line : []));
+  const actsOf = ({ shownRun }: Page) =>
+    shownRun.timeline.acts.flatMap(({ isUserAction, line }) => (isUserAction ? line : []));
 
   async function shared(options: ConstructorParameters<typeof Page>[0]) {
     const author = await openFreePlay();
@@ -165,7 +166,7 @@ describe("the author's set-up", () => {
     const page = new Page(PLAY);
     await page.openLink((await makeLink(author.store)) ?? '');
     await page.send(act, { kind: 'pause' });
-    const [authors, readers] = page.shownRun.timeline.acts.filter(({ byHand }) => byHand);
+    const [authors, readers] = page.shownRun.timeline.acts.filter(({ isUserAction }) => isUserAction);
     expect([readers?.line, readers?.time]).toEqual([act.line, authors?.time]);
     await page.send({ kind: 'undo' }, { kind: 'undo' });
     expect(actsOf(page)).toEqual([act.line]);

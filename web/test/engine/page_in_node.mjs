@@ -69,7 +69,7 @@ export class Page {
     const { timeline, position } = this.shownRun;
     const verdict = this.store.read((run) => run.session.judge(position));
     return {
-      actTimes: timeline.acts.filter(({ byHand }) => byHand).map(({ time }) => time),
+      actTimes: timeline.acts.filter(({ isUserAction }) => isUserAction).map(({ time }) => time),
       ...(verdict && { goals: verdict.parts, moves: verdict.moves, isSolved: verdict.solvedAt !== null }),
       ...(this.store.state.whatIf && { compared: this.#comparedOutcomes() }),
     };

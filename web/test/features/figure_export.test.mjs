@@ -225,7 +225,10 @@ test.each([
   }
   const draft = draftOf(page);
   await checkFigure(page, draft);
-  assert.deepEqual(draft.marksInRange.filter((mark) => mark.time >= 3 * SECOND - 1e5), draft.marks.slice(2));
+  assert.deepEqual(
+    draft.marksInRange.filter((mark) => mark.time >= 3 * SECOND - 1e5),
+    draft.marks.slice(2),
+  );
 });
 
 test('a figure and a draft of 0.4.0 open whole', async () => {
@@ -271,7 +274,7 @@ test.each(otherDrafts)('released draft %# keeps every caption, each at its own a
   await page.openLink(link.replace('index.html', ''));
   const draft = draftOf(page, newStorage(json));
   const story = storyOf(page, await make(page, draft));
-  const acts = page.shownRun.timeline.acts.filter(({ byHand, isIncidental }) => byHand && !isIncidental);
+  const acts = page.shownRun.timeline.acts.filter(({ isUserAction, isIncidental }) => isUserAction && !isIncidental);
   const shown = draft.marksInRange.map((mark) => {
     const line = acts.findLast(({ position }) => position <= mark.position)?.line ?? '';
     return `${line}: ${draft.captionOf(mark).headline}`;

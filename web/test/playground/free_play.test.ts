@@ -114,7 +114,8 @@ it('leaves the run as it was when a line is wrong', () => {
 it('undoes and redoes a control that runs several lines with one press', () => {
   const { store, onScreen } = openFreePlay();
   // The commands of the user's acts, which the engine marks `byHand`.
-  const userCommands = () => onScreen().timeline.acts.flatMap(({ byHand, command }) => (byHand ? command : []));
+  const userCommands = () =>
+    onScreen().timeline.acts.flatMap(({ isUserAction, command }) => (isUserAction ? command : []));
   const addReplica = () => {
     const replicaStepper = onScreen().board.freePlay?.topics[0]?.steppers[1];
     return replicaStepper?.increase as Intent;

@@ -58,7 +58,7 @@ it.each([...seeds])('cluster %i', async (seed) => {
       for (const fault of [...illegibleParts(picture), ...brokenRules(picture, ledger), ...misplacedRoom(picture)])
         if (!faults.has(fault)) faults.set(fault, `after ${index} acts, ${nameOf(picture)}: ${fault}`);
   }
-  const hasActs = shownRunOf(store).timeline.acts.some(({ byHand }) => byHand);
+  const hasActs = shownRunOf(store).timeline.acts.some(({ isUserAction }) => isUserAction);
   const text = store.storyText ?? '';
   store.close();
   expect(hasActs, 'the engine takes some of the acts').toBe(true);

@@ -179,7 +179,7 @@ export class FigureDraft {
  * has not acted in it. The range has every caption that the writer has typed.
  */
 function proposedRange(marks: readonly Mark[], { position, timeline }: ShownRun, edits: FigureEdits) {
-  const acts = timeline.acts.filter((act) => act.byHand && act.position <= position);
+  const acts = timeline.acts.filter((act) => act.isUserAction && act.position <= position);
   const current = acts.length > 0 ? marks.findLastIndex((mark) => mark.position <= position) : -1;
   const lastTyped = marks.findLastIndex(({ key }) => edits.isTyped(key));
   const last = current >= 0 ? Math.max(current, lastTyped) : marks.length - 1;

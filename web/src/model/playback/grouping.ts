@@ -141,7 +141,7 @@ export function captionAt({ captions }: Timeline, position: number): Caption | n
 
 /** The user's last act since the current caption, if any. After it the caption's focus no longer applies. */
 export function userActSinceCaption(timeline: Timeline, position: number): ActView | null {
-  const act = timeline.acts.findLast((act) => act.byHand && act.position <= position);
+  const act = timeline.acts.findLast((act) => act.isUserAction && act.position <= position);
   return act !== undefined && act.position >= (captionAt(timeline, position)?.position ?? 0) ? act : null;
 }
 

@@ -76,7 +76,7 @@ function momentOfAct(words: Words, act: ActView, sends: readonly NamedSend[]): N
     return named(act, labels.sent({ name: send?.name ?? null }), 'data', 'send');
   }
   const name = describeProcessMoment(words, act) ?? labelFor(labels.acts, act.command);
-  if (name === undefined) return act.byHand ? named(act, '', 'plain', 'step') : null;
+  if (name === undefined) return act.isUserAction ? named(act, '', 'plain', 'step') : null;
   return moment.kind === 'repair' ? named(act, name, 'plain', 'act') : named(act, name, 'fault', 'fault');
 }
 

@@ -99,7 +99,9 @@ export function nextStop({ timeline, groups }: PlaybackPlan, position: number): 
 export function actsUntilNextStop(plan: PlaybackPlan, position: number): readonly ActView[] {
   const stop = nextStop(plan, position);
   if (stop === null) return [];
-  return plan.timeline.acts.filter((act) => !act.byHand && act.position > position && act.position <= stop.position);
+  return plan.timeline.acts.filter(
+    (act) => !act.isUserAction && act.position > position && act.position <= stop.position,
+  );
 }
 
 /**
@@ -110,7 +112,7 @@ export function actsAfterNextStop(plan: PlaybackPlan, position: number): readonl
   const isPast = (moment: Place) => moment.position > begin.position && moment.position <= position;
   const isAcknowledged = moments.some((moment) => moment.kind === 'acknowledged' && isPast(moment));
   const stop = nextStop(plan, position);
-  return isAcknowledged && stop !== null ? acts.filter((act) => !act.byHand && act.position > stop.position) : [];
+  return isAcknowledged && stop !== null ? acts.filter((act) => !act.isUserAction && act.position > stop.position) : [];
 }
 
 type PlanAtPlace = PlaybackPlan & Place;
@@ -126,7 +128,7 @@ export function adjacentMoment({ timeline, end, groups, position, time }: PlanAt
 /** Where *Back* leads: to the caption before, or after an act of the user to the moment before. */
 export function previousStop(plan: PlanAtPlace): Place {
   const { captions, acts, begin } = plan.timeline;
-  const hasUserActed = acts.some(({ byHand, position }) => byHand && position <= plan.position);
+  const hasUserActed = acts.some(({ isUserAction, position }) => isUserAction && position <= plan.position);
   if (captions.length === 0 || hasUserActed) return adjacentMoment(plan, -1);
   const stops = captions.map(captionStop);
   return stops.findLast(({ position }) => position < plan.position && position >= begin.position) ?? begin;

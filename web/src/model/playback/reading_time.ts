@@ -56,7 +56,7 @@ function usersChange({ timeline, position }: ShownRun) {
   const narrated = narratedAct(timeline, position);
   const act = narrated && timeline.acts.findLast((one) => one.position <= narrated.position && !one.isIncidental);
   const isRepair = act?.moment?.kind === 'repair' && act.command !== 'start';
-  return act?.byHand && (act.moment?.kind === 'change' || isRepair) ? act : null;
+  return act?.isUserAction && (act.moment?.kind === 'change' || isRepair) ? act : null;
 }
 
 /** A hold would put off what the act does at once, and the user's next act would then happen at the same instant. */

@@ -38,13 +38,13 @@ function startOfPress({ changes, joinedActs }: ActRecord, timeline: Timeline, ac
 
 /** One press of a button can cause several acts, which are undone together. */
 export function firstActToUndo(record: ActRecord, timeline: Timeline): ActView | undefined {
-  const acts = timeline.acts.filter(({ byHand }) => byHand);
+  const acts = timeline.acts.filter(({ isUserAction }) => isUserAction);
   return startOfPress(record, timeline, acts, acts.length - 1);
 }
 
 /** The `joinedActs` that go with the text of all the user's acts so far. */
 export function joinedActsOf(record: ActRecord, timeline: Timeline): number[] {
-  const acts = timeline.acts.filter(({ byHand }) => byHand);
+  const acts = timeline.acts.filter(({ isUserAction }) => isUserAction);
   return [...acts.keys()].filter((index) => startOfPress(record, timeline, acts, index) !== acts[index]);
 }
 

@@ -57,16 +57,16 @@ export function isSameStory(a: StoryMetadata | null, b: StoryMetadata | null): b
  * the story.
  */
 export function userActsAfter({ acts }: Timeline, position = Number.NEGATIVE_INFINITY): ActView[] {
-  return acts.filter((act) => act.byHand && !act.isIncidental && act.position > position);
+  return acts.filter((act) => act.isUserAction && !act.isIncidental && act.position > position);
 }
 
 /** Where the user's first press after a position begins. That may be a line that the page has added to the press. */
 export function firstUserActAfter({ acts }: Timeline, position: number): ActView | undefined {
-  return acts.find((act) => act.byHand && act.position > position);
+  return acts.find((act) => act.isUserAction && act.position > position);
 }
 
 export function lastUserAct({ acts }: Timeline): ActView | undefined {
-  return acts.findLast(({ byHand }) => byHand);
+  return acts.findLast(({ isUserAction }) => isUserAction);
 }
 
 /** Whether the run after a place is worth keeping as a branch: it has acts or captions, or the user has watched it. */

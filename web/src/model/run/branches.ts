@@ -66,7 +66,7 @@ export class Branches {
    */
   begin(run: AnyRun, story: StoryMetadata | null, options?: { keepsPrevious: boolean }): BranchState {
     this.leave(options);
-    if (!options?.keepsPrevious) this.#givenActs = run.timeline.acts.filter(({ byHand }) => byHand);
+    if (!options?.keepsPrevious) this.#givenActs = run.timeline.acts.filter(({ isUserAction }) => isUserAction);
     const isDuplicate = (branch: BranchRecord) =>
       isUnchangedStory(branch) && isSameStory(branch.story, story) && branch.run.story === run.story;
     const duplicate = lastUserAct(run.timeline) === undefined ? this.#all.find(isDuplicate) : undefined;
@@ -163,7 +163,7 @@ export class Branches {
     const act = run?.actToUndo;
     if (run === undefined || act === undefined || !this.presenter.state.isSelfContained) return act;
     // Positions change when the run is played again with other settings, but the order of the acts stays.
-    const given = this.#givenActs[run.timeline.acts.filter(({ byHand }) => byHand).indexOf(act)];
+    const given = this.#givenActs[run.timeline.acts.filter(({ isUserAction }) => isUserAction).indexOf(act)];
     return given?.time === act.time && given.line === act.line ? undefined : act;
   }
 

@@ -318,7 +318,7 @@ export class Presenter {
 
   #nextAction(plan: PlaybackPlan, position: number): ShownRun['nextAction'] {
     const { acts, captions } = plan.timeline;
-    const hasUserActed = acts.some(({ byHand }) => byHand);
+    const hasUserActed = acts.some(({ isUserAction }) => isUserAction);
     // A shipped story ends with its last caption, although its run may have more moments.
     const isTold = Boolean(this.state.story?.name) && captions.every((each) => captionStop(each).position <= position);
     if (nextStop(plan, position) !== null && (hasUserActed || !isTold)) return 'step';

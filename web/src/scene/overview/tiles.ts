@@ -89,25 +89,26 @@ const isOutOfSync = ({ membership }: ReplicaView) => membership !== 'in';
  */
 export function tilesByImportance(frame: Frame, tiles: readonly Tile[], focus: string | undefined): Tile[] {
   const tieBreak = ({ partition, replica }: Tile) =>
-    4 * Number(partition.name === focus) + 2 * Number(isOutOfSync(replica)) + Number(replica.named);
+    4 * Number(partition.name === focus) + 2 * Number(isOutOfSync(replica)) + Number(replica.isRecordedLeader);
   return byImportance(byImportance(tiles, tieBreak), ({ partition }) => importanceOfPartition(frame, partition.name));
 }
 
 function appearanceOf({ partition, replica }: Tile): { look: BoxLook; symbol: string } {
   const health = healthOf(partition);
-  const { standing, named, inElr, divergesAt } = replica;
+  const { roleStatus, isRecordedLeader, inElr, divergesAt } = replica;
   const eligible = inElr ? SYMBOLS.eligible : '';
-  if (standing === 'believes-to-lead') return { look: 'anomalous', symbol: SYMBOLS.believes };
+  if (roleStatus === 'believes-to-lead') return { look: 'anomalous', symbol: SYMBOLS.believes };
   if (health === 'noLeader') return { look: 'anomalous', symbol: eligible || SYMBOLS.noLeader };
   // All replicas show a stall, because the leader's may be down, and the partition has no other trouble yet.
-  if (isStalled(partition) && health === 'healthy' && standing !== 'offline')
-    return { look: named ? 'anomalous' : 'stalled', symbol: SYMBOLS.stalled };
+  if (isStalled(partition) && health === 'healthy' && roleStatus !== 'offline')
+    return { look: isRecordedLeader ? 'anomalous' : 'stalled', symbol: SYMBOLS.stalled };
   // A broker that is down keeps its star until the controller names another leader.
-  if (standing === 'offline') return { look: 'dormant', symbol: named ? SYMBOLS.leader : eligible };
-  if (standing === 'leads') return { look: health === 'underMinIsr' ? 'stalled' : 'committed', symbol: SYMBOLS.leader };
+  if (roleStatus === 'offline') return { look: 'dormant', symbol: isRecordedLeader ? SYMBOLS.leader : eligible };
+  if (roleStatus === 'leads')
+    return { look: health === 'underMinIsr' ? 'stalled' : 'committed', symbol: SYMBOLS.leader };
   if (divergesAt !== null) return { look: 'diverging', symbol: SYMBOLS.diverges };
   if (isOutOfSync(replica)) return { look: 'diverging', symbol: eligible };
-  return { look: 'follower', symbol: named ? SYMBOLS.believes : '' };
+  return { look: 'follower', symbol: isRecordedLeader ? SYMBOLS.believes : '' };
 }
 
 export function tileShapes(words: Words, tile: Tile, rect: Rect, format: TileFormat, type: Typography): Shape[] {
@@ -130,7 +131,7 @@ export function tileShapes(words: Words, tile: Tile, rect: Rect, format: TileFor
   // Without its symbol, a tile's trouble would show by colour alone.
   const health = healthOf(partition);
   const isMarked =
-    replica.standing === 'leads' ? health !== 'healthy' : format.kind === 'bare' && health === 'noLeader';
+    replica.roleStatus === 'leads' ? health !== 'healthy' : format.kind === 'bare' && health === 'noLeader';
   const size = MARK.size * em;
   const overhang = MARK.overhang * em;
   const mark = { x: right(rect) - size + overhang, y: rect.y - overhang, width: size, height: size };

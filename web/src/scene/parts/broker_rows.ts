@@ -26,9 +26,9 @@ export type OthersButton = typeof OTHERS.usual;
 const HEADER = { padding: 1, narrowPadding: 0.4, end: 0.15, gap: 0.3 };
 const NAME_SIZE = 1.12;
 /** A leader is outlined, in amber if too few are in sync. The line is dashed while it and the controller disagree. */
-export function outlineLook({ standing, named }: ReplicaView, isShort: boolean): BoxLook | null {
-  if (standing === 'leads') return isShort ? 'shortOfReplicas' : 'leader';
-  return standing === 'believes-to-lead' || named ? 'doubtful' : null;
+export function outlineLook({ roleStatus, isRecordedLeader }: ReplicaView, isShort: boolean): BoxLook | null {
+  if (roleStatus === 'leads') return isShort ? 'shortOfReplicas' : 'leader';
+  return roleStatus === 'believes-to-lead' || isRecordedLeader ? 'doubtful' : null;
 }
 
 /** What is wrong with a broker's process. A story shows that as a badge, which in free play would be too loud. */

@@ -55,7 +55,7 @@ export function stagePlan(given: Frame, extensions: readonly Extension[] = [], l
     modeOf(frame).isHandsOn ||
     hasTakenOver ||
     timeline.captions.length === 0 ||
-    timeline.acts.some(({ byHand }) => byHand);
+    timeline.acts.some(({ isUserAction }) => isUserAction);
   const hasButtons = canAct && isReadersTurn;
   const plain: StagePlan = {
     frame,

@@ -35,9 +35,9 @@ export function abbreviationsOf(topics: readonly string[]): Map<string, string> 
 
 export function describeTile(words: Words, { partition, replica }: Tile): string {
   const labels = boardLabels(words);
-  const { broker, behind, membership, logEndOffset: end, preferred, inElr, standing } = replica;
-  // `role` is only the broker's own view; `standing` also tells a stale leader from the real one.
-  const role = labels.tileRole[standing === 'believes-to-lead' ? 'believes' : replica.role];
+  const { broker, behind, membership, logEndOffset: end, preferred, inElr, roleStatus } = replica;
+  // `role` is only the broker's own view; `roleStatus` also tells a stale leader from the real one.
+  const role = labels.tileRole[roleStatus === 'believes-to-lead' ? 'believes' : replica.role];
   const marks = [role, preferred && labels.preferred, labels.membership[membership], inElr && labels.inElr];
   const facts = { partition: partition.name, broker, marks: marks.filter((mark) => mark !== false), end, behind };
   return [labels.tileDescription(facts), troubleLabel(words, partition)].filter(Boolean).join('; ');

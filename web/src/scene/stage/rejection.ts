@@ -51,5 +51,7 @@ export function stoppedShapes({ name, rect }: StoppedRecord, { layout }: Pick<Pa
 export function isTurnedAway(frame: Frame, message: MessageView, part: MessagePartView, target: Panel): boolean {
   if (message.kind === 'produce-answer') return part.error !== null && !!speechOfMessage(frame, message)?.isRefusal;
   const { acks } = frame.board.producers.find(({ node }) => node === message.from) ?? {};
-  return message.kind === 'produce' && acks === 'all' && target.partition.underMinIsr && target.replica.named;
+  return (
+    message.kind === 'produce' && acks === 'all' && target.partition.underMinIsr && target.replica.isRecordedLeader
+  );
 }

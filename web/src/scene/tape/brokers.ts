@@ -121,7 +121,7 @@ function cellShape({ column, tape }: PlacedTape, row: Rect, description: string,
     key: name,
     rect,
     children: [{ part: 'description', rect, attributes: { role: 'img', 'aria-label': description } }],
-    attributes: { role: 'gridcell', tabindex: -1, 'data-partition': name, 'data-standing': replica?.standing },
+    attributes: { role: 'gridcell', tabindex: -1, 'data-partition': name, 'data-standing': replica?.roleStatus },
     interaction: { ...opening(name), entity },
   };
 }

@@ -50,7 +50,7 @@ const isSilent = ({ state }: BrokerView) => state === 'down' || state === 'pause
 
 /** Another broker leads now, but this one doesn't know, and still takes writes. */
 export const isStaleLeader = ({ broker, view }: Cell): boolean =>
-  view.standing === 'believes-to-lead' && !view.named && !isSilent(broker);
+  view.roleStatus === 'believes-to-lead' && !view.isRecordedLeader && !isSilent(broker);
 
 /** Any other broker, such as one that was just resumed, hears of an election within a moment. */
 const mayStayUnaware = (frame: Frame, { node }: BrokerView) =>

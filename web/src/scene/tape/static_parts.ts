@@ -70,7 +70,10 @@ export function waterShapes(placed: PlacedTape): Shape[] {
     if (column.isNarrow || hasRole || view.broker !== partition.leader) return [outline];
     const zone = { ...row, x: column.x + 1, width: column.start - column.x - 1 };
     const d = star({ x: zone.width / 2, y: zone.height / 2 }, Math.min(STAR.share * zone.width, STAR.maxRadius * em));
-    return [outline, { part: 'star', rect: zone, paths: [{ d, look: view.standing === 'leads' ? 'solid' : 'faint' }] }];
+    return [
+      outline,
+      { part: 'star', rect: zone, paths: [{ d, look: view.roleStatus === 'leads' ? 'solid' : 'faint' }] },
+    ];
   });
   return [...water, ...tints, ...outlines];
 }

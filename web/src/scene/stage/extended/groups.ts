@@ -99,7 +99,7 @@ export const groupsAndTransactions: Extension = {
   draw({ plan, panels }) {
     const above = panels.flatMap(({ partition, replica, grid, row }): Shape[] => {
       const held = describedPartition(plan.frame, partition.name)?.marks.find(({ kind }) => kind === 'stable');
-      if (held === undefined || replica.standing !== 'leads' || !isInSight(grid, held.offset)) return [];
+      if (held === undefined || replica.roleStatus !== 'leads' || !isInSight(grid, held.offset)) return [];
       const y = row.y + grid.cellTop - 4;
       const rect = { x: grid.xOf(held.offset) - 1.5, y, width: 3, height: grid.cellHeight + 8 };
       return [{ part: 'stable', rect, look: 'faultBar' }];
