@@ -22,7 +22,7 @@ import { printSummary, runInOrder, runStep, skipSteps } from './run/steps.mjs';
  * @property {Steps} afterBoth The browser tests fill every core. Beside them, the compiler would get less than one.
  */
 
-const CHECKS = ['test_files', 'imports', 'line_length', 'labels', 'glossary', 'docs', 'machines'];
+const CHECKS = ['test_files', 'imports', 'line_length', 'labels', 'fields', 'glossary', 'docs', 'machines'];
 const LINT = {
   'rust:format': 'cargo fmt --all --check',
   'web:lint': 'npx biome check --error-on-warnings',

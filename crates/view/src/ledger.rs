@@ -151,6 +151,7 @@ pub enum ProducerResult {
     },
     /// `delivery.timeout.ms` or `max.block.ms` expired.
     TimedOut {
+        #[serde(skip)]
         ever_sent: bool,
         at: i64,
         after: i64,

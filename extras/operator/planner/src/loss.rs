@@ -173,30 +173,42 @@ pub enum LossOutcome {
 pub struct LossReport {
     pub cases: Vec<LossCase>,
     /// What was assumed or left out when the text was read.
+    #[serde(skip)]
     pub notes: Vec<String>,
     /// The lines of a paste that were not understood or do not fit, to be shown above the result.
+    #[serde(skip)]
     pub warnings: Vec<String>,
     /// The facts of a paste that decide the result.
+    #[serde(skip)]
     pub facts: Vec<Basis>,
     /// A clause that follows "if", and points to those that were assumed. Empty if none was.
+    #[serde(skip)]
     pub condition: String,
+    #[serde(skip)]
     pub rests_on: RestsOn,
     /// How to confirm, on the running system, the values that only a file shows.
+    #[serde(skip)]
     pub confirmations: Vec<Hint>,
     /// The settings have no weakness, and yet this incident ends worse than with the recommended ones.
+    #[serde(skip)]
     pub spoiled_by: Option<Incident>,
     /// The settings that each cause that by themselves.
+    #[serde(skip)]
     pub spoilers: Vec<Spoiler>,
     /// What one failure can stop besides the producer's writes, such as consumer groups.
+    #[serde(skip)]
     pub other_weak_spots: Vec<String>,
     /// Sentences that name the lines which keep safe settings from being approved.
+    #[serde(skip)]
     pub doubts: Vec<String>,
     /// Every weakness in the `recommendations` rests on a value that the input lacks, and that had to be guessed.
+    #[serde(skip)]
     pub is_advice_guessed: bool,
     /// A warning may change the result, so that finding no loss says nothing about the user's settings.
     pub is_inconclusive: bool,
     /// Settings without a weakness may be approved. Each of the `doubts` prevents that, even if it can't change
     /// the result of the search.
+    #[serde(skip)]
     pub may_approve: bool,
     /// How many sequences of moves were run, and how many different states they led to.
     pub runs: usize,

@@ -24,9 +24,6 @@ pub struct CheckReport {
     pub search: LossReport,
     /// The kinds of fault that were tried. A paste can add to those of the request.
     pub kinds: Vec<FaultKind>,
-    /// Every case has acks=all, no unclean elections, a minimum ISR of at least 2 and a replica to spare, and the
-    /// storage is not ephemeral.
-    pub is_recommended: bool,
     pub attack: Option<AttackRun>,
     /// Absent without an attack, or if the attacked case has the recommended settings.
     pub fix: Option<Fix>,
@@ -133,7 +130,6 @@ impl LossCheck {
         let is_done = self.search.result.is_some() && self.fix.iter().all(|(_, next)| next.result.is_some());
         Ok(CheckReport {
             kinds: self.search.request.allow.clone(),
-            is_recommended: search.may_approve && search.recommendations.iter().all(|one| one.weaknesses.is_empty()),
             attack: self.attack.clone(),
             fix: self.fix.as_ref().filter(|_| is_done).map(|(fix, _)| fix.clone()),
             is_done,

@@ -98,10 +98,9 @@ fn every_combination_up_to_three_replicas_has_an_attack_and_a_fix() {
         let text = settings(copies, min_isr, unclean, acks);
         let report = verified(&text, as_on_the_page());
         let LossOutcome::Lost { faults, .. } = &report.search.outcome else { panic!("{text}") };
-        assert_eq!(report.fix.is_none(), report.is_recommended, "{text}");
         // With acks=all every replica has to fail, and otherwise only the leader.
         assert_eq!(faults.len(), if acks == "all" { copies } else { 1 }, "{text}");
-        assert_eq!(report.is_recommended, (copies, min_isr, unclean, acks) == (3, 2, false, "all"));
+        assert_eq!(report.fix.is_none(), (copies, min_isr, unclean, acks) == (3, 2, false, "all"), "{text}");
     }
 }
 
@@ -188,7 +187,11 @@ fn settings_that_were_not_understood_are_not_called_recommended() {
             request(LossSource::Paste, 0, &[]),
         )
     };
-    assert!(paste("acks=all").is_recommended && !paste("ack=1").is_recommended);
+    let is_approved = |more| {
+        let search = paste(more).search;
+        search.may_approve && search.recommendations.iter().all(|one| one.weaknesses.is_empty())
+    };
+    assert!(is_approved("acks=all") && !is_approved("ack=1"));
 }
 
 #[test]
