@@ -73,10 +73,8 @@ impl Run {
         history.seek(history.end());
         let cluster = &history.world().cluster;
         let Some(producer) = cluster.client_named(PRODUCER) else { return wanted.or(Some(Acks::ALL)) };
-        if cluster.node(NodeId::Client(producer)).is_none() {
-            // The line has to fail whatever its acks, but a copy of the producer would still send.
-            return None;
-        }
+        // While it is down, the line has to fail whatever its acks, but a copy of the producer would still send.
+        cluster.node(NodeId::Client(producer))?;
         // A call's first record starts the producer with that record's acks, which must not become the default.
         let is_started_by_call = || {
             let starts =

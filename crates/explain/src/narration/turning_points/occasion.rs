@@ -188,7 +188,7 @@ fn changes(view: &SessionView, stretch: &Stretch) -> Vec<Visit> {
     all
 }
 
-fn bursts(changes: &mut Vec<Visit>) -> impl Iterator<Item = &[Visit]> {
+fn bursts(changes: &mut [Visit]) -> impl Iterator<Item = &[Visit]> {
     sort_by_key(changes, Visit::order);
     changes.chunk_by(|one, next| one.occasion == next.occasion && next.time - one.time <= BURST)
 }

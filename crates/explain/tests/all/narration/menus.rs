@@ -147,7 +147,7 @@ impl Form<'_> {
             }
             (ArgKind::Duration, _) => words(&["20ms", "2s", "40s"]),
             (ArgKind::Count, _) => words(&["2", "3"]),
-            (ArgKind::Choice, _) => words(&arg.kind.choices()),
+            (ArgKind::Choice, _) => words(arg.kind.choices()),
             (_, "rate") if self.command == "bandwidth" => words(&["100KB/s", "1MB/s", "off"]),
             (_, "size") => words(&["1KB", "3MB", "off"]),
             (_, "side") if board.racks.is_some() => words(&["rack=a", "b1,c1"]),
