@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use explain::narration::claim::Shared;
 use explain::{Arg, Message};
+use replication::base::config::ProcessConfig;
 use replication::base::id::{BrokerId, NodeId};
 use replication::client::producer::batch::ProducerBatch;
 use replication::log::metadata_record::PartitionRegistration;
@@ -213,7 +214,12 @@ impl Checker<'_> {
     fn is_reset_in_time(&self, client: NodeId, broker: BrokerId) -> Option<bool> {
         let wait = self.cluster().silent_waits(client).into_iter().find(|it| it.broker == broker)?;
         let is_over = |world: &World| world.cluster.silent_waits(client).iter().all(|it| it.broker != broker);
-        Some(self.left_alone(wait.until.since(self.cluster().now).0.saturating_sub(1), is_over).is_some())
+        // Once `request.timeout.ms` is over, any new batch makes Java's producer notice that, ahead of its timer.
+        let times_out_at = match &self.cluster().slot(client)?.config.process {
+            ProcessConfig::Producer(config) => wait.until.min(wait.since + config.response_timeout().0),
+            _ => wait.until,
+        };
+        Some(self.left_alone(times_out_at.0.saturating_sub(self.cluster().now.0 + 1), is_over).is_some())
     }
 
     fn has_faults_of(&self, message: &Message) -> bool {
