@@ -46,7 +46,8 @@ test("the example's instructions lose a record at a slow pace, and rewinding sav
   await page.clock.runFor(100);
   assert.match(await status(), /^14 s\. Leader: 1\..*acknowledged, uncommitted/);
   assert.ok(await page.locator('#cut').isChecked());
-  await pressAndWait('Cut the links between brokers', 8);
+  // On these slow links, TCP next retransmits about 5 s later.
+  await pressAndWait('Cut the links between brokers', 12);
   assert.deepEqual(await rows(), [
     'Broker 1 leader A B C',
     'Broker 2 follower, fetching 3 A B C',

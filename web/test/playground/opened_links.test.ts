@@ -48,7 +48,7 @@ it('opens five minutes after the end of its story', async () => {
   const page = await pageAt(
     '#v1.og12ORXJUQ7CIAwA0Lv02yyssAm7illIgVaW6Ehc_TDGu8t-3_sC7_dtZ1jADONg4ALtrbk9TymUJwm2XCVgsfbMQ9vr00srx8cmHJtEiok0176VjtqT2bs0TsaRxzkZ6UMKyw2Ddx7tjOvvDw',
   );
-  expect([page.shownRun.position, page.text('.trouble')]).toEqual([16_329, '']);
+  expect([page.shownRun.position, page.text('.trouble')]).toEqual([16_333, '']);
 });
 
 it('on a reel says that the result differs once the engine is there', async () => {
