@@ -21,8 +21,10 @@ it('applies pasted commands to the run, and replaying the recorded actions gives
   expect(store.state.playing).toBe('forwards');
   const replayed = engine.open(STORY, store.read((run) => run.session.userActsText()) ?? '');
   const position = store.state.shownRun?.position ?? 0;
+  // The consumer has taken a moment to leave its group since the last action.
+  replayed.extendBy(1_000_000);
   // The format is topic:partition:end offset, and `seq 3` produced three records.
-  expect(replayed.printAt(position, 'get-offsets')[0]?.output).toBe('orders:0:3\n');
+  expect(replayed.printAt(position, 'get-offsets orders')[0]?.output).toBe('orders:0:3\n');
   expect(replayed.digestAt(position)).toBe(store.digest);
 });
 
