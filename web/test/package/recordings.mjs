@@ -50,16 +50,33 @@ test('a # within any kind of quotes is no comment', async () => {
   assert.equal((await findings(cwd)).match(/not a recording of this story/g)?.length, 3);
 });
 
+/** Up to 0.6.0, the essay's sweep expected a loss that only the old meaning of a plain `slow` gives. */
+const PLAIN_SLOW = /^slow \S+ by=\S+$/gm;
+const corrected = releasedRecordings.filter(({ source }) => source.match(PLAIN_SLOW) && /^sweep /m.test(source));
+const unchanged = releasedRecordings.filter((recording) => !corrected.includes(recording));
+
+test("a sweep whose result was corrected fails at its expectation, and passes after the changelog's step", async () => {
+  const sources = corrected.map(({ source }) => source);
+  assert.equal(sources.length, 5);
+  const problemsOf = async (/** @type {string[]} */ stories) => {
+    const cwd = folderWith(Object.fromEntries(stories.map((text, index) => [`${index}.story`, text])));
+    return (await check('.', { cwd })).problems.map(({ message }) => message);
+  };
+  const problems = await problemsOf(sources);
+  assert.equal(problems.filter((message) => message.includes('expected outcomes safe lost safe')).length, 5);
+  assert.deepEqual(await problemsOf(sources.map((text) => text.replace(PLAIN_SLOW, '$& where=sender'))), []);
+});
+
 test("a release's recordings are warnings, and fail only with --strict or for another story", async () => {
   /** @param {string} addition */
   const pages = (addition) =>
-    releasedRecordings.map(({ name, source }) => figure(addition + source, ` recording="${name}"`)).join('\n');
+    unchanged.map(({ name, source }) => figure(addition + source, ` recording="${name}"`)).join('\n');
   const files = Object.fromEntries(releasedRecordings.map(({ name, file }) => [name, file]));
   const cwd = folderWith({ ...files, 'page.md': pages('') });
   const { status, stdout } = command(cwd, 'check', '.');
   assert.equal(status, 0);
   assert.match(stdout, /^page\.md:1:1: warning: recording=.* from version 0\.\d+\.0, .*"highwater-playground record"/);
-  assert.match(stdout, new RegExp(`0 problems, ${releasedRecordings.length} warnings\n$`));
+  assert.match(stdout, new RegExp(`0 problems, ${unchanged.length} warnings\n$`));
 
   const [first] = releasedRecordings;
   folderWith({ 'page.md': figure(first?.source, ` recording="${first?.name}"`) }, cwd);
