@@ -174,7 +174,8 @@ it('a truncation in the middle of a suggested fix is shown and told', async () =
   await page.send({ kind: 'free-play', cluster: 2 }, { kind: 'keep-sending', isOn: true });
   await page.act('run 2s', 'crash b1', 'run 3s', 'crash b3', 'run 14s');
   await page.send({ kind: 'draft', change: { acks: '1' } });
-  await page.act('run 2s', 'isolate b5', 'run 20s');
+  // TCP's next retransmission is then close, so broker 5 truncates before the fix starts broker 3.
+  await page.act('run 2s', 'isolate b5', 'run 17s');
   await untilSuggestion(page);
   expect(suggested(page)).toBe('reconnect broker 5, then start broker 3 again');
   await page.send({ kind: 'next' });
