@@ -44,13 +44,16 @@ impl<'a> Text<'a> {
         for (index, fact) in rest.iter().enumerate().filter(|(_, it)| it.is_trouble()) {
             text.add(Part::Trouble(index, false), [&fact.says], usize::MAX);
         }
-        // A loss keeps its cause, and that the producer doesn't know of it, however many troubles there are.
+        // The troubles leave a loss room for its cause, and for saying that the producer doesn't know of it.
         let unreported = reasons.clone().find(|it| it.claim.is(Trait::Unreported));
         let reserved = if unreported.is_some() && !headline.hides_harm() { 2 } else { 0 };
-        text.list_excess(MAX_SENTENCES - reserved);
-        // Below an outage, a removal on its own would read as a loss.
-        let reassurance = text.reasons_of_troubles().into_iter().find(|(_, it)| it.claim.is(Trait::Reassurance));
-        if let Some((part, reason)) = reassurance.filter(|_| headline.lead.role == Role::Outage) {
+        let is_below_act = headline.lead.role == Role::UnreadAct;
+        text.list_excess(MAX_SENTENCES - reserved.max(usize::from(is_below_act)));
+        // A harm that has left the headline to the act or to an outage needs its reason to say whether records are lost.
+        let is_needed = |(_, it): &(Part, &Statement)| {
+            is_below_act || headline.lead.role == Role::Outage && it.claim.is(Trait::Reassurance)
+        };
+        if let Some((part, reason)) = text.reasons_of_troubles().into_iter().find(is_needed) {
             text.add(part, [reason], MAX_SENTENCES);
         }
         // Of the first reason and the timer, the reason gives way, unless it is a harm's cause, the point of its fact,
@@ -64,9 +67,10 @@ impl<'a> Text<'a> {
             &forecast.timer,
             MAX_SENTENCES - reserved.max(usize::from(keeps_reason && reason.is_some())),
         );
-        // A loss and a wait have room for only one reason, and a stranded producer's explains a wait of minutes.
+        // The cause gives way to a trouble without a clause, and to the reason why a producer is stranded for minutes.
         let is_stranded = text.reasons_of_troubles().iter().any(|(_, it)| it.claim.is(Trait::Stranded));
-        let reason = reason.filter(|_| reserved == 0 || !is_stranded);
+        let has_room = text.length() + usize::from(is_stranded) + reserved <= MAX_SENTENCES;
+        let reason = reason.filter(|_| reserved == 0 || has_room);
         text.add(Part::Reason, reason.into_iter().chain(unreported), MAX_SENTENCES);
         text.add_optional(reason.is_some(), reasons.collect());
         // A rule is a whole text of up to two sentences.

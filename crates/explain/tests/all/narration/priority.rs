@@ -19,6 +19,7 @@ fn fact(name: &str) -> Fact {
     match name {
         "loss" => new(Role::Harm, Loss::RecordLost.into()),
         "acked-loss" => new(Role::Harm, Loss::RecordLost.into()).because([sentence("unreported", Loss::NeverFindsOut)]),
+        "restored" => new(Role::Harm, Loss::Restored.into()),
         "truncation" => new(Role::Harm, Removal::Truncated.into()),
         "offline" => new(Role::Outage, Claim::Problem(Offline)),
         "stalled" => Fact { gives_way: true, ..new(Role::Outage, Claim::Problem(Stalled)) },
@@ -89,7 +90,8 @@ fn a_stall_leads_unless_something_is_worse_or_the_act_is_being_read() {
         ("truncation offline also-stalled", "truncation | truncation? offline also-stalled"),
         ("refused stalled", "refused | refused? stalled"),
         ("fresh stalled", "fresh | fresh? stalled"),
-        ("unread loss", "unread | unread? loss"),
+        ("unread loss election", "unread | unread? loss loss?"),
+        ("unread loss offline too-few", "unread | loss loss? narration-short"),
     ]);
 }
 
@@ -99,6 +101,7 @@ fn a_loss_keeps_its_cause_and_the_producers_belief() {
         ("acked-loss election", "acked-loss | acked-loss? unreported"),
         ("acked-loss offline required-timer", "acked-loss | acked-loss? unreported offline"),
         ("acked-loss offline too-few also-stalled", "acked-loss | acked-loss? unreported narration-short"),
+        ("acked-loss restored offline too-few", "acked-loss | unreported restored narration-short"),
     ]);
 }
 

@@ -128,7 +128,7 @@ impl Checker<'_> {
                 let (in_sync, needed) = (number(label, "inSync")?, number(label, "needed")?);
                 leads
                     && in_sync == registration.isr.len() as i64
-                    && needed == i64::from(self.cluster().metadata()?.effective_min_insync_replicas(id))
+                    && needed == self.min_isr(id) as i64
                     && in_sync < needed
                     && callout.error == Some("NOT_ENOUGH_REPLICAS")
                     && named.any(|row| row.acks == "all" && row.attempts > 0 && row.places.is_empty())
