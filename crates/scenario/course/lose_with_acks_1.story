@@ -23,4 +23,4 @@ hint "A leader can't push. A record stays on it until a fetch arrives, but once 
 hint "Send, and wait 100 ms. If the record is still on the leader alone, crash the leader. If it has left, send another, wait 100 ms, and then crash the leader."
 solution "produce orders value=new; run 100ms; crash b1; run 15s"
 trap "produce orders value=new; run 1s; crash b1"
-closing "With acks=1, a leader that crashes takes with it the records that no follower has asked for yet, and one that is cut off keeps acknowledging writes. With acks=all, the producer would have waited and then sent the record to the new leader."
+closing "With acks=1, a leader that crashes takes with it the records that no follower has asked for yet, and one that is cut off keeps acknowledging writes. With acks=all, the producer would have retried, and reported a failure if it never reached the new leader."

@@ -96,7 +96,7 @@ export const wrongTries = {
     [
       'Shut down broker 2; Shut down broker 3; run; Send a record',
       'No broker has',
-      'log on broker 1. Kafka leaves flushing',
+      'log on broker 1. It is still only in memory',
     ],
     [
       'Shut down broker 2; Shut down broker 3; run; Send a record; wait 1s; Shut down broker 1',

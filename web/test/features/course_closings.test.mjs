@@ -62,8 +62,13 @@ const claims = {
   lose_with_acks_1: [
     ['keeps acknowledging', `${ISOLATED_WRITE}; run 15s; expect producer acknowledged=2; expect orders-0 log=old`],
     [
-      'sent the record to the new leader',
-      `${ISOLATED_WRITE}; run 15s; expect producer acknowledged=1; run 60s; expect orders-0 leader=2 log=old,new`,
+      'would have retried',
+      `${SEND}; run 100ms; crash b1; run 15s; expect producer acknowledged=2; expect orders-0 leader=2 log=old,new`,
+      ['acks=1', 'acks=all'],
+    ],
+    [
+      'reported a failure if it never reached the new leader',
+      `${ISOLATED_WRITE}; run 125s; expect producer acknowledged=1 failed=1 lost=0; expect orders-0 leader=2 log=old`,
       ['acks=1', 'acks=all'],
     ],
   ],

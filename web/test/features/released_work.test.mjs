@@ -27,7 +27,14 @@ const CORRECTED_OUTCOMES = {
   // In pasted_cluster, broker 13 has just restarted. It loads its logs before it has registered, so the outcome is the
   // one that the releases recorded for the branch without the crash.
   aacc0bcb41e16e65: 'dc99bbb89cc61011',
+  // In capacity, a new producer asks another broker for metadata, and so finds the last leader before the branch ends.
+  ad94e7e1d9ebf1d3: '00771744cc903d80',
 };
+/**
+ * The times of acts that a correction has changed. That producer's messages take another route, and the act follows one.
+ * @type {Record<number, number>}
+ */
+const CORRECTED_TIMES = { 2236509: 2236848 };
 
 for (const file of readdirSync(WORK_FOLDER)) {
   const release = file.replace('.json', '');
@@ -45,7 +52,11 @@ for (const file of readdirSync(WORK_FOLDER)) {
       const chosen = work.branches.all.find(({ id }) => id === work.branches.current)?.left?.choices ?? work.view;
       assert.deepEqual([selected, draft.key, whatIf], [chosen.selected, chosen.draft?.key, work.view.whatIf]);
       assert.equal(problem, null);
-      const corrected = branches.map((it) => ({ ...it, outcome: CORRECTED_OUTCOMES[it.outcome ?? ''] ?? it.outcome }));
+      const corrected = branches.map((it) => ({
+        ...it,
+        outcome: CORRECTED_OUTCOMES[it.outcome ?? ''] ?? it.outcome,
+        actTimes: it.actTimes.map((time) => CORRECTED_TIMES[time] ?? time),
+      }));
       assert.deepEqual(await visitBranches(page), corrected);
       page.store.close();
     });
