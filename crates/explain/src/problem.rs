@@ -10,7 +10,8 @@ pub mod silence;
 use replication::base::coordinator::is_internal_topic;
 use replication::base::id::{ClientId, NodeId, RecordId, TopicPartition};
 use replication::base::set::Set;
-use replication::base::time::Micros;
+use replication::base::time::{Micros, SimTime};
+use replication::base::timer::Timer;
 use replication::node::Node;
 use simulation::cluster::Cluster;
 use simulation::world::World;
@@ -139,11 +140,17 @@ pub fn full_buffer(cluster: &Cluster, producer: ClientId) -> Option<Message> {
     is_blocked.then(|| message!("problem-full-buffer", client = name::node(cluster, client)))
 }
 
-/// How long a client's request can wait in all (µs), if its timer now says `wait`, and whether that is beyond its
-/// timeout. Each new batch of Java's producer moves that timer, so then only the upper bound holds.
-pub fn longest_wait(cluster: &Cluster, client: NodeId, wait: Micros) -> (u64, bool) {
+/// How long a client's request can wait in all (µs), if it was sent at `since` and its timer is set for `until`, and
+/// whether that is beyond its timeout. Whatever wakes Java's producer moves that timer, so then only the upper bound holds.
+pub fn longest_wait(cluster: &Cluster, client: NodeId, since: SimTime, until: SimTime) -> (u64, bool) {
     let is_sending = cluster.feeds.values().any(|it| NodeId::Client(it.client) == client && it.feed.every.is_some());
-    match outlasted_timeout(cluster, client, if is_sending { Micros(u64::MAX) } else { wait }) {
+    // Each other connection with a request has a timer too, and its response may come at any time.
+    let timers = || cluster.slot(client).into_iter().flat_map(|slot| slot.timers.iter());
+    let may_wake = is_sending
+        || timers().any(|(_, timer)| timer.at < until)
+        || timers().filter(|(timer, _)| matches!(timer, Timer::RequestTimeout(_))).count() > 1;
+    let wait = until.since(since);
+    match outlasted_timeout(cluster, client, if may_wake { Micros(u64::MAX) } else { wait }) {
         Some(timeout) => (2 * timeout.micros().0, true),
         None => (wait.0, false),
     }

@@ -1,7 +1,7 @@
 # The machine is back, so TCP's next retransmission ends the wait long before request.timeout.ms does.
 # ask: why shop --at 14.4s
 # must: will reset the connection
-# must-not: waits up to 30 s
+# must-not: waits? up to (30|60) s
 # must-not: joins the ISR
 cluster brokers=3
 topic orders assignment=1,2,3 min.insync.replicas=2

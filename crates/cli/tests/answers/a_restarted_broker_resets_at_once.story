@@ -1,7 +1,7 @@
 # Broker 1 is running again and resets the connection, so B is acknowledged within milliseconds.
 # ask: explain
 # must: Record B is safe
-# must-not: waits up to 30 s
+# must-not: waits? up to (30|60) s
 cluster brokers=3
 topic orders assignment=1,2,3 min.insync.replicas=2
 producer shop acks=all

@@ -1,7 +1,7 @@
 # The acknowledgement is on the wire, so the producer does not wait for a timeout.
 # ask: explain
 # must: stale leader, broker 1, is acknowledging
-# must-not: waits up to 30 s
+# must-not: waits? up to (30|60) s
 # Free play: one partition with three copies, on a network slowed until one sees messages travel.
 cluster brokers=3
 topic orders assignment=1,2,3 min.insync.replicas=2

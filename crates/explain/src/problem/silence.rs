@@ -56,7 +56,7 @@ fn needs(producer: &Producer, broker: BrokerId) -> bool {
 }
 
 pub fn sentence(cluster: &Cluster, client: NodeId, wait: &SilentWait) -> Message {
-    let (timeout, is_late) = super::longest_wait(cluster, client, wait.until.since(wait.since));
+    let (timeout, is_late) = super::longest_wait(cluster, client, wait.since, wait.until);
     let (client, broker, setting) = (name::node(cluster, client), wait.broker.0, wait.setting);
     match wait.is_connecting {
         true => message!("problem-silent-connect", client, broker, setting),

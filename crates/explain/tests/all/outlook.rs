@@ -196,10 +196,10 @@ fn a_stale_leader_rejects_nothing() {
 
 #[test]
 fn nothing_is_promised_for_a_record_that_may_never_find_the_leader() {
-    // The isolated broker goes on telling clients that broker 1 leads. A new producer asks the lowest id first.
-    let marks = |isolated| one_log().then(&format!("isolate {isolated}; run 12s; crash b1; run 12s")).admissions();
-    assert!(marks("b2").iter().all(|mark| mark.starts_with(" accepted")), "{:?}", marks("b2"));
-    assert_eq!(marks("b3"), ["0 1 accepted, all rejected"]);
+    // The isolated broker goes on telling clients that broker 1 leads. A crashed one misleads nobody.
+    let marks = |fault| one_log().then(&format!("{fault}; run 12s; crash b1; run 12s")).admissions();
+    assert!(marks("isolate b2").iter().all(|mark| mark.starts_with(" accepted")), "{:?}", marks("isolate b2"));
+    assert_eq!(marks("crash b2"), ["0 1 accepted, all rejected"]);
 }
 
 #[test]

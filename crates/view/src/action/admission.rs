@@ -110,8 +110,11 @@ impl<'a> Sender<'a> {
     fn informants(&self) -> Vec<BrokerId> {
         let open = self.world.cluster.brokers().map(|(id, _)| id).filter(|id| !has_closed_its_port(self.world, *id));
         let Some(process) = self.process else { return open.take(1).collect() };
-        let (connected, others): (Vec<_>, Vec<_>) =
-            open.partition(|broker| process.client().state(*broker) == ConnectionState::Ready);
+        let is_connected = |broker: &BrokerId| {
+            let mut known = process.client().known_brokers();
+            known.any(|(id, it)| id == *broker && it.is_some_and(|it| it.state == ConnectionState::Ready))
+        };
+        let (connected, others): (Vec<_>, Vec<_>) = open.partition(is_connected);
         if connected.is_empty() { others } else { connected }
     }
 

@@ -173,8 +173,7 @@ fn request_of(situation: &Situation<'_>, record: &SentRecord) -> Option<Request>
         Some((slot.timers.get(&Timer::RequestTimeout(request.correlation))?.at, request.timeout_setting))
     });
     let (end, setting) = timeouts.min()?;
-    let (timeout, is_late) =
-        problem::longest_wait(situation.cluster(), NodeId::Client(record.id.producer), end.since(since));
+    let (timeout, is_late) = problem::longest_wait(situation.cluster(), NodeId::Client(record.id.producer), since, end);
     let limit = say!(Record::WaitsForFormerLeader, broker = to.0, timeout, is_late, setting);
     let response = requests.iter().filter(|request| request.sent_at == since).find_map(|request| {
         let response = on_its_way(situation.cluster(), connection_to(record.id.producer, to), request.correlation)?;

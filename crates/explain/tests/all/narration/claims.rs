@@ -201,6 +201,11 @@ impl Checker<'_> {
         if let Some(failure) = reported.pop_if(|message| short_id(message) == "change-tool-failed") {
             problems.extend((!self.has_tool_failed).then(|| format!("did not happen: {failure:?}")));
         }
+        for created in reported.extract_if(.., |message| short_id(message) == "change-auto-created") {
+            let first = word(created, "topic").and_then(|topic| self.cluster().partition_named(&topic, 0));
+            let replicas = first.and_then(|id| self.cluster().registration(id)).map(|it| it.replicas.len() as i64);
+            problems.extend((number(created, "replicas") != replicas).then(|| format!("did not happen: {created:?}")));
+        }
         problems.extend(self.order_problem(&reported));
         for message in &reported {
             let partitions = words(message, "partitions");
@@ -326,7 +331,7 @@ impl Checker<'_> {
         if stall.is_some() && !is_held && !may_stay && !headline.iter().any(is_stall_or_worse) {
             return Some("the headline does not tell of the stall or the rejection".into());
         }
-        if self.lost.iter().any(|row| is_user_partition(&row.partition)) && !headline.iter().any(is_loss) {
+        if self.harmed().iter().any(|row| is_user_partition(&row.partition)) && !headline.iter().any(is_loss) {
             return Some("the headline does not tell the loss".into());
         }
         let is_cause = |claim| {

@@ -256,9 +256,16 @@ impl<'a> Figures<'a> {
             }),
             Fact::ProducerHas { producer, waiting, in_flight } => {
                 let sent = self.producer(producer)?.in_flight().flat_map(|(_, _, batches)| batches);
-                let sender = self.world.truth.senders.get(&cluster.client_named(producer)?)?;
+                let (process, client) = (self.producer(producer)?, cluster.client_named(producer)?);
+                let sender = self.world.truth.senders.get(&client)?;
+                // A producer that is closing takes no more records, and those get no result.
+                let is_ignored = |id: &RecordId| {
+                    process.record_state(*id).is_none() && self.world.truth.record(*id).is_some_and(|it| it.1.is_none())
+                };
+                let all = (0..sender.records.len() as u32).map(|n| RecordId { producer: client, n });
+                let taken = sender.records.len() - all.rev().take_while(is_ignored).count();
                 sent.map(|batch| batch.records().len() as u32).sum::<u32>() == *in_flight
-                    && waiting + in_flight >= sender.records.len() as u32 - sender.completed
+                    && waiting + in_flight >= taken as u32 - sender.completed
             }
             Fact::Asked { api, from, to, ago } if api == "Produce" => {
                 let mut connections = self.producer(from)?.client().connections().iter();

@@ -85,7 +85,7 @@ fn required(checker: &Checker<'_>) -> Vec<(&'static str, &'static [&'static str]
     let has_controller = cluster.controllers().any(|id| is_running(checker, NodeId::Controller(id)));
     let is_paused = |id| cluster.slot(NodeId::Broker(id)).is_some_and(|slot| slot.paused && slot.node().is_some());
     let all: [(_, _, &[_]); 10] = [
-        (checker.lost.iter().any(|row| has_user_partition(&row.partition)), "a loss", &[" lost"]),
+        (checker.harmed().iter().any(|row| has_user_partition(&row.partition)), "a loss", &[" lost"]),
         (has_removal("truncation"), "a truncation", &["truncate"]),
         (
             has_removal("power-loss") || has_removal("disk-loss"),

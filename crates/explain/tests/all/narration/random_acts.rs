@@ -119,7 +119,8 @@ pub struct Coverage {
 #[test]
 fn every_sentence_is_true_and_no_change_is_untold() {
     let (offered, mut coverage) = (offered(), Coverage::default());
-    let all = seeds().chain(ONCE_FAILED.into_iter().filter(|seed| !seeds().contains(seed)));
+    // A single seed is played alone.
+    let all = seeds().chain(ONCE_FAILED.into_iter().filter(|seed| !seeds().contains(seed) && seeds().count() > 1));
     let mut failures = Vec::from_iter(all.clone().filter_map(|seed| play(seed, &offered, &mut coverage, None).err()));
     let of_fuzzer = all.filter(|seed| seed % SEEDS_PER_FUZZER_STORY == 0);
     failures.extend(of_fuzzer.filter_map(|seed| play_fuzzer_story(seed, &mut coverage).err()));
@@ -464,6 +465,8 @@ pub fn lost_records(view: &SessionView) -> BTreeSet<(String, u32)> {
 fn lost_among(rows: &[LedgerRow], view: &SessionView) -> BTreeSet<(String, u32)> {
     let world = view.session().history().world();
     let is_kept = |row: &LedgerRow| {
+        // The name of a deleted topic may be that of a new one by now.
+        row.loss.as_ref().filter(|loss| loss.cause != view::ledger::LossCause::TopicDeleted)?;
         let id = view::name::find_partition(world.cluster.metadata()?, row.partition.as_ref()?)?;
         let leader = world.cluster.registration(id)?.leader.map(|leader| leader.0);
         let is_held = row.copies.iter().any(|copy| Some(copy.broker) == leader && copy.offset.is_some());

@@ -151,7 +151,12 @@ impl Checker<'_> {
                     && number(message, "every").is_none_or(|every| Some(1_000_000 / every) == stated("rate="))
             }
             Topic => is_of(&["topic"]) && (is_pending || partitions().is_some()),
-            DeleteTopic => is_of(&["delete-topic"]) && (is_pending || partitions().is_none()),
+            // A client may have created another topic of that name since.
+            DeleteTopic => {
+                let topic = word(message, "topic")?;
+                let id = cluster.partition_named(&topic, 0);
+                is_of(&["delete-topic"]) && (is_pending || id.is_none() || id != self.before.partition_named(&topic, 0))
+            }
             AddPartitions => is_of(&["create-partitions"]) && (is_pending || partitions() == number(message, "count")),
             Moved => is_of(&["reassign", "reassign plan"]) && is_on_brokers()?,
             NotMoved => {

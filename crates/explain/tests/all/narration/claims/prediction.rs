@@ -330,7 +330,10 @@ impl Checker<'_> {
                     it.cluster.silent_waits(client).iter().all(|it| (it.broker, it.since) != (broker, wait.since))
                 };
                 let is_cheap = self.board.sending.is_none() && !now.cluster.slot(client)?.paused;
-                is_cheap.then(|| self.left_alone(wait.until.since(now.cluster.now).0, is_over).is_some())?
+                // The stated time leaves out the 0.1% by which a sleep overruns.
+                let stated = number(message, "timeout").map(|micros| wait.since.0 + (micros + micros / 500) as u64);
+                let left = stated.unwrap_or(wait.until.0).saturating_sub(now.cluster.now.0);
+                is_cheap.then(|| self.left_alone(left, is_over).is_some())?
             }
         })
     }

@@ -188,7 +188,8 @@ impl Checker<'_> {
                 self.harmed().iter().all(|row| explain::loss::cause(&row.loss.as_ref().unwrap().cause) == *message)
             }
             Shared::Change => {
-                self.narration.changes.iter().any(|it| it.id == message.id && word(it, "node") == word(message, "node"))
+                let gist = |it: &Message| (it.id.clone(), word(it, "node"), number(it, "replicas"));
+                self.narration.changes.iter().any(|it| gist(it) == gist(message))
             }
             Shared::Directory => {
                 let (nodes, path) = (words(message, "nodes"), word(message, "path")?);
