@@ -942,7 +942,7 @@ narration-trouble-halted = { NODE($nodes) } { COUNT($nodes) ->
     [1] se paró
    *[other] se pararon
 } en seco
-# en: 478d642f
+# en: a96017a5
 narration-timer = { $timer ->
     [session] Tras { DURATION($length) } sin latidos ({ $setting }), { $effect }.
     [lag] Tras más de { DURATION($length) } de lag ({ $setting }), { $effect }.

@@ -846,7 +846,7 @@ narration-trouble = { $kind ->
 }
 # en: 692d32c3
 narration-trouble-halted = { NODE($nodes) } 已终止
-# en: 478d642f
+# en: a96017a5
 narration-timer = { $timer ->
     [session] { DURATION($length) } 没有心跳（{ $setting }）后，{ $effect }。
     [lag] 滞后超过 { DURATION($length) }（{ $setting }）后，{ $effect }。
