@@ -452,8 +452,8 @@ fn a_timeout_closes_the_connection_and_reverses_the_queue() {
     assert_eq!(harness.requests.len(), 3);
     let first = harness.requests[0].correlation;
     harness.cluster = None;
-    // 3 ms have passed, so this is 1 ms short of the first request's time-out of 30 s.
-    harness.advance(29_996);
+    // The last batch woke the sender 1 ms ago. It sleeps for 30 s and 0.1% more, and this is 1 ms short of that.
+    harness.advance(30_028);
     assert_eq!(harness.closed, []);
     harness.advance(1);
     assert_eq!(harness.closed, [to(1)]);
