@@ -51,7 +51,7 @@ it('opens the rule behind an event, with its source and what goes wrong without 
 
 it('answers why a produce was rejected, down to a root cause', async () => {
   const page = await openDetails({ name: 'min_isr_refuses_before_the_append' }, { controls: 'full' });
-  await goTo(page, 'NOT_ENOUGH_REPLICAS');
+  await goTo(page, 'Broker 1 rejected');
   expect(page.buttons('.log')).toContain('Why was this rejected?');
   await page.dispatch(page.all('.log .ask-here').at(-1), ['click']);
   expect(page.text('.why')).toContain('and min.insync.replicas required 2 replicas.');
