@@ -97,12 +97,16 @@ function uncounted({ frame, scene, shapes }: Picture): string[] {
 function wrongTally({ frame, scene, shapes }: Picture, ledger: LedgerCounts): string[] {
   const { tally } = frame.board;
   if (!tally) return ['the board has no tally'];
-  const { safe, atRisk, open, aborted, lost, twice } = tally;
+  const { safe, atRisk, open, aborted, lost, waiting, failed } = tally.states;
   const stored = ledger.committed + ledger.uncommitted + ledger.undecided;
-  // A record that is sent again is at risk, while the ledger calls it waiting.
-  const retried = safe + atRisk + open + aborted - stored;
-  const isEqual = lost === ledger.lost && aborted === ledger.aborted && twice === ledger.duplicated;
-  const faults = isEqual && retried >= 0 && retried <= ledger.waiting ? [] : ['the tally differs from the ledger'];
+  const acknowledged = safe + atRisk + open + aborted;
+  // The tally goes by what producers were told. A log may also have a record that is waiting or has failed, and one
+  // that is sent with acks=0 is at risk while the ledger calls it waiting.
+  const agrees = (told: number, inLogs: number, onTheWay = 0) =>
+    told >= inLogs - waiting - failed && told <= inLogs + onTheWay;
+  const isEqual = lost === ledger.lost && tally.twice === ledger.duplicated;
+  const isRight = isEqual && agrees(acknowledged, stored, ledger.waiting) && agrees(aborted, ledger.aborted);
+  const faults = isRight ? [] : ['the tally differs from the ledger'];
   const drawn = partsOf(shapes, 'count').map(({ attributes, text }) => ({ name: attributes?.['data-count'], text }));
   // Beside Send it is always there. Another card may lack room for it, and then counts only records in trouble.
   // Lettered logs name the records that have failed.
