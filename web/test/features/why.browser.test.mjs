@@ -44,7 +44,7 @@ test('by keyboard a term opens its meaning, a sentence its rule, and a rejection
     await page.locator('#definition strong').getByText(word.replace(/s$/, '')).waitFor();
     await page.keyboard.press('Escape');
 
-    await goTo(page, /NOT_ENOUGH_REPLICAS/);
+    await goTo(page, /Broker 1 rejected/);
     await page.getByRole('button', { name: 'Show the rule behind this' }).last().press('Enter');
     const rule = page.getByRole('dialog', { name: 'The rule' });
     await rule.waitFor();
