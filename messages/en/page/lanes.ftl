@@ -55,7 +55,7 @@ clientMark = { $count ->
     [1] { $event } at { CLOCK($time) } s.
    *[other] { $event } ({ $count } events, starting at { CLOCK($time) } s).
 }
-act = { $byHand ->
+act = { $isUserAction ->
     [true] Your command at { CLOCK($time) } s: { $line }
    *[false] Story command at { CLOCK($time) } s: { $line }
 }

@@ -64,8 +64,8 @@ clientMark = { $count ->
     [1] { $event }, { CLOCK($time) } s.
    *[other] { $event }, { $count } veces a partir de aquí, { CLOCK($time) } s.
 }
-# en: 984d01ac
-act = { $byHand ->
+# en: 7b310cf3
+act = { $isUserAction ->
     [true] Tu comando a los { CLOCK($time) } s: { $line }
    *[false] Comando de la historia a los { CLOCK($time) } s: { $line }
 }

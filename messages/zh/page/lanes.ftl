@@ -61,8 +61,8 @@ clientMark = { $count ->
     [1] { $event }, { CLOCK($time) } s.
    *[other] { $event }，从这里起共 { $count } 次, { CLOCK($time) } s.
 }
-# en: 984d01ac
-act = { $byHand ->
+# en: 7b310cf3
+act = { $isUserAction ->
     [true] { CLOCK($time) } s 时你的命令：{ $line }
    *[false] { CLOCK($time) } s 时故事的命令：{ $line }
 }
