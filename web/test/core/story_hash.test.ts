@@ -36,7 +36,14 @@ it.each([
   expect(storyHash(story.replace(before, after))).not.toBe(storyHash(story));
 });
 
-it('every story of version 0.1.0 still has the hash that its links hold', () => {
-  const currentHashes = Object.keys(releasedHashes).map((name) => [name, storyHash(engine.storyText(name))]);
-  expect(Object.fromEntries(currentHashes)).toEqual(releasedHashes);
+/** A correction of the engine has needed other commands in these. `released_links.test.mjs` opens their links. */
+const RESTAGED = [
+  'slow_follower_cannot_become_leader',
+  'without_broker_epochs_a_restarted_broker_joins_on_old_merits',
+  'without_fencing_by_leader_epoch_a_follower_is_counted_and_then_truncates',
+];
+
+it('every story of version 0.1.0 still has the hash that its links hold, unless it was restaged', () => {
+  const changed = Object.entries(releasedHashes).filter(([name, hash]) => storyHash(engine.storyText(name)) !== hash);
+  expect(changed.map(([name]) => name)).toEqual(RESTAGED);
 });
