@@ -437,7 +437,7 @@ highWatermark: number | null,
  */
 behind: number, 
 /**
- * The recovery point: everything below this offset is flushed to disk.
+ * Everything below this offset is on disk, whether Kafka has flushed it or Linux has written it.
  */
 flushed: number, 
 /**
@@ -962,7 +962,7 @@ isDuplicated: boolean, };
 
 export type Fate = "waiting" | "uncommitted" | "committed" | "undecided" | "not-stored" | "lost";
 
-export type ProducerResult = { "kind": "nothing" } | { "kind": "acknowledged", offset: number, at: number, after: number, } | { "kind": "unasked", at: number, after: number, } | { "kind": "failed", error: string, at: number, after: number, } | { "kind": "timed-out", everSent: boolean, at: number, after: number, } | { "kind": "unknown", at: number, after: number, };
+export type ProducerResult = { "kind": "nothing" } | { "kind": "acknowledged", offset: number, at: number, after: number, } | { "kind": "unasked", at: number, after: number, } | { "kind": "failed", error: string, at: number, after: number, } | { "kind": "timed-out", at: number, after: number, } | { "kind": "unknown", at: number, after: number, };
 
 export type LedgerPlace = { offset: number, 
 /**
