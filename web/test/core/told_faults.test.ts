@@ -52,7 +52,7 @@ it('says once that writes are waiting, although they wait for two reasons', asyn
 });
 
 it.each([
-  [2, 'isolate b1 22; heal b1 12'],
+  [2, 'isolate b1 22; heal b1 24'],
   [1, 'pause b3 18; resume b3 12'],
 ])('after a repair, writes are said to wait until they no longer do: cluster %i, %s', async (cluster, steps) => {
   const reader = await play(await openCluster(cluster), `keep sending 3; ${steps}`);

@@ -47,7 +47,11 @@ it.each(KINDS)('an isolated broker has a line towards each neighbour, and no row
 
 it.each([
   ['a gap', 'cut b1-b3; produce orders D; run 50s', 3],
-  ['a divergent tail', 'isolate b1; produce orders D from=producer-acks-1; run 12s; produce orders E; run 40s', 1],
+  [
+    'a divergent tail',
+    'isolate b1; produce orders D from=producer-acks-1; run 12s; request produce b2 orders-0 value=E acks=all; run 5s',
+    1,
+  ],
 ])('the water ends before %s', async (_, lines, broker) => {
   for (const picture of await freePlay()(lines)) {
     const endIn = (id: number) => {
