@@ -141,7 +141,7 @@ test('on a phone, longer captions do not push the headline and the offer to wait
       await playFor(page, 4000);
       await control(page, `Crash: broker ${id}`).tap();
     }
-    await playUntil(page, page.getByText('will start to give up on records'));
+    await playUntil(page, page.locator('.wait-offer:visible'));
     await untilLaidOut(page);
     for (const part of ['#headline', '.wait-offer:visible']) assert.ok(await isInViewport(page.locator(part)), part);
   }));
