@@ -276,54 +276,9 @@ export type FaultKind = "isolate" | "crash" | "power-loss" | "lose-disk";
 
 export type LossReport = { cases: Array<LossCase>, 
 /**
- * What was assumed or left out when the text was read.
- */
-notes: Array<string>, 
-/**
- * The lines of a paste that were not understood or do not fit, to be shown above the result.
- */
-warnings: Array<string>, 
-/**
- * The facts of a paste that decide the result.
- */
-facts: Array<Basis>, 
-/**
- * A clause that follows "if", and points to those that were assumed. Empty if none was.
- */
-condition: string, restsOn: RestsOn, 
-/**
- * How to confirm, on the running system, the values that only a file shows.
- */
-confirmations: Array<Hint>, 
-/**
- * The settings have no weakness, and yet this incident ends worse than with the recommended ones.
- */
-spoiledBy: Incident | null, 
-/**
- * The settings that each cause that by themselves.
- */
-spoilers: Array<Spoiler>, 
-/**
- * What one failure can stop besides the producer's writes, such as consumer groups.
- */
-otherWeakSpots: Array<string>, 
-/**
- * Sentences that name the lines which keep safe settings from being approved.
- */
-doubts: Array<string>, 
-/**
- * Every weakness in the `recommendations` rests on a value that the input lacks, and that had to be guessed.
- */
-isAdviceGuessed: boolean, 
-/**
  * A warning may change the result, so that finding no loss says nothing about the user's settings.
  */
 isInconclusive: boolean, 
-/**
- * Settings without a weakness may be approved. Each of the `doubts` prevents that, even if it can't change
- * the result of the search.
- */
-mayApprove: boolean, 
 /**
  * How many sequences of moves were run, and how many different states they led to.
  */
@@ -355,12 +310,7 @@ export type CheckReport = { search: LossReport,
 /**
  * The kinds of fault that were tried. A paste can add to those of the request.
  */
-kinds: Array<FaultKind>, 
-/**
- * Every case has acks=all, no unclean elections, a minimum ISR of at least 2 and a replica to spare, and the
- * storage is not ephemeral.
- */
-isRecommended: boolean, attack: AttackRun | null, 
+kinds: Array<FaultKind>, attack: AttackRun | null, 
 /**
  * Absent without an attack, or if the attacked case has the recommended settings.
  */

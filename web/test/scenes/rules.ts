@@ -112,7 +112,7 @@ function wrongTally({ frame, scene, shapes }: Picture, ledger: LedgerCounts): st
   // Lettered logs name the records that have failed.
   const { failed: _, ...states } = tally.states;
   const hasTally = partsOf(shapes, 'tally').length > 0 || scene.form !== null;
-  const counts = { ...states, twice, ...(!hasTally && { safe: 0, waiting: 0 }) };
+  const counts = { ...states, twice: tally.twice, ...(!hasTally && { safe: 0, waiting: 0 }) };
   for (const [name, count] of drawn.length > 0 || hasTally ? Object.entries(counts) : []) {
     const numbers = drawn.flatMap((shape) => (shape.name === name ? Number(shape.text?.match(/\d+/)) : []));
     if (numbers.length > 1 || (numbers[0] ?? 0) !== count) faults.push(`the tally does not show ${count} ${name} once`);
