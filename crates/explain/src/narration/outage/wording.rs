@@ -115,6 +115,8 @@ fn gist(situation: &Situation<'_>, problem: &Problem, has_harm: bool) -> Option<
     // Unless the act says so, only the whole sentence tells of a paused broker. A harm may displace the act.
     let hides_pause = problem.causes.iter().any(|it| it.kind == FaultKind::Paused)
         && (has_harm || !matches!(situation.command(), Command::Pause(_)) || !situation.consequences.is_empty());
+    // After a heal, what the writes wait for changes as TCP gets each connection going again.
+    let is_healing = problem.causes.is_empty() && situation.cluster().last_retransmission().is_some();
     let adverb = match awaited.effect {
         _ if hides_pause || !matches!(problem.kind, Blocked | Stalled) => return None,
         Effect::Partitions(_) if waits_for_member => {
@@ -125,6 +127,7 @@ fn gist(situation: &Situation<'_>, problem: &Problem, has_harm: bool) -> Option<
         {
             None
         }
+        _ if problem.kind == Stalled && is_healing && predates_act(situation, problem) => None,
         _ => return None,
     };
     Some(say!(Traffic::StillWaiting, adverb = whose_wait(situation, problem).or(adverb)))
