@@ -45,5 +45,5 @@ const RESTAGED = [
 
 it('every story of version 0.1.0 still has the hash that its links hold, unless it was restaged', () => {
   const changed = Object.entries(releasedHashes).filter(([name, hash]) => storyHash(engine.storyText(name)) !== hash);
-  expect(changed.map(([name]) => name)).toEqual(RESTAGED);
+  expect(changed.map(([name]) => name).sort()).toEqual(RESTAGED);
 });
