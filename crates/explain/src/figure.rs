@@ -7,7 +7,6 @@
 mod claims;
 mod marks;
 mod producers;
-pub(crate) mod standing;
 mod tidy;
 mod voice;
 mod writer;

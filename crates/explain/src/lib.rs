@@ -30,6 +30,7 @@ mod process_kind;
 mod records;
 mod selection;
 pub mod stage;
+mod standing;
 mod suggestion;
 pub mod sweep;
 pub mod timer;

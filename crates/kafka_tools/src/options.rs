@@ -88,7 +88,8 @@ impl Flag {
 pub const BOOTSTRAP_SERVER: Flag = flag("bootstrap-server", "HOST:PORT", "Optional here: any address is this cluster")
     .choices("localhost:9092")
     .repeatable();
-pub const BOOTSTRAP_CONTROLLER: Flag = flag("bootstrap-controller", "HOST:PORT", "Ask a controller instead of a broker");
+pub const BOOTSTRAP_CONTROLLER: Flag =
+    flag("bootstrap-controller", "HOST:PORT", "Ask a controller instead of a broker");
 pub const COMMAND_CONFIG: Flag = unmodelled("command-config", "FILE");
 pub const HELP: Flag = switch("help", "List the flags");
 pub const VERSION: Flag = switch("version", "Print the Kafka version that is modelled");

@@ -204,7 +204,8 @@ pub struct BrokerView {
     #[serde(skip)]
     pub recovery: Option<RecoveryView>,
     /// Present if it has a replication throttle.
-    #[serde(skip)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
     pub throttle: Option<ThrottleView>,
 }
 

@@ -27,6 +27,7 @@ fn declarations() -> String {
         ControllerView,
         QuorumView,
         DiskView,
+        ThrottleView,
         crate::board::storage::ReplicaStorage,
         crate::board::storage::CompactionView,
         TransferView,

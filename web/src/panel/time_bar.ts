@@ -1,6 +1,6 @@
 // The time bar: playback buttons, the timeline, and the button of the Inspect dock. While the dock is open, the bar
-// is expanded: it also has single steps, every pace and the step's number, and offers the timeline as several rows (lanes).
-// Its keys work while it has the focus. In the style sheet, a narrow window hides what is `roomy`.
+// is expanded: it also has single steps, every pace and the step's number, and offers the timeline as several rows
+// (lanes). Its keys work while it has the focus. In the style sheet, a narrow window hides what is `roomy`.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -61,7 +61,9 @@ export function timeBar(
     aria-label=${timeLabels(words).timeBar}
       @keydown=${(event: KeyboardEvent) => handleKey(event, state, isExpanded, send)}>
     <div class="controls">${guard(controlInputs, () => playbackControls(state, isExpanded, send))}</div>
-    <div class="time-axis">${timeLine(state, send, onDemand)}${isExpanded ? nothing : runTime(shownRun)}${timeNotes(state)}</div>
+    <div class="time-axis">${timeLine(state, send, onDemand)}${
+      isExpanded ? nothing : runTime(shownRun)
+    }${timeNotes(state)}</div>
     <div class="time-way">${onward}</div>
     <div class="views">
       ${

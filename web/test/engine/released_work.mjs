@@ -9,7 +9,7 @@ export const WORK_FOLDER = 'web/test/fixtures/released_work';
 
 /**
  * @typedef {object} ReleasedWork
- * @property {{ name: string, work: string, branches: { outcome: string | null }[] }[]} tabs
+ * @property {{ name: string, work: string, branches: { outcome: string | null, actTimes: number[] }[] }[]} tabs
  *   each tab's saved work, and its `visitBranches`
  * @property {Record<string, string>} paste the session storage after a paste
  * @property {string} progress

@@ -31,7 +31,7 @@ const CORRECTED_OUTCOMES = {
   ad94e7e1d9ebf1d3: '00771744cc903d80',
 };
 /**
- * The times of acts that a correction has changed. That producer's messages take another route, and the act follows one.
+ * The times of acts that a correction has changed. The act follows a message that now takes another route.
  * @type {Record<number, number>}
  */
 const CORRECTED_TIMES = { 2236509: 2236848 };

@@ -12,9 +12,9 @@ use simulation::history::History;
 use view::name;
 use view::problem::ProblemKind;
 
-use super::voice::user_partitions;
 use crate::narration::Narration;
 use crate::narration::claim::{self, Act, Application, Claim, Misplacement, Partition, Record, Restart, Shared};
+use crate::standing::user_partitions;
 
 /// A caption about many partitions or brokers is checked on so many of them.
 const MAX_SUBJECTS: usize = 3;

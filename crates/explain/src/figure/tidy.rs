@@ -9,9 +9,9 @@ use view::session::SessionView;
 
 use super::FigureStory;
 use super::producers::{Producers, as_one_producer};
-use super::standing::with_tally;
 use super::writer::{Anchor, Style, Writer};
 use crate::narration::{Audience, narrate};
+use crate::standing::with_tally;
 
 /// A longer run is not played twice more for the sake of a few lines.
 const MAX_STEPS: u64 = 20_000;

@@ -1,13 +1,12 @@
 //! The captions of a figure, whose reader has done nothing.
 
-use replication::base::id::TopicPartition;
 use simulation::cluster::Cluster;
 use view::name;
 use view::session::SessionView;
 
 use crate::Message;
 use crate::narration::{Audience, Narration, narrate};
-use crate::problem::is_internal;
+use crate::standing::user_partitions;
 
 /// Seeks to a position, and returns its narration.
 pub fn narration_at(view: &mut SessionView, position: u64) -> Option<Narration> {
@@ -28,10 +27,4 @@ pub fn opening(cluster: &Cluster) -> (Vec<Message>, Vec<Message>) {
     }
     let brokers = cluster.brokers().count();
     (vec![message!("figure-cluster", partitions = partitions.len(), brokers)], Vec::new())
-}
-
-pub fn user_partitions(cluster: &Cluster) -> Vec<TopicPartition> {
-    let mut all = cluster.partitions();
-    all.retain(|id| !is_internal(cluster, *id));
-    all
 }

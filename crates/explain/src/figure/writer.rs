@@ -16,10 +16,10 @@ use view::session::SessionView;
 
 use super::claims::claims;
 use super::producers::Producers;
-use super::standing::Standing;
-use super::voice::{narration_at, user_partitions};
+use super::voice::narration_at;
 use super::{FigureStory, set_up_length};
 use crate::stage::Callout;
+use crate::standing::{Standing, user_partitions};
 
 /// In µs, like all times in this file.
 const MILLISECOND: u64 = 1_000;

@@ -19,7 +19,7 @@ use self::telling::{is_about, tell};
 use super::claim::{Claim, Record, Statement};
 use super::situation::{Audience, Situation};
 use crate::Message;
-use crate::figure::standing::Standing;
+use crate::standing::Standing;
 
 /// For this long (µs), a later caption may take the place of a turning point's.
 const COMPLETION_MICROS: u64 = 1_500_000;

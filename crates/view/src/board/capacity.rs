@@ -40,8 +40,10 @@ pub struct RecoveryView {
 }
 
 /// A broker's `leader.replication.throttled.rate` and `follower.replication.throttled.rate`.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ThrottleView {
+    #[serde(skip)]
     pub leader: Option<u64>,
     pub follower: Option<u64>,
 }

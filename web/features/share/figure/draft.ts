@@ -1,10 +1,10 @@
 // The draft of a figure, which a writer makes in *Share* from the run on screen. A figure is a short story with
 // captions that can be embedded in a page.
 //
-// The engine finds the run's *marks*: its turning points, and a story's own captions. The writer chooses a range of them, leaves
-// some out, and rewords their captions. `FigureEdits` stores those choices. To make the figure, a worker writes an
-// *outline*, which is a story without captions that plays through the chosen marks. The draft inserts a `say` line for
-// each mark, and the worker records the resulting story.
+// The engine finds the run's *marks*: its turning points, and a story's own captions. The writer chooses a range of
+// them, leaves some out, and rewords their captions. `FigureEdits` stores those choices. To make the figure, a worker
+// writes an *outline*, which is a story without captions that plays through the chosen marks. The draft inserts a `say`
+// line for each mark, and the worker records the resulting story.
 
 import { RECORDING_LIMITS } from '../../../src/engine/reel_positions';
 import type { ShownRun } from '../../../src/model/store/state';

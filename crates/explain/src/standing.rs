@@ -2,12 +2,13 @@
 
 use replication::base::id::{NodeId, TopicPartition};
 use scenario::facts::state;
+use simulation::cluster::Cluster;
 use simulation::world::World;
 use view::board::Tally;
 use view::board::viewport::Viewport;
 use view::session::SessionView;
 
-use super::voice::user_partitions;
+use crate::problem::is_internal;
 
 /// The bounds of every log, the leaders and ISRs, the states of the servers, and how many sends have had which result.
 /// It has no time and no client's id, so it also compares runs that differ by a millisecond or an unused producer.
@@ -57,4 +58,10 @@ impl Standing {
 pub fn with_tally(view: &mut SessionView, position: u64) -> (Standing, Option<Tally>) {
     let tally = view.board(position, &Viewport { records: 1, max_fields: 0, ..Viewport::default() }).tally;
     (Standing::of(view.session().history().world()), tally)
+}
+
+pub fn user_partitions(cluster: &Cluster) -> Vec<TopicPartition> {
+    let mut all = cluster.partitions();
+    all.retain(|id| !is_internal(cluster, *id));
+    all
 }
