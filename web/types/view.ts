@@ -129,6 +129,8 @@ members: Array<QuorumMemberView>, };
 
 export type DiskView = { used: number, capacity: number, };
 
+export type ThrottleView = { follower: number | null, };
+
 export type ReplicaStorage = { 
 /**
  * Its log directory, if its broker has several.
@@ -327,7 +329,11 @@ disk?: DiskView,
 /**
  * How its process ended. Present while it is down, if it has ever run.
  */
-ended?: ProcessEnd, };
+ended?: ProcessEnd, 
+/**
+ * Present if it has a replication throttle.
+ */
+throttle?: ThrottleView, };
 
 export type TopicView = { name: string, 
 /**
