@@ -102,7 +102,7 @@ impl Board {
 
     /// How many acknowledged records are lost.
     fn lost(&self) -> JsValue {
-        property(&property(&self.0, "tally"), "lost")
+        property(&property(&property(&self.0, "tally"), "states"), "lost")
     }
 
     fn orders(&self) -> JsValue {
