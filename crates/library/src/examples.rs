@@ -44,8 +44,9 @@ fn acks_all_waits_for_every_in_sync_replica() {
     // Two replicas have the record, which meets the minimum. But broker 3 is still in the ISR.
     check(&cluster, "[sends[0].result, replicas.map((it) => it.logEndOffset)]", r#"["pending",[1,1,0]]"#);
 
+    // What the cut has held back arrives at TCP's next retransmission.
     act(&cluster, "heal b1-b3");
-    advance(&cluster, 2_000);
+    advance(&cluster, 5_000);
     check(&cluster, "[sends[0].result, sends[0].offset, replicas[0].highWatermark]", r#"["acknowledged",0,1]"#);
 }
 
