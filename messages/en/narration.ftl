@@ -411,6 +411,7 @@ narration-trouble = { $kind ->
     [blocked] some commits are held up
     [rejected] some writes are rejected
     [failed] a send has failed
+    [readable] consumers can now read a record whose send failed
     [duplicated] a record was duplicated
     [overtaken] a record is out of order
     [truncated] a log was truncated

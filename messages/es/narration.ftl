@@ -920,7 +920,7 @@ narration-still-has-it = Tu registro no ha recibido el ack, así que el producto
 narration-safe-after-retry = El reintento del productor funcionó: el registro { $name } está a salvo tras esperar { DURATION($wait) }.
 # en: 7aadddba
 narration-short = { CAPITALIZE($troubles) }.
-# en: 4b5ff027
+# en: 9a768b0c
 narration-trouble = { $kind ->
     [leaderless] una partición no tiene líder
     [dead-leader] un líder no responde
@@ -930,6 +930,7 @@ narration-trouble = { $kind ->
     [blocked] hay confirmaciones atascadas
     [rejected] se rechazan escrituras
     [failed] un envío ha fallado
+    [readable] ya se puede leer un registro cuyo envío falló
     [duplicated] se duplicó un registro
     [overtaken] un registro está fuera de orden
     [truncated] se truncó un log

@@ -827,7 +827,7 @@ narration-still-has-it = 你的记录还没有得到确认，所以生产者还�
 narration-safe-after-retry = 生产者重试成功，记录 { $name } 在等待 { DURATION($wait) } 后安全了。
 # en: 7aadddba
 narration-short = { $troubles }。
-# en: 4b5ff027
+# en: 9a768b0c
 narration-trouble = { $kind ->
     [leaderless] 有分区没有 Leader
     [dead-leader] 有 Leader 不可用
@@ -837,6 +837,7 @@ narration-trouble = { $kind ->
     [blocked] 部分提交受阻
     [rejected] 部分写入被拒绝
     [failed] 有一次发送失败
+    [readable] 有发送失败的记录现在可以读到
     [duplicated] 有记录重复
     [overtaken] 有记录乱序
     [truncated] 有日志被截断

@@ -47,6 +47,7 @@ fn clause(trouble: &Statement) -> Option<Message> {
         Claim::Problem(Rejected) => "rejected",
         Claim::Problem(Stalled) | Claim::Traffic(Traffic::StillWaiting) => "waiting",
         Claim::Application(Application::SendsFailed | Application::TimedOut) => "failed",
+        Claim::Application(Application::FailedButReadable) => "readable",
         Claim::Misplacement(Misplacement::Duplicated) => "duplicated",
         Claim::Misplacement(Misplacement::Overtaken | Misplacement::OvertakenByOther) => "overtaken",
         Claim::Removal(Removal::Truncated) => "truncated",

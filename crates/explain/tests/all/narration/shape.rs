@@ -59,6 +59,7 @@ fn clauses(Statement { claim, message, .. }: &Statement) -> Vec<String> {
         Claim::Partition(Partition::LeaderPaused) => "a leader is paused",
         Claim::Partition(Partition::UnderMinIsr) => too_few,
         Claim::Application(Application::SendsFailed | Application::TimedOut) => "a send has failed",
+        Claim::Application(Application::FailedButReadable) => "consumers can now read a record whose send failed",
         Claim::Misplacement(Misplacement::Duplicated) => "a record was duplicated",
         Claim::Misplacement(Misplacement::Overtaken | Misplacement::OvertakenByOther) => "a record is out of order",
         Claim::Removal(Removal::Truncated) => "a log was truncated",
