@@ -27,7 +27,7 @@ fn main() {
 
 fn read(path: &Path, texts: &mut BTreeMap<String, String>) {
     let source = fs::read_to_string(path).expect("a Fluent file is text").replace('\r', "");
-    let resource = parse(source.trim_start_matches('\u{feff}'))
+    let resource = parse(source.as_str())
         .unwrap_or_else(|(_, errors)| panic!("{}: Fluent cannot parse it: {errors:?}", path.display()));
     for entry in resource.body {
         let Entry::Message(message) = entry else { continue };

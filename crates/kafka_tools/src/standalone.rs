@@ -3,6 +3,7 @@
 
 use printed::{Printout, Tool};
 use replication::base::map::Map;
+use scenario::language::token::is_invisible;
 use scenario::tools::{Action, CommandError, CommandLine, Effect, Host, Names, Output, Toolbox, Tools};
 use simulation::cluster::Cluster;
 use simulation::history::History;
@@ -32,7 +33,7 @@ struct KafkaTools;
 
 impl Toolbox for KafkaTools {
     fn parse<'a>(&self, line: &'a str) -> Option<Result<(CommandLine, &'a str), CommandError>> {
-        let text = paste::strip_prompt(line.trim_start_matches(['\u{feff}', '\u{200b}'])).trim();
+        let text = paste::strip_prompt(line.trim_start_matches(is_invisible)).trim();
         let words: Vec<_> = text.split_whitespace().map(|word| word.trim_matches(['"', '\'']).to_string()).collect();
         // A rough split is enough to tell whether the line calls a tool at all.
         command_of(&words)?;

@@ -2,6 +2,7 @@
 
 use printed::PartitionName;
 use replication::log::metadata_record::PartitionRegistration;
+use scenario::language::token::is_invisible;
 
 use super::metadata;
 use crate::context::{Context, Draft, Mode};
@@ -33,8 +34,8 @@ pub fn read(path: &str, format: &Format, context: &mut Context<'_>) -> Outcome<J
         _ => context.file(path),
     };
     let Some(text) = text else { return Err(offer_draft(path, format, context)) };
-    // Pasted JSON may have curly quotes and a byte order mark.
-    let text = text.replace(['“', '”', '„', '″'], "\"").replace('\u{feff}', " ");
+    // Pasted JSON may have curly quotes and invisible characters.
+    let text = text.replace(['“', '”', '„', '″'], "\"").replace(is_invisible, "");
     Json::parse(&text).map_err(|note| Failure::operation_failed(format.invalid).with_note(note))
 }
 

@@ -2,6 +2,8 @@
 
 use std::sync::LazyLock;
 
+use scenario::language::token::is_invisible;
+
 use crate::kafka::is_kafka_program;
 use crate::pattern::{Fuel, Pattern, Syntax};
 use crate::properties::is_listed;
@@ -35,7 +37,7 @@ pub fn after_kafka_word(line: &str) -> Option<&str> {
 
 /// Removes invisible characters, carriage returns, Markdown's fences and backticks, and root's prompt.
 pub fn clean(pasted: &str) -> String {
-    let text = pasted.replace(['\u{feff}', '\u{200b}'], "").replace("\r\n", "\n").replace('\r', "\n");
+    let text = pasted.replace(is_invisible, "").replace("\r\n", "\n").replace('\r', "\n");
     let is_fence =
         |line: &&str| line.trim().strip_prefix("```").is_some_and(|language| language.chars().all(is_name_char));
     let text: String = text.split_inclusive('\n').filter(|line| !is_fence(line)).collect();

@@ -69,7 +69,7 @@ impl Files {
             if let Some(name) = name_in(heading) {
                 let count = counts.entry(name).and_modify(|count| *count += 1).or_insert(1_usize);
                 let name = if *count > 1 { format!("{name:.250} ({count})") } else { format!("{name:.250}") };
-                all.empty.extend(text.trim_start_matches('\u{feff}').trim().is_empty().then(|| name.clone()));
+                all.empty.extend(text.trim().is_empty().then(|| name.clone()));
                 all.starts.push((start, name));
             }
             start += text.split('\n').count();

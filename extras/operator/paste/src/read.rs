@@ -256,7 +256,7 @@ fn read_all(text: &str, may_be_quotation: bool) -> Result<Reader, String> {
         return Err(format!("The input is larger than {max_mib} MiB, which is the most that Highwater can read."));
     }
     let (headings, texts): (Vec<_>, Vec<_>) = files::split(text).into_iter().unzip();
-    let mut texts = Vec::from_iter(texts.into_iter().map(secrets::mask_file).map(clean::with_plain_line_breaks));
+    let mut texts = Vec::from_iter(texts.into_iter().map(prepare_file));
     // The line break before a heading belongs to no file.
     texts.iter_mut().rev().skip(1).for_each(|text| _ = text.pop());
     let mut reader = Reader::default();
@@ -345,6 +345,11 @@ fn read_all(text: &str, may_be_quotation: bool) -> Result<Reader, String> {
         return Err(document::too_large(files[index][0].number, &reader.facts.files));
     }
     Ok(reader)
+}
+
+/// A file as every reader sees it: without byte order marks or credentials, and with LF.
+fn prepare_file(text: &str) -> String {
+    clean::with_plain_line_breaks(secrets::mask_file(&text.replace('\u{feff}', "")))
 }
 
 impl Reader {

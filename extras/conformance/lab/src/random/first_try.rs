@@ -69,7 +69,7 @@ impl FirstTry {
 
     /// Reads the text of `RESULTS_FILE`. The error names the line.
     pub fn parse_all(text: &str) -> Result<Vec<FirstTry>, String> {
-        let lines = (1..).zip(text.trim_start_matches('\u{feff}').lines()).filter(|(_, line)| !line.trim().is_empty());
+        let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
         lines.map(|(n, line)| serde_json::from_str(line).map_err(|error| format!("line {n}: {error}"))).collect()
     }
 }

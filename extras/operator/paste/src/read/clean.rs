@@ -185,7 +185,7 @@ fn unescape_outside_paths(text: &str) -> String {
 fn normalize_character(c: char) -> Option<char> {
     Some(match c {
         '\t' | '\n' => c,
-        '\u{feff}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{ad}' => return None,
+        '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{ad}' => return None,
         '“' | '”' | '„' => '"',
         '‘' | '’' => '\'',
         '‐' | '‑' | '–' | '−' => '-',

@@ -5,7 +5,7 @@ pub(super) fn apply(text: &str) -> Option<String> {
     if !phrases!(["@@", "\n+", "\n< "]).any_in(text) {
         return None;
     }
-    let pasted = Vec::from_iter(text.split('\n').map(|line| line.trim_start_matches('\u{feff}')));
+    let pasted = Vec::from_iter(text.split('\n'));
     let (mut lines, mut has_diff) = (Vec::with_capacity(pasted.len()), false);
     while let rest @ [first, ..] = &pasted[lines.len()..] {
         let applied = unified_hunk(rest).or_else(|| normal_hunk(rest)).or_else(|| file_header(rest));

@@ -46,9 +46,6 @@ struct Line<'a> {
 
 pub(super) fn mask_file(text: &str) -> String {
     let (mut masked, mut masker) = (String::with_capacity(text.len()), Masker::default());
-    // A byte order mark would hide how the first line begins.
-    let (mark, text) = text.split_at(text.len() - text.trim_start_matches('\u{feff}').len());
-    masked.push_str(mark);
     for document in split_documents(text) {
         masker.is_secret_resource = document.contains("Secret") && regex!(r#"kind"?: *"?Secret\b"#).is_match(document);
         let lines = document.split_inclusive('\n').flat_map(|line| line.split_inclusive('\r'));

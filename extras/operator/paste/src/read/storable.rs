@@ -9,9 +9,9 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use super::mention::{Meaning, Mention};
-use super::secrets::{MASK, mask_file};
+use super::secrets::MASK;
 use super::settings::{BROKER_SETTINGS, QUORUM_SETTINGS};
-use super::{DESCRIBE_START, Reader, clean, placeholder, read, settings, values};
+use super::{DESCRIBE_START, Reader, clean, placeholder, prepare_file, read, settings, values};
 use crate::facts::Facts;
 use crate::files;
 
@@ -42,9 +42,8 @@ struct Bisection<'a> {
 /// The text with a placeholder for whatever wasn't understood. It gets the same answers, and every line keeps its number
 /// and its indentation. `None` if the text can't be read, or is too intricate to reduce in time.
 pub fn storable(input: &str) -> Option<String> {
-    let with_plain_breaks =
-        |(heading, text): (&str, &str)| [heading.into(), clean::with_plain_line_breaks(mask_file(text))];
-    let text = String::from_iter(files::split(input).into_iter().flat_map(with_plain_breaks));
+    let files = files::split(input).into_iter();
+    let text = String::from_iter(files.flat_map(|(heading, text)| [heading.into(), prepare_file(text)]));
     let (lines, reader) = (numbered_lines(&text), Reader::of(&text).ok()?);
     let candidates = line_masks(&text, &lines, &reader);
     if candidates.is_empty() {
@@ -120,7 +119,7 @@ fn numbered_lines(text: &str) -> Vec<(usize, Range<usize>)> {
         offset = start + file.len();
         for line in file.strip_suffix('\n').unwrap_or(file).split('\n') {
             let end = start + line.trim_end().len();
-            let content = clean::without_prefixes(line.trim_start_matches('\u{feff}')).0;
+            let content = clean::without_prefixes(line).0;
             lines.push((lines.len() + 1, end - content.len().min(end - start)..end));
             start += line.len() + 1;
         }
