@@ -18,8 +18,8 @@ import { courseLabels } from '../../src/text/labels/course';
 import { isOnSite, sitePage } from '../../src/text/site_pages';
 import { withTranslatedTitles } from '../../src/text/translation';
 import { CoursePage, PROGRESS_LINK, ROUTE_END } from './course_page';
+import { type Exercise, exerciseOf } from './exercise';
 import style from './learn.css?inline';
-import { type Lesson, lessonOf } from './lesson';
 import type { LessonContext, Notes } from './lesson_context';
 import { progressOf } from './progress';
 
@@ -40,8 +40,8 @@ export class Learn implements Driver {
   /** The request that was last acted on. */
   #handledPage: string | null = null;
   /** The text of the story on screen, if it is a lesson. */
-  #lessonText: string | null = null;
-  #lesson: Lesson | null = null;
+  #exerciseText: string | null = null;
+  #exercise: Exercise | null = null;
   #linkedDesign: string | undefined;
   /** The `data-news` attribute at the last draw. A change of it scrolls its element into view. */
   #lastNewsKey: string | undefined;
@@ -66,7 +66,7 @@ export class Learn implements Driver {
 
   end(): void {
     this.#lifetime.abort();
-    this.#startLesson(null);
+    this.#startExercise(null);
     this.#course.close();
     this.#container.remove();
   }
@@ -80,9 +80,9 @@ export class Learn implements Driver {
     // Only shipped stories have a name, and they are never lessons.
     const isLesson = story?.name === null && Boolean(story.level || shownRun?.lesson);
     const text = isLesson ? this.#store.read((run) => run.story) : null;
-    if (this.#lesson?.hasOpened?.(text)) this.#lessonText = text;
-    if (text !== this.#lessonText) this.#startLesson(text);
-    this.stage = this.#lesson?.update(shownRun) ?? { hidesForecasts: false };
+    if (this.#exercise?.hasOpened?.(text)) this.#exerciseText = text;
+    if (text !== this.#exerciseText) this.#startExercise(text);
+    this.stage = this.#exercise?.update(shownRun) ?? { hidesForecasts: false };
     this.#draw();
   }
 
@@ -113,13 +113,13 @@ export class Learn implements Driver {
   get #level(): Level | undefined {
     const name = this.#store.state.story?.level ?? this.#linkedDesign;
     return this.#course.levels.find(
-      (level) => level.name === name && (level.kind === 'design' || level.text === this.#lessonText),
+      (level) => level.name === name && (level.kind === 'design' || level.text === this.#exerciseText),
     );
   }
 
   /** A link has only the story of a design. This finds the level that it came from. */
   #findLinkedDesign(): void {
-    const text = this.#store.state.shownRun?.lesson === 'design' ? this.#lessonText : null;
+    const text = this.#store.state.shownRun?.lesson === 'design' ? this.#exerciseText : null;
     const hashOf = (story: string | null) =>
       story && this.#store.read(({ engine }) => engine.verbOutline(story)?.design?.hash);
     const hash = hashOf(text);
@@ -168,7 +168,7 @@ export class Learn implements Driver {
     if (text === null) return this.#openSearchLevel(name);
     // A level that is opened again asks its questions again.
     this.#store.storage.write(notesKey(text), null);
-    this.#startLesson(null);
+    this.#startExercise(null);
     this.#store.send({ kind: 'own-story', text, title, level: name });
     this.#root.querySelector('.playground')?.scrollTo(0, 0);
   }
@@ -195,10 +195,10 @@ export class Learn implements Driver {
     course.follow(order, isAtEnd ? path.name : (levels[levels.indexOf(level) + step]?.name ?? ''));
   }
 
-  #startLesson(text: string | null): void {
-    this.#lesson?.stop?.();
-    this.#lessonText = text;
-    this.#lesson = null;
+  #startExercise(text: string | null): void {
+    this.#exercise?.stop?.();
+    this.#exerciseText = text;
+    this.#exercise = null;
     this.#findLinkedDesign();
     if (text === null) return;
     const store = this.#store;
@@ -225,7 +225,7 @@ export class Learn implements Driver {
         ),
       openNextLevel: () => this.#openNeighbour(1),
     };
-    this.#lesson = lessonOf(context, text);
+    this.#exercise = exerciseOf(context, text);
   }
 
   handle(intent: Intent): boolean {
@@ -240,8 +240,8 @@ export class Learn implements Driver {
     if (this.#handledPage !== null && (intent.kind === 'next' || intent.kind === 'back')) return true;
     // While a comparison covers the lesson, these move its two runs.
     if (whatIf !== null && (intent.kind === 'next' || intent.kind === 'play')) return false;
-    const isHandled = () => this.#lesson?.intercept?.(intent) ?? false;
-    if (this.#lesson?.kind === 'challenge') return this.#selectInsteadOfMenu(intent) || isHandled();
+    const isHandled = () => this.#exercise?.intercept?.(intent) ?? false;
+    if (this.#exercise?.kind === 'challenge') return this.#selectInsteadOfMenu(intent) || isHandled();
     if (isHandled()) return true;
     const isAtStoryEnd = shownRun?.nextAction === 'story';
     const isLevelOver = intent.kind === 'next' && isAtStoryEnd && story?.level !== undefined;
@@ -262,20 +262,20 @@ export class Learn implements Driver {
     const isAnswerKey = /^[1-9]$/.test(key) && !(ctrlKey || altKey || metaKey) && !isTyping(target);
     if (!isAnswerKey || this.#root.querySelector(':modal, .course, [data-page]') || this.#store.state.whatIf !== null)
       return;
-    if (this.#lesson?.answer?.(Number(key) - 1)) event.preventDefault();
+    if (this.#exercise?.answer?.(Number(key) - 1)) event.preventDefault();
   }
 
   readonly #draw = (): void => {
-    const lesson = this.#lesson;
+    const exercise = this.#exercise;
     const container = this.#container;
     const { shownRun, whatIf, page } = this.#store.state;
-    if (lesson === null || shownRun === null || whatIf !== null || page?.route.address) {
+    if (exercise === null || shownRun === null || whatIf !== null || page?.route.address) {
       container.remove();
       return;
     }
     if (!container.isConnected) this.#root.querySelector('.playground > .main')?.before(container);
-    container.dataset.kind = lesson.kind;
-    render(lesson.view(shownRun, this.#levelNavigation()), container);
+    container.dataset.kind = exercise.kind;
+    render(exercise.view(shownRun, this.#levelNavigation()), container);
     // On a phone a new question, outcome or verdict (marked `data-news`) may be out of view. An embed never scrolls its
     // page.
     const news = container.querySelector<HTMLElement>('[data-news]');
@@ -303,7 +303,7 @@ export class Learn implements Driver {
     const outline = html`<div class="outline"><h3>${title}</h3>${course.levelList(levels, order)}</div>`;
     const essayAddress = sitePage(this.#store.words, `learn/#after-${level.name}`);
     const hasEssay = level.endsEssayChapter && isOnSite(this.#root.host);
-    return html`${this.#lesson?.kind === 'questions' ? outline : nothing}${course.storageNote(this.#draw)}
+    return html`${this.#exercise?.kind === 'questions' ? outline : nothing}${course.storageNote(this.#draw)}
       ${hasEssay ? html`<a class="essay-link" href=${essayAddress}>${labels.backToEssay}</a>` : nothing}
       <div class="level-nav" role="group" aria-label=${labels.levels}>
         ${iconButton('stepBack', labels.previous, () => this.#openNeighbour(-1))}

@@ -2,7 +2,7 @@
 
 import { nothing } from 'lit/html.js';
 import { expect, it } from 'vitest';
-import { lessonOf } from '../../features/course/lesson';
+import { exerciseOf } from '../../features/course/exercise';
 import type { LessonContext } from '../../features/course/lesson_context';
 import { chapters, storyOfLevel } from '../../src/engine/course';
 import type { Driver } from '../../src/model/store/driver';
@@ -33,7 +33,7 @@ async function openLevel(name: string) {
     dispatch() {},
     openNextLevel() {},
   };
-  const lesson = lessonOf(context, story.text);
+  const lesson = exerciseOf(context, story.text);
   page.followers.push(follow);
   follow();
   return { page, card: page.view(() => lesson.view(page.shownRun, nothing)), text: story.text };

@@ -1,4 +1,4 @@
-// The three kinds of lesson behind one interface: a challenge, a design challenge, and a story with questions.
+// The three kinds of exercise behind one interface: a challenge, a design challenge, and a story with questions.
 
 import type { Intent } from '../../src/model/store/intent';
 import type { ShownRun } from '../../src/model/store/state';
@@ -11,22 +11,22 @@ import { designView } from './design_view';
 import type { LessonContext } from './lesson_context';
 import { Questions } from './questions';
 
-export interface Lesson {
+export interface Exercise {
   /** A challenge has its own controls, in place of those of the stage and the time bar. */
   kind: 'challenge' | 'questions';
-  /** Follows the run, and returns what the lesson changes on the stage. */
+  /** Follows the run, and returns what the exercise changes on the stage. */
   update(shownRun: ShownRun | null): LessonStage;
   view(shownRun: ShownRun, navigation: unknown): unknown;
   /** Returns true if it has handled the intent in the store's place. */
   intercept?(intent: Intent): boolean;
   /** Returns true if the question on screen has this answer. */
   answer?(index: number): boolean;
-  /** Whether the lesson has put this story on the stage itself, and so goes on. */
+  /** Whether the exercise has put this story on the stage itself, and so goes on. */
   hasOpened?(text: string | null): boolean;
   stop?(): void;
 }
 
-const challengeLesson = (play: ChallengePlay): Lesson => ({
+const challengeExercise = (play: ChallengePlay): Exercise => ({
   kind: 'challenge',
   update(shownRun) {
     if (shownRun !== null) play.update(shownRun);
@@ -36,7 +36,7 @@ const challengeLesson = (play: ChallengePlay): Lesson => ({
   intercept: (intent) => play.intercept(intent),
 });
 
-const designLesson = (play: DesignPlay): Lesson => ({
+const designExercise = (play: DesignPlay): Exercise => ({
   kind: 'challenge',
   update: () => ({}),
   view: (shownRun, navigation) => designView(play, shownRun, navigation),
@@ -47,7 +47,7 @@ const designLesson = (play: DesignPlay): Lesson => ({
 const asksToContinue = (intent: Intent) =>
   intent.kind === 'next' || (intent.kind === 'play' && intent.direction === 'forwards');
 
-const questionsLesson = (questions: Questions): Lesson => ({
+const questionsExercise = (questions: Questions): Exercise => ({
   kind: 'questions',
   update(shownRun) {
     if (shownRun !== null) questions.update(shownRun);
@@ -58,12 +58,12 @@ const questionsLesson = (questions: Questions): Lesson => ({
   answer: (index) => questions.answer(index),
 });
 
-/** The lesson of the story on screen, whose text this is. */
-export function lessonOf(context: LessonContext, text: string): Lesson {
+/** The exercise of the story on screen, whose text this is. */
+export function exerciseOf(context: LessonContext, text: string): Exercise {
   const { store } = context;
   const challenge = store.read((run) => run.session.challenge());
-  if (challenge) return challengeLesson(new ChallengePlay(context, translatedChallenge(store.words, challenge)));
+  if (challenge) return challengeExercise(new ChallengePlay(context, translatedChallenge(store.words, challenge)));
   const verbs = store.read(({ engine }) => engine.verbOutline(text));
-  if (verbs?.design) return designLesson(new DesignPlay(context, { ...verbs, design: verbs.design }, text));
-  return questionsLesson(new Questions(context));
+  if (verbs?.design) return designExercise(new DesignPlay(context, { ...verbs, design: verbs.design }, text));
+  return questionsExercise(new Questions(context));
 }
