@@ -32,7 +32,7 @@ console-meaning = { $kind ->
         [none] There are no eligible leader replicas, which means no replica outside the ISR is known to have every
             committed record.
        *[other] The eligible leader replicas ({ $value }), which left the ISR when it fell below min.insync.replicas.
-            They have every committed record, so they can be elected when no ISR member is available.
+            The controller trusts them to have every committed record, and elects one if no ISR member is available.
     }
     [LastKnownElr] { $value ->
         [none] No last known leader is recorded.

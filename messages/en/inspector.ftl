@@ -134,7 +134,7 @@ means-partition-epoch = Increases with every change to the partition's metadata.
     is rejected.
 means-replicas = The assigned replicas. The first one, broker { $preferred }, is the preferred leader.
 means-isr = The in-sync replicas. Writes with acks=all wait for them, and the next leader is chosen from among them.
-means-elr = The eligible leader replicas, which are outside the ISR but known to have every committed record.
+means-elr = The eligible leader replicas, which are outside the ISR but trusted to have every committed record.
 means-last-known-elr = The broker that was the leader just before the partition went offline.
 value-capped-min-isr = { $configured } (capped at { $effective }, the number of replicas)
 means-min-isr = If the ISR is smaller than this, acks=all writes are rejected and (since Kafka 3.7) the high watermark

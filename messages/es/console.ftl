@@ -1,6 +1,6 @@
 # en: 80996f07
 console-offset = Offset { $offset } en la partición { $partition } de { $topic }. Con --time latest es el high watermark: los registros anteriores se pueden leer. Con --time earliest es el inicio del log.
-# en: d065010c
+# en: f58ac3d8
 console-meaning = { $kind ->
     [Topic] El nombre del topic, { $value }.
     [TopicId] Un id aleatorio, asignado al crear el topic. Un topic que se borra y se vuelve a crear recibe otro.
@@ -22,7 +22,7 @@ console-meaning = { $kind ->
     }
     [Elr] { $value ->
         [none] No hay réplicas elegibles: de ninguna réplica fuera del ISR se sabe que tenga todos los registros confirmados.
-       *[other] Réplicas elegibles: { $value }. Salieron del ISR cuando bajó de min.insync.replicas. Tienen todos los registros confirmados, y pueden liderar si nadie del ISR puede.
+       *[other] Réplicas elegibles: { $value }. Salieron del ISR cuando bajó de min.insync.replicas. El controlador confía en que tengan todos los registros confirmados, y elige una si nadie del ISR puede liderar.
     }
     [LastKnownElr] { $value ->
         [none] No consta ningún último líder conocido.

@@ -178,8 +178,8 @@ means-partition-epoch = Sube con cada cambio en los metadatos de la partición. 
 means-replicas = La asignación. El primero, el broker { $preferred }, es el líder preferido.
 # en: dd9df7f3
 means-isr = Réplicas sincronizadas: acks=all las espera, y el próximo líder es una de ellas.
-# en: c11c18ac
-means-elr = Réplicas elegibles: fuera del ISR, pero se sabe que tienen todos los registros confirmados.
+# en: 0fa96394
+means-elr = Réplicas elegibles: fuera del ISR, pero se confía en que tengan todos los registros confirmados.
 # en: 72cdf46c
 means-last-known-elr = El broker que lideraba cuando la partición perdió a su último líder.
 # en: 07712add

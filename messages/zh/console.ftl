@@ -1,6 +1,6 @@
 # en: 80996f07
 console-offset = { $topic } 分区 { $partition } 中的偏移量 { $offset }。使用 --time latest 时它是高水位：低于它的记录可读。使用 --time earliest 时它是日志的起点。
-# en: d065010c
+# en: f58ac3d8
 console-meaning = { $kind ->
     [Topic] 主题的名称：{ $value }。
     [TopicId] 创建主题时分配的随机 ID。删除后重建的主题会得到新的 ID。
@@ -22,7 +22,7 @@ console-meaning = { $kind ->
     }
     [Elr] { $value ->
         [none] 没有有资格当选的副本：ISR 之外没有哪个副本确知拥有全部已提交记录。
-       *[other] 有资格当选的副本：{ $value }。它们在 ISR 降到 min.insync.replicas 以下时退出。它们拥有全部已提交记录，ISR 成员都不能担任 Leader 时可以当选。
+       *[other] 有资格当选的副本：{ $value }。它们在 ISR 降到 min.insync.replicas 以下时退出。控制器认为它们拥有全部已提交记录，ISR 成员都不能担任 Leader 时会从中选出一个。
     }
     [LastKnownElr] { $value ->
         [none] 没有记录最后已知 Leader。

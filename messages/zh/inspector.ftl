@@ -178,8 +178,8 @@ means-partition-epoch = 分区的元数据每变更一次就增大。基于旧�
 means-replicas = 分配列表。第一个（Broker { $preferred }）是首选 Leader。
 # en: dd9df7f3
 means-isr = 同步副本：acks=all 等待它们，下一任 Leader 也出自其中。
-# en: c11c18ac
-means-elr = 有资格当选的副本：不在 ISR 中，但已知拥有全部已提交记录。
+# en: 0fa96394
+means-elr = 有资格当选的副本：不在 ISR 中，但被认为拥有全部已提交记录。
 # en: 72cdf46c
 means-last-known-elr = 分区失去最后一任 Leader 时担任 Leader 的 Broker。
 # en: 07712add
