@@ -106,3 +106,16 @@ c = Se pone\n    al día, y está al día.\nd = 被强杀了`;
   assert.deepEqual(found('a.json', json), ['6 producer']);
   assert.deepEqual(found('a.es.md', '`producer`\n```\nproducer p\n```\n# Matar'), ['5 Matar']);
 });
+
+test('Spanish keeps the quotes around a name in a story, which might otherwise read as a word of its own', () => {
+  const stories = JSON.parse(readFileSync('messages/es/stories.json', 'utf8'));
+  const sentences = Object.values(stories).flatMap((texts) => Object.entries(texts));
+  const quoted = sentences.flatMap(([english, spanish]) =>
+    [...english.matchAll(/“([a-z]+)”/g)].map(([, name]) => ({ name, spanish })),
+  );
+  assert.ok(quoted.some(({ name }) => name === 'once'));
+  assert.deepEqual(
+    quoted.filter(({ name, spanish }) => new RegExp(`(^| )${name}[ .,;]`).test(spanish)),
+    [],
+  );
+});
