@@ -287,6 +287,15 @@ test.each(otherDrafts)('released draft %# keeps every caption, each at its own a
   assert.equal(story.match(/Our caption/g)?.length, stored.length);
 });
 
+test('a draft of 0.13.0 keeps its caption although its story has been restaged', async () => {
+  const page = new Page();
+  await page.send({ kind: 'story', listing: { name: 'slow_follower_cannot_become_leader' } });
+  const key = `2b6e73a3c46d35c2 say ${page.shownRun.timeline.captions[1]?.id}`;
+  const draft = draftOf(page, newStorage(JSON.stringify({ marks: { [key]: { headline: 'Ours.' } }, keyFormat: 5 })));
+  await make(page, draft);
+  assert.equal(headlines(draft)[1], 'Ours.');
+});
+
 /** A draft as an earlier release would have stored it, whose acts came `shift` µs later.
  * @param {ReturnType<typeof newStorage>} storage @param {number} shift */
 function retimed(storage, shift) {

@@ -18,6 +18,12 @@ import { actOf, lineOf, matchActs, placeEdits } from './placement';
 const PROPOSED_MARKS = { usual: 10, max: 16 };
 /** In µs. A proposed range that would last longer than `max` begins at most `before` the last incident. */
 const PROPOSED_TIME = { max: 120e6, before: 30e6 };
+/** The commands of these stories have changed since stored drafts got their hash, so their keys keep that one. */
+const FORMER_HASHES: Record<string, string> = {
+  slow_follower_cannot_become_leader: '2b6e73a3c46d35c2',
+  without_broker_epochs_a_restarted_broker_joins_on_old_merits: '4c6d489bc3972902',
+  without_fencing_by_leader_epoch_a_follower_is_counted_and_then_truncates: 'fb7008c15a804622',
+};
 
 export type Caption = Record<'headline' | 'text', string>;
 /** `key` identifies the mark in the stored edits, and `proposed` is its caption until the writer changes that. */
@@ -137,7 +143,8 @@ export class FigureDraft {
   #setMarks(found: FigureMark[]): void {
     const { timeline, position, end } = this.onScreen;
     const words = this.store.words.withClients(timeline.clients);
-    const storyHash = this.store.read(({ engine, story }) => engine.storyHash(story));
+    const formerHash = FORMER_HASHES[this.store.state.story?.name ?? ''];
+    const storyHash = formerHash ?? this.store.read(({ engine, story }) => engine.storyHash(story));
     const proposals = found.map(({ headline, text, key, ...mark }) => {
       // A mark without a headline is one of the story's own captions.
       const written = headline.length === 0 && timeline.captions.find(({ id }) => id === mark.id);
