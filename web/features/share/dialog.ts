@@ -32,6 +32,8 @@ export class ShareDialog extends Modal {
   readonly #gifSizes = new GifSizes(() => this.#choose());
   /** The user has agreed to share the pasted names, or the run has none. */
   #areNamesApproved = false;
+  /** Until then, each format gets the range that suits it. */
+  #isRangeChosen = false;
   /** Null while the dialog is closed. */
   #shared: SharedRun | null = null;
   /** Null unless the subject is a figure. */
@@ -64,9 +66,8 @@ export class ShareDialog extends Modal {
       shared.link = link;
       if (this.#shared === shared) this.#choose();
     });
-    const { captionStart, now, end } = shared.times;
-    const isFigure = this.#figureEdits.run === shared.runId;
-    this.#choose({ isFigure, isDark: isDark(this.host), from: captionStart, to: captionStart < now ? now : end });
+    this.#isRangeChosen = false;
+    this.#choose({ isFigure: this.#figureEdits.run === shared.runId, isDark: isDark(this.host) });
   }
 
   /** Hides the dialog, stops any export in progress, and frees the copy of the run. It can be opened again. */
@@ -93,6 +94,8 @@ export class ShareDialog extends Modal {
     const shared = this.#shared;
     if (shared === null) return;
     Object.assign(this.#choices, change);
+    this.#isRangeChosen ||= 'from' in change;
+    if (!this.#isRangeChosen) Object.assign(this.#choices, shared.proposedRange(this.#choices.format));
     if (this.store.isFullPage) rememberChoices(change);
     if (!this.#choices.isFigure) this.#endEditor();
     if (this.#choices.format !== 'gif') this.#gifSizes.stop();

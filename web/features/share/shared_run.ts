@@ -17,7 +17,7 @@ import { captionAsText } from '../../src/text/playback';
 import { sitePage } from '../../src/text/site_pages';
 import type { Place } from '../../types/view';
 import { embedHeights, type PlaygroundControls } from './embed_heights';
-import type { Choices, Subject } from './output';
+import type { Choices, Format, Subject } from './output';
 import { type Camera, positionBefore, RunCamera } from './picture/camera';
 import { comparisonCamera, type ShownComparison } from './picture/comparison_camera';
 import { captureAnimation, captureStoryboard } from './picture/interval';
@@ -71,6 +71,13 @@ export class SharedRun implements Subject {
 
   get level(): string | undefined {
     return this.store.state.story?.level;
+  }
+
+  /** From the last action or caption. Under steady traffic, the event log is short enough to cover it all. */
+  proposedRange(format: Format): Pick<Choices, 'from' | 'to'> {
+    const { begin, captionStart, now, end } = this.times;
+    const from = format === 'text' && this.onScreen.timeline.steady ? begin : captionStart;
+    return { from, to: from < now ? now : end };
   }
 
   get #camera(): Camera {

@@ -5,8 +5,18 @@ import { readFileSync } from 'node:fs';
 import { GifReader } from 'omggif';
 import { PNG } from 'pngjs';
 import { seriousViolations } from '../browser/accessibility.mjs';
-import { control, crashBroker, laptop, slider } from '../browser/controls.mjs';
-import { addressOf, of, openEmbed, openPage, shown, withBorrowedPage, withPage } from '../browser/site.mjs';
+import { playFor, playUntil } from '../browser/clock.mjs';
+import { control, crashBroker, headline, laptop, slider } from '../browser/controls.mjs';
+import {
+  addressOf,
+  of,
+  openEmbed,
+  openPage,
+  shown,
+  waitForEngine,
+  withBorrowedPage,
+  withPage,
+} from '../browser/site.mjs';
 import { site, test } from '../browser/test.mjs';
 
 const clipboard = { ...laptop, permissions: ['clipboard-read', 'clipboard-write'] };
@@ -144,6 +154,19 @@ test('the story, the picture, the text and the diagram are those of the run', as
     assert.match(await copy(page, 'Copy diagram'), /^---\ntitle: "The life of a batch"\n---\nsequenceDiagram\n/);
   });
 });
+
+test('under steady traffic, the event log opens with the whole incident', () =>
+  withBorrowedPage(site, laptop, site.address, async (page) => {
+    await waitForEngine(page);
+    await page.getByRole('switch', { name: 'Keep sending' }).click();
+    await playFor(page, 1000);
+    await crashBroker(page, 1);
+    await playUntil(page, headline(page, /Broker 2 is now the leader/));
+    await crashBroker(page, 3);
+    await playFor(page, 500);
+    await share(page, 'Event log');
+    assert.match(await content(page).inputValue(), /leader has crashed.*Broker 2 is now the leader.*Broker 3/s);
+  }));
 
 test("a GIF's range shows the time that is in force, whatever was typed", () =>
   withBorrowedPage(site, laptop, site.firstStory, async (page) => {
