@@ -187,11 +187,11 @@ impl Producer {
         }
         let settings = ClientSettings::from(config);
         // These happen on the application's thread, which wakes the sender only if it has work for it.
-        let is_application_s = matches!(
+        let is_on_application_thread = matches!(
             input,
             Input::Command(Command::Send { .. }) | Input::Timer(Timer::MaxBlock | Timer::Txn(TxnTimer::MaxBlock))
         );
-        if !is_application_s {
+        if !is_on_application_thread {
             self.woke_at = at;
         }
         match input {

@@ -1,8 +1,8 @@
 //! The log of one replica: its batches in offset order, its start and end offsets, and its leader epochs.
 //!
 //! A log survives a process crash, because appends go to the page cache. Only a power loss removes records, and only
-//! those that neither Kafka nor Linux has written to disk. The high watermark is not stored here: a broker keeps it in memory and checkpoints it
-//! (`disk.rs`). Segments and retention are in `segments.rs`, and compaction is in `cleaner.rs`.
+//! those that neither Kafka nor Linux has written to disk. The high watermark is not stored here: a broker keeps it in
+//! memory and checkpoints it (`disk.rs`). Segments and retention are in `segments.rs`, and compaction is in `cleaner.rs`.
 //!
 //! Source: UnifiedLog, LocalLog.
 

@@ -1,8 +1,8 @@
 //! Judges a *steady run*, a story with a fault under steady traffic, by its outcome.
 //!
 //! The offset at which such a fault strikes differs from run to run, so the logs cannot be compared record by record.
-//! Instead, the engine plays the story with several seeds. What each producer experienced on
-//! Kafka must then lie in the range of those seeds, give or take a tolerance. That includes a producer that sends only once.
+//! Instead, the engine plays the story with several seeds. What each producer experienced on Kafka must then lie in the
+//! range of those seeds, give or take a tolerance. That includes a producer that sends only once.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -5,8 +5,8 @@
 //! `recommendation` with its `change`s, and what each `incident` does with and without it.
 //!
 //! This file searches for the fewest faults after which an acknowledged record is gone. A *move* is a fault of a broker or
-//! a rack, the repair of a broker, the sending of the record, or a wait. Trials are visited in the order of their number of faults.
-//! `check` repeats the first that loses the record against the recommended settings.
+//! a rack, the repair of a broker, the sending of the record, or a wait. Trials are visited in the order of their
+//! number of faults. `check` repeats the first that loses the record against the recommended settings.
 
 pub mod change;
 pub mod check;
