@@ -4,6 +4,7 @@ use lab::conformance::chart::Tally;
 use lab::conformance::trials::Trials;
 
 use crate::acks_all_loss;
+use crate::outages::OUTAGES;
 use crate::page::{read, trials};
 use crate::pairs::PAIRS;
 use crate::steady::STEADY;
@@ -30,8 +31,10 @@ fn assert_reports(file: &str, wanted: &[usize]) {
 fn the_manuals_table_separates_predictions_from_corrected_cases() {
     let Trials { random, single_faults, new_stories, replays, .. } = trials();
     let (pairs, (predicted, corrected)) = (Tally::of(&*PAIRS), single_faults.predicted_and_corrected(&STEADY));
+    let outages = Tally::of(&*OUTAGES);
     let mut wanted = vec![
         [vec![random.score().same_ending, random.count], vec![]],
+        [vec![outages.agreeing, outages.cases], vec![]],
         [vec![pairs.agreeing, pairs.cases], vec![]],
         [vec![predicted.agreeing, predicted.cases], vec![corrected.agreeing]],
     ];
@@ -49,15 +52,17 @@ fn the_manuals_table_separates_predictions_from_corrected_cases() {
 
 #[test]
 fn the_manual_says_how_much_each_trial_under_traffic_shows() {
-    let (pairs, single_faults) = (Tally::of(&*PAIRS), Tally::of(&*STEADY));
+    let [outages, pairs, single_faults] = [&OUTAGES, &PAIRS, &STEADY].map(|it| Tally::of(&**it));
+    assert_reports("docs/trust.md", &[outages.cases, outages.with_loss, outages.with_failed_send]);
     assert_reports("docs/trust.md", &[pairs.cases, pairs.with_loss, pairs.with_duplicate, pairs.wide]);
     assert_reports("docs/trust.md", &[single_faults.cases, single_faults.with_loss, single_faults.with_duplicate]);
     assert_reports("docs/trust.md", &acks_all_loss::losses_and_runs());
 }
 
 #[test]
-fn the_readme_has_the_figures_of_its_three_points() {
-    let (random, pairs) = (trials().random, Tally::of(&*PAIRS));
+fn the_readme_has_the_figures_of_its_points() {
+    let (random, outages, pairs) = (trials().random, Tally::of(&*OUTAGES), Tally::of(&*PAIRS));
+    assert_reports("README.md", &[outages.agreeing, outages.cases]);
     assert_reports("README.md", &[random.score().same_ending, random.count]);
     assert_reports("README.md", &[pairs.agreeing, pairs.cases, pairs.with_loss, pairs.with_duplicate]);
     assert_reports("README.md", &acks_all_loss::losses_and_runs());
