@@ -219,7 +219,16 @@ narration-wiped-why = { $by_power_loss ->
 
 ## The user's record. Its $name is its key, or a letter.
 
-narration-sets-out = Your record is on its way to the leader.
+# A figure's reader hasn't sent the record. The second of these begins a sentence.
+narration-your-record = { $is_yours ->
+    [true] your record
+   *[false] the record
+}
+narration-your-record-first = { $is_yours ->
+    [true] Your record
+   *[false] The record
+}
+narration-sets-out = { narration-your-record-first } is on its way to the leader.
 narration-looks-for-leader = The producer is looking for the leader.
 narration-under-way = { $is_acknowledged ->
     [true] Record { $name } is acknowledged, and is being replicated.
@@ -227,9 +236,11 @@ narration-under-way = { $is_acknowledged ->
 }
 # The quotes have the label of a fetch request, which is asksFor in page/stage.ftl.
 narration-asks-for-next = “{ $offset }?” is a follower asking the leader for the next offset.
-narration-not-written-yet = The leader doesn't have your record yet.
-narration-at-former-leader = Your record is stuck in a request to broker { $broker }, which isn't the leader.
-narration-sent-astray = Your record was sent to broker { $broker }, which is no longer the leader.
+narration-not-written-yet = The leader doesn't have { narration-your-record } yet.
+narration-at-former-leader = { narration-your-record-first } is stuck in a request to broker { $broker }, which isn't
+    the leader.
+narration-sent-astray = { narration-your-record-first } was sent to broker { $broker }, which is no longer the
+    leader.
 narration-waits-for-former-leader = { $is_late ->
     [true] The producer can wait up to { DURATION($timeout) } for broker { $broker } to respond, because it only checks
         { $setting } when its sender wakes.
@@ -309,7 +320,7 @@ narration-session-rule = Broker { $broker }'s heartbeats have stopped too, so th
 narration-leader-cut-off = { $acks ->
     [0] The leader is cut off, but still accepts writes.
     [1] The leader is cut off, but still acknowledges writes.
-   *[all] The leader is cut off, so it can't commit your record.
+   *[all] The leader is cut off, so it can't commit { narration-your-record }.
 }
 narration-not-at-leader = The leader elected by the controller doesn't have the record.
 narration-safe = { $deleted ->
@@ -372,8 +383,8 @@ narration-refused-why = acks=all requires { $needed } in-sync { $needed ->
    *[other] replicas
 } (min.insync.replicas).
 narration-keeps-retrying = Nothing was written, and the producer keeps retrying.
-narration-send-failed = The producer failed to send your record.
-narration-gave-up = The producer has given up on your record.
+narration-send-failed = The producer failed to send { narration-your-record }.
+narration-gave-up = The producer has given up on { narration-your-record }.
 narration-gave-up-why = No attempt succeeded in time, so the producer reports a failure to the application.
 narration-failed-but-readable = { $is_named ->
     [true] The send of record { $name } failed, yet consumers can now read it.
@@ -381,7 +392,7 @@ narration-failed-but-readable = { $is_named ->
 }
 narration-resending-duplicates = A failed send can still be in the log, so sending it again would create a duplicate.
 narration-failed-but-stored = Record { $name } is in the log, although its send failed, so it may still be committed.
-narration-no-leader-for-record = There is no leader to accept your record.
+narration-no-leader-for-record = There is no leader to accept { narration-your-record }.
 narration-keeps-trying = { $setting ->
     [none] The producer holds on to the record until it finds a leader.
    *[other] The producer holds on to the record while it looks for a leader, but gives up when { $setting } expires.
@@ -395,7 +406,8 @@ narration-undecided-why = { $has_result ->
 }
 narration-safe-now = Record { $name } is now safe.
 narration-not-safe-yet = Record { $name } isn't safe yet.
-narration-still-has-it = Your record hasn't been acknowledged, so the producer still has it and is retrying.
+narration-still-has-it = { narration-your-record-first } hasn't been acknowledged, so the producer still has it and is
+    retrying.
 narration-safe-after-retry = The producer's retry succeeded, so record { $name } is safe after a wait of
     { DURATION($wait) }.
 

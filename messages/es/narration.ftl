@@ -241,8 +241,18 @@ narration-wiped-why = { $by_power_loss ->
        *[false] Los registros siguen
     } en otro broker.
 }
-# en: eb56cda6
-narration-sets-out = Tu registro va camino del líder.
+# en: f6b74367
+narration-your-record = { $is_yours ->
+    [true] tu registro
+   *[false] el registro
+}
+# en: 64c536cd
+narration-your-record-first = { $is_yours ->
+    [true] Tu registro
+   *[false] El registro
+}
+# en: a742f7ed
+narration-sets-out = { narration-your-record-first } va camino del líder.
 # en: e534004f
 narration-looks-for-leader = El productor está buscando al líder.
 # en: 145c0fff
@@ -252,12 +262,12 @@ narration-under-way = { $is_acknowledged ->
 }
 # en: 7bf87d19
 narration-asks-for-next = «{ $offset }?» es un seguidor que pide al líder el siguiente offset.
-# en: a95b8642
-narration-not-written-yet = El líder aún no tiene tu registro.
-# en: 22395f28
-narration-at-former-leader = Tu registro está atascado en una petición al broker { $broker }, que no lidera.
-# en: 4be314ec
-narration-sent-astray = Tu registro se envió al broker { $broker }, que ya no lidera.
+# en: d5cb4914
+narration-not-written-yet = El líder aún no tiene { narration-your-record }.
+# en: df2061cc
+narration-at-former-leader = { narration-your-record-first } está atascado en una petición al broker { $broker }, que no lidera.
+# en: fed7f56d
+narration-sent-astray = { narration-your-record-first } se envió al broker { $broker }, que ya no lidera.
 # en: b2112b23
 narration-waits-for-former-leader = { $is_late ->
     [true] El productor puede esperar hasta { DURATION($timeout) } a que responda el broker { $broker }, porque solo
@@ -347,11 +357,11 @@ narration-lag-rule = El líder saca del ISR a un seguidor que se puso al día po
 # en: 27429141
 narration-session-rule = Los latidos del broker { $broker } también han cesado, así que el controlador lo excluirá en unos
     { DURATION($limit) } como mucho (broker.session.timeout.ms).
-# en: ecd1b4c5
+# en: 3fb94d3f
 narration-leader-cut-off = { $acks ->
     [0] El líder está aislado, pero aún acepta escrituras.
     [1] El líder está aislado, pero sigue dando acks.
-   *[all] El líder está aislado y no puede confirmar tu registro.
+   *[all] El líder está aislado y no puede confirmar { narration-your-record }.
 }
 # en: 6b344e23
 narration-not-at-leader = El líder que nombró el controlador no lo tiene.
@@ -427,10 +437,10 @@ narration-refused-why = acks=all necesita { $needed } { $needed ->
 } (min.insync.replicas).
 # en: 07d97f75
 narration-keeps-retrying = No se escribió nada, y el productor sigue reintentando.
-# en: 8e69dea2
-narration-send-failed = El envío de tu registro ha fallado.
-# en: 9fe534b9
-narration-gave-up = El productor abandonó tu registro.
+# en: 5b61da7d
+narration-send-failed = El productor no ha podido enviar { narration-your-record }.
+# en: 6d6d9b80
+narration-gave-up = El productor abandonó { narration-your-record }.
 # en: 7d3e6fea
 narration-gave-up-why = Ningún intento tuvo éxito a tiempo, así que informa de un fallo a su aplicación.
 # en: f8e60877
@@ -443,8 +453,8 @@ narration-resending-duplicates = Un envío fallido puede estar en el log de todo
     duplicado.
 # en: cdef288c
 narration-failed-but-stored = El registro { $name } está en el log aunque su envío falló, así que aún puede confirmarse.
-# en: 5274a027
-narration-no-leader-for-record = No hay líder que acepte tu registro.
+# en: a2ebde2b
+narration-no-leader-for-record = No hay líder que acepte { narration-your-record }.
 # en: 9329fee0
 narration-keeps-trying = { $setting ->
     [none] El productor conserva el registro hasta que encuentre un líder.
@@ -914,8 +924,8 @@ narration-replicating = { $is_acknowledged ->
 }
 # en: 2d0d37c3
 narration-fetch-tells = Los seguidores lo obtienen del líder. Su siguiente fetch le dice al líder que ya lo tienen.
-# en: c6c8b39c
-narration-still-has-it = Tu registro no ha recibido el ack, así que el productor aún lo tiene y reintenta.
+# en: a2e74fd9
+narration-still-has-it = { narration-your-record-first } no ha recibido el ack, así que el productor aún lo tiene y reintenta.
 # en: 0135f5fb
 narration-safe-after-retry = El reintento del productor funcionó: el registro { $name } está a salvo tras esperar { DURATION($wait) }.
 # en: 7aadddba

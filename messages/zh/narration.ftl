@@ -207,8 +207,18 @@ narration-wiped-why = { $by_power_loss ->
     }
    *[false] 记录仍在其他 Broker 上。
 }
-# en: eb56cda6
-narration-sets-out = 你的记录正发往 Leader。
+# en: f6b74367
+narration-your-record = { $is_yours ->
+    [true] 你的记录
+   *[false] 这条记录
+}
+# en: 64c536cd
+narration-your-record-first = { $is_yours ->
+    [true] 你的记录
+   *[false] 这条记录
+}
+# en: a742f7ed
+narration-sets-out = { narration-your-record-first }正发往 Leader。
 # en: e534004f
 narration-looks-for-leader = 生产者正在寻找 Leader。
 # en: 145c0fff
@@ -218,12 +228,12 @@ narration-under-way = { $is_acknowledged ->
 }
 # en: 7bf87d19
 narration-asks-for-next = “{ $offset }?”表示 Follower 在向 Leader 请求下一个偏移量。
-# en: a95b8642
-narration-not-written-yet = Leader 还没有你的记录。
-# en: 22395f28
-narration-at-former-leader = 你的记录卡在发给 Broker { $broker } 的请求中，而它不是 Leader。
-# en: 4be314ec
-narration-sent-astray = 你的记录发给了 Broker { $broker }，而它已不是 Leader。
+# en: d5cb4914
+narration-not-written-yet = Leader 还没有{ narration-your-record }。
+# en: df2061cc
+narration-at-former-leader = { narration-your-record-first }卡在发给 Broker { $broker } 的请求中，而它不是 Leader。
+# en: fed7f56d
+narration-sent-astray = { narration-your-record-first }发给了 Broker { $broker }，而它已不是 Leader。
 # en: b2112b23
 narration-waits-for-former-leader = { $is_late ->
     [true] 生产者等待 Broker { $broker } 响应最长可达 { DURATION($timeout) }，因为它只在发送线程醒来时才检查 { $setting }。
@@ -305,11 +315,11 @@ narration-follower-obstacle = { $obstacle ->
 narration-lag-rule = Follower 距上次追上超过 { DURATION($limit) }（replica.lag.time.max.ms），Leader 就会把它移出 ISR。
 # en: 27429141
 narration-session-rule = Broker { $broker } 的心跳也停了，所以控制器会在大约 { DURATION($limit) }（broker.session.timeout.ms）内隔离它。
-# en: ecd1b4c5
+# en: 3fb94d3f
 narration-leader-cut-off = { $acks ->
     [0] Leader 被孤立了，但仍在接受写入。
     [1] Leader 被孤立了，但仍在确认写入。
-   *[all] Leader 被孤立了，无法提交你的记录。
+   *[all] Leader 被孤立了，无法提交{ narration-your-record }。
 }
 # en: 6b344e23
 narration-not-at-leader = 控制器指定的 Leader 没有它。
@@ -378,10 +388,10 @@ narration-refused = { narration-of-partition }同步副本太少，记录 { $nam
 narration-refused-why = acks=all 需要 { $needed } 个同步副本（min.insync.replicas）。
 # en: 07d97f75
 narration-keeps-retrying = 没有写入任何内容，生产者会继续重试。
-# en: 8e69dea2
-narration-send-failed = 你的记录发送失败了。
-# en: 9fe534b9
-narration-gave-up = 生产者放弃了你的记录。
+# en: 5b61da7d
+narration-send-failed = { narration-your-record-first }发送失败了。
+# en: 6d6d9b80
+narration-gave-up = 生产者放弃了{ narration-your-record }。
 # en: 7d3e6fea
 narration-gave-up-why = 没有一次尝试及时成功，所以它向应用报告失败。
 # en: f8e60877
@@ -393,8 +403,8 @@ narration-failed-but-readable = { $is_named ->
 narration-resending-duplicates = 发送失败的记录仍可能在日志中，所以再次发送会造成重复。
 # en: cdef288c
 narration-failed-but-stored = 记录 { $name } 虽然发送失败，却已在日志中，所以仍可能被提交。
-# en: 5274a027
-narration-no-leader-for-record = 没有 Leader 来接收你的记录。
+# en: a2ebde2b
+narration-no-leader-for-record = 没有 Leader 来接收{ narration-your-record }。
 # en: 9329fee0
 narration-keeps-trying = { $setting ->
     [none] 生产者会留着这条记录，直到找到 Leader。
@@ -821,8 +831,8 @@ narration-replicating = { $is_acknowledged ->
 }
 # en: 2d0d37c3
 narration-fetch-tells = Follower 从 Leader 拉取它。它们的下一次拉取会告诉 Leader 自己已有这条记录。
-# en: c6c8b39c
-narration-still-has-it = 你的记录还没有得到确认，所以生产者还留着它，正在重试。
+# en: a2e74fd9
+narration-still-has-it = { narration-your-record-first }还没有得到确认，所以生产者还留着它，正在重试。
 # en: 0135f5fb
 narration-safe-after-retry = 生产者重试成功，记录 { $name } 在等待 { DURATION($wait) } 后安全了。
 # en: 7aadddba

@@ -771,7 +771,7 @@ controls?: Array<Control>,
  * The records that this producer has sent, each with the result that it has reported to its application, oldest
  * first. The list has only the newest records, and older ones that have a `mark`.
  */
-told?: Array<SentRecordView>, 
+sends?: Array<SentRecordView>, 
 /**
  * Present if the viewport asks for records.
  */
@@ -940,7 +940,7 @@ attempts: number,
 /**
  * The result that the producer has reported to its application. `fate` says what has really become of the record.
  */
-told: ProducerResult, fate: Fate, 
+result: ProducerResult, fate: Fate, 
 /**
  * `open`, `committed` or `aborted`, by the markers in the leader's log; none outside transactions.
  */

@@ -111,7 +111,7 @@ fn sent(row: &LedgerRow) -> Message {
 }
 
 fn producer_result(row: &LedgerRow) -> Message {
-    match &row.told {
+    match &row.result {
         ProducerResult::Nothing => message!("history-told-nothing"),
         ProducerResult::Acknowledged { offset, after, .. } => message!("history-told-success", after, offset),
         ProducerResult::Unasked { after, .. } => message!("history-told-unasked", after),
@@ -165,7 +165,7 @@ fn removed(LedgerRemoval { broker, by, epoch, at: time }: &LedgerRemoval, copies
 fn loss_problem(row: &LedgerRow) -> Option<Problem> {
     let lost = row.loss.as_ref()?;
     // What the application believes. `promised`: the producer reported success. `Unasked`: it sent with acks=0.
-    let belief = match row.told {
+    let belief = match row.result {
         _ if !lost.promised => message!("history-belief-none"),
         ProducerResult::Unasked { .. } => message!("history-belief-assumed"),
         _ => message!("history-belief-success"),
@@ -181,7 +181,7 @@ fn duplicate_problem(row: &LedgerRow) -> Option<Problem> {
     let prevention = loss::remedies(row.once_with.as_ref()?, /* promised */ true);
     // `holds`: the current leader's log still has the record at that place.
     let offsets = Vec::from_iter(row.places.iter().filter(|place| place.holds).map(|place| place.offset));
-    let message = match row.told {
+    let message = match row.result {
         ProducerResult::Acknowledged { offset, .. } => message!("history-duplicated-and-acknowledged", offsets, offset),
         _ => message!("history-duplicated", offsets),
     };

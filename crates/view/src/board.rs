@@ -217,16 +217,6 @@ pub struct TopicView {
     pub name: String,
     /// The number of partitions that match the viewport's filters.
     pub matching: u32,
-    #[serde(skip)]
-    pub no_leader: u32,
-    #[serde(skip)]
-    pub under_min_isr: u32,
-    /// Excludes partitions that are under min ISR or have no leader.
-    #[serde(skip)]
-    pub under_replicated: u32,
-    /// One letter per partition: `w` healthy, `u` under-replicated, `m` under min ISR, `n` no leader.
-    #[serde(skip)]
-    pub health: String,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -551,7 +541,7 @@ pub struct ProducerView {
     /// first. The list has only the newest records, and older ones that have a `mark`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
-    pub told: Option<Vec<SentRecordView>>,
+    pub sends: Option<Vec<SentRecordView>>,
     /// Present if the viewport asks for records.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]

@@ -72,7 +72,7 @@ pub struct LedgerRow {
     /// The number of Produce requests that carried it.
     pub attempts: u32,
     /// The result that the producer has reported to its application. `fate` says what has really become of the record.
-    pub told: ProducerResult,
+    pub result: ProducerResult,
     /// Present if its producer has reported a failure.
     #[serde(skip)]
     pub failure: Option<LedgerFailure>,

@@ -54,7 +54,7 @@ export function thumbnail(board, internalPartitions) {
 function chipsOf({ producers, consumers, groups = [] }, partitions) {
   /** @type {(tone: string) => (text: string) => Chip} */
   const inTone = (tone) => (text) => ({ text, tone });
-  const results = producers.flatMap(({ told = [] }) => told);
+  const results = producers.flatMap(({ sends = [] }) => sends);
   const errors = [...partitions.map(({ refused }) => refused?.error), ...results.map(({ error }) => error)];
   const sending = producers.filter(({ sent }) => sent > 0);
   const reading = consumers.flatMap(({ partitions }) => partitions[0]?.position ?? []);

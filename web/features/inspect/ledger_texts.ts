@@ -31,7 +31,7 @@ export const ledgerCells = {
       ? inspectLabels(words).formerPlace({ partition, offset: offsets[0] })
       : `${partition} @ ${offsets.join(', ')}`;
   },
-  producerResult(words: Words, { told: result }: LedgerRow): string {
+  producerResult(words: Words, { result }: LedgerRow): string {
     const labels = inspectLabels(words);
     if (result.kind === 'acknowledged') return labels.acknowledged({ micros: result.after });
     if (result.kind === 'failed') return labels.failed({ error: result.error, micros: result.after });

@@ -135,7 +135,7 @@ export function clipToViewport({ stage, ...board }: DescribedBoard, viewport: Vi
       ['ackTimes', 'rawClients', 'sends', 'stalledCount', 'tally', 'tapes', 'tallyWithoutForecasts'],
       board,
     ),
-    producers: board.producers.map((producer) => omitUnless(hasRecords, ['told', 'tally'], producer)),
+    producers: board.producers.map((producer) => omitUnless(hasRecords, ['sends', 'tally'], producer)),
     consumers: board.consumers.map((consumer) => {
       const read = (consumer.read ?? []).filter(({ partition }) => showsLog(partition));
       return omitUnless(showsAnyLog, ['read'], { ...consumer, read });

@@ -52,7 +52,7 @@ async function causeFault(page: Page, pick: Pick): Promise<string> {
 function pendingSend({ shownRun: { board } }: Page): number | null {
   if (isSendingSteadily(board)) return board.ackTimes?.[0]?.waitingSince ?? null;
   // A request can stay in flight after its records have timed out.
-  return board.producers.some(({ told = [] }) => told.some(({ result }) => result === 'waiting')) ? 0 : null;
+  return board.producers.some(({ sends = [] }) => sends.some(({ result }) => result === 'waiting')) ? 0 : null;
 }
 
 /** Plays until the send has its result. Steady sending has ever new ones, so it is watched for a fixed time. */

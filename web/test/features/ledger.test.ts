@@ -32,7 +32,7 @@ const onOneBroker: LedgerRow = {
   acks: '1',
   sentAt: 620_000,
   attempts: 1,
-  told: { kind: 'acknowledged', offset: 1, at: 625_673, after: 5_673 },
+  result: { kind: 'acknowledged', offset: 1, at: 625_673, after: 5_673 },
   fate: 'uncommitted',
   places: [{ offset: 1, holds: true }],
   copies: [copy(1, 1, { leads: true }), copy(2, null), copy(3, null)],
@@ -85,9 +85,11 @@ describe('a row of the ledger', () => {
 
   it('names an error, and says with acks=0 that nobody told the producer anything', () => {
     const failed = { kind: 'failed', error: 'NETWORK_EXCEPTION', at: 0, after: 6_724 } as const;
-    expect(cells.producerResult(englishWords, { ...onOneBroker, told: failed })).toBe('NETWORK_EXCEPTION after 6.7 ms');
+    expect(cells.producerResult(englishWords, { ...onOneBroker, result: failed })).toBe(
+      'NETWORK_EXCEPTION after 6.7 ms',
+    );
     expect(
-      cells.producerResult(englishWords, { ...onOneBroker, told: { kind: 'unasked', at: 625_000, after: 5_000 } }),
+      cells.producerResult(englishWords, { ...onOneBroker, result: { kind: 'unasked', at: 625_000, after: 5_000 } }),
     ).toBe('none (acks=0)');
   });
 

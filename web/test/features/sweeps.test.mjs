@@ -64,7 +64,8 @@ function ledgerAtEnd(/** @type {string} */ story) {
 
 /** The table of outcomes in docs/reference/story-language.md. @param {LedgerRow[]} rows */
 function outcomeOf(rows) {
-  const isSuccess = (/** @type {LedgerRow} */ { told }) => told.kind === 'acknowledged' || told.kind === 'unasked';
+  const isSuccess = (/** @type {LedgerRow} */ { result }) =>
+    result.kind === 'acknowledged' || result.kind === 'unasked';
   const offsets = (/** @type {LedgerRow} */ { places }) =>
     places.filter(({ holds }) => holds).map(({ offset }) => offset);
   const isOvertaken = (/** @type {LedgerRow} */ row) =>
@@ -78,7 +79,7 @@ function outcomeOf(rows) {
   if (rows.some((row) => isSuccess(row) && row.fate === 'lost')) return 'lost';
   if (rows.some((row) => offsets(row).length > 1)) return 'duplicated';
   if (rows.some(isOvertaken)) return 'reordered';
-  if (rows.some(({ told }) => told.kind === 'failed' || told.kind === 'timed-out')) return 'failed';
+  if (rows.some(({ result }) => result.kind === 'failed' || result.kind === 'timed-out')) return 'failed';
   return rows.every((row) => isSuccess(row) && row.fate === 'committed') ? 'safe' : 'undecided';
 }
 

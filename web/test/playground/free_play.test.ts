@@ -244,7 +244,7 @@ it('along the suggestions, the choice of acks, the arrow and the caption agree w
   const arrowsChecked = new Set<string>();
   const check = (run: ShownRun) => {
     const { board, caption, timeline, position } = run;
-    const records = board.producers.flatMap(({ acks, told = [] }) => told.map((record) => ({ ...record, acks })));
+    const records = board.producers.flatMap(({ acks, sends = [] }) => sends.map((record) => ({ ...record, acks })));
     const newest = records.toSorted((a, b) => a.sentAt - b.sentAt).at(-1);
     if (newest === undefined || newest.sentAt < 0) return;
     const where = `${position}: ${caption?.headline} ${caption?.text}`;

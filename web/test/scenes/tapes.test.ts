@@ -121,8 +121,8 @@ function wrongSums({ frame: { board }, shapes }: Picture, isReplicated: boolean)
       runs.map(({ state, records, isRepeat }) => (state === 'waiting' && !isRepeat ? records : 0)),
     ),
   );
-  const hasAllMetadata = board.producers.every(({ told = [] }) =>
-    told.every(({ sentAt }) => sentAt < board.time - 500_000),
+  const hasAllMetadata = board.producers.every(({ sends = [] }) =>
+    sends.every(({ sentAt }) => sentAt < board.time - 500_000),
   );
   if (hasAllMetadata) expectEqual('waiting records', placed, states.waiting);
   if (states.failed === 0) expectEqual('records', drawn, states.safe + states.atRisk + placed);
@@ -147,7 +147,9 @@ const STALL_MICROS = 2_000_000;
 function wrongStalls({ frame: { board }, shapes }: Picture, ledger: readonly LedgerRow[]): string[] {
   const marked = partsOf(shapes, 'stalled').map(({ key }) => `${key}`);
   const waits = board.problems?.filter(({ kind }) => kind === 'stalled' || kind === 'rejected') ?? [];
-  const overdue = ledger.filter(({ told, sentAt }) => told.kind === 'nothing' && board.time - sentAt > STALL_MICROS);
+  const overdue = ledger.filter(
+    ({ result, sentAt }) => result.kind === 'nothing' && board.time - sentAt > STALL_MICROS,
+  );
   const waiting = new Set([
     ...overdue.flatMap(({ partition }) => partition ?? []),
     ...waits.flatMap(({ partitions }) => partitions),
@@ -386,7 +388,21 @@ it.each([1, 2])('a count of lost records cuts no partition’s name short: clust
     const names = partsOf(picture.shapes, 'partition').map(({ text }) => text);
     expect(partsOf(picture.shapes, 'lost'), nameOf(picture)).not.toEqual([]);
     expect(names.join(' '), nameOf(picture)).toMatch(/^(orders-\d ?)+$|^(\d ?)+$/);
+    // After a bare number, a cross would read as a multiplication.
+    if (/^\d/.test(names.join('')))
+      expect(textOf(partsOf(picture.shapes, 'lost')), nameOf(picture)).not.toMatch(/✕ ?\d/);
   }
+});
+
+it('a laptop has room for the tally’s whole words, in every language', () => {
+  const store = newStore();
+  store.open({ text: startingClusters[0]?.story ?? '' });
+  expect(store.act('produce orders key=a{n} rate=15 endless=true\nrun 1s')).toBeNull();
+  const onLaptop = picturesOf(store).filter(({ screen }) => screen.name === 'laptop');
+  const tallies = onLaptop.map(({ shapes }) => textOf(partsOf(shapes, 'tally')));
+  expect(tallies.filter((text) => text === '' || /[.…]/.test(text))).toEqual([]);
+  expect(tallies).toContainEqual(expect.stringMatching(/0\s*perdidos/));
+  store.close();
 });
 
 it.each([0, 1, 2])(

@@ -72,12 +72,12 @@ export function wrongSigns(picture: Picture): string[] {
 function mayHaveSearched(row: LedgerRow, ledger: readonly LedgerRow[], { timeline }: Picture['frame']): boolean {
   const restart = timeline.acts.findLast(({ line, time }) => line === `start ${row.producer}` && time <= row.sentAt);
   return !ledger.some(
-    ({ producer, topic, sentAt, told }) =>
+    ({ producer, topic, sentAt, result }) =>
       producer === row.producer &&
       topic === row.topic &&
       sentAt >= (restart?.time ?? Number.NEGATIVE_INFINITY) &&
-      told.kind === 'acknowledged' &&
-      sentAt + told.after <= row.sentAt,
+      result.kind === 'acknowledged' &&
+      sentAt + result.after <= row.sentAt,
   );
 }
 
@@ -93,11 +93,11 @@ function roundedMedian(times: number[]): number | undefined {
 export function wrongPrices({ frame }: Picture, ledger: readonly LedgerRow[]): string[] {
   return (['1', 'all'] as const).flatMap((acks) => {
     const rows = ledger.filter((row) => row.acks === acks && row.sentAt >= 0).sort((a, b) => a.n - b.n);
-    const age = frame.board.time - (rows.find(({ told }) => told.kind === 'nothing')?.sentAt ?? frame.board.time);
+    const age = frame.board.time - (rows.find(({ result }) => result.kind === 'nothing')?.sentAt ?? frame.board.time);
     const [digits, unit] = priceOf(frame, acks)?.text.split(/\s/) ?? [];
     const shown = digits ? Math.round(Number(digits) * (unit === 'ms' ? 1e3 : 1e6)) : undefined;
     const waits = rows
-      .flatMap((row) => (row.told.kind === 'acknowledged' ? { row, most: row.told.after } : []))
+      .flatMap((row) => (row.result.kind === 'acknowledged' ? { row, most: row.result.after } : []))
       .slice(-15)
       .map(({ row, most }) => ({ most, least: mayHaveSearched(row, ledger, frame) ? 0 : most }));
     const [least, most] = (['least', 'most'] as const).map((bound) =>

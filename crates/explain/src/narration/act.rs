@@ -14,7 +14,7 @@ use view::problem::ProblemKind;
 
 use super::claim::{Act, Claim, Removal};
 use super::fact::{Fact, Gist, Role};
-use super::situation::{Audience, Situation};
+use super::situation::Situation;
 use super::{outage, rack};
 
 /// That the act has crashed a broker which the controller still takes for a leader.
@@ -67,7 +67,7 @@ fn done(situation: &Situation<'_>, mut fact: Fact) -> Fact {
     let [nodes, node, link, partition, reconnected] =
         ["nodes", "node", "link", "partition", "reconnected"].map(|name| fact.says.message.arg(name));
     let message = match fact.says.claim {
-        _ if situation.audience != Audience::Figure => None,
+        _ if situation.is_readers_own() => None,
         Claim::Act(Act::CrashedLeader) => Some(message!("figure-crashed-leader", partition)),
         Claim::Act(Act::Crash) => Some(message!("figure-crash", nodes)),
         Claim::Act(Act::Stop) => Some(message!("figure-stop", nodes)),

@@ -457,7 +457,7 @@ claims! {
         Waited = "narration-steady-waited",
     }
     /// What an experiment has shown.
-    Lesson {
+    Experiment {
         Fetched = "narration-lesson-fetched",
         LeadsLater = "narration-lesson-leads-later",
         NothingLostNow = "narration-lesson-nothing-lost",

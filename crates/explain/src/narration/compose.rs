@@ -26,7 +26,7 @@ use view::timeline::subjects::Subjects;
 use self::text::{MAX_SENTENCES, Text};
 use super::HeadlineSubject;
 use super::claim::{Claim, Statement};
-use super::fact::{Fact, Lesson, Role};
+use super::fact::{Fact, Role, Takeaway};
 use crate::Message;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -89,7 +89,7 @@ struct Headline {
     act: Option<Fact>,
     lead: Fact,
     /// The lead's, which takes the place of both.
-    lesson: Option<Lesson>,
+    takeaway: Option<Takeaway>,
 }
 
 impl Headline {
@@ -98,14 +98,14 @@ impl Headline {
     }
 
     fn sentences(&self) -> Vec<&Statement> {
-        self.lesson.as_ref().map_or_else(|| self.facts().map(|it| &it.says).collect(), |it| vec![&it.headline])
+        self.takeaway.as_ref().map_or_else(|| self.facts().map(|it| &it.says).collect(), |it| vec![&it.headline])
     }
 
     /// The most important first.
     fn reasons(&self) -> Vec<&Statement> {
         let of_act = self.act.iter().flat_map(|it| &it.why);
-        match &self.lesson {
-            Some(lesson) => lesson.why.iter().collect(),
+        match &self.takeaway {
+            Some(takeaway) => takeaway.why.iter().collect(),
             None if self.lead.role == Role::Harm => self.lead.why.iter().chain(of_act).collect(),
             None => of_act.chain(&self.lead.why).collect(),
         }
@@ -113,7 +113,7 @@ impl Headline {
 
     /// Whether a harm's lesson leaves it to its first reason to state the harm.
     fn hides_harm(&self) -> bool {
-        self.lead.role == Role::Harm && self.lesson.as_ref().is_some_and(|it| it.headline != self.lead.says)
+        self.lead.role == Role::Harm && self.takeaway.as_ref().is_some_and(|it| it.headline != self.lead.says)
     }
 }
 

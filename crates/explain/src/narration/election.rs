@@ -166,9 +166,9 @@ fn of_partition(situation: &Situation<'_>, id: TopicPartition, reason: &Reason, 
     let starts_lower = (is_routine && is_lower && !kept.is_empty()).then(|| say!(Partition::StartsLower));
     let stale_leader = stale_leader::after_election(situation, id);
     let others = if is_routine && stale_leader.is_none() { others_keep_leaders(situation, id) } else { None };
-    let lesson = lesson::of_election(situation, id, &says, others.as_ref(), starts_lower.as_ref());
+    let takeaway = lesson::of_election(situation, id, &says, others.as_ref(), starts_lower.as_ref());
     let rule = Some(say!(Partition::TurnToIt, has_followers = record.isr.len() > 1));
-    let fact = Fact { lesson, rule, ..Fact::outcome(says) }
+    let fact = Fact { takeaway, rule, ..Fact::outcome(says) }
         .because(unusual.or_else(|| Some(shorter_log(situation, id)?.0)))
         .because(stale_leader.or(others))
         .because(kept);

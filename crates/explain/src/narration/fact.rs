@@ -42,7 +42,7 @@ pub struct Fact {
     pub why: Vec<Statement>,
     /// Kafka's rule behind it. This is a whole text, of one or two sentences, for when there is nothing else to say.
     pub rule: Option<Statement>,
-    pub lesson: Option<Lesson>,
+    pub takeaway: Option<Takeaway>,
     pub gist: Option<Gist>,
     /// It is an outcome on the way to another, so playback goes on confirming the act.
     pub is_halfway: bool,
@@ -57,7 +57,7 @@ pub struct Fact {
 
 /// How to tell a fact if no other is required. People skip the text, so the headline then says what the fact shows.
 #[derive(Clone, Debug)]
-pub struct Lesson {
+pub struct Takeaway {
     pub headline: Statement,
     /// If the fact is a harm that the headline doesn't state, the first of these must.
     pub why: Vec<Statement>,
@@ -74,7 +74,7 @@ impl Fact {
     /// The processes that the sentence names are highlighted.
     pub fn new(role: Role, says: Statement) -> Fact {
         let subjects = Subjects { processes: says.processes(), ..Subjects::default() };
-        let (why, rule, lesson, gist, covers, partition) = Default::default();
+        let (why, rule, takeaway, gist, covers, partition) = Default::default();
         let (is_act, is_answer, is_fresh, is_progress, gives_way, is_halfway, waits) = Default::default();
         Fact {
             role,
@@ -86,7 +86,7 @@ impl Fact {
             gives_way,
             why,
             rule,
-            lesson,
+            takeaway,
             gist,
             is_halfway,
             covers,
@@ -154,8 +154,8 @@ impl Fact {
 
     /// Lets each of its sentences remember the partition that the fact is about.
     pub fn name_partition_in_sentences(&mut self) {
-        let of_lesson = self.lesson.iter_mut().flat_map(|it| it.why.iter_mut().chain([&mut it.headline]));
-        for statement in self.why.iter_mut().chain([&mut self.says]).chain(&mut self.rule).chain(of_lesson) {
+        let of_takeaway = self.takeaway.iter_mut().flat_map(|it| it.why.iter_mut().chain([&mut it.headline]));
+        for statement in self.why.iter_mut().chain([&mut self.says]).chain(&mut self.rule).chain(of_takeaway) {
             statement.partition.clone_from(&self.partition);
         }
     }

@@ -9,7 +9,7 @@ use simulation::ground_truth::{BatchTruth, appends};
 use view::event::consequence::{Kind, Reason};
 use view::problem::ProblemKind;
 
-use super::claim::{Claim, Detail, Lesson, Loss, Partition, Record, Removal, StaleLeader, Statement};
+use super::claim::{Claim, Detail, Experiment, Loss, Partition, Record, Removal, StaleLeader, Statement};
 use super::situation::{Situation, broker_of};
 use crate::stage::callout::{self, Callout, SubjectState};
 
@@ -57,7 +57,9 @@ fn of_statement(situation: &Situation<'_>, statement: &Statement) -> Option<Head
             Safe | SafeNow | SafeAfterRetry | WrittenOnce | Unacknowledged | OnlyCopy | Holders | WaitsAtLeader
             | HeldUp | LeaderCutOff | NotSafeYet,
         )
-        | Claim::Lesson(Lesson::Recovered | Lesson::NothingLostNow | Lesson::Survived) => (users, fitting(users?)),
+        | Claim::Experiment(Experiment::Recovered | Experiment::NothingLostNow | Experiment::Survived) => {
+            (users, fitting(users?))
+        }
         Claim::Record(Refused) => {
             let partition = situation.partition(situation.single_record()?.partition.as_ref()?)?;
             (users, callout::of_rejection(situation.session, situation.partition_id(partition)?, users?))

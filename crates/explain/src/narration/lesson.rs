@@ -14,7 +14,7 @@ use view::long_wait::LONG_WAIT;
 use view::record::state::{SendState, Storage};
 
 use super::claim::{Detail, Record, Shared, Statement};
-use super::fact::{Fact, Lesson};
+use super::fact::{Fact, Takeaway};
 use super::isr;
 use super::sent_record::SentRecord;
 use super::situation::{Situation, broker_of};
@@ -30,7 +30,7 @@ fn experiment<'a>(situation: &'a Situation<'_>) -> Option<(&'a SentRecord, &'a P
 }
 
 /// For the fact that the user's record is safe: that it has waited for a follower, or else that all have fetched it.
-pub fn of_safe_record(situation: &Situation<'_>, safe: &Fact) -> Option<Lesson> {
+pub fn of_safe_record(situation: &Situation<'_>, safe: &Fact) -> Option<Takeaway> {
     let (record, partition, id) = experiment(situation)?;
     let (committed_at, step) = record.batch.as_ref()?.committed?;
     let wait = committed_at.since(situation.world().truth.record(record.id)?.0.sent_at);
@@ -38,9 +38,9 @@ pub fn of_safe_record(situation: &Situation<'_>, safe: &Fact) -> Option<Lesson> 
     let lagged = lagged.filter(|it| it.position <= step).filter_map(broker_of);
     let brokers = Vec::from_iter(lagged.filter(|broker| !partition.isr.contains(broker)));
     if wait > LONG_WAIT && !brokers.is_empty() {
-        let waited = say!(Lesson::Waited, name = record.name, wait = in_seconds(wait.0), brokers);
+        let waited = say!(Experiment::Waited, name = record.name, wait = in_seconds(wait.0), brokers);
         let headline = say!(Partition::LeftIsr, partition = situation.name_if_needed(&partition.name), brokers);
-        return Some(Lesson {
+        return Some(Takeaway {
             headline: headline.with(Detail::Followers(brokers)),
             why: vec![isr::lagged(situation)?.says, waited],
         });
@@ -49,9 +49,9 @@ pub fn of_safe_record(situation: &Situation<'_>, safe: &Fact) -> Option<Lesson> 
     let have_all_fetched =
         partition.assigned.iter().all(|it| partition.isr.contains(it) && record.holders.contains(it))
             && situation.since(Kind::Elected, id).next().is_none();
-    let fetched = say!(Lesson::Fetched, followers = partition.assigned.len() - 1);
+    let fetched = say!(Experiment::Fetched, followers = partition.assigned.len() - 1);
     let why = [fetched].into_iter().chain(safe.why.clone()).collect();
-    have_all_fetched.then(|| Lesson { headline: safe.says.clone(), why })
+    have_all_fetched.then(|| Takeaway { headline: safe.says.clone(), why })
 }
 
 /// For an election in one partition: what became of the user's record, or else that the others weren't affected.
@@ -61,35 +61,35 @@ pub fn of_election(
     elected: &Statement,
     others_keep_leaders: Option<&Statement>,
     starts_lower: Option<&Statement>,
-) -> Option<Lesson> {
+) -> Option<Takeaway> {
     let record = experiment(situation).filter(|(.., own)| *own == id).map(|(record, ..)| record);
     let retry = |record: &SentRecord| {
         let wait =
             record.wait_with_retries(situation).filter(|_| record.was_open_at_act(situation) && record.is_safe())?;
         let (name, acks, is_contrast) = (&record.name, acks_of(record.acks), situation.problems.loss().is_some());
-        let retried = say!(Lesson::RetriedWhy, broker = situation.cluster().registration(id)?.leader?.0);
+        let retried = say!(Experiment::RetriedWhy, broker = situation.cluster().registration(id)?.leader?.0);
         let result = starts_lower.cloned().unwrap_or_else(|| say!(Record::SafeAfterRetry, name, wait));
-        Some(Lesson { headline: say!(Lesson::NothingLostNow, acks, is_contrast), why: vec![retried, result] })
+        Some(Takeaway { headline: say!(Experiment::NothingLostNow, acks, is_contrast), why: vec![retried, result] })
     };
     record.and_then(|record| survival(situation, record, elected).or_else(|| retry(record))).or_else(|| {
         let mut others = situation.user_partitions().into_iter().filter(|(other, _)| *other != id);
         let is_first = situation.has_lessons() && others.all(|(_, it)| it.leader.as_ref() == it.replicas.first());
         let why = vec![others_keep_leaders.filter(|_| is_first)?.clone(), elected.clone()];
         let partition = situation.partition_name(id);
-        Some(Lesson { headline: say!(Lesson::OneNewLeader, partition), why })
+        Some(Takeaway { headline: say!(Experiment::OneNewLeader, partition), why })
     })
 }
 
 /// The leader failed before it had committed a record that didn't wait for the followers, but the next one has it.
-fn survival(situation: &Situation<'_>, record: &SentRecord, elected: &Statement) -> Option<Lesson> {
+fn survival(situation: &Situation<'_>, record: &SentRecord, elected: &Statement) -> Option<Takeaway> {
     let append = appends(record.batch.as_ref()?).next_back().filter(|it| it.step <= situation.act.from.position)?;
     let has_survived = matches!(situation.command(), Command::Crash(_) | Command::PowerLoss(_))
         && situation.names_broker(append.broker.0)
         && record.acks != Acks::All
         && record.was_open_at_act(situation)
         && matches!(record.state, SendState::Acknowledged(Storage::Committed | Storage::Uncommitted { .. }));
-    let why = vec![say!(Lesson::SurvivedWhy, broker = append.broker.0), elected.clone()];
-    has_survived.then(|| Lesson { headline: say!(Lesson::Survived, name = record.name), why })
+    let why = vec![say!(Experiment::SurvivedWhy, broker = append.broker.0), elected.clone()];
+    has_survived.then(|| Takeaway { headline: say!(Experiment::Survived, name = record.name), why })
 }
 
 /// Followers have brought the ISR back to its minimum size, and the record that had to wait for them is safe.
@@ -104,7 +104,7 @@ pub fn recovery(situation: &Situation<'_>) -> Option<Fact> {
         && situation.since(Kind::Elected, id).next().is_none()
         && !partition.under_min_isr;
     let are_both = brokers.len() == 2 && partition.assigned.len() == 3;
-    let says = say!(Lesson::Recovered, brokers, are_both, name = record.name);
+    let says = say!(Experiment::Recovered, brokers, are_both, name = record.name);
     has_waited
         .then(|| Fact { covers: Some(Record::SafeNow.into()), ..Fact::outcome(says) }.in_partition(&partition.name))
 }
@@ -118,19 +118,19 @@ pub fn price_of_acks(situation: &Situation<'_>) -> Option<Statement> {
         || same_press.any(|it| matches!(it.line.command, Command::Rate { every: None, .. }));
     let is_replicated = situation.user_partitions().iter().all(|(_, it)| it.isr.len() > 1);
     let acks = acks_of(situation.steady?.acks);
-    (is_new && is_replicated && situation.has_lessons()).then(|| say!(Lesson::Price, acks))
+    (is_new && is_replicated && situation.has_lessons()).then(|| say!(Experiment::Price, acks))
 }
 
 /// For a broker that is back in sync, but leads nothing.
 /// Source: ReplicationControlManager.maybeBalancePartitionLeaders.
-pub fn no_leadership(situation: &Situation<'_>, back_in_sync: &Statement) -> Option<Lesson> {
+pub fn no_leadership(situation: &Situation<'_>, back_in_sync: &Statement) -> Option<Takeaway> {
     let cluster = situation.cluster();
     let active = if cluster.quorum.is_some() { cluster.working_controller() } else { cluster.controllers().next() };
     let config = cluster.slot(NodeId::Controller(active?))?.config.controller();
     let interval = config.leader_imbalance_check_interval.saturating_mul(1_000_000); // From s to µs.
-    (config.auto_leader_rebalance && situation.has_lessons() && situation.has_controller()).then(|| Lesson {
+    (config.auto_leader_rebalance && situation.has_lessons() && situation.has_controller()).then(|| Takeaway {
         headline: back_in_sync.clone(),
-        why: vec![say!(Lesson::LeadsLater, interval), say!(Rule::LeadsLaterText)],
+        why: vec![say!(Experiment::LeadsLater, interval), say!(Rule::LeadsLaterText)],
     })
 }
 
@@ -140,8 +140,8 @@ pub fn end_of_tour(situation: &Situation<'_>) -> Option<Fact> {
     let is_preferred = election.reason == Reason::Preferred && situation.has_tour();
     let tour = is_preferred.then(|| Tour::of(situation.session, &situation.problems, None)).filter(Tour::is_over)?;
     let (broker, name) = (broker_of(election)?, situation.partition_name(election.partition?));
-    let says = say!(Lesson::TourEnd, broker, name);
+    let says = say!(Experiment::TourEnd, broker, name);
     let why = vec![say!(Rule::TourEndText), says.clone()];
-    let lesson = Some(Lesson { headline: Statement::new(Shared::TourRecap, tour.recap()), why });
-    Some(Fact { lesson, is_answer: true, ..Fact::outcome(says) }.in_partition(&name))
+    let takeaway = Some(Takeaway { headline: Statement::new(Shared::TourRecap, tour.recap()), why });
+    Some(Fact { takeaway, is_answer: true, ..Fact::outcome(says) }.in_partition(&name))
 }

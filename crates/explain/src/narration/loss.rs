@@ -17,7 +17,7 @@ use view::problem::loss::{self, Loss};
 use view::problem::{Problem, ProblemKind};
 
 use super::claim::{Claim, Shared, Statement};
-use super::fact::{Fact, Lesson, Role};
+use super::fact::{Fact, Role, Takeaway};
 use super::situation::Situation;
 use super::{election, removal, stale_leader};
 use crate::message::{acks_arg, acks_of};
@@ -75,13 +75,13 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
     let is_to_blame = is_shared && !(is_of_set_up && is_free_play(situation.session));
     let unaware =
         acks.map(|it| say!(Loss::NeverFindsOut, acks = if is_to_blame { acks_of(it) } else { acks_arg("several") }));
-    let lesson = if situation.has_lessons() { unaware.clone() } else { None };
-    let lesson = lesson.map(|unaware| {
+    let takeaway = if situation.has_lessons() { unaware.clone() } else { None };
+    let takeaway = takeaway.map(|unaware| {
         let is_ongoing = is_ongoing(situation, newest);
         let of_stale_leader = is_ongoing.then(|| stale_leader::of_ongoing_loss(situation, newest, &unaware)).flatten();
-        of_stale_leader.unwrap_or_else(|| Lesson { headline: says.clone(), why: vec![why[0].clone(), unaware] })
+        of_stale_leader.unwrap_or_else(|| Takeaway { headline: says.clone(), why: vec![why[0].clone(), unaware] })
     });
-    Some(Fact { why, lesson, partition: name, ..Fact::new(Role::Harm, says) }.because(unaware))
+    Some(Fact { why, takeaway, partition: name, ..Fact::new(Role::Harm, says) }.because(unaware))
 }
 
 /// Whether steady sending is still feeding the loss. A count would then be out of date before it is read.

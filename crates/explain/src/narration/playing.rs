@@ -81,8 +81,8 @@ fn shorten(situation: &Situation<'_>, fact: &mut Fact) {
     let lasts = |it: &Statement| !passes(situation, it.claim);
     fact.rule.take_if(|it| !lasts(it));
     fact.why.retain(lasts);
-    if let Some(lesson) = &mut fact.lesson {
-        lesson.why.retain(lasts);
+    if let Some(takeaway) = &mut fact.takeaway {
+        takeaway.why.retain(lasts);
     }
 }
 
@@ -94,7 +94,7 @@ fn merge_outages(facts: &mut Vec<Fact>) {
     for index in (1..facts.len()).rev() {
         if let Some(first) = facts[..index].iter().position(|it| is_repeat(it, &facts[index])) {
             let role = facts.remove(index).role.min(facts[first].role);
-            (facts[first].role, facts[first].lesson) = (role, None);
+            (facts[first].role, facts[first].takeaway) = (role, None);
         }
     }
 }

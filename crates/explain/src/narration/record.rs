@@ -38,9 +38,16 @@ pub fn harm(situation: &Situation<'_>) -> Option<Fact> {
             let failed =
                 situation.world().truth.causes.failed_sends.iter().rfind(|it| it.first.producer == record.id.producer);
             let (says, why) = match failed.and_then(wait::expired_setting) {
-                Some(setting) => (say!(Record::GaveUp), say!(Record::GaveUpAfter, setting)),
-                None if error.is_timeout() => (say!(Record::GaveUp), say!(Rule::GaveUpWhy)),
-                None => (say!(Record::SendFailed), say!(Record::FailedWith, error = send_error(error))),
+                Some(setting) => {
+                    (say!(Record::GaveUp, is_yours = situation.is_readers_own()), say!(Record::GaveUpAfter, setting))
+                }
+                None if error.is_timeout() => {
+                    (say!(Record::GaveUp, is_yours = situation.is_readers_own()), say!(Rule::GaveUpWhy))
+                }
+                None => (
+                    say!(Record::SendFailed, is_yours = situation.is_readers_own()),
+                    say!(Record::FailedWith, error = send_error(error)),
+                ),
             };
             Fact::new(Role::Harm, says)
                 .because(storage.is_stored().then(|| say!(Record::FailedButStored, name)))
@@ -78,13 +85,15 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
             }
         }
         _ if !has_leader(situation, record, partition) => {
-            Fact::outcome(say!(Record::NoLeaderForRecord)).because(if has_result {
-                Some(say!(Record::SentOnce, acks))
-            } else {
-                let setting = send_limit(situation.cluster(), record.id);
-                wait::full_buffer(situation, record.id.producer)
-                    .or_else(|| (!situation.has_timer()).then(|| say!(Record::KeepsTrying, setting)))
-            })
+            Fact::outcome(say!(Record::NoLeaderForRecord, is_yours = situation.is_readers_own())).because(
+                if has_result {
+                    Some(say!(Record::SentOnce, acks))
+                } else {
+                    let setting = send_limit(situation.cluster(), record.id);
+                    wait::full_buffer(situation, record.id.producer)
+                        .or_else(|| (!situation.has_timer()).then(|| say!(Record::KeepsTrying, setting)))
+                },
+            )
         }
         (Pending(_), Some(partition)) if record.is_rejected(situation, partition) => {
             Fact::outcome(say!(Record::Refused, name, partition = situation.name_if_needed(&partition.name)))
@@ -168,8 +177,8 @@ fn committed(situation: &Situation<'_>, record: &SentRecord, partition: &Partiti
             (record.state.storage() == Some(Storage::Committed))
                 .then(|| say!(Record::SafeWhy, deleted, everywhere, is_unstable)),
         );
-    let lesson = if record.is_safe() { lesson::of_safe_record(situation, &safe) } else { None };
-    Fact { lesson, ..safe }.with_signs(&[HighWatermark])
+    let takeaway = if record.is_safe() { lesson::of_safe_record(situation, &safe) } else { None };
+    Fact { takeaway, ..safe }.with_signs(&[HighWatermark])
 }
 
 /// After any other act, what has become of a record that was still on its way then. A timer says more than a wait.
@@ -189,7 +198,9 @@ pub fn progress(situation: &Situation<'_>) -> Option<Fact> {
             Some(broker) => say!(Record::NewLeaderLacks, broker, name),
             None => say!(Record::Undecided, name),
         },
-        Pending(storage) if record.is_being_retried(storage) => say!(Record::StillHasIt),
+        Pending(storage) if record.is_being_retried(storage) => {
+            say!(Record::StillHasIt, is_yours = situation.is_readers_own())
+        }
         Pending(Storage::Uncommitted { .. }) | Acknowledged(Storage::Uncommitted { .. }) => {
             say!(Record::NotSafeYet, name)
         }

@@ -13,7 +13,7 @@ use view::name;
 use view::record::name::Names;
 
 use super::claim::{Restart, Statement};
-use super::fact::{Fact, Lesson, Role};
+use super::fact::{Fact, Role, Takeaway};
 use super::situation::Situation;
 use crate::problem::{is_internal, with_whole_racks};
 
@@ -80,14 +80,14 @@ pub fn truncation(situation: &Situation<'_>) -> Option<Fact> {
         return Some(fact.because(why));
     }
     // A restarted broker's truncation is told twice: first with its reason, and then with its result.
-    let lesson = if records.is_some() && situation.is_in_sync(brokers[0]) {
+    let takeaway = if records.is_some() && situation.is_in_sync(brokers[0]) {
         let had_to = say!(Removal::HadToTruncate, broker, name, is_named, records, is_resent, internal);
         let why = [had_to].into_iter().chain(why.last().cloned()).collect();
-        Lesson { headline: say!(Restart::BackInSync, broker), why }
+        Takeaway { headline: say!(Restart::BackInSync, broker), why }
     } else {
-        Lesson { headline: says, why: vec![why[0].clone(), say!(Rule::CatchesUp)] }
+        Takeaway { headline: says, why: vec![why[0].clone(), say!(Rule::CatchesUp)] }
     };
-    Some(Fact { why, lesson: Some(lesson), covers: Some(Restart::BackAsFollower.into()), ..fact })
+    Some(Fact { why, takeaway: Some(takeaway), covers: Some(Restart::BackAsFollower.into()), ..fact })
 }
 
 /// What a power loss or a lost disk has taken from the logs. If that has lost records, their loss names the cause.

@@ -46,8 +46,8 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
     let why = (is_alone && leads_nothing(situation, id)).then(|| say!(Restart::LeadsNothing, broker));
     let fact = if in_sync && is_alone {
         let says = say!(Restart::BackInSync, broker);
-        let lesson = if why.is_some() { lesson::no_leadership(situation, &says) } else { None };
-        Fact { lesson, rule: isr::keeps_leading(situation), ..Fact::outcome(says) }
+        let takeaway = if why.is_some() { lesson::no_leadership(situation, &says) } else { None };
+        Fact { takeaway, rule: isr::keeps_leading(situation), ..Fact::outcome(says) }
     } else {
         let is_follower = is_alone && own.clone().all(|(_, it)| it.leader.is_some_and(|leader| leader != id));
         let says = if is_follower { say!(Restart::BackAsFollower, broker) } else { back() };

@@ -11,8 +11,8 @@ pub fn omit_switched_off(fact: &mut Fact, rules: &Rules) {
     let holds = |statement: &Statement| stated_by(statement.claim).iter().all(|rule| rules.on(*rule));
     fact.rule.take_if(|it| !holds(it));
     fact.why.retain(holds);
-    if let Some(lesson) = &mut fact.lesson {
-        lesson.why.retain(holds);
+    if let Some(takeaway) = &mut fact.takeaway {
+        takeaway.why.retain(holds);
     }
 }
 

@@ -262,8 +262,13 @@ impl<'a> Situation<'a> {
         is_free_play(self.session)
     }
 
+    /// Whether the reader is told that they did the act. A figure's reader has done nothing.
+    pub fn is_readers_own(&self) -> bool {
+        self.audience != Audience::Figure
+    }
+
     pub fn has_tour(&self) -> bool {
-        self.audience != Audience::Figure && self.has_lessons()
+        self.is_readers_own() && self.has_lessons()
     }
 
     /// The time since the act began, in µs.

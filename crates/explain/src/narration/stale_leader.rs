@@ -11,7 +11,7 @@ use view::board::ProcessState;
 use view::problem::loss::Loss;
 
 use super::claim::Statement;
-use super::fact::{Fact, Lesson, Role};
+use super::fact::{Fact, Role, Takeaway};
 use super::removal::{self, Removed};
 use super::situation::Situation;
 use super::tour::run::is_acknowledged;
@@ -65,7 +65,7 @@ fn still_reached(
 }
 
 /// For a loss that steady sending is still feeding. `unaware` says that the producer will never find out.
-pub fn of_ongoing_loss(situation: &Situation<'_>, newest: &Loss, unaware: &Statement) -> Option<Lesson> {
+pub fn of_ongoing_loss(situation: &Situation<'_>, newest: &Loss, unaware: &Statement) -> Option<Takeaway> {
     let (broker, acks) = only_loser(situation.lost.iter().map(|it| &**it))?;
     let (id, name) = (newest.partition?, situation.partition_name(newest.partition?));
     let has_one_partition = situation.lost.iter().all(|it| it.partition == Some(id));
@@ -83,7 +83,7 @@ pub fn of_ongoing_loss(situation: &Situation<'_>, newest: &Loss, unaware: &State
         }
         _ => return None,
     };
-    Some(Lesson { headline, why })
+    Some(Takeaway { headline, why })
 }
 
 /// That such a leader has truncated what it had acknowledged. This also tells of the last records that it lost since the
@@ -108,7 +108,7 @@ pub fn gave_way(situation: &Situation<'_>) -> Option<Fact> {
     let (is_named, acks) = (name.is_some(), acks_of(acks));
     let says = say!(StaleLeader::TruncatedLost, broker = broker.0, records, name, is_named, acks).naming(name.as_ref());
     let why = vec![say!(Loss::LostWithoutWaiting, broker = broker.0, records)];
-    let lesson = Some(Lesson { headline: says.clone(), why: why.clone() });
-    let fact = Fact { why, lesson, ..Fact::new(Role::Harm, says) };
+    let takeaway = Some(Takeaway { headline: says.clone(), why: why.clone() });
+    let fact = Fact { why, takeaway, ..Fact::new(Role::Harm, says) };
     applies.then(|| fact.in_partition(&situation.partition_name(all[0].partition)))
 }

@@ -13,7 +13,7 @@ use view::problem::ProblemKind;
 use view::timeline::act::new_topic;
 
 use super::claim::Traffic;
-use super::fact::{Fact, Lesson, Role};
+use super::fact::{Fact, Role, Takeaway};
 use super::situation::Situation;
 use super::streams::partitions_sent_to;
 use super::{lesson, outage, placement};
@@ -41,15 +41,15 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
     }];
     // *+ topic* also starts a stream to the topic, and that line is the act.
     let mut same_press = situation.acts.newest_first().take_while(|act| act.from.time == situation.act.from.time);
-    let lesson = match same_press.find_map(|act| new_topic(&act.line.command)) {
+    let takeaway = match same_press.find_map(|act| new_topic(&act.line.command)) {
         Some(topic) => {
             let done = situation.cluster().partition_named(&topic, 0).is_some();
-            Some(Lesson { headline: say!(Act::Topic, topic, done), why: vec![says.clone()] })
+            Some(Takeaway { headline: say!(Act::Topic, topic, done), why: vec![says.clone()] })
         }
         None => lesson::price_of_acks(situation)
-            .map(|it| Lesson { headline: it, why: [says.clone()].into_iter().chain(why.clone()).collect() }),
+            .map(|it| Takeaway { headline: it, why: [says.clone()].into_iter().chain(why.clone()).collect() }),
     };
-    Some(Fact { why, lesson, ..Fact::outcome(says) })
+    Some(Fact { why, takeaway, ..Fact::outcome(says) })
 }
 
 /// That the writes go on in partitions with too few in-sync replicas, because only those with acks=all are rejected.

@@ -141,10 +141,10 @@ fn is_of_set_up(record: &SentRecordView) -> bool {
     record.sent_at < 0 && record.mark.is_none()
 }
 
-fn oldest_first(told: &[SentRecordView]) -> Vec<&SentRecordView> {
-    let mut told = Vec::from_iter(told);
-    sort_by_key(&mut told, |record| (record.sent_at, record.act));
-    told
+fn oldest_first(sends: &[SentRecordView]) -> Vec<&SentRecordView> {
+    let mut sends = Vec::from_iter(sends);
+    sort_by_key(&mut sends, |record| (record.sent_at, record.act));
+    sends
 }
 
 fn sent_record(record: &SentRecordView) -> ListedRecord {
@@ -199,8 +199,8 @@ fn sent_record(record: &SentRecordView) -> ListedRecord {
     }
 }
 
-fn destination(board: &Board, told: &[&SentRecordView]) -> Option<Destination> {
-    let last = told.iter().rfind(|record| record.partition.is_some())?;
+fn destination(board: &Board, sends: &[&SentRecordView]) -> Option<Destination> {
+    let last = sends.iter().rfind(|record| record.partition.is_some())?;
     let name = last.partition.clone()?;
     let broker = board.partitions.iter().find(|partition| partition.name == name).and_then(|partition| {
         let replica = partition.replicas.iter().find(|replica| Some(replica.broker) == last.sent_to);
@@ -226,16 +226,16 @@ fn producer_card(board: &Board, producer: &ProducerView, has_problem_of_stream: 
             ..Note::quiet(label!("board.acks", acks = producer.acks)).when(Detail::KnowsAcks)
         }),
     }
-    let told = oldest_first(producer.told.as_deref().unwrap_or_default());
-    let newest_written = told.iter().rposition(|record| record.result == SendResult::Written);
-    for (index, record) in told.iter().enumerate() {
+    let sends = oldest_first(producer.sends.as_deref().unwrap_or_default());
+    let newest_written = sends.iter().rposition(|record| record.result == SendResult::Written);
+    for (index, record) in sends.iter().enumerate() {
         let mut list = |record: &SentRecordView, show: fn(Note) -> Note| {
             let mut listed = sent_record(record);
             if let Some(micros) = producer.latency.filter(|_| newest_written == Some(index)) {
                 listed.timed_result = Some(label!("stage.took", result = listed.result.wordings[0], micros));
             }
             // Only the newest record of the send button has a *Why*. One of the set-up is not listed there.
-            if index + 1 == told.len() || told[index + 1..].iter().all(|later| is_of_set_up(later)) {
+            if index + 1 == sends.len() || sends[index + 1..].iter().all(|later| is_of_set_up(later)) {
                 let (producer, n) = (producer.node.clone(), record.n);
                 listed.result.question = Some(match record.mark {
                     _ if has_problem_of_stream => Question::Problem { about: Concern::Records, node: None },
@@ -254,7 +254,7 @@ fn producer_card(board: &Board, producer: &ProducerView, has_problem_of_stream: 
         let at_risk = SentRecordView { mark: None, safety: Some(Safety::AtRisk), ..(*record).clone() };
         list(&at_risk, |result| result.unless(Detail::Forecasts));
     }
-    card.destination = destination(board, &told);
+    card.destination = destination(board, &sends);
     card
 }
 
@@ -265,13 +265,13 @@ fn option_of(session: &Session, record: &SentRecordView, name: &str) -> Option<S
 }
 
 fn raw_card(session: &Session, board: &Board, client: &RawClientView) -> Option<ClientCard> {
-    let mut told = oldest_first(&client.told);
-    told.retain(|record| !is_of_set_up(record));
-    let last = *told.last()?;
+    let mut sends = oldest_first(&client.sends);
+    sends.retain(|record| !is_of_set_up(record));
+    let last = *sends.last()?;
     let number = |name| option_of(session, last, name).and_then(|text| text.parse::<usize>().ok());
-    let last_batch_start = told.len().saturating_sub(number("count").unwrap_or(1));
+    let last_batch_start = sends.len().saturating_sub(number("count").unwrap_or(1));
     let mut card = card(&client.node, ClientKind::Raw, None);
-    for (index, record) in told.iter().enumerate() {
+    for (index, record) in sends.iter().enumerate() {
         let mut listed = sent_record(record);
         if client.outdated && record.result == SendResult::Failed && record.mark.is_none() {
             listed.result = Note::quiet(label!("stage.failedEarlier"));
@@ -287,7 +287,7 @@ fn raw_card(session: &Session, board: &Board, client: &RawClientView) -> Option<
         card.records.push(listed);
     }
     card.destination =
-        destination(board, &told).map(|it| Destination { broker: it.broker.filter(|_| !client.outdated), ..it });
+        destination(board, &sends).map(|it| Destination { broker: it.broker.filter(|_| !client.outdated), ..it });
     // It has no metadata, and sends wherever the story says.
     let target = last.partition.clone().zip(last.sent_to).filter(|_| !client.outdated);
     card.contacts.extend(target.map(|(partition, broker)| Contact { partition, broker, is_stale: false }));

@@ -200,7 +200,7 @@ fn questions(board: &Board, selection: &Selection) -> Vec<Question> {
 fn about_producer(board: &Board, node: &String, producer: Option<&ProducerView>, all: &mut Vec<Question>) {
     let own = || board.problems.iter().filter(|problem| problem.processes.contains(node)).map(|problem| problem.kind);
     let (told, has_lost) =
-        (producer.and_then(|it| it.told.as_deref()).unwrap_or_default(), own().any(ProblemKind::is_loss));
+        (producer.and_then(|it| it.sends.as_deref()).unwrap_or_default(), own().any(ProblemKind::is_loss));
     all.push(Question::Producer { node: node.clone() });
     if has_lost {
         let is_first = own().next().is_some_and(ProblemKind::is_loss);

@@ -49,7 +49,7 @@ pub fn check_playback(narration: &Narration) {
     let Some(Caption { headline, text, statements: said, .. }) = &narration.while_playing else { return };
     let is_repeat = |index: usize| said[..index].iter().any(|it| it.message == said[index].message);
     assert!(!(0..said.len()).any(is_repeat), "playback says a sentence twice: {said:?}");
-    let mut lessons = narration.caption.statements.iter().filter(|it| matches!(it.claim, Claim::Lesson(_)));
+    let mut lessons = narration.caption.statements.iter().filter(|it| matches!(it.claim, Claim::Experiment(_)));
     assert!(
         lessons.all(|it| headline.contains(&it.message) || text.contains(&it.message)),
         "playback has \"{}\" in place of \"{}\"",

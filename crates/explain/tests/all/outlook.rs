@@ -290,7 +290,7 @@ fn is_accepted(mut clone: Play, before: &PartitionView, acks: &str) -> Option<bo
         }
         // A record may be queued behind an older one, which is then the one that is rejected again and again.
         let producers = clone.board().board.producers;
-        let mut told = producers.iter().filter(|it| it.acks == acks).flat_map(|it| it.told.iter().flatten());
+        let mut told = producers.iter().filter(|it| it.acks == acks).flat_map(|it| it.sends.iter().flatten());
         if told.any(|record| record.refusal == Some("NOT_ENOUGH_REPLICAS")) {
             return Some(false);
         }

@@ -32,16 +32,6 @@ impl Health {
             Health::Healthy
         }
     }
-
-    /// The letter that stands for this health in `TopicView::health`, which has one for each partition.
-    pub fn letter(self) -> char {
-        match self {
-            Health::Healthy => 'w',
-            Health::UnderReplicated => 'u',
-            Health::UnderMinIsr => 'm',
-            Health::NoLeader => 'n',
-        }
-    }
 }
 
 pub fn is_under_replicated(record: &PartitionRegistration) -> bool {

@@ -459,7 +459,7 @@ impl BoardReader<'_> {
                 failed: 0,
                 waiting: 0,
                 controls: None,
-                told: None,
+                sends: None,
                 tally: None,
                 latency: None,
                 state: client_state(slot),

@@ -171,7 +171,7 @@ pub struct RawClientView {
     pub node: String,
     /// The records that this client has sent, each with its result, as in `ProducerView`.
     #[serde(skip)]
-    pub told: Vec<SentRecordView>,
+    pub sends: Vec<SentRecordView>,
     /// A producer has written a record that it sent after this client's last one, so this client's failures are past.
     pub outdated: bool,
 }

@@ -43,14 +43,14 @@ pub fn annotate(board: &mut Board, history: &History, clock: Clock, brief_produc
     for (client, sender) in &world.truth.senders {
         let marked = reader.marked_batches(sender);
         if let Some(view) = board.producers.iter_mut().find(|it| cluster.client_named(&it.node) == Some(*client)) {
-            view.told = Some(reader.sent_records(*client, sender, &marked, brief_producers.contains(&view.node)));
+            view.sends = Some(reader.sent_records(*client, sender, &marked, brief_producers.contains(&view.node)));
         } else if cluster
             .slot(NodeId::Client(*client))
             .is_some_and(|it| !matches!(it.config.process, ProcessConfig::Producer(_)))
         {
             let node = name::node(cluster, NodeId::Client(*client));
-            let told = reader.sent_records(*client, sender, &marked, false);
-            board.raw_clients.get_or_insert_default().push(RawClientView { node, told, outdated: false });
+            let sends = reader.sent_records(*client, sender, &marked, false);
+            board.raw_clients.get_or_insert_default().push(RawClientView { node, sends, outdated: false });
         }
         for (batch, mark) in marked {
             if mark == RecordMark::Lost {
@@ -60,14 +60,14 @@ pub fn annotate(board: &mut Board, history: &History, clock: Clock, brief_produc
     }
     let mut newest_written = None;
     for producer in &board.producers {
-        for told in producer.told.as_deref().unwrap_or_default() {
-            if told.result == SendResult::Written {
-                newest_written = newest_written.max(Some(told.sent_at));
+        for send in producer.sends.as_deref().unwrap_or_default() {
+            if send.result == SendResult::Written {
+                newest_written = newest_written.max(Some(send.sent_at));
             }
         }
     }
     for client in board.raw_clients.as_deref_mut().unwrap_or_default() {
-        client.outdated = newest_written > client.told.last().map(|it| it.sent_at);
+        client.outdated = newest_written > client.sends.last().map(|it| it.sent_at);
     }
     for partition in &mut board.partitions {
         let id = cluster.partition_named(&partition.topic, partition.partition);

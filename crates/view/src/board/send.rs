@@ -19,8 +19,8 @@ pub struct NamedSend {
 /// The sends since `begin` that have a single record or a lost one, among those that the producers still list.
 pub(crate) fn named_sends(producers: &[ProducerView]) -> Vec<NamedSend> {
     let mut all = Vec::new();
-    for told in producers.iter().flat_map(|producer| &producer.told) {
-        let records = Vec::from_iter(told.iter().filter(|record| record.sent_at >= 0));
+    for sends in producers.iter().flat_map(|producer| &producer.sends) {
+        let records = Vec::from_iter(sends.iter().filter(|record| record.sent_at >= 0));
         for (index, first) in records.iter().enumerate() {
             if records[..index].iter().any(|earlier| earlier.act == first.act) {
                 continue;

@@ -196,9 +196,7 @@ impl<'a> VisiblePartitions<'a> {
                 visible.topics.push(TopicView::named(image.topic_name(id.topic)));
             }
             let topic = visible.topics.last_mut().expect("the topic of this partition was added");
-            let health = Health::of(record, &config, version);
-            topic.count(health);
-            let matches_filters = (!viewport.unhealthy_only || health != Health::Healthy)
+            let matches_filters = (!viewport.unhealthy_only || Health::of(record, &config, version) != Health::Healthy)
                 && (viewport.name_filter.is_empty()
                     || name::partition(Some(image), *id).contains(&viewport.name_filter));
             let mut row = None;
@@ -226,21 +224,7 @@ impl<'a> VisiblePartitions<'a> {
 
 impl TopicView {
     fn named(name: Option<&Arc<str>>) -> TopicView {
-        TopicView {
-            name: name.map(ToString::to_string).unwrap_or_default(),
-            matching: 0,
-            no_leader: 0,
-            under_min_isr: 0,
-            under_replicated: 0,
-            health: String::new(),
-        }
-    }
-
-    fn count(&mut self, health: Health) {
-        self.no_leader += u32::from(health == Health::NoLeader);
-        self.under_min_isr += u32::from(health == Health::UnderMinIsr);
-        self.under_replicated += u32::from(health == Health::UnderReplicated);
-        self.health.push(health.letter());
+        TopicView { name: name.map(ToString::to_string).unwrap_or_default(), matching: 0 }
     }
 
     fn is_expanded(&self, viewport: &Viewport) -> bool {

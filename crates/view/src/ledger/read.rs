@@ -159,7 +159,7 @@ impl<'a> LedgerReader<'a> {
             acks: facts::acks(world, id.producer, batch).map_or_else(String::new, acks),
             sent_at: self.clock.time(entry.sent_at),
             attempts: batch.map_or(0, |batch| batch.attempts),
-            told: self.producer_result(batch.and_then(|batch| batch.result), entry.sent_at, index_in_batch),
+            result: self.producer_result(batch.and_then(|batch| batch.result), entry.sent_at, index_in_batch),
             fate: fate(entry.fate),
             transaction: entry.transaction.map(|outcome| outcome.name().into()),
             failure: batch.and_then(|batch| world.truth.causes.failure_of(batch)).map(|failed| LedgerFailure {

@@ -61,20 +61,6 @@ fn a_small_board_is_whole_and_a_large_one_is_paginated() {
 }
 
 #[test]
-fn a_paginated_board_summarises_the_health_of_each_topic() {
-    let (mut session, end) = at_end(LARGE);
-    let board = session.board(end, &Viewport::default());
-    let [a, b, c] = &board.topics[..] else { panic!("three topics") };
-    // Broker 3 is fenced: it was in every ISR of a and in some of b, and alone in that of c.
-    // `health` has a letter per partition: `u` is under-replicated, `w` healthy, and `n` has no leader.
-    assert_eq!(a.health, "u".repeat(60));
-    assert_eq!((a.under_replicated, a.under_min_isr, a.no_leader), (60, 0, 0));
-    assert_eq!((b.health.len(), b.matching), (4, 4));
-    assert!(b.under_replicated >= 1 && b.health.contains('w'), "{b:?}");
-    assert_eq!((c.health.as_str(), c.no_leader), ("n", 1));
-}
-
-#[test]
 fn a_filter_expands_topics_and_numbers_only_the_matching_rows() {
     let (mut session, end) = at_end(LARGE);
     let filtered = |name: &str, unhealthy_only| Viewport {

@@ -65,7 +65,7 @@ fn an_acks_1_record_lies_on_one_broker_and_is_lost_when_the_next_leader_lacks_it
 
     let told = at_caption(&mut session, "told");
     let row = of_key(&told, "m1");
-    assert!(matches!(row.told, ProducerResult::Acknowledged { offset: 1, .. }), "{:?}", row.told);
+    assert!(matches!(row.result, ProducerResult::Acknowledged { offset: 1, .. }), "{:?}", row.result);
     assert_eq!((row.fate, row.readable, row.committed_at), (Fate::Uncommitted, false, None));
     assert_eq!((held(row), row.places[0].epoch), (vec![(1, false)], 0));
 
@@ -142,12 +142,12 @@ fn a_lost_answer_gives_a_stored_failure_or_with_a_retry_a_duplicate() {
         row.expect("it was sent")
     };
     let failed = of("once", 1);
-    assert!(matches!(&failed.told, ProducerResult::Failed { error, .. } if error == "NETWORK_EXCEPTION"));
+    assert!(matches!(&failed.result, ProducerResult::Failed { error, .. } if error == "NETWORK_EXCEPTION"));
     assert_eq!((failed.fate, failed.attempts, &failed.once_with), (Fate::Committed, 1, &None));
     let again = of("again", 1);
     let offsets: Vec<i64> = again.places.iter().filter(|place| place.holds).map(|place| place.offset).collect();
     assert_eq!((offsets, again.attempts), (vec![4, 5], 2));
-    assert!(matches!(again.told, ProducerResult::Acknowledged { offset: 5, .. }));
+    assert!(matches!(again.result, ProducerResult::Acknowledged { offset: 5, .. }));
     assert_eq!(as_text(again.once_with.as_ref().unwrap()), ["enable.idempotence=true"]);
     assert_eq!(end.counts.duplicated, 1);
 }
@@ -157,7 +157,7 @@ fn an_acks_0_record_sent_to_a_follower_is_lost_unnoticed() {
     let mut session = shipped("acks_0_producer_never_knows");
     let sent = at_caption(&mut session, "sent-wrong");
     let row = of_key(&sent, "r2");
-    assert!(matches!(row.told, ProducerResult::Unasked { after: 5_000, .. }), "{:?}", row.told);
+    assert!(matches!(row.result, ProducerResult::Unasked { after: 5_000, .. }), "{:?}", row.result);
     assert_eq!(row.fate, Fate::Waiting, "it is on its way");
 
     let end = at_end(&mut session);
@@ -178,7 +178,7 @@ fn a_deposed_leader_loses_acknowledged_and_timed_out_records() {
     let expected = LossCause::DeposedLeader { appended_by: 1, leader: 2, epoch: 1 };
     assert_eq!((cause(of("z2")), cause(of("z3"))), (&expected, &expected));
     assert_eq!(kept_with(of("z2")), ["acks=all"]);
-    assert!(matches!(&of("z3").told, ProducerResult::Failed { error, .. } if error == "REQUEST_TIMED_OUT"));
+    assert!(matches!(&of("z3").result, ProducerResult::Failed { error, .. } if error == "REQUEST_TIMED_OUT"));
     assert!(!of("z3").loss.as_ref().unwrap().promised && kept_with(of("z3")).is_empty());
 }
 
@@ -186,7 +186,7 @@ fn a_deposed_leader_loses_acknowledged_and_timed_out_records() {
 fn a_rejected_record_is_not_stored_and_nothing_is_lost() {
     let end = at_end(&mut shipped("min_isr_refuses_before_the_append"));
     let row = of_key(&end, "k2");
-    assert!(matches!(&row.told, ProducerResult::Failed { error, .. } if error == "NOT_ENOUGH_REPLICAS"));
+    assert!(matches!(&row.result, ProducerResult::Failed { error, .. } if error == "NOT_ENOUGH_REPLICAS"));
     assert_eq!((row.fate, &row.loss, row.places.len()), (Fate::NotStored, &None, 0));
     assert_eq!((end.counts.not_stored, end.counts.lost), (2, 0), "k2 and the raw request");
 }
@@ -377,7 +377,7 @@ fn a_record_s_offset_is_the_one_in_the_log_when_batches_interleave() {
         session.board(ledger.position, &Viewport { records: ALL_RECORDS, open_partitions, ..Viewport::default() });
     let stored = Vec::from_iter(board.partitions.iter().flat_map(|partition| &partition.replicas[0].records));
     assert_eq!(stored.len(), 12);
-    let told = board.producers[0].told.as_ref().unwrap();
+    let told = board.producers[0].sends.as_ref().unwrap();
     for record in stored {
         let row = of_key(&ledger, record.key.as_ref().unwrap());
         assert_eq!((row.places[0].offset, row.copies[0].offset), (record.offset, Some(record.offset)), "{row:?}");

@@ -44,7 +44,7 @@ fn a_rejected_record_stays_between_its_tries_and_goes_once_it_is_appended() {
 
     let board = after(&format!("{refused}start b2\nrun until shop acknowledged=2 max=30s"));
     assert_eq!(board.partitions[0].refused, None);
-    assert_eq!(board.producers[0].told.as_ref().unwrap()[1].refusal, None);
+    assert_eq!(board.producers[0].sends.as_ref().unwrap()[1].refusal, None);
 }
 
 #[test]

@@ -36,7 +36,7 @@ fn log(board: &Board, replica: usize) -> Vec<String> {
 }
 
 fn at_producer(board: &Board) -> Vec<String> {
-    board.producers[0].told.iter().flatten().map(|it| label(&it.name, it.mark)).collect()
+    board.producers[0].sends.iter().flatten().map(|it| label(&it.name, it.mark)).collect()
 }
 
 fn at_consumer(board: &Board) -> Vec<String> {
@@ -73,7 +73,7 @@ fn a_lost_record_stays_marked_when_its_offset_is_reused_and_its_last_copy_is_cut
 
     let board = after(&format!("{loss}start b1\nproduce orders value=v count=20 from=shop\nrun 20s"));
     assert_eq!(at_producer(&board)[..2], ["B:Lost", "P"]);
-    assert_eq!(board.producers[0].told.as_ref().unwrap()[0].result, SendResult::Written);
+    assert_eq!(board.producers[0].sends.as_ref().unwrap()[0].result, SendResult::Written);
     assert_eq!(at_consumer(&board)[0], "B:Missed");
     let lost = &board.partitions[0].lost.as_ref().unwrap()[..];
     assert!(matches!(lost, [one] if one.name == "B" && one.offset == 1), "{lost:?}");
@@ -101,7 +101,7 @@ fn only_the_record_that_was_overtaken_is_reordered() {
 #[test]
 fn a_rejected_record_is_retrying_from_its_rejection_on_and_its_attempts_are_counted() {
     let last = |lines: &str| {
-        let told = after(lines).producers[1].told.clone().unwrap().pop().unwrap();
+        let told = after(lines).producers[1].sends.clone().unwrap().pop().unwrap();
         (told.result, told.attempts)
     };
     // `hold` keeps the producer's messages to broker 1 back, `step` lets one through, and `release` ends the hold.
@@ -129,7 +129,7 @@ fn a_raw_clients_failure_is_outdated_once_a_later_record_is_written() {
     let (sent, written) = ("produce orders k from=shop\n", "produce orders k from=shop\nrun 1s\n");
     let is_outdated = |lines: &[&str]| {
         let clients = after(&format!("settle\nbegin\n{}", lines.concat())).raw_clients.unwrap();
-        assert_eq!(clients[0].told[0].result, SendResult::Failed);
+        assert_eq!(clients[0].sends[0].result, SendResult::Failed);
         clients[0].outdated
     };
     assert!(!is_outdated(&[refused]));

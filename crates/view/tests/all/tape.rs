@@ -146,8 +146,8 @@ fn a_brief_producer_lists_its_newest_record_and_all_that_are_in_trouble() {
     for acks in ["1", "all"] {
         let mut view = busy(acks, "crash b1\nrun 1s\ncrash b2\nrun 11s");
         for full in boards_every(300_000, &mut view) {
-            let all = full.producers[0].told.clone().unwrap();
-            let few = view.board(full.position, &brief).producers.remove(0).told.unwrap();
+            let all = full.producers[0].sends.clone().unwrap();
+            let few = view.board(full.position, &brief).producers.remove(0).sends.unwrap();
             let in_trouble = Vec::from_iter(all.iter().filter(is_troubled));
             assert_eq!(Vec::from_iter(few.iter().filter(is_troubled)), in_trouble);
             assert_eq!(few.last(), all.last());

@@ -121,7 +121,7 @@ export function freePlaySchedule(
 }
 
 const countWaiting = ({ producers }: Board): number =>
-  producers.flatMap(({ told = [] }) => told).filter(({ result }) => result === 'waiting').length;
+  producers.flatMap(({ sends = [] }) => sends).filter(({ result }) => result === 'waiting').length;
 
 /**
  * How many times faster than its schedule free play runs. The engine says when there is nothing new to watch. A send

@@ -59,7 +59,7 @@ export function acksInUse(board: Board | undefined): Acks | undefined {
   if (board?.sending) return board.sending.acks;
   if (board?.freePlay) return board.freePlay.acks ?? undefined;
   // A result's `act` is the position at which its record was sent.
-  const lastSendPosition = ({ told: results = [] }: Board['producers'][number]) => results.at(-1)?.act ?? 0;
+  const lastSendPosition = ({ sends = [] }: Board['producers'][number]) => sends.at(-1)?.act ?? 0;
   const acks = board?.producers.toSorted((a, b) => lastSendPosition(b) - lastSendPosition(a))[0]?.acks;
   return (['0', '1', 'all'] as const).find((value) => value === acks);
 }

@@ -17,7 +17,7 @@ function delivers(c, from = 'shop', meanwhile, topic = 'payments') {
   c.do(`produce ${topic} key=probe partition=0 from=${from}`);
   meanwhile?.();
   // A send that has timed out may be stored too.
-  if (!c.until(() => recordOf(c, 'probe')?.told.kind === 'acknowledged')) return false;
+  if (!c.until(() => recordOf(c, 'probe')?.result.kind === 'acknowledged')) return false;
   c.do('run 1s');
   return (
     recordOf(c, 'probe')?.fate === 'committed' && recordOf(c, 'probe')?.places.filter(({ holds }) => holds).length === 1
@@ -285,11 +285,11 @@ export const CLIENT_INCIDENTS = {
       c.do('produce payments key=early partition=0 from=shop', 'run 1s');
       c.end('power-loss', broker);
       c.do('produce payments key=late partition=0 from=shop', 'run 5s');
-      assert.notEqual(recordOf(c, 'late')?.told.kind, 'acknowledged');
+      assert.notEqual(recordOf(c, 'late')?.result.kind, 'acknowledged');
       return {
         values: { broker },
         byHand: { 'shorten-timeout': () => c.do('producer quick request.timeout.ms=6000') },
-        isCured: () => delivers(c, 'quick') && c.until(() => recordOf(c, 'late')?.told.kind === 'acknowledged'),
+        isCured: () => delivers(c, 'quick') && c.until(() => recordOf(c, 'late')?.result.kind === 'acknowledged'),
       };
     },
   },

@@ -6,7 +6,7 @@ use view::problem::ProblemKind;
 
 use super::{Forecast, Headline, MAX_SENTENCES};
 use crate::narration::claim::{Claim, Record, Traffic, Trait};
-use crate::narration::fact::{Fact, Lesson, Role};
+use crate::narration::fact::{Fact, Role, Takeaway};
 
 /// How many facts can have a sentence each: one in the headline, and the others in the text.
 const MAX_FACTS: usize = 1 + MAX_SENTENCES;
@@ -100,8 +100,8 @@ pub(super) fn choose_headline(mut facts: Vec<Fact>) -> (Headline, Vec<Fact>) {
     let act =
         facts.iter().position(|it| may_precede && it.is_act && it.role == Role::Outcome).map(|it| facts.remove(it));
     let mut lead = facts.remove(lead_among(&facts));
-    let lesson = take_lesson(&mut lead, &facts);
-    (Headline { act, lead, lesson }, facts)
+    let takeaway = take_takeaway(&mut lead, &facts);
+    (Headline { act, lead, takeaway }, facts)
 }
 
 /// The gravest of the facts, which are sorted by role, with two exceptions. Some outcomes go before an outage, as long as
@@ -133,8 +133,8 @@ fn is_watched(outcome: &Fact) -> bool {
         || outcome.why.iter().chain([&outcome.says]).any(|it| it.claim.is(Trait::UnusualElection))
 }
 
-/// A lesson is drawn only if no trouble needs the reader's attention. A harm's lesson bears a secondary one.
-fn take_lesson(lead: &mut Fact, rest: &[Fact]) -> Option<Lesson> {
+/// A takeaway is told only if no trouble needs the reader's attention. A harm's takeaway bears a secondary one.
+fn take_takeaway(lead: &mut Fact, rest: &[Fact]) -> Option<Takeaway> {
     let rivals = if lead.role == Role::Harm { Role::Outage } else { Role::Secondary };
-    lead.lesson.take().filter(|_| !rest.iter().any(|fact| fact.is_required() && fact.role <= rivals))
+    lead.takeaway.take().filter(|_| !rest.iter().any(|fact| fact.is_required() && fact.role <= rivals))
 }

@@ -92,7 +92,7 @@ impl<'a> Text<'a> {
 
     /// Fills the places that the first reason, the troubles and the timer have left.
     fn add_optional(&mut self, has_reason: bool, further_reasons: Vec<&'a Statement>) {
-        let (Headline { act, lead, lesson }, rest) = (self.headline, self.rest);
+        let (Headline { act, lead, takeaway }, rest) = (self.headline, self.rest);
         let has_timer = self.sentences.iter().any(|(part, _)| *part == Part::Timer);
         let reasons_of_troubles = self.reasons_of_troubles();
         // A producer that can't find the new leader has no timer, so what it is waiting for takes that place.
@@ -104,9 +104,9 @@ impl<'a> Text<'a> {
         }
         // An outcome that has missed the headline says more than a further reason, except a lesson's. A lesson names
         // the faults that matter, so an act that is no longer news would only repeat one.
-        let others = rest.iter().filter(|it| !(it.is_trouble() || it.is_act && lesson.is_some()));
-        let others = act.iter().filter(|_| lesson.is_some()).chain(others);
-        if lesson.is_some() {
+        let others = rest.iter().filter(|it| !(it.is_trouble() || it.is_act && takeaway.is_some()));
+        let others = act.iter().filter(|_| takeaway.is_some()).chain(others);
+        if takeaway.is_some() {
             self.add(Part::Reason, further_reasons.clone(), USUAL_SENTENCES);
         }
         self.add(Part::Other, others.clone().filter(|it| it.role == Role::Outcome).map(|it| &it.says), USUAL_SENTENCES);

@@ -17,7 +17,7 @@ use view::problem::health::is_unregistered;
 use view::problem::wait::Obstacle;
 
 use crate::narration::claim::{Act, Claim, Detail, Shared, Statement};
-use crate::narration::fact::{Fact, Gist, Lesson, Role};
+use crate::narration::fact::{Fact, Gist, Role, Takeaway};
 use crate::narration::situation::Situation;
 use crate::narration::{election, isr, placement, rack, streams, wait};
 use crate::problem;
@@ -56,7 +56,7 @@ pub fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>
     let faults = (outcome.is_none() && !has_own_cause)
         .then(|| problem::causes(world, &faults_behind(situation, problem)))
         .flatten();
-    let lesson = faults.map(|it| Lesson {
+    let takeaway = faults.map(|it| Takeaway {
         headline: says.clone(),
         why: [Statement::new(Shared::Faults, it)].into_iter().chain(why.clone()).collect(),
     });
@@ -79,7 +79,7 @@ pub fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>
     let gives_way =
         is_old || matches!(problem.kind, DeadFollower | Blocked) || problem.obstacle() == Some(Obstacle::Follower);
     let gist = gist(situation, problem, has_harm).map(|says| Gist { says, why: why.clone() });
-    Fact { why, lesson, gist, waits, gives_way, partition: name, ..Fact::new(Role::Outage, says) }.with_signs(signs)
+    Fact { why, takeaway, gist, waits, gives_way, partition: name, ..Fact::new(Role::Outage, says) }.with_signs(signs)
 }
 
 fn detail(situation: &Situation<'_>, problem: &Problem) -> Option<Detail> {

@@ -35,7 +35,9 @@ pub fn fact(situation: &Situation<'_>, record: &SentRecord, partition: &Partitio
     };
     if record.holders.len() == 1 && is_leader_cut_off(situation, partition) {
         let only = say!(Record::Holders, brokers = record.holders, name);
-        return Fact::outcome(say!(Record::LeaderCutOff, acks)).because([only]).with_signs(&[Controller]);
+        return Fact::outcome(say!(Record::LeaderCutOff, acks, is_yours = situation.is_readers_own()))
+            .because([only])
+            .with_signs(&[Controller]);
     }
     if partition.under_min_isr && situation.min_isr_holds_high_watermark() {
         return Fact::outcome(place).because([say!(Record::StandsStill)]);

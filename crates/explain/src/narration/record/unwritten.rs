@@ -55,13 +55,17 @@ pub fn fact(situation: &Situation<'_>, record: &SentRecord, leader: Option<i32>)
     }
     if let Some(Request { broker, is_late, response, limit }) = former {
         if response.is_some() || !is_late && responds(situation, record, broker) {
-            return Fact::outcome(say!(Record::SentAstray, broker));
+            return Fact::outcome(say!(Record::SentAstray, broker, is_yours = situation.is_readers_own()));
         }
-        // The timer's sentence has the timeout too.
-        let why = stranded.into_iter().chain((!situation.has_timer()).then_some(limit)).chain(cause);
-        return Fact { waits: true, ..Fact::outcome(say!(Record::AtFormerLeader, broker)) }
-            .because(why)
-            .with_signs(&[Producer]);
+        // The sentences about a timer and about a silent broker have the timeout too.
+        let has_limit = situation.has_timer() || stranded.as_ref().is_some_and(|it| it.claim == Shared::Silence.into());
+        let why = stranded.into_iter().chain((!has_limit).then_some(limit)).chain(cause);
+        return Fact {
+            waits: true,
+            ..Fact::outcome(say!(Record::AtFormerLeader, broker, is_yours = situation.is_readers_own()))
+        }
+        .because(why)
+        .with_signs(&[Producer]);
     }
     // With acks=0, the producer is done with the request, so the record will never be sent to the new leader.
     if record.state.is_acknowledged()
@@ -69,16 +73,16 @@ pub fn fact(situation: &Situation<'_>, record: &SentRecord, leader: Option<i32>)
         && leader.is_some_and(|leader| leader != broker)
     {
         let why = say!(Record::SentOnce, acks = acks_of(record.acks));
-        return Fact::outcome(say!(Record::SentAstray, broker)).because([why]);
+        return Fact::outcome(say!(Record::SentAstray, broker, is_yours = situation.is_readers_own())).because([why]);
     }
     let blocked = leader.and_then(|leader| obstacle_to(situation, record, leader));
     let is_behind = is_behind_held_up_batch(situation, record) == Some(true);
     let says = if is_late || blocked.is_some() || is_behind {
-        say!(Record::NotWrittenYet)
+        say!(Record::NotWrittenYet, is_yours = situation.is_readers_own())
     } else if lacks_leader(situation.cluster(), record) {
         say!(Record::LooksForLeader)
     } else {
-        say!(Record::SetsOut)
+        say!(Record::SetsOut, is_yours = situation.is_readers_own())
     };
     let rejection = record.batch.as_ref().and_then(|batch| batch.error_response).map(|it| match it.error {
         error if error.is_invalid_metadata() => say!(Record::TurnedAway),

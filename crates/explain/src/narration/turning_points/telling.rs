@@ -12,7 +12,7 @@ use view::problem::ProblemKind;
 use super::TurningPoint;
 use super::occasion::Occasion;
 use crate::narration::claim::{
-    Claim, Lesson, Loss, Partition, Record, Removal, Restart, Rule, StaleLeader, Statement, Traffic, Trait,
+    Claim, Experiment, Loss, Partition, Record, Removal, Restart, Rule, StaleLeader, Statement, Traffic, Trait,
 };
 use crate::narration::fact::Fact;
 use crate::narration::situation::Situation;
@@ -175,11 +175,14 @@ fn tells(occasion: Occasion, claim: Claim) -> bool {
         Occasion::Isr => {
             matches!(claim, Claim::Partition(LeftIsr | LeftIsrs | JoinedIsr | AllInSync | Partition::UnderMinIsr))
                 || matches!(claim, Claim::Restart(Restart::BackInSync | Restart::AreBack))
-                || claim == Lesson::Recovered.into()
+                || claim == Experiment::Recovered.into()
         }
         Occasion::WaitEnd => {
             matches!(claim, Claim::Record(Record::Safe | Record::SafeNow | Record::SafeAfterRetry))
-                || matches!(claim, Claim::Lesson(Lesson::Recovered | Lesson::NothingLostNow | Lesson::Waited))
+                || matches!(
+                    claim,
+                    Claim::Experiment(Experiment::Recovered | Experiment::NothingLostNow | Experiment::Waited)
+                )
                 || claim == Traffic::Waited.into()
         }
         Occasion::Station | Occasion::Check | Occasion::End => false,
@@ -193,7 +196,7 @@ pub fn is_about(one: Claim, other: Claim) -> bool {
     one == other
         || is_wait(one) && is_wait(other)
         || events.into_iter().any(|it| tells(it, one) && tells(it, other))
-        || (one, other) == (Lesson::Recovered.into(), Restart::BackInSync.into())
+        || (one, other) == (Experiment::Recovered.into(), Restart::BackInSync.into())
 }
 
 fn is_outage(claim: Claim) -> bool {

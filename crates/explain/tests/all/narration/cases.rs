@@ -31,7 +31,7 @@ fn a_failed_send_that_is_committed_later_is_not_called_safe() {
     user.assert_last_caption("The send of record D failed, yet consumers can now read it. |");
     assert!(!user.captions.concat().contains("safe"), "{:#?}", user.captions);
     let board = user.view.board(user.position, &Default::default());
-    assert_eq!(board.producers[0].told.as_ref().unwrap().last().unwrap().mark, Some(RecordMark::Stored));
+    assert_eq!(board.producers[0].sends.as_ref().unwrap().last().unwrap().mark, Some(RecordMark::Stored));
 }
 
 #[test]

@@ -451,7 +451,7 @@ impl Checker<'_> {
             Claim::Misplacement(it) => self.of_misplacement(it, message),
             Claim::Application(it) => self.of_application(it, message),
             Claim::Traffic(it) => self.of_traffic(it, message),
-            Claim::Lesson(it) => self.of_lesson(it, message),
+            Claim::Experiment(it) => self.of_lesson(it, message),
             Claim::Wait(it) => self.of_wait(it, message),
             Claim::Placement(it) => self.of_placement(it, message),
             Claim::Capacity(it) => self.of_capacity(it, message),

@@ -24,7 +24,7 @@ fn after_a_failover_a_record_with_other_acks_goes_straight_to_the_new_leader() {
         user.acts("crash b1", 12).acts("start b1", 5).sends("0", acks, 3);
         let board = user.view.board(user.position, &Default::default());
         let producer = board.producers.iter().find(|producer| producer.acks == acks).unwrap();
-        let record = producer.told.as_ref().unwrap().last().unwrap();
+        let record = producer.sends.as_ref().unwrap().last().unwrap();
         assert_eq!((record.sent_to, record.attempts, record.refusal), (Some(2), 1, None), "acks={acks}");
     }
 }

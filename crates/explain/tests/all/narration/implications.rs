@@ -2,7 +2,9 @@
 
 use explain::Arg;
 use explain::narration::claim::Loss::{MoreLost, RecordLost, RecordsLost};
-use explain::narration::claim::{Act, Claim, Lesson, Partition, Removal, Restart, Shared, Statement, Traffic, Wait};
+use explain::narration::claim::{
+    Act, Claim, Experiment, Partition, Removal, Restart, Shared, Statement, Traffic, Wait,
+};
 use replication::base::id::{BrokerId, NodeId};
 use replication::message::Purpose;
 use simulation::network::Path;
@@ -35,7 +37,7 @@ fn implies_truth(checker: &Checker<'_>, Statement { claim, message, .. }: &State
         Claim::Shared(Shared::Silence) if is_about_writes(checker) => {
             checker.board.producers.iter().any(|it| Some(&it.node) == word(message, "client").as_ref())
         }
-        Claim::Lesson(Lesson::OneNewLeader) => {
+        Claim::Experiment(Experiment::OneNewLeader) => {
             let mut others = partitions.iter().filter(|(name, _)| Some(name) != named.as_ref());
             others.all(|(_, it)| it.leader == it.replicas.first().copied())
         }

@@ -34,12 +34,13 @@ pub fn omissions(checker: &Checker<'_>) -> Vec<String> {
     let untold = required.iter().filter(|(_, words)| !words.iter().any(|word| caption.contains(word)));
     let mut all = Vec::from_iter(untold.map(|(what, _)| *what));
     // These are part of a sentence, or need room that is only left in a caption with few things to tell.
-    let is_committed = |row: &&LedgerRow| row.acks == "all" && matches!(row.told, ProducerResult::Acknowledged { .. });
+    let is_committed =
+        |row: &&LedgerRow| row.acks == "all" && matches!(row.result, ProducerResult::Acknowledged { .. });
     if checker.harmed().iter().any(is_committed) && !checker.narration.is_loss_ongoing {
         all.extend((!caption.contains("committed with acks=all")).then_some("a loss of committed records"));
     }
     let was_acknowledged_early =
-        |row: &&LedgerRow| row.acks == "1" && matches!(row.told, ProducerResult::Acknowledged { .. });
+        |row: &&LedgerRow| row.acks == "1" && matches!(row.result, ProducerResult::Acknowledged { .. });
     let leads_with_loss = checker.narration.caption.of_headline().iter().any(|it| {
         matches!(it.claim, Claim::Loss(_) | Claim::Problem(ProblemKind::Lost)) && it.claim != Loss::Restored.into()
     });
@@ -197,7 +198,7 @@ fn contradictions(checker: &Checker<'_>, caption: &str) -> Vec<String> {
     let is_rejected = caption.split(". ").any(|it| it.starts_with("Writes") && it.contains("being rejected"));
     expect("being rejected", !is_rejected || board.sending.as_ref().is_none_or(|it| it.acks == "all"));
     let card = narration.record.as_ref().and_then(|sent| {
-        board.producers.iter().find(|it| it.node == sent.producer)?.told.as_ref()?.iter().find(|it| it.n == sent.n)
+        board.producers.iter().find(|it| it.node == sent.producer)?.sends.as_ref()?.iter().find(|it| it.n == sent.n)
     });
     if let Some(card) = card {
         let (record, is_done) =

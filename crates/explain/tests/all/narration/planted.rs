@@ -165,7 +165,7 @@ fn a_callout_points_at_something_else() {
 
 #[test]
 fn a_record_is_on_its_way_while_nothing_travels() {
-    let said = message("narration-sets-out", []);
+    let said = message("narration-sets-out", [("is_yours", Arg::Bool(true))]);
     at("a_producer_looks_for_the_leader", 18_400).finds_false(Record::SetsOut, said, &[Record::LooksForLeader.into()]);
 }
 

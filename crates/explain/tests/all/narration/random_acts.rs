@@ -525,7 +525,7 @@ pub fn keeps_its_promise(mut view: SessionView, position: u64, suggestion: &Sugg
             };
             // With acks=0, a record on a broken link has left its producer for good, so waiting doesn't keep it either.
             let is_stuck =
-                |row: &LedgerRow| row.fate == Fate::Waiting && matches!(row.told, ProducerResult::Unasked { .. });
+                |row: &LedgerRow| row.fate == Fate::Waiting && matches!(row.result, ProducerResult::Unasked { .. });
             let stuck = waiting.ledger(usize::MAX).rows.into_iter().filter(is_stuck).map(|row| (row.producer, row.n));
             // Nor is it a fault that a broker was unregistered.
             let has_registered =

@@ -46,7 +46,7 @@ fn it_loses_records_and_recovers_whenever_it_is_isolated_and_however_long() {
         with_all.seek(end);
         let rows = with_all.ledger(usize::MAX).rows;
         let mut acknowledged =
-            rows.iter().filter(|it| matches!(it.told, view::ledger::ProducerResult::Acknowledged { .. }));
+            rows.iter().filter(|it| matches!(it.result, view::ledger::ProducerResult::Acknowledged { .. }));
         assert!(acknowledged.clone().count() > 100, "seed {seed}");
         assert!(acknowledged.all(|it| it.fate != view::ledger::Fate::Lost), "seed {seed}");
         assert!(rows.iter().any(|it| it.attempts > 1), "seed {seed}: the producer has not retried");

@@ -17,7 +17,7 @@ pub fn check(visitor: &mut Visitor, before: &Board, suggestion: &Suggestion) {
     let (old, new) = (&before.partitions[0], &now.partitions[0]);
     let (old_tally, tally) = (before.tally.as_ref().unwrap().states, now.tally.as_ref().unwrap().states);
     let record = ledger.rows.iter().max_by_key(|row| row.sent_at).unwrap();
-    let is_acknowledged = matches!(record.told, ProducerResult::Acknowledged { .. });
+    let is_acknowledged = matches!(record.result, ProducerResult::Acknowledged { .. });
     let holders = Vec::from_iter(record.copies.iter().filter(|it| it.offset.is_some()).map(|it| it.broker));
     let fetches = now.messages.iter().filter(|it| it.kind == MessageKind::Fetch).count();
     let is_in_sender = visitor.view.session().delay_place() == DelayPlace::Sender;
@@ -40,13 +40,13 @@ pub fn check(visitor: &mut Visitor, before: &Board, suggestion: &Suggestion) {
         "acknowledge-early" => visitor.is_paused && is_acknowledged && is_at_leader_only,
         "lose-record" => has_failed_over && epoch(&now) > epoch(before) && record.fate == Fate::Lost && tally.lost == 1,
         "restart-after-loss" => has_truncated() && is_whole && holders.is_empty(),
-        "await-acknowledgement" => visitor.is_paused && record.told == ProducerResult::Nothing && is_at_leader_only,
+        "await-acknowledgement" => visitor.is_paused && record.result == ProducerResult::Nothing && is_at_leader_only,
         "retry" => has_failed_over && is_safe && record.attempts > 1 && tally.lost == 1,
         "restart-after-retry" => has_truncated() && is_whole && holders.len() == 3 && tally.lost == 1,
         // The leader waits for replica.lag.time.max.ms, 30 s.
         "drop-follower" => is_safe && new.isr.len() == 2 && record.committed_at.unwrap() - record.sent_at > 29_000_000,
         "shrink-isr" => new.isr == [new.leader.unwrap()] && new.under_min_isr,
-        "reject" => visitor.is_paused && record.told == ProducerResult::Nothing && log_ends(new) == log_ends(old),
+        "reject" => visitor.is_paused && record.result == ProducerResult::Nothing && log_ends(new) == log_ends(old),
         "repair" => is_safe && is_whole && holders.len() == 3 && tally.lost == 1,
         "keep-sending" => is_sending_with("all") && tally.at_risk == 0,
         "switch-to-acks-1" => is_sending_with("1") && tally.at_risk > 0,

@@ -61,7 +61,7 @@ impl Checker<'_> {
     /// send has failed since the act, or if it has been committed since then.
     pub fn readable_failures(&self) -> Vec<&LedgerRow> {
         // A row's `told` is the result that the producer has passed to its application.
-        let is_readable_failure = |row: &&LedgerRow| match row.told {
+        let is_readable_failure = |row: &&LedgerRow| match row.result {
             ProducerResult::Failed { at: failed_at, .. } | ProducerResult::TimedOut { at: failed_at, .. } => {
                 let is_since_act = row.committed_at.max(Some(failed_at)) >= Some(self.act_time);
                 row.fate == Fate::Committed && !row.has_expired && is_since_act

@@ -1,7 +1,7 @@
 //! Checks the headline's subject, and the callout that points at it.
 
 use explain::narration::HeadlineRecord;
-use explain::narration::claim::{Claim, Lesson, Record, Statement};
+use explain::narration::claim::{Claim, Experiment, Record, Statement};
 use explain::stage::{Callout, CalloutKind, SubjectState};
 use explain::{Arg, Message};
 use replication::base::id::{BrokerId, NodeId};
@@ -39,13 +39,13 @@ impl Checker<'_> {
         let is_named = self.headline().iter().any(|it| match word(&it.message, "name") {
             Some(name) => name == record.name,
             None => {
-                matches!(it.claim, Claim::Record(_) | Claim::Lesson(Lesson::NothingLostNow))
+                matches!(it.claim, Claim::Record(_) | Claim::Experiment(Experiment::NothingLostNow))
                     && self.row().is_some_and(|row| row.name == record.name)
             }
         });
         let agrees = |row: &LedgerRow| {
             let has_succeeded =
-                matches!(row.told, ProducerResult::Acknowledged { .. } | ProducerResult::Unasked { .. });
+                matches!(row.result, ProducerResult::Acknowledged { .. } | ProducerResult::Unasked { .. });
             let is_safe = row.committed_at.is_some() && (holders(row).len() > 1 || row.has_expired);
             row.places.iter().map(|it| it.offset).eq(record.offsets.iter().copied())
                 && (row.fate == Fate::Lost) == (record.state == SubjectState::Lost)
@@ -64,7 +64,7 @@ impl Checker<'_> {
     fn is_about(&self, Statement { claim, message, .. }: &Statement, callout: &Callout) -> bool {
         match callout.kind {
             CalloutKind::Committed | CalloutKind::OnlyCopy => {
-                matches!(claim, Claim::Record(_) | Claim::Lesson(_))
+                matches!(claim, Claim::Record(_) | Claim::Experiment(_))
                     && self.row().is_some_and(|row| Some(&row.name) == callout.name.as_ref())
             }
             CalloutKind::Lost => {
@@ -107,7 +107,7 @@ impl Checker<'_> {
                         holders(row) == [broker.0] && !leads && self.cluster().leading(broker, id).is_none()
                     }
                     "stage.calloutAcknowledgedButLost" => {
-                        row.acks != "0" && matches!(row.told, ProducerResult::Acknowledged { .. })
+                        row.acks != "0" && matches!(row.result, ProducerResult::Acknowledged { .. })
                     }
                     "stage.calloutSentButLost" => row.acks == "0",
                     _ => false,

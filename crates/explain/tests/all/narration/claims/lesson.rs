@@ -17,8 +17,8 @@ use super::{Checker, broker_of, brokers_of, is_set, number, word};
 use crate::narration::oracle::is_stopping;
 
 impl Checker<'_> {
-    pub(super) fn of_lesson(&self, claim: claim::Lesson, message: &Message) -> Option<bool> {
-        use claim::Lesson::*;
+    pub(super) fn of_lesson(&self, claim: claim::Experiment, message: &Message) -> Option<bool> {
+        use claim::Experiment::*;
         let (row, record) = (|| self.row(), || Some(self.partition()?.1));
         let is_named = || Some(row()?.name == word(message, "name")?);
         let holders = || Some(row()?.copies.iter().filter(|copy| copy.offset.is_some()).count());
@@ -53,7 +53,7 @@ impl Checker<'_> {
             SurvivedWhy => self.is_down(broker_of(message)?) && row()?.attempts == 1,
             Recovered => {
                 let is_acknowledged =
-                    matches!(row()?.told, ProducerResult::Acknowledged { .. } | ProducerResult::Unasked { .. });
+                    matches!(row()?.result, ProducerResult::Acknowledged { .. } | ProducerResult::Unasked { .. });
                 has_changed("joined-isr", "caught-up")
                     && is_acknowledged
                     && row()?.committed_at.is_some()
@@ -72,7 +72,7 @@ impl Checker<'_> {
                 let is_at_risk = |row: &LedgerRow| {
                     row.acks == "all"
                         && row.committed_at.is_none()
-                        && matches!(row.told, ProducerResult::Acknowledged { .. })
+                        && matches!(row.result, ProducerResult::Acknowledged { .. })
                 };
                 self.board.sending.as_ref()?.acks == word(message, "acks")? && !self.ledger.rows.iter().any(is_at_risk)
             }
@@ -135,7 +135,7 @@ impl Checker<'_> {
                     && self.user_partitions().iter().all(|(_, it)| it.isr.len() > 1)
             }
             StillWaiting => {
-                self.ledger.rows.iter().any(|row| row.told == ProducerResult::Nothing && row.sent_at < self.time)
+                self.ledger.rows.iter().any(|row| row.result == ProducerResult::Nothing && row.sent_at < self.time)
             }
             Waited => (self.longest_wait()? - number(message, "wait")?).abs() <= 500_000,
         })
@@ -173,7 +173,7 @@ impl Checker<'_> {
     /// waits of over 2 s, as on the timeline, so its longest wait may have ended before the act.
     fn longest_wait(&self) -> Option<i64> {
         use ProducerResult::*;
-        let mut waits = Vec::from_iter(self.ledger.rows.iter().filter_map(|row| match row.told {
+        let mut waits = Vec::from_iter(self.ledger.rows.iter().filter_map(|row| match row.result {
             Acknowledged { at, .. } | Unasked { at, .. } | Failed { at, .. } | TimedOut { at, .. } => {
                 (at - row.sent_at > 2_000_000).then_some((at, row.sent_at, &row.producer))
             }

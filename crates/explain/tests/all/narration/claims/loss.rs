@@ -25,7 +25,7 @@ impl Checker<'_> {
                 let is_committed = |row: &&&LedgerRow| {
                     row.acks == "all"
                         && row.committed_at.is_some()
-                        && matches!(row.told, ProducerResult::Acknowledged { .. })
+                        && matches!(row.result, ProducerResult::Acknowledged { .. })
                 };
                 let (committed, partition) = (lost.iter().filter(is_committed).count(), word(message, "partition"));
                 (number(message, "records")?, number(message, "committed")?) == (lost.len() as i64, committed as i64)
@@ -45,7 +45,7 @@ impl Checker<'_> {
             NothingMoreLost => total > 0 && self.lost.is_empty(),
             BeingLost => {
                 use ProducerResult::{Acknowledged, Unasked};
-                let is_recent = |row: &&LedgerRow| match row.told {
+                let is_recent = |row: &&LedgerRow| match row.result {
                     Acknowledged { at, .. } | Unasked { at, .. } => self.time - at < 2_000_000,
                     _ => true,
                 };
@@ -186,7 +186,7 @@ impl Checker<'_> {
 
     pub fn has_lost_acknowledged(&self) -> bool {
         use ProducerResult::{Acknowledged, Unasked};
-        self.harmed().iter().any(|row| matches!(row.told, Acknowledged { .. } | Unasked { .. }))
+        self.harmed().iter().any(|row| matches!(row.result, Acknowledged { .. } | Unasked { .. }))
     }
 
     /// The records lost since the act, except with their topic.

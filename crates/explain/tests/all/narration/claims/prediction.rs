@@ -5,7 +5,7 @@
 
 use explain::Message;
 use explain::narration::claim::{
-    Claim, Lesson, Loss, Partition, Placement, Record, Removal, Restart, Shared, StaleLeader, Statement,
+    Claim, Experiment, Loss, Partition, Placement, Record, Removal, Restart, Shared, StaleLeader, Statement,
 };
 use replication::base::epoch::BrokerEpoch;
 use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
@@ -231,7 +231,7 @@ impl Checker<'_> {
                 };
                 self.never(is_by_failover, |_| true)
             }
-            Claim::Lesson(Lesson::LeadsLater) if self.board.sending.is_none() => {
+            Claim::Experiment(Experiment::LeadsLater) if self.board.sending.is_none() => {
                 let broker = broker_of(self.said(|it| it == Claim::Restart(Restart::BackInSync))?)?;
                 self.left_alone(number(message, "interval")? as u64 + SECOND, |it| led_by(it, broker).is_some())
                     .is_some()

@@ -35,7 +35,7 @@ impl Checker<'_> {
 
     /// Whether a record has been without a result for this long.
     fn has_waited(&self, micros: i64) -> bool {
-        self.ledger.rows.iter().any(|row| row.told == ProducerResult::Nothing && self.time - row.sent_at >= micros)
+        self.ledger.rows.iter().any(|row| row.result == ProducerResult::Nothing && self.time - row.sent_at >= micros)
     }
 
     fn has_ended(&self, broker: BrokerId) -> bool {
@@ -49,7 +49,7 @@ impl Checker<'_> {
         let waits = |micros| {
             let is_own = word(message, "adverb").is_none_or(|it| it == "still");
             let acks = if is_own { self.board.sending.as_ref().map(|it| &it.acks) } else { None };
-            let waiting = || self.ledger.rows.iter().filter(|row| row.told == ProducerResult::Nothing);
+            let waiting = || self.ledger.rows.iter().filter(|row| row.result == ProducerResult::Nothing);
             // The ledger has no partition for a record that hasn't been sent yet.
             let known = BTreeSet::from_iter(waiting().filter_map(|row| row.partition.as_ref()));
             let partitions = known.len() + waiting().filter(|row| row.partition.is_none()).count();

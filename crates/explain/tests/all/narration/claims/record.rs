@@ -23,7 +23,7 @@ impl Checker<'_> {
     pub(super) fn of_record(&self, claim: claim::Record, message: &Message) -> Option<bool> {
         use claim::Record::*;
         let cluster = self.cluster();
-        let told = || Some(&self.row()?.told);
+        let told = || Some(&self.row()?.result);
         // During steady sending, the user's record is the newest of the stream, and there may be none yet.
         if let Some(acks) = word(message, "acks")
             && (claim != WaitsFor || self.board.sending.is_none())
@@ -324,7 +324,7 @@ impl Checker<'_> {
     /// Whether the user's record has been sent, and is back in its producer without a result.
     fn awaits_retry(&self) -> Option<bool> {
         let row = self.row()?;
-        Some(row.attempts > 0 && row.told == ProducerResult::Nothing && self.request_of_record().is_none())
+        Some(row.attempts > 0 && row.result == ProducerResult::Nothing && self.request_of_record().is_none())
     }
 
     /// Whether the connection on which the user's record is in flight has been closed, with no response before the close.

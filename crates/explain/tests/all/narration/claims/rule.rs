@@ -195,7 +195,7 @@ impl Checker<'_> {
                     .controller()
                     .auto_leader_rebalance
             }
-            GaveUpWhy => matches!(self.row()?.told, ProducerResult::TimedOut { .. }),
+            GaveUpWhy => matches!(self.row()?.result, ProducerResult::TimedOut { .. }),
             RedirectedText => {
                 let attempts = self.row()?.attempts;
                 let is_retried = |world: &World| {

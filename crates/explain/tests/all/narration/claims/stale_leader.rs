@@ -38,7 +38,7 @@ impl Checker<'_> {
                 let is_its_own = |row: &&LedgerRow| {
                     row.fate == Fate::Lost
                         && row.places.iter().all(|it| it.broker == broker.0)
-                        && matches!(row.told, ProducerResult::Acknowledged { .. } | ProducerResult::Unasked { .. })
+                        && matches!(row.result, ProducerResult::Acknowledged { .. } | ProducerResult::Unasked { .. })
                 };
                 rows.len() as i64 == number(message, "records")?
                     && rows.iter().all(is_its_own)
