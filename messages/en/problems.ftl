@@ -320,6 +320,7 @@ problem-silent-connect = Broker { $broker } has no power, so { NODE($client) } k
     { $setting } expires.
 problem-retries-former-leader = { SUBJECT($client) } is retrying at broker { $broker }, because that broker's
     REQUEST_TIMED_OUT triggers no metadata refresh.
+problem-retried-before-refresh = { SUBJECT($client) } retried at broker { $broker } before it learned of the new leader.
 problem-full-buffer = { SUBJECT($client) } has filled its buffer.memory, so each send() blocks until there is room or
     max.block.ms expires.
 problem-knows-only = { SUBJECT($client) } has only { broker-list } in its metadata, so it can't ask another broker for

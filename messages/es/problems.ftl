@@ -132,6 +132,8 @@ problem-silent-request = El broker { $broker } se quedó sin luz sin cerrar sus 
 problem-silent-connect = El broker { $broker } no tiene luz, así que { NODE($client) } sigue intentando conectarse hasta que vence { $setting }.
 # en: 1adb261f
 problem-retries-former-leader = { SUBJECT($client) } reintenta en el broker { $broker }, porque su REQUEST_TIMED_OUT no provoca una actualización de los metadatos.
+# en: b370b858
+problem-retried-before-refresh = { SUBJECT($client) } reintentó en el broker { $broker } antes de saber del nuevo líder.
 # en: 96d7fbb1
 problem-full-buffer = { SUBJECT($client) } ha llenado su buffer.memory, así que cada send() se bloquea hasta que hay sitio o vence max.block.ms.
 # en: 3520b2ae

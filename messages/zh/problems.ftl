@@ -127,6 +127,8 @@ problem-silent-request = Broker { $broker } 断电时没有关闭连接，因此
 problem-silent-connect = Broker { $broker } 已断电，因此 { NODE($client) } 会一直尝试连接，直到 { $setting } 到期。
 # en: 1adb261f
 problem-retries-former-leader = { SUBJECT($client) } 正在向 Broker { $broker } 重试，因为它返回的 REQUEST_TIMED_OUT 不会触发元数据刷新。
+# en: b370b858
+problem-retried-before-refresh = { SUBJECT($client) } 在得知新 Leader 之前，已向 Broker { $broker } 重试。
 # en: 96d7fbb1
 problem-full-buffer = { SUBJECT($client) } 的 buffer.memory 已满，所以每次 send() 都会阻塞，直到腾出空间或 max.block.ms 到期。
 # en: 3520b2ae

@@ -19,7 +19,9 @@ use view::board::isr_exit::dispensable_followers;
 use view::name;
 use view::problem::fault::Fault;
 use view::problem::health::added_and_removed;
-use view::problem::wait::{Obstacle, outlasted_timeout, retried_former_leader, stale_metadata_source};
+use view::problem::wait::{
+    Obstacle, outlasted_timeout, retried_before_refresh, retried_former_leader, stale_metadata_source,
+};
 use view::problem::{Detail, Problem, ProblemKind};
 
 use self::fault::clauses;
@@ -127,10 +129,14 @@ pub fn knows_no_broker(World { cluster, .. }: &World, problem: &Problem) -> Opti
         .then(|| message!("problem-knows-only", client, brokers))
 }
 
-/// That a former leader's error keeps a producer retrying there.
+/// Why a producer's retry went to a former leader.
 pub fn retries_former_leader(World { cluster, truth }: &World, record: RecordId) -> Option<Message> {
-    let (broker, client) = (retried_former_leader(cluster, truth, record)?.0, NodeId::Client(record.producer));
-    Some(message!("problem-retries-former-leader", client = name::node(cluster, client), broker))
+    let client = name::node(cluster, NodeId::Client(record.producer));
+    if let Some(broker) = retried_before_refresh(cluster, record) {
+        return Some(message!("problem-retried-before-refresh", client, broker = broker.0));
+    }
+    let broker = retried_former_leader(cluster, truth, record)?.0;
+    Some(message!("problem-retries-former-leader", client, broker))
 }
 
 /// That a producer's `send()` is waiting for room in `buffer.memory`.

@@ -223,6 +223,17 @@ pub fn retried_former_leader(cluster: &Cluster, truth: &GroundTruth, record: Rec
     (response.broker == to && is_replaced && is_connected && !config.is_librdkafka()).then_some(to)
 }
 
+/// The former leader that has a record's retry, although the producer knows the new one by now. While its Metadata
+/// request is unanswered, a producer sends to the leader that it knows. Source: NetworkClient.isReady.
+pub fn retried_before_refresh(cluster: &Cluster, record: RecordId) -> Option<BrokerId> {
+    let Node::Producer(producer) = cluster.node(NodeId::Client(record.producer))? else { return None };
+    let RecordState::InFlight { partition, to, attempts: 1.., .. } = producer.record_state(record)? else {
+        return None;
+    };
+    let known = producer.client().metadata.snapshot().leader(partition)?;
+    (known != to && cluster.registration(partition)?.leader == Some(known)).then_some(to)
+}
+
 /// The broker from which a producer gets its metadata, if that keeps it from hearing of a partition's leader: the broker
 /// is cut off from the controller, and doesn't know the leader either. A producer asks the least loaded broker that it
 /// is connected to, so it never tries another, unless Java's finds one with the same load.

@@ -69,6 +69,15 @@ fn four_presses_show_both_latencies_a_loss_and_its_truncation() {
     assert!(truncation.tail.runs.iter().any(|run| run.is_lost && run.records > 1), "{truncation:?}");
 }
 
+/// On free play's slow links, the retry leaves before the Metadata response arrives, and waits for a second timeout.
+#[test]
+fn a_wait_beyond_the_request_timeout_is_explained() {
+    let mut user = User::new();
+    user.keeps_sending(Some("all"), 2).acts("isolate b1", 45);
+    let caption = user.captions.last().unwrap();
+    assert!(caption.contains("The producer retried at broker 1 before it learned of the new leader."), "{caption}");
+}
+
 #[test]
 fn a_restart_is_told_although_the_producer_is_still_switching_to_the_new_leader() {
     let mut user = User::new();

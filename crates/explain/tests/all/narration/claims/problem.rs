@@ -161,9 +161,14 @@ impl Checker<'_> {
                 };
                 let queued = producer.accumulator().queues().values().flat_map(|queue| &queue.batches);
                 let mut batches = queued.chain(producer.in_flight().flat_map(|(.., batches)| batches)).peekable();
-                match message.id == "problem-full-buffer" {
-                    true => !producer.calls().is_empty() && batches.peek().is_some(),
-                    false => batches.any(|batch| is_misled(batch) == Some(true)),
+                match &*message.id {
+                    "problem-full-buffer" => !producer.calls().is_empty() && batches.peek().is_some(),
+                    "problem-retried-before-refresh" => {
+                        let (broker, metadata) = (broker_of(message)?, producer.client().metadata.snapshot());
+                        let mut sent = producer.in_flight().filter(|it| it.0 == broker).flat_map(|(.., sent)| sent);
+                        sent.any(|it| it.attempts > 0 && metadata.leader(it.partition).is_some_and(|it| it != broker))
+                    }
+                    _ => batches.any(|batch| is_misled(batch) == Some(true)),
                 }
             }
             Shared::Silence => {
