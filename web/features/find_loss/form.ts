@@ -75,7 +75,8 @@ export function settingsForm(form: Form): TemplateResult {
     'storage',
     'findings',
   ] as const;
-  const removable = (name: (typeof rare)[number]) => html`<p class="check-rare"><code>${name}=${settings[name]}</code>
+  const removable = (name: (typeof rare)[number]) => html`<p class="check-rare">
+    <code>${name}=<wbr>${settings[name]}</code>
     ${button(labels.remove, () => form.set({ [name]: '' }), 'plain')}</p>`;
   return html`<div class="check-settings">${FIELDS.filter(({ name }) => name !== 'storage').map(row)}</div>
     ${rare.filter((name) => name in settings && !(name === 'findings' && source)).map(removable)}
