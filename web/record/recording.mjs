@@ -78,7 +78,7 @@ export function recording(session, positionsOf, frameAt, start = { board: null, 
     text: session.text(),
     times,
     timeline,
-    captionEnds: session.captionEnds(),
+    captionEnds: session.captionEnds(Float64Array.from(recorded)),
     // Without columns nothing is merged.
     lanes: session.lanes(new Float64Array(), 1, Uint32Array.from(timeline.partitions.keys()), new Uint32Array()),
     happened,

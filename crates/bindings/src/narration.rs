@@ -21,11 +21,12 @@ impl Session {
         narration::captions_merge(&mut self.view, to_u64(earlier), to_u64(later))
     }
 
-    /// For each caption of the story, the first position at which it is no longer known to be true.
+    /// For each caption of the story, the first position at which it is no longer known to be true. `shown` has the
+    /// positions of the figure's frames.
     #[wasm_bindgen(js_name = captionEnds, unchecked_return_type = "number[]")]
     #[must_use]
-    pub fn caption_ends(&self) -> JsValue {
-        to_js(&self.view.session().caption_ends())
+    pub fn caption_ends(&self, shown: &[f64]) -> JsValue {
+        to_js(&self.view.session().caption_ends(&Vec::from_iter(shown.iter().copied().map(to_u64))))
     }
 
     /// What the user could try next at a position.

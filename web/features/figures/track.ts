@@ -84,7 +84,7 @@ export function trackOf(words: Words, run: AnyRun, uncaptioned?: Uncaptioned): T
     timeline,
     stops,
     segments,
-    captionEnds: run.session === null ? run.reel.captionEnds : run.session.captionEnds(),
+    captionEnds: run.session === null ? run.reel.captionEnds : run.session.captionEnds(Float64Array.from(positions)),
   };
 }
 

@@ -15,7 +15,10 @@ const MIN_WEIGHT: u8 = 3;
 
 impl Session {
     /// For each caption, the first position after its stop at which it is no longer known to be true.
-    pub fn caption_ends(&self) -> Vec<Position> {
+    ///
+    /// Facts are read only at the ascending positions `shown`. One such as `lost` looks at every record, so reading it
+    /// at each step of a long wait under traffic would take quadratic time.
+    pub fn caption_ends(&self, shown: &[Position]) -> Vec<Position> {
         let Runner { captions, executed, context, history, .. } = &self.runner;
         let mut history = history.clone();
         let mut lines = &executed[..];
@@ -29,7 +32,7 @@ impl Session {
                 let act = lines.iter().find(|line| line.line.group.acts() && line.from.position >= stop);
                 moment.map(|it| it.position).into_iter().chain(act.map(|it| it.from.position + 1)).min()
             } else {
-                (stop + 1..limit).find(|position| {
+                shown.iter().copied().filter(|position| (stop + 1..limit).contains(position)).find(|position| {
                     history.seek(*position);
                     facts.iter().any(|fact| match fact {
                         Command::Expect(condition) => !unmet(condition, &history, context).is_empty(),

@@ -8,7 +8,8 @@ const SET_UP: &str = "cluster brokers=3\ntopic t assignment=1,2,3\nproduce t A\n
 /// The time in ms from the first caption to its end.
 fn duration_of_first(lines: &str) -> u64 {
     let mut session = Session::open(&format!("{SET_UP}{lines}\nsay last \"Over.\""), TOOLS).unwrap();
-    let (start, end) = (session.captions()[0].at.time, session.caption_ends()[0]);
+    let every_position = Vec::from_iter(0..=session.history().end());
+    let (start, end) = (session.captions()[0].at.time, session.caption_ends(&every_position)[0]);
     (session.history_mut().world_at(end).cluster.now.0 - start) / 1_000
 }
 
@@ -24,6 +25,14 @@ fn a_caption_lasts_while_its_facts_hold() {
     assert!((7_000..=10_200).contains(&lasts), "{lasts}");
     let joined = "say a \"Both hold.\"\nexpect t-0 leader=1 and b2 state=running\nrun 1s\ncrash b2\nrun 20s";
     assert_eq!(duration_of_first(joined), 1_000);
+}
+
+#[test]
+fn a_caption_ends_at_the_first_shown_position_at_which_its_facts_fail() {
+    let story = format!("{SET_UP}say up \"It runs.\"\nexpect b2 state=running\nrun 5s\ncrash b2\nrun 5s");
+    let session = Session::open(&story, TOOLS).unwrap();
+    let crash = session.acts().last().unwrap().to.position;
+    assert_eq!(session.caption_ends(&[crash - 3, crash + 3, crash + 6]), [crash + 3]);
 }
 
 #[test]
