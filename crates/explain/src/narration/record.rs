@@ -90,8 +90,9 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
                     Some(say!(Record::SentOnce, acks))
                 } else {
                     let setting = send_limit(situation.cluster(), record.id);
+                    let keeps_trying = !situation.has_timer() && record.is_in_producer(situation.cluster());
                     wait::full_buffer(situation, record.id.producer)
-                        .or_else(|| (!situation.has_timer()).then(|| say!(Record::KeepsTrying, setting)))
+                        .or_else(|| keeps_trying.then(|| say!(Record::KeepsTrying, setting)))
                 },
             )
         }
@@ -198,7 +199,7 @@ pub fn progress(situation: &Situation<'_>) -> Option<Fact> {
             Some(broker) => say!(Record::NewLeaderLacks, broker, name),
             None => say!(Record::Undecided, name),
         },
-        Pending(storage) if record.is_being_retried(storage) => {
+        Pending(storage) if record.is_being_retried(storage) && record.is_in_producer(situation.cluster()) => {
             say!(Record::StillHasIt, is_yours = situation.is_readers_own())
         }
         Pending(Storage::Uncommitted { .. }) | Acknowledged(Storage::Uncommitted { .. }) => {

@@ -158,6 +158,12 @@ impl SentRecord {
         self.acks != Acks::None && (is_repeated || matches!(storage, Storage::Unwritten | Storage::Displaced))
     }
 
+    /// A request behind a cut can outlive its producer, so a record can be pending although nobody will retry it.
+    pub fn is_in_producer(&self, cluster: &Cluster) -> bool {
+        let producer = cluster.node(NodeId::Client(self.id.producer));
+        matches!(producer, Some(Node::Producer(producer)) if producer.record_state(self.id).is_some())
+    }
+
     /// For a committed record: whether the response to the request that wrote it can no longer reach its producer.
     pub fn has_missed_acknowledgement(&self, cluster: &Cluster) -> bool {
         let Some(Node::Producer(producer)) = cluster.node(NodeId::Client(self.id.producer)) else { return true };
