@@ -143,6 +143,8 @@ pub enum Detail {
     Halted(Vec<String>),
     /// The writes lack in-sync replicas.
     TooFewReplicas,
+    /// A paused leader holds up the writes.
+    PausedLeader,
     /// It has no shorter wording.
     Brief,
 }

@@ -8,7 +8,7 @@ mod wording;
 
 use std::borrow::Cow;
 
-use replication::base::id::BrokerId;
+use replication::base::id::{BrokerId, TopicPartition};
 use view::board::ProcessState;
 use view::event::consequence::Kind::{Elected, JoinedIsr, LeftIsr};
 use view::problem::Problem;
@@ -91,14 +91,15 @@ fn treatment(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact
     let is_in_outcome = !has_harm && outcome.is_some_and(|it| is_about(situation, it, problem));
     // A halt since the act has its own fact among the harms.
     let is_among_harms = problem.kind == Halted && problem.since.0 >= situation.act.from.time;
+    // A wait speaks only for its own partitions, and others may have too few replicas too.
+    let may_be_wider = problem.obstacle() == Some(Obstacle::TooFewReplicas);
+    let known = if may_be_wider { Treatment::Skip } else { Treatment::AssumeKnown };
     if is_in_outcome || is_among_harms {
-        // The user's record speaks only for its own partition, and others may have too few replicas too.
-        let may_be_wider = problem.obstacle() == Some(Obstacle::TooFewReplicas);
-        if may_be_wider { Treatment::Skip } else { Treatment::AssumeKnown }
+        known
     } else if is_clearing {
         Treatment::MentionBacklog
     } else if outcome.is_some_and(|it| is_old_news(situation, it, problem)) || would_take_blame(situation, problem) {
-        Treatment::AssumeKnown
+        known
     } else {
         Treatment::Report
     }
@@ -180,14 +181,22 @@ fn with_other_waits<'a>(situation: &Situation<'_>, first: &'a Problem, known: &[
 
 /// The partitions whose leader is paused, unless the `known` problems name that cause for all of them.
 fn paused_leaders(situation: &Situation<'_>, known: &[Cow<'_, Problem>]) -> Option<Fact> {
-    let is_paused = |id: BrokerId| situation.broker_state(id.0) == ProcessState::Paused;
-    let all =
-        Vec::from_iter(situation.user_partitions().into_iter().filter(|(_, it)| it.leader.is_some_and(is_paused)));
-    let names_pause = |it: &Problem| it.kind == Blocked || it.obstacle() == Some(Obstacle::Leader);
-    let (id, _) = all.iter().find(|(id, _)| !known.iter().any(|it| names_pause(it) && it.partitions.contains(id)))?;
+    let all = with_paused_leader(situation);
+    let id = all.iter().find(|id| !known.iter().any(|it| names_pause(it, **id)))?;
     let name = situation.partition_name(*id);
     let says = say!(Partition::LeaderPaused, count = all.len(), partition = situation.name_if_needed(&name));
     Some(Fact::new(Role::Outage, says).in_partition(&name))
+}
+
+fn with_paused_leader(situation: &Situation<'_>) -> Vec<TopicPartition> {
+    let is_paused = |id: BrokerId| situation.broker_state(id.0) == ProcessState::Paused;
+    let all = situation.user_partitions().into_iter();
+    all.filter(|(_, it)| it.leader.is_some_and(is_paused)).map(|(id, _)| id).collect()
+}
+
+/// Whether a problem's sentence stands for the pause of this partition's leader.
+fn names_pause(problem: &Problem, id: TopicPartition) -> bool {
+    (problem.kind == Blocked || problem.obstacle() == Some(Obstacle::Leader)) && problem.partitions.contains(&id)
 }
 
 /// Whether a reader can infer this problem from the `known` ones.

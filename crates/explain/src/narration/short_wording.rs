@@ -18,11 +18,13 @@ pub fn can_list(trouble: &Statement) -> bool {
 
 /// One sentence with a clause for each trouble. `None` if there are none.
 pub fn list<'a>(troubles: impl Iterator<Item = &'a Statement>) -> Option<Message> {
-    // Too few in-sync replicas have no fact of their own beside the writes that they hold up.
-    let too_few = |it: &Statement| {
-        (it.detail == Some(Detail::TooFewReplicas)).then(|| message!("narration-trouble", kind = "too-few"))
+    // These causes have no fact of their own beside the writes that they hold up.
+    let cause = |it: &Statement| match it.detail {
+        Some(Detail::TooFewReplicas) => Some(message!("narration-trouble", kind = "too-few")),
+        Some(Detail::PausedLeader) => Some(message!("narration-trouble", kind = "paused")),
+        _ => None,
     };
-    sentence(troubles.flat_map(|it| [too_few(it), clause(it)]).flatten())
+    sentence(troubles.flat_map(|it| [cause(it), clause(it)]).flatten())
 }
 
 fn sentence(clauses: impl IntoIterator<Item = Message>) -> Option<Message> {

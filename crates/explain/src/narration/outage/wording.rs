@@ -16,6 +16,7 @@ use view::problem::fault::{Fault, FaultKind};
 use view::problem::health::is_unregistered;
 use view::problem::wait::Obstacle;
 
+use super::{names_pause, with_paused_leader};
 use crate::narration::claim::{Act, Claim, Detail, Shared, Statement};
 use crate::narration::fact::{Fact, Gist, Role, Takeaway};
 use crate::narration::situation::Situation;
@@ -42,8 +43,7 @@ pub fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>
             let internal = problem::count_internal(&world.cluster, &problem.partitions);
             say!(Partition::UnderMinIsr, count, internal, partition, adverb)
         }
-        // The new minimum may be on its way, and the followers that can't fetch may then be needed.
-        Blocked if is_setting_minimum(situation) => {
+        Blocked if may_change_the_way_out(situation) => {
             Statement::new(Claim::Problem(Blocked), problem::blocked(&world.cluster, problem, &[], None, adverb))
         }
         kind => Statement::new(Claim::Problem(kind), problem::sentence(world, problem, None, adverb))
@@ -86,9 +86,10 @@ fn detail(situation: &Situation<'_>, problem: &Problem) -> Option<Detail> {
     match problem.kind {
         Halted => Some(Detail::Halted(vec![name::node(situation.cluster(), *problem.processes.first()?)])),
         Offline if problem.partitions.len() == 1 => Some(Detail::Brief),
-        kind => {
-            (kind == Rejected || problem.obstacle() == Some(Obstacle::TooFewReplicas)).then_some(Detail::TooFewReplicas)
+        kind if kind == Rejected || problem.obstacle() == Some(Obstacle::TooFewReplicas) => {
+            Some(Detail::TooFewReplicas)
         }
+        _ => with_paused_leader(situation).iter().any(|id| names_pause(problem, *id)).then_some(Detail::PausedLeader),
     }
 }
 
@@ -98,9 +99,15 @@ fn recent_request<'a>(situation: &'a Situation<'_>) -> Option<&'a Request> {
     situation.is_just_after_act().then_some(&admin.request)
 }
 
-fn is_setting_minimum(situation: &Situation<'_>) -> bool {
-    let Some(Request::AlterConfigs(request)) = recent_request(situation) else { return false };
-    request.configs.iter().any(|(name, _)| &**name == "min.insync.replicas")
+/// Whether the act's request may keep a smaller ISR from ending a block. A new minimum may need the followers that can't
+/// fetch, and a deleted topic commits nothing.
+fn may_change_the_way_out(situation: &Situation<'_>) -> bool {
+    match recent_request(situation) {
+        Some(Request::AlterConfigs(request)) => {
+            request.configs.iter().any(|(name, _)| &**name == "min.insync.replicas")
+        }
+        request => matches!(request, Some(Request::DeleteTopics(_))),
+    }
 }
 
 /// Under traffic, a blocked partition becomes a stalled one after 2 s, others follow it, and a repair clears them in

@@ -84,7 +84,6 @@ fn required(checker: &Checker<'_>) -> Vec<(&'static str, &'static [&'static str]
         before.registration(id).is_some_and(|it| it.leader.is_some() && (it.isr.len() as i32) < needed())
     };
     let has_controller = cluster.controllers().any(|id| is_running(checker, NodeId::Controller(id)));
-    let is_paused = |id| cluster.slot(NodeId::Broker(id)).is_some_and(|slot| slot.paused && slot.node().is_some());
     let all: [(_, _, &[_]); 10] = [
         (checker.harmed().iter().any(|row| has_user_partition(&row.partition)), "a loss", &[" lost"]),
         (has_removal("truncation"), "a truncation", &["truncate"]),
@@ -104,7 +103,7 @@ fn required(checker: &Checker<'_>) -> Vec<(&'static str, &'static [&'static str]
             "too few in-sync replicas",
             &OF_TOO_FEW,
         ),
-        (partitions.iter().any(|(_, it)| it.leader.is_some_and(is_paused)), "a paused leader", &OF_PAUSED_LEADER),
+        (has_paused_leader(checker), "a paused leader", &OF_PAUSED_LEADER),
         (
             checker.readable_failures().iter().any(|row| row.committed_at > Some(checker.act_time)),
             "a failed send that has become readable",
@@ -121,6 +120,11 @@ fn required(checker: &Checker<'_>) -> Vec<(&'static str, &'static [&'static str]
         (!has_controller, "a missing controller", &OF_NO_CONTROLLER),
     ];
     all.into_iter().filter(|(applies, ..)| *applies).map(|(_, what, words)| (what, words)).collect()
+}
+
+fn has_paused_leader(checker: &Checker<'_>) -> bool {
+    let is_paused = |id| checker.cluster().slot(NodeId::Broker(id)).is_some_and(|it| it.paused && it.node().is_some());
+    checker.user_partitions().iter().any(|(_, it)| it.leader.is_some_and(is_paused))
 }
 
 /// How many of the user's partitions can't commit, although all their in-sync replicas are up.
@@ -184,6 +188,9 @@ fn contradictions(checker: &Checker<'_>, caption: &str) -> Vec<String> {
         expect(words, checker.applications.iter().all(|it| it.kind != "send-failed"));
     }
     expect("so nothing was lost", board.tally.unwrap().states.lost == 0);
+    for words in ["A leader is paused", "a leader is paused"] {
+        expect(words, has_paused_leader(checker));
+    }
     // A count that is still rising would be out of date before anybody has read it.
     let is_rising = |row: &&LedgerRow| {
         time - row.sent_at < 500_000

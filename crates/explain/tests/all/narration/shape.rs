@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use explain::Message;
 use explain::narration::claim::{
-    Application, Capacity, Claim, Misplacement, Partition, Quorum, Removal, Shared, Statement, Traffic,
+    Application, Capacity, Claim, Detail, Misplacement, Partition, Quorum, Removal, Shared, Statement, Traffic,
 };
 use explain::narration::{Caption, Narration};
 use scenario::free_play::CLUSTERS;
@@ -42,7 +42,7 @@ fn shows_its_statements(Caption { headline, text, statements, .. }: &Caption) ->
 }
 
 /// What stands for a sentence in a list of troubles.
-fn clauses(Statement { claim, message, .. }: &Statement) -> Vec<String> {
+fn clauses(Statement { claim, message, detail, .. }: &Statement) -> Vec<String> {
     use ProblemKind::*;
     let (whole, too_few) = (ENGLISH.format(message), "too few replicas are in sync");
     let own = match claim {
@@ -67,7 +67,9 @@ fn clauses(Statement { claim, message, .. }: &Statement) -> Vec<String> {
         Claim::Traffic(Traffic::Unprotected) => "accepted writes are at risk",
         _ => &whole,
     };
-    [own].into_iter().chain(whole.contains("in-sync replicas").then_some(too_few)).map(String::from).collect()
+    let paused = (*detail == Some(Detail::PausedLeader)).then_some("a leader is paused");
+    let causes = [whole.contains("in-sync replicas").then_some(too_few), paused];
+    [own].into_iter().chain(causes.into_iter().flatten()).map(String::from).collect()
 }
 
 #[test]
