@@ -11,7 +11,6 @@ use replication::base::coordinator::is_internal_topic;
 use replication::base::id::{ClientId, NodeId, RecordId, TopicPartition};
 use replication::base::set::Set;
 use replication::base::time::{Micros, SimTime};
-use replication::base::timer::Timer;
 use replication::node::Node;
 use simulation::cluster::Cluster;
 use simulation::world::World;
@@ -150,11 +149,13 @@ pub fn full_buffer(cluster: &Cluster, producer: ClientId) -> Option<Message> {
 /// whether that is beyond its timeout. Whatever wakes Java's producer moves that timer, so then only the upper bound holds.
 pub fn longest_wait(cluster: &Cluster, client: NodeId, since: SimTime, until: SimTime) -> (u64, bool) {
     let is_sending = cluster.feeds.values().any(|it| NodeId::Client(it.client) == client && it.feed.every.is_some());
-    // Each other connection with a request has a timer too, and its response may come at any time.
-    let timers = || cluster.slot(client).into_iter().flat_map(|slot| slot.timers.iter());
-    let may_wake = is_sending
-        || timers().any(|(_, timer)| timer.at < until)
-        || timers().filter(|(timer, _)| matches!(timer, Timer::RequestTimeout(_))).count() > 1;
+    let mut timers = cluster.slot(client).into_iter().flat_map(|slot| slot.timers.values());
+    // The response to any other request may come at any time.
+    let requests = match cluster.node(client) {
+        Some(Node::Producer(producer)) => producer.client().connections().values().map(|it| it.in_flight.len()).sum(),
+        _ => 0,
+    };
+    let may_wake = is_sending || timers.any(|timer| timer.at < until) || requests > 1;
     let wait = until.since(since);
     match outlasted_timeout(cluster, client, if may_wake { Micros(u64::MAX) } else { wait }) {
         Some(timeout) => (2 * timeout.micros().0, true),
