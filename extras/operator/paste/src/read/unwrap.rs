@@ -135,11 +135,13 @@ fn separator_in_describe(before: &str, next: &str) -> Option<&'static str> {
     if last.key == Key::Configs {
         // `next` may finish the last `name=value`, or follow a comma. A new dotted name without one is another text.
         let last_setting = last.value.rsplit(',').next().unwrap_or_default();
-        let is_unfinished =
-            !last_setting.is_empty() && last_setting.split_once('=').is_none_or(|(_, value)| value.is_empty());
+        let value = last_setting.split_once('=').map_or("", |(_, value)| value);
         let is_own_setting =
             next.split([',', '=']).next().is_some_and(|name| name.contains('.') || Mention::of(name).is_some());
-        let continues = is_unfinished || if last_setting.is_empty() { next.contains('=') } else { !is_own_setting };
+        let continues = match last_setting {
+            "" => next.contains('='),
+            _ => value.is_empty() || !is_own_setting && may_finish(value, next.split(',').next().unwrap_or_default()),
+        };
         return continues.then_some("");
     }
     // The break fell inside `N/A`, or inside the topic's name.
@@ -150,6 +152,18 @@ fn separator_in_describe(before: &str, next: &str) -> Option<&'static str> {
     let replicas = values::ids(all.iter().rfind(|field| field.key == Key::Replicas)?.value)?;
     let is_list = next.chars().all(|c| c.is_ascii_digit() || c == ',');
     (is_list && values::ids(all.last()?.value)?.iter().all(|id| replicas.contains(id))).then_some("")
+}
+
+/// Whether a topic's setting can have `value` and `rest` as one value. Tool output is stored as it is, so a password
+/// mustn't pass for its continuation.
+fn may_finish(value: &str, rest: &str) -> bool {
+    match value {
+        "true" | "false" => rest.is_empty(),
+        // A number, a version such as 3.0-IV1, or a throttled replica such as 0:1.
+        _ if !value.starts_with(char::is_alphabetic) => regex!(r"^[\d.:EIV-]*$").is_match(rest),
+        // The only word with a digit is lz4.
+        _ => regex!(r"^[A-Za-z]{0,12}4?$").is_match(rest),
+    }
 }
 
 /// Whether a line can be the rest of a broken entry, rather than a stack trace or another kind of text.
