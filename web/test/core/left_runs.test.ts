@@ -128,6 +128,13 @@ it.each(CASES)('$name: seed $seed', { timeout: 120_000 }, async ({ seed, path, i
   expect(observe(page)).toEqual(left);
 });
 
+it.each(Object.entries(PATHS))('%s, right after an Undo', async (_name, path) => {
+  const [page] = await openAtRandom(0);
+  await page.send({ kind: 'undo' });
+  const left = observe(page);
+  expect(observe(await path(page))).toEqual(left);
+});
+
 it.each(SEEDS)('a rewind, and an action that is undone: seed %i', { timeout: 120_000 }, async (seed) => {
   const [page, choose] = await openAtRandom(seed);
   await playAtRandom(page, choose);

@@ -97,8 +97,7 @@ export class Branches {
     this.presenter.run = this.#current = null;
     if (previous === null) return;
     const isParent = this.#all.some(({ forkPoint }) => forkPoint?.from === previous.id);
-    const hasUserChanges = !previous.isPrefix && !isUnchangedStory(previous);
-    if (!hasUserChanges && !isParent && !keepsPrevious) this.#drop(previous);
+    if (isUnchangedStory(previous) && !isParent && !keepsPrevious) this.#drop(previous);
     previous.isPrefix = false;
     this.#unloadOldRuns();
   }
