@@ -76,9 +76,12 @@ function logsAndTally(session, position) {
   return { logs, tally };
 }
 
+/** A group goes on committing offsets after the outcome. @param {ReturnType<typeof logsAndTally> | null} state */
+const withoutOffsets = (state) => ({ ...state, logs: state?.logs.filter((it) => !it.includes('__consumer_offsets')) });
+
 /**
- * Applies what `check` applies to a figure, and compares the figure's end with a position of the run.
- * @param {Page} page @param {Draft} draft @param {number} [position] By default, that of the last caption.
+ * Applies what `check` applies to a figure, and compares the figure's end with the run at its last caption.
+ * @param {Page} page @param {Draft} draft @param {number} [position] A later one, at which nothing may have changed.
  * @param {Made} [made]
  */
 async function checkFigure(page, draft, position, made) {
@@ -89,11 +92,9 @@ async function checkFigure(page, draft, position, made) {
   const { end, captions } = session.timeline(0);
   const shown = logsAndTally(session, end.position);
   session.free();
-  assert.deepEqual(
-    shown,
-    page.store.read((run) => logsAndTally(run.session, position ?? draft.marksInRange.at(-1)?.position ?? 0)),
-    story,
-  );
+  const inRun = (/** @type {number} */ at) => page.store.read((run) => logsAndTally(run.session, at));
+  assert.deepEqual(shown, inRun(draft.marksInRange.at(-1)?.position ?? 0), story);
+  if (position !== undefined) assert.deepEqual(withoutOffsets(shown), withoutOffsets(inRun(position)), story);
   assert.equal(captions.at(-1)?.position, end.position);
   return { story, captions };
 }

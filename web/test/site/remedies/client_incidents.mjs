@@ -558,7 +558,12 @@ export const CLIENT_INCIDENTS = {
       const keepsOrder = (/** @type {string} */ from) => {
         c.until(() => !c.partition().underReplicated);
         const send = (/** @type {number} */ n) => `produce payments key=${from}${n} partition=0 from=${from}`;
-        c.do(send(0), 'run 1s', `isolate b${c.partition().leader}`, send(1), 'run 10s', send(2), 'run 1s', 'heal all');
+        // A producer asks for metadata where it is connected, so it needs a second broker to hear of the election.
+        const { leader } = c.partition();
+        const other = c.board.partitions.find((it) => !it.isInternal && it.leader !== null && it.leader !== leader);
+        assert.ok(other);
+        c.do(`produce ${other.topic} key=${from} partition=${other.partition} from=${from}`);
+        c.do(send(0), 'run 1s', `isolate b${leader}`, send(1), 'run 10s', send(2), 'run 1s', 'heal all');
         c.do('run 20s');
         const [first, second] = [1, 2].map((n) => recordOf(c, from + n)?.copies.find(({ leads }) => leads)?.offset);
         return (first ?? Number.NaN) < (second ?? Number.NaN);

@@ -44,7 +44,13 @@ pub fn comes_true(view: &SessionView, narration: &Narration, may_be_undone: bool
         view.position_at(wait.until + micros);
         view.session().history().world().clone()
     });
-    let checked = may_be_undone.then_some(&at_end).into_iter().chain([&later]);
+    // The second of two sessions can end after the wait, and its broker be back before `later`.
+    let mut history = view.session().history().clone();
+    let moments = history.track().moments_from(at_end.cluster.steps).map(|it| it.position);
+    let moments = Vec::from_iter(moments.take_while(|position| *position < later.cluster.steps));
+    let positions = [at_end.cluster.steps].into_iter().chain(moments).filter(|_| may_be_undone);
+    let between = Vec::from_iter(positions.map(|position| history.world_at(position)));
+    let checked = between.iter().chain([&later]);
     let changes = Vec::from_iter(checked.flat_map(|World { cluster, .. }| {
         cluster.partitions().into_iter().filter_map(|id| {
             Some((
