@@ -135,14 +135,12 @@ fn separator_in_describe(before: &str, next: &str) -> Option<&'static str> {
     if last.key == Key::Configs {
         // `next` may finish the last `name=value`, or follow a comma. A new dotted name without one is another text.
         let last_setting = last.value.rsplit(',').next().unwrap_or_default();
-        let value = last_setting.split_once('=').map_or("", |(_, value)| value);
+        let is_unfinished =
+            !last_setting.is_empty() && last_setting.split_once('=').is_none_or(|(_, value)| value.is_empty());
         let is_own_setting =
             next.split([',', '=']).next().is_some_and(|name| name.contains('.') || Mention::of(name).is_some());
-        let continues = match last_setting {
-            "" => next.contains('='),
-            _ => value.is_empty() || !is_own_setting && may_finish(value, next.split(',').next().unwrap_or_default()),
-        };
-        return continues.then_some("");
+        let continues = is_unfinished || if last_setting.is_empty() { next.contains('=') } else { !is_own_setting };
+        return (continues && may_finish(last_setting, next)).then_some("");
     }
     // The break fell inside `N/A`, or inside the topic's name.
     if next.ends_with('A') && joined_text.ends_with("N/A") || last.key == Key::Topic {
@@ -154,16 +152,12 @@ fn separator_in_describe(before: &str, next: &str) -> Option<&'static str> {
     (is_list && values::ids(all.last()?.value)?.iter().all(|id| replicas.contains(id))).then_some("")
 }
 
-/// Whether a topic's setting can have `value` and `rest` as one value. Tool output is stored as it is, so a password
-/// mustn't pass for its continuation.
-fn may_finish(value: &str, rest: &str) -> bool {
-    match value {
-        "true" | "false" => rest.is_empty(),
-        // A number, a version such as 3.0-IV1, or a throttled replica such as 0:1.
-        _ if !value.starts_with(char::is_alphabetic) => regex!(r"^[\d.:EIV-]*$").is_match(rest),
-        // The only word with a digit is lz4.
-        _ => regex!(r"^[A-Za-z]{0,12}4?$").is_match(rest),
-    }
+/// Whether `next` can be more of a topic's settings, of which the last so far is `setting`. Tool output is stored as it
+/// is, so a password mustn't pass for that. Kafka's own values are numbers, versions, replicas such as 0:1, or words.
+fn may_finish(setting: &str, next: &str) -> bool {
+    let usual = regex!(r"^[a-z\d.:]*(?:=(?:[\d.:*EIV-]*|[A-Za-z]{1,13}|lz4))?$");
+    let (rest, later) = next.split_once(',').unwrap_or((next, ""));
+    !usual.is_match(setting) || usual.is_match(&format!("{setting}{rest}")) || regex!(r"\.[a-z]+=").is_match(later)
 }
 
 /// Whether a line can be the rest of a broken entry, rather than a stack trace or another kind of text.

@@ -208,8 +208,11 @@ fn a_placeholder_stands_for_each_line_that_was_not_understood() {
     assert_eq!(storable(&stored), Some(stored));
     let header = "Topic:a\tPartitionCount:1\tReplicationFactor:1\tConfigs:min.insync.replicas=2";
     assert_stored_safely(&format!("{header}\ndb = connect('ops', 'p!{MARK}a/b+Z')\nTopic: a Partition: 0 Replicas: 1"));
-    for last in ["unclean.leader.election.enable=false", "segment.bytes=1073741824", "cleanup.policy=delete"] {
-        assert_stored_safely(&format!("{header},{last}\nMIIE{MARK}a+b/Z==\nTopic: a Partition: 0 Replicas: 1"));
+    for last in ["", "unclean.leader.election.enable=false", "segment.bytes=1073741824", "cleanup.policy=delete"] {
+        for notation in UNMARKED {
+            let secret = planted(&[notation], &mut Random::new(1));
+            assert_stored_safely(&format!("{header},{last}\n{secret}\nTopic: a Partition: 0 Replicas: 1"));
+        }
     }
     // The row is taken for the rest of the line above it.
     let row = "[invoices,0] -> (Leader:2,ISR:2,3,LeaderEpoch:4,ControllerEpoch:2)";
