@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use saphyr_parser::{Event, Parser};
+use saphyr_parser::{Event, Parser, ScalarStyle};
 
 use super::mention::squeeze;
 use crate::limits;
@@ -67,6 +67,10 @@ pub(super) fn parse(text: &str, number_of: impl Fn(usize) -> usize, budget: &mut
                 let size = 1 + children.iter().map(|child| child.size).sum::<usize>();
                 let content = if event == Event::MappingEnd { merged_map(&children) } else { Content::List(children) };
                 (Rc::new(Node { line, content, depth, size }), anchor, 1)
+            }
+            // Within braces, YAML would fold a stray line into the next key.
+            Event::Scalar(_, ScalarStyle::Plain, ..) if text.starts_with('{') && span.end.line() > index + 1 => {
+                return Err(Problem::Syntax(index));
             }
             Event::Scalar(text, _, anchor, _) => {
                 let size = 1 + text.len() / BYTES_PER_VALUE;
