@@ -35,5 +35,6 @@ pub mod value;
 pub mod verb;
 pub mod version;
 
+pub(crate) use parse::is_plain_slow;
 pub use parse::line;
 pub(crate) use parse::split;

@@ -9,8 +9,7 @@ use crate::language::declared::Declarations;
 use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::spelling::is_dash;
 use crate::language::token::{is_blank, tokens};
-use crate::language::{limits, line, version};
-use crate::rebuild::with_key;
+use crate::language::{is_plain_slow, limits, line, version};
 use crate::tools::Tools;
 
 /// A *story* is a scenario written as text: a cluster, actions, captions and expectations (see docs/stories.md). Its
@@ -35,12 +34,10 @@ impl Story {
         let mut declared = Declarations::new(tools);
         let mut lines = Vec::new();
         let texts = text_lines(script);
-        let has_former_delays = has_former_delays(&texts);
+        declared.has_former_delays = has_former_delays(&texts);
         for (number, text) in (1..).zip(texts) {
             check_line_number(number)?;
-            // The line's own text gets the option, so that it keeps its meaning when it is copied into another story.
-            let migrated = (has_former_delays && is_plain_slow(text)).then(|| with_key(text, "where", "sender"));
-            lines.extend(line(number, migrated.transpose()?.as_deref().unwrap_or(text), &mut declared)?.map(Arc::new));
+            lines.extend(line(number, text, &mut declared)?.map(Arc::new));
         }
         if declared.cluster.is_none() {
             return Err(StoryError::no_cluster(SourceLocation::START, "a story"));
@@ -98,10 +95,6 @@ impl Story {
 fn has_former_delays(lines: &[&str]) -> bool {
     let is_delay = |(line, by): (&&str, &str)| is_plain_slow(line) && line.split_whitespace().any(|word| word == by);
     lines.windows(3).any(|three| three.iter().zip(["by=170ms", "by=190ms", "by=180ms"]).all(is_delay))
-}
-
-fn is_plain_slow(line: &str) -> bool {
-    line.trim_start().starts_with("slow ") && !line.contains("where=")
 }
 
 /// Fails if a story of this many bytes is too long.

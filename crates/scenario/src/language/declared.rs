@@ -55,6 +55,9 @@ pub struct Declarations {
     /// A line says `auto.create.topics.enable=true`, so a client may name a topic that no line has created. That is
     /// also the default, but without those words such a name is taken for a typo.
     pub creates_topics: bool,
+    /// The story is from a release in which a plain `slow` was inside the sender. So is a user's, because it becomes part
+    /// of the same text.
+    pub has_former_delays: bool,
     /// The highest `num.partitions` of any process: a topic that creates itself may have that many.
     pub most_automatic_partitions: i32,
     /// The rack of each broker that has one.
@@ -99,6 +102,7 @@ impl Declarations {
             cluster: None,
             lacks_directories: false,
             creates_topics: false,
+            has_former_delays: false,
             most_automatic_partitions: 1,
             quorum: None,
             version: KafkaVersion::default(),

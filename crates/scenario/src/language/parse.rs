@@ -16,6 +16,7 @@ use super::suggest::did_you_mean;
 use super::token::{Token, tokens};
 use super::value::quoted;
 use super::{kafka_settings, kafka_tool, librdkafka, limits, racks};
+use crate::rebuild::with_key;
 
 /// Parses one line and adds its declarations to `declared`. Returns `None` for an empty line.
 pub fn line(number: u32, text: &str, declared: &mut Declarations) -> Result<Option<Line>, StoryError> {
@@ -24,9 +25,17 @@ pub fn line(number: u32, text: &str, declared: &mut Declarations) -> Result<Opti
         let expected = format!("a line has at most {} characters", limits::LINE_CHARACTERS);
         return Err(StoryError::new(Code::LineTooLong, SourceLocation::new(number, 1), found, expected));
     }
+    if declared.has_former_delays && is_plain_slow(text) {
+        // The line's own text gets the option, so that it keeps its meaning when it is copied into another story.
+        return plain_line(number, &with_key(text, "where", "sender")?, declared);
+    }
     // A story command wins over a tool of the same name.
     plain_line(number, text, declared)
         .or_else(|error| kafka_tool::line(number, text, declared).unwrap_or(Err(error)).map(Some))
+}
+
+pub(crate) fn is_plain_slow(line: &str) -> bool {
+    line.trim_start().starts_with("slow ") && !line.contains("where=")
 }
 
 /// Parses a line that has a story command, as opposed to a call of one of Kafka's tools.

@@ -9,6 +9,7 @@ use kafka_tools::TOOLS;
 use scenario::checking::unexpected;
 use scenario::language::command::Lab;
 use scenario::runner::run;
+use scenario::session::Session;
 use scenario::story::Story;
 
 /// Both fetches are waiting at broker 1.
@@ -60,6 +61,21 @@ fn text_with_the_delays_of_free_play_before_0_7_0_keeps_them_inside_the_sender()
             delays(last)
         ));
     }
+}
+
+/// The user's line becomes part of that text, so it must mean the same when the text is opened again.
+#[test]
+fn a_plain_slow_that_the_user_adds_to_such_a_text_is_inside_the_sender_too() {
+    let delays = "slow b1-b2 by=170ms\nslow b1-b3 by=190ms\nslow b2-b3 by=180ms";
+    let mut session = Session::open(&format!("{CLUSTER}\n{delays}\nbegin"), TOOLS).unwrap();
+    session.act(session.begin().position, "slow b1 by=2s\nproduce t B from=p").unwrap();
+    session.extend_by(15_000_000);
+    let mut reopened = Session::open(&session.text(), TOOLS).unwrap();
+    let [one, other] = [&mut session, &mut reopened].map(|it| {
+        let end = it.end().position;
+        it.history_mut().world_at(end).state_digest()
+    });
+    assert_eq!(one, other);
 }
 
 #[test]
