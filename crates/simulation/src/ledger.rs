@@ -30,7 +30,7 @@ use replication::message::{Body, Envelope, Request, Response};
 use replication::node::Node;
 
 use crate::act::Direction;
-use crate::ground_truth::{Append, BatchTruth, Leadership, LossCause, Outcome, PartitionTruth, Read, appends};
+use crate::ground_truth::{Append, BatchTruth, LossCause, Outcome, PartitionTruth, Read, appends};
 use crate::network::{Content, Packet};
 use crate::queries::{Replica, Role, accepts_requests};
 use crate::track::Track;
@@ -256,23 +256,21 @@ impl<'a> Ledger<'a> {
     /// Whether the log start has passed a committed batch. One that was lost before then stays lost.
     pub fn has_expired(&self, batch: &BatchTruth) -> bool {
         let tracked = batch.partition.and_then(|partition| self.partition_truth(partition));
-        let Some(tracked) = tracked.filter(|tracked| batch.committed.is_some() && tracked.deleted_at.is_none()) else {
+        let Some((tracked, (_, commit))) = tracked.filter(|it| it.deleted_at.is_none()).zip(batch.committed) else {
             return false;
         };
         let was_kept = |append: &Append| {
-            // The leaderships since the append, newest first.
-            let later = tracked.leaderships.iter().rev().take_while(|leadership| leadership.epoch > append.epoch);
-            let began_without =
-                |leadership: &&Leadership| leadership.start_offset.is_some_and(|start| start <= append.base_offset);
-            let Some(earliest_without) = later.clone().filter(began_without).last() else { return true };
-            // A second unclean election can bring back a replica that has held the batch all along.
-            later
-                .take_while(|leadership| leadership.epoch > earliest_without.epoch)
-                .find(|leadership| leadership.start_offset.is_some())
-                .is_some_and(|newest| {
-                    newest.leader == Some(append.broker)
+            // The leader that committed it had it, even if an earlier one didn't.
+            let later = tracked.leaderships.iter().filter(|it| it.epoch > append.epoch);
+            let later = later.filter(|it| it.takeover.is_some_and(|it| it.when.step > commit));
+            later.fold(true, |is_kept, leadership| {
+                // A second unclean election can bring back a replica that has held the batch all along.
+                let is_back = || {
+                    leadership.leader == Some(append.broker)
                         && !self.removals(batch).iter().any(|gone| gone.broker == append.broker)
-                })
+                };
+                leadership.start_offset > Some(append.base_offset) && (is_kept || is_back())
+            })
         };
         appends(batch).any(|append| append.base_offset < tracked.deleted_below && was_kept(append))
     }
