@@ -56,7 +56,10 @@ impl Cluster {
             };
             let is_connecting = state.state == ConnectionState::Connecting;
             let reset_at = self.network.find(connection).and_then(|id| self.network.link(id).reset_arrives_at());
-            let waits = state.in_flight.iter().filter_map(|request| {
+            let responses = self.messages_on_the_wire(connection, Direction::Response);
+            let unanswered =
+                state.in_flight.iter().filter(|it| responses.iter().all(|to| to.correlation != it.correlation));
+            let waits = unanswered.filter_map(|request| {
                 let until = slot.timers.get(&Timer::RequestTimeout(request.correlation))?.at;
                 let (setting, since) = (request.timeout_setting, request.sent_at);
                 let is_reset_first = reset_at.is_some_and(|at| at < until);
