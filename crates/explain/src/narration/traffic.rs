@@ -8,7 +8,7 @@ use replication::message::Purpose;
 use replication::node::Node;
 use scenario::language::command::Command;
 use simulation::cluster::Cluster;
-use view::board::isr_exit::can_change_isr;
+use view::board::isr_exit::sends_heartbeats;
 use view::problem::ProblemKind;
 use view::timeline::act::new_topic;
 
@@ -89,7 +89,7 @@ pub fn unprotected(situation: &Situation<'_>) -> Option<Fact> {
 fn is_about_to_resign(cluster: &Cluster, broker: BrokerId) -> bool {
     let process = cluster.slot(NodeId::Broker(broker)).and_then(view::process::as_broker);
     process.is_some_and(|it| it.lifecycle.state == BrokerState::PendingControlledShutdown)
-        && can_change_isr(cluster, broker)
+        && sends_heartbeats(cluster, broker)
 }
 
 /// That acks=all waits for no follower, because the leader is alone in an ISR that may be so small. With other acks, only

@@ -29,7 +29,7 @@ use crate::quorum::image::MetadataImage;
 /// Longest wait of a fetch of the metadata log. Source: KafkaRaftClient.MAX_FETCH_WAIT_MS.
 const MAX_FETCH_WAIT: Millis = Millis(500);
 /// `controller.quorum.request.timeout.ms`.
-const REQUEST_TIMEOUT: Millis = Millis(2_000);
+pub const REQUEST_TIMEOUT: Millis = Millis(2_000);
 /// The wait after a lost connection. It doubles with each attempt, up to `RECONNECT_MAX`.
 /// Source: KafkaRaftManager.buildNetworkClient.
 const RECONNECT: Millis = Millis(50);

@@ -8,6 +8,7 @@ use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::time::{Micros, SimTime};
 use replication::base::timer::Timer;
 use replication::broker::lifecycle::BrokerState;
+use replication::broker::metadata;
 use replication::message::Purpose;
 use replication::node::Node;
 use serde::Serialize;
@@ -65,9 +66,11 @@ pub fn tolerated_lag(cluster: &Cluster, partition: TopicPartition, follower: Bro
     (is_within && !will_be_fenced(cluster, follower)).then_some(max_lag)
 }
 
-/// Whether a leader can have its ISR changed: it is running, and its AlterPartition requests reach a working controller.
+/// Whether a leader can have its ISR changed. That takes the controller's responses too, because a broker has only one
+/// AlterPartition request in flight. Source: DefaultAlterPartitionManager.maybePropagateIsrChanges.
 pub fn can_change_isr(cluster: &Cluster, leader: BrokerId) -> bool {
-    reaches_controller(cluster, leader, Purpose::AlterPartition)
+    running_controller(cluster)
+        .is_some_and(|(to, _)| cluster.can_talk(NodeId::Broker(leader), to, Purpose::AlterPartition))
 }
 
 /// The in-sync followers that can't fetch, if the partition will commit again once they have left the ISR. `None` if its
@@ -86,7 +89,7 @@ pub fn dispensable_followers(cluster: &Cluster, id: TopicPartition) -> Option<Ve
         process.is_some_and(|it| it.lifecycle.state != BrokerState::PendingControlledShutdown)
             && image.is_active(*member)
             && !will_be_fenced(cluster, *member)
-            && reaches_controller(cluster, *member, Purpose::Metadata)
+            && gets_metadata(cluster, *member)
             && usual_lag(cluster, leader, *member).is_some_and(|lag| lag < max_lag)
             // A disk that can fill up may halt its broker in the meantime.
             && cluster.capacity(*member).is_none()
@@ -147,14 +150,24 @@ pub(super) fn session(cluster: &Cluster, broker: BrokerId) -> Option<BrokerSessi
 }
 
 /// Whether a broker is running, and its heartbeats can reach a working controller.
-pub(crate) fn sends_heartbeats(cluster: &Cluster, broker: BrokerId) -> bool {
-    reaches_controller(cluster, broker, Purpose::Heartbeat)
+pub fn sends_heartbeats(cluster: &Cluster, broker: BrokerId) -> bool {
+    let from = NodeId::Broker(broker);
+    let reaches = |to| !is_blocked(&cluster.network.condition_of(Path { from, to, purpose: Some(Purpose::Heartbeat) }));
+    running(cluster, from).is_some() && running_controller(cluster).is_some_and(|(to, _)| reaches(to))
 }
 
-fn reaches_controller(cluster: &Cluster, broker: BrokerId, purpose: Purpose) -> bool {
-    let from = NodeId::Broker(broker);
-    let reaches = |to| !is_blocked(&cluster.network.condition_of(Path { from, to, purpose: Some(purpose) }));
-    running(cluster, from).is_some() && running_controller(cluster).is_some_and(|(to, _)| reaches(to))
+/// Whether a broker's fetches of the metadata log are answered before they time out. On a slow link they can fail while
+/// its heartbeats still succeed.
+fn gets_metadata(cluster: &Cluster, broker: BrokerId) -> bool {
+    let to_controller = |(to, _)| round_trip(cluster, NodeId::Broker(broker), to, Purpose::Metadata);
+    running_controller(cluster).and_then(to_controller).is_some_and(|it| it < metadata::REQUEST_TIMEOUT.micros())
+}
+
+/// What slow links add to a request and its response. `None` if either is blocked.
+fn round_trip(cluster: &Cluster, one: NodeId, other: NodeId, purpose: Purpose) -> Option<Micros> {
+    let ways = [(one, other), (other, one)]
+        .map(|(from, to)| cluster.network.condition_of(Path { from, to, purpose: Some(purpose) }));
+    (!ways.iter().any(is_blocked)).then(|| Micros(ways.iter().filter_map(|way| way.slow).map(|delay| delay.0).sum()))
 }
 
 /// `None` while the follower keeps up, and while its leader is not running.
@@ -193,14 +206,8 @@ fn lag_removal(
 /// up to two round trips without ever being removed, and a countdown for it would start again with every fetch.
 /// `None` if it can't fetch at all.
 fn usual_lag(cluster: &Cluster, leader: BrokerId, follower: BrokerId) -> Option<Micros> {
-    let (leader, follower) = (NodeId::Broker(leader), NodeId::Broker(follower));
-    let ways = [(leader, follower), (follower, leader)]
-        .map(|(from, to)| cluster.network.condition_of(Path { from, to, purpose: Some(Purpose::Fetch) }));
-    if ways.iter().any(is_blocked) {
-        return None;
-    }
-    let slot = running(cluster, follower)?;
-    Some(Micros(2 * (slot.slow_disk.0 + ways.iter().filter_map(|way| way.slow).map(|delay| delay.0).sum::<u64>())))
+    let fetch = round_trip(cluster, NodeId::Broker(follower), NodeId::Broker(leader), Purpose::Fetch)?;
+    Some(Micros(2 * (running(cluster, NodeId::Broker(follower))?.slow_disk.0 + fetch.0)))
 }
 
 pub(crate) fn is_blocked(condition: &Condition) -> bool {

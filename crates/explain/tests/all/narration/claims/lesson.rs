@@ -10,7 +10,7 @@ use replication::base::offset::Offset;
 use replication::message::Purpose;
 use replication::node::Node;
 use simulation::world::World;
-use view::board::isr_exit::can_change_isr;
+use view::board::isr_exit::sends_heartbeats;
 use view::ledger::{Fate, LedgerRow, ProducerResult};
 
 use super::{Checker, broker_of, brokers_of, is_set, number, word};
@@ -161,7 +161,7 @@ impl Checker<'_> {
                 world.cluster.log(leader, id).is_some_and(|log| log.log_end_offset() > replica.log_end_offset)
             };
             // One more record may arrive before the controller grants a shutdown.
-            let resigns = is_stopping(cluster, leader) && can_change_isr(cluster, leader);
+            let resigns = is_stopping(cluster, leader) && sends_heartbeats(cluster, leader);
             (is_short && is_reached && !resigns && last.records[0].id.producer == sender.producer)
                 .then(|| self.left_alone(5_000_000, has_grown))?
         };
