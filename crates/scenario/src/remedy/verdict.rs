@@ -28,7 +28,7 @@ pub fn count(all: &[Records]) -> u32 {
     all.iter().map(|records| records.count).sum()
 }
 
-/// It lists only records that were acknowledged and not yet lost before the remedy. A tail that a newer leader had
+/// It lists only acknowledged records that were sent, and not yet lost, before the remedy. A tail that a newer leader had
 /// already replaced was lost by then, even if it was still on a disk.
 #[derive(Clone, Debug)]
 pub struct Verdict {
@@ -72,15 +72,20 @@ impl Verdict {
                 if (index + 1).is_multiple_of(BATCHES_PER_SLICE) {
                     end_slice().await;
                 }
-                let Some(partition) = old.partition.filter(|_| before.is_acknowledged(&old)) else { continue };
+                let Some(partition) = old.partition.filter(|_| after.is_acknowledged(&new)) else { continue };
                 let list = match after.fate(&new) {
                     Fate::Lost => &mut lost,
                     Fate::Undecided => &mut stranded,
                     _ if after.has_expired(&new) => &mut deleted,
                     _ => continue,
                 };
-                let was_stored = matches!(before.fate(&old), Fate::Committed | Fate::Uncommitted | Fate::Undecided);
-                if was_stored && !before.has_expired(&old) {
+                let could_be_kept = match before.fate(&old) {
+                    Fate::Committed | Fate::Uncommitted | Fate::Undecided => !before.has_expired(&old),
+                    // A replaced leader may still acknowledge it, unless the remedy deals with that one too.
+                    Fate::Waiting => old.result.is_none() && new.append.is_some() && after.fate(&new) == Fate::Lost,
+                    _ => false,
+                };
+                if could_be_kept {
                     let was_committed = old.committed.is_some();
                     list.push(Records { partition, first: old.first, count: old.records, was_committed });
                 }
