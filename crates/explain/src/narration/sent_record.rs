@@ -160,14 +160,17 @@ impl SentRecord {
 
     /// A request behind a cut can outlive its producer, so a record can be pending although nobody will retry it.
     pub fn is_in_producer(&self, cluster: &Cluster) -> bool {
-        let producer = cluster.node(NodeId::Client(self.id.producer));
-        matches!(producer, Some(Node::Producer(producer)) if producer.record_state(self.id).is_some())
+        self.state_in_producer(cluster).is_some()
+    }
+
+    fn state_in_producer(&self, cluster: &Cluster) -> Option<RecordState> {
+        let Node::Producer(producer) = cluster.node(NodeId::Client(self.id.producer))? else { return None };
+        producer.record_state(self.id)
     }
 
     /// For a committed record: whether the response to the request that wrote it can no longer reach its producer.
     pub fn has_missed_acknowledgement(&self, cluster: &Cluster) -> bool {
-        let Some(Node::Producer(producer)) = cluster.node(NodeId::Client(self.id.producer)) else { return true };
-        let Some(RecordState::InFlight { to, since, .. }) = producer.record_state(self.id) else { return true };
+        let Some(RecordState::InFlight { to, since, .. }) = self.state_in_producer(cluster) else { return true };
         let link = cluster.network.find(connection_to(self.id.producer, to)).map(|id| cluster.network.link(id));
         let is_closed =
             |link: &Link| link.responses.packets.front().is_some_and(|it| matches!(it.content, Content::Closed));
