@@ -210,9 +210,10 @@ function outcomeOf(store: Store) {
   return outcome;
 }
 
-const seeds = chosenSeeds('HIGHWATER_SEEDS', 20);
+// Seed 33 acts during a wait that the recording leaves out, and then undoes that.
+const seeds = new Set([...chosenSeeds('HIGHWATER_SEEDS', 20), 33]);
 
-test.each(seeds)('seed %i: first presses have the same outcome with the engine delayed', async (seed) => {
+test.each([...seeds])('seed %i: first presses have the same outcome with the engine delayed', async (seed) => {
   const random: (below: number) => number = seeded(seed);
   const { store: delayed, finishRecordingsDownload } = freePlayOnReel();
   if (random(4) > 0) finishRecordingsDownload();

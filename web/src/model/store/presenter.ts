@@ -34,7 +34,7 @@ import { isPastShortTour } from '../run/tour_end';
 import { withEarlierRun } from '../run/tour_recap';
 import { calloutOfStory, isSameCallout } from '../subjects/callout';
 import { acksInUse, fitDraft } from '../subjects/draft';
-import { partitionInView } from '../subjects/question';
+import { partitionInView } from '../subjects/partition_in_view';
 import { initialState, type ShownMenu, type ShownRun, type State } from './state';
 
 type DrawnLanes = Pick<ShownRun, 'laneRows' | 'lanes'>;
@@ -168,7 +168,8 @@ export class Presenter {
     const board = run.board(position, this.viewport);
     const reusable = previous?.board === board ? previous : null;
     if (reusable === null && previous !== null) this.#followAcks(previous.board, board);
-    if (position >= this.furthest.position && time >= this.furthest.time) this.furthest = { position, time };
+    const shown = { position, time: Math.max(run.clampTime(position, time), board.time) };
+    if (position >= this.furthest.position && shown.time >= this.furthest.time) this.furthest = shown;
 
     const wallMs = wallMsAt(schedule, { position, time });
     const narration = this.#narrationAt(run, { ...plan, board, position, wallMs }, isMoving);
@@ -184,10 +185,9 @@ export class Presenter {
       ...lanes,
       end: plan.end.position < position ? { position, time } : plan.end,
       board,
-      position,
-      time: Math.max(run.clampTime(position, time), board.time),
+      ...shown,
       wallMs,
-      furthestWallMs: wallMsAt(schedule, this.furthest),
+      furthestWallMs: Math.max(wallMs, wallMsAt(schedule, this.furthest)),
       narration,
       caption: narration === null ? captionAt(timeline, position) : this.#captionFor(narration),
       subject,
