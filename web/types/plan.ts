@@ -364,7 +364,7 @@ run: AttackRun,
  */
 remaining: Array<FaultKind>, };
 
-export type SettingChange = { name: 'acks' | 'unclean.leader.election.enable' | 'replication.factor' | 'min.insync.replicas' | 'flush.messages' | 'retries' | 'delivery.timeout.ms', value: string, place: Place, 
+export type SettingChange = { name: 'acks' | 'unclean.leader.election.enable' | 'replication.factor' | 'min.insync.replicas' | 'flush.messages' | 'retries' | 'delivery.timeout.ms' | 'request.timeout.ms', value: string, place: Place, 
 /**
  * What to write. Empty if the key is unknown, or if the change takes a reassignment or the removal of a line.
  */
@@ -392,7 +392,7 @@ subjects: Array<string>,
  */
 volatility: Volatility | null, strayLogs: StrayLogs | null, };
 
-export type Weakness = "ephemeral-storage" | "one-replica" | "acks-zero" | "acks-one" | "min-isr-one" | "unclean-election" | "rule-off" | "no-spare-replica" | "no-retries" | "short-delivery-timeout" | "dormant-unclean-election";
+export type Weakness = "ephemeral-storage" | "one-replica" | "acks-zero" | "acks-one" | "min-isr-one" | "unclean-election" | "rule-off" | "no-spare-replica" | "no-retries" | "short-delivery-timeout" | "short-request-timeout" | "dormant-unclean-election";
 
 export type Decision = { verdict: Verdict, 
 /**

@@ -25,6 +25,7 @@ const MINUTE_MS: u64 = 60_000;
 pub struct Shortfall {
     pub retries: Option<i64>,
     pub delivery_timeout: Option<i64>,
+    pub request_timeout: Option<i64>,
 }
 
 /// The settings that decide how long a cluster takes to notice a failure.
@@ -68,6 +69,20 @@ fn longest_request(producer: &ProducerConfig) -> i64 {
     if producer.is_librdkafka() { 0 } else { of_java.min(UNLIMITED) }
 }
 
+/// The `request.timeout.ms` that an idempotent librdkafka needs to get away from an isolated leader, if its own is too
+/// short. That leader answers one request with REQUEST_TIMED_OUT in each such time, and the producer just retries. It
+/// asks another broker only if the last of its few requests in flight has waited for `socket.timeout.ms`.
+/// Source: rd_kafka_handle_Produce_error, rd_kafka_broker_timeout_scan.
+fn enough_request_timeout(producer: &ProducerConfig) -> Option<i64> {
+    let needed = with_margin(producer.socket_timeout) / i64::from(producer.max_in_flight);
+    let is_short = producer.is_librdkafka() && producer.enable_idempotence && producer.request_timeout.0 < needed;
+    is_short.then(|| needed.max(ProducerConfig::default().request_timeout.0))
+}
+
+fn with_margin(time: Millis) -> i64 {
+    (time.0 + time.0 / 4).min(UNLIMITED)
+}
+
 /// The failures that have been played, by the producer and the timers. Many topics share one producer.
 #[derive(Clone, Debug, Default)]
 pub struct Probes(RefCell<Vec<(ProducerConfig, FailureTimers, Failover)>>);
@@ -100,7 +115,6 @@ impl Probes {
         }
         let retries = i64::from(producer.retries);
         let failover = self.failover(ProducerConfig { retries: (retries * 4 / 5) as i32, ..paced }, timers)?;
-        let with_margin = |time: Millis| (time.0 + time.0 / 4).min(UNLIMITED);
         let needed_retries = match retries_each_connection {
             true => with_margin(failover.election) / producer.retry_backoff.0.max(1) + 1,
             false => 0,
@@ -112,6 +126,7 @@ impl Probes {
                 .then(|| needed_retries.max(MANY_RETRIES)),
             delivery_timeout: (producer.delivery_timeout.0 < needed_time)
                 .then(|| enough_time.clamp(ProducerConfig::default().delivery_timeout.0, UNLIMITED)),
+            request_timeout: enough_request_timeout(producer),
         })
     }
 

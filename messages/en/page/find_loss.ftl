@@ -89,6 +89,8 @@ weaknesses =
         record is lost.
     .short-delivery-timeout = The delivery timeout can end before a failed leader has been replaced or a stuck follower
         has left the ISR, so sends fail.
+    .short-request-timeout = The request timeout is so much shorter than the socket timeout that the producer keeps
+        retrying an isolated leader, so sends fail.
     .dormant-unclean-election = This version ignores the unclean election setting in KRaft mode, but with ZooKeeper or
         after an upgrade it can lose records.
 otherCause = The four main settings are right, but another one stops writes or loses a record in the runs below.

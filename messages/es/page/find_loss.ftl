@@ -251,7 +251,7 @@ moreTopics = { $count } más
 othersToChange = Otros topics o productores necesitan los cambios indicados más abajo.
 # en: fc765f94
 nothingToChange = ningún ajuste que cambiar
-# en: 8167f140
+# en: 9d04daa8
 weaknesses =
     .one-replica = Con una réplica, un disco averiado pierde todos los registros.
     .acks-zero = Con acks=0, un registro se da por enviado antes de llegar a un broker.
@@ -264,6 +264,8 @@ weaknesses =
         pierde ningún registro con ack.
     .short-delivery-timeout = El plazo de entrega puede vencer antes de que se sustituya a un líder caído o de que un
         seguidor atascado salga del ISR, y los envíos fallan.
+    .short-request-timeout = El plazo de la petición es tan corto frente al del socket que el productor sigue
+        reintentando con un líder aislado, y los envíos fallan.
     .dormant-unclean-election = Esta versión ignora el ajuste de elección no limpia en modo KRaft, pero con ZooKeeper o
         tras actualizar puede perder registros.
 # en: b92ba757

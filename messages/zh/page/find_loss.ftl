@@ -213,7 +213,7 @@ moreTopics = 另外 { $count } 个
 othersToChange = 其他主题或生产者所需的修改列在下方。
 # en: fc765f94
 nothingToChange = 无需修改配置
-# en: 8167f140
+# en: 9d04daa8
 weaknesses =
     .one-replica = 只有一个副本时，一块磁盘损坏就会丢失所有记录。
     .acks-zero = acks=0 时，记录还没到达任何 Broker 就算发送成功。
@@ -224,6 +224,7 @@ weaknesses =
     .no-spare-replica = 没有富余的副本，每次重启都会中断 acks=all 写入。
     .no-retries = 生产者的重试次数太少，撑不过一次 Broker 故障，导致发送失败。已确认的记录不会丢失。
     .short-delivery-timeout = 投递超时可能在故障的 Leader 被替换或卡住的 Follower 退出 ISR 之前到期，导致发送失败。
+    .short-request-timeout = 请求超时比套接字超时短得多，生产者会一直向被隔离的 Leader 重试，导致发送失败。
     .dormant-unclean-election = 此版本在 KRaft 模式下忽略 Unclean 选举配置，但使用 ZooKeeper 或升级后可能丢失记录。
 # en: b92ba757
 otherCause = 四项主要配置都正确，但在下面的运行中，另一项配置导致写入中断或记录丢失。

@@ -88,7 +88,7 @@ export const settingsOfCase = ({ copies, settings }: LossCase): CheckSettings =>
 type Answered = Pick<Decision, 'verdict' | 'weakest' | 'assumed' | 'otherWeakSpots' | 'doubts' | 'restsOn'>;
 
 /** These depend on more than the address has, such as the brokers' timers. */
-const BEYOND_ADDRESS: Weakness[] = ['rule-off', 'no-retries', 'short-delivery-timeout'];
+const BEYOND_ADDRESS: Weakness[] = ['rule-off', 'no-retries', 'short-delivery-timeout', 'short-request-timeout'];
 
 /** What the verdict has found beyond the settings in the address. Without it, a link would give a better verdict. */
 function findingsOf({ verdict, weakest, otherWeakSpots, doubts, restsOn }: Answered): string {

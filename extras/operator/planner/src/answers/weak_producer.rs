@@ -1,7 +1,7 @@
 //! The weak spots of the pasted producer.
 
 use paste::basis::Fact;
-use paste::delivery::RETRIES;
+use paste::delivery::{REQUEST_TIMEOUT, RETRIES};
 use paste::facts::{ACKS, IDEMPOTENCE};
 use paste::layout::Layout;
 use paste::notation::Definition;
@@ -59,6 +59,9 @@ impl Planner {
                 let place =
                     limit.map_or(String::new(), |limit| format!(" See line {}.", layout.files.number(limit.line)));
                 WeakSpot::new(Severity::FailsSends, Weakness::NoRetries.describe(), change.instruction() + &place)
+            }
+            REQUEST_TIMEOUT => {
+                WeakSpot::new(Severity::FailsSends, Weakness::ShortRequestTimeout.describe(), change.instruction())
             }
             _ => WeakSpot::new(Severity::FailsSends, Weakness::ShortDeliveryTimeout.describe(), change.instruction()),
         }

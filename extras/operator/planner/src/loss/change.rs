@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use paste::basis::Fact;
 use paste::clients::Library;
-use paste::delivery::{DELIVERY_TIMEOUT, RETRIES};
+use paste::delivery::{DELIVERY_TIMEOUT, REQUEST_TIMEOUT, RETRIES};
 use paste::facts::{ACKS, MIN_ISR};
 use paste::layout::Layout;
 use paste::notation::{Definition, Edit, EditPosition, Notations};
@@ -27,7 +27,7 @@ pub struct SettingChange {
     #[cfg_attr(
         feature = "typescript",
         ts(type = "'acks' | 'unclean.leader.election.enable' | 'replication.factor' | 'min.insync.replicas' | \
-                   'flush.messages' | 'retries' | 'delivery.timeout.ms'")
+                   'flush.messages' | 'retries' | 'delivery.timeout.ms' | 'request.timeout.ms'")
     )]
     pub name: &'static str,
     pub value: String,
@@ -117,6 +117,7 @@ impl Form {
             (ACKS, has_weak_acks.then(|| "all".into())),
             (RETRIES, shortfall.retries.map(|enough| enough.to_string())),
             (DELIVERY_TIMEOUT, shortfall.delivery_timeout.map(|enough| enough.to_string())),
+            (REQUEST_TIMEOUT, shortfall.request_timeout.map(|enough| enough.to_string())),
         ];
         let library = self.library.unwrap_or(client);
         all.into_iter().filter_map(|(name, value)| Some(self.producer_change(name, value?, library))).collect()

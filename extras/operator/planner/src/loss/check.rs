@@ -1,6 +1,6 @@
 //! The shortest attack, and the same attack against the recommended settings.
 
-use paste::delivery::{DELIVERY_TIMEOUT, RETRIES};
+use paste::delivery::{DELIVERY_TIMEOUT, REQUEST_TIMEOUT, RETRIES};
 use paste::facts::MIN_ISR;
 use serde::Serialize;
 use simulation::ledger::loss::Cause;
@@ -15,7 +15,8 @@ use super::{FaultKind, LossCase, LossOutcome, LossReport, LossSearch};
 use crate::settings::UNCLEAN_ELECTION;
 
 /// The order of `Fix::changes`, on which programs may rely.
-const ORDER_OF_CHANGES: [&str; 6] = ["acks", UNCLEAN_ELECTION, REPLICATION_FACTOR, MIN_ISR, RETRIES, DELIVERY_TIMEOUT];
+const ORDER_OF_CHANGES: [&str; 7] =
+    ["acks", UNCLEAN_ELECTION, REPLICATION_FACTOR, MIN_ISR, RETRIES, DELIVERY_TIMEOUT, REQUEST_TIMEOUT];
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use paste::basis::{Basis, Fact, Origin};
-use paste::delivery::{DELIVERY_TIMEOUT, RETRIES};
+use paste::delivery::{DELIVERY_TIMEOUT, REQUEST_TIMEOUT, RETRIES};
 use paste::facts::{ACKS, Facts};
 use paste::layout::{Layout, Topic};
 use serde::Deserialize;
@@ -45,6 +45,7 @@ impl Proposal {
             }
             RETRIES => facts.delivery.retries.as_mut(),
             DELIVERY_TIMEOUT => facts.delivery.timeout.as_mut(),
+            REQUEST_TIMEOUT => facts.delivery.request_timeout.as_mut(),
             _ => None,
         };
         if let (Some(limit), Ok(value)) = (limit, self.value.parse()) {

@@ -40,6 +40,8 @@ pub enum Weakness {
     NoRetries,
     /// The delivery timeout can end before a failed leader has been replaced, or a stuck follower has left the ISR.
     ShortDeliveryTimeout,
+    /// An idempotent librdkafka never gives up an isolated leader.
+    ShortRequestTimeout,
     /// The setting is on, but this version ignores it.
     DormantUncleanElection,
 }
@@ -137,6 +139,7 @@ fn weaknesses(Case { summary, durability, shortfall, .. }: &Case, is_ephemeral: 
         (Weakness::NoSpareReplica, is_replicated && !durability.has_spare_replica()),
         (Weakness::NoRetries, shortfall.retries.is_some()),
         (Weakness::ShortDeliveryTimeout, shortfall.delivery_timeout.is_some()),
+        (Weakness::ShortRequestTimeout, shortfall.request_timeout.is_some()),
         (Weakness::DormantUncleanElection, is_unclean && !version.obeys_unclean_election_setting()),
     ];
     all.into_iter().filter_map(|(weakness, applies)| applies.then_some(weakness)).collect()
@@ -151,7 +154,10 @@ impl Weakness {
             Weakness::MinIsrOne => fact == Fact::MinIsr,
             Weakness::UncleanElection | Weakness::DormantUncleanElection => fact == Fact::UncleanElection,
             Weakness::NoSpareReplica => matches!(fact, Fact::Copies | Fact::MinIsr),
-            Weakness::RuleOff | Weakness::NoRetries | Weakness::ShortDeliveryTimeout => false,
+            Weakness::RuleOff
+            | Weakness::NoRetries
+            | Weakness::ShortDeliveryTimeout
+            | Weakness::ShortRequestTimeout => false,
         }
     }
 
@@ -176,6 +182,10 @@ impl Weakness {
             Weakness::ShortDeliveryTimeout => {
                 "The delivery timeout can end before a failed leader has been replaced or a stuck follower has left the \
                  ISR, so sends fail. No acknowledged record is lost."
+            }
+            Weakness::ShortRequestTimeout => {
+                "The request timeout is so much shorter than the socket timeout that the producer keeps retrying an \
+                 isolated leader, so sends fail. No acknowledged record is lost."
             }
             Weakness::DormantUncleanElection => {
                 "This version ignores the unclean election setting in KRaft mode, but after an upgrade it can lose \

@@ -5,6 +5,7 @@
 
 use paste::basis::Fact;
 use planner::loss::decision::Verdict;
+use planner::loss::recommendation::Weakness;
 
 use crate::assurances::healthy;
 use crate::check::seeds;
@@ -25,7 +26,7 @@ fn delivers(client: &str, producer: &[String], failure: &str, seed: u64) -> bool
     let runner = crate::run(&format!(
         "cluster brokers=3 seed={seed}\ntopic orders assignment=1,2,3 min.insync.replicas=2\n\
          producer shop client={client} {}\nproduce orders first from=shop\nsettle\nbegin\n\
-         produce orders k{{n}} count=40 rate=2 from=shop\nrun {}ms\n{failure}\nrun 150s",
+         produce orders k{{n}} count=40 rate=2 from=shop\nrun {}ms\n{failure}\nrun 180s",
         producer.join(" "),
         1_001 + Random::new(seed).next_below(8) * 500,
     ));
@@ -82,6 +83,28 @@ fn a_timeout_that_steady_traffic_outlasts_gets_a_change_that_helps() {
         assert!(!delivers("java", &producer, "isolate b1", 1), "{producer:?}");
         producer[1] = format!("delivery.timeout.ms={}", decision.weakest.changes[0].value);
         assert!(is_approved("java", &producer) && delivers("java", &producer, "isolate b1", 1), "{producer:?}");
+    }
+}
+
+/// Its five requests in flight are all answered within `socket.timeout.ms`, so it never reconnects.
+#[test]
+fn an_idempotent_librdkafka_that_stays_with_an_isolated_leader_gets_a_change_that_helps() {
+    for (request, socket) in [(5_000, 30_000), (10_000, 60_000), (30_000, 155_000)] {
+        let mut producer = [
+            format!("request.timeout.ms={request}"),
+            format!("socket.timeout.ms={socket}"),
+            format!("message.timeout.ms={}", socket * 3 / 2 + 20_000),
+            "enable.idempotence=true".into(),
+        ];
+        let text = format!("{}\nacks=all\n{}", healthy(), producer.join("\n"));
+        let decision = decide(&text, pasted(&[(Fact::Client, "librdkafka"), (Fact::UncleanElection, "false")]));
+        assert_eq!(decision.weakest.weaknesses, [Weakness::ShortRequestTimeout], "{producer:?}");
+        assert!(!delivers("librdkafka", &producer, "isolate b1", 1), "{producer:?}");
+        producer[0] = format!("request.timeout.ms={}", decision.weakest.changes[0].value);
+        assert!(
+            is_approved("librdkafka", &producer) && delivers("librdkafka", &producer, "isolate b1", 1),
+            "{producer:?}"
+        );
     }
 }
 
