@@ -50,10 +50,6 @@ tileRole =
     .believes = stale leader
     .follower = follower
     .offline = offline
-tileDescription = { $behind ->
-    [0] { $partition } on broker { $broker }: { $marks }, log end offset { $end }
-   *[other] { $partition } on broker { $broker }: { $marks }, log end offset { $end }, { $behind } behind
-}
 brokers = brokers
 replicaOn = { $partition } on broker { $broker }
 offsetsDescription = { $highWatermark ->

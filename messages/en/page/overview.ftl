@@ -84,3 +84,7 @@ description = { $partition }: high watermark { $highWatermark }, { $waiting } wa
 
 # Follows the value of acks on a card without the send button. `$time` is such as `0.17 s`.
 waits = waits { $time }
+tileDescription = { $behind ->
+    [0] { $partition } on broker { $broker }: { $marks }, log end offset { $end }
+   *[other] { $partition } on broker { $broker }: { $marks }, log end offset { $end }, { $behind } behind
+}

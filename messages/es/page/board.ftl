@@ -67,11 +67,6 @@ tileRole =
     .believes = cree liderar
     .follower = seguidor
     .offline = offline
-# en: 79ce4943
-tileDescription = { $behind ->
-    [0] { $partition } en el broker { $broker }: { $marks }, offset final { $end }
-   *[other] { $partition } en el broker { $broker }: { $marks }, offset final { $end }, { $behind } por detrás
-}
 # en: 2fefc54d
 brokers = brokers
 # en: 79be362b

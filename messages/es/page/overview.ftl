@@ -121,3 +121,8 @@ description = { $partition }: high watermark { $highWatermark }, { $waiting } en
 deletedTopic = { $topic } eliminado
 # en: 2862f9f2
 waits = espera { $time }
+# en: 79ce4943
+tileDescription = { $behind ->
+    [0] { $partition } en el broker { $broker }: { $marks }, offset final { $end }
+   *[other] { $partition } en el broker { $broker }: { $marks }, offset final { $end }, { $behind } por detrás
+}

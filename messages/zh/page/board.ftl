@@ -67,11 +67,6 @@ tileRole =
     .believes = 自认为 Leader
     .follower = Follower
     .offline = 离线
-# en: 79ce4943
-tileDescription = { $behind ->
-    [0] Broker { $broker } 上的 { $partition }：{ $marks }，日志末端偏移量 { $end }
-   *[other] Broker { $broker } 上的 { $partition }：{ $marks }，日志末端偏移量 { $end }，落后 { $behind } 条
-}
 # en: 2fefc54d
 brokers = Broker
 # en: 79be362b

@@ -103,3 +103,8 @@ description = { $partition }：高水位 { $highWatermark }，{ $waiting } 条�
 deletedTopic = { $topic } 已删除
 # en: 2862f9f2
 waits = 等待 { $time }
+# en: 79ce4943
+tileDescription = { $behind ->
+    [0] Broker { $broker } 上的 { $partition }：{ $marks }，日志末端偏移量 { $end }
+   *[other] Broker { $broker } 上的 { $partition }：{ $marks }，日志末端偏移量 { $end }，落后 { $behind } 条
+}

@@ -5,7 +5,6 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { ConfigOwner } from '../../src/model/store/intent';
 import type { Store } from '../../src/model/store/store';
 import { choiceButtons, collapsible, dropDown } from '../../src/panel/widgets';
-import { translatedSetting } from '../../src/text/help_texts';
 import { editorsLabels } from '../../src/text/labels/editors';
 import type { Words } from '../../src/text/words';
 import type { ConfigListing, ConfigScope, ConfigView, OtherConfig, StoryError } from '../../types/view';
@@ -83,7 +82,7 @@ export function createSettingsTab(
     const configs = store.read((run, { shownRun }) => shownRun && run.session.configsAt(shownRun.position)) ?? [];
     const client = clientOf(configs, shownOwner('producer', configs));
     const inEnglish = store.read(({ engine }) => engine.configs(client)) ?? [];
-    const listings = inEnglish.map((setting) => translatedSetting(words, setting));
+    const listings = inEnglish.map((it) => ({ ...it, meaning: words.translated(it.meaning, it.meaningId) }));
     const inScope = listings.filter(({ scope }) => view.scope === 'all' || view.scope === scope);
     const others = view.query.trim() === '' ? [] : (store.read(({ engine }) => engine.otherConfigs()) ?? []);
     const otherMatches = others.filter(({ name }) => matchesQuery(view.query, name));

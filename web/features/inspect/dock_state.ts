@@ -8,7 +8,7 @@ import { isTabOpen } from '../../src/model/store/dock';
 import { hasOpenedStory, initialState, type ShownRun, type State } from '../../src/model/store/state';
 import type { Store } from '../../src/model/store/store';
 import { isServer } from '../../src/model/subjects/entity';
-import { partitionInView } from '../../src/model/subjects/question';
+import { partitionInView } from '../../src/model/subjects/partition_in_view';
 import { nodeOf } from '../../src/model/subjects/target';
 import { changeDetector } from '../../src/panel/widgets';
 import type { Answer, ExplainedMetric, Fix, InspectorContent, LogLine } from '../../types/explain';

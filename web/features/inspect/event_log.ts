@@ -4,7 +4,7 @@
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Send } from '../../src/model/store/intent';
-import { partitionInView } from '../../src/model/subjects/question';
+import { partitionInView } from '../../src/model/subjects/partition_in_view';
 import { controlRect, type StateWithRun } from '../../src/panel/controls';
 import { withTerms } from '../../src/panel/terms';
 import type { Term } from '../../src/text/glossary';

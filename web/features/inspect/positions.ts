@@ -2,7 +2,7 @@
 // has recorded for that replica (`leaderKnows`), and the high watermark.
 
 import { html, nothing } from 'lit/html.js';
-import { partitionInView } from '../../src/model/subjects/question';
+import { partitionInView } from '../../src/model/subjects/partition_in_view';
 import type { OptionalTemplate, StateWithRun } from '../../src/panel/controls';
 import { glossaryButton } from '../../src/panel/terms';
 import { boardLabels } from '../../src/text/labels/board';

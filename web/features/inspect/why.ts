@@ -4,10 +4,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Send } from '../../src/model/store/intent';
-import { sameQuestion } from '../../src/model/subjects/question';
-import { button, type OptionalTemplate, type StateWithRun } from '../../src/panel/controls';
+import { button, type OptionalTemplate, type StateWithRun, whenChanged } from '../../src/panel/controls';
 import { withTerms } from '../../src/panel/terms';
-import { whenChanged } from '../../src/panel/widgets';
 import type { Term } from '../../src/text/glossary';
 import { inspectLabels } from '../../src/text/labels/inspect';
 import { pageLabels } from '../../src/text/labels/page';
@@ -145,4 +143,8 @@ function causeItem(words: Words, { message, branches }: Cause, isLast: boolean, 
         </details>`
     }
   </li>`;
+}
+
+function sameQuestion(a: Question, b: Question): boolean {
+  return JSON.stringify(Object.entries(a).sort()) === JSON.stringify(Object.entries(b).sort());
 }

@@ -3,8 +3,8 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Send } from '../../src/model/store/intent';
 import type { State } from '../../src/model/store/state';
-import { button } from '../../src/panel/controls';
-import { closeButton, openPopoverAt, whenChanged } from '../../src/panel/widgets';
+import { button, whenChanged } from '../../src/panel/controls';
+import { closeButton, openPopoverAt } from '../../src/panel/widgets';
 import { inspectLabels } from '../../src/text/labels/inspect';
 import { placeBesideBrokers } from './beside_brokers';
 import type { Explanation } from './dock_state';

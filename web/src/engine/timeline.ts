@@ -34,10 +34,6 @@ export type StageTimeline = Pick<
  */
 export const captionStop = ({ stop, position, time }: Caption): Place => stop ?? { position, time };
 
-/** The caption that begins at a position, or for which playback stops there. */
-export const captionAtPosition = ({ captions }: Timeline, position: number): Caption | undefined =>
-  captions.find((caption) => caption.position === position || caption.stop?.position === position);
-
 /** Replaces `previous` from position `from` on with the new `part`. `kinds` is the table of moment kinds. */
 export function mergeTimeline(
   previous: Timeline | null,

@@ -1,7 +1,6 @@
 // Makes the link to what is on screen. A link holds the run's inputs, which are the story and the user's acts, and a
 // time to show.
 
-import { captionAtPosition } from '../engine/timeline';
 import type { Run } from '../model/run/run';
 import type { LinkContent } from '../model/saved/link_content';
 import { inspectedEntity } from '../model/store/dock';
@@ -40,7 +39,9 @@ function linkContentOf(run: Run, { state }: Store): LinkContent | null {
   // `outcome` is a hash by which the link checks that it replays the same run. `back` counts the later steps with the
   // same time.
   const { outcome, back } = run.outcomeAt(onScreen);
-  const caption = captionAtPosition(timeline, position)?.id ?? null;
+  // The caption that begins there, or for which playback stops there.
+  const caption =
+    timeline.captions.find((it) => it.position === position || it.stop?.position === position)?.id ?? null;
   const shipped = state.stories.find(({ name }) => name === state.story?.name);
   const isShippedText = shipped !== undefined && engine.storyText(shipped.name) === run.story;
   const isDefaultPace = pace.kind === 'event' && pace.speed === 1;

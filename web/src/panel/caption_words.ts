@@ -7,8 +7,8 @@ import { styled } from '../render/styled';
 import { pageLabels } from '../text/labels/page';
 import type { Words } from '../text/words';
 import type { OptionalTemplate } from './controls';
+import { whenChanged } from './controls';
 import { captionWithTerms, showNote } from './terms';
-import { whenChanged } from './widgets';
 
 /** Two sentences get a line each if neither is longer than this, in letters. */
 const MAX_LETTERS_ON_LINE = 125;

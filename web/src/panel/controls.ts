@@ -1,5 +1,6 @@
 // The buttons and DOM helpers that the first picture needs. Those of menus, dialogs and forms are in `widgets.ts`.
 
+import { ref } from 'lit/directives/ref.js';
 import { html, type nothing, type TemplateResult } from 'lit/html.js';
 import type { ScreenRect, Send } from '../model/store/intent';
 import type { ShownRun, State } from '../model/store/state';
@@ -37,4 +38,16 @@ export async function copyText(text: string): Promise<boolean> {
   } catch {
     return false;
   }
+}
+
+const lastInputs = new WeakMap<Element, unknown[]>();
+
+/** A Lit directive that calls `action` with its element after each render in which `inputs` have changed. */
+export function whenChanged<T extends Element = HTMLElement>(inputs: unknown[], action: (element: T) => void) {
+  return ref((element) => {
+    if (!element || lastInputs.get(element)?.every((input, i) => input === inputs[i])) return;
+    lastInputs.set(element, inputs);
+    // Wait a microtask, because Lit has neither finished the element yet nor put it into the page.
+    queueMicrotask(() => element.isConnected && action(element as T));
+  });
 }

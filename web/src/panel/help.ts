@@ -11,9 +11,10 @@ import { panelsLabels } from '../text/labels/panels';
 import { leftOut } from '../text/left_out';
 import { sitePage } from '../text/site_pages';
 import type { Words } from '../text/words';
+import { whenChanged } from './controls';
 import { languageChoice } from './language_choice';
 import { withCode } from './terms';
-import { closeButton, collapsible, onDismissal, setModal, whenChanged } from './widgets';
+import { closeButton, collapsible, onDismissal, setModal } from './widgets';
 
 export function helpDialog({ words, helpOpen, isSelfContained }: State, send: Send, hasSite: boolean): TemplateResult {
   const close = () => send({ kind: 'help', open: false });

@@ -17,7 +17,7 @@ import { panelsLabels } from '../text/labels/panels';
 import { stageLabels } from '../text/labels/stage';
 import { connectionTitle, entryLabel, peerLabel, sectionTitle } from '../text/menu';
 import type { Words } from '../text/words';
-import { button, controlRect, iconButton } from './controls';
+import { button, controlRect, iconButton, whenChanged } from './controls';
 import { icon } from './icon';
 import { entryForm, errorNote } from './menu_form';
 import { withCode } from './terms';
@@ -31,7 +31,6 @@ import {
   onDismissal,
   preventingDefault,
   setModal,
-  whenChanged,
 } from './widgets';
 
 /** Commands whose output the console shows. */

@@ -6,7 +6,8 @@ import type { EventRule, RuleListing } from '../../types/view';
 import type { Send } from '../model/store/intent';
 import type { State } from '../model/store/state';
 import { panelsLabels } from '../text/labels/panels';
-import { closeButton, openPopoverAt, whenChanged } from './widgets';
+import { whenChanged } from './controls';
+import { closeButton, openPopoverAt } from './widgets';
 
 /**
  * All events share this one popover. `state.rule` says which rule to show and where; it is null while the popover is

@@ -1,6 +1,5 @@
 // The controls and DOM helpers of menus, dialogs and forms. Only scripts that load on demand import this file.
 
-import { ref } from 'lit/directives/ref.js';
 import { html, type TemplateResult } from 'lit/html.js';
 import type { ScreenRect } from '../model/store/intent';
 import { placeNear } from '../render/place_near';
@@ -104,18 +103,6 @@ export function changeDetector(): (...inputs: unknown[]) => boolean {
     last = inputs;
     return !isSame;
   };
-}
-
-const lastInputs = new WeakMap<Element, unknown[]>();
-
-/** A Lit directive that calls `action` with its element after each render in which `inputs` have changed. */
-export function whenChanged<T extends Element = HTMLElement>(inputs: unknown[], action: (element: T) => void) {
-  return ref((element) => {
-    if (!element || lastInputs.get(element)?.every((input, i) => input === inputs[i])) return;
-    lastInputs.set(element, inputs);
-    // Wait a microtask, because Lit has neither finished the element yet nor put it into the page.
-    queueMicrotask(() => element.isConnected && action(element as T));
-  });
 }
 
 export function setModal(dialog: HTMLDialogElement, isOpen: boolean): void {

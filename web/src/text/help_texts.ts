@@ -1,7 +1,7 @@
-// Translates the help of commands, settings and rules. The engine gives each text in English, with the id of its
+// Translates the help of commands and rules. The engine gives each text in English, with the id of its
 // message in messages/en/help.
 
-import type { CommandListing, ConfigListing, EventRule, MenuEntry, RuleListing } from '../../types/view';
+import type { CommandListing, EventRule, MenuEntry, RuleListing } from '../../types/view';
 import type { Words } from './words';
 
 /** Only the first sentence of a command's help has a translation, so a longer `help` stays English. */
@@ -9,11 +9,6 @@ export function translatedCommand<Command extends CommandListing | MenuEntry>(wo
   const { summary, help, summaryId } = command;
   return { ...command, summary: words.translated(summary, summaryId), help: words.translated(help, summaryId) };
 }
-
-export const translatedSetting = (words: Words, setting: ConfigListing): ConfigListing => ({
-  ...setting,
-  meaning: words.translated(setting.meaning, setting.meaningId),
-});
 
 export const translatedEventRule = (words: Words, rule: EventRule): EventRule => ({
   ...rule,

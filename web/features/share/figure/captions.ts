@@ -2,8 +2,8 @@
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing } from 'lit/html.js';
-import { button, inputValue } from '../../../src/panel/controls';
-import { dropDown, whenChanged } from '../../../src/panel/widgets';
+import { button, inputValue, whenChanged } from '../../../src/panel/controls';
+import { dropDown } from '../../../src/panel/widgets';
 import { shareLabels } from '../../../src/text/labels/share';
 import type { Words } from '../../../src/text/words';
 import { note } from '../output';

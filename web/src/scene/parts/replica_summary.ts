@@ -2,6 +2,7 @@
 
 import type { PartitionView, ReplicaView } from '../../../types/view';
 import { boardLabels } from '../../text/labels/board';
+import { overviewLabels } from '../../text/labels/overview';
 import type { Words } from '../../text/words';
 import type { Interaction } from '../shape';
 import { troubleLabel } from './summary';
@@ -40,5 +41,5 @@ export function describeTile(words: Words, { partition, replica }: Tile): string
   const role = labels.tileRole[roleStatus === 'believes-to-lead' ? 'believes' : replica.role];
   const marks = [role, preferred && labels.preferred, labels.membership[membership], inElr && labels.inElr];
   const facts = { partition: partition.name, broker, marks: marks.filter((mark) => mark !== false), end, behind };
-  return [labels.tileDescription(facts), troubleLabel(words, partition)].filter(Boolean).join('; ');
+  return [overviewLabels(words).tileDescription(facts), troubleLabel(words, partition)].filter(Boolean).join('; ');
 }

@@ -1,12 +1,8 @@
-// Compares the questions that the *Why* tab answers, and finds the partition that the side panel is about.
+// Finds the partition that the side panel is about.
 // An `Entity` is anything that the user can select. A `parked` one is a request that waits in a broker's purgatory.
 
-import type { Board, PartitionView, Question } from '../../../types/view';
+import type { Board, PartitionView } from '../../../types/view';
 import type { Entity } from './entity';
-
-export function sameQuestion(a: Question, b: Question): boolean {
-  return JSON.stringify(Object.entries(a).sort()) === JSON.stringify(Object.entries(b).sort());
-}
 
 /**
  * The partition that the side panel is about: that of the selection, else the one that the user opened, else the
