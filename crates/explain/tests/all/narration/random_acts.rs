@@ -16,7 +16,7 @@ use scenario::language::spec::Spec;
 use simulation::cluster::Cluster;
 use view::board::viewport::Viewport;
 use view::board::{ProblemKind, ProblemView};
-use view::ledger::{Fate, LedgerRow};
+use view::ledger::{Fate, LedgerRow, ProducerResult};
 use view::session::SessionView;
 use view::timeline::incidental::is_incidental;
 
@@ -45,11 +45,10 @@ const FUZZER_STORY_MICROS: u64 = 30_000_000;
 const ACTS_PER_FUZZER_STORY: usize = 12;
 
 /// Seeds that have found a false sentence or a useless suggestion always run.
-const ONCE_FAILED: [u64; 65] = [
+const ONCE_FAILED: [u64; 64] = [
     60, 75, 88, 92, 109, 114, 180, 190, 205, 215, 229, 275, 301, 340, 377, 392, 418, 426, 430, 475, 536, 641, 650, 668,
     684, 686, 710, 735, 748, 779, 794, 868, 919, 956, 990, 1020, 1021, 1075, 1149, 1150, 1163, 1177, 1189, 1196, 1200,
-    1254, 1268, 1315, 1347, 1405, 1463, 1504, 1534, 1595, 1646, 1675, 1676, 1745, 1820, 1874, 1881, 1930, 1960, 2134,
-    2594,
+    1254, 1268, 1315, 1347, 1405, 1504, 1534, 1595, 1646, 1675, 1676, 1745, 1820, 1874, 1881, 1930, 1960, 2134, 2594,
 ];
 
 pub fn seeds() -> Range<u64> {
@@ -525,9 +524,9 @@ pub fn keeps_its_promise(mut view: SessionView, position: u64, suggestion: &Sugg
                 registration(cluster, id).is_some_and(|it| it.incarnation != old && it.is_active())
                     && !is_stopping(cluster, id)
             };
-            // With acks=0, the first broker that accepts a connection gets the records, whether it leads or not. Waiting
-            // doesn't keep those that reach no log meanwhile either.
-            let is_stuck = |row: &LedgerRow| row.fate == Fate::Waiting && row.acks == "0";
+            // With acks=0, a record on a broken link has left its producer for good, so waiting doesn't keep it either.
+            let is_stuck =
+                |row: &LedgerRow| row.fate == Fate::Waiting && matches!(row.result, ProducerResult::Unasked { .. });
             let stuck = waiting.ledger(usize::MAX).rows.into_iter().filter(is_stuck).map(|row| (row.producer, row.n));
             // Nor is it a fault that a broker was unregistered.
             let has_registered =

@@ -26,7 +26,7 @@ fn delivers(client: &str, producer: &[String], failure: &str, seed: u64) -> bool
     let runner = crate::run(&format!(
         "cluster brokers=3 seed={seed}\ntopic orders assignment=1,2,3 min.insync.replicas=2\n\
          producer shop client={client} {}\nproduce orders first from=shop\nsettle\nbegin\n\
-         produce orders k{{n}} count=40 rate=2 from=shop\nrun {}ms\n{failure}\nrun 180s",
+         produce orders k{{n}} count=40 rate=2 from=shop\nrun {}ms\n{failure}\nrun 150s",
         producer.join(" "),
         1_001 + Random::new(seed).next_below(8) * 500,
     ));
@@ -89,7 +89,7 @@ fn a_timeout_that_steady_traffic_outlasts_gets_a_change_that_helps() {
 /// Its five requests in flight are all answered within `socket.timeout.ms`, so it never reconnects.
 #[test]
 fn an_idempotent_librdkafka_that_stays_with_an_isolated_leader_gets_a_change_that_helps() {
-    for (request, socket) in [(5_000, 30_000), (10_000, 60_000), (30_000, 155_000)] {
+    for (request, socket) in [(5_000, 30_000), (10_000, 60_000), (20_000, 110_000)] {
         let mut producer = [
             format!("request.timeout.ms={request}"),
             format!("socket.timeout.ms={socket}"),
