@@ -115,11 +115,8 @@ allPartitions = All partitions
 cluster = Cluster
 findLoss = Would our settings lose a record?
 # The switch between that page, "Your cluster" and the runbooks.
-whatToCheck = What to check
 yourSettings = Your settings
 runbooks = Runbooks
-secondOpinion = This is a second opinion from a model of Kafka, not a test of your cluster.
-testedOnKafka = What has been tested on a real cluster
 settings = Settings
 olderKafka = This cluster runs Kafka { $version }.
 

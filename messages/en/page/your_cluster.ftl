@@ -207,3 +207,10 @@ hint = assumed; line { $line } is only a hint
 
 # The entry of a drop-down list that takes back the user's choice.
 asInThePaste = As in the paste
+
+## Shared with the page "Would our settings lose a record?".
+
+# The name of the switch between the two.
+whatToCheck = What to check
+secondOpinion = This is a second opinion from a model of Kafka, not a test of your cluster.
+testedOnKafka = What has been tested on a real cluster

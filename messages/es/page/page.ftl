@@ -153,16 +153,10 @@ allPartitions = Particiones
 cluster = Clúster
 # en: c879c61c
 findLoss = ¿Perderían nuestros ajustes un registro?
-# en: e39898a3
-whatToCheck = Qué comprobar
 # en: adba9a1b
 yourSettings = Tus ajustes
 # en: 1dd55fc6
 runbooks = Guías
-# en: aa3a19de
-secondOpinion = Esto es una segunda opinión de un modelo de Kafka, no una prueba de tu clúster.
-# en: f4e41cc3
-testedOnKafka = Qué se ha probado en un clúster real
 # en: 1da93c95
 settings = Ajustes
 # en: b0a2a958

@@ -272,3 +272,9 @@ stopped = Detenido.
 tryAgain = Reintentar
 # en: 2bfc8aca
 dismiss = Cerrar
+# en: e39898a3
+whatToCheck = Qué comprobar
+# en: aa3a19de
+secondOpinion = Esto es una segunda opinión de un modelo de Kafka, no una prueba de tu clúster.
+# en: f4e41cc3
+testedOnKafka = Qué se ha probado en un clúster real

@@ -150,16 +150,10 @@ allPartitions = 所有分区
 cluster = 集群
 # en: c879c61c
 findLoss = 我们的设置会丢记录吗？
-# en: e39898a3
-whatToCheck = 检查什么
 # en: adba9a1b
 yourSettings = 你的设置
 # en: 1dd55fc6
 runbooks = 排障
-# en: aa3a19de
-secondOpinion = 这是 Kafka 模型给出的参考意见，不是对你的集群的测试。
-# en: f4e41cc3
-testedOnKafka = 哪些已在真实集群上测试过
 # en: 1da93c95
 settings = 设置
 # en: b0a2a958

@@ -259,3 +259,9 @@ stopped = 已停止。
 tryAgain = 重试
 # en: 2bfc8aca
 dismiss = 关闭
+# en: e39898a3
+whatToCheck = 检查什么
+# en: aa3a19de
+secondOpinion = 这是 Kafka 模型给出的参考意见，不是对你的集群的测试。
+# en: f4e41cc3
+testedOnKafka = 哪些已在真实集群上测试过

@@ -49,7 +49,7 @@ export function changeList({ settings, acts, problem }: WhatIf, state: State, se
     <div>${values.map((value) => changeButton(`${name}=${value}`, valueLabel(words, name, value)))}</div>
   </li>`;
   const ruleItem = ({ name }: WhatIfSetting, value: string) => html`<li>
-    <p>${state.rules.switches.find((rule) => rule.name === name)?.says}</p>
+    <p>${statementOf(words, state.rules.switches, name)}</p>
     <div>${changeButton(`${name}=${value}`, value === 'on' ? labels.switchOn : labels.switchOff)}</div>
   </li>`;
   // A time makes the change part of a shared link.
@@ -102,7 +102,7 @@ function bothRuns(
   send: Send,
 ): TemplateResult {
   const labels = compareLabels(words);
-  const rule = rules.find(({ name }) => name === ruleIn(report.sides[0]?.label)?.name);
+  const statement = statementOf(words, rules, ruleIn(report.sides[0]?.label)?.name);
   const partitions = runs[0].timeline.partitions.filter(
     (name) => !isInternal(runs[0].timeline, name) || name === partition,
   );
@@ -117,8 +117,8 @@ function bothRuns(
       <button type="button" class="plain suggestion what-if-figures" aria-expanded="false"
         @click=${toggleExpanded}>${labels.figures}</button>
     </div>
-    <p class="caption-body caption-text" ?data-is-detail=${!rule}>${words.say(report.summary)}
-      ${rule ? labels.theRule({ statement: rule.says }) : nothing}</p>
+    <p class="caption-body caption-text" ?data-is-detail=${!statement}>${words.say(report.summary)}
+      ${statement ? labels.theRule({ statement }) : nothing}</p>
     <div class="what-if-sides">
       ${report.sides.map((side, index) => runColumn(words, side, { isChanged: index > 0, hasVerdicts }, send))}
     </div>
@@ -135,6 +135,11 @@ function bothRuns(
 function toggleExpanded({ currentTarget }: Event): void {
   const button = currentTarget as HTMLElement;
   button.setAttribute('aria-expanded', String(button.getAttribute('aria-expanded') !== 'true'));
+}
+
+function statementOf(words: Words, rules: readonly RuleListing[], name: unknown): string | undefined {
+  const rule = rules.find((rule) => rule.name === name);
+  return rule && words.translated(rule.says, rule.saysId);
 }
 
 /** The arguments of a run's label, if that is about a safety rule. The rule's `name` is not for display. */

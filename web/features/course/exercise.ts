@@ -3,7 +3,7 @@
 import type { Intent } from '../../src/model/store/intent';
 import type { ShownRun } from '../../src/model/store/state';
 import type { LessonStage } from '../../src/model/subjects/moves';
-import { translatedChallenge } from '../../src/text/translation';
+import { withTranslatedFields } from '../../src/text/translation';
 import { ChallengePlay } from './challenge';
 import { challengeView } from './challenge_view';
 import { DesignPlay } from './design';
@@ -62,7 +62,11 @@ const questionsExercise = (questions: Questions): Exercise => ({
 export function exerciseOf(context: LessonContext, text: string): Exercise {
   const { store } = context;
   const challenge = store.read((run) => run.session.challenge());
-  if (challenge) return challengeExercise(new ChallengePlay(context, translatedChallenge(store.words, challenge)));
+  if (challenge) {
+    const texts = ['title', 'text', 'goals', 'label', 'mistake', 'hints', 'closing'];
+    const translated = withTranslatedFields(store.words, challenge, texts, challenge.title);
+    return challengeExercise(new ChallengePlay(context, translated));
+  }
   const verbs = store.read(({ engine }) => engine.verbOutline(text));
   if (verbs?.design) return designExercise(new DesignPlay(context, { ...verbs, design: verbs.design }, text));
   return questionsExercise(new Questions(context));

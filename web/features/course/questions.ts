@@ -8,7 +8,7 @@ import { previousStop } from '../../src/model/playback/playback_plan';
 import type { ShownRun } from '../../src/model/store/state';
 import { captionWithTerms } from '../../src/panel/terms';
 import { courseLabels } from '../../src/text/labels/course';
-import { translatedQuestion } from '../../src/text/translation';
+import { withTranslatedFields } from '../../src/text/translation';
 import type { Ask } from '../../types/view';
 import type { LessonContext } from './lesson_context';
 
@@ -27,7 +27,7 @@ export class Questions {
     const { store } = this.context;
     if (shownRun.timeline !== this.#timeline)
       this.#questions = (store.read((run) => run.session.predictionQuestions()) ?? []).map((ask) =>
-        translatedQuestion(store.words, ask),
+        withTranslatedFields(store.words, ask, ['question', 'text', 'explanation'], ask.question),
       );
     this.#timeline = shownRun.timeline;
     const passedQuestions = this.#questions.filter(

@@ -33,7 +33,11 @@ export function createRulesTab(store: Store, redraw: () => void) {
   }
 
   function template(): TemplateResult {
-    const { switches } = store.state.rules;
+    const switches = store.state.rules.switches.map((rule) => ({
+      ...rule,
+      says: store.words.translated(rule.says, rule.saysId),
+      without: store.words.translated(rule.without, rule.withoutId),
+    }));
     const matches = switches.filter((rule) => matchesQuery(query, rule.name, rule.says, rule.without, rule.source));
     const search = (text: string) => {
       query = text;

@@ -12,8 +12,9 @@ export function completions(store: Store, beforeCaret: string, insertAt: InsertA
   const labels = editorsLabels(store.words);
   const completion = store.read(({ engine }) => engine.complete(beforeCaret));
   const command = store.state.commands.find(({ name }) => name === completion?.command);
+  const translated = (text: string) => store.words.translated(text, command?.summaryId);
   const usage = command
-    ? html`<code>${command.usage}</code> <span class="quiet">${command.summary}</span>`
+    ? html`<code>${command.usage}</code> <span class="quiet">${translated(command.summary)}</span>`
     : html`<span class="quiet">${labels.syntaxHint}</span>`;
   const wordStart = beforeCaret.length - (completion?.typed.length ?? 0);
   const insert = (word: string) => insertAt(word.endsWith('=') ? word : `${word} `, wordStart, beforeCaret.length);
@@ -23,7 +24,7 @@ export function completions(store: Store, beforeCaret: string, insertAt: InsertA
         @click=${() => insert(word)}><code>${word}</code></button></li>`,
   );
   return html`<div class="editor-help">
-    <p title=${command?.help ?? ''}>${usage}</p>
+    <p title=${translated(command?.help ?? '')}>${usage}</p>
     <ul class="editor-proposals chips" aria-label=${labels.suggestions} title=${labels.suggestionsHint}>
       ${proposals}
     </ul>

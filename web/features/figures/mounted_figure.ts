@@ -1,22 +1,17 @@
 // The element with `controls="figure"`: a compact stage with a caption, and a slider or verbs. It has no store. It
 // takes the story's frames once, from a recording or else from the engine, and then only shows them.
 
-import { html, render } from 'lit/html.js';
+import { html, render, type TemplateResult } from 'lit/html.js';
 import type { Host } from '../../src/engine/host';
 import { reloadPage } from '../../src/engine/upgrade';
 import { noticeIfReloadNeeded } from '../../src/model/store/downloads';
 import type { Intent } from '../../src/model/store/intent';
-import {
-  embedFallback,
-  inReservedRoom,
-  loadingNote,
-  notKafkaBanner,
-  retryNote,
-  versionNote,
-} from '../../src/panel/notices';
+import { button } from '../../src/panel/controls';
+import { embedFallback, inReservedRoom, loadingNote, notKafkaBanner, versionNote } from '../../src/panel/notices';
 import panelStyle from '../../src/panel/panel.css?inline';
 import { fitRemTo, sharedStyleSheet } from '../../src/render/sheet';
 import type { Frame } from '../../src/scene/frame';
+import { pageLabels } from '../../src/text/labels/page';
 import { isFailedDownload, type Problem, partMissing, problemText } from '../../src/text/problem';
 import type { Words } from '../../src/text/words';
 import { tokens } from '../../src/tokens/tokens';
@@ -211,4 +206,10 @@ async function prepare(words: Words, story: LoadedStory, signal: AbortSignal): P
   } else figure = await prepareSlider(words, host, text, signal, maxWorkUnits);
   const extensions = await FigureStage.loadExtensions(figure.frames).catch(() => null);
   return extensions === null ? partMissing(words, 'extension') : { text, figure, extensions };
+}
+
+/** For a download that has failed, and is being tried again in the background. */
+function retryNote(words: Words, retry: () => void): TemplateResult {
+  const { retrying, recoveries } = pageLabels(words);
+  return html`<p class="retrying" role="alert">${retrying} ${button(recoveries['try-again'], retry)}</p>`;
 }

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Intent, Send } from '../../src/model/store/intent';
 import { pageLabels } from '../../src/text/labels/page';
+import { yourClusterLabels } from '../../src/text/labels/your_cluster';
 import { isOnSite, sitePage } from '../../src/text/site_pages';
 import type { Words } from '../../src/text/words';
 
@@ -14,7 +15,7 @@ export function checkTabs(words: Words, current: Tab, host: Element, send: Send)
     name === current
       ? html`<span aria-current="page">${labels[name]}</span>`
       : html`<button type="button" @click=${() => send(intent)}>${labels[name]}</button>`;
-  return html`<div class="check-tabs" role="group" aria-label=${labels.whatToCheck}>
+  return html`<div class="check-tabs" role="group" aria-label=${yourClusterLabels(words).whatToCheck}>
     ${tab('yourSettings', { kind: 'page', name: 'check', request: {} })}
     ${tab('yourCluster', { kind: 'page', name: 'yourCluster', request: true })}
     ${isOnSite(host) ? html`<a href=${sitePage(words, 'runbooks/')}>${labels.runbooks}</a>` : nothing}

@@ -105,12 +105,6 @@ export function inReservedRoom(room: HTMLElement | null, note?: unknown): Templa
   return room === null ? html`<slot></slot>${note}` : html`<div class="reserved-room">${room}${note}</div>`;
 }
 
-/** For a download that has failed, and is being tried again in the background. */
-export function retryNote(words: Words, retry: () => void): TemplateResult {
-  const { retrying, recoveries } = pageLabels(words);
-  return html`<p class="retrying" role="alert">${retrying} ${button(recoveries['try-again'], retry)}</p>`;
-}
-
 /** Without a text, the note is about the engine. */
 export function loadingNote(words: Words, text?: string): TemplateResult {
   return text === undefined ? engineNote(words, 0) : html`<p class="loading" role="status">${text}</p>`;

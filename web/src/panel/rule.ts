@@ -30,14 +30,14 @@ function ruleContent(rule: EventRule, { words, rules, shownRun }: State): Templa
   const labels = panelsLabels(words);
   const switches = rule.switches.flatMap((name) => rules.switches.find((listing) => listing.name === name) ?? []);
   const close = (event: Event) => (event.target as Element).closest<HTMLElement>('[popover]')?.hidePopover();
-  const switchItem = ({ name, says: statement, without: effectWhenOff, since }: RuleListing) => {
+  const switchItem = ({ name, says, saysId, without, withoutId, since }: RuleListing) => {
     const offNote = shownRun?.board.rulesOff.includes(name) ? html` <strong>${labels.isOff}</strong>` : nothing;
     return html`<li><code>${name}</code> <span class="quiet">${labels.since({ version: since })}</span>
-      <p>${statement}
-        ${effectWhenOff}${offNote}</p></li>`;
+      <p>${words.translated(says, saysId)}
+        ${words.translated(without, withoutId)}${offNote}</p></li>`;
   };
   return html`<div class="rule-head"><strong>${labels.ruleTitle}</strong>${closeButton(words, close)}</div>
-    <p>${rule.says}</p>
+    <p>${words.translated(rule.says, rule.saysId)}</p>
     ${rule.source === '' ? nothing : html`<p class="quiet">${labels.source} <code>${rule.source}</code></p>`}
     ${
       switches.length === 0

@@ -2,24 +2,15 @@
 // Stories run in English, so that links and highlights are the same in every language. Captions stay
 // English until they are shown; see `Words.caption`.
 
-import type { Ask, Challenge } from '../../types/view';
 import type { ReelFiles } from '../engine/reel_files';
 import { dictionaryFile } from './dictionary';
 import type { Words } from './words';
 
-const QUESTION_FIELDS = ['question', 'text', 'explanation'];
-const CHALLENGE_FIELDS = ['title', 'text', 'goals', 'label', 'mistake', 'hints', 'closing'];
 const TITLE_FIELDS = ['title', 'summary', 'group', 'keep'];
 
 /** A copy of the stories' listings or of the course's chapters, with translated titles and summaries. */
 export const withTranslatedTitles = <T>(words: Words, value: T): T =>
   withTranslatedFields(words, value, TITLE_FIELDS, '');
-
-export const translatedQuestion = (words: Words, ask: Ask): Ask =>
-  withTranslatedFields(words, ask, QUESTION_FIELDS, ask.question);
-
-export const translatedChallenge = (words: Words, challenge: Challenge): Challenge =>
-  withTranslatedFields(words, challenge, CHALLENGE_FIELDS, challenge.title);
 
 /** Wraps `files` so that a fetched file is translated. A file without a dictionary counts as missing. */
 export function withTranslatedFiles(words: Words, files: ReelFiles): ReelFiles {
@@ -43,7 +34,8 @@ function translatedJson(words: Words, json: string): string {
   });
 }
 
-function withTranslatedFields<T>(words: Words, value: T, fields: readonly string[], scope: string): T {
+/** A copy in which the fields with these names are translated, at any depth. `dictionaryKey` explains `scope`. */
+export function withTranslatedFields<T>(words: Words, value: T, fields: readonly string[], scope: string): T {
   if (words.language === null) return value;
   return JSON.parse(JSON.stringify(value), (name, field) => {
     if (!fields.includes(name) || field === null) return field;

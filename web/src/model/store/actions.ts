@@ -287,7 +287,7 @@ export class Actions extends ActPlayer {
       if (opened.run.failedLine === null) opened.run.extendToPosition(current.played);
       opened.run.joinActsAs(current);
       const destination = this.branches.restore(branches, opened.run);
-      this.presenter.set({ ...hostLists(this.presenter.words, host), ...view });
+      this.presenter.set({ ...hostLists(host), ...view });
       this.#showDestination(destination);
       onDone(true);
     };

@@ -114,13 +114,13 @@ export class Handover extends StorePart {
   /** Moves the run to the engine, and does the work deferred at this position, if the user is still there. */
   takeOver(): void {
     const { presenter } = this;
-    const { words, host, shownRun, afterHandover: deferred } = presenter;
+    const { host, shownRun, afterHandover: deferred } = presenter;
     this.loadedEngine = presenter.afterHandover = null;
     const run = this.branches.moveToEngine();
     if (shownRun !== null) presenter.replan();
     this.#stopWaiting();
     if (presenter.state.problem?.kind === 'engine-did-not-load') presenter.set({ problem: null });
-    presenter.refresh(hostLists(words, host));
+    presenter.refresh(hostLists(host));
     if (run !== null && deferred?.position === shownRun?.position) deferred?.work(run);
   }
 

@@ -78,7 +78,7 @@ export class LinkOpener extends StorePart {
     const { selected, openPartition, pace, idleMessages, diskLayer, whatIf = null } = content;
     const view = { selected, openPartition, idleMessages, diskLayer, whatIf, ...(pace !== null && { pace }) };
     this.resetState({
-      ...hostLists(words, host),
+      ...hostLists(host),
       ...this.branches.begin(run, metadata),
       ...view,
       story: metadata,
@@ -103,7 +103,7 @@ export class LinkOpener extends StorePart {
   reject(text: ProblemText, playAnyway?: () => void): void {
     const retry = text.recovery === 'play-anyway' ? playAnyway : undefined;
     if (this.presenter.run === null) {
-      this.presenter.set(hostLists(this.presenter.words, this.presenter.host));
+      this.presenter.set(hostLists(this.presenter.host));
       this.replaceRunWith({ kind: 'link', text }, retry);
     } else this.presenter.showProblem({ kind: 'link', text }, retry);
   }

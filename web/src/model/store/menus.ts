@@ -1,7 +1,6 @@
 // Opens a menu, and reads its entries from the engine. `presenter` holds the page's state.
 
 import type { MenuEntry, MenuView } from '../../../types/view';
-import { translatedCommand } from '../../text/help_texts';
 import type { Words } from '../../text/words';
 import type { Run } from '../run/run';
 import { sameEntity } from '../subjects/entity';
@@ -39,7 +38,10 @@ export function readMenu(state: State, { session, engine }: Run, position: numbe
 
 function translatedMenu(words: Words, menu: MenuView): MenuView {
   const translatedEntry = (entry: MenuEntry): MenuEntry => ({
-    ...translatedCommand(words, entry),
+    ...entry,
+    summary: words.translated(entry.summary, entry.summaryId),
+    // Only the first sentence of a command's help has a translation, so a longer one stays English.
+    help: words.translated(entry.help, entry.summaryId),
     label: words.translated(entry.label, entry.labelId),
     fields: entry.fields.map((field) => ({ ...field, help: words.translated(field.help, field.helpId) })),
   });

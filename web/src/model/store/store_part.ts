@@ -2,9 +2,7 @@
 // through the run, and `branches` has the versions of the run that the user can return to.
 
 import type { Host } from '../../engine/host';
-import { translatedCommand, translatedEventRule, translatedSafetyRule } from '../../text/help_texts';
 import type { Problem } from '../../text/problem';
-import type { Words } from '../../text/words';
 import type { Player } from '../playback/player';
 import type { Branches } from '../run/branches';
 import { acksInUse } from '../subjects/draft';
@@ -13,15 +11,11 @@ import type { Presenter } from './presenter';
 import { initialState, type State } from './state';
 
 /** The fields of the state that come from the host and do not depend on the story. A reel has only its stories. */
-export function hostLists(words: Words, host: Host): Partial<State> {
+export function hostLists(host: Host): Partial<State> {
   if (host.engine === null) return { stories: host.catalog.stories() };
   const { engine } = host;
-  const rules = {
-    statement: engine.eventRules().map((rule) => translatedEventRule(words, rule)),
-    switches: engine.rules().map((rule) => translatedSafetyRule(words, rule)),
-  };
-  const commands = engine.commands().map((command) => translatedCommand(words, command));
-  return { stories: engine.stories(), commands, trafficKinds: engine.trafficKinds(), rules };
+  const rules = { statement: engine.eventRules(), switches: engine.rules() };
+  return { stories: engine.stories(), commands: engine.commands(), trafficKinds: engine.trafficKinds(), rules };
 }
 
 export type StoreCore = readonly [presenter: Presenter, player: Player, branches: Branches];

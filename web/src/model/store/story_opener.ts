@@ -54,7 +54,7 @@ export class StoryOpener extends StorePart {
       return;
     }
     const { text, title = '', level, origin } = request;
-    this.presenter.set(hostLists(words, this.presenter.host));
+    this.presenter.set(hostLists(this.presenter.host));
     if (text === FREE_PLAY || request.isFreePlay) {
       this.#openText(text, { name: null, title: pageLabels(words).freePlay, summary: '', ...origin }, at);
       this.player.play('forwards');
@@ -66,14 +66,14 @@ export class StoryOpener extends StorePart {
   }
 
   #openShipped(name: string | null, at: string | null): void {
-    const { words, host, engineHost } = this.presenter;
+    const { host, engineHost } = this.presenter;
     const storyLibrary = engineHost?.storyLibrary;
     if (storyLibrary?.needsDownload(name)) {
       this.presenter.set({ isWaitingForDownload: true, loadingPart: 'story' });
       storyLibrary.requestStory(name);
       return;
     }
-    this.presenter.set(hostLists(words, host));
+    this.presenter.set(hostLists(host));
     const { stories } = this.presenter.state;
     const listing = name === null ? stories[0] : stories.find((story) => story.name === name);
     if (listing !== undefined) this.#openText(catalogOf(host).storyText(listing.name), listing, at);
