@@ -138,7 +138,10 @@ fn line_masks(text: &str, lines: &[(usize, Range<usize>)], reader: &Reader) -> V
         if let Some(text) = placeholder::of_reported_line(&reader.facts, *number) {
             return Some(Mask { range: range.clone(), text });
         }
-        if output.contains(number) {
+        // A line of a properties file can pass for the last setting in a topic's `Configs`.
+        let above = number.checked_sub(2).map_or("", |index| &text[lines[index].1.clone()]);
+        let is_lone_setting = (above.ends_with(',') || above.ends_with("Configs:")) && !line.contains([',', ' ', '\t']);
+        if output.contains(number) && !(is_lone_setting && line.contains('=')) {
             return None;
         }
         let entry = regex!(r#"^(?:- |-e |export |ENV )?(?:['"]?([\w./%<\[\]-]+)['"]?(?::(?:\s+|$)|\s*=\s*[^=\s]))?"#)

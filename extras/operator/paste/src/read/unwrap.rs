@@ -155,7 +155,7 @@ fn separator_in_describe(before: &str, next: &str) -> Option<&'static str> {
 /// Whether `next` can be more of a topic's settings, of which the last so far is `setting`. Tool output is stored as it
 /// is, so a password mustn't pass for that. Kafka's own values are numbers, versions, replicas such as 0:1, or words.
 fn may_finish(setting: &str, next: &str) -> bool {
-    let usual = regex!(r"^[a-z\d.:]*(?:=(?:[\d.:*EIV-]*|[A-Za-z]{1,13}|lz4))?$");
+    let usual = regex!(r"^[a-z\d.:]*(?:=(?:[\d.:*EIV-]*|[A-Za-z]{1,13}|lz4|•••))?$");
     let (rest, later) = next.split_once(',').unwrap_or((next, ""));
     !usual.is_match(setting) || usual.is_match(&format!("{setting}{rest}")) || regex!(r"\.[a-z]+=").is_match(later)
 }

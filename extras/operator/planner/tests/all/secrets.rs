@@ -214,6 +214,13 @@ fn a_placeholder_stands_for_each_line_that_was_not_understood() {
             assert_stored_safely(&format!("{header},{last}\n{secret}\nTopic: a Partition: 0 Replicas: 1"));
         }
     }
+    for list in [format!("{header},"), header.replace("min.insync.replicas=2", "")] {
+        for secret in ["sesame", "83920174"] {
+            let stored =
+                assert_stored_safely(&format!("{list}\nshop.door.code={secret}\nTopic: a Partition: 0 Replicas: 1"));
+            assert!(!stored.contains(secret), "{stored}");
+        }
+    }
     let (first, second) = (r#""min.insync.replicas": "2""#, r#""offsets.topic.replication.factor": "3""#);
     assert_stored_safely(&format!("{{\n  {first},\n$ docker login -p {MARK} reg\n  {second}\n}}"));
     // The row is taken for the rest of the line above it.
