@@ -56,9 +56,10 @@ impl Cluster {
             };
             let is_connecting = state.state == ConnectionState::Connecting;
             let reset_at = self.network.find(connection).and_then(|id| self.network.link(id).reset_arrives_at());
-            let responses = self.messages_on_the_wire(connection, Direction::Response);
-            let unanswered =
-                state.in_flight.iter().filter(|it| responses.iter().all(|to| to.correlation != it.correlation));
+            let unanswered = state
+                .in_flight
+                .iter()
+                .filter(|it| !self.is_on_the_wire(connection, Direction::Response, it.correlation));
             let waits = unanswered.filter_map(|request| {
                 let until = slot.timers.get(&Timer::RequestTimeout(request.correlation))?.at;
                 let (setting, since) = (request.timeout_setting, request.sent_at);
