@@ -1,5 +1,6 @@
 //! Compares the cluster after a remedy with the cluster before it.
 
+use std::iter::repeat;
 use std::sync::Arc;
 
 use replication::base::id::{ControllerId, NodeId, RecordId, TopicPartition};
@@ -68,26 +69,32 @@ impl Verdict {
         let (before, after) = (Ledger::new(history.world(), history.track()), Ledger::new(&world, history.track()));
         let (mut lost, mut deleted, mut stranded) = (Vec::new(), Vec::new(), Vec::new());
         for (earlier, later) in before.world.truth.senders.iter().map(|(id, it)| (it, &world.truth.senders[id])) {
-            for (index, (old, new)) in earlier.batches.iter().zip(later.batches.iter()).enumerate() {
+            // Records that are still in the producer's buffer have no batch yet.
+            let batches = earlier.batches.iter().map(Some).chain(repeat(None)).zip(later.batches.iter());
+            let was_sent = |id: &RecordId| (id.n as usize) < earlier.records.len();
+            for (index, (old, new)) in batches.filter(|(_, new)| was_sent(&new.first)).enumerate() {
                 if (index + 1).is_multiple_of(BATCHES_PER_SLICE) {
                     end_slice().await;
                 }
-                let Some(partition) = old.partition.filter(|_| after.is_acknowledged(&new)) else { continue };
+                let Some(partition) = new.partition.filter(|_| after.is_acknowledged(&new)) else { continue };
                 let list = match after.fate(&new) {
                     Fate::Lost => &mut lost,
                     Fate::Undecided => &mut stranded,
                     _ if after.has_expired(&new) => &mut deleted,
                     _ => continue,
                 };
-                let could_be_kept = match before.fate(&old) {
-                    Fate::Committed | Fate::Uncommitted | Fate::Undecided => !before.has_expired(&old),
-                    // A replaced leader may still acknowledge it, unless the remedy deals with that one too.
-                    Fate::Waiting => old.result.is_none() && new.append.is_some() && after.fate(&new) == Fate::Lost,
-                    _ => false,
+                let could_be_kept = match old.as_ref().map(|old| (before.fate(old), old)) {
+                    Some((Fate::Committed | Fate::Uncommitted | Fate::Undecided, old)) => !before.has_expired(old),
+                    Some((fate, old)) if fate != Fate::Waiting || old.result.is_some() => false,
+                    // A replaced leader may still acknowledge it. With acks=0, the producer reports it as sent even
+                    // to a broker that is back but doesn't lead yet.
+                    _ => after.fate(&new) == Fate::Lost,
                 };
                 if could_be_kept {
-                    let was_committed = old.committed.is_some();
-                    list.push(Records { partition, first: old.first, count: old.records, was_committed });
+                    let was_committed = old.as_ref().is_some_and(|old| old.committed.is_some());
+                    let buffered = || world.truth.records_of_batch(new.first, 0).take_while(was_sent).count() as u32;
+                    let count = old.map_or_else(buffered, |old| old.records);
+                    list.push(Records { partition, first: new.first, count, was_committed });
                 }
             }
         }
