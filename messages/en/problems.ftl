@@ -421,6 +421,10 @@ fix-starts-empty = { COUNT($brokers) ->
     [1] Broker { $brokers } has lost a disk, so the replicas that were on it
    *[other] Brokers { AND($brokers) } have lost disks, so the replicas that were on them
 } will start empty and have to copy everything from their leaders.
+fix-loses-waiting-records = With these steps, { $records ->
+    [one] a record that is still waiting to be delivered
+   *[other] { $records } records that are still waiting to be delivered
+} will be reported as sent, but lost.
 fix-interrupts = These steps take { $partitions } offline for a while.
 fix-rejects = These steps make { $partitions } reject acks=all writes for a while.
 fix-reassign-again = You can then execute the plan you want.

@@ -586,6 +586,11 @@ fix-starts-empty = { COUNT($brokers) ->
     [1] El broker { $brokers } perdió un disco, así que las réplicas que estaban en él
    *[other] Los brokers { AND($brokers) } perdieron discos, así que las réplicas que estaban en ellos
 } empezarán vacías y tendrán que copiarlo todo de sus líderes.
+# en: aa4f6f03
+fix-loses-waiting-records = Con estos pasos, { $records ->
+    [one] un registro que aún espera su entrega se dará por enviado, pero se perderá.
+   *[other] { $records } registros que aún esperan su entrega se darán por enviados, pero se perderán.
+}
 # en: 21eb408b
 fix-interrupts = Con estos pasos, no habrá líder en { $partitions } durante un tiempo.
 # en: 802b1f95

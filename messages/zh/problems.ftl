@@ -513,6 +513,8 @@ fix-order-matters = 顺序很重要，请等每一步生效后再做下一步。
 }
 # en: c161841e
 fix-starts-empty = Broker { AND($brokers) } 丢失了磁盘，所以上面的副本启动时是空的，必须从各自的 Leader 复制全部记录。
+# en: aa4f6f03
+fix-loses-waiting-records = 这些步骤会让 { $records } 条仍在等待投递的记录被报告为已发送，实际却会丢失。
 # en: 21eb408b
 fix-interrupts = 这些步骤会让 { $partitions } 暂时没有 Leader。
 # en: 802b1f95

@@ -19,7 +19,7 @@ use simulation::cluster::Cluster;
 use simulation::history::Position;
 use simulation::world::World;
 
-pub use self::effects::{Effects, Harm};
+pub use self::effects::{Effects, Harm, Loss};
 pub use self::verdict::{Records, Verdict, count, replaced_voters};
 use crate::language::error::StoryError;
 use crate::session::Session;

@@ -48,7 +48,8 @@ impl Remedy {
 
     /// Whether it ends the problems without losing records that could be kept.
     pub fn is_safe(&self) -> bool {
-        self.effects().is_some_and(|effects| effects.lost == 0)
+        let waiting = || self.waiting.as_ref().is_some_and(|it| it.effects.lost == 0);
+        self.plan.as_ref().map_or_else(waiting, |plan| plan.effects.is_fix())
     }
 }
 

@@ -94,6 +94,9 @@ fn caveats(world: &World, Plan { steps, effects, wrong_order_loses, .. }: &Plan)
     let started = steps.iter().flat_map(Step::started).filter_map(|node| node.broker());
     let empty = Set::from_iter(started.filter(|broker| has_lost_replica(world, *broker)));
     all.extend((!empty.is_empty()).then(|| message!("fix-starts-empty", brokers = name::numbers(&empty))));
+    if effects.lost_waiting > 0 {
+        all.push(message!("fix-loses-waiting-records", records = effects.lost_waiting));
+    }
     if !effects.interrupted.is_empty() {
         all.push(message!("fix-interrupts", partitions = some_of(world, &effects.interrupted)));
     }

@@ -24,15 +24,28 @@ pub struct Effects {
     pub lost: u32,
     /// How many more are lost that were never committed, and that the alternative doesn't keep either.
     pub lost_anyway: u32,
+    /// See `Verdict::lost_waiting`.
+    pub lost_waiting: u32,
     /// The partitions that are offline only for a while. That is a cost, but doesn't rule out a fix.
     pub interrupted: Vec<TopicPartition>,
     /// The other partitions that reject acks=all writes for a while, which is a cost too.
     pub rejecting: Vec<TopicPartition>,
 }
 
+/// Ranks remedies. No number of records that are still waiting in a producer outweighs one that is already on a disk.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub struct Loss {
+    pub stored: u32,
+    waiting: u32,
+}
+
 impl Effects {
+    pub fn loss(&self) -> Loss {
+        Loss { stored: self.lost, waiting: self.lost_waiting }
+    }
+
     pub fn is_fix(&self) -> bool {
-        self.harms.is_empty() && self.lost == 0
+        self.harms.is_empty() && self.loss() == Loss::default()
     }
 }
 
@@ -49,6 +62,7 @@ impl Verdict {
             lost,
             lost_internal,
             lost_anyway,
+            lost_waiting,
             deleted,
             changes_retention,
             // These records are still on a disk. If their partition had a leader before, it is in `worse`.
@@ -83,6 +97,7 @@ impl Verdict {
             harms: harms.into_iter().flatten().collect(),
             lost: count(lost) + lost_internal + deleted,
             lost_anyway: count(lost_anyway),
+            lost_waiting: *lost_waiting,
             interrupted: interrupted.iter().copied().filter(stays_online).collect(),
             rejecting: dipped.iter().copied().filter(|id| !interrupted.contains(id) && keeps_minimum(id)).collect(),
         }

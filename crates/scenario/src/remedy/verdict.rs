@@ -29,7 +29,7 @@ pub fn count(all: &[Records]) -> u32 {
     all.iter().map(|records| records.count).sum()
 }
 
-/// It lists only acknowledged records that were sent, and not yet lost, before the remedy. A tail that a newer leader had
+/// Its lists have only records that were acknowledged and not yet lost before the remedy. A tail that a newer leader had
 /// already replaced was lost by then, even if it was still on a disk.
 #[derive(Clone, Debug)]
 pub struct Verdict {
@@ -47,6 +47,9 @@ pub struct Verdict {
     pub lost_internal: u32,
     /// Lost too, but they were never committed and waiting doesn't keep them either. See `discount`.
     pub lost_anyway: Vec<Records>,
+    /// How many records were still waiting in a producer, and have since been reported as sent but are lost. A replaced
+    /// leader may acknowledge them. With acks=0, it is enough that they reach a broker which doesn't lead yet.
+    pub lost_waiting: u32,
     /// Retention or DeleteRecords has removed these.
     pub deleted: Vec<Records>,
     /// Whether the retention settings of a topic have changed.
@@ -67,7 +70,7 @@ impl Verdict {
     /// `history` is at the position before the remedy.
     pub(super) async fn of(history: &History, world: World) -> Verdict {
         let (before, after) = (Ledger::new(history.world(), history.track()), Ledger::new(&world, history.track()));
-        let (mut lost, mut deleted, mut stranded) = (Vec::new(), Vec::new(), Vec::new());
+        let (mut lost, mut deleted, mut stranded, mut lost_waiting) = (Vec::new(), Vec::new(), Vec::new(), 0);
         for (earlier, later) in before.world.truth.senders.iter().map(|(id, it)| (it, &world.truth.senders[id])) {
             // Records that are still in the producer's buffer have no batch yet.
             let batches = earlier.batches.iter().map(Some).chain(repeat(None)).zip(later.batches.iter());
@@ -76,25 +79,23 @@ impl Verdict {
                 if (index + 1).is_multiple_of(BATCHES_PER_SLICE) {
                     end_slice().await;
                 }
-                let Some(partition) = new.partition.filter(|_| after.is_acknowledged(&new)) else { continue };
+                let Some(old) = old.filter(|old| old.result.is_some()) else {
+                    if after.is_acknowledged(&new) && after.fate(&new) == Fate::Lost {
+                        lost_waiting += world.truth.records_of_batch(new.first, 0).take_while(was_sent).count() as u32;
+                    }
+                    continue;
+                };
+                let Some(partition) = old.partition.filter(|_| before.is_acknowledged(&old)) else { continue };
                 let list = match after.fate(&new) {
                     Fate::Lost => &mut lost,
                     Fate::Undecided => &mut stranded,
                     _ if after.has_expired(&new) => &mut deleted,
                     _ => continue,
                 };
-                let could_be_kept = match old.as_ref().map(|old| (before.fate(old), old)) {
-                    Some((Fate::Committed | Fate::Uncommitted | Fate::Undecided, old)) => !before.has_expired(old),
-                    Some((fate, old)) if fate != Fate::Waiting || old.result.is_some() => false,
-                    // A replaced leader may still acknowledge it. With acks=0, the producer reports it as sent even
-                    // to a broker that is back but doesn't lead yet.
-                    _ => after.fate(&new) == Fate::Lost,
-                };
-                if could_be_kept {
-                    let was_committed = old.as_ref().is_some_and(|old| old.committed.is_some());
-                    let buffered = || world.truth.records_of_batch(new.first, 0).take_while(was_sent).count() as u32;
-                    let count = old.map_or_else(buffered, |old| old.records);
-                    list.push(Records { partition, first: new.first, count, was_committed });
+                let was_stored = matches!(before.fate(&old), Fate::Committed | Fate::Uncommitted | Fate::Undecided);
+                if was_stored && !before.has_expired(&old) {
+                    let was_committed = old.committed.is_some();
+                    list.push(Records { partition, first: old.first, count: old.records, was_committed });
                 }
             }
         }
@@ -112,6 +113,7 @@ impl Verdict {
             lost,
             lost_internal: old.partitions().into_iter().filter_map(|id| lost_internal(before.world, &world, id)).sum(),
             lost_anyway: Vec::new(),
+            lost_waiting,
             deleted,
             changes_retention: old.partitions().into_iter().any(|id| retention(old, id) != retention(new, id)),
             stranded,
@@ -125,7 +127,7 @@ impl Verdict {
     }
 
     pub fn has_lost_uncommitted(&self) -> bool {
-        self.lost.iter().any(|records| !records.was_committed)
+        self.lost_waiting > 0 || self.lost.iter().any(|records| !records.was_committed)
     }
 
     /// Takes out what is not the remedy's doing, given the verdict on waiting instead. A committed record always stays
@@ -135,6 +137,7 @@ impl Verdict {
         let gone = Set::from_iter(gone.map(|records| records.first));
         self.lost_anyway.extend(self.lost.extract_if(.., |it| !it.was_committed && gone.contains(&it.first)));
         self.deleted.retain(|records| !gone.contains(&records.first));
+        self.lost_waiting = self.lost_waiting.saturating_sub(waiting.lost_waiting);
     }
 }
 

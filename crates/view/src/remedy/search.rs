@@ -8,7 +8,9 @@ use replication::base::cause::Halt;
 use replication::base::id::{BrokerId, NodeId};
 use replication::base::time::{Micros, SimTime};
 use scenario::facts::state;
-use scenario::remedy::{Budget, Effects, Failure, Harm, Trial, Verdict, last_election_check, longest_log_recovery};
+use scenario::remedy::{
+    Budget, Effects, Failure, Harm, Loss, Trial, Verdict, last_election_check, longest_log_recovery,
+};
 use scenario::session::Session;
 use simulation::cluster::{Cluster, End};
 use simulation::world::World;
@@ -46,7 +48,7 @@ struct Attempt<'a> {
     trial: Trial<'a>,
     reached_at: SimTime,
     /// So far.
-    lost: u32,
+    lost: Loss,
     wrong_order_loses: Option<u32>,
 }
 
@@ -174,15 +176,15 @@ impl<'a> Search<'a> {
     /// Any harm that comes with waiting is the faults' doing. *Why* warns of it, but it doesn't prolong the search.
     fn has_fix(&self) -> bool {
         self.best.as_ref().is_some_and(|it| it.effects.is_fix())
-            || self.waiting.as_ref().is_some_and(|it| it.effects.lost == 0)
+            || self.waiting.as_ref().is_some_and(|it| it.effects.loss() == Loss::default())
     }
 
-    fn beats_waiting(&self, lost: u32, reached_at: SimTime) -> bool {
-        self.waiting.as_ref().is_none_or(|it| (lost, reached_at + TOLERANCE) < (it.effects.lost, it.reached_at))
+    fn beats_waiting(&self, lost: Loss, reached_at: SimTime) -> bool {
+        self.waiting.as_ref().is_none_or(|it| (lost, reached_at + TOLERANCE) < (it.effects.loss(), it.reached_at))
     }
 
-    fn is_better(&self, lost: u32, reached_at: SimTime) -> bool {
-        self.beats_waiting(lost, reached_at) && self.best.as_ref().is_none_or(|best| lost < best.effects.lost)
+    fn is_better(&self, lost: Loss, reached_at: SimTime) -> bool {
+        self.beats_waiting(lost, reached_at) && self.best.as_ref().is_none_or(|best| lost < best.effects.loss())
     }
 
     async fn consider_waiting(&mut self, limit: Micros) -> Result<(), Failure> {
@@ -195,7 +197,7 @@ impl<'a> Search<'a> {
     }
 
     async fn consider(&mut self, steps: Vec<Step>, limit: Micros) -> Result<(), Failure> {
-        if steps.is_empty() || !self.is_better(0, self.world().cluster.now) {
+        if steps.is_empty() || !self.is_better(Loss::default(), self.world().cluster.now) {
             return Ok(());
         }
         let attempt = self.attempt(steps, limit).await?;
@@ -207,7 +209,7 @@ impl<'a> Search<'a> {
             if self.is_better(attempt.lost, attempt.reached_at)
                 && let Some(attempt) = self.put_in_order(attempt, limit.max(PATIENTLY)).await?
                 && let Some(judged) = self.judge(attempt).await?
-                && self.is_better(judged.effects.lost, judged.reached_at)
+                && self.is_better(judged.effects.loss(), judged.reached_at)
             {
                 self.best = Some(judged);
             }
@@ -308,24 +310,25 @@ impl<'a> Search<'a> {
         }
         let at_once = self.loss_if_harmless(&attempt).await?;
         let (most, are_all_harmless) = (harmless.iter().map(|(lost, _)| *lost).max(), harmless.len() == count);
-        let rank = |(lost, it): &(u32, Attempt<'a>)| (*lost, starts_after_damaged(&it.steps, self.world()));
+        let rank = |(lost, it): &(Loss, Attempt<'a>)| (*lost, starts_after_damaged(&it.steps, self.world()));
         let Some((least, best)) = harmless.into_iter().min_by_key(rank) else {
             // Judging it finds the harm to warn of.
             return Ok(at_once.is_none().then_some(attempt));
         };
-        let wrong_order_loses = most.map(|most| most - least).filter(|more| *more > 0 || !are_all_harmless);
+        let wrong_order_loses =
+            most.map(|most| most.stored - least.stored).filter(|more| *more > 0 || !are_all_harmless);
         let is_open = wrong_order_loses.is_none() && at_once == Some(least);
         Ok(Some(if is_open { attempt } else { Attempt { wrong_order_loses, ..best } }))
     }
 
     /// Plays a trial to its end only if it is in doubt: it has done harm that may pass, or an election is pending.
-    async fn loss_if_harmless(&mut self, Attempt { trial, .. }: &Attempt<'a>) -> Result<Option<u32>, Failure> {
+    async fn loss_if_harmless(&mut self, Attempt { trial, .. }: &Attempt<'a>) -> Result<Option<Loss>, Failure> {
         let mut effects = trial.interim_verdict().await.effects(None);
         if !effects.harms.is_empty() || last_election_check(&trial.world.cluster).is_some() {
             let verdict = trial.clone().conclude(&mut self.budget).await?;
             effects = self.effects(&verdict).await?;
         }
-        Ok(effects.harms.is_empty().then_some(effects.lost))
+        Ok(effects.harms.is_empty().then_some(effects.loss()))
     }
 
     async fn untouched(&mut self) -> Result<&Verdict, Failure> {
@@ -384,7 +387,7 @@ impl<'a> Search<'a> {
             self.tried.push((steps, limit));
             return Ok(None);
         };
-        let lost = trial.interim_verdict().await.effects(None).lost;
+        let lost = trial.interim_verdict().await.effects(None).loss();
         Ok(Some(Attempt { steps, trial, reached_at, lost, wrong_order_loses: None }))
     }
 
@@ -407,7 +410,7 @@ impl<'a> Search<'a> {
     }
 
     async fn result(mut self) -> Result<Remedy, Failure> {
-        let mut best = self.best.take().filter(|it| self.beats_waiting(it.effects.lost, it.reached_at));
+        let mut best = self.best.take().filter(|it| self.beats_waiting(it.effects.loss(), it.reached_at));
         if let Some(best) = best.as_mut().filter(|best| best.verdict.has_lost_uncommitted()) {
             let untouched = self.untouched().await?;
             best.verdict.discount(untouched);

@@ -2,6 +2,7 @@
 
 use explain::narration::suggest;
 use explain::why::{ask, fix};
+use scenario::remedy::judge;
 use view::board::ProblemKind;
 use view::session::SessionView;
 use view::why::{Concern, Question};
@@ -48,6 +49,20 @@ fn a_restart_that_takes_a_partition_offline_says_so() {
     let set_up = "cluster brokers=2 log.dirs=/data/1,/data/2\ntopic single assignment=2\ntopic orders assignment=1,2";
     let mut view = after(set_up, "fail-disk b2 /data/2\nproduce orders a\nrun 40s\nrepair-disk b2 /data/2\nrun 1s");
     assert_eq!(advice(&mut view), "To fix this, restart broker 2. These steps take single-0 offline for a while.");
+}
+
+/// Broker 2 has lost both records with its page cache. Starting it would lose those two, and deliver the other five.
+#[test]
+fn a_producers_backlog_is_named_but_never_outweighs_a_stored_record() {
+    let set_up = "cluster brokers=2\ntopic orders assignment=1,2\nproducer p acks=0\nproduce orders a from=p";
+    let outage = "power-loss b2\nproduce orders b from=p\nrun 200ms\ncrash b1\nrun 1s";
+    let mut view = after(set_up, &format!("{outage}\nproduce orders c from=p count=5\nrun 10s"));
+    let other = judge(view.session(), view.session().history().position(), "start b2").unwrap().effects(None);
+    assert_eq!((other.lost, other.lost_waiting), (2, 0));
+    let said = advice(&mut view);
+    assert!(said.starts_with("To fix this, start broker 1 again, then trigger an unclean election"), "{said}");
+    assert!(said.contains("5 records that are still waiting to be delivered will be reported as sent"), "{said}");
+    assert_eq!(tried(&mut view), None);
 }
 
 #[test]

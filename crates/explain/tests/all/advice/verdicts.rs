@@ -55,7 +55,7 @@ fn a_tail_that_no_order_would_keep_is_not_the_remedys_loss() {
 fn records_in_the_producers_buffer_count_but_later_sends_do_not() {
     let story = "cluster brokers=2\ntopic t assignment=1,2\nproducer p acks=0 linger.ms=2000\nproduce t a from=p\nrun 3s\n\
                  begin\nproduce t b from=p count=2\nrun 1s";
-    let lost = |steps| count(&verdict(story, steps).lost);
+    let lost = |steps| verdict(story, steps).lost_waiting;
     assert_eq!(["", "power-loss b1", "produce t c from=p\npower-loss b1"].map(lost), [0, 2, 2]);
 }
 
