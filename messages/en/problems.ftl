@@ -386,6 +386,7 @@ fix-after-catching-up = { COUNT($brokers) ->
    *[other] { broker-list } catch up and join the ISR
 }
 fix-works = To fix this, { $fix }.
+fix-possible = You could { $fix }.
 fix-or-wait = Otherwise, this will resolve on its own { fix-when }.
 fix-wait = This will resolve on its own { fix-when }.
 fix-waiting-loses-records = If you do nothing, Kafka will recover { fix-when }, but { fix-lost } will be lost.
@@ -421,9 +422,9 @@ fix-starts-empty = { COUNT($brokers) ->
     [1] Broker { $brokers } has lost a disk, so the replicas that were on it
    *[other] Brokers { AND($brokers) } have lost disks, so the replicas that were on them
 } will start empty and have to copy everything from their leaders.
-fix-loses-waiting-records = With these steps, { $records ->
+fix-loses-waiting-records = With these steps, { $lost ->
     [one] a record that is still waiting to be delivered
-   *[other] { $records } records that are still waiting to be delivered
+   *[other] { $lost } records that are still waiting to be delivered
 } will be reported as sent, but lost.
 fix-interrupts = These steps take { $partitions } offline for a while.
 fix-rejects = These steps make { $partitions } reject acks=all writes for a while.

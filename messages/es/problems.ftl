@@ -339,6 +339,8 @@ fix-bandwidth = restaurar el ancho de banda en { NODE($nodes) }
 fix-disk-space = ampliar el espacio de disco en { NODE($nodes) }
 # en: b76abdb1
 fix-works = Para arreglarlo, hay que { $fix }.
+# en: dd520896
+fix-possible = Podrías { $fix }.
 # en: 5bfe0863
 fix-or-wait = Si no, se resolverá solo { fix-when }.
 # en: 0b71862e
@@ -586,10 +588,10 @@ fix-starts-empty = { COUNT($brokers) ->
     [1] El broker { $brokers } perdió un disco, así que las réplicas que estaban en él
    *[other] Los brokers { AND($brokers) } perdieron discos, así que las réplicas que estaban en ellos
 } empezarán vacías y tendrán que copiarlo todo de sus líderes.
-# en: aa4f6f03
-fix-loses-waiting-records = Con estos pasos, { $records ->
+# en: c5ff9c3e
+fix-loses-waiting-records = Con estos pasos, { $lost ->
     [one] un registro que aún espera su entrega se dará por enviado, pero se perderá.
-   *[other] { $records } registros que aún esperan su entrega se darán por enviados, pero se perderán.
+   *[other] { $lost } registros que aún esperan su entrega se darán por enviados, pero se perderán.
 }
 # en: 21eb408b
 fix-interrupts = Con estos pasos, no habrá líder en { $partitions } durante un tiempo.

@@ -313,6 +313,8 @@ fix-bandwidth = 恢复 { NODE($nodes) } 的带宽
 fix-disk-space = 给 { NODE($nodes) } 增加磁盘空间
 # en: b76abdb1
 fix-works = 解决办法：{ $fix }。
+# en: dd520896
+fix-possible = 你可以{ $fix }。
 # en: 5bfe0863
 fix-or-wait = 否则，它会{ fix-when }。
 # en: 0b71862e
@@ -513,8 +515,8 @@ fix-order-matters = 顺序很重要，请等每一步生效后再做下一步。
 }
 # en: c161841e
 fix-starts-empty = Broker { AND($brokers) } 丢失了磁盘，所以上面的副本启动时是空的，必须从各自的 Leader 复制全部记录。
-# en: aa4f6f03
-fix-loses-waiting-records = 这些步骤会让 { $records } 条仍在等待投递的记录被报告为已发送，实际却会丢失。
+# en: c5ff9c3e
+fix-loses-waiting-records = 这些步骤会让 { $lost } 条仍在等待投递的记录被报告为已发送，实际却会丢失。
 # en: 21eb408b
 fix-interrupts = 这些步骤会让 { $partitions } 暂时没有 Leader。
 # en: 802b1f95

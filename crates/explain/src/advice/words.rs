@@ -30,6 +30,7 @@ pub fn sentences(world: &World, remedy: &Remedy, problem: &Problem) -> Vec<Messa
     if let Some(plan) = plan {
         let fix = named(plan);
         all.push(match plan.effects.lost {
+            0 if plan.effects.lost_waiting > 0 => message!("fix-possible", fix),
             0 => message!("fix-works", fix),
             lost => message!("fix-loses-records", fix, lost, exact),
         });
@@ -95,7 +96,7 @@ fn caveats(world: &World, Plan { steps, effects, wrong_order_loses, .. }: &Plan)
     let empty = Set::from_iter(started.filter(|broker| has_lost_replica(world, *broker)));
     all.extend((!empty.is_empty()).then(|| message!("fix-starts-empty", brokers = name::numbers(&empty))));
     if effects.lost_waiting > 0 {
-        all.push(message!("fix-loses-waiting-records", records = effects.lost_waiting));
+        all.push(message!("fix-loses-waiting-records", lost = effects.lost_waiting));
     }
     if !effects.interrupted.is_empty() {
         all.push(message!("fix-interrupts", partitions = some_of(world, &effects.interrupted)));

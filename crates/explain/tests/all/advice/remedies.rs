@@ -1,9 +1,10 @@
 //! The remedies of the runbooks, and what *Why* and *Try* say beside them. `crates/cli/tests/answers` has more stories.
 
-use explain::narration::suggest;
+use explain::narration::{Action, suggest};
 use explain::why::{ask, fix};
 use scenario::remedy::judge;
 use view::board::ProblemKind;
+use view::ledger::Fate;
 use view::session::SessionView;
 use view::why::{Concern, Question};
 
@@ -60,9 +61,14 @@ fn a_producers_backlog_is_named_but_never_outweighs_a_stored_record() {
     let other = judge(view.session(), view.session().history().position(), "start b2").unwrap().effects(None);
     assert_eq!((other.lost, other.lost_waiting), (2, 0));
     let said = advice(&mut view);
-    assert!(said.starts_with("To fix this, start broker 1 again, then trigger an unclean election"), "{said}");
+    assert!(said.starts_with("You could start broker 1 again, then trigger an unclean election"), "{said}");
     assert!(said.contains("5 records that are still waiting to be delivered will be reported as sent"), "{said}");
     assert_eq!(tried(&mut view), None);
+
+    let Action::Line { line } = fix(&mut view, &WORST).unwrap().suggestion.unwrap().action else { panic!("{said}") };
+    view.act(view.current_place().position, &format!("{line}\nrun 30s")).unwrap();
+    let lost = view.ledger(usize::MAX).rows.into_iter().filter(|row| row.fate == Fate::Lost).map(|row| row.n);
+    assert_eq!(Vec::from_iter(lost), [6, 5, 4, 3, 2]);
 }
 
 #[test]
