@@ -18,7 +18,7 @@ pub fn complete(text: &str) -> JsValue {
 #[wasm_bindgen(unchecked_return_type = "[style: string, text: string][][]")]
 #[must_use]
 pub fn highlight(text: &str, errors: &[u32]) -> JsValue {
-    let errors = errors.chunks_exact(2).map(|pair| editing::SourceLocation { line: pair[0], column: pair[1] });
+    let errors = errors.as_chunks().0.iter().map(|&[line, column]| editing::SourceLocation { line, column });
     to_js(&editing::highlight(text, &Vec::from_iter(errors)))
 }
 

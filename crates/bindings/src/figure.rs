@@ -23,7 +23,7 @@ impl Session {
     #[wasm_bindgen(js_name = figureStory, unchecked_return_type = "explain.FigureStory | null")]
     #[must_use]
     pub fn figure_story(&self, marks: &[f64]) -> JsValue {
-        let places = marks.chunks_exact(2).map(|mark| Place { position: to_u64(mark[0]), time: mark[1] as i64 });
+        let places = marks.as_chunks().0.iter().map(|&[at, time]| Place { position: to_u64(at), time: time as i64 });
         to_js(&figure::story(&mut self.view.clone(), &Vec::from_iter(places)))
     }
 }

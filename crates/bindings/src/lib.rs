@@ -230,7 +230,7 @@ impl Session {
     #[wasm_bindgen(unchecked_return_type = "view.Lanes")]
     #[must_use]
     pub fn lanes(&self, edges: &[f64], per_mark: u32, full: &[u32], others: &[u32]) -> JsValue {
-        let edges = edges.chunks_exact(2).map(|edge| (edge[0] as i64, to_u64(edge[1])));
+        let edges = edges.as_chunks().0.iter().map(|&[time, position]| (time as i64, to_u64(position)));
         let columns = Columns { edges: edges.collect(), per_mark };
         to_js(&self.view.lanes(&columns, full, others))
     }

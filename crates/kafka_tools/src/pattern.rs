@@ -92,7 +92,7 @@ struct Class {
 
 impl Class {
     fn contains(&self, c: char) -> bool {
-        let has = |c: char| self.ranges.chunks_exact(2).any(|range| (range[0]..=range[1]).contains(&c));
+        let has = |c: char| self.ranges.as_chunks().0.iter().any(|&[first, last]| (first..=last).contains(&c));
         let found = has(c) || (self.ignores_case && (has(c.to_ascii_lowercase()) || has(c.to_ascii_uppercase())));
         found != self.is_negated
     }

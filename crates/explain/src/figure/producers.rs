@@ -14,7 +14,8 @@ impl Producers {
             })
         };
         let mut used = PRODUCERS.into_iter().filter(is_used);
-        Producers(Some(used.next().unwrap_or(PRODUCERS[0])).filter(|_| used.next().is_none()))
+        let first = used.next().unwrap_or(PRODUCERS[0]);
+        Producers(used.next().is_none().then_some(first))
     }
 
     /// Drops the lines that start and slow down the other producers. Their first records are sent by the one that stays.

@@ -432,8 +432,8 @@ fn inner(kind: Inner, mut program: Vec<Op>) -> Vec<Op> {
 /// The ranges of all other characters. `ranges` must be printable ASCII or white space, in rising order.
 fn complement(ranges: &str) -> Vec<char> {
     let mut gaps = vec![char::MIN];
-    for range in ranges.as_bytes().chunks_exact(2) {
-        gaps.extend([char::from(range[0] - 1), char::from(range[1] + 1)]);
+    for [first, last] in ranges.as_bytes().as_chunks().0 {
+        gaps.extend([char::from(first - 1), char::from(last + 1)]);
     }
     gaps.push(char::MAX);
     gaps

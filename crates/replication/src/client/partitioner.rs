@@ -13,13 +13,12 @@
 pub fn murmur2(bytes: &[u8]) -> i32 {
     const M: u32 = 0x5bd1_e995;
     let mut h = 0x9747_b28c_u32 ^ bytes.len() as u32;
-    let mut groups = bytes.chunks_exact(4);
-    for group in &mut groups {
-        let mut k = u32::from_le_bytes([group[0], group[1], group[2], group[3]]).wrapping_mul(M);
+    let (groups, rest) = bytes.as_chunks();
+    for group in groups {
+        let mut k = u32::from_le_bytes(*group).wrapping_mul(M);
         k ^= k >> 24;
         h = h.wrapping_mul(M) ^ k.wrapping_mul(M);
     }
-    let rest = groups.remainder();
     if !rest.is_empty() {
         for (index, byte) in rest.iter().enumerate() {
             h ^= u32::from(*byte) << (8 * index);

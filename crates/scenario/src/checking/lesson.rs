@@ -222,7 +222,7 @@ impl Search {
             let has_ending = !challenge.ending.is_empty();
             for wait in WAITS.iter().filter(|_| max_moves > 1 || has_ending) {
                 run_generated_line(&mut runner, wait)?;
-                self.path.extend(Some(wait.to_string()).filter(|_| *wait != WAITS[0]));
+                self.path.extend((*wait != WAITS[0]).then(|| wait.to_string()));
                 if (has_ending && self.wins(runner.clone(), from)?) || self.try_moves(&runner, max_moves - 1)? {
                     return Ok(true);
                 }

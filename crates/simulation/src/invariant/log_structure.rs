@@ -46,7 +46,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
             next = Some(batch.next_offset());
             // Deleted records that a crash brought back have no entries in the epoch cache, so a divergent one is not
             // truncated, and the leader's next batch may be of an older epoch (LogLoader.load).
-            epoch = Some(batch.leader_epoch).filter(|_| batch.next_offset() > irregular_below);
+            epoch = (batch.next_offset() > irregular_below).then_some(batch.leader_epoch);
         }
         let end = log.log_end_offset();
         report.expect(

@@ -135,7 +135,7 @@ pub fn asks(view: &SessionView) -> Vec<Ask> {
 
 pub fn challenge(view: &SessionView) -> Option<Challenge> {
     let challenge = &view.session().attempt()?.challenge;
-    let ending = Some(FINISH).filter(|_| !challenge.ending.is_empty());
+    let ending = (!challenge.ending.is_empty()).then_some(FINISH);
     let has_solution = !challenge.solution.is_empty();
     let solution = challenge.solution.iter().map(|line| line.text.as_str()).chain(ending.filter(|_| has_solution));
     let steps = challenge.solution.iter().map(|line| match line.command {

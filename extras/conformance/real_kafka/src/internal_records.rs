@@ -45,7 +45,10 @@ fn decode_transaction(mut value: Bytes) -> Option<String> {
     // Version 1 is flexible: compact lengths, and tagged fields after each struct.
     let topics = match version {
         0 => plain_array(fields, |topic| Some((text(topic)?, plain_array(topic, int)?)))?,
-        _ => array(fields, |topic| Some((compact_text(topic)?, array(topic, int)?)).filter(|_| tags(topic).is_some()))?,
+        _ => array(fields, |topic| {
+            let entry = (compact_text(topic)?, array(topic, int)?);
+            tags(topic).map(|_| entry)
+        })?,
     };
     let partitions = topics.iter().flat_map(|(topic, numbers)| numbers.iter().map(move |n| format!("{topic}-{n}")));
     Some(transaction_value(state, epoch, partitions.collect()))

@@ -329,8 +329,8 @@ fn has_secret_name(line: &Line<'_>, at: usize) -> bool {
     let places = [
         before.rsplit('{').next().filter(|part| !part.contains("/>")),
         after.split(['}', '>']).next(),
-        Some(line.previous).filter(|_| at <= 1 && !begins_item(text) && !line.previous.contains("value")),
-        Some(line.next).filter(|_| at <= 3 && !begins_item(line.next) && !line.next.contains("value")),
+        (at <= 1 && !begins_item(text) && !line.previous.contains("value")).then_some(line.previous),
+        (at <= 3 && !begins_item(line.next) && !line.next.contains("value")).then_some(line.next),
     ];
     let name_in = |place| regex!(r#"\b(?:name|key)\\?['"]?\s*[:=>]\s*\\?['"]?([\w.-]+)"#).captures(place);
     places.into_iter().flatten().find_map(name_in).is_some_and(|found| is_secret_key(&found[1]))

@@ -106,8 +106,10 @@ pub(super) fn parse(text: &str, number_of: impl Fn(usize) -> usize, budget: &mut
 /// The map of alternating keys and values. The key `<<` adds the entries of other maps, unless they are there already.
 fn merged_map(children: &[Rc<Node>]) -> Content {
     let (merges, mut entries): (Vec<_>, Vec<_>) = children
-        .chunks_exact(2)
-        .map(|pair| (pair[0].clone(), pair[1].clone()))
+        .as_chunks()
+        .0
+        .iter()
+        .map(|[key, value]| (key.clone(), value.clone()))
         .partition(|(key, _)| key.text() == "<<");
     if !merges.is_empty() {
         let mut keys = BTreeSet::from_iter(entries.iter().map(|(key, _)| key.text().to_string()));
