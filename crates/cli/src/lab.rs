@@ -12,7 +12,7 @@ use real_kafka::error::LabResult;
 use real_kafka::interrupted::unless_interrupted;
 
 const REQUIREMENTS: &str = "\
-The lab requires Java 17 or newer (JAVA_HOME, or java on the path). The first run also requires Maven, which downloads
+The lab requires Java 25 or newer (JAVA_HOME, or java on the path). The first run also requires Maven, which downloads
 Kafka to $XDG_CACHE_HOME/highwater or ~/.cache/highwater. Kafka's processes listen on 127.0.0.1, on ports from 20000 up,
 and write to a temporary folder, highwater-lab-…. The processes and the folder are removed at the end. To keep the
 folder and its logs, set HIGHWATER_LAB_KEEP=1.";

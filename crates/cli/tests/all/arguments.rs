@@ -64,7 +64,7 @@ const INVOCATIONS: &[(&str, i32, &str)] = &[
 ];
 
 /// The exit status and output of asking for the lab's help, which fails in a build without the lab.
-const LAB_HELP: (i32, &str) = if cfg!(feature = "lab") { (0, "Java 17") } else { (1, "") };
+const LAB_HELP: (i32, &str) = if cfg!(feature = "lab") { (0, "Java 25") } else { (1, "") };
 
 struct Output {
     status: i32,

@@ -112,7 +112,7 @@ async fn compile_host(kafka: &Kafka) -> LabResult<PathBuf> {
     fs::create_dir_all(&temporary).context(temporary.display())?;
     let mut javac = Command::new(&kafka.java);
     javac.args(JVM).args(["-cp", &kafka.class_path(), "com.sun.tools.javac.Main"]);
-    javac.args(["--release", "17", "-proc:none", "-Xlint:all,-path,-classfile"]);
+    javac.args(["--release", "25", "-proc:none", "-Xlint:all,-path,-classfile"]);
     for (name, text) in SOURCES {
         fs::write(temporary.join(name), text).context(name)?;
         javac.arg(temporary.join(name));
@@ -122,7 +122,7 @@ async fn compile_host(kafka: &Kafka) -> LabResult<PathBuf> {
         // The likely cause is a Java runtime without a compiler. Only stories that use this Java host need one.
         return Err(LabError(format!(
             "Stories with a quorum, groups, transactions, throttles, a steady writer or Kafka's commands need a JDK (Debian: apt install \
-             openjdk-17-jdk-headless). Compiling the lab's clients failed:\n{}",
+             openjdk-25-jdk-headless). Compiling the lab's clients failed:\n{}",
             String::from_utf8_lossy(&output.stderr)
         )));
     }

@@ -261,10 +261,10 @@ pub async fn acquire_lock(lock: &File) -> LabResult<()> {
     }
 }
 
-/// Finds Java 17 or newer, in JAVA_HOME or else on the path.
+/// Finds Java 25 or newer, in JAVA_HOME or else on the path.
 async fn find_java() -> LabResult<PathBuf> {
-    let advice = "install a Java runtime of version 17 or newer (Debian: apt install openjdk-17-jre-headless, macOS: brew \
-               install openjdk@17) so that `java -version` works, or let JAVA_HOME name one";
+    let advice = "install a Java runtime of version 25 or newer (Debian: apt install openjdk-25-jre-headless, macOS: brew \
+               install openjdk@25) so that `java -version` works, or let JAVA_HOME name one";
     let home = std::env::var_os("JAVA_HOME").filter(|home| !home.is_empty());
     let java = match home {
         Some(home) => std::path::absolute(Path::new(&home).join("bin/java")).context("JAVA_HOME")?,
@@ -275,10 +275,10 @@ async fn find_java() -> LabResult<PathBuf> {
         pending.await.map_err(|error| LabError(format!("Java is missing ({}: {error}): {advice}.", java.display())))?;
     let printed = String::from_utf8_lossy(&output.stderr).into_owned();
     match major_version(&printed) {
-        Some(version) if version >= 17 => Ok(java),
+        Some(version) if version >= 25 => Ok(java),
         _ => {
             let first = printed.lines().next().unwrap_or("no Java");
-            Err(LabError(format!("Kafka {VERSION} needs Java 17, {} is {first}: {advice}.", java.display())))
+            Err(LabError(format!("The lab needs Java 25, {} is {first}: {advice}.", java.display())))
         }
     }
 }

@@ -23,7 +23,7 @@ pub(crate) async fn host_command(kafka: &Kafka) -> LabResult<Command> {
         let _ = fs::remove_dir_all(&temporary);
         let mut pip = Command::new("python3");
         pip.args(["-m", "pip", "install", "--quiet", &format!("confluent-kafka=={VERSION}"), "--target"]);
-        let advice = "a story with client=librdkafka needs Python 3.10 or newer, with pip";
+        let advice = "a story with client=librdkafka needs Python 3.15 or newer, with pip";
         let output = pip.arg(&temporary).stdin(Stdio::null()).kill_on_drop(true).output().await.context(advice)?;
         if !output.status.success() {
             return Err(LabError(format!("{advice}:\n{}", String::from_utf8_lossy(&output.stderr))));

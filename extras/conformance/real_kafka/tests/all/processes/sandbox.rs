@@ -17,7 +17,7 @@ use real_kafka::kafka::VERSION;
 /// A fake Java: prints a version, formats like StorageTool, and as a node records its pid and sleeps or exits.
 const JAVA: &str = r#"#!/bin/sh
 case "$*" in
--version) echo "openjdk version \"${FAKE_VERSION:-17.0.1}\" 2026-01-01" >&2 ;;
+-version) echo "openjdk version \"${FAKE_VERSION:-25.0.1}\" 2026-01-01" >&2 ;;
 *StorageTool*)
   for properties in "$@"; do :; done
   data=$(sed -n 's/^log.dirs=//p' "$properties")

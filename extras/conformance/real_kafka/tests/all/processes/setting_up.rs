@@ -21,7 +21,7 @@ fn without_java_the_lab_says_how_to_get_it() {
     sandbox.remove("java");
     let output = sandbox.run("find", &[]);
     assert!(output.contains("Java is missing (java: No such file"), "{output}");
-    assert!(output.contains("apt install openjdk-17-jre-headless"), "{output}");
+    assert!(output.contains("apt install openjdk-25-jre-headless"), "{output}");
     assert!(output.contains("JAVA_HOME"), "{output}");
 }
 
@@ -29,8 +29,8 @@ fn without_java_the_lab_says_how_to_get_it() {
 fn a_java_that_is_too_old_is_named() {
     let sandbox = Sandbox::new();
     let output = sandbox.run("find", &[("FAKE_VERSION", "11.0.2")]);
-    assert!(output.contains("needs Java 17, java is openjdk version \"11.0.2\""), "{output}");
-    assert!(output.contains("apt install openjdk-17-jre-headless"), "{output}");
+    assert!(output.contains("needs Java 25, java is openjdk version \"11.0.2\""), "{output}");
+    assert!(output.contains("apt install openjdk-25-jre-headless"), "{output}");
 }
 
 #[test]
