@@ -12,7 +12,7 @@ export default defineConfig({
   build: {
     ssr: true,
     outDir: 'dist-package/cli',
-    target: 'node20',
+    target: 'node26',
     license: { fileName: 'LICENSES.txt' },
     rolldownOptions: {
       input: ['web/cli/main.ts', 'web/cli/check.ts'],

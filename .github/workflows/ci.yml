@@ -24,7 +24,7 @@ jobs:
     # The image pins the compiler, as in the other workflows.
     # As root on Debian, the tests install their browsers, including the Chromium that recorded their pictures.
     container:
-      image: rust:1.95.0-bookworm
+      image: rust:1.100.1-bookworm
       options: --init --shm-size=2g
     timeout-minutes: 90
     steps:
@@ -33,7 +33,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - uses: actions/cache@v4
         with:
           path: |

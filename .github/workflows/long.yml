@@ -12,7 +12,7 @@ jobs:
   long:
     runs-on: ubuntu-24.04
     container:
-      image: rust:1.95.0-bookworm
+      image: rust:1.100.1-bookworm
       options: --init --shm-size=2g
     steps:
       - uses: actions/checkout@v5
@@ -20,5 +20,5 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - run: npm run test:long

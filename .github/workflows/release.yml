@@ -16,14 +16,14 @@ jobs:
       matrix:
         include:
           # A Linux program needs the glibc that it was linked with, or a later one. So it is built on Debian 12.
-          - { part: web, runner: ubuntu-24.04, image: 'rust:1.95.0-bookworm' }
-          - { part: cli, runner: ubuntu-24.04, image: 'rust:1.95.0-bookworm' }
-          - { part: cli, runner: ubuntu-24.04-arm, image: 'rust:1.95.0-bookworm' }
+          - { part: web, runner: ubuntu-24.04, image: 'rust:1.100.1-bookworm' }
+          - { part: cli, runner: ubuntu-24.04, image: 'rust:1.100.1-bookworm' }
+          - { part: cli, runner: ubuntu-24.04-arm, image: 'rust:1.100.1-bookworm' }
           - { part: cli, runner: macos-15, image: '' }
     runs-on: ${{ matrix.runner }}
     container: ${{ matrix.image }}
     env:
-      RUSTUP_TOOLCHAIN: 1.95.0
+      RUSTUP_TOOLCHAIN: 1.100.1
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
@@ -31,7 +31,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - if: matrix.image == ''
         run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
       - if: matrix.part == 'web'
@@ -70,7 +70,7 @@ jobs:
     steps:
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       # Trusted publishing needs npm 11.5.1 or later.
       - run: npm install --global npm@11
       - uses: actions/download-artifact@v6

@@ -41,11 +41,13 @@ export function figureHtml(name, lang) {
   ].join('');
 }
 
-/** A plug-in of markdown-it, for the fences of figures. @param {MarkdownIt} md */
+/** A plug-in of markdown-it, for the fences of figures. @param {import('markdown-it').MarkdownIt} md */
 export function figures({ renderer: { rules } }) {
   const { fence: plainFence } = rules;
   rules.fence = (tokens, index, options, page, renderer) => {
     const fence = figureFence(tokens[index] ?? { info: '', content: '' });
-    return fence ? figureHtml(fence.name, page.lang) : `${plainFence?.(tokens, index, options, page, renderer)}`;
+    return fence
+      ? figureHtml(fence.name, String(page?.lang))
+      : `${plainFence?.(tokens, index, options, page, renderer)}`;
   };
 }

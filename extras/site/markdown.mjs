@@ -7,7 +7,10 @@ import anchor from 'markdown-it-anchor';
 import { codeHtml } from './code.mjs';
 import { figures } from './figures.mjs';
 
-/** A table may be wider than a phone. It scrolls, so the keyboard must reach it. @param {MarkdownIt} md */
+/**
+ * A table may be wider than a phone. It scrolls, so the keyboard must reach it.
+ * @param {import('markdown-it').MarkdownIt} md
+ */
 function tablesAndCode({ renderer: { rules } }) {
   rules.table_open = () => '<div class="scrolls" tabindex="0"><table>\n';
   rules.table_close = () => '</table></div>\n';

@@ -3,7 +3,6 @@
 import { readFileSync } from 'node:fs';
 import * as glue from '../../web/engine/glue.js';
 import { shippedStories } from './shipped_stories.mjs';
-import '../../web/cli/node20.mjs';
 
 export function startEngine() {
   glue.initSync({ module: readFileSync(new URL('../../web/engine/engine_bg.wasm', import.meta.url)) });

@@ -3,7 +3,6 @@
 
 import { readFileSync } from 'node:fs';
 import * as glue from '../../web/engine/glue.js';
-import '../../web/cli/node20.mjs';
 import { Stop } from '../run/command.mjs';
 
 /** @import { Chapter, Level } from '../../web/src/engine/course' */

@@ -5,8 +5,8 @@
 // This is a process of its own, because @puppeteer/browsers can't cancel a download, and never settles its promise if
 // the connection stalls or breaks off.
 //
-// The library unpacks with yauzl 2, which stops in the middle of a large file on Node 24.16 and 26
-// (nodejs/node#63487). package.json therefore overrides its version.
+// The library has two optional peers, which package.json lists: `proxy-agent` to use the user's proxy, and `yauzl` for
+// a machine without `unzip`.
 
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';

@@ -19,10 +19,9 @@ const isWindows = () => os.platform() === 'win32';
 const withCommand = (problem, command) => `${problem} Run:\n  ${command}`;
 
 function nodeProblem() {
-  const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-  if ((major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22) return undefined;
-  const needed = `Node 20.19 or newer, or 22.12 or newer, is needed; this is ${process.versions.node}.`;
-  return process.env.NVM_DIR ? withCommand(needed, 'nvm install --lts') : `${needed} See https://nodejs.org/download.`;
+  if (Number.parseInt(process.versions.node, 10) >= 26) return undefined;
+  const needed = `Node 26 or newer is needed; this is ${process.versions.node}.`;
+  return process.env.NVM_DIR ? withCommand(needed, 'nvm install 26') : `${needed} See https://nodejs.org/download.`;
 }
 
 function rustProblem() {

@@ -6,8 +6,6 @@ import type { Engine } from '../src/engine/engine';
 import { packageUrl } from '../src/engine/package_url';
 import { withStories } from '../src/engine/stories';
 import { shippedStories } from '../src/engine/story_texts';
-// Imported for its side effect: it sets what Node 20 needs to run the WebAssembly module.
-import './node20.mjs';
 
 export type CheckingEngine = Engine & Pick<typeof glue, 'checkStory'>;
 

@@ -9,7 +9,6 @@ import { shippedStories } from '../../../web/src/engine/story_texts';
 import { Run } from '../../../web/src/model/run/run';
 import type { Frame } from '../../../web/src/scene/frame';
 import type { Place } from '../../../web/types/view';
-import '../../../web/cli/node20.mjs';
 
 /** Routine traffic, such as heartbeats, does not count. */
 const MAX_MESSAGES = 5000;

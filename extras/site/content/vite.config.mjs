@@ -1,5 +1,5 @@
 // @ts-check
-// Node 20 cannot import TypeScript, so the code that plays and draws the stories is bundled first.
+// The code that plays and draws the stories is bundled first, because Node can't resolve the page's imports.
 
 import { defineConfig } from 'vite';
 import { root } from '../../../tools/run/command.mjs';
@@ -15,7 +15,7 @@ export default defineConfig({
   build: {
     ssr: 'extras/site/content/main.ts',
     outDir: 'target/site/script',
-    target: 'node20',
+    target: 'node26',
     rolldownOptions: { checks: { bundlerTimings: false } },
   },
 });

@@ -7,7 +7,6 @@ import { pathToFileURL } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { median } from './report.mjs';
 import { singleRecords, steady, waitingRecords } from './stories.mjs';
-import '../../../web/cli/node20.mjs';
 
 /** @import { Build } from '../../budget.mjs' */
 /** @import { Figure } from './report.mjs' */

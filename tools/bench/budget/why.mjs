@@ -31,7 +31,7 @@ export const figures = (build) =>
 async function frameGaps(durationMs) {
   const gaps = [];
   const start = await new Promise(requestAnimationFrame);
-  for (let last = start; last - start < durationMs; ) {
+  for (let last = start; last - start < durationMs;) {
     const now = await new Promise(requestAnimationFrame);
     gaps.push(now - last);
     last = now;

@@ -10,7 +10,7 @@ import { messagesFile, REELS_FOLDER } from './files.mjs';
 
 const [share, shares] = process.argv.slice(2).map(Number);
 
-// The recorder imports TypeScript, which Node 20 cannot load without Vite.
+// The recorder imports the page's sources, whose imports only Vite resolves.
 const loader = await createServer({
   root,
   configFile: false,

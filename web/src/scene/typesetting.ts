@@ -80,7 +80,7 @@ export function shorten(name: string, fits: Fits): string {
     return `${start.replace(/….*/, '')}…${end.replace(/.*…/, '')}`;
   };
   let length = 1;
-  for (let tooLong = characters.length; length + 1 < tooLong; ) {
+  for (let tooLong = characters.length; length + 1 < tooLong;) {
     const between = Math.floor((length + tooLong) / 2);
     if (fits(withLength(between))) length = between;
     else tooLong = between;

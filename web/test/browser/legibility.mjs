@@ -103,7 +103,7 @@ export function illegibleTexts(stage) {
 
   const texts = [];
   const range = document.createRange();
-  for (const walker = document.createTreeWalker(stage, NodeFilter.SHOW_TEXT); walker.nextNode(); ) {
+  for (const walker = document.createTreeWalker(stage, NodeFilter.SHOW_TEXT); walker.nextNode();) {
     const node = /** @type {Text} */ (walker.currentNode);
     const words = node.data.trim();
     const parent = node.parentElement;

@@ -48,7 +48,7 @@ export function overlappingTexts() {
 
   const texts = [];
   const range = document.createRange();
-  for (const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT); walker.nextNode(); ) {
+  for (const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT); walker.nextNode();) {
     const node = /** @type {Text} */ (walker.currentNode);
     const words = node.data.trim();
     const parent = node.parentElement;
@@ -114,7 +114,7 @@ export function clippedTexts() {
 
   const faults = new Set();
   const range = document.createRange();
-  for (const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT); walker.nextNode(); ) {
+  for (const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT); walker.nextNode();) {
     const node = /** @type {Text} */ (walker.currentNode);
     const words = node.data.trim();
     if (words === '' || node.parentElement === null || !isShown(node.parentElement)) continue;

@@ -52,7 +52,7 @@ export async function openSite(chromium) {
  * A page, and the list of its console errors and failed requests. The options are Playwright's; with `driven`,
  * animations move only by `playFor` and `playUntil`. A test that measures text names a `font` for `useFont`. `prepare`
  * is called before anything is loaded.
- * @param {Pick<import('playwright-core').Browser, 'newPage'>} site
+ * @param {{ newPage(options: object): Promise<import('playwright-core').Page> }} site
  * @param {{
  *   font?: import('./fonts.mjs').Font, prepare?: (page: import('playwright-core').Page) => Promise<unknown>
  * } & Record<string, unknown>} [options]

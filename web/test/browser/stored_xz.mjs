@@ -2,7 +2,7 @@
 // Writes an xz file that stores its content without compressing it.
 // The format is described in https://tukaani.org/xz/xz-file-format.txt.
 
-import { gzipSync } from 'node:zlib';
+import { crc32 as checksum } from 'node:zlib';
 
 /** The most that an uncompressed LZMA2 chunk holds. */
 const CHUNK_BYTES = 1 << 16;
@@ -13,11 +13,12 @@ const STREAM_FLAGS = Buffer.of(0, 0);
  */
 const BLOCK_HEADER = Buffer.of(2, 0, 0x21, 1, 8, 0, 0, 0);
 
-/**
- * Early releases of Node 20 have no `zlib.crc32`, but a gzip file ends with the CRC-32 and the size.
- * @param {Buffer} bytes
- */
-const crc32 = (bytes) => gzipSync(bytes).subarray(-8, -4);
+/** @param {Buffer} bytes */
+function crc32(bytes) {
+  const field = Buffer.alloc(4);
+  field.writeUInt32LE(checksum(bytes));
+  return field;
+}
 /** Pads to a multiple of four bytes. @param {Buffer} bytes */
 const padded = (bytes) => Buffer.concat([bytes, Buffer.alloc(-bytes.length & 3)]);
 /** An integer in groups of seven bits, the lowest first. @param {number} value @returns {number[]} */

@@ -98,7 +98,7 @@ async function playLevel({ name, text, nextLevel }) {
   history.replaceState(null, '', '#');
   element?.setAttribute('learn', name);
   await new Promise((resolve) => element?.addEventListener('highwater-ready', resolve, { once: true }));
-  for (const deadline = Date.now() + 90_000; !find('.level-nav'); ) {
+  for (const deadline = Date.now() + 90_000; !find('.level-nav');) {
     if (Date.now() > deadline) throw new Error(`${name} does not open`);
     await new Promise((resolve) => setTimeout(resolve, 10));
   }

@@ -35,7 +35,7 @@ async function watch({ until, frameMs, mostFrames }) {
     }));
     seen.movers += movers.length;
     seen.records += stage.querySelectorAll('.st-mover[data-glyph="records"]').length;
-    for (const walker = document.createTreeWalker(stage, NodeFilter.SHOW_TEXT); walker.nextNode(); ) {
+    for (const walker = document.createTreeWalker(stage, NodeFilter.SHOW_TEXT); walker.nextNode();) {
       const text = walker.currentNode;
       if (text.nodeValue?.trim() === '') continue;
       range.selectNode(text);

@@ -46,7 +46,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
       await use(target);
     };
     const within = async (seconds, locator, top) => {
-      for (let ms = 0; !(await canSee(locator, top)); ) {
+      for (let ms = 0; !(await canSee(locator, top));) {
         assert.ok(ms < seconds * 1000, `not seen within ${seconds} s: ${locator}`);
         ms += await playToNextChange(page, { strideMs: 200, mostMs: seconds * 1000 - ms });
       }

@@ -88,7 +88,7 @@ it.each(SEEDS)('free play is playing, has a main button, or has ended: seed %i',
     await page.send(...intents);
     expect(hasWayOn(page), `no way on after:\n${steps.join('\n')}`).toBe(true);
   };
-  for (const detours = [...DETOURS]; detours.length > 0; ) {
+  for (const detours = [...DETOURS]; detours.length > 0;) {
     await step(takeFrom(movesOn(page)));
     playFor(takeFrom([0, 300, 1000, 4000]));
     await step();

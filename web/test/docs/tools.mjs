@@ -11,8 +11,7 @@ import npmPackages from './npm_packages.json' with { type: 'json' };
 
 const cache = process.env.HIGHWATER_DOCS_CACHE ?? join(cacheHome, 'highwater-docs');
 const conda = join(cache, 'conda');
-/** Node is here for Astro, which needs a newer one than this project does. */
-const condaPackages = 'hugo=0.162.1 mdbook=0.5.2 quarto=1.9.38 nodejs=26.10.0';
+const condaPackages = 'hugo=0.162.1 mdbook=0.5.2 quarto=1.9.38';
 const NO_TELEMETRY = { ASTRO_TELEMETRY_DISABLED: '1', NEXT_TELEMETRY_DISABLED: '1' };
 
 /**
@@ -24,7 +23,7 @@ const NO_TELEMETRY = { ASTRO_TELEMETRY_DISABLED: '1', NEXT_TELEMETRY_DISABLED: '
 export function shell(command, cwd, tool) {
   const folders = tool ? [join(cache, tool, 'bin'), join(cache, tool, 'node_modules/.bin')] : [];
   const env = { ...process.env, PATH: [...folders, process.env.PATH].join(delimiter), ...NO_TELEMETRY };
-  const whole = tool === 'conda' || tool === 'astro' ? `micromamba run -p "${conda}" ${command}` : command;
+  const whole = tool === 'conda' ? `micromamba run -p "${conda}" ${command}` : command;
   const { status, stdout, stderr } = spawnSync(whole, { cwd, env, shell: true, encoding: 'utf8' });
   if (status !== 0) throw new Error(`${whole} failed:\n${stdout}\n${stderr}`);
   return stdout;
@@ -46,13 +45,12 @@ export function unlessDone(stamp, input, work) {
  * @returns {string}
  */
 export function install(tool) {
-  if (tool === 'astro') install('conda');
   const folder = join(cache, tool);
   const command = installCommand(tool);
   mkdirSync(cache, { recursive: true });
   unlessDone(`${folder}.installed`, command, () => {
     console.log(`Installing ${tool} into ${folder} …`);
-    shell(command, cache, tool === 'astro' ? tool : undefined);
+    shell(command, cache);
   });
   return folder;
 }

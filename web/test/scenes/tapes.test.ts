@@ -195,7 +195,7 @@ function watch({ story, fault, secondFault, isReplicated, name }: BusyCluster, r
 
   const play = (ms: number, check: (picture: Picture) => string[] = () => []) => {
     const wrongCountdowns = countdownWatcher(() => seenLooks.add('countdown'));
-    for (const end = frameCount + ms / FRAME_MS; frameCount < end; ) {
+    for (const end = frameCount + ms / FRAME_MS; frameCount < end;) {
       if (store.state.playing === null) store.send({ kind: 'play', direction: 'forwards' });
       runFrame(FRAME_MS);
       frameCount += 1;

@@ -23,7 +23,6 @@ test("a story's page is read and printed without JavaScript", async () => {
   assert.equal(await page.locator('.player .still svg:visible').count(), 1);
   for (const media of /** @type {const} */ (['screen', 'print'])) {
     await page.emulateMedia({ media });
-    // biome-ignore lint/performance/useDomNodeTextContent: only the text that is rendered counts.
     const text = await page.locator('main').innerText();
     const parts = [
       'fewer in-sync replicas than min.insync.replicas',

@@ -55,7 +55,7 @@ export async function encodeGif(
   const toIndexes = frameIndexer(colours);
   let next = draw(0);
   checkSize(words, next, MAX_GIF_PIXELS);
-  for (let index = 0; index < count; ) {
+  for (let index = 0; index < count;) {
     const picture = next;
     const first = index;
     // Advances to the next frame that differs. The identical ones before it are written as one, which is shown for

@@ -75,7 +75,7 @@ function groupSeries(moments: readonly Moment[]): MomentGroup[] {
   const series: Series[] = [];
   const latestByKind = new Map<string, Series>();
   const retryLoopByPartition = new Map<string | null, Series>();
-  for (let next = 0; next < moments.length; ) {
+  for (let next = 0; next < moments.length;) {
     const stepMoments = moments.slice(next, countUpTo(moments, (moments[next] as Moment).position));
     next += stepMoments.length;
     const mostImportant = stepMoments.reduce((a, b) => (b.weight > a.weight ? b : a));

@@ -198,7 +198,7 @@ export class Run extends ReadableRun {
     let progress: RunExtension = { end: start, time: start.time, over: false };
     // A step is about one unit of work. The stride adapts, so that a round does the work allowed between two yields of
     // the progress.
-    for (let strideMicros = 100_000; progress.time < time && !progress.over; ) {
+    for (let strideMicros = 100_000; progress.time < time && !progress.over;) {
       const { end } = progress;
       progress = this.#extend(end, Math.ceil(Math.min(time, progress.time + strideMicros)));
       const steps = progress.end.position - end.position;

@@ -19,8 +19,7 @@ interface IntentFor<Name, Request> {
 
 /** Opens a page, or closes it if the request is null. The last member keeps the kind in a program without any route. */
 export type PageIntent =
-  | { [Name in PageName]: IntentFor<Name, PageRequests[Name]> }[PageName]
-  | IntentFor<never, never>;
+  { [Name in PageName]: IntentFor<Name, PageRequests[Name]> }[PageName] | IntentFor<never, never>;
 
 /** What was pasted or dropped. An object, so that the same text pasted twice counts twice. */
 export interface PastedContent {

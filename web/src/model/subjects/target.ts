@@ -6,10 +6,7 @@ import type { Entity } from './entity';
 
 /** Every entity has a menu, and so have several processes together, a rack and the cluster as a whole. */
 export type MenuTarget =
-  | Entity
-  | { kind: 'several'; nodes: string[] }
-  | { kind: 'cluster' }
-  | { kind: 'rack'; name: string };
+  Entity | { kind: 'several'; nodes: string[] } | { kind: 'cluster' } | { kind: 'rack'; name: string };
 
 export const isEntity = (target: MenuTarget): target is Entity => !['several', 'cluster', 'rack'].includes(target.kind);
 
