@@ -3,12 +3,12 @@
 // appears only when all of it is there. `HIGHWATER_CHROME_MIRROR` takes the place of Google's address.
 //
 // This is a process of its own, because @puppeteer/browsers can't cancel a download, and never settles its promise if
-// the connection stalls or breaks off.
+// the connection stalls.
 //
 // The library has two optional peers, which package.json lists: `proxy-agent` to use the user's proxy, and `yauzl` for
 // a machine without `unzip`.
 
-import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { install } from '@puppeteer/browsers';
 
@@ -46,8 +46,10 @@ async function download() {
   process.on('exit', () => rmSync(cacheDir, { recursive: true, force: true }));
   const browser = /** @type {import('@puppeteer/browsers').Browser} */ (program);
   const options = { browser, buildId: version, cacheDir, ...(mirror && { baseUrl: mirror }) };
-  await install({ ...options, unpack: false, downloadProgressCallback: showProgress });
+  const archive = await install({ ...options, unpack: false, downloadProgressCallback: showProgress });
   clearTimeout(stall);
+  // Some networks answer with a page to sign in, and the library drops the reason why yauzl has failed.
+  if (readFileSync(archive).toString('latin1', 0, 2) !== 'PK') fail('the answer is not a zip file');
   // This call finds the archive, and only unpacks it.
   const { executablePath } = await install(options);
   if (!existsSync(executablePath)) fail(`the archive has no ${program}`);
@@ -59,6 +61,5 @@ process.on('SIGINT', () => fail('interrupted'));
 process.on('uncaughtException', ({ message }) =>
   fail(message.replace(/^All providers failed.*DefaultProvider: /s, '')),
 );
-process.on('beforeExit', () => fail('it broke off before its end'));
 await download();
 process.exit(0);

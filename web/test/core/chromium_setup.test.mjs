@@ -82,7 +82,7 @@ test('a broken download gives its reason, and leaves nothing that would spoil th
     [/not a zip file/, sending('<!doctype html><title>Sign in to this network</title>')],
     [/the archive has no chrome/, sending(otherArchive)],
     [
-      /broke off/,
+      /expected \d+ bytes, received 1000 bytes/,
       (response) =>
         response
           .writeHead(200, { 'content-length': archive.length })
