@@ -71,8 +71,6 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 26
-      # Trusted publishing needs npm 11.5.1 or later.
-      - run: npm install --global npm@11
       - uses: actions/download-artifact@v6
         with:
           pattern: web-*
