@@ -13,8 +13,8 @@ import { singleRecords, steady, waitingRecords } from './stories.mjs';
 /** @typedef {typeof import('../../../web/engine/glue.js')} Engine */
 
 // Optimise a function when it is first called. Otherwise the compiler's threads would count towards what is being
-// measured.
-setFlagsFromString('--no-liftoff');
+// measured. Deoptimising needs Liftoff, so V8 aborts if that stays on.
+setFlagsFromString('--no-liftoff --no-wasm-deopt');
 
 /** @type {Map<string, WebAssembly.Module>} */
 const modules = new Map();
