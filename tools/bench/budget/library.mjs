@@ -1,6 +1,7 @@
 // @ts-check
 // The library in Node, as a page uses it: ten simulated minutes with `advance` and `state` in each frame, and a send
-// each second. The same run is then repeated with each frame's `events`. Times are processor time.
+// each second. The same run is then repeated with each frame's `events`, and without the limit `records`, so that each
+// state lists every send. Times are processor time.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,10 +17,12 @@ let instances = 0;
 export async function figures({ folder }) {
   if (!existsSync(join(folder, 'dist/highwater-library.wasm'))) return [];
   const [smooth, coarse] = [await play(folder, 60), await play(folder, 6)];
-  const withEvents = smooth.hasEvents ? (await play(folder, 60, true)).frameMs : [];
+  const withEvents = smooth.hasEvents ? (await play(folder, 60, { listsEvents: true })).frameMs : [];
+  const unlimited = await play(folder, 60, { isLimited: false });
   return [
     ...frameFigures('', smooth.frameMs),
     ...frameFigures(', with events', withEvents),
+    ...frameFigures(', with every send', unlimited.frameMs),
     { what: "the module's memory, 6 frames a second", value: coarse.megabytes, unit: 'MB' },
     { what: "the module's memory, 60 frames a second", value: smooth.megabytes, unit: 'MB', grown: true },
     { what: 'lines of the story for each send', value: smooth.lines / (60 * MINUTES), unit: '', target: 'about 2' },
@@ -38,7 +41,7 @@ function frameFigures(variant, frameMs) {
 }
 
 /** @param {string} folder @param {number} framesPerSecond */
-async function play(folder, framesPerSecond, listsEvents = false) {
+async function play(folder, framesPerSecond, { listsEvents = false, isLimited = true } = {}) {
   // A fresh instance, because the memory of a used one never shrinks. Only the glue gives access to that memory.
   /** @type {Library} */
   const library = await import(`${pathToFileURL(join(folder, 'web/engine/library.js'))}?${instances++}`);
@@ -49,7 +52,7 @@ async function play(folder, framesPerSecond, listsEvents = false) {
     for (let frame = 0; frame < 60 * framesPerSecond; frame++) {
       if (frame % framesPerSecond === 0) cluster.produce('orders', `record-${frame}`);
       cluster.advance(1000 / framesPerSecond);
-      const { time } = cluster.state();
+      const { time } = cluster.state(isLimited ? { records: 100 } : undefined);
       if (listsEvents) cluster.events({ since, before: time });
       since = time;
     }
