@@ -8,6 +8,7 @@ import type { Decision, Recommendation } from '../../types/plan';
 import of040 from '../fixtures/released_checks/0.4.0.json';
 import of050 from '../fixtures/released_checks/0.5.0.json';
 import of060 from '../fixtures/released_checks/0.6.0.json';
+import of0140 from '../fixtures/released_checks/0.14.0.json';
 
 const NOTHING_ELSE: Pick<Decision, 'otherWeakSpots' | 'doubts' | 'restsOn'> = {
   otherWeakSpots: [],
@@ -25,7 +26,7 @@ test('settings are written readably, beside the other parameters, and read back'
   expect(withCheckSettings(address.href, null).search).toBe('?lang=es');
 });
 
-test.each([...of040, ...of050, ...of060])(
+test.each([...of040, ...of050, ...of060, ...of0140])(
   '$query has the settings that it had in its release',
   ({ query, settings }) => {
     expect(settingsIn(query)).toEqual(settings);

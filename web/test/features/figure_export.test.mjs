@@ -251,7 +251,7 @@ test('a figure and a draft of 0.4.0 open whole', async () => {
   );
 });
 
-test.each(['0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0', '0.10.0', '0.11.0', '0.12.0', '0.13.0'])(
+test.each(['0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0', '0.10.0', '0.11.0', '0.12.0', '0.13.0', '0.14.0'])(
   'a draft of %s keeps every caption its writer typed',
   async (release) => {
     const released = JSON.parse(readFileSync(`web/test/fixtures/released_figures/${release}.json`, 'utf8'));
@@ -263,7 +263,7 @@ test.each(['0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0', '0.10.0', '0.11.0', '0.1
 );
 
 /** @type {{ link: string, draft: string }[]} */
-const otherDrafts = ['0.7.0', '0.8.0', '0.9.0', '0.10.0', '0.11.0', '0.12.0', '0.13.0'].flatMap(
+const otherDrafts = ['0.7.0', '0.8.0', '0.9.0', '0.10.0', '0.11.0', '0.12.0', '0.13.0', '0.14.0'].flatMap(
   (release) => JSON.parse(readFileSync(`web/test/fixtures/released_figures/${release}.json`, 'utf8')).others,
 );
 

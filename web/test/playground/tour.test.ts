@@ -161,6 +161,9 @@ it.each([
   ['0.13.0', 2, 'crash the leader now'],
   ['0.13.0', 10, 'repair both followers'],
   ['0.13.0', 14, 'reconnect broker 1'],
+  ['0.14.0', 2, 'crash the leader now'],
+  ['0.14.0', 10, 'repair both followers'],
+  ['0.14.0', 14, 'reconnect broker 1'],
 ])('in the tour of %s, a link from after press %i goes on with "%s"', async (release, press, next) => {
   const links: { name: string; link: string }[] = readReleasedLinks();
   const page = new Page();
