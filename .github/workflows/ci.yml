@@ -28,13 +28,13 @@ jobs:
       options: --init --shm-size=2g
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
-      - uses: actions/cache@v4
+      - uses: actions/cache@v6
         with:
           path: |
             target

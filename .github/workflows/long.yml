@@ -15,10 +15,10 @@ jobs:
       image: rust:1.100.1-bookworm
       options: --init --shm-size=2g
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: npm run test:long

@@ -26,10 +26,10 @@ jobs:
       RUSTUP_TOOLCHAIN: 1.100.1
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - if: matrix.image == ''
@@ -37,7 +37,7 @@ jobs:
       - if: matrix.part == 'web'
         run: apt-get update && apt-get install -y zip
       - run: npm run release -- ${{ matrix.part }} --tag "$GITHUB_REF_NAME"
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.part }}-${{ matrix.runner }}
           path: dist-release
@@ -49,7 +49,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v6
+      - uses: actions/download-artifact@v8
         with:
           path: dist-release
           merge-multiple: true
@@ -68,10 +68,10 @@ jobs:
       # npm authenticates with this token, and adds a provenance statement that names the commit and the workflow.
       id-token: write
     steps:
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
-      - uses: actions/download-artifact@v6
+      - uses: actions/download-artifact@v8
         with:
           pattern: web-*
           path: dist-release
