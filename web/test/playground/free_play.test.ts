@@ -113,7 +113,7 @@ it('leaves the run as it was when a line is wrong', () => {
 
 it('undoes and redoes a control that runs several lines with one press', () => {
   const { store, onScreen } = openFreePlay();
-  // The commands of the user's acts, which the engine marks `byHand`.
+  // The commands of the user's acts, which the engine marks `isUserAction`.
   const userCommands = () =>
     onScreen().timeline.acts.flatMap(({ isUserAction, command }) => (isUserAction ? command : []));
   const addReplica = () => {

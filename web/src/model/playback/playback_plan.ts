@@ -1,7 +1,7 @@
 // The plan for playing a run: where playback ends, its schedule (which maps time on screen to the run), and the stops
 // that *Next* and *Back* lead to. The plan is rebuilt when the run or the pace changes, and only read during playback.
 // Event pace gives each event time to be seen; steady pace keeps one ratio of model time to time on screen. An act is
-// the user's if it has `byHand`, and otherwise the story's.
+// the user's if `isUserAction` is set, and otherwise the story's.
 
 import type { ActView, Place } from '../../../types/view';
 import { firstIndexWhere, lastWhere } from '../../engine/sorted';

@@ -52,10 +52,7 @@ export function isSameStory(a: StoryMetadata | null, b: StoryMetadata | null): b
   return a === b || (a?.name != null && a.name === b?.name);
 }
 
-/**
- * The user's acts after a position, by default all of them. `byHand` is true for an act of the user, false for one of
- * the story.
- */
+/** The user's acts after a position, by default all of them. `isUserAction` tells them from the story's. */
 export function userActsAfter({ acts }: Timeline, position = Number.NEGATIVE_INFINITY): ActView[] {
   return acts.filter((act) => act.isUserAction && !act.isIncidental && act.position > position);
 }
