@@ -97,7 +97,7 @@ export function catalogueIn(lang) {
   const inStories = dictionary(lang);
 
   /** @param {Facts} story */
-  const listing = ({ name, card, question, keywords, steps, isNotKafka }) => ({
+  const listing = ({ name, card, question, keywords, topics, steps, isNotKafka }) => ({
     name,
     path: `/stories/${name}/`,
     question: inStories(name, question),
@@ -108,6 +108,7 @@ export function catalogueIn(lang) {
     groupId: (card.group ?? 'more').toLowerCase().match(/\w+/g)?.join('-'),
     minutes: card.minutes ?? 1,
     isNotKafka,
+    topics,
     steps: (steps[lang] ?? []).map(({ id, headline, text }) => ({ id, headline, text })),
   });
   const listings = new Map(facts.map((story) => [story.name, listing(story)]));

@@ -28,6 +28,8 @@ export interface PlayedStory {
   isNotKafka: boolean;
   /** The names in capitals, such as errors, in the messages that are sent while it plays. */
   namesInTraffic: string[];
+  /** Those of its topics that aren't Kafka's own. */
+  topics: string[];
   /** By the code of each language. */
   steps: Record<string, Step[]>;
 }

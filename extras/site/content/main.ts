@@ -38,7 +38,9 @@ function playStory(name: string, text: string, languages: Words[]): PlayedStory 
       });
     const steps = Object.fromEntries(languages.map((words) => [words.code, stepsIn(words)]));
     const { settings: assignments, hasRuleOff: isNotKafka } = engine.storyOutline(text);
-    return { name, text, assignments, isNotKafka, namesInTraffic: namesInTraffic(run), steps };
+    const ownPartitions = run.timeline.partitions.filter((partition) => !partition.startsWith('__'));
+    const topics = [...new Set(ownPartitions.map((partition) => partition.replace(/-\d+$/, '')))];
+    return { name, text, assignments, isNotKafka, namesInTraffic: namesInTraffic(run), topics, steps };
   });
 }
 

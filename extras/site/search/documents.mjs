@@ -125,14 +125,17 @@ export function searchData(lang, { runbooks, stories, errors, settings }) {
   /** @type {SearchDocument[]} */
   const pages = [
     ...runbooks.flatMap(runbookDocuments),
-    ...stories.map(({ path, question, answer, title, group, keywords, steps, isNotKafka }) => ({
+    ...stories.map(({ path, question, answer, title, group, keywords, topics, steps, isNotKafka }) => ({
       kind: /** @type {const} */ ('story'),
       path: pathIn(path, lang),
       title: question,
       summary: answer,
       keywords: `${title} ${group} ${keywords}`,
       described: questions.get(path) ?? [],
-      text: steps.map(({ headline, text }) => `${headline} ${text}`).join(' '),
+      // A topic such as `orders` is also an ordinary word, and a query for it may mean anything.
+      forms: topics.filter((topic) => /[._-]/.test(topic)),
+      context: [...topics, ...steps.map(({ headline }) => headline)].join(' '),
+      text: steps.map(({ text }) => text).join(' '),
       isNotKafka,
     })),
     ...errors.map(({ path, name, message, meaning, formerly, lines, parts }) => ({

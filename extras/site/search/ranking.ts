@@ -19,12 +19,12 @@ export interface SearchDocument {
   /** A runbook's errors and settings. It follows their pages. */
   related?: string[];
   lines?: KnownLine[];
-  /** The ways to write a term or a page's name. A definition is found only by a query for nothing else. */
+  /** The ways to write a term, a page's name or a topic. A definition is found only by a query for nothing else. */
   forms?: string[];
   keywords?: string;
   /** The ways in which people describe a symptom or a cause, or the questions that a story or a chapter answers. */
   described?: string[];
-  /** The words for the symptom that a cause belongs to. */
+  /** The words for the symptom that a cause belongs to, or a story's topics and headlines. */
   context?: string;
   text?: string;
   isNotKafka?: boolean;
@@ -67,7 +67,7 @@ const hasAny = (texts: unknown[], names: string[]) =>
 const isAbout = ({ title, keywords, described, lines }: SearchDocument, names: string[]) =>
   hasAny([title, keywords, described, lines], names);
 const mentions = (page: SearchDocument, names: string[]) =>
-  isAbout(page, names) || hasAny([page.summary, page.text], names);
+  isAbout(page, names) || hasAny([page.summary, page.kind === 'story' && page.context, page.text], names);
 
 /** Returns the search, which gives null if the query has no word to look for. */
 export function siteSearch({ documents, errors, vocabulary }: SearchData): (query: string) => Results | null {

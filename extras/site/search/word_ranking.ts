@@ -24,6 +24,9 @@ const INEXACT_WEIGHT = 0.6;
 const RARITY_DAMPING = 8;
 /** Such a story shows what Kafka does not do. */
 const NOT_KAFKA_WEIGHT = 0.6;
+/** A story or a chapter teaches what a reference page only states, so it comes first if both match about as well. */
+const REFERENCE_WEIGHT = 0.8;
+const REFERENCE_KINDS: SearchDocument['kind'][] = ['manual', 'error', 'setting'];
 /** Whoever types a symptom needs its runbook before a story about it. */
 const RUNBOOK_WEIGHT = 1.1;
 /** A query that matches one of these asks how Kafka works, and then a story or a chapter comes first. */
@@ -39,6 +42,7 @@ const MAX_TYPED_WORDS = 8;
 
 function weightOf({ isNotKafka, kind }: SearchDocument, query: string): number {
   if (isNotKafka) return NOT_KAFKA_WEIGHT;
+  if (REFERENCE_KINDS.includes(kind)) return REFERENCE_WEIGHT;
   if (kind !== 'runbook') return 1;
   return QUESTIONS.some((pattern) => pattern.test(query)) ? RUNBOOK_WEIGHT_FOR_QUESTION : RUNBOOK_WEIGHT;
 }

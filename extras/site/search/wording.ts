@@ -10,7 +10,7 @@ export const WEAK_WORDS = `not no cannot error exception warn warning info debug
   understanding explain explained explanation clarify clarification confused confusion doubt concept meaning purpose
   actually exactly really basic basics regarding related case scenario example proper properly correct correctly
   particular specific certain given current instead because between among their them they these those here such via
-  make makes want trying try able anyone someone know value behavior behaviour over out up own already`;
+  make makes want trying try able anyone someone know value behavior behaviour over out up own already ever`;
 
 /** A term of several words counts once, or it would outweigh the rest of a question. */
 const TERMS: [RegExp, string][] = [
@@ -24,6 +24,7 @@ const TERMS: [RegExp, string][] = [
   [/\bnetwork (?:is )?(?:partition|split)\w*/gi, 'netsplit'],
   [/\bhow many\b|\bnumber of\b/gi, 'howmany'],
   [/\bhow (?:long|quickly|fast)\b/gi, 'howlong'],
+  [/\bover time\b/gi, 'ever'],
 ];
 
 /** A phrase means more than its words, so it adds a term of its own. */
@@ -37,6 +38,7 @@ const PHRASES: [RegExp, string][] = [
   [/\bscal\w+[ -](?:down|in)\b|\bdownscal|\bdecommission/i, 'decommission'],
   [/\bscal\w+[ -](?:up|out)\b|\b(?:add\w*|new) (?:a |new |more )*(?:broker|node)/i, 'scaleup'],
   [/\b(?:no|without(?: any?)?) (?:error|exception)|(?:not|n.t) throw|\bsilently/i, 'silent'],
+  [/\b(?:all|every|each) (?:of )?(?:the |my |our |its )?(?:in[ -]sync )?(?:replica|cop[yi]|isr)/i, 'allreplicas'],
   [/\bshutdown|\boutage/i, 'down'],
   [/\b(?:comes?|came|coming|is|was) back\b|\bback (?:up|online)\b/i, 'rejoin'],
   [/consumer_offsets|\boffsets topic/i, 'offsetstopic'],

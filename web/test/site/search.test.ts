@@ -89,6 +89,21 @@ it('a question has its answer first, and not a page that shares its words', () =
   }
 });
 
+it('a story is found by its topic and its captions, before a reference page with the same words', () => {
+  const answers = {
+    'orders.placed': /^stories\/the_life_of_a_batch/,
+    'what happens if all replicas fail': /^stories\/every_replica_down_then_back/,
+    'can the leader change over time': /#who-leads-next/,
+  };
+  for (const [query, answer] of Object.entries(answers)) {
+    expect(linksFor(query)[0], query).toMatch(answer);
+    expect(search(query)?.fits, query).toBe(true);
+  }
+  // Only a story's captions and the manual's examples have these names.
+  for (const query of ['ord-1042', 'billing group', 'payments topic'])
+    expect(linksFor(query)[0], query).toMatch(/^stories\//);
+});
+
 it("nine in ten of a learner's questions have a right page among the first three", () => {
   const missed = Object.entries(learners).flatMap(([query, wanted]) => {
     const links = linksFor(query).slice(0, 3);
