@@ -61,12 +61,18 @@ impl Default for FailureTimers {
     }
 }
 
-/// How long a send to a frozen or isolated leader can take under steady traffic, in milliseconds. Its batch lingers,
-/// Java's producer takes up to twice `request.timeout.ms` to give that leader up, and a second remains for reaching the
-/// new one. Source: NetworkClient.poll, Sender.sendProducerData; observed on 4.3.1.
+/// The delivery timeout that steady traffic to a frozen or isolated leader needs, in milliseconds.
+///
+/// Java's batch lingers, its producer takes up to twice `request.timeout.ms` to give that leader up, and a second
+/// remains for reaching the new one. Source: NetworkClient.poll, Sender.sendProducerData; observed on 4.3.1.
+///
+/// librdkafka may reconnect to that leader without asking for metadata, and then waits for `socket.timeout.ms` a second
+/// time. Source: rd_kafka_broker_fail, rd_kafka_broker_connect_up.
 fn longest_request(producer: &ProducerConfig) -> i64 {
-    let of_java = producer.linger.0.saturating_add(2 * producer.request_timeout.0 + 1_000);
-    if producer.is_librdkafka() { 0 } else { of_java.min(UNLIMITED) }
+    match producer.is_librdkafka() {
+        true => with_margin(Millis(2 * producer.socket_timeout.0)),
+        false => producer.linger.0.saturating_add(2 * producer.request_timeout.0 + 1_000).min(UNLIMITED),
+    }
 }
 
 /// The `request.timeout.ms` that an idempotent librdkafka needs to get away from an isolated leader, if its own is too
@@ -124,8 +130,9 @@ impl Probes {
         Ok(Shortfall {
             retries: (failover.runs_out_of_retries || retries < needed_retries)
                 .then(|| needed_retries.max(MANY_RETRIES)),
+            // The default outlasts stalls that no run here measures, so the advice never stays below it.
             delivery_timeout: (producer.delivery_timeout.0 < needed_time)
-                .then(|| enough_time.clamp(ProducerConfig::default().delivery_timeout.0, UNLIMITED)),
+                .then(|| enough_time.clamp(defaults.delivery_timeout.0, UNLIMITED)),
             request_timeout: enough_request_timeout(producer),
         })
     }

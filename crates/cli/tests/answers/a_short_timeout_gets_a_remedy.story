@@ -1,5 +1,5 @@
 # ask: why
-# must: To outlast the failure of any one broker, raise message.timeout.ms on \S+ from 5000 to 120000
+# must: To outlast the failure of any one broker, raise message.timeout.ms on \S+ from 5000 to 300000
 # must-not: stored anyway, so
 # A send fails because its timeout is shorter than a failover.
 cluster brokers=3

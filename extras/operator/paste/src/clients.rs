@@ -3,7 +3,7 @@
 //! The engine models Java's producer and librdkafka's. Java's stands in for the others, with their acks and
 //! idempotence.
 
-use crate::delivery::{DELIVERY_TIMEOUT, MESSAGE_TIMEOUT, RETRIES};
+use crate::delivery::{DELIVERY_TIMEOUT, JAVA_DELIVERY_TIMEOUT_MS, MESSAGE_TIMEOUT, RETRIES};
 use crate::facts::{ACKS, IDEMPOTENCE};
 
 pub const JAVA: &str = "java";
@@ -251,6 +251,16 @@ impl Library {
     /// retries, or have done so in older releases.
     pub fn retries_by_default(&self) -> bool {
         matches!(self.family, JAVA | LIBRDKAFKA) && self.name != JAVA_2
+    }
+
+    /// Its default delivery timeout, or else that of Java's producer, which stands in for it. Kafka Connect and franz-go
+    /// have no limit. The sources are those of the table.
+    pub fn delivery_timeout_ms(&self) -> i64 {
+        match self.name {
+            LIBRDKAFKA => 300_000,
+            CONNECT | "franz-go" => i32::MAX.into(),
+            _ => JAVA_DELIVERY_TIMEOUT_MS,
+        }
     }
 
     /// Whether it is built on one of the two producers that the engine has.

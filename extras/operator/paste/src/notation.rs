@@ -6,7 +6,7 @@
 use serde::Serialize;
 
 use crate::clients::{Library, constant_for_acks_all};
-use crate::delivery::{DELIVERY_TIMEOUT, JAVA_DELIVERY_TIMEOUT_MS};
+use crate::delivery::DELIVERY_TIMEOUT;
 use crate::facts::{ACKS, IDEMPOTENCE};
 use crate::files::{FileLine, Files};
 
@@ -267,7 +267,7 @@ impl Notations {
         let is_default_weak = match setting {
             ACKS => library.acks != value,
             IDEMPOTENCE => !library.is_idempotent,
-            DELIVERY_TIMEOUT => number(value) > Some(JAVA_DELIVERY_TIMEOUT_MS),
+            DELIVERY_TIMEOUT => number(value) > Some(library.delivery_timeout_ms()),
             _ => false,
         };
         if is_default_weak || edits.is_empty() {

@@ -113,13 +113,14 @@ impl Form {
 
     /// The same for the producer, whose library is `client` unless a paste has named one.
     pub fn producer_changes(&self, has_weak_acks: bool, shortfall: Shortfall, client: &Library) -> Vec<SettingChange> {
+        let library = self.library.unwrap_or(client);
         let all = [
             (ACKS, has_weak_acks.then(|| "all".into())),
             (RETRIES, shortfall.retries.map(|enough| enough.to_string())),
-            (DELIVERY_TIMEOUT, shortfall.delivery_timeout.map(|enough| enough.to_string())),
+            (DELIVERY_TIMEOUT, shortfall.delivery_timeout.map(|it| it.max(library.delivery_timeout_ms()).to_string())),
             (REQUEST_TIMEOUT, shortfall.request_timeout.map(|enough| enough.to_string())),
         ];
-        let library = self.library.unwrap_or(client);
+
         all.into_iter().filter_map(|(name, value)| Some(self.producer_change(name, value?, library))).collect()
     }
 }

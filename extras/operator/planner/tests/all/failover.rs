@@ -23,10 +23,14 @@ fn is_approved(client: &str, producer: &[String]) -> bool {
 
 /// Whether every record is acknowledged, if a broker fails during 20 s of traffic. The seed also shifts that moment.
 fn delivers(client: &str, producer: &[String], failure: &str, seed: u64) -> bool {
+    delivers_within(150_000, client, producer, failure, seed)
+}
+
+fn delivers_within(milliseconds: u64, client: &str, producer: &[String], failure: &str, seed: u64) -> bool {
     let runner = crate::run(&format!(
         "cluster brokers=3 seed={seed}\ntopic orders assignment=1,2,3 min.insync.replicas=2\n\
          producer shop client={client} {}\nproduce orders first from=shop\nsettle\nbegin\n\
-         produce orders k{{n}} count=40 rate=2 from=shop\nrun {}ms\n{failure}\nrun 150s",
+         produce orders k{{n}} count=40 rate=2 from=shop\nrun {}ms\n{failure}\nrun {milliseconds}ms",
         producer.join(" "),
         1_001 + Random::new(seed).next_below(8) * 500,
     ));
@@ -89,22 +93,38 @@ fn a_timeout_that_steady_traffic_outlasts_gets_a_change_that_helps() {
 /// Its five requests in flight are all answered within `socket.timeout.ms`, so it never reconnects.
 #[test]
 fn an_idempotent_librdkafka_that_stays_with_an_isolated_leader_gets_a_change_that_helps() {
-    for (request, socket) in [(5_000, 30_000), (10_000, 60_000), (20_000, 110_000)] {
+    for (request, socket) in [(5_000, 30_000), (10_000, 60_000), (20_000, 110_000), (30_000, 155_000)] {
+        // It may need two socket timeouts to leave that leader.
+        let delivers =
+            |producer: &[String]| delivers_within(2 * socket + 30_000, "librdkafka", producer, "isolate b1", 1);
         let mut producer = [
             format!("request.timeout.ms={request}"),
             format!("socket.timeout.ms={socket}"),
-            format!("message.timeout.ms={}", socket * 3 / 2 + 20_000),
+            format!("message.timeout.ms={}", socket * 5 / 2),
             "enable.idempotence=true".into(),
         ];
         let text = format!("{}\nacks=all\n{}", healthy(), producer.join("\n"));
         let decision = decide(&text, pasted(&[(Fact::Client, "librdkafka"), (Fact::UncleanElection, "false")]));
         assert_eq!(decision.weakest.weaknesses, [Weakness::ShortRequestTimeout], "{producer:?}");
-        assert!(!delivers("librdkafka", &producer, "isolate b1", 1), "{producer:?}");
+        assert!(!delivers(&producer), "{producer:?}");
         producer[0] = format!("request.timeout.ms={}", decision.weakest.changes[0].value);
-        assert!(
-            is_approved("librdkafka", &producer) && delivers("librdkafka", &producer, "isolate b1", 1),
-            "{producer:?}"
-        );
+        assert!(is_approved("librdkafka", &producer) && delivers(&producer), "{producer:?}");
+    }
+}
+
+/// Observed on 4.3.1: one librdkafka producer of five waited 122 s for an isolated leader. Its default is 300 s.
+#[test]
+fn librdkafka_must_outlast_two_socket_timeouts_and_is_never_advised_less_than_its_default() {
+    for (socket, timeout, advice) in [
+        (60_000, 120_000, Some("300000")),
+        (60_000, 149_999, Some("300000")),
+        (60_000, 150_000, None),
+        (30_000, 75_000, None),
+        (140_000, 300_000, Some("360000")),
+    ] {
+        let text = format!("{}\nacks=all\nsocket.timeout.ms={socket}\nmessage.timeout.ms={timeout}", healthy());
+        let decision = decide(&text, pasted(&[(Fact::Client, "librdkafka"), (Fact::UncleanElection, "false")]));
+        assert_eq!(decision.weakest.changes.first().map(|change| change.value.as_str()), advice, "{text}");
     }
 }
 

@@ -505,7 +505,8 @@ fn a_java_request_can_wait_twice_its_timeout() {
     assert_eq!(verdict(&text.replace('=', " ")), Some(Outcome::Harmful));
     assert_eq!(verdict(&format!("{text}# other.properties\nrequest.timeout.ms=10000")), Some(Outcome::Harmful));
     assert_eq!(verdict(&format!("{text}request.timeout.ms=10000")), Some(Outcome::Ok));
-    ask(&text, "weak-spots --client librdkafka --idempotence true").exits(0);
+    let of_librdkafka = text.replace("90000", "150000").replace("60000", "100000");
+    ask(&of_librdkafka, "weak-spots --client librdkafka --idempotence true").exits(0);
 }
 
 #[test]

@@ -103,7 +103,7 @@ fn a_delivery_timeout_is_too_short_if_a_crash_of_the_leader_can_fail_a_send() {
         let world = runner.history.world();
         world.truth.senders[&world.cluster.client_named("shop").unwrap()].acknowledged < 2
     };
-    for (timeout, is_too_short) in [(8_000, true), (90_000, false)] {
+    for (timeout, is_too_short) in [(8_000, true), (150_000, false)] {
         for producer in [
             format!("request.timeout.ms=3000 delivery.timeout.ms={timeout}"),
             format!("client=librdkafka message.timeout.ms={timeout}"),
@@ -115,7 +115,7 @@ fn a_delivery_timeout_is_too_short_if_a_crash_of_the_leader_can_fail_a_send() {
             plan(&text, "weak-spots").exits(is_too_short.into());
         }
     }
-    assert_eq!(lines_to_change(&format!("{SAFE}message.timeout.ms=5000")), ["message.timeout.ms=120000"]);
+    assert_eq!(lines_to_change(&format!("{SAFE}message.timeout.ms=5000")), ["message.timeout.ms=300000"]);
 }
 
 /// KafkaProducer.configureDeliveryTimeout, ProducerConfig.postProcessAndValidateIdempotenceConfigs.
