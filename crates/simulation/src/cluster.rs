@@ -17,6 +17,7 @@ mod power;
 mod queries;
 mod quorum;
 mod roll;
+mod slow_append;
 mod socket;
 mod transfer;
 mod wire;
@@ -467,7 +468,10 @@ impl Cluster {
             slot.overdue.push((timer, scheduled));
             return StepKind::TimerOverdue { node, timer };
         }
-        self.run(node, Input::Timer(timer), context);
+        match self.fetch_timeout_delay(node, timer) {
+            Some(delay) => self.set_timer(node, timer, Delay::Exactly(delay), context.chooser),
+            None => self.run(node, Input::Timer(timer), context),
+        }
         StepKind::TimerFired { node, timer, caused_by_step: scheduled.caused_by_step }
     }
 

@@ -12,7 +12,7 @@
 //!
 //! Simplified: the socket's buffer never fills. A server reads the second request of a closed connection at the close,
 //! and not after its response to the first. The requests behind a slow append are dropped with their connection. A follower
-//! abandons its append if it closes the connection itself, because its fetch has timed out or the leader has changed.
+//! abandons its append if it closes the connection itself, because the leader has changed.
 //!
 //! Source: SocketServer, Selector.pollSelectionKeys, ReplicaManager.appendRecords, AbstractFetcherThread.processFetchRequest;
 //! observed on 4.3.1, apart from the slow appends. `docs/trust.md` describes the measurements.
@@ -55,7 +55,7 @@ impl Cluster {
     }
 
     /// Whether all that is left of the first message's way is the time that its receiver's slow disk has added.
-    fn is_appending_first(&self, link: &Link, direction: Direction) -> bool {
+    pub(super) fn is_appending_first(&self, link: &Link, direction: Direction) -> bool {
         let pipe = link.pipe(direction);
         let Some((first, (due_at, _))) = pipe.packets.front().zip(pipe.due) else { return false };
         let is_appending = first.disk_delay > Micros(0) && due_at <= self.now + first.disk_delay;

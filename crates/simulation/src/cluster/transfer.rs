@@ -23,7 +23,7 @@ fn is_catch_up(body: &Body) -> bool {
     fetch.partitions.iter().any(|it| it.records.last().is_some_and(|last| last.next_offset() < it.high_watermark))
 }
 
-fn route_of(envelope: &Envelope) -> Route {
+pub(super) fn route_of(envelope: &Envelope) -> Route {
     Route { from: envelope.sender(), to: envelope.receiver(), is_catch_up: is_catch_up(&envelope.body) }
 }
 
