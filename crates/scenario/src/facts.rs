@@ -34,6 +34,7 @@ pub use simulation::names::{node_name, partition_name, role, send_error};
 use simulation::queries::Role;
 use simulation::world::World;
 
+pub(crate) use self::ledger::Counters;
 use crate::language::command::Command;
 use crate::language::condition::{Condition, ExpectedValue, FactKind, FactSpec, FactValue, Subject};
 use crate::language::formula::Formula;
@@ -114,12 +115,20 @@ fn compared_facts(condition: &Condition) -> impl Iterator<Item = &(&'static Fact
     condition.facts.iter().filter(|(spec, _)| spec.kind != FactKind::Label)
 }
 
+/// Whoever asks again after each step keeps its `counters`, so that the records aren't counted anew every time.
+pub(crate) fn is_met(
+    condition: &Condition,
+    history: &History,
+    context: &StoryContext,
+    counters: &mut Counters,
+) -> bool {
+    compared_facts(condition)
+        .all(|(spec, wanted)| wanted.is_met_by(&read_with(spec.name, condition, history, context, counters)))
+}
+
 /// Whether all terms of at least one alternative of the formula are true now.
 pub fn holds(formula: &Formula, history: &History, context: &StoryContext) -> bool {
-    let is_met = |condition: &Condition| {
-        compared_facts(condition)
-            .all(|(spec, wanted)| wanted.is_met_by(&read_fact(spec.name, condition, history, context)))
-    };
+    let is_met = |condition| is_met(condition, history, context, &mut Counters::default());
     formula.alternatives.iter().any(|terms| terms.iter().all(|term| is_met(&term.condition) != term.is_negated))
 }
 
@@ -146,6 +155,16 @@ pub fn all_facts(condition: &Condition, history: &History, context: &StoryContex
 
 /// The current value of the subject's fact `name`. The names are those of the tables in `language::condition`.
 pub fn read_fact(name: &str, condition: &Condition, history: &History, context: &StoryContext) -> FactValue {
+    read_with(name, condition, history, context, &mut Counters::default())
+}
+
+fn read_with(
+    name: &str,
+    condition: &Condition,
+    history: &History,
+    context: &StoryContext,
+    counters: &mut Counters,
+) -> FactValue {
     let world = history.world();
     let cluster = &world.cluster;
     let found = match &condition.subject {
@@ -161,7 +180,7 @@ pub fn read_fact(name: &str, condition: &Condition, history: &History, context: 
         }
         Subject::Producer(producer) => cluster
             .client_named(producer)
-            .map(|id| ledger::of_producer(history, id, name).unwrap_or_else(|| producer_fact(world, id, name))),
+            .map(|id| counters.of_producer(history, id, name).unwrap_or_else(|| producer_fact(world, id, name))),
         Subject::Position { consumer, partition: of } => {
             cluster.client_named(consumer).and_then(|consumer| position_fact(world, consumer, of, name))
         }
@@ -186,7 +205,7 @@ pub fn read_fact(name: &str, condition: &Condition, history: &History, context: 
         Subject::Quorum => raft::of_quorum(cluster, name),
         Subject::Consumer(consumer) => cluster
             .client_named(consumer)
-            .and_then(|id| ledger::of_consumer(history, id, name).or_else(|| consumer_fact(world, id, name))),
+            .and_then(|id| counters.of_consumer(history, id, name).or_else(|| consumer_fact(world, id, name))),
         Subject::Group(group) => group::of_group(cluster, group, name),
         Subject::GroupOffset { group, partition } => group::of_offset(cluster, group, partition, name),
         Subject::Time => Some(time_fact(condition, cluster, context)),

@@ -11,6 +11,7 @@
 //! The *ground truth* is what the simulation records beyond what any process knows. A *leadership* is one leader epoch
 //! of a partition. A *raw* request is one that the admin client sends exactly as given, without a producer.
 
+pub mod circumstances;
 pub mod comeback;
 pub mod cost;
 pub mod durability;
@@ -105,7 +106,7 @@ impl<'a> Ledger<'a> {
             return Fate::Undecided;
         }
         let is_pending = batch.result.is_none() && self.may_retry(batch.first.producer);
-        if is_pending || self.in_flight.contains(&batch.first) {
+        if is_pending || self.is_in_flight(batch) {
             return Fate::Waiting;
         }
         // Never appended, but reported as sent (acks=0), is lost too. Not so a raw request's batch that the leader
@@ -114,6 +115,11 @@ impl<'a> Ledger<'a> {
             None if batch.is_deduplicated_raw_batch || !self.is_acknowledged(batch) => Fate::NotStored,
             _ => Fate::Lost,
         }
+    }
+
+    /// Whether a request with the batch has yet to reach a broker.
+    pub fn is_in_flight(&self, batch: &BatchTruth) -> bool {
+        self.in_flight.contains(&batch.first)
     }
 
     /// Whether the producer reported success, with acks=0 too.

@@ -11,7 +11,7 @@ use simulation::act::{Operation, StepInput};
 use simulation::settle::is_settled;
 
 use super::{Outcome, Runner};
-use crate::facts::{node_name, partition_name, state, unmet};
+use crate::facts::{Counters, is_met, node_name, partition_name, state, unmet};
 use crate::language::command::Line;
 use crate::language::condition::Condition;
 use crate::language::error::{Code, SourceLocation, StoryError};
@@ -37,6 +37,7 @@ pub(super) enum Task {
         goal: WaitTarget,
         max: u64,
         since: Option<u64>,
+        counters: Counters,
     },
 }
 
@@ -71,7 +72,7 @@ impl Runner {
     }
 
     pub(super) fn queue_wait(&mut self, goal: WaitTarget, max: u64) -> Outcome {
-        self.tasks.push_back(Task::Await { goal, max, since: None });
+        self.tasks.push_back(Task::Await { goal, max, since: None, counters: Counters::default() });
         Ok(())
     }
 
@@ -118,7 +119,10 @@ impl Runner {
             }
             Task::RunThrough(time) if is_due_by(*time) => {}
             Task::Steps(left @ 1..) => *left -= 1,
-            Task::Await { goal, max, since } if !self.has_reached(goal) => {
+            Task::Await { goal, max, since, counters } => {
+                if self.has_reached(goal, counters) {
+                    return Ok(true);
+                }
                 if !is_due_by(since.get_or_insert(now).saturating_add(*max)) {
                     return Err(self.timed_out(goal, *max, at));
                 }
@@ -128,8 +132,9 @@ impl Runner {
         self.advance(&StepInput::Due, at).map(|_| false)
     }
 
-    fn has_reached(&self, goal: &WaitTarget) -> bool {
+    fn has_reached(&self, goal: &WaitTarget, counters: &mut Counters) -> bool {
         match goal {
+            WaitTarget::Holds(condition) => is_met(condition, &self.history, &self.context, counters),
             WaitTarget::Settled => is_settled(self.history.world()) && !self.is_named_answer_in_flight(),
             WaitTarget::InSync(id) => self.history.world().cluster.partitions_out_of_sync(*id).next().is_none(),
             _ => self.missing(goal).is_empty(),
