@@ -140,6 +140,8 @@ pub struct BatchTruth {
     pub repeated_appends: Vec<Append>,
     /// The time and step at which a high watermark first passed it.
     pub committed: Option<(SimTime, u64)>,
+    /// When a follower first appended it.
+    pub copied: Option<SimTime>,
 }
 
 /// A broker received a batch and did not append it.
@@ -219,6 +221,8 @@ pub struct PartitionTruth {
     pub least_min_isr: i32,
     /// The effective `min.insync.replicas` in the controller's metadata.
     pub min_isr: i32,
+    /// Its earlier values, oldest first, each with the time at which it was replaced.
+    pub earlier_min_isrs: Vec<(i32, SimTime)>,
     /// The last step in which a setting or a reassignment raised `min_isr`, or 0.
     pub min_isr_raised_in: u64,
     /// The leader's epochs when new metadata made it drop an unanswered ISR proposal. The controller may have accepted

@@ -363,6 +363,9 @@ impl Recorder<'_> {
                 tracked.gaps.reused_offsets = true;
             }
         }
+        if !is_leader && new_end > old_end {
+            self.truth.on_copied(when, log, old_end);
+        }
         if is_leader && after.high_watermark != old_high_watermark.unwrap_or(Offset::ZERO) {
             self.truth.on_committed(when, partition, log, &after);
         }
@@ -460,7 +463,7 @@ impl Recorder<'_> {
             }
         }
         for partition in min_isr_to_update {
-            self.truth.set_min_isr(partition, image.effective_min_insync_replicas(partition), when.step);
+            self.truth.set_min_isr(partition, image.effective_min_insync_replicas(partition), when);
         }
     }
 
@@ -552,9 +555,8 @@ impl Recorder<'_> {
             let sender = self.truth.senders.entry(first.producer).or_default();
             let tracked = sender.batch_of(batch, when);
             tracked.attempts += 1;
-            // A retry into a new topic of the same name: what the deleted topic did with the batch no longer counts.
             if tracked.partition.replace(*partition).is_some_and(|before| before != *partition) {
-                (tracked.append, tracked.repeated_appends, tracked.committed) = (None, Vec::new(), None);
+                tracked.forget_storage();
             }
             tracked.acks = Some(produce.acks);
             tracked.sent_at.get_or_insert(when.at);

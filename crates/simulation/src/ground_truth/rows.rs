@@ -31,7 +31,7 @@ impl Row for RecordTruth {
 }
 
 impl Row for BatchTruth {
-    type Columns = [u64; 17];
+    type Columns = [u64; 18];
 
     /// Later times are stored relative to the time of sending, which takes fewer bits.
     fn to_columns(&self) -> Option<Self::Columns> {
@@ -55,14 +55,16 @@ impl Row for BatchTruth {
             committed_step,
             result.at.0.checked_sub(sent_at.0)?,
             result.step,
+            self.copied.map_or(Some(0), |at| Some(at.0.checked_sub(sent_at.0)? + 1))?,
         ])
     }
 
     fn from_columns(columns: &Self::Columns) -> Self {
         // The order is that of `to_columns`. `appended`, `committed` and `result` are µs after `sent_at`.
+        // `copied` is 1 more than that, or 0 if no follower has the batch.
         let [producer, first_record_number, record_count, rest @ ..] = *columns;
         let [topic, partition, acks, attempts, broker, offset, epoch, times @ ..] = rest;
-        let [sent_at, appended, append_step, committed, committed_step, result, result_step] = times;
+        let [sent_at, appended, append_step, committed, committed_step, result, result_step, copied] = times;
         let (acks, broker, base_offset) = (ACKS[acks as usize], BrokerId(broker as i32), Offset(offset as i64));
         let after = |micros| SimTime(sent_at + micros);
         let outcome = Outcome::Acknowledged { base_offset: (acks != Acks::None).then_some(base_offset) };
@@ -83,6 +85,7 @@ impl Row for BatchTruth {
             result: Some(FinalResult { outcome, at: after(result), step: result_step }),
             append: Some(Append { broker, base_offset, epoch, at: after(appended), step: append_step }),
             committed: Some((after(committed), committed_step)),
+            copied: copied.checked_sub(1).map(after),
         }
     }
 }

@@ -24,6 +24,13 @@ use crate::ground_truth::{
 };
 use crate::queries::{LeaderState, Replica};
 
+impl BatchTruth {
+    /// For a batch that goes to a new topic of the same name: what the deleted topic did with it no longer counts.
+    pub(crate) fn forget_storage(&mut self) {
+        (self.append, self.repeated_appends, self.committed, self.copied) = (None, Vec::new(), None, None);
+    }
+}
+
 impl Sender {
     /// Makes sure that this record, and every one with a lower number, has an entry. New ones count as sent now.
     pub(crate) fn note_send(&mut self, id: RecordId, when: &StepTime) {
@@ -65,6 +72,7 @@ impl Sender {
             append: None,
             repeated_appends: Vec::new(),
             committed: None,
+            copied: None,
         });
         // The records of a raw request have not been through `send()`. The last has the highest number.
         self.note_send(ids[ids.len() - 1], when);
@@ -145,7 +153,7 @@ impl GroundTruth {
             };
             // A request that names its topic may reach a new topic of that name.
             if tracked.partition.replace(partition).is_some_and(|sent_to| sent_to != partition) {
-                (tracked.append, tracked.repeated_appends, tracked.committed) = (None, Vec::new(), None);
+                tracked.forget_storage();
             }
             let append = Append {
                 broker,
@@ -157,6 +165,17 @@ impl GroundTruth {
             match tracked.append {
                 None => tracked.append = Some(append),
                 Some(_) => tracked.repeated_appends.push(append),
+            }
+        }
+    }
+
+    /// Records that a follower has appended the batches from offset `from` on.
+    pub(crate) fn on_copied(&mut self, when: &StepTime, log: &Log, from: Offset) {
+        for first in log.batches_from(from).filter_map(|batch| batch.records.first()) {
+            // Changing a compressed batch would leave it uncompressed, so it is read first.
+            let is_new = self.record(first.id).and_then(|(_, batch)| batch).is_some_and(|it| it.copied.is_none());
+            if is_new && let Some(tracked) = self.batch_mut(first.id) {
+                tracked.copied = Some(when.at);
             }
         }
     }
@@ -292,6 +311,7 @@ impl GroundTruth {
                     // Not known yet: `set_min_isr` sets both.
                     least_min_isr: i32::MAX,
                     min_isr: i32::MAX,
+                    earlier_min_isrs: Vec::new(),
                     min_isr_raised_in: 0,
                     dropped_proposal: None,
                     committed_after_drop: false,
@@ -341,14 +361,15 @@ impl GroundTruth {
         }
     }
 
-    pub(crate) fn set_min_isr(&mut self, partition: TopicPartition, min_isr: i32, step: u64) {
+    pub(crate) fn set_min_isr(&mut self, partition: TopicPartition, min_isr: i32, when: &StepTime) {
         if self.partitions.get(&partition).is_none_or(|tracked| tracked.min_isr == min_isr) {
             return;
         }
         if let Some(tracked) = self.partition_mut(partition) {
             if min_isr > tracked.min_isr {
-                tracked.min_isr_raised_in = step;
+                tracked.min_isr_raised_in = when.step;
             }
+            tracked.earlier_min_isrs.extend((tracked.min_isr < i32::MAX).then_some((tracked.min_isr, when.at)));
             (tracked.least_min_isr, tracked.min_isr) = (tracked.least_min_isr.min(min_isr), min_isr);
         }
     }
