@@ -84,7 +84,7 @@ menu-stop = Stop (controlled)
 command-start = Starts the process with its existing disk.
 menu-start = Start
 
-command-roll = Stops a process cleanly, and starts it again.
+command-roll = Stops a process cleanly, and starts it again at once. For some downtime, use stop and then start.
 menu-roll = Restart (controlled)
 argument-roll-wait = whether to wait until all its replicas are in sync, or only until it is unfenced; default: isr
 argument-roll-background = returns immediately, while the restart goes on; default: false
@@ -104,7 +104,7 @@ menu-lose-disk = Wipe its disk
 
 command-slow-disk = Adds latency to every append.
 menu-slow-disk = Slow its disk
-argument-slow-disk-by = extra latency per append; 0ms removes it
+argument-slow-disk-by = extra latency per append; 0ms removes it, and with 60s a follower falls out of the ISR
 
 command-retention = Deletes one replica's oldest records, as retention would.
 menu-retention = Delete old records

@@ -137,8 +137,6 @@ command-start = Inicia el proceso con su disco de antes.
 # en: cf326051
 menu-start = Iniciar
 
-# en: d01cf465
-command-roll = Detiene un proceso de forma ordenada y lo vuelve a iniciar.
 # en: 2a554346
 menu-roll = Reiniciar (controlado)
 # en: 4caae23b
@@ -172,8 +170,6 @@ menu-lose-disk = Borrar su disco
 command-slow-disk = Añade latencia a cada escritura.
 # en: ef3938dd
 menu-slow-disk = Frenar su disco
-# en: 4b98be72
-argument-slow-disk-by = latencia extra por escritura; 0ms la quita
 
 # en: 7c699cbf
 command-retention = Borra los registros más viejos de una réplica, como haría la retención.
@@ -521,3 +517,7 @@ argument-controller = un controlador, por id, rol o alias
 command-remove-voter = Convierte a un votante en observador, como kafka-metadata-quorum remove-controller.
 # en: d981d526
 menu-remove-voter = Quitar de los votantes
+# en: d8798258
+command-roll = Detiene un proceso de forma limpia y lo arranca de nuevo enseguida. Para que esté un tiempo fuera, detenlo y arráncalo por separado.
+# en: 588851af
+argument-slow-disk-by = latencia extra por escritura; 0ms la quita, y con 60s un seguidor sale del ISR

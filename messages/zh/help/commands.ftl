@@ -130,8 +130,6 @@ command-start = 用原来的磁盘启动进程。
 # en: cf326051
 menu-start = 启动
 
-# en: d01cf465
-command-roll = 正常停止进程，然后重新启动。
 # en: 2a554346
 menu-roll = 重启（受控）
 # en: 4caae23b
@@ -165,8 +163,6 @@ menu-lose-disk = 清空磁盘
 command-slow-disk = 给每次追加增加延迟。
 # en: ef3938dd
 menu-slow-disk = 让磁盘变慢
-# en: 4b98be72
-argument-slow-disk-by = 每次追加的额外延迟；0ms 表示撤除
 
 # en: 7c699cbf
 command-retention = 像保留策略那样，删除一个副本最旧的记录。
@@ -505,3 +501,7 @@ argument-controller = 控制器，用 ID、角色或别名指定
 command-remove-voter = 把投票者变为观察者，相当于 kafka-metadata-quorum remove-controller。
 # en: d981d526
 menu-remove-voter = 移出投票者
+# en: d8798258
+command-roll = 正常停止一个进程，并立即重新启动它。如果需要停机时间，请分别停止和启动。
+# en: 588851af
+argument-slow-disk-by = 每次追加的额外延迟；0ms 表示取消，60s 会让 Follower 掉出 ISR

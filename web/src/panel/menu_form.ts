@@ -51,7 +51,8 @@ function formField(
   const label = fieldLabel(words, entry.template.command, field.name);
   const offersValues = field.choices.length + field.presets.length > 0;
   const hasDefault = field.fallback !== '';
-  const needsHelp = !field.isCommon || !offersValues || hasDefault;
+  // A disk's presets don't say which of them costs a follower its place in the ISR.
+  const needsHelp = !field.isCommon || !offersValues || hasDefault || entry.template.command === 'slow-disk';
   const brokers = field.name === 'replicas' ? shownRun?.board.brokers.map(({ id }) => String(id)) : undefined;
   return html`<div class="field"><span aria-hidden="true">${label}</span>
     ${brokers === undefined ? nothing : brokerToggles(words, brokers, value, setValue)}

@@ -169,7 +169,7 @@ const SLOW_DISK: Spec = Spec {
     menu: Menu::of(&[MenuTarget::Broker, MenuTarget::Controller]).when(&[When::HasDisk]).form(&[field(
         "by",
         "200ms",
-        &["0ms", "20ms", "200ms", "2s"],
+        &["0ms", "20ms", "200ms", "2s", "60s"],
     )]),
     lab: Lab::Rejects("the lab has no way to slow down a disk"),
     build: |args| Ok(Command::SlowDisk { brokers: nodes(args, "process"), per_append: run_duration(args, "by")? }),
