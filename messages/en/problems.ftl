@@ -304,6 +304,10 @@ problem-unregistered = broker { $broker } has restarted and { $has_old_session -
    *[false] hasn't registered yet
 }
 problem-shutting-down = broker { $broker } is shutting down
+problem-catching-up = broker { $broker } { $is_behind ->
+    [true] is catching up
+   *[false] hasn't rejoined the ISR yet
+}
 problem-saturated = { $limit } is saturated{ $partition ->
     [none] { "" }
    *[other] { " " }while a reassignment copies { $partition }

@@ -618,3 +618,8 @@ ask-failed-sends = ¿Por qué fallaron envíos?
 ask-duplicates = ¿Por qué hay registros duplicados?
 # en: 8f57c7b7
 asked-stuck-reassignment = ¿Por qué no termina la reasignación?
+# en: 002cc054
+problem-catching-up = el broker { $broker } { $is_behind ->
+    [true] se está poniendo al día
+   *[false] aún no ha vuelto al ISR
+}

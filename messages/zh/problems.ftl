@@ -539,3 +539,8 @@ ask-failed-sends = 为什么发送失败了？
 ask-duplicates = 为什么记录重复了？
 # en: 8f57c7b7
 asked-stuck-reassignment = 为什么重分配无法完成？
+# en: 002cc054
+problem-catching-up = Broker { $broker } { $is_behind ->
+    [true] 正在追赶
+   *[false] 还没有重新加入 ISR
+}

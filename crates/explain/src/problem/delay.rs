@@ -21,6 +21,9 @@ pub(super) fn clauses(world: &World, problem: &Problem) -> Vec<Message> {
                 ));
             }
             Delay::Shutdown(id) => all.push(message!("problem-shutting-down", broker = id.0)),
+            Delay::CatchUp { broker, is_behind } => {
+                all.push(message!("problem-catching-up", broker = broker.0, is_behind))
+            }
             Delay::Saturation { limit, moved } => {
                 let partition = moved.map(|id| name::partition(world.cluster.metadata(), id));
                 all.push(message!("problem-saturated", limit = bottleneck::phrase(limit), partition));

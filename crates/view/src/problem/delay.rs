@@ -4,6 +4,7 @@ use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use simulation::bandwidth::TransferStatus;
 use simulation::cluster::Cluster;
 
+use super::fault::Fault;
 use super::health::is_unregistered;
 use super::wait::Obstacle;
 use super::{Problem, ProblemKind, add_new};
@@ -13,10 +14,15 @@ use crate::board::backlog::{Follower, transfer_bottleneck};
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum Delay {
     LogRecovery(BrokerId),
-    /// A leader has restarted, and the controller still counts on its previous process.
+    /// A broker has restarted, and the controller still counts on its previous process.
     Registration(BrokerId),
     /// A broker has left the ISR in a controlled shutdown, and has not exited yet.
     Shutdown(BrokerId),
+    /// Nothing holds up a replica that is missing from the ISR. It may have every committed record already.
+    CatchUp {
+        broker: BrokerId,
+        is_behind: bool,
+    },
     /// A network or disk is at its limit. `moved` is a partition whose reassignment shares it.
     Saturation {
         limit: Bottleneck,
@@ -30,34 +36,54 @@ impl Delay {
     }
 }
 
+/// Each replica that is missing from an ISR has its own reason: one of the problem's faults, or else one of these.
 pub fn behind(problem: &Problem, cluster: &Cluster) -> Vec<Delay> {
     use ProblemKind::*;
-    let obstacle = problem.wait().map(|wait| wait.obstacle);
+    let obstacle = problem.obstacle();
+    let lacks_replicas =
+        matches!(problem.kind, UnderMinIsr | UnderReplicated) || obstacle == Some(Obstacle::TooFewReplicas);
     let mut all = Vec::new();
     for (id, record) in problem.partitions.iter().filter_map(|id| Some((*id, cluster.registration(*id)?))) {
         let is_awaited = |broker: &BrokerId| match (problem.kind, obstacle) {
             (Offline, _) | (_, Some(Obstacle::NoLeader)) => true,
             (DeadLeader, _) | (_, Some(Obstacle::LeaderNotReady)) => record.leader == Some(*broker),
-            (UnderMinIsr | UnderReplicated, _) | (_, Some(Obstacle::TooFewReplicas)) => !record.isr.contains(broker),
             (_, Some(Obstacle::None)) => record.isr.contains(broker),
-            _ => false,
+            _ => lacks_replicas && !record.isr.contains(broker),
         };
         for broker in record.replicas.iter().copied().filter(is_awaited) {
+            let is_missing = lacks_replicas && !record.adding_replicas.contains(&broker);
+            let explains = |fault| !is_missing || keeps_out(fault, broker, record.leader);
             let delay = if cluster.log_recovery(broker).is_some() {
                 Some(Delay::LogRecovery(broker))
-            } else if !problem.causes.is_empty() {
+            } else if problem.causes.iter().any(explains) {
                 None
             } else if is_shutting_down(cluster, broker) {
                 Some(Delay::Shutdown(broker))
             } else if is_unregistered(cluster, broker) {
-                (record.leader == Some(broker)).then_some(Delay::Registration(broker))
+                (is_missing || record.leader == Some(broker)).then_some(Delay::Registration(broker))
             } else {
-                saturation(cluster, id, broker)
+                saturation(cluster, id, broker).or_else(|| catch_up(cluster, id, broker).filter(|_| is_missing))
             };
             add_new(&mut all, &delay);
         }
     }
+    // For a single replica, the steps of *Why* give a closer reason, such as a throttle.
+    if problem.causes.is_empty() && matches!(all[..], [Delay::CatchUp { .. }]) {
+        all.clear();
+    }
     all
+}
+
+/// Whether a fault is the follower's own, or affects every follower because it is the leader's or a controller's.
+fn keeps_out(fault: &Fault, follower: BrokerId, leader: Option<BrokerId>) -> bool {
+    let is_shared = |node: &NodeId| node.broker().is_none_or(|broker| Some(broker) == leader);
+    fault.nodes.iter().chain(&fault.peers).any(|node| *node == NodeId::Broker(follower))
+        || fault.nodes.iter().chain(&fault.peers).all(is_shared)
+}
+
+fn catch_up(cluster: &Cluster, id: TopicPartition, broker: BrokerId) -> Option<Delay> {
+    let (replica, (_, leader)) = (cluster.replica(broker, id)?, cluster.acting_leader(id)?);
+    Some(Delay::CatchUp { broker, is_behind: replica.log_end_offset < leader.high_watermark })
 }
 
 fn is_shutting_down(cluster: &Cluster, broker: BrokerId) -> bool {
