@@ -122,7 +122,7 @@ fn has_lost_replica(World { cluster, truth }: &World, broker: BrokerId) -> bool 
 
 /// The button that carries out a plan.
 pub fn suggestion(world: &World, plan: &Plan) -> Suggestion {
-    let words = match (phrase(world, &plan.steps), plan.effects.lost) {
+    let words = match (phrase(world, &plan.steps), plan.effects.lost + plan.effects.lost_waiting) {
         (fix, 0) => fix,
         (fix, lost) => message!("fix-at-a-loss", fix, lost, exact = !is_sending(&world.cluster)),
     };

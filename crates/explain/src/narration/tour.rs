@@ -192,5 +192,6 @@ fn fits_problems(step: &Step, problems: &Problems) -> bool {
 }
 
 fn tried(run: &Run<'_>, step: &Step, (words, press): (Message, Press)) -> Option<Suggestion> {
-    Trial::reaches(run, &press.lines, press.record, step.goal).then(|| Suggestion::new(words, press.action))
+    let suggestion = Suggestion { reason: press.warning.map(|it| vec![it]), ..Suggestion::new(words, press.action) };
+    Trial::reaches(run, &press.lines, press.record, step.goal).then_some(suggestion)
 }

@@ -8,10 +8,13 @@ use scenario::free_play::is_free_play;
 use view::action::{Action as Request, RecordsToSend, action_lines};
 use view::name;
 use view::problem::fault::{Fault, FaultKind};
+use view::record::state::{SendState, Storage};
 use view::time::Clock;
 
 use super::run::{Run, is_acknowledged};
 use crate::Message;
+use crate::message::acks_of;
+use crate::narration::sent_record::SentRecord;
 use crate::suggestion::Action;
 
 /// A repair, and the retry after it, take less than this.
@@ -23,11 +26,13 @@ pub struct Press {
     pub lines: String,
     /// The record that the goal is about, unless the lines send one.
     pub record: Option<RecordId>,
+    /// Says that it can lose records.
+    pub warning: Option<Message>,
 }
 
 impl Press {
     pub fn of_lines(lines: String) -> Press {
-        Press { action: Action::Line { line: lines.clone() }, lines, record: None }
+        Press { action: Action::Line { line: lines.clone() }, lines, record: None, warning: None }
     }
 
     fn watching(self, record: RecordId) -> Press {
@@ -36,6 +41,17 @@ impl Press {
 }
 
 impl Run<'_> {
+    /// For lines that replace a leader. The next one may lack records that were acknowledged before it had fetched them.
+    /// That depends on the very moment of the press, so a trial can't rule it out while an application is sending.
+    fn replacing_leader(&self, lines: String) -> Press {
+        let is_at_risk =
+            |it: &&SentRecord| it.state == SendState::Acknowledged(Storage::Uncommitted { was_committed: false });
+        let acks = self.sender().map(|it| it.acks).or(self.record.filter(is_at_risk).map(|it| it.acks));
+        let warning =
+            acks.filter(|acks| *acks != Acks::All).map(|it| message!("narration-try-may-lose", acks = acks_of(it)));
+        Press { warning, ..Press::of_lines(lines) }
+    }
+
     fn lines_of(&self, request: &Request) -> Option<String> {
         action_lines(self.session, Clock { begin: SimTime(self.session.begin().time) }, request)
     }
@@ -69,7 +85,12 @@ impl Run<'_> {
             RecordsToSend { topic, partition, value: "order".into(), acks: acks.into(), ..Default::default() };
         let lines = self.lines_of(&Request::Produce { records, loses_answer: false })?;
         self.session.start_act(self.session.history().position(), &lines).ok()?.finish().ok()?;
-        Some(Press { action: Action::Send { partition: name::partition(image, id), acks }, lines, record: None })
+        Some(Press {
+            action: Action::Send { partition: name::partition(image, id), acks },
+            lines,
+            record: None,
+            warning: None,
+        })
     }
 
     /// Runs `lines`, and sends a record with acks=all. *Send* would first restart a producer that has missed an
@@ -82,7 +103,7 @@ impl Run<'_> {
     pub fn keep_sending(&self, acks: &'static str) -> Option<Press> {
         let lines =
             self.lines_of(&Request::KeepSending { acks: Some(acks.into()), rate: None, topic: None, from: None })?;
-        Some(Press { action: Action::KeepSending { acks }, lines, record: None })
+        Some(Press { action: Action::KeepSending { acks }, lines, record: None, warning: None })
     }
 
     /// Crashes the leader while it alone has the user's record. `acknowledged` says whether the producer must already
@@ -95,7 +116,10 @@ impl Run<'_> {
 
     pub fn crash_leader(&self) -> Option<(Message, Press)> {
         let leader = self.first_partition()?.leader?;
-        Some((message!("narration-try-crash-broker", broker = leader.0), Press::of_lines(format!("crash {leader}"))))
+        Some((
+            message!("narration-try-crash-broker", broker = leader.0),
+            self.replacing_leader(format!("crash {leader}")),
+        ))
     }
 
     pub fn crash_followers(&self) -> Option<(Message, Press)> {
@@ -107,12 +131,12 @@ impl Run<'_> {
 
     pub fn crash_rack(&self) -> Option<(Message, Press)> {
         let rack = self.first_rack()?;
-        Some((message!("narration-try-crash-rack", rack), Press::of_lines(format!("crash rack={rack}"))))
+        Some((message!("narration-try-crash-rack", rack), self.replacing_leader(format!("crash rack={rack}"))))
     }
 
     pub fn crash_at_worst_moment(&self) -> Option<(Message, Press)> {
         let (lines, record) = self.crash_before_departure()?;
-        Some((message!("narration-try-crash-a-leader"), Press::of_lines(lines).watching(record)))
+        Some((message!("narration-try-crash-a-leader"), self.replacing_leader(lines).watching(record)))
     }
 
     pub fn isolate_leader(&self) -> Option<(Message, Press)> {
@@ -162,6 +186,6 @@ impl Run<'_> {
     pub fn elect_preferred(&self) -> Option<(Message, Press)> {
         let (id, _) = *self.displaced().first()?;
         let lines = format!("elect preferred {}", name::partition(self.cluster().metadata(), id));
-        Some((message!("narration-try-elect-preferred"), Press::of_lines(lines)))
+        Some((message!("narration-try-elect-preferred"), self.replacing_leader(lines)))
     }
 }
