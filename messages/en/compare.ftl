@@ -17,19 +17,93 @@ compare-label-rule = { $state ->
 
 ## Above both runs
 
-compare-headline = { $what ->
-    [lost] With the same actions, one change decides what is lost.
-    [read] With the same actions, one change decides whether a lost record was read.
-    [duplicated] With the same actions, one change decides what is duplicated.
-    [reordered] With the same actions, one change decides the order of the records.
-    [failed] With the same actions, one change decides which sends fail.
-    [unanswered] With the same actions, one change decides which sends get a response.
-    [uncommitted] With the same actions, one change decides what consumers can read.
-    [invariant] With the same actions, one change decides whether Kafka's guarantees hold.
-    [wait] The outcome is the same, but the producer waits longer in one run.
-    [leaderless] The outcome is the same, but one run spends longer without a leader.
-   *[nothing] The same actions lead to the same outcome for the records.
+# The headline has one such sentence for each run that is worse than the other in some way.
+compare-with = { $setting }, { $what }.
+compare-with-label = With { $label }
+compare-with-values = With { AND($values) }
+compare-with-copies = With replication factor { AND($values) }
+compare-with-rule = { $state ->
+    [on] With the rule
+    [off] Without the rule
+   *[both] With the rule partly off
 }
+# $amount is "more" if the other run has some of this harm too.
+compare-worse = { $harm ->
+    [lost] { $amount ->
+        [one] { compare-one-record } was lost
+        [more] more records were lost
+       *[some] acknowledged records were lost
+    }
+    [read] { $amount ->
+        [one] { compare-one-record } was read and then lost
+        [more] more records were read and then lost
+       *[some] records were read and then lost
+    }
+    [duplicated] { $amount ->
+        [one] { compare-one-record } was duplicated
+        [more] more records were duplicated
+       *[some] records were duplicated
+    }
+    [reordered] { $amount ->
+        [more] more records were stored out of order
+       *[some] records were stored out of order
+    }
+    [invariant] one of Kafka's guarantees was broken
+    [offline] { $amount ->
+        [one] { $is_only_partition ->
+            [true] the partition stayed offline
+           *[false] a partition stayed offline
+        }
+        [more] more partitions stayed offline
+       *[some] partitions stayed offline
+    }
+    [blocked] { $amount ->
+        [more] writes were blocked for longer
+       *[some] writes were blocked
+    }
+    [failed] { $amount ->
+        [one] { $is_only_write ->
+            [true] the send failed
+           *[false] a send failed
+        }
+        [more] more sends failed
+       *[some] sends failed
+    }
+    [wait] { $is_only_write ->
+        [true] the write waited longer
+       *[false] the slowest write waited longer
+    }
+    [exposed] { $amount ->
+        [one] { compare-one-record } was on only one broker
+        [more] more records were on only one broker
+       *[some] records were on only one broker
+    }
+    [unreadable] { $amount ->
+        [one] { compare-one-record } never became readable
+        [more] more records never became readable
+       *[some] records never became readable
+    }
+    [leaderless] { $amount ->
+        [more] a partition had no leader for longer
+       *[some] a partition had no leader for a while
+    }
+    [under-minimum] { $amount ->
+        [more] the ISR was below the minimum for longer
+       *[some] the ISR fell below the minimum
+    }
+    [early] acknowledgements came before replication
+   *[slower] acknowledgements were slower
+}
+compare-one-record = { $is_only_write ->
+    [true] the record
+   *[false] a record
+}
+compare-no-trade-off = { $is_same ->
+    [true] This change made no difference to the writes.
+   *[false] This change made little difference to the writes.
+}
+compare-sending-stops = In both runs, sending stops after { DURATION($time) }.
+compare-cut-short = Your run is too long to compare in full, so these numbers may differ from the ones you saw.
 compare-difference = The runs first differ after { DURATION($time) }.
 compare-no-difference = { $until ->
     [none] Both runs have the same writes, responses, reads and elections, within { DURATION($tolerance) } of each
@@ -43,57 +117,24 @@ compare-idempotence-follows = { $on ->
 }
 compare-not-kafka = With a rule switched off, the cluster no longer behaves like Kafka.
 
-## The outcome of one run. $what is such as "record D" or "5 records".
-
-compare-no-harm = No records were lost or duplicated.
-compare-harm = { $harm ->
-    [lost] { $count ->
-        [one] { CAPITALIZE($what) } was lost, even though the send succeeded.
-       *[other] { CAPITALIZE($what) } were lost, even though the sends succeeded.
-    }
-    [read] { $count ->
-        [one] { CAPITALIZE($what) } was read before it was lost.
-       *[other] { CAPITALIZE($what) } were read before they were lost.
-    }
-    [duplicated] { $count ->
-        [one] { CAPITALIZE($what) } was stored more than once.
-       *[other] { CAPITALIZE($what) } were stored more than once.
-    }
-    [reordered] { $count ->
-        [one] { CAPITALIZE($what) } was overtaken by a record that was sent later.
-       *[other] { CAPITALIZE($what) } were overtaken by a record that was sent later.
-    }
-    [failed] The producer got an error for { $what }.
-    [unanswered] The producer has had no response for { $what }.
-   *[uncommitted] { $count ->
-        [one] { CAPITALIZE($what) } was sent successfully, but consumers can't read it yet.
-       *[other] { CAPITALIZE($what) } were sent successfully, but consumers can't read them yet.
-    }
-}
-compare-invariant = The invariant { $invariant } was violated.
+## The figures of one run
 
 compare-fact-acknowledged = Successful sends
 compare-acknowledged = { $acknowledged } of { $sent }
 compare-fact-wait = Slowest send
-compare-longest-wait = { $is_waiting ->
-    [true] over { DURATION($longest) }
-   *[false] { DURATION($longest) }
-}{ $name ->
+compare-waits = { $is_over ->
+    [true] { $longest }
+   *[false] over { $longest }
+}{ $median ->
     [none] { "" }
-   *[other] , for record { $name }
+   *[other] { " " }(median { $median })
 }
-compare-waits = { $median ->
-    [none] { $longest }
-   *[other] { $longest } (median { DURATION($median) })
-}
-compare-no-wait = none
+compare-none = none
+compare-fact-blocked = Time with writes blocked
 compare-fact-leaderless = Time without a leader
-compare-leaderless = { $time ->
-    [0] none
-   *[other] { $still ->
-        [true] { DURATION($time) }, until the end of the run
-       *[false] { DURATION($time) }
-    }
+compare-time = { $is_ongoing ->
+    [true] { $time }, until the end of the run
+   *[false] { $time }
 }
 compare-fact-difference = First difference
 compare-instead = { $delay ->

@@ -76,17 +76,16 @@ ledger-summary = { COUNT($parts) ->
     [0] { n-records }
    *[other] { n-records }: { $parts }
 }
-ledger-count-committed = { $count } committed
-ledger-count-uncommitted = { $count } not committed
-ledger-count-waiting = { $count } on the way
-ledger-count-undecided = { $count } undecided
-ledger-count-not-stored = { $count } not stored
+ledger-with-duplicates = { $summary } ({ $count } duplicated)
+ledger-count-safe = { $count } safe
+ledger-count-waiting = { $count } waiting
+ledger-count-at-risk = { $count } at risk
 ledger-count-lost = { $count } lost
-ledger-count-lost-after-success = { $promised ->
-    [0] { $count } lost (not acknowledged)
-   *[other] { $count } lost ({ $promised } of them acknowledged)
+ledger-count-failed = { $stored ->
+    [0] { $count } failed
+   *[other] { $count } failed ({ $stored } stored anyway)
 }
-ledger-count-duplicated = { $count } duplicated
+ledger-count-open = { $count } in open transactions
 ledger-count-aborted = { $count } in aborted transactions
 ledger-omitted = { $count ->
     [one] { $count } older record is not shown. { $harmed ->
@@ -156,7 +155,6 @@ history-power-lost = Broker { $broker } lost the record in a power failure { $at
 history-disk-lost = Broker { $broker } lost its disk { $at }.
 history-copied-again = { $removal } The broker now has the record again.
 history-lost = The record was lost at { CLOCK($time) } s. { $cause } { $belief }
-history-belief-none = The producer never got an acknowledgement, so no guarantee was broken.
 history-belief-assumed = The producer assumes the record was stored.
 history-belief-success = The producer reported success and will never learn of the loss.
 history-duplicated = { COUNT($offsets) ->

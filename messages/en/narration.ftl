@@ -517,13 +517,6 @@ narration-committed-lost = { $is_named ->
         }
     }
 } committed with acks=all.
-narration-unacknowledged-lost = { $is_named ->
-    [true] Record { $name } is lost, but it was
-   *[false] { $records ->
-        [1] One record is lost, but it was
-       *[other] { $records } records are lost, but they were
-    }
-} never acknowledged.
 narration-being-lost = Records{ narration-for-partition } are being lost{ COUNT($brokers) ->
     [0] { "." }
     [1] { " " }because broker { $brokers } doesn't know it was replaced.
@@ -725,6 +718,7 @@ narration-try-partitions = three partitions
 narration-try-crash-broker = crash broker { $broker }
 narration-try-crash-a-leader = crash a leader
 narration-try-elect-preferred = elect the preferred leader
+narration-try-may-lose = With acks={ $acks }, this can lose records that only the current leader has.
 narration-try-essay = time a crash in the essay
 narration-try-crash-rack = take rack { $rack } down
 narration-try-commit = commit the transaction

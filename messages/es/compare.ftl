@@ -15,20 +15,6 @@ compare-label-rule = { $state ->
     [off] sin la regla { $name }
    *[both] en parte sin la regla { $name }
 }
-# en: 0cdd5595
-compare-headline = { $what ->
-    [lost] Las mismas acciones. Un cambio decide qué se pierde.
-    [read] Las mismas acciones. Un cambio decide si se leyó un registro perdido.
-    [duplicated] Las mismas acciones. Un cambio decide qué se guarda dos veces.
-    [reordered] Las mismas acciones. Un cambio decide el orden de los registros.
-    [failed] Las mismas acciones. Un cambio decide qué envíos fallan.
-    [unanswered] Las mismas acciones. Un cambio decide qué envíos tienen respuesta.
-    [uncommitted] Las mismas acciones. Un cambio decide qué leen los consumidores.
-    [invariant] Las mismas acciones. Un cambio decide si se cumplen las garantías de Kafka.
-    [wait] El mismo resultado, pero un productor espera más.
-    [leaderless] El mismo resultado, pero una ejecución pasa más tiempo sin líder.
-   *[nothing] Las mismas acciones, y el mismo resultado para los registros.
-}
 # en: 78e38d78
 compare-difference = Las ejecuciones difieren por primera vez tras { DURATION($time) }.
 # en: 5eef269f
@@ -43,66 +29,14 @@ compare-idempotence-follows = { $on ->
 }
 # en: e41bfd0b
 compare-not-kafka = Una ejecución con una regla desactivada no es Kafka.
-# en: 0176172a
-compare-no-harm = Ningún registro se pierde ni se guarda dos veces.
-# en: dffb6f63
-compare-harm = { $harm ->
-    [lost] { $count ->
-        [one] Se pierde { $what }, aunque su envío tuvo éxito.
-       *[other] Se pierden { $what }, aunque sus envíos tuvieron éxito.
-    }
-    [read] { $count ->
-        [one] Se leyó { $what } antes de perderse.
-       *[other] Se leyeron { $what } antes de perderse.
-    }
-    [duplicated] { $count ->
-        [one] Se guarda { $what } más de una vez.
-       *[other] Se guardan { $what } más de una vez.
-    }
-    [reordered] { $count ->
-        [one] Se guarda { $what } tras un registro enviado después.
-       *[other] Se guardan { $what } tras un registro enviado después.
-    }
-    [failed] El productor recibió un error para { $what }.
-    [unanswered] El productor no tiene respuesta para { $what }.
-   *[uncommitted] { $count ->
-        [one] Se envió con éxito { $what }, pero ningún consumidor puede leerlo aún.
-       *[other] Se enviaron con éxito { $what }, pero ningún consumidor puede leerlos aún.
-    }
-}
-# en: 7c99cb4f
-compare-invariant = Se violó el invariante { $invariant }.
 # en: 037368f8
 compare-fact-acknowledged = Envíos con éxito
 # en: 40f334b2
 compare-acknowledged = { $acknowledged } de { $sent }
 # en: 55321a8f
 compare-fact-wait = Mayor espera de un envío
-# en: ef338f53
-compare-longest-wait = { $is_waiting ->
-    [true] más de { DURATION($longest) }
-   *[false] { DURATION($longest) }
-}{ $name ->
-    [none] { "" }
-   *[other] , para el registro { $name }
-}
-# en: 0dabb8de
-compare-waits = { $median ->
-    [none] { $longest }
-   *[other] { $longest }; la mediana es { DURATION($median) }
-}
-# en: 94759675
-compare-no-wait = ninguna
 # en: babb545a
 compare-fact-leaderless = Tiempo sin líder
-# en: 926a7100
-compare-leaderless = { $time ->
-    [0] ninguno
-   *[other] { $still ->
-        [true] { DURATION($time) }, hasta el final
-       *[false] { DURATION($time) }
-    }
-}
 # en: ac3f2279
 compare-fact-difference = Primera diferencia
 # en: 495a901a
@@ -153,3 +87,115 @@ compare-act-sent = { $records ->
 }
 # en: b9f3b45c
 compare-act-steady = Empezó el envío continuo a { $topic }, con acks={ $acks }.
+# en: aef49a59
+compare-with = { $setting }, { $what }.
+# en: cdc227d9
+compare-with-label = Con { $label }
+# en: af6347a3
+compare-with-values = Con { AND($values) }
+# en: 8ba0f4bf
+compare-with-copies = Con factor de replicación { AND($values) }
+# en: dd4db2e0
+compare-with-rule = { $state ->
+    [on] Con la regla
+    [off] Sin la regla
+   *[both] Con la regla desactivada en parte
+}
+# en: d66230d2
+compare-worse = { $harm ->
+    [lost] { $amount ->
+        [one] se perdió { compare-one-record }
+        [more] se perdieron más registros
+       *[some] se perdieron registros con ack
+    }
+    [read] { $amount ->
+        [one] se leyó { compare-one-record } y luego se perdió
+        [more] se leyeron más registros que luego se perdieron
+       *[some] se leyeron registros que luego se perdieron
+    }
+    [duplicated] { $amount ->
+        [one] se duplicó { compare-one-record }
+        [more] se duplicaron más registros
+       *[some] se duplicaron registros
+    }
+    [reordered] { $amount ->
+        [more] se guardaron más registros en desorden
+       *[some] se guardaron registros en desorden
+    }
+    [invariant] se incumplió una garantía de Kafka
+    [offline] { $amount ->
+        [one] { $is_only_partition ->
+            [true] la partición siguió sin líder
+           *[false] una partición siguió sin líder
+        }
+        [more] más particiones siguieron sin líder
+       *[some] varias particiones siguieron sin líder
+    }
+    [blocked] { $amount ->
+        [more] las escrituras se bloquearon más tiempo
+       *[some] las escrituras se bloquearon
+    }
+    [failed] { $amount ->
+        [one] { $is_only_write ->
+            [true] falló el envío
+           *[false] falló un envío
+        }
+        [more] fallaron más envíos
+       *[some] fallaron envíos
+    }
+    [wait] { $is_only_write ->
+        [true] la escritura esperó más
+       *[false] la escritura más lenta esperó más
+    }
+    [exposed] { $amount ->
+        [one] { compare-one-record } estuvo en un solo broker
+        [more] hubo más registros en un solo broker
+       *[some] hubo registros en un solo broker
+    }
+    [unreadable] { $amount ->
+        [one] { compare-one-record } nunca se pudo leer
+        [more] hubo más registros que nunca se pudieron leer
+       *[some] hubo registros que nunca se pudieron leer
+    }
+    [leaderless] { $amount ->
+        [more] una partición estuvo más tiempo sin líder
+       *[some] una partición estuvo un tiempo sin líder
+    }
+    [under-minimum] { $amount ->
+        [more] el ISR estuvo más tiempo bajo el mínimo
+       *[some] el ISR bajó del mínimo
+    }
+    [early] los acks llegaron antes de la replicación
+   *[slower] los acks tardaron más
+}
+# en: 594b2634
+compare-one-record = { $is_only_write ->
+    [true] el registro
+   *[false] un registro
+}
+# en: 3a8ff8f8
+compare-no-trade-off = { $is_same ->
+    [true] Este cambio no afectó a las escrituras.
+   *[false] Este cambio afectó poco a las escrituras.
+}
+# en: 7ea9a31c
+compare-sending-stops = En ambas ejecuciones, el envío termina tras { DURATION($time) }.
+# en: 17b04d68
+compare-cut-short = Tu ejecución es demasiado larga para compararla entera, así que estas cifras pueden diferir de las que viste.
+# en: 02a9c53b
+compare-waits = { $is_over ->
+    [true] { $longest }
+   *[false] más de { $longest }
+}{ $median ->
+    [none] { "" }
+   *[other] { " " }(mediana: { $median })
+}
+# en: 50f73780
+compare-none = nada
+# en: c2665ed6
+compare-fact-blocked = Tiempo con escrituras bloqueadas
+# en: 368d67b1
+compare-time = { $is_ongoing ->
+    [true] { $time }, hasta el final
+   *[false] { $time }
+}

@@ -89,39 +89,10 @@ ledger-summary = { COUNT($parts) ->
     [0] { n-records }
    *[other] { n-records }: { $parts }
 }
-# en: 8ddf656e
-ledger-count-committed = { $count ->
-    [1] { $count } confirmado
-   *[other] { $count } confirmados
-}
-# en: 88621da9
-ledger-count-uncommitted = { $count } sin confirmar
-# en: 552a5d20
-ledger-count-waiting = { $count } en camino
-# en: 9eb34f1d
-ledger-count-undecided = { $count } sin decidir
-# en: fe4041de
-ledger-count-not-stored = { $count } sin guardar
 # en: f51a2764
 ledger-count-lost = { $count ->
     [1] { $count } perdido
    *[other] { $count } perdidos
-}
-# en: 5c80c652
-ledger-count-lost-after-success = { $promised ->
-    [0] { $count ->
-        [1] { $count } perdido
-       *[other] { $count } perdidos
-    }, sin ack previo
-   *[other] { $count ->
-        [1] { $count } perdido
-       *[other] { $count } perdidos
-    }, { $promised } tras recibir el ack
-}
-# en: e6fc603e
-ledger-count-duplicated = { $count ->
-    [1] { $count } duplicado
-   *[other] { $count } duplicados
 }
 # en: aa83e83b
 ledger-count-aborted = { $count } en transacciones abortadas
@@ -213,8 +184,6 @@ history-disk-lost = El broker { $broker } perdió su disco { $at }.
 history-copied-again = { $removal } Vuelve a tener el registro.
 # en: 8b35b6f9
 history-lost = Perdido desde los { CLOCK($time) } s. { $cause } { $belief }
-# en: 93829edc
-history-belief-none = No se prometió nada: a su productor no se le dijo que está guardado.
 # en: abdb363a
 history-belief-assumed = Su productor supone que está guardado.
 # en: 1656faf4
@@ -228,3 +197,21 @@ history-duplicated = { COUNT($offsets) ->
 history-duplicated-and-acknowledged = { history-duplicated } Su productor solo sabe del offset { $offset }.
 # en: e698552b
 loss-leader-halted = El broker { $broker } se paró con el disco lleno
+# en: e68f57e7
+ledger-with-duplicates = { $summary } ({ $count ->
+    [one] { $count } duplicado
+   *[other] { $count } duplicados
+})
+# en: 00135c0d
+ledger-count-safe = { $count } a salvo
+# en: e22c7efa
+ledger-count-waiting = { $count } en espera
+# en: f1b6ab09
+ledger-count-at-risk = { $count } en riesgo
+# en: 29f28536
+ledger-count-failed = { $stored ->
+    [0] { $count } con error
+   *[other] { $count } con error ({ $stored } en el log de todos modos)
+}
+# en: a888aaaf
+ledger-count-open = { $count } en transacciones abiertas

@@ -507,14 +507,6 @@ narration-committed-lost = { $is_named ->
         }
     }
 } con acks=all.
-# en: b4ee3ace
-narration-unacknowledged-lost = { $is_named ->
-    [true] El registro { $name } se perdió
-   *[false] { $records ->
-        [1] Se perdió un registro
-       *[other] Se perdieron { $records } registros
-    }
-}, pero el productor nunca informó de éxito.
 # en: 399e5a50
 narration-being-lost = { narration-for-partition }Se están perdiendo registros{ COUNT($brokers) ->
     [0] { "." }
@@ -1046,3 +1038,5 @@ narration-try-partitions = tres particiones
 narration-try-elect-preferred = elegir al líder preferido
 # en: b6de3c3e
 narration-try-essay = elegir la caída en el ensayo
+# en: 7634ea9e
+narration-try-may-lose = Con acks={ $acks }, esto puede perder registros que solo tiene el líder actual.

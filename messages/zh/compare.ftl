@@ -15,20 +15,6 @@ compare-label-rule = { $state ->
     [off] 没有规则 { $name }
    *[both] 部分时间没有规则 { $name }
 }
-# en: 0cdd5595
-compare-headline = { $what ->
-    [lost] 操作相同。一处改动决定了丢失什么。
-    [read] 操作相同。一处改动决定了丢失的记录是否被读过。
-    [duplicated] 操作相同。一处改动决定了什么被存储两次。
-    [reordered] 操作相同。一处改动决定了记录的顺序。
-    [failed] 操作相同。一处改动决定了哪些发送失败。
-    [unanswered] 操作相同。一处改动决定了哪些发送得到答复。
-    [uncommitted] 操作相同。一处改动决定了消费者能读到什么。
-    [invariant] 操作相同。一处改动决定了 Kafka 的保证是否成立。
-    [wait] 结果相同，但有一个生产者等得更久。
-    [leaderless] 结果相同，但有一次运行没有 Leader 的时间更长。
-   *[nothing] 操作相同，记录的结果也相同。
-}
 # en: 78e38d78
 compare-difference = 两次运行在 { DURATION($time) } 后首次出现差异。
 # en: 5eef269f
@@ -43,51 +29,14 @@ compare-idempotence-follows = { $on ->
 }
 # en: e41bfd0b
 compare-not-kafka = 关闭了规则的运行不是 Kafka。
-# en: 0176172a
-compare-no-harm = 没有记录丢失或被存储两次。
-# en: dffb6f63
-compare-harm = { $harm ->
-    [lost] { $what } 发送成功，却丢失了。
-    [read] { $what } 在丢失之前已被读过。
-    [duplicated] { $what } 被存储了不止一次。
-    [reordered] { $what } 被存在了更晚发送的记录之后。
-    [failed] 生产者发送 { $what } 时收到错误。
-    [unanswered] 生产者发送的 { $what } 没有得到答复。
-   *[uncommitted] { $what } 发送成功，但消费者还读不到。
-}
-# en: 7c99cb4f
-compare-invariant = 不变式 { $invariant } 被违反。
 # en: 037368f8
 compare-fact-acknowledged = 成功的发送
 # en: 40f334b2
 compare-acknowledged = { $acknowledged } / { $sent }
 # en: 55321a8f
 compare-fact-wait = 发送的最长等待
-# en: ef338f53
-compare-longest-wait = { $is_waiting ->
-    [true] 超过 { DURATION($longest) }
-   *[false] { DURATION($longest) }
-}{ $name ->
-    [none] { "" }
-   *[other] （记录 { $name }）
-}
-# en: 0dabb8de
-compare-waits = { $median ->
-    [none] { $longest }
-   *[other] { $longest }；中位数为 { DURATION($median) }
-}
-# en: 94759675
-compare-no-wait = 无
 # en: babb545a
 compare-fact-leaderless = 没有 Leader 的时间
-# en: 926a7100
-compare-leaderless = { $time ->
-    [0] 无
-   *[other] { $still ->
-        [true] { DURATION($time) }，直到结束
-       *[false] { DURATION($time) }
-    }
-}
 # en: ac3f2279
 compare-fact-difference = 第一处差异
 # en: 495a901a
@@ -132,3 +81,115 @@ compare-note-no-retry = “{ $line }”已执行，但没有记录被重发：�
 compare-act-sent = 以 acks={ $acks } 向 { $topic } 发送了 { $records } 条记录。
 # en: b9f3b45c
 compare-act-steady = 开始以 acks={ $acks } 持续向 { $topic } 发送。
+# en: aef49a59
+compare-with = { $setting }，{ $what }。
+# en: cdc227d9
+compare-with-label = 使用 { $label } 时
+# en: af6347a3
+compare-with-values = 设为 { AND($values) } 时
+# en: 8ba0f4bf
+compare-with-copies = 副本因子为 { AND($values) } 时
+# en: dd4db2e0
+compare-with-rule = { $state ->
+    [on] 有这条规则时
+    [off] 没有这条规则时
+   *[both] 部分时间没有这条规则时
+}
+# en: d66230d2
+compare-worse = { $harm ->
+    [lost] { $amount ->
+        [one] { compare-one-record }丢失了
+        [more] 丢失的记录更多
+       *[some] 已确认的记录丢失了
+    }
+    [read] { $amount ->
+        [one] { compare-one-record }被读过之后丢失
+        [more] 更多记录被读过之后丢失
+       *[some] 有记录被读过之后丢失
+    }
+    [duplicated] { $amount ->
+        [one] { compare-one-record }重复了
+        [more] 重复的记录更多
+       *[some] 有记录重复
+    }
+    [reordered] { $amount ->
+        [more] 更多记录的顺序被打乱
+       *[some] 有记录的顺序被打乱
+    }
+    [invariant] Kafka 的一项保证被打破
+    [offline] { $amount ->
+        [one] { $is_only_partition ->
+            [true] 分区一直离线
+           *[false] 有一个分区一直离线
+        }
+        [more] 更多分区一直离线
+       *[some] 多个分区一直离线
+    }
+    [blocked] { $amount ->
+        [more] 写入被阻塞得更久
+       *[some] 写入被阻塞
+    }
+    [failed] { $amount ->
+        [one] { $is_only_write ->
+            [true] 这次发送失败了
+           *[false] 有一次发送失败
+        }
+        [more] 失败的发送更多
+       *[some] 有发送失败
+    }
+    [wait] { $is_only_write ->
+        [true] 写入等得更久
+       *[false] 最慢的写入等得更久
+    }
+    [exposed] { $amount ->
+        [one] { compare-one-record }只在一个 Broker 上
+        [more] 更多记录只在一个 Broker 上
+       *[some] 有记录只在一个 Broker 上
+    }
+    [unreadable] { $amount ->
+        [one] { compare-one-record }始终不可读
+        [more] 更多记录始终不可读
+       *[some] 有记录始终不可读
+    }
+    [leaderless] { $amount ->
+        [more] 分区没有 Leader 的时间更长
+       *[some] 有分区一度没有 Leader
+    }
+    [under-minimum] { $amount ->
+        [more] ISR 低于最小值的时间更长
+       *[some] ISR 曾低于最小值
+    }
+    [early] 确认早于复制
+   *[slower] 确认更慢
+}
+# en: 594b2634
+compare-one-record = { $is_only_write ->
+    [true] 这条记录
+   *[false] 有一条记录
+}
+# en: 3a8ff8f8
+compare-no-trade-off = { $is_same ->
+    [true] 这处改动对写入没有影响。
+   *[false] 这处改动对写入影响很小。
+}
+# en: 7ea9a31c
+compare-sending-stops = 两次运行都在 { DURATION($time) } 后停止发送。
+# en: 17b04d68
+compare-cut-short = 你的运行太长，无法完整对比，所以这些数字可能与你看到的不同。
+# en: 02a9c53b
+compare-waits = { $is_over ->
+    [true] { $longest }
+   *[false] 超过 { $longest }
+}{ $median ->
+    [none] { "" }
+   *[other] （中位数 { $median }）
+}
+# en: 50f73780
+compare-none = 无
+# en: c2665ed6
+compare-fact-blocked = 写入被阻塞的时间
+# en: 368d67b1
+compare-time = { $is_ongoing ->
+    [true] { $time }，直到结束
+   *[false] { $time }
+}

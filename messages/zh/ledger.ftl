@@ -82,25 +82,8 @@ ledger-summary = { COUNT($parts) ->
     [0] { n-records }
    *[other] { n-records }：{ JOIN($parts, separator: "，") }
 }
-# en: 8ddf656e
-ledger-count-committed = { $count } 条已提交
-# en: 88621da9
-ledger-count-uncommitted = { $count } 条未提交
-# en: 552a5d20
-ledger-count-waiting = { $count } 条传输中
-# en: 9eb34f1d
-ledger-count-undecided = { $count } 条未定
-# en: fe4041de
-ledger-count-not-stored = { $count } 条未存储
 # en: f51a2764
 ledger-count-lost = { $count } 条丢失
-# en: 5c80c652
-ledger-count-lost-after-success = { $promised ->
-    [0] { $count } 条丢失（均未确认）
-   *[other] { $count } 条丢失（其中 { $promised } 条已确认）
-}
-# en: e6fc603e
-ledger-count-duplicated = { $count } 条重复
 # en: aa83e83b
 ledger-count-aborted = { $count } 条属于已中止的事务
 # en: 0ce4a1ba
@@ -187,8 +170,6 @@ history-disk-lost = Broker { $broker } { $at }丢失了磁盘。
 history-copied-again = { $removal }它现在又有了这条记录。
 # en: 8b35b6f9
 history-lost = 自 { CLOCK($time) } s 起丢失。{ $cause }{ $belief }
-# en: 93829edc
-history-belief-none = 没有过承诺：它的生产者没有得到已存储的答复。
 # en: abdb363a
 history-belief-assumed = 它的生产者假定它已存储。
 # en: 1656faf4
@@ -199,3 +180,18 @@ history-duplicated = 它出现了 { COUNT($offsets) } 次，位于偏移量 { AN
 history-duplicated-and-acknowledged = { history-duplicated }它的生产者只知道偏移量 { $offset }。
 # en: e698552b
 loss-leader-halted = Broker { $broker } 就因磁盘已满而终止了
+# en: e68f57e7
+ledger-with-duplicates = { $summary }（{ $count } 条重复）
+# en: 00135c0d
+ledger-count-safe = { $count } 条安全
+# en: e22c7efa
+ledger-count-waiting = { $count } 条等待中
+# en: f1b6ab09
+ledger-count-at-risk = { $count } 条有风险
+# en: 29f28536
+ledger-count-failed = { $stored ->
+    [0] { $count } 条失败
+   *[other] { $count } 条失败（其中 { $stored } 条仍被存储）
+}
+# en: a888aaaf
+ledger-count-open = { $count } 条在未决事务中

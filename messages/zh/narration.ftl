@@ -445,11 +445,6 @@ narration-committed-lost = { $is_named ->
        *[false] 其中 { $committed } 条已用 acks=all 提交。
     }
 }
-# en: b4ee3ace
-narration-unacknowledged-lost = { $is_named ->
-    [true] 记录 { $name } 丢失了
-   *[false] { $records } 条记录丢失了
-}，但生产者从未收到确认。
 # en: 399e5a50
 narration-being-lost = { narration-for-partition }记录正在不断丢失{ COUNT($brokers) ->
     [0] 。
@@ -948,3 +943,5 @@ narration-try-partitions = 三个分区
 narration-try-elect-preferred = 选举首选 Leader
 # en: b6de3c3e
 narration-try-essay = 在文章中选择崩溃时机
+# en: 7634ea9e
+narration-try-may-lose = 使用 acks={ $acks } 时，这可能丢失只有当前 Leader 才有的记录。

@@ -237,6 +237,19 @@ export type WhatIfReport = { headline: Sentence, summary: Sentence,
  */
 sides: Array<WhatIfSide>, differenceTime: number | null, 
 /**
+ * When the two stages differ most.
+ */
+clearestTime: number, 
+/**
+ * The line that carries the run on to the time on screen, if it needs one. With it, the text gives this report
+ * without that time.
+ */
+addedLine: string | null, 
+/**
+ * The run was too long to compare up to the time on screen. The summary says so.
+ */
+isCutShort: boolean, 
+/**
  * The partition most worth looking at.
  */
 partition: string | null, 
@@ -250,6 +263,10 @@ export type WhatIfSide = { story: string, label: Sentence,
  * At the end of the run.
  */
 outcome: Sentence, harmed: boolean, 
+/**
+ * It has lost a record that was acknowledged or read.
+ */
+hasLost: boolean, 
 /**
  * Pairs of a label and a value. Both sides have the same labels.
  */

@@ -195,7 +195,11 @@ acks: '0' | '1' | 'all' | null, isSendingSteadily: boolean,
 /**
  * Whether *+ topic* and *+ broker* are offered.
  */
-canAddTopic: boolean, canAddBroker: boolean, };
+canAddTopic: boolean, canAddBroker: boolean, 
+/**
+ * Present once too few in-sync replicas have held up a write: the `min.insync.replicas` that would have allowed it.
+ */
+lowerMinimum?: number, };
 
 export type SendingView = { acks: '0' | '1' | 'all', 
 /**
@@ -562,7 +566,11 @@ waiting: number,
 /**
  * Acknowledged, but not committed, or on one broker only.
  */
-atRisk: number, lost: number, 
+atRisk: number, 
+/**
+ * Acknowledged, but a leader has taken over without it.
+ */
+lost: number, 
 /**
  * Acknowledged, in a transaction that is still open.
  */
@@ -904,17 +912,15 @@ position: number, time: number, logChange?: LogChange, };
 
 export type LogChange = { broker: number, partition: string, isTruncation: boolean, };
 
-export type Ledger = { counts: LedgerCounts, 
+export type Ledger = { 
+/**
+ * It counts all records, including those without a row.
+ */
+tally: Tally, 
 /**
  * The newest records, followed by older ones that are lost or duplicated. Newest first.
  */
 rows: Array<LedgerRow>, costs: Costs, };
-
-export type LedgerCounts = { waiting: number, uncommitted: number, committed: number, undecided: number, lost: number, duplicated: number, 
-/**
- * In the leader's log, and part of an aborted transaction.
- */
-aborted: number, };
 
 export type LedgerRow = { producer: string, 
 /**
@@ -1215,19 +1221,13 @@ answered: Array<number>,
  */
 countsUnanswered: boolean, 
 /**
- * The periods in which some write was waiting long for its result.
+ * The periods in which writes were blocked, as far as they are over.
  */
-waits: Array<WaitingPeriod>, 
+outages: Array<Period>, 
 /**
  * The periods of several seconds in which no record was committed, so that no tape advanced.
  */
 standstills: Array<Period>, };
-
-export type WaitingPeriod = { from: number, to: number, 
-/**
- * The longest that one write waited in it, which is the figure that the caption gives too.
- */
-longest: number, };
 
 export type Period = { from: number, to: number, };
 

@@ -26,6 +26,7 @@ const SENTENCES: &[&str] = english![
     "common",
     "compare",
     "console",
+    "cost",
     "errors",
     "events",
     "exports",

@@ -5,11 +5,11 @@
 
 mod difference;
 mod moment;
-mod outcome;
 mod prevention;
 mod replay;
 mod rewrite;
 mod setting;
+mod trade_off;
 
 use std::sync::Arc;
 
@@ -26,17 +26,17 @@ use view::session::SessionView;
 use view::timeline::incidental::is_free_play;
 
 pub use self::moment::WhatIfAct;
-use self::outcome::Outcome;
 pub(crate) use self::prevention::prevention;
 use self::setting::{Change, Setting};
-use crate::Message;
 use crate::message::sentences;
+use crate::{Message, cost};
 
 /// The work that each run may take, in units of about one step of a small cluster. A comparison is computed in one
 /// piece, so this bounds the wait.
 const WORK_LIMIT: u64 = 100_000;
-/// Longer than a broker's session, and than the failover after it.
+/// Steady sending goes on for this long after the last act: longer than a broker's session, and the failover after it.
 const LAST_STEADY_LINE: &str = "run 12s";
+const LAST_STEADY_MICROS: u64 = 12_000_000;
 /// The number of notes that a report lists. Further ones are only counted.
 const MAX_NOTES: usize = 12;
 
@@ -75,6 +75,13 @@ pub struct WhatIfReport {
     /// The run as it was, and the changed one.
     pub sides: Vec<WhatIfSide>,
     pub difference_time: Option<i64>,
+    /// When the two stages differ most.
+    pub clearest_time: i64,
+    /// The line that carries the run on to the time on screen, if it needs one. With it, the text gives this report
+    /// without that time.
+    pub added_line: Option<String>,
+    /// The run was too long to compare up to the time on screen. The summary says so.
+    pub is_cut_short: bool,
     /// The partition most worth looking at.
     pub partition: Option<String>,
     /// Notes about acts that do not apply in the second run, or are played differently there.
@@ -82,6 +89,7 @@ pub struct WhatIfReport {
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct WhatIfSide {
     pub story: String,
@@ -89,24 +97,37 @@ pub struct WhatIfSide {
     /// At the end of the run.
     pub outcome: Message,
     pub harmed: bool,
+    /// It has lost a record that was acknowledged or read.
+    pub has_lost: bool,
     /// Pairs of a label and a value. Both sides have the same labels.
     pub facts: Vec<(Message, Message)>,
 }
 
 /// `text` is a run as `Session::text` writes it. `change` is such as `acks=all` or `moment=2`; an empty one only lists
-/// the possible changes.
-pub fn what_if(text: &str, change: &str) -> WhatIf {
+/// the possible changes. `shown` is the time up to which the user has watched the run.
+pub fn what_if(text: &str, change: &str, shown: Option<u64>) -> WhatIf {
     let (mut settings, mut acts, mut sweep) = (Vec::new(), Vec::new(), None);
-    let report = play_original(text).and_then(|(text, first)| {
+    let report = play_original(text, None).and_then(|original| {
+        let Original { text: played, run: first, .. } = &original;
         for setting in Setting::all() {
-            settings.extend(setting.offer(&first));
+            settings.extend(setting.offer(first));
         }
-        acts = moment::movable_acts(&first);
-        sweep = moment::story_with_sweep(&text, &first, change);
+        acts = moment::movable_acts(first);
+        sweep = moment::story_with_sweep(played, first, change);
         if change.is_empty() || sweep.is_some() {
             return Ok(None);
         }
-        compare(text, first, &Change::parse(change)?).map(Some)
+        let change = Change::parse(change)?;
+        let Some(line) = shown.and_then(|time| original.line_until(time)) else {
+            return compare(original, &change, /* is_cut_short */ false).map(Some);
+        };
+        match play_original(text, Some(&line))
+            .and_then(|longer| compare(longer, &change, /* is_cut_short */ false))
+        {
+            Ok(report) => Ok(Some(WhatIfReport { added_line: Some(line), ..report })),
+            Err(problem) if problem == too_long() => compare(original, &change, /* is_cut_short */ true).map(Some),
+            Err(problem) => Err(problem),
+        }
     });
     match report {
         Ok(report) => WhatIf { settings, acts, report, sweep, problem: None },
@@ -140,11 +161,31 @@ pub fn with_change(text: &str, change: &str) -> Result<Option<String>, Message> 
     Ok(is_changed.then(|| written.join("\n") + "\n"))
 }
 
-/// Plays the first run, and returns it with its text. A trailing `run to … steps=` is dropped: it only says how far the
+/// The first run, up to the end of its sending.
+struct Original {
+    text: String,
+    run: Runner,
+    /// The times at which its own lines have ended, and at which its steady sending was stopped.
+    end_of_lines: u64,
+    stopped_at: Option<u64>,
+}
+
+impl Original {
+    /// The line with which the run lasts until `time`, unless it does anyway.
+    fn line_until(&self, time: u64) -> Option<String> {
+        match self.stopped_at {
+            Some(stop) => (time > stop).then(|| replay::run_to_line(time - LAST_STEADY_MICROS)),
+            None => (time > self.end_of_lines + replay::MIN_TAIL_AFTER_USER_ACT).then(|| replay::run_to_line(time)),
+        }
+    }
+}
+
+/// Plays the first run, followed by `last_line`. A trailing `run to … steps=` is dropped: it only says how far the
 /// page had computed, and must not affect the comparison.
-fn play_original(text: &str) -> Result<(String, Runner), Message> {
+fn play_original(text: &str, last_line: Option<&str>) -> Result<Original, Message> {
     let mut lines = text_lines(split_recorded(text).0);
     while lines.pop_if(|line| line.starts_with("run to ") && line.contains(" steps=")).is_some() {}
+    lines.extend(last_line);
     let text = lines.join("\n");
     let mut story = Story::parse(&text, TOOLS).map_err(problem)?;
     // In a story with a challenge (a goal for the user), `finish` and the lines after it are left to `play_ending`.
@@ -152,13 +193,15 @@ fn play_original(text: &str) -> Result<(String, Runner), Message> {
     let after_finish = finish.map(|index| story.lines.drain(index..).skip(1).collect());
     let (mut runner, result) = run_to_first_error(&story, WorkBudget::new(Some(WORK_LIMIT)));
     result.and_then(|()| after_finish.map_or(Ok(()), |rest| play_ending(&mut runner, rest))).map_err(problem)?;
+    let end_of_lines = runner.mark().time - runner.context.begin_time;
     // Steady sending would never come to an outcome, so it is stopped once the last act has had its effect.
     match view::steady::sender(&runner.history.world().cluster) {
         Some(sender) => {
             let producer = view::name::node(&runner.history.world().cluster, NodeId::Client(sender.producer));
-            play_original(&format!("{text}\n{LAST_STEADY_LINE}\nrate {producer} 0"))
+            let stopped = play_original(&format!("{text}\n{LAST_STEADY_LINE}\nrate {producer} 0"), None)?;
+            Ok(Original { end_of_lines, stopped_at: Some(end_of_lines + LAST_STEADY_MICROS), ..stopped })
         }
-        None => Ok((text, runner)),
+        None => Ok(Original { text, run: runner, end_of_lines, stopped_at: None }),
     }
 }
 
@@ -188,7 +231,8 @@ fn play_ending(runner: &mut Runner, rest: Vec<Arc<Line>>) -> Result<(), StoryErr
 }
 
 /// Replays the first run with the change, lets both runs end at the same time, and reports how they differ.
-fn compare(text: String, mut first: Runner, change: &Change) -> Result<WhatIfReport, Message> {
+fn compare(original: Original, change: &Change, is_cut_short: bool) -> Result<WhatIfReport, Message> {
+    let Original { text, run: mut first, stopped_at, .. } = original;
     let (changed_text, mut second, mut notes) = replay::replay(&first, change)?;
     // Every pair from here on has the first run at index 0, and the second at index 1.
     let in_use = |setting: Setting| [setting.in_use(&first), setting.in_use(&second)];
@@ -206,9 +250,16 @@ fn compare(text: String, mut first: Runner, change: &Change) -> Result<WhatIfRep
     let open = |text| SessionView::open(text).map_err(|error| cannot_compare(&error.reason));
     let mut views = [open(&stories[0])?, open(&stories[1])?];
     let difference = difference::first_difference(&mut views);
-    let outcomes = [Outcome::of(&mut views[0]), Outcome::of(&mut views[1])];
+    let end = views[0].position_at(i64::MAX).time;
+    let clearest_time = trade_off::clearest_time(&mut views, end);
+    let costs = views.each_mut().map(|view| {
+        view.seek(u64::MAX);
+        view.cost()
+    });
 
     let mut summary = vec![difference.summary.clone()];
+    summary.extend(stopped_at.map(|time| message!("compare-sending-stops", time)));
+    summary.extend(is_cut_short.then(|| message!("compare-cut-short")));
     if change.setting == Setting::Acks && idempotence[0] != idempotence[1] {
         summary.push(message!("compare-idempotence-follows", on = change.value == "all"));
     }
@@ -220,23 +271,27 @@ fn compare(text: String, mut first: Runner, change: &Change) -> Result<WhatIfRep
         notes.push(message!("compare-more-notes", count));
     }
     let side = |index: usize| {
-        let mut facts = outcomes[index].facts(&outcomes[1 - index]);
+        let (own, other) = (&costs[index], &costs[1 - index]);
+        let mut facts = trade_off::facts(own, other);
         facts.extend(difference.events.get(index).map(|event| (message!("compare-fact-difference"), event.clone())));
-        let (outcome, harmed) = outcomes[index].verdict();
         WhatIfSide {
             story: stories[index].clone(),
             label: change.setting.label(&values[index]),
-            outcome,
-            harmed,
+            outcome: sentences(&cost::sentences(own)),
+            harmed: !cost::harms(own).is_empty(),
+            has_lost: own.tally.states.lost + own.storage.read_then_lost.records > 0,
             facts,
         }
     };
-    let harmed_partition = outcomes[0].harmed_partition.as_ref().or(outcomes[1].harmed_partition.as_ref());
+    let harmed_partition = costs[0].harmed_partition.as_ref().or(costs[1].harmed_partition.as_ref());
     Ok(WhatIfReport {
-        headline: outcomes[0].headline(&outcomes[1]),
+        headline: trade_off::headline(&costs, &|side, is_second| change.setting.phrase(&values[side], is_second)),
         summary: sentences(&summary),
         sides: vec![side(0), side(1)],
         difference_time: difference.time,
+        clearest_time,
+        added_line: None,
+        is_cut_short,
         partition: harmed_partition.cloned().or(difference.partition),
         notes,
     })
@@ -244,7 +299,11 @@ fn compare(text: String, mut first: Runner, change: &Change) -> Result<WhatIfRep
 
 /// The message that says why no comparison is possible.
 fn problem(error: StoryError) -> Message {
-    if exceeds_limit(&error) { message!("compare-too-long") } else { cannot_compare(&reason(&error)) }
+    if exceeds_limit(&error) { too_long() } else { cannot_compare(&reason(&error)) }
+}
+
+fn too_long() -> Message {
+    message!("compare-too-long")
 }
 
 fn cannot_compare(reason: &str) -> Message {

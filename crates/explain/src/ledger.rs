@@ -1,10 +1,9 @@
 //! Puts the ledger (what became of every record sent) into words: its totals, and the history of one record.
 
 use serde::Serialize;
-use view::board::ProcessState;
+use view::board::{ProcessState, RecordStates, Tally};
 use view::ledger::{
-    Fate, Ledger, LedgerCopy, LedgerCounts, LedgerFailure, LedgerPlace, LedgerRemoval, LedgerRow, ProducerResult,
-    RemovalCause,
+    Fate, Ledger, LedgerCopy, LedgerFailure, LedgerPlace, LedgerRemoval, LedgerRow, ProducerResult, RemovalCause,
 };
 
 use crate::Message;
@@ -43,30 +42,27 @@ pub fn explain(ledger: Ledger, expanded: Option<(&str, u32)>) -> ExplainedLedger
     // Folded records are those that have no row.
     let (count, harmed) = (ledger.folded, ledger.folded_harmed);
     ExplainedLedger {
-        summary: summary(&ledger.counts),
+        summary: summary(ledger.tally),
         omitted: (count > 0).then(|| message!("ledger-omitted", count, harmed)),
         history: ledger.rows.iter().find(|row| expanded == Some((&row.producer, row.n))).map(history),
         ledger,
     }
 }
 
-pub fn summary(counts: &LedgerCounts) -> Message {
+/// The states add up to the records sent. A duplicate is in one of them too.
+pub fn summary(tally: Tally) -> Message {
     let mut parts = Vec::new();
     let mut add = |count: u32, part: Message| parts.extend((count > 0).then_some(part));
-    let LedgerCounts { committed, uncommitted, waiting, undecided, not_stored, lost, duplicated, aborted, .. } =
-        *counts;
-    add(committed, message!("ledger-count-committed", count = committed));
-    add(uncommitted, message!("ledger-count-uncommitted", count = uncommitted));
+    let RecordStates { safe, waiting, at_risk, lost, open, aborted, failed } = tally.states;
+    add(safe, message!("ledger-count-safe", count = safe));
     add(waiting, message!("ledger-count-waiting", count = waiting));
-    add(undecided, message!("ledger-count-undecided", count = undecided));
-    add(not_stored, message!("ledger-count-not-stored", count = not_stored));
-    match counts.lost_though_promised {
-        promised if promised == lost => add(lost, message!("ledger-count-lost", count = lost)),
-        promised => add(lost, message!("ledger-count-lost-after-success", count = lost, promised)),
-    }
-    add(duplicated, message!("ledger-count-duplicated", count = duplicated));
+    add(at_risk, message!("ledger-count-at-risk", count = at_risk));
+    add(lost, message!("ledger-count-lost", count = lost));
+    add(failed, message!("ledger-count-failed", count = failed, stored = tally.failed_but_stored));
+    add(open, message!("ledger-count-open", count = open));
     add(aborted, message!("ledger-count-aborted", count = aborted));
-    message!("ledger-summary", records = counts.sent, parts)
+    let summary = message!("ledger-summary", records = tally.states.sent(), parts);
+    if tally.twice > 0 { message!("ledger-with-duplicates", summary, count = tally.twice) } else { summary }
 }
 
 /// The steps of one record from `send()` until now, and its loss or duplication.
@@ -146,7 +142,9 @@ fn committed(row: &LedgerRow) -> Message {
     let LedgerRow { read_by, readable, .. } = row;
     match row.committed_at {
         Some(time) => message!("history-committed", at = at(time), read_by, readable),
-        None if row.fate == Fate::Lost => message!("history-never-committed", read_by, readable),
+        None if matches!(row.fate, Fate::Lost | Fate::NotStored) => {
+            message!("history-never-committed", read_by, readable)
+        }
         None => message!("history-not-committed", read_by, readable),
     }
 }
@@ -164,15 +162,14 @@ fn removed(LedgerRemoval { broker, by, epoch, at: time }: &LedgerRemoval, copies
 
 fn loss_problem(row: &LedgerRow) -> Option<Problem> {
     let lost = row.loss.as_ref()?;
-    // What the application believes. `promised`: the producer reported success. `Unasked`: it sent with acks=0.
+    // What the application believes. `Unasked`: it sent with acks=0.
     let belief = match row.result {
-        _ if !lost.promised => message!("history-belief-none"),
         ProducerResult::Unasked { .. } => message!("history-belief-assumed"),
         _ => message!("history-belief-success"),
     };
     Some(Problem {
         message: message!("history-lost", time = lost.at, cause = loss::cause(&lost.cause), belief),
-        prevention: loss::remedies(&lost.kept_with, lost.promised),
+        prevention: loss::remedies(&lost.kept_with, /* promised */ true),
     })
 }
 

@@ -15,6 +15,7 @@ mod bottleneck;
 mod catalog;
 pub mod compare;
 pub mod console;
+pub mod cost;
 mod departure;
 pub mod event;
 pub mod export;

@@ -18,8 +18,8 @@ pub use self::forecast::PartitionChanges;
 use self::forecast::{Forecast, Limit, Progress};
 pub use self::timer::{AwaitedTimer, TimerKind};
 use crate::board::isr_exit::will_be_fenced;
-use crate::board::tape::held_batches;
 use crate::problem::{ProblemKind, Problems};
+use crate::process::held_batches;
 
 /// A lagging follower leaves the ISR within 45 s.
 const RECOVERY_HORIZON: Micros = Micros(50_000_000);

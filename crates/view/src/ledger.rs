@@ -8,6 +8,7 @@ pub mod read;
 
 use serde::Serialize;
 
+use crate::board::Tally;
 pub use crate::process::ProcessEnd;
 use crate::process::ProcessState;
 
@@ -17,7 +18,8 @@ use crate::process::ProcessState;
 pub struct Ledger {
     #[serde(skip)]
     pub position: u64,
-    pub counts: LedgerCounts,
+    /// It counts all records, including those without a row.
+    pub tally: Tally,
     /// The newest records, followed by older ones that are lost or duplicated. Newest first.
     pub rows: Vec<LedgerRow>,
     /// The number of records that have no row.
@@ -27,28 +29,6 @@ pub struct Ledger {
     #[serde(skip)]
     pub folded_harmed: u32,
     pub costs: Costs,
-}
-
-/// Totals over all records, including those without a row.
-#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct LedgerCounts {
-    #[serde(skip)]
-    pub sent: u32,
-    pub waiting: u32,
-    pub uncommitted: u32,
-    pub committed: u32,
-    pub undecided: u32,
-    #[serde(skip)]
-    pub not_stored: u32,
-    pub lost: u32,
-    /// Lost although the producer reported success (with acks=0: sent).
-    #[serde(skip)]
-    pub lost_though_promised: u32,
-    pub duplicated: u32,
-    /// In the leader's log, and part of an aborted transaction.
-    pub aborted: u32,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -121,8 +101,9 @@ pub enum Fate {
     Committed,
     /// The partition has no leader. Some disk has the record, so its fate depends on who is elected.
     Undecided,
-    /// It was never appended, and the producer did not report success.
+    /// The leader doesn't have it, and the producer did not report success.
     NotStored,
+    /// The leader doesn't have it, although the producer reported success.
     Lost,
 }
 
@@ -225,8 +206,6 @@ pub struct LedgerLoss {
     pub cause: LossCause,
     /// When the loss became certain. The last copy may be removed later.
     pub at: i64,
-    /// The producer reported success (with acks=0: sent).
-    pub promised: bool,
     /// Alternatives that would have kept it; the settings within one are needed together. Empty if there is none.
     pub kept_with: Vec<Vec<SettingValue>>,
 }

@@ -18,6 +18,7 @@
 //! | `action` | what the user can do there, as story lines |
 //! | `event` | what one step changed, and what followed an act |
 //! | `ledger` | what became of each record |
+//! | `cost` | the account of what the run has cost so far, in safety and in availability |
 //! | `timeline` | the whole run: moments, lanes, captions and acts |
 //! | `why` | questions, and the chains of facts that answer them |
 //! | `story` | what needs no run: the shipped stories, commands, settings and the editor's help |
@@ -26,6 +27,7 @@
 pub mod action;
 pub mod awaited;
 pub mod board;
+pub mod cost;
 pub mod event;
 pub mod internal;
 pub mod ledger;
@@ -43,6 +45,7 @@ pub mod story;
 pub mod time;
 pub mod timeline;
 pub mod verbs;
+mod waits;
 pub mod why;
 
 #[cfg(test)]

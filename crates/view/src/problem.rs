@@ -61,7 +61,7 @@ pub struct Problem {
 #[derive(Clone, PartialEq, Debug)]
 pub enum Detail {
     None,
-    /// The last is the one to explain: the newest, preferably of those that a producer has reported as written.
+    /// The last is the one to explain: the newest.
     Losses(Arc<[Arc<Loss>]>),
     Wait(Wait),
     Failures(Failures),

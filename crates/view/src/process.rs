@@ -2,6 +2,7 @@
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::broker::Broker;
+use replication::client::producer::batch::ProducerBatch;
 use replication::node::Node;
 use replication::partition::Partition;
 use replication::quorum::image::MetadataImage;
@@ -87,4 +88,13 @@ pub(crate) fn acting_leader(cluster: &Cluster, image: &MetadataImage, id: TopicP
 pub(crate) fn starts_and_ends(world: &World) -> usize {
     let running = world.cluster.slots.values().filter(|slot| slot.node().is_some()).count();
     2 * world.truth.ends.len() + running
+}
+
+/// The batches that a process has in flight or in its accumulator, if it is a producer.
+pub(crate) fn held_batches(slot: &Slot) -> impl Iterator<Item = &ProducerBatch> {
+    let producer = if let Some(Node::Producer(producer)) = slot.node() { Some(producer) } else { None };
+    producer.into_iter().flat_map(|producer| {
+        let queued = producer.accumulator().queues().values().flat_map(|queue| &queue.batches);
+        producer.in_flight().flat_map(|(_, _, batches)| batches).chain(queued).filter(|batch| !batch.is_done)
+    })
 }

@@ -30,7 +30,6 @@ use simulation::observe::rules::{BY_HAND, MUST_HOLD};
 
 use crate::action::{self, Action, MenuView, Target};
 use crate::awaited::{self, Awaited};
-use crate::board::Board;
 use crate::board::ack_time::ack_times;
 use crate::board::metric::{MetricView, metrics};
 use crate::board::read::{add_capacity, add_deleted_partitions, add_racks, add_splits, board, remove_closed_clients};
@@ -39,6 +38,8 @@ use crate::board::send::named_sends;
 use crate::board::tally::TallyIndex;
 use crate::board::tape::{add_stalls, add_tapes};
 use crate::board::viewport::Viewport;
+use crate::board::{Board, Tally};
+use crate::cost::{Cost, isr_that_blocked_writes};
 use crate::event::consequence::{self, Consequence};
 use crate::event::message_trace::{Filter, MessageTrace, trace_messages};
 use crate::event::read::{events, violation_event};
@@ -64,6 +65,7 @@ use crate::timeline::lane::{Columns, Lanes};
 use crate::timeline::read::{mark, timeline};
 use crate::timeline::schedule::scheduled;
 use crate::timeline::{Place, RunExtension, ScheduledEvent, TimelinePart, named};
+use crate::waits::WaitReader;
 use crate::why::problem::{problems_behind, question_behind};
 use crate::why::read::{LookupCache, why};
 use crate::why::{Cause, Question};
@@ -86,6 +88,9 @@ pub struct SessionView {
     /// Cached lookups in past steps, and the forecast of backlogs.
     lookups: LookupCache,
     tally_index: TallyIndex,
+    /// The waits up to the position whose cost was read last, and up to the end of the run.
+    waits: WaitReader,
+    waits_on_timeline: WaitReader,
     problems: problem::Reader,
     remedies: Remedies,
     awaited: awaited::Reader,
@@ -148,6 +153,8 @@ impl SessionView {
             event_cache: Map::new(),
             lookups: LookupCache::default(),
             tally_index: TallyIndex::default(),
+            waits: WaitReader::default(),
+            waits_on_timeline: WaitReader::default(),
             remedies: Remedies::default(),
             awaited: awaited::Reader::default(),
             consequences: consequence::Reader::default(),
@@ -173,7 +180,7 @@ impl SessionView {
 
     /// The timeline from a position on.
     pub fn timeline(&mut self, from: u64) -> TimelinePart {
-        let part = timeline(&mut self.session, from, self.clock, &mut self.indexes, &mut self.problems.long_waits);
+        let part = timeline(&mut self.session, from, self.clock, &mut self.indexes, &mut self.waits_on_timeline);
         self.lane_names.clone_from(&part.partitions);
         part
     }
@@ -209,6 +216,10 @@ impl SessionView {
         add_racks(&mut board);
         add_splits(&mut board, &self.session);
         action::add_controls(&mut board, &self.session, &problems.faults);
+        if let Some(free_play) = &mut board.free_play {
+            let waits = &mut self.problems.long_waits;
+            free_play.lower_minimum = isr_that_blocked_writes(self.session.history(), &problems, waits);
+        }
         board.layers = self.session.layers_at(position).map(<[String]>::to_vec);
         if viewport.records > 0 {
             let off_log = self.tally_index.add_to(&mut board, self.session.history());
@@ -400,6 +411,16 @@ impl SessionView {
         ledger(self.session.history(), self.clock, newest, &self.traffic_before_begin)
     }
 
+    /// What the run has cost up to the current position. It takes as long as the ledger.
+    pub fn cost(&mut self) -> Cost {
+        Cost::read(&self.session, &mut self.tally_index, &mut self.waits)
+    }
+
+    /// The counts of `cost`, which are quick to read.
+    pub fn tally(&mut self) -> Tally {
+        self.tally_index.tally(self.session.history())
+    }
+
     /// What is wrong at the current position.
     pub fn problems(&mut self) -> Arc<Problems> {
         self.problems.read(&self.session, &mut self.tally_index)
@@ -503,6 +524,7 @@ impl SessionView {
         self.event_cache.retain(|known, _| *known <= position);
         self.lookups = LookupCache::default();
         self.tally_index = TallyIndex::default();
+        (self.waits, self.waits_on_timeline) = Default::default();
         self.problems.forget();
         self.remedies = Remedies::default();
         self.awaited = awaited::Reader::default();

@@ -40,6 +40,14 @@ pub(crate) fn is_busy(records: u64, interval_micros: Option<u64>) -> bool {
     records >= BUSY_RECORDS && interval_micros.is_some_and(|micros| micros <= BUSY_INTERVAL_MICROS)
 }
 
+/// Whether an endless or a busy stream has started before the session's position.
+pub(crate) fn has_busy_stream(session: &Session) -> bool {
+    earlier_acts(session).any(|act| {
+        let Command::Produce(produce) = &act.line.command else { return false };
+        produce.is_endless || is_busy(produce.records.count as u64, produce.every)
+    })
+}
+
 /// The feeds of endless lines, paused ones included.
 pub fn endless_feeds(cluster: &Cluster) -> impl Iterator<Item = &ActiveFeed> {
     cluster.feeds.values().filter(|active| active.feed.is_endless)

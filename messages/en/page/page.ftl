@@ -26,6 +26,7 @@ comparedWithKafka = Compared with Kafka
 share = Share
 whatIf = What if …?
 whatIfAcksAll = What if acks=all?
+whatIfChange = What if { $change }?
 help = Help
 
 # `acts` counts the user's actions that are queued until the engine has loaded.

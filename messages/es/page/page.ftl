@@ -290,3 +290,5 @@ upgraded =
 sendingUnchanged =
     .title = Seguir enviando no se puede cambiar en este momento.
     .text = { CAPITALIZE($reason) }.
+# en: 7253d6b4
+whatIfChange = ¿Y si { $change }?

@@ -280,3 +280,5 @@ upgraded =
 sendingUnchanged =
     .title = 此刻无法更改“持续发送”。
     .text = { CAPITALIZE($reason) }。
+# en: 7253d6b4
+whatIfChange = 如果 { $change } 呢？

@@ -32,7 +32,7 @@ const SLACK: u64 = SECOND / 4;
 /// The set-up (the lines before `begin`) is not shown, so it may take this much longer.
 const SET_UP_SLACK: u64 = 15 * SECOND;
 /// How long both runs go on after a user's last act. A follower that has fallen behind leaves the ISR within 45 s.
-const MIN_TAIL_AFTER_USER_ACT: u64 = 50 * SECOND;
+pub const MIN_TAIL_AFTER_USER_ACT: u64 = 50 * SECOND;
 /// The longest that both runs go on after the last line. A producer gives up after `delivery.timeout.ms`, 120 s by
 /// default.
 const LONGEST_TAIL: u64 = 130 * SECOND;
@@ -417,6 +417,6 @@ fn is_undecided(run: &Runner) -> bool {
             .any(|what| matches!(what, RecordsPending { .. } | SessionRuns(_) | LeaderNotActing(_) | Recovering(_)))
 }
 
-fn run_to_line(time: u64) -> String {
+pub fn run_to_line(time: u64) -> String {
     format!("run to {}", print_duration(time))
 }

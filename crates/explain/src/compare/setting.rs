@@ -117,6 +117,20 @@ impl Setting {
         }
     }
 
+    /// The start of a sentence about a run with these values. The second of two needn't repeat a long name.
+    pub fn phrase(self, values: &[String], is_second: bool) -> Message {
+        match self {
+            Setting::Rule(_) => {
+                message!("compare-with-rule", state = if let [value] = values { value } else { "both" })
+            }
+            Setting::MinIsr | Setting::Copies | Setting::Idempotence | Setting::UncleanElection if is_second => {
+                message!("compare-with-values", values)
+            }
+            Setting::Copies => message!("compare-with-copies", values),
+            _ => message!("compare-with-label", label = self.label(values)),
+        }
+    }
+
     /// Every value that the setting has in a run: in the producers that send, in the topics, or as a rule's switch. An
     /// unclean election on request counts as `true` for `UncleanElection`.
     pub fn in_use(self, run: &Runner) -> Vec<String> {

@@ -406,7 +406,6 @@ claims! {
         RecordLost = "narration-record-lost" is Grave,
         RecordsLost = "narration-records-lost" is Grave,
         Restored = "narration-restored",
-        UnacknowledgedLost = "narration-unacknowledged-lost" is Grave,
     }
     /// What a leader that was replaced without knowing it does to the records that it accepts.
     StaleLeader {

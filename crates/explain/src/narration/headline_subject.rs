@@ -70,14 +70,7 @@ fn of_statement(situation: &Situation<'_>, statement: &Statement) -> Option<Head
         }
         // The others have the record on its way, where "the only copy" would be over before it is read.
         Claim::Record(_) => (users, None),
-        Claim::Loss(
-            Loss::RecordLost
-            | Loss::RecordsLost
-            | Loss::MoreLost
-            | Loss::BeingLost
-            | Loss::CommittedLost
-            | Loss::UnacknowledgedLost,
-        )
+        Claim::Loss(Loss::RecordLost | Loss::RecordsLost | Loss::MoreLost | Loss::BeingLost | Loss::CommittedLost)
         | Claim::Problem(ProblemKind::Lost)
         | Claim::StaleLeader(StaleLeader::Unaware | StaleLeader::GoesOnLosing | StaleLeader::SteppedDown) => {
             let newest = || situation.lost.iter().rev().map(|it| situation.world().truth.last_record_of(&it.newest));

@@ -35,13 +35,12 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
     let is_named = records == 1 && (is_users || !situation.has_tape());
     // The tally counts the whole run.
     let total = situation.problems.loss().map(|all| all.records).filter(|total| *total > records);
-    let (was_promised, last) = (all.iter().any(|it| it.explanation.promised), situation.last_name(&newest.newest));
+    let last = situation.last_name(&newest.newest);
     // With acks=all, a record is acknowledged only once it is committed.
-    let with_all = all.iter().filter(|it| it.explanation.promised && it.newest.acks == Some(Acks::All));
+    let with_all = all.iter().filter(|it| it.newest.acks == Some(Acks::All));
     let committed: u32 = with_all.map(|it| it.records).sum();
     let named = is_named.then_some(&last);
     let says = match total {
-        _ if !was_promised => say!(Loss::UnacknowledgedLost, records, is_named, name = last).naming(named),
         _ if records > 1 && is_ongoing(situation, newest) => {
             let stale = Set::from_iter(all.iter().filter_map(|loss| stale_leader::behind_loss(situation, loss)));
             say!(Loss::BeingLost, partition = only, brokers = name::numbers(&stale))
@@ -64,10 +63,10 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
         Some(broker) if is_named => say!(Loss::OnlyItHad, broker),
         _ => cause(situation, &lost),
     });
-    if is_named || !was_promised || committed > 0 {
+    if is_named || committed > 0 {
         why.extend(total.map(|records| say!(Loss::LostInAll, records)));
     }
-    let promised = all.iter().rfind(|it| it.explanation.promised && it.newest.append.is_some());
+    let promised = all.iter().rfind(|it| it.newest.append.is_some());
     let acks = promised.and_then(|it| it.newest.acks);
     let is_shared = all.iter().all(|it| it.newest.acks.is_none_or(|own| Some(own) == acks));
     // The visitor hasn't chosen the acks with which free play's set-up has sent its records.
@@ -154,6 +153,7 @@ fn brought_back(situation: &Situation<'_>, id: TopicPartition) -> Option<(Broker
     let before = |offset: Offset| situation.cluster().log(leader, id)?.batch_at(Offset(offset.0 - 1));
     let earlier = std::iter::successors(before(start), |batch| before(batch.base_offset));
     let is_back = |it: &_| situation.ledger.comeback(it).is_some_and(|it| it.position > situation.act.from.position);
-    let back = Vec::from_iter(earlier.filter_map(|batch| removal::truth_of(situation, batch)).take_while(is_back));
+    let back = earlier.filter_map(|batch| removal::truth_of(situation, batch)).take_while(is_back);
+    let back = Vec::from_iter(back.filter(|batch| situation.ledger.is_acknowledged(batch)));
     (!back.is_empty()).then_some((leader, back))
 }

@@ -13,7 +13,7 @@ use simulation::ledger::{Fate, Ledger};
 use view::board::health::min_isr;
 use view::name;
 use view::record::name::Names;
-use view::record::state::{SendState, Storage};
+use view::record::state::{SendState, Storage, fate};
 
 use crate::label::Wording;
 
@@ -81,7 +81,7 @@ pub(crate) fn of_record(session: &Session, id: RecordId, since: u64, preferred: 
     let (history, world) = (session.history(), session.history().world());
     let (ledger, cluster) = (Ledger::new(world, history.track()), &world.cluster);
     let batch = world.truth.record(id)?.1?;
-    let (partition, fate) = (batch.partition?, ledger.fate(&batch));
+    let (partition, fate) = (batch.partition?, fate(&ledger, &batch));
     let registration = cluster.registration(partition)?;
     let leader = registration.leader?;
     let copies = Vec::from_iter(ledger.holders(&batch).map(|(broker, _, append)| (broker, append.base_offset)));
@@ -95,7 +95,6 @@ pub(crate) fn of_record(session: &Session, id: RecordId, since: u64, preferred: 
             && cluster.rules.off().next().is_none();
         let wording = match batch.acks {
             _ if copies.len() == 1 && will_truncate => label!("stage.calloutLastCopy"),
-            _ if !ledger.is_acknowledged(&batch) => return None,
             Some(Acks::None) => label!("stage.calloutSentButLost"),
             _ => label!("stage.calloutAcknowledgedButLost"),
         };

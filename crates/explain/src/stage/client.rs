@@ -163,10 +163,6 @@ fn sent_record(record: &SentRecordView) -> ListedRecord {
             }
             _ => told,
         },
-        // A lost record reads "written, but lost". After "failed" the loss is no surprise, so the "but" is dropped.
-        Some(RecordMark::Lost) if result == SendResult::Failed => {
-            label!("stage.resultAndFate", result = told, fate = label!("stage.lost"))
-        }
         Some(mark) => {
             label!("stage.resultAndFate", result = told, fate = label!("stage.toldMark", key = key_of(&mark)))
         }

@@ -77,9 +77,6 @@ fn after_loss(view: &mut SessionView, loss: &Problem, has_outage: bool) -> Poll<
 /// The settings that prevent a loss. The ledger suggests them, and the run is played again with them.
 fn prevention(view: &mut SessionView, lost: &Loss) -> Message {
     let words = |settings| Vec::from_iter(alternatives(&[settings]).iter().flatten().map(loss::setting));
-    if !lost.explanation.promised && lost.explanation.kept_with.is_empty() {
-        return loss::remedies(&[], /* promised */ false).title;
-    }
     match view.prevention(lost, compare::prevention) {
         Prevention::Untried(settings) if settings.is_empty() => loss::remedies(&[], /* promised */ true).title,
         Prevention::Works(settings) => message!("fix-prevent-loss", settings = words(settings)),

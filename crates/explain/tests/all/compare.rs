@@ -4,12 +4,12 @@
 use explain::compare::{WhatIfReport, what_if};
 use explain::{Catalog, Message};
 use scenario::catalog::{STORIES, find};
+use view::board::Tally;
 use view::event::Event;
-use view::ledger::LedgerCounts;
 use view::session::SessionView;
 
 const FREE_PLAY: &str = scenario::free_play::STORY;
-const NO_HARM: &str = "No records were lost or duplicated.";
+const NO_HARM: &str = "no harm";
 
 thread_local!(static CATALOG: Catalog = Catalog::english());
 
@@ -18,16 +18,22 @@ fn english(message: &Message) -> String {
 }
 
 fn report(text: &str, change: &str) -> WhatIfReport {
-    let result = what_if(text, change);
+    let result = what_if(text, change, None);
     result.report.unwrap_or_else(|| panic!("{change}: {}", english(&result.problem.unwrap())))
 }
 
 fn problem(text: &str, change: &str) -> String {
-    english(&what_if(text, change).problem.expect("there is a problem"))
+    english(&what_if(text, change, None).problem.expect("there is a problem"))
 }
 
+/// The account of each side, without its times. `cost.rs` tests those.
 fn outcomes(report: &WhatIfReport) -> [String; 2] {
-    [0, 1].map(|side| english(&report.sides[side].outcome))
+    [0, 1].map(|side| {
+        let outcome = english(&report.sides[side].outcome);
+        let is_of_time = |it: &&str| it.contains(" waited ") || it.contains("only one broker for");
+        let harms = String::from_iter(outcome.split_inclusive(". ").filter(|it| !is_of_time(it)));
+        if report.sides[side].harmed && !harms.is_empty() { harms.trim_end().into() } else { NO_HARM.into() }
+    })
 }
 
 fn notes(report: &WhatIfReport) -> Vec<String> {
@@ -45,10 +51,10 @@ fn shipped(name: &str) -> &'static str {
 }
 
 /// A hash of the leaders, logs and client results at the end of a story, and the counts of what became of its records.
-fn run_alone(text: &str) -> (u64, LedgerCounts) {
+fn run_alone(text: &str) -> (u64, Tally) {
     let mut view = SessionView::open(text).unwrap_or_else(|error| panic!("{}\n{text}", error.message));
     view.seek(u64::MAX);
-    (view.outcome_digest(), view.ledger(0).counts)
+    (view.outcome_digest(), view.tally())
 }
 
 /// Makes two stories by replacing `?` with each of `variants`. Changing either into the other must give the same
@@ -64,8 +70,8 @@ fn compare_both_ways(story: &str, variants: [&str; 2], changes: [&str; 2], expec
             let end = side.story.lines().last().unwrap();
             let (digest, counts) = run_alone(&format!("{}\n{end}", stories[variant]));
             assert_eq!(run_alone(&side.story), (digest, counts), "{}", side.story);
-            assert_eq!(counts.lost_though_promised > 0, expected[variant].contains("was lost, even though"));
-            assert_eq!(counts.duplicated > 0, expected[variant].contains("more than once"));
+            assert_eq!(counts.states.lost > 0, expected[variant].contains("was lost"));
+            assert_eq!(counts.twice > 0, expected[variant].contains("more than once"));
         }
         assert!(report.difference_time.is_some());
         report
@@ -78,9 +84,9 @@ fn acks_1_loses_what_only_the_crashed_leader_had_and_acks_all_sends_it_again() {
     let story = "cluster brokers=3\ntopic t assignment=1,2,3 min.insync.replicas=2\nproducer app acks=?
 produce t warm from=app\nrun 1s\nbegin\nhold b1>b2:fetch\nhold b1>b3:fetch\nrun 1s
 produce t D from=app\nrun 1s\ncrash b1\nrelease all\nrun 15s";
-    let lost = "Record D was lost, even though the send succeeded.";
+    let lost = "1 acknowledged record was lost.";
     let report = compare_both_ways(story, ["1", "all"], ["acks=1", "acks=all"], [lost, NO_HARM]);
-    assert_eq!(english(&report.headline), "With the same actions, one change decides what is lost.");
+    assert_eq!(english(&report.headline), "With acks=1, the record was lost. With acks=all, the write waited longer.");
     assert_eq!([0, 1].map(|side| english(&report.sides[side].label)), ["acks=1", "acks=all"]);
     // linger.ms is 5 ms; the new leader is named when the session of 9 s has ended.
     assert!((1_005_000..1_007_000).contains(&report.difference_time.unwrap()));
@@ -91,27 +97,30 @@ produce t D from=app\nrun 1s\ncrash b1\nrelease all\nrun 15s";
         "{later}"
     );
     let [short, long] = fact(&report, "Slowest send");
-    assert!(short.starts_with("5.") && short.ends_with(" ms, for record D"), "{short}");
-    let seconds: f64 = long.strip_suffix(" s, for record D").unwrap().parse().unwrap();
+    assert!(short.starts_with("5.") && short.ends_with(" ms"), "{short}");
+    let seconds: f64 = long.strip_suffix(" s").unwrap().parse().unwrap();
     assert!((8.0..12.5).contains(&seconds), "{long}");
 }
 
 #[test]
 fn a_record_on_a_tape_is_not_named() {
-    let story = "cluster brokers=3\ntopic t assignment=1,2,3\nproducer app acks=1
-begin\nproduce t key=b{n} rate=50 count=100 from=app\nrun 3s";
-    for wait in fact(&report(story, "acks=all"), "Slowest send") {
-        assert!(wait.contains(" ms (median ") && !wait.contains("record"), "{wait}");
-    }
+    let story =
+        "cluster brokers=3\ntopic t assignment=1,2,3\nproducer app linger.ms=0 max.in.flight.requests.per.connection=1
+begin\nproduce t key=b{n} rate=10 count=100 from=app\nrun 1050ms\nlose b1>app\nrun 10s";
+    assert_eq!(outcomes(&report(story, "enable.idempotence=false"))[1], "1 record was stored more than once.");
 }
 
 #[test]
 fn min_insync_replicas_decides_whether_a_lone_leader_takes_a_record() {
     let story = "cluster brokers=3\ntopic t assignment=1,2,3 min.insync.replicas=?\nproducer app retries=0
 begin\nstop b2\nrun 5s\nstop b3\nrun 5s\nproduce t D from=app\nrun 1s";
-    let failed = "The producer got an error for record D.";
-    let report =
-        compare_both_ways(story, ["1", "2"], ["min.insync.replicas=1", "min.insync.replicas=2"], [NO_HARM, failed]);
+    let failed = "1 send failed.";
+    let report = compare_both_ways(
+        story,
+        ["1", "2"],
+        ["min.insync.replicas=1", "min.insync.replicas=2"],
+        ["1 record is on only one broker.", failed],
+    );
     assert_eq!(fact(&report, "Successful sends"), ["1 of 1", "0 of 1"]);
 }
 
@@ -119,7 +128,7 @@ begin\nstop b2\nrun 5s\nstop b3\nrun 5s\nproduce t D from=app\nrun 1s";
 fn a_single_copy_is_lost_with_its_disk() {
     let story = "cluster brokers=3\ntopic t assignment=?\nproducer app
 begin\nproduce t D partition=1 from=app\nrun 1s\nlose-disk b2\nrun 15s\nstart b2\nrun 15s";
-    let lost = "Record D was lost, even though the send succeeded.";
+    let lost = "1 acknowledged record was lost. Partition t-1 still has no leader.";
     let report = compare_both_ways(story, ["1,2,3/2,3,1", "1/2"], ["copies=3", "copies=1"], [NO_HARM, lost]);
     assert_eq!(report.partition.as_deref(), Some("t-1"));
     assert_eq!(fact(&report, "Time without a leader")[0], "none");
@@ -133,12 +142,9 @@ const TWICE: &str = "Record D was stored more than once.";
 fn without_idempotence_a_retry_is_a_duplicate() {
     let story =
         format!("cluster brokers=3\ntopic t assignment=1,2,3\nproducer app enable.idempotence=?\n{LOST_ANSWER}");
-    compare_both_ways(
-        &story,
-        ["true", "false"],
-        ["enable.idempotence=true", "enable.idempotence=false"],
-        [NO_HARM, TWICE],
-    );
+    let changes = ["enable.idempotence=true", "enable.idempotence=false"];
+    let report = compare_both_ways(&story, ["true", "false"], changes, [NO_HARM, TWICE]);
+    assert_eq!(english(&report.headline), "With enable.idempotence=false, the record was duplicated.");
 }
 
 #[test]
@@ -146,12 +152,7 @@ fn an_unclean_election_trades_a_record_for_a_leader() {
     let story = "cluster brokers=2\ntopic t assignment=1,2 unclean.leader.election.enable=?\nproducer app
 begin\nstop b2\nrun 5s\nproduce t D from=app\nrun 1s\ncrash b1\nrun 1s\nstart b2\nrun 30s\nstart b1\nrun 10s";
     let changes = ["unclean.leader.election.enable=false", "unclean.leader.election.enable=true"];
-    let report = compare_both_ways(
-        story,
-        ["false", "true"],
-        changes,
-        [NO_HARM, "Record D was lost, even though the send succeeded."],
-    );
+    let report = compare_both_ways(story, ["false", "true"], changes, [NO_HARM, "1 acknowledged record was lost."]);
     assert_eq!(fact(&report, "Time without a leader")[1], "none");
 }
 
@@ -161,6 +162,7 @@ fn without_a_rule_its_invariant_breaks() {
     let changes = ["duplicates-are-recognised=on", "duplicates-are-recognised=off"];
     let broken = format!("{TWICE} The invariant I-23 was violated.");
     let report = compare_both_ways(&story, ["", "rule duplicates-are-recognised off"], changes, [NO_HARM, &broken]);
+    assert_eq!(english(&report.headline), "Without the rule, the record was duplicated.");
     assert!(english(&report.summary).ends_with("no longer behaves like Kafka."));
 }
 
@@ -214,7 +216,7 @@ produce t D\nrun 500ms\nlose b1>producer\nrun 5s";
     );
     let clean = report(unclean, "unclean.leader.election.enable=false");
     assert_eq!(notes(&clean), ["“elect unclean orders.placed-0” was skipped because it would undo the change."]);
-    assert_eq!(clean.sides.iter().map(|side| side.harmed).collect::<Vec<_>>(), [true, false]);
+    assert_eq!(clean.sides.iter().map(|side| side.has_lost).collect::<Vec<_>>(), [true, false]);
 }
 
 #[test]
@@ -232,7 +234,7 @@ fn free_play_begins_with_the_same_log_on_both_sides_however_far_it_was_computed(
     let acts = format!("run to 3.2s steps=1\n{send}\nrun 165ms\n{send}\nrun 200ms\ncrash b1");
     let text = format!("{FREE_PLAY}{acts}\n");
     let compared = report(&text, "acks=all");
-    assert_eq!(outcomes(&compared), ["Record E was lost, even though the send succeeded.", NO_HARM]);
+    assert_eq!(outcomes(&compared), ["1 acknowledged record was lost.", "Writes were blocked for 8.8 s."]);
     assert_eq!(report(&format!("{text}run to 15s steps=1\n"), "acks=all"), compared);
     let [first, second] = [0, 1].map(|side| {
         let rows = SessionView::open(&compared.sides[side].story).unwrap().ledger(9).rows;
@@ -260,7 +262,7 @@ produce t D\nrun 2s";
     let crash = "cluster brokers=3\ntopic t assignment=1,2,3\nproduce t warm\nsettle\nbegin\ncrash b1\nrun 12s";
     assert_eq!(report(crash, "enable.idempotence=false").difference_time, None);
     let report = report(story, "copies=2");
-    assert_eq!(english(&report.headline), "The outcome is the same, but the producer waits longer in one run.");
+    assert_eq!(english(&report.headline), "With replication factor 3, acknowledgements were slower.");
     let [slow, quick] = fact(&report, "First difference");
     assert!(slow.contains(" ms later: ") && slow.ends_with(&quick), "{slow} / {quick}");
 }
@@ -285,7 +287,7 @@ finish
     let unfinished = report(&story.replace("run 1s\nfinish\n", ""), "acks=all");
     assert!(unfinished.sides.iter().all(|side| side.story.ends_with("\nrun to 50s\n")));
     let report = report(story, "acks=all");
-    assert_eq!(outcomes(&report), ["Record D was lost, even though the send succeeded.", NO_HARM]);
+    assert_eq!(outcomes(&report), ["1 acknowledged record was lost.", NO_HARM]);
     assert!(report.sides[1].story.contains("\ncrash b1\n") && notes(&report).is_empty());
 }
 
@@ -305,7 +307,7 @@ fn a_change_is_read_as_people_type_it_or_rejected_with_its_reason() {
 fn shipped_stories_take_every_change_and_do_not_differ_from_themselves() {
     let all = std::env::var_os("HIGHWATER_ALL_STORIES").is_some();
     for story in STORIES.iter().step_by(if all { 1 } else { 5 }) {
-        let offered = what_if(story.text, "");
+        let offered = what_if(story.text, "", None);
         assert_eq!(offered.problem, None, "{}", story.name);
         // A rule that can only be switched off is on, so switching it on must change nothing.
         let unused_rule = offered.settings.iter().find(|setting| setting.values == ["off"]).unwrap();
@@ -316,7 +318,7 @@ fn shipped_stories_take_every_change_and_do_not_differ_from_themselves() {
         for setting in offered.settings.iter().filter(|setting| !setting.is_rule || setting.values != ["off"]) {
             // The second value on offer, or the only one.
             let change = format!("{}={}", setting.name, setting.values[usize::from(setting.values.len() > 1)]);
-            let result = what_if(story.text, &change);
+            let result = what_if(story.text, &change, None);
             let Some(report) = result.report else {
                 assert_eq!(result.problem.as_ref().unwrap().id, "compare-impossible", "{} {change}", story.name);
                 println!("{} {change}: {}", story.name, english(&result.problem.unwrap()));
@@ -361,11 +363,12 @@ fn another_client_or_version_ends_the_harm_of_its_story() {
         ("kafka_3_9_trusts_the_last_replica_after_a_power_loss", "kafka=4.3"),
     ] {
         let report = report(shipped(story), change);
-        assert_eq!([0, 1].map(|side| report.sides[side].harmed), [true, false], "{change}");
+        let is_harmed = |outcome: String| outcome.contains(" lost") || outcome.contains("more than once");
+        assert_eq!(outcomes(&report).map(is_harmed), [true, false], "{change}");
     }
     let twin = report(shipped("a_retry_after_a_lost_answer_is_recognised"), "client=librdkafka");
     // Only k1 is written twice. Its copy ends the wait for offset 2 early, so the leader crashes before k2 is sent.
-    assert_eq!(run_alone(&twin.sides[1].story).1.duplicated, 1);
+    assert_eq!(run_alone(&twin.sides[1].story).1.twice, 1);
 }
 
 /// Source: Topic.isInternal, which knows three names.
@@ -408,5 +411,5 @@ fn a_comparison_and_a_shared_figure_keep_the_kind_of_delay() {
 fn a_committed_record_is_not_called_unreadable_while_its_partition_is_offline() {
     let story = "cluster brokers=2\ntopic t assignment=1,2\nproducer app acks=1\nproduce t A from=app\nrun 1s
 begin\ncrash b2\nrun 12s\ncrash b1\nrun 12s";
-    assert_eq!(outcomes(&report(story, "acks=all")), [NO_HARM; 2]);
+    assert_eq!(outcomes(&report(story, "acks=all")), ["The partition still has no leader."; 2]);
 }

@@ -5,7 +5,8 @@ use explain::Catalog;
 use explain::ledger::{explain, summary};
 use explain::loss::{cause, remedies};
 use view::board::viewport::Viewport;
-use view::ledger::{LedgerCounts, LossCause, SettingValue};
+use view::board::{RecordStates, Tally};
+use view::ledger::{LossCause, SettingValue};
 use view::session::SessionView;
 
 use crate::catalog::read;
@@ -51,21 +52,15 @@ fn a_committed_record_is_in_the_page_cache_of_every_replica() {
 }
 
 #[test]
-fn the_totals_say_how_many_lost_records_were_acknowledged() {
-    // `lost_though_promised` counts the lost records whose producer reported success.
-    let english = |lost, lost_though_promised| {
-        Catalog::english().format(&summary(&LedgerCounts {
-            sent: 3 + lost,
-            committed: 3,
-            lost,
-            lost_though_promised,
-            ..Default::default()
-        }))
+fn the_totals_add_up_to_the_records_sent() {
+    let english = |lost, failed, failed_but_stored, twice| {
+        let states = RecordStates { safe: 3, lost, failed, ..RecordStates::default() };
+        Catalog::english().format(&summary(Tally { states, failed_but_stored, twice }))
     };
-    assert_eq!(english(0, 0), "3 records: 3 committed");
-    assert_eq!(english(2, 2), "5 records: 3 committed, 2 lost");
-    assert_eq!(english(2, 1), "5 records: 3 committed, 2 lost (1 of them acknowledged)");
-    assert_eq!(english(1, 0), "4 records: 3 committed, 1 lost (not acknowledged)");
+    assert_eq!(english(0, 0, 0, 0), "3 records: 3 safe");
+    assert_eq!(english(2, 1, 0, 0), "6 records: 3 safe, 2 lost, 1 failed");
+    assert_eq!(english(0, 2, 1, 0), "5 records: 3 safe, 2 failed (1 stored anyway)");
+    assert_eq!(english(0, 0, 0, 1), "3 records: 3 safe (1 duplicated)");
 }
 
 #[test]

@@ -5,6 +5,7 @@ mod catalog;
 mod causes;
 mod compare;
 mod console;
+mod cost;
 mod events;
 mod exports;
 mod inspector;

@@ -20,7 +20,7 @@ pub mod random_acts;
 mod reported;
 mod shape;
 mod steady;
-mod transcripts;
+pub mod transcripts;
 mod turning_points;
 mod txn_timeouts;
 mod user;

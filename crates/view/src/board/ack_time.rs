@@ -11,8 +11,8 @@ use serde::Serialize;
 use simulation::ground_truth::{BatchTruth, Outcome, Sender};
 use simulation::world::World;
 
-use super::tape::held_batches;
 use crate::long_wait::LONG_WAIT;
+use crate::process::held_batches;
 use crate::time::Clock;
 use crate::{name, steady};
 

@@ -92,6 +92,9 @@ pub struct SentRecordView {
 pub struct Tally {
     /// The leader's log has them more than once.
     pub twice: u32,
+    /// The failed records that are in the log all the same, so that sending them again would duplicate them.
+    #[serde(skip)]
+    pub failed_but_stored: u32,
     pub states: RecordStates,
 }
 
@@ -106,6 +109,7 @@ pub struct RecordStates {
     pub waiting: u32,
     /// Acknowledged, but not committed, or on one broker only.
     pub at_risk: u32,
+    /// Acknowledged, but a leader has taken over without it.
     pub lost: u32,
     /// Acknowledged, in a transaction that is still open.
     pub open: u32,
@@ -115,15 +119,21 @@ pub struct RecordStates {
     pub failed: u32,
 }
 
-/// One producer's records by their `Safety`. Unlike in the run's `Tally`, every committed record is safe.
+impl RecordStates {
+    pub fn acknowledged(self) -> u32 {
+        self.safe + self.at_risk + self.lost + self.open + self.aborted
+    }
+
+    pub fn sent(self) -> u32 {
+        self.acknowledged() + self.waiting + self.failed
+    }
+}
+
+/// One producer's share of the run's `Tally`.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ProducerTally {
-    #[serde(skip)]
-    pub safe: u32,
-    #[serde(skip)]
-    pub at_risk: u32,
     pub lost: u32,
 }
 

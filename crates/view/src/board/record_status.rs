@@ -14,7 +14,7 @@ use replication::log::log::Log;
 use replication::node::Node;
 use simulation::ground_truth::{Append, BatchTruth, GroundTruth, Outcome, Sender, appends};
 use simulation::history::History;
-use simulation::ledger::Ledger;
+use simulation::ledger::{Fate, Ledger};
 use simulation::names::send_error;
 use simulation::world::World;
 
@@ -355,10 +355,13 @@ impl<'a> StatusReader<'a> {
             epoch: epoch.0,
             mark,
         };
-        let mut all = Vec::new();
+        let (mut all, leader_epoch) = (Vec::new(), self.ledger.registration(partition).map(|it| it.leader_epoch));
         for (index, one) in delivered.iter().enumerate() {
-            let ((id, offset, _), earlier) = (*one, &delivered[..index]);
-            let mark = if lost.iter().any(|(lost_id, ..)| *lost_id == id) {
+            let ((id, offset, epoch), earlier) = (*one, &delivered[..index]);
+            // The consumer has had the record, even if its send has failed.
+            let is_gone =
+                || self.world.truth.record(id).and_then(|it| Some(self.ledger.fate(&*it.1?))) == Some(Fate::Lost);
+            let mark = if lost.iter().any(|(lost_id, ..)| *lost_id == id) || Some(epoch) != leader_epoch && is_gone() {
                 Some(RecordMark::Lost)
             } else if earlier.iter().any(|(other, ..)| *other == id) {
                 Some(RecordMark::Duplicate)

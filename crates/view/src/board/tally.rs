@@ -56,6 +56,8 @@ struct Standing {
     /// There is no leader, and some log that has it lacks its transaction's commit marker.
     awaits_outcome: bool,
     is_duplicated: bool,
+    /// Its send has failed, or its producer has ended first, yet it is in the log. A failed transaction is aborted.
+    is_stored_anyway: bool,
 }
 
 /// The counts of one partition's records that its leader's log does not have.
@@ -74,7 +76,7 @@ impl TallyIndex {
         let (mut tally, mut by_client) = (Tally::default(), Map::<ClientId, ProducerTally>::new());
         self.visit(history, &mut |client, standing, records| {
             standing.add(records, &mut tally);
-            by_client.entry(client).or_default().add(standing.state.safety(), records);
+            by_client.entry(client).or_default().lost += if standing.state == SendState::Lost { records } else { 0 };
             match (standing.partition, standing.state) {
                 (Some(id), SendState::Lost) => off_log.entry(id).or_default().lost += records,
                 (Some(id), SendState::Acknowledged(Storage::Unwritten | Storage::Displaced)) => {
@@ -91,6 +93,14 @@ impl TallyIndex {
         board.tally = Some(tally);
         board.tally_without_forecasts = Some(tally.without_forecasts()).filter(|other| *other != tally);
         off_log
+    }
+
+    /// The tally at the history's current position.
+    pub(crate) fn tally(&mut self, history: &History) -> Tally {
+        let mut tally = Tally::default();
+        self.visit(history, &mut |_, standing, records| standing.add(records, &mut tally));
+        tally.states.add_unacknowledged(history);
+        tally
     }
 
     /// Reports every record once, in groups that have the same sender and standing.
@@ -121,18 +131,7 @@ impl RecordStates {
             self.waiting += (sender.records.len() as u32).saturating_sub(sender.completed);
             completed += sender.completed;
         }
-        self.failed = completed.saturating_sub(self.safe + self.at_risk + self.lost + self.open + self.aborted);
-    }
-}
-
-impl ProducerTally {
-    fn add(&mut self, safety: Option<Safety>, records: u32) {
-        match safety {
-            Some(Safety::Safe) => self.safe += records,
-            Some(Safety::AtRisk) => self.at_risk += records,
-            Some(Safety::Lost) => self.lost += records,
-            None => {}
-        }
+        self.failed = completed.saturating_sub(self.acknowledged());
     }
 }
 
@@ -206,13 +205,16 @@ impl Standing {
                 matches!(outcome, Some(Outcome::Open | Outcome::Aborted))
             })
         };
+        let state = SendState::of(ledger, batch);
+        let is_stored = state.storage().is_some_and(Storage::is_stored) && transaction.is_none();
         Standing {
             partition: batch.partition,
-            state: SendState::of(ledger, batch),
+            state,
             transaction,
             has_copy: ledger.holders(batch).nth(1).is_some() || (ledger.has_expired(batch) && has_followers()),
             awaits_outcome: transaction.is_none() && ledger.world.truth.txn.is_some() && lacks_commit_marker(),
             is_duplicated: !batch.repeated_appends.is_empty() && ledger.appends_at_leader(batch).count() > 1,
+            is_stored_anyway: is_stored && !state.is_acknowledged() && !ledger.awaits_result(batch),
         }
     }
 
@@ -231,6 +233,9 @@ impl Standing {
         }
         if self.is_duplicated {
             tally.twice += records;
+        }
+        if self.is_stored_anyway {
+            tally.failed_but_stored += records;
         }
     }
 }
@@ -280,9 +285,8 @@ mod tests {
         let mut view = SessionView::open(story).unwrap();
         let end = view.timeline(0).end.position;
         let board = view.board(end, &Viewport::default());
-        // A producer's `safe` means committed, whereas the run's also needs a second replica.
-        let counts = board.producers.iter().flat_map(|it| it.tally).map(|it| (it.safe, it.at_risk, it.lost));
-        assert_eq!(Vec::from_iter(counts), [(2, 0, 3), (4, 0, 0), (0, 0, 0)]);
+        let counts = board.producers.iter().flat_map(|it| it.tally).map(|it| it.lost);
+        assert_eq!(Vec::from_iter(counts), [3, 0, 0]);
         let counts = |tally: Option<Tally>| tally.map(|it| it.states).map(|it| (it.safe, it.at_risk, it.lost));
         assert_eq!(counts(board.tally), Some((2, 4, 3)));
         assert_eq!(counts(board.tally_without_forecasts), Some((2, 7, 0)));

@@ -12,7 +12,6 @@ mod stall;
 use serde::Serialize;
 
 pub(super) use self::log::line_of;
-pub(crate) use self::pending::held_batches;
 pub(crate) use self::read::add_tapes;
 pub(crate) use self::stall::add_stalls;
 use super::isr_exit::IsrExit;

@@ -23,11 +23,13 @@ use simulation::ledger::loss::{Cause, LossExplanation, Setting};
 use simulation::ledger::{self as facts, Fate as FactFate, Ledger as Facts, Removal};
 use simulation::txn;
 
+use crate::board::tally::TallyIndex;
 use crate::ledger::*;
 use crate::name;
 use crate::name::acks;
 use crate::process::{ProcessState, process_end, process_state};
 use crate::record::name::Names;
+use crate::record::state;
 use crate::time::Clock;
 
 /// The maximum number of rows for older records that are lost or duplicated.
@@ -51,7 +53,6 @@ pub fn ledger(history: &History, clock: Clock, newest: usize, before: &TrafficTo
     };
     let batches = Vec::from_iter(world.truth.senders.values().map(|sender| Vec::from_iter(sender.batches.iter())));
     let entries = reader.entries(&batches);
-    let counts = counts(&entries);
     let (mut shown, mut harmed) = (Vec::new(), 0);
     for (n, entry) in entries.iter().enumerate() {
         harmed += usize::from(n >= newest && entry.is_harmed());
@@ -62,8 +63,8 @@ pub fn ledger(history: &History, clock: Clock, newest: usize, before: &TrafficTo
     let arguments = |id| history.origin_of(id, history.position())?.arguments();
     Ledger {
         position: world.cluster.steps,
-        counts,
-        folded: counts.sent - shown.len() as u32,
+        tally: TallyIndex::default().tally(history),
+        folded: (entries.len() - shown.len()) as u32,
         folded_harmed: harmed.saturating_sub(MAX_HARMED_ROWS) as u32,
         rows: shown.iter().map(|entry| reader.row(entry, arguments(entry.id))).collect(),
         costs: reader.costs(before),
@@ -119,7 +120,7 @@ impl<'a> LedgerReader<'a> {
     fn entries_of(&self, client: ClientId, sender: &'a Sender, batches: &'a [Cow<'_, BatchTruth>]) -> Vec<Entry<'a>> {
         let of_batch = |batch: &'a BatchTruth| {
             let is_repeated = !batch.repeated_appends.is_empty() && self.facts.appends_at_leader(batch).count() > 1;
-            (batch, self.facts.fate(batch), is_repeated)
+            (batch, state::fate(&self.facts, batch), is_repeated)
         };
         let batches: Vec<_> = batches.iter().map(|batch| of_batch(batch)).collect();
         let unbatched_fate = self.facts.fate_outside_a_batch(client);
@@ -294,12 +295,7 @@ impl<'a> LedgerReader<'a> {
     }
 
     fn loss(&self, lost: LossExplanation) -> LedgerLoss {
-        LedgerLoss {
-            cause: cause(lost.cause),
-            at: self.clock.time(lost.at),
-            promised: lost.promised,
-            kept_with: alternatives(&lost.kept_with),
-        }
+        LedgerLoss { cause: cause(lost.cause), at: self.clock.time(lost.at), kept_with: alternatives(&lost.kept_with) }
     }
 
     fn costs(&self, before: &TrafficTotals) -> Costs {
@@ -350,27 +346,6 @@ impl<'a> LedgerReader<'a> {
                 .collect(),
         }
     }
-}
-
-fn counts(entries: &[Entry<'_>]) -> LedgerCounts {
-    let mut counts = LedgerCounts { sent: entries.len() as u32, ..LedgerCounts::default() };
-    for entry in entries {
-        let count = match entry.fate {
-            FactFate::Waiting => &mut counts.waiting,
-            FactFate::Uncommitted => &mut counts.uncommitted,
-            FactFate::Committed => &mut counts.committed,
-            FactFate::Undecided => &mut counts.undecided,
-            FactFate::NotStored => &mut counts.not_stored,
-            FactFate::Lost => &mut counts.lost,
-        };
-        *count += 1;
-        counts.duplicated += u32::from(entry.is_duplicated);
-        counts.aborted += u32::from(matches!(entry.transaction, Some(txn::Outcome::Aborted)));
-        let told = entry.batch.and_then(|batch| batch.result);
-        let promised = told.is_some_and(|told| matches!(told.outcome, Outcome::Acknowledged { .. }));
-        counts.lost_though_promised += u32::from(promised && entry.fate == FactFate::Lost);
-    }
-    counts
 }
 
 fn fate(fate: FactFate) -> Fate {

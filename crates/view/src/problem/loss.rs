@@ -1,4 +1,4 @@
-//! Every lost record of the run, grouped by how it was lost.
+//! Every acknowledged record that the run has lost, grouped by how it was lost.
 //!
 //! A record's fate is the ledger's. It can become a loss in two ways only: a leader, a log, a process or a copy on its
 //! way to a follower changes, or the record was still waiting. So going forwards, only the waiting and the new batches
@@ -6,23 +6,23 @@
 
 use std::sync::Arc;
 
-use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
 use replication::base::map::Map;
-use replication::base::offset::Offset;
 use replication::base::set::Set;
 use replication::base::sort::{sort, sort_by_key};
 use replication::base::time::SimTime;
 use replication::message::Purpose;
 use simulation::ground_truth::BatchTruth;
 use simulation::history::{History, Position};
+use simulation::ledger::circumstances::Circumstances;
 use simulation::ledger::loss::{Cause, LossExplanation, Setting};
-use simulation::ledger::{Fate, Ledger, TravellingCopy};
+use simulation::ledger::{Fate, Ledger};
 use simulation::world::World;
 
 use super::fault::Faults;
 use super::{Detail, Problem, ProblemKind};
 use crate::board::tally::TallyIndex;
+use crate::record::state::fate;
 
 /// Records of one producer and partition that were lost in the same way.
 #[derive(Clone, PartialEq, Debug)]
@@ -69,34 +69,6 @@ pub enum Prevention {
 }
 
 type Losses = Arc<[Arc<Loss>]>;
-
-/// All that decides the fate of a batch that is no longer waiting.
-#[derive(Clone, PartialEq, Debug)]
-struct Circumstances {
-    leaders: Vec<(Option<(BrokerId, LeaderEpoch)>, bool)>,
-    /// Where the leaders of deleted topics begin their logs. What retention removes from those counts as lost.
-    log_starts: Vec<Offset>,
-    removals: usize,
-    /// A reassignment can delete the last log that has a record, while no leader changes.
-    logs: usize,
-    ends: usize,
-    travelling_copies: Set<TravellingCopy>,
-}
-
-impl Circumstances {
-    fn of(ledger: &Ledger<'_>) -> Circumstances {
-        let truth = &ledger.world.truth;
-        let leader = |id| ledger.acting_leader(id).map(|(broker, replica)| (broker, replica.leader_epoch));
-        let leaders = truth.partitions.iter().map(|(id, it)| (leader(*id), it.deleted_at.is_some())).collect();
-        let travelling_copies = ledger.travelling_copies().clone();
-        let deleted = truth.partitions.iter().filter(|(_, it)| it.deleted_at.is_some());
-        let logs = deleted.filter_map(|(id, _)| ledger.world.cluster.log(leader(*id)?.0, *id));
-        let log_starts = logs.map(|log| log.log_start_offset()).collect();
-        let logs = ledger.world.cluster.brokers().map(|(_, slot)| slot.disk.logs.len()).sum();
-        let (removals, ends) = (truth.losses.len(), truth.ends.len());
-        Circumstances { leaders, log_starts, removals, logs, ends, travelling_copies }
-    }
-}
 
 #[derive(Clone, Debug)]
 struct Known {
@@ -177,7 +149,7 @@ impl Known {
             let (seen, waiting) = self.senders.entry(*client).or_default();
             waiting.extend(std::mem::replace(seen, sender.batches.len())..sender.batches.len());
             waiting.retain(|index| {
-                let fate = sender.batches.get(*index).map(|batch| ledger.fate(&batch));
+                let fate = sender.batches.get(*index).map(|batch| fate(ledger, &batch));
                 has_lost |= fate == Some(Fate::Lost);
                 fate == Some(Fate::Waiting)
             });
@@ -193,9 +165,8 @@ fn in_order(mut losses: Vec<Loss>) -> Losses {
     losses.into_iter().map(Arc::new).collect()
 }
 
-/// A loss that the producer knows of needs no fix, so it must not stand for one that was acknowledged.
 fn is_same_way(one: &LossExplanation, other: &LossExplanation) -> bool {
-    (&one.cause, one.promised, one.was_copy_passed_over) == (&other.cause, other.promised, other.was_copy_passed_over)
+    (&one.cause, one.was_copy_passed_over) == (&other.cause, other.was_copy_passed_over)
 }
 
 /// Adds lost batches of one partition and leader epoch. Their cause changes only a few times, so it is bisected.
@@ -246,8 +217,6 @@ pub fn problem(losses: &[Arc<Loss>], world: &World, faults: &Faults) -> Option<P
     problem.records = losses.iter().map(|loss| loss.records).sum();
     problem.partitions = Set::from_iter(losses.iter().filter_map(|loss| loss.partition)).into_iter().collect();
     problem.processes = Set::from_iter(losses.iter().map(|loss| NodeId::Client(loss.producer))).into_iter().collect();
-    let mut losses = losses.to_vec();
-    sort_by_key(&mut losses, |loss| loss.explanation.promised);
     let mut seen = Set::new();
     for loss in losses.iter().rev() {
         let Some(broker) = loss.broker().filter(|broker| seen.insert(*broker)) else { continue };

@@ -12,14 +12,14 @@ pub enum SendState {
     Acknowledged(Storage),
     /// The producer has reported a failure, which doesn't take the record out of a log.
     Failed(Storage),
-    /// Whatever the producer has reported.
+    /// The producer has reported success, but a leader has taken over without it. A failed send is never lost.
     Lost,
 }
 
 /// Where a record is that isn't lost.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Storage {
-    /// No leader has appended it, and none will.
+    /// No leader has it, and none will.
     Nowhere,
     /// No leader has appended it yet.
     Unwritten,
@@ -45,6 +45,16 @@ pub enum Safety {
     Lost,
 }
 
+/// The ledger's fate, except that only an acknowledged record is lost. Any other has broken no promise: its application
+/// is still waiting, or knows that it has to send the record again.
+pub fn fate(ledger: &Ledger<'_>, batch: &BatchTruth) -> Fate {
+    match ledger.fate(batch) {
+        Fate::Lost if ledger.awaits_result(batch) => Fate::Waiting,
+        Fate::Lost if !ledger.is_acknowledged(batch) => Fate::NotStored,
+        fate => fate,
+    }
+}
+
 impl Storage {
     /// A record stays committed while there is no leader, and while a new leader's high watermark catches up.
     pub fn has_been_committed(self) -> bool {
@@ -62,7 +72,7 @@ impl SendState {
     /// The records of a batch share their state.
     pub fn of(ledger: &Ledger<'_>, batch: &BatchTruth) -> SendState {
         let was_committed = batch.committed.is_some();
-        let storage = match ledger.fate(batch) {
+        let storage = match fate(ledger, batch) {
             Fate::Lost => return SendState::Lost,
             Fate::NotStored => Storage::Nowhere,
             Fate::Waiting if batch.append.is_none() => Storage::Unwritten,
@@ -92,7 +102,7 @@ impl SendState {
         matches!(self, SendState::Acknowledged(_))
     }
 
-    /// `None` if there is nothing to lose: no log has had the record, and the producer has promised nothing.
+    /// `None` if there is nothing to lose: no log has the record, and the producer has promised nothing.
     pub fn safety(self) -> Option<Safety> {
         match self.storage() {
             None => Some(Safety::Lost),

@@ -14,7 +14,6 @@ use simulation::raft::Quorum;
 use simulation::track::MomentKind;
 
 use crate::internal::{self, LaneIndexes};
-use crate::long_wait::LongWaits;
 use crate::name;
 use crate::steady::is_record_traffic;
 use crate::time::Clock;
@@ -23,6 +22,7 @@ use crate::timeline::incidental::is_incidental;
 use crate::timeline::steady::{self, SteadySending};
 use crate::timeline::{ActView, Caption, FindingMark, LessonKind, MomentKindView, PartitionId, Place, TimelinePart};
 use crate::timeline::{act, client, named, subjects};
+use crate::waits::WaitReader;
 
 /// Every kind of moment. `TimelinePart::moments` refers to them by index.
 pub fn moment_kinds() -> Vec<MomentKindView> {
@@ -43,13 +43,13 @@ pub(crate) fn timeline(
     from: u64,
     clock: Clock,
     indexes: &mut LaneIndexes,
-    long_waits: &mut LongWaits,
+    waits: &mut WaitReader,
 ) -> TimelinePart {
     let begin = session.begin();
     let from = from.max(begin.position);
     let history = session.history_mut();
     let final_world = history.world_at(history.end());
-    let steady = steady::read(session, &final_world, clock, long_waits);
+    let steady = steady::read(session, &final_world, clock, waits);
     let final_cluster = final_world.cluster;
     let end = StoryMark { position: final_cluster.steps, time: final_cluster.now.0 };
     let image = final_cluster.metadata();

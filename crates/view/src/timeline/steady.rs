@@ -1,5 +1,5 @@
 //! What the timeline shows of steady sending: when it was on, how many writes were answered in each second, and when
-//! writes had to wait. Times are in µs since the story's `begin`.
+//! writes were blocked. Times are in µs since the story's `begin`.
 
 use replication::base::map::Map;
 use replication::base::set::Set;
@@ -11,11 +11,12 @@ use serde::Serialize;
 use simulation::ground_truth::Outcome;
 use simulation::world::World;
 
-use crate::long_wait::{LONG_WAIT, LongWaits, WaitPeriod};
+use crate::long_wait::LONG_WAIT;
 use crate::name;
 use crate::steady::makes_live;
 use crate::time::Clock;
 use crate::timeline::act::processes;
+use crate::waits::WaitReader;
 
 const SECOND: i64 = 1_000_000;
 
@@ -34,19 +35,10 @@ pub struct SteadySending {
     pub answered: Vec<u32>,
     /// Some of those were sent with acks=0, and so were reported without an answer.
     pub counts_unanswered: bool,
-    /// The periods in which some write was waiting long for its result.
-    pub waits: Vec<WaitingPeriod>,
+    /// The periods in which writes were blocked, as far as they are over.
+    pub outages: Vec<Period>,
     /// The periods of several seconds in which no record was committed, so that no tape advanced.
     pub standstills: Vec<Period>,
-}
-
-#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct WaitingPeriod {
-    pub from: i64,
-    pub to: i64,
-    /// The longest that one write waited in it, which is the figure that the caption gives too.
-    pub longest: i64,
 }
 
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
@@ -70,7 +62,7 @@ impl SteadySending {
 }
 
 /// `end` is the world at the end of the run. `None` if the run has no endless stream.
-pub(super) fn read(session: &Session, end: &World, clock: Clock, long_waits: &mut LongWaits) -> Option<SteadySending> {
+pub(super) fn read(session: &Session, end: &World, clock: Clock, waits: &mut WaitReader) -> Option<SteadySending> {
     let end_time = clock.time(end.cluster.now);
     let (periods, starts) = periods(session, end_time);
     periods.first()?;
@@ -89,9 +81,11 @@ pub(super) fn read(session: &Session, end: &World, clock: Clock, long_waits: &mu
             counts_unanswered |= base_offset.is_none();
         }
     }
-    let (live, waits) = (live_parts(session, &periods), waits(long_waits.since(end, 0), clock));
+    let (live, blocked) = (live_parts(session, &periods), waits.read(end, clock.begin).blocked);
+    let over = blocked.periods.iter().filter(|period| !blocked.is_ongoing || period.to < end.cluster.now);
+    let outages = over.map(|period| Period { from: clock.time(period.from), to: clock.time(period.to) }).collect();
     let standstills = gaps(commits.into_iter().flatten(), end_time);
-    Some(SteadySending { periods, live, starts, answered, counts_unanswered, waits, standstills })
+    Some(SteadySending { periods, live, starts, answered, counts_unanswered, outages, standstills })
 }
 
 /// The long gaps between ascending periods, from the story's `begin` to `end`.
@@ -108,16 +102,6 @@ fn live_parts(session: &Session, periods: &[Period]) -> Vec<Period> {
     let first = session.acts().find(|act| is_free_play(session) || makes_live(act));
     let Some(since) = first.map(|act| act.from.time as i64 - session.begin().time as i64) else { return Vec::new() };
     periods.iter().filter(|it| it.to >= since).map(|it| Period { from: it.from.max(since), to: it.to }).collect()
-}
-
-/// Joins the periods of different producers that overlap.
-fn waits(of_producers: Vec<WaitPeriod>, clock: Clock) -> Vec<WaitingPeriod> {
-    let period = |it: &WaitPeriod| Period { from: clock.time(it.from), to: clock.time(it.to) };
-    let with_longest = |Period { from, to }| {
-        let within = of_producers.iter().filter(|it| (from..=to).contains(&clock.time(it.to)));
-        WaitingPeriod { from, to, longest: within.map(|it| it.longest.0 as i64).max().unwrap_or_default() }
-    };
-    merged(of_producers.iter().map(period).collect()).into_iter().map(with_longest).collect()
 }
 
 fn periods(session: &Session, end_time: i64) -> (Vec<Period>, Vec<SteadyStart>) {

@@ -81,15 +81,14 @@ fn an_acks_1_record_lies_on_one_broker_and_is_lost_when_the_next_leader_lacks_it
     let row = of_key(&end, "m1");
     let expected = LossCause::NotCopied { appended_by: 1, ended: Some(ProcessEnd::Crashed), leader: 2, epoch: 1 };
     assert_eq!(cause(row), &expected);
-    assert!(row.loss.as_ref().unwrap().promised);
     assert_eq!(kept_with(row), ["acks=all"]);
     let [cut] = &row.removed[..] else { panic!("cut once") };
     assert_eq!((cut.broker, cut.by, cut.epoch), (1, RemovalCause::Truncation, Some(1)));
     assert_eq!((held(row), row.read_by.len()), (vec![], 0));
     let m2 = of_key(&end, "m2");
     assert_eq!((m2.fate, &m2.read_by[..]), (Fate::Committed, &["reporting".to_string()][..]));
-    let counts = end.counts;
-    assert_eq!((counts.sent, counts.committed, counts.lost, counts.lost_though_promised), (3, 2, 1, 1));
+    let counts = end.tally.states;
+    assert_eq!((counts.sent(), counts.safe, counts.lost), (3, 2, 1));
 }
 
 #[test]
@@ -109,7 +108,7 @@ fn committed_and_read_records_are_lost_when_somebody_asks_for_an_unclean_electio
         let row = of_key(&end, key);
         let expected = LossCause::UncleanElection { leader: 2, epoch: 2, asked: true };
         assert_eq!((cause(row), row.fate), (&expected, Fate::Lost));
-        assert!(row.committed_at.is_some() && row.loss.as_ref().unwrap().promised);
+        assert!(row.committed_at.is_some() && row.loss.is_some());
         assert_eq!(kept_with(row), ["min.insync.replicas=2"], "broker 1 alone was the ISR");
     }
     assert_eq!(of_key(&end, "c1").fate, Fate::Committed);
@@ -129,7 +128,7 @@ fn a_power_loss_loses_no_record_that_an_eligible_replica_holds() {
     assert_eq!((row.removed[0].broker, row.removed[0].by), (1, RemovalCause::PowerLoss));
 
     let end = at_end(&mut session);
-    assert_eq!((end.counts.committed, end.counts.lost), (3, 0));
+    assert_eq!((committed(&end), end.tally.states.lost), (3, 0));
     // Brokers 2 and 3 have had it for long enough that Linux has written it.
     assert_eq!(held(of_key(&end, "m2")), [(1, false), (2, true), (3, true)]);
 }
@@ -149,7 +148,7 @@ fn a_lost_answer_gives_a_stored_failure_or_with_a_retry_a_duplicate() {
     assert_eq!((offsets, again.attempts), (vec![4, 5], 2));
     assert!(matches!(again.result, ProducerResult::Acknowledged { offset: 5, .. }));
     assert_eq!(as_text(again.once_with.as_ref().unwrap()), ["enable.idempotence=true"]);
-    assert_eq!(end.counts.duplicated, 1);
+    assert_eq!(end.tally.twice, 1);
 }
 
 #[test]
@@ -165,7 +164,7 @@ fn an_acks_0_record_sent_to_a_follower_is_lost_unnoticed() {
     let expected = LossCause::NeverAppended { sent_to: Some(2), read_by: Some(2), led: false };
     assert_eq!((row.fate, cause(row)), (Fate::Lost, &expected));
     assert_eq!(kept_with(row), ["acks=all"]);
-    assert_eq!((end.counts.committed, end.counts.lost_though_promised), (3, 1));
+    assert_eq!((committed(&end), end.tally.states.lost), (3, 1));
 }
 
 #[test]
@@ -176,10 +175,10 @@ fn a_deposed_leader_loses_acknowledged_and_timed_out_records() {
         row.expect("it was sent")
     };
     let expected = LossCause::DeposedLeader { appended_by: 1, leader: 2, epoch: 1 };
-    assert_eq!((cause(of("z2")), cause(of("z3"))), (&expected, &expected));
+    assert_eq!(cause(of("z2")), &expected);
     assert_eq!(kept_with(of("z2")), ["acks=all"]);
     assert!(matches!(&of("z3").result, ProducerResult::Failed { error, .. } if error == "REQUEST_TIMED_OUT"));
-    assert!(!of("z3").loss.as_ref().unwrap().promised && kept_with(of("z3")).is_empty());
+    assert_eq!((of("z3").fate, &of("z3").loss), (Fate::NotStored, &None), "a failed send is never lost");
 }
 
 #[test]
@@ -188,7 +187,7 @@ fn a_rejected_record_is_not_stored_and_nothing_is_lost() {
     let row = of_key(&end, "k2");
     assert!(matches!(&row.result, ProducerResult::Failed { error, .. } if error == "NOT_ENOUGH_REPLICAS"));
     assert_eq!((row.fate, &row.loss, row.places.len()), (Fate::NotStored, &None, 0));
-    assert_eq!((end.counts.not_stored, end.counts.lost), (2, 0), "k2 and the raw request");
+    assert_eq!((end.tally.states.failed, end.tally.states.lost), (2, 0), "k2 and the raw request");
 }
 
 #[test]
@@ -200,7 +199,7 @@ fn without_a_rule_of_kafka_a_committed_record_is_lost_and_the_rule_is_named() {
 
     let end = at_end(&mut shipped("without_unclean_shutdowns_noticed_a_replica_that_lost_records_leads"));
     let expected = LossCause::Unflushed { brokers: vec![1], leader: Some(1), epoch: Some(2) };
-    assert_eq!((end.counts.lost_though_promised, cause(of_key(&end, "k0"))), (3, &expected));
+    assert_eq!((end.tally.states.lost, cause(of_key(&end, "k0"))), (3, &expected));
     let ways = kept_with(of_key(&end, "k0"));
     assert_eq!(ways, ["unclean-shutdown-leaves-elr", "flush.messages=1"]);
 }
@@ -227,8 +226,8 @@ fn row_of(lines: &str, key: &str) -> LedgerRow {
     of_key(&at_end(&mut session), key).clone()
 }
 
-fn is_lost_though_promised(row: &LedgerRow) -> bool {
-    row.loss.as_ref().is_some_and(|loss| loss.promised)
+fn committed(ledger: &Ledger) -> usize {
+    ledger.rows.iter().filter(|row| row.fate == Fate::Committed).count()
 }
 
 const WITHOUT_IDEMPOTENCE: &str = "acks=all enable.idempotence=false";
@@ -245,11 +244,11 @@ fn check_loss_and_suggestions(
 ) -> LedgerRow {
     let row = row_of(&story(topic, acks), "k1");
     assert_eq!((row.fate, kept_with(&row)), (Fate::Lost, ways.iter().map(ToString::to_string).collect()));
-    assert!(is_lost_though_promised(&row));
+    assert!(row.loss.is_some());
     assert_eq!(variants.len(), ways.len());
     for (topic, acks) in variants {
         let row = row_of(&story(topic, acks), "k1");
-        assert!(!is_lost_though_promised(&row), "{topic} {acks}: {row:?}");
+        assert!(row.loss.is_none(), "{topic} {acks}: {row:?}");
     }
     row
 }
@@ -433,7 +432,10 @@ fn the_newest_records_and_older_lost_ones_have_rows() {
     let mut session = SessionView::open(&cluster("assignment=1,2,3", "acks=1", then)).unwrap();
     at_end(&mut session);
     let ledger = session.ledger(200);
-    assert_eq!((ledger.counts.sent, ledger.rows.len(), ledger.folded, ledger.folded_harmed), (302, 201, 101, 0));
+    assert_eq!(
+        (ledger.tally.states.sent(), ledger.rows.len(), ledger.folded, ledger.folded_harmed),
+        (302, 201, 101, 0)
+    );
     assert_eq!(ledger.rows[0].key.as_deref(), Some("m299"));
     let last = ledger.rows.last().unwrap();
     assert_eq!((last.key.as_deref(), last.fate), (Some("k1"), Fate::Lost));
@@ -454,13 +456,8 @@ fn the_ledger_agrees_with_the_logs_in_every_story() {
         for position in positions {
             let board = session.board(position, &viewport);
             let ledger = session.ledger(ALL_RECORDS);
-            let sum = ledger.counts.waiting
-                + ledger.counts.uncommitted
-                + ledger.counts.committed
-                + ledger.counts.undecided
-                + ledger.counts.not_stored
-                + ledger.counts.lost;
-            assert_eq!((sum, ledger.rows.len() as u32), (ledger.counts.sent, ledger.counts.sent));
+            let lost_rows = ledger.rows.iter().filter(|row| row.fate == Fate::Lost).count() as u32;
+            assert_eq!((ledger.tally.states.sent(), ledger.tally.states.lost), (ledger.rows.len() as u32, lost_rows));
             for row in &ledger.rows {
                 check_row(story.name, &board, row);
                 lost += u32::from(row.fate == Fate::Lost);

@@ -4,6 +4,7 @@ mod actions;
 mod board;
 mod capacity;
 mod completeness;
+mod cost;
 mod derived_facts;
 mod editing;
 mod event_log;

@@ -119,7 +119,7 @@ fn a_rejected_record_is_retrying_from_its_rejection_on_and_its_attempts_are_coun
 fn retention_loses_nothing() {
     let (view, board) =
         at_end(&format!("{THREE_BROKERS}produce orders a from=shop\nsettle\nretention b1 orders-0 below=1\nrun 2s"));
-    assert_eq!((at_producer(&board), view.ledger(0).counts.lost), (vec!["a".to_string()], 0));
+    assert_eq!((at_producer(&board), view.ledger(0).tally.states.lost), (vec!["a".to_string()], 0));
 }
 
 #[test]

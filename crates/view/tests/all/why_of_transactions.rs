@@ -76,7 +76,7 @@ fn an_aborted_record_is_stored_and_read_by_read_uncommitted_only() {
     let readable = Question::Readable { consumer: "careful".into(), partition: "t-0".into(), offset: 0 };
     check!("transaction abort p", readable, [LeftOut { is_marker: false, .. }], goes_on: false);
     let ledger = after("transaction abort p").ledger(10);
-    assert_eq!((ledger.counts.committed, ledger.counts.aborted, ledger.counts.lost), (1, 1, 0));
+    assert_eq!((ledger.tally.states.sent(), ledger.tally.states.aborted, ledger.tally.states.lost), (1, 1, 0));
     assert_eq!(ledger.rows[0].transaction.as_deref(), Some("aborted"));
     assert_eq!(ledger.rows[0].read_by, ["eager"]);
 }

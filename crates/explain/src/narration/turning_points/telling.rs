@@ -221,8 +221,9 @@ fn lost_records(situation: &Situation<'_>, statement: &Statement) -> Option<u32>
     use Loss::*;
     match statement.claim {
         Claim::Loss(LostInAll) => situation.problems.loss().map(|it| it.records),
-        Claim::Loss(RecordLost | RecordsLost | CommittedLost | UnacknowledgedLost)
-        | Claim::Problem(ProblemKind::Lost) => Some(situation.lost.iter().map(|it| it.records).sum()),
+        Claim::Loss(RecordLost | RecordsLost | CommittedLost) | Claim::Problem(ProblemKind::Lost) => {
+            Some(situation.lost.iter().map(|it| it.records).sum())
+        }
         Claim::StaleLeader(StaleLeader::TruncatedLost) => {
             removal::removed(situation, |it| it == LossCause::Truncation)?.records?.try_into().ok()
         }

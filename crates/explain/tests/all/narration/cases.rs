@@ -21,7 +21,7 @@ fn a_record_on_the_wire_is_never_called_lost() {
     let mut user = User::new();
     user.acts("produce orders value=order from=producer-acks-1\nrun 200ms\npower-loss b1", 12);
     assert!(user.captions.iter().all(|it| !it.contains("is lost")), "{:#?}", user.captions);
-    assert_eq!(user.view.ledger(0).counts.lost, 0);
+    assert_eq!(user.view.ledger(0).tally.states.lost, 0);
 }
 
 #[test]
@@ -139,7 +139,7 @@ fn a_lost_record_that_an_election_brings_back_is_told() {
     user.assert_last_caption("Record E is lost.");
     user.acts("crash b2 b3", 12).acts("start b1", 3).acts("elect unclean orders-0", 3);
     assert_ends_with(&user, &["Record E was lost, but it's back because the new leader, broker 1, still had it."]);
-    assert_eq!(user.view.ledger(0).counts.lost, 0);
+    assert_eq!(user.view.ledger(0).tally.states.lost, 0);
 }
 
 #[test]
@@ -209,10 +209,10 @@ fn a_stuck_record_keeps_its_reason_beside_two_outages() {
 
 /// Only broker 1 ever has D, and the new leader rejects each retry until the send times out.
 #[test]
-fn a_loss_with_acks_all_says_that_nothing_was_acknowledged() {
+fn a_failed_send_is_not_called_lost() {
     User::new()
         .acts("crash b3\nisolate b1\nproduce orders value=order from=producer\nrun 1s\ncrash b1", 125)
-        .assert_last_caption("Record D is lost, but it was never acknowledged.");
+        .assert_last_caption("A send has failed (delivery.timeout.ms).");
 }
 
 #[test]

@@ -300,12 +300,7 @@ impl Checker<'_> {
             matches!(
                 claim,
                 Claim::Loss(
-                    Loss::RecordLost
-                        | Loss::RecordsLost
-                        | Loss::MoreLost
-                        | Loss::BeingLost
-                        | Loss::UnacknowledgedLost
-                        | Loss::CommittedLost
+                    Loss::RecordLost | Loss::RecordsLost | Loss::MoreLost | Loss::BeingLost | Loss::CommittedLost
                 ) | Claim::Problem(ProblemKind::Lost)
                     | Claim::StaleLeader(_)
             )

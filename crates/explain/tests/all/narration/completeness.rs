@@ -155,7 +155,7 @@ fn producer_truths(view: &SessionView, act: u64) -> BTreeMap<ClientId, ProducerT
     for (client, sender) in &world.truth.senders {
         let mut truth = ProducerTruth { batches: sender.batches.len(), ..ProducerTruth::default() };
         for batch in sender.batches.iter() {
-            if ledger.fate(&batch) == Fate::Lost {
+            if ledger.is_acknowledged(&batch) && ledger.fate(&batch) == Fate::Lost {
                 let partition = name::partition(world.cluster.metadata(), batch.partition.unwrap());
                 truth.lost.insert(batch.first, (partition, batch.records.into()));
             }
@@ -214,8 +214,7 @@ fn tells_of_trouble(caption: &[Statement], trouble: Trouble) -> bool {
     caption.iter().any(|it| match it.claim {
         Claim::Loss(it) => {
             use Loss::*;
-            trouble == Trouble::Loss
-                && matches!(it, BeingLost | CommittedLost | MoreLost | RecordLost | RecordsLost | UnacknowledgedLost)
+            trouble == Trouble::Loss && matches!(it, BeingLost | CommittedLost | MoreLost | RecordLost | RecordsLost)
         }
         Claim::Problem(Lost)
         | Claim::StaleLeader(StaleLeader::GoesOnLosing | StaleLeader::MustTruncate | StaleLeader::TruncatedLost) => {

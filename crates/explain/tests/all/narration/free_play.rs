@@ -218,7 +218,7 @@ fn neither_retention_nor_a_move_is_told_as_a_loss() {
     for line in ["retention b1 orders-0 below=2", "reassign orders-0 replicas=2,3", "reassign orders-0 replicas=3"] {
         user.acts(line, 3);
         assert!(user.captions.iter().all(|caption| !caption.contains("lost. |")), "{:#?}", user.captions);
-        assert_eq!(user.view.ledger(0).counts.lost, 0);
+        assert_eq!(user.view.ledger(0).tally.states.lost, 0);
     }
 }
 

@@ -200,7 +200,7 @@ fn the_lines_that_the_page_adds_are_not_shown_as_acts() {
     assert!(user.view.text().contains("\nclose producer"), "no producer was restarted");
     let shown = ["crash", "start", "produce", "produce", "add-broker", "consumer", "subscribe"];
     assert_eq!(user.shown_acts(), shown);
-    assert_eq!(what_if(&user.view.text(), "").acts.len(), shown.len());
+    assert_eq!(what_if(&user.view.text(), "", None).acts.len(), shown.len());
 }
 
 #[test]
@@ -208,7 +208,11 @@ fn the_caption_has_the_figures_of_the_stage_and_the_time_line() {
     let mut user = User::of(CLUSTERS[2]);
     user.keeps_sending(Some("all"), 2).acts("crash rack=b", 18);
     let partitions = user.board().partitions.iter().filter(|partition| partition.under_replicated).count();
-    let seconds = (user.view.timeline(0).steady.unwrap().waits[0].longest + 500_000) / 1_000_000;
+    let outage = user.view.timeline(0).steady.unwrap().outages[0];
+    let longest = user.view.cost().longest_wait.unwrap().time.0 as i64;
+    // The outage begins with the last acknowledgement, when the slowest write was already on its way.
+    assert!((longest - 1_000_000..=longest).contains(&(outage.to - outage.from)), "{outage:?}");
+    let seconds = (longest + 500_000) / 1_000_000;
     let text = format!("| Nothing was lost. Writes waited up to {seconds} s.");
     assert!(partitions == 7 && user.captions.last().unwrap().ends_with(&text), "{text} {:#?}", user.captions);
     // The stage draws the six partitions of `orders`, but not the one of `__consumer_offsets`.

@@ -34,11 +34,11 @@ fn the_same_crash_is_told_with_acks_all_and_with_acks_1() {
          (broker.session.timeout.ms), the controller will replace broker 1 as leader of orders-0. The wait is \
          fast-forwarded."
     );
-    assert_eq!(user.view.ledger(0).counts.lost, 0);
+    assert_eq!(user.view.ledger(0).tally.states.lost, 0);
 
     // No partition answers until the session has ended.
     let steady = user.view.timeline(0).steady.unwrap();
-    let [wait] = steady.waits[..] else { panic!("{:?}", steady.waits) };
+    let [wait] = steady.outages[..] else { panic!("{:?}", steady.outages) };
     assert!(wait.to - wait.from > 7 * SECOND, "{wait:?}");
     assert_eq!(steady.answered[5..10], [0; 5]);
 
@@ -46,7 +46,7 @@ fn the_same_crash_is_told_with_acks_all_and_with_acks_1() {
     assert!(user.captions.last().unwrap().contains("only a follower for now"), "{:#?}", user.captions);
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("1"), 4).takes_suggestion("crash a leader", 14);
-    let lost = user.view.ledger(0).counts.lost;
+    let lost = user.view.ledger(0).tally.states.lost;
     let expected = if lost == 1 { "One record is lost.".into() } else { format!("{lost} records are lost.") };
     let caption = user.captions.last().unwrap();
     assert!(lost > 0 && caption.contains(&expected) && caption.contains("will never find out"), "{lost}: {caption}");
@@ -260,9 +260,9 @@ fn the_text_of_a_rejection_is_about_the_rejection() {
 fn what_if_gives_a_choice_of_acks_the_settings_that_it_has_on_the_stage() {
     let mut user = User::new();
     user.keeps_sending(Some("all"), 2).keeps_sending(Some("1"), 8);
-    let sides = what_if(&user.view.text(), "acks=all").report.unwrap().sides;
+    let sides = what_if(&user.view.text(), "acks=all", None).report.unwrap().sides;
     assert_eq!(Vec::from_iter(sides.iter().map(|side| ENGLISH.format(&side.label))), ["acks=1", "acks=all"]);
-    assert_eq!(User::of(&sides[1].story).view.timeline(0).steady.unwrap().waits, []);
+    assert_eq!(User::of(&sides[1].story).view.timeline(0).steady.unwrap().outages, []);
 }
 
 #[test]
@@ -275,12 +275,24 @@ fn a_crash_that_loses_nothing_with_acks_1_is_explained_by_the_short_window() {
 }
 
 #[test]
+fn try_warns_before_it_replaces_a_leader_that_acknowledges_alone() {
+    for (acks, warning) in [("1", "With acks=1, this can lose records that only the current leader has."), ("all", "")]
+    {
+        let mut user = User::of(CLUSTERS[1]);
+        user.acts("crash b1\nrun 12s\nstart b1", 8).keeps_sending(Some(acks), 7);
+        let suggestion = user.suggestion();
+        assert_eq!(ENGLISH.format(&suggestion.words), "elect the preferred leader");
+        assert_eq!(super::english(&suggestion.reason.unwrap_or_default()), warning);
+    }
+}
+
+#[test]
 fn what_if_stops_the_sending_and_names_the_acts_in_sentences() {
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("1"), 4).takes_suggestion("crash a leader", 0);
-    let result = what_if(&user.view.text(), "acks=all");
+    let result = what_if(&user.view.text(), "acks=all", None);
     let sides = result.report.unwrap().sides;
-    assert_eq!((sides[0].harmed, sides[1].harmed), (true, false));
+    assert_eq!((sides[0].has_lost, sides[1].has_lost), (true, false));
     assert_eq!(
         ENGLISH.format(&result.acts[0].sentence),
         "A producer started sending continuously to orders with acks=1."

@@ -71,24 +71,24 @@ impl Transcript {
     }
 
     fn check(self, name: &str) {
-        let path = format!("{}/tests/transcripts/{name}.txt", env!("CARGO_MANIFEST_DIR"));
-        if std::env::var_os("BLESS").is_some() {
-            std::fs::write(&path, &self.0).unwrap();
-        }
-        let recorded = std::fs::read_to_string(&path).unwrap_or_default();
-        let change = recorded.lines().zip(self.0.lines()).find(|(old, new)| old != new).unwrap_or_default();
-        assert!(
-            recorded == self.0,
-            "{name}.txt is out of date; `npm run bless` writes it\n- {}\n+ {}",
-            change.0,
-            change.1
-        );
+        check(name, &self.0);
     }
 }
 
 fn line_of(Caption { headline, text, short_text, .. }: &Caption) -> String {
     let short = if short_text.is_empty() { String::new() } else { format!(" [{}]", english(short_text)) };
     format!("{} | {}", english(headline), english(text)).trim_end().to_string() + &short + "\n"
+}
+
+/// Compares a text with its recording, or with `BLESS` records it.
+pub fn check(name: &str, text: &str) {
+    let path = format!("{}/tests/transcripts/{name}.txt", env!("CARGO_MANIFEST_DIR"));
+    if std::env::var_os("BLESS").is_some() {
+        std::fs::write(&path, text).unwrap();
+    }
+    let recorded = std::fs::read_to_string(&path).unwrap_or_default();
+    let change = recorded.lines().zip(text.lines()).find(|(old, new)| old != new).unwrap_or_default();
+    assert!(recorded == text, "{name}.txt is out of date; `npm run bless` writes it\n- {}\n+ {}", change.0, change.1);
 }
 
 #[test]

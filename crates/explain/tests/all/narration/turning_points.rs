@@ -31,7 +31,6 @@ const LOSS_COUNTS: &[&str] = &[
     "problem-lost-in-all",
     "narration-records-lost",
     "narration-committed-lost",
-    "narration-unacknowledged-lost",
     "narration-stale-truncated",
 ];
 

@@ -40,7 +40,7 @@ fn it_loses_records_and_recovers_whenever_it_is_isolated_and_however_long() {
         assert!(captions[first..].iter().all(|it| it.starts_with(&lesson)), "seed {seed}: {captions:#?}");
         assert_eq!(visitor.board().partitions[0].isr.len(), 3, "seed {seed}");
 
-        let sides = what_if(&visitor.view.text(), "acks=all").report.unwrap().sides;
+        let sides = what_if(&visitor.view.text(), "acks=all", None).report.unwrap().sides;
         let mut with_all = SessionView::open(&sides[1].story).unwrap();
         let end = with_all.extend_by(5 * SECOND).end.position;
         with_all.seek(end);

@@ -3,13 +3,11 @@
 
 use replication::base::id::TopicPartition;
 use replication::base::map::Map;
-use replication::client::producer::batch::ProducerBatch;
-use replication::node::Node;
-use simulation::cluster::Slot;
 use simulation::ground_truth::appends;
 use simulation::world::World;
 
 use super::log::LeaderLog;
+use crate::process::held_batches;
 
 #[derive(Clone, Copy, Default)]
 pub(super) struct Pending {
@@ -34,13 +32,4 @@ pub(super) fn pending(world: &World, logs: &Map<TopicPartition, LeaderLog<'_>>) 
             pending.refusal.or(truth.and_then(|it| it.error_response).map(|rejection| rejection.error.name()));
     }
     all
-}
-
-/// The batches that a process has in flight or in its accumulator, if it is a producer.
-pub(crate) fn held_batches(slot: &Slot) -> impl Iterator<Item = &ProducerBatch> {
-    let producer = if let Some(Node::Producer(producer)) = slot.node() { Some(producer) } else { None };
-    producer.into_iter().flat_map(|producer| {
-        let queued = producer.accumulator().queues().values().flat_map(|queue| &queue.batches);
-        producer.in_flight().flat_map(|(_, _, batches)| batches).chain(queued).filter(|batch| !batch.is_done)
-    })
 }

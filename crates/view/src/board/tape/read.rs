@@ -20,6 +20,7 @@ use crate::board::tally::OffTheLog;
 use crate::board::{Board, PartitionView};
 use crate::internal::is_undone;
 use crate::record::name::Names;
+use crate::record::state::fate;
 use crate::steady;
 use crate::time::Clock;
 
@@ -35,7 +36,7 @@ const RISES: usize = 12;
 pub(crate) fn add_tapes(board: &mut Board, session: &Session, off_log: &Map<TopicPartition, OffTheLog>, clock: Clock) {
     let history = session.history();
     let world = history.world();
-    let is_busy = session.acts().any(|act| act.from.position < board.position && outgrows_cells(act));
+    let is_busy = steady::has_busy_stream(session);
     // A tape has no room for its broker's disks, so only steady sending is worth doing without them.
     let has_disks = board.brokers.iter().any(|it| it.disk.is_some() || it.dirs.iter().flatten().count() > 1);
     if !fits_tapes(board) || world.truth.txn.is_some() || !(is_busy || !has_disks && may_outgrow_columns(session)) {
@@ -59,11 +60,6 @@ pub(crate) fn add_tapes(board: &mut Board, session: &Session, off_log: &Map<Topi
         Some(reader.tape(view, pending, off_log))
     };
     board.tapes = Some(Tapes { is_busy, partitions: user_partitions(board).filter_map(tape).collect() });
-}
-
-fn outgrows_cells(act: &ExecutedLine) -> bool {
-    let Command::Produce(produce) = &act.line.command else { return false };
-    produce.is_endless || steady::is_busy(produce.records.count as u64, produce.every)
 }
 
 fn user_partitions(board: &Board) -> impl Iterator<Item = &PartitionView> {
@@ -213,7 +209,7 @@ impl TapeReader<'_> {
             is_acknowledged_early: acknowledged.is_some_and(|it| committed.is_none_or(|(_, step)| it.step < step)),
             is_repeat: truth.is_some_and(|it| !it.repeated_appends.is_empty() && appends(it).any(is_earlier_copy)),
             epoch: Some(batch.leader_epoch.0),
-            is_lost: self.leader.is_stand_in && truth.is_some_and(|it| self.ledger.fate(it) == Fate::Lost),
+            is_lost: self.leader.is_stand_in && truth.is_some_and(|it| fate(self.ledger, it) == Fate::Lost),
         }
     }
 }

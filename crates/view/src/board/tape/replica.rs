@@ -94,7 +94,7 @@ impl TapeReader<'_> {
         let is_acknowledged = matches!(fate, Some(Fate::Lost | Fate::Undecided))
             && truth.is_some_and(|it| self.ledger.is_acknowledged(&it));
         let state = if is_acknowledged { RecordState::AtRisk } else { RecordState::Waiting };
-        TapeRun { is_lost: fate == Some(Fate::Lost), ..TapeRun::off_the_log(records, state) }
+        TapeRun { is_lost: is_acknowledged && fate == Some(Fate::Lost), ..TapeRun::off_the_log(records, state) }
     }
 
     /// Puts the last records that a log shares with the leader's before its tail.

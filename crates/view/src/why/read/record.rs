@@ -15,9 +15,9 @@ use simulation::ledger::{self, Fate, Ledger};
 
 use super::producer::in_flight;
 use super::{Chain, ChainExt, WhyContext, branch, maybe, one};
-use crate::board::tape::held_batches;
 use crate::ledger::read::{alternatives, cause};
 use crate::name;
+use crate::process::held_batches;
 use crate::why::Fact;
 
 impl<'a> WhyContext<'a> {

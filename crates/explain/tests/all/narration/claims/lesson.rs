@@ -40,7 +40,7 @@ impl Checker<'_> {
             RetriedWhy => row()?.attempts > 1 && record()?.leader == broker_of(message),
             NothingLostNow => {
                 self.lost.is_empty()
-                    && is_set(message, "is_contrast") == (self.ledger.counts.lost > 0)
+                    && is_set(message, "is_contrast") == (self.ledger.tally.states.lost > 0)
                     && row()?.acks == word(message, "acks")?
             }
             Survived => {

@@ -12,7 +12,7 @@ use super::{Checker, broker_of, brokers_of, is_set, number, word, words};
 impl Checker<'_> {
     pub(super) fn of_loss(&self, claim: claim::Loss, message: &Message) -> Option<bool> {
         use claim::Loss::*;
-        let (lost, total) = (self.harmed(), i64::from(self.ledger.counts.lost));
+        let (lost, total) = (self.harmed(), i64::from(self.ledger.tally.states.lost));
         let cause = |row: &LedgerRow| row.loss.as_ref().unwrap().cause.clone();
         Some(match claim {
             RecordLost => lost.len() == 1 && Some(&lost[0].name) == word(message, "name").as_ref(),
@@ -35,11 +35,6 @@ impl Checker<'_> {
                     && lost.iter().all(|it| partition.is_none() || it.partition == partition)
             }
             MoreLost => (number(message, "records")?, number(message, "total")?) == (lost.len() as i64, total),
-            UnacknowledgedLost => {
-                !self.has_lost_acknowledged()
-                    && lost.len() as i64 == number(message, "records")?
-                    && (!is_set(message, "is_named") || lost[0].name == word(message, "name")?)
-            }
             LostInAll => number(message, "records")? == total,
             NothingLost => total == 0,
             NothingMoreLost => total > 0 && self.lost.is_empty(),

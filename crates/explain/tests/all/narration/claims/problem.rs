@@ -78,7 +78,7 @@ impl Checker<'_> {
                 };
                 record.isr.iter().any(is_stopped) && number(message, "count")? <= image.partitions.len() as i64
             }
-            Lost => number(message, "records")? == i64::from(self.ledger.counts.lost),
+            Lost => number(message, "records")? == i64::from(self.ledger.tally.states.lost),
             UnderReplicated => self.counts(message, &|it, is_short| {
                 it.leader.is_some() && !is_short && it.isr.len() + it.adding_replicas.len() < it.replicas.len()
             })?,
@@ -210,7 +210,8 @@ impl Checker<'_> {
                     self.world.truth.ends.iter().filter(|it| it.end == End::Crashed && it.node.broker().is_some());
                 let with_all = self.ledger.rows.iter().filter(|row| row.fate == Fate::Lost && row.acks == "all");
                 ["crashes", "records", "with_all"].map(|name| number(message, name))
-                    == [crashes.count(), self.ledger.counts.lost as usize, with_all.count()].map(|it| Some(it as i64))
+                    == [crashes.count(), self.ledger.tally.states.lost as usize, with_all.count()]
+                        .map(|it| Some(it as i64))
             }
         };
         Some(holds && self.has_faults_of(message))

@@ -1,0 +1,84 @@
+//! Puts the account of what a run has cost into words. `view::cost` keeps it.
+
+use replication::base::time::Micros;
+use view::cost::{Affected, Cost};
+use view::long_wait::LONG_WAIT;
+
+use crate::{Message, records};
+
+/// The account in sentences, the most important first. There is always at least one.
+pub fn sentences(cost: &Cost) -> Vec<Message> {
+    let all = harms(cost);
+    if all.is_empty() { all_clear(cost) } else { all }
+}
+
+/// What has gone wrong, the worst first.
+pub fn harms(cost: &Cost) -> Vec<Message> {
+    let (states, storage, mut all) = (cost.tally.states, &cost.storage, Vec::new());
+    let (acknowledged, unasked) = (states.lost - storage.lost_unasked, storage.lost_unasked);
+    all.extend((acknowledged > 0).then(|| message!("cost-lost", count = acknowledged)));
+    all.extend((unasked > 0).then(|| message!("cost-lost-unasked", count = unasked)));
+    all.extend(of_records("read", &storage.read_then_lost));
+    all.extend(of_records("duplicated", &storage.duplicated));
+    all.extend(of_records("reordered", &storage.reordered));
+    all.extend(cost.broken_invariant.map(|invariant| message!("cost-invariant", invariant)));
+    all.extend(cost.offline.first().map(|partition| {
+        message!("cost-offline", count = cost.offline.len(), partition, is_only = cost.partitions == 1)
+    }));
+    all.extend(blocked(cost));
+    if states.failed > 0 {
+        let stored = cost.tally.failed_but_stored;
+        all.push(message!("cost-failed", count = states.failed, stored, is_all = stored == states.failed));
+    }
+    // A failure says more than the wait before it.
+    let wait = cost.longest_wait.filter(|it| it.time > LONG_WAIT && !it.has_failed && cost.blocked.periods.is_empty());
+    all.extend(
+        wait.map(|it| message!("cost-wait", time = about(it.time), is_over = it.is_over, is_only = cost.writes == 1)),
+    );
+    let exposed = storage.exposed;
+    all.extend(
+        (exposed.records > 0).then(|| message!("cost-exposed", count = exposed.records, time = about(exposed.longest))),
+    );
+    all.extend((storage.alone > 0).then(|| message!("cost-alone", count = storage.alone)));
+    all.extend(of_records("unreadable", &storage.unreadable));
+    all
+}
+
+fn of_records(harm: &str, Affected { records: count, names }: &Affected) -> Option<Message> {
+    (*count > 0).then(|| message!("cost-records", harm, what = records::counted(names, *count), count))
+}
+
+fn blocked(Cost { blocked, offline, .. }: &Cost) -> Option<Message> {
+    let (count, of) = (blocked.partitions.len(), blocked.written_partitions);
+    let writes = message!("cost-writes", count, of, is_part = (1..of).contains(&count));
+    match blocked.periods.len() {
+        0 => None,
+        // That the partition has no leader says it all.
+        _ if blocked.is_ongoing => offline.is_empty().then(|| message!("cost-still-blocked", writes)),
+        periods => Some(message!("cost-blocked", writes, time = about(blocked.time()), periods)),
+    }
+}
+
+/// That nothing has gone wrong, and what may have come close to it.
+fn all_clear(cost: &Cost) -> Vec<Message> {
+    let mut all = vec![if cost.writes == 0 { message!("cost-no-writes") } else { message!("cost-nothing") }];
+    let nonzero = |time: Micros| (time > Micros(0)).then(|| about(time));
+    let (early, is_only) = (nonzero(cost.storage.acknowledged_early_by), cost.partitions == 1);
+    all.extend(cost.median_wait.map(|time| message!("cost-latency", time = about(time), early)));
+    all.extend(nonzero(cost.time_offline).map(|time| message!("cost-was-offline", time, is_only)));
+    all.extend(nonzero(cost.time_under_minimum).map(|time| message!("cost-under-minimum", time, is_only)));
+    all
+}
+
+/// A time as roughly as people say it: 21 s, 8.4 s, 0.9 s, 35 ms.
+pub(crate) fn about(time: Micros) -> Message {
+    let unit = match time.0 {
+        9_950_000.. => 1_000_000,
+        95_000.. => 100_000,
+        9_950.. => 1_000,
+        950.. => 100,
+        _ => 1,
+    };
+    let micros = (time.0 + unit / 2) / unit * unit;
+    message!("cost-time", micros, tenths = (100_000..1_000_000).contains(&micros).then_some(micros / 100_000))
+}

@@ -1,0 +1,81 @@
+//! The account of what a run has cost up to a position, in safety and in availability.
+//!
+//! Its counts are the tally, which the stage and the ledger show, and its blocked periods are the timeline's outages.
+//! `explain::cost` puts all of it into words. Records are counted from the start of the run, and times from its `begin`.
+
+mod shortage;
+mod storage;
+
+use replication::base::time::{Micros, SimTime};
+use scenario::session::Session;
+use simulation::ledger::Ledger;
+
+pub(crate) use self::shortage::isr_that_blocked_writes;
+pub use self::storage::{Affected, Exposure, Storage};
+use crate::board::Tally;
+use crate::board::tally::TallyIndex;
+use crate::name;
+use crate::waits::WaitReader;
+pub use crate::waits::{BLOCKED_AFTER, Blocked, LongestWait, Period};
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct Cost {
+    pub tally: Tally,
+    pub storage: Storage,
+    /// The first invariant that was violated.
+    pub broken_invariant: Option<&'static str>,
+    /// How many records have been waiting for their result since `begin`.
+    pub writes: u32,
+    pub blocked: Blocked,
+    pub longest_wait: Option<LongestWait>,
+    /// From `send()` to the acknowledgement, with the value of acks that has had the most.
+    pub median_wait: Option<Micros>,
+    /// How many partitions the user's topics have.
+    pub partitions: usize,
+    /// Those without a leader. This and the next two follow the metadata, where a crashed leader leads until it is fenced.
+    pub offline: Vec<String>,
+    /// The longest that one partition has been without a leader, in total.
+    pub time_offline: Micros,
+    /// The same for having a leader, but fewer in-sync replicas than `min.insync.replicas`.
+    pub time_under_minimum: Micros,
+    /// The partition that is most worth looking at, if records or writes were harmed in one.
+    pub harmed_partition: Option<String>,
+}
+
+impl Cost {
+    /// This reads every batch once. The tally and the waits alone are cheaper.
+    pub(crate) fn read(session: &Session, index: &mut TallyIndex, waits: &mut WaitReader) -> Cost {
+        let (history, begin) = (session.history(), SimTime(session.begin().time));
+        let (world, image) = (history.world(), history.world().cluster.metadata());
+        let (waits, storage) = (waits.read(world, begin), Storage::read(session));
+        let mut violations = history.track().violations().iter().filter(|(at, _)| *at <= history.position());
+        let latencies = Ledger::new(world, history.track()).latencies(begin);
+        let harmed = storage.harmed_partition.or(waits.blocked.partitions.iter().next().copied());
+        let mut cost = Cost {
+            tally: index.tally(history),
+            storage,
+            broken_invariant: violations.next().map(|(_, violation)| violation.invariant),
+            writes: waits.writes,
+            blocked: waits.blocked,
+            longest_wait: waits.longest,
+            median_wait: latencies.iter().max_by_key(|it| it.records).map(|it| it.median),
+            partitions: 0,
+            offline: Vec::new(),
+            time_offline: Micros(0),
+            time_under_minimum: Micros(0),
+            harmed_partition: harmed.map(|id| name::partition(image, id)),
+        };
+        for (id, registration) in shortage::user_partitions(world) {
+            let (mut offline, mut under_minimum) = (Micros(0), Micros(0));
+            for shortage in shortage::of_partition(history, id, begin) {
+                let total = if shortage.isr.is_some() { &mut under_minimum } else { &mut offline };
+                *total = *total + shortage.period.length();
+            }
+            cost.partitions += 1;
+            cost.offline.extend(registration.leader.is_none().then(|| name::partition(image, id)));
+            cost.time_offline = cost.time_offline.max(offline);
+            cost.time_under_minimum = cost.time_under_minimum.max(under_minimum);
+        }
+        cost
+    }
+}

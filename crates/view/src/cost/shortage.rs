@@ -1,0 +1,61 @@
+//! When partitions had no leader or too few in-sync replicas, according to the metadata.
+
+use replication::base::config::Acks;
+use replication::base::id::TopicPartition;
+use replication::base::time::SimTime;
+use replication::log::metadata_record::PartitionRegistration;
+use simulation::history::History;
+use simulation::world::World;
+
+use super::Period;
+use crate::long_wait::LongWaits;
+use crate::problem::Problems;
+use crate::problem::wait::Obstacle;
+use crate::steady::acks_of;
+
+pub(super) struct Shortage {
+    pub period: Period,
+    /// The size of the ISR. `None` without a leader.
+    pub isr: Option<usize>,
+}
+
+pub(super) fn user_partitions(world: &World) -> impl Iterator<Item = (TopicPartition, &PartitionRegistration)> {
+    world.cluster.metadata().into_iter().flat_map(|image| {
+        image.partitions.iter().filter(|(id, _)| image.is_user_topic(id.topic)).map(|(id, it)| (*id, &**it))
+    })
+}
+
+/// Those between `begin` and the history's position, oldest first.
+pub(super) fn of_partition(history: &History, id: TopicPartition, begin: SimTime) -> Vec<Shortage> {
+    let (now, mut all) = (history.world().cluster.now, Vec::new());
+    let Some((lane, truth)) = history.track().lanes().get(&id).zip(history.world().truth.partitions.get(&id)) else {
+        return all;
+    };
+    let points = &lane.leaders[..lane.leaders.partition_point(|point| point.position <= history.position())];
+    for (index, point) in points.iter().enumerate() {
+        let (mut from, end) = (point.at.max(begin), points.get(index + 1).map_or(now, |next| next.at));
+        // The minimum can change while the leader and the ISR stay the same.
+        for &(minimum, until) in truth.earlier_min_isrs.iter().chain([&(truth.min_isr, now)]) {
+            let (to, isr) = (until.min(end), point.leader.map(|_| point.isr.len()));
+            if from < to && isr.is_none_or(|size| size < minimum as usize) {
+                all.push(Shortage { period: Period { from, to }, isr });
+            }
+            from = from.max(to);
+        }
+    }
+    all
+}
+
+/// The size of the smallest ISR that has held up a write with acks=all, by being below `min.insync.replicas`.
+pub(crate) fn isr_that_blocked_writes(history: &History, problems: &Problems, waits: &mut LongWaits) -> Option<usize> {
+    let world = history.world();
+    let mut shortages =
+        Vec::from_iter(user_partitions(world).flat_map(|(id, _)| of_partition(history, id, SimTime::ZERO)));
+    shortages.retain(|it| it.isr.is_some());
+    shortages.first()?;
+    let past = waits.since(world, 0).into_iter().filter(|it| acks_of(&world.cluster, it.producer) == Some(Acks::All));
+    let present = problems.open().filter(|it| it.obstacle() == Some(Obstacle::TooFewReplicas));
+    let waits = Vec::from_iter(past.map(|it| (it.from, it.to)).chain(present.map(|it| (it.since, world.cluster.now))));
+    shortages.retain(|it| waits.iter().any(|(from, to)| *from < it.period.to && it.period.from < *to));
+    shortages.iter().filter_map(|it| it.isr).min()
+}

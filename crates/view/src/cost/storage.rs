@@ -1,0 +1,128 @@
+//! What has gone wrong with records in the logs, apart from their state: a record can have several of these harms.
+//!
+//! A record is *exposed* from its acknowledgement until a second broker appends it. With acks=all, any such time counts.
+//! With acks=0 or acks=1 a short one is normal, so it must be as long as a long wait.
+
+use replication::base::config::Acks;
+use replication::base::id::{RecordId, TopicPartition};
+use replication::base::map::Map;
+use replication::base::sort::sort;
+use replication::base::time::{Micros, SimTime};
+use scenario::session::Session;
+use simulation::ground_truth::{BatchTruth, appends};
+use simulation::history::History;
+use simulation::ledger::{Fate, Ledger};
+
+use crate::long_wait::LONG_WAIT;
+use crate::record::name::Names;
+use crate::steady::has_busy_stream;
+
+/// More records than this are counted and not named.
+const MAX_NAMES: u32 = 3;
+
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Storage {
+    /// How many of the lost records were sent with acks=0, and so were never really acknowledged.
+    pub lost_unasked: u32,
+    /// A consumer has read them, but the leader doesn't have them. Their sends may have failed.
+    pub read_then_lost: Affected,
+    pub duplicated: Affected,
+    /// A record that their producer sent later is before them in the log.
+    pub reordered: Affected,
+    /// Acknowledged a long wait ago, and still not committed.
+    pub unreadable: Affected,
+    /// The records that were exposed, have since been copied, and aren't lost.
+    pub exposed: Exposure,
+    /// The records that are still exposed, and aren't lost.
+    pub alone: u32,
+    /// The longest time from an acknowledgement to the second copy, however short.
+    pub acknowledged_early_by: Micros,
+    pub(super) harmed_partition: Option<TopicPartition>,
+}
+
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Affected {
+    pub records: u32,
+    /// Empty if there are many, or if the stage shows the records without their names.
+    pub names: Vec<String>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Exposure {
+    pub records: u32,
+    pub longest: Micros,
+}
+
+impl Storage {
+    pub(super) fn read(session: &Session) -> Storage {
+        let (history, begin) = (session.history(), SimTime(session.begin().time));
+        let (world, mut storage) = (history.world(), Storage::default());
+        let ledger = Ledger::new(world, history.track());
+        // For each of the four lists: the first record and the size of each batch.
+        let mut lists: [Vec<(RecordId, u32)>; 4] = Default::default();
+        for sender in world.truth.senders.values() {
+            // By partition: the lowest offset that a later batch of this producer has.
+            let mut lowest = Map::new();
+            for batch in sender.batches.iter().rev() {
+                let (fate, mut copies) = (ledger.fate(&batch), ledger.appends_at_leader(&batch));
+                let is_reordered = copies.next().is_some_and(|(append, _)| {
+                    let lowest = lowest.entry(batch.partition).or_insert_with(|| append.base_offset);
+                    *lowest = append.base_offset.min(*lowest);
+                    *lowest < append.base_offset
+                });
+                let acknowledged = batch.result.filter(|_| ledger.is_acknowledged(&batch)).map(|result| result.at);
+                let (is_lost, is_old) = (fate == Fate::Lost, |at| world.cluster.now.since(at) > LONG_WAIT);
+                let is_unreadable = !is_lost && batch.committed.is_none() && acknowledged.is_some_and(is_old);
+                let applies =
+                    [is_lost && was_read(&ledger, &batch), copies.next().is_some(), is_reordered, is_unreadable];
+                for (list, _) in lists.iter_mut().zip(applies).filter(|(_, applies)| *applies) {
+                    list.push((batch.first, batch.records));
+                }
+                match acknowledged {
+                    Some(_) if is_lost && batch.acks == Some(Acks::None) => storage.lost_unasked += batch.records,
+                    Some(at) if !is_lost && batch.append.is_some() => storage.add_exposure(&ledger, &batch, at, begin),
+                    _ => {}
+                }
+                if is_lost && acknowledged.is_some() || applies.contains(&true) {
+                    storage.harmed_partition = batch.partition;
+                }
+            }
+        }
+        let [read_then_lost, duplicated, reordered, unreadable] =
+            lists.map(|batches| Affected::of(history, batches, /* is_named */ !has_busy_stream(session)));
+        Storage { read_then_lost, duplicated, reordered, unreadable, ..storage }
+    }
+
+    fn add_exposure(&mut self, ledger: &Ledger<'_>, batch: &BatchTruth, acknowledged: SimTime, begin: SimTime) {
+        let time = batch.copied.unwrap_or(ledger.world.cluster.now).since(acknowledged);
+        let is_acks_all = batch.acks == Some(Acks::All);
+        match batch.copied {
+            None if (is_acks_all || time > LONG_WAIT) && ledger.holders(batch).count() == 1 => {
+                self.alone += batch.records
+            }
+            Some(at) if at > begin.max(acknowledged) => {
+                self.acknowledged_early_by = self.acknowledged_early_by.max(time);
+                if is_acks_all || time > LONG_WAIT {
+                    self.exposed.records += batch.records;
+                    self.exposed.longest = self.exposed.longest.max(time);
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+impl Affected {
+    fn of(history: &History, mut batches: Vec<(RecordId, u32)>, is_named: bool) -> Affected {
+        let records = batches.iter().map(|(_, records)| records).sum();
+        batches.retain(|_| is_named && records <= MAX_NAMES);
+        sort(&mut batches);
+        let ids = batches.iter().flat_map(|(first, _)| history.world().truth.records_of_batch(*first, 0));
+        Affected { records, names: ids.map(|id| Names::new(history).of(id)).collect() }
+    }
+}
+
+fn was_read(ledger: &Ledger<'_>, batch: &BatchTruth) -> bool {
+    let is_read = |id| appends(batch).any(|append| !ledger.readers(id, append, append.base_offset).is_empty());
+    batch.partition.is_some_and(is_read)
+}
