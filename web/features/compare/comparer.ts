@@ -96,16 +96,18 @@ export class Comparer implements Driver {
     this.free();
     // If the engine panics, the panel stays closed, and the same comparison is not tried again and again.
     presenter.set({ whatIf: null });
-    const result = engine.whatIf(run.session.text(), request.change ?? '');
+    const until = request.time === 'fault' || request.time === 'clearest' ? Math.floor(time) : request.until;
+    const result = engine.whatIf(run.session.text(), request.change ?? '', until);
     const compared = result.report && new Comparison(engine, result.report, isFreePlay);
     this.result = result;
     this.#source = { timeline, change: request.change, time };
     const hasVerdicts = request.time !== 'fault';
     this.shown = compared && { compared, time: 0, playing: null, partition: compared.report.partition, hasVerdicts };
-    presenter.set({ whatIf: request });
+    presenter.set({ whatIf: until && result.report?.addedLine ? { ...request, until } : request });
     if (this.shown === null) return;
-    const { end } = this.shown.compared;
-    if (request.time !== 'fault') this.#seek(request.time === 'shown' ? time : (request.time ?? end));
+    const { end, report } = this.shown.compared;
+    if (request.time === 'clearest') this.#seek(report.clearestTime);
+    else if (request.time !== 'fault') this.#seek(request.time === 'shown' ? time : (request.time ?? end));
     else if (presenter.state.reducedMotion) this.#seek(end);
     else {
       this.#seek(this.shown.compared.timeBeforeFault());

@@ -24,7 +24,7 @@ import type { RuleListing } from '../../types/view';
 import type { ShownComparison } from './comparer';
 
 /** `change` is a setting with its new value, such as `acks=all`. Null goes back to the list of changes. */
-const compareWith = (change: string | null): Intent => ({ kind: 'what-if', whatIf: { change, time: null } });
+const compareWith = (change: string | null): Intent => ({ kind: 'what-if', whatIf: { change, time: 'clearest' } });
 
 const closeButton = (words: Words, send: Send) =>
   html`<button type="button" class="way what-if-close"
@@ -117,7 +117,8 @@ function bothRuns(
       <button type="button" class="plain suggestion what-if-figures" aria-expanded="false"
         @click=${toggleExpanded}>${labels.figures}</button>
     </div>
-    <p class="caption-body caption-text" ?data-is-detail=${!statement}>${words.say(report.summary)}
+    <p class="caption-body caption-text"
+      ?data-is-detail=${!statement && !report.isCutShort}>${words.say(report.summary)}
       ${statement ? labels.theRule({ statement }) : nothing}</p>
     <div class="what-if-sides">
       ${report.sides.map((side, index) => runColumn(words, side, { isChanged: index > 0, hasVerdicts }, send))}
@@ -148,17 +149,9 @@ const ruleIn = (label: Arg | undefined) =>
     ? label.args
     : undefined;
 
-/** Whether an outcome has a sentence about a lost record. Any other harm, such as a duplicate, is not shown in red. */
-function reportsLoss(outcome: Arg): boolean {
-  if (outcome === null || typeof outcome !== 'object') return false;
-  if (Array.isArray(outcome)) return outcome.some(reportsLoss);
-  const { args = {} } = outcome;
-  return args.harm === 'lost' || args.harm === 'read' || Object.values(args).some(reportsLoss);
-}
-
 function runColumn(
   words: Words,
-  { label, outcome, harmed, facts }: WhatIfSide,
+  { label, outcome, harmed, hasLost, facts }: WhatIfSide,
   { isChanged, hasVerdicts }: { isChanged: boolean; hasVerdicts: boolean },
   send: Send,
 ): TemplateResult {
@@ -170,7 +163,7 @@ function runColumn(
       @click=${() => send(compareWith(null))}>${name}</button>`
     : html`<span class="what-if-setting">${name}</span>`;
   const verdict = html`<span class="quiet">${labels.outcomePrefix}</span>
-    <b ?data-harmed=${harmed} ?data-lost=${reportsLoss(outcome)}>${words.say(outcome)}</b>`;
+    <b ?data-harmed=${harmed} ?data-lost=${hasLost}>${words.say(outcome)}</b>`;
   return html`<div class="what-if-side" role="group" aria-label=${isChanged ? labels.changedRun : labels.originalRun}>
     <div class="what-if-outcome">
       ${setting}<p aria-live="polite">${hasVerdicts ? verdict : nothing}</p>

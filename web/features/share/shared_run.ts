@@ -142,7 +142,10 @@ export class SharedRun implements Subject {
     // A comparison can last longer than its story, and opens at its own end by default.
     const { compared, time } = comparison;
     const at = time < compared.end ? `${time}us` : null;
-    return { ...content, at, whatIf: state.whatIf?.change, description: words.say(compared.report.headline) };
+    const { addedLine, headline } = compared.report;
+    // A last wait for a step only says how far the page has computed.
+    const story = addedLine ? content.story.replace(/(run to \S+ steps=\d+)?\n?$/, `\n${addedLine}\n`) : content.story;
+    return { ...content, story, at, whatIf: state.whatIf?.change, description: words.say(headline) };
   }
 
   /** The moment's caption, or else the last event before it. */

@@ -42,10 +42,11 @@ export function toStored({ story, at, pace, whatIf, ...content }: LinkContent) {
     idle: content.idleMessages || undefined,
     disk: content.diskLayer || undefined,
     whatIf: whatIf && ([whatIf.change, whatIf.time] as const),
+    until: whatIf?.until,
   };
 }
 
-function fromStored(stored: ReturnType<typeof toStored>): LinkContent {
+function fromStored({ whatIf, until, ...stored }: ReturnType<typeof toStored>): LinkContent {
   return {
     engine: stored.engine,
     outcome: stored.outcome,
@@ -57,7 +58,7 @@ function fromStored(stored: ReturnType<typeof toStored>): LinkContent {
     pace: stored.pace ? offeredPace(...stored.pace) : null,
     idleMessages: stored.idle ?? false,
     diskLayer: stored.disk ?? false,
-    ...(stored.whatIf && { whatIf: { change: stored.whatIf[0], time: stored.whatIf[1] } }),
+    ...(whatIf && { whatIf: { change: whatIf[0], time: whatIf[1], ...(until && { until }) } }),
   };
 }
 
@@ -139,4 +140,5 @@ const linkChecks: Record<string, Check> = {
   disk: optional((value) => value === true),
   // The engine parses the change later, and reports an unknown one.
   whatIf: optional(tuple(isName, integer(0, MAX_TIME_MICROS))),
+  until: optional(integer(0, MAX_TIME_MICROS)),
 };

@@ -56,6 +56,7 @@ function linkContentOf(run: Run, { state }: Store): LinkContent | null {
     pace: isDefaultPace ? null : pace,
     idleMessages,
     diskLayer,
-    ...(whatIf?.change && typeof whatIf.time === 'number' && { whatIf: { change: whatIf.change, time: whatIf.time } }),
+    ...(whatIf?.change &&
+      typeof whatIf.time === 'number' && { whatIf: { ...whatIf, change: whatIf.change, time: whatIf.time } }),
   };
 }

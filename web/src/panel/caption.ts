@@ -7,7 +7,7 @@ import type { ListedStory } from '../engine/story_card';
 import { isLive, isSendingSteadily } from '../model/playback/free_play';
 import { actsAfterNextStop, actsUntilNextStop } from '../model/playback/playback_plan';
 import { offeredWaitEnd } from '../model/playback/waits';
-import type { Intent, Send } from '../model/store/intent';
+import type { Intent, Send, WhatIfRequest } from '../model/store/intent';
 import type { ShownRun, State } from '../model/store/state';
 import { acksInUse } from '../model/subjects/draft';
 import { acksNames } from '../text/board';
@@ -26,6 +26,10 @@ import { mapRow } from './map_button';
 const ESSAY = 'learn/#figure-leader-dies';
 /** *Try* has room for two short lines. A fix that needs more is spelled out below the caption. */
 const MAX_LETTERS_ON_TRY = 41;
+
+/** The style sheet shows an offer in one of these: below the main button, or on a phone after the text. */
+type Place = 'suggestion' | 'after-text';
+type Question = WhatIfRequest & { label: string };
 
 interface Page {
   /** An embed with only caption, stage and time bar. */
@@ -48,15 +52,23 @@ export function caption(state: StateWithRun, { isMinimal, isFullPage, hasSite }:
   // Free play's first caption is a `say` line too, but the page's own.
   const isAuthors = shown === null || (shownRun.caption?.id ?? 'free-play') !== 'free-play';
   const changes = shownRun.narration?.changes ?? [];
+  const question = offersWhatIf ? readyQuestion(state) : null;
+  const offers = (place: Place) => {
+    const secondary = secondaryButton(state, send, place);
+    // Too few replicas keep the timeout on offer for minutes, so that must not hide the question about them.
+    const isAsked = question && (secondary === null || question.time === 'clearest');
+    return [secondary, isAsked && whatIfButton(question, send, place)].filter((link) => !!link);
+  };
   const afterText = {
     changes: changes.length > 0 ? changesLink(words) : nothing,
-    offer: (isFullPage && shownRun.isFreePlay && secondaryButton(state, send, 'after-text')) || nothing,
+    offers: isFullPage && shownRun.isFreePlay ? offers('after-text') : [],
   } as const;
-  // There is room for one link below the main button. *Inspect* has *What if* too.
+  // The link below the main button is an offer if there is one. *Inspect* has *What if* too.
+  const links = offers('suggestion');
   const link =
-    secondaryButton(state, send, 'suggestion') ??
+    (links.length > 0 ? links : null) ??
     (!isFullPage && answer ? answerPopover(words, answer) : null) ??
-    (offersWhatIf ? whatIfButton(state, send) : nothing);
+    (offersWhatIf ? whatIfButton({ label: labels.whatIf, change: null, time: null }, send, 'suggestion') : nothing);
   return html`<section class="caption" part="caption" aria-labelledby="headline"
     ?data-narrated=${!isFullPage && isNarrated(state)} ?data-played=${isPlayed} ?data-authors=${isAuthors}>
     ${isFullPage ? nothing : captionRoom(state)}
@@ -74,13 +86,19 @@ export function caption(state: StateWithRun, { isMinimal, isFullPage, hasSite }:
   </section>`;
 }
 
-function whatIfButton({ words, shownRun }: StateWithRun, send: Send): TemplateResult {
+/** The comparison that a loss or blocked writes in free play call for. */
+function readyQuestion({ words, shownRun }: StateWithRun): Question | null {
   const labels = pageLabels(words);
-  const change = hasLostWithWeakAcks(shownRun) && acksInUse(shownRun.board) !== 'all' ? 'acks=all' : null;
-  return html`<button type="button" class="plain suggestion what-if-button"
-    @click=${() => send({ kind: 'what-if', whatIf: { change, time: 'fault' } })}><span
-    >${change ? labels.whatIfAcksAll : labels.whatIf}</span></button>`;
+  if (hasLostWithWeakAcks(shownRun) && acksInUse(shownRun.board) !== 'all')
+    return { label: labels.whatIfAcksAll, change: 'acks=all', time: 'fault' };
+  const minimum = shownRun.board.freePlay?.lowerMinimum;
+  const change = `min.insync.replicas=${minimum}`;
+  return minimum ? { label: labels.whatIfChange({ change }), change, time: 'clearest' } : null;
 }
+
+const whatIfButton = ({ label, ...whatIf }: Question, send: Send, place: Place) =>
+  html`<button type="button" class="plain ${place} what-if-button"
+    @click=${() => send({ kind: 'what-if', whatIf })}><span>${label}</span></button>`;
 
 /** Whether free play has lost a record of a producer with acks=0 or acks=1. */
 function hasLostWithWeakAcks({ isFreePlay, board: { problems, producers } }: ShownRun): boolean {
@@ -223,10 +241,9 @@ const offersWait = ({ shownRun, skipNotice }: StateWithRun): boolean =>
 
 /**
  * Beside *Try*, this offers to wait for a timeout. While paused, it may instead resume playback that a suggestion has
- * paused, or skip to the story's first act on a process, such as a crash. The style sheet shows one of its two
- * places: a phone has it after the text.
+ * paused, or skip to the story's first act on a process, such as a crash.
  */
-function secondaryButton(state: StateWithRun, send: Send, place: 'suggestion' | 'after-text'): TemplateResult | null {
+function secondaryButton(state: StateWithRun, send: Send, place: Place): TemplateResult | null {
   const { words, shownRun, playing } = state;
   const labels = pageLabels(words);
   const { timeline, position, suggestion } = shownRun;

@@ -19,11 +19,11 @@ const lettersOf = (text: string) => text.length + (text.match(/[\u3000-\u9fff\uf
 /** The links that follow the text. */
 interface Links {
   changes: OptionalTemplate;
-  /** A laptop has it below the main button instead. */
-  offer: OptionalTemplate;
+  /** A laptop has them below the main button instead. */
+  offers: TemplateResult[];
 }
 
-export function captionWords(words: Words, caption: Omit<ShownCaption, 'subjects'>, { changes, offer }: Links) {
+export function captionWords(words: Words, caption: Omit<ShownCaption, 'subjects'>, { changes, offers }: Links) {
   const { headline, text, shortText = '', sentences = [text] } = caption;
   const labels = pageLabels(words);
   const linkLetters = changes === nothing ? 0 : lettersOf(labels.changesButton) + 2;
@@ -32,7 +32,7 @@ export function captionWords(words: Words, caption: Omit<ShownCaption, 'subjects
   const hasTwoLines = sentences.length === 2 && longest <= MAX_LETTERS_ON_LINE;
   const letters = hasTwoLines ? 2 * longest : lettersOf(text) + linkLetters;
   const lines = hasTwoLines ? sentences : [text];
-  const content = [headline, text, shortText, linkLetters, offer === nothing];
+  const content = [headline, text, shortText, linkLetters, offers.length];
   return html`<div class="caption-lines" @click=${showWholeCaption}
     ${styled(`--headline-letters:${lettersOf(headline)};--text-letters:${letters}`)}
     ${whenChanged(content, (element) => keepFitted(element, text, shortText))}>
@@ -41,7 +41,7 @@ export function captionWords(words: Words, caption: Omit<ShownCaption, 'subjects
       <p class="caption-text">${captionWithTerms(words, ...lines)}</p>
       <span class="caption-short"></span><button type="button" class="plain caption-more"
         aria-label=${labels.moreOfCaption} hidden></button>
-      <span class="caption-end">${changes}${offer}</span>
+      <span class="caption-end">${changes}${offers}</span>
     </div>
   </div>`;
 }

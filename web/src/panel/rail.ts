@@ -71,9 +71,9 @@ export function rail(
       .slice(-MAX_WAITS);
     const wait = ({ startMs, endMs }: (typeof waits)[number]) =>
       html`<u ${styled(`--x:${startMs / spanMs};--to:${Math.min(1, endMs / spanMs)}`)}></u>`;
-    const lengths = dents.map(({ x, to, longest }): Mark => {
+    const lengths = dents.map(({ x, to, micros }): Mark => {
       return {
-        name: words.duration(longest),
+        name: words.duration(micros),
         tone: 'fault',
         rank: Number.MAX_SAFE_INTEGER,
         x: (x + to) / 2,

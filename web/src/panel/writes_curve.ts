@@ -32,11 +32,11 @@ function curvePath({ answered, periods }: SteadySending, untilMicros: number, xO
   return `${path}V1`;
 }
 
-/** The outages that are over, each with its longest wait in µs, rounded to seconds. */
-export const dentsOf = ({ waits }: SteadySending, untilMicros: number, xOf: (micros: number) => number) =>
-  waits
+/** The outages that are over, each with its length in µs, rounded to seconds. */
+export const dentsOf = ({ outages }: SteadySending, untilMicros: number, xOf: (micros: number) => number) =>
+  outages
     .filter(({ to }) => to <= untilMicros)
-    .map(({ from, to, longest }) => ({ x: xOf(from), to: xOf(to), longest: Math.round(longest / SECOND) * SECOND }))
+    .map(({ from, to }) => ({ x: xOf(from), to: xOf(to), micros: Math.round((to - from) / SECOND) * SECOND }))
     .filter(({ x, to }) => to - x >= MIN_LABELLED_WIDTH);
 
 export function writesCurve(

@@ -85,7 +85,7 @@ test('on a phone each run is below its verdict, and only the loss is red', async
   assert.equal(parts.length, 4);
   assert.ok(parts.every(({ top }, index) => index === 0 || top >= parts[index - 1].bottom));
   assert.deepEqual(await page.locator('.what-if-outcome [data-lost]').allTextContents(), [
-    'Record m1 was lost, even though the send succeeded.',
+    '1 acknowledged record was lost.',
   ]);
 });
 

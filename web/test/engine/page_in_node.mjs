@@ -76,8 +76,8 @@ export class Page {
   }
 
   #comparedOutcomes() {
-    const { change, time } = this.store.state.whatIf ?? {};
-    const { report } = engine.whatIf(this.store.storyText ?? '', change ?? '');
+    const { change, time, until } = this.store.state.whatIf ?? {};
+    const { report } = engine.whatIf(this.store.storyText ?? '', change ?? '', until);
     return report?.sides.map(({ story }) => {
       const session = engine.open(story);
       const outcome = session.outcomeDigestAt(session.positionAt(Number(time)).position);

@@ -75,6 +75,21 @@ it.each([false, true])(
   },
 );
 
+it("opens the user's own run where the two differ most, and keeps for a link how far it was watched", () => {
+  store = new Store(englishWords, hostWithoutRestart(startEngine()), () => {});
+  store.open({ text: `${FREE_PLAY}produce orders key=a{n} rate=15 endless=true from=producer\nstop b2 b3` });
+  store.send({ kind: 'play', direction: 'forwards' });
+  playFor(30_000);
+  store.send({ kind: 'pause' });
+  const until = Math.floor(store.state.shownRun?.time ?? 0);
+  store.send({ kind: 'what-if', whatIf: { change: 'min.insync.replicas=1', time: 'clearest' } });
+  comparer = new Comparer(store);
+  const { time, compared } = comparer.shown ?? expect.fail('nothing is compared');
+  expect(store.state.whatIf).toEqual({ change: 'min.insync.replicas=1', time: compared.report.clearestTime, until });
+  expect(time).toBeGreaterThan(15_000_000);
+  expect(compared.runs[0].timeline.steady?.periods.at(-1)?.to).toBe(until);
+});
+
 it('frees its runs when it is closed, and when another story opens', () => {
   for (const intent of [{ kind: 'what-if', whatIf: null }, { kind: 'free-play' }] as const) {
     compare('acks=all');
@@ -121,5 +136,5 @@ it('runs a story on the newest version of Kafka, while the page names the older 
   expect(page.text('.older-kafka')).toContain('This cluster runs Kafka 3.9.');
   const panel = await whatIfOf(page);
   await panel.press('Kafka 4.3');
-  expect(panel.texts('.what-if-outcome').at(-1)).toContain('No records were lost or duplicated.');
+  expect(panel.texts('.what-if-outcome').map((text) => text.includes(' lost.'))).toEqual([true, false]);
 });

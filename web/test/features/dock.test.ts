@@ -70,9 +70,9 @@ it('finds a lost record in the ledger, with its cause and the setting that would
   const page = await openPage({ name: 'acks_1_record_is_lost_when_its_leader_dies' });
   const rowOfM1 = () => page.texts('.ledger-row').find((text) => text.startsWith('m1'));
   await page.openTab('Ledger');
-  expect(page.text('.ledger-summary')).toContain('1 record: 1 committed');
+  expect(page.text('.ledger-summary')).toContain('1 record: 1 safe');
   await page.send({ kind: 'end' });
-  expect(page.text('.ledger-summary')).toContain('3 records: 2 committed, 1 lost');
+  expect(page.text('.ledger-summary')).toContain('3 records: 2 safe, 1 lost');
   expect(rowOfM1()).toMatch(/order-service 1 orders.placed-0, was @ 1 success after 5\.7 ms.*lost/);
 
   await page.press('m1', '.ledger');

@@ -48,7 +48,7 @@ it.each([...seeds])('cluster %i', async (seed) => {
     if (act !== null && store.act(act) !== null) continue;
     await untilComputed(store);
     store.send({ kind: 'go', ...shownRunOf(store).timeline.end });
-    const ledger = store.read((run) => run.session.ledgerAt(shownRunOf(store).position, 0).ledger.counts);
+    const ledger = store.read((run) => run.session.ledgerAt(shownRunOf(store).position, 0).ledger.tally);
     if (ledger === null) throw new Error('The run has no ledger.');
     // A large cluster alternates between the whole picture and the logs of one partition.
     if (pictureOf(store.state) !== undefined) store.send({ kind: 'overview', isOn: index % 2 === seed % 2 });

@@ -1,17 +1,18 @@
 // What a picture must not drop or misstate, whatever the cluster.
 
+import { isDeepStrictEqual } from 'node:util';
 import { isInternal } from '../../src/model/subjects/partition_name';
 import { bottom } from '../../src/scene/geometry';
 import { describedBroker } from '../../src/scene/parts/described';
 import { allShapes, type Shape } from '../../src/scene/shape';
-import type { LedgerCounts } from '../../types/view';
+import type { Tally } from '../../types/view';
 import type { Picture } from './picture';
 
 const partsOf = (shapes: readonly Shape[], part: string) => allShapes(shapes).filter((shape) => shape.part === part);
 const omittedIn = (shapes: readonly Shape[]) =>
   shapes.reduce((total, { attributes }) => total + Number(attributes?.['data-omitted'] ?? 0), 0);
 
-export function brokenRules(picture: Picture, ledger: LedgerCounts): string[] {
+export function brokenRules(picture: Picture, ledger: Tally): string[] {
   return [
     ...missingSend(picture),
     ...missingBroker(picture),
@@ -94,25 +95,14 @@ function uncounted({ frame, scene, shapes }: Picture): string[] {
   return [...logs, ...members, ...(areCardsCounted ? [] : ['cards or brokers are dropped'])];
 }
 
-function wrongTally({ frame, scene, shapes }: Picture, ledger: LedgerCounts): string[] {
+function wrongTally({ frame, scene, shapes }: Picture, ledger: Tally): string[] {
   const { tally } = frame.board;
   if (!tally) return ['the board has no tally'];
-  const { safe, atRisk, open, aborted, lost, waiting, failed } = tally.states;
-  const stored = ledger.committed + ledger.uncommitted + ledger.undecided;
-  const acknowledged = safe + atRisk + open + aborted;
-  // The tally goes by what producers were told. A log may also have a record that is waiting or has failed, and one
-  // that is sent with acks=0 is at risk while the ledger calls it waiting.
-  const agrees = (told: number, inLogs: number, onTheWay = 0) =>
-    told >= inLogs - waiting - failed && told <= inLogs + onTheWay;
-  const isEqual = lost === ledger.lost && tally.twice === ledger.duplicated;
-  const isRight = isEqual && agrees(acknowledged, stored, ledger.waiting) && agrees(aborted, ledger.aborted);
-  const faults = isRight ? [] : ['the tally differs from the ledger'];
+  const faults = isDeepStrictEqual(tally, ledger) ? [] : ['the tally differs from the ledger'];
   const drawn = partsOf(shapes, 'count').map(({ attributes, text }) => ({ name: attributes?.['data-count'], text }));
   // Beside Send it is always there. Another card may lack room for it, and then counts only records in trouble.
-  // Lettered logs name the records that have failed.
-  const { failed: _, ...states } = tally.states;
   const hasTally = partsOf(shapes, 'tally').length > 0 || scene.form !== null;
-  const counts = { ...states, twice: tally.twice, ...(!hasTally && { safe: 0, waiting: 0 }) };
+  const counts = { ...tally.states, twice: tally.twice, ...(!hasTally && { safe: 0, waiting: 0 }) };
   for (const [name, count] of drawn.length > 0 || hasTally ? Object.entries(counts) : []) {
     const numbers = drawn.flatMap((shape) => (shape.name === name ? Number(shape.text?.match(/\d+/)) : []));
     if (numbers.length > 1 || (numbers[0] ?? 0) !== count) faults.push(`the tally does not show ${count} ${name} once`);

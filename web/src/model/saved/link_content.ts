@@ -26,8 +26,11 @@ export interface LinkContent extends Pick<State, 'selected' | 'openPartition' | 
   at: { time: number; back: number; caption: string | null };
   /** The playback speed. Null keeps the recipient's own. */
   pace: Pace | null;
-  /** A changed setting to compare the run with, such as `acks=all`, and the time (µs) at which both runs are shown. */
-  whatIf?: { change: string; time: number };
+  /**
+   * A changed setting to compare the run with, such as `acks=all`, the time (µs) at which both runs are shown, and the
+   * time up to which they last at least.
+   */
+  whatIf?: { change: string; time: number; until?: number };
 }
 
 /** A link whose story was found. */

@@ -160,9 +160,12 @@ export interface WhatIfRequest {
   change: string | null;
   /**
    * The time (µs) at which both runs are shown. 'shown' is the time of the run on screen, and null the end of the runs.
-   * 'fault' plays them from just before the fault, or with reduced motion shows their end.
+   * 'fault' plays them from just before the fault, or with reduced motion shows their end. 'clearest' is where they
+   * differ most. These last two are the user's own question, and so are about the run up to the time on screen.
    */
-  time: number | 'shown' | 'fault' | null;
+  time: number | 'shown' | 'fault' | 'clearest' | null;
+  /** The time (µs) up to which the user had watched the run, if the comparison would have ended its sending earlier. */
+  until?: number;
 }
 
 export type Send = (intent: Intent) => void;

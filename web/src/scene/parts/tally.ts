@@ -1,5 +1,5 @@
 // Draws the tally of the run's records on a producer's card. Its entries are also the legend of the records' looks. A
-// card that has no room for it keeps only its notes about records that are at risk, lost, aborted or stored twice.
+// card that has no room for it keeps only its notes about records in trouble, such as the lost and the failed.
 
 import type { Tally as RunTally } from '../../../types/view';
 import { stageLabels } from '../../text/labels/stage';
@@ -37,7 +37,7 @@ const TALLY_LOOKS = {
   twice: 'fault',
 } as const;
 const STATES = ['safe', 'waiting', 'atRisk', 'lost'] as const;
-const OTHERS = ['open', 'aborted', 'twice'] as const;
+const OTHERS = ['failed', 'open', 'aborted', 'twice'] as const;
 const OUTCOMES = ['lost', ...OTHERS] as const;
 
 type Count = keyof typeof TALLY_LOOKS;
