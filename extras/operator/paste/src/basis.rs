@@ -228,6 +228,11 @@ impl Fact {
         }
     }
 
+    /// Its setting, or else its flag.
+    pub(crate) fn key(self) -> &'static str {
+        self.setting().unwrap_or(self.flag())
+    }
+
     /// Whether each topic has a value of its own.
     pub fn belongs_to_topics(self) -> bool {
         Fact::OF_TOPICS.contains(&self)

@@ -74,8 +74,10 @@ pub struct Facts {
     pub weakest: BTreeMap<Fact, Weakest>,
     /// The lines with a fact's value that someone has written, as opposed to those that Kafka has printed.
     pub file_lines: BTreeSet<usize>,
-    /// The values of acks that producers have logged.
-    pub printed_acks: BTreeSet<String>,
+    /// By the line of its heading, the broker of each section in the output of kafka-configs.
+    pub sections: BTreeMap<usize, i32>,
+    /// Some setting has listed the controllers.
+    pub has_configured_voters: bool,
     /// The values that an imported story has from such a file.
     pub imported_from_files: BTreeSet<Fact>,
     /// The defaults for topics that a broker's file has, and that the files of its separate controllers lack.
@@ -143,6 +145,8 @@ pub struct Facts {
 pub enum Winner {
     Last,
     LessSafe,
+    /// That of a tool, over that of a file.
+    Output,
 }
 
 /// The nodes, profiles or channels that decide a fact, because the others have a safer value.
@@ -282,13 +286,16 @@ pub const FLAWED: &str = "flawed";
 /// What that comment has for a fact whose value only a file has shown.
 pub const FROM_A_FILE: &str = "file";
 
-/// Where a broker's setting comes from, by rising precedence. Source: DynamicBrokerConfig.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+/// Where a setting comes from, by rising precedence. Source: DynamicBrokerConfig.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub enum Source {
+    #[default]
     Static,
     DynamicDefault,
     /// A dynamic setting of one broker, or the value in effect there.
     Broker,
+    /// The value that a tool has printed for a topic.
+    Topic,
 }
 
 /// Since 3.7, a `min.insync.replicas` above the number of replicas counts as that number. Before, it rejected acks=all.
@@ -470,17 +477,6 @@ impl Facts {
         self.commands.last_mut().filter(|command| !command.has_ended)
     }
 
-    pub(crate) fn state(&mut self, fact: Fact, value: String, line: usize) {
-        /// Nobody means more values than this, and each new one is compared with all.
-        const MAX_VALUES: usize = 16;
-        let known = self.statements.entry(fact).or_default();
-        if !known.iter().any(|statement| statement.value == value) {
-            known.push(Statement { value, line });
-            known.sort_by_key(|statement| fact.safety(&statement.value));
-            known.truncate(MAX_VALUES);
-        }
-    }
-
     pub(crate) fn note_volatile_logs(&mut self, volatility: Volatility, line: usize) {
         self.volatile_logs = self.volatile_logs.into_iter().chain([(volatility, line)]).min();
     }
@@ -488,6 +484,11 @@ impl Facts {
     /// The least safe of the `statements` about a fact.
     pub(crate) fn stated(&self, fact: Fact) -> Option<&Statement> {
         self.statements.get(&fact)?.first()
+    }
+
+    /// Whether Kafka has printed that value.
+    pub(crate) fn is_printed(&self, fact: Fact) -> bool {
+        self.stated(fact).is_some_and(|it| !self.file_lines.contains(&it.line))
     }
 
     /// The first line that mentions the fact without a valid value.
@@ -510,61 +511,6 @@ impl Facts {
     /// Whether the text describes the brokers in a form that isn't read.
     pub(crate) fn hides_brokers(&self) -> bool {
         self.has_terraform || self.has_unread_services
-    }
-
-    /// A tool's later output replaces its earlier one. Of two files, the less safe value counts.
-    pub(crate) fn set_for_topic(&mut self, name: &str, setting: String, value: String, line: usize) {
-        let fact = [Fact::MinIsr, Fact::UncleanElection].into_iter().find(|fact| fact.setting() == Some(&setting));
-        let (is_written, topic) = (self.file_lines.contains(&line), self.topics.entry(name.into()).or_default());
-        if let Some(old) = topic.settings.get(&setting) {
-            if fact.is_some() && !old.eq_ignore_ascii_case(&value) {
-                let winner = if is_written { Winner::LessSafe } else { Winner::Last };
-                self.repeated_settings.insert(format!("{setting} of {name}"), winner);
-            }
-            if is_written && safety(&setting, old) <= safety(&setting, &value) {
-                return;
-            }
-        }
-        topic.lines.extend(fact.map(|fact| (fact, line)));
-        topic.setting_lines.insert(setting.clone(), line);
-        topic.settings.insert(setting, value);
-    }
-
-    /// Records a broker setting, unless a source of higher precedence has set it. A throttle goes into
-    /// `configured_throttle` instead.
-    pub(crate) fn set_default(&mut self, source: Source, name: String, value: String, line: usize) {
-        if name.ends_with(".replication.throttled.rate") {
-            // Kafka's default, the largest long, is above what `rate::parse` accepts, and so counts as no throttle.
-            self.configured_throttle = self.configured_throttle.into_iter().chain(crate::rate::parse(&value)).min();
-            return;
-        }
-        if let (MIN_ISR, Ok(min_isr @ 1..)) = (name.as_str(), value.parse::<u16>()) {
-            self.default_min_isr.entry(source).or_default().insert(min_isr.into());
-        }
-        let known = self.sources.get(&name).copied().zip(self.settings.get(&name));
-        let replaces = match known {
-            None => true,
-            Some(((known_source, _), _)) if known_source != source => known_source < source,
-            Some(((_, known_line), old)) => {
-                // Of `min.insync.replicas`, each value is tried.
-                let is_decisive = name == UNCLEAN_ELECTION || name == "default.replication.factor";
-                let is_of_nodes = source == Source::Static
-                    && (is_decisive || name == MIN_ISR || self.files.index(known_line) != self.files.index(line));
-                let winner = if is_of_nodes || TRANSACTION_SETTINGS.contains(&name.as_str()) {
-                    Winner::LessSafe
-                } else {
-                    Winner::Last
-                };
-                if is_decisive && !old.eq_ignore_ascii_case(&value) {
-                    self.repeated_settings.insert(name.clone(), winner);
-                }
-                winner == Winner::Last || safety(&name, &value) <= safety(&name, old)
-            }
-        };
-        if replaces {
-            self.sources.insert(name.clone(), (source, line));
-            self.settings.insert(name, value);
-        }
     }
 
     /// Records that the text has a wording that only old Kafka versions with ZooKeeper print.
@@ -624,22 +570,6 @@ impl Facts {
         };
         topic.rows.insert(partition, merged);
     }
-}
-
-/// A sort key for the values of a setting of brokers or topics: the lower, the less safe. An invalid value comes first.
-pub(crate) fn safety(setting: &str, value: &str) -> (i64, String) {
-    let value = value.to_ascii_lowercase();
-    let rank = match (value.parse::<i64>(), value.as_str()) {
-        // A minimum of 1 loses records, and apart from that the highest is the first to stop writes.
-        (Ok(minimum @ 2..), _) if setting == MIN_ISR || setting.ends_with("min.isr") => i64::MAX - minimum,
-        // A longer time delays a failover, and a longer interval a flush.
-        (Ok(number), _) if setting.ends_with(".ms") || setting.ends_with(".messages") => number.saturating_neg(),
-        (Ok(number), _) => number,
-        (_, "true") => 0,
-        (_, "false") => 1,
-        _ => i64::MIN,
-    };
-    (rank, value)
 }
 
 impl Row {

@@ -157,8 +157,7 @@ struct Reader {
     output_lines: Vec<usize>,
     comment_lines: Vec<usize>,
     other_lines: Vec<usize>,
-    /// Some setting has listed the controllers.
-    has_configured_voters: bool,
+
     /// The number of the line being read.
     line: usize,
     /// The `unjoined_length` of the line that is being read.

@@ -190,28 +190,11 @@ impl Reader {
             let java_name = if setting == MESSAGE_TIMEOUT { DELIVERY_TIMEOUT } else { setting };
             self.assign(java_name, Holder::Producer, &value.to_string(), "", template.as_ref());
             let name = if start == 0 && place::is_property(text) { written } else { setting };
-            let (delivery, limit) = (&mut self.facts.delivery, Limit { value, line: self.line, name: name.into() });
+            let limit = Limit { value, line: self.line, name: name.into() };
             if matches!(java_name, DELIVERY_TIMEOUT | REQUEST_TIMEOUT) {
                 self.timeouts.insert((self.line, java_name), limit.clone());
             }
-            let longest = &mut delivery.longest_request_timeout;
-            if setting == REQUEST_TIMEOUT && longest.as_ref().is_none_or(|known| value > known.value) {
-                *longest = Some(limit.clone());
-            }
-            let known = match setting {
-                RETRIES => &mut delivery.retries,
-                REQUEST_TIMEOUT => &mut delivery.request_timeout,
-                DELIVERY_TIMEOUT | MESSAGE_TIMEOUT => &mut delivery.timeout,
-                _ => {
-                    if delivery.others.get(setting).is_none_or(|known| value > known.value) {
-                        delivery.others.insert(setting, limit);
-                    }
-                    continue;
-                }
-            };
-            if known.as_ref().is_none_or(|known| value < known.value) {
-                *known = Some(limit);
-            }
+            self.facts.set_limit(java_name, limit);
         }
         is_found
     }

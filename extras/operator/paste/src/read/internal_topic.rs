@@ -4,7 +4,7 @@ use super::delivery::template_of_number;
 use super::mention::squeeze;
 use super::{Reader, values};
 use crate::basis::{Fact, SAFE_COPIES, SAFE_MIN_ISR};
-use crate::facts::{Source, TRANSACTION_SETTINGS, safety};
+use crate::facts::{Source, TRANSACTION_SETTINGS};
 use crate::internal_topic::{InternalTopic, OTHERS, TRANSACTIONS};
 use crate::notation::{Holder, Template};
 
@@ -49,10 +49,7 @@ impl Reader {
                 self.assign(setting, Holder::Brokers, &value.to_string(), "", template.as_ref());
             }
             if !TRANSACTION_SETTINGS.contains(&setting) {
-                let known = self.facts.internal_settings.entry(setting).or_insert(value);
-                if safety(setting, &value.to_string()) < safety(setting, &known.to_string()) {
-                    *known = value;
-                }
+                self.facts.set_for_internal_topic(setting, value);
             } else if value < safe && !is_printed {
                 // `settings` knows whether a safe value is in force. An unsafe one counts wherever it stands.
                 self.facts.set_default(Source::Static, setting.into(), value.to_string(), self.line);

@@ -353,15 +353,7 @@ impl Reader {
             let topic = self.facts.topics.entry(name.into()).or_default();
             topic.is_resource |= runner == Runner::Strimzi;
             topic.partition_count = topic.partition_count.or(partitions.and_then(|count| values::number(count.text())));
-            // Of two files, the one with fewer replicas counts.
-            let is_written = topic.lines.get(&Fact::Copies).is_some_and(|line| self.facts.file_lines.contains(line));
-            let is_weakest = topic.replication_factor.is_none() || is_written && count < topic.replication_factor;
-            let counts = is_weakest && topic.rows.is_empty() && count.is_some();
-            if counts {
-                topic.replication_factor = count;
-                topic.lines.extend(copies.map(|copies| (Fact::Copies, copies.line)));
-            }
-            counts
+            count.zip(copies).is_some_and(|(count, copies)| self.facts.set_copies(name, count, copies.line))
         });
         self.facts.file_lines.extend(copies.map(|copies| copies.line));
         if runner != Runner::Strimzi || node.get("spec.replicas").is_none() {

@@ -7,6 +7,7 @@
 use super::Reader;
 use crate::basis::{Fact, SAFE_MIN_ISR, Statement};
 use crate::facts::{Facts, Source, Weakest};
+use crate::precedence;
 use crate::words::{agree, list};
 
 /// The facts that a node has a setting for, with Kafka's default.
@@ -141,7 +142,7 @@ fn compare_peers(facts: &mut Facts, fact: Fact, default: &str, peers: &[&NodeSet
             None => Held { node: name, value: fallback.clone()?, line: *line, is_set: false },
         })
     }));
-    let Some(weakest) = held.iter().min_by_key(|it| fact.safety(&it.value)) else { return };
+    let Some(weakest) = precedence::weakest(setting, &held, |it| &it.value) else { return };
     let is_safe =
         if fact == Fact::MinIsr { fact.safety(&weakest.value) >= SAFE_MIN_ISR } else { fact.is_safe(&weakest.value) };
     let is_overridden = facts.sources.get(setting).is_some_and(|(known, _)| *known > source);

@@ -43,15 +43,6 @@ impl Reader {
         self.no_effect(fact, ignored_by_clients(setting));
     }
 
-    /// Records whether Kafka has printed the value in the current line, `text`, or someone has written it into a file.
-    pub(super) fn note_source(&mut self, fact: Fact, value: &str, text: &str) {
-        if !self.is_printed(text) {
-            self.facts.file_lines.insert(self.line);
-        } else if fact == Fact::Acks {
-            self.facts.printed_acks.insert(value.into());
-        }
-    }
-
     pub(super) fn is_printed(&self, text: &str) -> bool {
         self.is_in_start_up_log || text.contains(" sensitive=") || text.contains("onfigs for ")
     }

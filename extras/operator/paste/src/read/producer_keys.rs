@@ -336,28 +336,20 @@ impl<'a> Survey<'a> {
 }
 
 impl Reader {
-    /// Drops a safe value of acks that some channel lacks, so that the framework's default applies. Names the weakest
-    /// channels.
+    /// Reports the channels that lack acks, and names one that has a weak value.
     pub(super) fn end_channels(&mut self) {
         let (facts, keys) = (&mut self.facts, std::mem::take(&mut self.producer_keys));
-        let stated = facts.stated(Fact::Acks).cloned();
-        let is_safe = stated.as_ref().map(|stated| Fact::Acks.is_safe(&stated.value));
-        // What the running producer has logged counts for more than what its file lacks.
-        let is_confirmed = facts.printed_acks.contains("all");
-        facts.has_default_acks = keys.default_acks.is_some() && !is_confirmed;
-        if let Some(stated) = stated
-            && is_safe == Some(false)
+        facts.has_default_acks = keys.default_acks.is_some() && !facts.is_printed(Fact::Acks);
+        if let Some(stated) = facts.stated(Fact::Acks).filter(|it| !Fact::Acks.is_safe(&it.value)).cloned()
+            && let Some((framework, name)) = keys.channel_acks.get(&stated.line)
         {
-            let Some((framework, name)) = keys.channel_acks.get(&stated.line) else { return };
             let noun = framework.word_for_channel();
             let cause = format!("the {noun} {name} has acks={}. The weakest {noun} decides.", stated.value);
             facts.weakest.entry(Fact::Acks).or_insert(Weakest { line: stated.line, cause });
         } else if let Some((weakest, do_others_differ)) = keys.default_acks
-            && !is_confirmed
-            && (is_safe.is_some() || do_others_differ)
+            && (facts.stated(Fact::Acks).is_some() || do_others_differ)
         {
-            facts.statements.remove(&Fact::Acks);
-            facts.weakest.entry(Fact::Acks).or_insert(weakest);
+            facts.state_default(Fact::Acks, weakest);
         }
     }
 }

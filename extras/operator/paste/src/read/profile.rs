@@ -145,7 +145,7 @@ fn names_in(value: &str) -> Vec<String> {
 }
 
 impl Reader {
-    /// Drops a safe value that some profile lacks, so that the library's default applies. Names the weakest profiles.
+    /// Reports the profiles that lack a key, and names those that have a weak value.
     pub(super) fn end_profiles(&mut self, profiles: &Profiles) {
         for fact in [Fact::Acks, Fact::Idempotence] {
             let (setting, facts) = (fact.setting().unwrap_or_default(), &mut self.facts);
@@ -154,19 +154,19 @@ impl Reader {
             let holders = Vec::from_iter(lines.map(|line| profiles.at(line)));
             let having = BTreeSet::from_iter(holders.iter().copied().flatten());
             let lacking = Vec::from_iter(profiles.names.iter().filter(|(name, _)| !having.contains(name)));
-            let (line, cause) = match (profiles.at(weakest.line), &lacking[..]) {
-                (names @ [_, ..], _) if !fact.is_safe(&weakest.value) && profiles.names.len() > 1 => {
-                    (weakest.line, format!("{} {setting}={}", subject("profile", names, "has", "have"), weakest.value))
-                }
-                (_, [(_, line), ..]) if holders.iter().all(|names| !names.is_empty()) => {
-                    facts.statements.remove(&fact);
-                    let names = Vec::from_iter(lacking.iter().map(|(name, _)| name.to_string()));
-                    let subject = subject("profile", &names, "doesn't", "don't");
-                    (**line, format!("{subject} set {setting}, so the client's default applies there"))
-                }
-                _ => continue,
-            };
-            facts.weakest.insert(fact, Weakest { line, cause: format!("{cause}. The weakest profile decides.") });
+            let decides = |line, cause| Weakest { line, cause: format!("{cause}. The weakest profile decides.") };
+            if let names @ [_, ..] = profiles.at(weakest.line)
+                && !fact.is_safe(&weakest.value)
+                && profiles.names.len() > 1
+            {
+                let cause = format!("{} {setting}={}", subject("profile", names, "has", "have"), weakest.value);
+                facts.weakest.insert(fact, decides(weakest.line, cause));
+            } else if !lacking.is_empty() && holders.iter().all(|names| !names.is_empty()) {
+                let names = Vec::from_iter(lacking.iter().map(|(name, _)| name.to_string()));
+                let subject = subject("profile", &names, "doesn't", "don't");
+                let cause = format!("{subject} set {setting}, so the client's default applies there");
+                facts.state_default(fact, decides(*lacking[0].1, cause));
+            }
         }
     }
 }

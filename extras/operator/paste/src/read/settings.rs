@@ -5,7 +5,7 @@ use super::nodes::{Description, NodeSettings, Roles};
 use super::values::without_lead;
 use super::{Line, Reader, values};
 use crate::basis::Fact;
-use crate::facts::{Form, Quorum, Source, TRANSACTION_SETTINGS};
+use crate::facts::{Form, Source, TRANSACTION_SETTINGS};
 use crate::notation::Syntax;
 
 /// Only a broker has these settings.
@@ -96,6 +96,7 @@ impl Reader {
                     self.end_broker_file();
                     self.properties.identify(id, self.line);
                     self.properties.node.description = Description::Section;
+                    self.facts.sections.extend(id.map(|id| (self.line, id)));
                     Scope::Brokers(Source::Broker)
                 }
             };
@@ -206,15 +207,7 @@ impl Reader {
                 if voters.is_empty() && !matches!(value.as_str(), "" | "[]") {
                     self.facts.cannot_see([Fact::Controllers], self.line, "this doesn't show who the voters are.");
                 }
-                // The last quorum counts, and what a tool has printed counts for more than a setting. Of the settings,
-                // the one with the fewest voters does.
-                let quorum = Quorum { line: self.line, voters, ..Quorum::default() };
-                let safety = |it: &Quorum| (it.voters.is_empty(), it.voters.len(), it.voters.clone());
-                if !std::mem::replace(&mut self.has_configured_voters, true) {
-                    self.facts.quorums.insert(0, quorum);
-                } else if safety(&quorum) < safety(&self.facts.quorums[0]) {
-                    self.facts.quorums[0] = quorum;
-                }
+                self.facts.set_voters(voters, self.line);
             }
             (_, Scope::Topic(topic)) => self.facts.set_for_topic(topic, name, value, self.line),
             (_, Scope::Brokers(source)) => {

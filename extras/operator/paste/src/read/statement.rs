@@ -292,7 +292,7 @@ impl Reader {
             self.hint(fact);
         }
         self.source_code.acks_settings.extend((fact == Fact::Acks).then_some(self.line));
-        value.iter().for_each(|value| self.note_source(fact, value, quote));
+        self.facts.file_lines.extend((value.is_some() && !self.is_printed(quote)).then_some(self.line));
         match value {
             Some(value) if is_believed(&value) => {
                 self.note_assignment(mention, name, &value, written, scope, quote);
@@ -427,7 +427,7 @@ impl Mention {
 /// The lowest replication factor in a list such as `orders:6:3,audit:1:1:compact`.
 fn fewest_copies(list: &str) -> Option<String> {
     let all = regex!(r"\w:\d+:(\d+)").captures_iter(list).filter_map(|found| Fact::Copies.parse(&found[1]));
-    all.min_by_key(|copies| Fact::Copies.safety(copies))
+    crate::precedence::weakest(Fact::Copies.key(), all, String::as_str)
 }
 
 /// Whether a log entry uses the word in passing. Source: KafkaProducer.configureTransactionState; KafkaZkClient.

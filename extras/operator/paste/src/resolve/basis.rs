@@ -11,6 +11,7 @@ use crate::facts::{Source, TRANSACTION_SETTINGS, UNCLEAN_ELECTION, Version, Weak
 use crate::internal_topic::{OFFSETS, TRANSACTIONS};
 use crate::layout::NoteKind::{Conflict, NoEffect, NotUnderstood};
 use crate::layout::{About, Describes, Partition, Topic};
+use crate::precedence::weakest;
 use crate::words::count;
 
 /// Of each fact. A file of several brokers repeats the same line for each.
@@ -119,7 +120,7 @@ impl Resolver<'_> {
     /// The less safe of what the text states and what the user has chosen.
     pub(super) fn given(&self, fact: Fact) -> Option<Basis> {
         let stated = self.facts.stated(fact).map(|stated| self.stated_or_confirmed(fact, &stated.value, stated.line));
-        stated.into_iter().chain(self.chosen_basis(fact)).min_by_key(|basis| fact.safety(&basis.value))
+        weakest(fact.key(), stated.into_iter().chain(self.chosen_basis(fact)), |basis| &basis.value)
     }
 
     pub(super) fn broker_default(&self, fact: Fact) -> Option<Basis> {
@@ -137,10 +138,8 @@ impl Resolver<'_> {
 
     /// Whether someone has written the value into a file, and Kafka's output doesn't confirm it.
     fn is_from_a_file(&self, basis: &Basis) -> bool {
-        let is_confirmed = basis.fact == Fact::Acks && self.facts.printed_acks.contains(&basis.value);
         let is_written = basis.line.is_some_and(|line| self.facts.file_lines.contains(&line));
-        is_written && !is_confirmed
-            || basis.origin != Origin::Chosen && self.facts.imported_from_files.contains(&basis.fact)
+        is_written || basis.origin != Origin::Chosen && self.facts.imported_from_files.contains(&basis.fact)
     }
 
     pub(super) fn decide(&mut self, basis: Basis) {
@@ -165,7 +164,7 @@ impl Resolver<'_> {
         let stated =
             self.stated_for_examples(fact).map(|stated| self.stated_or_confirmed(fact, &stated.value, stated.line));
         let all = self.broker_default(fact).into_iter().chain(stated).chain(self.chosen_basis(fact));
-        all.min_by_key(|basis| fact.safety(&basis.value))
+        weakest(fact.key(), all, |basis| &basis.value)
     }
 
     fn basis_of_topic(&self, fact: Fact, topic: &Topic, default_unclean: Option<&Basis>) -> Basis {
@@ -206,7 +205,7 @@ impl Resolver<'_> {
                 let header = if self.facts.listing.is_story { header.or(minimum_line) } else { header };
                 let defaults =
                     header.map(|line| Basis::read(fact, false, line)).into_iter().chain(default_unclean.cloned());
-                let default = defaults.min_by_key(|basis| (fact.safety(&basis.value), basis.origin));
+                let default = weakest(fact.key(), defaults, |basis| &basis.value);
                 own.or(default).unwrap_or(Basis::supplied(fact, false, Origin::Assumed))
             }
         }

@@ -17,6 +17,7 @@ impl Resolver<'_> {
             let text = match winner {
                 Winner::Last => "set twice, with different values. The last one is used.",
                 Winner::LessSafe => "set twice, with different values. The less safe one is used.",
+                Winner::Output => "set twice, with different values. The one that Kafka printed is used.",
             };
             self.remark(Conflict, setting, text);
         }

@@ -1,0 +1,211 @@
+//! Which of several values for one setting counts. Readers only report a key, a value and its source, and `replaces`
+//! chooses. A framework's own order of keys stays with its reader, which reports only the keys that reach a producer.
+
+use crate::basis::{Fact, Statement};
+use crate::delivery::{DELIVERY_TIMEOUT, Limit, MAX_IN_FLIGHT, REQUEST_TIMEOUT, RETRIES};
+use crate::facts::{Facts, MIN_ISR, Quorum, Source, TRANSACTION_SETTINGS, Weakest, Winner};
+use crate::words::commas;
+
+/// The value of a producer that lacks the key. Its library isn't known yet, so this may be weak or safe.
+const DEFAULT: &str = "";
+
+#[derive(Clone, Copy, Default)]
+struct Report<'a> {
+    value: &'a str,
+    source: Source,
+    /// It is from a file, and Kafka hasn't printed it.
+    is_written: bool,
+    /// The broker or file that it is about, if a later value for the same one is an update and no rival.
+    about: Option<i64>,
+}
+
+impl<'a> Report<'a> {
+    fn of(value: &'a str) -> Report<'a> {
+        Report { value, ..Report::default() }
+    }
+
+    fn winner_against(self, known: Report<'_>) -> Winner {
+        if self.about.is_some() && self.about == known.about { Winner::Last } else { Winner::LessSafe }
+    }
+
+    /// A source of higher precedence wins, and so does newer output about the same thing. Otherwise the weaker value
+    /// does, and of equal ones a printed one.
+    fn replaces(self, known: Report<'_>, setting: &str) -> bool {
+        let rank = |it: Report<'_>| (safety(setting, it.value), it.is_written);
+        match self.source == known.source {
+            true => self.winner_against(known) == Winner::Last || rank(self) <= rank(known),
+            false => self.source > known.source,
+        }
+    }
+}
+
+/// The choice among values from equal sources, such as the nodes of a cluster. Of equal values it is the first.
+pub(crate) fn weakest<T>(setting: &str, all: impl IntoIterator<Item = T>, value: impl Fn(&T) -> &str) -> Option<T> {
+    let stays = |known: &T, new: &T| Report::of(value(known)).replaces(Report::of(value(new)), setting);
+    all.into_iter().reduce(|known, new| if stays(&known, &new) { known } else { new })
+}
+
+/// A sort key for the values of a setting or a fact: the lower, the less safe. An invalid value comes first.
+fn safety(setting: &str, value: &str) -> (i64, String) {
+    let value = value.to_ascii_lowercase();
+    let fact = [Fact::Acks, Fact::Idempotence, Fact::Storage].into_iter().find(|fact| fact.key() == setting);
+    let rank = match (value.parse::<i64>(), fact) {
+        (_, Some(fact)) if value == DEFAULT => 2 * fact.safety(&fact.safe_value()) as i64 - 1,
+        (_, Some(fact)) => 2 * fact.safety(&value) as i64,
+        _ if setting == Fact::Controllers.key() && value.is_empty() => i64::MAX,
+        _ if setting == Fact::Controllers.key() => value.split(',').count() as i64,
+        // A minimum of 1 loses records, and apart from that the highest is the first to stop writes.
+        (Ok(minimum @ 2..), _) if setting == MIN_ISR || setting.ends_with("min.isr") => i64::MAX - minimum,
+        (Ok(number), _) if [DELIVERY_TIMEOUT, REQUEST_TIMEOUT].contains(&setting) => number,
+        // A longer time delays a failover, and a longer interval a flush.
+        (Ok(number), _) if setting.ends_with(".ms") || setting.ends_with(".messages") || setting == MAX_IN_FLIGHT => {
+            number.saturating_neg()
+        }
+        (Ok(number), _) => number,
+        _ => ["true", "false"].iter().position(|switch| *switch == value).map_or(i64::MIN, |at| at as i64),
+    };
+    (rank, value)
+}
+
+fn is_weaker(setting: &str, new: impl ToString, known: Option<impl ToString>) -> bool {
+    known.is_none_or(|known| !Report::of(&known.to_string()).replaces(Report::of(&new.to_string()), setting))
+}
+
+impl Facts {
+    fn in_line<'a>(&self, value: &'a str, line: usize) -> Report<'a> {
+        Report { is_written: self.file_lines.contains(&line), ..Report::of(value) }
+    }
+
+    /// For a value whose owner the text doesn't name. Each different one is kept, and the chosen one comes first.
+    pub(crate) fn state(&mut self, fact: Fact, value: String, line: usize) {
+        /// Nobody means more values than this, and each new one is compared with all.
+        const MAX_VALUES: usize = 16;
+        let mut all = self.statements.remove(&fact).unwrap_or_default();
+        let new = self.in_line(&value, line);
+        let place = all.partition_point(|it| self.in_line(&it.value, it.line).replaces(new, fact.key()));
+        if all[..place].iter().all(|it| it.value != value) {
+            all.retain(|it| it.value != value);
+            all.insert(place, Statement { value, line });
+            all.truncate(MAX_VALUES);
+        }
+        self.statements.insert(fact, all);
+    }
+
+    /// For the profiles or channels that lack a producer's key, and so have the default. A producer's log outranks that.
+    pub(crate) fn state_default(&mut self, fact: Fact, lacking: Weakest) {
+        if !self.is_printed(fact) && is_weaker(fact.key(), DEFAULT, self.stated(fact).map(|it| &it.value)) {
+            self.statements.remove(&fact);
+            self.weakest.entry(fact).or_insert(lacking);
+        }
+    }
+
+    pub(crate) fn set_for_topic(&mut self, name: &str, setting: String, value: String, line: usize) {
+        let fact = [Fact::MinIsr, Fact::UncleanElection].into_iter().find(|fact| fact.key() == setting);
+        if let Some((topic, old)) = self.topics.get(name).and_then(|it| Some((it, it.settings.get(&setting)?))) {
+            // A log's message has no line here, and tells only of the past.
+            let report = |value, line: Option<&usize>| match line.filter(|line| !self.file_lines.contains(line)) {
+                Some(_) => Report { source: Source::Topic, about: Some(0), ..Report::of(value) },
+                None => Report::of(value),
+            };
+            let (new, known) = (report(&value, Some(&line)), report(old, topic.setting_lines.get(&setting)));
+            if fact.is_some() && !old.eq_ignore_ascii_case(&value) {
+                let winner = if new.source == known.source { new.winner_against(known) } else { Winner::Output };
+                self.repeated_settings.insert(format!("{setting} of {name}"), winner);
+            }
+            if !new.replaces(known, &setting) {
+                return;
+            }
+        }
+        let topic = self.topic(name);
+        topic.lines.extend(fact.map(|fact| (fact, line)));
+        topic.setting_lines.insert(setting.clone(), line);
+        topic.settings.insert(setting, value);
+    }
+
+    /// For a file's definition of a topic. Returns whether it counts.
+    pub(crate) fn set_copies(&mut self, name: &str, copies: usize, line: usize) -> bool {
+        let topic = self.topics.entry(name.into()).or_default();
+        let is_written = topic.lines.get(&Fact::Copies).is_some_and(|line| self.file_lines.contains(line));
+        let is_printed = !topic.rows.is_empty() || topic.replication_factor.is_some() && !is_written;
+        let counts = !is_printed && is_weaker(Fact::Copies.key(), copies, topic.replication_factor);
+        if counts {
+            topic.replication_factor = Some(copies);
+            topic.lines.insert(Fact::Copies, line);
+        }
+        counts
+    }
+
+    /// For a setting of the brokers. A throttle goes into `configured_throttle` instead.
+    pub(crate) fn set_default(&mut self, source: Source, name: String, value: String, line: usize) {
+        if name.ends_with(".replication.throttled.rate") {
+            // Kafka's default, the largest long, is above what `rate::parse` accepts, and so counts as no throttle.
+            self.configured_throttle = self.configured_throttle.into_iter().chain(crate::rate::parse(&value)).min();
+            return;
+        }
+        if let (MIN_ISR, Ok(min_isr @ 1..)) = (name.as_str(), value.parse::<u16>()) {
+            self.default_min_isr.entry(source).or_default().insert(min_isr.into());
+        }
+        if let Some((&(known_source, known_line), old)) = self.sources.get(&name).zip(self.settings.get(&name)) {
+            let fact = Fact::OF_TOPICS.into_iter().find(|fact| fact.key() == name);
+            // One file may hold those of several nodes, so a deciding value in it updates nothing.
+            let about = |source, line| match source {
+                _ if TRANSACTION_SETTINGS.contains(&name.as_str()) => None,
+                Source::Static => fact.is_none().then(|| self.files.index(line) as i64),
+                Source::Broker => Some(self.sections.range(..=line).next_back().map_or(-1, |(_, id)| (*id).into())),
+                _ => Some(0),
+            };
+            let report =
+                |value, source, line| Report { source, about: about(source, line), ..self.in_line(value, line) };
+            let (new, known) = (report(&value, source, line), report(old, known_source, known_line));
+            // Of `min.insync.replicas`, each value is tried.
+            if source == known_source && fact.is_some_and(|it| it != Fact::MinIsr) && !old.eq_ignore_ascii_case(&value)
+            {
+                self.repeated_settings.insert(name.clone(), new.winner_against(known));
+            }
+            if !new.replaces(known, &name) {
+                return;
+            }
+        }
+        self.sources.insert(name.clone(), (source, line));
+        self.settings.insert(name, value);
+    }
+
+    pub(crate) fn set_for_internal_topic(&mut self, setting: &'static str, value: usize) {
+        if is_weaker(setting, value, self.internal_settings.get(setting)) {
+            self.internal_settings.insert(setting, value);
+        }
+    }
+
+    /// The configured voters come first among the quorums, so that any printed status replaces them.
+    pub(crate) fn set_voters(&mut self, voters: Vec<i32>, line: usize) {
+        let new = Quorum { line, voters, ..Quorum::default() };
+        if !std::mem::replace(&mut self.has_configured_voters, true) {
+            self.quorums.insert(0, new);
+        } else if is_weaker(Fact::Controllers.key(), commas(&new.voters), Some(commas(&self.quorums[0].voters))) {
+            self.quorums[0] = new;
+        }
+    }
+
+    /// For a producer's retries and waits, by the Java client's names.
+    pub(crate) fn set_limit(&mut self, setting: &'static str, limit: Limit) {
+        let replaces = |setting, known: Option<&Limit>| is_weaker(setting, limit.value, known.map(|it| it.value));
+        let delivery = &mut self.delivery;
+        if setting == REQUEST_TIMEOUT
+            && replaces("longest.request.timeout.ms", delivery.longest_request_timeout.as_ref())
+        {
+            delivery.longest_request_timeout = Some(limit.clone());
+        }
+        let known = match setting {
+            RETRIES => &mut delivery.retries,
+            REQUEST_TIMEOUT => &mut delivery.request_timeout,
+            DELIVERY_TIMEOUT => &mut delivery.timeout,
+            _ if replaces(setting, delivery.others.get(setting)) => {
+                return drop(delivery.others.insert(setting, limit));
+            }
+            _ => return,
+        };
+        if replaces(setting, known.as_ref()) {
+            *known = Some(limit);
+        }
+    }
+}
