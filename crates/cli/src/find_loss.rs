@@ -3,7 +3,7 @@
 use std::process::ExitCode;
 
 use planner::basis::{Fact, RestsOn, strict_objection};
-use planner::confirmation::{NO_PROBLEM_IN_FILE, WHY_CONFIRM};
+use planner::confirmation::WHY_CONFIRM;
 use planner::loss::{FaultKind, LossOutcome, LossReport, LossRequest, LossSearch, LossSource, MAX_FAULTS};
 use planner::report::UNKNOWN;
 use scenario::editing::is_imported;
@@ -189,7 +189,8 @@ fn print_verdict(report: &LossReport) {
         }
         Verdict::Keep if report.rests_on != RestsOn::File => eprintln!("{}", with_limit(advice.trim_end())),
         Verdict::Keep => {
-            eprintln!("{}\n{CHECKED} {WHY_CONFIRM}", with_limit(NO_PROBLEM_IN_FILE));
+            let verdict = format!("These settings look right, but they are not confirmed. {WHY_CONFIRM}");
+            eprintln!("{}\n{CHECKED}", with_limit(&verdict));
             for hint in &report.confirmations {
                 eprintln!("  - {}", hint.text);
                 hint.command.lines().for_each(|line| eprintln!("      {line}"));

@@ -52,7 +52,7 @@ pub enum Fact {
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum Origin {
-    /// The value is in force: a tool printed it, or it is a Kafka setting in a place that reaches the right process.
+    /// A tool printed it, or it is a Kafka setting in a place that reaches the right process.
     Read,
     /// From a flag, or from the page's table.
     Chosen,
@@ -153,6 +153,10 @@ pub struct Basis {
     #[serde(rename = "inFile", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub in_file: Option<FileLine>,
+    /// Only a file has the value. That can show a weak spot, but confirms nothing.
+    #[serde(rename = "fromFile", skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub from_file: bool,
 }
 
 /// A valid value that the text gives.
@@ -330,7 +334,7 @@ pub(crate) fn voter_ids(value: &str) -> Option<Vec<i32>> {
 
 impl Basis {
     pub(crate) fn read(fact: Fact, value: impl ToString, line: usize) -> Basis {
-        Basis { fact, value: value.to_string(), origin: Origin::Read, line: Some(line), in_file: None }
+        Basis { line: Some(line), ..Basis::supplied(fact, value, Origin::Read) }
     }
 
     pub fn is_hint(&self) -> bool {
@@ -343,8 +347,8 @@ impl Basis {
     }
 
     /// A value that no line has.
-    pub(crate) fn supplied(fact: Fact, value: impl ToString, origin: Origin) -> Basis {
-        Basis { fact, value: value.to_string(), origin, line: None, in_file: None }
+    pub fn supplied(fact: Fact, value: impl ToString, origin: Origin) -> Basis {
+        Basis { fact, value: value.to_string(), origin, line: None, in_file: None, from_file: false }
     }
 }
 
@@ -353,6 +357,7 @@ impl fmt::Display for Basis {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let line = number_of(self.line.unwrap_or_default(), self.in_file.as_ref());
         let (value, origin) = match self.origin {
+            Origin::Read if self.from_file => (self.value.as_str(), format!("written in line {line}")),
             Origin::Read => (self.value.as_str(), format!("line {line}")),
             Origin::Chosen => (self.value.as_str(), "given".into()),
             Origin::Tried => (self.value.as_str(), "each value was tried".into()),

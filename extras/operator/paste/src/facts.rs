@@ -78,7 +78,10 @@ pub struct Facts {
     pub sections: BTreeMap<usize, i32>,
     /// Some setting has listed the controllers.
     pub has_configured_voters: bool,
-    /// The values that an imported story has from such a file.
+    /// Whether it has any settings of each of those two kinds.
+    pub has_written_settings: bool,
+    pub has_printed_settings: bool,
+    /// The values that an imported story has from a file.
     pub imported_from_files: BTreeSet<Fact>,
     /// The defaults for topics that a broker's file has, and that the files of its separate controllers lack.
     pub on_brokers_only: BTreeSet<Fact>,

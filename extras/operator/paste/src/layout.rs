@@ -73,8 +73,9 @@ pub struct Layout {
     pub volatility: Option<Volatility>,
     /// Where the logs are, if they are known to be on no volume.
     pub stray_logs: Option<StrayLogs>,
-    /// The facts whose value only a file shows.
-    pub from_files: BTreeSet<Fact>,
+    /// The input has configuration files, and it has something that Kafka has printed.
+    pub has_files: bool,
+    pub has_output: bool,
     pub delivery: Delivery,
     pub notations: Rc<Notations>,
     /// The brokers' files have a default for the replication factor that the separate controllers lack.

@@ -27,5 +27,5 @@ pub mod shell;
 pub mod unseen;
 pub mod words;
 
-pub use read::{is_name_character, read, storable};
+pub use read::{is_name_character, read, storable, without_files};
 pub use resolve::resolve;

@@ -102,7 +102,7 @@ use crate::files::{self, Files};
 use crate::group::PartitionName;
 use crate::limits;
 use crate::notation::{Holder, Notation, Syntax};
-pub use storable::storable;
+pub use storable::{storable, without_files};
 pub use values::is_name_character;
 
 /// The name of a topic whose rows come without one.
@@ -157,6 +157,8 @@ struct Reader {
     output_lines: Vec<usize>,
     comment_lines: Vec<usize>,
     other_lines: Vec<usize>,
+    /// The lines of documents, and the other settings that Kafka hasn't printed.
+    written_lines: Vec<usize>,
 
     /// The number of the line being read.
     line: usize,
@@ -308,6 +310,7 @@ fn read_all(text: &str, may_be_quotation: bool) -> Result<Reader, String> {
     }
     let docker_runs = Vec::from_iter(lines.chunk_by(Line::is_in_file_of).flat_map(docker_run::find));
     lines.chunk_by_mut(Line::is_in_file_of).for_each(owner::mark);
+    reader.written_lines.extend(lines.iter().filter(|line| line.is_in_document).map(|line| line.number));
     let lines = unwrap::join(lines);
     let files = Vec::from_iter(lines.chunk_by(Line::is_in_file_of));
     files.iter().zip(json_documents).for_each(|(file, json_documents)| reader.read_file(file, json_documents));
@@ -336,6 +339,7 @@ fn read_all(text: &str, may_be_quotation: bool) -> Result<Reader, String> {
     reader.end_profiles(&profiles);
     reader.end_channels();
     reader.end_mentions();
+    reader.facts.has_written_settings = !reader.written_lines.is_empty();
     // A list, or an object that looks like the entry of a log, isn't parsed as a file, so nothing has counted it yet.
     if reader.facts.topics.is_empty()
         && reader.facts.brokers.is_empty()
@@ -436,6 +440,11 @@ impl Reader {
         }
         self.is_property = !line.is_in_document && place::is_property(text);
         let is_setting = !(is_listing || is_command || brokers::is_node(text)) && self.settings_line(text);
+        if is_setting && self.is_printed(text) {
+            self.facts.has_printed_settings = true;
+        } else if is_setting {
+            self.written_lines.push(self.line);
+        }
         let is_mentioned = self.read_mentions(text, is_setting.then(|| self.scope.clone()).as_ref());
         if is_listing || is_command || is_setting || line.is_in_document {
             self.certain_failure(text);

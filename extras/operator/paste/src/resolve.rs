@@ -72,6 +72,8 @@ pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
             .then(|| facts.deployment.zookeeper_servers.max(facts.deployment.zookeeper_addresses)),
         zookeeper_addresses: facts.deployment.zookeeper_addresses,
         manager: facts.deployment.manager,
+        has_files: facts.has_written_settings,
+        has_output: facts.has_printed_settings || facts.forms.iter().any(|form| *form != Form::Settings),
         refused: refused.map(|((topic, number), _)| format!("{topic}-{number}")).collect(),
         broker_throttles: throttled.map(|(id, broker)| (*id, broker.throttles.clone())).collect(),
         invalid_targets: facts.invalid_targets.clone(),

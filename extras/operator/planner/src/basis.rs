@@ -17,7 +17,7 @@ pub(crate) fn table(layout: &Layout, facts: &[Fact]) -> Vec<Basis> {
         Fact::Client if is_assumed(Fact::Client) => needs_defaults,
         // A listing of all topics shows that it does not exist.
         Fact::OffsetsCopies | Fact::TransactionLog
-            if is_assumed(basis.fact) && !layout.unseen.contains_key(&basis.fact) =>
+            if (is_assumed(basis.fact) || basis.from_file) && !layout.unseen.contains_key(&basis.fact) =>
         {
             layout.scope != Scope::AllTopics || !basis.fact.is_safe(&basis.value)
         }
@@ -38,9 +38,14 @@ pub(crate) fn with_origin(table: &[Basis], origin: Origin) -> impl Iterator<Item
     table.iter().filter(move |basis| basis.origin == origin)
 }
 
+/// Only Kafka's output and the user confirm a value. One from a file counts as an assumption.
+fn assumptions(table: &[Basis]) -> impl Iterator<Item = &Basis> {
+    table.iter().filter(|basis| basis.origin == Origin::Assumed || basis.from_file)
+}
+
 /// What an assurance with this table rests on, worded to follow "if". The table lists the conditions themselves.
 pub(crate) fn condition(table: &[Basis]) -> Option<&'static str> {
-    with_origin(table, Origin::Assumed).next().map(|_| "the assumptions in the table hold")
+    assumptions(table).next().map(|_| "the assumptions in the table hold")
 }
 
 /// The verdict with its condition.
@@ -134,7 +139,7 @@ fn flags(facts: &[Fact]) -> String {
 
 /// Why `--strict` does not accept an assurance with this table. `None` if it does.
 pub fn strict_objection(table: &[Basis]) -> Option<String> {
-    let assumed = Vec::from_iter(with_origin(table, Origin::Assumed).map(|basis| basis.fact));
+    let assumed = Vec::from_iter(assumptions(table).map(|basis| basis.fact));
     let names = full_list(&Vec::from_iter(assumed.iter().map(|fact| fact.name())));
     let remedy = match () {
         () if assumed.contains(&Fact::InSync) => "Add the output of kafka-topics --describe.".into(),
@@ -142,6 +147,7 @@ pub fn strict_objection(table: &[Basis]) -> Option<String> {
         // With the client's settings given, the client does not matter.
         () => format!("Add {}.", flags(&Vec::from_iter(assumed.iter().copied().filter(|fact| *fact != Fact::Client)))),
     };
+    let files = if table.iter().any(|basis| basis.from_file) { " or values from a file" } else { "" };
     (!assumed.is_empty())
-        .then(|| format!("--strict doesn't allow assumptions, but the answer assumes: {names}. {remedy}"))
+        .then(|| format!("--strict doesn't allow assumptions{files}, but the answer assumes: {names}. {remedy}"))
 }

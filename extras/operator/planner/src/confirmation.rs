@@ -2,20 +2,17 @@
 //! from a file on the running system.
 
 use paste::basis::{Basis, Fact, Origin, RestsOn};
-use paste::layout::{Describes, Layout};
+use paste::layout::Layout;
 
 use crate::advice::commands::tool;
 use crate::answer::Hint;
 
-pub const NO_PROBLEM_IN_FILE: &str = "No problem found in this file.";
-pub const WHY_CONFIRM: &str = "An image, a chart or a framework may not apply a file as it is written.";
+pub const WHY_CONFIRM: &str = "Highwater read them from a file, and can't see what else changes them.";
 
+/// A file that sets none of the facts still leaves them at their defaults.
 fn from_files(layout: &Layout, table: &[Basis]) -> Vec<Fact> {
-    let unconfirmed = table.iter().filter(|basis| basis.origin != Origin::Chosen).map(|basis| basis.fact);
-    // An answer about a listing says which topics it covers, and the defaults for internal topics add nothing to those.
-    let is_beside_listing =
-        |fact| layout.describes == Describes::State && matches!(fact, Fact::OffsetsCopies | Fact::TransactionLog);
-    unconfirmed.filter(|fact| layout.from_files.contains(fact) && !is_beside_listing(*fact)).collect()
+    let is_silent = !layout.has_output && !table.iter().any(|basis| basis.from_file);
+    table.iter().filter(|basis| basis.from_file || is_silent && basis.is_default()).map(|basis| basis.fact).collect()
 }
 
 /// `table` has the deciding facts.
@@ -23,7 +20,7 @@ pub(crate) fn rests_on(layout: &Layout, table: &[Basis]) -> RestsOn {
     let has = |origin| table.iter().any(|basis| basis.origin == origin);
     match () {
         () if !from_files(layout, table).is_empty() => RestsOn::File,
-        () if table.is_empty() && layout.describes != Describes::State => RestsOn::File,
+
         () if has(Origin::Assumed) || has(Origin::Unknown) => RestsOn::Assumptions,
         () if has(Origin::Chosen) => RestsOn::Choices,
         () => RestsOn::Output,

@@ -278,6 +278,7 @@ impl LossSearch {
 
     fn starting_with(starts: Vec<Trial>, mut reading: Reading, request: LossRequest) -> LossSearch {
         let recommendations = recommendations(&starts, &reading);
+        starts.iter().for_each(|start| reading.remark_on_producer(&start.case));
         let of_racks = starts
             .iter()
             .filter_map(|it| weak_spot_of_racks(&it.case.summary.topic, &it.racks(), it.case.summary.min_isr()));

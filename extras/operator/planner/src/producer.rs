@@ -1,13 +1,14 @@
 //! The settings of the pasted producer as the engine takes them.
 
 use paste::basis::{Fact, Origin};
+use paste::clients::Library;
 use paste::delivery::{DELIVERY_TIMEOUT, LINGER, MAX_IN_FLIGHT, REQUEST_TIMEOUT, RETRIES, RETRY_BACKOFF};
 use paste::facts::{IDEMPOTENCE, Settings};
 use paste::layout::Layout;
 use replication::base::config::ProducerConfig;
 use replication::base::librdkafka::{CLIENT_SETTING, ClientLibrary, Property};
 use replication::client::producer::config_rules::{ConfigException, settle};
-use scenario::delivery::UNLIMITED;
+use scenario::delivery::{Shortfall, UNLIMITED};
 
 /// The settings with which a story's producer behaves like the pasted one. Empty if the text says nothing about that.
 pub(crate) fn producer_settings(layout: &Layout) -> Settings {
@@ -91,4 +92,26 @@ pub(crate) fn startable(mut settings: Settings) -> Settings {
         _ => {}
     }
     settings
+}
+
+/// The remark on a delivery timeout that outlasts a failover, but is below the default. It rules out a green verdict.
+pub(crate) fn short_timeout(settings: &Settings, library: Option<&Library>, shortfall: Shortfall) -> Option<String> {
+    let given = producer_config(settings).delivery_timeout.0;
+    let own = library.filter(|_| settings.contains_key(DELIVERY_TIMEOUT)).map(Library::delivery_timeout_ms);
+    let default = own.unwrap_or(ProducerConfig::of_client(client_of(settings)).delivery_timeout.0);
+    let limit = if default == UNLIMITED { "no limit".into() } else { format!("{} s", default / 1_000) };
+    (given < default && shortfall.delivery_timeout.is_none()).then(|| {
+        format!(
+            "The delivery timeout is {given} ms. The default of {limit} delivers some sends that this timeout fails."
+        )
+    })
+}
+
+/// Source: rd_kafka_toppar_producer_serve; observed with librdkafka 2.17.0.
+pub(crate) fn long_socket_timeout(settings: &Settings) -> Option<&'static str> {
+    let config = producer_config(settings);
+    (config.is_librdkafka() && config.enable_idempotence && config.socket_timeout.0 > 25_000).then_some(
+        "Under heavy traffic, an idempotent librdkafka can stay with an isolated leader until sends fail. It leaves \
+         sooner with socket.timeout.ms=25000.",
+    )
 }

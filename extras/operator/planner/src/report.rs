@@ -45,7 +45,7 @@ pub struct Request {
     pub client: String,
     #[serde(flatten)]
     pub facts: FactFlags,
-    /// An assurance that assumes a fact gets the status of "unknown", and a restart waits for every other replica.
+    /// An assurance that assumes a fact, or takes it from a file, gets the status of "unknown", and a restart waits for every other replica.
     pub strict: bool,
     pub json: bool,
     pub full: bool,
@@ -122,6 +122,16 @@ fn parse_targets(values: &[String], planner: &Planner) -> Result<Target, String>
             Ok(Target::Brokers(members.collect::<Result<Vec<_>, _>>()?.concat()))
         }
     }
+}
+
+/// A file also supplies what the table lacks, such as racks and versions. So Kafka's output has to pass by itself.
+fn objection_without_files(text: &str, choices: &Choices, question: &Question) -> Option<String> {
+    let planner = paste::without_files(text).and_then(|printed| Planner::new(&printed, choices));
+    let reason = match planner.and_then(|planner| Planner { is_strict: true, ..planner }.answer(question)) {
+        Ok(answer) if answer.outcome == Outcome::Ok => basis::strict_objection(&answer.facts)?,
+        other => other.map_or_else(|error| error, |answer| answer.to_string()),
+    };
+    Some(format!("--strict doesn't accept what only a file shows. Without the files: {}", reason.trim_end()))
 }
 
 /// An answer as one of many. It has all of its steps or none, because the rest of a plan can do harm without them.
@@ -207,8 +217,12 @@ impl Request {
             // Only a single question has a status: 0 for "yes", 1 for "no", 3 for "unknown".
             status = match answer.outcome {
                 _ if asked.is_empty() => 0,
+                Outcome::Ok if !self.strict => 0,
                 Outcome::Ok => {
-                    objection = basis::strict_objection(&answer.facts).filter(|_| self.strict);
+                    objection = basis::strict_objection(&answer.facts);
+                    if objection.is_none() && layout.has_files && layout.has_output {
+                        objection = objection_without_files(text, &choices, question);
+                    }
                     if objection.is_some() { UNKNOWN } else { 0 }
                 }
                 Outcome::Harmful => 1,

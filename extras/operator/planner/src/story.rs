@@ -271,15 +271,15 @@ fn facts_without_a_command(layout: &Layout) -> String {
             _ if layout.set_in_vain.contains_key(fact) || layout.unseen.contains_key(fact) => "unknown",
             Origin::Assumed if *fact == Fact::Storage && layout.value(*fact) == EPHEMERAL => EPHEMERAL,
             Origin::Assumed | Origin::Tried => "assumed",
+            Origin::Read if layout.basis[fact].from_file && layout.value(*fact) != EPHEMERAL => FROM_A_FILE,
             Origin::Read | Origin::Chosen if *fact == Fact::Storage => layout.value(*fact),
-            Origin::Read if layout.from_files.contains(fact) => FROM_A_FILE,
             Origin::Read | Origin::Chosen => return None,
         };
         Some(format!(" {}={state}", fact.flag()))
     };
     let flaw = layout.gaps.iter().any(|gap| gap.is_flaw()).then(|| format!(" {FLAWED}"));
     let words = DECIDING_FACTS.iter().chain([&Fact::UnreadLines]).filter_map(word);
-    let of_other_facts = OTHER_FACTS.iter().filter_map(word).filter(|word| word.ends_with("=unknown"));
+    let of_other_facts = OTHER_FACTS.iter().filter_map(word).filter(|word| !word.ends_with("=assumed"));
     words.chain(of_other_facts).chain(flaw).collect()
 }
 

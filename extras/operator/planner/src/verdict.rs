@@ -79,6 +79,9 @@ impl Planner {
         self.limit_to_settings(question, &mut answer);
         self.limit_to_file(question, &mut answer);
         self.state_assumptions(question, &mut answer);
+        if *question == Question::WeakSpots {
+            self.remark_on_producer(&mut answer)?;
+        }
         answer.add_weak_spots_to_reason();
         answer.findings.iter_mut().for_each(|finding| finding.partitions.sort_by_key(|name| is_internal(name)));
         let played = scenes.iter().flat_map(Scene::partitions).copied();

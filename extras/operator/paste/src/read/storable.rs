@@ -42,8 +42,7 @@ struct Bisection<'a> {
 /// The text with a placeholder for whatever wasn't understood. It gets the same answers, and every line keeps its number
 /// and its indentation. `None` if the text can't be read, or is too intricate to reduce in time.
 pub fn storable(input: &str) -> Option<String> {
-    let files = files::split(input).into_iter();
-    let text = String::from_iter(files.flat_map(|(heading, text)| [heading.into(), prepare_file(text)]));
+    let text = prepared(input);
     let (lines, reader) = (numbered_lines(&text), Reader::of(&text).ok()?);
     let candidates = line_masks(&text, &lines, &reader);
     if candidates.is_empty() {
@@ -67,6 +66,18 @@ pub fn storable(input: &str) -> Option<String> {
     bisection.try_masks(&Vec::from_iter(needed_words.map(|word| Mask { text: ANY_WORD, ..word })))?;
     let result = masked(&text, &bisection.accepted[omitted_count..]);
     (essentials(read(&result).ok()?) == essentials(reader.facts)).then_some(result)
+}
+
+/// The text with a blank line for each line of its configuration files.
+pub fn without_files(input: &str) -> Result<String, String> {
+    let text = prepared(input);
+    let written = BTreeSet::from_iter(Reader::of(&text)?.written_lines);
+    let lines = numbered_lines(&text).into_iter().filter(|(number, _)| written.contains(number));
+    Ok(masked(&text, &Vec::from_iter(lines.map(|(_, range)| Mask { range, text: "" }))))
+}
+
+fn prepared(input: &str) -> String {
+    files::split(input).into_iter().flat_map(|(heading, text)| [heading.into(), prepare_file(text)]).collect()
 }
 
 impl Bisection<'_> {

@@ -1,7 +1,7 @@
 //! Decides the value of each deciding fact, and where it comes from.
 //!
 //! Of several values, the least safe counts, whether the text or the user gave it. A line that mentions a fact without
-//! a value makes it unknown, unless the user supplies the value. A hint counts as assumed until the user confirms it.
+//! a value makes it unknown, unless the user supplies the value. The user's value also replaces a safe one from a file.
 
 use std::collections::BTreeMap;
 
@@ -26,11 +26,11 @@ impl Resolver<'_> {
                 .filter(|basis| basis.value == "true")
                 .map(|basis| (UNCLEAN_ELECTION.into(), basis.value.clone())),
         );
-        // The user's value for unclean election replaces a topic's hint that it is off.
+        // The user's value for unclean election replaces a file's word that it is off for a topic.
         for topic in &mut self.layout.topics {
             let line = self.facts.topics.get(&topic.name).and_then(|topic| topic.lines.get(&Fact::UncleanElection));
-            let is_hint = line.is_some_and(|line| self.facts.hints.contains(&(Fact::UncleanElection, *line)));
-            if is_hint && self.chosen.get(&Fact::UncleanElection).is_some_and(|chosen| chosen == "true") {
+            let is_written = line.is_some_and(|line| self.facts.file_lines.contains(line));
+            if is_written && self.chosen.get(&Fact::UncleanElection).is_some_and(|chosen| chosen == "true") {
                 topic.settings.remove(UNCLEAN_ELECTION);
             }
         }
@@ -82,7 +82,11 @@ impl Resolver<'_> {
             self.layout.volatility = Some(Volatility::EphemeralVolume);
         } else if let Some((volatility, line)) = self.facts.volatile_logs.filter(|(it, _)| !is_overruled(*it)) {
             let origin = if volatility.may_be_mistaken() { Origin::Assumed } else { Origin::Read };
-            self.decide(Basis { origin, ..Basis::read(fact, EPHEMERAL, line) });
+            self.decide(Basis {
+                origin,
+                from_file: self.facts.has_written_settings,
+                ..Basis::read(fact, EPHEMERAL, line)
+            });
             self.layout.volatility = Some(volatility);
             if volatility != Volatility::TemporaryFolder {
                 self.layout.stray_logs.clone_from(&self.facts.stray_logs);
@@ -98,15 +102,18 @@ impl Resolver<'_> {
     pub(super) fn in_line(&self, fact: Fact, value: impl ToString, line: usize) -> Basis {
         let is_hint =
             self.facts.hints.contains(&(fact, line)) || !fact.belongs_to_topics() && self.facts.assumed.contains(&fact);
-        Basis { origin: if is_hint { Origin::Assumed } else { Origin::Read }, ..Basis::read(fact, value, line) }
+        let from_file = self.facts.file_lines.contains(&line) || self.facts.imported_from_files.contains(&fact);
+        Basis {
+            origin: if is_hint { Origin::Assumed } else { Origin::Read },
+            from_file,
+            ..Basis::read(fact, value, line)
+        }
     }
 
-    /// Like `in_line`, but the user's value replaces a hint or what an unseen file may override, unless that would hide a
-    /// warning.
+    /// Like `in_line`, but the user's value replaces a hint or a file's value, unless that would hide a warning.
     pub(super) fn stated_or_confirmed(&self, fact: Fact, value: impl ToString, line: usize) -> Basis {
         let stated = self.in_line(fact, value, line);
-        let is_open =
-            stated.is_hint() || self.facts.unseen.contains_key(&fact) && self.facts.file_lines.contains(&line);
+        let is_open = stated.is_hint() || stated.from_file;
         let replaces = |chosen: &Basis| is_open && (fact.is_safe(&stated.value) || chosen.value == stated.value);
         self.chosen_basis(fact).filter(replaces).unwrap_or(stated)
     }
@@ -136,16 +143,7 @@ impl Resolver<'_> {
         if self.chosen.contains_key(&fact) { None } else { self.facts.unsettled_line(fact) }
     }
 
-    /// Whether someone has written the value into a file, and Kafka's output doesn't confirm it.
-    fn is_from_a_file(&self, basis: &Basis) -> bool {
-        let is_written = basis.line.is_some_and(|line| self.facts.file_lines.contains(&line));
-        is_written || basis.origin != Origin::Chosen && self.facts.imported_from_files.contains(&basis.fact)
-    }
-
     pub(super) fn decide(&mut self, basis: Basis) {
-        if self.is_from_a_file(&basis) {
-            self.layout.from_files.insert(basis.fact);
-        }
         self.layout.basis.insert(basis.fact, basis);
     }
 
@@ -204,7 +202,7 @@ impl Resolver<'_> {
                 let minimum_line = facts.and_then(|facts| facts.lines.get(&Fact::MinIsr).copied());
                 let header = if self.facts.listing.is_story { header.or(minimum_line) } else { header };
                 let defaults =
-                    header.map(|line| Basis::read(fact, false, line)).into_iter().chain(default_unclean.cloned());
+                    header.map(|line| self.in_line(fact, false, line)).into_iter().chain(default_unclean.cloned());
                 let default = weakest(fact.key(), defaults, |basis| &basis.value);
                 own.or(default).unwrap_or(Basis::supplied(fact, false, Origin::Assumed))
             }
@@ -216,8 +214,8 @@ impl Resolver<'_> {
         let topics = &self.layout.topics;
         let all = Vec::from_iter(topics.iter().map(|topic| self.basis_of_topic(fact, topic, default_unclean)));
         let Some(mut row) = all.iter().min_by_key(|basis| fact.safety(&basis.value)).cloned() else { return };
-        if all.iter().any(|basis| self.is_from_a_file(basis)) {
-            self.layout.from_files.insert(fact);
+        if let Some(written) = all.iter().find(|basis| basis.from_file && !row.from_file) {
+            (row.from_file, row.line) = (true, written.line);
         }
         let highest = match fact {
             Fact::MinIsr => topics.iter().map(|topic| *topic.possible_min_isr.end()).max(),

@@ -27,10 +27,7 @@ impl Resolver<'_> {
             (value..=value, basis)
         };
         let supplied = |value: usize, origin| (value..=value, Basis::supplied(Fact::MinIsr, value, origin));
-        let tried = |range: RangeInclusive<usize>| {
-            let basis = Basis::supplied(Fact::MinIsr, range.start(), Origin::Tried);
-            (range, basis)
-        };
+
         if let Some(value) = self.choices.topic_min_isr.get(name) {
             return supplied((*value).max(1), Origin::Chosen);
         }
@@ -53,8 +50,8 @@ impl Resolver<'_> {
         let is_full = topic.partition_count.is_some() && self.facts.version != Version::Before3_7 && lower_bound == 1;
         let header = topic.configs_line.filter(|_| is_full);
         let default_line = self.facts.sources.get(MIN_ISR).map_or(0, |(_, line)| *line);
-        let is_refuted = self.is_overruled(Fact::MinIsr)
-            || header.is_some() && self.facts.hints.contains(&(Fact::MinIsr, default_line));
+        let from_file = self.facts.file_lines.contains(&default_line);
+        let is_refuted = self.is_overruled(Fact::MinIsr) || header.is_some() && from_file;
         // The brokers' defaults from the source with the highest precedence.
         let defaults = self.facts.default_min_isr.last_key_value().map(|(_, values)| values).filter(|_| !is_refuted);
         if let Some((&lowest, &highest)) = defaults.and_then(|values| values.first().zip(values.last())) {
@@ -82,7 +79,7 @@ impl Resolver<'_> {
                 name,
                 "the brokers have different defaults for min.insync.replicas. Each value is tried.",
             );
-            return tried(lowest..=highest);
+            return (lowest..=highest, Basis { from_file, ..Basis::supplied(Fact::MinIsr, lowest, Origin::Tried) });
         }
         if let Some(statement) = self.stated_for_examples(Fact::MinIsr) {
             return read(self, Fact::MinIsr.safety(&statement.value), statement.line);
@@ -110,6 +107,7 @@ impl Resolver<'_> {
         self.layout.min_isr_unknown = true;
         self.remark(Missing, name, "no min.insync.replicas. Every possible value is tried.");
         let copies = partitions.iter().map(|partition| partition.replicas.len());
-        tried(lower_bound..=copies.fold(lower_bound.max(MIN_UPPER_BOUND), usize::max))
+        let highest = copies.fold(lower_bound.max(MIN_UPPER_BOUND), usize::max);
+        (lower_bound..=highest, Basis::supplied(Fact::MinIsr, lower_bound, Origin::Tried))
     }
 }

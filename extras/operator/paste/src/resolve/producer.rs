@@ -21,8 +21,9 @@ impl Resolver<'_> {
         let idempotence = self.given(Fact::Idempotence);
         // Every library either sets acks=all for an idempotent producer, or refuses to start with another value. A
         // framework's default is such another value.
-        let implies_acks =
-            |basis: &Basis| basis.value == "true" && basis.line.is_some() && !self.facts.has_default_acks;
+        let implies_acks = |basis: &Basis| {
+            basis.value == "true" && self.facts.stated(basis.fact).is_some() && !self.facts.has_default_acks
+        };
         let implied = idempotence.clone().filter(implies_acks);
         let implied = implied.map(|basis| Basis { fact: Fact::Acks, value: "all".into(), ..basis });
         let mut acks =

@@ -94,12 +94,17 @@ impl Resolver<'_> {
             *quorum = made_up(if combined { count } else { 0 }, count);
             return chosen;
         }
-        // The flag replaces a hint, unless that would hide a quorum without a voter to spare.
+        // The flag replaces a file's voters, unless that would hide a quorum without a voter to spare.
+        let flag = self.chosen.get(&fact).map(String::as_str);
         let stands =
-            |basis: &Basis, voters: usize| !(basis.is_hint() && voters >= 3 && self.chosen.contains_key(&fact));
+            |basis: &Basis, voters: usize| !((basis.is_hint() || basis.from_file) && voters >= 3 && flag.is_some());
         let listed = self.in_line(fact, "", quorum.line);
         if !quorum.voters.is_empty() && stands(&listed, quorum.voters.len()) {
             return listed;
+        }
+        if flag == Some(SEPARATE) && !quorum.voters.is_empty() && !quorum.voters.iter().any(|id| self.ids.contains(id))
+        {
+            return chosen;
         }
         let Deployment { combined_controllers: combined, separate_controllers: separate, controllers_line, .. } =
             self.facts.deployment;
@@ -112,7 +117,7 @@ impl Resolver<'_> {
             *quorum = made_up(combined, all);
             return counted;
         }
-        match self.chosen.get(&fact).map(String::as_str) {
+        match flag {
             _ if combined == 0 && separate > 0 => return counted,
             Some(COMBINED) => *quorum = running(self.ids.iter().copied().collect()),
             Some(ids) => *quorum = running(voter_ids(ids).unwrap_or_default()),

@@ -37,7 +37,7 @@ impl Resolver<'_> {
     fn can_be_changed(&self, basis: &Basis) -> bool {
         let (fact, describes) = (basis.fact, self.layout.describes);
         let is_unconfirmed = match basis.origin {
-            Origin::Read => self.layout.from_files.contains(&fact),
+            Origin::Read => basis.from_file,
             Origin::Assumed => true,
             Origin::Chosen | Origin::Tried | Origin::Unknown => false,
         };

@@ -5,14 +5,14 @@ use paste::delivery::{REQUEST_TIMEOUT, RETRIES};
 use paste::facts::{ACKS, IDEMPOTENCE};
 use paste::layout::Layout;
 use paste::notation::Definition;
-use scenario::delivery::FailureTimers;
+use scenario::delivery::{FailureTimers, Shortfall};
 
 use crate::Planner;
-use crate::answer::{Severity, WeakSpot};
+use crate::answer::{Answer, Severity, Tone, WeakSpot};
 use crate::instruction::for_producers;
 use crate::loss::change::{Form, SettingChange};
 use crate::loss::recommendation::Weakness;
-use crate::producer::{producer_config, producer_settings};
+use crate::producer::{long_socket_timeout, producer_config, producer_settings, short_timeout};
 use crate::settings::process_configs;
 
 impl Planner {
@@ -26,17 +26,33 @@ impl Planner {
         for_producers(ACKS, "all", &self.layout.notations.for_producers(ACKS, "all", self.layout.library()))
     }
 
+    fn shortfall(&self) -> Result<Shortfall, String> {
+        let (broker, controller) = process_configs(&self.layout);
+        self.probes.shortfall(
+            &producer_config(&producer_settings(&self.layout)),
+            self.layout.library().retry_budget().is_some(),
+            FailureTimers::new(&broker, &controller),
+        )
+    }
+
+    /// Adds what is worth knowing about the producer, but is no weak spot.
+    pub(crate) fn remark_on_producer(&self, answer: &mut Answer) -> Result<(), String> {
+        let (settings, library) = (producer_settings(&self.layout), self.layout.library());
+        if let Some(remark) = short_timeout(&settings, Some(library), self.shortfall()?) {
+            answer.tone = answer.tone.max(Tone::Warning);
+            answer.add_sentence(remark);
+        }
+        long_socket_timeout(&settings).into_iter().for_each(|remark| answer.add_sentence(remark));
+        if !library.is_simulated() {
+            answer.add_sentence(format!("The producer uses {}, which wasn't simulated.", library.title));
+        }
+        Ok(())
+    }
+
     /// Those with a change are the ones that *Check* finds too.
     pub(super) fn weak_producer(&self) -> Result<Vec<WeakSpot>, String> {
-        let (layout, library) = (&self.layout, self.layout.library());
-        let (broker, controller) = process_configs(layout);
-        let shortfall = self.probes.shortfall(
-            &producer_config(&producer_settings(layout)),
-            library.retry_budget().is_some(),
-            FailureTimers::new(&broker, &controller),
-        )?;
-        let changes =
-            Form::of(layout, Definition::default()).producer_changes(self.weak_acks().is_some(), shortfall, library);
+        let (layout, form) = (&self.layout, Form::of(&self.layout, Definition::default()));
+        let changes = form.producer_changes(self.weak_acks().is_some(), self.shortfall()?, layout.library());
         Ok(changes.iter().map(|change| self.weak_spot_behind(change)).chain(lack_of_idempotence(layout)).collect())
     }
 

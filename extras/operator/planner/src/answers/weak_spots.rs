@@ -158,9 +158,7 @@ impl Planner {
         let notes = self.layout.notes.iter().filter(|note| note.about == About::Weakest && !spots.is_empty());
         notes.for_each(|note| answer.add_sentence(format!("See {}", note.text)));
         answer.weak_spots = spots;
-        if !self.layout.library().is_simulated() {
-            answer.add_sentence(format!("The producer uses {}, which wasn't simulated.", self.layout.library().title));
-        }
+
         let rack_doubt = self.rack_doubt(cluster.partitions(), "have");
         self.warn_of_advised_placement(&mut answer, cluster, &plan)?;
         Ok(Draft { plan: Some(plan), rack_doubt, ..Draft::new(answer) })

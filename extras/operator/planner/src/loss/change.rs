@@ -56,7 +56,7 @@ pub(crate) struct Form {
     pub definition: Definition,
     notations: Rc<Notations>,
     /// `None` without a paste. The producer is then one of the engine's.
-    library: Option<&'static Library>,
+    pub library: Option<&'static Library>,
 }
 
 impl Form {

@@ -63,7 +63,7 @@ pub(super) struct Configuration {
     /// Kafka's safety rules that the story has switched off.
     rules_off: Vec<Rule>,
     /// Each producer's name and settings.
-    producers: Vec<(String, Settings)>,
+    pub producers: Vec<(String, Settings)>,
     /// The producer stands in for a library that spends a retry on each refused connection.
     pub retries_each_connection: bool,
     pub probes: Rc<Probes>,

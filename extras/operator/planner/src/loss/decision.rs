@@ -43,6 +43,8 @@ pub struct Decision {
     pub writes_stop_with: (usize, usize),
     /// How many brokers the input shows, if it shows any.
     pub brokers: Option<usize>,
+    /// The delivery timeout is long enough, but below the default. One of the `warnings` says so.
+    pub has_short_timeout: bool,
     /// Strimzi runs the brokers, so its resources say what storage they get.
     pub is_strimzi: bool,
     /// The producer's library, if another stood in for it.
@@ -149,6 +151,7 @@ impl LossSearch {
             remaining: Incident::BEYOND_SETTINGS.into_iter().filter(still_loses).collect(),
             writes_stop_with: (stops_now, stops_then),
             brokers: reading.brokers,
+            has_short_timeout: reading.has_short_timeout,
             is_strimzi: reading.is_strimzi,
             unsimulated_client: reading.unsimulated_client,
             spoilers: self.spoilers.clone(),

@@ -69,10 +69,7 @@ impl Proposal {
             (layout.volatility, layout.stray_logs) = (None, None);
         }
         if layout.topics.iter().all(|topic| is_covered(topic) || topic.name.starts_with("__")) {
-            layout.basis.insert(
-                fact,
-                Basis { fact, value: self.value.clone(), origin: Origin::Chosen, line: None, in_file: None },
-            );
+            layout.basis.insert(fact, Basis::supplied(fact, &self.value, Origin::Chosen));
             layout.set_in_vain.remove(&fact);
         }
     }

@@ -8,9 +8,11 @@ use paste::words::{agree, list};
 
 use super::configuration::MAIN_SETTINGS;
 use super::recommendation::Weakness;
+use super::trial::Case;
 use super::{DECIDING_FACTS, LossRequest, OTHER_FACTS};
 use crate::answer::Hint;
 use crate::answers::{hazards, weak_spots_outside_the_search};
+use crate::producer::{long_socket_timeout, short_timeout};
 use crate::settings::ZOOKEEPER_CAVEAT;
 use crate::{basis, confirmation};
 
@@ -43,6 +45,7 @@ pub(super) struct Reading {
     pub unsimulated_client: Option<&'static str>,
     /// The sender of a link had to change a setting that the link may lack.
     pub is_spoiled_for_sender: bool,
+    pub has_short_timeout: bool,
 }
 
 impl Reading {
@@ -58,8 +61,7 @@ impl Reading {
         for basis in &mut self.facts {
             match (basis.origin, &request.acks) {
                 (_, Some(acks)) if basis.fact == Fact::Acks => {
-                    (basis.value, basis.origin) = (acks.clone(), Origin::Chosen);
-                    (basis.line, basis.in_file) = (None, None);
+                    *basis = Basis::supplied(Fact::Acks, acks, Origin::Chosen)
                 }
                 // The search takes the lowest possible value.
                 (Origin::Tried, _) => {
@@ -85,6 +87,10 @@ impl Reading {
         let main = Vec::from_iter(self.facts.iter().filter(is_main).cloned());
         (self.rests_on, self.confirmations) =
             (confirmation::rests_on(layout, &main), confirmation::checks(layout, &main));
+        // Proposing a change to a file confirms nothing either.
+        if !request.proposals.is_empty() && !layout.has_output {
+            self.rests_on = RestsOn::File;
+        }
         self.unsimulated_client = Some(layout.library()).filter(|it| !it.is_simulated()).map(|it| it.title);
         (self.volatility, self.stray_logs) = (layout.volatility, layout.stray_logs.clone());
         self.other_weak_spots = hazards::beside_the_partitions(layout).iter().map(ToString::to_string).collect();
@@ -103,6 +109,14 @@ impl Reading {
         self.is_inconclusive = basis::request(layout, &self.facts).is_some() || self.has_flaw;
         self.warnings.extend(basis::request(layout, &self.all_facts));
         self.warnings.extend(basis::request_for_limits(layout));
+    }
+
+    pub fn remark_on_producer(&mut self, Case { configuration, shortfall, .. }: &Case) {
+        let Some((form, (_, settings))) = configuration.as_ref().map(|it| (&it.form, &it.producers[0])) else { return };
+        let timeout = short_timeout(settings, form.library, *shortfall);
+        self.has_short_timeout |= timeout.is_some();
+        let remarks = timeout.into_iter().chain(long_socket_timeout(settings).map(String::from));
+        self.warnings.extend(Vec::from_iter(remarks.filter(|remark| !self.warnings.contains(remark))));
     }
 
     /// Takes what the story of `highwater import` says about the paste behind it. Any other story says nothing.
@@ -136,11 +150,7 @@ impl Reading {
         match finding {
             "change" => self.is_spoiled_for_sender = true,
             "weak-spot" => self.other_weak_spots.push(format!("The sender's input has another weak spot. {lacked}")),
-            "file" => {
-                self.rests_on = RestsOn::File;
-                self.warnings
-                    .push("The sender took these settings from a file, and not from the running system.".into());
-            }
+            "paste" | "file" => self.rests_on = RestsOn::File,
             // The doubt is about the values that the reader is asked for.
             "doubt" if self.assumed.is_empty() => {}
             _ => self.doubts.push(format!("A line of the sender's input leaves a value open. {lacked}")),

@@ -291,8 +291,8 @@ fn add_trials(
 }
 
 /// acks and min ISR, and the other settings that decide about a loss unless they have their defaults. The
-/// producer's retries and its delivery timeout are listed only if they are too low, and then with the time for
-/// which it waits for a response.
+/// producer's retries and its delivery timeout are listed only if they are too low or below the default, and then
+/// with the time for which it waits for a response.
 fn relevant_settings(
     cluster: &Cluster,
     partition: TopicPartition,
@@ -303,9 +303,10 @@ fn relevant_settings(
     let topic = image.topic_config(partition.topic);
     let is_older = cluster.rules.version < KafkaVersion::default();
     let defaults = ProducerConfig::of_client(producer.client);
+    let is_short = shortfall.delivery_timeout.is_some() || producer.delivery_timeout < defaults.delivery_timeout;
     let wait = |name| {
         let value = producer.get(name).filter(|value| defaults.get(name).as_ref() != Some(value));
-        value.filter(|_| shortfall != Shortfall::default()).map(|value| format!("{name}={value}"))
+        value.filter(|_| is_short || shortfall != Shortfall::default()).map(|value| format!("{name}={value}"))
     };
     let settings = [
         producer.get("acks").map(|acks| format!("acks={acks}")),
@@ -314,7 +315,7 @@ fn relevant_settings(
         (topic.flush_messages < i64::MAX).then(|| format!("{FLUSH_MESSAGES}={}", topic.flush_messages)),
         topic.get(MAX_MESSAGE_BYTES).filter(|it| may_reject_records(it)).map(|it| format!("{MAX_MESSAGE_BYTES}={it}")),
         shortfall.retries.map(|_| format!("{RETRIES}={}", producer.retries)),
-        shortfall.delivery_timeout.map(|_| format!("{DELIVERY_TIMEOUT}={}", producer.delivery_timeout.0)),
+        is_short.then(|| format!("{DELIVERY_TIMEOUT}={}", producer.delivery_timeout.0)),
         wait(REQUEST_TIMEOUT),
         wait(SOCKET_TIMEOUT),
         (!image.elr_enabled() && !is_older).then(|| format!("{ELR_FEATURE}=0")),

@@ -10,14 +10,16 @@ use paste::words::list;
 
 use crate::answer::{Answer, Fault, Hint, Outcome, Question};
 use crate::answers::hazards::zookeeper_doubt;
-use crate::confirmation::{self, NO_PROBLEM_IN_FILE, WHY_CONFIRM};
+use crate::confirmation::{self, WHY_CONFIRM};
 use crate::{Planner, basis};
 
 impl Planner {
     /// The table under the answer. `nodes` are those that the question is about.
     pub(super) fn table(&self, question: &Question, nodes: &[i32]) -> Vec<Basis> {
         let facts: &[Fact] = match question {
-            _ if self.are_separate_controllers(nodes) => &[],
+            _ if *question == Question::Controllers || self.are_separate_controllers(nodes) => {
+                if self.layout.basis.get(&Controllers).is_some_and(|it| it.from_file) { &[Controllers] } else { &[] }
+            }
             Question::Controllers | Question::Lag { .. } => &[],
             Question::Health | Question::Reassignment => &[Copies, MinIsr],
             // Whoever sets a topic's fact on a producer relies on it.
@@ -64,8 +66,10 @@ impl Planner {
         if (question, answer.outcome, answer.rests_on) != (&Question::WeakSpots, Outcome::Ok, RestsOn::File) {
             return;
         }
-        answer.verdict = NO_PROBLEM_IN_FILE.into();
-        answer.add_sentence(format!("The table lists what was checked. {WHY_CONFIRM}"));
+        if self.layout.describes != Describes::State {
+            answer.verdict = "None in the settings below, but they are not confirmed.".into();
+            answer.reason = WHY_CONFIRM.into();
+        }
         for Hint { text, command } in confirmation::checks(&self.layout, &answer.facts) {
             if !answer.steps.iter().flat_map(|step| &step.command).any(|known| known.lines().any(|it| it == command)) {
                 answer.lookup(text, Some(command).filter(|command| !command.is_empty()));
