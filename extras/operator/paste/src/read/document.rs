@@ -144,6 +144,7 @@ fn indents(lines: &[Line]) -> Vec<usize> {
 /// `None`, and the lines stay as they are, unless they are a configuration file.
 fn take_document(lines: &mut [Line], budget: &mut usize, files: &Files) -> Result<Option<Document>, String> {
     let (mut is_left, indents) = (block_lines(lines), indents(lines));
+    let has_block = is_left.contains(&true);
     let (first, mut retried_bytes, mut skipped_line) = (lines[0].number, 0, None);
     for _ in 0..=MAX_SKIPPED_LINES {
         let mut text = String::new();
@@ -162,7 +163,7 @@ fn take_document(lines: &mut [Line], budget: &mut usize, files: &Files) -> Resul
         }
         let mut remaining = *budget;
         match yaml::parse(&text, |index| lines.get(index).map_or(first, |line| line.number), &mut remaining) {
-            Ok(root) if is_configuration(&root, text.starts_with('{')) => {
+            Ok(root) if is_configuration(&root, text.starts_with('{'), has_block) => {
                 *budget = remaining;
                 for (line, is_left) in lines.iter_mut().zip(is_left) {
                     line.is_in_document = true;
@@ -208,8 +209,8 @@ pub(super) fn too_deep(line: usize, files: &Files) -> String {
 }
 
 /// One or two flat lines may be anything with a colon, and a list of partitions has its own readers.
-fn is_configuration(root: &Node, is_json: bool) -> bool {
-    let is_nested = root.children().any(|child| !child.is_text());
+fn is_configuration(root: &Node, is_json: bool, has_block: bool) -> bool {
+    let is_nested = has_block || root.children().any(|child| !child.is_text());
     // An initialiser or a block of C# is a valid map too, with assignments for keys.
     let is_code = is_json && root.entries().iter().any(|(key, _)| key.text().contains('='));
     (is_json || is_nested || root.entries().len() > 2) && !is_code && !lists_partitions(root)

@@ -1,5 +1,5 @@
-//! Finds the files that Compose, Helm or Kustomize would merge. Their rules aren't modelled, so the answer is "Unknown",
-//! and asks for the merged file.
+//! One deployment is judged at a time. The rules by which Compose, Helm and Kustomize merge files aren't modelled, so a
+//! second definition gets "Unknown" and a request for the merged file. So does a second cluster, whatever its size.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,23 +7,26 @@ use super::Reader;
 use super::compose::source_and_target;
 use super::container::Container;
 use super::document::Document;
+use super::mention::squeeze;
 use super::yaml::Node;
 use super::zookeeper::is_zookeeper_image;
-use crate::basis::SAFE_COPIES;
 
 /// The keys of a service that decide what it runs, with which settings, and where its logs are.
 const DECIDING_KEYS: &str =
     "image build environment envfile extends command entrypoint volumes volumesfrom tmpfs configs secrets";
 
+/// Values with one of these keys can override a chart's, even if they are too short to pass for a chart themselves.
+const CHART_SECTIONS: [&str; 6] =
+    ["controller", "broker", "extraconfig", "overrideconfiguration", "configurationoverrides", "persistence"];
+
 #[derive(Default)]
 pub(super) struct Merges {
     /// The services that aren't read, because the text doesn't show what the merge makes of them.
     pub services: BTreeSet<String>,
-    /// For each resource or chart: how often it is defined, and a line that gives it too few nodes.
-    workloads: BTreeMap<String, (usize, Option<usize>)>,
-    /// The clusters that the workloads belong to, as far as their kinds and names tell, and the first such line of any.
-    clusters: BTreeSet<String>,
-    low_count: Option<usize>,
+    /// For each resource or chart: the namespace of its last definition, and whether any of them runs nodes.
+    definitions: BTreeMap<String, (Option<String>, bool)>,
+    /// What a cluster has only one of, such as a namespace, with the first values found.
+    traits: BTreeMap<String, Vec<String>>,
 }
 
 /// The entries under this key of a Compose file. Two files that were pasted in a row have the key twice.
@@ -77,33 +80,68 @@ impl Reader {
         self.facts.merge = Some((line, "docker compose config"));
     }
 
-    /// For a service, a resource or a chart's values that run nodes. The nodes of all of them are added up, so a low count
-    /// would get lost if another workload replaces it, or is no part of its cluster.
-    pub(super) fn note_workload(&mut self, node: &Node, is_service: bool) {
-        let has_combined_nodes =
-            node.get("controller").is_some() && node.text_at("controller.controlleronly") != "true";
-        let paths = ["spec.replicas", "spec.kafka.replicas", "replicacount", "replicas", "controller.replicacount"];
-        let paths = paths.into_iter().chain((!has_combined_nodes).then_some("broker.replicacount"));
-        let is_low = |count: &&Node| count.text().parse().is_ok_and(|count| (1..SAFE_COPIES).contains(&count));
-        let low = paths.filter_map(|path| node.get(path)).find(is_low);
-        let name = [node.text_at("kind"), node.text_at("metadata.namespace"), node.text_at("metadata.name")].join("/");
-        let (definitions, line) = self.merges.workloads.entry(name).or_default();
-        (*definitions, *line) = (*definitions + usize::from(!is_service), line.or(low.map(|count| count.line)));
-        if let (2.., Some(line)) = (*definitions, *line) {
-            let command = if node.get("kind").is_some() { "kubectl kustomize" } else { "helm get values" };
+    /// For a resource, or for values that may be a chart's. A patch or an override may not show that it `runs_nodes`.
+    pub(super) fn note_definition(&mut self, node: &Node, path: &[&str], runs_nodes: bool) {
+        let (kind, namespace) = (node.text_at("kind"), node.text_at("metadata.namespace"));
+        if kind.is_empty() && !runs_nodes && node.any_of(&CHART_SECTIONS).is_none() {
+            return;
+        }
+        let name = if kind.is_empty() { path.join(".") } else { format!("{kind}/{}", node.text_at("metadata.name")) };
+        let (earlier, is_workload) = self.merges.definitions.entry(name).or_default();
+        *is_workload |= runs_nodes;
+        let may_be_same = |other: &str| other == namespace || other.is_empty() || namespace.is_empty();
+        let repeated = earlier.replace(namespace.into()).filter(|other| may_be_same(other)).map(|_| node.line);
+        // Two files that were pasted in a row have a key twice.
+        let mut keys = BTreeSet::new();
+        let mut sections = node.entries().iter().filter(|(key, _)| CHART_SECTIONS.contains(&&*squeeze(key.text())));
+        let repeated = repeated.or(sections.find(|(key, _)| !keys.insert(key.text())).map(|(key, _)| key.line));
+        if let Some(line) = repeated.filter(|_| *is_workload) {
+            let command = if kind.is_empty() { "helm get values" } else { "kubectl kustomize" };
             self.facts.merge.get_or_insert((line, command));
         }
-        let cluster = match node.text_at("kind") {
-            _ if is_service => "Compose service",
-            "" => "Helm chart",
-            "Kafka" => node.text_at("metadata.name"),
-            "KafkaNodePool" => self.shown.clusters.first().map_or("", String::as_str),
-            _ => "plain pod",
+    }
+
+    /// For a service, a resource or a chart's values that run nodes. The nodes of all of them are added up.
+    pub(super) fn note_workload(&mut self, node: &Node, path: &[&str], is_service: bool) {
+        let (kind, label) = (node.text_at("kind"), node.text_at("metadata.labels.strimziiocluster"));
+        let is_operated = matches!(kind, "Kafka" | "KRaftController" | "Zookeeper");
+        let manager = match kind {
+            _ if is_service => "Compose".into(),
+            "" => format!("Helm {}", path.join(".")),
+            _ if is_operated || kind == "KafkaNodePool" || !label.is_empty() => "operator".into(),
+            _ => "Kubernetes".to_string(),
         };
-        self.merges.clusters.insert(cluster.into());
-        self.merges.low_count = self.merges.low_count.or(low.map(|count| count.line));
-        if let (2.., Some(line)) = (self.merges.clusters.len(), self.merges.low_count) {
-            self.unreadable_because(line, "the input seems to deploy another cluster too. Paste one at a time.");
+        let traits = [
+            ("manager", &*manager),
+            ("namespace", if kind == "Zookeeper" { "" } else { node.text_at("metadata.namespace") }),
+            (
+                "release",
+                if manager == "Kubernetes" { node.text_at("metadata.labels.appkubernetesioinstance") } else { "" },
+            ),
+            if is_operated { (kind, node.text_at("metadata.name")) } else { ("Kafka", label) },
+            // Strimzi ignores a pool without the label, but an excerpt may leave all labels out.
+            // Source: NodePoolUtils.validateNodePools.
+            (
+                "pools",
+                if kind != "KafkaNodePool" {
+                    ""
+                } else if label.is_empty() {
+                    "unlabelled"
+                } else {
+                    "labelled"
+                },
+            ),
+        ];
+        for (name, value) in traits.into_iter().filter(|(_, value)| !value.is_empty()) {
+            self.note_trait(name, vec![value.into()], node.line);
+        }
+    }
+
+    /// The parts of one cluster have at least one of the `values` in common.
+    pub(super) fn note_trait(&mut self, name: &str, values: Vec<String>, line: usize) {
+        let first = self.merges.traits.entry(name.into()).or_insert_with(|| values.clone());
+        if !values.iter().any(|value| first.contains(value)) {
+            self.unreadable_because(line, "this seems to belong to another cluster, or to none. Paste one at a time.");
         }
     }
 }

@@ -181,6 +181,10 @@ impl Reader {
             // One with a default, or with a port after it, shows how many there are.
             let placeholder = regex!(r"^(?:\$\{?\w+(?::?\?[^}]*)?\}?|\{\{[^}]*\}\})(?:$|/)");
             self.hides_quorum |= placeholder.is_match(values::beginning(&value));
+            if is_in_a_file && !self.is_in_start_up_log && value.contains(':') && !value.contains(['$', '{']) {
+                let servers = values::beginning(&value).split(',').map(|server| server.trim().to_lowercase());
+                self.note_trait(&name, servers.collect(), self.line);
+            }
         }
         // The list need not have every voter, so it proves nothing.
         if name == "controller.quorum.bootstrap.servers"

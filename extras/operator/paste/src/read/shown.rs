@@ -19,8 +19,8 @@ pub(super) struct Shown {
     /// A comment or a command names Bitnami's chart in version 32 or later, which has no `extraConfig`.
     pub names_chart_without_extra_config: bool,
     pub config_maps: BTreeSet<String>,
-    /// The names of Strimzi's Kafka resources.
-    pub clusters: BTreeSet<String>,
+    /// It has the Zookeeper resource of Confluent's operator.
+    pub has_zookeeper: bool,
     /// The roles of Strimzi's node pools.
     pub pooled_roles: BTreeSet<String>,
     /// The values of each setting in those files, in ConfigMaps and in blocks of text.
@@ -60,9 +60,7 @@ impl Shown {
             if resource.text_at("kind") == "KafkaNodePool" {
                 shown.pooled_roles.extend(resource.items_at("spec.roles").map(|role| role.text().to_string()));
             }
-            if resource.text_at("kind") == "Kafka" {
-                shown.clusters.extend(resource.get("metadata.name").map(|name| name.text().into()));
-            }
+            shown.has_zookeeper |= resource.text_at("kind") == "Zookeeper";
             if resource.text_at("kind") == "ConfigMap" {
                 shown.add_config_map(resource);
             }

@@ -35,12 +35,10 @@ impl Reader {
         let key = path.last().map(|key| squeeze(key)).unwrap_or_default();
         let is_service = path.iter().rev().nth(1) == Some(&"services")
             || node.get("environment").is_some() && node.any_of(&["image", "ports", "build"]).is_some();
-        let brokers = match squeeze(node.text_at("kind")).as_str() {
+        let kind = squeeze(node.text_at("kind"));
+        let brokers = match kind.as_str() {
             _ if *outer != Subject::Unknown => return None,
-            "kafkanodepool" => {
-                self.note_cluster_of_pool(node);
-                self.node_pool(node.get("spec")?)
-            }
+            "kafkanodepool" => self.node_pool(node.get("spec")?),
             "kafka" => {
                 let zookeeper = if is_in_kraft_mode(node) { None } else { node.get("spec.zookeeper") };
                 self.facts.uses_zookeeper |= zookeeper.is_some();
@@ -49,12 +47,26 @@ impl Reader {
                 match node.get("spec.kafka") {
                     Some(kafka) => {
                         self.facts.deployment.versions.extend(major_and_minor(kafka.text_at("version")));
-                        self.strimzi_storage(kafka);
-                        self.note_missing_node_pools(kafka);
-                        self.add_brokers(kafka.text_at("replicas").parse().unwrap_or(0));
+                        // With node pools, Strimzi ignores both. Source: KRaftUtils.nodePoolWarnings.
+                        let has_pools = is_in_kraft_mode(node)
+                            || node.text_at("metadata.annotations.strimziionodepools") == "enabled"
+                            || zookeeper.is_none() && !self.shown.pooled_roles.is_empty();
+                        if has_pools || kafka.get("storage").is_none() {
+                            self.note_missing_node_pools(kafka);
+                        }
+                        if !has_pools {
+                            self.strimzi_storage(kafka);
+                            self.add_brokers(kafka.text_at("replicas").parse().unwrap_or(0));
+                        }
+                        self.facts.deployment.manager = Manager::Strimzi;
                         Some(Subject::Brokers(Runner::Strimzi))
                     }
-                    None => Some(self.chart(node.get("spec")?)),
+                    // Confluent's operator also finds a ZooKeeper that the resource doesn't name.
+                    None => {
+                        self.facts.uses_zookeeper |= node.get("spec.dependencies.kraftcontroller").is_none()
+                            && (self.shown.has_zookeeper || node.get("spec.dependencies.zookeeper").is_some());
+                        Some(self.chart(node.get("spec")?))
+                    }
                 }
             }
             // The resources of Confluent for Kubernetes.
@@ -97,11 +109,20 @@ impl Reader {
                         || is_named && node.any_of(&["replicacount", "persistence", "config"]).is_some()
                 };
                 let is_chart = is_sized && (is_named || path.is_empty()) && has_sign();
-                Some(is_chart.then(|| self.chart(node))?)
+                if !is_chart {
+                    (is_named || path.is_empty())
+                        .then(|| self.note_definition(node, path, /* runs_nodes */ false));
+                    return None;
+                }
+                Some(self.chart(node))
             }
         };
-        if brokers.is_some() || node.text_at("kind") == "KafkaNodePool" {
-            self.note_workload(node, is_service);
+        let runs_nodes = brokers.is_some() || matches!(&*kind, "kafkanodepool" | "kraftcontroller" | "zookeeper");
+        if !is_service {
+            self.note_definition(node, path, runs_nodes);
+        }
+        if runs_nodes {
+            self.note_workload(node, path, is_service);
         }
         if brokers == Some(Subject::Brokers(Runner::Strimzi)) {
             self.workload_notations.push(Some(Notation::of("", Syntax::Yaml, EditPosition::KafkaResource)));
@@ -137,14 +158,11 @@ impl Reader {
         })
     }
 
-    /// Without storage of its own, a Kafka resource leaves the nodes to its pools.
     fn note_missing_node_pools(&mut self, kafka: &Node) {
-        if kafka.get("storage").is_none() {
-            let roles = [("broker", Fact::Storage), ("controller", Fact::Controllers)];
-            let missing = roles.into_iter().filter(|(role, _)| !self.shown.pooled_roles.contains(*role));
-            let cause = "this cluster has nodes in a KafkaNodePool that the input doesn't show.";
-            self.facts.cannot_see(missing.map(|(_, fact)| fact), kafka.line, cause);
-        }
+        let roles = [("broker", Fact::Storage), ("controller", Fact::Controllers)];
+        let missing = roles.into_iter().filter(|(role, _)| !self.shown.pooled_roles.contains(*role));
+        let cause = "this cluster has nodes in a KafkaNodePool that the input doesn't show.";
+        self.facts.cannot_see(missing.map(|(_, fact)| fact), kafka.line, cause);
     }
 
     /// Notes from any line that Strimzi runs the brokers: its API group, its operator's log, or its services' names.
@@ -203,15 +221,6 @@ impl Reader {
         if is_class && matches!(subject, Subject::Brokers(_)) && log_directory::is_doubtful_name(value) {
             let cause = "the name of this storage class suggests a disk that doesn't outlast its machine.";
             self.facts.cannot_see([Fact::Storage], self.line, cause);
-        }
-    }
-
-    fn note_cluster_of_pool(&mut self, pool: &Node) {
-        if let Some(label) = pool.get("metadata.labels.strimziiocluster")
-            && !self.shown.clusters.is_empty()
-            && !self.shown.clusters.contains(label.text())
-        {
-            self.unreadable_because(label.line, "this pool belongs to another cluster than the Kafka resource.");
         }
     }
 
