@@ -134,6 +134,8 @@ struct Line {
     has_spread: bool,
     /// It is what is left of a configuration file, so it is no warning if nothing understands it.
     is_in_document: bool,
+    /// A document has taken its text. Each block of text between such lines is a file of its own.
+    ends_block: bool,
     /// Its length before `unwrap` joined further lines to it, if it did.
     unjoined_length: Option<usize>,
     owner: owner::Owner,
@@ -377,7 +379,9 @@ impl Reader {
         for line in lines {
             (self.line, self.owner, self.is_in_document) = (line.number, line.owner, line.is_in_document);
             self.unjoined_length = line.unjoined_length;
-            if line.commented {
+            if line.ends_block {
+                self.end_broker_file();
+            } else if line.commented {
                 self.comment(line);
             } else if line.text.contains(char::is_alphanumeric) {
                 // A line may count as output only because of the next, which `unwrap` has taken for its rest.

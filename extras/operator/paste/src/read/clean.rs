@@ -97,6 +97,7 @@ fn add_lines(lines: &mut Vec<Line>, file: usize, text: &str) {
                 is_continued: !commented && text.ends_with('\\') && ends_with_odd_backslashes(pasted),
                 has_spread: has_spread(pasted),
                 is_in_document: false,
+                ends_block: false,
                 unjoined_length: None,
                 owner: Owner::Any,
             });

@@ -55,7 +55,7 @@ pub(super) fn begins_file(line: &Line) -> bool {
     let names_owner = || phrases!(any_case ["producer", "broker", "server", "topic", "controller"]).any_in(&line.text);
     match line.commented {
         true => line.text.contains(".properties") || is_short(&line.text) && !line.text.contains('=') && names_owner(),
-        false => !line.text.is_empty() && name_of(line).is_none(),
+        false => line.ends_block || !line.text.is_empty() && name_of(line).is_none(),
     }
 }
 

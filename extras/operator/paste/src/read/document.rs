@@ -168,7 +168,7 @@ fn take_document(lines: &mut [Line], budget: &mut usize, files: &Files) -> Resul
                 for (line, is_left) in lines.iter_mut().zip(is_left) {
                     line.is_in_document = true;
                     if !is_left && !line.commented && !line.text.starts_with("{{") {
-                        line.text.clear();
+                        line.ends_block = !std::mem::take(&mut line.text).is_empty() || line.ends_block;
                     }
                 }
                 let syntax = if text.starts_with('{') { Syntax::Json } else { Syntax::Yaml };

@@ -91,6 +91,9 @@ pub(super) fn mark(lines: &mut [Line]) {
     for paragraph in lines.chunk_by_mut(|_, line| is_setting(line) || is_remark(line)) {
         let first = &paragraph[0];
         // Prose, a prompt or a tool's output.
+        if first.ends_block {
+            above = Owner::Any;
+        }
         if paragraph.len() == 1 && !first.commented && !is_property(first) && !first.text.is_empty() {
             above = Owner::Any;
             continue;
