@@ -85,6 +85,11 @@ impl Key {
         Some(Key { name, value, line, file, is_variable, syntax, prefix, parts })
     }
 
+    /// Those of its nested keys.
+    pub fn lines(&self) -> impl Iterator<Item = usize> {
+        self.parts.iter().map(|(_, line)| *line)
+    }
+
     /// How many of its nested keys `other` has too, not counting the last.
     pub fn shared_depth(&self, other: &str) -> usize {
         self.parts.iter().rposition(|(start, _)| other.starts_with(&self.name[..*start])).unwrap_or(0)

@@ -138,6 +138,7 @@ impl Reader {
             if let Some(mention) = mention
                 && !has_switch
                 && value.get("partitions").is_none()
+                && !self.is_own_key(&path.join("."), None, "")
             {
                 self.take(mention, key.text(), None, None, key.text());
             }
@@ -177,7 +178,9 @@ impl Reader {
             }
             Subject::Unknown | Subject::Other => None,
         };
-        if let Some(meant) = spelling::misspelt_name(key, value) {
+        let is_own_key =
+            |reader: &Reader, mention| scope.is_none() && reader.is_own_key(&path.join("."), mention, value);
+        if let Some(meant) = spelling::misspelt_name(key, value).filter(|_| !is_own_key(self, None)) {
             return self.misspelt(key, meant);
         }
         // The shortest name that is a mention, unless the keys above it show that it is another topic's. A key with
@@ -194,6 +197,9 @@ impl Reader {
             Some(Mention { meaning: Meaning::Obscure, .. }) => Mention::of(key),
             other => other,
         };
+        if mention.is_some() && is_own_key(self, mention) {
+            return;
+        }
         // `workload` has judged the volumes and directories, but a broker's storage may be switched off anywhere.
         let is_switch = [EPHEMERAL, "emptyDir"].iter().any(|kind| value.eq_ignore_ascii_case(kind))
             || mention.is_some_and(|found| matches!(found.meaning, Meaning::Persistence | Meaning::Possible));

@@ -114,6 +114,15 @@ pub(super) fn is_label(key: &str) -> bool {
     .any(|end| key.ends_with(end))
 }
 
+/// Whether a key, with those above it, ends with a name that Kafka, a client or a tool has for a fact.
+pub(super) fn is_kafka_name(key: &str) -> bool {
+    const ENDINGS: &str = "acks ackreplicas enableidempotence produceridempotent kafkaidempotent idempotentwrite \
+        transactionalid transactionidprefix mininsyncreplicas uncleanleaderelectionenable replicationfactor topicreplicas logdirs";
+    let key = squeeze(key);
+    let key = key.strip_suffix("config").unwrap_or(&key);
+    ["idempotent", "logdir"].contains(&key) || ENDINGS.split(' ').any(|ending| key.ends_with(ending))
+}
+
 impl Mention {
     pub fn of(name: &str) -> Option<Mention> {
         /// Each rule below needs one of these, so most names are done with after this search.

@@ -41,6 +41,8 @@ pub(super) struct ProducerKeys {
     /// The squeezed name of each channel, and of the one that a line's key is for.
     pub channels: BTreeSet<String>,
     pub channel_of_line: BTreeMap<usize, String>,
+    /// The lines of a framework's files whose keys aren't the framework's.
+    pub application_lines: BTreeSet<usize>,
     /// The libraries that the channels use, each with the line of a channel.
     pub libraries: BTreeMap<&'static str, usize>,
 }
@@ -70,6 +72,19 @@ fn is_safe(key: &Key, setting: &str) -> bool {
     fact_of(setting).is_some_and(|fact| fact.parse(&key.value).is_some_and(|value| fact.is_safe(&value)))
 }
 
+/// A manifest may have a framework's keys too, but is no file of that framework.
+fn application_lines(Keys { all, .. }: &Keys) -> BTreeSet<usize> {
+    let is_shown = |key: &&Key| !key.is_variable && Framework::ALL.iter().any(|it| it.is_shown_by(key));
+    let mut files = BTreeSet::from_iter(all.iter().filter(is_shown).map(|key| key.file));
+    all.iter()
+        .filter(|key| key.name == "kind" || key.name.starts_with("services.") && key.name.ends_with(".image"))
+        .for_each(|key| _ = files.remove(&key.file));
+    let is_owned = |key: &&Key| Framework::ALL.iter().any(|it| it.owns(key));
+    let (owned, others): (Vec<_>, Vec<_>) = all.iter().filter(|key| files.contains(&key.file)).partition(is_owned);
+    let [owned, others] = [owned, others].map(|keys| BTreeSet::from_iter(keys.into_iter().flat_map(Key::lines)));
+    &others - &owned
+}
+
 /// One framework's view of the keys.
 struct Survey<'a> {
     framework: Framework,
@@ -91,6 +106,7 @@ impl ProducerKeys {
         let mut found = ProducerKeys::default();
         let meant = Vec::from_iter(keys.all.iter().filter_map(|key| Some((key, meant_setting(key)?))));
         let used = Framework::ALL.into_iter().filter(|it| keys.all.iter().any(|key| it.is_shown_by(key)));
+        found.application_lines = application_lines(keys);
         for (index, framework) in used.enumerate() {
             let survey = Survey { framework, keys, profiles, channels: channels(framework, &keys.all, profiles) };
             facts.notations.is_producer_wrapped = true;

@@ -7,7 +7,7 @@ use std::borrow::Cow;
 use std::ops::Range;
 
 use super::creation::{NEW_TOPIC, new_topic};
-use super::mention::{CREATE_TOPICS, Meaning, Mention, is_label};
+use super::mention::{CREATE_TOPICS, Meaning, Mention, is_kafka_name, is_label};
 use super::owner::Owner;
 use super::settings::Scope;
 use super::{Reader, assignment, client, internal_topic, log_entry, place, spelling, values};
@@ -153,6 +153,11 @@ impl Reader {
             let rest = text[end..].trim_start_matches(['"', '\'', ']', ' ']);
             let is_assigned_to = rest.starts_with(['=', ':']);
             self.note_client_of(name);
+            let value = rest.get(1..).and_then(values::name).unwrap_or_default();
+            if is_assigned_to && !is_log && self.is_own_key(name, Mention::of(name), value) {
+                is_mentioned = true;
+                continue;
+            }
             if let Some(meant) = is_assigned_to.then(|| spelling::misspelt_name(name, &rest[1..])).flatten() {
                 self.misspelt(&text[start..], meant);
             } else if let Some(acks) = acks_of_constant(name)
@@ -219,6 +224,18 @@ impl Reader {
             is_mentioned = true;
         }
         is_mentioned
+    }
+
+    /// Only the application knows what its own key does. So such a key supplies no safe value, and in a framework's file it
+    /// isn't read at all. Kafka's defaults for the other facts are safe, or no such key replaces them.
+    pub(super) fn is_own_key(&self, key: &str, mention: Option<Mention>, value: &str) -> bool {
+        let is_safe = |it: Mention| match it.fact {
+            Fact::Acks | Fact::Idempotence => it.value(value).is_some_and(|value| it.fact.is_safe(&value)),
+            Fact::MinIsr => it.value(value).is_some_and(|value| value != "1"),
+            _ => false,
+        };
+        (self.producer_keys.application_lines.contains(&self.line) || mention.is_some_and(is_safe))
+            && !is_kafka_name(key)
     }
 
     /// Whether `read_mentions` has no use for a name, whatever follows it.
