@@ -54,6 +54,8 @@ pub struct Facts {
     pub unsettled: BTreeMap<(Fact, usize), String>,
     /// The facts that a line could change in a way that the text doesn't show.
     pub unseen: BTreeMap<Fact, Unseen>,
+    /// Those of them that a source which the text doesn't show may set.
+    pub loaded: BTreeSet<Fact>,
     /// By line, the producer's retries and timeouts that come from a variable or a constant.
     pub open_limits: BTreeMap<usize, &'static str>,
     /// A line that refers to a source which could set the delivery timeout.
@@ -497,6 +499,11 @@ impl Facts {
     /// The first line that mentions the fact without a valid value.
     pub(crate) fn unsettled_line(&self, fact: Fact) -> Option<usize> {
         self.unsettled.range((fact, 0)..=(fact, usize::MAX)).next().map(|((_, line), _)| *line)
+    }
+
+    /// Whether the fact has its default where the text gives it no value.
+    pub(crate) fn keeps_default(&self, fact: Fact) -> bool {
+        self.unsettled_line(fact).is_none() && !self.loaded.contains(&fact)
     }
 
     pub(crate) fn mentions(&self, fact: Fact) -> bool {

@@ -93,7 +93,8 @@ impl Facts {
 
     /// For the profiles or channels that lack a producer's key, and so have the default. A producer's log outranks that.
     pub(crate) fn state_default(&mut self, fact: Fact, lacking: Weakest) {
-        if !self.is_printed(fact) && is_weaker(fact.key(), DEFAULT, self.stated(fact).map(|it| &it.value)) {
+        let applies = !self.is_printed(fact) && !self.loaded.contains(&fact);
+        if applies && is_weaker(fact.key(), DEFAULT, self.stated(fact).map(|it| &it.value)) {
             self.statements.remove(&fact);
             self.weakest.entry(fact).or_insert(lacking);
         }

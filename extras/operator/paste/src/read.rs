@@ -185,6 +185,8 @@ struct Reader {
     properties: settings::BrokerFile,
     /// The same for each earlier file, container or section.
     nodes: Vec<nodes::NodeSettings>,
+    /// What every container may load. If one doesn't, it has Kafka's default.
+    loaded_by_all_nodes: Option<BTreeSet<Fact>>,
     /// The ids of the brokers whose whole configuration the text has.
     configured_brokers: Vec<i32>,
     /// Every line that gives a producer's fact a value.

@@ -93,7 +93,7 @@ impl Reader {
             if refers_elsewhere(key.text(), value) {
                 let cause =
                     "with this key, the chart takes the brokers' settings from a place that the input doesn't show.";
-                self.facts.cannot_see(OF_BROKERS, key.line, cause);
+                self.facts.may_load(OF_BROKERS, key.line, cause);
             }
         }
         let job = values.get("provisioning").filter(|job| job.text_at("enabled") == "true" && !has_own_copies(job));

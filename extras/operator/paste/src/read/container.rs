@@ -261,7 +261,7 @@ impl Reader {
         let line = container.node.line_of("environment").or(container.node.line_of("env")).unwrap_or_default();
         if environment(container.node).any(is_hook) {
             let cause = "one of these variables adds a script, a file or arguments, which could change any setting.";
-            self.facts.cannot_see(OF_BROKERS, line, cause);
+            self.facts.may_load(OF_BROKERS, line, cause);
         }
         for (_, name, _) in container.variables.iter().filter(|(.., value)| value.is_empty() || value.starts_with('$'))
         {
@@ -297,8 +297,14 @@ impl Reader {
         let sources = SettingSources::of(container.node, container.image, has_settings, mounts, &self.shown);
         let image_name = with_defaults(container.node.text_at("image"));
         self.begin_node(name, container, &sources);
+        let of_others = std::mem::take(&mut self.facts.loaded);
         self.note_unseen_sources(container.node, &image_name, &settings, &sources);
         self.note_placeholders(container);
+        let own = std::mem::replace(&mut self.facts.loaded, of_others);
+        self.properties.node.may_inherit |= !own.is_empty();
+        if !sources.runs_a_tool() {
+            self.loaded_by_all_nodes.get_or_insert_with(|| own.clone()).retain(|fact| own.contains(fact));
+        }
         let Roles { is_broker, is_controller } = container.roles();
         self.add_brokers(if is_broker { count } else { 0 });
         if is_controller {

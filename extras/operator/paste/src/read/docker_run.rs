@@ -110,7 +110,7 @@ impl Reader {
             self.facts.unread.remove(&line);
         }
         if let Some(line) = placeholder {
-            self.facts.cannot_see(OF_BROKERS, *line, "this placeholder could add any variable or volume.");
+            self.facts.may_load(OF_BROKERS, *line, "this placeholder could add any variable or volume.");
         }
         let Some(image) = Image::named(service.text_at("image")) else { return };
         for item in service.items_at("environment").filter(|item| item.text().starts_with("KAFKA_")) {

@@ -138,7 +138,7 @@ fn note_unseen_arguments(keys: &Keys, facts: &mut Facts) {
     {
         let cause =
             "this gives Java arguments that the input doesn't show, and that can override the producer's settings.";
-        facts.cannot_see(OF_PRODUCERS, key.line, cause);
+        facts.may_load(OF_PRODUCERS, key.line, cause);
     }
 }
 

@@ -135,7 +135,7 @@ pub(super) fn note_start_commands(lines: &[Line], shown: &Shown, facts: &mut Fac
             || line.text.contains(SERVER_START) && (has_arguments || has_other_file)
     };
     if let Some(line) = commands.find(is_unseen) {
-        facts.cannot_see(OF_BROKERS, line.number, INCLUDED);
+        facts.may_load(OF_BROKERS, line.number, INCLUDED);
     }
 }
 
@@ -148,6 +148,6 @@ pub(super) fn note_loaded_files(lines: &[Line], facts: &mut Facts) {
     let client_files = outside().filter(|line| line.text.starts_with("bootstrap.servers=")).count();
     let unseen_file = of_commands.take(1).chain(files).nth(client_files);
     if let Some(line) = unseen_file.into_iter().chain(others).min() {
-        facts.cannot_see(OF_PRODUCERS, line, INCLUDED);
+        facts.may_load(OF_PRODUCERS, line, INCLUDED);
     }
 }

@@ -95,6 +95,7 @@ impl Reader {
 
     pub(super) fn end_nodes(&mut self) {
         let nodes = std::mem::take(&mut self.nodes);
+        self.facts.loaded.extend(self.loaded_by_all_nodes.take().into_iter().flatten());
         // A KRaft broker ignores what is left of its settings for ZooKeeper.
         self.facts.uses_zookeeper &=
             self.facts.deployment.combined_controllers == 0 && !nodes.iter().any(NodeSettings::is_kraft_broker);

@@ -20,7 +20,8 @@ const SCRIPT_FOLDERS: [&str; 4] =
     ["/etc/kafka/docker", "/etc/confluent/docker", "/opt/bitnami/scripts", "/docker-entrypoint-initdb.d"];
 pub(super) const SERVER_START: &str = "kafka-server-start";
 
-const VARIABLES: &str = "this adds variables that the input doesn't show.";
+const ENV_FILE: &str = "this env_file adds variables that the input doesn't show.";
+const ENV_FROM: &str = "this envFrom adds variables that the input doesn't show.";
 const INHERITED: &str = "this takes settings or volumes from another service, which isn't followed.";
 const MOUNTED: &str = "this mount may have a server.properties that the input doesn't show.";
 const MOUNTED_AND_PREFERRED: &str = "with a mounted server.properties, this image ignores its variables.";
@@ -92,10 +93,9 @@ fn without_known_scripts(command: &str) -> Cow<'_, str> {
 
 /// The files and resources from which a container takes variables.
 fn of_variables(node: &Node, shown: &Shown) -> Vec<SettingSource> {
-    let source = |line, is_shown| SettingSource::file(line, VARIABLES, is_shown);
-    let file = node.line_of("envfile").map(|line| source(line, shown.has_variables));
+    let file = node.line_of("envfile").map(|line| SettingSource::file(line, ENV_FILE, shown.has_variables));
     let is_shown = |item: &Node| item.get("configmapref.name").is_some_and(|it| shown.config_maps.contains(it.text()));
-    let resources = node.items_at("envfrom").map(|item| source(item.line, is_shown(item)));
+    let resources = node.items_at("envfrom").map(|item| SettingSource::file(item.line, ENV_FROM, is_shown(item)));
     let base = node.line_of("extends").map(|line| SettingSource::unseen(line, INHERITED));
     file.into_iter().chain(resources).chain(base).collect()
 }
@@ -194,14 +194,14 @@ impl Reader {
             _ => variables.contains(&setting),
         };
         for source in all.list.iter().filter(|source| !source.is_shown) {
-            facts.cannot_see(left_open(&|setting| is_own(setting) && !source.overrides), source.line, source.cause);
+            facts.may_load(left_open(&|setting| is_own(setting) && !source.overrides), source.line, source.cause);
         }
         if all.runs_unseen_script() {
-            facts.cannot_see(OF_BROKERS, all.command_line, SCRIPT);
+            facts.may_load(OF_BROKERS, all.command_line, SCRIPT);
         }
         if all.program == Program::Broker {
             if !has_shown_file && !shown.has_properties {
-                facts.cannot_see(left_open(&is_own), all.command_line, STARTED_WITH_FILE);
+                facts.may_load(left_open(&is_own), all.command_line, STARTED_WITH_FILE);
             }
             return;
         }

@@ -50,7 +50,8 @@ impl Resolver<'_> {
         self.layout.lacks_default_min_isr = self.layout.describes == Describes::Settings
             && self.facts.deployment.configures_brokers
             && self.facts.default_min_isr.is_empty()
-            && !self.facts.mentions(Fact::MinIsr)
+            && self.facts.stated(Fact::MinIsr).is_none()
+            && self.facts.keeps_default(Fact::MinIsr)
             && !self.chosen.contains_key(&Fact::MinIsr);
         self.layout.notations = self.facts.notations.clone().into();
         self.decide_offsets_topic();

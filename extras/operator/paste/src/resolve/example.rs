@@ -112,7 +112,7 @@ impl<'a> Resolver<'a> {
         let chosen = || self.chosen.get(&fact).map(|value| Basis::supplied(fact, value, Origin::Chosen));
         // Kafka's default.replication.factor is 1.
         let has_default = (facts.deployment.configures_brokers || facts.settings.contains_key("num.partitions"))
-            && facts.unsettled_line(fact).is_none();
+            && facts.keeps_default(fact);
         let assumed = Basis::supplied(fact, if has_default { 1 } else { SAFE_COPIES }, Origin::Assumed);
         self.broker_default(fact).or_else(stated).or_else(chosen).unwrap_or(assumed)
     }

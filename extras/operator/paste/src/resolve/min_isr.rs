@@ -97,7 +97,7 @@ impl Resolver<'_> {
             return supplied(1, Origin::Chosen);
         }
         match self.layout.describes {
-            Describes::Settings if self.facts.unsettled_line(Fact::MinIsr).is_some() || self.facts.hides_brokers() => {
+            Describes::Settings if !self.facts.keeps_default(Fact::MinIsr) || self.facts.hides_brokers() => {
                 return supplied(SAFE_MIN_ISR, Origin::Assumed);
             }
             Describes::Settings if self.facts.deployment.configures_brokers => return supplied(1, Origin::Assumed),

@@ -26,8 +26,12 @@ impl Resolver<'_> {
         };
         let implied = idempotence.clone().filter(implies_acks);
         let implied = implied.map(|basis| Basis { fact: Fact::Acks, value: "all".into(), ..basis });
+        // What the text loads unseen may replace a weak default. `decide_unseen` keeps the stand-in from counting.
+        let is_loaded = |fact| self.facts.loaded.contains(&fact);
+        let default_acks = if is_loaded(Fact::Acks) { "all" } else { library.acks };
+        let is_idempotent = library.is_idempotent || is_loaded(Fact::Idempotence);
         let mut acks =
-            self.given(Fact::Acks).or(implied).unwrap_or(Basis::supplied(Fact::Acks, library.acks, Origin::Assumed));
+            self.given(Fact::Acks).or(implied).unwrap_or(Basis::supplied(Fact::Acks, default_acks, Origin::Assumed));
         if library.name == KAFKA_GO_NEW_WRITER && acks.line.is_some() && acks.value == "0" {
             let line = acks.line.unwrap_or_default();
             self.layout.note(
@@ -49,7 +53,7 @@ impl Resolver<'_> {
             self.remark(Conflict, "acks", "set twice, with different values. The less safe one is used.");
         }
         // With weaker acks no library is idempotent.
-        let is_idempotent = library.is_idempotent && acks.value == "all";
+        let is_idempotent = is_idempotent && acks.value == "all";
         // Nor is Java's without retries or, before 4.0, with too many requests in flight.
         // Source: ProducerConfig.postProcessAndValidateIdempotenceConfigs.
         let in_flight = if self.is_before_4(library) { self.facts.delivery.too_many_in_flight() } else { None };
