@@ -51,3 +51,14 @@ pub(crate) fn for_brokers(setting: &str, value: &str, edits: &[Edit]) -> String 
         Some(_) => in_positions(edits, EVERY_NODE),
     }
 }
+
+/// Kafka caps the minimum at the number of replicas, including those that are still being added.
+/// Source: Partition.effectiveMinIsr.
+pub(crate) fn capped_minimum(copies: usize, minimum: usize) -> Option<String> {
+    (minimum > copies).then(|| {
+        format!(
+            "Adding replicas stops acks=all writes until they have caught up, unless you lower the minimum first. Set \
+             min.insync.replicas={copies} until the new replicas are in sync."
+        )
+    })
+}

@@ -9,7 +9,7 @@ use paste::notation::{Definition, EditPosition};
 use paste::words::count;
 
 use crate::answer::{Severity, WeakSpot};
-use crate::instruction::{for_brokers, in_positions, unknown_key};
+use crate::instruction::{capped_minimum, for_brokers, in_positions, unknown_key};
 use crate::settings::allows_unclean_election;
 
 const IF_UNUSED: &str = "If no client uses transactions, mark the log as unused instead (--transaction-log unused).";
@@ -78,6 +78,7 @@ impl SizedTopic {
             sentences.push(instruction(self.topic.copies_setting, self.copies, copies));
             sentences
                 .push(format!("That needs at least {copies} brokers, and a reassignment if the topic exists already."));
+            sentences.extend(capped_minimum(self.copies, self.minimum).filter(|_| !self.topic.is_of_connect));
         }
         if let Some(setting) = self.topic.minimum_setting
             && self.minimum != minimum

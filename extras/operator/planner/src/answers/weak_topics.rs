@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use paste::basis::{Basis, Fact};
+use paste::basis::{Basis, Fact, SAFE_COPIES};
 use paste::facts::MIN_ISR;
 use paste::layout::{Describes, Layout};
 use paste::notation::Definition;
@@ -13,6 +13,7 @@ use super::weak_spots::Kind::{self, *};
 use super::weak_spots::choice_for_two_racks;
 use crate::Planner;
 use crate::answer::WeakSpot;
+use crate::instruction::capped_minimum;
 use crate::loss::change::{Form, REPLICATION_FACTOR};
 use crate::model::cluster::Cluster;
 use crate::settings::UNCLEAN_ELECTION;
@@ -32,7 +33,13 @@ impl Planner {
             RackWritesAlone => &choice_for_two_racks(&self.racks_of(&self.likely().partition(found[0]))),
             NoneToSpareNow => "Bring the missing replicas back into the ISR.",
             UncleanElection => "Set unclean.leader.election.enable=false on each of these topics.",
-            _ => "Use three replicas on running brokers, with min.insync.replicas=2.",
+            _ => {
+                let states = found.iter().map(|index| self.likely().partition(*index).state);
+                let sizes = states.map(|state| (state.staying().count(), state.settings.min_isr));
+                let capped = sizes.filter(|(copies, minimum)| *copies < SAFE_COPIES.min(*minimum)).min();
+                let warning = capped.and_then(|(copies, minimum)| Some(capped_minimum(copies, minimum)? + " "));
+                &(warning.unwrap_or_default() + "Use three replicas on running brokers, with min.insync.replicas=2.")
+            }
         };
         kind.weak_spot(&subject, change)
     }
@@ -85,6 +92,9 @@ fn change_for(layout: &Layout, kind: Kind, definition: Definition, given: Durabi
     };
     let changes = Form::of(layout, definition).topic_changes(given);
     let mut sentences = Vec::from_iter(changes.iter().filter(|it| names.contains(&it.name)).map(|it| it.instruction()));
+    if names.contains(&REPLICATION_FACTOR) && changes.iter().any(|it| it.name == REPLICATION_FACTOR) {
+        sentences.extend(capped_minimum(given.replicas as usize, given.min_isr as usize));
+    }
     // With one replica, a minimum of 1 has no item of its own.
     sentences.extend((kind == SingleCopy && given.min_isr == 1).then(|| format!("Then raise {MIN_ISR} to 2.")));
     sentences.join(" ")

@@ -15,7 +15,7 @@ use serde::Serialize;
 use simulation::ledger::durability::Durability;
 
 use super::LossCase;
-use crate::instruction::{for_brokers, for_producers, in_positions, unknown_key};
+use crate::instruction::{capped_minimum, for_brokers, for_producers, in_positions, unknown_key};
 use crate::settings::UNCLEAN_ELECTION;
 
 pub(crate) const REPLICATION_FACTOR: &str = "replication.factor";
@@ -184,15 +184,7 @@ impl SettingChange {
     /// Writes the instruction that `highwater find-loss` prints. `given` has the settings before the change.
     pub(super) fn write(&self, f: &mut fmt::Formatter<'_>, given: &LossCase) -> fmt::Result {
         writeln!(f, "  - {}", self.instruction())?;
-        // Kafka caps the minimum at the number of replicas, including those that are still being added.
-        // Source: Partition.effectiveMinIsr.
-        if self.name == REPLICATION_FACTOR && given.min_isr() > given.copies {
-            let copies = given.copies;
-            writeln!(
-                f,
-                "    Set {MIN_ISR}={copies} until the new replicas are in sync, or acks=all writes will stop."
-            )?;
-        }
-        Ok(())
+        let warning = capped_minimum(given.copies, given.min_isr()).filter(|_| self.name == REPLICATION_FACTOR);
+        warning.iter().try_for_each(|warning| writeln!(f, "    {warning}"))
     }
 }
