@@ -236,16 +236,17 @@ impl Planner {
         Ok(found)
     }
 
-    /// `rack_doubt` for the moves that drop a replica. A move that only adds replicas cannot make a rack matter
-    /// more.
+    /// `rack_doubt` for the moves that drop a replica, or add the first one to spare. No other move can make a rack
+    /// matter more.
     pub(super) fn rack_doubt_after_moves(&self, before: &Cluster, after: &Cluster, moved: &[usize]) -> Option<String> {
-        let drops_a_replica = |index: &&usize| {
+        let may_add_weak_spot = |index: &&usize| {
             let (old, kept) = (before.partition(**index), after.partition(**index).target());
             !self.has_weak_spot(&old, SingleCopy)
                 && !self.has_weak_spot(&old, OneRack)
-                && old.target().iter().any(|id| !kept.contains(id))
+                && (old.target().iter().any(|id| !kept.contains(id))
+                    || (old.target().len()..kept.len()).contains(&old.state.settings.min_isr))
         };
-        self.rack_doubt(moved.iter().filter(drops_a_replica).map(|index| after.partition(*index)), "end up with")
+        self.rack_doubt(moved.iter().filter(may_add_weak_spot).map(|index| after.partition(*index)), "end up with")
     }
 
     /// A sentence about the partitions whose copies may share a rack, because the pasted text does not give some racks.

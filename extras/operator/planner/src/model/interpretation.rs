@@ -60,7 +60,7 @@ impl Interpretation {
         let (guessed_down, guessed_running): (Vec<i32>, Vec<i32>) =
             open.brokers.iter().partition(|id| layout.broker(**id).is_some_and(|broker| broker.down));
         let single_brokers = open.brokers.iter().take(MAX_VARIED_INDIVIDUALLY).map(|id| vec![*id]);
-        let sets_to_flip = single_brokers.chain([guessed_down, guessed_running.clone()]);
+        let sets_to_flip = single_brokers.chain([guessed_down.clone(), guessed_running.clone()]);
 
         let mut all = vec![likely.clone()];
         all.extend(min_isrs.map(|min_isr| Interpretation { min_isr, ..likely.clone() }));
@@ -72,6 +72,15 @@ impl Interpretation {
                 .iter()
                 .map(|set| Interpretation { voters_down: set.clone(), ..Interpretation::default() }),
         );
+        // If a voter that seems to be down is running after all, another one may be down instead.
+        for id in guessed_down.iter().filter(|id| layout.quorum.voters.contains(id)) {
+            let instead = |other: &i32| Interpretation {
+                flipped_brokers: vec![*id],
+                voters_down: vec![*other],
+                ..likely.clone()
+            };
+            all.extend(open.voters.iter().filter(|other| *other != id).map(instead));
+        }
         // Facts that are harmless one by one can do harm together, so the worst values are also tried at once.
         let worst = Interpretation {
             min_isr: highest,

@@ -15,7 +15,8 @@ use crate::{planner, setup, what_if};
 
 /// Seeds for cases that the first seeds miss: unknown racks, an unknown ISR, outages of combined nodes, racks partly down,
 /// and starts that bring back a controller.
-const RARE_SEEDS: [u64; 16] = [141, 197, 517, 555, 558, 610, 675, 843, 1082, 1124, 1256, 1442, 1643, 1730, 2560, 2828];
+const RARE_SEEDS: [u64; 18] =
+    [141, 197, 517, 555, 558, 610, 675, 843, 1082, 1124, 1256, 1442, 1643, 1730, 2560, 2828, 3346, 3722];
 /// How the errors begin for a question about something that is not in the paste.
 const MISSING_SUBJECT_ERRORS: [&str; 3] =
     ["This cluster has no", "The input doesn't identify any controllers.", "The input has no reassignment."];
