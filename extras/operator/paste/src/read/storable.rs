@@ -3,8 +3,9 @@
 //!
 //! Tool output and plain settings are kept at once. Every other line gets a mask, which leaves its key if it has one, and
 //! the text is read again. If the facts have changed, bisection finds the lines that are needed. The same is then done for
-//! the words of those lines.
+//! the words of those lines. A word stays only if another one of the same shape wouldn't do.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
@@ -16,7 +17,7 @@ use crate::facts::Facts;
 use crate::files;
 
 /// How many bytes the bisection may read in all. A shorter text counts as `MIN_TRIAL_BYTES`.
-const BUDGET_BYTES: usize = 8 << 20;
+const BUDGET_BYTES: usize = 12 << 20;
 const MIN_TRIAL_BYTES: usize = 4 << 10;
 /// For a word that matters only because it is there. The readers skip a line without a letter or a digit.
 const ANY_WORD: &str = "•••x";
@@ -27,7 +28,7 @@ const STRUCTURAL_KEYS: &str =
 #[derive(Clone)]
 struct Mask {
     range: Range<usize>,
-    text: &'static str,
+    text: Cow<'static, str>,
 }
 
 struct Bisection<'a> {
@@ -55,15 +56,18 @@ pub fn storable(input: &str) -> Option<String> {
         let next = candidates.get(candidates.partition_point(|mask| mask.range.start < row.start));
         next.is_some_and(|mask| mask.range.start < row.end)
     };
-    let omitted = inner_rows.filter(|row| !is_candidate(row)).map(|row| Mask { range: row.clone(), text: "" });
+    let omitted = inner_rows.filter(|row| !is_candidate(row)).map(|row| Mask { range: row.clone(), text: "".into() });
     let accepted = Vec::from_iter(omitted);
     let (omitted_count, expected) = (accepted.len(), essentials(read(&masked(&text, &accepted)).ok()?));
     let mut bisection = Bisection { text: &text, expected, accepted, rejected: Vec::new(), bytes_left: BUDGET_BYTES };
     bisection.try_masks(&candidates)?;
     let needed_lines = std::mem::take(&mut bisection.rejected);
     bisection.try_masks(&Vec::from_iter(needed_lines.iter().flat_map(|line| word_masks(&text, line.range.clone()))))?;
-    let needed_words = std::mem::take(&mut bisection.rejected).into_iter();
-    bisection.try_masks(&Vec::from_iter(needed_words.map(|word| Mask { text: ANY_WORD, ..word })))?;
+    for stand_in in [|_: &str| ANY_WORD.into(), same_shape] {
+        let needed_words = std::mem::take(&mut bisection.rejected).into_iter();
+        let mask = |word: Mask| Mask { text: stand_in(&text[word.range.clone()]), ..word };
+        bisection.try_masks(&Vec::from_iter(needed_words.map(mask)))?;
+    }
     let result = masked(&text, &bisection.accepted[omitted_count..]);
     (essentials(read(&result).ok()?) == essentials(reader.facts)).then_some(result)
 }
@@ -73,7 +77,7 @@ pub fn without_files(input: &str) -> Result<String, String> {
     let text = prepared(input);
     let written = BTreeSet::from_iter(Reader::of(&text)?.written_lines);
     let lines = numbered_lines(&text).into_iter().filter(|(number, _)| written.contains(number));
-    Ok(masked(&text, &Vec::from_iter(lines.map(|(_, range)| Mask { range, text: "" }))))
+    Ok(masked(&text, &Vec::from_iter(lines.map(|(_, range)| Mask { range, text: "".into() }))))
 }
 
 fn prepared(input: &str) -> String {
@@ -99,13 +103,18 @@ impl Bisection<'_> {
     }
 }
 
+/// For a word that matters only by its form, such as one that could be the name of a setting.
+fn same_shape(word: &str) -> Cow<'static, str> {
+    word.replace(char::is_alphabetic, "x").replace(char::is_numeric, "0").into()
+}
+
 /// The masks must not overlap.
 fn masked<'a>(text: &str, masks: impl IntoIterator<Item = &'a Mask>) -> String {
     let mut masks = Vec::from_iter(masks);
     masks.sort_by_key(|mask| mask.range.start);
     let (mut result, mut from) = (String::new(), 0);
     for mask in masks {
-        result.extend([&text[from..mask.range.start], mask.text]);
+        result.extend([&text[from..mask.range.start], &mask.text]);
         from = mask.range.end;
     }
     result + &text[from..]
@@ -147,7 +156,7 @@ fn line_masks(text: &str, lines: &[(usize, Range<usize>)], reader: &Reader) -> V
     let mask_of = |(number, range): &(usize, Range<usize>)| {
         let line = Some(&text[range.clone()]).filter(|line| line.contains(char::is_alphanumeric))?;
         if let Some(text) = placeholder::of_reported_line(&reader.facts, *number) {
-            return Some(Mask { range: range.clone(), text });
+            return Some(Mask { range: range.clone(), text: text.into() });
         }
         // A line of a properties file can pass for the last setting in a topic's `Configs`.
         let above = number.checked_sub(2).map_or("", |index| &text[lines[index].1.clone()]);
@@ -163,7 +172,7 @@ fn line_masks(text: &str, lines: &[(usize, Range<usize>)], reader: &Reader) -> V
         let is_plain = entry.get(1).is_some_and(|key| is_plain_entry(key.as_str(), value));
         let start = range.start + lead.len();
         (value.contains(char::is_alphanumeric) && !is_plain)
-            .then(|| Mask { range: start..start + value.len(), text: MASK })
+            .then(|| Mask { range: start..start + value.len(), text: MASK.into() })
     };
     lines.iter().filter_map(mask_of).collect()
 }
@@ -195,6 +204,6 @@ fn word_masks(text: &str, range: Range<usize>) -> impl Iterator<Item = Mask> {
             || regex!(r"^kafka-[a-z-]+(?:\.sh)?$").is_match(word)
             || is_plain_value("", word)
             || !word.contains(char::is_alphanumeric);
-        (!is_kept).then(|| Mask { range: start + found.start()..start + found.start() + word.len(), text: MASK })
+        (!is_kept).then(|| Mask { range: start + found.start()..start + found.start() + word.len(), text: MASK.into() })
     })
 }

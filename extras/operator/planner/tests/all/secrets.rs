@@ -200,6 +200,15 @@ fn a_secret_in_any_place_of_any_input_is_not_stored() {
 }
 
 #[test]
+fn a_word_is_not_stored_for_its_shape() {
+    let resource = "kind: Kafka\nspec:\n  kafka:\n    config:\n      min.insync.replicas: 2";
+    for secret in [format!("Tr0{MARK}n_1.Z"), format!("a.{MARK}.b"), format!("KAFKA_{MARK}"), format!("a-{MARK}.c")] {
+        let entry = format!("[2026-03-02 10:15:40,101] INFO Logged in with {secret}");
+        assert_stored_safely(&format!("{resource}\n{entry}\n      transaction.state.log.min.isr: 2"));
+    }
+}
+
+#[test]
 fn a_placeholder_stands_for_each_line_that_was_not_understood() {
     let text = crate::all_clears::input("paste_with_passwords.txt");
     let understood = Vec::from_iter(text.lines().skip(3).take(3)).join("\n");
