@@ -342,6 +342,7 @@ fn read_all(text: &str, may_be_quotation: bool) -> Result<Reader, String> {
     reader.end_applications();
     reader.end_profiles(&profiles);
     reader.end_channels();
+    reader.end_client_files(&lines);
     reader.end_mentions();
     reader.facts.has_written_settings = !reader.written_lines.is_empty();
     // A list, or an object that looks like the entry of a log, isn't parsed as a file, so nothing has counted it yet.
@@ -413,8 +414,13 @@ impl Reader {
     /// Returns whether the line is the output of a tool that a reader knows.
     fn read_line(&mut self, line: &Line) -> bool {
         let text = line.text.as_str();
-        // Source: AbstractConfig.logAll.
-        self.is_in_start_up_log = text.ends_with("Config values:") || self.is_in_start_up_log && text.contains(" =");
+        // Source: AbstractConfig.logAll; rd_kafka_anyconf_dump_dbg.
+        let is_dump = text.starts_with("%7|") && text.contains("|CONF|") && text.contains("#producer");
+        let dumped = if is_dump { text.split_once("]:  ") } else { None };
+        dumped.iter().for_each(|(prefix, _)| _ = self.note_library(prefix));
+        let text = dumped.map_or(text, |(_, setting)| setting.trim_start());
+        self.is_in_start_up_log =
+            dumped.is_some() || text.ends_with("Config values:") || self.is_in_start_up_log && text.contains(" =");
         if self.describe_line(text) {
             return true;
         }

@@ -5,10 +5,11 @@
 //! guess, so it is taken out only if no blank line and no comment separates it from what is the client's.
 
 use super::command::is_command;
+use super::mention::Mention;
 use super::owner::{has, has_producer_settings, is_short, name_of};
-use super::{Line, place, settings};
+use super::{Line, Reader, place, settings};
 use crate::basis::Fact;
-use crate::facts::{Facts, MIN_ISR, UNCLEAN_ELECTION};
+use crate::facts::{Facts, MIN_ISR, UNCLEAN_ELECTION, Weakest};
 
 const DEFAULT_COPIES: &str = "default.replication.factor";
 const IGNORED: [(&str, Fact); 4] = [
@@ -84,6 +85,33 @@ fn take_out(lines: &mut [Line], is_certain: bool, facts: &mut Facts) {
         if let Some((name, fact)) = ignored.filter(|(_, fact)| is_certain || !is_unsafe(*fact, line)) {
             facts.without_effect.insert(line.number, (Some(fact), place::ignored_by_clients(name)));
             line.text.clear();
+        }
+    }
+}
+
+impl Reader {
+    /// Reports each producer's file that leaves a key at a weak default, although another file sets it. Needs the library.
+    pub(super) fn end_client_files(&mut self, lines: &[Line]) {
+        let ([(library, _)], false) = (&self.facts.libraries[..], self.facts.notations.is_producer_wrapped) else {
+            return;
+        };
+        let weak = [(Fact::Acks, library.acks != "all"), (Fact::Idempotence, !library.is_idempotent)];
+        for (fact, _) in weak.into_iter().filter(|(_, is_weak)| *is_weak) {
+            let mut files = lines.chunk_by(|before, line| before.is_in_file_of(line) && !line.ends_block);
+            let names_servers = |name: &str| matches!(name, "bootstrap.servers" | "metadata.broker.list");
+            let sets_fact = |name: &str| Mention::of(name).is_some_and(|it| it.fact == fact);
+            let lacks =
+                |file: &&[Line]| has(file, names_servers) && has_producer_settings(file) && !has(file, sets_fact);
+            if let Some(line) = self.facts.stated(fact).map(|it| it.line)
+                && lines.iter().any(|it| it.number == line && name_of(it).is_some())
+                && let Some(file) = files.find(lacks)
+            {
+                let cause = format!(
+                    "this file doesn't set {}, so the client's default applies. The weakest producer decides.",
+                    fact.key()
+                );
+                self.facts.state_default(fact, Weakest { line: file[0].number, cause });
+            }
         }
     }
 }

@@ -25,8 +25,8 @@ pub(super) struct Merges {
     pub services: BTreeSet<String>,
     /// For each resource or chart: the namespace of its last definition, and whether any of them runs nodes.
     definitions: BTreeMap<String, (Option<String>, bool)>,
-    /// What a cluster has only one of, such as a namespace, with the first values found.
-    traits: BTreeMap<String, Vec<String>>,
+    /// What a cluster has only one of, such as a namespace, with the first values found and their line.
+    traits: BTreeMap<String, (Vec<String>, usize)>,
 }
 
 /// The entries under this key of a Compose file. Two files that were pasted in a row have the key twice.
@@ -103,45 +103,38 @@ impl Reader {
 
     /// For a service, a resource or a chart's values that run nodes. The nodes of all of them are added up.
     pub(super) fn note_workload(&mut self, node: &Node, path: &[&str], is_service: bool) {
-        let (kind, label) = (node.text_at("kind"), node.text_at("metadata.labels.strimziiocluster"));
+        let (kind, label) = (node.text_at("kind"), node.get("metadata.labels.strimziiocluster"));
         let is_operated = matches!(kind, "Kafka" | "KRaftController" | "Zookeeper");
         let manager = match kind {
-            _ if is_service => "Compose".into(),
-            "" => format!("Helm {}", path.join(".")),
-            _ if is_operated || kind == "KafkaNodePool" || !label.is_empty() => "operator".into(),
-            _ => "Kubernetes".to_string(),
+            _ if is_service => "Compose",
+            "" => &format!("Helm {}", path.join(".")),
+            _ if is_operated || kind == "KafkaNodePool" || label.is_some() => "operator",
+            _ => "Kubernetes",
         };
         let traits = [
-            ("manager", &*manager),
-            ("namespace", if kind == "Zookeeper" { "" } else { node.text_at("metadata.namespace") }),
-            (
-                "release",
-                if manager == "Kubernetes" { node.text_at("metadata.labels.appkubernetesioinstance") } else { "" },
-            ),
-            if is_operated { (kind, node.text_at("metadata.name")) } else { ("Kafka", label) },
+            ("manager", manager, true),
+            ("namespace", node.text_at("metadata.namespace"), kind != "Zookeeper"),
+            ("release", node.text_at("metadata.labels.appkubernetesioinstance"), manager == "Kubernetes"),
+            (kind, node.text_at("metadata.name"), is_operated),
+            ("Kafka", label.map_or("", Node::text), true),
             // Strimzi ignores a pool without the label, but an excerpt may leave all labels out.
             // Source: NodePoolUtils.validateNodePools.
-            (
-                "pools",
-                if kind != "KafkaNodePool" {
-                    ""
-                } else if label.is_empty() {
-                    "unlabelled"
-                } else {
-                    "labelled"
-                },
-            ),
+            ("pools", label.map_or("unlabelled", |_| "labelled"), kind == "KafkaNodePool"),
         ];
-        for (name, value) in traits.into_iter().filter(|(_, value)| !value.is_empty()) {
-            self.note_trait(name, vec![value.into()], node.line);
+        for (name, value, _) in traits.into_iter().filter(|(_, value, applies)| *applies && !value.is_empty()) {
+            self.note_trait(name, vec![value.into()], label.unwrap_or(node).line);
         }
     }
 
     /// The parts of one cluster have at least one of the `values` in common.
     pub(super) fn note_trait(&mut self, name: &str, values: Vec<String>, line: usize) {
-        let first = self.merges.traits.entry(name.into()).or_insert_with(|| values.clone());
+        let (first, first_line) = self.merges.traits.entry(name.into()).or_insert_with(|| (values.clone(), line));
         if !values.iter().any(|value| first.contains(value)) {
-            self.unreadable_because(line, "this seems to belong to another cluster, or to none. Paste one at a time.");
+            let other = self.facts.files.number(*first_line);
+            self.unreadable_because(
+                line,
+                format!("line {other} seems to be about another cluster. Paste one at a time."),
+            );
         }
     }
 }

@@ -74,12 +74,14 @@ fn is_safe(key: &Key, setting: &str) -> bool {
 
 /// A manifest may have a framework's keys too, but is no file of that framework.
 fn application_lines(Keys { all, .. }: &Keys) -> BTreeSet<usize> {
-    let is_shown = |key: &&Key| !key.is_variable && Framework::ALL.iter().any(|it| it.is_shown_by(key));
+    let is_owned = |key: &&Key| key.name.starts_with("spring.") || Framework::ALL.iter().any(|it| it.owns(key));
+    let is_shown =
+        |key: &&Key| !key.is_variable && ["spring.", "quarkus.", "mp."].iter().any(|it| key.name.starts_with(it));
     let mut files = BTreeSet::from_iter(all.iter().filter(is_shown).map(|key| key.file));
     all.iter()
         .filter(|key| key.name == "kind" || key.name.starts_with("services.") && key.name.ends_with(".image"))
         .for_each(|key| _ = files.remove(&key.file));
-    let is_owned = |key: &&Key| Framework::ALL.iter().any(|it| it.owns(key));
+
     let (owned, others): (Vec<_>, Vec<_>) = all.iter().filter(|key| files.contains(&key.file)).partition(is_owned);
     let [owned, others] = [owned, others].map(|keys| BTreeSet::from_iter(keys.into_iter().flat_map(Key::lines)));
     &others - &owned

@@ -154,7 +154,7 @@ impl Reader {
             let is_assigned_to = rest.starts_with(['=', ':']);
             self.note_client_of(name);
             let value = rest.get(1..).and_then(values::name).unwrap_or_default();
-            if is_assigned_to && !is_log && self.is_own_key(name, Mention::of(name), value) {
+            if !is_log && self.is_own_key(name, Mention::of(name), value) {
                 is_mentioned = true;
                 continue;
             }

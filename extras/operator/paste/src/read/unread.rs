@@ -75,7 +75,8 @@ fn is_framework_variable(text: &str) -> bool {
 
 /// Whether the line is known to say nothing about replication.
 fn is_banner(text: &str) -> bool {
-    const PHRASES: [&str; 7] = [
+    const PHRASES: [&str; 8] = [
+        "Config values:",
         "Will not attempt to authenticate using SASL",
         "[usable: ",
         "): UNSUPPORTED",

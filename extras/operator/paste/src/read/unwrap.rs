@@ -4,7 +4,7 @@ use super::command::is_command;
 use super::fields::{Key, fields};
 use super::mention::Mention;
 use super::secrets::MASK;
-use super::{DESCRIBE_START, Line, log_entry, prompt, table, unread, values};
+use super::{DESCRIBE_START, Line, delivery, internal_topic, log_entry, prompt, table, unread, values};
 
 /// Terminals are wider than this many bytes, even after a prefix is removed, so a shorter command or log line ended by
 /// itself.
@@ -162,7 +162,13 @@ fn may_finish(setting: &str, next: &str) -> bool {
 
 /// Whether a line can be the rest of a broken entry, rather than a stack trace or another kind of text.
 fn may_continue(text: &str) -> bool {
-    let is_setting = text.split_once('=').is_some_and(|(name, _)| name.contains('.')) && !text.contains(')');
+    // Glued to the entry's last word, which may be a password, a key would be read and stored together with it.
+    let key = text.split_once(['=', ':']).map_or("", |(key, _)| key);
+    let is_known =
+        || Mention::of(key).is_some() || internal_topic::setting_named(key).or(delivery::setting_named(key)).is_some();
+    let is_setting = (text.split_once('=').is_some_and(|(name, _)| name.contains('.'))
+        || !key.contains(' ') && is_known())
+        && !text.contains(')');
     let begins_output = regex!(concat!(
         r#"^(?:at |Error|Feature:|Metadata for|(?:Dynamic|Default|All) configs|Reassignment of|topic "|\d+ \w+s:$"#,
         r"|broker \d+ at|partition \d+,|\S+:\d+ \(id:|kafka_|acks?\b|[A-Z]\w+:\s\s)",
