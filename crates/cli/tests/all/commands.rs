@@ -300,7 +300,7 @@ fn find_loss_tells_a_loss_from_none_and_from_an_error_by_its_status() {
     let sound = "default.replication.factor=3\nmin.insync.replicas=2\nacks=all\n";
     let (status, output) = highwater(&["find-loss", "-", "--allow=lose-disk"], sound.as_bytes());
     let verdict =
-        "No problem found in this file. These settings kept the record in every run with fewer than 3 faults.";
+        "can't see what else changes them. These settings kept the record in every run with fewer than 3 faults.";
     assert!(status == Some(1) && output.contains(verdict) && !output.contains("is lost after"), "{output}");
     let (_, output) = highwater(&["find-loss", "-", "--faults=1"], b"acks=all");
     assert!(output.contains("only if they have the values that the search assumed.\nRecommended"), "{output}");

@@ -87,7 +87,8 @@ fn a_file_describes_its_cluster_and_what_it_leaves_out_is_assumed() {
         (STRIMZI, 4, "3 (20), 2 (21), 3 (Assumed), persistent (11)"),
         (COMPOSE, 2, "2 (15), 1 (Assumed), 2 (Assumed), persistent (Assumed)"),
         (HELM, 3, "3 (Assumed), 1 (Assumed), 3 (Assumed), ephemeral (Assumed)"),
-        (STATEFUL_SET, 3, "1 (Assumed), 2 (10), 3 (Assumed), ephemeral (14)"),
+        // Its directive may load a replication factor, so a safe one stands in.
+        (STATEFUL_SET, 3, "3 (Assumed), 2 (10), 3 (Assumed), ephemeral (14)"),
         (JSON, 2, "2 (3), 1 (Assumed), 3 (Assumed), ephemeral (2)"),
     ] {
         let saved = [

@@ -37,7 +37,7 @@ fn safe_file() -> String {
 #[test]
 fn the_weakest_broker_decides_and_is_named() {
     let text = input("one-brokers-setting-counts-for-all.yml");
-    plan(&text, "weak-spots").exits(1).says(&["node2"]).omits(&["No problem found"]);
+    plan(&text, "weak-spots").exits(1).says(&["node2"]).omits(&["not confirmed"]);
     assert_eq!(decide(&text, pasted(&SUPPLIED)).verdict, Verdict::Change);
 }
 
@@ -138,7 +138,7 @@ fn a_clean_restart_is_not_said_to_fail_librdkafka() {
 #[test]
 fn a_file_proves_no_safety_and_says_how_to_confirm_its_values() {
     let text = safe_file();
-    plan(&text, "weak-spots").exits(0).says(&["No problem found in this file.", "kafka-topics", "kafka-log-dirs"]);
+    plan(&text, "weak-spots").exits(0).says(&["but they are not confirmed.", "kafka-topics", "kafka-log-dirs"]);
     assert_eq!(planner(&text).answer(&Question::WeakSpots).unwrap().rests_on, RestsOn::File);
     let decision = decide(&text, pasted(&SUPPLIED));
     assert_eq!((decision.verdict, decision.rests_on), (Verdict::Keep, RestsOn::File));

@@ -204,10 +204,7 @@ fn a_setting_is_found_in_any_notation() {
             .omits(&["Not understood"]);
     }
     plan(&input("08"), "restart 1").exits(1).says(&["Not safely", "no coordinator"]);
-    plan(&input("16"), "weak-spots")
-        .exits(0)
-        .says(&["No problem found in this file, if", "line 17"])
-        .omits(&["Not understood"]);
+    plan(&input("16"), "weak-spots").exits(0).says(&["None found, if", "line 17"]).omits(&["Not understood"]);
 }
 
 #[test]
@@ -230,7 +227,7 @@ fn settings_alone_get_an_answer_that_says_what_it_covers() {
         .says(&["These settings show no problem here, but a listing is needed."])
         .omits(&["Stop "]);
     plan(&input("13"), "health").exits(3);
-    plan("acks=all\nenable.idempotence=true", "weak-spots").exits(0).says(&["No problem found in this file."]);
+    plan("acks=all\nenable.idempotence=true", "weak-spots").exits(0).says(&["but they are not confirmed."]);
 }
 
 #[test]
@@ -315,7 +312,7 @@ fn json_has_the_table_of_facts() {
             row("transaction-log", "3/2", "assumed", None),
             row("controllers", "separate", "assumed", None),
             row("storage", "persistent", "assumed", None),
-            row("acks", "1", "read", Some(7)),
+            {"fact": "acks", "value": "1", "origin": "read", "line": 7, "fromFile": true},
         ])
     );
 }

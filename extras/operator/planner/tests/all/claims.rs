@@ -20,7 +20,7 @@ pub fn input(name: &str) -> String {
 /// Like `plan`, with more options: `restart 1 --strict --acks all`.
 pub fn ask(text: &str, options: &str) -> Printed {
     let option = |option: &str| match option.split_once(' ') {
-        Some((name @ ("restart" | "crash" | "gone"), target)) => (name.to_string(), json!([target])),
+        Some((name @ ("restart" | "crash" | "gone" | "lag"), target)) => (name.to_string(), json!([target])),
         Some((name, value)) => (name.into(), json!(value)),
         None => (option.into(), json!(true)),
     };
@@ -149,9 +149,10 @@ fn a_value_is_read_only_where_it_reaches_its_process() {
         assert_eq!(row(&text, Fact::MinIsr), expected, "{text}");
     }
     for (text, status) in [
-        ("acks=all", 0),
-        ("spring:\n  kafka:\n    producer:\n      acks: all", 0),
-        ("spring.kafka.producer.properties.acks=all", 0),
+        ("[2026-03-02 10:15:40,101] INFO ProducerConfig values:\n\tacks = -1", 0),
+        ("acks=all", 3),
+        ("spring:\n  kafka:\n    producer:\n      acks: all", 3),
+        ("spring.kafka.producer.properties.acks=all", 3),
         ("props.put(\"acks\", \"all\");", 3),
         ("import confluent_kafka\nacks = -1", 3),
         ("app:\n  kafka:\n    acks: all", 3),

@@ -37,7 +37,7 @@ fn check(one: (&str, &str), other: (&str, &str), status: u8, words: &str) {
 
 #[test]
 fn two_manifests_stay_two_resources() {
-    check(("kafka.yaml", KAFKA), ("node-pool.yaml", NODE_POOL), 1, "ephemeral    line 11 of node-pool.yaml");
+    check(("kafka.yaml", KAFKA), ("node-pool.yaml", NODE_POOL), 1, "ephemeral    written in line 11 of node-pool.yaml");
 }
 
 #[test]
@@ -64,7 +64,12 @@ fn a_file_s_end_ends_what_it_was_saying() {
     ] {
         check(("other", unfinished), weak, 1, "Set acks=all in line 1 of weak.properties.");
     }
-    check(("main.tf", "resource \"aws_msk_cluster\" \"main\" {\n"), weak, 3, "1            line 1 of weak.properties");
+    check(
+        ("main.tf", "resource \"aws_msk_cluster\" \"main\" {\n"),
+        weak,
+        3,
+        "1            written in line 1 of weak.properties",
+    );
     // The brokers' default is no setting of the topic that another file names last.
     let of_topic = "Dynamic configs for topic orders are:\n";
     check(("topic", &format!("{LISTING}{of_topic}")), ("defaults", "min.insync.replicas=1\n"), 1, "brokers' default");

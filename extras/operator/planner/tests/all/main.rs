@@ -42,6 +42,7 @@ mod secrets;
 mod sizes;
 mod sound;
 mod unseen;
+mod verdicts;
 mod warnings;
 
 #[path = "../../../../../crates/seeds.rs"]

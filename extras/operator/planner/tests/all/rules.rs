@@ -1,16 +1,24 @@
-//! Four rules that hold for every reader, tried on the stored inputs. Each is also tried on a reader with a planted fault,
+//! Six rules that hold for every reader, tried on the stored inputs. Each is also tried on a reader with a planted fault,
 //! which it has to catch. `HIGHWATER_PLANNER_SEEDS=2000` is a long run.
 
 use std::ops::Range;
 use std::sync::LazyLock;
 
+use paste::basis::Fact;
+use paste::choices::Choices;
 use paste::facts::Form;
-use planner::answer::{Outcome, Question};
+use planner::answer::{Answer, Fault, Outcome, Question, Target, Tone};
+use planner::basis::{RestsOn, strict_objection};
+use planner::loss::LossSearch;
+use planner::loss::decision::Verdict;
 use planner::{Planner, join_files};
 
+use crate::claims::ask;
 use crate::consistency::stored_pastes;
+use crate::decision::pasted;
 use crate::random::Random;
 use crate::sound::seeds;
+use crate::unseen::ALL_SAFE;
 
 /// Gives the text that the real reader gets for these files.
 type Reader = fn(&[&str]) -> String;
@@ -106,16 +114,19 @@ fn a_comment_supplies_nothing(reader: Reader, random: &mut Random) -> Option<Str
         true => random.pick(&EXAMPLES),
         false => random.pick(&others).trim(),
     };
-    // These keep their meaning: headings, file names, root prompts, and the requirements of a library.
-    let is_heading =
-        !comment.contains('=') && comment.split_whitespace().filter(|it| it.contains(char::is_alphabetic)).count() < 5;
+    // These keep their meaning: file names, root prompts, and the requirements of a library.
     let has_meaning = [".properties", "--describe", "--group", " -L", "=="].iter().any(|sign| comment.contains(sign));
     let (start, end) =
         random.pick(&[("# ", ""), ("#", ""), ("  # ", ""), ("// ", ""), ("/* ", " */"), ("<!-- ", " -->")]);
     let with = |comment: &str| format!("{}\n{start}{comment}{end}\n{}", lines[..at].join("\n"), lines[at..].join("\n"));
-    let differs =
-        || settings_and_topics(&reader(&[&with(comment)])) != settings_and_topics(&reader(&[&with("as agreed")]));
-    (!is_heading && !has_meaning && differs()).then(|| with(comment))
+    // A comment may say whose settings follow, and a prompt ends the output above it. The rest of it must not matter.
+    let owners = ["producer", "consumer", "admin", "broker", "server", "controller", "topic"];
+    let heading = Vec::from_iter(owners.into_iter().filter(|it| comment.to_lowercase().contains(it))).join(" ");
+    let prompt = ["kafka-", "docker "].iter().any(|it| comment.contains(it)).then_some("kafka-topics.sh --version");
+    let read = |comment: &str| settings_and_topics(&reader(&[&with(comment)]));
+    let found = read(comment);
+    let differs = || ["as agreed", &heading].into_iter().chain(prompt).all(|plain| read(plain) != found);
+    (!has_meaning && differs()).then(|| with(comment))
 }
 
 #[test]
@@ -193,6 +204,8 @@ fn trimming_clears_nothing(reader: Reader, random: &mut Random) -> Option<String
         1 if !parts.is_empty() => without(text, &[random.pick(&parts)]),
         _ => text.split("\n---").next()?.into(),
     };
+    // A node pool's label says which cluster it belongs to.
+    words.retain(|word| *word != "labels" || faulty.matches("kind: KafkaNodePool").count() < 2);
     let trimmed = without(&faulty, &words);
     let is_clear = |text: &str| outcome(&reader(&[text])) == Some(Outcome::Ok);
     (is_clear(&trimmed) && !is_clear(&faulty)).then(|| format!("without {words:?}\n{faulty}"))
@@ -205,4 +218,99 @@ fn deleting_unrelated_keys_creates_no_all_clear() {
         true => as_given(files),
         false => as_given(files) + "log.dirs=/srv/kafka\n",
     });
+}
+
+/// A planted fault: the last file passes for the settings that a process has logged.
+fn as_logged(files: &[&str]) -> String {
+    let (last, others) = files.split_last().unwrap();
+    let settings = last.lines().filter(|line| !line.starts_with('#')).filter_map(|line| line.split_once('='));
+    let log = String::from_iter(settings.map(|(name, value)| format!("\t{name} = {value}\n")));
+    as_given(&[others, &[&format!("ProducerConfig values:\n{log}")]].concat())
+}
+
+fn option_for(question: &Question) -> String {
+    match question {
+        Question::Health => "health".into(),
+        Question::WeakSpots => "weak-spots".into(),
+        Question::RollingRestart => "rolling-restart".into(),
+        Question::Reassignment => "reassignment".into(),
+        Question::Controllers => "controllers".into(),
+        Question::Lag { group } => format!("lag {group}"),
+        Question::WhatIf { target, fault } => {
+            let name = [(Fault::Stop, "restart"), (Fault::Crash, "crash")].into_iter().find(|it| it.0 == *fault);
+            let target = match target {
+                Target::Broker(id) => id.to_string(),
+                Target::Rack(rack) => format!("rack:{rack}"),
+                Target::Brokers(_) => unreachable!("no question of `questions` has several"),
+            };
+            format!("{} {target}", name.map_or("gone", |it| it.1))
+        }
+    }
+}
+
+/// The questions that get "ok", with their answers.
+fn passing(text: &str, choices: &Choices) -> Vec<(Question, Answer)> {
+    let Ok(planner) = Planner::new(text, choices) else { return Vec::new() };
+    let answers = planner.questions().into_iter().filter_map(|it| Some((it.clone(), planner.answer(&it).ok()?)));
+    answers.filter(|(_, answer)| answer.outcome == Outcome::Ok).collect()
+}
+
+/// Gives each input a file and some flags. `HIGHWATER_PLANNER_SEEDS=400` gives each ten.
+fn files_that_satisfy_strict(reader: Reader) -> impl Iterator<Item = String> {
+    let is_sound = |(path, _): &(String, String)| path.contains("tests/all_clear/");
+    let sound = Vec::from_iter(stored_pastes().into_iter().filter(is_sound).map(|(_, text)| text));
+    let cases = seeds()
+        .step_by(40)
+        .flat_map(|round| (0..).zip(INPUTS.iter()).map(move |(at, text)| (round * 1_000 + at, text)));
+    cases.filter_map(move |(seed, input)| {
+        let random = &mut Random::new(seed);
+        let file = if random.one_in(4) { one_of(&CONFIGURATIONS, random) } else { one_of(&sound, random) };
+        // Files and flags alone may pass, because the flags confirm the values.
+        let has_output = paste::read(input).is_ok_and(|facts| facts.forms.iter().any(|form| *form != Form::Settings));
+        let flags =
+            Vec::from_iter(ALL_SAFE.split("--").skip(1).map(str::trim).filter(|_| has_output && !random.one_in(5)));
+        let fact = |flag: &&str| {
+            let (name, value) = flag.split_once(' ').unwrap();
+            (Fact::CHOOSABLE.into_iter().find(|fact| fact.flag() == name).unwrap(), value.to_string())
+        };
+        let (with_file, choices) =
+            (reader(&[input, file]), Choices { facts: flags.iter().map(fact).collect(), ..Choices::default() });
+        let candidates =
+            passing(&with_file, &choices).into_iter().filter(|(_, it)| strict_objection(&it.facts).is_none());
+        let mut options =
+            candidates.map(|(question, _)| [&[&*option_for(&question), "strict"], &flags[..]].concat().join(" --"));
+        let breach = options.find(|options| ask(input, options).status != 0 && ask(&with_file, options).status == 0)?;
+        Some(format!("--{breach}\n{with_file}"))
+    })
+}
+
+#[test]
+fn under_strict_a_file_turns_no_other_status_into_0() {
+    let found = Vec::from_iter(files_that_satisfy_strict(as_given));
+    assert!(found.is_empty(), "{} breaches\n{}", found.len(), found.join("\n\n"));
+    assert!(files_that_satisfy_strict(as_logged).next().is_some(), "the planted fault wasn't caught");
+}
+
+/// Tries each file alone, and a fourth of them beside another too.
+fn files_that_are_approved(reader: Reader) -> impl Iterator<Item = String> {
+    let pairs =
+        CONFIGURATIONS.iter().zip(CONFIGURATIONS.iter().rev()).step_by(4).map(|(one, other)| vec![&**one, other]);
+    let inputs = CONFIGURATIONS.iter().map(|one| vec![&**one]).chain(pairs).map(move |files| reader(&files));
+    inputs.filter(|text| {
+        let is_unconditional = |(_, answer): &(Question, Answer)| {
+            let has_condition =
+                ["not confirmed", ", if ", "a listing is needed"].iter().any(|it| answer.verdict.contains(it));
+            answer.tone == Tone::Good || !has_condition || strict_objection(&answer.facts).is_none()
+        };
+        let decision = LossSearch::new(text, pasted(&[])).and_then(|search| search.decide());
+        passing(text, &Choices::default()).iter().any(is_unconditional)
+            || decision.is_ok_and(|it| it.verdict == Verdict::Keep && it.rests_on != RestsOn::File)
+    })
+}
+
+#[test]
+fn files_alone_get_no_green_and_no_unconditional_verdict() {
+    let found = Vec::from_iter(files_that_are_approved(as_given));
+    assert!(found.is_empty(), "{} breaches\n{}", found.len(), found.join("\n\n"));
+    assert!(files_that_are_approved(as_logged).next().is_some(), "the planted fault wasn't caught");
 }

@@ -204,7 +204,9 @@ fn a_word_is_not_stored_for_its_shape() {
     let resource = "kind: Kafka\nspec:\n  kafka:\n    config:\n      min.insync.replicas: 2";
     for secret in [format!("Tr0{MARK}n_1.Z"), format!("a.{MARK}.b"), format!("KAFKA_{MARK}"), format!("a-{MARK}.c")] {
         let entry = format!("[2026-03-02 10:15:40,101] INFO Logged in with {secret}");
-        assert_stored_safely(&format!("{resource}\n{entry}\n      transaction.state.log.min.isr: 2"));
+        for next in ["      transaction.state.log.min.isr: 2", "KAFKA_MIN_INSYNC_REPLICAS=1", "retries: 0"] {
+            assert_stored_safely(&format!("{resource}\n{entry}\n{next}"));
+        }
     }
 }
 

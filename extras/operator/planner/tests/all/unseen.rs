@@ -1,7 +1,7 @@
 //! An all-clear needs every line that could affect it to be understood, and an ordinary file still gets one. The files are
 //! in `tests/unseen` and `tests/all_clear`.
 
-use paste::basis::Fact;
+use paste::basis::{Basis, Fact};
 use paste::layout::Describes;
 use planner::Planner;
 use planner::answer::{Outcome, Question};
@@ -15,7 +15,7 @@ use crate::decision::{decide, pasted};
 use crate::loss::request;
 use crate::pastes::plan;
 
-const ALL_SAFE: &str = "--copies 3 --min-isr 2 --unclean-election false --offsets-copies 3 --transaction-log 3/2 \
+pub const ALL_SAFE: &str = "--copies 3 --min-isr 2 --unclean-election false --offsets-copies 3 --transaction-log 3/2 \
                         --voters separate --storage persistent --acks all --idempotence true";
 
 /// The file in one of the folders whose path there begins like this.
@@ -370,16 +370,27 @@ fn code_can_take_settings_from_elsewhere() {
 }
 
 #[test]
-fn unknown_never_replaces_a_weak_spot() {
+fn unknown_never_replaces_a_weak_value() {
     let (mut compared, ending) = (0, "\n\n{% include 'more' %}\n");
     for (path, text) in stored_pastes().into_iter().filter(|(_, text)| text.len() < 5_000) {
         let spots = |text: &str| {
             let answer = Planner::new(text, &Default::default()).ok()?.answer(&Question::WeakSpots).ok()?;
             (answer.outcome == Outcome::Harmful).then_some(answer.weak_spots)
         };
-        if let Some(before) = spots(&text) {
+        // The included file may set what the text leaves at a weak default.
+        let has_weak_default = |planner: Planner| {
+            let is_weak = |it: &Basis| it.is_default() && !it.fact.is_safe(&it.value);
+            let facts = [Fact::Copies, Fact::MinIsr, Fact::Acks, Fact::Idempotence];
+            let layout = planner.layout();
+            layout.lacks_default_min_isr || facts.iter().filter_map(|fact| layout.basis.get(fact)).any(is_weak)
+        };
+        let Some(before) = spots(&text) else { continue };
+        let with_doubt = format!("{text}{ending}");
+        if Planner::new(&text, &Default::default()).is_ok_and(has_weak_default) {
+            assert_ne!(plan(&with_doubt, "weak-spots").status, 0, "{path}");
+        } else {
             compared += 1;
-            assert_eq!(spots(&format!("{text}{ending}")), Some(before), "{path}");
+            assert_eq!(spots(&with_doubt), Some(before), "{path}");
         }
     }
     assert!(compared > 50, "{compared}");
