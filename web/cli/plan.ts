@@ -19,8 +19,8 @@ export const PLAN_HELP = `  highwater-playground plan [FILE...] [QUESTION] [--ig
       --bandwidth, --write-rate and --throttle take a rate such as 50MB/s, and determine how long copying takes.
       --kafka takes 3.6, 3.9, 4.3 or 4.4, and --client a library such as java, librdkafka or sarama.
       --copies, --min-isr, --unclean-election, --offsets-copies, --transaction-log, --voters, --storage, --acks and
-      --idempotence supply facts that are missing from the input. With --strict, an answer that assumes one exits with 3
-      instead of 0, and a restart exits with 1 while another replica is recovering.
+      --idempotence supply facts that are missing from the input. With --strict, an answer that assumes one or takes
+      it from a file exits with 3 instead of 0, and a restart exits with 1 while another replica is recovering.
       With a question, the exit status is 0 for yes or harmless, 1 for no or harmful, \
 3 for unknown, 2 for unusable input.`;
 

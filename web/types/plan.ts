@@ -186,7 +186,11 @@ line: number | null,
 /**
  * Where that line is, if the input has several files.
  */
-inFile?: FileLine, };
+inFile?: FileLine, 
+/**
+ * Only a file has the value. That can show a weak spot, but confirms nothing.
+ */
+fromFile?: boolean, };
 
 export type Fact = "copies" | "min-isr" | "in-sync" | "unclean-election" | "offsets-copies" | "transaction-log" | "controllers" | "storage" | "client" | "acks" | "idempotence" | "unread-lines";
 
@@ -234,7 +238,7 @@ restart: Array<string>, crash: Array<string>, gone: Array<string>, lag: Array<st
  */
 kafka: string, client: string, 
 /**
- * An assurance that assumes a fact gets the status of "unknown", and a restart waits for every other replica.
+ * An assurance that assumes a fact, or takes it from a file, gets the status of "unknown", and a restart waits for every other replica.
  */
 strict: boolean, json: boolean, full: boolean, copies: string, "min-isr": string, "unclean-election": string, "offsets-copies": string, "transaction-log": string, voters: string, storage: string, acks: string, idempotence: string, };
 
@@ -423,6 +427,10 @@ writesStopWith: [number, number],
  * How many brokers the input shows, if it shows any.
  */
 brokers: number | null, 
+/**
+ * The delivery timeout is long enough, but below the default. One of the `warnings` says so.
+ */
+hasShortTimeout: boolean, 
 /**
  * Strimzi runs the brokers, so its resources say what storage they get.
  */

@@ -47,14 +47,15 @@ keepAssumes = This assumes persistent disks, working controllers, replicated int
     failed sends.
 withProposals = This answer assumes that you have already made the recommended change: { AND($changes) }.
 keepWithoutElr = Without eligible leader replicas, the recommended settings don’t prevent the loss in the table either.
-noProblemInFile = No problem found in this file.
+notConfirmed = These settings look right, but they are not confirmed.
+fromFile = Highwater read them from a file, and can’t see what else changes them.
+fromPaste = They come from a longer input, and may include changes that haven’t been made yet.
+pasteCleared = Your pasted text was cleared, so this answer covers only the settings in the form.
 otherWeakSpot = The four main settings are right, but there is another weak spot.
 # Each of these two goes before a request, such as "One more value is needed."
 hasWeakSpot = There is a weak spot.
 isUnknown = Unknown.
-checkedInFile = The replication factor, min.insync.replicas, unclean leader election and acks were checked, as were any
-    storage, retries and timeouts in it.
-whyConfirm = An image, a chart or a framework may not apply a file as it is written, so check the running system too:
+whyConfirm = To confirm them, check the running system:
 notSimulated = Your client ({ $client }) wasn’t simulated. The Java producer stands in for it in the table.
 change = { $count ->
     [0] These settings are not enough.

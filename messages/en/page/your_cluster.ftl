@@ -204,6 +204,7 @@ lineOfFile = { $line } of { $file }
 
 # In place of "assumed", if that line has the value but does not show that it is in force.
 hint = assumed; line { $line } is only a hint
+written = written in line { $line }
 
 # The entry of a drop-down list that takes back the user's choice.
 asInThePaste = As in the paste

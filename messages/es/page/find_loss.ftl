@@ -215,20 +215,17 @@ keepAssumes = Se suponen discos persistentes, controladores que funcionan, topic
 withProposals = Esta respuesta supone que ya hiciste el cambio recomendado: { AND($changes) }.
 # en: 3eef7125
 keepWithoutElr = Sin réplicas elegibles como líder, los ajustes recomendados tampoco evitan la pérdida de la tabla.
-# en: 85edebf9
-noProblemInFile = No se encontró ningún problema en este archivo.
+notConfirmed = Estos ajustes parecen correctos, pero no están confirmados.
+fromFile = Highwater los leyó de un archivo y no puede ver qué más los modifica.
+fromPaste = Proceden de una entrada más larga y pueden incluir cambios que aún no se han hecho.
+pasteCleared = Se borró el texto que pegaste, así que esta respuesta solo abarca los ajustes del formulario.
 # en: 0d804ee7
 otherWeakSpot = Los cuatro ajustes principales están bien, pero hay otro punto débil.
 # en: 0ecb95f5
 hasWeakSpot = Hay un punto débil.
 # en: 9a596230
 isUnknown = No se sabe.
-# en: ab597236
-checkedInFile = Se comprobaron el factor de replicación, min.insync.replicas, la elección no limpia y acks, así como el
-    almacenamiento, los reintentos y los plazos que figuren en él.
-# en: 5e31df1b
-whyConfirm = Una imagen, un chart o un framework puede no aplicar un archivo tal como está escrito, así que comprueba
-    también el sistema en marcha:
+whyConfirm = Para confirmarlos, comprueba el sistema en marcha:
 # en: b5b83358
 notSimulated = Tu cliente ({ $client }) no se simuló. En la tabla lo sustituye el productor de Java.
 # en: 895f6098

@@ -181,18 +181,17 @@ keepAssumes = 前提是磁盘持久、控制器正常、内部主题有多个副
 withProposals = 此结论假定你已完成建议的修改：{ AND($changes) }。
 # en: 3eef7125
 keepWithoutElr = 没有 ELR 时，推荐的配置也无法避免表中的丢失。
-# en: 85edebf9
-noProblemInFile = 这个文件中没有发现问题。
+notConfirmed = 这些配置看起来没有问题，但尚未确认。
+fromFile = Highwater 是从文件中读到它们的，看不到还有什么会改变它们。
+fromPaste = 它们来自一份更长的输入，可能包含尚未实施的修改。
+pasteCleared = 你粘贴的文本已清除，所以这个结论只涉及表单中的设置。
 # en: 0d804ee7
 otherWeakSpot = 四项主要配置没有问题，但还有别的薄弱点。
 # en: 0ecb95f5
 hasWeakSpot = 存在薄弱点。
 # en: 9a596230
 isUnknown = 未知。
-# en: ab597236
-checkedInFile = 已检查副本因子、min.insync.replicas、Unclean 选举和 acks，以及文件中涉及的存储、重试和超时。
-# en: 5e31df1b
-whyConfirm = 镜像、Chart 或框架未必按原样应用文件，所以还要检查运行中的系统：
+whyConfirm = 要确认它们，请检查运行中的系统：
 # en: b5b83358
 notSimulated = 你的客户端（{ $client }）没有被模拟，表中用 Java 生产者代替。
 # en: 895f6098

@@ -4,8 +4,12 @@ import type { LossRequest, Proposal } from '../../types/plan';
 
 export const CHECK = 'check';
 
-/** In the order of the address. The last four choose the software and limit the search. */
+/**
+ * In the order of the address. The findings come first, so that a link that is cut off keeps them. The last four choose
+ * the software and limit the search.
+ */
 const PARAMETERS = [
+  'findings',
   'replication.factor',
   'min.insync.replicas',
   'unclean.leader.election.enable',
@@ -17,7 +21,6 @@ const PARAMETERS = [
   'request.timeout.ms',
   'socket.timeout.ms',
   'storage',
-  'findings',
   'client',
   'kafka',
   'failures',
@@ -27,7 +30,7 @@ const PARAMETERS = [
 /** `misspelt` is a query string of the parameters that were not understood. */
 export type CheckSettings = { [Name in (typeof PARAMETERS)[number] | 'misspelt']?: string };
 
-/** A paste, with the facts and the version that were chosen for it in "Your cluster". */
+/** A paste, with the facts and the version that were chosen for it. */
 type Paste = { kind: 'paste'; text: string; facts?: LossRequest['facts']; kafka?: string | undefined };
 
 /** An empty request shows the page as it was left. */

@@ -13,6 +13,7 @@ import { type Form, fieldLabel } from './form';
 import { DEFAULTS, FIELDS, isExample, OTHER_FIELDS, settingsOfCase } from './question';
 
 export type Answer = Form & { decision: Decision };
+type Source = Form['request']['source'];
 
 /** More would push the change off a phone's screen. The table of incidents shows the rest. */
 const MAX_CAUSES = 2;
@@ -44,24 +45,24 @@ export function verdictView({ words, decision, request }: Answer): TemplateResul
   const labels = findLossLabels(words);
   const changes = [...new Set(request.source?.proposals?.map(({ name, value }) => `${name}=${value}`))];
   const isFromLink = !request.source && request.settings?.findings !== undefined;
-  const { tone, headline, sentences } = verdictInWords(words, decision, changes.length > 0, isFromLink);
+  const { tone, headline, sentences } = verdictInWords(words, decision, request.source, isFromLink);
   if (changes.length > 0) sentences.push(labels.withProposals({ changes }));
   return isExample(request)
     ? html`<h3>${labels.example}</h3><p>${labels.whyExample} <b>${headline}</b> ${sentences.join(' ')}</p>`
     : html`<h3 data-tone=${tone}>${headline}</h3><p>${sentences.join(' ')}</p>`;
 }
 
-/** What was checked, and what that doesn't cover. `isProposed`: the input itself doesn't have these settings yet. */
-function allClear(words: Words, decision: Decision, isProposed: boolean): [string, ...string[]] {
-  const { restsOn, incidents, unsimulatedClient: client } = decision;
+/** What was checked, and what that doesn't cover. Only settings that are known to be in force get green. */
+function allClear(words: Words, decision: Decision, source: Source): [string, string, ...string[]] {
+  const { restsOn, incidents, hasShortTimeout, unsimulatedClient: client } = decision;
   const labels = findLossLabels(words);
   const limits = [
     ...(incidents.some(({ given }) => given === 'lost-earlier') ? [labels.keepWithoutElr] : []),
     ...(client === null ? [] : [labels.notSimulated({ client })]),
   ];
-  return restsOn === 'file' && !isProposed
-    ? [labels.noProblemInFile, labels.checkedInFile, ...limits]
-    : [labels.keep, labels.whyKeep, ...limits, labels.keepAssumes];
+  if (restsOn === 'file') return ['plain', labels.notConfirmed, source ? labels.fromFile : labels.fromPaste, ...limits];
+  if (source?.kind === 'paste' && source.proposals?.length) return ['plain', labels.notConfirmed, ...limits];
+  return [hasShortTimeout ? 'plain' : 'good', labels.keep, labels.whyKeep, ...limits, labels.keepAssumes];
 }
 
 /** While values are missing: the verdict that `highwater plan --weak-spots` gives, unless that is an all-clear. */
@@ -81,12 +82,12 @@ function otherCause(words: Words, { spoilers }: Decision, isFromLink: boolean): 
   return isFromLink ? labels.sendersCause : labels.otherCause;
 }
 
-function verdictInWords(words: Words, decision: Decision, isProposed: boolean, isFromLink: boolean) {
-  const { verdict, weakest, others, assumed, restsOn, unsimulatedClient: client } = decision;
+function verdictInWords(words: Words, decision: Decision, source: Source, isFromLink: boolean) {
+  const { verdict, weakest, others, assumed, unsimulatedClient: client } = decision;
   const labels = findLossLabels(words);
   const say = (tone: string, headline: string, ...sentences: string[]) => ({ tone, headline, sentences });
   if (verdict === 'keep' && decision.otherWeakSpots.length > 0) return say('caution', labels.otherWeakSpot);
-  if (verdict === 'keep') return say(restsOn === 'file' ? 'plain' : 'good', ...allClear(words, decision, isProposed));
+  if (verdict === 'keep') return say(...allClear(words, decision, source));
   const withFinding = (request: string) => `${findingSoFar(words, decision)} ${request}`.trim();
   if (verdict === 'ask') return say('caution', withFinding(labels.ask({ count: assumed.length })), labels.whyAsk);
   if (verdict === 'unknown') return say('caution', withFinding(labels.unknown), labels.whyUnknown);

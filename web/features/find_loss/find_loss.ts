@@ -36,6 +36,7 @@ import {
   limitsOf,
   settingsOf,
   withChange,
+  withChoice,
 } from './question';
 import { type PlayerSlot, RunPlayer } from './run_player';
 import { isSound, levelBody, levelVerdict, progressOf, searchView } from './search_view';
@@ -57,6 +58,8 @@ export class CheckPage implements Driver {
   /** On a narrow page, the form is folded so that the answer comes first. */
   #isFormOpen = false;
   #linkStatus: 'copied' | 'notCopied' | null = null;
+  /** The question about a paste that a choice in the form has cleared, until there is another source. */
+  #cleared: CheckRequest | null = null;
 
   constructor(
     private readonly root: ShadowRoot,
@@ -91,6 +94,7 @@ export class CheckPage implements Driver {
     const wasLevel = this.#request.level !== undefined;
     const hasOtherSource = source !== this.#request.source;
     this.#request = request;
+    if (source) this.#cleared = null;
     // The stage may have changed by the next visit.
     this.#left[place] = source?.kind === 'stage' ? { settings: settings ?? {} } : request;
     this.#linkStatus = null;
@@ -170,7 +174,7 @@ export class CheckPage implements Driver {
     if (level || this.#isSearchOpen) void this.#inquiry?.search();
     this.#draw();
     if (!isNewAnswer) return;
-    if (source && decision) this.#ask({ source, settings: { ...settingsOf(decision), ...limitsOf(request) } });
+    if (source && decision) this.#ask({ source, settings: { ...settingsOf(decision, source), ...limitsOf(request) } });
     if (!level || !report || !isSound(report)) return;
     // In the form's order, so that the same solution always has the same text.
     const pairs = FIELDS.flatMap(({ name }) => (settings[name] ? `${name}=${settings[name]}` : []));
@@ -180,16 +184,18 @@ export class CheckPage implements Driver {
 
   get #form(): Form {
     const request = this.#request;
-    const { source, ...withoutSource } = request;
-    const settingsWith = (change: CheckSettings) => changed(chosenSettings(request), change);
-    const set = (change: CheckSettings) =>
-      this.#ask({ ...withoutSource, settings: settingsWith({ ...change, ...(source && { findings: '' }) }) });
+    const { source } = request;
+    const set = (change: CheckSettings) => {
+      const next = withChoice(request, change);
+      if (source?.kind === 'paste' && !next.source) this.#cleared = request;
+      this.#ask(next);
+    };
     return {
       words: this.store.words,
       request,
       set,
       checkChange: (recommendation) => this.#ask(withChange(request, recommendation)),
-      limit: (change) => this.#ask({ ...request, settings: settingsWith(change) }),
+      limit: (change) => this.#ask({ ...request, settings: changed(chosenSettings(request), change) }),
       supply: ({ fact, name }, value) =>
         source?.kind === 'paste'
           ? this.#ask({ ...request, source: { ...source, facts: { ...source.facts, [fact]: value } } })
@@ -238,11 +244,20 @@ export class CheckPage implements Driver {
         <div class="check-form">${settingsForm(form)}</div>
       </div>
       <div class="check-answer" aria-busy=${isBusy}>
-        <div class="check-verdict" role="status" tabindex="-1">${error ?? (isBusy ? this.#busyView() : verdict)}</div>
+        <div class="check-verdict" role="status" tabindex="-1">${error ?? (isBusy ? this.#busyView() : verdict)}
+          ${level ? nothing : this.#clearedView()}</div>
         <div class="check-body" ?inert=${isBusy}>${body}</div>
         ${level || body === nothing ? nothing : this.#searchFold(form)}
         ${hasLink ? this.#linkButton() : nothing}
       </div>`;
+  }
+
+  #clearedView(): unknown {
+    const cleared = this.#cleared;
+    const { words } = this.store;
+    if (cleared === null) return nothing;
+    return html`<p class="check-warning">${findLossLabels(words).pasteCleared}
+      ${button(pageLabels(words).undo, () => this.#ask(cleared), 'plain')}</p>`;
   }
 
   #answerView(form: Form): { verdict: unknown; body: unknown; hasLink?: boolean } | null {
@@ -311,13 +326,14 @@ export class CheckPage implements Driver {
     const labels = findLossLabels(words);
     if (this.#inquiry?.isStopped && this.#answered !== this.#inquiry)
       return html`<h3 data-tone="caution">${labels.stopped}</h3>${this.#stoppedView()}`;
+    const { source, ...withoutSource } = this.#request;
     const error = this.#inquiry?.error ?? null;
     const invalid = error instanceof InvalidInputError ? error.message : this.#addressError;
     if (error === null && invalid === null) return null;
     return html`<h3 data-tone="caution">${labels.noAnswer}</h3>
       <p class="check-error">${invalid ?? labels.failed({ detail: causeOf(error) })}</p>
       ${this.#addressError === null ? nothing : limitsForm(this.#form)}
-      ${this.#request.source ? button(pageLabels(words).undo, () => this.#form.set({})) : nothing}
+      ${source ? button(pageLabels(words).undo, () => this.#ask(withoutSource)) : nothing}
       ${invalid === null ? button(pageLabels(words).recoveries['try-again'], () => this.#retry()) : nothing}`;
   }
 

@@ -1,6 +1,6 @@
 // The forms of the page: four settings, a field for a paste, the software, and the limits of the search.
 
-import { html, noChange, nothing, type TemplateResult } from 'lit/html.js';
+import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { button } from '../../src/panel/controls';
 import { asOptions, choiceButtons, choiceField, collapsible, type Options } from '../../src/panel/widgets';
 import { MAX_EDITABLE_CHARACTERS } from '../../src/text/file_text';
@@ -16,7 +16,7 @@ const EXAMPLE_PASTE = 'default.replication.factor=3\nmin.insync.replicas=2\nacks
 export interface Form {
   words: Words;
   request: CheckRequest;
-  /** Asks about the form's settings with this change, and no longer about a paste or the stage. */
+  /** Asks about the form's settings with this change. Only a choice of client or version keeps a paste. */
   set(change: CheckSettings): void;
   /** Asks the same question with the recommended change. */
   checkChange(recommendation: Recommendation): void;
@@ -38,8 +38,9 @@ function settingRow({ request, set }: Form, name: keyof CheckSettings, label: st
   const value = { client: DEFAULTS.client, kafka: DEFAULTS.kafka, ...chosenSettings(request) }[name];
   const chosen = value === undefined ? [] : [value];
   const options = usual.some(([option]) => option === value) ? usual : [...usual, ...asOptions(chosen)];
+  const choose = (option: string) => (option !== value || !request.source) && set({ [name]: option });
   return html`<div class="check-setting"><span aria-hidden="true">${label}</span>
-    ${choiceButtons(label, options, chosen, (value) => set({ [name]: value }))}</div>`;
+    ${choiceButtons(label, options, chosen, choose)}</div>`;
 }
 
 /** The settings in one line, which stands in for the form on a narrow page. */
@@ -109,8 +110,8 @@ function pasteField({ words, request: { source }, paste, useStage }: Form): Temp
     if (field.files?.length) paste([...field.files]);
     field.value = '';
   };
-  // The text stays in the field when the page goes on with other settings.
-  const text = isTooLong ? '' : (pasted ?? noChange);
+  // The field is written only when this changes, so it keeps what is being typed, and is emptied when a paste is left.
+  const text = isTooLong ? '' : (pasted ?? '');
   return html`<form class="check-fields" @submit=${submit}>
     <label class="field"><small class="hint">${labels.pasteLabel}</small>
       <textarea class="input" rows="5" wrap="off" spellcheck="false" autocapitalize="off"

@@ -4,6 +4,7 @@
 import type { Store } from '../../src/model/store/store';
 import { findLossLabels } from '../../src/text/labels/find_loss';
 import type { Decision, FaultKind, LossCase, LossRequest, Recommendation, Weakness } from '../../types/plan';
+import { PRODUCER_CLIENTS } from '../shared/software';
 import type { LossInput } from '../workers/loss_service';
 import { type CheckRequest, type CheckSettings, checkSettingsOf } from './address';
 import engineDefaults from './default_settings.json';
@@ -71,7 +72,9 @@ export const chosenSettings = (request: CheckRequest): CheckSettings =>
 export const changed = (settings: CheckSettings, change: CheckSettings): CheckSettings =>
   keeping(
     { ...settings, ...change },
-    (name, value) => value !== '' && (isMain(name) || value !== DEFAULT_BY_NAME[name]),
+    // Each client has its own default for the timeout.
+    (name, value) =>
+      value !== '' && (isMain(name) || name === 'delivery.timeout.ms' || value !== DEFAULT_BY_NAME[name]),
   );
 
 export const limitsOf = ({ settings = {} }: CheckRequest): CheckSettings => keeping(settings, isLimit);
@@ -85,38 +88,47 @@ export const settingsOfCase = ({ copies, settings }: LossCase): CheckSettings =>
   'replication.factor': `${copies}`,
 });
 
-type Answered = Pick<Decision, 'verdict' | 'weakest' | 'assumed' | 'otherWeakSpots' | 'doubts' | 'restsOn'>;
+type Answered = Pick<Decision, 'verdict' | 'weakest' | 'others' | 'assumed' | 'otherWeakSpots' | 'doubts' | 'restsOn'>;
 
 /** These depend on more than the address has, such as the brokers' timers. */
 const BEYOND_ADDRESS: Weakness[] = ['rule-off', 'no-retries', 'short-delivery-timeout', 'short-request-timeout'];
 
 /** What the verdict has found beyond the settings in the address. Without it, a link would give a better verdict. */
-function findingsOf({ verdict, weakest, otherWeakSpots, doubts, restsOn }: Answered): string {
+function findingsOf({ verdict, weakest, others, otherWeakSpots, doubts, restsOn }: Answered, isPaste: boolean): string {
   const isChange = verdict === 'change';
   const findings = {
+    // A run on the stage rests on anything but choices only if it was imported from a paste.
+    paste: isPaste || restsOn !== 'choices',
     change: isChange && weakest.weaknesses.every((weakness) => BEYOND_ADDRESS.includes(weakness)),
-    'weak-spot': otherWeakSpots.length > 0,
+    'weak-spot': otherWeakSpots.length > 0 || others.some(({ weaknesses }) => weaknesses.length > 0),
     doubt: !isChange && doubts.length > 0,
-    file: !isChange && restsOn === 'file',
   };
   return Object.entries(findings)
     .flatMap(([name, applies]) => (applies ? [name] : []))
     .join();
 }
 
+/** The client and the version that were chosen for a paste, if the form has them. */
+function softwareOf(source: CheckRequest['source']): CheckSettings {
+  if (source?.kind !== 'paste') return {};
+  const client = PRODUCER_CLIENTS.find(([name]) => name === source.facts?.client)?.[0] ?? '';
+  return changed({}, { client, kafka: source.kafka ?? '' });
+}
+
 /**
  * The settings of a paste or the stage, for the form and the address. A link must not turn an assumption into an
  * assurance, so an assumed value is left out unless it is one to change.
  */
-export function settingsOf(decision: Answered): CheckSettings {
+export function settingsOf(decision: Answered, source?: CheckRequest['source']): CheckSettings {
   const { verdict, weakest, assumed } = decision;
-  const findings = findingsOf(decision);
+  const findings = findingsOf(decision, source?.kind === 'paste');
+  const software = softwareOf(source);
   const lacksParameter = OTHER_FIELDS.some(({ fact }) => assumed.includes(fact));
-  if (verdict === 'unknown' || (verdict === 'ask' && lacksParameter)) return {};
+  if (verdict === 'unknown' || (verdict === 'ask' && lacksParameter)) return software;
   const isAssumed = (name: string) => FIELDS.some((field) => field.name === name && assumed.includes(field.fact));
   const isWeak = (name: string) => verdict === 'change' && weakest.changes.some((change) => change.name === name);
   const confirmed = keeping(settingsOfCase(weakest.case), (name) => !isAssumed(name) || isWeak(name));
-  const settings = { ...confirmed, ...(findings !== '' && { findings }) };
+  const settings = { ...confirmed, ...software, ...(findings !== '' && { findings }) };
   if (weakest.volatility) return { ...settings, storage: 'ephemeral' };
   // Without the parameter, storage counts as persistent.
   return isAssumed('storage') ? { ...settings, storage: 'unknown' } : settings;
@@ -131,8 +143,22 @@ export function withChange(request: CheckRequest, { changes, subjects, volatilit
     return { ...request, source: { ...source, proposals } };
   }
   const change = Object.fromEntries(pairs.map(({ name, value }) => [name, value]));
-  const findings = request.settings?.findings?.replace(/^change,?/, '') ?? '';
+  // The change answers that finding, but the rest of the sender's input is still unknown.
+  const words = request.settings?.findings?.split(',').map((word) => (word === 'change' ? 'paste' : word));
+  const findings = [...new Set(words)].join();
   return { ...request, settings: changed(chosenSettings(request), { ...change, findings }) };
+}
+
+/** The question after a choice in the form. A paste is checked again with another client or version, and otherwise left. */
+export function withChoice(request: CheckRequest, change: CheckSettings): CheckRequest {
+  const { source, ...withoutSource } = request;
+  const { client, kafka } = change;
+  if (source?.kind === 'paste' && (client || kafka)) {
+    const facts = { ...source.facts, ...(client && { client }) };
+    return { ...request, source: { ...source, facts, kafka: kafka ?? source.kafka } };
+  }
+  const settings = changed(chosenSettings(request), { ...change, ...(source && { findings: '' }) });
+  return { ...withoutSource, settings };
 }
 
 export function hasDefaultAnswer(request: CheckRequest): boolean {

@@ -1,5 +1,5 @@
 // The table under a verdict on the page "Your cluster": the facts that decide it, each with its value and where that
-// comes from. A value that was not read from the paste can be changed in place.
+// comes from. A value that Kafka hasn't printed can be changed in place.
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -32,6 +32,7 @@ export const lineNumber = (words: Words, line: number, inFile?: FileLine): numbe
 export function originInWords(words: Words, basis: Basis): string {
   const labels = yourClusterLabels(words);
   const line = lineNumber(words, basis.line ?? 0, basis.inFile);
+  if (basis.origin === 'read' && basis.fromFile) return labels.written({ line });
   return isHint(basis) ? labels.hint({ line }) : labels.origins({ line })[basis.origin];
 }
 
@@ -42,8 +43,8 @@ export function factTable(words: Words, model: ClusterModel, analysis: Analysis)
   const chosen = chosenFacts((model.state.pendingInput ?? input).choices);
   const valueList = (basis: Basis, options: string[]) => {
     const { fact, value, origin } = basis;
-    // A choice does not replace a hint at an unsafe value.
-    const choice = isHint(basis) && model.state.pendingInput === null ? '' : (chosen[fact] ?? '');
+    // A choice does not replace an unsafe value in a file.
+    const choice = (isHint(basis) || basis.fromFile) && model.state.pendingInput === null ? '' : (chosen[fact] ?? '');
     const own = origin === 'unknown' ? '?' : value;
     const choose = (event: Event) => model.changeChoices((choices) => withFact(choices, fact, inputValue(event)));
     return html`<select aria-label=${labels.names[fact]} @change=${choose}>
@@ -55,7 +56,7 @@ export function factTable(words: Words, model: ClusterModel, analysis: Analysis)
     const { fact, value, origin } = basis;
     const options = overview.options[fact];
     // A topic that was built by clicking has its values in the dialog.
-    const isOpen = origin !== 'read' && (origin !== 'chosen' || fact in chosen);
+    const isOpen = basis.fromFile || (origin !== 'read' && (origin !== 'chosen' || fact in chosen));
     return html`<div data-origin=${origin}>
       <dt>${labels.names[fact]}</dt>
       <dd>${options && isOpen ? valueList(basis, options) : html`<strong>${value}</strong>`}

@@ -3,17 +3,18 @@
 import { expect, test } from 'vitest';
 import { checkSettingsIn, withCheckSettings } from '../../features/find_loss/address';
 import defaultAnswer from '../../features/find_loss/default_answer.json';
-import { changed, chosenSettings, hasDefaultAnswer, settingsOf } from '../../features/find_loss/question';
+import { changed, chosenSettings, hasDefaultAnswer, settingsOf, withChange } from '../../features/find_loss/question';
 import type { Decision, Recommendation } from '../../types/plan';
 import of040 from '../fixtures/released_checks/0.4.0.json';
 import of050 from '../fixtures/released_checks/0.5.0.json';
 import of060 from '../fixtures/released_checks/0.6.0.json';
 import of0140 from '../fixtures/released_checks/0.14.0.json';
 
-const NOTHING_ELSE: Pick<Decision, 'otherWeakSpots' | 'doubts' | 'restsOn'> = {
+const NOTHING_ELSE: Pick<Decision, 'others' | 'otherWeakSpots' | 'doubts' | 'restsOn'> = {
+  others: [],
   otherWeakSpots: [],
   doubts: [],
-  restsOn: 'output',
+  restsOn: 'choices',
 };
 const PAGE = 'https://example.org/highwater/';
 const settingsIn = (query: string) => checkSettingsIn(new URL(PAGE + query));
@@ -114,6 +115,21 @@ test('the address says what else was found, and nothing about where', () => {
   expect(findings({ verdict: 'change', weakest: weak })).toBeUndefined();
   expect(findings({ verdict: 'change' })).toBe('change');
   expect(findings({ verdict: 'change', weakest: { ...weakest, weaknesses: ['no-retries'] } })).toBe('change');
-  expect(findings({ otherWeakSpots: ['payroll has one replica.'], restsOn: 'file' })).toBe('weak-spot,file');
+  expect(findings({ otherWeakSpots: ['payroll has one replica.'], restsOn: 'file' })).toBe('paste,weak-spot');
+  expect(findings({ verdict: 'change', weakest: weak, others: [weak] })).toBe('weak-spot');
   expect(findings({ verdict: 'ask', assumed: ['acks'], doubts: ['Line 3 of payroll.yml'] })).toBe('doubt');
+});
+
+test('the marker of a paste comes first in its link, and outlasts the recommended change', () => {
+  const { weakest } = defaultAnswer as unknown as Decision;
+  const decision = { ...NOTHING_ELSE, verdict: 'change' as const, weakest, assumed: [] };
+  const settings = settingsOf(decision, { kind: 'paste', text: '' });
+  expect(withCheckSettings(PAGE, settings).search).toMatch(/^\?check&findings=paste&replication/);
+  for (const findings of ['paste', 'paste,change', 'change'])
+    expect(withChange({ settings: { ...settings, findings } }, weakest).settings?.findings).toBe('paste');
+});
+
+test("librdkafka's link keeps a timeout that is the default only in Java", () => {
+  const settings = { client: 'librdkafka', 'delivery.timeout.ms': '120000' };
+  expect(changed(settings, {})).toEqual(settings);
 });

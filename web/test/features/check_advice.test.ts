@@ -95,13 +95,16 @@ test('an all-clear that rests on a file says so, and gives the command that conf
     );
     return [view.text('h3'), ...view.texts('code')];
   };
-  expect(shown('file')).toEqual(['No problem found in this file.', 'kafka-topics.sh --describe']);
+  expect(shown('file')).toEqual([
+    'These settings look right, but they are not confirmed.',
+    'kafka-topics.sh --describe',
+  ]);
   for (const restsOn of ['output', 'choices'] as const)
     expect(shown(restsOn)).toEqual(['No problem found in these four settings.']);
 });
 
-test('an approval names what was checked, and a change that the file lacks gets the file no all-clear', () => {
-  const decision = { ...(defaultAnswer as unknown as Decision), verdict: 'keep', restsOn: 'file' };
+test('a change that the paste lacks gets it no all-clear', () => {
+  const decision = { ...(defaultAnswer as unknown as Decision), verdict: 'keep', restsOn: 'output' };
   const proposals = [{ name: 'min.insync.replicas', value: '2', subjects: ['orders'] }];
   const answer = {
     words: englishWords,
@@ -112,10 +115,8 @@ test('an approval names what was checked, and a change that the file lacks gets 
     () => verdictView(answer),
     async () => {},
   );
-  expect(view.text('h3')).toBe('No problem found in these four settings.');
-  expect(view.text('p')).toMatch(
-    /replication factor, min.insync.replicas, unclean .* acks .* min.insync.replicas=2\.$/s,
-  );
+  expect(view.text('h3')).toBe('These settings look right, but they are not confirmed.');
+  expect(view.text('p')).toMatch(/already made .* min.insync.replicas=2\.$/s);
 });
 
 test('the new settings are checked together with the paste or the stage that they are for', () => {

@@ -2,6 +2,7 @@
 // "Would our settings lose a record?" as a person uses it. What the search finds is tested in extras/operator/planner.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { seriousViolations } from '../browser/accessibility.mjs';
 import { playUntil } from '../browser/clock.mjs';
 import { control, headline, laptop, openTool } from '../browser/controls.mjs';
@@ -11,6 +12,7 @@ import { site, test } from '../browser/test.mjs';
 /** @import { Page } from 'playwright-core' */
 
 const TOOL = 'Would our settings lose a record?';
+const NOT_CONFIRMED = 'These settings look right, but they are not confirmed.';
 const SEARCH = 'Search for the worst case';
 const still = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' };
 
@@ -101,6 +103,78 @@ test('a link gives no better verdict than its sender saw', async () => {
   assert.deepEqual(problems, []);
 });
 
+/** @param {Page} page @param {string} name of a file in the planner's tests */
+async function pasteFile(page, name) {
+  const text = readFileSync(`extras/operator/planner/tests/verdicts/${name}`, 'utf8');
+  await page.goto(`${site.address}?check`);
+  await page.getByText('Paste a configuration', { exact: true }).click();
+  await page.locator('.check textarea').fill(text);
+  await control(page, 'Check this text').click();
+  return text;
+}
+/** @param {Page} page */
+const tone = (page) => page.locator('.check-answer[aria-busy=false] .check-verdict h3').getAttribute('data-tone');
+
+test('a link or a reload from a paste is never green', async () => {
+  const { page, problems } = await openPage(site, still);
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  const openLink = async () => {
+    await page.locator('.check-link button').click();
+    await page.locator('.check-link [role=status]').getByText(/./).waitFor();
+    await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
+  };
+  for (const open of [openLink, () => page.reload()]) {
+    await pasteFile(page, 'link_after_change.properties');
+    await answerHas(page, 'Change one setting.');
+    await control(page, 'Check the new settings').click();
+    await answerHas(page, NOT_CONFIRMED);
+    assert.match(await query(page), /^\?check&findings=paste&.*acks=all/);
+    await open();
+    await answerHas(page, 'may include changes that haven’t been made yet');
+    assert.equal(await tone(page), 'plain');
+
+    await pasteFile(page, 'link_with_two_topics.txt');
+    await answerHas(page, 'This applies to a.');
+    await open();
+    await answerHas(page, "The sender's input has another weak spot.");
+    await control(page, 'Check the new settings').click();
+    await answerHas(page, 'The four main settings are right, but there is another weak spot.');
+    assert.equal(await tone(page), 'caution');
+  }
+  await page.close();
+  assert.deepEqual(problems, []);
+});
+
+test('the form checks a paste again, or says that it has cleared it', async () => {
+  const { page, problems } = await openPage(site, still);
+  const text = await pasteFile(page, 'form_drops_paste.properties');
+  const field = page.locator('.check textarea');
+  const assertPasteIsChecked = async () => {
+    await answerHas(page, 'offsets.topic.replication.factor=1, it has no replica to spare');
+    assert.deepEqual([await tone(page), await field.inputValue()], ['caution', text]);
+  };
+  await assertPasteIsChecked();
+  await page.getByText('Client and version').click();
+  for (const [name, parameter] of /** @type {const} */ ([
+    ['3.9', /kafka=3\.9/],
+    ['librdkafka', /client=librdkafka&kafka=3\.9/],
+  ])) {
+    await control(page.locator('.check-form'), name).click();
+    await page.waitForURL(parameter);
+    await assertPasteIsChecked();
+  }
+  await choose(page, 'acks', 'all');
+  await assertPasteIsChecked();
+
+  await choose(page, 'Replication factor', '4');
+  await answerHas(page, 'Your pasted text was cleared');
+  assert.equal(await field.inputValue(), '');
+  await control(page.locator('.check-answer'), 'Undo').click();
+  await assertPasteIsChecked();
+  await page.close();
+  assert.deepEqual(problems, []);
+});
+
 test('the stage and a paste are searched, and only their settings reach the address', async () => {
   const { page, problems } = await openPage(site, still);
   await page.goto(site.address);
@@ -129,7 +203,7 @@ test('the stage and a paste are searched, and only their settings reach the addr
   assert.doesNotMatch(await query(page), /acks/);
   assert.equal(await page.locator('.check [data-outcome]').count(), 0);
   await control(page.locator('.check-ask'), 'all').click();
-  await answerHas(page, 'No problem found in this file.');
+  await answerHas(page, NOT_CONFIRMED);
   await answerHas(page, 'kafka-topics.sh --bootstrap-server localhost:9092 --describe');
   await answerHas(page, 'This is a second opinion from a model of Kafka');
 
