@@ -215,9 +215,13 @@ keepAssumes = Se suponen discos persistentes, controladores que funcionan, topic
 withProposals = Esta respuesta supone que ya hiciste el cambio recomendado: { AND($changes) }.
 # en: 3eef7125
 keepWithoutElr = Sin réplicas elegibles como líder, los ajustes recomendados tampoco evitan la pérdida de la tabla.
+# en: 807d777a
 notConfirmed = Estos ajustes parecen correctos, pero no están confirmados.
+# en: 4d304d81
 fromFile = Highwater los leyó de un archivo y no puede ver qué más los modifica.
+# en: 261a48d9
 fromPaste = Proceden de una entrada más larga y pueden incluir cambios que aún no se han hecho.
+# en: 49e21815
 pasteCleared = Se borró el texto que pegaste, así que esta respuesta solo abarca los ajustes del formulario.
 # en: 0d804ee7
 otherWeakSpot = Los cuatro ajustes principales están bien, pero hay otro punto débil.
@@ -225,6 +229,7 @@ otherWeakSpot = Los cuatro ajustes principales están bien, pero hay otro punto 
 hasWeakSpot = Hay un punto débil.
 # en: 9a596230
 isUnknown = No se sabe.
+# en: 02372ee5
 whyConfirm = Para confirmarlos, comprueba el sistema en marcha:
 # en: b5b83358
 notSimulated = Tu cliente ({ $client }) no se simuló. En la tabla lo sustituye el productor de Java.

@@ -262,6 +262,7 @@ lineOfFile = { $line } de { $file }
 asInThePaste = Como en el texto pegado
 # en: d829164c
 hint = supuesto; la línea { $line } es solo un indicio
+# en: dc9fcbcf
 written = escrito en la línea { $line }
 # en: 504772a0
 reading = Leyendo tu clúster…

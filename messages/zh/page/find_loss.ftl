@@ -181,9 +181,13 @@ keepAssumes = 前提是磁盘持久、控制器正常、内部主题有多个副
 withProposals = 此结论假定你已完成建议的修改：{ AND($changes) }。
 # en: 3eef7125
 keepWithoutElr = 没有 ELR 时，推荐的配置也无法避免表中的丢失。
+# en: 807d777a
 notConfirmed = 这些配置看起来没有问题，但尚未确认。
+# en: 4d304d81
 fromFile = Highwater 是从文件中读到它们的，看不到还有什么会改变它们。
+# en: 261a48d9
 fromPaste = 它们来自一份更长的输入，可能包含尚未实施的修改。
+# en: 49e21815
 pasteCleared = 你粘贴的文本已清除，所以这个结论只涉及表单中的设置。
 # en: 0d804ee7
 otherWeakSpot = 四项主要配置没有问题，但还有别的薄弱点。
@@ -191,6 +195,7 @@ otherWeakSpot = 四项主要配置没有问题，但还有别的薄弱点。
 hasWeakSpot = 存在薄弱点。
 # en: 9a596230
 isUnknown = 未知。
+# en: 02372ee5
 whyConfirm = 要确认它们，请检查运行中的系统：
 # en: b5b83358
 notSimulated = 你的客户端（{ $client }）没有被模拟，表中用 Java 生产者代替。

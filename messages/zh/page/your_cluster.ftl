@@ -249,6 +249,7 @@ lineOfFile = { $line }（{ $file }）
 asInThePaste = 以粘贴的内容为准
 # en: d829164c
 hint = 假设；只有线索，行号 { $line }
+# en: dc9fcbcf
 written = 写在第 { $line } 行
 # en: 504772a0
 reading = 正在读取你的集群…

@@ -149,7 +149,7 @@ export function withChange(request: CheckRequest, { changes, subjects, volatilit
   return { ...request, settings: changed(chosenSettings(request), { ...change, findings }) };
 }
 
-/** The question after a choice in the form. A paste is checked again with another client or version, and otherwise left. */
+/** The question after a choice in the form. Only another client or version keeps a paste, and checks it again. */
 export function withChoice(request: CheckRequest, change: CheckSettings): CheckRequest {
   const { source, ...withoutSource } = request;
   const { client, kafka } = change;

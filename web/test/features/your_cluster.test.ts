@@ -176,7 +176,7 @@ it.each([
   await inTurn.view.press('Merge the two instead');
   for (const { model, view } of [together, inTurn, await together.reloaded()]) {
     expect(model.state.analysis?.answer.outcome).toBe('harmful');
-    expect(view.text('.facts')).toMatch(/ephemeral\s*line 11 of node-pool\.yaml/);
+    expect(view.text('.facts')).toMatch(/Storage ephemeral .*written in line 11 of node-pool\.yaml/);
   }
 });
 

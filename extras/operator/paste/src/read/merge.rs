@@ -131,10 +131,8 @@ impl Reader {
         let (first, first_line) = self.merges.traits.entry(name.into()).or_insert_with(|| (values.clone(), line));
         if !values.iter().any(|value| first.contains(value)) {
             let other = self.facts.files.number(*first_line);
-            self.unreadable_because(
-                line,
-                format!("line {other} seems to be about another cluster. Paste one at a time."),
-            );
+            let cause = format!("compared with line {other}, this seems to be another cluster. Paste one at a time.");
+            self.unreadable_because(line, cause);
         }
     }
 }
