@@ -296,7 +296,7 @@ test('plan answers one question, and its exit status is the verdict', () => {
     const paths = files.split(' ').map((file) => resolve('extras/operator/planner/tests/files', file));
     const { status, stdout } = command(cwd, 'plan', ...paths, '--weak-spots');
     assert.equal(status, 1);
-    assert.match(stdout, /ephemeral +line 11 of .*node-pool\.yaml/);
+    assert.match(stdout, /ephemeral +written in line 11 of .*node-pool\.yaml/);
   }
 });
 
