@@ -130,9 +130,11 @@ class Checker {
     const opened = await openLink(englishWords, link, this.#engine);
     if ('trouble' in opened) throw new Error(`${opened.trouble.title} ${opened.trouble.text}`);
     const { byHand: userActsText, whatIf } = opened.content;
-    const { text, userActions, failed } = this.#engine.playablePart(opened.text, userActsText);
+    const { text, userActions, failed, changed } = this.#engine.playablePart(opened.text, userActsText);
     if (failed !== null)
       throw new Error(`the link stops at line ${failed.number}, ${failed.text}: ${failed.reason} (${SEE_CORRECTIONS})`);
+    if (changed !== null)
+      throw new Error(`the link's line ${changed.number} no longer holds: ${changed.reason} (${SEE_CORRECTIONS})`);
     if (whatIf === undefined) return;
     const session = this.#engine.open(text, userActions);
     const runText = session.text();

@@ -1758,7 +1758,11 @@ export type PlayablePart = { text: string, userActions: string,
 /**
  * `None` if the whole run plays.
  */
-failed: FailedLine | null, };
+failed: FailedLine | null, 
+/**
+ * The first line whose result has changed. `text` is rewritten to play on after it.
+ */
+changed: FailedLine | null, };
 
 export type FailedLine = { 
 /**

@@ -7,8 +7,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 use crate::{to_js, to_u64};
 
-/// For a run that `open` rejects: the story and the actions up to the line that fails, with the rest as comments.
-/// Throws a `StoryError` if nothing can be played, or not within `work_limit`.
+/// For a run that `open` rejects: the story and the actions, rewritten to play on after a changed result, and up to
+/// any other line that fails. Throws a `StoryError` if nothing can be played, or not within `work_limit`.
 #[wasm_bindgen(js_name = playablePart, unchecked_return_type = "view.PlayablePart")]
 pub fn playable_part(text: &str, user_actions: &str, work_limit: Option<f64>) -> Result<JsValue, JsValue> {
     let options = OpenOptions { user_actions, work_limit: work_limit.map(to_u64), ..OpenOptions::default() };

@@ -111,7 +111,7 @@ pub fn unmet(condition: &Condition, history: &History, context: &StoryContext) -
     wrong
 }
 
-fn compared_facts(condition: &Condition) -> impl Iterator<Item = &(&'static FactSpec, ExpectedValue)> {
+pub(crate) fn compared_facts(condition: &Condition) -> impl Iterator<Item = &(&'static FactSpec, ExpectedValue)> {
     condition.facts.iter().filter(|(spec, _)| spec.kind != FactKind::Label)
 }
 

@@ -213,7 +213,10 @@ recoveries =
 failedLine =
     .title = This run stops at line { $number }, which now fails.
     .text = Line { $number }, “{ $text }”: { $reason }. That line and the ones after it are kept as comments in the
-        story text. CHANGELOG.md lists the corrections made to the model.
+        story text.
+changedLine =
+    .title = The result of this story has changed.
+    .text = Line { $number }, “{ $text }”, no longer holds.
 
 # Opens the list of corrections, which is in English.
 corrections = What was corrected (from CHANGELOG.md)

@@ -268,11 +268,13 @@ recoveries =
     .start-again = Empezar de nuevo
     .play-anyway = Reproducir igualmente
 
-# en: 0381f6a4
 failedLine =
     .title = Esta ejecución se detiene en la línea { $number }, que ya no se cumple.
     .text = Línea { $number }, «{ $text }»: { $reason }. El texto de la historia conserva esa línea y el resto como
-        comentarios. CHANGELOG.md enumera las correcciones del modelo.
+        comentarios.
+changedLine =
+    .title = El resultado de esta historia ha cambiado.
+    .text = La línea { $number }, «{ $text }», ya no se cumple.
 # en: fba270d3
 corrections = Qué se corrigió, de CHANGELOG.md (en inglés)
 # en: 72b225c6

@@ -259,10 +259,12 @@ recoveries =
     .start-again = 重新开始
     .play-anyway = 仍然播放
 
-# en: 0381f6a4
 failedLine =
     .title = 这次运行停在第 { $number } 行，该行已不再成立。
-    .text = 第 { $number } 行“{ $text }”：{ $reason }。故事文本以注释形式保留了该行及其后的内容。CHANGELOG.md 列出了对模型的修正。
+    .text = 第 { $number } 行“{ $text }”：{ $reason }。故事文本以注释形式保留了该行及其后的内容。
+changedLine =
+    .title = 这个故事的结果已经改变。
+    .text = 第 { $number } 行“{ $text }”已不再成立。
 # en: fba270d3
 corrections = 修正了什么，摘自 CHANGELOG.md（英文）
 # en: 72b225c6

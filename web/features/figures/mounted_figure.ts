@@ -4,6 +4,7 @@
 import { html, render, type TemplateResult } from 'lit/html.js';
 import type { Host } from '../../src/engine/host';
 import { reloadPage } from '../../src/engine/upgrade';
+import { withChangedResult } from '../../src/model/run/computation';
 import { noticeIfReloadNeeded } from '../../src/model/store/downloads';
 import type { Intent } from '../../src/model/store/intent';
 import { button } from '../../src/panel/controls';
@@ -12,7 +13,8 @@ import panelStyle from '../../src/panel/panel.css?inline';
 import { fitRemTo, sharedStyleSheet } from '../../src/render/sheet';
 import type { Frame } from '../../src/scene/frame';
 import { pageLabels } from '../../src/text/labels/page';
-import { isFailedDownload, type Problem, partMissing, problemText } from '../../src/text/problem';
+import { isFailedDownload, type Problem, type ProblemText, partMissing, problemText } from '../../src/text/problem';
+import { brokenLineNotice } from '../../src/text/stored_lines';
 import type { Words } from '../../src/text/words';
 import { tokens } from '../../src/tokens/tokens';
 import { type FigureScripts, FigureStage } from '../shared/figure_stage';
@@ -20,7 +22,7 @@ import { figureKind, loadSweepScript, loadVerbScript, prepareSlider, prepareSwee
 import style from './figure.css?inline';
 import type { FigureControls, PreparedFigure } from './prepared';
 
-type Loaded = { text: string; figure: PreparedFigure; extensions: FigureScripts };
+type Loaded = { text: string; figure: PreparedFigure; extensions: FigureScripts; notice: ProblemText | null };
 
 interface LoadedStory {
   source: Host;
@@ -145,13 +147,14 @@ export class MountedFigure {
     }
   }
 
-  #show({ text, figure, extensions }: Loaded): void {
+  #show({ text, figure, extensions, notice }: Loaded): void {
     // A still picture among the fallback content is what gets printed. The full page's is of another run.
     const hasStill = this.#host.matches(':not([fragment]):has(img, svg:not(button *))');
     const rulesOff = [...new Set(figure.frames.flatMap(({ board }) => board.rulesOff))];
     const template = html`<div class="figure" lang=${this.#words.tag} ?data-has-still=${hasStill}>
         ${versionNote(this.#words, figure.frames[0]?.board.olderKafka)}
         ${notKafkaBanner(this.#words, rulesOff, true, () => {})}
+        ${notice && html`<p class="figure-notice quiet" role="status">${notice.title} ${notice.text}</p>`}
         <div class="figure-stage"></div><div class="figure-controls"></div>
       </div><slot class="figure-still"></slot>`;
     render(template, this.#root);
@@ -165,6 +168,7 @@ export class MountedFigure {
     this.text = text;
     this.#stage = stage;
     this.#controls = figure.mount(part('controls'), { reserve, show }, this.#host.getAttribute('at') ?? '');
+    if (notice) this.#report({ kind: 'link', text: notice });
     this.#host.dispatchEvent(new Event('highwater-ready'));
     for (const intent of this.#queuedIntents.splice(0)) this.send(intent);
   }
@@ -186,10 +190,26 @@ export class MountedFigure {
   }
 }
 
-/** Takes all frames from the reel or the engine, and loads the scripts that they need. */
+/** A story whose result has changed since it was published plays on, with a notice. */
 async function prepare(words: Words, story: LoadedStory, signal: AbortSignal): Promise<Loaded | Problem> {
-  const { source: host, maxWorkUnits } = story;
   const text = story.readText();
+  try {
+    return await prepareText(words, story, text, signal, null);
+  } catch (error) {
+    if (story.source.engine === null) throw error;
+    const part = withChangedResult(story.source.engine, text, error, story.maxWorkUnits);
+    return prepareText(words, story, part.text, signal, brokenLineNotice(words, part));
+  }
+}
+
+/** Takes all frames from the reel or the engine, and loads the scripts that they need. */
+async function prepareText(
+  words: Words,
+  { source: host, maxWorkUnits }: LoadedStory,
+  text: string,
+  signal: AbortSignal,
+  notice: ProblemText | null,
+): Promise<Loaded | Problem> {
   let figure: PreparedFigure;
   // A limit covers one run, whereas sweeps and verbs have many.
   const kind = maxWorkUnits === undefined ? figureKind(host, text) : 'slider';
@@ -205,7 +225,7 @@ async function prepare(words: Words, story: LoadedStory, signal: AbortSignal): P
     figure = await script.prepareVerbs(words, host, text, signal);
   } else figure = await prepareSlider(words, host, text, signal, maxWorkUnits);
   const extensions = await FigureStage.loadExtensions(figure.frames).catch(() => null);
-  return extensions === null ? partMissing(words, 'extension') : { text, figure, extensions };
+  return extensions === null ? partMissing(words, 'extension') : { text, figure, extensions, notice };
 }
 
 /** For a download that has failed, and is being tried again in the background. */

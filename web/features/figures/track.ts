@@ -15,7 +15,7 @@ import { isAboutRecords } from '../../src/scene/parts/speech';
 import { isLayerDrawn } from '../../src/scene/parts/subjects';
 import type { Words } from '../../src/text/words';
 import type { Caption, LayerName, MessageView, Place } from '../../types/view';
-import { figurePositions, figureViewport, showsHeartbeats } from '../shared/figure_positions';
+import { figureViewport, shownPositions, showsHeartbeats } from '../shared/figure_positions';
 import { figureFrame } from './figure_frame';
 
 /** From the value `start` to `end`, one board is shown while the time runs from the frame's to `endTime`. */
@@ -56,10 +56,10 @@ interface Uncaptioned {
   nextStop: number;
 }
 
-/** Reads all frames of a run. Throws if it is too long. */
+/** Reads all frames of a run. Throws if it has too many partitions. */
 export function trackOf(words: Words, run: AnyRun, uncaptioned?: Uncaptioned): Track {
   const { timeline, frames } = run;
-  const positions = figurePositions(frames, frames.timeline(0));
+  const positions = shownPositions(frames, frames.timeline(0));
   const viewport = figureViewport(timeline.partitions);
   const frameAt = (position: number, caption: Caption | null) => {
     const board = run.board(position, viewport);

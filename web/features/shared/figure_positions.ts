@@ -1,7 +1,7 @@
-// The positions that a figure shows. The element, `check` and *Share* all apply a figure's limits through this.
+// The positions that a figure shows. `check` and *Share* apply a figure's limits through this.
 
 import type { Frames } from '../../src/engine/frames';
-import { positionsWithinLimits } from '../../src/engine/reel_positions';
+import { positionsWithinLimits, RECORDING_LIMITS } from '../../src/engine/reel_positions';
 import { emptyViewport, type Viewport } from '../../src/engine/viewport';
 import type { Board, TimelinePart } from '../../types/view';
 
@@ -23,8 +23,17 @@ export const figureViewport = (partitions: readonly string[]): Viewport => ({
 /** A figure whose `draw` line names the controller shows the heartbeats, and no other routine traffic. */
 export const showsHeartbeats = ({ layers }: Board): boolean => layers?.includes('controller') ?? false;
 
+type FigureFrames = Pick<Frames, 'positionAt' | 'board'>;
+
 /** Throws a `RangeError` if the run is too long. */
-export function figurePositions(frames: Pick<Frames, 'positionAt' | 'board'>, timeline: TimelinePart): number[] {
+export function figurePositions(frames: FigureFrames, timeline: TimelinePart, limit?: number): number[] {
   const isDense = showsHeartbeats(frames.board(timeline.begin.position, emptyViewport));
-  return positionsWithinLimits(frames, timeline, isDense ? DENSE_WAIT_SAMPLES : undefined);
+  return positionsWithinLimits(frames, timeline, isDense ? DENSE_WAIT_SAMPLES : undefined, limit);
+}
+
+/** A correction of the model can lengthen a published figure beyond its limit, so the element thins it out instead. */
+export function shownPositions(frames: FigureFrames, timeline: TimelinePart): number[] {
+  const positions = figurePositions(frames, timeline, Number.POSITIVE_INFINITY);
+  const stride = Math.ceil(positions.length / RECORDING_LIMITS.positions);
+  return positions.filter((_, index) => (positions.length - 1 - index) % stride === 0);
 }

@@ -52,11 +52,12 @@ export function positionsWithinLimits(
   frames: Pick<Frames, 'positionAt'>,
   timeline: TimelinePart,
   samples = WAIT_SAMPLES,
+  limit = RECORDING_LIMITS.positions,
 ): number[] {
   rejectManyPartitions(timeline.partitions);
   // Counting the positions of a very long run would take a while itself.
-  rejectAbove(RECORDING_LIMITS.positions, timeline.moments.length / 4, 'events');
+  rejectAbove(limit, timeline.moments.length / 4, 'events');
   const positions = positionsToRecord(frames, timeline, MARGINS, samples);
-  rejectAbove(RECORDING_LIMITS.positions, positions.length, 'steps near its events');
+  rejectAbove(limit, positions.length, 'steps near its events');
   return positions;
 }

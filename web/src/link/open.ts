@@ -3,7 +3,7 @@
 
 import type { StoryCatalog } from '../engine/host';
 import type { OpenedLink } from '../model/saved/link_content';
-import { failedLineNotice, type ProblemText } from '../text/problem';
+import type { ProblemText } from '../text/problem';
 import { linkProblems, otherOutcomeNotice } from '../text/share';
 import type { Words } from '../text/words';
 import { correctionsSince } from './corrections';
@@ -32,7 +32,7 @@ export async function openLink(
     isUnchanged: isSameStory && linkVersion === catalog.engineVersion(),
     noticeForOutcome: (outcome) =>
       outcome === linkOutcome ? null : withCorrections(otherOutcomeNotice(words, differences)),
-    noticeForFailedLine: (line) => withCorrections(failedLineNotice(words, line)),
+    withCorrections,
     noticeForError: ({ code, message }) =>
       code === 'too-much-work' ? linkProblems.slowToPlay(words) : linkProblems.storyBroken(words, message),
   };

@@ -1,6 +1,6 @@
 // Error messages and notices: what went wrong, and what the user can do.
 
-import type { FailedLine, StoryError } from '../../types/view';
+import type { StoryError } from '../../types/view';
 import { pageLabels } from './labels/page';
 import { nearestNames } from './nearest_names';
 import { withThousandsSeparators } from './quantity';
@@ -38,12 +38,6 @@ export interface Correction {
   runs: string;
   text: string;
 }
-
-/** For a link or saved work that ends before one of its lines. */
-export const failedLineNotice = (words: Words, line: FailedLine): ProblemText => ({
-  ...pageLabels(words).failedLine(line),
-  recovery: null,
-});
 
 /** *Keep sending* could not be switched, as at a limit of the run. */
 export const sendingUnchanged = (words: Words, { reason }: StoryError): Problem => ({

@@ -62,16 +62,14 @@ function noticeOf({ store }) {
   return problem?.kind === 'link' ? problem.text : assert.fail('there is no notice');
 }
 
-test('a link plays up to the line that no longer holds, keeps it, and names the correction', async () => {
+test('a link plays on after the line that no longer holds, keeps it, and names the correction', async () => {
   const played = await pageWith(GROUP_STORY.replace(/run until slow commit.*/, ''));
   const at = { time: 60_000_000, back: 0, caption: null };
-  const page = await reopened(played, { engine: '0.1.0', story: { text: GROUP_STORY }, at });
+  const page = await reopened(played, { engine: '0.1.0', story: { text: `${GROUP_STORY}crash b2\n` }, at });
   const { title, text, corrections } = noticeOf(page);
-  assert.match(title, /line 16/);
-  assert.match(text, /run until slow commit=CommitFailedException.*commit=ok/);
+  assert.match(`${title} ${text}`, /result .* has changed.*Line 16, .*run until slow commit=CommitFailedException/);
   assert.ok(corrections?.some(({ text }) => text.includes('CommitFailedException')));
-  assert.equal(page.shownRun.position, played.shownRun.position);
-  assert.equal(page.store.storyText, GROUP_STORY.replace('run until slow commit', '# $&'));
+  assert.match(page.store.storyText ?? '', /\nrun \S+ # run until slow commit=.*\ncrash b2\n/);
   assert.equal(page.store.act('crash b1'), null);
 });
 

@@ -45,3 +45,12 @@ test('a mistake after the mark is reported at its line in the text', async () =>
   const { store } = await embed('cluster brokers=3\nbegin\n# Played on the stage:\ncrash b1\ncrash b7');
   assert.match(JSON.stringify(store.state.problem), /line 5/i);
 });
+
+test('an embed whose result has changed plays on with every caption and its acts, but fails `check`', async () => {
+  const figure = readFileSync('web/test/fixtures/published_figures/0.6.0_free_play.story', 'utf8');
+  const text = `${figure}# Played on the stage:\ncrash b3\n`;
+  const { store, shownRun, results } = await embed(text);
+  assert.deepEqual([shownRun.timeline.captions.length, results.actTimes.length], [10, 1]);
+  assert.match(JSON.stringify(store.state.problem), /has changed.*Line \d+, “.?run until producer-acks-1 lost=8/);
+  assert.throws(() => engine.checkStory(text), { code: 'never-happened' });
+});

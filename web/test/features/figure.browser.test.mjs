@@ -2,7 +2,7 @@
 // The element as a figure, and a story of the author's own with a recording.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { of, openEmbed, openPage, shown } from '../browser/site.mjs';
@@ -220,9 +220,34 @@ test('a figure says if a rule of Kafka is switched off', async () => {
 });
 
 test('a figure whose story fails keeps its fallback, and says why', async () => {
-  const failing = element(`${STORY}\nexpect orders-0 hw=7`, 'controls="figure"').replace('<script', 'A still<script');
+  const failing = element(`${STORY}\nstart b1`, 'controls="figure"').replace('<script', 'A still<script');
   const { page } = await openEmbed(site, failing);
-  assert.match(`${await page.getByRole('alert').textContent()}`, /expected orders-0 hw=7/);
+  assert.match(`${await page.getByRole('alert').textContent()}`, /cannot start b1/);
   assert.ok(await page.getByText('A still').isVisible());
   await page.close();
 });
+
+const PUBLISHED = 'web/test/fixtures/published_figures';
+/** The first line that a correction has refuted, in each figure that has one. @type {Record<string, string>} */
+const CHANGED_LINES = {
+  '0.6.0_free_play.story': 'run until producer-acks-1 lost=8',
+  '0.7.0_free_play.story': 'expect orders-0 isr=1,2,3 hw=7',
+};
+
+for (const file of readdirSync(PUBLISHED)) {
+  test(`the published figure ${file} plays to its last caption`, async () => {
+    const text = readFileSync(`${PUBLISHED}/${file}`, 'utf8');
+    const lines = text.split('\n');
+    const { page, problems } = await openEmbed(site, element(text, 'controls="figure"'));
+    await page.getByRole('slider').waitFor();
+    for (const [index, [, headline = '']] of [...text.matchAll(/^say \S+ "(.*?)"/gm)].entries()) {
+      await dragTo(page, index);
+      await page.locator('.figure-caption [data-current]', { hasText: headline }).waitFor();
+    }
+    const changed = lines.indexOf(CHANGED_LINES[file] ?? '');
+    const notice = `The result of this story has changed. Line ${changed + 1}, “${lines[changed]}”, no longer holds.`;
+    const notices = await page.locator('.figure-notice').allTextContents();
+    assert.deepEqual([notices, problems], [file in CHANGED_LINES ? [notice] : [], []]);
+    await page.close();
+  });
+}

@@ -70,7 +70,7 @@ impl Session {
     }
 
     /// The time of an anchor line, in µs since the run began, and its `steps`.
-    fn parse_anchor(&self, number: u32, text: &str) -> Result<(u64, u64), StoryError> {
+    pub(super) fn parse_anchor(&self, number: u32, text: &str) -> Result<(u64, u64), StoryError> {
         let anchor = line(number, text, &mut self.declared.clone())?;
         if let Some(Command::RunTo { time, steps }) = anchor.map(|anchor| anchor.command) {
             return Ok((self.begin().time + time, steps.unwrap_or(1)));

@@ -16,6 +16,8 @@ pub struct PlayablePart {
     pub user_actions: String,
     /// `None` if the whole run plays.
     pub failed: Option<FailedLine>,
+    /// The first line whose result has changed. `text` is rewritten to play on after it.
+    pub changed: Option<FailedLine>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -29,7 +31,8 @@ pub struct FailedLine {
 
 pub fn playable_part(text: &str, options: OpenOptions<'_>) -> Result<PlayablePart, StoryError> {
     let part = playable::playable_part(text, options, TOOLS).map_err(|error| story_error(&error))?;
-    let failed =
-        part.failed.map(|line| FailedLine { number: line.number, text: line.text, reason: line.error.message() });
-    Ok(PlayablePart { text: part.text, user_actions: part.user_actions, failed })
+    let plain =
+        |line: playable::FailedLine| FailedLine { number: line.number, text: line.text, reason: line.error.message() };
+    let (failed, changed) = (part.failed.map(plain), part.changed.map(plain));
+    Ok(PlayablePart { text: part.text, user_actions: part.user_actions, failed, changed })
 }

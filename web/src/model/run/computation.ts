@@ -47,8 +47,8 @@ export function* openSession(engine: Engine, request: Parameters<Engine['open']>
 }
 
 /**
- * Like `openSession`, for a link or saved work. If one of its lines no longer holds, the session has the part before
- * that line.
+ * Like `openSession`, for a link or saved work. It plays on after a line whose result has changed, and ends before any
+ * other that fails.
  */
 export function* openPlayablePart(
   engine: Engine,
@@ -57,7 +57,7 @@ export function* openPlayablePart(
   const [text, givenActions, until, maxWorkUnits, isShipped] = request;
   const userActions = givenActions ?? '';
   try {
-    return { text, userActions, failed: null, session: yield* openSession(engine, request) };
+    return { text, userActions, failed: null, changed: null, session: yield* openSession(engine, request) };
   } catch (error) {
     if (!isStoryError(error) || error.code === 'too-much-work') throw error;
     const part = engine.playablePart(text, userActions, maxWorkUnits);
@@ -67,6 +67,17 @@ export function* openPlayablePart(
       session: yield* openSession(engine, [part.text, part.userActions, end, maxWorkUnits, isShipped]),
     };
   }
+}
+
+/**
+ * For a published story that has thrown `error`: its text, rewritten to play on after the line whose result has
+ * changed. Throws `error` again if it has another cause.
+ */
+export function withChangedResult(engine: Engine, text: string, error: unknown, maxWorkUnits?: number): PlayablePart {
+  const codes = ['expectation-failed', 'never-happened', 'not-settled'];
+  const part = isStoryError(error) && codes.includes(error.code) && engine.playablePart(text, '', maxWorkUnits);
+  if (!part || part.failed !== null || part.changed === null) throw error;
+  return part;
 }
 
 /** Runs a story line on a copy of the session. `Session.finishAct` then makes the copy the real run. */

@@ -1,8 +1,8 @@
 // Holds a run's session, which is its instance in the engine, together with the record that rebuilds it. The session is
 // replayed when it is first needed, after a panic of the engine, and after it was unloaded to save memory.
 
-import type { FailedLine } from '../../../types/view';
 import type { Engine, Session } from '../../engine/engine';
+import type { BrokenLines } from '../../text/stored_lines';
 import { type ActRecord, replayChanges } from './act_record';
 import { type Computation, freeOnFailure, freeSession, openPlayablePart, runToEnd } from './computation';
 import type { SavedRun } from './readable_run';
@@ -14,8 +14,7 @@ export class LoadedSession {
   #replayEnd = 0;
   /** Lets an unloaded run be saved without a replay. Null if the session was lost in a panic instead. */
   #saved: SavedRun | null = null;
-  /** The line of a link or of saved work that no longer holds. The run ends before it. */
-  failedLine: FailedLine | null = null;
+  brokenLines: BrokenLines = { failed: null, changed: null };
 
   constructor(
     private readonly engine: Engine,
@@ -43,9 +42,10 @@ export class LoadedSession {
   *load(): Computation<Session> {
     if (this.#session !== null) return this.#session;
     const { story, initialActsText } = this.record;
-    const { session, text, userActions, failed } = yield* openPlayablePart(this.engine, [story, initialActsText]);
+    const { session, text, userActions, ...broken } = yield* openPlayablePart(this.engine, [story, initialActsText]);
     this.record = { ...this.record, story: text, initialActsText: userActions };
-    if (failed !== null) [this.failedLine, this.#replayEnd] = [failed, 0];
+    if (broken.failed ?? broken.changed) this.brokenLines = broken;
+    if (broken.failed) this.#replayEnd = 0;
     this.#session = yield* freeOnFailure(session, replayChanges(this.record, session, this.#replayEnd));
     return session;
   }

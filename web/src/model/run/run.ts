@@ -7,6 +7,7 @@ import { type Engine, isStoryError, type PendingRun, type Session } from '../../
 import type { Frames } from '../../engine/frames';
 import type { Timeline } from '../../engine/timeline';
 import { emptyViewport } from '../../engine/viewport';
+import type { BrokenLines } from '../../text/stored_lines';
 import { type Change, firstActToUndo, joinedActsOf, withChange } from './act_record';
 import { type Computation, freeSession, playOnCopy, runToEnd, UNITS_PER_YIELD } from './computation';
 import { LoadedSession } from './loaded_session';
@@ -40,12 +41,12 @@ export class Run extends ReadableRun {
     story: string,
     initialActsText = '',
     session: Session | null = engine.open(story, initialActsText),
-    failedLine: FailedLine | null = null,
+    brokenLines?: BrokenLines,
   ) {
     super();
     this.momentKinds = engine.momentKinds();
     this.#loaded = new LoadedSession(engine, { story, initialActsText, joinedActs: [], changes: [] }, session);
-    this.#loaded.failedLine = failedLine;
+    if (brokenLines) this.#loaded.brokenLines = brokenLines;
   }
 
   /** A run that is computed only when it is needed. */
@@ -84,7 +85,11 @@ export class Run extends ReadableRun {
 
   /** The line of a link or of saved work that no longer holds. The run ends before it. */
   get failedLine(): FailedLine | null {
-    return this.#loaded.failedLine;
+    return this.brokenLines.failed;
+  }
+
+  get brokenLines(): BrokenLines {
+    return this.#loaded.brokenLines;
   }
 
   /** Replays the run first if it is unloaded. Callers may read the session, but change it only through this class. */

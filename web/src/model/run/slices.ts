@@ -4,6 +4,7 @@
 
 import type { StoryError } from '../../../types/view';
 import { type Engine, type EngineHost, isStoryError } from '../../engine/engine';
+import { brokenLineNotice } from '../../text/stored_lines';
 import { groupMoments } from '../playback/grouping';
 import type { Presenter } from '../store/presenter';
 import { type Computation, freeOnFailure, openPlayablePart, openSession, UNITS_PER_YIELD } from './computation';
@@ -43,14 +44,19 @@ export class SliceRunner {
     this.#open(host, () => newRun(host.engine, request), onDone, time);
   }
 
-  /** Like `open`, for a link or saved work: a line that no longer holds ends the run, and is its `failedLine`. */
+  /** Like `open`, for a link or saved work: lines that no longer hold are the run's `brokenLines`. */
   openStored(host: EngineHost, request: OpenRequest, onDone: (result: OpenResult) => void, time = 0): void {
     this.#open(host, () => storedRun(host.engine, request), onDone, time);
   }
 
   /** Like `open`, for the story of an element, in which the user's acts may be marked. */
   openEmbedded(host: EngineHost, text: string, onDone: (result: OpenResult) => void): void {
-    this.#open(host, () => runWithWrittenActs(host.engine, text), onDone, 0);
+    const showWithNotice = (opened: OpenResult) => {
+      onDone(opened);
+      const notice = 'run' in opened && brokenLineNotice(this.presenter.words, opened.run.brokenLines);
+      if (notice) this.presenter.showProblem({ kind: 'link', text: notice });
+    };
+    this.#open(host, () => runWithWrittenActs(host.engine, text), showWithNotice, 0);
   }
 
   #open(host: EngineHost, create: () => Computation<Run>, onDone: (result: OpenResult) => void, time: number): void {
@@ -139,8 +145,8 @@ function* newRun(engine: Engine, request: OpenRequest): Computation<Run> {
 }
 
 function* storedRun(engine: Engine, request: OpenRequest): Computation<Run> {
-  const { text, userActions, session, failed } = yield* openPlayablePart(engine, request);
-  return new Run(engine, text, userActions, session, failed);
+  const { text, userActions, session, ...brokenLines } = yield* openPlayablePart(engine, request);
+  return new Run(engine, text, userActions, session, brokenLines);
 }
 
 function* openRun(creation: Computation<Run>, time: number): Computation<OpenResult> {

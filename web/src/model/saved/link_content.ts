@@ -1,7 +1,7 @@
 // A shared link holds a run's inputs, not the cluster's state. Opening it replays the story and the user's acts up to
 // the same moment.
 
-import type { FailedLine, StoryError } from '../../../types/view';
+import type { StoryError } from '../../../types/view';
 import type { ProblemText } from '../../text/problem';
 import type { Pace } from '../playback/pacing';
 import type { StoryMetadata } from '../run/branch';
@@ -43,8 +43,8 @@ export interface OpenedLink {
   isUnchanged: boolean;
   /** The notice for the actual outcome. Null if that is the link's, even if its time or its story has changed. */
   noticeForOutcome: (outcome: string) => ProblemText | null;
-  /** The notice for a run that ends early, because one of its lines no longer holds. */
-  noticeForFailedLine: (line: FailedLine) => ProblemText;
+  /** Adds the corrections since the link's version to a notice. */
+  withCorrections: (notice: ProblemText) => ProblemText;
   /** The message for a story that the engine rejects, or that needs more work than a link may take. */
   noticeForError: (error: StoryError) => ProblemText;
 }

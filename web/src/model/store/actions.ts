@@ -5,7 +5,8 @@
 
 import type { ActionRequest, Place, StoryError } from '../../../types/view';
 import { type EngineHost, isStoryError } from '../../engine/engine';
-import { failedLineNotice, sendingUnchanged } from '../../text/problem';
+import { sendingUnchanged } from '../../text/problem';
+import { brokenLineNotice } from '../../text/stored_lines';
 import { isLive } from '../playback/free_play';
 import { countUpTo, MIN_STOP_WEIGHT } from '../playback/grouping';
 import { PAUSED } from '../playback/player';
@@ -336,9 +337,9 @@ export class Actions extends ActPlayer {
     presenter.announce();
     player.pausesAtSuggestion = pausesAtSuggestion;
     if (movement !== null) player.play(movement.direction, movement.until);
-    const failedLine = this.presenter.liveRun?.failedLine;
-    if (failedLine && !this.presenter.liveRun?.isChanged)
-      this.presenter.showProblem({ kind: 'link', text: failedLineNotice(this.presenter.words, failedLine) });
+    const run = presenter.liveRun;
+    const notice = run && !run.isChanged && brokenLineNotice(presenter.words, run.brokenLines);
+    if (notice) presenter.showProblem({ kind: 'link', text: notice });
   }
 }
 

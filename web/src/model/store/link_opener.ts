@@ -7,6 +7,7 @@ import type { EngineHost } from '../../engine/engine';
 import type { Recording } from '../../engine/reel';
 import { pageLabels } from '../../text/labels/page';
 import type { ProblemText } from '../../text/problem';
+import { brokenLineNotice } from '../../text/stored_lines';
 import { placeAtLinkTime, placeOfLink } from '../run/link_place';
 import { type AnyRun, ReelRun } from '../run/reel_run';
 import type { Run } from '../run/run';
@@ -90,10 +91,8 @@ export class LinkOpener extends StorePart {
   }
 
   #checkOutcome(run: Run, link: OpenedLink, place: Place): void {
-    const { failedLine } = run;
-    const notice = failedLine
-      ? link.noticeForFailedLine(failedLine)
-      : link.noticeForOutcome(run.outcomeAt(place).outcome);
+    const aboutLine = brokenLineNotice(this.presenter.words, run.brokenLines);
+    const notice = aboutLine ? link.withCorrections(aboutLine) : link.noticeForOutcome(run.outcomeAt(place).outcome);
     if (notice !== null) this.presenter.showProblem({ kind: 'link', text: notice });
   }
 
