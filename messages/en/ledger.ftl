@@ -18,6 +18,8 @@ loss-leader-crashed = Broker { $broker } crashed
 loss-leader-lost-power = Broker { $broker } lost power
 loss-leader-halted = Broker { $broker } halted with a full disk
 loss-leader-lost-disk = Broker { $broker } lost its disk
+loss-handed-over = Broker { $broker } handed leadership over to broker { $leader }, in epoch { $epoch }. It kept accepting
+    writes until it had applied that change, but broker { $leader } stopped fetching without the record.
 loss-deposed-leader = Broker { $broker } accepted the record when it was no longer the leader. It didn't know that
     broker { $leader } had been elected in epoch { $epoch }.
 loss-unclean-election = Broker { $leader } wasn't in the ISR and didn't have the record, but it was elected in epoch

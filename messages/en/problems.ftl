@@ -207,6 +207,8 @@ problem-deposed-leader = broker { $broker } { $state ->
     [cut-off] was cut off but still accepted
    *[other] accepted
 } { problem-them } after broker { $leader } had taken over as leader
+problem-handed-over = broker { $broker } accepted { problem-them } while handing over to broker { $leader }, which
+    never fetched { problem-them }
 problem-was = { COUNT($brokers) ->
     [1] was
    *[other] were
@@ -221,6 +223,7 @@ problem-leaders-replaced = the old { problem-leaders }, { broker-list }, { $stat
     [down] went down
     [paused] { problem-was } paused
     [cut-off] { problem-was } cut off
+    [handover] handed over
    *[other] { problem-was } replaced
 }, and the new { problem-leaders } never received { problem-them }
 problem-unclean-election = an unclean election chose broker { $leader }, which didn't have { problem-them }

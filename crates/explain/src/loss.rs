@@ -25,6 +25,9 @@ pub fn cause(cause: &LossCause) -> Message {
             };
             message!("loss-not-copied", ending, leader, epoch)
         }
+        LossCause::HandedOver { appended_by, leader, epoch } => {
+            message!("loss-handed-over", broker = appended_by, leader, epoch)
+        }
         LossCause::DeposedLeader { appended_by, leader, epoch } => {
             message!("loss-deposed-leader", broker = appended_by, leader, epoch)
         }

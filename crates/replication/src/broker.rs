@@ -6,7 +6,7 @@
 //! | file | Kafka |
 //! | --- | --- |
 //! | `lifecycle.rs` | BrokerLifecycleManager, BrokerServer.startup and shutdown |
-//! | `metadata.rs` | MetadataLoader, BrokerMetadataPublisher, ReplicaManager.applyDelta |
+//! | `metadata.rs`, `handover.rs` | MetadataLoader, BrokerMetadataPublisher, ReplicaManager.applyDelta |
 //! | `produce.rs`, `fetch.rs`, `offsets.rs`, `topics.rs` | KafkaApis, ReplicaManager |
 //! | `producer_ids.rs`, `transaction_markers.rs` | TransactionCoordinator, RPCProducerIdManager; KafkaApis |
 //! | `fetch_context.rs`, `fetch_session_cache.rs`, `idle_partitions.rs` | FetchManager, FetchContext, FetchSessionCache |
@@ -42,6 +42,7 @@ pub mod fetcher;
 mod follow;
 mod forwarding;
 pub mod group;
+mod handover;
 #[cfg(test)]
 mod harness;
 mod held_back;

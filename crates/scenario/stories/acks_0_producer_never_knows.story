@@ -81,24 +81,24 @@ run 20ms
    0.626065  b3 is follower of metrics-0 in epoch 1: leo 2, hw 2
    0.626094  b1 is leader of metrics-0 in epoch 1: leo 2, hw 2
    0.626101  admin has the answer to ElectLeaders
-   0.626112  b2 is follower of metrics-0 in epoch 1: leo 2, hw 2
-   0.626112    -- Broker 1 is now the leader.
    0.626318  b1 hears that b3 is at 2 of metrics-0 (knew -1)
-   0.626530  b1 hears that b2 is at 2 of metrics-0 (knew -1)
-   0.646112  > produce metrics r2 from=sensor
-   0.651112  sensor sends 1 record of metrics-0 to b2
-   0.651112  sensor calls 1 record sent to metrics-0 done
-   0.651112    -- Record r2 counts as sent, but it is heading for a follower.
-   0.671112    -- Record r2 is lost, but the producer still lists it as sent.
-   0.971112  > produce metrics r3 from=sensor
-   0.976112  sensor sends 1 record of metrics-0 to b1
-   0.976112  sensor calls 1 record sent to metrics-0 done
-   0.976486  b1 appends 2 of metrics-0: leo 3, hw 2, epoch 1
-   0.976486    -- Record r3 reaches broker 1 and is appended right after r1.
-   0.976689  b3 copies 2 of metrics-0: leo 3, hw 2, epoch 1
-   0.976820  b2 copies 2 of metrics-0: leo 3, hw 2, epoch 1
-   0.976942  b1 hears that b3 is at 3 of metrics-0 (knew 2)
-   0.977238  b1 hears that b2 is at 3 of metrics-0 (knew 2)
-   0.977238  b1 (leader) metrics-0: hw 2 → 3
-   1.477145  b3 (follower) metrics-0: hw 2 → 3
-   1.477572  b2 (follower) metrics-0: hw 2 → 3
+   0.628383  b2 is follower of metrics-0 in epoch 1: leo 2, hw 2
+   0.628383    -- Broker 1 is now the leader.
+   0.628801  b1 hears that b2 is at 2 of metrics-0 (knew -1)
+   0.648383  > produce metrics r2 from=sensor
+   0.653383  sensor sends 1 record of metrics-0 to b2
+   0.653383  sensor calls 1 record sent to metrics-0 done
+   0.653383    -- Record r2 counts as sent, but it is heading for a follower.
+   0.673383    -- Record r2 is lost, but the producer still lists it as sent.
+   0.973383  > produce metrics r3 from=sensor
+   0.978383  sensor sends 1 record of metrics-0 to b1
+   0.978383  sensor calls 1 record sent to metrics-0 done
+   0.978757  b1 appends 2 of metrics-0: leo 3, hw 2, epoch 1
+   0.978757    -- Record r3 reaches broker 1 and is appended right after r1.
+   0.978960  b3 copies 2 of metrics-0: leo 3, hw 2, epoch 1
+   0.979091  b2 copies 2 of metrics-0: leo 3, hw 2, epoch 1
+   0.979213  b1 hears that b3 is at 3 of metrics-0 (knew 2)
+   0.979509  b1 hears that b2 is at 3 of metrics-0 (knew 2)
+   0.979509  b1 (leader) metrics-0: hw 2 → 3
+   1.479416  b3 (follower) metrics-0: hw 2 → 3
+   1.479843  b2 (follower) metrics-0: hw 2 → 3

@@ -151,21 +151,21 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   22.498959  b1>b3:fetch is whole
   22.498959  b3>b1:fetch is whole
   22.998994  b2 (follower) orders.placed-0: hw 2 → 3
-  25.028329  b3 copies 1..2 of orders.placed-0: leo 3, hw 3, epoch 0
-  25.028329  b3 (follower) orders.placed-0: hw 1 → 3
-  25.028582  b1 hears that b3 is at 3 of orders.placed-0 (knew 1)
-  25.028582  b1 asks for isr 1,2 → 1,2,3 of orders.placed-0
-  25.029035  c1 orders.placed-0: isr 1,2 → 1,2,3
-  25.029035    -- Now that all three are in sync, broker 2 can shut down.
-  25.029035  > roll b2
-  25.029510  c1 orders.placed-0: isr 1,2,3 → 1,3
-  25.029510  c1 fences b2
-  25.029890  b2 stops
-  25.029890  b2 starts
-  25.030745  b2 is follower of orders.placed-0 in epoch 0: leo 3, hw 3
-  25.030745  b2 (follower) orders.placed-0: hw 0 → 3
-  34.701693  c1 fences b2
-  35.034640  c1 registers b2, broker epoch 29
-  35.047205  c1 unfences b2
-  35.546955  b1 asks for isr 1,3 → 1,2,3 of orders.placed-0
-  35.547408  c1 orders.placed-0: isr 1,3 → 1,2,3
+  29.028329  b3 copies 1..2 of orders.placed-0: leo 3, hw 3, epoch 0
+  29.028329  b3 (follower) orders.placed-0: hw 1 → 3
+  29.028582  b1 hears that b3 is at 3 of orders.placed-0 (knew 1)
+  29.028582  b1 asks for isr 1,2 → 1,2,3 of orders.placed-0
+  29.029035  c1 orders.placed-0: isr 1,2 → 1,2,3
+  29.029035    -- Now that all three are in sync, broker 2 can shut down.
+  29.029035  > roll b2
+  29.029510  c1 orders.placed-0: isr 1,2,3 → 1,3
+  29.029510  c1 fences b2
+  29.029890  b2 stops
+  29.029890  b2 starts
+  29.030745  b2 is follower of orders.placed-0 in epoch 0: leo 3, hw 3
+  29.030745  b2 (follower) orders.placed-0: hw 0 → 3
+  38.076693  c1 fences b2
+  39.034640  c1 registers b2, broker epoch 29
+  39.047205  c1 unfences b2
+  39.546955  b1 asks for isr 1,3 → 1,2,3 of orders.placed-0
+  39.547408  c1 orders.placed-0: isr 1,3 → 1,2,3

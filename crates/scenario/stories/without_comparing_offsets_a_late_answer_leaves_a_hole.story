@@ -64,11 +64,11 @@ run 20ms
    0.717432  > elect preferred orders.placed-0
    0.717893  c1 orders.placed-0: leader b1 → b3 in epoch 2, partition epoch 3
    0.718226  b3 is leader of orders.placed-0 in epoch 2: leo 1, hw 1
-   0.718255  b1 is follower of orders.placed-0 in epoch 2: leo 3, hw 1
    0.718262  admin has the answer to ElectLeaders
    0.718273  b2 is follower of orders.placed-0 in epoch 2: leo 2, hw 1
    0.718946  b2 truncates orders.placed-0: leo 2 → 1
    0.719330  b3 hears that b2 is at 1 of orders.placed-0 (knew -1)
+   0.726713  b1 is follower of orders.placed-0 in epoch 2: leo 3, hw 1
    0.818273    -- Broker 3 now leads partition 0, and broker 2 has truncated k1.
    0.818273  > stop b3
    0.818689  c1 lets b3 shut down

@@ -13,6 +13,7 @@ mod directories;
 mod fault;
 mod feed;
 mod flight;
+mod handover;
 mod power;
 mod queries;
 mod quorum;
@@ -541,7 +542,7 @@ impl Cluster {
         if direction == Direction::Response && !self.network.link(id).requests.packets.is_empty() {
             self.note_received(id);
         }
-        let disk_delay = self.append_time(&envelope);
+        let disk_delay = self.append_time(&envelope) + self.handover_time(&envelope);
         let (now, step) = (self.now, self.steps);
         self.network.link_mut(id).send(envelope, now, disk_delay, step);
         self.reschedule(id, direction);

@@ -263,6 +263,8 @@ pub struct Leadership {
     pub election: Election,
     /// Requested by kafka-leader-election, so no setting could have prevented it.
     pub asked: bool,
+    /// The previous leader was healthy, and gave way in a controlled shutdown, a preferred election or a reassignment.
+    pub is_handover: bool,
     pub at: SimTime,
     pub step: u64,
     /// The leader's log end offset when it became leader; `None` until it has.

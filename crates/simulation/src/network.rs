@@ -385,7 +385,7 @@ impl Link {
         }
     }
 
-    /// Queues a message, or drops it if its connection is gone. `disk_delay` is the latency that slow disks add.
+    /// Queues a message, or drops it if its connection is gone. `disk_delay` is the latency that slow disks or a handover add.
     pub(crate) fn send(&mut self, envelope: Envelope, now: SimTime, disk_delay: Micros, sent_in_step: u64) {
         let direction = direction_of(&envelope);
         match direction {

@@ -424,7 +424,7 @@ impl Recorder<'_> {
         for record in records {
             match &**record {
                 MetadataRecord::Partition { partition, registration } => {
-                    self.truth.on_registered(when, *partition, registration.clone(), Election::Clean, false);
+                    self.truth.on_registered(when, *partition, registration.clone(), Election::Clean, false, false);
                     min_isr_to_update.push(*partition);
                 }
                 MetadataRecord::PartitionChange { partition, change } => {
@@ -436,7 +436,8 @@ impl Recorder<'_> {
                             || unclean_requested || image.topic_config(partition.topic).unclean_leader_election;
                         let election = classify_election(&old, &new, is_unclean_allowed);
                         let was_requested = election == Election::Unclean && unclean_requested;
-                        self.truth.on_registered(when, *partition, new, election, was_requested);
+                        let is_handover = is_handover(&old, &new, image);
+                        self.truth.on_registered(when, *partition, new, election, was_requested, is_handover);
                     }
                 }
                 MetadataRecord::RemoveTopic { topic } => self.note_topic_gone(when, *topic),
@@ -676,6 +677,13 @@ fn classify_election(
         Some(_) => Election::WithoutConsent,
         None => Election::Clean,
     }
+}
+
+/// Whether a leader that has neither been fenced nor lost its directory gives way to another.
+fn is_handover(old: &PartitionRegistration, new: &PartitionRegistration, image: &MetadataImage) -> bool {
+    let Some(leader) = old.leader.filter(|_| new.leader.is_some() && new.leader != old.leader) else { return false };
+    let is_asked_to_leave = new.isr.contains(&leader) || !new.replicas.contains(&leader);
+    image.brokers.get(&leader).is_some_and(|it| !it.fenced && (it.in_controlled_shutdown || is_asked_to_leave))
 }
 
 /// Appends the offsets that a consumer received, merging adjacent ranges of one epoch.

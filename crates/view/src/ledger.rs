@@ -226,6 +226,12 @@ pub enum LossCause {
         leader: i32,
         epoch: i32,
     },
+    /// The leader handed the partition over, and its successor had stopped fetching before it got the record.
+    HandedOver {
+        appended_by: i32,
+        leader: i32,
+        epoch: i32,
+    },
     /// A broker appended it after another had been elected.
     DeposedLeader {
         appended_by: i32,

@@ -91,6 +91,9 @@ fn is_ongoing(situation: &Situation<'_>, loss: &Loss) -> bool {
             situation.cluster().replica(*appended_by, id).is_some_and(|it| it.role == Leader)
                 && situation.broker_state(appended_by.0) == ProcessState::Fenced
         }
+        (Cause::DeposedLeader { appended_by, is_handover: true, .. }, Some(id)) => {
+            situation.cluster().replica(*appended_by, id).is_some_and(|it| it.role == Leader)
+        }
         (cause, _) => matches!(cause, Cause::NeverAppended { .. } | Cause::DeposedLeader { .. }),
     };
     let is_recent = loss.newest.sent_at.is_some_and(|at| situation.cluster().now.since(at) < LONG_WAIT);
@@ -125,7 +128,7 @@ fn passed_over_holder(situation: &Situation<'_>, loss: &Loss) -> Option<Statemen
 
 /// The former leader, if no other broker ever had the newest batch of a loss.
 fn only_holder(Situation { ledger, .. }: &Situation<'_>, loss: &Loss) -> Option<i32> {
-    let Cause::NotCopied { appended_by, .. } = loss.explanation.cause else { return None };
+    let Cause::NotCopied { appended_by, is_handover: false, .. } = loss.explanation.cause else { return None };
     // A replica that a reassignment has deleted leaves no trace of what it had. So only a broker that is still a
     // replica is called the only holder.
     let is_alone = ledger.registration(loss.partition?)?.replicas.contains(&appended_by)

@@ -112,6 +112,7 @@ fn state(loss: &Loss, problem: &Problem) -> &'static str {
         Some(FaultKind::Down | FaultKind::Halted) => "down",
         Some(FaultKind::Paused) => "paused",
         Some(FaultKind::Isolated | FaultKind::Cut | FaultKind::Held) => "cut-off",
+        _ if loss.explanation.cause.is_handover() => "handover",
         _ => "none",
     }
 }
@@ -121,6 +122,11 @@ fn clause(loss: &Loss, problem: &Problem, records: u32) -> Option<Message> {
     Some(match &loss.explanation.cause {
         Cause::NeverAppended { sent_to: Some(broker), .. } => {
             message!("problem-never-appended", records, broker = broker.0, state)
+        }
+        Cause::NotCopied { appended_by, leader, .. } | Cause::DeposedLeader { appended_by, leader, .. }
+            if state == "handover" =>
+        {
+            message!("problem-handed-over", records, broker = appended_by.0, leader = leader.0)
         }
         Cause::NotCopied { appended_by, leader, .. } => {
             message!("problem-not-copied", records, broker = appended_by.0, leader = leader.0, state)

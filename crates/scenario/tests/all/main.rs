@@ -13,6 +13,7 @@ mod designs;
 mod errors;
 mod gaps;
 mod groups;
+mod handover;
 mod jumps;
 mod kafka_definitions;
 mod kafka_settings;

@@ -285,12 +285,14 @@ impl GroundTruth {
         new: PartitionRegistration,
         election: Election,
         asked: bool,
+        is_handover: bool,
     ) {
         let leadership = Leadership {
             epoch: new.leader_epoch,
             leader: new.leader,
             election,
             asked,
+            is_handover,
             at: when.at,
             step: when.step,
             start_offset: None,

@@ -58,12 +58,15 @@ pub enum Cause {
         end: Option<End>,
         leader: BrokerId,
         epoch: LeaderEpoch,
+        /// Here and below: the old leader was running, and handed the partition over.
+        is_handover: bool,
     },
     /// A deposed leader appended it before learning of the election.
     DeposedLeader {
         appended_by: BrokerId,
         leader: BrokerId,
         epoch: LeaderEpoch,
+        is_handover: bool,
     },
     /// A replica outside ISR and ELR was elected. `asked` means that an operator requested it.
     UncleanElection {
@@ -107,6 +110,10 @@ pub enum Cause {
 }
 
 impl Cause {
+    pub fn is_handover(&self) -> bool {
+        matches!(self, Cause::NotCopied { is_handover: true, .. } | Cause::DeposedLeader { is_handover: true, .. })
+    }
+
     /// The broker that was elected after its own disk had lost the record.
     pub fn leader_after_disk_fault(&self) -> Option<BrokerId> {
         let (Cause::Unflushed { elected, .. } | Cause::DiskLost { elected, .. }) = self else { return None };
@@ -258,9 +265,11 @@ impl Ledger<'_> {
         let (Some(leader), epoch) = (leadership.leader, leadership.epoch) else {
             return self.cause_without_election(facts, append);
         };
+        let end = self.old_leaders_end(append, &leadership);
+        let is_handover = leadership.is_handover && leadership.epoch == append.epoch.next() && end.is_none();
         // Appended after the election: the old leader had not heard of it yet.
         if append.step > leadership.step {
-            return Cause::DeposedLeader { appended_by: append.broker, leader, epoch };
+            return Cause::DeposedLeader { appended_by: append.broker, leader, epoch, is_handover };
         }
         let before = |removal: &&Removal| removal.step < leadership.step;
         let own_removal = facts.removals.iter().filter(before).rfind(|removal| removal.broker == leader);
@@ -277,12 +286,9 @@ impl Ledger<'_> {
             }
             (_, Election::Unclean) => Cause::UncleanElection { leader, epoch, asked: leadership.asked },
             (_, Election::LastKnownLeader) => Cause::LastKnownLeader { leader, epoch },
-            (_, Election::Clean) if facts.batch.committed.is_none() => Cause::NotCopied {
-                appended_by: append.broker,
-                end: self.old_leaders_end(append, &leadership),
-                leader,
-                epoch,
-            },
+            (_, Election::Clean) if facts.batch.committed.is_none() => {
+                Cause::NotCopied { appended_by: append.broker, end, leader, epoch, is_handover }
+            }
             (_, Election::Clean | Election::WithoutConsent) => self.unexplained(facts, leader, epoch),
         }
     }

@@ -367,13 +367,17 @@ pub fn cause(cause: Cause) -> LossCause {
             read_by: rejected_by.map(|away| away.broker.0),
             led: rejected_by.is_some_and(|away| away.led),
         },
-        Cause::NotCopied { appended_by, end, leader, epoch } => LossCause::NotCopied {
+        Cause::NotCopied { appended_by, leader, epoch, is_handover: true, .. }
+        | Cause::DeposedLeader { appended_by, leader, epoch, is_handover: true } => {
+            LossCause::HandedOver { appended_by: appended_by.0, leader: leader.0, epoch: epoch.0 }
+        }
+        Cause::NotCopied { appended_by, end, leader, epoch, .. } => LossCause::NotCopied {
             appended_by: appended_by.0,
             ended: end.map(process_end),
             leader: leader.0,
             epoch: epoch.0,
         },
-        Cause::DeposedLeader { appended_by, leader, epoch } => {
+        Cause::DeposedLeader { appended_by, leader, epoch, .. } => {
             LossCause::DeposedLeader { appended_by: appended_by.0, leader: leader.0, epoch: epoch.0 }
         }
         Cause::UncleanElection { leader, epoch, asked } => {

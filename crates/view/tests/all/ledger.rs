@@ -547,7 +547,7 @@ fn retention_loses_no_record_and_restores_none() {
 
 #[test]
 fn a_record_is_not_lost_while_its_partition_moves() {
-    let story = "cluster brokers=3\ntopic t assignment=1,2\nproduce t a\nsettle\nbegin\n\
+    let story = "cluster brokers=3\ntopic t assignment=1,2\nproduce t a\nsettle\nrun 2s\nbegin\n\
                  reassign t-0 replicas=2\nsettle\nhold b3>c1:metadata\nreassign t-0 replicas=3\nrun 100ms\n\
                  step b3>c1:metadata\nrun until t-0 leader=3\nrun 1s\nexpect b3.t-0 role=follower log=a\n";
     let ledger = at_end(&mut SessionView::open(story).unwrap());

@@ -195,15 +195,21 @@ fn is_lost_as_told(clause: &Message, cause: &LossCause) -> bool {
     use LossCause::*;
     let has = |name, broker: &i32| words(clause, name).contains(&broker.to_string());
     match (&*clause.id, cause) {
-        ("problem-not-copied", NotCopied { appended_by, leader, .. })
-        | ("problem-deposed-leader", DeposedLeader { appended_by, leader, .. }) => {
+        ("problem-not-copied", NotCopied { appended_by, leader, .. } | HandedOver { appended_by, leader, .. })
+        | (
+            "problem-deposed-leader",
+            DeposedLeader { appended_by, leader, .. } | HandedOver { appended_by, leader, .. },
+        )
+        | ("problem-handed-over", HandedOver { appended_by, leader, .. }) => {
             has("broker", appended_by) && has("leader", leader)
         }
         ("problem-never-appended", NeverAppended { sent_to: Some(broker), .. }) => has("broker", broker),
         ("problem-leaders-replaced", NeverAppended { sent_to: Some(broker), .. })
         | (
             "problem-leaders-replaced",
-            NotCopied { appended_by: broker, .. } | DeposedLeader { appended_by: broker, .. },
+            NotCopied { appended_by: broker, .. }
+            | DeposedLeader { appended_by: broker, .. }
+            | HandedOver { appended_by: broker, .. },
         ) => has("brokers", broker),
         ("problem-unclean-election", UncleanElection { leader, .. })
         | ("problem-last-known-leader", LastKnownLeader { leader, .. }) => has("leader", leader),
