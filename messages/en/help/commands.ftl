@@ -41,9 +41,9 @@ argument-produce-key = the record's key (same as key=)
 argument-produce-tombstone = if true, the record has a null value, which deletes its key in a compacted topic
 argument-produce-value = the record's value; default: the same as the key
 argument-produce-partition = the partition to write to; default: chosen by the partitioner
-argument-producer-copy-of = a producer whose link faults and pauses this one shares
+argument-producer-copy-of = a producer whose process and link faults this one shares
 argument-produce-acks = if this differs from the producer's setting, the records are sent by a copy of it with a name
-    like shop-acks-1, which shares its link faults and pauses
+    like shop-acks-1, which shares its process and link faults
 argument-produce-enable-idempotence = whether a producer started by this line is idempotent
 argument-produce-size = the size of each value (the bytes are counted but not stored); default: the length of its text
 argument-produce-count = how many records to send; `{"{"}n{"}"}` in the key or value is replaced with the record's

@@ -18,6 +18,7 @@ use replication::input::Input;
 use replication::log::directories::LogDirs;
 use replication::log::disk::Disk;
 use replication::log::producer_state_manager::NOTHING_EXPIRES;
+use replication::message::application::Command;
 use replication::node::Node;
 use replication::outbox::Outbox;
 
@@ -56,17 +57,13 @@ impl Cluster {
                     ClientKind::Admin => ProcessConfig::Admin,
                 };
                 self.add_process(id, config, context)?;
-                match kind {
-                    ClientKind::CopyOf(original, _)
-                        if self.slot(NodeId::Client(*original)).is_some_and(|slot| slot.paused) =>
-                    {
-                        self.pause(id)
-                    }
-                    _ => Ok(()),
-                }
+                self.pause_with_original(id)
             }
             Operation::Command { client, command } => {
                 let id = NodeId::Client(*client);
+                if matches!(command, Command::Send { .. }) {
+                    self.start_copy_if_down(id, context)?;
+                }
                 let slot = self.running_slot(id)?;
                 if slot.paused {
                     let deferred = Deferred::Command(Arc::new(command.clone()));
@@ -76,26 +73,35 @@ impl Cluster {
                 }
                 Ok(())
             }
-            Operation::Feed { client, feed } => self.begin_feed(*client, feed, context),
-            Operation::Rate { client, every } => self.change_rate(*client, *every),
-            Operation::Start(id) => {
-                if self.slot_mut(*id)?.process.is_some() {
-                    return Err(Rejected::AlreadyRunning(*id));
+            Operation::Feed { client, feed } => {
+                self.start_copy_if_down(NodeId::Client(*client), context)?;
+                self.begin_feed(*client, feed, context)
+            }
+            Operation::Rate { client, every } => {
+                // A copy's feed may have ended with the original's process.
+                let id = NodeId::Client(*client);
+                let has_ended = self.slot(id).is_some_and(|slot| slot.process.is_none() || slot.incarnation > 1);
+                let is_excused = has_ended && self.network.original_of(id).is_some();
+                self.change_rate(*client, *every).or_else(|why| if is_excused { Ok(()) } else { Err(why) })
+            }
+            Operation::Start(id) => self.on_node_and_copies(*id, &mut |cluster, id| {
+                if cluster.slot_mut(id)?.process.is_some() {
+                    return Err(Rejected::AlreadyRunning(id));
                 }
                 if let Some(broker) = id.broker() {
-                    self.mount_directories(broker, context)?;
+                    cluster.mount_directories(broker, context)?;
                 }
-                self.start(*id, context)
-            }
-            Operation::Stop(id) => {
-                let slot = self.running_slot(*id)?;
+                cluster.start(id, context)
+            }),
+            Operation::Stop(id) => self.on_node_and_copies(*id, &mut |cluster, id| {
+                let slot = cluster.running_slot(id)?;
                 if slot.paused {
                     slot.waiting.push_back(Waiting::Deferred(Deferred::Stop));
                 } else {
-                    self.run(*id, Input::Stop, context);
+                    cluster.run(id, Input::Stop, context);
                 }
                 Ok(())
-            }
+            }),
             Operation::Roll { nodes, awaits_isr } => self.begin_roll(nodes, *awaits_isr),
             Operation::Retention { broker, partition, below } => {
                 let id = NodeId::Broker(*broker);
@@ -126,13 +132,13 @@ impl Cluster {
                 self.run(id, Input::WriteMetadata(records), context);
                 Ok(())
             }
-            Operation::Crash(id) => {
-                self.running_slot(*id)?;
-                self.kill(*id, End::Crashed, context);
+            Operation::Crash(id) => self.on_node_and_copies(*id, &mut |cluster, id| {
+                cluster.running_slot(id)?;
+                cluster.kill(id, End::Crashed, context);
                 Ok(())
-            }
-            Operation::Pause(id) => self.on_node_and_copies(*id, Cluster::pause),
-            Operation::Resume(id) => self.on_node_and_copies(*id, Cluster::resume),
+            }),
+            Operation::Pause(id) => self.on_node_and_copies(*id, &mut Cluster::pause),
+            Operation::Resume(id) => self.on_node_and_copies(*id, &mut Cluster::resume),
             Operation::PowerLoss(id) => self.lose_power(*id, context),
             Operation::LoseDisk(id) => self.lose_disk(*id, context),
             Operation::SlowDisk { broker, per_append } => {
@@ -306,13 +312,30 @@ impl Cluster {
         }
     }
 
-    /// A copy that is down, or already in the wanted state, is skipped.
-    fn on_node_and_copies(&mut self, id: NodeId, operate: fn(&mut Cluster, NodeId) -> Outcome) -> Outcome {
-        operate(self, id)?;
-        for copy in self.network.with_copies(id).into_iter().skip(1) {
-            let _ = operate(self, copy);
+    /// An application's producers share its process. A copy that is down, or already in the wanted state, is skipped even
+    /// if it is the one named, so that `crash shop shop-acks-1` works.
+    fn on_node_and_copies(&mut self, id: NodeId, operate: &mut dyn FnMut(&mut Cluster, NodeId) -> Outcome) -> Outcome {
+        for node in self.network.with_copies(id) {
+            let outcome = operate(self, node);
+            if self.network.original_of(node).is_none() {
+                outcome?;
+            }
         }
         Ok(())
+    }
+
+    /// A send starts its copy, whether that is new or has ended with the original.
+    fn start_copy_if_down<W: Observer>(&mut self, id: NodeId, context: &mut StepContext<'_, '_, W>) -> Outcome {
+        if self.network.original_of(id).is_none() || self.node(id).is_some() {
+            return Ok(());
+        }
+        self.start(id, context)?;
+        self.pause_with_original(id)
+    }
+
+    fn pause_with_original(&mut self, id: NodeId) -> Outcome {
+        let original = self.network.original_of(id).and_then(|original| self.slot(original));
+        if original.is_some_and(|slot| slot.paused) { self.pause(id) } else { Ok(()) }
     }
 
     fn pause(&mut self, id: NodeId) -> Outcome {

@@ -16,6 +16,11 @@ impl Network {
         }
     }
 
+    /// `None` unless the process is a copy.
+    pub(crate) fn original_of(&self, node: NodeId) -> Option<NodeId> {
+        self.originals.get(&node).copied()
+    }
+
     /// A process and its copies, the process first.
     pub(crate) fn with_copies(&self, node: NodeId) -> Vec<NodeId> {
         let mut nodes = vec![node];
@@ -27,7 +32,7 @@ impl Network {
 
     /// The same path with each copy replaced by its original.
     pub(crate) fn of_originals(&self, path: Path) -> Path {
-        let original = |node| self.originals.get(&node).copied().unwrap_or(node);
+        let original = |node| self.original_of(node).unwrap_or(node);
         Path { from: original(path.from), to: original(path.to), ..path }
     }
 
