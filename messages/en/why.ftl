@@ -117,7 +117,7 @@ why-lost-by-power-loss = Broker { $broker } lost power { $ago ->
     [0] just now
    *[other] { DURATION($ago) } ago
 }, before the record had reached the disk. { why-linux-delay }
-why-linux-delay = By default, Linux leaves a record in memory for about 30 s (vm.dirty_expire_centisecs).
+why-linux-delay = By default, Linux can leave a record in memory for up to 35 s (vm.dirty_expire_centisecs).
 why-lost-by-disk-loss = Broker { $broker } lost the disk that held the record { $ago ->
     [0] just now
    *[other] { DURATION($ago) } ago

@@ -91,7 +91,8 @@ details-crash = As with kill -9, its files and the page cache survive.
 
 details-power-loss = New connections get no response either. After a restart, an old connection is reset when its client
     next sends or retransmits on it. If the process is already down, only its disk is affected. A record is on disk
-    once Kafka has flushed it, or 30 to 35 s after its append (`vm.dirty_expire_centisecs`).
+    once Kafka has flushed it, or once Linux has written the whole log, 35 s after its oldest unwritten append
+    (`vm.dirty_expire_centisecs`).
 
 details-slow = The delay begins once a message has left its sender, so the message arrives even if the sender crashes. One
     that is held or only partly transferred hasn't left yet. With where=sender, the delay is inside the sender, like the

@@ -233,6 +233,7 @@ const CHANGED_LINES = {
   '0.6.0_free_play.story': 'run until producer-acks-1 lost=8',
   '0.7.0_free_play.story': 'expect orders-0 isr=1,2,3 hw=7',
   '0.14.0_preferred_election.story': 'expect shop lost=0',
+  '0.14.0_power_loss.story': 'expect shop lost=66',
 };
 
 for (const file of readdirSync(PUBLISHED)) {

@@ -215,16 +215,16 @@ fn a_question_is_not_offered_while_its_answer_is_that_nothing_happens() {
     assert!(offered("hold c1>b2:metadata\nstop b3\nrun 1s", Selection::Broker { id: 2 }).contains(&is_behind));
 }
 
-/// Linux writes dirty pages back after about 30 s (`vm.dirty_expire_centisecs`).
+/// Linux writes dirty pages back within 35 s (`vm.dirty_expire_centisecs`).
 #[test]
 fn a_record_in_memory_and_its_loss_are_explained_by_the_delay_of_linux() {
     let story = "cluster brokers=3\ntopic t assignment=1,2,3\nproduce t A\nsettle\nrun 20s\nbegin";
     let record = Question::Record { partition: "t-0".into(), offset: 0 };
     let loss = Question::Loss { producer: "producer".into(), n: 0 };
     for (lines, question, expected) in [
-        ("run 1s", record.clone(), "in memory for about 30 s"),
+        ("run 1s", record.clone(), "in memory for up to 35 s"),
         ("run 16s", record, "Every copy has been flushed to disk."),
-        ("power-loss b1 b2 b3\nrun 12s\nstart b1 b2 b3\nrun 20s", loss, "in memory for about 30 s"),
+        ("power-loss b1 b2 b3\nrun 12s\nstart b1 b2 b3\nrun 20s", loss, "in memory for up to 35 s"),
     ] {
         let mut view = SessionView::open(&format!("{story}\n{lines}")).unwrap();
         view.seek(u64::MAX);

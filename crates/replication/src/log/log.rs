@@ -51,8 +51,8 @@ pub struct Log {
     log_end_offset: Offset,
     /// Kafka has flushed everything below it.
     recovery_point: Offset,
-    /// The recent appends, in at most eight groups, oldest first: when Linux will have written a group, and its first offset.
-    dirty: Vec<(SimTime, Offset)>,
+    /// When Linux will have written the file, and the first offset that is only in memory until then.
+    dirty: (SimTime, Offset),
     /// Where the cleaner's last pass ended: this log's entry in the file `cleaner-offset-checkpoint`.
     pub(crate) cleaned_below: Offset,
     pub cleaner_index: CleanerIndex,
@@ -88,7 +88,7 @@ impl Log {
             log_start_offset: offset,
             log_end_offset: offset,
             recovery_point: offset,
-            dirty: Vec::new(),
+            dirty: (SimTime::ZERO, offset),
             cleaned_below: offset,
             cleaner_index: CleanerIndex::default(),
             epochs: LeaderEpochCache::default(),
@@ -120,22 +120,19 @@ impl Log {
         self.recovery_point
     }
 
-    /// Everything below it survives a power loss, because Kafka has flushed it or Linux has written it. By default, that is
-    /// every record older than 35 s, and no unflushed one younger than 30 s.
-    ///
-    /// Simplified: Linux writes a file's younger pages along with its oldest, so a real power loss can take less.
+    /// Everything below it survives a power loss, because Kafka has flushed it or Linux has written it.
     pub fn on_disk_below(&self, now: SimTime) -> Offset {
-        let first_dirty = self.dirty.iter().find(|(written_at, _)| now < *written_at);
-        first_dirty.map_or(self.log_end_offset, |(_, offset)| *offset).max(self.recovery_point)
+        let (written_at, first_dirty) = self.dirty;
+        if now < written_at { first_dirty.max(self.recovery_point) } else { self.log_end_offset }
     }
 
-    /// Notes that the next append stays in the page cache for at least `expiry`.
+    /// Call this before an append. Linux writes the whole file once it has been dirty for `expiry`, so only an append to
+    /// a clean file sets a deadline. Source: move_expired_inodes in fs/fs-writeback.c.
+    ///
+    /// Simplified: Linux's periodic check always comes as late as it can, and memory pressure never hastens it.
     pub fn mark_dirty(&mut self, now: SimTime, expiry: Micros) {
-        if self.dirty.last().is_none_or(|(written_at, _)| *written_at <= now + expiry) {
-            self.dirty.retain(|(written_at, _)| now < *written_at);
-            // A long expiry gets longer groups, so that there are never more of them.
-            let length = WRITEBACK_INTERVAL.max(Micros(expiry.0 / 6));
-            self.dirty.push((now + expiry + length, self.log_end_offset));
+        if self.on_disk_below(now) >= self.log_end_offset {
+            self.dirty = (now + expiry + WRITEBACK_INTERVAL, self.log_end_offset);
         }
     }
 
@@ -294,7 +291,7 @@ impl Log {
             self.highest_start_offset = self.highest_start_offset.min(target);
             self.log_start_offset = self.log_start_offset.min(target);
             self.recovery_point = self.recovery_point.min(target);
-            self.dirty.iter_mut().for_each(|(_, offset)| *offset = target.min(*offset));
+            self.dirty.1 = self.dirty.1.min(target);
             self.recount_segments();
             // Source: LogManager.maybeTruncateCleanerCheckpointToActiveSegmentBaseOffset.
             self.cleaned_below = self.cleaned_below.min(self.active_segment().base_offset);
