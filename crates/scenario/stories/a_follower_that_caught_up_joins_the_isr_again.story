@@ -41,11 +41,11 @@ run 20ms
    0.500000  > heal b3-b1
    0.500000  b1>b3 is whole
    0.500000  b3>b1 is whole
-   6.509278  b3 copies 1..5 of orders.placed-0: leo 6, hw 6, epoch 0
-   6.509278  b3 (follower) orders.placed-0: hw 1 → 6
-   6.509278    -- Broker 3 has every record, but isn't in the ISR yet.
-   6.509531  b1 hears that b3 is at 6 of orders.placed-0 (knew 1)
-   6.509531  b1 asks for isr 1,2 → 1,2,3 of orders.placed-0
-   6.509531    -- Broker 3 has caught up, so the leader proposes a larger ISR.
-   6.509984  c1 orders.placed-0: isr 1,2 → 1,2,3
-   6.509984    -- The controller has updated the ISR to 1, 2, 3.
+   2.509278  b3 copies 1..5 of orders.placed-0: leo 6, hw 6, epoch 0
+   2.509278  b3 (follower) orders.placed-0: hw 1 → 6
+   2.509278    -- Broker 3 has every record, but isn't in the ISR yet.
+   2.509531  b1 hears that b3 is at 6 of orders.placed-0 (knew 1)
+   2.509531  b1 asks for isr 1,2 → 1,2,3 of orders.placed-0
+   2.509531    -- Broker 3 has caught up, so the leader proposes a larger ISR.
+   2.509984  c1 orders.placed-0: isr 1,2 → 1,2,3
+   2.509984    -- The controller has updated the ISR to 1, 2, 3.

@@ -62,17 +62,17 @@ run 20ms
    0.071864  b2>b1 is whole
    0.071864  b1>b3 is whole
    0.071864  b3>b1 is whole
-   2.509075  b1 asks for isr 1 → 1,3 of orders.placed-0
-   2.509278  b3 copies 1..2 of orders.placed-0: leo 3, hw 1, epoch 0
-   2.509528  c1 orders.placed-0: isr 1 → 1,3
-   2.509528  c1 orders.placed-0: elr 2,3 → none
-   2.509531  b1 hears that b3 is at 3 of orders.placed-0 (knew 1)
-   2.509890  b1 has isr 1,3 of orders.placed-0
-   2.509890  b1 (leader) orders.placed-0: hw 1 → 3
-   2.509967  b2 copies 1..2 of orders.placed-0: leo 3, hw 1, epoch 0
-   2.510385  b1 hears that b2 is at 3 of orders.placed-0 (knew 1)
-   2.510385  b1 asks for isr 1,3 → 1,2,3 of orders.placed-0
-   2.510838  c1 orders.placed-0: isr 1,3 → 1,2,3
-   3.009734  b3 (follower) orders.placed-0: hw 1 → 3
-   3.010719  b2 (follower) orders.placed-0: hw 1 → 3
-   3.010719    -- The ISR is back to full size, and the high watermark advances.
+   0.509075  b1 asks for isr 1 → 1,3 of orders.placed-0
+   0.509278  b3 copies 1..2 of orders.placed-0: leo 3, hw 1, epoch 0
+   0.509528  c1 orders.placed-0: isr 1 → 1,3
+   0.509528  c1 orders.placed-0: elr 2,3 → none
+   0.509531  b1 hears that b3 is at 3 of orders.placed-0 (knew 1)
+   0.509890  b1 has isr 1,3 of orders.placed-0
+   0.509890  b1 (leader) orders.placed-0: hw 1 → 3
+   0.509967  b2 copies 1..2 of orders.placed-0: leo 3, hw 1, epoch 0
+   0.510385  b1 hears that b2 is at 3 of orders.placed-0 (knew 1)
+   0.510385  b1 asks for isr 1,3 → 1,2,3 of orders.placed-0
+   0.510838  c1 orders.placed-0: isr 1,3 → 1,2,3
+   1.009734  b3 (follower) orders.placed-0: hw 1 → 3
+   1.010719  b2 (follower) orders.placed-0: hw 1 → 3
+   1.010719    -- The ISR is back to full size, and the high watermark advances.

@@ -16,7 +16,7 @@ use std::sync::Arc;
 use replication::base::time::{Micros, SimTime};
 use replication::message::{Body, Request, Response};
 
-use super::power::{HANDSHAKE_RETRANSMISSION, next_retransmission};
+use super::power::{next_handshake, next_retransmission};
 use super::{Content, Link, LinkId, Network, Outage, Packet, Pipe, TransferState, expects_response};
 use crate::act::{DelayPlace, Direction};
 
@@ -84,14 +84,14 @@ impl Link {
             let round_trip = self.delay(Direction::Request) + self.delay(Direction::Response);
             return Some(next_retransmission(first.sent_at, FIRST_RETRANSMISSION + round_trip, now));
         }
-        let at = next_retransmission(first.sent_at, HANDSHAKE_RETRANSMISSION, now);
+        let at = next_handshake(first.sent_at, now);
         // A producer or consumer begins with ApiVersions, and times its own handshake.
         let is_timed = matches!(first.message()?.body, Body::Request(Request::ApiVersions(_)));
         let second_attempt = first.sent_at + FIRST_SETUP_TIMEOUT;
         Some(match () {
             () if is_timed || at < second_attempt => at,
             () if now <= second_attempt => second_attempt,
-            () => next_retransmission(second_attempt, HANDSHAKE_RETRANSMISSION, now),
+            () => next_handshake(second_attempt, now),
         })
     }
 

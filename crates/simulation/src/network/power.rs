@@ -18,7 +18,9 @@ use crate::act::Direction;
 
 /// TCP's first wait before it retransmits data on a fast network, and before it repeats a handshake.
 const DATA_RETRANSMISSION: Micros = Micros(200_000);
-pub(super) const HANDSHAKE_RETRANSMISSION: Micros = Micros(1_000_000);
+const HANDSHAKE_RETRANSMISSION: Micros = Micros(1_000_000);
+/// A handshake is repeated this many times before its waits begin to double: `tcp_syn_linear_timeouts`, since Linux 6.5.
+const LINEAR_HANDSHAKES: u64 = 4;
 /// Each further wait is twice as long, up to this.
 const MAX_RETRANSMISSION: Micros = Micros(120_000_000);
 
@@ -62,6 +64,13 @@ pub(super) fn next_retransmission(sent_at: SimTime, first_wait: Micros, now: Sim
         at = at + wait;
     }
     at
+}
+
+/// The same for a handshake, which is repeated after 1, 2, 3, 4, 5, 7, 11 and 19 s. Source: Linux's ip-sysctl.rst.
+pub(super) fn next_handshake(sent_at: SimTime, now: SimTime) -> SimTime {
+    let seconds = now.since(sent_at).0.div_ceil(HANDSHAKE_RETRANSMISSION.0);
+    let linear = Micros(seconds.saturating_sub(1).min(LINEAR_HANDSHAKES) * HANDSHAKE_RETRANSMISSION.0);
+    next_retransmission(sent_at + linear, HANDSHAKE_RETRANSMISSION, now)
 }
 
 impl Pipe {
@@ -160,7 +169,7 @@ impl Link {
         }
         requests.outage = Outage::None;
         if let Some(first) = requests.packets.front() {
-            let arrives_at = next_retransmission(first.sent_at, HANDSHAKE_RETRANSMISSION, now) + delay;
+            let arrives_at = next_handshake(first.sent_at, now) + delay;
             requests.delay_until(arrives_at);
         }
     }

@@ -21,11 +21,11 @@ fn a_second_cut_delays_it_further() {
     );
 }
 
-/// The fetch times out after 30 s, and the follower connects again a second later. It repeats the handshake after 1, 3 and
-/// 7 s, and starts again after 10 s.
+/// The fetch times out after 30 s, and the follower connects again a second later. It repeats the handshake after 1, 2, 3,
+/// 4, 5 and 7 s, and starts again after 10 s.
 #[test]
 fn a_follower_that_is_connecting_gets_through_at_its_next_handshake() {
-    for (cut, wait) in [("35s", "2s..4s"), ("39s", "1s..3s"), ("50s", "5s..7s")] {
+    for (cut, wait) in [("34500ms", "0s..1s"), ("39s", "1s..3s"), ("50s", "1s..3s")] {
         play(&format!(
             "cut b1-b3; produce t B from=p; run {cut}; label healed; heal all; run until b3.t-0 leo=2 max=30s; \
              expect time since=healed at={wait}"
