@@ -1,7 +1,7 @@
 //! `kafka-configs --describe`: each setting with its synonyms, which are its values at every level, the winning one first.
 //!
 //! Differs: `--all` lists only the settings that the model has. A topic is described as by a broker without defaults of
-//! its own, where Kafka's tool asks any broker. A broker is described even if it has just crashed.
+//! its own, where Kafka's tool asks any broker.
 //!
 //! Source: ConfigCommand.describeResourceConfig, ConfigHelper.describeConfigs; observed on 4.3.1.
 
@@ -13,6 +13,7 @@ use replication::base::config::{
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId};
 use replication::base::map::Map;
+use replication::base::time::Millis;
 use replication::client::admin::API_TIMEOUT;
 use replication::quorum::image::MetadataImage;
 use simulation::cluster::Cluster;
@@ -20,6 +21,9 @@ use simulation::cluster::Cluster;
 use super::admin::execution_failure;
 use super::{Text, hash_order, topics, waiting};
 use kafka_settings::{described, described_default};
+
+/// How long the tool waits for one broker's settings.
+const BROKER_TIMEOUT: Millis = Millis(30_000);
 
 // The levels at which a setting can have a value, from the strongest to the weakest.
 const TOPIC: &str = "DYNAMIC_TOPIC_CONFIG";
@@ -67,7 +71,7 @@ pub fn describe(cluster: &mut Cluster, entities: &Entities, all: bool, arguments
     let Some(image) = cluster.metadata() else { return Ok(String::new()) };
     let missing =
         |kind: &str, name: &str| format!("The {kind} '{name}' doesn't exist and doesn't have dynamic config.\n");
-    let mut brokers = topics::live_brokers(image).into_iter();
+    let brokers = topics::live_brokers(image);
     Ok(match entities {
         Entities::Topics(Some(name)) if image.topic_ids.contains_key(name.as_str()) => describe_topic(image, name, all),
         Entities::Topics(Some(name)) if all => {
@@ -79,15 +83,30 @@ pub fn describe(cluster: &mut Cluster, entities: &Entities, all: bool, arguments
             let names = hash_order::string_set(topics::names(image));
             names.iter().map(|name| describe_topic(image, name, all)).collect()
         }
-        Entities::Brokers(Some(name)) => match brokers.find(|id| id.0.to_string() == *name) {
-            Some(id) => describe_broker(cluster, image, id, all),
-            None => missing("broker", name),
+        // With `--all`, the tool doesn't check that the broker is listed.
+        Entities::Brokers(Some(name)) => match name.parse().map(BrokerId) {
+            Ok(id) if all || brokers.contains(&id) => ask_brokers(cluster, &[id], all, arguments)?,
+            _ => missing("broker", name),
         },
         Entities::Brokers(None) => {
-            brokers.map(|id| describe_broker(cluster, image, id, all)).collect::<String>() + &describe_defaults(image)
+            let defaults = describe_defaults(image);
+            ask_brokers(cluster, &brokers, all, arguments)? + &defaults
         }
         Entities::BrokerDefaults => describe_defaults(image),
     })
+}
+
+/// Asks one broker after another for its own settings. Source: ConfigCommand.getResourceConfig.
+fn ask_brokers(cluster: &mut Cluster, brokers: &[BrokerId], all: bool, arguments: &str) -> Text {
+    let mut output = String::new();
+    for &id in brokers {
+        output += &format!("{} configs for broker {} are:\n", if all { "All" } else { "Dynamic" }, id.0);
+        if waiting::ask_each(cluster, BROKER_TIMEOUT, vec![id]).is_err() {
+            return Err(output + &error_heading(arguments) + "java.util.concurrent.TimeoutException\n");
+        }
+        output.extend(cluster.metadata().map(|image| describe_broker(cluster, image, id, all)));
+    }
+    Ok(output)
 }
 
 /// What the tool prints for a TimeoutException with this message.
@@ -150,7 +169,7 @@ fn describe_broker(cluster: &Cluster, image: &MetadataImage, id: BrokerId, all: 
             section.add_parsed(setting, &[own, cluster_wide(image, name), in_file, (DEFAULT, name, default)]);
         }
     }
-    section.with_heading(format!("{} configs for broker {} are:\n", if all { "All" } else { "Dynamic" }, id.0))
+    section.with_heading(String::new())
 }
 
 fn describe_defaults(image: &MetadataImage) -> String {
