@@ -208,10 +208,10 @@ impl<'a> Ledger<'a> {
         let mut removals = Vec::new();
         for loss in self.world.truth.losses.iter() {
             let is_among_lost = |append: &Append| {
-                let at = loss.batches.partition_point(|lost| lost.base_offset < append.base_offset);
-                loss.batches
-                    .get(at)
-                    .is_some_and(|lost| lost.records[0].id == batch.first && lost.leader_epoch == append.epoch)
+                let at = loss.batches.partition_point(|lost| lost.next_offset() <= append.base_offset);
+                loss.batches.get(at).is_some_and(|lost| {
+                    lost.id_at(append.base_offset) == Some(batch.first) && lost.leader_epoch == append.epoch
+                })
             };
             if Some(loss.partition) == batch.partition && appends(batch).any(is_among_lost) {
                 removals.push(Removal { broker: loss.broker, cause: loss.cause, at: loss.at, step: loss.step });
@@ -323,7 +323,7 @@ fn append_in<'a>(log: &Log, batch: &'a BatchTruth) -> Option<&'a Append> {
 
 fn is_stored_in(log: &Log, first: RecordId, append: &Append) -> bool {
     let there = log.batch_at(append.base_offset);
-    there.is_some_and(|batch| batch.records[0].id == first && batch.leader_epoch == append.epoch)
+    there.is_some_and(|batch| batch.id_at(append.base_offset) == Some(first) && batch.leader_epoch == append.epoch)
 }
 
 /// The first record of each batch in a Produce request that has not arrived yet, or that its broker holds until the

@@ -122,6 +122,11 @@ impl RecordBatch {
         self.base_offset + (self.records.len() as i64 - 1)
     }
 
+    /// The id of the record that was appended at this offset.
+    pub fn id_at(&self, offset: Offset) -> Option<RecordId> {
+        Some(self.records.get(usize::try_from(offset.0 - self.base_offset.0).ok()?)?.id)
+    }
+
     pub fn next_offset(&self) -> Offset {
         self.base_offset + self.records.len() as i64
     }

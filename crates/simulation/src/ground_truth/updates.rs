@@ -15,6 +15,7 @@ use replication::log::metadata_record::PartitionRegistration;
 use replication::log::record_batch::RecordBatch;
 use replication::message::Envelope;
 use replication::message::alter_partition::AlterPartitionRequest;
+use replication::message::application::SendError;
 
 use crate::cluster::StepTime;
 use crate::ground_truth::gaps::{Gaps, UncheckedSequence};
@@ -44,6 +45,32 @@ impl Sender {
         let ids: Vec<RecordId> = batch.records.iter().map(|record| record.id).collect();
         let index = self.index_of(&ids, when);
         self.batches.get_mut(index).expect("a place is within the list")
+    }
+
+    /// librdkafka can expire the first records of a batch that it has sent. The others get an entry of their own, with the
+    /// history so far. A batch in a log can therefore have several entries.
+    fn split_after(&mut self, expired: &[RecordId]) -> Option<()> {
+        let (first, count) = (expired[0], expired.len() as u32);
+        let index = self.records.get(first.n as usize)?.batch?;
+        let is_longer = |it: &&mut BatchTruth| it.first == first && it.records > count && it.result.is_none();
+        let tracked = self.batches.get_mut(index as usize).filter(is_longer)?;
+        let mut rest = BatchTruth { records: tracked.records - count, ..tracked.clone() };
+        tracked.records = count;
+        for append in rest.append.iter_mut().chain(&mut rest.repeated_appends) {
+            append.base_offset = append.base_offset + i64::from(count);
+        }
+        let (mut n, mut moved) = (expired.last()?.n, 0);
+        while moved < rest.records {
+            n += 1;
+            let record = self.records.get_mut(n as usize)?;
+            if record.batch == Some(index) {
+                (record.batch, record.index_in_batch) = (Some(self.batches.len() as u32), moved);
+                rest.first.n = if moved == 0 { n } else { rest.first.n };
+                moved += 1;
+            }
+        }
+        self.batches.push(rest);
+        Some(())
     }
 
     /// The index of the batch that holds exactly these records. A missing entry is created.
@@ -130,6 +157,15 @@ impl GroundTruth {
         sender.batches.get_mut(index as usize)
     }
 
+    /// Updates each entry of a batch in a log, given the offset of the entry's first record.
+    fn update_entries(&mut self, batch: &RecordBatch, update: &mut dyn FnMut(&mut BatchTruth, Offset)) {
+        let mut offset = batch.base_offset;
+        while let Some(tracked) = batch.id_at(offset).and_then(|id| self.batch_mut(id)) {
+            update(tracked, offset);
+            offset = offset + i64::from(tracked.records);
+        }
+    }
+
     /// Records that a leader has appended the batches from offset `from` on.
     pub(crate) fn on_appended(
         &mut self,
@@ -148,34 +184,27 @@ impl GroundTruth {
                 let RecordBatch { base_offset, leader_epoch, .. } = **batch;
                 tracked.unchecked_sequences.push(UncheckedSequence { base_offset, leader_epoch, log_start_offset });
             }
-            let Some(tracked) = self.batch_mut(batch.records[0].id) else {
-                continue;
-            };
-            // A request that names its topic may reach a new topic of that name.
-            if tracked.partition.replace(partition).is_some_and(|sent_to| sent_to != partition) {
-                tracked.forget_storage();
-            }
-            let append = Append {
-                broker,
-                base_offset: batch.base_offset,
-                epoch: batch.leader_epoch,
-                at: when.at,
-                step: when.step,
-            };
-            match tracked.append {
-                None => tracked.append = Some(append),
-                Some(_) => tracked.repeated_appends.push(append),
-            }
+            self.update_entries(batch, &mut |tracked, base_offset| {
+                // A request that names its topic may reach a new topic of that name.
+                if tracked.partition.replace(partition).is_some_and(|sent_to| sent_to != partition) {
+                    tracked.forget_storage();
+                }
+                let append = Append { broker, base_offset, epoch: batch.leader_epoch, at: when.at, step: when.step };
+                match tracked.append {
+                    None => tracked.append = Some(append),
+                    Some(_) => tracked.repeated_appends.push(append),
+                }
+            });
         }
     }
 
     /// Records that a follower has appended the batches from offset `from` on.
     pub(crate) fn on_copied(&mut self, when: &StepTime, log: &Log, from: Offset) {
-        for first in log.batches_from(from).filter_map(|batch| batch.records.first()) {
+        for batch in log.batches_from(from) {
             // Changing a compressed batch would leave it uncompressed, so it is read first.
-            let is_new = self.record(first.id).and_then(|(_, batch)| batch).is_some_and(|it| it.copied.is_none());
-            if is_new && let Some(tracked) = self.batch_mut(first.id) {
-                tracked.copied = Some(when.at);
+            let tracked = batch.records.first().and_then(|first| self.record(first.id)?.1);
+            if tracked.is_some_and(|it| it.copied.is_none()) {
+                self.update_entries(batch, &mut |tracked, _| tracked.copied = Some(when.at));
             }
         }
     }
@@ -211,9 +240,9 @@ impl GroundTruth {
             if let Some(truth) = self.txn.as_mut().filter(|_| batch.control.is_some()) {
                 crate::ground_truth::txn::note_committed_marker(truth, partition, batch);
             }
-            if let Some(tracked) = self.batch_mut(batch.records[0].id) {
+            self.update_entries(batch, &mut |tracked, _| {
                 tracked.committed.get_or_insert((when.at, when.step));
-            }
+            });
         }
     }
 
@@ -402,6 +431,9 @@ impl GroundTruth {
     pub(crate) fn record_result(&mut self, when: &StepTime, records: &[RecordId], outcome: Outcome) {
         let Some(first) = records.first() else { return };
         let sender = self.senders.entry(first.producer).or_default();
+        if matches!(outcome, Outcome::Failed(SendError::Librdkafka { .. })) {
+            sender.split_after(records);
+        }
         let index = match records {
             // A raw request names its batch by the first record only.
             [only] => sender.records.get(only.n as usize).and_then(|record| record.batch).map(|index| index as usize),

@@ -31,7 +31,7 @@ pub struct AcknowledgedBatch {
 
 impl AcknowledgedBatch {
     pub fn is_in(&self, log: &Log) -> bool {
-        log.batch_at(self.offset).is_some_and(|batch| batch.records[0].id == self.first)
+        log.batch_at(self.offset).is_some_and(|batch| batch.id_at(self.offset) == Some(self.first))
     }
 
     /// Whether the batch was deleted from the log start, or lost during an exemption that has ended.

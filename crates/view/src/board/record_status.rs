@@ -139,7 +139,9 @@ fn lost_records(truth: &GroundTruth, lost: &[Cow<'_, BatchTruth>], partition: To
 fn places_in<'a>(log: &'a Log, batch: &'a BatchTruth) -> impl Iterator<Item = &'a Append> {
     appends(batch).filter(|place| {
         let stored = log.batch_at(place.base_offset);
-        stored.is_some_and(|stored| stored.records[0].id == batch.first && stored.leader_epoch == place.epoch)
+        stored.is_some_and(|stored| {
+            stored.id_at(place.base_offset) == Some(batch.first) && stored.leader_epoch == place.epoch
+        })
     })
 }
 

@@ -457,7 +457,7 @@ impl RecordAccumulator {
         expired
     }
 
-    /// Like `expired`, but each record of a batch that was never sent has its own time, and the later ones stay.
+    /// Like `expired`, but each record has its own time, and the later ones stay.
     /// Source: rd_kafka_msgq_age_scan.
     pub(super) fn expired_records(&mut self, at: SimTime, config: &ProducerConfig) -> Vec<ProducerBatch> {
         let mut expired = Vec::new();
@@ -465,9 +465,7 @@ impl RecordAccumulator {
             while batches.front().is_some_and(|first| first.has_reached_delivery_timeout(config.delivery_timeout, at))
                 && let Some(mut first) = batches.pop_front()
             {
-                if !first.was_sent()
-                    && let Some(rest) = first.split_off_later_than(at.as_millis() - config.delivery_timeout.0)
-                {
+                if let Some(rest) = first.split_off_later_than(at.as_millis() - config.delivery_timeout.0) {
                     batches.push_front(rest);
                 }
                 expired.push(first);

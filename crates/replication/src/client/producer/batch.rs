@@ -201,7 +201,8 @@ impl ProducerBatch {
         }
     }
 
-    /// Removes the records whose timestamp is after `timestamp`, and returns them as a batch with the same `number`.
+    /// Removes the records whose timestamp is after `timestamp`, and returns them as a batch with the same `number`. If
+    /// this one was sent, they keep their attempts and sequence numbers, and no record can join them.
     pub(super) fn split_off_later_than(&mut self, timestamp: i64) -> Option<ProducerBatch> {
         let index = self.records().partition_point(|record| record.timestamp() <= timestamp);
         let created = SimTime::ZERO + Millis(self.records().get(index)?.timestamp());
@@ -211,11 +212,16 @@ impl ProducerBatch {
         };
         let earlier = Vec::from_iter(later.drain(..index));
         let earlier_bytes: i64 = earlier.iter().map(Record::size_in_bytes).sum();
-        let rest = ProducerBatch {
-            records: Records::Open(later),
-            size_in_bytes: self.size_in_bytes - earlier_bytes,
-            ..ProducerBatch::new(self.number, self.partition, self.capacity, created)
-        };
+        let mut rest = ProducerBatch::new(self.number, self.partition, self.capacity, created);
+        if self.was_sent() {
+            let skip = |state: ProducerState| ProducerState {
+                base_sequence: increment_sequence(state.base_sequence, index as i32),
+                ..state
+            };
+            rest = ProducerBatch { created, producer_state: self.producer_state.map(skip), ..self.clone() };
+        }
+        rest.records = if self.was_sent() { Records::Closed(later.into()) } else { Records::Open(later) };
+        rest.size_in_bytes = self.size_in_bytes - earlier_bytes;
         (self.records, self.size_in_bytes) = (Records::Open(earlier), BATCH_OVERHEAD + earlier_bytes);
         Some(rest)
     }

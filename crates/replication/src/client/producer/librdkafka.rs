@@ -6,8 +6,8 @@
 //! cost of one of `retries`, or is final (`results.rs`). With idempotence, a gap in the sequence numbers is repaired by
 //! a new epoch, and a leader that has lost acknowledged records ends the producer for good (`idempotence.rs`).
 //!
-//! Simplified: time-outs are exact, where librdkafka checks at least once a second. A batch that was sent stays as it
-//! is and expires with its first record, where librdkafka may add later records to a retry and expires each by itself.
+//! Simplified: time-outs are exact, where librdkafka checks at least once a second. A retry never gains records, where
+//! librdkafka may add later ones. Nor does it ever fail to rebuild a batch, which is fatal to an idempotent librdkafka.
 //!
 //! Source: rdkafka_request.c, rdkafka_broker.c, rdkafka_idempotence.c, rdkafka_topic.c and rdkafka_msg.c of librdkafka
 //! 2.16.

@@ -22,7 +22,7 @@ pub(super) fn pending(world: &World, logs: &Map<TopicPartition, LeaderLog<'_>>) 
         let Some(first) = batch.records().first() else { continue };
         let Some((_, truth)) = world.truth.record(first.id) else { continue };
         let stored_at = |offset| logs.get(&batch.partition)?.log.batch_at(offset);
-        let is_at = |offset| stored_at(offset).is_some_and(|stored| stored.records[0].id == first.id);
+        let is_at = |offset| stored_at(offset).is_some_and(|stored| stored.id_at(offset) == Some(first.id));
         if truth.as_deref().is_some_and(|it| it.result.is_some() || appends(it).any(|it| is_at(it.base_offset))) {
             continue;
         }
