@@ -410,6 +410,11 @@ impl<A> NetworkClient<A> {
         if self.metadata.snapshot().is_bootstrap || settings.has_sparse_connections {
             return 0;
         }
+        self.roll(broker)
+    }
+
+    /// A random number, which stays the same for a broker until `dice` changes.
+    fn roll(&self, broker: BrokerId) -> u64 {
         // SplitMix64's mixing function.
         let x = self.dice.wrapping_mul(0x9e37_79b9_7f4a_7c15) ^ (broker.0 as u64).wrapping_mul(0xd1b5_4a32_d192_ed03);
         let x = (x ^ (x >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -542,6 +547,10 @@ impl<A> NetworkClient<A> {
         let broker = *self.connections.iter().find(|(_, connection)| waits(connection))?.0;
         self.disconnect(broker, out);
         let timed_out = true;
+        if settings.has_sparse_connections && self.state(broker) == ConnectionState::Ready && self.skips_refresh(broker)
+        {
+            return self.lose_sparse_connection(broker, timed_out, at, settings, out);
+        }
         self.process_disconnection(broker, timed_out, at, settings, out)
     }
 
@@ -571,10 +580,10 @@ impl<A> NetworkClient<A> {
         out: &mut Outbox,
     ) -> Option<LostRequests<A>> {
         let broker = node_of(connection)?;
-        if settings.has_sparse_connections && self.state(broker) == ConnectionState::Ready {
-            return self.lose_sparse_connection(broker, at, settings, out);
-        }
         let timed_out = false;
+        if settings.has_sparse_connections && self.state(broker) == ConnectionState::Ready {
+            return self.lose_sparse_connection(broker, timed_out, at, settings, out);
+        }
         self.process_disconnection(broker, timed_out, at, settings, out)
     }
 

@@ -153,3 +153,19 @@ fn the_editors_of_settings_write_lines_that_the_client_and_the_version_accept() 
         with_controllers(story, 3, false, TOOLS).unwrap().starts_with("cluster brokers=3 kafka=3.6 controllers=3\n")
     );
 }
+
+/// On Kafka 4.3.1, one of five producers waited 122 s, and the others 61 s.
+#[test]
+fn librdkafka_needs_one_timeout_or_two_to_leave_an_isolated_leader() {
+    let waits = |seed: u32, wait: &str| {
+        let text = format!(
+            "cluster brokers=3 seed={seed}\ntopic t assignment=1,2,3 min.insync.replicas=2\nproducer shop client=librdkafka\n\
+             produce t warm from=shop\nsettle\nbegin\nproduce t k{{n}} count=260 rate=2 from=shop\nrun 2s\nisolate b1\n\
+             run 135s\nexpect shop failed=0 max-latency={wait}\n"
+        );
+        run(&Story::parse(&text, TOOLS).unwrap()).is_ok()
+    };
+    let (quick, slow): (Vec<_>, Vec<_>) = (1..=8).partition(|seed| waits(*seed, "59s..63s"));
+    assert!(!quick.is_empty() && !slow.is_empty(), "{quick:?}");
+    assert!(slow.iter().all(|seed| waits(*seed, "119s..124s")), "{slow:?}");
+}

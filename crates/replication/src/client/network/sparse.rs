@@ -2,8 +2,10 @@
 //!
 //! When a broker closes a connection, librdkafka asks for metadata on another. If it has no other, it opens one but does
 //! not ask, and so keeps a leader that may be outdated. With acks=0 that loses one more batch than Java's producer does.
+//! After a request has timed out, it means a second timeout on the way to leave an isolated leader.
 //!
-//! Differs: where librdkafka draws a broker at random, the lowest id wins.
+//! Differs: where librdkafka draws a broker at random, the lowest id wins. Half of the timeouts skip the refresh. That is
+//! a fit, because we don't know what frees the other producers.
 //!
 //! Source: rd_kafka_broker_fail, rd_kafka_broker_connect_up, rd_kafka_metadata_refresh_topics; observed on 2.16.
 
@@ -21,16 +23,23 @@ impl<A> BrokerConnection<A> {
 }
 
 impl<A> NetworkClient<A> {
-    /// A broker has closed a connection that was ready.
+    /// Whether a timeout is handled like a connection that the broker has closed. Source: observed on 4.3.1, where one of
+    /// five producers waited 122 s for an isolated leader, and four waited 61 s.
+    pub(super) fn skips_refresh(&mut self, broker: BrokerId) -> bool {
+        self.dice = self.dice.wrapping_add(1);
+        self.roll(broker) % 2 == 1
+    }
+
+    /// A connection that was ready has been closed by its broker, or after a timeout.
     pub(super) fn lose_sparse_connection(
         &mut self,
         broker: BrokerId,
+        timed_out: bool,
         at: SimTime,
         settings: &ClientSettings,
         out: &mut Outbox,
     ) -> Option<LostRequests<A>> {
         let opened = self.connections.get(&broker)?.last_attempt;
-        let timed_out = false;
         let lost = self.drop_connection(broker, timed_out, at, settings, out);
         // If every broker has failed since this connection was opened, it bootstraps again, which brings metadata too.
         // Source: rd_kafka_broker_set_state.
