@@ -55,6 +55,8 @@ fn regression_tests(results: &[StoryResult]) -> usize {
 pub struct SteadyResults<'a> {
     pub outages: &'a [SteadyResult],
     pub incident: &'a [SteadyResult],
+    pub handovers: &'a [SteadyResult],
+    pub librdkafka: &'a [SteadyResult],
     pub pairs: &'a [SteadyResult],
     pub single_faults: &'a [SteadyResult],
 }
@@ -64,11 +66,13 @@ pub fn page(results: &[StoryResult], steady: &SteadyResults<'_>, trials: &Trials
     let mut html = String::from(include_str!("conformance/head.html"));
     let _ = write!(
         html,
-        "<h1>How closely Highwater matches Kafka</h1>\n{}{}{}{}{}{}{}<h2>Recorded stories</h2>\n\
+        "<h1>How closely Highwater matches Kafka</h1>\n{}{}{}{}{}{}{}{}{}<h2>Recorded stories</h2>\n\
          <p>The engine matches {} of the {} recorded on Apache Kafka {}. We corrected it until it did, so these are \
          regression tests. The first tries above tell you more about a story that nobody has run yet.</p>\n{}",
         chart::trial_section("Long outages", "a long fault of the leader", steady.outages, &trials.outages),
         chart::trial_section("Check's second incident", "an isolated leader", steady.incident, &trials.incident),
+        chart::handovers_section(steady.handovers, &trials.handovers),
+        chart::trial_section("librdkafka", "a long fault", steady.librdkafka, &trials.librdkafka),
         chart::trial_section(
             "Pairs of faults",
             "two faults in a row under steady traffic",

@@ -143,6 +143,12 @@ impl Prediction {
         most - least > 2 * self.tolerance() || self.may_stay_open() && !self.values.is_empty()
     }
 
+    /// Whether a value is within the range of the seeds, without any tolerance.
+    pub fn spans(&self, value: u64) -> bool {
+        let [least, most] = bounds(&self.values);
+        (least..=most).contains(&value)
+    }
+
     /// Whether a seed has ended with an open send, and so has no wait.
     pub fn may_stay_open(&self) -> bool {
         self.values.len() < SEEDS as usize

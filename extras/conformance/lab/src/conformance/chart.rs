@@ -43,6 +43,8 @@ pub struct Tally {
     pub agreeing: usize,
     /// Those with a loss on either side. Two zeros agree too, but show little.
     pub with_loss: usize,
+    /// Those of them in which Kafka's count is within the engine's range, without any tolerance.
+    pub with_loss_in_range: usize,
     pub with_duplicate: usize,
     pub with_failed_send: usize,
     /// Those with a wide prediction for any measure.
@@ -62,6 +64,11 @@ impl Tally {
             cases: rows.len(),
             agreeing: rows.len() - rows_with(&|result, cell| !result.agrees(cell)),
             with_loss: rows_with_any(Measure::Lost),
+            with_loss_in_range: rows_with(&|result, cell| {
+                cell.measure == Measure::Lost
+                    && result.values(cell).iter().any(|count| *count > 0)
+                    && result.runs.iter().all(|run| cell.on_kafka(run).is_some_and(|count| cell.spans(count)))
+            }),
             with_duplicate: rows_with_any(Measure::Duplicated),
             with_failed_send: rows_with_any(Measure::Failed),
             wide: rows_with(&|_, cell| cell.is_wide()),
@@ -74,7 +81,7 @@ pub(super) fn trial_section(title: &str, faults: &str, results: &[SteadyResult],
     if results.is_empty() {
         return String::new();
     }
-    let Tally { cases, agreeing, with_loss, with_duplicate, with_failed_send, wide } = Tally::of(results);
+    let Tally { cases, agreeing, with_loss, with_duplicate, with_failed_send, wide, .. } = Tally::of(results);
     let failed = if with_failed_send > 0 { format!(", {with_failed_send} had a failed send") } else { String::new() };
     format!(
         "<h2>{title}</h2>\n<p>We predicted what {faults} would cost a producer, and then measured that on a real \
@@ -82,6 +89,16 @@ pub(super) fn trial_section(title: &str, faults: &str, results: &[SteadyResult],
          {with_duplicate} had a duplicate. In {wide}, the predicted range is so wide that agreeing with it shows little.</p>\n{}",
         chart(results, trial)
     )
+}
+
+/// A handover takes milliseconds, so the tolerance alone would accept far too many counts.
+pub(super) fn handovers_section(results: &[SteadyResult], trial: &TrafficTrial) -> String {
+    let Tally { with_loss, with_loss_in_range, .. } = Tally::of(results);
+    let in_range = format!(
+        " The tolerance is too generous for a handover, so compare the counts: Kafka's is within Highwater's range in \
+         {with_loss_in_range} of the {with_loss} cases with a loss.</p>"
+    );
+    trial_section("Handovers", "a clean change of leader", results, trial).replacen("</p>", &in_range, 1)
 }
 
 pub(super) fn single_faults_section(results: &[SteadyResult], trial: &TrafficTrial) -> String {

@@ -13,9 +13,11 @@ use crate::random::first_try::{FirstTry, Outcome, Score};
 #[derive(Deserialize, Clone, Debug)]
 #[serde(deny_unknown_fields)]
 pub struct Trials {
-    /// This trial and the next two are predicted before Kafka runs them.
+    /// This trial and the next four are predicted before Kafka runs them.
     pub outages: TrafficTrial,
     pub incident: TrafficTrial,
+    pub handovers: TrafficTrial,
+    pub librdkafka: TrafficTrial,
     pub pairs: TrafficTrial,
     pub single_faults: TrafficTrial,
     pub random: RandomTrial,

@@ -4,7 +4,7 @@ use lab::conformance::chart::Tally;
 use lab::conformance::trials::Trials;
 
 use crate::acks_all_loss;
-use crate::outages::OUTAGES;
+use crate::outages::{HANDOVERS, LIBRDKAFKA, OUTAGES};
 use crate::page::{read, trials};
 use crate::pairs::PAIRS;
 use crate::steady::STEADY;
@@ -38,6 +38,9 @@ fn the_manuals_table_separates_predictions_from_corrected_cases() {
         [vec![pairs.agreeing, pairs.cases], vec![]],
         [vec![predicted.agreeing, predicted.cases], vec![corrected.agreeing]],
     ];
+    // A trial has a row once Kafka has run it.
+    let recent = [Tally::of(&*HANDOVERS), Tally::of(&*LIBRDKAFKA)].into_iter().filter(|it| it.cases > 0);
+    wanted.splice(2..2, recent.map(|it| [vec![it.agreeing, it.cases], vec![]]));
     wanted.extend([new_stories, replays].map(|it| [vec![it.matched.len(), it.tried()], vec![it.differed.len()]]));
 
     let manual = read("../../../docs/trust.md");
@@ -57,6 +60,10 @@ fn the_manual_says_how_much_each_trial_under_traffic_shows() {
     assert_reports("docs/trust.md", &[pairs.cases, pairs.with_loss, pairs.with_duplicate, pairs.wide]);
     assert_reports("docs/trust.md", &[single_faults.cases, single_faults.with_loss, single_faults.with_duplicate]);
     assert_reports("docs/trust.md", &acks_all_loss::losses_and_runs());
+    let handovers = Tally::of(&*HANDOVERS);
+    if handovers.cases > 0 {
+        assert_reports("docs/trust.md", &[handovers.with_loss_in_range, handovers.with_loss]);
+    }
 }
 
 #[test]

@@ -1,9 +1,11 @@
-//! The trials in `outages/` and `incident/`, and what the lab compares for them: failed sends, lone sends and open ones.
+//! The trials in `outages/`, `incident/`, `handovers/` and `librdkafka/`, and what the lab compares for them: failed sends,
+//! lone sends, open ones and exact counts.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use lab::conformance::chart::{SteadyResult, Tally};
+use lab::conformance::trials::Trials;
 use lab::conformance::{SteadyResults, page};
 use lab::recording::{Line, Recording};
 use lab::steady::{Measure, predict_story};
@@ -14,10 +16,15 @@ use crate::steady::{differing_cells, plant};
 
 pub static OUTAGES: LazyLock<Vec<SteadyResult>> = LazyLock::new(|| load("outages"));
 pub static INCIDENT: LazyLock<Vec<SteadyResult>> = LazyLock::new(|| load("incident"));
+pub static HANDOVERS: LazyLock<Vec<SteadyResult>> = LazyLock::new(|| load("handovers"));
+pub static LIBRDKAFKA: LazyLock<Vec<SteadyResult>> = LazyLock::new(|| load("librdkafka"));
 
 #[test]
 fn a_trial_with_a_miss_explains_what_differs() {
-    for (results, trial) in [(&*OUTAGES, trials().outages), (&*INCIDENT, trials().incident)] {
+    let Trials { outages, incident, handovers, librdkafka, .. } = trials();
+    for (results, trial) in
+        [(&*OUTAGES, outages), (&*INCIDENT, incident), (&*HANDOVERS, handovers), (&*LIBRDKAFKA, librdkafka)]
+    {
         let misses = Vec::from_iter(results.iter().flat_map(differing_cells));
         assert_eq!(misses.is_empty(), trial.differences.is_empty(), "trials.json should explain {misses:#?}");
     }
@@ -69,4 +76,17 @@ fn the_page_has_a_trial_only_once_it_has_run() {
     for part in ["right in 1 of 2 cases", "Failed sends", "acks=all, lone send", "still open <b class=\"differs\">"] {
         assert!(page_with(&results).contains(part), "{part}");
     }
+}
+
+/// Kafka's counts are made up. The tolerance accepts all three, and the engine's range only the first.
+#[test]
+fn a_handover_s_losses_are_also_compared_without_a_tolerance() {
+    let results = [2, 1, 6].map(|lost| {
+        let mut run = Recording::parse(&read("steady/clean_stop.1.jsonl")).expect("a valid recording");
+        plant(&mut run, "p1", Measure::Lost, lost);
+        let cell = r#"{"producer":"p1","settings":"acks=1","measure":"Lost","values":[2,4],"interval_micros":1000}"#;
+        SteadyResult { runs: vec![run], predictions: vec![serde_json::from_str(cell).expect("a prediction")] }
+    });
+    let page = page(&[], &SteadyResults { handovers: &results, ..SteadyResults::default() }, &trials());
+    assert!(page.contains("right in 3 of 3 cases") && page.contains("range in 1 of the 3 cases with a loss"));
 }

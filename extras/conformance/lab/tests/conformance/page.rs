@@ -7,7 +7,7 @@ use std::path::Path;
 use lab::conformance::trials::Trials;
 use lab::conformance::{SteadyResults, page};
 
-use crate::outages::{INCIDENT, OUTAGES};
+use crate::outages::{HANDOVERS, INCIDENT, LIBRDKAFKA, OUTAGES};
 use crate::pairs::PAIRS;
 use crate::steady::STEADY;
 use crate::{RESULTS, results};
@@ -25,7 +25,14 @@ pub fn trials() -> Trials {
 
 #[test]
 fn the_page_says_what_the_recordings_say() {
-    let steady = SteadyResults { outages: &OUTAGES, incident: &INCIDENT, pairs: &PAIRS, single_faults: &STEADY };
+    let steady = SteadyResults {
+        outages: &OUTAGES,
+        incident: &INCIDENT,
+        handovers: &HANDOVERS,
+        librdkafka: &LIBRDKAFKA,
+        pairs: &PAIRS,
+        single_faults: &STEADY,
+    };
     let wanted = page(&RESULTS, &steady, &trials());
     if std::env::var_os("BLESS").is_some() {
         fs::write(Path::new(CRATE_DIR).join("conformance.html"), wanted).expect("the file can be written");

@@ -37,7 +37,11 @@ pub fn load(folder: &str) -> Vec<SteadyResult> {
 #[test]
 fn each_run_has_its_story_its_predictions_and_default_timers() {
     assert_eq!(names("pairs", ".jsonl"), names("pairs", ".story"));
-    for folder in ["pairs", "outages", "incident"] {
+    for folder in ["pairs", "outages", "incident", "handovers", "librdkafka"] {
+        let predictions = read(&format!("{folder}/predictions.jsonl"));
+        for story in names(folder, ".story") {
+            assert!(predictions.contains(&format!("\"story\":\"{story}\"")), "{folder}/{story} has no prediction");
+        }
         for SteadyResult { runs, predictions } in load(folder) {
             let header = &runs[0].header;
             assert_eq!(header.steady_story, Some(read(&format!("{folder}/{}.story", header.story))));
