@@ -3,6 +3,7 @@
 
 use kafka_settings::choices;
 use replication::base::config::{broker_setting_name, dynamic_broker_settings, has_cluster_default};
+use replication::base::coordinator::is_internal_topic;
 use replication::base::id::NodeId;
 use replication::base::set::Set;
 use scenario::tools::{ConsoleHost, FirstArgument};
@@ -62,7 +63,7 @@ impl Candidates {
 
 /// Example commands to offer at an empty prompt.
 pub fn starters(cluster: &Cluster) -> Completion {
-    let topic = cluster.metadata().and_then(|image| image.topic_ids.keys().next()).map_or("orders", |name| name);
+    let topic = metadata::topic_names(cluster).into_iter().find(|name| !is_internal_topic(name)).unwrap_or("orders");
     let mut offered = Candidates::default();
     offered.add_all(["help", "kafka-topics --describe"]);
     offered.add(&format!("kafka-console-producer --topic {topic}"), "");

@@ -4,6 +4,7 @@
 
 import { expect, it, vi } from 'vitest';
 import { completionText } from '../../features/console/prompt';
+import { FREE_PLAY_CLUSTERS } from '../../src/model/playback/free_play';
 import { englishWords } from '../../src/text/words';
 import { engine, openTerminal } from '../fixtures/terminal';
 
@@ -113,4 +114,10 @@ it.each([
   ['kafka-configs --add-config flush.messages=1,min.i', 'min.insync.replicas='],
 ])('Tab completes %j with %j', (typed, inserted) => {
   expect(completionText(open().terminal.complete(typed).candidates)).toBe(inserted);
+});
+
+it("suggests commands for the user's topic, and not for one of Kafka's own", () => {
+  const { terminal } = openTerminal(FREE_PLAY_CLUSTERS[2] ?? '');
+  const topics = terminal.complete(undefined).candidates.flatMap(({ text }) => text.match(/(?<=--topic )\S+/) ?? []);
+  expect(topics).toEqual(['orders', 'orders']);
 });
