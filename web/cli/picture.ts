@@ -19,7 +19,7 @@ import { placeAtTime } from '../src/model/playback/schedule';
 import { runToEnd } from '../src/model/run/computation';
 import { openingPlace } from '../src/model/run/opening_place';
 import type { Run } from '../src/model/run/run';
-import { runWithWrittenActs } from '../src/model/run/written_acts';
+import { embeddedRun } from '../src/model/run/written_acts';
 import { englishWords } from '../src/text/words';
 import type { Place } from '../types/view';
 import { compare } from './comparison';
@@ -122,7 +122,7 @@ export async function pictureCommand(args: string[]): Promise<number> {
   try {
     const undecoded = engine.findUndecoded(text);
     if (undecoded) throw undecoded;
-    run = runToEnd(runWithWrittenActs(engine, text));
+    run = runToEnd(embeddedRun(engine, text));
     sweep = namesNoMoment ? recordSweep(engine, text) : null;
   } catch (error) {
     if (!isStoryError(error)) throw error;

@@ -6,6 +6,7 @@
 
 use std::sync::Arc;
 
+use itertools::Itertools;
 use printed::{Printout, Tool};
 use simulation::act::{DelayPlace, StepInput};
 use simulation::history::{History, Position};
@@ -40,6 +41,8 @@ pub struct Session {
     pub(crate) runner: Runner,
     /// The names that the lines so far have introduced.
     declared: Declarations,
+    /// The comments and blank lines among the user's actions, each with the number of executed lines before it.
+    comments: Vec<(usize, Arc<str>)>,
 }
 
 impl Session {
@@ -56,6 +59,7 @@ impl Session {
             commands: story.lines.len(),
             runner: Runner::for_story(story),
             declared: story.declared.clone(),
+            comments: Vec::new(),
         }
     }
 
@@ -239,7 +243,7 @@ impl Session {
     /// The lines of `text`, without a wait after the last one that ran.
     fn lines(&self) -> Vec<&str> {
         let executed = &self.runner.executed;
-        let (scripted, user_lines) = executed.split_at(executed.partition_point(|executed| !executed.is_user_action));
+        let scripted = &executed[..executed.partition_point(|executed| !executed.is_user_action)];
         // How many lines of the original text to keep: all if every command ran, else up to the last one that did.
         let kept = if scripted.len() == self.commands {
             usize::MAX
@@ -248,8 +252,15 @@ impl Session {
         };
         let mut lines = text_lines(&self.script);
         lines.truncate(kept);
-        lines.extend(user_lines.iter().map(|executed| executed.line.text.as_str()));
+        lines.extend(self.user_lines_from(scripted.len()));
         lines
+    }
+
+    /// The texts of the executed lines from this index on, with the user's comments between them.
+    fn user_lines_from(&self, first: usize) -> impl Iterator<Item = &str> {
+        let comments = self.comments.iter().map(|(index, text)| (*index, &**text));
+        let lines = self.runner.executed.iter().map(|executed| executed.line.text.as_str()).enumerate().skip(first);
+        comments.merge_by(lines, |comment, line| comment.0 <= line.0).map(|(_, text)| text)
     }
 
     /// Where the last executed line ended.
@@ -290,6 +301,7 @@ impl Session {
             runner.executed.truncate(kept);
             self.declared = declarations_of(&runner.executed, self.declared.tools);
         }
+        self.comments.retain(|(index, _)| *index <= kept);
         runner.cut_captions_at(position);
         runner.cut_lesson_at(position);
         runner.paces.retain(|(at, _)| at.position <= position);

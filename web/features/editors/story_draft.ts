@@ -1,6 +1,7 @@
 // The text in the story editor, with its errors. What was typed is never discarded: it survives closing its tab and
 // reloading the page.
 
+import { withMarkedActs } from '../../src/model/run/act_marks';
 import type { Store } from '../../src/model/store/store';
 import { readTextFiles } from '../../src/text/file_text';
 import { editorsLabels } from '../../src/text/labels/editors';
@@ -49,8 +50,13 @@ export class StoryDraft {
     this.remarks = this.store.read(({ engine }) => engine.findRemarks(this.text)) ?? [];
   }
 
+  /** The run on screen. It tells the user's acts from the story's, so that it is the same run when it is run again. */
+  get runText(): string {
+    return this.store.read(({ session }) => withMarkedActs(session.text(), session.userActsText())) ?? '';
+  }
+
   loadRunText(): void {
-    this.loadedRunText = this.store.storyText ?? '';
+    this.loadedRunText = this.runText;
     this.#setAndCheck(this.loadedRunText);
   }
 

@@ -67,8 +67,7 @@ export class StoryTab {
 
   #foot(): TemplateResult {
     const labels = editorsLabels(this.store.words);
-    const { text, loadedRunText, errors, hasRunFailed, message, displacedText } = this.#draft;
-    const runText = this.store.storyText ?? '';
+    const { text, runText, loadedRunText, errors, hasRunFailed, message, displacedText } = this.#draft;
     const checkResult = errors.length > 0 ? labels.errorCount({ count: errors.length }) : labels.noErrors;
     const revert = () => {
       this.#draft.loadRunText();

@@ -60,7 +60,7 @@ export class SharedRun implements Subject {
     this.times = comparison
       ? { begin: 0, end: comparison.compared.end, now: comparison.time, captionStart: 0 }
       : { begin, end: Math.max(onScreen.end.time, now), now, captionStart };
-    this.story = store.storyText ?? '';
+    this.story = store.read(({ session }) => withMarkedActs(session.text(), session.userActsText())) ?? '';
     this.runId = store.read(({ engine }) => engine.storyHash(this.story)) ?? '';
     this.#place = comparison ? placeAtTime(comparison.time) : { position, time };
   }
@@ -132,12 +132,11 @@ export class SharedRun implements Subject {
     const { comparison } = this;
     const shots = [this.#camera.shot(this.#place)];
     const picture = renderPicture(words, shots, 'light', commonSizes(shots, EMBED_WIDTH_PX)).svg;
-    const userActsText = this.store.read((run) => run.session.userActsText()) ?? '';
     // A comparison has a layout of its own.
     const frame = comparison ? undefined : shots[0]?.panes[0]?.frame;
     const heights = frame && embedHeights(frame, controls);
     const height = Math.max(FRAME_HEIGHT_PX, heights?.[COLUMN_RANGE] ?? 0);
-    const content = { story: withMarkedActs(this.story, userActsText), picture, height, heights };
+    const content = { story: this.story, picture, height, heights };
     if (comparison === null) return { ...content, at: atValueOf(this.onScreen), description: this.#describeMoment() };
     // A comparison can last longer than its story, and opens at its own end by default.
     const { compared, time } = comparison;

@@ -54,3 +54,16 @@ test('an embed whose result has changed plays on with every caption and its acts
   assert.match(JSON.stringify(store.state.problem), /has changed.*Line \d+, “.?run until producer-acks-1 lost=8/);
   assert.throws(() => engine.checkStory(text), { code: 'never-happened' });
 });
+
+test("a link whose story has free play's acts in its text is narrated", async () => {
+  // Releases up to 0.14.0 made such links after *Run it*.
+  const text = `${readFileSync('crates/scenario/free_play/start.story', 'utf8')}crash b2\nrun 12s\n`;
+  const sender = await embed(text, '14s');
+  const opened = await share.openLink(share.words, await sender.makeLink(), engine);
+  assert.ok(!('trouble' in opened));
+  const reader = new Page();
+  reader.store.openLink(reader.host, { ...opened, text, content: { ...opened.content, story: { text }, byHand: '' } });
+  await reader.untilComputed();
+  assert.notEqual(reader.shownRun.narration, null);
+  assert.deepEqual([reader.shownRun.caption, reader.store.state.problem], [sender.shownRun.caption, null]);
+});

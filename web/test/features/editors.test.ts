@@ -149,6 +149,41 @@ describe('the story editor', () => {
     return { page, tab, editor, status: () => editor.text('#story-state') };
   }
 
+  async function edit(page: Page, change: (text: string) => string): Promise<void> {
+    const { editor } = await openEditor(page);
+    await editor.fill('Story text', change(editor.value('Story text') ?? ''));
+    await editor.press('Run it');
+    await page.send({ kind: 'end' });
+  }
+
+  async function loseRecordE(): Promise<Page> {
+    const page = await openFreePlay();
+    for (let presses = 0; presses < 3; presses++) {
+      await page.send({ kind: 'next' });
+      await page.until(() => page.shownRun.suggestion);
+    }
+    return page;
+  }
+
+  it('keeps free play narrated after a comment is added', async () => {
+    const page = await loseRecordE();
+    await edit(page, (text) => `# Mine\n${text}`);
+    expect([page.headline, page.shownRun.freePlayCluster]).toEqual(['Record E is lost.', 0]);
+  });
+
+  it('keeps a story that was taken over narrated', async () => {
+    const page = await openPage({ name: 'acks_1_record_is_lost_when_its_leader_dies' });
+    await page.act('crash b3');
+    await edit(page, (text) => `${text}run 20s\n`);
+    expect([page.shownRun.narration === null, page.store.state.actToUndo?.line]).toEqual([false, 'crash b3']);
+  });
+
+  it('lets a caption that an author writes among the actions stand, whatever follows it', async () => {
+    const page = await loseRecordE();
+    await edit(page, (text) => text.replace('crash b1', 'say mine "Watch broker 1."\ncrash b1'));
+    expect(page.headline).toBe('Watch broker 1.');
+  });
+
   it('names a setting that is not modelled, which is no error', async () => {
     const { editor, status } = await openEditor();
     await editor.fill('Story text', 'cluster brokers=1\ntopic t preallocate=true\n');

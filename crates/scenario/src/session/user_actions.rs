@@ -46,8 +46,7 @@ impl Session {
         let is_run_to = matches!(executed.line.command, Command::RunTo { steps: Some(_), .. });
         let (at, skipped) = if is_run_to { (executed.to, 1) } else { (executed.from, 0) };
         let mut lines = vec![self.anchor(at)];
-        let executed = self.runner.executed[first + skipped..].iter();
-        lines.extend(executed.map(|executed| executed.line.text.clone()));
+        lines.extend(self.user_lines_from(first + skipped).map(String::from));
         lines.join("\n")
     }
 
@@ -129,6 +128,7 @@ impl Session {
     pub(super) fn replay_line(&mut self, number: u32, text: &str) -> Result<(), StoryError> {
         check_line_number(number)?;
         let Some(line) = line(number, text, &mut self.declared)? else {
+            self.comments.push((self.runner.executed.len(), text.into()));
             return Ok(());
         };
         Session::check_user_action(&line)?;

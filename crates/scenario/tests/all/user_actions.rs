@@ -219,3 +219,15 @@ fn a_typed_run_to_does_not_bring_back_the_lines_that_it_replaced() {
     session.act(session.begin().position, "run to 200ms\ncrash b3").unwrap();
     assert!(!check_reopens(STORY, &mut session).text().contains("k1"));
 }
+
+#[test]
+fn comments_among_the_actions_stay_until_their_place_is_undone() {
+    let actions = "run to 0s steps=0\n# first\ncrash b2\n\n# second\nrun 1s\nstart b2\n# last";
+    let mut session = open_with(STORY, actions).unwrap();
+    let (_, lines) = actions.split_once('\n').unwrap();
+    assert!(session.text().contains(lines), "{}", session.text());
+    assert!(session.user_actions().ends_with(lines), "{}", session.user_actions());
+    let start = session.acts().last().unwrap().from.position;
+    session.undo_to(start);
+    assert!(session.text().ends_with("# second\nrun 1s\n"), "{}", session.text());
+}

@@ -17,14 +17,17 @@ export const FREE_PLAY: string = text;
 /** The clusters that it can start from, the smallest first. The engine names one by its index. */
 export const FREE_PLAY_CLUSTERS: readonly string[] = [FREE_PLAY, partitionsText, racksText];
 
-/** Which of them a story is, or -1. One from an earlier release may have another caption and another kind of delay. */
+/**
+ * Which of them a story starts from, or -1. Only the commands before the caption count, and one from an earlier release
+ * may have another kind of delay.
+ */
 export function clusterIndexOf(story: string): number {
-  const layout = (text: string) => text.replace(/ where=\w+$|^say free-play .*/gm, '');
+  const layout = (text: string) => text.replace(/say\s+free-play[\s\S]*|#.*|where=\w+|\s/g, '');
   return FREE_PLAY_CLUSTERS.map(layout).indexOf(layout(story));
 }
 
 /** The engine recognises free play by the same line. This also works for a run that isn't loaded. */
-export const isFreePlayText = (story: string): boolean => /^say free-play /m.test(story);
+export const isFreePlayText = (story: string): boolean => /^\s*say\s+free-play\s/im.test(story);
 
 /** The name of its reel, the recording that plays before the engine has loaded. */
 export const FREE_PLAY_REEL = 'free_play';

@@ -57,9 +57,9 @@ export class Run extends ReadableRun {
     return run;
   }
 
-  /** If the run was opened with the acts of `saved`, lets undo take them back in the same groups. */
-  joinActsAs({ byHand, joinedActs = [] }: SavedRun): void {
-    if (byHand === this.#loaded.record.initialActsText) this.#loaded.record = { ...this.#loaded.record, joinedActs };
+  /** Lets undo take back the acts that the run was opened with in the same groups as those of `saved`. */
+  joinActsAs({ joinedActs = [] }: SavedRun): void {
+    this.#loaded.record = { ...this.#loaded.record, joinedActs };
   }
 
   /** An unloaded run stays unloaded. */

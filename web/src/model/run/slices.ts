@@ -7,10 +7,10 @@ import { type Engine, type EngineHost, isStoryError } from '../../engine/engine'
 import { brokenLineNotice } from '../../text/stored_lines';
 import { groupMoments } from '../playback/grouping';
 import type { Presenter } from '../store/presenter';
-import { type Computation, freeOnFailure, openPlayablePart, openSession, UNITS_PER_YIELD } from './computation';
+import { type Computation, freeOnFailure, openPlayablePart, UNITS_PER_YIELD } from './computation';
 import { inNextTask } from './next_task';
 import { Run } from './run';
-import { runWithWrittenActs } from './written_acts';
+import { embeddedRun, newRun, type OpenRequest, runWithWrittenActs } from './written_acts';
 
 /** Limits the first slice in work units (about one per step), not time, so small jobs are synchronous everywhere. */
 const FIRST_SLICE_UNITS = 6_000;
@@ -19,7 +19,6 @@ const SAMPLE_UNITS = 1_000;
 const MIN_SAMPLE_PERCENT = (100 * SAMPLE_UNITS) / FIRST_SLICE_UNITS;
 const SLICE_MS = 20;
 
-type OpenRequest = Parameters<Engine['open']>;
 export type OpenResult = { run: Run } | { error: StoryError };
 
 interface Job<T> {
@@ -49,14 +48,14 @@ export class SliceRunner {
     this.#open(host, () => storedRun(host.engine, request), onDone, time);
   }
 
-  /** Like `open`, for the story of an element, in which the user's acts may be marked. */
+  /** Like `open`, for the story of an element, which plays on with a notice if its result has changed. */
   openEmbedded(host: EngineHost, text: string, onDone: (result: OpenResult) => void): void {
     const showWithNotice = (opened: OpenResult) => {
       onDone(opened);
       const notice = 'run' in opened && brokenLineNotice(this.presenter.words, opened.run.brokenLines);
       if (notice) this.presenter.showProblem({ kind: 'link', text: notice });
     };
-    this.#open(host, () => runWithWrittenActs(host.engine, text), showWithNotice, 0);
+    this.#open(host, () => embeddedRun(host.engine, text), showWithNotice, 0);
   }
 
   #open(host: EngineHost, create: () => Computation<Run>, onDone: (result: OpenResult) => void, time: number): void {
@@ -139,12 +138,9 @@ function runLaterSlice<T>(computation: Computation<T>): IteratorResult<number, T
   return progress;
 }
 
-function* newRun(engine: Engine, request: OpenRequest): Computation<Run> {
-  const [story, userActsText] = request;
-  return new Run(engine, story, userActsText ?? '', yield* openSession(engine, request));
-}
-
 function* storedRun(engine: Engine, request: OpenRequest): Computation<Run> {
+  const run = yield* runWithWrittenActs(engine, request);
+  if (run !== null) return run;
   const { text, userActions, session, ...brokenLines } = yield* openPlayablePart(engine, request);
   return new Run(engine, text, userActions, session, brokenLines);
 }

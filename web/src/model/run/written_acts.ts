@@ -6,34 +6,49 @@ import { splitAtActs } from './act_marks';
 import { type Computation, freeSession, openSession, withChangedResult } from './computation';
 import { Run } from './run';
 
-/** Opens an element's text, with its marked acts as the user's. It plays on if its result has changed. */
-export function* runWithWrittenActs(engine: Engine, text: string): Computation<Run> {
+export type OpenRequest = Parameters<Engine['open']>;
+
+/** Opens a run. Unless the request has the user's acts beside its text, they are those that are marked in the text. */
+export function* newRun(engine: Engine, request: OpenRequest, broken?: BrokenLines): Computation<Run> {
+  return (yield* runWithWrittenActs(engine, request, broken)) ?? (yield* runAsRequested(engine, request, broken));
+}
+
+/** Like `newRun`, for an element's text. It plays on if its result has changed. */
+export function* embeddedRun(engine: Engine, text: string): Computation<Run> {
   try {
-    return yield* openWhole(engine, text);
+    return yield* newRun(engine, [text]);
   } catch (error) {
     const part = withChangedResult(engine, text, error);
-    return yield* openWhole(engine, part.text, part);
+    return yield* newRun(engine, [part.text], part);
   }
 }
 
-function* openWhole(engine: Engine, text: string, broken?: BrokenLines): Computation<Run> {
-  const parts = splitAtActs(text);
+function* runAsRequested(engine: Engine, request: OpenRequest, broken?: BrokenLines): Computation<Run> {
+  const [story, userActsText] = request;
+  return new Run(engine, story, userActsText ?? '', yield* openSession(engine, request), broken);
+}
+
+/** Null if the text has no such acts, or if they can't be played as the user's. */
+export function* runWithWrittenActs(
+  engine: Engine,
+  request: OpenRequest,
+  broken?: BrokenLines,
+): Computation<Run | null> {
+  const [text, givenActs, until, maxWorkUnits, isShipped] = request;
+  const parts = givenActs ? null : splitAtActs(text);
+  if (parts === null) return null;
   try {
-    if (parts !== null) return yield* openParts(engine, parts.story, parts.acts, broken);
+    const storyAlone = yield* openSession(engine, [parts.story, '', 0, maxWorkUnits, isShipped]);
+    let acts: string;
+    try {
+      acts = storyAlone.userActsTextWith(storyAlone.timeline(0).end.position, parts.acts);
+    } finally {
+      freeSession(storyAlone);
+    }
+    return yield* runAsRequested(engine, [parts.story, acts, until, maxWorkUnits, isShipped], broken);
   } catch (error) {
     // The whole text names the right line in its error. It also plays lines that only a story may have.
-    if (!isStoryError(error)) throw error;
+    if (isStoryError(error)) return null;
+    throw error;
   }
-  return new Run(engine, text, '', yield* openSession(engine, [text]), broken);
-}
-
-function* openParts(engine: Engine, story: string, acts: string, broken?: BrokenLines): Computation<Run> {
-  const storyAlone = yield* openSession(engine, [story]);
-  let userActsText: string;
-  try {
-    userActsText = storyAlone.userActsTextWith(storyAlone.timeline(0).end.position, acts);
-  } finally {
-    freeSession(storyAlone);
-  }
-  return new Run(engine, story, userActsText, yield* openSession(engine, [story, userActsText]), broken);
 }

@@ -16,6 +16,7 @@ import type { Destination } from '../run/branches';
 import { type Computation, freeOnFailure, runToEnd } from '../run/computation';
 import { type LeftRun, shownOnlyAt } from '../run/left_run';
 import { openingPlace } from '../run/opening_place';
+import type { AnyRun } from '../run/reel_run';
 import type { PlayedAct, RunSource } from '../run/run';
 import { type OpenResult, prepareRun, type SliceRunner } from '../run/slices';
 import { upgradedWork } from '../saved/earlier_work';
@@ -39,6 +40,9 @@ type OnDone = (error: StoryError | null) => void;
 
 /** An admin request takes a few round trips, and is shown from its answer. Anything longer is a wait. */
 const LONGEST_REQUEST_MICROS = 500_000;
+
+const userLinesOf = ({ timeline }: AnyRun): string =>
+  timeline.acts.flatMap(({ isUserAction, line }) => (isUserAction ? line : [])).join('\n');
 
 export class Actions extends ActPlayer {
   constructor(
@@ -266,7 +270,8 @@ export class Actions extends ActPlayer {
       if ('error' in opened) return onDone(opened.error);
       const { run } = opened;
       const carriesOn = at === 'here' && this.player.isUnderWay;
-      if (this.presenter.run !== null) run.joinActsAs(this.presenter.run.toSaved());
+      const previous = this.presenter.run;
+      if (previous !== null && userLinesOf(previous) === userLinesOf(run)) run.joinActsAs(previous.toSaved());
       this.presenter.set({ ...this.branches.begin(run, story, { keepsPrevious: true }), problem: null });
       const place = at === 'begin' ? openingPlace(run) : run.extendToTime(timeOnScreen());
       const { state } = this.presenter;
