@@ -115,6 +115,8 @@ export interface HighwaterAttributes {
   src?: string | undefined;
   at?: string | undefined;
   controls?: 'play' | 'minimal' | 'figure' | undefined;
+  /** Hides *Try* and the tour's lessons. */
+  quiet?: boolean | '' | undefined;
   /** The address of the story's recording, with which it plays before the engine has loaded. */
   recording?: string | undefined;
   theme?: 'light' | 'dark' | undefined;

@@ -100,6 +100,7 @@ controlChoices =
     .play = Let readers send records and crash brokers
     .minimal = Show only the time bar
     .all = Show the whole playground
+quiet = Hide “Try” and the lessons
 withScript = Start the code with the script that plays it (needed once per page)
 
 ## Shown before a run with names from the user's real cluster is shared.

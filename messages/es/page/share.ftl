@@ -96,6 +96,8 @@ controlChoices =
     .play = Permitir enviar registros y tumbar brokers
     .minimal = Mostrar solo la barra de tiempo
     .all = Mostrar el simulador completo
+# en: 52936b3a
+quiet = Ocultar «Prueba» y las lecciones
 # en: 3c626d6f
 withScript = Empezar el código con el script que lo reproduce (una vez por página)
 # en: f85e9cf5

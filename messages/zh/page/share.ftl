@@ -93,6 +93,8 @@ controlChoices =
     .play = 允许读者发送记录、让 Broker 崩溃
     .minimal = 只显示时间栏
     .all = 显示完整的模拟器
+# en: 52936b3a
+quiet = 隐藏“试试”和课程
 # en: 3c626d6f
 withScript = 在代码开头加上用于播放的脚本（每页一次即可）
 # en: f85e9cf5

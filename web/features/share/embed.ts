@@ -28,12 +28,13 @@ export interface Embed extends EmbedContent {
   /** False where the site loads the script in every page already. */
   withScript: boolean;
   controls: 'figure' | 'play' | 'minimal' | null;
+  isQuiet?: boolean;
   /** The URL fragment that opens it. */
   link: string;
 }
 
 export function embedCode(words: Words, format: EmbedFormat, embed: Embed): string {
-  const { folder, withScript, controls, link, story, at, whatIf, picture = '', description, height } = embed;
+  const { folder, withScript, controls, isQuiet, link, story, at, whatIf, picture = '', description, height } = embed;
   const pageLink = (parameter?: string | null) => {
     const query = [parameter, words.language && `lang=${words.language.code}`].filter(Boolean).join('&');
     return escapeMarkup(addressWithLink(`${folder}index.html${query && `?${query}`}`, link));
@@ -42,7 +43,9 @@ export function embedCode(words: Words, format: EmbedFormat, embed: Embed): stri
   const pictureUrl = `data:image/svg+xml;base64,${toBase64(new TextEncoder().encode(picture))}`;
   const image = picture && `<img alt="${escapeText(description)}" width="100%" src="${pictureUrl}" />`;
   if (format === 'iframe') {
-    const src = pageLink(controls === 'figure' ? controls : controls && `controls=${controls}`);
+    const src = pageLink(
+      controls === 'figure' ? controls : controls && `controls=${controls}${isQuiet ? '&quiet' : ''}`,
+    );
     const size = `width="100%" height="${height}" frameborder="0" loading="lazy"`;
     const fallback = image && `<noscript>${image}</noscript>\n`;
     return `<iframe src="${src}" title="${escapeText(description)}" ${size}></iframe>\n${fallback}`;
@@ -52,6 +55,7 @@ export function embedCode(words: Words, format: EmbedFormat, embed: Embed): stri
   const script = withScript ? scriptTag : '';
   const options =
     attribute('controls', controls) +
+    (isQuiet ? ' quiet' : '') +
     attribute('lang', words.language?.code) +
     attribute('data-heights', embed.heights?.join(' '));
   const element = (attributes: string, content: string) =>

@@ -40,6 +40,8 @@ export function embedOutput(form: Form, subject: Subject, format: EmbedFormat): 
   const chosen = choices.controls ?? (subject.isFreePlay ? 'play' : 'minimal');
   const ofPlayground = chosen === 'all' ? null : chosen;
   const controls = isFigure ? 'figure' : ofPlayground;
+  const canBeQuiet = controls === 'play' && subject.isFreePlay === true;
+  const isQuiet = canBeQuiet && choices.isQuiet;
   const hasHost = folder.includes('//');
   const hostWarning = isFrame ? !hasHost && labels.noHost : hasHost && labels.otherOrigin;
   const warning = isLocalAddress(folder) ? labels.onlyLocal : hostWarning;
@@ -56,11 +58,22 @@ export function embedOutput(form: Form, subject: Subject, format: EmbedFormat): 
     text:
       link === ''
         ? ''
-        : embedCode(words, format, { ...subject.embed(chosen), folder, withScript, controls, link: link ?? '' }),
+        : embedCode(words, format, {
+            ...subject.embed(chosen),
+            folder,
+            withScript,
+            controls,
+            isQuiet,
+            link: link ?? '',
+          }),
     error: link === null && !hasOwnStory && labels.tooLong,
     notes: [labels.aboutEmbed[format], isFigure && subject.remark, (isFrame || withScript) && warning],
-    form: [isFigure ? nothing : controlsChoice(form, chosen), setUp],
-    preview: subject.preview(chosen),
+    form: [
+      isFigure ? nothing : controlsChoice(form, chosen),
+      canBeQuiet ? checkbox(form, 'isQuiet', labels.quiet) : nothing,
+      setUp,
+    ],
+    preview: subject.preview(chosen, isQuiet),
   };
 }
 

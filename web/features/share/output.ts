@@ -36,7 +36,7 @@ export interface Subject {
   /** A figure ignores `controls`. */
   embed(controls: PlaygroundControls): EmbedContent;
   /** What readers get from the link or the embed. */
-  preview(controls: PlaygroundControls): unknown;
+  preview(controls: PlaygroundControls, isQuiet?: boolean): unknown;
   /** One of the selected moment, or one for each caption in the range. */
   stills(choices: Choices): Shot[];
   animation(choices: Choices): AnimationFrames;
@@ -90,6 +90,8 @@ export function initialChoices() {
     withScript: typeof withScript === 'boolean' ? withScript : null,
     /** Null leaves it to the subject. */
     controls: storedControls(stored),
+    /** A playable embed has no *Try* and no lessons. */
+    isQuiet: false,
     isDark: false,
     /** A picture has every caption in the range. */
     isStrip: false,

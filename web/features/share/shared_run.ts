@@ -121,9 +121,9 @@ export class SharedRun implements Subject {
     return [positionBefore(run, from), run.positionAtTime(to)];
   }
 
-  preview(controls: PlaygroundControls) {
+  preview(controls: PlaygroundControls, isQuiet = false) {
     const element = html`<highwater-playground link=${this.link} controls=${controls === 'all' ? nothing : controls}
-      lang=${this.store.words.language?.code ?? nothing}></highwater-playground>`;
+      ?quiet=${isQuiet} lang=${this.store.words.language?.code ?? nothing}></highwater-playground>`;
     return this.link && element;
   }
 

@@ -80,6 +80,7 @@ export class HighwaterPlayground extends Base {
     'lang',
     'learn',
     'recording',
+    'quiet',
   ];
 
   declare story: string | null;
@@ -223,7 +224,7 @@ export class HighwaterPlayground extends Base {
    */
   #readAddress(): void {
     const query = new URLSearchParams(location.search);
-    for (const name of [...addressAttributes, 'lang']) {
+    for (const name of [...addressAttributes, 'quiet', 'lang']) {
       const value = query.get(name);
       if (value !== null && (name === 'lang' || !this.hasAttribute(name))) this.setAttribute(name, value);
     }

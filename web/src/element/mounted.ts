@@ -391,8 +391,11 @@ export class MountedPlayground implements MountedElement {
 
   #ensureStore(host: Host): Store {
     this.store ??= new Store(this.#words, host, this.draw, this.#reducedMotion.matches, this.#storage, PAGES);
+    const { state } = this.store;
     const isSelfContained = this.#isSelfContained;
-    if (isSelfContained !== this.store.state.isSelfContained) this.store.set({ isSelfContained });
+    const isQuiet = this.#host.hasAttribute('quiet');
+    if (isSelfContained !== state.isSelfContained || isQuiet !== state.isQuiet)
+      this.store.set({ isSelfContained, isQuiet });
     return this.store;
   }
 

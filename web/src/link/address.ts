@@ -16,7 +16,7 @@ export function pageAddress(words: Words, element: HTMLElement, href = location.
   const address = new URL(href);
   address.hash = '';
   // These parameters are dropped, so that the link's fragment alone decides what opens.
-  for (const name of ['story', 'at', 'controls', 'theme', 'learn', 'take-over', 'figure'])
+  for (const name of ['story', 'at', 'controls', 'theme', 'learn', 'take-over', 'figure', 'quiet'])
     address.searchParams.delete(name);
   return address.href;
 }

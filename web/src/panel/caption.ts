@@ -178,9 +178,9 @@ export function leaveTour(words: Words, hasSite: boolean, send: Send): void {
  * What the button says while an act is taking effect, and after an embed's tour. On a phone, it has the place of the
  * time bar's note.
  */
-function watchCue({ words, playing, skipNotice, shownRun }: StateWithRun, isCompact: boolean): string | null {
+function watchCue({ words, playing, skipNotice, shownRun, isQuiet }: StateWithRun, isCompact: boolean): string | null {
   if (shownRun.isTourOver) return pageLabels(words).yourTurn;
-  if (!shownRun.isFreePlay || playing !== 'forwards' || shownRun.narration === null) return null;
+  if (isQuiet || !shownRun.isFreePlay || playing !== 'forwards' || shownRun.narration === null) return null;
   const micros = isCompact ? skipNotice?.waitMicros : null;
   return micros ? timeLabels(words).shortenedWait({ micros, isBackwards: false }) : pageLabels(words).watch;
 }

@@ -9,8 +9,8 @@ import { pageLabels } from '../text/labels/page';
 import { button, controlRect, type StateWithRun } from './controls';
 
 /** A playable embed stays with its cluster, so it has lessons only in the first one, or in a changed one. */
-const hasLessons = ({ shownRun, isSelfContained }: StateWithRun) =>
-  shownRun.isFreePlay && !(isSelfContained && shownRun.freePlayCluster > 0);
+const hasLessons = ({ shownRun, isSelfContained, isQuiet }: StateWithRun) =>
+  shownRun.isFreePlay && !isQuiet && !(isSelfContained && shownRun.freePlayCluster > 0);
 
 /** The course has its own navigation. */
 const hasWayBack = ({ shownRun, freePlayBranch, story, isSelfContained }: StateWithRun) =>

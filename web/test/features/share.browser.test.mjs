@@ -123,7 +123,8 @@ test('the story, the picture, the text and the diagram are those of the run', as
   await withPage(site, clipboard, async (page) => {
     await act(page);
     await share(page, 'Story');
-    assert.equal(await copy(page, 'Copy story'), await of(page, 'text'));
+    const marked = (await of(page, 'text')).replace(/^crash b3$/m, '# Played on the stage:\n$&');
+    assert.equal(await copy(page, 'Copy story'), marked);
 
     await share(page, 'Picture');
     await dialog(page).locator('.share-preview svg').waitFor();
@@ -284,3 +285,27 @@ for (const [name, options] of [
     });
   });
 }
+
+test('a checkbox quiets the playable embed, in its preview and in each kind of code', async () => {
+  const { page } = await openPage(site, laptop);
+  await page.goto(site.address);
+  await waitForEngine(page);
+  await control(page, 'Crash: broker 3').click();
+  await playUntil(page, control(page, 'Try: start broker 3 again'));
+  await share(page, 'HTML');
+  const preview = dialog(page).locator('highwater-playground');
+  await preview.getByRole('button', { name: /lesson/i }).waitFor();
+  assert.doesNotMatch(await content(page).inputValue(), /\bquiet\b/);
+  await dialog(page).getByLabel('Hide “Try” and the lessons').check();
+  await preview.getByRole('button', { name: /lesson/i }).waitFor({ state: 'detached' });
+  assert.match(await content(page).inputValue(), / controls="play" quiet /);
+  await share(page, 'Markdown');
+  assert.match(await content(page).inputValue(), / controls="play" quiet /);
+  await share(page, 'iframe');
+  const [, query] = /index\.html(\?[^"]+)"/.exec(await content(page).inputValue());
+  await page.goto(site.address + query.replaceAll('&amp;', '&'));
+  await page.locator('[data-broker="3"][data-state=down]').waitFor();
+  await control(page, 'Play on').click();
+  await playFor(page, 5000);
+  assert.equal(await page.getByRole('button', { name: /Try|lesson/i }).count(), 0);
+});

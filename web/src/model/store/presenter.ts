@@ -199,9 +199,10 @@ export class Presenter {
       menu: isInEngine(run) ? this.readMenu(this.state, run, position) : null,
       nextAction: this.#nextAction(plan, position),
     };
-    const { playing, skipNotice } = this.state;
+    const { playing, skipNotice, isQuiet } = this.state;
     const isWaitingOut = offeredWaitEnd(shownRun) !== null && skipNotice?.waitMicros != null;
-    const suggestion = isWaitingOut ? null : suggestionAt(run, shownRun, playing !== null, this.isSuggestionReady);
+    const suggestion =
+      isWaitingOut || isQuiet ? null : suggestionAt(run, shownRun, playing !== null, this.isSuggestionReady);
     const isTourOver = suggestion !== null && !this.offers(suggestion);
     this.set({ shownRun: { ...shownRun, suggestion: isTourOver ? null : suggestion, isTourOver } });
     if (playing === 'forwards' && narration !== null) this.#announceNewCaption();

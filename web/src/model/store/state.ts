@@ -132,6 +132,8 @@ export class State {
    * another story, cluster or page.
    */
   isSelfContained = false;
+  /** An embed with the attribute `quiet` suggests nothing, and has no lessons. */
+  isQuiet = false;
   /** The reader has asked for the stage's buttons, which a story hides until then or until the first act. */
   hasTakenOver = false;
   /**

@@ -207,7 +207,9 @@ export class Store {
   }
 
   /** Sets the few fields of the state that come neither from the run nor from an intent. */
-  set(change: Partial<Pick<State, 'stories' | 'linkToReproducePanic' | 'reducedMotion' | 'isSelfContained'>>): void {
+  set(
+    change: Partial<Pick<State, 'stories' | 'linkToReproducePanic' | 'reducedMotion' | 'isSelfContained' | 'isQuiet'>>,
+  ): void {
     this.#presenter.set(change);
   }
 

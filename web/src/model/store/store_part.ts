@@ -41,7 +41,7 @@ export class StorePart {
   protected resetState(change: Partial<State>): void {
     const { words, stories, commands, trafficKinds, rules } = this.presenter.state;
     const { lanesOpen, sideOpen, keepsInternals, idleMessages, diskLayer, pace, reducedMotion } = this.presenter.state;
-    const { isSelfContained, seenLessons } = this.presenter.state;
+    const { isSelfContained, isQuiet, seenLessons } = this.presenter.state;
     const view = { lanesOpen, sideOpen, keepsInternals, idleMessages, diskLayer, pace, reducedMotion };
     const tab = isInWorkTab(this.presenter.state) ? this.presenter.state.tab : 'happened';
     const dock = openingTab({ ...initialState, keepsInternals }, tab);
@@ -55,6 +55,7 @@ export class StorePart {
       ...dock,
       ...view,
       isSelfContained,
+      isQuiet,
       seenLessons,
       hasTakenOver: isSelfContained,
       ...change,
