@@ -16,6 +16,7 @@ otherFormats = You can also paste any mix of server.properties, Strimzi resource
     settings or code, logs, kcat -L output, consumer groups, quorum status and reassignment JSON.
 sample = Example: two lines of kafka-topics --describe output, and Highwater’s answer
 privacyNote = What you paste stays in this browser.
+sharedWithoutQuestion = This shares the cluster only, without your question or its answer.
 notSaved = This browser can’t store your cluster, so it will be lost if you reload or leave this page.
 notKept = Your tab stores only what Highwater understood. In { $count ->
     [1] line

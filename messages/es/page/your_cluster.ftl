@@ -21,6 +21,8 @@ otherFormats = También se leen, solos o mezclados: server.properties, recursos 
 sample = Un ejemplo: dos líneas de kafka-topics --describe y lo que responde Highwater
 # en: 4e67f7eb
 privacyNote = Lo que pegues se queda en este navegador.
+# en: baad8b9c
+sharedWithoutQuestion = Solo se comparte el clúster, sin tu pregunta ni su respuesta.
 # en: 561f449c
 readPaste = Leer
 # en: 6eb76eb3

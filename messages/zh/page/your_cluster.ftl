@@ -18,6 +18,8 @@ otherFormats = 还可以读取以下内容，单独或混合均可：server.prop
 sample = 示例：kafka-topics --describe 的两行输出，以及 Highwater 的回答
 # en: 4e67f7eb
 privacyNote = 粘贴的内容只留在这个浏览器里。
+# en: baad8b9c
+sharedWithoutQuestion = 这里只分享集群本身，不包含你的问题和答案。
 # en: 561f449c
 readPaste = 读取
 # en: 6eb76eb3

@@ -190,7 +190,8 @@ export class ShareDialog extends Modal {
       preview ? html`<div class="share-preview" role="group" aria-label=${labels.preview}>${preview}</div>` : nothing,
       text === undefined ? nothing : textArea,
     ];
-    return html`<div class="share-output">${notes.map(note)}<div class="share-choices">${form}</div>
+    const allNotes = [this.store.state.shareNote, ...notes];
+    return html`<div class="share-output">${allNotes.map(note)}<div class="share-choices">${form}</div>
       ${error ? html`<p role="status">${error}</p>` : result}</div>`;
   }
 

@@ -86,7 +86,8 @@ export class ClusterPage {
 
   close(): void {
     this.#model.set({ builderOpen: false });
-    if (this.#shareAfterOpening) queueMicrotask(() => this.#store.send({ kind: 'share', open: true }));
+    const note = yourClusterLabels(this.#store.words).sharedWithoutQuestion;
+    if (this.#shareAfterOpening) queueMicrotask(() => this.#store.send({ kind: 'share', open: true, note }));
     this.#shareAfterOpening = false;
   }
 

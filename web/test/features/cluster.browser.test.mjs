@@ -200,6 +200,16 @@ test('pasted names reach a link only after the page has asked', () =>
     assert.doesNotMatch(story, /billing|\beast|west/);
   }));
 
+test('Share says that it has the cluster without the question', () =>
+  withPage(site, laptop, async (/** @type {Page} */ page) => {
+    await paste(page, cluster);
+    await button(page, 'Rack west fails').click();
+    await answered(page);
+    await button(page.locator('.cluster'), /^Share/).click();
+    await button(page, 'Replace the names').click();
+    await page.locator('dialog.share').getByText('without your question or its answer').waitFor();
+  }));
+
 test('5,000 partitions are answered in a worker, accessibly and within a phone’s width', () =>
   withPage(site, { ...laptop, viewport: { width: 390, height: 664 } }, async (/** @type {Page} */ page) => {
     const rows = Array.from({ length: 5000 }, (_, n) => {

@@ -120,7 +120,8 @@ export type Intent =
   | { kind: 'lesson'; number: number }
   /** Opens the dock at a tab. `choice` is the menu entry that led there. */
   | { kind: 'tab'; tab: Tab; choice?: MenuChoice }
-  | { kind: 'help' | 'find-story' | 'share'; open: boolean }
+  | { kind: 'help' | 'find-story'; open: boolean }
+  | { kind: 'share'; open: boolean; note?: string }
   | PageIntent
   /** Closes whatever covers the run: a page, or a comparison. */
   | { kind: 'show-run' }

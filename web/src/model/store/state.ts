@@ -198,6 +198,8 @@ export class State {
   /** Set while the run is compared with a changed one, in the place of the stage. */
   whatIf: WhatIfRequest | null = null;
   shareOpen = false;
+  /** What the feature that has opened *Share* has to say about what is shared. */
+  shareNote = '';
   /** The open dialog for editing the settings or the rules. Null if it is closed. */
   editing: Editing | null = null;
   /** Whether the stage draws heartbeats and empty fetches, and whether it marks how far each log is flushed. */

@@ -588,7 +588,7 @@ export class Store {
     'level-finished': () => {},
     'level-solved': () => {},
     edit: this.#withSession(({ editing }) => this.#setCover({ editing, menu: null })),
-    share: this.#withSession(({ open }) => this.#setCover({ shareOpen: open, menu: null })),
+    share: this.#withSession(({ open, note = '' }) => this.#setCover({ shareOpen: open, shareNote: note, menu: null })),
     'what-if': this.#withSession(({ whatIf }) => this.#setCover({ whatIf, menu: null, hasInteracted: true })),
   };
 
