@@ -133,7 +133,8 @@ lesson: number, };
 
 export type TourProgress = { position: number, 
 /**
- * The lesson and the story lines of the step that is offered at this position, if one is.
+ * The lesson and the story lines of the step that is offered at this position, if one is. The lines of a step
+ * before the wanted lesson end with the label of a `Preparation`.
  */
 step: [number, string] | null, };
 

@@ -1374,6 +1374,10 @@ isUserAction: boolean,
  */
 isIncidental?: boolean, 
 /**
+ * Present if the page has played it by itself, to open the lesson of the tour with this number.
+ */
+preparedFor?: number, 
+/**
  * What its tool printed, if the line waited for that.
  */
 printed?: string, 

@@ -35,7 +35,7 @@ impl Session {
         to_js(&narration::suggest(self.at(position)))
     }
 
-    /// The numbers of the tour's lessons that the run has shown up to a position.
+    /// The numbers of the tour's lessons that the user's own acts have shown up to a position.
     #[wasm_bindgen(js_name = shownLessons, unchecked_return_type = "number[]")]
     pub fn shown_lessons(&mut self, position: f64) -> JsValue {
         to_js(&narration::shown_lessons(self.at(position)))
@@ -43,7 +43,7 @@ impl Session {
 
     /// Extends the run a little past a position, and stops early where the tour first offers its next step.
     #[wasm_bindgen(js_name = playTowardsStep, unchecked_return_type = "explain.TourProgress")]
-    pub fn play_towards_step(&mut self, position: f64) -> JsValue {
-        to_js(&narration::play_towards_step(self.at(position)))
+    pub fn play_towards_step(&mut self, position: f64, lesson: u32) -> JsValue {
+        to_js(&narration::play_towards_step(self.at(position), lesson))
     }
 }

@@ -33,6 +33,33 @@ pub fn is_free_play(session: &Session) -> bool {
     session.captions().first().is_some_and(|caption| caption.id == "free-play")
 }
 
+/// The steps of the tour that the page has pressed by itself, to open a later lesson.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Preparation {
+    pub lesson: u32,
+    /// How many of the run's executed lines it takes up.
+    pub lines: usize,
+}
+
+/// A label follows each prepared press. It is a line of the run, and so survives links, saved work and the story's text,
+/// and an undo removes it together with its press.
+const PREPARED_LABEL: &str = "prepared-for-lesson-";
+
+impl Preparation {
+    /// The line that marks the press before it as prepared. Its position makes the label unique.
+    pub fn label_line(lesson: u32, position: u64) -> String {
+        format!("label {PREPARED_LABEL}{lesson}-{position}")
+    }
+
+    pub fn of(session: &Session) -> Option<Preparation> {
+        session.executed().iter().enumerate().rev().find_map(|(index, executed)| {
+            let Command::Label(name) = &executed.line.command else { return None };
+            let (lesson, _) = name.strip_prefix(PREPARED_LABEL)?.split_once('-')?;
+            Some(Preparation { lesson: lesson.parse().ok()?, lines: index + 1 })
+        })
+    }
+}
+
 /// About the delay that the story sets between brokers, in µs.
 pub const BROKER_DELAY: u64 = 180_000;
 

@@ -189,6 +189,10 @@ pub struct ActView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub is_incidental: Option<bool>,
+    /// Present if the page has played it by itself, to open the lesson of the tour with this number.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub prepared_for: Option<u32>,
     /// What its tool printed, if the line waited for that.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]

@@ -4,7 +4,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { clusterIndexOf } from '../../src/model/playback/free_play';
-import { type Branch, isSameStory } from '../../src/model/run/branch';
+import { type Branch, isSameStory, lessonOf } from '../../src/model/run/branch';
 import type { Intent, Send } from '../../src/model/store/intent';
 import type { State } from '../../src/model/store/state';
 import { CLUSTERS } from '../../src/panel/cluster_switch';
@@ -62,7 +62,8 @@ function nameOf(branch: Branch, { words, branches }: State): string {
 }
 
 /** Where a run comes from, and how much the user has done in it. */
-function noteOn({ story, text, forkPoint, firstAct, laterActCount }: Branch, state: State): string {
+function noteOn(branch: Branch, state: State): string {
+  const { story, text, forkPoint, firstAct, laterActCount } = branch;
   const { words } = state;
   const labels = inspectLabels(words);
   const parent = state.branches.find(({ id }) => id === forkPoint?.from);
@@ -77,7 +78,7 @@ function noteOn({ story, text, forkPoint, firstAct, laterActCount }: Branch, sta
       labels.withLaterActs({ origin: labels.forkedFrom({ from, time: forkPoint.time }), acts: laterActCount }),
     );
   // Most actions in a lesson's run are the earlier steps of the tour, which the page has played.
-  if (story?.lesson) return withPlace(labels.fromMap);
+  if (lessonOf(branch)) return withPlace(labels.fromMap);
   return withPlace(labels.actCount({ acts: firstAct === null ? 0 : 1 + laterActCount }));
 }
 

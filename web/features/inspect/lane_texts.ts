@@ -2,7 +2,7 @@
 // ISR, and a mark one event on a lane. Times are in µs.
 
 import { isFreePlayText } from '../../src/model/playback/free_play';
-import type { Branch } from '../../src/model/run/branch';
+import { type Branch, lessonOf } from '../../src/model/run/branch';
 import { LESSONS } from '../../src/model/run/tour_lessons';
 import type { LaneMark } from '../../src/panel/lane_data';
 import { labelFor } from '../../src/text/label_file';
@@ -15,12 +15,13 @@ import type { Words } from '../../src/text/words';
 import type { Band, LaneOffsets } from '../../types/view';
 
 /** The name that the user gave a run, or else how it began: with a lesson, as free play, or with an action. */
-export function runName(words: Words, { title, story, text, forkPoint, firstAct }: Branch): string {
+export function runName(words: Words, branch: Branch): string {
+  const { title, text, forkPoint, firstAct } = branch;
   const labels = inspectLabels(words);
-  const lesson = story?.lesson && LESSONS[story.lesson - 1];
+  const number = lessonOf(branch) ?? 0;
+  const lesson = LESSONS[number - 1];
   if (title !== null) return title;
-  if (forkPoint === null && lesson)
-    return labels.lessonRun({ number: story.lesson ?? 0, title: pageLabels(words).lessonTitles[lesson] });
+  if (forkPoint === null && lesson) return labels.lessonRun({ number, title: pageLabels(words).lessonTitles[lesson] });
   if (forkPoint === null && isFreePlayText(text)) return labels.ownRun;
   return firstAct === null ? labels.originalRun : `${firstAct.label}, ${formatSeconds(firstAct.time)} s`;
 }

@@ -43,12 +43,9 @@ function lessonList(store: Store, choose: Choose): TemplateResult {
   const entry = (name: LessonName, index: number) => {
     const number = index + 1;
     const isDone = state.seenLessons.includes(number);
-    // The last lesson has a cluster of its own, and begins with its first picture.
-    const intent: Intent =
-      name === 'spread' ? { kind: 'free-play', cluster: 1, origin: { lesson: number } } : { kind: 'lesson', number };
     const done = isDone ? html` <span class="unseen">${labels.shown}</span>` : nothing;
     return html`<li><button type="button" class="map-entry" aria-current=${number === current ? 'step' : nothing}
-      ?autofocus=${number === (current ?? 1)} @click=${() => choose(intent)}>
+      ?autofocus=${number === (current ?? 1)} @click=${() => choose({ kind: 'lesson', number })}>
       <span class="map-number" ?data-done=${isDone} aria-hidden="true">${isDone ? '✓' : number}</span>
       ${entryWords([pageLabels(words).lessonTitles[name], done], labels.lessonTopics[name])}</button></li>`;
   };

@@ -7,6 +7,7 @@ import type { ListedStory } from '../engine/story_card';
 import { isLive, isSendingSteadily } from '../model/playback/free_play';
 import { actsAfterNextStop, actsUntilNextStop } from '../model/playback/playback_plan';
 import { offeredWaitEnd } from '../model/playback/waits';
+import { firstUnseenLesson, LESSONS } from '../model/run/tour_lessons';
 import type { Intent, Send, WhatIfRequest } from '../model/store/intent';
 import type { ShownRun, State } from '../model/store/state';
 import { acksInUse } from '../model/subjects/draft';
@@ -159,18 +160,26 @@ function wayOnward(state: StateWithRun): [label: string | null, Intent] {
   return playsOn ? [pageLabels(words).playOn, { kind: 'play', direction: 'forwards' }] : [label, { kind: 'next' }];
 }
 
-/** The tour ends with a link to the essay. Only the site has that, so elsewhere the stories take its place. */
+/**
+ * The last lesson leads to the first one that the visitor hasn't seen, or else to the essay. Only the site has that, so
+ * elsewhere the stories take its place.
+ */
 function endOfTour(state: StateWithRun, hasSite: boolean, send: Send): TemplateResult {
-  const label = hasSite ? nextButtonLabel(state) : pageLabels(state.words).tryStory;
-  const content = html`<span>${label}</span>`;
-  if (hasSite) return html`<a class="primary onward" href=${sitePage(state.words, ESSAY)}>${content}</a>`;
-  const onClick = () => leaveTour(state.words, hasSite, send);
-  return html`<button type="button" class="primary onward" @click=${onClick}>${content}</button>`;
+  const { words } = state;
+  const labels = pageLabels(words);
+  const unseen = LESSONS[firstUnseenLesson(state) - 1];
+  if (hasSite && !unseen)
+    return html`<a class="primary onward" href=${sitePage(words, ESSAY)}><span>${nextButtonLabel(state)}</span></a>`;
+  const what = unseen && labels.lessonTitles[unseen].replace(/^./, (letter) => letter.toLowerCase());
+  return html`<button type="button" class="primary onward" @click=${() => leaveTour(state, hasSite, send)}><span
+    >${what ? labels.tryThis({ what }) : labels.tryStory}</span></button>`;
 }
 
 /** Goes where the link or the button at the end of the tour leads. */
-export function leaveTour(words: Words, hasSite: boolean, send: Send): void {
-  if (hasSite) location.assign(sitePage(words, ESSAY));
+export function leaveTour(state: State, hasSite: boolean, send: Send): void {
+  const number = firstUnseenLesson(state);
+  if (number > 0) send({ kind: 'lesson', number });
+  else if (hasSite) location.assign(sitePage(state.words, ESSAY));
   else send({ kind: 'find-story', open: true });
 }
 

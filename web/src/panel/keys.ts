@@ -41,7 +41,7 @@ function handleClickerKey(event: KeyboardEvent, state: State, send: Send, root: 
   event.preventDefault();
   // The tour may end on another page, which the store cannot open.
   const isTourOver = kind === 'next' && state.shownRun?.suggestion?.action.kind === 'essay';
-  if (isTourOver) leaveTour(state.words, isOnSite(root.host), send);
+  if (isTourOver) leaveTour(state, isOnSite(root.host), send);
   else send({ kind });
 }
 

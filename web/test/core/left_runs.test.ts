@@ -1,10 +1,14 @@
 // A visitor plays at random, leaves the run, and returns to it. It must be as it was left: the moment, whether it
-// plays, the timeline, the layout, and what *Undo* takes back.
+// plays, the timeline, the layout, what *Undo* takes back, the ticks, and its entry in the list of runs. Reopened from
+// its link or its edited text, it must still be the same run.
 //
 // `HIGHWATER_SEEDS=200` runs more seeds, and `HIGHWATER_SEEDS=17..18` chosen ones.
 
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import { StoryDraft } from '../../features/editors/story_draft';
+import { runName } from '../../features/inspect/lane_texts';
 import { STORIES } from '../../features/map/lesson_map';
+import { makeLink } from '../../src/link/make';
 import { FREE_PLAY_CLUSTERS, isSendingSteadily } from '../../src/model/playback/free_play';
 import type { Intent } from '../../src/model/store/intent';
 import { pictureOf } from '../../src/model/subjects/picture';
@@ -29,7 +33,29 @@ function observe(page: Page) {
     timeline: { end: end.time, durationMs: schedule.durationMs, furthestWallMs, lanes, steady: timeline.steady },
     layout: { picture: pictureOf(state), partition: state.openPartition, acks: draft.acks, key: draft.key },
     undo: actToUndo && [actToUndo.position, actToUndo.line],
+    ticks: state.seenLessons,
+    listed: nameInList(page),
   };
+}
+
+function nameInList({ store: { words, state } }: Page): string {
+  return runName(words, state.branches.find(({ id }) => id === state.currentBranch) ?? expect.unreachable());
+}
+
+/** The runs of free play in the list. */
+const listedRuns = ({ store: { words, state } }: Page) =>
+  state.branches.flatMap((branch) => (branch.story?.name ? [] : `${branch.id} ${runName(words, branch)}`));
+
+/** What a run is, wherever it comes from. */
+function identify({ shownRun: { freePlayCluster, timeline, time, narration }, store }: Page) {
+  const acts = timeline.acts.map(({ time, line, isUserAction, preparedFor }) => [
+    time,
+    line,
+    isUserAction,
+    preparedFor,
+  ]);
+  const outcome = store.read((run, { shownRun }) => shownRun && run.outcomeAt(shownRun).outcome);
+  return { freePlayCluster, acts, time: Math.floor(time), outcome, caption: narration?.caption };
 }
 
 /** Some of these run several lines: another acks under traffic, a step of the tour, and a fix. */
@@ -70,7 +96,7 @@ async function watchStory(page: Page): Promise<void> {
 async function reloaded(page: Page): Promise<Page> {
   const work = JSON.parse(JSON.stringify(page.store.savedWork()));
   page.store.close();
-  const next = new Page({ reducedMotion: false });
+  const next = new Page({ reducedMotion: false, storage: page.store.storage });
   next.store.restore(engineHost, work, () => expect.unreachable('the saved work was discarded'));
   await next.until(() => next.store.state.shownRun);
   return next;
@@ -94,6 +120,19 @@ const PATHS: Record<string, (page: Page) => Promise<Page>> = {
     playFor(1000);
     await page.send({ kind: 'switch-branch', branch });
     return page;
+  },
+  async 'two lessons, a reload, and Back'(page) {
+    const branch = page.store.state.currentBranch ?? 0;
+    await page.send({ kind: 'lesson', number: 4 });
+    const lesson = page.store.state.currentBranch ?? 0;
+    await page.send({ kind: 'lesson', number: 2 });
+    const runs = listedRuns(page);
+    const next = await reloaded(page);
+    await next.send({ kind: 'back-to-run', branch: lesson }, { kind: 'pause' });
+    expect(nameInList(next)).toBe('Lesson 4: Cut off a follower');
+    await next.send({ kind: 'back-to-run', branch });
+    expect(listedRuns(next)).toEqual(runs);
+    return next;
   },
   'a reload': reloaded,
   async 'a story, and a reload in it'(page) {
@@ -123,9 +162,39 @@ it.each(CASES)('$name: seed $seed', { timeout: 120_000 }, async ({ seed, path, i
   await playAtRandom(page, choose);
   // A run without an act is not kept.
   if (page.store.state.actToUndo === null) await page.send({ kind: 'redo' });
-  const left = observe(page);
+  const [left, runs] = [observe(page), listedRuns(page)];
   page = await path(page);
   expect(observe(page)).toEqual(left);
+  const added = listedRuns(page).filter((run) => !runs.includes(run));
+  expect(added.filter((run) => !run.includes('Lesson'))).toEqual([]);
+});
+
+it.each(SEEDS)('its link, and its text with comments: seed %i', { timeout: 120_000 }, async (seed) => {
+  // The editor asks before a text that could not be stored is left.
+  vi.stubGlobal('removeEventListener', () => {});
+  const [page, choose] = await openAtRandom(seed);
+  if (seed % FREE_PLAY_CLUSTERS.length === 0) await page.send({ kind: 'lesson', number: choose([2, 3, 5]) });
+  await playAtRandom(page, choose);
+  if (page.store.state.actToUndo === null) await page.send({ kind: 'redo' });
+  await page.send({ kind: 'end' });
+  const [left, { position, time }] = [identify(page), page.shownRun];
+  const [ticks, undone] = [page.store.state.seenLessons, page.store.state.actToUndo?.position];
+
+  const reader = new Page();
+  await reader.openLink((await makeLink(page.store)) ?? '');
+  expect([identify(reader), reader.store.state.seenLessons]).toEqual([left, []]);
+
+  const editor = new StoryDraft(page.store);
+  editor.loadRunText();
+  const lines = editor.text.split('\n');
+  const places = [...lines.keys()].slice(1);
+  editor.set(`${lines.toSpliced(choose(places), 0, '# a comment').join('\n')}# the last comment\n`);
+  await editor.run();
+  expect([editor.errors, editor.text]).toEqual([[], expect.stringMatching(/# a comment\n.*# the last comment\n/s)]);
+  page.store.read((run) => run.extendToTime(time));
+  await page.send({ kind: 'go', position, time });
+  expect(identify(page)).toEqual(left);
+  expect([page.store.state.seenLessons, page.store.state.actToUndo?.position]).toEqual([ticks, undone]);
 });
 
 it.each(Object.entries(PATHS))('%s, right after an Undo', async (_name, path) => {

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { mapContent, STORIES } from '../../features/map/lesson_map';
 import { hostForReel } from '../../src/engine/host';
 import { parsePrecomputedActs, parseReel } from '../../src/engine/reel';
+import { makeLink } from '../../src/link/make';
 import { FREE_PLAY } from '../../src/model/playback/free_play';
 import { Store } from '../../src/model/store/store';
 import { playFor } from '../fixtures/animation_frames';
@@ -51,7 +52,10 @@ async function expectRestOfTour(page: Page, number: number): Promise<void> {
     await page.until(() => page.shownRun.suggestion);
     expect(label(page), words).toBe(expected);
   }
-  expect(page.shownRun.suggestion?.action.kind).toBe('essay');
+  expect(page.buttons('.caption')).toContain(number > 1 ? 'Try: copy a record' : 'Try: a story');
+  // Lessons 2, 3, 5 and 8 each crash a broker.
+  const crashes = [2, 3, 5, 8].filter((lesson) => lesson >= number).length;
+  expect(page.headline).toContain(crashes === 1 ? 'crashed one broker' : `crashed a broker ${crashes} times`);
   const map = await openMap(page);
   expect(map.texts('.map-number')).toEqual(NUMBERED.map((it) => (it.number < number ? `${it.number}` : '✓')));
   await map.press('Close');
@@ -114,6 +118,76 @@ it("undo takes back a lesson's first step, and then each earlier press", async (
       expect.arrayContaining([`Try: ${words}`]),
       expect.stringContaining(lesson ?? ''),
     ]);
+  }
+});
+
+it('the last lesson leads to the first one that the visitor has not seen', async () => {
+  const page = await openFreePlay();
+  await page.send({ kind: 'next' });
+  await page.until(() => page.shownRun.suggestion);
+  await choose(page, 'Spread the leadership');
+  for (const words of [...LESSONS[7][1].slice(1), 'lose a record']) {
+    await page.untilText('.caption', `Try: ${words}`);
+    await page.press(`Try: ${words}`, '.caption');
+  }
+  expect(label(page)).toBe('Lesson 2 of 8: Lose a record');
+});
+
+it('a lesson that the visitor plays after undoing its prepared steps gets its tick', async () => {
+  const page = await openFreePlay();
+  await choose(page, 'Get a write rejected');
+  await page.send({ kind: 'undo' }, { kind: 'undo' });
+  await page.press('Try: cut off a follower and send', '.caption');
+  await page.until(() => page.shownRun.suggestion);
+  expect(page.store.state.seenLessons).toEqual([4]);
+});
+
+describe('a link to a lesson', () => {
+  async function openElsewhere(page: Page): Promise<Page> {
+    const reader = new Page();
+    await reader.openLink((await makeLink(page.store)) ?? '');
+    await reader.press('Inspect', '.time-bar');
+    return reader;
+  }
+
+  it('ticks only what its reader goes on to see, and keeps its name', async () => {
+    const page = await openFreePlay();
+    await choose(page, 'Get a write rejected');
+    const reader = await openElsewhere(page);
+    await reader.send({ kind: 'start' }, { kind: 'end' }, { kind: 'play', direction: 'forwards' });
+    expect(reader.store.state.seenLessons).toEqual([]);
+    for (const words of LESSONS[4][1].slice(1)) {
+      await reader.untilText('.caption', `Try: ${words}`);
+      await reader.send({ kind: 'next' });
+    }
+    expect(reader.store.state.seenLessons).toEqual([5]);
+    await reader.send({ kind: 'free-play' });
+    expect(reader.all('.branch-name')[1]?.attributes.value).toBe('Lesson 5: Get a write rejected');
+  });
+
+  // Releases up to 0.14.0 wrote such a link for a lesson that the map had opened, too.
+  it("ticks nothing that its author's own presses have shown", async () => {
+    const page = await openFreePlay();
+    for (let presses = 0; presses < 4; presses++) {
+      await page.send({ kind: 'next' });
+      await page.until(() => page.shownRun.suggestion);
+    }
+    expect([page.store.state.seenLessons, (await openElsewhere(page)).store.state.seenLessons]).toEqual([[1, 2], []]);
+  });
+});
+
+it('a quiet embed suggests nothing and has no lessons, also after Start over', async () => {
+  const page = new Page({ controls: 'play' });
+  page.store.set({ isQuiet: true });
+  await page.open({ text: `${FREE_PLAY}crash b3\nrun 12s\n`, isEmbedded: true });
+  for (let rounds = 0; rounds < 2; rounds++) {
+    expect(page.buttons().join()).not.toMatch(/Try|lesson/i);
+    // This send would be paused for a crash.
+    await page.send({ kind: 'send-record', partition: 'orders-0', acks: '1' });
+    playFor(15_000);
+    expect([page.store.state.playing, page.shownRun.narration === null]).toEqual(['forwards', false]);
+    expect(page.buttons().join()).not.toMatch(/Try|lesson|Watch/i);
+    await page.press('Start over');
   }
 });
 

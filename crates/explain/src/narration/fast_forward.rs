@@ -1,6 +1,7 @@
 //! Follows the tour without playback, so that the page can open the run in which a lesson begins. Each step is pressed
 //! where *Try* first offers it: an urgent one at its moment, and any other once the cluster has come to rest.
 
+use scenario::free_play::Preparation;
 use serde::Serialize;
 use view::session::SessionView;
 use view::steady::live_sender;
@@ -18,12 +19,24 @@ const NOTABLE_WEIGHT: u8 = 4;
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct TourProgress {
     pub position: u64,
-    /// The lesson and the story lines of the step that is offered at this position, if one is.
+    /// The lesson and the story lines of the step that is offered at this position, if one is. The lines of a step
+    /// before the wanted lesson end with the label of a `Preparation`.
     pub step: Option<(u32, String)>,
 }
 
-/// Plays on from the view's position, until a step is offered or for one stride. The first step is offered at once.
-pub fn play_towards_step(view: &mut SessionView) -> TourProgress {
+/// Plays on from the view's position towards a lesson, until a step is offered or for one stride.
+pub fn play_towards_step(view: &mut SessionView, lesson: u32) -> TourProgress {
+    let mut progress = play_stride(view);
+    if let Some((of_step, lines)) = &mut progress.step
+        && *of_step < lesson
+    {
+        *lines = format!("{}\n{}", lines.trim_end(), Preparation::label_line(lesson, progress.position));
+    }
+    progress
+}
+
+/// The first step is offered at once.
+fn play_stride(view: &mut SessionView) -> TourProgress {
     let from = view.current_place();
     if from.position == view.session().begin().position {
         return progress(view, |tour| tour.next_press(/* is_urgent */ false));

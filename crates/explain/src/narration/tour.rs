@@ -149,11 +149,14 @@ impl<'a> Tour<'a> {
             && route::PARTITIONS.iter().all(|step| (step.is_shown)(run))
     }
 
-    /// Sums up this run. The page adds the numbers of the run before it, and then sets `is_whole_tour`.
+    /// Sums up what the user has done in this run. The page adds the numbers of the run before it, and then
+    /// sets `is_whole_tour`.
     pub fn recap(&self) -> Message {
-        let (losses, crashes) = (&self.run.problems.losses, self.run.crashes());
-        let records: u32 = losses.iter().map(|loss| loss.records).sum();
-        let with_all: u32 = losses.iter().filter(|it| it.newest.acks == Some(Acks::All)).map(|it| it.records).sum();
+        let since = self.run.taken_over_at();
+        let crashes = self.run.crashes_since(since);
+        let losses = self.run.problems.losses.iter().filter(|loss| loss.first_at >= since);
+        let records: u32 = losses.clone().map(|loss| loss.records).sum();
+        let with_all: u32 = losses.filter(|it| it.newest.acks == Some(Acks::All)).map(|it| it.records).sum();
         message!("narration-tour-recap", crashes, records, with_all, is_whole_tour = false)
     }
 

@@ -6,7 +6,7 @@
 use replication::base::id::TopicPartition;
 use replication::base::set::Set;
 use replication::quorum::image::MetadataImage;
-use scenario::free_play::is_free_play;
+use scenario::free_play::{Preparation, is_free_play};
 use scenario::language::command::Group;
 use scenario::runner::Mark as StoryMark;
 use scenario::session::Session;
@@ -46,6 +46,7 @@ pub(crate) fn timeline(
     waits: &mut WaitReader,
 ) -> TimelinePart {
     let begin = session.begin();
+    let preparation = Preparation::of(session);
     let from = from.max(begin.position);
     let history = session.history_mut();
     let final_world = history.world_at(history.end());
@@ -111,6 +112,7 @@ pub(crate) fn timeline(
                 label: if act.is_user_action { act::label(&act.line) } else { String::new() },
                 is_user_action: act.is_user_action,
                 is_incidental: is_incidental(session.executed(), index).then_some(true),
+                prepared_for: preparation.filter(|it| index < it.lines).map(|it| it.lesson),
                 printed: act.printed.clone(),
                 moment: (!is_incidental(session.executed(), index))
                     .then(|| named::of_act(session, act, steady.as_ref())),

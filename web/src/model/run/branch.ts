@@ -35,7 +35,7 @@ export interface Branch {
   /** The name that the user gave it. */
   title: string | null;
   /** The act that created it; null for the unchanged story. */
-  firstAct: Pick<ActView, 'label' | 'time'> | null;
+  firstAct: Pick<ActView, 'label' | 'time' | 'preparedFor'> | null;
   /** How many of the user's acts followed the first. */
   laterActCount: number;
   /** Where it forked, and from which branch; null for the first run of a story. */
@@ -46,6 +46,9 @@ export interface ForkPoint extends Place {
   /** The id of the parent branch. */
   from: number;
 }
+
+/** The lesson of the tour at which a run was opened. One without prepared steps is known only to the map. */
+export const lessonOf = ({ firstAct, story }: Branch): number | undefined => firstAct?.preparedFor ?? story?.lesson;
 
 /** A shipped story is identified by its name. Any other story has no name, and is identified by its metadata object. */
 export function isSameStory(a: StoryMetadata | null, b: StoryMetadata | null): boolean {

@@ -212,9 +212,9 @@ export class Run extends ReadableRun {
     }
   }
 
-  /** Extends the run a little past a position, and says whether the tour offers a step on the way. */
-  playTowardsStep(position: number): TourProgress {
-    const progress = this.session.playTowardsStep(position);
+  /** Extends the run a little past a position, and says whether the tour offers a step on its way to a lesson. */
+  playTowardsStep(position: number, lesson: number): TourProgress {
+    const progress = this.session.playTowardsStep(position, lesson);
     this.#invalidateFrom(position);
     return progress;
   }

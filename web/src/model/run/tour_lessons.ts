@@ -21,3 +21,7 @@ export function currentLesson(state: State & { shownRun: ShownRun }): number | n
   const lesson = narration === null ? suggestion?.step?.lesson : narration.tourLesson;
   return lesson !== undefined && lesson <= lessonsOnOffer(state).length ? lesson : null;
 }
+
+/** Zero once the visitor has seen them all. */
+export const firstUnseenLesson = ({ seenLessons }: State): number =>
+  LESSONS.findIndex((_, index) => !seenLessons.includes(index + 1)) + 1;

@@ -1,14 +1,17 @@
 // Opens a lesson of the tour. The tour has no state, so the run before a lesson is made by pressing each earlier step
-// where it is first offered. These are ordinary acts, which can be undone, rewound and shared.
+// where it is first offered. These are ordinary acts, which can be undone, rewound and shared. The engine marks
+// them as prepared, so that they don't count as the visitor's.
 
 import type { Engine } from '../../engine/engine';
 import { pageLabels } from '../../text/labels/page';
-import { FREE_PLAY } from '../playback/free_play';
+import { FREE_PLAY, FREE_PLAY_CLUSTERS } from '../playback/free_play';
 import { type Computation, freeOnFailure, runToEnd } from '../run/computation';
 import { Run } from '../run/run';
 import type { SliceRunner } from '../run/slices';
+import { LESSONS } from '../run/tour_lessons';
 import type { Actions } from './actions';
 import { type StoreCore, StorePart } from './store_part';
+import type { StoryOpener } from './story_opener';
 
 /** A run, and the story lines of the step that is offered at one of its positions. */
 interface LessonStart {
@@ -20,7 +23,7 @@ interface LessonStart {
 function* pressUpTo(lesson: number, start: LessonStart): Computation {
   const { run } = start;
   for (let lessonsDone = 0; ; yield Math.floor((100 * lessonsDone) / lesson)) {
-    const { position, step } = run.playTowardsStep(start.position);
+    const { position, step } = run.playTowardsStep(start.position, lesson);
     start.position = position;
     if (step === null) continue;
     const [lessonOfStep, lines] = step;
@@ -47,10 +50,15 @@ export class LessonOpener extends StorePart {
     super(...core);
   }
 
-  /** Opens a lesson of the first cluster, and plays its first step. A run that the user has changed stays a branch. */
-  open(lesson: number): void {
+  /** Opens a lesson, and plays its first step. A run that the user has changed stays a branch. */
+  open(lesson: number, stories: StoryOpener): void {
     const { engineHost } = this.presenter;
     if (engineHost === null) return;
+    // The last lesson has a cluster of its own, and begins with its first picture.
+    if (lesson === LESSONS.length) {
+      stories.open({ text: FREE_PLAY_CLUSTERS[1] ?? FREE_PLAY, isFreePlay: true, origin: { lesson } });
+      return;
+    }
     this.sliceRunner.stop();
     const computation = startOf(lesson, engineHost.engine);
     const onDone = (start: LessonStart) => this.#play(lesson, start);

@@ -120,7 +120,7 @@ export class Store {
     if (sessionScript === null) throw new Error('The parts that need a session have not been loaded.');
     if (this.#createdSessionParts === null) {
       this.#createdSessionParts = new sessionScript.SessionParts(this.#core, this.#withPanicRecovery.bind(this));
-      this.#drivers.push(sessionScript.seenLessonsDriver(this.storage));
+      this.#drivers.push(sessionScript.seenLessonsDriver(this.#presenter, this.storage));
       // In an embed, the link is its author's.
       if (this.isFullPage) this.#createdSessionParts.links.onFailed = this.#editFailedStory;
     }
@@ -516,7 +516,7 @@ export class Store {
     'back-to-run': this.#withSession(({ branch }, { freePlayBranch }) =>
       this.#actions.backToRun(branch ?? freePlayBranch),
     ),
-    lesson: this.#withSession(({ number }) => this.#sessionParts.lessons.open(number)),
+    lesson: this.#withSession(({ number }) => this.#sessionParts.lessons.open(number, this.#stories)),
     story: ({ listing: { name }, keepsFreePlay }, { shownRun }) => {
       const { host } = this.#presenter;
       if (keepsFreePlay && shownRun?.isFreePlay) this.#branches.keepCurrent();

@@ -148,10 +148,11 @@ pub fn current(run: &Run<'_>) -> Option<u32> {
     lesson.calls_for_open_faults(run).then_some(number)
 }
 
-/// The lessons whose point the run has shown. Those of another cluster belong to another run.
+/// The lessons whose point the run has shown since the user took over. Those of another cluster belong to another run.
 pub fn shown(run: &Run<'_>) -> Vec<u32> {
     let parts = Part::ahead_of(run);
     let is_of_cluster = |part| parts.contains(&part) || part == Part::Records && parts.contains(&Part::Traffic);
-    let all = numbered().filter(|(_, lesson)| is_of_cluster(lesson.part) && (lesson.shown_at)(run).is_some());
+    let since = Some(run.taken_over_at());
+    let all = numbered().filter(|(_, lesson)| is_of_cluster(lesson.part) && (lesson.shown_at)(run) >= since);
     all.map(|(number, _)| number).collect()
 }

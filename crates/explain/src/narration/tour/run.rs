@@ -4,6 +4,7 @@
 use replication::base::config::Acks;
 use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
 use replication::base::time::SimTime;
+use scenario::free_play::Preparation;
 use scenario::language::command::Command;
 use scenario::language::value::NodeName;
 use scenario::runner::ExecutedLine;
@@ -102,9 +103,17 @@ impl<'a> Run<'a> {
         Some(RecordId { producer, n: self.cluster().sent_by(producer) })
     }
 
-    /// How often a broker has crashed.
-    pub fn crashes(&self) -> usize {
-        self.world().truth.ends.iter().filter(|it| it.end == End::Crashed && it.node.broker().is_some()).count()
+    /// When the user took over from the steps that the page has prepared. What happened before is not their doing.
+    pub fn taken_over_at(&self) -> SimTime {
+        let Some(Preparation { lines, .. }) = Preparation::of(self.session) else { return SimTime(0) };
+        let first = self.session.executed()[lines..].iter().find(|it| it.line.group.acts());
+        SimTime(first.map_or(u64::MAX, |act| act.from.time))
+    }
+
+    /// How often a broker has crashed since a time.
+    pub fn crashes_since(&self, since: SimTime) -> usize {
+        let ends = self.world().truth.ends.iter().filter(|it| it.at >= since);
+        ends.filter(|it| it.end == End::Crashed && it.node.broker().is_some()).count()
     }
 
     /// The leaders and ISRs that a partition has had.

@@ -14,8 +14,8 @@ fn lesson_of(visitor: &mut Visitor) -> Option<u32> {
 }
 
 /// Plays until a step is offered, and returns its lesson and its lines.
-fn next_step(visitor: &mut Visitor) -> (u32, String) {
-    (0..100).find_map(|_| play_towards_step(&mut visitor.view).step).expect("a step is offered")
+fn next_step(visitor: &mut Visitor, towards: u32) -> (u32, String) {
+    (0..100).find_map(|_| play_towards_step(&mut visitor.view, towards).step).expect("a step is offered")
 }
 
 #[test]
@@ -71,7 +71,7 @@ fn a_lesson_that_was_begun_and_left_is_begun_again() {
 fn fast_forwarding_presses_what_try_offers_and_try_goes_on_from_each_lesson() {
     let mut ahead = Visitor::of(CLUSTERS[0]);
     for (index, expected) in LESSONS.iter().enumerate() {
-        let (lesson, lines) = next_step(&mut ahead);
+        let (lesson, lines) = next_step(&mut ahead, 8);
         assert_eq!((lesson, name_of(&ahead.suggestion().unwrap())), (*expected, STEPS[index].0.into()));
         if !LESSONS[..index].contains(&lesson) {
             let mut visitor = Visitor { view: ahead.view.clone(), is_paused: false, captions: Vec::new() };
@@ -81,7 +81,13 @@ fn fast_forwarding_presses_what_try_offers_and_try_goes_on_from_each_lesson() {
                 visitor.presses(&suggestion);
                 lessons::check(&mut visitor, &before, &suggestion);
             }
-            assert_eq!(visitor.awaits_suggestion().unwrap().action, Action::Cluster { index: 1 });
+            let way_out = visitor.awaits_suggestion().unwrap();
+            assert_eq!(way_out.action, Action::Cluster { index: 1 });
+            // The steps before the lesson are not the visitor's. Lessons 2, 3 and 5 each crash a broker.
+            assert_eq!(shown_lessons(&mut visitor.view), Vec::from_iter(lesson..=7));
+            let crashes = [2, 3, 5].iter().filter(|it| **it >= lesson).count();
+            let recap = view::json::to_string(&way_out.recap);
+            assert!(recap.contains(&format!("\"crashes\":{crashes}")), "from lesson {lesson}: {recap}");
         }
         ahead.view.act(ahead.position(), &lines).unwrap();
     }
