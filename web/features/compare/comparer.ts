@@ -60,8 +60,8 @@ export class Comparer implements Driver {
   /** Carries out an intent that moves in time or picks a partition, and returns true. Returns false for any other. */
   handle(intent: Intent): boolean {
     const { result, shown } = this;
-    // Without two runs, a clicker must not move the run behind the panel.
-    if (shown === null) return result !== null && (intent.kind === 'next' || intent.kind === 'back');
+    // Without two runs, no key may move the run behind the panel.
+    if (shown === null) return result !== null && ['next', 'back', 'step'].includes(intent.kind);
     const { compared, time } = shown;
     // Sharing pauses first, so that the link has the time on screen. The intent itself is left to the caller.
     if (intent.kind === 'share' && intent.open) {

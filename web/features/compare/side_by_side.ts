@@ -26,20 +26,15 @@ export function createWhatIfPanel(root: ShadowRoot, store: Store, onProblem: (me
   const comparer = new Comparer(store);
   const panel = createElement('section', 'what-if');
   const send: Send = (intent) => store.send(intent);
-  const requestClose = () => send({ kind: 'what-if', whatIf: null });
   /** The original run's stage, then the changed run's. */
   const stages: ReturnType<typeof createStage>[] = [];
   let moment: MomentView | null = null;
   let drawnResult: WhatIf | null = null;
   let focusBeforeOpening: Element | null = null;
 
+  // In the list of changes and in a sweep, the arrow keys scroll, and are no clicker's.
   panel.addEventListener('keydown', (event) => {
-    // In the list of changes the arrow keys scroll. They must not move the run behind it.
-    if (comparer.shown === null) event.stopPropagation();
-    // Escape closes the panel, except in an embed with minimal controls (class `bare`).
-    if (event.key !== 'Escape' || panel.closest('.bare') !== null) return;
-    event.preventDefault();
-    requestClose();
+    if (comparer.shown === null && event.key !== 'Escape') event.stopPropagation();
   });
 
   /** Opens or updates the panel. It is called with every new state while the panel is open. */

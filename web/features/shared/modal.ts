@@ -3,7 +3,7 @@
 
 import { keyed } from 'lit/directives/keyed.js';
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
-import { closeButton, onDismissal, optionsFromLabels, tabList } from '../../src/panel/widgets';
+import { closeButton, ignoreSecondClick, onDismissal, optionsFromLabels, tabList } from '../../src/panel/widgets';
 import { adoptStyle } from '../../src/render/nodes';
 import type { Words } from '../../src/text/words';
 import frameStyle from './modal.css?inline';
@@ -38,6 +38,7 @@ export class Modal {
       onClose();
     };
     for (const type of ['cancel', 'close']) dialog.addEventListener(type, onDismissal(report));
+    dialog.addEventListener('click', ignoreSecondClick);
     // In WebKit, a search field takes Escape even when it has nothing to clear.
     dialog.addEventListener('keydown', (event) => {
       const { key, target, isComposing } = event;

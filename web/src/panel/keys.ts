@@ -17,8 +17,8 @@ const CLICKER_KEYS: Record<string, 'next' | 'back'> = {
   ArrowUp: 'back',
 };
 
-/** Elements that use those keys themselves: drop-downs, the dock, the overview, the lists of Internals, popovers. */
-const KEY_USING_ELEMENTS = 'select, .side, .ov, .st-internals, [popover]';
+/** Elements that use those keys themselves: drop-downs, the dock, the overview, Internals' lists, open popovers. */
+const KEY_USING_ELEMENTS = 'select, .side, .ov, .st-internals, :popover-open';
 /** In these an arrow key moves a slider or the focus. It must not press *Next*, which may crash a broker. */
 const ARROW_USING_ELEMENTS = `${KEY_USING_ELEMENTS}, input, .st-stage, .cluster-switch`;
 
@@ -75,6 +75,7 @@ function intentOf({ key, ctrlKey, metaKey, shiftKey }: KeyboardEvent, state: Sta
   // The other keys would change a run that is out of sight.
   if (isStageReplaced(state)) return null;
   if (ctrlKey || metaKey) {
+    if (state.whatIf !== null) return null;
     if (key.toLowerCase() === 'z') return { kind: shiftKey ? 'redo' : 'undo' };
     return key === 'y' ? { kind: 'redo' } : null;
   }
@@ -84,6 +85,9 @@ function intentOf({ key, ctrlKey, metaKey, shiftKey }: KeyboardEvent, state: Sta
 /** What Escape closes. The browser handles dialogs and popovers itself. */
 function closeTopmost(state: State, root: ShadowRoot): Intent | null {
   if (root.querySelector(':modal, :popover-open') !== null) return null;
+  // An embed with minimal controls (class `bare`) has nothing but its comparison to show.
+  if (state.whatIf !== null && state.page === null)
+    return root.querySelector('.bare') ? null : { kind: 'what-if', whatIf: null };
   if (state.selected !== null && !isInWorkTab(state)) return { kind: 'select', entity: null };
   return state.sideOpen ? { kind: 'details', open: false } : null;
 }

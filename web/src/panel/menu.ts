@@ -28,6 +28,7 @@ import {
   closeButton,
   collapsible,
   dropDown,
+  ignoreSecondClick,
   onDismissal,
   preventingDefault,
   setModal,
@@ -56,11 +57,11 @@ export function menuDialog(state: State, send: Send): TemplateResult {
   };
   // Closing gives the focus back to the opener. That has to happen before the stage is drawn, which may remove it.
   const closeAtOnce = ref((dialog) => open === null && (dialog as HTMLDialogElement | undefined)?.close());
-  const closeIfOnBackdrop = (event: Event) => event.target === event.currentTarget && close();
+  const onClick = (event: MouseEvent) => (event.target === event.currentTarget ? close() : ignoreSecondClick(event));
   return html`<dialog class="menu" aria-labelledby="menu-title" ${closeAtOnce}
     ${whenChanged([JSON.stringify([open?.target, open?.formKey])], onNewContent)}
     @cancel=${onCancel} @close=${onClose} @toggle=${onToggle} @keydown=${moveAmongEntries}
-    @click=${closeIfOnBackdrop}>
+    @click=${onClick}>
     ${open === null || !run?.menu ? nothing : menuContent(state, run, open, run.menu, send)}
   </dialog>`;
 }

@@ -110,6 +110,28 @@ export function setModal(dialog: HTMLDialogElement, isOpen: boolean): void {
   else if (!dialog.open) dialog.showModal();
 }
 
+/** How far apart the two clicks of a double click can be. */
+const DOUBLE_CLICK = { ms: 500, px: 4 };
+
+/**
+ * A dialog's listener for `click`. If the click closes the dialog, a second one in the same spot must not press what
+ * the dialog has covered. That goes by time and place, because `pointerdown` doesn't count clicks.
+ */
+export function ignoreSecondClick({ currentTarget, x, y, detail }: MouseEvent): void {
+  // A click from the keyboard has no count.
+  if (!detail) return;
+  const dialog = currentTarget as HTMLDialogElement;
+  const ignore = (event: Event) => {
+    const second = event as MouseEvent;
+    if (dialog.open || Math.hypot(second.x - x, second.y - y) > DOUBLE_CLICK.px) return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  const options = { capture: true, signal: AbortSignal.timeout(DOUBLE_CLICK.ms) };
+  for (const type of ['pointerdown', 'mousedown', 'click'])
+    dialog.getRootNode().addEventListener(type, ignore, options);
+}
+
 /**
  * A listener for both `cancel` and `close` of a dialog. `close` comes late, when a quick user may have asked for the
  * dialog again, so the state has to follow at `cancel`. A browser may skip that event, however. `action` can therefore

@@ -82,3 +82,30 @@ test('the rows come back from a story in the places that they had', async () => 
   await control(page, 'Back to your run').click();
   assert.deepEqual([await places(), await of(page, 'playing')], [left, undefined]);
 });
+
+test("after a choice in the site's map, a presenter's remote goes on", async () => {
+  const { page } = await openPage(site, laptop);
+  await page.goto(site.siteAddress);
+  await waitForEngine(page);
+  await page.locator('.map-button:visible').click();
+  await control(map(page), /^Lose a record/).click();
+  await playUntil(page, control(page, 'Try: crash the leader now'));
+  await press(page, 'PageDown');
+  await playUntil(page, control(page, 'Try: start broker 1 again'));
+  await press(page, 'ArrowRight');
+  assert.match(await of(page, 'text'), /^crash b1$.*^start b1$/ms);
+});
+
+test('the second click of a double click in the map presses nothing behind it', async () => {
+  const { page } = await openPage(site, laptop);
+  await page.goto(site.address);
+  await waitForEngine(page);
+  await page.locator('.main').evaluate((main) => {
+    for (const type of ['pointerdown', 'click'])
+      main.addEventListener(type, () => main.setAttribute('data-pressed', ''));
+  });
+  await page.locator('.header .map-button').click();
+  await control(map(page), /^Cut off a follower/).dblclick();
+  await control(page, /^Lesson 4/).waitFor();
+  assert.equal(await page.locator('.main[data-pressed]').count(), 0);
+});
