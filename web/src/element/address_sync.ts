@@ -101,7 +101,7 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
     // The id ties this history entry to the work that is saved for a reload.
     const needsEntryId = store.isFullPage && hasWork(state) && !history.entryState.entryId;
     if (needsEntryId) history.updateEntryState({ entryId: randomId() });
-    history.rememberBranch(shownRun.isFreePlay && state.whatIf === null ? state.currentBranch : null);
+    history.rememberBranch(story?.level || state.whatIf ? null : state.currentBranch);
     if (showsPaste(page) && !showsPaste(before.page) && !hasNewEntry) {
       cancelWrite();
       return void pushPaste(store);

@@ -233,8 +233,7 @@ export class MountedPlayground implements MountedElement {
   /** Like `open`, and shows the page that was open in this entry of the browser's history. */
   readonly #openEntry = (): void => {
     this.#queuePage(this.#history.rememberedPage);
-    const { branches, currentBranch } = this.store?.state ?? initialState;
-    const left = branches.find(({ id }) => id === this.#history.leftBranch && id !== currentBranch);
+    const left = this.store?.state.branches.find(({ id }) => id === this.#history.leftBranch);
     if (left === undefined) this.open();
     else this.#returnToBranch(left.id);
   };
@@ -271,6 +270,7 @@ export class MountedPlayground implements MountedElement {
     this.#ensureStore(engineHost).restore(engineHost, work, () => {
       // The work cannot be replayed, so discard it and open the address instead.
       this.#storage.write(WORK_KEY, null);
+      this.#history.branchByEntry = {};
       queueMicrotask(this.#openEntry);
     });
     this.#finishLoad(loadNumber);

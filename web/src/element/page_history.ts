@@ -69,8 +69,8 @@ export class PageHistory {
   /** The `sharedRunId` of the run on screen. It is null unless a paste or a page has given that run a second entry. */
   #sharedRunId: string | null = null;
 
-  /** By `entryId`, the branch of free play that an entry has shown last, unless another entry has shown it since. */
-  readonly #branchByEntry = new Map<string, number>();
+  /** By `entryId`, the branch that an entry has shown last. It is saved with the branches, for a reload. */
+  branchByEntry: Record<string, number | null> = {};
 
   constructor(element: HTMLElement, listeners: Listeners, signal: AbortSignal) {
     this.#element = element;
@@ -94,17 +94,15 @@ export class PageHistory {
     return pageRememberedIn(this.entryState);
   }
 
-  /** The branch that the user has left in this entry, since the page was loaded. */
-  get leftBranch(): number | undefined {
-    return this.#branchByEntry.get(this.entryState.entryId ?? '');
+  /** The branch that the user has left in this entry. */
+  get leftBranch(): number | null | undefined {
+    return this.branchByEntry[this.entryState.entryId ?? ''];
   }
 
   /** Null says that only its address can open this entry again. */
   rememberBranch(branch: number | null): void {
     const { entryId } = this.entryState;
-    for (const [entry, shown] of this.#branchByEntry)
-      if (entry === entryId || shown === branch) this.#branchByEntry.delete(entry);
-    if (entryId && branch !== null) this.#branchByEntry.set(entryId, branch);
+    if (entryId) this.branchByEntry[entryId] = branch;
   }
 
   remember(page: OpenPage | null): void {

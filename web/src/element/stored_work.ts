@@ -16,7 +16,7 @@ export function saveWork(storage: TabStorage, history: PageHistory, store: Store
   // While no run is shown or a story is still opening, saving would overwrite work that has not been restored yet.
   if (!entryId || store === null || store.state.shownRun === null || history.isOpening) return;
   const work = store.savedWork();
-  storage.write(WORK_KEY, work && { entryId, work });
+  storage.write(WORK_KEY, work && { entryId, work, branchByEntry: history.branchByEntry });
 }
 
 /** The work that was saved for the current entry of the history, or that the site's link *Play* returns to. */
@@ -25,10 +25,12 @@ export function findWork(storage: TabStorage, history: PageHistory): SavedWork |
   const isReturning = storage.read(RETURN_KEY) === true;
   storage.write(RETURN_KEY, null);
   history.recoverEntryId(lastEntryId);
-  const { entryId, work } = Object(storage.read(WORK_KEY));
+  const { entryId, work, branchByEntry = {} } = Object(storage.read(WORK_KEY));
   if (typeof entryId !== 'string' || !isSavedWork(work)) return null;
   if (isReturning && entryId === lastEntryId && belongsUnderPlay(work)) history.updateEntryState({ entryId });
-  return history.entryState.entryId === entryId ? work : null;
+  if (history.entryState.entryId !== entryId) return null;
+  history.branchByEntry = branchByEntry;
+  return work;
 }
 
 /** A shipped story and a level of the course belong under *Learn*. */

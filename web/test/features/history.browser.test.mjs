@@ -75,3 +75,68 @@ for (const reloads of [false, true])
     await showsCluster(page, '1 log');
     await showsCrash(page);
   });
+
+/** @param {Page} page @param {RegExp} entry */
+async function chooseInMap(page, entry) {
+  await page.locator('.map-button:visible').click();
+  await control(page.getByRole('dialog'), entry).click();
+}
+
+/** @param {Page} page */
+async function listedRuns(page) {
+  await openTool(page, 'Events');
+  await page.locator('.side').waitFor();
+  return page.locator('.branch-name').evaluateAll((names) => names.map((name) => Reflect.get(name, 'value')));
+}
+
+test('after a reload, Back returns to the lesson itself, and ticks nothing', async () => {
+  const { page } = await openPage(site, laptop);
+  await page.goto(site.siteAddress);
+  await waitForEngine(page);
+  for (const [entry, label] of /** @type {const} */ ([
+    [/^Isolate the leader/, /^Lesson 7/],
+    [/^Lose a record/, /^Lesson 2/],
+  ])) {
+    await chooseInMap(page, entry);
+    await control(page, label).waitFor();
+    await page.waitForFunction(() => location.hash !== '');
+  }
+  await page.reload();
+  await control(page, /^Lesson 2/).waitFor();
+  await page.goBack();
+  await control(page, /^Lesson 7/).waitFor();
+  assert.equal(await page.locator('.map-ticks [data-seen]').count(), 0);
+  assert.deepEqual(await listedRuns(page), ['Lesson 7: Isolate the leader', 'Lesson 2: Lose a record']);
+});
+
+test('Back returns to the run itself, although Play has shown it since', async () => {
+  const page = await openAndCrash();
+  await chooseInMap(page, /^The controller/);
+  await control(page, 'Back to your run').waitFor();
+  await page.getByRole('link', { name: 'Play', exact: true }).click();
+  await showsCrash(page);
+  await page.goBack();
+  await control(page, 'Back to your run').waitFor();
+  await page.goBack();
+  await showsCrash(page);
+  assert.deepEqual(await listedRuns(page), [], 'a single run is not listed');
+});
+
+test('Ctrl+Z leaves the run behind a comparison alone, and Escape closes that, also after a reload', async () => {
+  const page = await openAndCrash();
+  await openTool(page, 'What if …?');
+  await page
+    .locator('.what-if')
+    .getByRole('button', { name: /acks=1/ })
+    .first()
+    .click();
+  for (const reloads of [false, true]) {
+    if (reloads) await page.reload();
+    await page.locator('.what-if-stage').first().waitFor();
+    await page.keyboard.press('Control+Z');
+    assert.match(await of(page, 'text'), /^crash b2$/m);
+  }
+  await page.keyboard.press('Escape');
+  await page.locator('.what-if').waitFor({ state: 'detached' });
+  await showsCrash(page);
+});
