@@ -829,7 +829,7 @@ narration-lesson-traffic = { $acks ->
    *[other] With acks={ $acks }, writes are quicker, but the newest ones are at risk.
 }
 narration-lesson-one-new-leader = Each partition has one leader, and only { $partition } needed a new one.
-narration-tour-end = Broker { $broker } leads { $name } again, which ends the tour.
+narration-tour-end = Broker { $broker } leads { $name } again, which ends the last lesson.
 narration-tour-end-text = With acks=all, a record is acknowledged only once every in-sync replica has it.
 # $with_all of the lost $records were sent with acks=all.
 narration-tour-recap = { $is_whole_tour ->

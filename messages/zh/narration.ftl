@@ -745,8 +745,8 @@ narration-lesson-traffic = { $acks ->
 }
 # en: 8efbe85c
 narration-lesson-one-new-leader = 每个分区有一个 Leader，只有 { $partition } 需要更换。
-# en: 8742349b
-narration-tour-end = Broker { $broker } 再次成为 { $name } 的 Leader，导览到此结束。
+# en: 7673d7ae
+narration-tour-end = Broker { $broker } 再次成为 { $name } 的 Leader，最后一课到此结束。
 # en: 28c372dd
 narration-tour-end-text = 使用 acks=all，记录要等每个同步副本都有了才会被确认。
 # en: 0a27af24

@@ -109,6 +109,8 @@ changesButton = What changed
 changesTitle = What changed since your last action, most important first
 startOver = Start over
 undo = Undo
+# $name is what the timeline calls the action.
+undoNamed = Undo: { $name }
 openInFull = Open in full
 changedUntitledStory = A modified story
 inspect = Inspect

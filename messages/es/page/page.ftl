@@ -141,6 +141,8 @@ changesTitle = Qué cambió desde tu acción, primero lo más importante
 startOver = De nuevo
 # en: d15e8f13
 undo = Deshacer
+# en: e17f7ac2
+undoNamed = Deshacer: { $name }
 # en: df560c7c
 openInFull = Abrir completo
 # en: c9c142b6

@@ -138,6 +138,8 @@ changesTitle = 你操作之后的变化，最重要的在前
 startOver = 重新开始
 # en: d15e8f13
 undo = 撤销
+# en: e17f7ac2
+undoNamed = 撤销：{ $name }
 # en: df560c7c
 openInFull = 完整打开
 # en: c9c142b6

@@ -50,7 +50,8 @@ export function rail(
 ): TemplateResult {
   const { schedule, lesson, position } = shownRun;
   const moments = railMoments(words, shownRun, laneData);
-  // The names of what lies ahead would give away a lesson's answer, and in a live run it has not happened yet.
+  // The names of what lies ahead would give away a lesson's answer, and in a live run it has not happened yet. The
+  // user's own later acts are shown, because *Undo* takes back the last of them.
   const lastKnown =
     isLive(shownRun) || lesson !== null ? moments.findLastIndex((each) => each.position <= position) : moments.length;
   const { steady, end } = shownRun.timeline;
@@ -61,7 +62,7 @@ export function rail(
   const xOfTime = (time: number) => wallMsAt(schedule, { position: 0, time }) / (schedule.durationMs * spanShare);
   const dents = steady && schedule.durationMs > 0 ? dentsOf(steady, untilMicros, xOfTime) : [];
   const content = () => {
-    const shown = moments.filter(({ rank }, index) => index <= lastKnown || rank === 0);
+    const shown = moments.filter(({ rank, isUserAction }, index) => index <= lastKnown || rank === 0 || isUserAction);
     const placed = shown
       .map((moment) => ({ ...moment, x: laneData.xOf(moment) / spanShare }))
       .filter(({ x }) => x <= 1);

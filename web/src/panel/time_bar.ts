@@ -5,9 +5,11 @@
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isLive, isSendingSteadily, SLOW_MOTION, speedUpFactor } from '../model/playback/free_play';
+import { momentOfAct } from '../model/playback/named_moments';
 import { EVENT_SPEEDS, type Pace, STEADY_RATES } from '../model/playback/pacing';
 import type { Direction } from '../model/playback/playback';
 import { isChallenge } from '../model/playback/playback_plan';
+import { userActsAfter } from '../model/run/branch';
 import type { Intent, Send } from '../model/store/intent';
 import type { ShownRun, State } from '../model/store/state';
 import { hasOverview, offersOverview } from '../model/subjects/picture';
@@ -81,7 +83,7 @@ export function timeBar(
       ${canStartOver ? viewButton('restart', labels.startOver, startOver, 'way start-over') : nothing}
       ${
         hasUserActed && !isMinimal && !isExpanded
-          ? viewButton('undo', labels.undo, () => send({ kind: 'undo' }), 'boxed undo-button')
+          ? viewButton('undo', undoLabel(state), () => send({ kind: 'undo' }), 'boxed undo-button')
           : nothing
       }
       <button type="button" class="boxed details-button" aria-expanded=${isExpanded} aria-label=${labels.inspect}
@@ -90,6 +92,13 @@ export function timeBar(
       ${openInFull === null ? nothing : iconButton('full', labels.openInFull, openInFull, 'way')}
     </div>
   </section>`;
+}
+
+/** An act that lies ahead is not the one that the stage shows, so *Undo* names it as the timeline does. */
+function undoLabel({ words, shownRun: { timeline, position }, actToUndo }: StateWithRun): string {
+  const { undo, undoNamed } = pageLabels(words);
+  const act = actToUndo && actToUndo.position > position && userActsAfter(timeline, actToUndo.position - 1)[0];
+  return act ? undoNamed({ name: momentOfAct(words, act, [])?.name || act.label }) : undo;
 }
 
 /**

@@ -9,7 +9,7 @@ import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Place } from '../../types/view';
 import { isLive } from '../model/playback/free_play';
-import { pointAt } from '../model/playback/schedule';
+import { pointAt, wallMsAt } from '../model/playback/schedule';
 import type { Send } from '../model/store/intent';
 import type { ShownRun } from '../model/store/state';
 import { styled } from '../render/styled';
@@ -35,9 +35,10 @@ type Track = { shownRun: ShownRun; laneData: LaneData; spanShare: number; spanMs
 export function timeLine(state: StateWithRun, send: Send, onDemand: OnDemand): TemplateResult {
   const { words, shownRun, lanesOpen } = state;
   const { durationMs } = shownRun.schedule;
-  // A live run is computed ahead, but its rail ends soon after the furthest point that has been played.
+  // A live run is computed ahead, but its rail ends soon after the furthest point that has been played or acted at.
   const endsAtPresent = isLive(shownRun) && !lanesOpen && durationMs > 0;
-  const growthSteps = Math.ceil(Math.log(shownRun.furthestWallMs / MIN_FREE_PLAY_SPAN_MS) / Math.log(SPAN_GROWTH));
+  const reachedMs = Math.max(shownRun.furthestWallMs, wallMsAt(shownRun.schedule, state.actToUndo ?? shownRun));
+  const growthSteps = Math.ceil(Math.log(reachedMs / MIN_FREE_PLAY_SPAN_MS) / Math.log(SPAN_GROWTH));
   const grownMs = MIN_FREE_PLAY_SPAN_MS * SPAN_GROWTH ** Math.max(0, growthSteps);
   const spanShare = endsAtPresent ? Math.min(1, grownMs / durationMs) : 1;
   const track = { shownRun, laneData: laneDataOf(state), spanShare, spanMs: durationMs * spanShare };

@@ -218,3 +218,15 @@ describe('the collapsed time bar', () => {
     expect(Number.parseFloat(page.text('.run-time'))).toBeCloseTo(page.shownRun.time / 1e6, 0);
   });
 });
+
+it("after a rewind, the timeline keeps the user's later actions, and Undo names the last", async () => {
+  const page = await openFreePlay();
+  await page.act('crash b3');
+  await page.until(() => page.shownRun.suggestion);
+  await page.act('crash b2');
+  expect(page.buttons('.time-bar')).toContain('Undo');
+  await page.send({ kind: 'start' }, { kind: 'step', by: 1 });
+  expect(page.texts('.rail b')).toEqual(['broker 3 crashed', 'broker 2 crashed']);
+  await page.press('Undo: broker 2 crashed', '.time-bar');
+  expect(page.texts('.rail b')).not.toContain('broker 2 crashed');
+});

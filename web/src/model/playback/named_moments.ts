@@ -17,15 +17,22 @@ export interface NamedMoment extends Place {
   tone: 'plain' | 'data' | 'fault' | 'loss';
   /** Where names compete for space, the highest rank stays. */
   rank: number;
+  isUserAction?: boolean;
 }
 
 const RANKS = { step: 0, isr: 1, send: 2, act: 3, leader: 4, fault: 5, loss: 6 };
 /** A write that is rejected, but acknowledged within this time, has only needed a retry. */
 const RETRY_MICROS = 2_000_000;
 
-const named = ({ position, time }: Place, name: string, tone: NamedMoment['tone'], rank: keyof typeof RANKS) => ({
+const named = (
+  { position, time, isUserAction = false }: Pick<NamedMoment, keyof Place | 'isUserAction'>,
+  name: string,
+  tone: NamedMoment['tone'],
+  rank: keyof typeof RANKS,
+) => ({
   position,
   time,
+  isUserAction,
   name,
   tone,
   rank: RANKS[rank],
@@ -64,7 +71,7 @@ function withFaultsJoined(moments: readonly NamedMoment[]): NamedMoment[] {
   });
 }
 
-function momentOfAct(words: Words, act: ActView, sends: readonly NamedSend[]): NamedMoment | null {
+export function momentOfAct(words: Words, act: ActView, sends: readonly NamedSend[]): NamedMoment | null {
   const labels = timeLabels(words);
   const { moment } = act;
   if (moment === undefined) return null;
