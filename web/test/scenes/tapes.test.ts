@@ -433,3 +433,16 @@ it.each([0, 1, 2])(
     }
   },
 );
+
+it('the tally ends before the room of the watermark’s name, and a lag is told from a loss', async () => {
+  const stream = 'produce orders key=k{n} rate=30 endless=true from=producer-acks-1; run 2s';
+  const [laptop] = await freePlay(2)(`${stream}; isolate b1; run 16s`);
+  if (laptop === undefined) return expect.unreachable();
+  for (const picture of picturesOn([{ ...laptop.screen, stage: { width: 1306, height: 528 } }], laptop.frame)) {
+    const [tally, rack] = ['tally', 'rack'].map((part) => partsOf(picture.shapes, part)[0]?.rect);
+    expect(tally && right(tally)).toBeLessThan(rack?.x ?? 0);
+    const lost = partsOf(picture.shapes, 'overflow').filter(({ look }) => look === 'lostCount');
+    expect(textOf(lost)).toMatch(/^(✕\d+ ?)+$/);
+    expect(textOf(partsOf(picture.shapes, 'behind'))).toMatch(/^(lag \d+ ?|\d+ behind ?)+$/);
+  }
+});

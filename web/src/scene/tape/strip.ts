@@ -86,9 +86,11 @@ function overflowBox(strip: Strip, { small, measure }: Typography) {
   const room = column.end - column.line;
   const padding = (column.isNarrow ? BOX.tightPadding : BOX.padding) * small;
   const widthOf = (text: string) => measure(text, small, true) + padding;
+  // Lost records have a cross, as beside the partition's name, so that their count differs by more than its colour.
+  const wordings = (count: number, areLost: unknown) => [`${areLost ? '✕' : '+'}${count}`, ...numerals(count)];
   // The box is as wide as the largest count that it could have, so that it does not change with each record.
-  const wordings = (count: number) => [`+${count}`, ...numerals(count)];
-  const longest = wordings(Math.max(10, to - Math.round(line))).find((text) => widthOf(text) <= room) ?? '+';
+  const hasLost = strip.runs.some(({ isLost }) => isLost);
+  const longest = wordings(Math.max(10, to - Math.round(line)), hasLost).find((text) => widthOf(text) <= room) ?? '+';
   const first = Math.max(Math.round(line), Math.floor(offsetAt(strip, column.end - widthOf(longest))));
   const x = Math.max(column.line, Math.min(xOf(strip, first) + 1, column.end - widthOf(longest)));
   const counts: Partial<Record<MarkLook, number>> = {};
@@ -101,7 +103,7 @@ function overflowBox(strip: Strip, { small, measure }: Typography) {
   const usualLook = 2 * (counts.atRiskMark ?? 0) > count ? 'atRiskCount' : 'waitingCount';
   const height = Math.max(band.height, BOX.height * small);
   const rect = { x, y: middle(band).y - height / 2, width: column.end - x, height };
-  const text = wordings(count).find((text) => widthOf(text) <= rect.width + 1) ?? '+';
+  const text = wordings(count, counts.lostMark).find((text) => widthOf(text) <= rect.width + 1) ?? '+';
   const box = chip('overflow', rect, counts.lostMark ? 'lostCount' : usualLook, text, small);
   return { shape: { ...box, attributes: { 'data-omitted': count } }, first };
 }

@@ -25,7 +25,7 @@ import { placeTapes } from './placed';
 import { rowWords } from './row_words';
 import { footShapes, guideShape, lineShapes, waterShapes } from './static_parts';
 
-/** In em. Several tapes need the whole foot for their words, so the tally ends in the gutter. */
+/** In em. Several tapes need the whole foot for their words, so the tally ends in the gutter, before the racks. */
 const TALLY_BESIDE_TAPES = -0.8;
 
 function tapeScene(size: StageSize, plan: StagePlan): StageScene {
@@ -36,7 +36,7 @@ function tapeScene(size: StageSize, plan: StagePlan): StageScene {
   // Messages pass too quickly for their words to be read.
   const stage = placeCards(
     plan,
-    layout.tapes.length > 1 ? { ...layout, tallyReach: TALLY_BESIDE_TAPES } : layout,
+    layout.tapes.length > 1 ? { ...layout, tallyReach: TALLY_BESIDE_TAPES - layout.rackWidth / em } : layout,
     () => [],
   );
   const cards = cardLayer(stage);
