@@ -6,7 +6,7 @@ import { allShapes, type Shape } from '../../src/scene/shape';
 import { englishWords } from '../../src/text/words';
 import { cardOf, partsOf, textOf } from '../fixtures/shapes';
 import { rowOf } from './free_play';
-import { nameOf, newStore, type Picture, picturesOf, shownRunOf, untilComputed } from './picture';
+import { nameOf, newStore, type Picture, picturesOf, picturesOn, shownRunOf, untilComputed } from './picture';
 
 const LIFE = 'the_life_of_a_batch';
 
@@ -136,4 +136,13 @@ it.each([
 ])('%s: the %i messages that the caption speaks of are all in view', async (at, count, isMeant) => {
   for (const picture of (await stepOf(LIFE, at)).pictures)
     expect(partsOf(picture.shapes, 'mover').filter(isMeant), nameOf(picture)).toHaveLength(count);
+});
+
+it.each(['appended', 'pulled', 'one-of-two'])('%s: no fold stands among the three records of the batch', async (at) => {
+  const { pictures, laptop } = await stepOf(LIFE, at);
+  const halfOfAScreen = { ...laptop.screen, name: 'half', stage: { width: 918, height: 750 } };
+  for (const picture of [...pictures, ...picturesOn([halfOfAScreen], laptop.frame)]) {
+    const cells = gridOf(picture).spans.flatMap(({ from, isFold }) => (isFold ? [] : from));
+    expect(cells.slice(-3), nameOf(picture)).toEqual([42, 43, 44]);
+  }
 });

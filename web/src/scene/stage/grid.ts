@@ -212,7 +212,10 @@ function contentOf(partition: PartitionView, frame: Frame, layout: StageLayout) 
   const newest = Array.from({ length: NEWEST_IN_SIGHT }, (_, index) => endOffset - 1 - index);
   const ofReader = modeOf(frame).isHandsOn ? [newestAtRisk(frame, partition) ?? [], newest].flat() : [];
   recent.push(...ofReader.filter((offset) => offset >= startOffset));
-  const wanted = importantOffsets(frame, partition, recent);
+  // A few records that await their commit are what a story is showing, so no fold may stand among them.
+  const uncommitted = endOffset - (partition.committed ?? endOffset);
+  const pending = uncommitted <= NEWEST_IN_SIGHT ? newest.slice(0, Math.max(0, uncommitted)) : [];
+  const wanted = [...new Set([...importantOffsets(frame, partition, recent), ...pending])];
   // The record that matters most may need a fold on each side.
   const [first = startOffset] = wanted;
   const foldsWidth = (first > startOffset && first < endOffset - 1 ? 2 : 1) * foldWidth;

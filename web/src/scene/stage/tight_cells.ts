@@ -86,7 +86,7 @@ function tightSteps(needed: readonly number[], { plan, layout, partition, side }
 
 /** The columns that show the most of the log: `roomy`, or narrower ones. */
 export function tightColumns(roomy: Columns, crowded: LogInRoom): Columns {
-  const { log, length, logWidth, foldsWidth, slots } = crowded;
+  const { log, length, logWidth, foldWidth, foldsWidth, slots } = crowded;
   const needed = [...log.wanted, ...(log.compaction?.survivors ?? [])];
   const least = tightSteps(needed, crowded);
   const slotStep = Math.min(roomy.step, leastStep(crowded));
@@ -96,7 +96,9 @@ export function tightColumns(roomy: Columns, crowded: LogInRoom): Columns {
   const hidesLag = roomy.folded.some(({ from, isFold }) => isFold && from >= lagStart);
   const filling = Math.min(roomy.step, available / Math.min(length, hidesLag ? log.end - lagStart + 2 : length));
   const maxStep = Math.max(roomy.step, available - foldsWidth);
-  const tight = [least.whole, least.ends].map((step) =>
+  // The records that matter lose even the ends of their names, rather than have one of them folded.
+  const sharing = Math.min(least.ends, (available - foldWidth) / needed.length);
+  const tight = [least.whole, least.ends, Math.max(sharing, tightSteps([], crowded).ends)].map((step) =>
     columnsAt(crowded, Math.min(Math.max(step, filling), maxStep), slotStep, CELL_GAP.minPx),
   );
   // The whole log counts most, then the records that matter, then having a few cells, and then whole names.
