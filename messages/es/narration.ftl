@@ -829,8 +829,8 @@ narration-lesson-traffic = { $acks ->
 }
 # en: 8efbe85c
 narration-lesson-one-new-leader = Cada partición tiene un líder, y solo { $partition } necesitó otro.
-# en: 8742349b
-narration-tour-end = El broker { $broker } vuelve a liderar { $name }. Fin del recorrido.
+# en: 7673d7ae
+narration-tour-end = El broker { $broker } vuelve a liderar { $name }. Fin de la última lección.
 # en: 28c372dd
 narration-tour-end-text = Con acks=all, un registro solo recibe el ack cuando lo tienen todas las réplicas sincronizadas.
 # en: 0a27af24
@@ -1014,7 +1014,7 @@ narration-try-send = enviar un registro
 # en: 05e63e4f
 narration-try-send-with = enviar uno con acks={ $acks }
 # en: 5e630905
-narration-try-cut-follower = aislar un seguidor y enviar
+narration-try-cut-follower = cortar un enlace y enviar
 # en: aa1edef2
 narration-try-crash-followers = { $is_last ->
     [true] tumbar al otro seguidor

@@ -104,7 +104,7 @@ lessonTitles =
     .copy = Copia un registro
     .lose = Pierde un registro
     .survive = Supera la misma caída
-    .cutOff = Aísla un seguidor
+    .cutOff = Corta un enlace
     .reject = Provoca un rechazo
     .pay = Paga por la seguridad
     .isolate = Aísla al líder
@@ -164,7 +164,7 @@ settings = Ajustes
 # en: b0a2a958
 olderKafka = Este clúster ejecuta Kafka { $version }.
 # en: d60a0918
-tagline = Kafka y sus réplicas, simulados
+tagline = Réplicas de Kafka, simuladas
 # en: 114d72bd
 shortClusters =
     .single = 1 log
