@@ -34,11 +34,8 @@ export function consolePane(
   };
   return html`<section class="console ${isTerminal ? 'typing' : ''}" part="console" aria-labelledby="console-title"
     @click=${showMeaning} @focusin=${showMeaning}>
-    <div class="console-head">
-      <h2 id="console-title">${inspectLabels(words).tabs.console}</h2>
-      ${button(consoleLabels(words).copy, (event) => copyOutput(words, event, actions))}
-    </div>
-    ${toolBar(words, view, shownRun, actions.choose)}
+    <h2 id="console-title" class="unseen">${inspectLabels(words).tabs.console}</h2>
+    ${toolBar(words, view, shownRun, actions)}
     ${isTerminal ? nothing : toolOutput(words, view.tool, outputs)}
     <p class="meaning" role="status">${status ?? (isTerminal ? '' : hint(words, view.tool, outputs))}</p>
     <div class="terminal"></div>
@@ -83,8 +80,9 @@ function toolBar(
   words: Words,
   view: ConsoleView,
   { board, timeline, position }: ShownRun,
-  changeView: PaneActions['choose'],
+  actions: PaneActions,
 ): TemplateResult {
+  const changeView = actions.choose;
   const labels = consoleLabels(words);
   const isAvailable: Partial<Record<Tool, boolean>> = {
     'reassign verify': hasReassigned(timeline.acts.filter((act) => act.position <= position)),
@@ -130,6 +128,7 @@ function toolBar(
         ? dropDown(labels.option, optionsOfTool, view.option, (option) => changeView({ option }))
         : nothing
     }
+    ${button(labels.copy, (event) => copyOutput(words, event, actions), 'quiet-button console-copy')}
   </div>`;
 }
 

@@ -8,6 +8,7 @@ import { button, inputValue } from '../../src/panel/controls';
 import { changeDetector } from '../../src/panel/widgets';
 import { consoleLabels } from '../../src/text/labels/console';
 import type { ConsoleEditor } from '../../types/view';
+import { revealBelowBrokers } from '../shared/reveal';
 import type { ConsoleState } from './console_state';
 import { createPrompt } from './prompt';
 import { Terminal } from './terminal';
@@ -47,8 +48,7 @@ export function createTerminalView(root: ShadowRoot, store: Store, pane: Console
     // Nor does it take the focus from a user who moves through the dock's tabs by keyboard.
     const isChoosingTab = root.activeElement?.matches('[role=tab]:focus-visible');
     if (matchMedia('(pointer: fine)').matches && !isChoosingTab) focus();
-    else if (container?.closest('.full-page'))
-      container.querySelector('textarea')?.scrollIntoView({ block: 'nearest' });
+    else if (container) revealBelowBrokers(container, container.getBoundingClientRect().bottom - innerHeight);
   }
 
   /** Does something in the terminal and shows the result. */

@@ -11,6 +11,7 @@ import { closeButton, optionsFromLabels, tabList } from '../../src/panel/widgets
 import { labelFor } from '../../src/text/label_file';
 import { inspectLabels } from '../../src/text/labels/inspect';
 import { pageLabels } from '../../src/text/labels/page';
+import { revealBelowBrokers } from '../shared/reveal';
 import { branchControls } from './branches';
 import type { DockState } from './dock_state';
 import { eventLog } from './event_log';
@@ -26,9 +27,8 @@ const SHARE_ABOVE_DOCK = 0.53;
 
 /** Below the stage, a dock that the reader has just opened may be out of sight. It then begins about halfway down. */
 function bringIntoView(side: HTMLElement): void {
-  const hidden = side.getBoundingClientRect().top - SHARE_ABOVE_DOCK * innerHeight;
   const isOpenedByReader = navigator.userActivation?.isActive ?? true;
-  if (hidden > 0 && isOpenedByReader && side.closest('.full-page')) scrollBy(0, hidden);
+  if (isOpenedByReader) revealBelowBrokers(side, side.getBoundingClientRect().top - SHARE_ABOVE_DOCK * innerHeight);
 }
 
 /** The events, the answer, the selection and the form are drawn in every tab, because printing shows several. */

@@ -63,6 +63,9 @@ function followCaption(root: ShadowRoot, { caption, focus, board }: ShownRun): v
   main.scrollTop += Math.min(last.getBoundingClientRect().bottom - room.bottom, row.getBoundingClientRect().top - top);
 }
 
+/** How far below its top the style sheet lets the full page start. */
+const skippedPx = (page: Element | null) => (page ? -Number.parseFloat(getComputedStyle(page).scrollMarginTop) : 0);
+
 /** Calls `draw`. Another story or page starts at its top, and a new caption moves no button from under the pointer. */
 export function drawAndScroll(root: ShadowRoot, before: State, state: State, draw: () => void): void {
   const { shownRun } = state;
@@ -90,9 +93,11 @@ export function drawAndScroll(root: ShadowRoot, before: State, state: State, dra
   if (isNewPage && page) {
     // In an iframe, `scrollIntoView` would also scroll the page around it.
     root.host.scrollTop = 0;
-    scrollBy(0, page.getBoundingClientRect().top);
+    scrollBy(0, page.getBoundingClientRect().top + skippedPx(page));
   }
   // The stage is drawn after the page.
+  if (shownRun && before.shownRun === null && scrollY === 0)
+    requestAnimationFrame(() => scrollBy(0, skippedPx(root.querySelector('.full-page'))));
   if (shownRun && ((isNewHeadline && !stage) || before.hasTakenOver !== state.hasTakenOver))
     requestAnimationFrame(() => followCaption(root, shownRun));
 }

@@ -9,6 +9,7 @@
 
 import { render } from 'lit/html.js';
 import { atWidth, type Frame, isSamePicture } from '../../scene/frame';
+import { bottom } from '../../scene/geometry';
 import { type Composer, fittingScene, type StageScene, shapesInMotion } from '../../scene/parts/composer';
 import type { Extension, StagePlan } from '../../scene/parts/plan';
 import type { StageSize } from '../../scene/parts/sizes';
@@ -281,6 +282,7 @@ export class StageView {
     this.#scene = scene;
     this.#root.style.setProperty('--em', `${layout.em}`);
     this.#root.style.setProperty('--small-em', `${layout.small}`);
+    this.#root.parentElement?.style.setProperty('--stage-rows-end', `${Math.ceil(bottom(layout.foot))}`);
     if (this.#root.dataset.format !== layout.format) this.#root.dataset.format = layout.format;
     this.#offerCorner(layout.format, scene.plan);
     const lists = scripts.map(({ list }) => list?.(scene));

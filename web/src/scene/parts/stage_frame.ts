@@ -15,8 +15,9 @@ import { bottom, clamp } from '../geometry';
 import { modeOf } from '../mode';
 import { profileOf } from '../profile';
 import { type CardOptions, cardsBelow, cardsBeside } from './card_areas';
-import type { Room, StagePlan } from './plan';
+import type { Card, Room, StagePlan } from './plan';
 import { largestFontSize, MIN_FONT_SIZE, MIN_WIDTH, type RowPlaces, type StageSize, smallFontSize } from './sizes';
+import { captionHighlights } from './subjects';
 
 /** The heights of a picture's parts, in px. Only those of its rows can vary. */
 export interface Body {
@@ -71,14 +72,27 @@ export interface StageHeights {
  * grows by at most `max`, and in a story on the full page by at least `natural`.
  */
 const CARD_GROWTH = { divisor: 1.5, max: 3.6, natural: 3 };
-/** The `height` in em that a laptop's window leaves to the stage. From this many `rows` on, they may exceed it. */
-const LAPTOP = { height: 32, rows: 5 };
+/** From this many rows on, they may exceed a laptop's window. */
+const MANY_ROWS = 5;
+/** What a phone's window leaves to the stage of a story. */
+const PHONE_HEIGHT_PX = 455;
 /** In em, so that a figure with its slider and caption stays within 400 px at the usual font size. */
 const FIGURE_MAX_HEIGHT = { wide: 19, medium: 20.6, narrow: 20.6 };
 
 /** Where the reader acts, it matters most that the rows are seen together with the controls below them. */
 export const isHandsOn = ({ frame }: StagePlan): boolean =>
   modeOf(frame).isHandsOn || frame.lesson === 'challenge' || frame.picture === 'tape';
+
+/**
+ * Whether a story's own caption is about a client. What it says of the controller shows in the rows, and a narration
+ * changes too often to move the rows for it.
+ */
+function isAboutClient(plan: StagePlan): boolean {
+  const { frame, cards } = plan;
+  const isSubject = ({ kind, nodes, isHighlighted }: Card) =>
+    kind !== 'controller' && (isHighlighted || nodes.some((node) => captionHighlights(frame, node)));
+  return frame.caption?.id !== undefined && !isHandsOn(plan) && profileOf(frame).fillsHeight && cards.some(isSubject);
+}
 
 /** All that follows from the stage's width and font size. */
 function frameAt<Parts extends Body>(
@@ -113,10 +127,17 @@ function frameAt<Parts extends Body>(
 
 type FrameAtWidth = ReturnType<typeof frameAt>;
 
-/** Spare height goes to the rows until they are comfortable, then to the cards below, and then to the rows again. */
-function rowsIn({ room, cards, parts: { row, rowCount }, top, withoutRows }: FrameAtWidth, height: number) {
+/**
+ * Spare height goes to the rows until they are comfortable, then to the cards below, and then to the rows again. With
+ * `cardsFirst`, it goes to the cards at once.
+ */
+function rowsIn(frame: FrameAtWidth, height: number, cardsFirst = false) {
+  const { room, cards, parts, top, withoutRows } = frame;
+  const { row, rowCount } = parts;
   const free = height - withoutRows;
-  const forEachLine = (free - rowCount * row.comfortable) / Math.max(1, cards.lineCount) / CARD_GROWTH.divisor;
+  const spareBeyond = (rowHeight: number) => (free - rowCount * rowHeight) / Math.max(1, cards.lineCount);
+  const first = cardsFirst ? Math.min(spareBeyond(row.least), CARD_GROWTH.natural * room.em) : 0;
+  const forEachLine = Math.max(first, spareBeyond(row.comfortable) / CARD_GROWTH.divisor);
   const growth = clamp(forEachLine, 0, CARD_GROWTH.max * room.em);
   const spare = cards.lineCount * growth;
   return { top, height: Math.min((free - spare) / rowCount, row.most), count: rowCount, growth, spare };
@@ -154,13 +175,15 @@ export function frameHeights(
   const row = growth > 0 ? parts.row.comfortable + growth / parts.rowCount : parts.row.natural;
   const large = inHeight(Number.POSITIVE_INFINITY);
   const preferred = Math.max(minimum, large.heightWith(large.parts.row.preferred));
-  // Nobody scrolls to a broker of which nothing shows.
-  const laptop = LAPTOP.height * MIN_FONT_SIZE;
-  const tightens = room.format === 'wide' && parts.rowCount >= LAPTOP.rows && minimum <= laptop;
   const natural = heightWith(row, cards.beside.natural);
+  // Nobody scrolls to something of which nothing shows: the last of many brokers, or a client below the rows that
+  // the caption is about. Such a stage asks for no more than the window has, if it can be that short.
+  const isWide = room.format === 'wide';
+  const mayHideSubject = isWide ? parts.rowCount >= MANY_ROWS : cards.lineCount > 0 && isAboutClient(plan);
+  const inWindow = Math.max(minimum, isWide ? heightWith(0, cards.beside.natural) : PHONE_HEIGHT_PX);
   return {
     minimum,
-    natural: tightens ? Math.min(natural, Math.max(laptop, heightWith(0, cards.beside.natural))) : natural,
+    natural: mayHideSubject ? Math.min(natural, inWindow) : natural,
     preferred,
     rows: rowsIn(large, preferred),
     format: room.format,
@@ -185,7 +208,8 @@ export function frameLayout<Parts extends Body>(size: StageSize, plan: StagePlan
   const { format } = room;
   const { row, rowCount } = parts;
   const height = Math.max(size.height, heightWith(row.least));
-  const { top, height: rowHeight, growth } = heldRowsIn(frame, height, size.rows) ?? rowsIn(frame, height);
+  const cardsFirst = height < heightWith(row.preferred) && isAboutClient(plan);
+  const { top, height: rowHeight, growth } = heldRowsIn(frame, height, size.rows) ?? rowsIn(frame, height, cardsFirst);
 
   const across = { x: cards.left, width: room.width };
   const heading = { ...across, y: top - parts.street - parts.heading, height: parts.heading };

@@ -1,0 +1,94 @@
+// @ts-check
+// What a caption names is in the window, and nothing covers it.
+
+import assert from 'node:assert/strict';
+import { playFor, untilLaidOut } from '../browser/clock.mjs';
+import { control, laptop, openTool, phone } from '../browser/controls.mjs';
+import { openPage, waitForEngine } from '../browser/site.mjs';
+import { site, test } from '../browser/test.mjs';
+
+/** @import { Page } from 'playwright-core' */
+
+/** @param {object} screen @param {import('../browser/fonts.mjs').Font} font */
+async function open(screen, font, query = '') {
+  const { page } = await openPage(site, { ...screen, font });
+  await page.goto(site.siteAddress + query);
+  await waitForEngine(page);
+  return page;
+}
+
+/**
+ * Asserts that the parts lie between the headline, and the dock below the stage or the time bar.
+ * @param {Page} page @param {string} selector
+ */
+async function assertInView(page, selector) {
+  await page.locator(selector).first().waitFor();
+  await untilLaidOut(page);
+  const hidden = await page.locator(selector).evaluateAll((parts) => {
+    const root = /** @type {ShadowRoot} */ (parts[0]?.getRootNode());
+    const boxOf = (/** @type {string} */ selector) => root.querySelector(selector)?.getBoundingClientRect();
+    const dock = boxOf('.side');
+    const top = Math.max(0, boxOf('#headline')?.bottom ?? 0);
+    const bottom = Math.min(innerHeight, boxOf('.time-bar')?.top ?? 0, dock?.left === 0 ? dock.top : innerHeight);
+    const boxes = parts.map((part) => part.getBoundingClientRect());
+    return boxes
+      .filter((box) => box.top < top - 1 || box.bottom > bottom + 1)
+      .map((box) => [box.top, box.bottom, bottom]);
+  });
+  assert.deepEqual(hidden, [], selector);
+}
+
+for (const font of /** @type {const} */ (['DejaVu', 'Noto'])) {
+  test(`${font}: a phone shows all three brokers above the dock`, async () => {
+    const page = await open(phone, font);
+    for (const [tab = '', content = ''] of [
+      ['Internals', '.internals-lists'],
+      ['Console', '.console textarea'],
+    ]) {
+      await openTool(page, tab);
+      await page.locator(content).waitFor();
+      await assertInView(page, '.board [data-broker]');
+    }
+    const prompt = await page.locator('.console textarea').boundingBox();
+    assert.ok(prompt && prompt.y + prompt.height <= phone.viewport.height, JSON.stringify(prompt));
+  });
+
+  test(`${font}: a phone shows the client that a story's caption names`, async () => {
+    for (const [story, at, client] of [
+      ['a_consumer_reads_from_the_follower_in_its_rack', 'copied', 'in-rack-c'],
+      ['a_consumer_reads_from_the_follower_in_its_rack', 'leader-first', 'anywhere'],
+      ['response_lost_record_kept', 'failed', 'once'],
+    ]) {
+      const page = await open(phone, font, `?story=${story}&at=${at}`);
+      await assertInView(page, `.st-title:text-is("${client}"), .board [data-broker]`);
+      assert.equal(await page.locator(`.st-title:text-is("${client}")`).count(), 1);
+      await page.close();
+    }
+  });
+
+  test(`${font}: a phone shows Send together with three racks`, async () => {
+    const page = await open(phone, font);
+    await control(page, '3 racks').tap();
+    await page.locator('.st-tape').first().waitFor();
+    await assertInView(page, '.st-send, .st-tally, .board [data-broker]');
+  });
+
+  test(`${font}: a laptop shows the tally beside the ledger, and below five brokers`, async () => {
+    const page = await open(laptop, font);
+    await openTool(page, 'Ledger');
+    for (let presses = 0; presses < 6; presses++) {
+      await page.locator('.caption .onward').click();
+      await playFor(page, 14_000);
+      await assertInView(page, '.st-send, .st-legend-entry');
+    }
+    await page.close();
+    const copies = await open(laptop, font, '?story=more_copies_survive_more_and_cost_more&at=two-down');
+    await assertInView(copies, '.st-legend-entry, .board [data-broker]');
+  });
+}
+
+test('the Spanish subtitle has one line on a phone', async () => {
+  const page = await open(phone, 'DejaVu', '?lang=es');
+  const box = await page.getByRole('link', { name: /de Kafka, simuladas/ }).boundingBox();
+  assert.ok(box && box.height < 20, JSON.stringify(box));
+});
