@@ -4,7 +4,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { clusterIndexOf } from '../../src/model/playback/free_play';
-import { type Branch, isSameStory, lessonOf } from '../../src/model/run/branch';
+import { type Branch, isSameStory } from '../../src/model/run/branch';
 import type { Intent, Send } from '../../src/model/store/intent';
 import type { State } from '../../src/model/store/state';
 import { CLUSTERS } from '../../src/panel/cluster_switch';
@@ -13,7 +13,7 @@ import { icon } from '../../src/panel/icon';
 import { inspectLabels } from '../../src/text/labels/inspect';
 import { pageLabels } from '../../src/text/labels/page';
 import { storyTitle } from '../../src/text/page';
-import { runName } from './lane_texts';
+import { lessonOf, runName } from './lane_texts';
 
 const SHORTCUTS = { compare: null, undo: 'Control+Z', redo: 'Control+Shift+Z' };
 

@@ -2,7 +2,7 @@
 // ISR, and a mark one event on a lane. Times are in µs.
 
 import { isFreePlayText } from '../../src/model/playback/free_play';
-import { type Branch, lessonOf } from '../../src/model/run/branch';
+import type { Branch } from '../../src/model/run/branch';
 import { LESSONS } from '../../src/model/run/tour_lessons';
 import type { LaneMark } from '../../src/panel/lane_data';
 import { labelFor } from '../../src/text/label_file';
@@ -76,3 +76,6 @@ export const describe = {
     });
   },
 };
+
+/** The lesson of the tour at which a run was opened. One without prepared steps is known only to the map. */
+export const lessonOf = ({ firstAct, story }: Branch): number | undefined => firstAct?.preparedFor ?? story?.lesson;

@@ -47,9 +47,6 @@ export interface ForkPoint extends Place {
   from: number;
 }
 
-/** The lesson of the tour at which a run was opened. One without prepared steps is known only to the map. */
-export const lessonOf = ({ firstAct, story }: Branch): number | undefined => firstAct?.preparedFor ?? story?.lesson;
-
 /** A shipped story is identified by its name. Any other story has no name, and is identified by its metadata object. */
 export function isSameStory(a: StoryMetadata | null, b: StoryMetadata | null): boolean {
   return a === b || (a?.name != null && a.name === b?.name);

@@ -28,7 +28,7 @@ import type { PlayedAct, Run } from './run';
 const MAX_RUNS_IN_MEMORY = 3;
 const MAX_TITLE_LENGTH = 80;
 
-type BranchRecord = BranchFields & { story: StoryMetadata | null; forkPoint: ForkPoint | null; run: AnyRun };
+export type BranchRecord = BranchFields & { story: StoryMetadata | null; forkPoint: ForkPoint | null; run: AnyRun };
 
 type BranchState = Pick<
   State,
@@ -260,22 +260,10 @@ export class Branches {
     return { heads: heads.map(withoutPicture), texts, all, current: this.#current.id, undone: this.#redoStack };
   }
 
-  /** Replaces all branches. `currentRun` is computed already; the others are computed when they are visited. */
-  restore({ heads, texts, all, current, undone }: SavedBranches, currentRun: Run): Destination {
+  /** Replaces all branches with those of saved work. */
+  restore(all: BranchRecord[], { current, undone }: SavedBranches): Destination {
     this.free();
-    const { engine } = currentRun;
-    // The page may be in another language now, so shipped stories get their titles anew.
-    const listingOf = (story: StoryMetadata) => engine.stories().find(({ name }) => name === story.name);
-    const stories = heads.map((head) => head && { ...head, ...listingOf(head) });
-    this.#all = all.map(({ head, text, byHand, played, joinedActs = [], parted: forkPoint, ...fields }) => ({
-      ...fields,
-      forkPoint,
-      story: stories[head] ?? null,
-      run:
-        fields.id === current
-          ? currentRun
-          : this.runFromSaved(engine, texts[text] ?? '', { byHand, played, joinedActs }),
-    }));
+    this.#all = all;
     this.#lastId = Math.max(...all.map(({ id }) => id));
     this.#redoStack = undone;
     this.#unvisited = new Set(all.map(({ id }) => id));

@@ -1,18 +1,15 @@
-// After an act of the user, the engine narrates what the act has led to, and suggests what to try next. The narration
-// is the caption. A story without captions is narrated in the same way.
+// After an act of the user, the engine narrates what the act has led to. The narration is the caption. A story without
+// captions is narrated in the same way.
 
-import type { HeadlineRecord, NarratedCaption, Narration, Sentence, Suggestion } from '../../../types/explain';
+import type { HeadlineRecord, NarratedCaption, Narration, Sentence } from '../../../types/explain';
 import type { ActView } from '../../../types/view';
-import { firstIndexWhere, lastWhere } from '../../engine/sorted';
+import { firstIndexWhere } from '../../engine/sorted';
 import type { Timeline } from '../../engine/timeline';
 import type { Words } from '../../text/words';
-import { isSendingSteadily, lookAheadMicros } from '../playback/free_play';
-import { countUpTo, groupMoments, MIN_STOP_WEIGHT, userActSinceCaption } from '../playback/grouping';
+import { isSendingSteadily } from '../playback/free_play';
+import { countUpTo, userActSinceCaption } from '../playback/grouping';
 import type { Pace } from '../playback/pacing';
-import { offeredWaitEnd } from '../playback/waits';
 import type { ShownCaption, ShownRun } from '../store/state';
-import type { AnyRun } from './reel_run';
-import type { Run } from './run';
 
 /** The act whose narration is the caption at a position, if any. */
 export function narratedAct(timeline: Timeline, position: number): ActView | null {
@@ -86,67 +83,4 @@ function chipOf(words: Words, headline: Sentence[], { name, state }: HeadlineRec
   const [before = '', own] = parts;
   if (own !== name || parts.join('') !== joined(words, headline)) return undefined;
   return { start: before.length, end: before.length + name.length, state };
-}
-
-/**
- * Suggestions are costly, as the engine tries each on a copy of the run. So one is cached until another moment has
- * passed. A timeline is replaced whenever the run grows, but its acts stay the same objects until they are undone.
- */
-const cache = new WeakMap<
-  object,
-  { momentCount: number; second: number; isSettling: boolean; suggestion: Suggestion | null }
->();
-
-/** The brokers learn of the controller's decision within this time, which may change what is worth trying. */
-const SETTLING_MICROS = 20_000;
-
-/** The last answer of `hasMomentPastEnd` for each timeline. */
-const momentsPastEnd = new WeakMap<Timeline, boolean>();
-
-/** Looks ahead on a copy. A run that was opened from a link, or cut short by undo, ends at the place on screen. */
-function hasMomentPastEnd(run: Run, { timeline, board }: Pick<ShownRun, 'timeline' | 'board'>): boolean {
-  if (!momentsPastEnd.has(timeline)) {
-    const fork = run.fork();
-    fork.extendBy(lookAheadMicros(board));
-    const last = groupMoments(fork.timeline, fork.timeline.end).findLast(({ weight }) => weight >= MIN_STOP_WEIGHT);
-    momentsPastEnd.set(timeline, last !== undefined && last.place.position > timeline.end.position);
-    fork.free();
-  }
-  return momentsPastEnd.get(timeline) ?? true;
-}
-
-/**
- * What to try next in free play. An `urgent` suggestion is offered at once, any other only when nothing more is about
- * to happen. Steady sending never comes to rest, so there the engine is asked each second until it has one.
- */
-export function suggestionAt(
-  run: AnyRun,
-  shownRun: Omit<ShownRun, 'suggestion' | 'isTourOver'>,
-  isPlaying: boolean,
-  isReady: (position: number) => boolean,
-): Suggestion | null {
-  const { isFreePlay, narration, nextAction, timeline, position, time, board, groups } = shownRun;
-  if (!isFreePlay) return narration?.urgent ?? null;
-  if (run.session === null) return narration === null ? (run.reel.suggestion ?? null) : narration.urgent;
-  const isSteady = isSendingSteadily(board);
-  const lastMoment = lastWhere(groups, ({ place }) => place.position <= position)?.place;
-  const isSettling = lastMoment !== undefined && time - lastMoment.time < SETTLING_MICROS;
-  const hasMomentAhead = nextAction === 'step' || (isPlaying && isSettling);
-  const isFutureUncomputed = timeline.end.time <= time;
-  // Playback is about to compute the future itself.
-  const mayMoreHappen = () => hasMomentAhead || (isFutureUncomputed && (isPlaying || hasMomentPastEnd(run, shownRun)));
-  // Only retries lie between here and a failure that playback won't go to by itself.
-  const isAtRest = () => offeredWaitEnd(shownRun) !== null || !mayMoreHappen();
-  if (narration !== null && (narration.urgent || !(isSteady || isAtRest()))) return narration.urgent;
-  const key = narratedAct(timeline, position) ?? run;
-  const momentCount = narration === null ? 0 : countUpTo(timeline.moments, position);
-  const second = Math.floor(time / 1_000_000);
-  const cached = cache.get(key);
-  const isDue =
-    cached?.isSettling !== isSettling || (isSteady && cached.suggestion === null && cached.second !== second);
-  if (cached?.momentCount !== momentCount || isDue) {
-    if (!isReady(position)) return null;
-    cache.set(key, { momentCount, second, isSettling, suggestion: run.session.suggestion(position) });
-  }
-  return cache.get(key)?.suggestion ?? null;
 }

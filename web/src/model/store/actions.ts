@@ -20,6 +20,7 @@ import type { AnyRun } from '../run/reel_run';
 import type { PlayedAct, RunSource } from '../run/run';
 import { type OpenResult, prepareRun, type SliceRunner } from '../run/slices';
 import { upgradedWork } from '../saved/earlier_work';
+import { restoredBranches } from '../saved/restored_branches';
 import type { SavedBranch, SavedWork } from '../saved/saved_work';
 import { type Acks, type Draft, produceRequest, singleRecordDraft } from '../subjects/draft';
 import { partitionId, partitionNumbersOf } from '../subjects/partition_name';
@@ -292,7 +293,7 @@ export class Actions extends ActPlayer {
       if ('error' in opened) return onDone(false);
       if (opened.run.failedLine === null) opened.run.extendToPosition(current.played);
       opened.run.joinActsAs(current);
-      const destination = this.branches.restore(branches, opened.run);
+      const destination = this.branches.restore(restoredBranches(branches, opened.run), branches);
       this.presenter.set({ ...hostLists(host), ...view });
       this.#showDestination(destination);
       onDone(true);

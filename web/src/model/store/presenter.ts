@@ -19,24 +19,17 @@ import { isSameCaption } from '../playback/reading_time';
 import { wallMsAt } from '../playback/schedule';
 import { offeredWaitEnd } from '../playback/waits';
 import { laneRowsOf, lanesOf } from '../run/lanes';
-import {
-  captionOf,
-  captionToShow,
-  mayKeepNarration,
-  type NarratedFrame,
-  narratedAct,
-  suggestionAt,
-} from '../run/narration';
+import { captionOf, captionToShow, mayKeepNarration, type NarratedFrame, narratedAct } from '../run/narration';
 import { eventsNeeded } from '../run/recent_events';
 import { type AnyRun, isInEngine } from '../run/reel_run';
 import type { Run } from '../run/run';
 import { isPastShortTour } from '../run/tour_end';
-import { withEarlierRun } from '../run/tour_recap';
 import { calloutOfStory, isSameCallout } from '../subjects/callout';
 import { acksInUse, fitDraft } from '../subjects/draft';
 import { partitionInView } from '../subjects/partition_in_view';
 import { initialState, type ShownMenu, type ShownRun, type State } from './state';
 
+type UnsuggestedRun = Omit<ShownRun, 'suggestion' | 'isTourOver'>;
 type DrawnLanes = Pick<ShownRun, 'laneRows' | 'lanes'>;
 
 export class Presenter {
@@ -71,9 +64,9 @@ export class Presenter {
    */
   viewport: Viewport = { ...emptyViewport, records: 16, paginationThreshold: 40, maxFields: 8 };
   isClosed = false;
-  /** Whether the suggestion at a position can be read without delaying the frame. The store sets this. */
-  isSuggestionReady = (_position: number) => true;
-  /** Reads the content of the open menu. The parts that need a session set this. */
+  /** These three need a session, and so the parts that load with the engine set them. */
+  readSuggestion = (_run: Run, _shownRun: UnsuggestedRun): Suggestion | null => null;
+  withEarlierRun = (narration: Narration | null): Narration | null => narration;
   readMenu = (_state: State, _run: Run, _position: number): ShownMenu | null => null;
 
   constructor(
@@ -180,7 +173,7 @@ export class Presenter {
     const isGliding = previous !== null && this.state.playing === 'forwards' && isLive(previous);
     const subject = (narration && captionToShow(narration, this.state.playing !== null).subject) ?? null;
     const readyCallout = narration === null ? calloutOfStory(board, focus) : (subject?.callout ?? null);
-    const shownRun: Omit<ShownRun, 'suggestion' | 'isTourOver'> = {
+    const shownRun: UnsuggestedRun = {
       ...plan,
       ...lanes,
       end: plan.end.position < position ? { position, time } : plan.end,
@@ -201,11 +194,17 @@ export class Presenter {
     };
     const { playing, skipNotice, isQuiet } = this.state;
     const isWaitingOut = offeredWaitEnd(shownRun) !== null && skipNotice?.waitMicros != null;
-    const suggestion =
-      isWaitingOut || isQuiet ? null : suggestionAt(run, shownRun, playing !== null, this.isSuggestionReady);
+    const suggestion = isWaitingOut || isQuiet ? null : this.#suggestionAt(run, shownRun);
     const isTourOver = suggestion !== null && !this.offers(suggestion);
     this.set({ shownRun: { ...shownRun, suggestion: isTourOver ? null : suggestion, isTourOver } });
     if (playing === 'forwards' && narration !== null) this.#announceNewCaption();
+  }
+
+  #suggestionAt(run: AnyRun, shownRun: UnsuggestedRun): Suggestion | null {
+    const { isFreePlay, narration } = shownRun;
+    if (!isFreePlay) return narration?.urgent ?? null;
+    if (isInEngine(run)) return this.readSuggestion(run, shownRun);
+    return narration === null ? (run.reel.suggestion ?? null) : narration.urgent;
   }
 
   /** The narration for a new frame, which is that of the frame on screen if that will do. */
@@ -217,7 +216,7 @@ export class Presenter {
     this.#isNarrationOutdated = keepsShown;
     if (keepsShown) return shown.narration;
     const { timeline, position } = next;
-    return narratedAct(timeline, position) && withEarlierRun(run.frames.narration(position), this.state.story?.recap);
+    return narratedAct(timeline, position) && this.withEarlierRun(run.frames.narration(position));
   }
 
   /** A narration is put into words only once, and again when playback starts or stops. */

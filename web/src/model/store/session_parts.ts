@@ -6,6 +6,8 @@ import * as pastEnd from '../playback/play_past_end';
 import { AdviceRunner } from '../run/advice';
 import { Run } from '../run/run';
 import { SliceRunner } from '../run/slices';
+import { suggestionAt } from '../run/suggestion';
+import { withEarlierRun } from '../run/tour_recap';
 import { Actions } from './actions';
 import { LessonOpener } from './lesson_opener';
 import { LinkOpener } from './link_opener';
@@ -27,6 +29,9 @@ export class SessionParts {
   constructor(core: StoreCore, withPanicRecovery: (work: () => void, host?: EngineHost) => void) {
     const [presenter] = core;
     presenter.readMenu = readMenu;
+    presenter.withEarlierRun = (narration) => withEarlierRun(narration, presenter.state.story?.recap);
+    presenter.readSuggestion = (run, shownRun) =>
+      suggestionAt(run, shownRun, presenter.state.playing !== null, (position) => this.advice.isReady(position, null));
     this.sliceRunner = new SliceRunner(presenter, withPanicRecovery);
     this.actions = new Actions(core, this.sliceRunner);
     this.links = new LinkOpener(core, this.sliceRunner);

@@ -102,7 +102,6 @@ export class Store {
     this.#branches = new Branches(this.#presenter, this.#player, (...saved) =>
       this.#sessionParts.runFromSaved(...saved),
     );
-    this.#presenter.isSuggestionReady = (position) => this.advice.isReady(position, null);
     this.#stories = new StoryOpener(this.#core, () => sessionScript && this.#sessionParts.sliceRunner);
     this.#stories.isFullPage = this.isFullPage = storage !== noStorage;
     this.#stories.onFailed = this.#editFailedStory;
