@@ -4,14 +4,15 @@
 import assert from 'node:assert/strict';
 import { seriousViolations } from '../browser/accessibility.mjs';
 import { playFor } from '../browser/clock.mjs';
-import { control, laptop, openTool, phone } from '../browser/controls.mjs';
-import { of, openEmbed, openPage, shown } from '../browser/site.mjs';
+import { broker, control, entry, laptop, menu, openTool, phone } from '../browser/controls.mjs';
+import { of, openEmbed, openPage, shown, waitForEngine } from '../browser/site.mjs';
 import { site, test } from '../browser/test.mjs';
+import { isInViewport } from '../browser/visibility.mjs';
 
 /** @import { Locator, Page } from 'playwright-core' */
 
 const STORY = 'acks_1_record_is_lost_when_its_leader_dies';
-const OUTCOMES = ['Record m1 was lost, even though the send succeeded.', 'No records were lost or duplicated.'];
+const OUTCOMES = ['1 acknowledged record was lost.', 'The slowest write waited 9.2 s.'];
 
 /** @param {Page | Locator} within */
 const clock = async (within) => (await within.locator('.what-if .clock').textContent()) ?? '';
@@ -43,6 +44,9 @@ test('a change is chosen from the menu; its link and embeds show the same compar
     Promise.all(
       [0, 1].map((side) => page.locator('.what-if-stage').nth(side).locator('[data-broker="2"] .st-record').count()),
     );
+  // It opens after the election, when one run has lost the record and the other still waits for it.
+  assert.deepEqual(await leaderLogs(), [1, 1]);
+  await page.getByLabel('Position in both runs').press('End');
   assert.deepEqual(await leaderLogs(), [2, 3]);
   assert.equal(await seriousViolations(page), '');
 
@@ -99,3 +103,39 @@ test('a change is chosen from the menu; its link and embeds show the same compar
   assert.deepEqual(embed.problems, []);
   await embed.page.close();
 });
+
+for (const [name, device] of Object.entries({ laptop, phone }))
+  test(`on a ${name}, the everyday incident needs only presets, and its comparison one press`, async () => {
+    const { page, problems } = await openPage(site, { ...device, font: 'Inter' });
+    await page.goto(site.address);
+    await waitForEngine(page);
+    await page.getByRole('switch', { name: 'Keep sending' }).click();
+    await playFor(page, 2000);
+    await broker(page, 3).click();
+    await entry(page, /^Slow its disk/).click();
+    await menu(page)
+      .getByText(/falls out of the ISR/)
+      .waitFor();
+    await control(menu(page), '60s').click();
+    await menu(page).getByRole('textbox').press('Enter');
+    await playFor(page, 50_000);
+    await broker(page, 2).click();
+    await entry(page, /^Stop/).click();
+    const stageTop = async () => (await page.locator('.board').boundingBox())?.y;
+    const top = await stageTop();
+    const [wait, question] = [control(page, 'Wait for the timeout'), control(page, 'What if min.insync.replicas=1?')];
+    await playFor(page, 12_000);
+    assert.deepEqual([await isInViewport(wait), await isInViewport(question), await stageTop()], [true, true, top]);
+    await question.click();
+    assert.match(
+      await page.locator('.what-if h2').innerText(),
+      /^With min.insync.replicas=2, writes were blocked for longer. With 1, records were on only one broker.$/,
+    );
+    await page
+      .locator('.what-if-side')
+      .first()
+      .getByRole('img', { name: /[1-9]\d+ waiting, 0 at risk/ })
+      .waitFor();
+    assert.deepEqual(problems, []);
+    await page.close();
+  });

@@ -89,7 +89,7 @@ it('finds a lost record in the ledger, with its cause and the setting that would
 
   await page.openTab('Ledger');
   await page.send({ kind: 'start' });
-  expect([page.text('.ledger-summary'), rowOfM1()]).toEqual([expect.stringContaining('1 record: 1 comm'), undefined]);
+  expect([page.text('.ledger-summary'), rowOfM1()]).toEqual([expect.stringContaining('1 record: 1 safe'), undefined]);
   await page.send({ kind: 'end' });
   expect(rowOfM1()).toBeDefined();
 

@@ -342,7 +342,11 @@ test('after a loss in free play, one press shows the same run with acks=all', as
     await playUntil(page, control(page, name));
     await control(page, name).click();
   }
-  await page.locator('.what-if-outcome').last().getByText('No records were lost or duplicated.').waitFor();
+  await page
+    .locator('.what-if-outcome')
+    .last()
+    .getByText(/Writes were blocked for/)
+    .waitFor();
   await page.locator('.what-if-outcome [data-lost]').first().waitFor();
   await page.close();
   assert.deepEqual(problems, []);
