@@ -215,3 +215,6 @@ ledger-count-failed = { $stored ->
 }
 # en: a888aaaf
 ledger-count-open = { $count } en transacciones abiertas
+# en: 37e9fe74
+loss-handed-over = El broker { $broker } cedió el liderazgo al broker { $leader }, en la época { $epoch }. Siguió aceptando
+    escrituras hasta aplicar ese cambio, pero el broker { $leader } dejó de replicar sin tener el registro.

@@ -211,13 +211,14 @@ problem-leaders = { COUNT($brokers) ->
     [1] el líder
    *[other] los líderes
 }
-# en: d03a75f2
+# en: 1b3d863f
 problem-leaders-replaced = { problem-leaders } de antes, { broker-list }, { problem-was } { $state ->
     [crashed] fuera de servicio por una caída
     [power-lost] sin luz
     [down] fuera de servicio
     [paused] en pausa
     [cut-off] sin conexión
+    [handover] sin el liderazgo al cederlo
    *[other] sin el liderazgo
 }, y ningún líder nuevo { problem-them } recibió
 # en: 7c4fce94
@@ -623,3 +624,6 @@ problem-catching-up = el broker { $broker } { $is_behind ->
     [true] se está poniendo al día
    *[false] aún no ha vuelto al ISR
 }
+# en: 23af7543
+problem-handed-over = el broker { $broker } { problem-them } aceptó mientras cedía el liderazgo al broker { $leader }, que
+    nunca { problem-them } replicó

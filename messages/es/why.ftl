@@ -105,6 +105,7 @@ why-lost-by-power-loss = El broker { $broker } se quedó sin luz { $ago ->
     [0] ahora mismo
    *[other] hace { DURATION($ago) }
 }, antes de que el registro llegara al disco. { why-linux-delay }
+# en: 5caa247a
 why-linux-delay = Por defecto, Linux puede dejar un registro en memoria hasta 35 s (vm.dirty_expire_centisecs).
 # en: 34bd7e95
 why-lost-by-disk-loss = El broker { $broker } perdió su disco, y con él este registro, hace { DURATION($ago) }.

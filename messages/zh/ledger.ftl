@@ -195,3 +195,5 @@ ledger-count-failed = { $stored ->
 }
 # en: a888aaaf
 ledger-count-open = { $count } 条在未决事务中
+# en: 37e9fe74
+loss-handed-over = Broker { $broker } 在 epoch { $epoch } 把 Leader 身份交给了 Broker { $leader }。它在应用这一变更之前仍在接受写入，而 Broker { $leader } 还没拿到这条记录就停止了拉取。

@@ -197,13 +197,14 @@ problem-leaders = { COUNT($brokers) ->
     [1] Leader
    *[other] 各 Leader
 }
-# en: d03a75f2
+# en: 1b3d863f
 problem-leaders-replaced = 原来的 { problem-leaders }（{ broker-list }）{ problem-was }{ $state ->
     [crashed] 崩溃
     [power-lost] 断电
     [down] 宕机
     [paused] 暂停
     [cut-off] 断开连接
+    [handover] 完成交接
    *[other] 被替换
 }，新 Leader 从未收到{ problem-them }
 # en: 7c4fce94
@@ -544,3 +545,5 @@ problem-catching-up = Broker { $broker } { $is_behind ->
     [true] 正在追赶
    *[false] 还没有重新加入 ISR
 }
+# en: 23af7543
+problem-handed-over = Broker { $broker } 在向 Broker { $leader } 交接时接受了{ problem-them }，而后者从未拉取到{ problem-them }

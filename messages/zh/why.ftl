@@ -100,6 +100,7 @@ why-lost-by-power-loss = { $ago ->
     [0] 就在刚才
    *[other] { DURATION($ago) } 前
 }，Broker { $broker } 在这条记录落盘之前断电了。{ why-linux-delay }
+# en: 5caa247a
 why-linux-delay = 默认情况下，Linux 最多会让记录在内存中停留 35 秒（vm.dirty_expire_centisecs）。
 # en: 34bd7e95
 why-lost-by-disk-loss = { DURATION($ago) } 前，Broker { $broker } 丢失了磁盘，这条记录也随之丢失。

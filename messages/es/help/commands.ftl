@@ -63,11 +63,11 @@ argument-produce-tombstone = true le da un valor nulo, que borra su clave en un 
 argument-produce-value = el valor del registro; por defecto: el texto de la clave
 # en: 821c0e87
 argument-produce-partition = la partición en la que escribir; por defecto: la elige el particionador
-# en: ca67b948
-argument-producer-copy-of = un productor cuyos fallos de enlace y pausas comparte este
-# en: 4e492ff0
+# en: c0ba5f42
+argument-producer-copy-of = un productor cuyo proceso y cuyos fallos de enlace comparte este
+# en: 66ac926b
 argument-produce-acks = si difiere del ajuste del productor, envía los registros una copia suya, con un nombre como
-    shop-acks-1, que comparte sus fallos de enlace y sus pausas
+    shop-acks-1, que comparte su proceso y sus fallos de enlace
 # en: 42f801f0
 argument-produce-enable-idempotence = si el productor que inicie esta línea es idempotente
 # en: 2304d367

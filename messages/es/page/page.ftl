@@ -270,10 +270,12 @@ recoveries =
     .start-again = Empezar de nuevo
     .play-anyway = Reproducir igualmente
 
+# en: e7385891
 failedLine =
     .title = Esta ejecución se detiene en la línea { $number }, que ya no se cumple.
     .text = Línea { $number }, «{ $text }»: { $reason }. El texto de la historia conserva esa línea y el resto como
         comentarios.
+# en: 52eb9d84
 changedLine =
     .title = El resultado de esta historia ha cambiado.
     .text = La línea { $number }, «{ $text }», ya no se cumple.

@@ -61,10 +61,10 @@ argument-produce-tombstone = true 表示值为 null，在压实的主题中会�
 argument-produce-value = 记录的值；默认：键的文本
 # en: 821c0e87
 argument-produce-partition = 要写入的分区；默认：由分区器选择
-# en: ca67b948
-argument-producer-copy-of = 与之共用链路故障和暂停的生产者
-# en: 4e492ff0
-argument-produce-acks = 若与生产者的设置不同，则由复制出的生产者（名称形如 shop-acks-1）发送记录，两者共用链路故障和暂停
+# en: c0ba5f42
+argument-producer-copy-of = 与之共用进程和链路故障的生产者
+# en: 66ac926b
+argument-produce-acks = 若与生产者的设置不同，则由复制出的生产者（名称形如 shop-acks-1）发送记录，两者共用进程和链路故障
 # en: 42f801f0
 argument-produce-enable-idempotence = 这一行启动的生产者是否幂等
 # en: 2304d367

@@ -261,9 +261,11 @@ recoveries =
     .start-again = 重新开始
     .play-anyway = 仍然播放
 
+# en: e7385891
 failedLine =
     .title = 这次运行停在第 { $number } 行，该行已不再成立。
     .text = 第 { $number } 行“{ $text }”：{ $reason }。故事文本以注释形式保留了该行及其后的内容。
+# en: 52eb9d84
 changedLine =
     .title = 这个故事的结果已经改变。
     .text = 第 { $number } 行“{ $text }”已不再成立。
