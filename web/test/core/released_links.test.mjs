@@ -37,7 +37,8 @@ async function changesOf({ name, position, time, link, results }) {
   const { at } = opened.content;
   /** @type {Record<string, string>} */
   const changes = {};
-  if (shownRun.time !== time) changes.time = `${shownRun.time} µs instead of ${time}`;
+  // Playback can stop between two microseconds, and a link holds whole ones.
+  if (shownRun.time !== Math.floor(time)) changes.time = `${shownRun.time} µs instead of ${time}`;
   if (shownRun.position !== position) changes.position = `${shownRun.position} instead of ${position}`;
   if (!isDeepStrictEqual(resultsNow, results))
     changes.results = `${JSON.stringify(resultsNow)} instead of ${JSON.stringify(results)}`;
