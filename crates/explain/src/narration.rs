@@ -2,8 +2,8 @@
 //!
 //! Everything comes from the state at the current position (the number of steps so far) and the steps since the act,
 //! or from a trial on a clone, so the narration is true at any position. Each submodule returns `Fact`s about its
-//! subject, `facts` collects them, and `compose` makes the caption. `playing` makes a shorter one for playback, and
-//! `changes` lists everything that happened.
+//! subject, `facts` collects them, and `compose` makes the caption, or a shorter one for playback. `changes` lists
+//! everything that happened.
 
 #[macro_use]
 pub mod claim;
@@ -26,7 +26,6 @@ mod narrated_acts;
 mod outage;
 mod pace;
 mod placement;
-mod playing;
 mod rack;
 mod raft;
 mod record;
@@ -52,7 +51,7 @@ use view::timeline::subjects::Subjects;
 
 use self::claim::{Claim, Loss, StaleLeader};
 pub use self::compose::Caption;
-use self::compose::{Focus, Forecast, compose};
+use self::compose::{Brief, Focus, Forecast, compose};
 use self::fact::{Fact, Role};
 pub use self::fast_forward::{TourProgress, play_towards_step};
 pub use self::headline_subject::{HeadlineRecord, HeadlineSubject};
@@ -147,28 +146,28 @@ fn narration_of(situation: &Situation<'_>, mut news: Vec<Fact>) -> Narration {
     let urgent = suggestion::urgent(situation);
     let is_fresh = situation.is_act_being_read() || urgent.as_ref().is_some_and(|it| it.pauses);
     news.iter_mut().for_each(|it| it.is_fresh = is_fresh);
-    let mut facts = facts(situation, news.clone(), /* is_playing */ false);
+    let outcome = news.iter().find(|fact| fact.role == Role::Outcome);
+    let is_about_record = outcome.is_some_and(|fact| matches!(fact.says.claim, Claim::Record(_)));
     // A first send is slow enough to pause and step through, so only playback passes over its stations.
     let is_healthy = urgent.is_none() && pace::is_healthy_send(situation);
     let is_hurried = is_healthy && pace::is_repeated_send(situation);
-    let is_only_news = !facts.iter().any(Fact::is_required);
-    let mut playing = None;
-    if let Some(station) = facts.iter_mut().find(|it| is_healthy && it.role == Role::Outcome)
-        && let Some(under_way) = pace::under_way(situation, station)
-    {
-        if is_hurried && !pace::precedes_early_acknowledgement(station) {
-            *station = under_way;
-        } else if is_only_news {
-            playing = Some(compose(vec![under_way.because(pace::next_fetch(situation))], Forecast::default()).0);
-        }
-    }
-    let is_routine = playing.is_some();
+    let mut whole_send = outcome.filter(|_| is_healthy).and_then(|station| pace::under_way(situation, station));
+    let spare = whole_send.take_if(|_| is_hurried && !outcome.is_some_and(pace::precedes_early_acknowledgement));
+
+    let (forecast, asides) = (wait::forecast(situation), asides(situation));
+    let caption_for = |brief: Brief<'_>, spare| compose(facts(situation, &news, spare, &asides, &brief), &brief);
+    let (mut caption, Focus { mut subjects, partition, has_trouble }) = caption_for(Brief::Paused(&forecast), spare);
+    whole_send.take_if(|_| has_trouble);
+    let is_routine = whole_send.is_some();
     let is_watched = situation.audience == Audience::Page && wait::is_up_to_user(situation.session, situation.act);
-    if is_watched && !is_routine && situation.just_sent().is_none() {
-        playing = Some(playing::caption(situation, news));
+    let mut playing = None;
+    if let Some(send) = whole_send {
+        let facts = vec![send.because(pace::next_fetch(situation))];
+        playing = Some(compose(facts, &Brief::Paused(&Forecast::default())).0);
+    } else if is_watched && situation.just_sent().is_none() {
+        let playback = wait::playback(situation, &forecast);
+        playing = Some(caption_for(Brief::Playing(&playback), act::confirmation(situation, &[])).0);
     }
-    let is_about_record = facts.iter().any(|it| it.role == Role::Outcome && matches!(it.says.claim, Claim::Record(_)));
-    let (mut caption, Focus { mut subjects, partition }) = compose(facts, wait::forecast(situation));
     playing.take_if(|it| !is_routine && it.of_headline() == caption.of_headline() && it.text == caption.text);
     for caption in playing.iter_mut().chain([&mut caption]) {
         caption.subject = headline_subject::of(situation, caption.of_headline());
@@ -178,7 +177,7 @@ fn narration_of(situation: &Situation<'_>, mut news: Vec<Fact>) -> Narration {
     caption.statements.iter().for_each(|it| add_subjects_of(&it.message, &mut subjects));
     Narration {
         is_loss_ongoing: caption.claims(Loss::BeingLost) || caption.claims(StaleLeader::GoesOnLosing),
-        is_lesson: playing.as_ref().unwrap_or(&caption).statements.iter().any(playing::is_lesson),
+        is_lesson: playing.as_ref().unwrap_or(&caption).statements.iter().any(compose::is_lesson),
         caption,
         while_playing: playing,
         subjects,
@@ -217,14 +216,20 @@ fn news(situation: &Situation<'_>) -> Vec<Fact> {
     facts
 }
 
-/// All that is worth saying: the `news`, and what they leave out. Of two facts with the same role, the more important
-/// comes first.
-fn facts(situation: &Situation<'_>, news: Vec<Fact>, is_playing: bool) -> Vec<Fact> {
-    let mut facts = news;
-    facts.extend(outage::facts(situation, &facts, is_playing));
-    facts.extend([traffic::unprotected(situation), traffic::one_copy(situation)].into_iter().flatten());
-    facts.extend(asides(situation));
-    compose::priority::give_way(&mut facts);
+/// All that a caption could say. `spare` is a fact that a rule may put in the outcome's place.
+fn facts(
+    situation: &Situation<'_>,
+    news: &[Fact],
+    spare: Option<Fact>,
+    asides: &[Fact],
+    brief: &Brief<'_>,
+) -> Vec<Fact> {
+    let outcome = news.iter().find(|fact| brief.takes_for_outcome(fact));
+    let has_harm = news.iter().any(|fact| fact.role == Role::Harm);
+    let mut facts = Vec::from_iter(spare.map(|fact| Fact { role: Role::Unsaid, ..fact }));
+    facts.extend_from_slice(news);
+    facts.extend(outage::facts(situation, outcome, has_harm));
+    facts.extend_from_slice(asides);
     facts.iter_mut().for_each(|fact| safety_rule::omit_switched_off(fact, &situation.cluster().rules));
     facts
 }
@@ -254,7 +259,7 @@ fn outcome(situation: &Situation<'_>, harms: &[Fact]) -> Option<Fact> {
         .or_else(|| act::confirmation(situation, harms))
 }
 
-/// What else has happened, for the text.
+/// The risks of steady sending, and what else has happened.
 fn asides(situation: &Situation<'_>) -> Vec<Fact> {
     let progress = [
         wait::silence(situation),
@@ -263,7 +268,9 @@ fn asides(situation: &Situation<'_>) -> Vec<Fact> {
         record::progress(situation),
         traffic::longest_wait(situation),
     ];
-    let mut all = Vec::from_iter(rack::placement(situation));
+    let mut all = Vec::from_iter(traffic::unprotected(situation));
+    all.extend(traffic::one_copy(situation));
+    all.extend(rack::placement(situation));
     all.extend(isr::slow_followers(situation));
     all.extend(progress.into_iter().flatten().map(Fact::into_progress));
     all.extend(capacity::limits(situation));

@@ -154,6 +154,11 @@ impl Statement {
         Statement { claim: claim.into(), message, partition: None, detail: None }
     }
 
+    /// Whether both have the same words.
+    pub fn repeats(&self, other: &Statement) -> bool {
+        self.message == other.message
+    }
+
     pub(super) fn with(self, detail: impl Into<Option<Detail>>) -> Statement {
         Statement { detail: detail.into(), ..self }
     }

@@ -1,5 +1,6 @@
-//! Makes a caption from facts. `priority` decides which facts give way and which one leads, and `text` the order and the
-//! length of the text.
+//! Makes a caption from facts and a brief, which says who is reading. Nothing else chooses sentences, and nothing edits
+//! the result. The tables of rules in `outages`, `playing` and `priority` decide which facts give way, `priority` also
+//! which one leads, and `text` the order and the length of the text.
 //!
 //! The headline has one fact, which the user's act may precede. The text has, in this order, the headline's reason, the
 //! other troubles (losses, rejections and outages), a running timer, and other facts.
@@ -17,12 +18,20 @@
 //! > follower that can't fetch. After 9 s without a heartbeat (broker.session.timeout.ms), the controller will replace
 //! > broker 5 as leader of orders-2.
 
-pub mod priority;
+mod outages;
+mod playing;
+mod priority;
+mod rules;
 mod text;
 
+use replication::base::sort::sort_by_key;
 use serde::Serialize;
+use view::problem::add_new;
 use view::timeline::subjects::Subjects;
 
+pub(super) use self::outages::explains_missing_leader;
+pub use self::playing::Playback;
+pub(super) use self::playing::is_lesson;
 use self::text::{MAX_SENTENCES, Text};
 use super::HeadlineSubject;
 use super::claim::{Claim, Statement};
@@ -69,10 +78,31 @@ impl Caption {
 pub struct Focus {
     pub subjects: Subjects,
     pub partition: Option<String>,
+    /// The caption tells of a harm or an outage.
+    pub has_trouble: bool,
+}
+
+/// Who is reading a caption.
+#[derive(Debug)]
+pub enum Brief<'a> {
+    Paused(&'a Forecast),
+    Playing(&'a Playback),
+}
+
+impl Brief<'_> {
+    fn playback(&self) -> Option<&Playback> {
+        if let Brief::Playing(playback) = self { Some(playback) } else { None }
+    }
+
+    /// Whether a fact is told as what the act has led to.
+    pub fn takes_for_outcome(&self, fact: &Fact) -> bool {
+        let keeps_act = self.playback().is_some_and(|playback| playback.keeps_act);
+        fact.role == Role::Outcome || keeps_act && fact.role == Role::Aside && fact.is_of_act()
+    }
 }
 
 /// What the end of the text says about a wait.
-#[derive(Default, Debug)]
+#[derive(Clone, Default, Debug)]
 pub struct Forecast {
     /// Which timer will end it, and what will happen then.
     pub timer: Vec<Statement>,
@@ -117,10 +147,27 @@ impl Headline {
     }
 }
 
-/// There must be at least one fact.
-pub fn compose(mut facts: Vec<Fact>, mut forecast: Forecast) -> (Caption, Focus) {
+/// There must be at least one fact. Of two with the same role, the more important comes first.
+pub fn compose(mut facts: Vec<Fact>, brief: &Brief<'_>) -> (Caption, Focus) {
+    let if_playing = |table: &'static [rules::Rule]| if brief.playback().is_some() { table } else { &[] };
+    for table in [if_playing(playing::FIRST_RULES), outages::RULES, priority::RULES] {
+        rules::apply(table, &mut facts, brief);
+    }
+    // Of the facts with one role, a wait comes last, because the tally shows it too.
+    sort_by_key(&mut facts, priority::is_wait);
+    for table in [if_playing(playing::RULES), priority::COVERING, if_playing(playing::LAST_RULES), priority::LAST_RULES]
+    {
+        rules::apply(table, &mut facts, brief);
+    }
+    let mut forecast = match *brief {
+        Brief::Paused(forecast) => forecast.clone(),
+        Brief::Playing(playback) if facts.iter().flat_map(|fact| &fact.why).any(is_lesson) => {
+            playback.forecast_beside_lesson.clone()
+        }
+        Brief::Playing(playback) => playback.forecast.clone(),
+    };
     priority::trim_forecast(&mut forecast, &facts);
-    priority::drop_needless(&mut facts);
+    let has_trouble = facts.iter().any(Fact::is_required);
     facts.iter_mut().for_each(Fact::name_partition_in_sentences);
     let (headline, rest) = priority::choose_headline(facts);
     let text = Text::new(&headline, &rest, &forecast);
@@ -135,7 +182,7 @@ pub fn compose(mut facts: Vec<Fact>, mut forecast: Forecast) -> (Caption, Focus)
         subject: None,
     };
     let partition = stated.iter().find_map(|fact| fact.partition.clone());
-    (caption, Focus { subjects: subjects_of(&stated), partition })
+    (caption, Focus { subjects: subjects_of(&stated), partition, has_trouble })
 }
 
 fn subjects_of(facts: &[&Fact]) -> Subjects {
@@ -146,9 +193,4 @@ fn subjects_of(facts: &[&Fact]) -> Subjects {
         add_new(&mut subjects.topics, &own.topics);
     }
     subjects
-}
-
-fn add_new<T: PartialEq + Clone>(known: &mut Vec<T>, added: &[T]) {
-    let new = Vec::from_iter(added.iter().filter(|item| !known.contains(item)).cloned());
-    known.extend(new);
 }

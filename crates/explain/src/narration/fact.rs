@@ -1,9 +1,11 @@
 //! `Fact`: one thing that is true at a position, with the sentences that tell and explain it.
 
+use replication::base::id::TopicPartition;
 use scenario::language::sign::Sign;
 use view::timeline::subjects::Subjects;
 
 use super::claim::{Claim, Statement, Trait};
+use super::outage::Outage;
 
 /// The most important first. A caption must state every `Harm`, `Outage` and `Secondary`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -22,8 +24,13 @@ pub enum Role {
     Health,
     /// Only for the text.
     Aside,
+    /// True, but not said unless a rule gives it another role.
+    Unsaid,
 }
 
+/// `is_act`, `is_answer` and `is_halfway` describe an outcome. The first two often combine, and `is_halfway` combines
+/// with neither. `is_progress` is only for asides. `gives_way`, `outage` and `paused_partition` are only for outages,
+/// and the last two exclude each other. `is_fresh` and `waits` go with any role.
 #[derive(Clone, Debug)]
 pub struct Fact {
     pub role: Role,
@@ -53,6 +60,10 @@ pub struct Fact {
     pub subjects: Subjects,
     /// It describes a long wait, which the page fast-forwards.
     pub waits: bool,
+    /// The open problem that it states.
+    pub outage: Option<Box<Outage>>,
+    /// It says that this partition's leader is paused.
+    pub paused_partition: Option<TopicPartition>,
 }
 
 /// How to tell a fact if no other is required. People skip the text, so the headline then says what the fact shows.
@@ -93,6 +104,8 @@ impl Fact {
             partition,
             subjects,
             waits,
+            outage: None,
+            paused_partition: None,
         }
     }
 
@@ -123,6 +136,15 @@ impl Fact {
         self.gist.iter_mut().for_each(|gist| gist.why.clear());
     }
 
+    /// Keeps only the reasons and the rule that have a wanted claim.
+    pub fn retain_text(&mut self, is_wanted: impl Fn(Claim) -> bool) {
+        self.rule.take_if(|rule| !is_wanted(rule.claim));
+        self.why.retain(|reason| is_wanted(reason.claim));
+        if let Some(takeaway) = &mut self.takeaway {
+            takeaway.why.retain(|reason| is_wanted(reason.claim));
+        }
+    }
+
     pub fn in_partition(self, name: &str) -> Fact {
         Fact { partition: Some(name.into()), ..self }
     }
@@ -141,6 +163,11 @@ impl Fact {
         self.says.claim.is(wanted)
     }
 
+    /// Whether it confirms the act, or says that it has failed.
+    pub fn is_of_act(&self) -> bool {
+        matches!(self.says.claim, Claim::Act(_))
+    }
+
     /// Whether it is a loss or a halt since the act.
     pub fn is_grave(&self) -> bool {
         self.role == Role::Harm && self.is(Trait::Grave)
@@ -148,7 +175,7 @@ impl Fact {
 
     /// Whether it is required, or is an outcome that stands for a rejection or an outage which has no fact of its own.
     pub fn is_trouble(&self) -> bool {
-        let has_act_failed = matches!(self.says.claim, Claim::Act(_)) && !self.is_act;
+        let has_act_failed = self.is_of_act() && !self.is_act;
         self.is_required() || self.role == Role::Outcome && (has_act_failed || self.is(Trait::Setback))
     }
 

@@ -3,17 +3,12 @@
 use replication::base::rule::Rule::*;
 use replication::base::rule::{Rule as SafetyRule, Rules};
 
-use super::claim::{Claim, Quorum, Rule, Statement, Txn};
+use super::claim::{Claim, Quorum, Rule, Txn};
 use super::fact::Fact;
 
 /// Leaves out the fact's sentences that state a rule which is off.
 pub fn omit_switched_off(fact: &mut Fact, rules: &Rules) {
-    let holds = |statement: &Statement| stated_by(statement.claim).iter().all(|rule| rules.on(*rule));
-    fact.rule.take_if(|it| !holds(it));
-    fact.why.retain(holds);
-    if let Some(takeaway) = &mut fact.takeaway {
-        takeaway.why.retain(holds);
-    }
+    fact.retain_text(|claim| stated_by(claim).iter().all(|rule| rules.on(*rule)));
 }
 
 fn stated_by(claim: Claim) -> &'static [SafetyRule] {

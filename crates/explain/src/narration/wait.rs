@@ -24,7 +24,7 @@ use view::session::SessionView;
 use view::time::Clock;
 
 use super::claim::{Shared, Statement};
-use super::compose::Forecast;
+use super::compose::{Forecast, Playback};
 use super::fact::Fact;
 use super::sent_record::SentRecord;
 use super::situation::{Audience, Situation, narrated_acts};
@@ -97,10 +97,27 @@ pub fn forecast(situation: &Situation<'_>) -> Forecast {
     Forecast { timer: timer.unwrap_or_default(), is_required: is_offered, shortening, is_standstill }
 }
 
-/// Like `forecast`. Where there is little time to read, the timer's sentence leaves out what will happen: beside a
-/// lesson, and in a standstill of steady sending, which is played in 3 s.
-pub fn while_playing(situation: &Situation<'_>, has_lesson: bool) -> Forecast {
-    let whole = forecast(situation);
+/// What the rules for playback need, given the `forecast` of a pause.
+pub fn playback(situation: &Situation<'_>, forecast: &Forecast) -> Playback {
+    let is_passing = situation.awaited.as_ref().is_some_and(|awaited| !is_offered(situation, awaited));
+    let has_outage = situation.problems.open().any(|problem| problem.kind.is_outage());
+    let is_active = |id: &BrokerId| situation.cluster().metadata().is_some_and(|image| image.is_active(*id));
+    Playback {
+        forecast: while_playing(situation, forecast.clone(), /* has_lesson */ false),
+        forecast_beside_lesson: while_playing(situation, forecast.clone(), /* has_lesson */ true),
+        is_steady: situation.steady.is_some(),
+        has_timer: situation.has_timer(),
+        is_passing,
+        keeps_act: has_outage && situation.has_timer() && is_passing,
+        is_act_being_read: situation.is_act_being_read(),
+        awaits_election: situation.awaits_election(),
+        is_starting: !situation.started_brokers().iter().all(is_active),
+    }
+}
+
+/// Where there is little time to read, the timer's sentence leaves out what will happen: beside a lesson, and in a
+/// standstill of steady sending, which is played in 3 s.
+fn while_playing(situation: &Situation<'_>, whole: Forecast, has_lesson: bool) -> Forecast {
     let is_hurried = has_lesson || situation.steady.is_some() && are_all_blocked(situation) && !whole.timer.is_empty();
     let awaited = situation.awaited.as_ref().filter(|it| is_hurried && matches!(it.effect, Effect::Partitions(_)));
     let (timer, length, setting) = match awaited.and_then(|it| it.timer) {
@@ -113,11 +130,6 @@ pub fn while_playing(situation: &Situation<'_>, has_lesson: bool) -> Forecast {
         is_required: whole.is_required || has_lesson,
         ..whole
     }
-}
-
-/// Whether there is a wait that playback will get through without being asked.
-pub fn is_passing(situation: &Situation<'_>) -> bool {
-    situation.awaited.as_ref().is_some_and(|awaited| !is_offered(situation, awaited))
 }
 
 /// A client that has no send to follow, such as a consumer, can wait too, for a broker that has lost power.

@@ -1,9 +1,10 @@
-//! What gives way to what. The modules that find facts don't weigh them against each other: they only give each its
-//! `Role`. This file decides what is left out, what leads the headline, and whether there is room for a timer.
+//! What gives way to what on the page: what is left out, what leads the headline, and whether there is room for a timer.
 
 use replication::base::sort::sort_by_key;
 use view::problem::ProblemKind;
 
+use super::rules::Action::{Become, Change, Remove};
+use super::rules::{Context, Rule};
 use super::{Forecast, Headline, MAX_SENTENCES};
 use crate::narration::claim::{Claim, Record, Traffic, Trait};
 use crate::narration::fact::{Fact, Role, Takeaway};
@@ -11,74 +12,64 @@ use crate::narration::fact::{Fact, Role, Takeaway};
 /// How many facts can have a sentence each: one in the headline, and the others in the text.
 const MAX_FACTS: usize = 1 + MAX_SENTENCES;
 
-/// A `fact` does this if the caption has another fact that it gives way `to`.
-struct Rule {
-    fact: fn(&Fact) -> bool,
-    to: fn(&Fact) -> bool,
-    does: Yield,
-}
-
-enum Yield {
-    Leave,
-    DropReasons,
-    BecomeAside,
-}
-
-/// They are applied in this order.
-const RULES: [Rule; 5] = [
+pub const RULES: &[Rule] = &[
     // The outcome for a transaction, a group or the quorum has a complete text.
     Rule {
-        fact: |it| it.role == Role::Aside && !it.is(Trait::SingleCopy),
-        to: |it| {
-            it.role == Role::Outcome && matches!(it.says.claim, Claim::Txn(_) | Claim::Group(_) | Claim::Quorum(_))
+        when: |fact, context| {
+            let subject = context.outcome().map(|outcome| outcome.says.claim);
+            let is_complete = matches!(subject, Some(Claim::Txn(_) | Claim::Group(_) | Claim::Quorum(_)));
+            is_complete && fact.role == Role::Aside && !fact.is(Trait::SingleCopy)
         },
-        does: Yield::Leave,
+        does: Remove,
     },
     // The user wants to read the answer to their act first.
-    Rule { fact: |it| it.is_progress, to: |it| it.is_answer, does: Yield::Leave },
+    Rule { when: |fact, context| fact.is_progress && context.has(|other| other.is_answer), does: Remove },
     Rule {
-        fact: is_outage,
-        to: |it| it.is_answer || it.says.claim == Record::Refused.into(),
-        does: Yield::DropReasons,
+        when: |fact, context| {
+            is_outage(fact) && context.has(|other| other.is_answer || other.says.claim == Record::Refused.into())
+        },
+        does: Change(|fact, _| fact.drop_reasons()),
     },
     // The cause of a loss or of a halt matters more than the next records' risk.
-    Rule { fact: |it| it.says.claim == Traffic::Unprotected.into(), to: Fact::is_grave, does: Yield::BecomeAside },
-    Rule { fact: |it| it.is(Trait::SingleCopy), to: Fact::is_required, does: Yield::BecomeAside },
+    Rule {
+        when: |fact, context| fact.says.claim == Traffic::Unprotected.into() && context.has(Fact::is_grave),
+        does: Become(Role::Aside),
+    },
+    Rule {
+        when: |fact, context| fact.is(Trait::SingleCopy) && context.has(Fact::is_required),
+        does: Become(Role::Aside),
+    },
+    // A repeated send has one sentence for all its stations.
+    Rule { when: |fact, context| fact.role == Role::Outcome && context.all().any(is_whole_send), does: Remove },
+    Rule { when: |fact, _| is_whole_send(fact), does: Become(Role::Outcome) },
+];
+
+/// A fact that is covered still covers others.
+pub const COVERING: &[Rule] = &[Rule {
+    when: |fact, context| context.all().any(|other| other.covers == Some(fact.says.claim)),
+    does: Become(Role::Unsaid),
+}];
+
+pub const LAST_RULES: &[Rule] = &[
+    Rule { when: |fact, _| fact.role == Role::Unsaid, does: Remove },
+    Rule { when: |fact, context| fact.role == Role::Outcome && is_full(context), does: Remove },
 ];
 
 fn is_outage(fact: &Fact) -> bool {
     matches!((fact.role, fact.says.claim), (Role::Outage | Role::Secondary, Claim::Problem(_) | Claim::Partition(_)))
 }
 
-fn is_wait(fact: &Fact) -> bool {
+pub fn is_wait(fact: &Fact) -> bool {
     fact.says.claim == Claim::Problem(ProblemKind::Stalled)
 }
 
-/// Applies the `RULES`. Of the facts with one role, a wait then comes last, because the tally shows it too.
-pub fn give_way(facts: &mut Vec<Fact>) {
-    for rule in RULES {
-        for index in (0..facts.len()).rev() {
-            let mut others = facts.iter().enumerate().filter(|(other, _)| *other != index);
-            if (rule.fact)(&facts[index]) && others.any(|(_, it)| (rule.to)(it)) {
-                match rule.does {
-                    Yield::Leave => drop(facts.remove(index)),
-                    Yield::DropReasons => facts[index].drop_reasons(),
-                    Yield::BecomeAside => facts[index].role = Role::Aside,
-                }
-            }
-        }
-    }
-    sort_by_key(facts, is_wait);
+fn is_whole_send(fact: &Fact) -> bool {
+    fact.says.claim == Record::UnderWay.into()
 }
 
-/// Drops the facts that another one covers. The outcome goes too if the required facts, not counting a wait, need the
-/// whole caption.
-pub fn drop_needless(facts: &mut Vec<Fact>) {
-    let covered = Vec::from_iter(facts.iter().filter_map(|fact| fact.covers));
-    facts.retain(|fact| !covered.contains(&fact.says.claim));
-    if facts.iter().filter(|fact| fact.is_required() && !is_wait(fact)).count() >= MAX_FACTS {
-        facts.retain(|fact| fact.role != Role::Outcome);
-    }
+/// Whether the required facts, not counting a wait, need the whole caption.
+fn is_full(context: &Context<'_>) -> bool {
+    context.others().filter(|fact| fact.is_required() && !is_wait(fact)).count() >= MAX_FACTS
 }
 
 /// A timer can be named a little later, or not at all if it would push out an answer or the cause of a loss. That the

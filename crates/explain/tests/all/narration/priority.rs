@@ -2,8 +2,7 @@
 
 use explain::Message;
 use explain::narration::claim::{Act, Claim, Loss, Partition, Quorum, Record, Removal, Rule, Statement, Traffic, Wait};
-use explain::narration::compose::priority::give_way;
-use explain::narration::compose::{Forecast, compose};
+use explain::narration::compose::{Brief, Forecast, compose};
 use explain::narration::fact::{Fact, Role};
 use view::problem::ProblemKind::{Offline, Stalled};
 
@@ -46,10 +45,8 @@ fn fact(name: &str) -> Fact {
 fn caption(names: &str) -> String {
     let (timers, others): (Vec<_>, Vec<_>) = names.split(' ').partition(|name| name.ends_with("timer"));
     let timer = Vec::from_iter(timers.iter().map(|_| sentence("timer", Wait::Timer)));
-    let mut facts = Vec::from_iter(others.into_iter().map(fact));
-    give_way(&mut facts);
-    let (caption, _) =
-        compose(facts, Forecast { timer, is_required: timers == ["required-timer"], ..Forecast::default() });
+    let forecast = Forecast { timer, is_required: timers == ["required-timer"], ..Forecast::default() };
+    let (caption, _) = compose(others.into_iter().map(fact).collect(), &Brief::Paused(&forecast));
     [caption.headline, caption.text].map(|all| Vec::from_iter(all.iter().map(|it| &*it.id)).join(" ")).join(" | ")
 }
 
