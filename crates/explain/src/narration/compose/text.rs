@@ -1,5 +1,5 @@
-//! The text below a headline. Sentences are added in the order of their importance, as long as they fit, and are then
-//! put in the order of `Part`. No trouble is left out: those that don't fit share the last sentence.
+//! The text below a headline. The `SLOTS` are filled in the order of their importance, and the sentences are then put in
+//! the order of `Part`. No trouble is left out: those that don't fit share the last sentence.
 
 use replication::base::sort::sort_by_key;
 
@@ -19,6 +19,7 @@ enum Part {
     /// The sentence that states a harm, if a lesson has taken its place in the headline.
     Harm,
     Reason,
+    Rule,
     /// A fact by its index, and whether this is its reason, which follows it.
     Trouble(usize, bool),
     /// A trouble that is only a clause of the last sentence.
@@ -27,110 +28,191 @@ enum Part {
     Other,
 }
 
+type Sentences<'a> = Vec<(Part, &'a Statement)>;
+
+/// Its `sentences` are added for as long as the text is shorter than its `room`.
+struct Slot {
+    sentences: for<'a> fn(&Text<'a>) -> Sentences<'a>,
+    room: Room,
+}
+
+enum Room {
+    Usual,
+    /// `MAX_SENTENCES`, without the places that later slots need.
+    AllBut(fn(&Text<'_>) -> usize),
+    /// Like `AllBut`, but what doesn't fit is listed in one sentence.
+    ListedAllBut(fn(&Text<'_>) -> usize),
+}
+
+const ALL: Room = Room::AllBut(|_| 0);
+
+const SLOTS: &[Slot] = &[
+    Slot { sentences: |text| tagged(Part::Harm, text.hidden_harm), room: ALL },
+    Slot {
+        sentences: |text| text.other_troubles(),
+        room: Room::ListedAllBut(|text| text.places_for_loss().max(usize::from(text.is_below_act()))),
+    },
+    Slot { sentences: |text| text.reason_of_displaced_harm(), room: ALL },
+    Slot {
+        sentences: |text| tagged(Part::Timer, &text.forecast.timer),
+        room: Room::AllBut(|text| text.places_for_loss().max(usize::from(text.keeps_first_reason()))),
+    },
+    // A loss's cause gives way to the producer's not knowing of it, and to why a producer is stranded for minutes.
+    Slot {
+        sentences: |text| tagged(Part::Reason, text.first_reason),
+        room: Room::AllBut(|text| match text.places_for_loss() {
+            0 => 0,
+            _ => 1 + text.stranded().len().min(1),
+        }),
+    },
+    Slot { sentences: |text| tagged(Part::Reason, text.unreported), room: ALL },
+    // A producer that can't find the new leader has no timer, so what it is waiting for takes that place.
+    Slot { sentences: |text| if text.has(Part::Timer) { Vec::new() } else { text.stranded() }, room: ALL },
+    Slot { sentences: |text| tagged(Part::Reason, text.rule_of_answer()), room: Room::Usual },
+    // An outcome that has missed the headline says more than a further reason, except a lesson's.
+    Slot {
+        sentences: |text| if text.headline.takeaway.is_some() { text.further_reasons() } else { Vec::new() },
+        room: Room::Usual,
+    },
+    Slot { sentences: |text| text.others(|fact| fact.role == Role::Outcome), room: Room::Usual },
+    Slot { sentences: |text| text.further_reasons(), room: Room::Usual },
+    Slot { sentences: |text| text.reasons_of_troubles(), room: Room::Usual },
+    Slot { sentences: |text| text.others(|_| true), room: Room::Usual },
+    // A rule is a whole text of up to two sentences.
+    Slot { sentences: |text| tagged(Part::Rule, text.rule().filter(|_| text.length() == 0)), room: Room::Usual },
+    Slot {
+        sentences: |text| tagged(Part::Other, text.forecast.shortening.as_ref().filter(|_| !text.has(Part::Rule))),
+        room: Room::Usual,
+    },
+];
+
+fn tagged<'a>(part: Part, statements: impl IntoIterator<Item = &'a Statement>) -> Sentences<'a> {
+    statements.into_iter().map(|statement| (part, statement)).collect()
+}
+
 pub struct Text<'a> {
     headline: &'a Headline,
     /// The facts that aren't in the headline, by role.
     rest: &'a [Fact],
-    sentences: Vec<(Part, &'a Statement)>,
+    forecast: &'a Forecast,
+    /// These three are the headline's reasons, in order.
+    hidden_harm: Option<&'a Statement>,
+    first_reason: Option<&'a Statement>,
+    further_reasons: Vec<&'a Statement>,
+    /// The reason that says that the producer doesn't know of a loss.
+    unreported: Option<&'a Statement>,
+    sentences: Sentences<'a>,
 }
 
 impl<'a> Text<'a> {
     pub fn new(headline: &'a Headline, rest: &'a [Fact], forecast: &'a Forecast) -> Text<'a> {
-        let mut text = Text { headline, rest, sentences: Vec::new() };
         let mut reasons = headline.reasons().into_iter();
-        if headline.hides_harm() {
-            text.add(Part::Harm, reasons.next(), MAX_SENTENCES);
-        }
-        for (index, fact) in rest.iter().enumerate().filter(|(_, it)| it.is_trouble()) {
-            text.add(Part::Trouble(index, false), [&fact.says], usize::MAX);
-        }
-        // The troubles leave a loss room for its cause, and for saying that the producer doesn't know of it.
-        let unreported = reasons.clone().find(|it| it.claim.is(Trait::Unreported));
-        let reserved = if unreported.is_some() && !headline.hides_harm() { 2 } else { 0 };
-        let is_below_act = headline.lead.role == Role::UnreadAct;
-        text.list_excess(MAX_SENTENCES - reserved.max(usize::from(is_below_act)));
-        // A harm that has left the headline to the act or to an outage needs its reason to say whether records are lost.
-        let is_needed = |(_, it): &(Part, &Statement)| {
-            is_below_act || headline.lead.role == Role::Outage && it.claim.is(Trait::Reassurance)
+        let mut text = Text {
+            headline,
+            rest,
+            forecast,
+            hidden_harm: if headline.hides_harm() { reasons.next() } else { None },
+            unreported: reasons.clone().find(|reason| reason.claim.is(Trait::Unreported)),
+            first_reason: reasons.find(|reason| !forecast.timer.iter().any(|timer| timer.repeats(reason))),
+            further_reasons: reasons.collect(),
+            sentences: Vec::new(),
         };
-        if let Some((part, reason)) = text.reasons_of_troubles().into_iter().find(is_needed) {
-            text.add(part, [reason], MAX_SENTENCES);
-        }
-        // Of the first reason and the timer, the reason gives way, unless it is a harm's cause, the point of its fact,
-        // or the only sign that a follower has lagged.
-        let reason = reasons.find(|it| forecast.timer.iter().all(|timer| timer.message != it.message));
-        let keeps_reason = headline.lead.role == Role::Harm
-            || headline.facts().any(|it| it.is_answer)
-            || reason.is_some_and(|it| it.claim == Partition::Lagged.into());
-        text.add(
-            Part::Timer,
-            &forecast.timer,
-            MAX_SENTENCES - reserved.max(usize::from(keeps_reason && reason.is_some())),
-        );
-        // The cause gives way to a trouble without a clause, and to the reason why a producer is stranded for minutes.
-        let is_stranded = text.reasons_of_troubles().iter().any(|(_, it)| it.claim.is(Trait::Stranded));
-        let has_room = text.length() + usize::from(is_stranded) + reserved <= MAX_SENTENCES;
-        let reason = reason.filter(|_| reserved == 0 || has_room);
-        text.add(Part::Reason, reason.into_iter().chain(unreported), MAX_SENTENCES);
-        text.add_optional(reason.is_some(), reasons.collect());
-        // A rule is a whole text of up to two sentences.
-        let is_empty = text.sentences.is_empty();
-        match headline.facts().find_map(|it| it.rule.as_ref()).filter(|_| is_empty) {
-            Some(rule) => text.add(Part::Reason, [rule], USUAL_SENTENCES),
-            None => text.add(Part::Other, &forecast.shortening, USUAL_SENTENCES),
-        }
+        SLOTS.iter().for_each(|slot| text.fill(slot));
         sort_by_key(&mut text.sentences, |(part, _)| *part);
         text
     }
 
-    /// If the troubles need too many sentences, the least important share one. A trouble without a clause keeps its own.
-    fn list_excess(&mut self, room: usize) {
-        let Some(excess @ 1..) = self.sentences.len().checked_sub(room) else { return };
-        let listed = self.sentences.iter_mut().rev().filter(|(_, it)| short_wording::can_list(it));
-        listed.take(1 + excess).for_each(|(part, _)| *part = Part::Listed);
+    fn fill(&mut self, slot: &Slot) {
+        let (room, is_listed) = match slot.room {
+            Room::Usual => (USUAL_SENTENCES, false),
+            Room::AllBut(kept) => (MAX_SENTENCES - kept(self), false),
+            Room::ListedAllBut(kept) => (MAX_SENTENCES - kept(self), true),
+        };
+        for (part, statement) in (slot.sentences)(self) {
+            let is_new =
+                !self.headline.sentences().into_iter().chain(self.statements()).any(|it| it.repeats(statement));
+            if is_new && (is_listed || self.length() < room) {
+                self.sentences.push((part, statement));
+            }
+        }
+        if is_listed && self.length() > room {
+            // The least important share one sentence. A trouble without a clause keeps its own.
+            let count = 1 + self.length() - room;
+            let listed = self.sentences.iter_mut().rev().filter(|(_, trouble)| short_wording::can_list(trouble));
+            listed.take(count).for_each(|(part, _)| *part = Part::Listed);
+        }
     }
 
-    /// Fills the places that the first reason, the troubles and the timer have left.
-    fn add_optional(&mut self, has_reason: bool, further_reasons: Vec<&'a Statement>) {
-        let (Headline { act, lead, takeaway }, rest) = (self.headline, self.rest);
-        let has_timer = self.sentences.iter().any(|(part, _)| *part == Part::Timer);
-        let reasons_of_troubles = self.reasons_of_troubles();
-        // A producer that can't find the new leader has no timer, so what it is waiting for takes that place.
-        for (part, reason) in reasons_of_troubles.iter().filter(|(_, it)| !has_timer && it.claim.is(Trait::Stranded)) {
-            self.add(*part, [*reason], MAX_SENTENCES);
-        }
-        if lead.is_answer && !has_reason && !has_timer && self.troubles().count() == 1 {
-            self.add(Part::Reason, &lead.rule, USUAL_SENTENCES);
-        }
-        // An outcome that has missed the headline says more than a further reason, except a lesson's. A lesson names
-        // the faults that matter, so an act that is no longer news would only repeat one.
-        let others = rest.iter().filter(|it| !(it.is_trouble() || it.is_act && takeaway.is_some()));
-        let others = act.iter().filter(|_| takeaway.is_some()).chain(others);
-        if takeaway.is_some() {
-            self.add(Part::Reason, further_reasons.clone(), USUAL_SENTENCES);
-        }
-        self.add(Part::Other, others.clone().filter(|it| it.role == Role::Outcome).map(|it| &it.says), USUAL_SENTENCES);
-        self.add(Part::Reason, further_reasons, USUAL_SENTENCES);
-        reasons_of_troubles.into_iter().for_each(|(part, it)| self.add(part, [it], USUAL_SENTENCES));
-        self.add(Part::Other, others.map(|it| &it.says), USUAL_SENTENCES);
+    /// A loss needs room for its cause, and for saying that the producer doesn't know of it.
+    fn places_for_loss(&self) -> usize {
+        if self.unreported.is_some() && !self.headline.hides_harm() { 2 } else { 0 }
     }
 
-    fn reasons_of_troubles(&self) -> Vec<(Part, &'a Statement)> {
+    fn is_below_act(&self) -> bool {
+        self.headline.lead.role == Role::UnreadAct
+    }
+
+    /// Whether it goes before the timer: as a harm's cause, the point of an answer, or the only sign of a lag.
+    fn keeps_first_reason(&self) -> bool {
+        self.first_reason.is_some_and(|reason| {
+            self.headline.lead.role == Role::Harm
+                || self.headline.facts().any(|fact| fact.is_answer)
+                || reason.claim == Partition::Lagged.into()
+        })
+    }
+
+    fn other_troubles(&self) -> Sentences<'a> {
+        let troubles = self.rest.iter().enumerate().filter(|(_, fact)| fact.is_trouble());
+        troubles.map(|(index, fact)| (Part::Trouble(index, false), &fact.says)).collect()
+    }
+
+    /// The first reason of each trouble that has its own sentence.
+    fn reasons_of_troubles(&self) -> Sentences<'a> {
         Vec::from_iter(self.sentences.iter().filter_map(|(part, _)| match *part {
             Part::Trouble(index, _) => Some((Part::Trouble(index, true), self.rest[index].why.first()?)),
             _ => None,
         }))
     }
 
-    /// Adds those that haven't been said, until the text has `room` sentences.
-    fn add(&mut self, part: Part, statements: impl IntoIterator<Item = &'a Statement>, room: usize) {
-        for statement in statements {
-            let is_same = |it: &Statement| it.message == statement.message;
-            let is_said = self.headline.sentences().into_iter().any(is_same) || self.statements().any(is_same);
-            if self.length() < room && !is_said {
-                self.sentences.push((part, statement));
-            }
-        }
+    /// A harm that has left the headline to the act or to an outage needs its reason to say whether records are lost.
+    fn reason_of_displaced_harm(&self) -> Sentences<'a> {
+        let is_below_outage = self.headline.lead.role == Role::Outage;
+        let mut reasons = self.reasons_of_troubles();
+        reasons.retain(|(_, reason)| self.is_below_act() || is_below_outage && reason.claim.is(Trait::Reassurance));
+        reasons.truncate(1);
+        reasons
+    }
+
+    fn stranded(&self) -> Sentences<'a> {
+        self.reasons_of_troubles().into_iter().filter(|(_, reason)| reason.claim.is(Trait::Stranded)).collect()
+    }
+
+    fn further_reasons(&self) -> Sentences<'a> {
+        tagged(Part::Reason, self.further_reasons.iter().copied())
+    }
+
+    fn rule(&self) -> Option<&'a Statement> {
+        self.headline.facts().find_map(|fact| fact.rule.as_ref())
+    }
+
+    /// An answer without a reason keeps its rule beside a single trouble.
+    fn rule_of_answer(&self) -> Option<&'a Statement> {
+        let lead = &self.headline.lead;
+        let is_bare = self.first_reason.is_none() && !self.has(Part::Timer) && self.troubles().count() == 1;
+        lead.rule.as_ref().filter(|_| lead.is_answer && is_bare)
+    }
+
+    /// The facts that aren't troubles. A lesson takes the act's place in the headline, and names the faults that matter,
+    /// so an act that is no longer news would only repeat one.
+    fn others(&self, is_wanted: fn(&Fact) -> bool) -> Sentences<'a> {
+        let has_lesson = self.headline.takeaway.is_some();
+        let act = self.headline.act.iter().filter(|_| has_lesson);
+        let rest = self.rest.iter().filter(|fact| !(fact.is_trouble() || fact.is_act && has_lesson));
+        tagged(Part::Other, act.chain(rest).filter(|fact| is_wanted(fact)).map(|fact| &fact.says))
+    }
+
+    fn has(&self, wanted: Part) -> bool {
+        self.sentences.iter().any(|(part, _)| *part == wanted)
     }
 
     /// In sentences.
