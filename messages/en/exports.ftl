@@ -61,18 +61,122 @@ figure-cluster = { $partitions ->
     [one] { $brokers } broker.
    *[other] { $brokers } brokers.
 }
-figure-crashed-leader = The leader{ narration-of-partition } has crashed.
-figure-crash = { SUBJECT($nodes) } crashed.
-figure-stop = { SUBJECT($nodes) } started a controlled shutdown.
-figure-started = { SUBJECT($nodes) } started.
-figure-pause = { SUBJECT($nodes) } paused.
-figure-resume = { SUBJECT($nodes) } resumed.
-figure-isolate = A network fault has isolated { NODE($nodes) }.
-figure-cut = The network has been cut { $link }.
-figure-heal = { $reconnected ->
-    [processes] The network has been restored for { NODE($nodes) }.
-    [all] The whole network has been restored.
-   *[other] The network has been restored { $link }.
+figure-replicas = Each partition has { $replicas ->
+    [one] one replica.
+   *[other] { $replicas } replicas.
 }
-figure-waited = Writes are succeeding again, after waiting up to { DURATION($wait) }.
-figure-add-broker = { SUBJECT($node) } has joined the cluster.
+figure-rate = { $rate ->
+    [one] { $rate } record
+   *[other] { $rate } records
+} a second with acks={ $acks }
+figure-sends = The producer sends { figure-rate }.
+figure-sends-now = The producer now sends { figure-rate }.
+figure-send = The producer sends { $records ->
+    [1] record { $name }
+   *[other] { $records } records to { $topic }
+} with acks={ $acks }.
+figure-partitions = { $is_counted ->
+    [true] { $count } partitions
+   *[false] { AND($names) }
+}
+
+# It follows the brokers that a fault has hit, and is empty unless the story line names their racks.
+figure-racks = { COUNT($racks) ->
+    [0] { "" }
+    [1] { " " }(rack { $racks })
+   *[other] { " " }(racks { AND($racks) })
+}
+figure-crash = { SUBJECT($nodes) }{ $racks } crashed.
+figure-stop = { SUBJECT($nodes) }{ $racks } started a controlled shutdown.
+figure-started = { SUBJECT($nodes) }{ $racks } started again.
+figure-pause = { SUBJECT($nodes) }{ $racks } paused.
+figure-power-loss = { SUBJECT($nodes) }{ $racks } lost power.
+figure-isolate = A network fault cut { NODE($nodes) }{ $racks } off from the rest of the cluster.
+figure-cut = The network was cut { $link }.
+figure-heal = The network was restored { $link }.
+# $is_all is true if $brokers are all that the fault has hit.
+figure-roles = { COUNT($brokers) ->
+    [1] { $is_all ->
+        [true] It
+       *[false] Broker { $brokers }
+    } { $is_leader ->
+        [true] leads { $partitions }.
+       *[false] is a follower, and still in the ISR.
+    }
+   *[other] { $is_all ->
+        [true] They
+       *[false] Brokers { AND($brokers) }
+    } { $is_leader ->
+        [true] lead { $partitions }.
+       *[false] are followers, and still in the ISR.
+    }
+}
+
+figure-elected = { $leaders }.
+figure-leads = { $is_first ->
+    [true] Broker { $broker } now leads { $partitions }
+   *[false] broker { $broker } leads { $partitions }
+}
+figure-elected-many = { COUNT($brokers) ->
+    [0] { $count } partitions have new leaders.
+    [1] Broker { $brokers } has taken over as the leader of { $count } partitions.
+   *[other] Brokers { AND($brokers) } have taken over as the leaders of { $count } partitions.
+}
+figure-elected-in-vain = But { broker-list } { COUNT($brokers) ->
+    [1] is
+   *[other] are
+} { $is_paused ->
+    [true] paused.
+   *[false] down.
+}
+figure-preferred = The controller moved leadership back to the preferred replica.
+figure-eligible = A replica that was still eligible to lead became available.
+figure-offline = { $partitions } { $count ->
+    [1] has
+   *[other] have
+} no leader.
+figure-brokers = { COUNT($brokers) ->
+    [1] Broker { $brokers }
+   *[other] Brokers { AND($brokers) }
+}
+figure-departure = { $why ->
+    [session-ended] { COUNT($brokers) ->
+        [1] Broker { $brokers }'s session expired.
+       *[other] The sessions of brokers { AND($brokers) } expired.
+    }
+    [shuts-down] { figure-brokers } { COUNT($brokers) ->
+        [1] is
+       *[other] are
+    } shutting down.
+    [restarted] { figure-brokers } had restarted.
+    [moved] A reassignment removed { broker-list }.
+   *[lagged] { figure-brokers } had not caught up for { DURATION($limit) }.
+}
+figure-truncated-lost = { COUNT($brokers) ->
+    [1] Broker { $brokers } truncated the lost records from its log.
+   *[other] Brokers { AND($brokers) } truncated the lost records from their logs.
+}
+
+figure-writes-wait = { $are_fewer ->
+    [true] Only writes to { $partitions } are still waiting.
+   *[false] Writes to { $partitions } are waiting.
+}
+figure-writes-resume = Writes are succeeding again.
+# With acks=0, nothing is acknowledged.
+figure-acknowledged = { $acks ->
+    [0] { "" }
+   *[other] acknowledged{ " " }
+}
+figure-lost = { $records } { $is_more ->
+    [true] more{ " " }
+   *[false] { "" }
+}{ figure-acknowledged }{ $records ->
+    [one] record in { $partitions } is
+   *[other] records in { $partitions } are
+} lost.
+figure-being-lost = { $acks ->
+    [0] Records
+   *[other] Acknowledged records
+} in { $partitions } are being lost.
+figure-stale-leader-accepts = Broker { $broker } still accepts writes, which the new leader will never get.
+figure-healthy = The cluster is healthy again.

@@ -10,12 +10,11 @@ use crate::{Session, to_js, to_u64};
 #[wasm_bindgen]
 impl Session {
     /// The places between the positions `from` and `end` that deserve a caption in a figure or a strip. `now` is the
-    /// position on screen. `typed_for` has the acts, one to a line, for which a writer has typed captions.
+    /// position on screen.
     #[wasm_bindgen(js_name = figureMarks, unchecked_return_type = "explain.FigureMark[]")]
     #[must_use]
-    pub fn figure_marks(&self, from: f64, now: f64, end: f64, typed_for: &str) -> JsValue {
-        let typed_for = Vec::from_iter(typed_for.split('\n'));
-        to_js(&figure::marks(&mut self.view.clone(), to_u64(from), to_u64(now), to_u64(end), &typed_for))
+    pub fn figure_marks(&self, from: f64, now: f64, end: f64) -> JsValue {
+        to_js(&figure::marks(&mut self.view.clone(), to_u64(from), to_u64(now), to_u64(end)))
     }
 
     /// The story of a figure with some of those marks, flattened: position, time, position, time, … `null` if no story

@@ -61,8 +61,8 @@ fn incident(view: &mut SessionView, from: u64, to: u64) -> Vec<(u64, Message)> {
     let (clock, acts) = (view.clock(), &acts[..acts.len().min(MAX_SHOWN + 1)]);
     let points = if is_steady { turning_points(view, acts, to) } else { Vec::new() };
     let line = |point: &TurningPoint| {
-        let sentences = [point.headline_messages(), point.text.clone()].concat();
-        (point.at.position, message!("export-turning-point", time = clock.time(SimTime(point.time)), sentences))
+        let sentences = [&point.caption.headline[..], &point.caption.text].concat();
+        (point.at.position, message!("export-turning-point", time = clock.time(SimTime(point.at.time)), sentences))
     };
     points.iter().filter(|it| it.at.position >= from).map(line).collect()
 }

@@ -7,8 +7,8 @@
 mod claims;
 mod marks;
 mod producers;
+mod proposal;
 mod tidy;
-mod voice;
 mod writer;
 
 use scenario::free_play::is_free_play;

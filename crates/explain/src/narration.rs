@@ -11,6 +11,7 @@ pub mod claim;
 mod act;
 mod application;
 mod capacity;
+mod caption;
 mod changes;
 pub mod compose;
 mod election;
@@ -33,7 +34,6 @@ mod removal;
 mod restart;
 mod safety_rule;
 mod sent_record;
-mod short_wording;
 mod situation;
 mod stale_leader;
 mod streams;
@@ -49,8 +49,8 @@ use serde::Serialize;
 use view::session::SessionView;
 use view::timeline::subjects::Subjects;
 
+pub use self::caption::{Caption, Sentence};
 use self::claim::{Claim, Loss, StaleLeader};
-pub use self::compose::Caption;
 use self::compose::{Brief, Focus, Forecast, compose};
 use self::fact::{Fact, Role};
 pub use self::fast_forward::{TourProgress, play_towards_step};
@@ -177,7 +177,7 @@ fn narration_of(situation: &Situation<'_>, mut news: Vec<Fact>) -> Narration {
     caption.statements.iter().for_each(|it| add_subjects_of(&it.message, &mut subjects));
     Narration {
         is_loss_ongoing: caption.claims(Loss::BeingLost) || caption.claims(StaleLeader::GoesOnLosing),
-        is_lesson: playing.as_ref().unwrap_or(&caption).statements.iter().any(compose::is_lesson),
+        is_lesson: playing.as_ref().unwrap_or(&caption).statements.iter().any(|it| compose::is_lesson(it.claim)),
         caption,
         while_playing: playing,
         subjects,

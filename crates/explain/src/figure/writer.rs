@@ -16,8 +16,8 @@ use view::session::SessionView;
 
 use super::claims::claims;
 use super::producers::Producers;
-use super::voice::narration_at;
 use super::{FigureStory, set_up_length};
+use crate::narration::{Audience, narrate};
 use crate::stage::Callout;
 use crate::standing::{Standing, user_partitions};
 
@@ -113,7 +113,7 @@ fn with_caption(view: &mut SessionView, played: &[ExecutedLine], mut anchor: Anc
         }
         return anchor;
     }
-    let narration = narration_at(view, at.position);
+    let narration = narrate(view, Audience::Figure);
     let history = view.session().history();
     let claims = claims(history, narration.as_ref());
     anchor.waits.extend(claims.iter().rev().flatten().map(|condition| format!("run until {condition}")));

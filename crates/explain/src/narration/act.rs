@@ -1,5 +1,5 @@
-//! The act itself, which is something that the story or the user does to the cluster: when the caption confirms it, and
-//! in which words for which reader. `command` and `request` say what was done and what to watch, and `rejection` that
+//! The act itself, which is something that the story or the user does to the cluster, and when the caption confirms it.
+//! `command` and `request` say what was done and what to watch, and `rejection` that
 //! it has failed.
 
 mod command;
@@ -62,27 +62,12 @@ fn speaks_for_act(situation: &Situation<'_>, harm: &Fact) -> bool {
     }
 }
 
-/// The fact as an event of the act's processes. A figure's reader hasn't done what the stage has buttons for.
+/// The fact as an event of the act's processes.
 fn done(situation: &Situation<'_>, mut fact: Fact) -> Fact {
-    let [nodes, node, link, partition, reconnected] =
-        ["nodes", "node", "link", "partition", "reconnected"].map(|name| fact.says.message.arg(name));
-    let message = match fact.says.claim {
-        _ if situation.is_readers_own() => None,
-        Claim::Act(Act::CrashedLeader) => Some(message!("figure-crashed-leader", partition)),
-        Claim::Act(Act::Crash) => Some(message!("figure-crash", nodes)),
-        Claim::Act(Act::Stop) => Some(message!("figure-stop", nodes)),
-        Claim::Act(Act::Start) => Some(message!("figure-started", nodes)),
-        Claim::Act(Act::Pause) => Some(message!("figure-pause", nodes)),
-        Claim::Act(Act::Resume) => Some(message!("figure-resume", nodes)),
-        Claim::Act(Act::Isolate) => Some(message!("figure-isolate", nodes)),
-        Claim::Act(Act::Cut) => Some(message!("figure-cut", link)),
-        Claim::Act(Act::Heal) => Some(message!("figure-heal", link, nodes, reconnected)),
-        Claim::Act(Act::AddBroker) => Some(message!("figure-add-broker", node)),
-        _ => None,
-    };
-    let is_stop = fact.says.claim == Act::Stop.into();
-    fact.gist = is_stop.then(|| Gist { says: say!(Act::AskedToStop, nodes), why: fact.why.clone() });
-    fact.says.message = message.unwrap_or(fact.says.message);
+    if fact.says.claim == Act::Stop.into() {
+        let says = say!(Act::AskedToStop, nodes = rack::targets(situation, /* starts_sentence */ false));
+        fact.gist = Some(Gist { says, why: fact.why.clone() });
+    }
     fact.subjects.processes.clone_from(&situation.processes);
     Fact { is_act: true, ..fact }
 }

@@ -10,6 +10,7 @@ use view::name;
 use view::problem::ProblemKind;
 use view::problem::loss::Loss;
 
+use super::caption::Caption;
 use super::claim::{Shared, Statement};
 use super::fact::{Fact, grouped};
 use super::situation::{Audience, Situation};
@@ -40,18 +41,23 @@ pub fn list(situation: &Situation<'_>) -> Vec<Message> {
     sort_by_key(&mut groups, |(first, _)| (first.position, first.kind));
     let mut all = Vec::from_iter(groups.iter().map(|(first, partitions)| sentence(situation, first, partitions)));
     if let Some((outcome, printed)) = act::rejection::tool_error(situation) {
-        all.push(message!("narration-change-tool-failed", outcome = outcome.message, printed));
+        all.push(message!("narration-change-tool-failed", outcome = listed(&[outcome])[0], printed));
     }
     if unlisted > 0 {
         all.push(message!("narration-change-more", count = unlisted));
     }
     all.extend(losses(situation));
-    all.extend(misplaced::sentences(situation));
+    all.extend(listed(&misplaced::statements(situation)));
     all.extend(application::sentences(situation));
     if situation.audience == Audience::CommandLine {
         all.extend(open_problems(situation));
     }
     all
+}
+
+/// Statements that the list shares with the caption.
+fn listed(statements: &[Statement]) -> Vec<Message> {
+    Caption::new(&Vec::from_iter(statements), &[]).headline
 }
 
 /// The long waits that have ended since the act, and every problem that is still open. The page shows these on its time
@@ -99,7 +105,7 @@ fn losses(situation: &Situation<'_>) -> Vec<Message> {
 }
 
 /// The sentence for one change that happened in all of `partitions`.
-fn sentence(situation: &Situation<'_>, change: &Consequence, partitions: &Set<TopicPartition>) -> Message {
+pub fn sentence(situation: &Situation<'_>, change: &Consequence, partitions: &Set<TopicPartition>) -> Message {
     let names = Vec::from_iter(partitions.iter().take(MAX_NAMED_PARTITIONS).map(|id| situation.partition_name(*id)));
     let partitions = message!("narration-partitions", names, more = partitions.len() - names.len());
     let node = change.process.map(|id| name::node(situation.cluster(), id));

@@ -3,9 +3,10 @@
 //! The tests match the claims exhaustively, so a new sentence doesn't compile until it has a check. If it states a
 //! rule that a story can switch off, list it in `safety_rule` too.
 
+use replication::base::id::TopicPartition;
 use view::problem::ProblemKind;
 
-use crate::{Arg, Message};
+pub use super::caption::Statement;
 
 /// Builds a `Statement` as `message!` builds a `Message`: `say!(Partition::Elected, broker, epoch = leader_epoch.0)`.
 macro_rules! say {
@@ -105,6 +106,7 @@ impl Claim {
 pub enum Shared {
     Faults,
     Cause,
+    Cost,
     KnowsNoBroker,
     StaleMetadata,
     RetriesFormerLeader,
@@ -122,16 +124,6 @@ impl From<Shared> for Claim {
     }
 }
 
-/// One sentence, except for the `rule` of a `Fact`.
-#[derive(Clone, PartialEq, Debug)]
-pub struct Statement {
-    pub claim: Claim,
-    pub message: Message,
-    /// That of its fact, once it is part of a caption.
-    pub partition: Option<String>,
-    pub detail: Option<Detail>,
-}
-
 /// What the code has to know about a sentence besides its claim. Its message's arguments are only for its wording.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Detail {
@@ -141,46 +133,14 @@ pub enum Detail {
     Followers(Vec<i32>),
     /// The processes that have halted.
     Halted(Vec<String>),
+    /// The partitions whose writes are waiting.
+    Partitions(Vec<TopicPartition>),
     /// The writes lack in-sync replicas.
     TooFewReplicas,
     /// A paused leader holds up the writes.
     PausedLeader,
     /// It has no shorter wording.
     Brief,
-}
-
-impl Statement {
-    pub fn new(claim: impl Into<Claim>, message: Message) -> Statement {
-        Statement { claim: claim.into(), message, partition: None, detail: None }
-    }
-
-    /// Whether both have the same words.
-    pub fn repeats(&self, other: &Statement) -> bool {
-        self.message == other.message
-    }
-
-    pub(super) fn with(self, detail: impl Into<Option<Detail>>) -> Statement {
-        Statement { detail: detail.into(), ..self }
-    }
-
-    pub(super) fn naming(self, record: Option<&String>) -> Statement {
-        self.with(record.cloned().map(Detail::Record))
-    }
-
-    /// For the stage to highlight: the processes that it has as its arguments `broker`, `brokers` or `node`.
-    pub(super) fn processes(&self) -> Vec<String> {
-        let mut all = Vec::new();
-        for (name, value) in &self.message.args {
-            for value in if let Arg::List(all) = value { &all[..] } else { std::slice::from_ref(value) } {
-                match (*name, value) {
-                    ("broker" | "brokers", Arg::Number(id)) => all.push(format!("b{id}")),
-                    ("node", Arg::Text(node)) => all.push(node.clone()),
-                    _ => {}
-                }
-            }
-        }
-        all
-    }
 }
 
 claims! {
@@ -461,6 +421,39 @@ claims! {
         UnknownPartitions = "narration-steady-unknown-partitions",
         Unprotected = "narration-steady-unprotected",
         Waited = "narration-steady-waited",
+    }
+    /// What only the marks of a figure say.
+    Mark {
+        BeingLost = "figure-being-lost",
+        Cluster = "figure-cluster",
+        Crash = "figure-crash",
+        Cut = "figure-cut",
+        Departure = "figure-departure",
+        Elected = "figure-elected",
+        ElectedInVain = "figure-elected-in-vain",
+        ElectedMany = "figure-elected-many",
+        Eligible = "figure-eligible",
+        Heal = "figure-heal",
+        Healthy = "figure-healthy",
+        Isolate = "figure-isolate",
+        Isr = "figure-isr",
+        Leader = "figure-leader",
+        Lost = "figure-lost",
+        Offline = "figure-offline",
+        Pause = "figure-pause",
+        PowerLoss = "figure-power-loss",
+        Preferred = "figure-preferred",
+        Replicas = "figure-replicas",
+        Roles = "figure-roles",
+        Send = "figure-send",
+        Sends = "figure-sends",
+        SendsNow = "figure-sends-now",
+        StaleLeaderAccepts = "figure-stale-leader-accepts",
+        Start = "figure-started",
+        Stop = "figure-stop",
+        TruncatedLost = "figure-truncated-lost",
+        WritesResume = "figure-writes-resume",
+        WritesWait = "figure-writes-wait",
     }
     /// What an experiment has shown.
     Experiment {

@@ -1,6 +1,6 @@
 //! Makes a caption from facts and a brief, which says who is reading. Nothing else chooses sentences, and nothing edits
 //! the result. The tables of rules in `outages`, `playing` and `priority` decide which facts give way, `priority` also
-//! which one leads, and `text` the order and the length of the text.
+//! which one leads, and `text` the order and the length of the text. `mark` has all that for a figure.
 //!
 //! The headline has one fact, which the user's act may precede. The text has, in this order, the headline's reason, the
 //! other troubles (losses, rejections and outages), a running timer, and other facts.
@@ -18,6 +18,7 @@
 //! > follower that can't fetch. After 9 s without a heartbeat (broker.session.timeout.ms), the controller will replace
 //! > broker 5 as leader of orders-2.
 
+mod mark;
 mod outages;
 mod playing;
 mod priority;
@@ -25,56 +26,20 @@ mod rules;
 mod text;
 
 use replication::base::sort::sort_by_key;
-use serde::Serialize;
 use view::problem::add_new;
 use view::timeline::subjects::Subjects;
 
+pub use self::mark::Told;
 pub(super) use self::outages::explains_missing_leader;
 pub use self::playing::Playback;
 pub(super) use self::playing::is_lesson;
 use self::text::{MAX_SENTENCES, Text};
-use super::HeadlineSubject;
-use super::claim::{Claim, Statement};
+use super::caption::Caption;
+use super::claim::Statement;
 use super::fact::{Fact, Role, Takeaway};
-use crate::Message;
-
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
-#[cfg_attr(feature = "typescript", ts(rename = "NarratedCaption"))]
-pub struct Caption {
-    pub headline: Vec<Message>,
-    pub text: Vec<Message>,
-    /// What to show instead of a text that tells of a loss, a rejection or an outage, where that doesn't fit.
-    #[serde(rename = "shortText", skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<Message>>", optional))]
-    pub short_text: Vec<Message>,
-    /// The whole sentence of each loss, rejection or outage that the text tells of.
-    #[serde(skip)]
-    pub troubles: Vec<Message>,
-    /// The sentences of the headline and of the text again, each with what it claims. In place of a sentence that lists
-    /// several troubles, it has the whole sentence of each.
-    #[serde(skip)]
-    pub statements: Vec<Statement>,
-    /// What the headline is about.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "typescript", ts(optional))]
-    pub subject: Option<HeadlineSubject>,
-}
-
-impl Caption {
-    /// The statements of the headline.
-    pub fn of_headline(&self) -> &[Statement] {
-        &self.statements[..self.headline.len()]
-    }
-
-    pub fn claims(&self, claim: impl Into<Claim>) -> bool {
-        let claim = claim.into();
-        self.statements.iter().any(|it| it.claim == claim)
-    }
-}
 
 /// What the stage shows and highlights for a caption.
-#[derive(Debug)]
+#[derive(Default, Debug)]
 pub struct Focus {
     pub subjects: Subjects,
     pub partition: Option<String>,
@@ -87,6 +52,8 @@ pub struct Focus {
 pub enum Brief<'a> {
     Paused(&'a Forecast),
     Playing(&'a Playback),
+    /// Somebody who has done nothing, and has read a figure's earlier marks.
+    Figure(&'a Told),
 }
 
 impl Brief<'_> {
@@ -147,8 +114,13 @@ impl Headline {
     }
 }
 
-/// There must be at least one fact. Of two with the same role, the more important comes first.
+/// The page needs at least one fact. Of two with the same role, the more important comes first.
 pub fn compose(mut facts: Vec<Fact>, brief: &Brief<'_>) -> (Caption, Focus) {
+    let (forecast, forecast_beside_lesson) = match *brief {
+        Brief::Paused(forecast) => (forecast, forecast),
+        Brief::Playing(playback) => (&playback.forecast, &playback.forecast_beside_lesson),
+        Brief::Figure(_) => return (mark::compose(facts, brief), Focus::default()),
+    };
     let if_playing = |table: &'static [rules::Rule]| if brief.playback().is_some() { table } else { &[] };
     for table in [if_playing(playing::FIRST_RULES), outages::RULES, priority::RULES] {
         rules::apply(table, &mut facts, brief);
@@ -159,13 +131,8 @@ pub fn compose(mut facts: Vec<Fact>, brief: &Brief<'_>) -> (Caption, Focus) {
     {
         rules::apply(table, &mut facts, brief);
     }
-    let mut forecast = match *brief {
-        Brief::Paused(forecast) => forecast.clone(),
-        Brief::Playing(playback) if facts.iter().flat_map(|fact| &fact.why).any(is_lesson) => {
-            playback.forecast_beside_lesson.clone()
-        }
-        Brief::Playing(playback) => playback.forecast.clone(),
-    };
+    let has_lesson = facts.iter().flat_map(|fact| &fact.why).any(|reason| is_lesson(reason.claim));
+    let mut forecast = if has_lesson { forecast_beside_lesson } else { forecast }.clone();
     priority::trim_forecast(&mut forecast, &facts);
     let has_trouble = facts.iter().any(Fact::is_required);
     facts.iter_mut().for_each(Fact::name_partition_in_sentences);
@@ -173,14 +140,7 @@ pub fn compose(mut facts: Vec<Fact>, brief: &Brief<'_>) -> (Caption, Focus) {
     let text = Text::new(&headline, &rest, &forecast);
     let is_stated = |fact: &&Fact| fact.role < Role::Health && text.statements().any(|it| *it == fact.says);
     let stated = Vec::from_iter(headline.facts().chain(rest.iter().filter(is_stated)));
-    let caption = Caption {
-        headline: headline.sentences().into_iter().map(|it| it.message.clone()).collect(),
-        text: text.messages(),
-        short_text: text.shortened(),
-        troubles: text.troubles().map(|it| it.message.clone()).collect(),
-        statements: headline.sentences().into_iter().chain(text.statements()).cloned().collect(),
-        subject: None,
-    };
+    let caption = Caption::new(&headline.sentences(), &text.placed());
     let partition = stated.iter().find_map(|fact| fact.partition.clone());
     (caption, Focus { subjects: subjects_of(&stated), partition, has_trouble })
 }

@@ -9,7 +9,8 @@ use simulation::ground_truth::{BatchTruth, appends};
 use view::event::consequence::{Kind, Reason};
 use view::problem::ProblemKind;
 
-use super::claim::{Claim, Detail, Experiment, Loss, Partition, Record, Removal, StaleLeader, Statement};
+use super::caption::Sentence;
+use super::claim::{Claim, Detail, Experiment, Loss, Partition, Record, Removal, StaleLeader};
 use super::situation::{Situation, broker_of};
 use crate::stage::callout::{self, Callout, SubjectState};
 
@@ -42,11 +43,11 @@ pub struct HeadlineRecord {
 }
 
 /// The subject of the first sentence that has one.
-pub fn of(situation: &Situation<'_>, headline: &[Statement]) -> Option<HeadlineSubject> {
+pub fn of(situation: &Situation<'_>, headline: &[Sentence]) -> Option<HeadlineSubject> {
     headline.iter().find_map(|statement| of_statement(situation, statement))
 }
 
-fn of_statement(situation: &Situation<'_>, statement: &Statement) -> Option<HeadlineSubject> {
+fn of_statement(situation: &Situation<'_>, statement: &Sentence) -> Option<HeadlineSubject> {
     use Record::*;
     let name = if let Some(Detail::Record(name)) = &statement.detail { Some(name) } else { None };
     let users = situation.single_record().map(|it| it.id);
@@ -116,13 +117,13 @@ fn headline_record(situation: &Situation<'_>, id: RecordId, is_rejected: bool) -
 }
 
 /// Whether a sentence is about this partition. One about several has none of its own.
-fn concerns(situation: &Situation<'_>, statement: &Statement, id: TopicPartition) -> bool {
+fn concerns(situation: &Situation<'_>, statement: &Sentence, id: TopicPartition) -> bool {
     statement.partition.as_ref().is_none_or(|name| *name == situation.partition_name(id))
 }
 
 fn newest_at_leader(
     situation: &Situation<'_>,
-    statement: &Statement,
+    statement: &Sentence,
     is_wanted: &dyn Fn(&RecordId) -> bool,
 ) -> Option<RecordId> {
     let id = situation.partition_id(situation.partition(statement.partition.as_ref()?)?)?;
@@ -133,7 +134,7 @@ fn newest_at_leader(
 }
 
 /// One of the sentence's followers that is out of the ISR because it lagged.
-fn lagging_follower(situation: &Situation<'_>, statement: &Statement) -> Option<Callout> {
+fn lagging_follower(situation: &Situation<'_>, statement: &Sentence) -> Option<Callout> {
     let Some(Detail::Followers(named)) = &statement.detail else { return None };
     situation.consequences.iter().filter(|it| it.kind == Kind::LeftIsr).find_map(|change| {
         let (id, broker, &Reason::Lagged(limit)) = (change.partition?, broker_of(change)?, &change.reason) else {
@@ -149,7 +150,7 @@ fn lagging_follower(situation: &Situation<'_>, statement: &Statement) -> Option<
 }
 
 /// A batch that a producer is still retrying. The first partition's is taken, so that the callout stays in one place.
-fn rejected_write(situation: &Situation<'_>, statement: &Statement) -> Option<Callout> {
+fn rejected_write(situation: &Situation<'_>, statement: &Sentence) -> Option<Callout> {
     let recent = situation.world().truth.senders.values().flat_map(|sender| {
         let count = sender.batches.len();
         sender.batches.range(count.saturating_sub(RECENT_BATCHES)..count)

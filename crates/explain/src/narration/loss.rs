@@ -1,6 +1,8 @@
 //! The records that have been lost since the act, which is the last thing that a user or a story did to the cluster,
 //! and those that an election has brought back.
 
+use std::sync::Arc;
+
 use replication::base::config::Acks;
 use replication::base::id::{BrokerId, TopicPartition};
 use replication::base::offset::Offset;
@@ -19,6 +21,7 @@ use view::problem::{Problem, ProblemKind};
 use super::claim::{Claim, Shared, Statement};
 use super::fact::{Fact, Role, Takeaway};
 use super::situation::Situation;
+use super::turning_points::partitions;
 use super::{election, removal, stale_leader};
 use crate::message::{acks_arg, acks_of};
 use crate::problem::{self, silence};
@@ -83,8 +86,34 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
     Some(Fact { why, takeaway, partition: name, ..Fact::new(Role::Harm, says) }.because(unaware))
 }
 
+/// The acknowledged records that have been lost since a figure's last mark. Only its ending gives a total.
+pub fn for_figure(situation: &Situation<'_>, all: &[Arc<Loss>]) -> Vec<Fact> {
+    let is_fed = |broker| all.iter().any(|loss| loss.broker() == broker && is_ongoing(situation, loss));
+    let (ongoing, over): (Vec<_>, Vec<_>) = all.iter().cloned().partition(|loss| is_fed(loss.broker()));
+    let fact = |losses: &[Arc<Loss>], is_ongoing: bool| {
+        let lost = loss::problem(losses, situation.world(), &situation.problems.faults)?;
+        let (newest, partitions) = (&losses[losses.len() - 1].newest, partitions(situation, &lost.partitions));
+        let acks = newest.acks.map(acks_of);
+        let says = if is_ongoing {
+            say!(Mark::BeingLost, partitions, acks)
+        } else if lost.records == 1 && !situation.has_tape() {
+            say!(Loss::RecordLost, name = situation.last_name(newest))
+        } else {
+            let is_more =
+                situation.problems.loss().is_some_and(|total| total.records > all.iter().map(|it| it.records).sum());
+            say!(Mark::Lost, records = lost.records, partitions, acks, is_more)
+        };
+        let why = match stale_leader::behind_loss(situation, &losses[0]) {
+            Some(broker) if is_ongoing => say!(Mark::StaleLeaderAccepts, broker = broker.0),
+            _ => cause(situation, &lost),
+        };
+        Some(Fact::outcome(says).because([why]))
+    };
+    [fact(&over, false), fact(&ongoing, true)].into_iter().flatten().collect()
+}
+
 /// Whether steady sending is still feeding the loss. A count would then be out of date before it is read.
-fn is_ongoing(situation: &Situation<'_>, loss: &Loss) -> bool {
+pub fn is_ongoing(situation: &Situation<'_>, loss: &Loss) -> bool {
     let is_doomed = match (&loss.explanation.cause, loss.partition) {
         // A leader that hasn't heard of the election goes on appending.
         (Cause::NotCopied { appended_by, .. }, Some(id)) => {

@@ -11,17 +11,16 @@ use view::record::state::SendState;
 use super::claim::Statement;
 use super::fact::{Fact, Role, grouped};
 use super::situation::Situation;
-use crate::Message;
 
 /// The order of different producers' records is checked among this many of each one's newest batches.
 const COMPARED_BATCHES: usize = 16;
 
 /// One sentence for each partition with duplicates, then one for each partition with overtaken records.
-pub fn sentences(situation: &Situation<'_>) -> Vec<Message> {
+pub fn statements(situation: &Situation<'_>) -> Vec<Statement> {
     let duplicates =
         by_partition(situation, Misplaced::is_duplicated).into_iter().map(|all| duplicated(situation, &all));
     let late = by_partition(situation, is_overtaken).into_iter().filter_map(|all| overtaken(situation, &all));
-    duplicates.chain(late).map(|it| it.message).collect()
+    duplicates.chain(late).collect()
 }
 
 /// The first partition's duplicates. A busy cluster's caption has no room for single records.

@@ -30,7 +30,7 @@ pub struct Removed<'a> {
 
 /// Removals from the user's topics hide those from the internal ones, which the stage doesn't draw.
 pub fn removed<'a>(situation: &Situation<'a>, is_wanted: fn(LossCause) -> bool) -> Option<Removed<'a>> {
-    let since_act = situation.world().truth.losses.iter().rev().take_while(|it| it.step > situation.act.from.position);
+    let since_act = situation.world().truth.losses.iter().rev().take_while(|it| it.step > situation.since);
     let mut all = Vec::from_iter(since_act.filter(|it| is_wanted(it.cause) && !it.batches.is_empty()).map(|it| &**it));
     let internal = all.iter().all(|it| is_internal(situation.cluster(), it.partition));
     all.retain(|it| internal || !is_internal(situation.cluster(), it.partition));

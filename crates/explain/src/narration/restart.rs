@@ -91,7 +91,7 @@ fn whole_return(situation: &Situation<'_>, broker: BrokerId, back: impl Fn() -> 
     let is_worth_watching = |it: &Fact| situation.steady.is_none() || it.says.claim == Restart::BackWithTail.into();
     let tail = (all.len() == 1).then(|| with_tail(situation, broker)).flatten().filter(is_worth_watching);
     let follows = all.iter().all(|(_, it)| it.leader.is_some_and(|leader| leader != broker));
-    follows.then(|| tail.map_or_else(back, |it| Statement { partition: it.partition, ..it.says }))
+    follows.then(|| tail.map_or_else(back, |it| it.says.in_partition(it.partition)))
 }
 
 /// A producer's retry is worth mentioning only once the broker can help it.

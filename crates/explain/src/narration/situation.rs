@@ -68,6 +68,8 @@ pub struct Situation<'a> {
     pub act: &'a ExecutedLine,
     /// The processes that the act names.
     pub processes: Vec<String>,
+    /// The position after which `consequences` and removals count. It is before the act, except for a figure's event.
+    pub since: u64,
     /// The changes since the act, sorted by kind and then by position.
     pub consequences: Vec<Consequence>,
     /// What is wrong now, whatever the act.
@@ -130,6 +132,7 @@ impl<'a> Situation<'a> {
         let misplaced = misplaced_since(session.history(), act.from.position);
         Situation {
             misplaced,
+            since: before_act,
             session,
             audience,
             ledger: Ledger::new(session.history().world(), session.history().track()),

@@ -1,52 +1,94 @@
 //! The turning points of a run: what the user did, how the cluster reacted, what that cost, and how it ended. They are
 //! the marks of a figure, the frames of a strip, and the event log of steady sending.
 //!
-//! `occasion` finds the places at which something may have turned, without playing the run. `telling` reads the paused
-//! page's caption at each, and says what is new in it. This file walks through them, and lets a turning point wait for
-//! the caption that completes it.
+//! `visit` finds the places at which something may have turned. At each, `event` and `state` find the facts, and
+//! `compose` tells what is new in them. An incident lasts from an act in a calm cluster up to the next such act that
+//! causes trouble. It begins with the set-up, and `ending` closes it with its cost.
 
-mod occasion;
-mod telling;
+mod ending;
+mod event;
+mod state;
+mod topic;
+mod visit;
 
+use std::sync::Arc;
+
+use replication::base::id::BrokerId;
+use scenario::language::command::Command;
 use scenario::runner::Mark;
 use scenario::session::Session;
+use view::event::consequence::Kind;
+use view::long_wait::LONG_WAIT;
 use view::session::SessionView;
-use view::steady::is_sending;
 use view::timeline::incidental::is_incidental;
 
-use self::occasion::{Occasion, Visit};
-use self::telling::{is_about, tell};
-use super::claim::{Claim, Record, Statement};
+pub(super) use self::event::partitions;
+pub use self::topic::Topic;
+use self::visit::Visit;
+use super::caption::Caption;
+use super::claim::{self, Claim};
+use super::compose::{Brief, Told, compose};
+use super::fact::Fact;
 use super::situation::{Audience, Situation};
-use crate::Message;
-use crate::standing::Standing;
-
-/// For this long (µs), a later caption may take the place of a turning point's.
-const COMPLETION_MICROS: u64 = 1_500_000;
+use super::{loss, safety_rule};
 
 #[derive(Clone, Debug)]
 pub struct TurningPoint {
-    /// Where its caption applies.
     pub at: Mark,
-    /// When it happened, which may be a little earlier.
-    pub time: u64,
     /// Where its act began.
     pub act: Mark,
-    pub headline: Vec<Statement>,
-    pub text: Vec<Message>,
-    /// The statements of the page's whole caption, and of the harms and the outcome behind it.
-    pub background: Vec<Statement>,
+    /// The position before the first act of its incident.
+    pub incident: u64,
+    pub topic: Topic,
+    pub caption: Caption,
     /// A fault is in force, or another problem is open.
     pub is_troubled: bool,
-    /// The records that the run has lost so far.
-    lost: u32,
-    occasions: Vec<Occasion>,
+    /// What the caption is composed from.
+    facts: Vec<Fact>,
+    told: Told,
 }
 
 impl TurningPoint {
-    pub fn headline_messages(&self) -> Vec<Message> {
-        self.headline.iter().map(|it| it.message.clone()).collect()
+    /// At the view's position.
+    fn new(view: &mut SessionView, act: Mark, topic: Topic, facts: Vec<Fact>, told: Told) -> TurningPoint {
+        let caption = compose(facts.clone(), &Brief::Figure(&told)).0;
+        TurningPoint {
+            at: mark_at(view),
+            act,
+            incident: 0,
+            topic,
+            caption,
+            is_troubled: is_troubled(view),
+            facts,
+            told,
+        }
     }
+
+    /// How the run is set up at this place.
+    pub fn set_up(view: &mut SessionView, at: Mark) -> TurningPoint {
+        view.seek(at.position);
+        let facts = state::set_up(view);
+        TurningPoint { at, is_troubled: false, ..TurningPoint::new(view, at, Topic::SetUp, facts, Told::default()) }
+    }
+
+    /// Its own topic, and those of the states that its text tells.
+    pub fn topics(&self) -> impl Iterator<Item = Topic> {
+        let is_state = |claim: &Claim| {
+            self.facts.iter().any(|fact| fact.says.claim == *claim && fact.role != super::fact::Role::Outcome)
+        };
+        let states = self.caption.statements[1..].iter().map(|sentence| sentence.claim).filter(is_state);
+        let topic_of = |claim| if claim == claim::Shared::Cost.into() { Topic::End } else { Topic::State(claim) };
+        [self.topic].into_iter().chain(states.map(topic_of))
+    }
+}
+
+fn mark_at(view: &SessionView) -> Mark {
+    let history = view.session().history();
+    Mark { position: history.position(), time: history.world().cluster.now.0 }
+}
+
+fn is_troubled(view: &mut SessionView) -> bool {
+    view.problems().open().next().is_some()
 }
 
 /// An act, and what follows it up to the next.
@@ -82,114 +124,101 @@ pub fn stretches(session: &Session, end: u64) -> Vec<Stretch> {
     all
 }
 
-/// The turning points of consecutive stretches, in order. The last one up to the position `now`, and the last one of
-/// all, is the outcome, or else the trouble that is still open there.
+/// The turning points of consecutive stretches, in order. An incident that is under way at the position `now` has an
+/// ending there too.
 pub fn turning_points(view: &mut SessionView, stretches: &[Stretch], now: u64) -> Vec<TurningPoint> {
     let (Some(first), Some(last)) = (stretches.first(), stretches.last()) else { return Vec::new() };
     view.seek(last.until);
-    let (waits, mut all) = (view.long_waits_since(first.from.position), Vec::new());
-    for stretch in stretches {
-        let is_within = |end: &u64| (stretch.to.position..=stretch.until).contains(end);
-        let ends = Vec::from_iter([now, last.until].into_iter().filter(is_within));
-        for visit in occasion::visits(view, stretch, &waits, &ends) {
-            visit.seek(view, stretch);
-            if visit.occasion == Occasion::End {
-                come_to_rest(view, stretch, &mut all);
+    let waits = view.long_waits_since(first.from.position);
+    let (mut all, mut incident, mut rest) = (Vec::<TurningPoint>::new(), None, stretches);
+    while let Some(opening) = rest.first() {
+        let length = rest.windows(2).take_while(|pair| !is_calm_before(view, &pair[0], &pair[1])).count() + 1;
+        let (mut reader, mut points) =
+            (Reader { losses_since: opening.from.position, ..Reader::default() }, Vec::new());
+        for stretch in &rest[..length] {
+            for visit in visit::visits(view, stretch, &waits) {
+                points.extend(reader.tell(view, stretch, visit));
             }
-            add(view, stretch, visit, &mut all);
         }
+        if points.iter().any(|point| point.is_troubled) {
+            if incident.is_some() {
+                ending::add(view, &mut all, incident, opening.from.position);
+            }
+            incident = Some(opening.from.position);
+            all.push(TurningPoint::set_up(view, opening.from));
+        }
+        points.iter_mut().for_each(|point| point.incident = incident.unwrap_or_default());
+        let later = points.split_off(points.partition_point(|point| point.at.position <= now));
+        all.append(&mut points);
+        if (opening.to.position..rest[length - 1].until).contains(&now) {
+            ending::add(view, &mut all, incident, now);
+        }
+        all.extend(later);
+        rest = &rest[length..];
     }
+    ending::add(view, &mut all, incident, last.until);
     all
 }
 
-/// The page's captions between the turning points of a stretch, each where it first appears.
-pub fn other_moments(view: &mut SessionView, stretch: &Stretch) -> Vec<TurningPoint> {
-    let mut all = Vec::<TurningPoint>::new();
-    for position in occasion::all_moments(view, stretch) {
-        view.seek(position);
-        let situation = Situation::read(view, Audience::Figure);
-        all.extend(situation.and_then(|it| tell(&it, vec![Occasion::Station], &[])));
-    }
-    all.dedup_by(|later, earlier| (&later.headline, &later.text) == (&earlier.headline, &earlier.text));
-    all
+/// Whether nothing is wrong when the `next` act begins, and no single record is still on its way.
+fn is_calm_before(view: &mut SessionView, previous: &Stretch, next: &Stretch) -> bool {
+    let command = &view.session().executed()[previous.line].line.command;
+    let is_send = matches!(command, Command::Produce(produce) if !produce.is_endless);
+    view.seek(next.from.position);
+    !(is_troubled(view) || is_send && next.from.time - previous.to.time < LONG_WAIT.0)
 }
 
-/// Adds what is new at the view's position, or lets it complete the last turning point.
-fn add(view: &mut SessionView, stretch: &Stretch, visit: Visit, all: &mut Vec<TurningPoint>) {
-    let Some(situation) = Situation::read(view, Audience::Figure) else { return };
-    if let Some((last, earlier)) = all.split_last_mut().filter(|(last, _)| last.act == stretch.from)
-        && let Some(completed) = complete(&situation, last, earlier, visit.occasion)
-    {
-        if (&completed.headline, &completed.text) != (&last.headline, &last.text) {
-            *last = completed;
-        } else {
-            last.occasions = completed.occasions;
+/// What the reader of a figure knows so far.
+#[derive(Default)]
+struct Reader {
+    told: Told,
+    /// The position up to which they know of every loss.
+    losses_since: u64,
+    /// They know that these brokers lose whatever they are given, until they are back in sync.
+    losers: Vec<Option<BrokerId>>,
+    /// How many records had been acknowledged when they heard that writes are waiting.
+    acknowledged: u32,
+}
+
+impl Reader {
+    /// `None` if there is nothing new.
+    fn tell(&mut self, view: &mut SessionView, stretch: &Stretch, visit: Visit) -> Option<TurningPoint> {
+        view.seek(visit.position);
+        let mut lost = view.lost_since(self.losses_since).to_vec();
+        lost.retain(|loss| loss.explanation.promised && !self.losers.contains(&loss.broker()));
+        let mut situation = Situation::read(view, Audience::Figure)?;
+        let acknowledged = situation.world().truth.senders.values().map(|sender| sender.acknowledged).sum();
+        situation.lost = Arc::default();
+        let states = state::facts(&situation, &self.told, acknowledged > self.acknowledged);
+
+        let mut events = Vec::new();
+        if visit.is_act {
+            events.push((Topic::Act, event::of_act(&situation)));
         }
-    } else if let Some(point) = tell(&situation, vec![visit.occasion], all) {
-        let time = if visit.occasion == Occasion::Act { stretch.from.time } else { point.time };
-        all.push(TurningPoint { time, ..point });
-    }
-}
-
-/// The last turning point as it is told now, if a reader does not need both.
-fn complete(
-    situation: &Situation<'_>,
-    last: &TurningPoint,
-    earlier: &[TurningPoint],
-    occasion: Occasion,
-) -> Option<TurningPoint> {
-    use Occasion::*;
-    let now = situation.cluster().now.0;
-    let is_under_way =
-        |it: &Statement| matches!(it.claim, Claim::Record(Record::LooksForLeader | Record::SetsOut | Record::UnderWay));
-    let is_replaced = now == last.at.time || occasion == Station && last.headline.iter().any(is_under_way);
-    let is_soon = now - last.time <= COMPLETION_MICROS
-        && matches!(occasion, Check | WaitEnd | End)
-        && !last.occasions.iter().any(|it| matches!(it, Act | Station));
-    if !is_replaced && !is_soon {
-        return None;
-    }
-    let told = tell(situation, [&last.occasions[..], &[occasion]].concat(), earlier)?;
-    // Beside an event, it doesn't matter where the user's record happened to be.
-    let is_kept = |old: &Statement| {
-        matches!(old.claim, Claim::Record(_)) && last.headline.len() > 1
-            || told.headline.iter().any(|new| is_about(new.claim, old.claim))
-    };
-    // An election or a truncation keeps its own moment, but anything else can share it with the end of a wait.
-    let has_room = told.headline.len() <= last.headline.len()
-        || occasion == WaitEnd && !last.occasions.iter().any(|it| matches!(it, Election | Truncation));
-    (is_replaced || has_room && last.headline.iter().all(is_kept)).then_some(TurningPoint { time: last.time, ..told })
-}
-
-/// Unless records keep coming, sees to it that the last turning point has the logs that the view's position has.
-fn come_to_rest(view: &mut SessionView, stretch: &Stretch, all: &mut Vec<TurningPoint>) {
-    let history = view.session().history();
-    let Some(last) = all.last().filter(|it| it.act == stretch.from && !is_sending(&history.world().cluster)) else {
-        return;
-    };
-    let (end, standing, from) = (history.position(), Standing::of_user_topics(history.world()), last.at.position);
-    let mut differs = |position| {
-        view.seek(position);
-        Standing::of_user_topics(view.session().history().world()) != standing
-    };
-    let (mut before, mut rest) = (from, if differs(from) { end } else { from });
-    while before + 1 < rest {
-        let middle = before.midpoint(rest);
-        if differs(middle) { before = middle } else { rest = middle }
-    }
-    view.seek(rest);
-    if rest > from
-        && let Some(situation) = Situation::read(view, Audience::Figure)
-    {
-        match [Occasion::WaitEnd, Occasion::Station].into_iter().find_map(|it| tell(&situation, vec![it], all)) {
-            Some(point) => all.push(point),
-            None => {
-                let last = all.pop().expect("it was found above");
-                let at = Mark { position: rest, time: situation.cluster().now.0 };
-                let told = tell(&situation, last.occasions.clone(), all);
-                all.push(TurningPoint { at, time: last.time, ..told.unwrap_or(last) });
+        for changes in visit.events {
+            let kind = changes[0].kind;
+            if kind == Kind::JoinedIsr {
+                self.losers.retain(|loser| changes.iter().all(|it| it.process.and_then(|it| it.broker()) != *loser));
             }
+            (situation.since, situation.consequences) = (changes[0].position - 1, changes);
+            events.extend(event::of_changes(&situation).into_iter().map(|fact| (Topic::Change(kind), fact)));
         }
+        // A loss waits for a mark of its own, which has room for its cause.
+        if events.is_empty() {
+            self.losses_since = visit.position;
+            self.losers.extend(lost.iter().filter(|it| loss::is_ongoing(&situation, it)).map(|it| it.broker()));
+            events.extend(loss::for_figure(&situation, &lost).into_iter().map(|fact| (Topic::Loss, fact)));
+        }
+
+        let (topics, mut facts): (Vec<_>, Vec<_>) = events.into_iter().unzip();
+        facts.extend(states);
+        facts.iter_mut().for_each(|fact| safety_rule::omit_switched_off(fact, &situation.cluster().rules));
+        let point = TurningPoint::new(view, stretch.from, Topic::Act, facts, self.told.clone());
+        let topic = topics.first().copied().unwrap_or(Topic::State(point.caption.statements.first()?.claim));
+        self.told.add(&point.facts, &point.caption);
+        if point.caption.claims(claim::Mark::WritesWait) {
+            self.acknowledged = acknowledged;
+        }
+        Some(TurningPoint { topic, ..point })
     }
-    view.seek(end);
 }

@@ -6,7 +6,7 @@
 use super::Forecast;
 use super::rules::Action::{Become, Change, Remove};
 use super::rules::{Context, Rule};
-use crate::narration::claim::{Act, Claim, Partition, Shared, Statement, Trait};
+use crate::narration::claim::{Act, Claim, Partition, Shared, Trait};
 use crate::narration::fact::{Fact, Role};
 
 /// What the rules have to know about playback.
@@ -36,8 +36,8 @@ pub const FIRST_RULES: &[Rule] = &[
             fact.is_of_act() && fact.role != Role::Unsaid && (has_timer || fact.says.claim == Act::Stop.into())
         },
         does: Change(|act, _| {
-            act.why.extend(act.rule.take().filter(is_lesson));
-            act.is_answer = act.why.iter().any(is_lesson);
+            act.why.extend(act.rule.take().filter(|rule| is_lesson(rule.claim)));
+            act.is_answer = act.why.iter().any(|reason| is_lesson(reason.claim));
         }),
     },
     Rule { when: |fact, context| context.brief.takes_for_outcome(fact), does: Become(Role::Outcome) },
@@ -86,8 +86,8 @@ pub const LAST_RULES: &[Rule] = &[
 ];
 
 /// Whether a lesson depends on this sentence of the text.
-pub fn is_lesson(statement: &Statement) -> bool {
-    statement.claim == Act::IsolatedLeaderText.into()
+pub fn is_lesson(claim: Claim) -> bool {
+    claim == Act::IsolatedLeaderText.into()
 }
 
 /// Whether it is the confirmation that playback has in reserve, whatever the act's outcome.

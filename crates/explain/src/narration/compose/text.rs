@@ -4,10 +4,9 @@
 use replication::base::sort::sort_by_key;
 
 use super::{Forecast, Headline};
-use crate::Message;
+use crate::narration::caption::{Place, can_list};
 use crate::narration::claim::{Partition, Statement, Trait};
 use crate::narration::fact::{Fact, Role};
-use crate::narration::short_wording;
 
 /// The text has this many sentences, if there is that much to say.
 const USUAL_SENTENCES: usize = 2;
@@ -26,6 +25,17 @@ enum Part {
     Listed,
     Timer,
     Other,
+}
+
+impl Part {
+    fn place(self) -> Place {
+        match self {
+            Part::Harm | Part::Trouble(_, false) => Place::Trouble,
+            Part::Listed => Place::Listed,
+            Part::Timer => Place::Timer,
+            _ => Place::Other,
+        }
+    }
 }
 
 type Sentences<'a> = Vec<(Part, &'a Statement)>;
@@ -138,7 +148,7 @@ impl<'a> Text<'a> {
         if is_listed && self.length() > room {
             // The least important share one sentence. A trouble without a clause keeps its own.
             let count = 1 + self.length() - room;
-            let listed = self.sentences.iter_mut().rev().filter(|(_, trouble)| short_wording::can_list(trouble));
+            let listed = self.sentences.iter_mut().rev().filter(|(_, trouble)| can_list(trouble));
             listed.take(count).for_each(|(part, _)| *part = Part::Listed);
         }
     }
@@ -228,23 +238,11 @@ impl<'a> Text<'a> {
         self.of(|_| true)
     }
 
-    pub fn messages(&self) -> Vec<Message> {
-        self.of(|part| part != Part::Listed).map(|it| it.message.clone()).chain(self.list()).collect()
+    fn troubles(&self) -> impl Iterator<Item = &'a Statement> {
+        self.of(|part| matches!(part.place(), Place::Trouble | Place::Listed))
     }
 
-    fn list(&self) -> Option<Message> {
-        short_wording::list(self.of(|part| part == Part::Listed))
-    }
-
-    /// The statements that tell of a loss, a rejection or an outage.
-    pub fn troubles(&self) -> impl Iterator<Item = &'a Statement> {
-        self.of(|part| matches!(part, Part::Harm | Part::Trouble(_, false) | Part::Listed))
-    }
-
-    /// What stays where room is short: the troubles in their shortest wording, and the timer. Empty without a trouble.
-    pub fn shortened(&self) -> Vec<Message> {
-        let unlisted = self.of(|part| matches!(part, Part::Harm | Part::Trouble(_, false))).map(short_wording::of);
-        let timer = self.of(|part| part == Part::Timer).filter(|_| self.troubles().next().is_some());
-        unlisted.chain(self.list()).chain(timer.map(|it| it.message.clone())).collect()
+    pub fn placed(&self) -> Vec<(Place, &'a Statement)> {
+        self.sentences.iter().map(|(part, statement)| (part.place(), *statement)).collect()
     }
 }

@@ -24,9 +24,8 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use explain::narration::Narration;
-use explain::narration::claim::{
-    Capacity, Claim, Loss, Partition, Quorum, Record, Restart, Shared, Statement, Traffic,
-};
+use explain::narration::Sentence;
+use explain::narration::claim::{Capacity, Claim, Loss, Partition, Quorum, Record, Restart, Shared, Traffic};
 use explain::{Arg, Message};
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::time::Micros;
@@ -171,7 +170,7 @@ impl Checker<'_> {
     /// Everything that is wrong or missing.
     pub fn problems(&self) -> Vec<String> {
         let mut problems = Vec::new();
-        for statement @ Statement { message, partition, .. } in &self.narration.caption.statements {
+        for statement @ Sentence { message, partition, .. } in &self.narration.caption.statements {
             READ.take();
             match (Checker { partition_name: partition.clone(), ..self.clone() }).holds(statement) {
                 Some(true) => problems.extend(
@@ -434,7 +433,7 @@ impl Checker<'_> {
 
     /// Whether a sentence is true. `None` if it mentions something that does not exist. No match on claims here or in
     /// the submodules has a wildcard, so a sentence without a check doesn't compile.
-    fn holds(&self, Statement { claim, message, .. }: &Statement) -> Option<bool> {
+    fn holds(&self, Sentence { claim, message, .. }: &Sentence) -> Option<bool> {
         match *claim {
             Claim::Act(it) => self.of_act(it, message),
             Claim::Partition(it) => self.of_partition(it, message),
@@ -456,6 +455,8 @@ impl Checker<'_> {
             Claim::Problem(it) => self.of_problem(it, message),
             Claim::Shared(it) => self.of_shared(it, message),
             Claim::Rule(it) => self.of_rule(it, message),
+            // The page never says these. `turning_points` checks the marks of a figure.
+            Claim::Mark(_) => Some(false),
         }
     }
 

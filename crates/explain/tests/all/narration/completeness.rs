@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use explain::Message;
 use explain::inspector::Selection;
-use explain::narration::claim::{Capacity, Claim, Loss, Partition, Quorum, StaleLeader, Statement, Traffic};
-use explain::narration::{Audience, Caption, Narration, narrate};
+use explain::narration::claim::{Capacity, Claim, Loss, Partition, Quorum, StaleLeader, Traffic};
+use explain::narration::{Audience, Caption, Narration, Sentence, narrate};
 use explain::why::{Step, ask_all, questions_about};
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{ClientId, NodeId, RecordId};
@@ -208,7 +208,7 @@ enum Trouble {
 }
 
 /// Whether a caption tells of this trouble, or of the outage that it follows from.
-fn tells_of_trouble(caption: &[Statement], trouble: Trouble) -> bool {
+fn tells_of_trouble(caption: &[Sentence], trouble: Trouble) -> bool {
     use ProblemKind::*;
     use Trouble::{Halt, Rejection, Wait};
     caption.iter().any(|it| match it.claim {

@@ -1,10 +1,9 @@
 //! A sentence can have the right figures and yet mislead. This checks what a visitor would take each claim to imply.
 
 use explain::Arg;
+use explain::narration::Sentence;
 use explain::narration::claim::Loss::{MoreLost, RecordLost, RecordsLost};
-use explain::narration::claim::{
-    Act, Claim, Experiment, Partition, Removal, Restart, Shared, Statement, Traffic, Wait,
-};
+use explain::narration::claim::{Act, Claim, Experiment, Partition, Removal, Restart, Shared, Traffic, Wait};
 use replication::base::id::{BrokerId, NodeId};
 use replication::message::Purpose;
 use simulation::network::Path;
@@ -15,11 +14,11 @@ use super::english;
 
 /// The sentences that imply something false. `before` has the problems that were open when the act began.
 pub fn false_implications(checker: &Checker<'_>, before: &[ProblemView]) -> Vec<String> {
-    let misleads = |it: &&Statement| !implies_truth(checker, it) || !is_rightly_called_old(it, before);
+    let misleads = |it: &&Sentence| !implies_truth(checker, it) || !is_rightly_called_old(it, before);
     checker.narration.caption.statements.iter().filter(misleads).map(|it| format!("misleading: {it:?}")).collect()
 }
 
-fn implies_truth(checker: &Checker<'_>, Statement { claim, message, .. }: &Statement) -> bool {
+fn implies_truth(checker: &Checker<'_>, Sentence { claim, message, .. }: &Sentence) -> bool {
     let (partitions, named) = (checker.user_partitions(), word(message, "partition"));
     match claim {
         // Without a name, it says that nothing at all can be written.
@@ -76,7 +75,7 @@ pub fn is_cut_off_from_controller(checker: &Checker<'_>, broker: BrokerId) -> bo
 }
 
 /// "Still" says that as many partitions were at least as badly off before the act.
-fn is_rightly_called_old(Statement { claim, message, .. }: &Statement, before: &[ProblemView]) -> bool {
+fn is_rightly_called_old(Sentence { claim, message, .. }: &Sentence, before: &[ProblemView]) -> bool {
     use ProblemKind::*;
     let earlier: &[_] = match claim {
         _ if word(message, "adverb").as_deref() != Some("still") => return true,

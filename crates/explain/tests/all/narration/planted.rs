@@ -3,9 +3,9 @@
 //! the right reason.
 
 use explain::narration::claim::{
-    self, Application, Claim, Loss, Partition, Quorum, Record, Restart, Rule, Shared, Statement, Traffic, Txn,
+    self, Application, Claim, Loss, Partition, Quorum, Record, Restart, Rule, Shared, Traffic, Txn,
 };
-use explain::narration::{Action, Caption, Narration, Suggestion};
+use explain::narration::{Action, Caption, Narration, Sentence, Suggestion};
 use explain::stage::{Callout, CalloutKind};
 use explain::{Arg, Message};
 use view::board::ProblemKind;
@@ -56,11 +56,11 @@ impl Moment {
 
     /// Takes the sentences with the `dropped` claims out of the caption, and adds one in place of the first or last.
     #[track_caller]
-    fn refuses(mut self, dropped: &[Claim], added: Option<Statement>, problem: &str) {
+    fn refuses(mut self, dropped: &[Claim], added: Option<Sentence>, problem: &str) {
         assert_eq!(self.check(None), Ok(()));
         let plant = |narration: &mut Narration| {
             let Narration { caption: Caption { headline, text, statements, .. }, partition, .. } = narration;
-            let is_dropped = |it: &Statement| dropped.contains(&it.claim);
+            let is_dropped = |it: &Sentence| dropped.contains(&it.claim);
             let place = statements.iter().position(is_dropped);
             let partition = place.map_or(partition.clone(), |place| statements[place].partition.clone());
             let in_headline = (0..).map(|index| index < headline.len());
@@ -68,7 +68,7 @@ impl Moment {
             let is_in_headline = place.is_some_and(|place| all[place].1);
             all.retain(|(it, _)| !is_dropped(it));
             if let Some(added) = added.clone() {
-                all.insert(place.unwrap_or(all.len()), (Statement { partition, ..added }, is_in_headline));
+                all.insert(place.unwrap_or(all.len()), (Sentence { partition, ..added }, is_in_headline));
             }
             let part = |wanted| Vec::from_iter(all.iter().filter(|it| it.1 == wanted).map(|it| it.0.message.clone()));
             (*headline, *text) = (part(true), part(false));
@@ -81,7 +81,7 @@ impl Moment {
     #[track_caller]
     fn finds_false(self, claim: impl Into<Claim>, said: Message, instead_of: &[Claim]) {
         let claim = claim.into();
-        self.refuses(instead_of, Some(Statement::new(claim, said)), &format!("false: Statement {{ claim: {claim:?}"));
+        self.refuses(instead_of, Some(Sentence::new(claim, said)), &format!("false: Sentence {{ claim: {claim:?}"));
     }
 
     #[track_caller]
@@ -106,7 +106,7 @@ fn the_caption_of_playback_is_checked_too() {
     assert_eq!(moment.check(None), Ok(()));
     let plant = |narration: &mut Narration| {
         let said = message("narration-all-in-sync", []);
-        let (headline, statements) = (vec![said.clone()], vec![Statement::new(Partition::AllInSync, said)]);
+        let (headline, statements) = (vec![said.clone()], vec![Sentence::new(Partition::AllInSync, said)]);
         narration.while_playing = Some(Caption { headline, text: Vec::new(), statements, ..narration.caption.clone() });
     };
     let found = moment.check(Some(&plant)).expect_err("the planted caption was accepted");
@@ -195,7 +195,7 @@ fn lost_records_are_not_said_to_have_been_committed() {
     let said = message("narration-records-lost", [("records", Arg::Number(65)), ("partition", Arg::None)]);
     at("committed_records_are_lost", 31_700).refuses(
         &[Loss::CommittedLost.into()],
-        Some(Statement::new(Loss::RecordsLost, said)),
+        Some(Sentence::new(Loss::RecordsLost, said)),
         "untold: a loss of committed records",
     );
 }
@@ -213,7 +213,7 @@ fn one_of_three_stalled_partitions_is_named() {
     ];
     at("a_pause_stalls_three_partitions", 7_000).refuses(
         &[stalled, Claim::Problem(ProblemKind::Blocked), Partition::LeaderPaused.into()],
-        Some(Statement::new(stalled, message("problem-stalled", args))),
+        Some(Sentence::new(stalled, message("problem-stalled", args))),
         "untold: some blocked partitions",
     );
 }
@@ -427,7 +427,7 @@ fn the_lag_limit_is_named_although_a_session_ends_the_wait() {
         limit.expect("playback names the session's limit").message = message("narration-limit", args);
     };
     let found = moment.check(Some(&plant)).expect_err("the planted caption was accepted");
-    assert!(found.contains("while playing, false: Statement { claim: Wait(Limit)"), "{found}");
+    assert!(found.contains("while playing, false: Sentence { claim: Wait(Limit)"), "{found}");
 }
 
 /// Source: Partition.maybeIncrementLeaderHW, which ignores the minimum in Kafka 3.6.
@@ -443,10 +443,10 @@ fn a_high_watermark_that_advances_is_said_to_stand_still() {
         narration
             .caption
             .statements
-            .push(Statement { partition: Some("t-0".into()), ..Statement::new(Partition::TooFew, said) });
+            .push(Sentence { partition: Some("t-0".into()), ..Sentence::new(Partition::TooFew, said) });
     };
     let found = moment.check(Some(&plant)).expect_err("the planted caption was accepted");
-    assert!(found.contains("does not come true: Statement { claim: Partition(TooFew)"), "{found}");
+    assert!(found.contains("does not come true: Sentence { claim: Partition(TooFew)"), "{found}");
 }
 
 #[test]
@@ -460,7 +460,7 @@ fn a_leader_that_serves_is_not_called_dead() {
         ("because", Arg::None),
         ("adverb", Arg::None),
     ];
-    let said = Statement::new(Claim::Problem(ProblemKind::DeadLeader), message("problem-dead-leader", args));
+    let said = Sentence::new(Claim::Problem(ProblemKind::DeadLeader), message("problem-dead-leader", args));
     Moment { view, position }.refuses(&[], Some(said), "does not come true");
 }
 

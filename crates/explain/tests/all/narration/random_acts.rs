@@ -6,8 +6,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use explain::narration::claim::{self, Claim, Partition, Statement};
-use explain::narration::{Action, Narration, Suggestion, suggest};
+use explain::narration::claim::{self, Claim, Partition};
+use explain::narration::{Action, Narration, Sentence, Suggestion, suggest};
 use explain::{Arg, Message};
 use fuzzer::FuzzOptions;
 use replication::base::id::{BrokerId, IncarnationId};
@@ -173,7 +173,7 @@ fn the_checks_catch_false_and_missing_sentences() {
         let message = Message::new(id.into(), vec![(name, value), ("partition", Arg::None), ("epoch", Arg::Number(0))]);
         (narration.caption.headline, narration.caption.text) = (vec![message.clone()], Vec::new());
         narration.caption.statements =
-            vec![Statement { partition: narration.partition.clone(), ..Statement::new(claim, message) }];
+            vec![Sentence { partition: narration.partition.clone(), ..Sentence::new(claim, message) }];
     }
     fn broker_number(change: &Message) -> Option<Arg> {
         // `b2` gives 2.
@@ -200,10 +200,10 @@ fn the_checks_catch_false_and_missing_sentences() {
     };
     let offered = offered();
     for (fault, first_seed, problem) in [
-        (new_partition_as_failover, 50, "false: Statement { claim: Partition(Elected)"),
+        (new_partition_as_failover, 50, "false: Sentence { claim: Partition(Elected)"),
         (other_leader_as_follower, 10, "the headline does not tell of the leader"),
         (silent_shrink, 123, "untold: "),
-        (wrong_timeout, 1189, "false: Statement { claim: Wait(Timer)"),
+        (wrong_timeout, 1189, "false: Sentence { claim: Wait(Timer)"),
     ] {
         // Starting at a seed that is known to catch the fault keeps the test quick.
         let mut seeds = first_seed..first_seed + 200;

@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 
 use explain::Message;
 use explain::narration::claim::{
-    Application, Capacity, Claim, Detail, Misplacement, Partition, Quorum, Removal, Shared, Statement, Traffic,
+    Application, Capacity, Claim, Detail, Misplacement, Partition, Quorum, Removal, Shared, Traffic,
 };
-use explain::narration::{Caption, Narration};
+use explain::narration::{Caption, Narration, Sentence};
 use scenario::free_play::CLUSTERS;
 use view::board::ProblemKind;
 
@@ -42,7 +42,7 @@ fn shows_its_statements(Caption { headline, text, statements, .. }: &Caption) ->
 }
 
 /// What stands for a sentence in a list of troubles.
-fn clauses(Statement { claim, message, detail, .. }: &Statement) -> Vec<String> {
+fn clauses(Sentence { claim, message, detail, .. }: &Sentence) -> Vec<String> {
     use ProblemKind::*;
     let (whole, too_few) = (ENGLISH.format(message), "too few replicas are in sync");
     let own = match claim {
@@ -125,6 +125,6 @@ fn troubles_that_do_not_fit_share_the_last_sentence() {
 fn a_trouble_that_is_only_among_the_statements_is_found_out() {
     let mut narration = caption_with_five_troubles();
     assert!(shows_its_statements(&narration.caption));
-    narration.caption.statements.push(Statement::new(Removal::Truncated, narration.changes[0].clone()));
+    narration.caption.statements.push(Sentence::new(Removal::Truncated, narration.changes[0].clone()));
     assert!(!shows_its_statements(&narration.caption));
 }

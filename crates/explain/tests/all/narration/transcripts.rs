@@ -16,6 +16,7 @@ use crate::tour::visitor::{SECOND, Visitor, words_of};
 
 const LEGEND: &str = "# Written by `npm run bless`. Each caption is `headline | text`, as a pause shows it. Beneath it\n\
     # is what playback shows, if that is another. [Brackets] hold the text for a phone.\n";
+const FIGURE_LEGEND: &str = "# Written by `npm run bless`. Each mark of a figure is `headline | text`.\n";
 
 /// The caption is read at each moment, and this often (µs) between them.
 const READING_INTERVAL: usize = 2_500_000;
@@ -91,6 +92,11 @@ pub fn check(name: &str, text: &str) {
     assert!(recorded == text, "{name}.txt is out of date; `npm run bless` writes it\n- {}\n+ {}", change.0, change.1);
 }
 
+pub fn line_of_mark(mark: &FigureMark) -> String {
+    let caption = format!("{} | {}", english(&mark.headline), english(&mark.text));
+    format!("{:5.1} s  {}\n", mark.time as f64 / 1e6, caption.trim_end())
+}
+
 #[test]
 fn the_tour() {
     let (mut transcript, mut visitor) = (Transcript::new(), Visitor::of(CLUSTERS[0]));
@@ -145,14 +151,9 @@ fn incidents_under_traffic() {
 fn figures_of_the_incidents() {
     fn figure(visitor: &mut Visitor) -> Vec<String> {
         let end = visitor.position();
-        let line = |it: &FigureMark| {
-            let caption = format!("{} | {}", english(&it.headline), english(&it.text));
-            format!("{:5.1} s  {}\n", it.time as f64 / 1e6, caption.trim_end())
-        };
-        marks(&mut visitor.view.clone(), 0, end, end, &[]).iter().map(line).collect()
+        marks(&mut visitor.view.clone(), 0, end, end).iter().map(line_of_mark).collect()
     }
-    let mut transcript =
-        Transcript("# Written by `npm run bless`. Each mark of a figure is `headline | text`.\n".into());
+    let mut transcript = Transcript(FIGURE_LEGEND.into());
     for (title, cluster, (fault, seconds), repair) in INCIDENTS {
         for (acks, sending) in ["1", "all"].into_iter().flat_map(|acks| [(acks, "keep sending"), (acks, "send")]) {
             let (send, visitor) = (format!("{sending} {acks}"), &mut Visitor::of(CLUSTERS[cluster]));
@@ -169,6 +170,31 @@ fn figures_of_the_incidents() {
         }
     }
     transcript.check("figures_of_the_incidents");
+}
+
+#[rustfmt::skip]
+const POSTMORTEMS: &[(&str, usize, &[Step<'_>])] = &[
+    ("A cut link, and then a crash", 0, &[("keep sending all", 3), ("cut b1-b3", 50), ("crash b2", 20), ("heal all", 15), ("start b2", 10)]),
+    ("The next leader is paused", 0, &[("keep sending 1", 3), ("crash b1", 4), ("pause b2", 25), ("resume b2", 3), ("start b1", 15)]),
+    ("A pause beside a crash", 1, &[("keep sending 1", 3), ("pause b3", 3), ("crash b2", 45), ("resume b3", 1), ("start b2", 10), ("elect preferred orders-1", 5)]),
+    ("A stale leader, a slow disk and a crash", 1, &[("keep sending 1", 3), ("isolate b1", 15), ("slow-disk b3 by=2s", 5), ("crash b2", 15), ("heal b1", 10), ("start b2", 5), ("slow-disk b3 by=0s", 20)]),
+    ("Two racks", 2, &[("keep sending all", 3), ("power-loss rack=a", 14), ("crash b3", 20), ("start rack=a", 15), ("start b3", 15)]),
+    ("An isolated rack and a lost disk", 2, &[("keep sending 1", 3), ("isolate rack=b", 15), ("lose-disk b5", 15), ("heal all", 10)]),
+];
+
+/// Only the marks that *Share* proposes.
+#[test]
+fn figures_of_several_faults() {
+    let mut transcript = Transcript(FIGURE_LEGEND.into());
+    for (title, cluster, steps) in POSTMORTEMS {
+        let visitor = &mut Visitor::of(CLUSTERS[*cluster]);
+        steps.iter().for_each(|step| perform(visitor, *step));
+        let end = visitor.position();
+        let all = marks(&mut visitor.view, 0, end, end);
+        write!(transcript.0, "\n== {title}\n").unwrap();
+        transcript.0.extend(all.iter().filter(|mark| mark.is_proposed).map(line_of_mark));
+    }
+    transcript.check("figures_of_several_faults");
 }
 
 #[rustfmt::skip]

@@ -178,7 +178,7 @@ fn faults_of(marks: &[FigureMark], events: &Events) -> Vec<String> {
 fn figure_of(visitor: &mut Visitor) -> (Vec<FigureMark>, Events) {
     let end = visitor.position();
     let events = events(visitor);
-    (marks(&mut visitor.view, 0, end, end, &[]), events)
+    (marks(&mut visitor.view, 0, end, end), events)
 }
 
 #[test]

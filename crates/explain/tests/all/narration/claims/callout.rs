@@ -1,7 +1,8 @@
 //! Checks the headline's subject, and the callout that points at it.
 
 use explain::narration::HeadlineRecord;
-use explain::narration::claim::{Claim, Experiment, Record, Statement};
+use explain::narration::Sentence;
+use explain::narration::claim::{Claim, Experiment, Record};
 use explain::stage::{Callout, CalloutKind, SubjectState};
 use explain::{Arg, Message};
 use replication::base::id::{BrokerId, NodeId};
@@ -31,7 +32,7 @@ impl Checker<'_> {
             .then(|| format!("the callout misses the headline's subject: {callout:?}"))
     }
 
-    fn headline(&self) -> &[Statement] {
+    fn headline(&self) -> &[Sentence] {
         self.narration.caption.of_headline()
     }
 
@@ -61,7 +62,7 @@ impl Checker<'_> {
         is_named && self.ledger.rows.iter().any(|row| row.name == record.name && agrees(row))
     }
 
-    fn is_about(&self, Statement { claim, message, .. }: &Statement, callout: &Callout) -> bool {
+    fn is_about(&self, Sentence { claim, message, .. }: &Sentence, callout: &Callout) -> bool {
         match callout.kind {
             CalloutKind::Committed | CalloutKind::OnlyCopy => {
                 matches!(claim, Claim::Record(_) | Claim::Experiment(_))

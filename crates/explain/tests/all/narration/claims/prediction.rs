@@ -4,8 +4,9 @@
 //! sentences about what a crash or an isolation would do. All times are in µs.
 
 use explain::Message;
+use explain::narration::Sentence;
 use explain::narration::claim::{
-    Claim, Experiment, Loss, Partition, Placement, Record, Removal, Restart, Shared, StaleLeader, Statement,
+    Claim, Experiment, Loss, Partition, Placement, Record, Removal, Restart, Shared, StaleLeader,
 };
 use replication::base::epoch::BrokerEpoch;
 use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
@@ -84,7 +85,7 @@ fn has_record(world: &World, id: TopicPartition, broker: BrokerId, record: Recor
 
 impl Checker<'_> {
     /// Whether the run does what a sentence predicts. `None` if it predicts nothing that this state can show.
-    pub fn fulfils(&self, Statement { claim, message, partition, .. }: &Statement) -> Option<bool> {
+    pub fn fulfils(&self, Sentence { claim, message, partition, .. }: &Sentence) -> Option<bool> {
         let checker = Checker { partition_name: word(message, "partition").or(partition.clone()), ..self.clone() };
         (checker.predicts_of_commits(*claim, message))
             .or_else(|| checker.predicts_of_replicas(*claim, message))

@@ -205,6 +205,7 @@ impl Checker<'_> {
                             == Some(message.id == "event-disk-failed")
                     })
             }
+            Shared::Cost => false,
             Shared::TourRecap => {
                 let crashes =
                     self.world.truth.ends.iter().filter(|it| it.end == End::Crashed && it.node.broker().is_some());

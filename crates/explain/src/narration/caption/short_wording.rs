@@ -3,7 +3,7 @@
 
 use view::problem::{ProblemKind, add_new};
 
-use super::claim::{Application, Claim, Detail, Misplacement, Partition, Removal, Statement, Traffic};
+use crate::narration::claim::{Application, Claim, Detail, Misplacement, Partition, Removal, Statement, Traffic};
 use crate::{Message, problem};
 
 /// The sentence itself if it is short already.

@@ -1,0 +1,89 @@
+//! The caption of a figure's mark. The page answers "what matters most now?", and a figure "what happened next?".
+//!
+//! Events are the facts with the role `Outcome`, and the first is the headline. Any other fact is a state, and is told
+//! only when it has changed. The text has at most two sentences, or else what the incident has cost.
+
+use replication::base::id::TopicPartition;
+use replication::base::sort::sort_by_key;
+
+use super::Brief;
+use super::rules::Action::Remove;
+use super::rules::{Rule, apply};
+use crate::narration::caption::{Caption, Place};
+use crate::narration::claim::{Claim, Detail, Shared, Statement};
+use crate::narration::fact::{Fact, Role};
+
+const MAX_SENTENCES: usize = 2;
+
+/// The states that a figure's earlier marks have told, and that its reader still takes for true.
+#[derive(Clone, Default, Debug)]
+pub struct Told(Vec<(Role, Claim, Vec<TopicPartition>)>);
+
+impl Told {
+    fn has(&self, state: &Fact) -> bool {
+        self.0.iter().any(|(_, claim, ids)| *claim == state.says.claim && *ids == partitions_of(&state.says))
+    }
+
+    /// Those whose writes it has said to be waiting.
+    pub fn waiting_partitions(&self) -> Vec<TopicPartition> {
+        self.0.iter().flat_map(|(.., ids)| ids).copied().collect()
+    }
+
+    /// Notes which of a mark's `facts` its caption has told. After an event, a lesser state that has ended may be told
+    /// again. Between events, it might only be flickering.
+    pub fn add(&mut self, facts: &[Fact], caption: &Caption) {
+        if facts.iter().any(is_event) {
+            self.0.retain(|(role, claim, _)| *role < Role::Secondary || facts.iter().any(|it| it.says.claim == *claim));
+        }
+        for state in facts.iter().filter(|fact| !is_event(fact) && caption.claims(fact.says.claim)) {
+            // What the writes are doing replaces what they did before.
+            self.0.retain(|(role, ..)| (*role, state.role) != (Role::Outage, Role::Outage));
+            self.0.push((state.role, state.says.claim, partitions_of(&state.says).to_vec()));
+        }
+    }
+}
+
+fn partitions_of(statement: &Statement) -> &[TopicPartition] {
+    if let Some(Detail::Partitions(ids)) = &statement.detail { ids } else { &[] }
+}
+
+const RULES: &[Rule] = &[
+    Rule {
+        when: |fact, context| !is_event(fact) && matches!(context.brief, Brief::Figure(told) if told.has(fact)),
+        does: Remove,
+    },
+    // That only some of the writes have recovered isn't worth a mark of its own.
+    Rule { when: |fact, context| fact.is_progress && !context.has(is_event), does: Remove },
+];
+
+fn is_event(fact: &Fact) -> bool {
+    fact.role == Role::Outcome
+}
+
+fn is_cost(fact: &Fact) -> bool {
+    fact.says.claim == Shared::Cost.into()
+}
+
+/// The caption is empty if there is nothing new to say.
+pub fn compose(mut facts: Vec<Fact>, brief: &Brief<'_>) -> Caption {
+    apply(RULES, &mut facts, brief);
+    sort_by_key(&mut facts, |fact| (!is_event(fact), fact.role));
+    let Some((lead, rest)) = facts.split_first() else { return Caption::default() };
+    let says = |is_wanted: fn(&Fact) -> bool| rest.iter().filter(move |fact| is_wanted(fact)).map(|fact| &fact.says);
+    let mut text = Vec::from_iter(says(is_event));
+    if rest.iter().any(is_cost) {
+        text.truncate(1);
+        text.extend(says(is_cost));
+    } else {
+        // A state that finds no room here gets the next mark, but an event would go untold.
+        if let Some(reason) = lead.why.first().filter(|_| text.len() < MAX_SENTENCES) {
+            text.insert(0, reason);
+        }
+        text.extend(says(|fact| !is_event(fact)));
+        text.truncate(MAX_SENTENCES);
+    }
+    if text.is_empty() {
+        text.extend(&lead.rule);
+    }
+    Caption::new(&[&lead.says], &Vec::from_iter(text.into_iter().map(|statement| (Place::Other, statement))))
+}
