@@ -89,10 +89,18 @@ figure-racks = { COUNT($racks) ->
 figure-crash = { SUBJECT($nodes) }{ $racks } crashed.
 figure-stop = { SUBJECT($nodes) }{ $racks } started a controlled shutdown.
 figure-started = { SUBJECT($nodes) }{ $racks } started again.
-figure-pause = { SUBJECT($nodes) }{ $racks } paused.
+figure-pause = { SUBJECT($nodes) }{ $racks } { COUNT($nodes) ->
+    [1] is
+   *[other] are
+} paused.
+figure-lose-disk = { SUBJECT($nodes) }{ $racks } went down with a lost disk.
 figure-power-loss = { SUBJECT($nodes) }{ $racks } lost power.
 figure-isolate = A network fault cut { NODE($nodes) }{ $racks } off from the rest of the cluster.
 figure-cut = The network was cut { $link }.
+figure-cannot-fetch = { COUNT($brokers) ->
+    [1] Broker { $brokers } can't fetch from its leader, but is still in the ISR.
+   *[other] Brokers { AND($brokers) } can't fetch across it, but are still in the ISR.
+}
 figure-heal = The network was restored { $link }.
 # $is_all is true if $brokers are all that the fault has hit.
 figure-roles = { COUNT($brokers) ->
@@ -178,5 +186,9 @@ figure-being-lost = { $acks ->
     [0] Records
    *[other] Acknowledged records
 } in { $partitions } are being lost.
-figure-stale-leader-accepts = Broker { $broker } still accepts writes, which the new leader will never get.
+figure-stale-leader-accepts = { COUNT($brokers) ->
+    [1] Broker { $brokers } doesn't know it was replaced, and still accepts writes.
+   *[other] Brokers { AND($brokers) } don't know they were replaced, and still accept writes.
+}
+figure-still-faulty = In the end, { $faults }.
 figure-healthy = The cluster is healthy again.

@@ -425,6 +425,7 @@ claims! {
     /// What only the marks of a figure say.
     Mark {
         BeingLost = "figure-being-lost",
+        CannotFetch = "figure-cannot-fetch",
         Cluster = "figure-cluster",
         Crash = "figure-crash",
         Cut = "figure-cut",
@@ -438,6 +439,7 @@ claims! {
         Isolate = "figure-isolate",
         Isr = "figure-isr",
         Leader = "figure-leader",
+        LoseDisk = "figure-lose-disk",
         Lost = "figure-lost",
         Offline = "figure-offline",
         Pause = "figure-pause",
@@ -450,6 +452,7 @@ claims! {
         SendsNow = "figure-sends-now",
         StaleLeaderAccepts = "figure-stale-leader-accepts",
         Start = "figure-started",
+        StillFaulty = "figure-still-faulty",
         Stop = "figure-stop",
         TruncatedLost = "figure-truncated-lost",
         WritesResume = "figure-writes-resume",

@@ -103,9 +103,11 @@ pub fn for_figure(situation: &Situation<'_>, all: &[Arc<Loss>]) -> Vec<Fact> {
                 situation.problems.loss().is_some_and(|total| total.records > all.iter().map(|it| it.records).sum());
             say!(Mark::Lost, records = lost.records, partitions, acks, is_more)
         };
-        let why = match stale_leader::behind_loss(situation, &losses[0]) {
-            Some(broker) if is_ongoing => say!(Mark::StaleLeaderAccepts, broker = broker.0),
-            _ => cause(situation, &lost),
+        let stale = Set::from_iter(losses.iter().filter_map(|loss| stale_leader::behind_loss(situation, loss)));
+        let why = if is_ongoing && !stale.is_empty() {
+            say!(Mark::StaleLeaderAccepts, brokers = name::numbers(&stale))
+        } else {
+            cause(situation, &lost)
         };
         Some(Fact::outcome(says).because([why]))
     };

@@ -13,12 +13,12 @@ mod visit;
 
 use std::sync::Arc;
 
-use replication::base::id::BrokerId;
+use replication::base::id::{BrokerId, NodeId};
 use scenario::language::command::Command;
 use scenario::runner::Mark;
 use scenario::session::Session;
-use view::event::consequence::Kind;
 use view::long_wait::LONG_WAIT;
+use view::problem::loss::Loss;
 use view::session::SessionView;
 use view::timeline::incidental::is_incidental;
 
@@ -28,7 +28,7 @@ use self::visit::Visit;
 use super::caption::Caption;
 use super::claim::{self, Claim};
 use super::compose::{Brief, Told, compose};
-use super::fact::Fact;
+use super::fact::{Fact, Role};
 use super::situation::{Audience, Situation};
 use super::{loss, safety_rule};
 
@@ -73,9 +73,8 @@ impl TurningPoint {
 
     /// Its own topic, and those of the states that its text tells.
     pub fn topics(&self) -> impl Iterator<Item = Topic> {
-        let is_state = |claim: &Claim| {
-            self.facts.iter().any(|fact| fact.says.claim == *claim && fact.role != super::fact::Role::Outcome)
-        };
+        let is_state =
+            |claim: &Claim| self.facts.iter().any(|fact| fact.says.claim == *claim && fact.role != Role::Outcome);
         let states = self.caption.statements[1..].iter().map(|sentence| sentence.claim).filter(is_state);
         let topic_of = |claim| if claim == claim::Shared::Cost.into() { Topic::End } else { Topic::State(claim) };
         [self.topic].into_iter().chain(states.map(topic_of))
@@ -174,7 +173,7 @@ struct Reader {
     told: Told,
     /// The position up to which they know of every loss.
     losses_since: u64,
-    /// They know that these brokers lose whatever they are given, until they are back in sync.
+    /// They know that these brokers lose whatever they are given, until they have recovered.
     losers: Vec<Option<BrokerId>>,
     /// How many records had been acknowledged when they heard that writes are waiting.
     acknowledged: u32,
@@ -184,8 +183,7 @@ impl Reader {
     /// `None` if there is nothing new.
     fn tell(&mut self, view: &mut SessionView, stretch: &Stretch, visit: Visit) -> Option<TurningPoint> {
         view.seek(visit.position);
-        let mut lost = view.lost_since(self.losses_since).to_vec();
-        lost.retain(|loss| loss.explanation.promised && !self.losers.contains(&loss.broker()));
+        let lost = view.lost_since(self.losses_since);
         let mut situation = Situation::read(view, Audience::Figure)?;
         let acknowledged = situation.world().truth.senders.values().map(|sender| sender.acknowledged).sum();
         situation.lost = Arc::default();
@@ -197,17 +195,13 @@ impl Reader {
         }
         for changes in visit.events {
             let kind = changes[0].kind;
-            if kind == Kind::JoinedIsr {
-                self.losers.retain(|loser| changes.iter().all(|it| it.process.and_then(|it| it.broker()) != *loser));
-            }
             (situation.since, situation.consequences) = (changes[0].position - 1, changes);
             events.extend(event::of_changes(&situation).into_iter().map(|fact| (Topic::Change(kind), fact)));
         }
         // A loss waits for a mark of its own, which has room for its cause.
         if events.is_empty() {
             self.losses_since = visit.position;
-            self.losers.extend(lost.iter().filter(|it| loss::is_ongoing(&situation, it)).map(|it| it.broker()));
-            events.extend(loss::for_figure(&situation, &lost).into_iter().map(|fact| (Topic::Loss, fact)));
+            events.extend(self.new_losses(&situation, &lost).into_iter().map(|fact| (Topic::Loss, fact)));
         }
 
         let (topics, mut facts): (Vec<_>, Vec<_>) = events.into_iter().unzip();
@@ -220,5 +214,17 @@ impl Reader {
             self.acknowledged = acknowledged;
         }
         Some(TurningPoint { topic, ..point })
+    }
+
+    fn new_losses(&mut self, situation: &Situation<'_>, lost: &[Arc<Loss>]) -> Vec<Fact> {
+        let is_new = |loss: &&Arc<Loss>| loss.explanation.promised && !self.losers.contains(&loss.broker());
+        let new = Vec::from_iter(lost.iter().filter(is_new).cloned());
+        let has_recovered = |broker: BrokerId| {
+            situation.is_in_sync(broker)
+                && situation.problems.faults.of_process(NodeId::Broker(broker)).next().is_none()
+        };
+        self.losers.retain(|loser| !loser.is_some_and(has_recovered));
+        self.losers.extend(new.iter().filter(|loss| loss::is_ongoing(situation, loss)).map(|loss| loss.broker()));
+        loss::for_figure(situation, &new)
     }
 }

@@ -40,6 +40,10 @@ impl Told {
             self.0.retain(|(role, ..)| (*role, state.role) != (Role::Outage, Role::Outage));
             self.0.push((state.role, state.says.claim, partitions_of(&state.says).to_vec()));
         }
+        // Where a record is may have been given as a reason.
+        for reason in caption.statements.iter().filter(|sentence| matches!(sentence.claim, Claim::Record(_))) {
+            self.0.push((Role::Secondary, reason.claim, Vec::new()));
+        }
     }
 }
 

@@ -25,7 +25,7 @@ pub fn add(view: &mut SessionView, marks: &mut Vec<TurningPoint>, incident: Opti
         last.at = super::mark_at(view);
         return;
     };
-    let is_merged = rest == last.at.position && (rest == until || last.topic.can_end_incident());
+    let is_merged = rest == last.at.position && (rest == until || last.topic.can_end_incident() && !last.is_troubled);
     if rest == last.at.position && !is_merged {
         let later = view.position_at(view.current_place().time + PAUSE_MICROS).position;
         view.seek(later.clamp(rest + 1, until));

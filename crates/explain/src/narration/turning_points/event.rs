@@ -2,6 +2,7 @@
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::set::Set;
+use replication::message::Purpose;
 use scenario::language::command::Command;
 use simulation::ground_truth::LossCause;
 use simulation::ledger::Fate;
@@ -47,7 +48,7 @@ pub fn of_act(situation: &Situation<'_>) -> Fact {
             with_roles(say!(Mark::Isolate, nodes, racks))
         }
         Command::Start(_) => Fact::outcome(say!(Mark::Start, nodes, racks)),
-        Command::Cut(_) => Fact::outcome(say!(Mark::Cut, link)),
+        Command::Cut(_) => Fact::outcome(say!(Mark::Cut, link)).because(cut_off_followers(situation, &hit)),
         Command::Heal(_) => Fact::outcome(say!(Mark::Heal, link)),
         Command::Produce(_) | Command::Rate { .. } if let Some(sender) = situation.steady => {
             Fact::outcome(say!(Mark::SendsNow, rate = sender.rate, acks = acks_of(sender.acks)))
@@ -56,7 +57,8 @@ pub fn of_act(situation: &Situation<'_>) -> Fact {
             let (records, acks) = (produce.records.count, acks_of(record.acks));
             Fact::outcome(say!(Mark::Send, records, name = record.name, topic = record.topic, acks))
         }
-        Command::Roll { .. } | Command::LoseDisk(_) | Command::SlowDisk { per_append: 1.., .. } => {
+        Command::LoseDisk(_) => with_roles(say!(Mark::LoseDisk, nodes, racks)),
+        Command::Roll { .. } | Command::SlowDisk { per_append: 1.., .. } => {
             with_roles(Statement::new(Shared::Change, describe(line, &hit)))
         }
         _ => Fact::outcome(Statement::new(Shared::Change, describe(line, &situation.processes))),
@@ -76,6 +78,20 @@ fn roles(situation: &Situation<'_>, hit: &[String]) -> Option<Statement> {
     }
     let (is_all, brokers) = (brokers.len() == hit.len(), name::numbers(&brokers));
     Some(say!(Mark::Roles, brokers, is_all, is_leader, partitions = partitions(situation, &led)))
+}
+
+/// The in-sync followers that a cut between these processes has parted from their leader.
+fn cut_off_followers(situation: &Situation<'_>, ends: &[String]) -> Option<Statement> {
+    let (cluster, mut brokers) = (situation.cluster(), Set::new());
+    let is_end = |broker: &BrokerId| ends.contains(&broker.to_string());
+    for (_, partition) in situation.user_partitions() {
+        let Some(leader) = partition.leader.filter(is_end) else { continue };
+        let followers = partition.isr.iter().copied().filter(|member| *member != leader && is_end(member));
+        brokers.extend(
+            followers.filter(|it| !cluster.can_talk(NodeId::Broker(*it), NodeId::Broker(leader), Purpose::Fetch)),
+        );
+    }
+    (!brokers.is_empty()).then(|| say!(Mark::CannotFetch, brokers = name::numbers(&brokers)))
 }
 
 /// The facts of a burst of changes, which are the situation's consequences. Empty if they no longer hold.

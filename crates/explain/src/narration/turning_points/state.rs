@@ -5,6 +5,7 @@ use replication::base::config::Acks;
 use replication::base::id::TopicPartition;
 use replication::base::set::Set;
 use view::name;
+use view::problem::Problem;
 use view::problem::ProblemKind::*;
 use view::problem::wait::Obstacle;
 use view::session::SessionView;
@@ -12,7 +13,7 @@ use view::steady::live_sender;
 
 use super::event::partitions;
 use crate::message::acks_of;
-use crate::narration::claim::{Claim, Detail, Record, Shared, Statement};
+use crate::narration::claim::{Claim, Detail, Partition, Record, Statement};
 use crate::narration::compose::Told;
 use crate::narration::fact::{Fact, Role};
 use crate::narration::outage::clearing::is_switching;
@@ -63,13 +64,16 @@ pub fn facts(situation: &Situation<'_>, told: &Told, has_acknowledgements: bool)
     let mut all = Vec::from_iter(harms.into_iter().flatten());
     all.extend(writes(situation, told, has_acknowledgements));
     let mut user_partitions = situation.user_partitions().into_iter();
+    // If a stale leader acknowledges steady sending, the mark of that loss tells of it.
+    let is_harmless = situation.steady.is_none_or(|sender| sender.acks == Acks::All);
     let stale_leader = user_partitions.find_map(|(id, _)| stale_leader::after_election(situation, id));
+    let is_stuck = |wait: &Problem| wait.obstacle() == Some(Obstacle::FormerLeader) && !is_switching(situation.world());
     let others = [
         act::rejection::fact(situation),
-        stale_leader.map(Fact::aside),
+        stale_leader.filter(|_| is_harmless).map(Fact::aside),
         raft::without_controller(situation).or_else(|| effect(situation, |it| it.kind == NoController)),
         traffic::unprotected(situation).or_else(|| effect(situation, |it| it.kind == UnderMinIsr)),
-        effect(situation, |it| it.obstacle() == Some(Obstacle::FormerLeader) && !is_switching(situation.world())),
+        effect(situation, |it| is_stuck(it) && !is_of_single_record(situation, it)),
         txn::outcome(situation),
         group::outcome(situation),
         single_record(situation),
@@ -78,19 +82,22 @@ pub fn facts(situation: &Situation<'_>, told: &Told, has_acknowledgements: bool)
     all
 }
 
-fn effect(situation: &Situation<'_>, is_wanted: impl Fn(&view::problem::Problem) -> bool) -> Option<Fact> {
+fn effect(situation: &Situation<'_>, is_wanted: impl Fn(&Problem) -> bool) -> Option<Fact> {
     let found = situation.problems.open().find(|problem| is_wanted(problem))?;
     Some(Fact::aside(Statement::new(Claim::Problem(found.kind), problem::effect(situation.world(), found))))
 }
 
 /// How far the user's record has come. The act's own mark says that it is on its way.
 fn single_record(situation: &Situation<'_>) -> Option<Fact> {
-    use Record::*;
-    let station =
-        record::outcome(situation).filter(|it| !matches!(it.says.claim, Claim::Record(LooksForLeader | SetsOut)));
-    station.or_else(|| {
-        record::progress(situation).filter(|it| matches!(it.says.claim, Claim::Record(SafeNow | SafeAfterRetry)))
-    })
+    let mut fact = record::outcome(situation).or_else(|| record::progress(situation))?;
+    // The follower's removal has had its own mark.
+    fact.retain_text(|claim| claim != Partition::Lagged.into());
+    (!matches!(fact.says.claim, Claim::Record(Record::LooksForLeader | Record::SetsOut))).then_some(fact)
+}
+
+/// Such a wait has the record's own sentences.
+fn is_of_single_record(situation: &Situation<'_>, problem: &Problem) -> bool {
+    situation.single_record().zip(problem.wait()).is_some_and(|(record, wait)| wait.oldest == record.id)
 }
 
 /// That writes are waiting, or no longer are.
@@ -114,8 +121,7 @@ fn held_up(situation: &Situation<'_>) -> Vec<TopicPartition> {
     for problem in situation.problems.open() {
         for &id in problem.partitions.iter().filter(|id| !is_internal(cluster, **id)) {
             let is_held_up = match problem.kind {
-                // A single send has its own sentences.
-                Stalled | Rejected => situation.just_sent().is_none(),
+                Stalled | Rejected => !is_of_single_record(situation, problem),
                 _ if acks.is_none() || !sent_to.contains(&id) => false,
                 Offline | DeadLeader => acks == Some(Acks::All) || !has_stale_leader(id),
                 DeadFollower | Blocked | UnderMinIsr => acks == Some(Acks::All),
@@ -136,7 +142,8 @@ fn held_up(situation: &Situation<'_>) -> Vec<TopicPartition> {
 pub fn outcome(view: &mut SessionView) -> Fact {
     let problems = view.problems();
     let world = view.session().history().world();
-    let faults = problem::causes(world, &problems.faults.all).map(|faults| Statement::new(Shared::Faults, faults));
+    let faults = Problem::merged(problems.open().filter(|problem| problem.kind == Fault));
+    let faults = faults.and_then(|all| Some(say!(Mark::StillFaulty, faults = problem::because(world, &all)?)));
     let open = || {
         let gravest = problems.open().next()?;
         Some(Statement::new(Claim::Problem(gravest.kind), problem::sentence(world, gravest, None, Some("still"))))

@@ -56,6 +56,7 @@ impl Topic {
         match self {
             Topic::Change(Kind::JoinedIsr) => Some(0),
             Topic::State(Claim::Mark(_) | Claim::Application(_) | Claim::Misplacement(_) | Claim::Loss(_)) => None,
+            Topic::State(Claim::Problem(_) | Claim::Traffic(_)) => Some(4),
             Topic::State(_) => Some(1),
             Topic::Change(Kind::Truncated) => Some(2),
             Topic::Change(Kind::LeftIsr) => Some(3),

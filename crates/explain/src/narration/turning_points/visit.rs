@@ -20,6 +20,8 @@ use crate::problem::is_internal;
 const BURST: u64 = 2_000_000;
 /// By then, the brokers and the producers have heard of a change.
 const ROUND_TRIP: u64 = 250_000;
+/// By then, the followers have fetched what was waiting.
+const ROUND_OF_FETCHES: u64 = 1_000_000;
 /// By then, a write that a change holds up counts as waiting.
 const AFTERMATH: u64 = LONG_WAIT.0 + 500_000;
 /// By then, a producer has found the new leader, unless it is stuck.
@@ -52,8 +54,10 @@ pub fn visits(view: &mut SessionView, stretch: &Stretch, waits: &[WaitPeriod]) -
     for event in events(view, stretch) {
         let (time, Consequence { position, kind, .. }) = event[event.len() - 1];
         times.extend([time + ROUND_TRIP, time + AFTERMATH]);
-        if kind == Kind::Elected {
-            times.push(time + SWITCH);
+        match kind {
+            Kind::Elected => times.push(time + SWITCH),
+            Kind::LeftIsr | Kind::JoinedIsr => times.push(time + ROUND_OF_FETCHES),
+            _ => {}
         }
         let changes = event.into_iter().map(|(_, change)| change).collect();
         all.push(Visit { position, is_act: false, events: vec![changes] });

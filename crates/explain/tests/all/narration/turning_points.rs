@@ -1,53 +1,40 @@
-//! The marks of a figure, compared with what a walk through the run finds: every election, truncation and outage is
-//! told, the losses add up to the tally, and no headline is a filler.
+//! The marks of a figure, compared with what a walk through the run finds. Every election, truncation and outage is told,
+//! and the ending has the loss. The proposed marks name the last incident's faults and elections, and repeat nothing.
 //!
 //! `HIGHWATER_SEEDS=300` runs more seeds.
 
 use std::collections::BTreeMap;
 
+use explain::Message;
 use explain::figure::{FigureMark, marks};
-use explain::{Arg, Message};
 use scenario::free_play::CLUSTERS;
 use simulation::ground_truth::LossCause;
 use view::board::ProblemKind;
+use view::name;
 
+use super::claims::number;
 use super::english;
 use super::menus::Dice;
 use super::random_acts::seeds_or;
+use super::transcripts::line_of_mark;
 use crate::tour::visitor::{SECOND, Visitor};
 
 const SEEDS: u64 = 10;
 /// An event's mark comes at most this much later (µs). Several leaders of a rack are replaced one after another.
-const PROMPTLY: i64 = 5_000_000;
+const PROMPTLY: i64 = 2_500_000;
 const READING_INTERVAL: usize = 500_000;
 /// An outage counts if it is there at so many readings in a row.
 const LASTING_READINGS: usize = 7;
 
-const ELECTIONS: &[&str] = &["narration-elected", "narration-elected-but-down", "narration-steady-new-leaders"];
-const TRUNCATIONS: &[&str] = &["narration-truncated", "narration-stale-truncated", "narration-lesson-truncated"];
-const ONE_LOSS: &str = "narration-record-lost";
-const LOSS_COUNTS: &[&str] = &[
-    "problem-lost",
-    "problem-lost-in-all",
-    "narration-records-lost",
-    "narration-committed-lost",
-    "narration-stale-truncated",
+/// Each command that causes a fault, with the word for it.
+const FAULTS: [(&str, &str); 6] = [
+    ("crash", "crashed"),
+    ("stop", "shutdown"),
+    ("pause", "paused"),
+    ("power-loss", "lost power"),
+    ("isolate", "off from"),
+    ("cut", "was cut"),
 ];
-
-/// The names of the sentences that tell of an outage. That a partition has no working leader implies that writes wait.
-fn sentences_for(outage: ProblemKind) -> Vec<&'static str> {
-    let offline = ["offline", "leaderless", "no-leader-for-record"];
-    let dead_leader = ["dead-leader", "no-new-leader", "elected-but-down", "no-leader-for-record"];
-    let waits = ["stalled", "rejected", "steady-still-waiting", "waited", "leader-paused"];
-    // These are about the user's single record.
-    let held = ["held-up", "leader-cut-off", "stuck", "refused", "at-former-leader", "not-written-yet", "holders"];
-    match outage {
-        ProblemKind::Offline => offline.into(),
-        ProblemKind::DeadLeader => dead_leader.into(),
-        ProblemKind::NoController => vec!["no-controller", "only-controller-down"],
-        _ => [&offline[..], &dead_leader, &waits, &held].concat(),
-    }
-}
 
 /// Free play with faults that overlap, a few repairs, and single sends or steady sending.
 fn play(seed: u64) -> Visitor {
@@ -84,141 +71,201 @@ fn play(seed: u64) -> Visitor {
     visitor
 }
 
+#[derive(PartialEq, Debug)]
+enum Event {
+    /// A story line.
+    Act(String),
+    /// The partition, and its new leader.
+    Election(String, i32),
+    Truncation,
+    /// A leader is gone, or an ISR has changed.
+    Other,
+}
+
 /// What has happened in a run. Times are since its `begin`.
 #[derive(Default)]
-struct Events {
-    /// The position and the time of each, with the sentences that would tell of it.
-    instants: Vec<(u64, i64, &'static [&'static str])>,
+struct Run {
+    /// With the position and the time of each.
+    events: Vec<(u64, i64, Event)>,
     /// The first and the last reading of each.
     outages: Vec<(ProblemKind, i64, i64)>,
+    /// The position of the last fault that has hit a cluster without a problem.
+    first_fault: u64,
     lost: u32,
 }
 
-fn events(visitor: &mut Visitor) -> Events {
-    let mut found = Events { lost: visitor.board().tally.unwrap().states.lost, ..Events::default() };
-    let (view, mut leaders) = (&mut visitor.view, BTreeMap::new());
-    let (begin, end, clock) = (view.session().begin().position, view.current_place(), view.clock());
-    let mut removals = 0;
-    view.session().history().clone().each_step(begin - 1, end.position, &mut |step, world| {
+fn walk(visitor: &mut Visitor) -> Run {
+    let mut run = Run { lost: visitor.board().tally.unwrap().states.lost, ..Run::default() };
+    let (view, mut known, mut removals) = (&mut visitor.view, BTreeMap::new(), 0);
+    let (begin, end, clock) = (view.session().begin(), view.current_place(), view.clock());
+    view.session().history().clone().each_step(begin.position - 1, end.position, &mut |step, world| {
         let (cluster, time) = (&world.cluster, clock.time(world.cluster.now));
-        for id in cluster.partitions() {
-            let leader = cluster.registration(id).and_then(|it| it.leader);
-            if leaders.insert(id, leader).is_some_and(|old| old != leader) && leader.is_some() {
-                found.instants.push((step.number, time, ELECTIONS));
-            }
+        let is_shown = |id| !name::partition(cluster.metadata(), id).starts_with("__");
+        for id in cluster.partitions().into_iter().filter(|id| is_shown(*id)) {
+            let now = cluster.registration(id).map(|it| (it.leader, it.isr.clone())).unwrap();
+            let Some(before) = known.insert(id, now.clone()).filter(|before| *before != now) else { continue };
+            let elected = now.0.filter(|_| now.0 != before.0);
+            let election = elected.map(|leader| Event::Election(name::partition(cluster.metadata(), id), leader.0));
+            run.events.push((step.number, time, election.unwrap_or(Event::Other)));
         }
         let mut new = world.truth.losses.iter().skip(std::mem::replace(&mut removals, world.truth.losses.len()));
-        if new.any(|it| it.cause == LossCause::Truncation && !it.batches.is_empty()) {
-            found.instants.push((step.number, time, TRUNCATIONS));
+        if new.any(|it| it.cause == LossCause::Truncation && !it.batches.is_empty() && is_shown(it.partition)) {
+            run.events.push((step.number, time, Event::Truncation));
         }
     });
+    for act in Vec::from_iter(view.session().acts().filter(|act| act.is_user_action).cloned()) {
+        view.seek(act.from.position);
+        if fault_of(&act.line.text).is_some() && view.problems().open().next().is_none() {
+            run.first_fault = act.to.position;
+        }
+        run.events.push((act.to.position, (act.to.time - begin.time) as i64, Event::Act(act.line.text.clone())));
+    }
     let readings = Vec::from_iter((0..end.time).step_by(READING_INTERVAL).map(|time| {
         view.position_at(time);
         (time, Vec::from_iter(view.problems().outages().map(|it| it.kind)))
     }));
     use ProblemKind::*;
-    for kind in [Offline, DeadLeader, NoController, Rejected, Stalled] {
+    for kind in [Offline, NoController, Rejected, Stalled] {
         let periods = readings.split(|(_, kinds)| !kinds.contains(&kind)).filter(|it| it.len() >= LASTING_READINGS);
-        found.outages.extend(periods.map(|period| (kind, period[0].0, period[period.len() - 1].0)));
+        run.outages.extend(periods.map(|period| (kind, period[0].0, period[period.len() - 1].0)));
     }
-    found
+    run
 }
 
-/// With those that a sentence lists.
-fn sentences(mark: &FigureMark) -> Vec<&Message> {
-    fn add<'a>(arg: &'a Arg, all: &mut Vec<&'a Message>) {
-        match arg {
-            Arg::Message(message) => all.push(message),
-            Arg::List(list) => list.iter().for_each(|it| add(it, all)),
-            _ => {}
-        }
-    }
-    let mut all = Vec::from_iter(mark.headline.iter().chain(&mark.text));
-    all.clone().iter().flat_map(|it| &it.args).for_each(|(_, arg)| add(arg, &mut all));
-    all
+/// The words that must tell of a line's fault: its verb, and the numbers of its processes.
+fn fault_of(line: &str) -> Option<Vec<&str>> {
+    let (command, targets) = line.split_once(' ')?;
+    let (_, verb) = FAULTS.iter().find(|(known, _)| *known == command)?;
+    Some(targets.split('-').map(|process| &process[1..]).chain([*verb]).collect())
 }
 
-fn faults_of(marks: &[FigureMark], events: &Events) -> Vec<String> {
-    let mut faults = Vec::new();
-    for (position, time, ids) in &events.instants {
-        let mut prompt = marks.iter().filter(|it| it.position >= *position && it.time <= time + PROMPTLY);
-        if !prompt.any(|mark| sentences(mark).iter().any(|it| ids.contains(&&*it.id))) {
-            faults.push(format!("untold: {} at {time}", ids[0]));
-        }
+fn sentences(mark: &FigureMark) -> impl Iterator<Item = &Message> {
+    mark.headline.iter().chain(&mark.text)
+}
+
+/// More than three elections may be counted.
+fn tells_of(event: &Event, sentence: &Message) -> bool {
+    let words = english(std::slice::from_ref(sentence));
+    match event {
+        Event::Act(line) => fault_of(line).is_some_and(|all| all.iter().all(|word| words.contains(word))),
+        Event::Election(..) if sentence.id == "figure-elected-many" => number(sentence, "count") > Some(3),
+        Event::Election(partition, leader) => words.split("roker ").any(|clause| {
+            clause.starts_with(&format!("{leader} ")) && clause.contains("leads") && clause.contains(partition)
+        }),
+        _ => words.contains("truncated"),
     }
-    for &(kind, from, to) in &events.outages {
-        // Its fault may come a little before, and the length of a wait is told after.
-        let mut during = marks.iter().filter(|it| (from - PROMPTLY..=to + PROMPTLY).contains(&it.time));
-        let tells = |it: &&Message| sentences_for(kind).iter().any(|name| it.id.ends_with(&format!("-{name}")));
-        if !during.any(|mark| sentences(mark).iter().any(tells)) {
-            faults.push(format!("untold: {kind:?} from {from} to {to}"));
-        }
-    }
-    let count = |it: &Message| match it.arg("records") {
-        _ if it.id == ONE_LOSS => Some(1),
-        Some(Arg::Number(records)) if LOSS_COUNTS.contains(&&*it.id) => Some(*records),
-        _ => None,
+}
+
+/// The latest word on an outage, up to a little after its end, must not be that it is over.
+fn is_outage_told(marks: &[FigureMark], (kind, from, to): (ProblemKind, i64, i64)) -> bool {
+    let (ids, end): (&[&str], _) = match kind {
+        ProblemKind::Offline => (&["figure-offline"], ""),
+        ProblemKind::NoController => (&["problem-no-controller", "narration-only-controller-down"], ""),
+        _ => (&["figure-writes-wait"], "figure-writes-resume"),
     };
-    let told = marks.iter().rev().find_map(|mark| sentences(mark).into_iter().filter_map(count).max());
-    if events.lost > 0 && told != Some(events.lost.into()) {
-        faults.push(format!("miscounted: {told:?} of {} lost records", events.lost));
+    let is_of_record = |mark: &FigureMark| !end.is_empty() && mark.events.iter().any(|it| it.starts_with("record-"));
+    let earlier = marks.iter().rev().filter(|mark| mark.time <= to + PROMPTLY);
+    let mut since_end = earlier.take_while(|mark| mark.time > from || sentences(mark).all(|it| it.id != end));
+    since_end.any(|mark| is_of_record(mark) || sentences(mark).any(|it| ids.contains(&&*it.id)))
+}
+
+fn faults_of(marks: &[FigureMark], run: &Run) -> Vec<String> {
+    let mut faults = Vec::new();
+    let proposed = Vec::from_iter(marks.iter().filter(|mark| mark.is_proposed));
+    for (position, time, event) in &run.events {
+        if *event == Event::Other || matches!(event, Event::Act(line) if fault_of(line).is_none()) {
+            continue;
+        }
+        let mut prompt = marks.iter().filter(|mark| mark.position >= *position && mark.time <= time + PROMPTLY);
+        let must_be_proposed = *position >= run.first_fault && *event != Event::Truncation;
+        if !prompt.any(|mark| (mark.is_proposed || !must_be_proposed) && sentences(mark).any(|it| tells_of(event, it)))
+        {
+            faults.push(format!("untold: {event:?} at {time}"));
+        }
     }
-    for pair in marks.windows(2) {
-        let is_increment = pair[1].headline.iter().any(|it| it.id == "problem-more-lost");
-        let [act, next_act] = [0, 1].map(|index| pair[index].key.rsplit_once(' ').map(|(act, _)| act));
-        let is_repeat = act == next_act && pair[0].headline == pair[1].headline;
-        let is_event = pair[1].headline.iter().any(|it| [ELECTIONS, TRUNCATIONS].concat().contains(&&*it.id));
-        if is_increment || pair[1].headline.is_empty() || is_repeat && !is_event {
-            faults.push(format!("filler at {}", pair[1].time));
+    let untold = run.outages.iter().filter(|outage| !is_outage_told(marks, **outage));
+    faults.extend(untold.map(|outage| format!("untold: {outage:?}")));
+
+    let totals = marks.iter().flat_map(sentences).filter(|it| it.id.starts_with("cost-lost"));
+    let total: i64 = totals.filter_map(|it| number(it, "count")).sum();
+    if total < run.lost.into() || run.first_fault > 0 && !proposed[proposed.len() - 1].events.contains(&"end") {
+        faults.push(format!("miscounted: {total} of {} lost records", run.lost));
+    }
+    for (index, mark) in proposed.iter().enumerate() {
+        for earlier in &proposed[..index] {
+            let has_event = run.events.iter().any(|(at, ..)| (earlier.position + 1..=mark.position).contains(at));
+            if !has_event && sentences(mark).any(|sentence| sentences(earlier).any(|it| it == sentence)) {
+                faults.push(format!("repeated at {}", mark.time));
+            }
+        }
+    }
+    // Whatever else has happened, the writes are mentioned only when they do something else.
+    let of_writes =
+        marks.iter().flat_map(sentences).filter(|it| it.id.starts_with("figure-writes") || it.id.starts_with("cost-"));
+    let of_writes = Vec::from_iter(of_writes);
+    faults
+        .extend(of_writes.windows(2).filter(|pair| pair[0] == pair[1]).map(|pair| format!("repeated: {}", pair[0].id)));
+    for line in marks.iter().map(line_of_mark) {
+        if line.to_lowercase().split(|c: char| !c.is_alphabetic()).any(|word| word == "you" || word == "your") {
+            faults.push(format!("addresses the reader: {line}"));
         }
     }
     faults
 }
 
-fn figure_of(visitor: &mut Visitor) -> (Vec<FigureMark>, Events) {
+fn figure_of(visitor: &mut Visitor) -> (Vec<FigureMark>, Run) {
     let end = visitor.position();
-    let events = events(visitor);
-    (marks(&mut visitor.view, 0, end, end), events)
+    let run = walk(visitor);
+    (marks(&mut visitor.view, 0, end, end), run)
 }
 
 #[test]
-fn every_election_truncation_and_outage_is_told_and_the_losses_add_up() {
-    let (mut failures, mut counts) = (Vec::new(), [0; 5]);
+fn a_figure_names_every_fault_and_election_once_and_in_the_third_person() {
+    let (mut failures, mut counts) = (Vec::new(), [0; 4]);
     for seed in seeds_or(SEEDS) {
-        let visitor = &mut play(seed);
-        let (marks, events) = figure_of(visitor);
-        let count = |ids| events.instants.iter().filter(|it| it.2 == ids).count();
-        let found = [marks.len(), count(ELECTIONS), count(TRUNCATIONS), events.outages.len(), events.lost as usize];
+        let (marks, run) = figure_of(&mut play(seed));
+        let count = |is_wanted: fn(&Event) -> bool| run.events.iter().filter(|it| is_wanted(&it.2)).count();
+        let (elections, truncations) =
+            (count(|it| matches!(it, Event::Election(..))), count(|it| *it == Event::Truncation));
+        let found = [elections, truncations, run.outages.len(), run.lost as usize];
         counts.iter_mut().zip(found).for_each(|(sum, added)| *sum += added);
-        let faults = faults_of(&marks, &events);
+        let faults = faults_of(&marks, &run);
         if !faults.is_empty() {
-            let line = |it: &FigureMark| format!("{} {} | {}\n", it.time, english(&it.headline), english(&it.text));
-            failures.push(format!("seed {seed}: {faults:?}\n{}", String::from_iter(marks.iter().map(line))));
+            failures.push(format!("seed {seed}: {faults:?}\n{}", String::from_iter(marks.iter().map(line_of_mark))));
         }
     }
-    println!("marks, elections, truncations, outages and lost records: {counts:?}");
+    println!("elections, truncations, outages and lost records: {counts:?}");
     assert!(failures.is_empty(), "{} seeds failed\n{}", failures.len(), failures.join("\n"));
     assert!(seeds_or(SEEDS).count() < SEEDS as usize || !counts.contains(&0), "{counts:?}");
 }
 
 #[test]
-fn the_check_catches_a_dropped_mark() {
+fn the_check_catches_planted_faults() {
     let visitor = &mut Visitor::of(CLUSTERS[0]);
     let sending = visitor.lines_to_keep_sending(Some("1")).unwrap();
-    for (lines, seconds) in [(&*sending, 2), ("isolate b1", 12), ("heal b1", 20), ("crash c1", 8)] {
+    for (lines, seconds) in [(&*sending, 2), ("isolate b1", 12), ("heal b1", 1), ("crash b2", 20), ("crash c1", 8)] {
         visitor.view.act(visitor.position(), lines).unwrap();
         visitor.waits(seconds * SECOND);
     }
-    let (marks, events) = figure_of(visitor);
-    assert_eq!(faults_of(&marks, &events), [""; 0]);
-    for (dropped, fault) in [
-        ("elected", "untold: narration-elected"),
-        ("stale-truncated", "untold: narration-truncated"),
-        ("stale-truncated", "miscounted"),
-        ("crash", "untold: NoController"),
-    ] {
-        let rest = Vec::from_iter(marks.iter().filter(|it| !it.id.starts_with(dropped)).cloned());
-        let faults = faults_of(&rest, &events);
-        assert!(faults.iter().any(|it| it.starts_with(fault)), "without {dropped}: {faults:?}");
+    let (marks, run) = figure_of(visitor);
+    assert_eq!(faults_of(&marks, &run), [""; 0]);
+    let waiting = marks.iter().flat_map(sentences).find(|it| it.id == "figure-writes-wait").unwrap();
+    let yours = Message::new("narration-other".into(), Vec::new());
+    let planted: [(&str, &dyn Fn(&mut FigureMark), &str); 9] = [
+        ("act-2", &|mark| mark.is_proposed = false, "untold: Act(\"isolate b1\")"),
+        ("election", &|mark| mark.is_proposed = false, "untold: Election"),
+        ("election", &|mark| mark.headline = vec![marks[0].text[0].clone()], "untold: Election"),
+        ("truncation", &|mark| mark.headline.clear(), "untold: Truncation"),
+        ("act-5", &|mark| mark.text.clear(), "untold: (NoController"),
+        ("end", &|mark| mark.text.clear(), "miscounted"),
+        ("election-2", &|mark| mark.text.push(waiting.clone()), "repeated: figure-writes-wait"),
+        ("end", &|mark| mark.text.push(marks[marks.len() - 2].headline[0].clone()), "repeated at"),
+        ("loss", &|mark| mark.text.push(yours.clone()), "addresses the reader"),
+    ];
+    for (id, plant, fault) in planted {
+        let mut marks = marks.clone();
+        plant(marks.iter_mut().find(|mark| mark.id == id).expect(id));
+        let faults = faults_of(&marks, &run);
+        assert!(faults.iter().any(|it| it.starts_with(fault)), "{id}, {fault}: {faults:?}");
     }
 }
