@@ -81,7 +81,15 @@ const FOOT = 1.55;
 export const ROW = { min: 2.5, withRole: 4.6, ofMany: 3.6, max: 8.6, paddingPx: 2 };
 /** More brokers than this are many. */
 const FEW_BROKERS = 4;
-const HEADER = { padding: 0.8, tightPadding: 0.3, buttonPadding: 0.6, roomyButton: 4.4, gap: 0.4 };
+const HEADER = {
+  padding: 0.8,
+  tightPadding: 0.3,
+  buttonPadding: 0.6,
+  roomyButton: 4.4,
+  gap: 0.4,
+  statePadding: 1.5,
+  minRowForState: 26,
+};
 export const NAME_SIZE = 1.06;
 /** A column is roomy from `roomy`, and narrow below `narrow`. `starless` is too narrow for the names of brokers. */
 const COLUMN = { roomy: 12, starless: 6, narrow: 5.2 };
@@ -228,9 +236,16 @@ function headerOf({ frame, brokers, partitions, hasButtons }: StagePlan, row: Om
     option('stacked', HEADER.padding, roomy, OTHERS.usual),
     option('stacked', HEADER.tightPadding, tight, OTHERS.narrow),
   ];
+  const beside = option('beside', HEADER.padding, roomy, OTHERS.narrow);
+  // Without buttons, as in a picture, the name alone would leave no room for a state such as "down: disk lost".
+  const { state, slowDisk } = boardLabels(words);
+  const states = [...Object.values(stageLabels(words).downBy), `${state.fenced}, ${slowDisk}`];
+  const stateWidth = Math.max(...states.map((text) => measure(text, small, true))) + HEADER.statePadding * em;
+  const withState = { ...beside, headerWidth: Math.ceil(Math.max(name, stateWidth) + 2 * HEADER.padding * em) };
   const options = [
+    ...(!hasButtons && row.width > HEADER.minRowForState * em ? [withState] : []),
     ...(canStack ? stacked : []),
-    option('beside', HEADER.padding, roomy, OTHERS.narrow),
+    beside,
     option('id', 0, tight, OTHERS.narrow),
   ];
   const columnWidth = (headerWidth: number) => (row.width - headerWidth) / partitions.length;
