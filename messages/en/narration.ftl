@@ -77,7 +77,10 @@ narration-session-runs = { $has_successor ->
 }
 narration-no-controller = Only the controller can elect a leader, and it isn't running.
 narration-elected = Broker { $broker } is now the leader{ narration-of-partition }, in epoch { $epoch }.
-narration-elected-but-down = Broker { $broker } was elected leader{ narration-of-partition }, but it's down too.
+narration-elected-but-down = Broker { $broker } was elected leader{ narration-of-partition }, but it's { $is_paused ->
+    [true] paused.
+   *[false] down too.
+}
 narration-elected-unclean = The election was unclean, because no in-sync replica was available.
 narration-elected-last-known = No replica was known to be complete, so the last known leader was elected.
 narration-elected-from-elr = Broker { $broker } was still eligible to lead, because nothing had been committed without it.
@@ -842,7 +845,10 @@ narration-tour-recap = { $is_whole_tour ->
 } { $records ->
     [0] no records.
    *[other] { $with_all ->
-        [0] { n-records }, but none with acks=all.
+        [0] { $sends_with_all ->
+            [0] { n-records }.
+           *[other] { n-records }, but none with acks=all.
+        }
        *[other] { n-records }, including { $with_all } with acks=all.
     }
 }

@@ -77,6 +77,10 @@ problem-no-internal-topic = { $topic } can't be created because { $setting } is 
     [one] { $brokers } broker
    *[other] { $brokers } brokers
 }.
+problem-reassignment-waits = The reassignment of { $partition } is waiting for { broker-list }.
+problem-minimum-raised = Adding replicas to { $partition } raised its effective min.insync.replicas from { $before } to
+    { $now }, because Kafka caps that at the number of replicas. Lower it to { $before }, or raise the reassignment's
+    throttle if it has one.
 problem-stuck-reassignment = The reassignment of { problem-partitions } can never finish because { broker-list }
     { COUNT($brokers) ->
     [1] is
@@ -330,8 +334,13 @@ problem-retries-former-leader = { SUBJECT($client) } is retrying at broker { $br
 problem-retried-before-refresh = { SUBJECT($client) } retried at broker { $broker } before it learned of the new leader.
 problem-full-buffer = { SUBJECT($client) } has filled its buffer.memory, so each send() blocks until there is room or
     max.block.ms expires.
-problem-knows-only = { SUBJECT($client) } has only { broker-list } in its metadata, so it can't ask another broker for
-    the new leader.
+problem-knows-only = { SUBJECT($client) } knows only { broker-list }{ $is_down ->
+    [true] { COUNT($brokers) ->
+        [1] , which is down,
+       *[other] , which are down,
+    }
+   *[false] ,
+} so it can't ask another broker for the new leader.
 problem-silent-acks-0 = Broker { $broker } lost power without closing its connections, so { NODE($client) } keeps
     sending to it until it refreshes its metadata ({ $setting }).
 

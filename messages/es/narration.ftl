@@ -833,7 +833,7 @@ narration-lesson-one-new-leader = Cada partición tiene un líder, y solo { $par
 narration-tour-end = El broker { $broker } vuelve a liderar { $name }. Fin de la última lección.
 # en: 28c372dd
 narration-tour-end-text = Con acks=all, un registro solo recibe el ack cuando lo tienen todas las réplicas sincronizadas.
-# en: 0a27af24
+# en: e3efb0d0
 narration-tour-recap = { $is_whole_tour ->
     [true] En total,
    *[false] En este clúster,
@@ -844,7 +844,10 @@ narration-tour-recap = { $is_whole_tour ->
 }{ $records ->
     [0] no perdiste ningún registro.
    *[other] { $with_all ->
-        [0] perdiste { n-records }, pero ninguno con acks=all.
+        [0] { $sends_with_all ->
+            [0] perdiste { n-records }.
+           *[other] perdiste { n-records }, pero ninguno con acks=all.
+        }
        *[other] perdiste { n-records }, { $with_all } con acks=all.
     }
 }
@@ -880,8 +883,11 @@ narration-session-runs = { $has_successor ->
 }
 # en: 248c3bd4
 narration-elected = { narration-of-partition }Ahora lidera el broker { $broker }, en la época { $epoch }.
-# en: e67b9e14
-narration-elected-but-down = { narration-of-partition }El broker { $broker } fue elegido líder, pero también está caído.
+# en: 96e251b9
+narration-elected-but-down = { narration-of-partition }El broker { $broker } fue elegido líder, pero { $is_paused ->
+    [true] está en pausa.
+   *[false] también está caído.
+}
 # en: 26f2e677
 narration-others-keep-leaders = { $partitions ->
     [1] Cada partición tiene su líder, así que la otra conserva el suyo.

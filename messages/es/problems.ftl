@@ -136,8 +136,15 @@ problem-retries-former-leader = { SUBJECT($client) } reintenta en el broker { $b
 problem-retried-before-refresh = { SUBJECT($client) } reintentó en el broker { $broker } antes de saber del nuevo líder.
 # en: 96d7fbb1
 problem-full-buffer = { SUBJECT($client) } ha llenado su buffer.memory, así que cada send() se bloquea hasta que hay sitio o vence max.block.ms.
-# en: 3520b2ae
-problem-knows-only = { SUBJECT($client) } solo tiene { broker-list } en sus metadatos, así que no puede preguntar a otro broker por el nuevo líder.
+# en: 28d11c64
+problem-knows-only = { SUBJECT($client) } solo conoce { broker-list }{ $is_down ->
+    [true] { " " }(sin servicio)
+   *[false] { "" }
+}, así que no puede preguntar a otro broker por el nuevo líder.
+# en: 41da496e
+problem-reassignment-waits = La reasignación de { $partition } está esperando: falta { broker-list } en el ISR.
+# en: 6af1b956
+problem-minimum-raised = Añadir réplicas a { $partition } subió su min.insync.replicas efectivo de { $before } a { $now }, porque Kafka lo limita al número de réplicas. Bájalo a { $before }, o sube el throttle de la reasignación si tiene uno.
 # en: ab4768ae
 problem-silent-acks-0 = El broker { $broker } se quedó sin luz sin cerrar sus conexiones, así que { NODE($client) } sigue enviándole registros hasta que actualice sus metadatos ({ $setting }).
 # en: f6fa55a6

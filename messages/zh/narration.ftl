@@ -749,7 +749,7 @@ narration-lesson-one-new-leader = 每个分区有一个 Leader，只有 { $parti
 narration-tour-end = Broker { $broker } 再次成为 { $name } 的 Leader，最后一课到此结束。
 # en: 28c372dd
 narration-tour-end-text = 使用 acks=all，记录要等每个同步副本都有了才会被确认。
-# en: 0a27af24
+# en: e3efb0d0
 narration-tour-recap = { $is_whole_tour ->
     [true] 整个导览中，你
    *[false] 在这个集群中，你
@@ -760,7 +760,10 @@ narration-tour-recap = { $is_whole_tour ->
 }{ $records ->
     [0] 没有丢失记录。
    *[other] { $with_all ->
-        [0] 丢失了 { n-records }，但都不是用 acks=all 发送的。
+        [0] { $sends_with_all ->
+            [0] 丢失了 { n-records }。
+           *[other] 丢失了 { n-records }，但都不是用 acks=all 发送的。
+        }
        *[other] 丢失了 { n-records }，其中 { $with_all } 条是用 acks=all 发送的。
     }
 }
@@ -793,8 +796,11 @@ narration-session-runs = { $has_successor ->
 }
 # en: 248c3bd4
 narration-elected = { narration-of-partition }现在 Broker { $broker } 是 Leader，epoch 为 { $epoch }。
-# en: e67b9e14
-narration-elected-but-down = { narration-of-partition }Broker { $broker } 当选为 Leader，但它也已宕机。
+# en: 96e251b9
+narration-elected-but-down = { narration-of-partition }Broker { $broker } 当选为 Leader，但它{ $is_paused ->
+    [true] 已暂停。
+   *[false] 也已宕机。
+}
 # en: 26f2e677
 narration-others-keep-leaders = 每个分区各有自己的 Leader，所以其余 { $partitions } 个分区的 Leader 不变。
 # en: 505bf4f6

@@ -131,8 +131,15 @@ problem-retries-former-leader = { SUBJECT($client) } 正在向 Broker { $broker 
 problem-retried-before-refresh = { SUBJECT($client) } 在得知新 Leader 之前，已向 Broker { $broker } 重试。
 # en: 96d7fbb1
 problem-full-buffer = { SUBJECT($client) } 的 buffer.memory 已满，所以每次 send() 都会阻塞，直到腾出空间或 max.block.ms 到期。
-# en: 3520b2ae
-problem-knows-only = { SUBJECT($client) } 的元数据中只有 { broker-list }，因此无法向其他 Broker 询问新的 Leader。
+# en: 28d11c64
+problem-knows-only = { SUBJECT($client) } 只知道 { broker-list }{ $is_down ->
+    [true] （已宕机）
+   *[false] { "" }
+}，因此无法向其他 Broker 询问新的 Leader。
+# en: 41da496e
+problem-reassignment-waits = { $partition } 的重新分配正在等待 { broker-list }。
+# en: 6af1b956
+problem-minimum-raised = 给 { $partition } 添加副本后，实际生效的 min.insync.replicas 从 { $before } 升到了 { $now }，因为 Kafka 以副本数为它的上限。请把它降到 { $before }；如果重新分配有限流，也可以提高限流值。
 # en: ab4768ae
 problem-silent-acks-0 = Broker { $broker } 断电时没有关闭连接，因此 { NODE($client) } 会继续向它发送，直到刷新元数据（{ $setting }）。
 # en: f6fa55a6

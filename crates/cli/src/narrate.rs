@@ -57,7 +57,7 @@ pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
                 {
                     *last = narration
                 }
-                Some((since, last)) if narration.merges_with(last, time - *since) => {
+                Some((since, last)) if narration.merges_with(last, time - *since) || narration.counts_on_from(last) => {
                     (*since, *last) = (time, narration);
                 }
                 _ => captions.push((time, narration)),

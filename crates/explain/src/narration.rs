@@ -46,6 +46,7 @@ mod wait;
 
 use scenario::language::command::Command;
 use serde::Serialize;
+use view::problem::ProblemKind;
 use view::session::SessionView;
 use view::timeline::subjects::Subjects;
 
@@ -114,6 +115,16 @@ pub struct Narration {
 }
 
 impl Narration {
+    /// Whether both say the same of a harm, except for how many records it has hit.
+    pub fn counts_on_from(&self, earlier: &Narration) -> bool {
+        let claims = |caption: &Caption| Vec::from_iter(caption.statements.iter().map(|sentence| sentence.claim));
+        let is_count = |sentence: &Sentence| {
+            matches!(sentence.claim, Claim::Loss(_) | Claim::Application(_) | Claim::Misplacement(_))
+                || sentence.claim == Claim::Problem(ProblemKind::Lost)
+        };
+        self.caption.of_headline().iter().any(is_count) && claims(&self.caption) == claims(&earlier.caption)
+    }
+
     /// Whether this caption takes the place of one that began `micros` ago, so that a reader need not see both: the
     /// earlier one was brief, and this one repeats it except for one sentence that is new, gone or different.
     pub fn merges_with(&self, earlier: &Narration, micros: i64) -> bool {

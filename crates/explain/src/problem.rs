@@ -4,6 +4,7 @@
 mod delay;
 mod fault;
 mod loss;
+pub mod reassignment;
 mod send;
 pub mod silence;
 
@@ -119,13 +120,14 @@ pub fn of_wait(world: &World, problem: &Problem) -> Vec<Message> {
 /// That a producer can't find the new leader, because the controller has fenced all brokers of its last metadata. It
 /// then has to fall back on its bootstrap servers, which can take five minutes (KIP-1102).
 pub fn knows_no_broker(World { cluster, .. }: &World, problem: &Problem) -> Option<Message> {
-    let wait = problem.wait().filter(|wait| wait.obstacle == Obstacle::FormerLeader)?;
+    let wait = problem.wait().filter(|wait| matches!(wait.obstacle, Obstacle::FormerLeader | Obstacle::Metadata))?;
     let (client, image) = (NodeId::Client(wait.oldest.producer), cluster.metadata()?);
     let Node::Producer(producer) = cluster.node(client)? else { return None };
     let known = producer.client().metadata.snapshot();
     let (client, brokers) = (name::node(cluster, client), name::numbers(&known.nodes));
+    let is_down = known.nodes.iter().all(|broker| cluster.node(NodeId::Broker(*broker)).is_none());
     (!known.is_bootstrap && known.nodes.iter().all(|broker| !image.is_active(*broker)))
-        .then(|| message!("problem-knows-only", client, brokers))
+        .then(|| message!("problem-knows-only", client, brokers, is_down))
 }
 
 /// Why a producer's retry went to a former leader.

@@ -15,7 +15,7 @@ run until app received=45
 settle
 run 1s
 begin
-say record "A committed record is one below the high watermark." "The high watermark is 45, so the records up to offset 44 are committed. The consumer, app, has read them all."
+say record "Every record below the high watermark is committed." "The high watermark is 45, so the records up to offset 44 are committed. The consumer, app, has read them all."
 focus orders-0@44 high-watermark
 expect orders-0 leo=45 hw=45 isr=1,2,3
 expect app.orders-0 position=45
@@ -50,7 +50,7 @@ expect billing.orders-0 saved=45 lag=0
 expect orders-0 hw=45
 run 20ms
 ---
-   0.000000    -- A committed record is one below the high watermark.
+   0.000000    -- Every record below the high watermark is committed.
    1.000000    -- A committed offset is the place that a group has saved.
    2.000000  > crash app
    2.000000  app crashes

@@ -10,7 +10,7 @@ use scenario::language::command::Command;
 use scenario::language::sign::Sign::Preferred;
 use simulation::ground_truth::LossCause;
 use view::board::succession::{AwaitedBrokers, awaited_brokers};
-use view::board::{PartitionView, ReplicaRole};
+use view::board::{PartitionView, ProcessState, ReplicaRole};
 use view::event::consequence::{Kind, Reason};
 use view::problem::ProblemKind;
 use view::record::state::SendState;
@@ -142,8 +142,9 @@ fn of_partition(situation: &Situation<'_>, id: TopicPartition, reason: &Reason, 
     let (cluster, name) = (situation.cluster(), situation.partition_name(id));
     let (record, partition) = (cluster.registration(id)?, situation.name_if_needed(&name));
     let broker = record.leader?.0;
-    if situation.is_down(broker) {
-        return Some(Fact::outcome(say!(Partition::ElectedButDown, partition, broker)));
+    let is_paused = situation.broker_state(broker) == ProcessState::Paused;
+    if situation.is_down(broker) || is_paused {
+        return Some(Fact::outcome(say!(Partition::ElectedButDown, partition, broker, is_paused)));
     }
     let says = say!(Partition::Elected, partition, broker, epoch = record.leader_epoch.0);
     let admission = situation.since(Kind::JoinedIsr, id).filter(|it| broker_of(it) == Some(broker)).last();

@@ -37,7 +37,11 @@ pub fn is_queueing(situation: &Situation<'_>) -> bool {
 pub fn under_way(situation: &Situation<'_>, station: &Fact) -> Option<Fact> {
     let is_usual = station.why.iter().chain([&station.says]).all(|it| it.claim.is(Trait::Routine));
     let record = situation.record.as_ref().filter(|_| is_usual)?;
-    // With acks=0, a record counts as acknowledged before it is written.
+    // With acks=0, a record counts as acknowledged before it is written. Once it has left the leader, "being written"
+    // would be a step back.
+    if record.acks == Acks::None && record.holders.len() > 1 {
+        return None;
+    }
     let is_acknowledged = record.acks == Acks::Leader && record.state.is_acknowledged();
     let fact = Fact::outcome(say!(Record::UnderWay, name = record.name, is_acknowledged));
     Some(

@@ -13,6 +13,8 @@ pub mod trial;
 
 use replication::base::config::Acks;
 use scenario::free_play::is_free_play;
+use scenario::language::command::Command;
+use scenario::runner::ExecutedLine;
 use scenario::session::Session;
 use view::problem::Problems;
 use view::problem::fault::Fault;
@@ -157,7 +159,10 @@ impl<'a> Tour<'a> {
         let losses = self.run.problems.losses.iter().filter(|loss| loss.first_at >= since);
         let records: u32 = losses.clone().map(|loss| loss.records).sum();
         let with_all: u32 = losses.filter(|it| it.newest.acks == Some(Acks::All)).map(|it| it.records).sum();
-        message!("narration-tour-recap", crashes, records, with_all, is_whole_tour = false)
+        let is_send_with_all =
+            |act: &&ExecutedLine| matches!(&act.line.command, Command::Produce(it) if it.config.acks == Acks::All);
+        let sends_with_all = self.run.acts().filter(is_send_with_all).count();
+        message!("narration-tour-recap", crashes, records, with_all, sends_with_all, is_whole_tour = false)
     }
 
     /// The step, and the story lines that it stands for.

@@ -71,6 +71,7 @@ pub(super) fn sentences(
             statement = crate::message::sentences(&[statement, cause]);
         }
         all.push(statement);
+        all.extend(problem::reassignment::sentence(&world.cluster, &problem).filter(|it| !all.contains(it)));
         all.extend(lasting::for_failed_sends(view, &problems[0], &problem));
         if has_unflushed_loss(&problem) && !earlier.iter().any(has_unflushed_loss) {
             all.push(message!("why-linux-delay"));

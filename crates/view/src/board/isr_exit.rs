@@ -91,8 +91,9 @@ pub fn dispensable_followers(cluster: &Cluster, id: TopicPartition) -> Option<Ve
             && !will_be_fenced(cluster, *member)
             && gets_metadata(cluster, *member)
             && usual_lag(cluster, leader, *member).is_some_and(|lag| lag < max_lag)
-            // A disk that can fill up may halt its broker in the meantime.
+            // A disk that is broken, or can fill up, may halt its broker in the meantime.
             && cluster.capacity(*member).is_none()
+            && cluster.slot(NodeId::Broker(*member)).is_some_and(|slot| !slot.disk.dirs.all.iter().any(|it| it.is_broken))
     };
     let has_enough = fetching.iter().filter(|it| stays(it)).count() as i32 >= min_isr(cluster, id)?;
     (has_enough && stays(&leader) && can_change_isr(cluster, leader) && !blocked.is_empty()).then_some(blocked)

@@ -7,7 +7,7 @@ use view::problem::wait::Obstacle;
 
 use super::rules::Action::{Become, Change, Remove};
 use super::rules::{Context, Rule};
-use crate::narration::claim::{Claim, Partition, Quorum, Record, Restart, Traffic};
+use crate::narration::claim::{Claim, Partition, Quorum, Record, Restart, Traffic, Trait};
 use crate::narration::fact::{Fact, Role};
 use crate::narration::outage::{Outage, names_pause};
 use crate::problem;
@@ -97,8 +97,8 @@ fn is_old_news(outcome: &Fact, outage: &Outage) -> bool {
 }
 
 /// The problems that a reader of these facts will know of.
-fn known(facts: &[Fact]) -> impl Iterator<Item = &Problem> {
-    facts.iter().filter(|fact| !is_backlog(fact)).filter_map(|fact| {
+fn known<'a>(facts: impl IntoIterator<Item = &'a Fact>) -> impl Iterator<Item = &'a Problem> {
+    facts.into_iter().filter(|fact| !is_backlog(fact)).filter_map(|fact| {
         let outage = fact.outage.as_ref()?;
         Some(outage.merged.as_ref().filter(|_| is_reported(fact)).unwrap_or(&outage.problem))
     })
@@ -108,7 +108,10 @@ fn known(facts: &[Fact]) -> impl Iterator<Item = &Problem> {
 fn is_implied(fact: &Fact, context: &Context<'_>) -> bool {
     let Some(Outage { problem, .. }) = fact.outage.as_deref() else { return false };
     if problem.kind == Blocked {
-        return problem.partitions.iter().all(|id| known(context.earlier).any(|it| it.partitions.contains(id)));
+        // Beside a sentence that counts partitions, one that is left unsaid would seem to be fine.
+        let has_wait = context.has(|other| is_reported(other) && other.is(Trait::Stall));
+        let told = context.earlier.iter().filter(|other| !has_wait || other.role != Role::Unsaid);
+        return problem.partitions.iter().all(|id| known(told.clone()).any(|it| it.partitions.contains(id)));
     }
     known(context.earlier).any(|graver| match problem.kind {
         Rejected | Stalled => {

@@ -8,6 +8,7 @@ use view::problem::fault::FaultKind;
 use view::problem::wait::Obstacle;
 
 use crate::narration::situation::Situation;
+use crate::problem::silence;
 
 /// A producer finds a new leader, and clears its backlog, within this time.
 const SWITCH_TIME: Micros = Micros(4_000_000);
@@ -18,6 +19,10 @@ pub fn is_clearing(situation: &Situation<'_>, problem: &Problem) -> bool {
     let short = situation.problems.of_kind(UnderMinIsr).map_or(&[][..], |it| &it.partitions);
     let is_after_failover =
         problem.causes.iter().all(|fault| fault.kind == FaultKind::Down) && is_switching(situation.world());
+    // A producer that is waiting for a broker without power may go on doing so for a minute.
+    if problem.processes.iter().any(|client| silence::holding_up(situation.cluster(), *client).is_some()) {
+        return false;
+    }
     match problem.obstacle() {
         Some(Obstacle::TooFewReplicas) => !problem.partitions.iter().any(|id| short.contains(id)),
         Some(Obstacle::Follower) => is_after_failover && !has(DeadFollower) && !has(DeadLeader),

@@ -100,13 +100,13 @@ fn recent_request<'a>(situation: &'a Situation<'_>) -> Option<&'a Request> {
 }
 
 /// Whether the act's request may keep a smaller ISR from ending a block. A new minimum may need the followers that can't
-/// fetch, and a deleted topic commits nothing.
+/// fetch, a reassignment may too, and a deleted topic commits nothing.
 fn may_change_the_way_out(situation: &Situation<'_>) -> bool {
     match recent_request(situation) {
         Some(Request::AlterConfigs(request)) => {
             request.configs.iter().any(|(name, _)| &**name == "min.insync.replicas")
         }
-        request => matches!(request, Some(Request::DeleteTopics(_))),
+        request => matches!(request, Some(Request::DeleteTopics(_) | Request::AlterPartitionReassignments(_))),
     }
 }
 

@@ -36,7 +36,8 @@ const FAULTS_PER_SEED: usize = 4;
 const WAITS: [u64; 6] = [1, 3, 4, 7, 12, 12];
 const LAST_WAITS: [u64; 3] = [12, 40, 64];
 /// Seeds that have failed always run.
-const ONCE_FAILED: [u64; 15] = [69, 169, 230, 237, 242, 338, 553, 845, 869, 951, 1061, 1392, 1564, 1575, 1984];
+const ONCE_FAILED: [u64; 19] =
+    [69, 169, 230, 237, 242, 338, 553, 845, 869, 951, 1061, 1392, 1564, 1575, 1984, 3007, 3255, 3269, 3367];
 
 /// A run in which records are sent steadily while random things go wrong.
 pub struct BusyRun {

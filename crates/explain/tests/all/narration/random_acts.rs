@@ -45,11 +45,11 @@ const FUZZER_STORY_MICROS: u64 = 30_000_000;
 const ACTS_PER_FUZZER_STORY: usize = 12;
 
 /// Seeds that have found a false sentence or a useless suggestion always run.
-const ONCE_FAILED: [u64; 65] = [
+const ONCE_FAILED: [u64; 69] = [
     60, 75, 88, 92, 109, 114, 180, 190, 205, 215, 229, 275, 301, 340, 377, 392, 418, 426, 430, 475, 536, 641, 650, 668,
     684, 686, 710, 735, 748, 779, 794, 868, 919, 956, 990, 1020, 1021, 1075, 1149, 1150, 1163, 1177, 1189, 1196, 1200,
     1254, 1268, 1315, 1347, 1405, 1463, 1504, 1534, 1595, 1646, 1675, 1676, 1745, 1820, 1874, 1881, 1930, 1960, 2134,
-    2594,
+    2594, 3318, 3360, 3414, 3475,
 ];
 
 pub fn seeds() -> Range<u64> {
@@ -532,7 +532,10 @@ pub fn keeps_its_promise(mut view: SessionView, position: u64, suggestion: &Sugg
             // Nor is it a fault that a broker was unregistered.
             let has_registered =
                 unregistered.iter().any(|id| registration(cluster, *id).is_some_and(|it| it.is_active()));
-            (before.problems.iter().any(is_gone) || stopping.iter().any(is_back) || has_registered)
+            // More disk space may keep a broker from halting, and so end no problem that is listed yet.
+            let has_halt = |all: &[ProblemView]| all.iter().any(|it| it.kind == ProblemKind::Halted);
+            let prevents_halt = !has_halt(&problems) && has_halt(&waiting.board(waited, &Viewport::default()).problems);
+            (before.problems.iter().any(is_gone) || prevents_halt || stopping.iter().any(is_back) || has_registered)
                 && lost_records(&view).difference(&stuck.collect()).count() <= lost_records(&waiting).len()
         }
     }

@@ -463,3 +463,13 @@ fn a_broker_that_cannot_register_is_not_back() {
     let played = narration.while_playing.unwrap_or(narration.caption).headline;
     assert!(!english(&played).contains("is back"), "{played:?}");
 }
+
+#[test]
+fn an_isr_that_is_growing_is_not_about_to_be_too_small() {
+    let mut user = User::of(CLUSTERS[1]);
+    let from = user.keeps_sending(Some("1"), 2).acts("pause b2", 1).acts("crash b1", 22).position;
+    for position in (from + 1..user.acts("resume b2\nstart b1", 3).position).step_by(3) {
+        let board = user.view.board(position, &Viewport::default());
+        assert!(board.tapes.unwrap().partitions.iter().all(|tape| !tape.will_be_under_min_isr), "at {}", board.time);
+    }
+}

@@ -10,6 +10,7 @@ use scenario::language::command::Command;
 use scenario::runner::ExecutedLine;
 use scenario::session::Session;
 use simulation::ground_truth::{Append, appends};
+use simulation::history::History;
 use simulation::ledger::{Fate, Ledger};
 use simulation::world::World;
 
@@ -19,6 +20,7 @@ use super::{RecordState, Rise, Tape, TapeReplica, TapeRun, Tapes};
 use crate::board::tally::OffTheLog;
 use crate::board::{Board, PartitionView};
 use crate::internal::is_undone;
+use crate::long_wait::LONG_WAIT;
 use crate::record::name::Names;
 use crate::record::state::fate;
 use crate::steady;
@@ -56,7 +58,14 @@ pub(crate) fn add_tapes(board: &mut Board, session: &Session, off_log: &Map<Topi
         let (pending, off_log) =
             (pending.get(&id).copied().unwrap_or_default(), off_log.get(&id).copied().unwrap_or_default());
         let Some(leader) = logs.get(&id) else { return Some(blank_tape(view, pending, off_log)) };
-        let reader = TapeReader { ledger: &ledger, id, leader, clock, named: named.as_ref() };
+        let reader = TapeReader {
+            ledger: &ledger,
+            id,
+            leader,
+            has_isr_grown: has_isr_just_grown(history, id),
+            clock,
+            named: named.as_ref(),
+        };
         Some(reader.tape(view, pending, off_log))
     };
     board.tapes = Some(Tapes { is_busy, partitions: user_partitions(board).filter_map(tape).collect() });
@@ -119,11 +128,21 @@ fn named_record(session: &Session) -> Option<(RecordId, String)> {
     (produce.every.is_none() && steady::sender(cluster).is_none()).then(|| (id, Names::new(history).of(id)))
 }
 
+/// A follower joins the ISR at the high watermark, and seems to lag until a later fetch shows that it has caught up.
+fn has_isr_just_grown(history: &History, id: TopicPartition) -> bool {
+    let points = history.track().lanes().get(&id).map_or(&[][..], |lane| &lane.leaders);
+    let [.., before, last] = &points[..points.partition_point(|it| it.position <= history.position())] else {
+        return false;
+    };
+    last.isr.len() > before.isr.len() && history.world().cluster.now.since(last.at) < LONG_WAIT
+}
+
 pub(super) struct TapeReader<'a> {
     pub ledger: &'a Ledger<'a>,
     pub id: TopicPartition,
     pub leader: &'a LeaderLog<'a>,
     pub clock: Clock,
+    has_isr_grown: bool,
     named: Option<&'a (RecordId, String)>,
 }
 
@@ -152,6 +171,7 @@ impl TapeReader<'_> {
             lost: off_log.lost,
             refusal: pending.refusal,
             will_be_under_min_isr: !view.under_min_isr
+                && !self.has_isr_grown
                 && staying < view.isr.len().min(view.effective_min_insync_replicas as usize),
             last_name: if has_pending { self.name_of_pending() } else { self.name_of_last(log) },
         }

@@ -145,7 +145,11 @@ impl Checker<'_> {
                     && happened("elected", broker()?)
                     && number(message, "epoch")? == i64::from(record()?.leader_epoch.0)
             }
-            ElectedButDown => leader() == broker() && happened("elected", broker()?) && self.is_down(broker()?),
+            ElectedButDown => {
+                let is_paused = self.cluster().slot(NodeId::Broker(broker()?))?.paused && !self.is_down(broker()?);
+                let is_unable = is_paused == is_set(message, "is_paused") && (is_paused || self.is_down(broker()?));
+                leader() == broker() && happened("elected", broker()?) && is_unable
+            }
             NewLeaders => {
                 let is_internal = self.partition_name.as_ref()?.starts_with("__");
                 let elections =
