@@ -99,7 +99,7 @@ figure-isolate = A network fault cut { NODE($nodes) }{ $racks } off from the res
 figure-cut = The network was cut { $link }.
 figure-cannot-fetch = { COUNT($brokers) ->
     [1] Broker { $brokers } can't fetch from its leader, but is still in the ISR.
-   *[other] Brokers { AND($brokers) } can't fetch across it, but are still in the ISR.
+   *[other] Brokers { AND($brokers) } can't fetch over that link, but are still in the ISR.
 }
 figure-heal = The network was restored { $link }.
 # $is_all is true if $brokers are all that the fault has hit.
@@ -158,7 +158,8 @@ figure-departure = { $why ->
     } shutting down.
     [restarted] { figure-brokers } had restarted.
     [moved] A reassignment removed { broker-list }.
-   *[lagged] { figure-brokers } had not caught up for { DURATION($limit) }.
+    [lagged] { figure-brokers } had not caught up for { DURATION($limit) }.
+   *[other] { "" }
 }
 figure-truncated-lost = { COUNT($brokers) ->
     [1] Broker { $brokers } truncated the lost records from its log.

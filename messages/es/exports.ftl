@@ -71,29 +71,162 @@ figure-cluster = { $partitions ->
     [one] { $brokers } broker.
    *[other] { $brokers } brokers.
 }
-# en: 2af9b5f4
-figure-crashed-leader = { narration-of-partition }El líder se ha caído.
-# en: bbacb49c
-figure-crash = Caída: { NODE($nodes) }.
-# en: 9ac36290
-figure-stop = Apagado controlado: { NODE($nodes) }.
-# en: 593b2818
-figure-started = Arranque: { NODE($nodes) }.
-# en: c360261d
-figure-pause = En pausa: { NODE($nodes) }.
-# en: e1bacc93
-figure-resume = Fin de la pausa: { NODE($nodes) }.
-# en: 296d88fb
-figure-isolate = Sin conexión con el resto: { NODE($nodes) }.
-# en: 71bffe14
-figure-cut = La red está cortada { $link }.
-# en: b2dec299
-figure-heal = { $reconnected ->
-    [processes] La red vuelve a funcionar para { NODE($nodes) }.
-    [all] Toda la red vuelve a funcionar.
-   *[other] La red vuelve a funcionar { $link }.
+# en: 9331b2bd
+figure-replicas = Cada partición tiene { $replicas ->
+    [one] una réplica.
+   *[other] { $replicas } réplicas.
 }
-# en: 57da39d2
-figure-waited = Las escrituras vuelven a completarse, tras esperar hasta { DURATION($wait) }.
-# en: 95a78fac
-figure-add-broker = { SUBJECT($node) } se une al clúster.
+# en: 73db4b71
+figure-rate = { $rate ->
+    [one] { $rate } registro
+   *[other] { $rate } registros
+} por segundo con acks={ $acks }
+# en: 65e8d8d1
+figure-sends = El productor envía { figure-rate }.
+# en: 63a097c9
+figure-sends-now = El productor envía ahora { figure-rate }.
+# en: f1be7733
+figure-send = El productor envía { $records ->
+    [1] el registro { $name }
+   *[other] { $records } registros a { $topic }
+} con acks={ $acks }.
+# en: 28a49112
+figure-partitions = { $is_counted ->
+    [true] { $count } particiones
+   *[false] { AND($names) }
+}
+# en: 1f87d67a
+figure-racks = { COUNT($racks) ->
+    [0] { "" }
+    [1] { " " }(rack { $racks })
+   *[other] { " " }(racks { AND($racks) })
+}
+# en: 06b78835
+figure-crash = Caída: { NODE($nodes) }{ $racks }.
+# en: 791291ec
+figure-stop = Apagado controlado: { NODE($nodes) }{ $racks }.
+# en: 0faa204b
+figure-started = Nuevo arranque: { NODE($nodes) }{ $racks }.
+# en: 88999fbe
+figure-pause = En pausa: { NODE($nodes) }{ $racks }.
+# en: af2d9b05
+figure-lose-disk = Caída con pérdida del disco: { NODE($nodes) }{ $racks }.
+# en: 8d749080
+figure-power-loss = Corte de luz: { NODE($nodes) }{ $racks }.
+# en: 35edd09c
+figure-isolate = Sin conexión con el resto del clúster: { NODE($nodes) }{ $racks }.
+# en: a8457a81
+figure-cut = La red se cortó { $link }.
+# en: 71c11728
+figure-heal = La red se restableció { $link }.
+# en: cbff77c6
+figure-cannot-fetch = { COUNT($brokers) ->
+    [1] El broker { $brokers } no puede hacer fetch de su líder, pero sigue en el ISR.
+   *[other] Los brokers { AND($brokers) } no pueden hacer fetch por ese enlace, pero siguen en el ISR.
+}
+# en: 362583ab
+figure-roles = { COUNT($brokers) ->
+    [1] El broker { $brokers } { $is_leader ->
+        [true] lidera { $partitions }.
+       *[false] es seguidor y sigue en el ISR.
+    }
+   *[other] Los brokers { AND($brokers) } { $is_leader ->
+        [true] lideran { $partitions }.
+       *[false] son seguidores y siguen en el ISR.
+    }
+}
+# en: dccaae75
+figure-elected = { $leaders }.
+# en: d1392422
+figure-leads = { $is_first ->
+    [true] El broker { $broker } lidera ahora { $partitions }
+   *[false] el broker { $broker } lidera { $partitions }
+}
+# en: b1df9523
+figure-elected-many = { COUNT($brokers) ->
+    [0] { $count } particiones tienen nuevo líder.
+    [1] El broker { $brokers } lidera ahora { $count } particiones más.
+   *[other] Los brokers { AND($brokers) } lideran ahora { $count } particiones más.
+}
+# en: f1469d24
+figure-elected-in-vain = Pero { broker-list } { COUNT($brokers) ->
+    [1] está { $is_paused ->
+        [true] en pausa.
+       *[false] caído.
+    }
+   *[other] están { $is_paused ->
+        [true] en pausa.
+       *[false] caídos.
+    }
+}
+# en: 486a2b3a
+figure-preferred = El controlador devolvió el liderazgo a la réplica preferida.
+# en: d2b20046
+figure-eligible = Volvió a estar disponible una réplica que aún podía liderar.
+# en: 5dbbf398
+figure-offline = { $partitions } no { $count ->
+    [1] tiene
+   *[other] tienen
+} líder.
+# en: 4c066e10
+figure-brokers = { COUNT($brokers) ->
+    [1] El broker { $brokers }
+   *[other] Los brokers { AND($brokers) }
+}
+# en: bcbd29e0
+figure-departure = { $why ->
+    [session-ended] { COUNT($brokers) ->
+        [1] La sesión del broker { $brokers } caducó.
+       *[other] Las sesiones de los brokers { AND($brokers) } caducaron.
+    }
+    [shuts-down] { figure-brokers } se { COUNT($brokers) ->
+        [1] está
+       *[other] están
+    } apagando.
+    [restarted] { figure-brokers } se { COUNT($brokers) ->
+        [1] había
+       *[other] habían
+    } reiniciado.
+    [moved] Una reasignación quitó { broker-list }.
+    [lagged] { figure-brokers } { COUNT($brokers) ->
+        [1] llevaba
+       *[other] llevaban
+    } { DURATION($limit) } sin ponerse al día.
+   *[other] { "" }
+}
+# en: 19664f8e
+figure-truncated-lost = { COUNT($brokers) ->
+    [1] El broker { $brokers } truncó de su log los registros perdidos.
+   *[other] Los brokers { AND($brokers) } truncaron de sus logs los registros perdidos.
+}
+# en: a9234060
+figure-writes-wait = { $are_fewer ->
+    [true] Solo siguen esperando las escrituras en { $partitions }.
+   *[false] Las escrituras en { $partitions } están esperando.
+}
+# en: fe57c97d
+figure-writes-resume = Las escrituras vuelven a completarse.
+# en: d10ff7f6
+figure-acknowledged = { $acks ->
+    [0] { "" }
+   *[other] { " " }con ack
+}
+# en: af6c6aa0
+figure-lost = { $records ->
+    [one] Se ha perdido { $records } registro
+   *[other] Se han perdido { $records } registros
+}{ $is_more ->
+    [true] { " " }más
+   *[false] { "" }
+}{ figure-acknowledged } en { $partitions }.
+# en: 69f55b35
+figure-being-lost = Se están perdiendo registros{ figure-acknowledged } en { $partitions }.
+# en: ea7ac922
+figure-stale-leader-accepts = { COUNT($brokers) ->
+    [1] El broker { $brokers } no sabe que fue sustituido y sigue aceptando escrituras.
+   *[other] Los brokers { AND($brokers) } no saben que fueron sustituidos y siguen aceptando escrituras.
+}
+# en: 78a43dea
+figure-still-faulty = Al final, { $faults }.
+# en: eeebfab3
+figure-healthy = El clúster vuelve a estar sano.

@@ -65,29 +65,112 @@ figure-isr = { COUNT($brokers) ->
 }
 # en: f878fa0f
 figure-cluster = { $brokers } 个 Broker 上有 { $partitions } 个分区。
-# en: 2af9b5f4
-figure-crashed-leader = { narration-of-partition }Leader 崩溃了。
-# en: bbacb49c
-figure-crash = { SUBJECT($nodes) } 崩溃了。
-# en: 9ac36290
-figure-stop = { SUBJECT($nodes) } 开始受控关闭。
-# en: 593b2818
-figure-started = { SUBJECT($nodes) } 启动了。
-# en: c360261d
-figure-pause = { SUBJECT($nodes) } 暂停了。
-# en: e1bacc93
-figure-resume = { SUBJECT($nodes) } 恢复了。
-# en: 296d88fb
-figure-isolate = { SUBJECT($nodes) } 被网络隔离了。
-# en: 71bffe14
-figure-cut = { $link }的网络被切断了。
-# en: b2dec299
-figure-heal = { $reconnected ->
-    [processes] { NODE($nodes) } 的网络恢复了。
-    [all] 整个网络恢复了。
-   *[other] { $link }的网络恢复了。
+# en: 9331b2bd
+figure-replicas = 每个分区有 { $replicas } 个副本。
+# en: 73db4b71
+figure-rate = 以 acks={ $acks } 每秒发送 { $rate } 条记录
+# en: 65e8d8d1
+figure-sends = 生产者{ figure-rate }。
+# en: 63a097c9
+figure-sends-now = 生产者现在{ figure-rate }。
+# en: f1be7733
+figure-send = 生产者以 acks={ $acks } { $records ->
+    [1] 发送记录 { $name }。
+   *[other] 向 { $topic } 发送 { $records } 条记录。
 }
-# en: 57da39d2
-figure-waited = 写入已恢复，最长等待了 { DURATION($wait) }。
-# en: 95a78fac
-figure-add-broker = { SUBJECT($node) } 加入了集群。
+# en: 28a49112
+figure-partitions = { $is_counted ->
+    [true] { $count } 个分区
+   *[false] { AND($names) }
+}
+# en: 1f87d67a
+figure-racks = { COUNT($racks) ->
+    [0] { " " }
+   *[other] （机架 { AND($racks) }）
+}
+# en: 06b78835
+figure-crash = { SUBJECT($nodes) }{ $racks }崩溃了。
+# en: 791291ec
+figure-stop = { SUBJECT($nodes) }{ $racks }开始受控关闭。
+# en: 0faa204b
+figure-started = { SUBJECT($nodes) }{ $racks }重新启动了。
+# en: 88999fbe
+figure-pause = { SUBJECT($nodes) }{ $racks }暂停了。
+# en: af2d9b05
+figure-lose-disk = { SUBJECT($nodes) }{ $racks }丢失了磁盘并宕机。
+# en: 8d749080
+figure-power-loss = { SUBJECT($nodes) }{ $racks }断电了。
+# en: 35edd09c
+figure-isolate = { SUBJECT($nodes) }{ $racks }与集群其余部分的网络中断了。
+# en: a8457a81
+figure-cut = { $link }的网络被切断了。
+# en: 71c11728
+figure-heal = { $link }的网络恢复了。
+# en: cbff77c6
+figure-cannot-fetch = Broker { AND($brokers) } 无法从 Leader 拉取，但仍在 ISR 中。
+# en: 362583ab
+figure-roles = Broker { AND($brokers) } { $is_leader ->
+    [true] 是 { $partitions } 的 Leader。
+   *[false] 是 Follower，且仍在 ISR 中。
+}
+# en: dccaae75
+figure-elected = { $leaders }。
+# en: d1392422
+figure-leads = { $is_first ->
+    [true] Broker { $broker } 现在是 { $partitions } 的 Leader
+   *[false] Broker { $broker } 是 { $partitions } 的 Leader
+}
+# en: b1df9523
+figure-elected-many = { COUNT($brokers) ->
+    [0] { $count } 个分区有了新的 Leader。
+   *[other] Broker { AND($brokers) } 接任了 { $count } 个分区的 Leader。
+}
+# en: f1469d24
+figure-elected-in-vain = 但 { broker-list } { $is_paused ->
+    [true] 已暂停。
+   *[false] 已宕机。
+}
+# en: 486a2b3a
+figure-preferred = 控制器把 Leader 交还给了首选副本。
+# en: d2b20046
+figure-eligible = 一个仍有资格当选 Leader 的副本恢复了可用。
+# en: 5dbbf398
+figure-offline = { $partitions } 没有 Leader。
+# en: 4c066e10
+figure-brokers = Broker { AND($brokers) }
+# en: bcbd29e0
+figure-departure = { $why ->
+    [session-ended] Broker { AND($brokers) } 的会话过期了。
+    [shuts-down] { figure-brokers } 正在关闭。
+    [restarted] { figure-brokers } 重启过。
+    [moved] 一次重新分配移除了 { broker-list }。
+    [lagged] { figure-brokers } 已有 { DURATION($limit) }没有追上。
+   *[other] { "" }
+}
+# en: 19664f8e
+figure-truncated-lost = Broker { AND($brokers) } 从日志中截断了丢失的记录。
+# en: a9234060
+figure-writes-wait = { $are_fewer ->
+    [true] 只有对 { $partitions } 的写入仍在等待。
+   *[false] 对 { $partitions } 的写入正在等待。
+}
+# en: fe57c97d
+figure-writes-resume = 写入已恢复。
+# en: d10ff7f6
+figure-acknowledged = { $acks ->
+    [0] { "" }
+   *[other] 已确认的
+}
+# en: af6c6aa0
+figure-lost = { $partitions } 中{ $is_more ->
+    [true] 又
+   *[false] { "" }
+}有 { $records } 条{ figure-acknowledged }记录丢失了。
+# en: 69f55b35
+figure-being-lost = { $partitions } 中{ figure-acknowledged }记录正在丢失。
+# en: ea7ac922
+figure-stale-leader-accepts = Broker { AND($brokers) } 不知道自己已被替换，仍在接受写入。
+# en: 78a43dea
+figure-still-faulty = 最终，{ $faults }。
+# en: eeebfab3
+figure-healthy = 集群恢复了健康。

@@ -37,7 +37,7 @@ pub struct FigureStory {
 }
 
 /// The story that has a caption at each of these ascending places, which `marks` has proposed. All that comes before
-/// the first is its set-up. `None` if no story reaches them.
+/// the first is played unseen. `None` if no story reaches them.
 pub fn story(view: &mut SessionView, places: &[Place]) -> Option<FigureStory> {
     let begin = view.session().begin().time;
     let to_mark = |place: &Place| Mark { position: place.position, time: begin.saturating_add_signed(place.time) };

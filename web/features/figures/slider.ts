@@ -116,7 +116,7 @@ export class FigureSlider {
     const caption = trueCaption(this.track, frame);
     const labels = stageLabels(words);
     const { stops, timeline } = this.track;
-    const clock = words.duration(Math.round(time - (stops[0]?.time ?? time)));
+    const clock = words.duration(Math.round(time - timeline.begin.time));
     const upcoming = caption
       ? undefined
       : timeline.captions.find((it) => captionStop(it).position > frame.board.position);

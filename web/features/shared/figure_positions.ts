@@ -25,8 +25,8 @@ export const showsHeartbeats = ({ layers }: Board): boolean => layers?.includes(
 
 type FigureFrames = Pick<Frames, 'positionAt' | 'board'>;
 
-/** Throws a `RangeError` if the run is too long. */
-export function figurePositions(frames: FigureFrames, timeline: TimelinePart, limit?: number): number[] {
+/** The positions of a whole story. Throws a `RangeError` if the run is too long. */
+export function storyPositions(frames: FigureFrames, timeline: TimelinePart, limit?: number): number[] {
   const isDense = showsHeartbeats(frames.board(timeline.begin.position, emptyViewport));
   return positionsWithinLimits(frames, timeline, isDense ? DENSE_WAIT_SAMPLES : undefined, limit);
 }
@@ -36,4 +36,14 @@ export function shownPositions(frames: FigureFrames, timeline: TimelinePart): nu
   const positions = figurePositions(frames, timeline, Number.POSITIVE_INFINITY);
   const stride = Math.ceil(positions.length / RECORDING_LIMITS.positions);
   return positions.filter((_, index) => (positions.length - 1 - index) % stride === 0);
+}
+
+/** A figure's clock runs from `begin`, but it shows nothing before its first caption, however long that takes. */
+export function figurePositions(frames: FigureFrames, timeline: TimelinePart, limit?: number): number[] {
+  const { begin, captions, moments } = timeline;
+  const first = captions.find(({ position }) => position >= begin.position);
+  if (first === undefined || first.position === begin.position) return storyPositions(frames, timeline, limit);
+  // Each moment has four numbers, and the first is its position.
+  const later = moments.filter((_, index) => (moments[index - (index % 4)] ?? 0) >= first.position);
+  return [begin.position, ...storyPositions(frames, { ...timeline, begin: first, moments: later }, limit)];
 }

@@ -7,11 +7,8 @@ import type { TimelinePart } from '../../types/view';
 import { figurePositions, figureViewport } from '../shared/figure_positions';
 
 export type FigureRequest =
-  /**
-   * The moments of the run that could get a caption. `now` is the position on screen, and `end` the run's last.
-   * `typedFor` has the lines of the acts that have typed captions.
-   */
-  | { kind: 'find-marks'; now: number; end: number; typedFor: string[] }
+  /** The moments of the run that could get a caption. `now` is the position on screen, and `end` the run's last. */
+  | { kind: 'find-marks'; now: number; end: number }
   /** A story without captions that plays through the chosen marks. `places` has the position and time of each. */
   | { kind: 'write-outline'; places: number[] }
   /** Plays the finished story. Without `needsFrames`, the response has no `reel`. */
@@ -34,7 +31,7 @@ interface FigureResponses {
 export type AskWorker = <Request extends FigureRequest>(request: Request) => Promise<FigureResponses[Request['kind']]>;
 
 export function respond(engine: Pick<Engine, 'open' | 'momentKinds'>, run: () => Session, request: FigureRequest) {
-  if (request.kind === 'find-marks') return run().figureMarks(0, request.now, request.end, request.typedFor.join('\n'));
+  if (request.kind === 'find-marks') return run().figureMarks(0, request.now, request.end);
   if (request.kind === 'write-outline') return run().figureStory(Float64Array.from(request.places));
   const session = engine.open(request.story);
   try {

@@ -117,10 +117,10 @@ test('a loss with acks=1 becomes a short story with one producer, and captions f
   const { story } = await checkFigure(page, draft, page.shownRun.position);
   assert.match(
     headlines(draft).join('\n'),
-    /^Broker 1 is the leader.*\n(.*record D.*\n)+.*crashed.*\nBroker 2 is now the leader.*\nRecord D is lost\.$/,
+    /^Broker 1 is the leader.*\n(.*record D.*\n)+Broker 1 crashed\.\nBroker 2 now leads orders-0\.\nRecord D is lost\.\nIn the end.*$/,
   );
   assert.deepEqual(story.match(/^producer .*/gm), ['producer producer acks=1']);
-  assert.match(story, /^expect orders-0 leader=2$.*^expect producer lost=1$/ms);
+  assert.match(story, /^expect orders-0 leader=2 .*^expect producer lost=1$/ms);
   assert.doesNotMatch(story, /steps=|\dus\b|\byou\b/i);
   assert.ok(story.split('\n').length <= 44, story);
 });
@@ -205,9 +205,13 @@ test('of a long run, the last incident is proposed with its outcome, however lon
   await page.send({ kind: 'act', line: 'start b2' });
   await page.wait(5 * SECOND);
   const draft = draftOf(page);
-  await checkFigure(page, draft, page.shownRun.position);
-  assert.match(headlines(draft)[0] ?? '', /^The leader has crashed/);
-  assert.equal(headlines(draft).at(-1), 'Broker 2 is back in sync.');
+  const { captions } = await checkFigure(page, draft, page.shownRun.position);
+  assert.deepEqual(headlines(draft).slice(0, 2), ['Broker 2 is the leader of orders-0.', 'Broker 2 crashed.']);
+  assert.equal(headlines(draft).at(-1), 'All replicas are in sync.');
+  // The record that the first incident has lost is no part of this one's cost.
+  assert.doesNotMatch(draft.marks.at(-1)?.proposed.text ?? 'was lost', /record (was|were) lost/);
+  const drift = draft.marksInRange.map(({ time }, index) => Math.abs(time - (captions[index]?.time ?? 0)));
+  assert.ok(Math.max(...drift) <= 50_000, `the figure's clock differs from the run's: ${drift}`);
 });
 
 test.each([
@@ -247,7 +251,7 @@ test('a figure and a draft of 0.4.0 open whole', async () => {
   // The draft has a chosen range, and leaves the crash out.
   assert.deepEqual(
     captions.map(({ id }) => id),
-    ['free-play', 'lesson-at-risk', 'elected', 'record-lost'],
+    ['free-play', 'act', 'record-appended', 'election', 'loss'],
   );
 });
 
@@ -286,6 +290,35 @@ test.each(otherDrafts)('released draft %# keeps every caption, each at its own a
     stored,
   );
   assert.equal(story.match(/Our caption/g)?.length, stored.length);
+});
+
+/** Words of the caption that is now proposed for the events that 0.14.0 named after these sentences. */
+const EVENTS_OF_0_14 = [
+  [/^(elected|elected-but-down|steady-new-leaders)$/, /now leads|taken over|new leaders/],
+  [/^(crashed-leader|unnoticed)$/, /crashed/],
+  [/^(truncated|stale-truncated)$/, /truncated/],
+  [/^(record-lost|stale-unaware)$/, /lost/],
+  [/^(all-in-sync|back-in-sync|left-isr)$/, /in sync/],
+  [/^(heal|isolate|cut)$/, /network/],
+  [/^back$/, /started again/],
+];
+
+test('the typed captions of 0.14.0 stay at their events', async () => {
+  const { others } = JSON.parse(readFileSync('web/test/fixtures/released_figures/0.14.0.json', 'utf8'));
+  const misplaced = [];
+  for (const { link, draft: json } of others) {
+    const page = new Page();
+    await page.openLink(link.replace('index.html', ''));
+    const draft = draftOf(page, newStorage(json));
+    await make(page, draft);
+    for (const key of Object.keys(JSON.parse(json).marks)) {
+      const [, words] = EVENTS_OF_0_14.find(([names]) => names?.test(key.replace(/.* /, ''))) ?? [];
+      const proposed = draft.marks.find((mark) => mark.key === key)?.proposed;
+      if (words && !words.test(`${proposed?.headline} ${proposed?.text}`))
+        misplaced.push(`${key}: ${proposed?.headline}`);
+    }
+  }
+  assert.deepEqual(misplaced, []);
 });
 
 test('a draft of 0.13.0 keeps its caption although its story has been restaged', async () => {
@@ -328,14 +361,18 @@ test('a typed caption whose sentence has gone stays with its act, however many t
   const storage = newStorage();
   const draft = draftOf(page, storage);
   await make(page, draft);
-  const [crashed, elected, lost] = draft.marks.slice(-3);
+  const [crashed, elected, lost] = draft.marks.slice(-4);
   assert.ok(crashed && elected && lost);
   const typeFor = (/** @type {string} */ name) =>
     draft.edits.change(crashed.key.replace(/\S+$/, name), { headline: `Typed ${name}.` });
   typeFor('gone');
   const reopened = draftOf(page, retimed(storage, SECOND));
   await make(page, reopened);
-  assert.deepEqual(headlines(reopened).slice(-3), ['Typed gone.', elected.proposed.headline, lost.proposed.headline]);
+  assert.deepEqual(headlines(reopened).slice(-4, -1), [
+    'Typed gone.',
+    elected.proposed.headline,
+    lost.proposed.headline,
+  ]);
 
   const names = Array.from({ length: 20 }, (_, index) => `gone${index}`);
   names.forEach(typeFor);
@@ -348,7 +385,7 @@ test('a caption does not reach a branch on which its moment never comes', async 
   const storage = newStorage();
   const draft = draftOf(page, storage);
   await make(page, draft);
-  const [crashed, elected, lost] = draft.marks.slice(-3);
+  const [crashed, elected, lost] = draft.marks.slice(-4);
   assert.ok(crashed && elected && lost);
   draft.edit(lost, { headline: 'Gone.' });
   await page.send({ kind: 'go', position: crashed.position + 1 });

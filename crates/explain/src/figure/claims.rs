@@ -1,6 +1,6 @@
 //! What a proposed caption claims, as conditions of the story language.
 //!
-//! The claims of its sentences say which facts it is about, and the values are read from the run. In a figure, a caption
+//! The claims of the page's caption at that place say which facts matter, and the values are read from the run. In a figure, a caption
 //! stays for as long as its conditions hold.
 
 use replication::base::id::{NodeId, TopicPartition};
@@ -25,10 +25,9 @@ const MAX_TERMS: usize = scenario::language::limits::TERMS;
 /// of a figure's opening caption.
 pub fn claims(history: &History, narration: Option<&Narration>) -> Vec<Vec<String>> {
     let statements = narration.iter().flat_map(|it| &it.caption.statements);
-    let facts = Vec::from_iter(statements.flat_map(|it| facts_of(it.claim)).copied());
-    let claimed = conditions(history, narration, &facts);
-    // A caption about something that has no fact, such as a cut link, stays while the partition is as it was.
-    if claimed.is_empty() { conditions(history, narration, &["leader", "isr"]) } else { claimed }
+    // Whatever a mark says, it stays only while its partitions are as they were.
+    let facts = statements.flat_map(|it| facts_of(it.claim)).chain(&["leader", "isr"]);
+    conditions(history, narration, &Vec::from_iter(facts.copied()))
 }
 
 /// The facts of the story language that a claim is about.

@@ -23,8 +23,8 @@ use crate::standing::{Standing, user_partitions};
 
 /// In µs, like all times in this file.
 const MILLISECOND: u64 = 1_000;
-/// How much longer or shorter a wait of a tidy story may be than in the run.
-const TIDY_SLACK: u64 = 300 * MILLISECOND;
+/// How much earlier or later than in the run something may happen in a tidy story. Its clock shows tenths of a second.
+const TIDY_SLACK: u64 = 50 * MILLISECOND;
 /// A condition may read every record after every step. `run until` is tried only if their product is below this.
 const MAX_CONDITION_WORK: u64 = 500_000;
 /// The stage has room for so many partitions. Among more, a caption has to name its own.
@@ -152,16 +152,16 @@ impl<'a> Writer<'a> {
 
     /// `None` if the story does not get to one of the anchors.
     pub fn write(mut self, anchors: &[Anchor]) -> Option<Self> {
-        let mut time = self.set_up()?;
+        let set_up_end = self.set_up()?;
+        let began = self.now();
         for (index, anchor) in anchors.iter().enumerate() {
             let next = anchors.get(index + 1);
-            self.wait_for(anchor, anchor.time.saturating_sub(time), next)?;
-            let before = self.now();
+            let gap = (began + anchor.time.saturating_sub(set_up_end)).saturating_sub(self.now());
+            self.wait_for(anchor, gap, next)?;
             match &anchor.act {
                 Some((line, takes_time)) => self.act(line, *takes_time, next)?,
                 None => self.caption(anchor)?,
             }
-            time = anchor.time + (self.now() - before);
         }
         let mut findings = Vec::new();
         for (_, violation) in self.runner.history.track().violations() {
@@ -200,10 +200,14 @@ impl<'a> Writer<'a> {
             self.play(line, u64::MAX, &|_| true)?;
         }
         self.set_up_lines = self.lines.len();
+        // The figure's clock is the run's, wherever its first caption is.
+        if matches!(all.last()?.line.command, Command::Begin) {
+            self.play("begin", u64::MAX, &|_| true)?;
+        }
         Some(all.last()?.to.time)
     }
 
-    /// Lets about `gap` µs pass, as the run did since the previous anchor.
+    /// Lets about `gap` µs pass, after which the clock is where the run's was at the anchor.
     fn wait_for(&mut self, anchor: &Anchor, gap: u64, next: Option<&Anchor>) -> Option<()> {
         let (is_exact, now) = (matches!(self.style, Style::Exact), self.now());
         let (earliest, latest) = match &anchor.act {

@@ -88,7 +88,7 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
 
 /// The acknowledged records that have been lost since a figure's last mark. Only its ending gives a total.
 pub fn for_figure(situation: &Situation<'_>, all: &[Arc<Loss>]) -> Vec<Fact> {
-    let is_fed = |broker| all.iter().any(|loss| loss.broker() == broker && is_ongoing(situation, loss));
+    let is_fed = |broker| all.iter().any(|loss| loss.broker() == broker && will_go_on(situation, loss));
     let (ongoing, over): (Vec<_>, Vec<_>) = all.iter().cloned().partition(|loss| is_fed(loss.broker()));
     let fact = |losses: &[Arc<Loss>], is_ongoing: bool| {
         let lost = loss::problem(losses, situation.world(), &situation.problems.faults)?;
@@ -114,8 +114,14 @@ pub fn for_figure(situation: &Situation<'_>, all: &[Arc<Loss>]) -> Vec<Fact> {
     [fact(&over, false), fact(&ongoing, true)].into_iter().flatten().collect()
 }
 
+/// Whether a loss is ongoing, and not just the few records that were under way when a leader stepped down.
+pub fn will_go_on(situation: &Situation<'_>, loss: &Loss) -> bool {
+    let is_unreceived = matches!(loss.explanation.cause, Cause::NeverAppended { .. });
+    is_ongoing(situation, loss) && (is_unreceived || stale_leader::behind_loss(situation, loss).is_some())
+}
+
 /// Whether steady sending is still feeding the loss. A count would then be out of date before it is read.
-pub fn is_ongoing(situation: &Situation<'_>, loss: &Loss) -> bool {
+fn is_ongoing(situation: &Situation<'_>, loss: &Loss) -> bool {
     let is_doomed = match (&loss.explanation.cause, loss.partition) {
         // A leader that hasn't heard of the election goes on appending.
         (Cause::NotCopied { appended_by, .. }, Some(id)) => {

@@ -224,7 +224,7 @@ impl Reader {
                 && situation.problems.faults.of_process(NodeId::Broker(broker)).next().is_none()
         };
         self.losers.retain(|loser| !loser.is_some_and(has_recovered));
-        self.losers.extend(new.iter().filter(|loss| loss::is_ongoing(situation, loss)).map(|loss| loss.broker()));
+        self.losers.extend(new.iter().filter(|loss| loss::will_go_on(situation, loss)).map(|loss| loss.broker()));
         loss::for_figure(situation, &new)
     }
 }

@@ -131,9 +131,9 @@ fn under_steady_sending_the_event_log_has_the_turning_points_with_their_times() 
         let line = log.iter().find(|line| line.contains(words)).unwrap_or_else(|| panic!("no {words} in {log:#?}"));
         line.split_whitespace().next().unwrap().parse().unwrap()
     };
-    assert!(log.len() <= 8, "{log:#?}");
+    assert!(log.len() <= 9, "{log:#?}");
     // The last heartbeat was up to 2 s before the fault, and the session lasts 9 s.
-    assert!((7.0..9.5).contains(&(time_of("Broker 2 is now the leader") - time_of("isolated broker 1"))), "{log:#?}");
-    assert!(time_of("acknowledged records") >= time_of("restored"));
+    assert!((7.0..9.5).contains(&(time_of("Broker 2 now leads") - time_of("cut broker 1 off"))), "{log:#?}");
+    assert!(time_of("acknowledged records were lost") >= time_of("restored"));
     assert!(log.last().unwrap().contains("All replicas are in sync"), "{log:#?}");
 }

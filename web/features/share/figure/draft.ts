@@ -12,12 +12,8 @@ import type { Store } from '../../../src/model/store/store';
 import type { FigureMark, FigureStory } from '../../../types/explain';
 import type { AskWorker, RecordedFigure } from '../../workers/figure_requests';
 import type { FigureEdits, MarkEdit } from './edits';
-import { actOf, lineOf, matchActs, placeEdits } from './placement';
+import { actOf, matchActs, placeEdits } from './placement';
 
-/** The proposed range has the usual number of marks, or more to include the start of the last incident. */
-const PROPOSED_MARKS = { usual: 10, max: 16 };
-/** In µs. A proposed range that would last longer than `max` begins at most `before` the last incident. */
-const PROPOSED_TIME = { max: 120e6, before: 30e6 };
 /** The commands of these stories have changed since stored drafts got their hash, so their keys keep that one. */
 const FORMER_HASHES: Record<string, string> = {
   slow_follower_cannot_become_leader: '2b6e73a3c46d35c2',
@@ -27,7 +23,7 @@ const FORMER_HASHES: Record<string, string> = {
 
 export type Caption = Record<'headline' | 'text', string>;
 /** `key` identifies the mark in the stored edits, and `proposed` is its caption until the writer changes that. */
-export type Mark = Pick<FigureMark, 'position' | 'time' | 'id' | 'key' | 'isTroubled'> & { proposed: Caption };
+export type Mark = Pick<FigureMark, 'position' | 'time' | 'id' | 'key' | 'isProposed'> & { proposed: Caption };
 
 export type Figure = Required<RecordedFigure> & {
   story: string;
@@ -35,6 +31,8 @@ export type Figure = Required<RecordedFigure> & {
   steps: number;
   /** The positions of the figure's first and last mark in the run on screen. */
   positions: [number, number];
+  /** The time of each caption in that run. The story may round them. */
+  times: number[];
 };
 
 /** Why the chosen marks make no figure. */
@@ -51,6 +49,8 @@ export class FigureDraft {
   #isRangeChosen = false;
   /** Identifies the run and the position on screen. A stored range applies only while these stay the same. */
   #moment = '';
+  /** The marks that the proposal passes over, because it would have too many. */
+  #minor = new Set<Mark>();
 
   constructor(
     private readonly store: Store,
@@ -63,8 +63,7 @@ export class FigureDraft {
     const { position, end, timeline } = this.onScreen;
     if (timeline.partitions.length > RECORDING_LIMITS.partitions) return 'tooManyPartitions';
     if (this.marks.length === 0) {
-      const typedFor = this.edits.keys.filter((key) => this.edits.isTyped(key)).map(lineOf);
-      this.#setMarks(await ask({ kind: 'find-marks', now: position, end: Math.max(position, end.position), typedFor }));
+      this.#setMarks(await ask({ kind: 'find-marks', now: position, end: Math.max(position, end.position) }));
     }
 
     const marks = this.marksInRange.filter((mark) => this.isIncluded(mark));
@@ -78,7 +77,14 @@ export class FigureDraft {
     if (recorded !== null) {
       outline.reel ??= recorded.reel ?? '';
       const positions: Figure['positions'] = [marks[0]?.position ?? 0, marks.at(-1)?.position ?? 0];
-      return { ...recorded, reel: outline.reel, story, steps: outline.steps, positions };
+      return {
+        ...recorded,
+        reel: outline.reel,
+        story,
+        steps: outline.steps,
+        positions,
+        times: marks.map(({ time }) => time),
+      };
     }
 
     if (this.#isRangeChosen || marks.length === 1) return 'tooManyEvents';
@@ -106,7 +112,8 @@ export class FigureDraft {
   }
 
   isIncluded(mark: Mark): boolean {
-    return this.isAtEnd(mark) || !this.edits.of(mark.key).isLeftOut;
+    const { isLeftOut = this.#minor.has(mark) && !this.edits.isTyped(mark.key) } = this.edits.of(mark.key);
+    return this.isAtEnd(mark) || !isLeftOut;
   }
 
   /** The id in the mark's `say` line. The stage recognises a figure from free play by the id of its first caption. */
@@ -157,10 +164,14 @@ export class FigureDraft {
       end: end.position,
     });
     this.marks = marks;
-    this.#moment = `${position} ${proposals.findLast(({ isSpare }) => !isSpare)?.key}`;
+    this.#moment = `${position} ${proposals.at(-1)?.key}`;
     const chosen = this.#storedRange(marks, matchActs(this.edits.oldKeys, proposals));
     this.#isRangeChosen = chosen !== null;
-    this.range = chosen ?? proposedRange(marks, this.onScreen, this.edits);
+    const proposed = proposedMarks(marks, this.onScreen);
+    const isWanted = (mark: Mark) => proposed.includes(mark) || this.edits.isTyped(mark.key);
+    this.range = chosen ?? { first: marks.findIndex(isWanted), last: marks.findLastIndex(isWanted) };
+    const isWithin = ({ time }: Mark) => time > (proposed[0]?.time ?? 0) && time < (proposed.at(-1)?.time ?? 0);
+    this.#minor = new Set(marks.filter((mark) => isWithin(mark) && !proposed.includes(mark)));
   }
 
   /** An end whose mark has gone moves to that end of its act. */
@@ -181,23 +192,8 @@ export class FigureDraft {
   }
 }
 
-/**
- * The range that the editor opens with: the marks that lead up to the moment on screen, or the whole story if the user
- * has not acted in it. The range has every caption that the writer has typed.
- */
-function proposedRange(marks: readonly Mark[], { position, timeline }: ShownRun, edits: FigureEdits) {
-  const acts = timeline.acts.filter((act) => act.isUserAction && act.position <= position);
-  const current = acts.length > 0 ? marks.findLastIndex((mark) => mark.position <= position) : -1;
-  const lastTyped = marks.findLastIndex(({ key }) => edits.isTyped(key));
-  const last = current >= 0 ? Math.max(current, lastTyped) : marks.length - 1;
-  if (current < 0 && timeline.captions.length > 1) return { first: 0, last };
-  // An incident lasts for as long as something is wrong.
-  const troubled = marks.findLastIndex(({ isTroubled }, index) => isTroubled && index <= last);
-  const start = marks.findLastIndex(({ isTroubled }, index) => !isTroubled && index < troubled) + 1;
-  const incident = troubled > last - PROPOSED_MARKS.usual && troubled >= 0 ? start : last;
-  const timeOf = (index: number) => marks[index]?.time ?? 0;
-  const earliest = Math.min(timeOf(last) - PROPOSED_TIME.max, timeOf(incident) - PROPOSED_TIME.before);
-  const isProposed = ({ time }: Mark, index: number) =>
-    time >= earliest && index > last - (index >= incident ? PROPOSED_MARKS.max : PROPOSED_MARKS.usual);
-  return { first: marks.findIndex((mark, index) => isProposed(mark, index) || edits.isTyped(mark.key)), last };
+/** The engine's proposal for the moment on screen, or the whole story if the user has not acted in it. */
+function proposedMarks(marks: readonly Mark[], { position, timeline }: ShownRun): readonly Mark[] {
+  const hasActed = timeline.acts.some((act) => act.isUserAction && act.position <= position);
+  return !hasActed && timeline.captions.length > 1 ? marks : marks.filter(({ isProposed }) => isProposed);
 }

@@ -32,7 +32,8 @@ export class FigureEdits {
     for (const [key, edit] of Object.entries(Object(marks))) {
       const { headline, text, isLeftOut, time } = Object(edit);
       const words = { headline: ifString(headline), text: ifString(text) };
-      this.#marks.set(key, { ...words, isLeftOut: isLeftOut === true, time: isCurrent ? Number(time) || 0 : 0 });
+      const choice = typeof isLeftOut === 'boolean' ? isLeftOut : undefined;
+      this.#marks.set(key, { ...words, isLeftOut: choice, time: isCurrent ? Number(time) || 0 : 0 });
     }
     const { moment, first, last } = Object(range);
     if ([moment, first, last].every(ifString)) this.#range = { moment, first, last };

@@ -1,12 +1,13 @@
 // Finds the marks for a stored draft, whose run may since have other times, other marks and other sentences.
 //
-// A key is `STORY ACT NAME`: the story's hash, the act's time and line, and a sentence of the mark's headline. The
-// story's opening and its own captions have no act. Stored keys are never rewritten. Instead, the mark that an edit is
+// A key is `STORY ACT NAME`: the story's hash, the act's time and line, and the mark's event. A set-up and the
+// story's own captions have no act. Stored keys are never rewritten. Instead, the mark that an edit is
 // placed at takes the edit's key.
 
 import type { FigureMark } from '../../../types/explain';
 import type { Place } from '../../../types/view';
 import type { FigureEdits } from './edits';
+import { eventsOf } from './former_names';
 
 type NamedMark = Omit<FigureMark, 'headline' | 'text'>;
 
@@ -20,7 +21,6 @@ export interface RunOfMarks {
 export const actOf = (key: string) => key.replace(/ \S+$/, '');
 const nameOf = (key: string) => key.slice(actOf(key).length + 1);
 const timeOf = (act: string) => Number(act.split(' ')[1]);
-export const lineOf = (key: string) => actOf(key).split(' ').slice(2).join(' ');
 const withoutTime = (act: string) => act.replace(/ \d+ /, ' ');
 
 /**
@@ -49,9 +49,9 @@ export function matchActs(oldKeys: readonly string[], marks: readonly NamedMark[
 }
 
 /**
- * The marks with the keys of the edits that belong to them. An edit goes to the first mark of its act that has its
- * sentence. A typed caption without one goes to the act itself, or else behind the act's previous typed caption, and
- * gets a new mark if that place is taken. Spare marks remain only if they have a typed caption.
+ * The marks with the keys of the edits that belong to them. An edit goes to the first mark of its act that tells
+ * its event. A typed caption without one goes to the act itself, or else behind the act's previous typed caption, and
+ * gets a new mark if that place is taken.
  */
 export function placeEdits<Mark extends NamedMark>(found: readonly Mark[], edits: FigureEdits, run: RunOfMarks) {
   const oldActs = matchActs(edits.oldKeys, found);
@@ -69,17 +69,18 @@ export function placeEdits<Mark extends NamedMark>(found: readonly Mark[], edits
     return marksFor(key).findLast((mark) => earlier.includes(keys.get(mark) ?? ''));
   };
   const hasKey = (key: string) => marks.filter((mark) => mark.key === key);
-  const hasSentence = (part: 0 | 1) => (key: string) => {
-    // `NAME-2` is the second mark with a sentence. It follows the caption of the first, if that is typed too.
+  const tellsEvent = (isOwn: boolean) => (key: string) => {
+    // `NAME-2` is the second mark of an event. It follows the caption of the first, if that is typed too.
     const first = key.replace(/-\d+$/, '');
-    const name = nameOf(edits.isTyped(key) && !typed.includes(first) ? first : key);
-    // A mark that only mentions the sentence is not the one that the writer has left out.
-    return marksFor(key).filter((mark) => mark.names[edits.isTyped(key) ? part : 0].includes(name));
+    const events = eventsOf(nameOf(edits.isTyped(key) ? first : key));
+    // A mark that only mentions the event is not the one that the writer has left out.
+    const toldBy = (mark: Mark) => (isOwn || !edits.isTyped(key) ? mark.events.slice(0, 1) : mark.events);
+    return events.flatMap((event) => marksFor(key).filter((mark) => toldBy(mark).includes(event)));
   };
-  for (const fitting of [hasKey, hasSentence(0), hasSentence(1)]) {
+  for (const fitting of [hasKey, tellsEvent(true), tellsEvent(false)]) {
     for (const key of [...new Set([...typed, ...edits.keys])].filter((key) => !isPlaced(key))) {
-      const free = fitting(key).filter((mark) => !keys.has(mark) && (!mark.isSpare || edits.isTyped(key)));
-      // Where a sentence occurs twice, the captions keep the order in which they were typed.
+      const free = fitting(key).filter((mark) => !keys.has(mark));
+      // Where an event occurs twice, the captions keep the order in which they were typed.
       const mark = free.find(({ position }) => position > (previousOf(key)?.position ?? -1)) ?? free[0];
       if (mark) keys.set(mark, key);
     }
@@ -87,7 +88,7 @@ export function placeEdits<Mark extends NamedMark>(found: readonly Mark[], edits
 
   for (const key of typed.filter((key) => !isPlaced(key) && timeOf(key) >= 0)) {
     const ofAct = marksFor(key);
-    const act = ofAct.find((mark) => !mark.isSpare || keys.has(mark));
+    const [act] = ofAct;
     const nextAct = act && run.nextAct(act.position);
     // On this branch, another act comes before the moment that the caption was typed for.
     if (!act || (nextAct && nextAct.time < (edits.of(key).time ?? 0))) continue;
@@ -120,7 +121,5 @@ export function placeEdits<Mark extends NamedMark>(found: readonly Mark[], edits
     keys.set(added, previous ? key : (keys.get(act) as string));
     if (!previous) keys.set(act, key);
   }
-  return marks
-    .filter((mark) => !mark.isSpare || keys.has(mark))
-    .map((mark) => ({ ...mark, key: keys.get(mark) ?? mark.key, act: actOf(mark.key) }));
+  return marks.map((mark) => ({ ...mark, key: keys.get(mark) ?? mark.key, act: actOf(mark.key) }));
 }

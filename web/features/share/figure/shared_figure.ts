@@ -8,14 +8,14 @@ import { MAX_PACKED_LENGTH } from '../../../src/link/packed';
 import { ReelRun } from '../../../src/model/run/reel_run';
 import { initialState } from '../../../src/model/store/state';
 import { atWidth } from '../../../src/scene/frame';
-import { clamp } from '../../../src/scene/geometry';
+import { clamp, sum } from '../../../src/scene/geometry';
 import { shareLabels } from '../../../src/text/labels/share';
 import { stageLabels } from '../../../src/text/labels/stage';
 import { captionAsText } from '../../../src/text/playback';
 import { MountedFigure } from '../../figures/mounted_figure';
 import { frameAt, type Track, trackOf, trueCaption, valueAt } from '../../figures/track';
 import type { Choices, Subject } from '../output';
-import { animationOf, FRAME_MS } from '../picture/interval';
+import { animationOf, FRAME_MS, LAST_FRAME_MS, MAX_SECONDS } from '../picture/interval';
 import type { Shot } from '../picture/picture';
 import { stageHeight } from '../picture/stage';
 import { wrapLines } from '../picture/text';
@@ -23,7 +23,7 @@ import type { SharedRun } from '../shared_run';
 import type { Figure } from './draft';
 
 /** A GIF rests on each caption for about as long as it takes to read, and then glides to the next. */
-const GIF_MS = { perLetter: 35, minRest: 1_500, maxRest: 4_000, glide: 1_500 };
+const GIF_MS = { perLetter: 35, minRest: 1_500, maxRest: 4_000, glide: 1_500, minGlide: 240 };
 /** In px: one width for each layout of the stage, as `element/figure_outline.ts` expects them. */
 const COLUMN_WIDTHS = [358, 600, 660, 750];
 /** An iframe has room for its captions at this width. `slider` includes the page's padding. */
@@ -113,14 +113,19 @@ export class SharedFigure implements Subject {
   animation({ speed }: Choices) {
     const { words } = this.shared.store;
     const framesFor = (ms: number) => Math.ceil(ms / FRAME_MS / speed);
-    const length = framesFor(GIF_MS.glide);
-    // The slider's value in each frame.
-    const values = this.#track.stops.flatMap(({ caption }, stop) => {
+    const rests = this.#track.stops.map(({ caption }) => {
       const readingMs = GIF_MS.perLetter * (caption ? captionAsText(words, caption).length : 0);
-      const glide = stop === 0 ? [] : Array.from({ length }, (_, index) => stop - 1 + index / length);
-      return [...glide, ...Array(framesFor(clamp(readingMs, GIF_MS.minRest, GIF_MS.maxRest))).fill(stop)];
+      return framesFor(clamp(readingMs, GIF_MS.minRest, GIF_MS.maxRest));
     });
-    return animationOf(words, values.length, (index) => this.#shot(values[index]));
+    // Only the glides are shortened to fit. A rest is one frame of the file, so a GIF of many captions may play longer.
+    const spare = (1000 * MAX_SECONDS - LAST_FRAME_MS) / FRAME_MS - sum(rests);
+    const length = clamp(Math.floor(spare / rests.length), framesFor(GIF_MS.minGlide), framesFor(GIF_MS.glide));
+    // The slider's value in each frame.
+    const values = rests.flatMap((rest, stop) => {
+      const glide = stop === 0 ? [] : Array.from({ length }, (_, index) => stop - 1 + index / length);
+      return [...glide, ...Array(rest).fill(stop)];
+    });
+    return animationOf(values.length, (index) => this.#shot(values[index]));
   }
 
   /** As in the figure, a caption that is no longer true gives way to a note about the next. */
@@ -130,6 +135,7 @@ export class SharedFigure implements Subject {
     const current = trueCaption(this.#track, frame);
     const next = this.#track.stops[Math.ceil(value)]?.caption;
     const between = next ? { headline: '', text: stageLabels(words).figureBetween(words.caption(next)) } : null;
-    return { storyTitle: this.shared.title, caption: current ? words.caption(current) : between, panes: [{ frame }] };
+    const caption = current ? words.caption(current) : between;
+    return { storyTitle: this.shared.title, caption, panes: [{ frame }], time: this.figure.times[value] ?? frame.time };
   }
 }

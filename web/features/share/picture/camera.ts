@@ -93,7 +93,7 @@ export class RunCamera implements Camera {
   /** The marks that a figure would have: the story's captions, and the turning points. */
   stills({ from, to }: Interval) {
     const words = this.state.words.withClients(this.run.timeline.clients);
-    const marks = this.run.session.figureMarks(from.position, to.position, to.position, '');
+    const marks = this.run.session.figureMarks(from.position, to.position, to.position);
     const stills = marks
       .filter(({ position }) => position >= from.position)
       .map(({ position, time, headline, text }) => {

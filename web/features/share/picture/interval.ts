@@ -19,10 +19,8 @@ export const LAST_FRAME_MS = 2000;
 export type AnimationFrames = ReturnType<typeof animationOf>;
 
 /** An animation of `count` frames, with its length in `seconds`. `shotAt` captures one of them. */
-export function animationOf(words: Words, count: number, shotAt: (index: number) => Shot) {
-  const seconds = Math.ceil((count * FRAME_MS + LAST_FRAME_MS) / 1000);
-  if (seconds > MAX_SECONDS) throw new RangeError(shareLabels(words).gifTooLong({ seconds, most: MAX_SECONDS }));
-  return { seconds, count, shotAt };
+export function animationOf(count: number, shotAt: (index: number) => Shot) {
+  return { seconds: Math.ceil((count * FRAME_MS + LAST_FRAME_MS) / 1000), count, shotAt };
 }
 
 export function captureStoryboard(words: Words, camera: Camera, interval: Interval): Shot[] {
@@ -51,5 +49,8 @@ export function captureAnimation(words: Words, camera: Camera, { from, to }: Int
       note: timeLabels(words).shortenedWait({ micros: segment.to.time - segment.from.time, isBackwards }),
     };
   };
-  return animationOf(words, count, shotAt);
+  const frames = animationOf(count, shotAt);
+  const { seconds } = frames;
+  if (seconds > MAX_SECONDS) throw new RangeError(shareLabels(words).gifTooLong({ seconds, most: MAX_SECONDS }));
+  return frames;
 }

@@ -14,8 +14,11 @@ import { truncate, wrapLines } from './text';
 type Heading = { headline: string; text: string; isWarning?: boolean };
 /** One run at one moment. In a comparison, a `label` distinguishes it from the other run. */
 type Pane = { frame: Frame; label?: Heading };
-/** One moment, of one run or of two side by side. `note` says that a wait is being shortened. */
-export type Shot = { storyTitle: string; caption: Heading | null; panes: Pane[]; note?: string };
+/**
+ * One moment, of one run or of two side by side. `note` says that a wait is being shortened, and `time` is the
+ * run's, if the frame comes from a retelling of it.
+ */
+export type Shot = { storyTitle: string; caption: Heading | null; panes: Pane[]; note?: string; time?: number };
 export type Picture = { svg: string; width: number; height: number };
 
 const MARGIN = 24;
@@ -50,7 +53,7 @@ export function commonSizes(shots: readonly Shot[], requestedPaneWidth?: number)
 export function renderPicture(words: Words, shots: readonly Shot[], theme: Theme, sizes = commonSizes(shots)): Picture {
   const labels = shareLabels(words);
   const pen = new Pen(theme);
-  const { storyTitle, caption, panes } = shots[0] as Shot;
+  const { storyTitle, caption, panes, time = panes[0]?.frame.time ?? 0 } = shots[0] as Shot;
   const shotHeight = MARGIN + sizes.caption + sizes.paneHeader + sizes.stage + FOOTER_HEIGHT;
   const width = sizes.width + 2 * MARGIN;
   const height = shots.length * shotHeight;
@@ -60,7 +63,7 @@ export function renderPicture(words: Words, shots: readonly Shot[], theme: Theme
     if (index > 0) pen.box({ x: 0, y, width, height: 1 }, 'square', { fill: 'wire' });
     return pen.group(translation({ x: MARGIN, y: y + MARGIN }), () => drawShot(words, pen, shot, sizes));
   });
-  const moment = { story: storyTitle, time: panes[0]?.frame.time ?? 0 };
+  const moment = { story: storyTitle, time };
   const title = caption
     ? labels.titleWithHeadline({ ...moment, headline: caption.headline })
     : labels.pictureTitle(moment);
@@ -74,7 +77,7 @@ export function renderPicture(words: Words, shots: readonly Shot[], theme: Theme
 function drawShot(
   words: Words,
   pen: Pen,
-  { storyTitle, caption, panes, note = '' }: Shot,
+  { storyTitle, caption, panes, note = '', time = panes[0]?.frame.time ?? 0 }: Shot,
   sizes: ReturnType<typeof commonSizes>,
 ) {
   const labels = shareLabels(words);
@@ -94,7 +97,7 @@ function drawShot(
   });
   const footer = { x: 0, y: stageTop + sizes.stage, width, height: FOOTER_HEIGHT };
   const title = truncate(storyTitle, MAX_TITLE_SHARE * width, FONT_SIZES.footer);
-  pen.text(labels.footer({ story: title, time: panes[0]?.frame.time ?? 0 }), footer, {
+  pen.text(labels.footer({ story: title, time }), footer, {
     anchor: 'end',
     size: FONT_SIZES.footer,
   });

@@ -115,7 +115,9 @@ fn writes(situation: &Situation<'_>, told: &Told, has_acknowledgements: bool) ->
 /// The partitions whose writes have waited long, and those in which steady sending can't succeed now.
 fn held_up(situation: &Situation<'_>) -> Vec<TopicPartition> {
     let (cluster, mut all) = (situation.cluster(), Set::new());
-    let (acks, sent_to) = (situation.steady.map(|sender| sender.acks), partitions_sent_to(situation));
+    // With acks=0, the producer may go on sending into the void.
+    let acks = situation.steady.map(|sender| sender.acks).filter(|acks| *acks != Acks::None);
+    let sent_to = partitions_sent_to(situation);
     // A leader that hasn't heard of its removal goes on acknowledging by itself.
     let has_stale_leader = |id| cluster.brokers().any(|(broker, _)| cluster.leading(broker, id).is_some());
     for problem in situation.problems.open() {
@@ -123,7 +125,8 @@ fn held_up(situation: &Situation<'_>) -> Vec<TopicPartition> {
             let is_held_up = match problem.kind {
                 Stalled | Rejected => !is_of_single_record(situation, problem),
                 _ if acks.is_none() || !sent_to.contains(&id) => false,
-                Offline | DeadLeader => acks == Some(Acks::All) || !has_stale_leader(id),
+                DeadLeader => true,
+                Offline => acks == Some(Acks::All) || !has_stale_leader(id),
                 DeadFollower | Blocked | UnderMinIsr => acks == Some(Acks::All),
                 _ => false,
             };
@@ -132,7 +135,7 @@ fn held_up(situation: &Situation<'_>) -> Vec<TopicPartition> {
             }
         }
     }
-    if acks.is_some_and(|acks| acks != Acks::None) {
+    if acks.is_some() {
         all.extend(with_paused_leader(situation).into_iter().filter(|id| sent_to.contains(id)));
     }
     Vec::from_iter(all)

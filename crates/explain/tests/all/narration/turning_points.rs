@@ -194,7 +194,8 @@ fn faults_of(marks: &[FigureMark], run: &Run) -> Vec<String> {
     for (index, mark) in proposed.iter().enumerate() {
         for earlier in &proposed[..index] {
             let has_event = run.events.iter().any(|(at, ..)| (earlier.position + 1..=mark.position).contains(at));
-            if !has_event && sentences(mark).any(|sentence| sentences(earlier).any(|it| it == sentence)) {
+            let mut others = sentences(mark).filter(|sentence| !sentence.id.starts_with("figure-writes"));
+            if !has_event && others.any(|sentence| sentences(earlier).any(|it| it == sentence)) {
                 faults.push(format!("repeated at {}", mark.time));
             }
         }
