@@ -251,7 +251,7 @@ test('a figure and a draft of 0.4.0 open whole', async () => {
   // The draft has a chosen range, and leaves the crash out.
   assert.deepEqual(
     captions.map(({ id }) => id),
-    ['free-play', 'act', 'record-appended', 'election', 'loss'],
+    ['free-play', 'record-appended-2', 'election', 'loss'],
   );
 });
 

@@ -29,7 +29,10 @@ export class FigureEdits {
   constructor(private readonly storage: TabStorage) {
     const { marks, range, run, oldKeys, release } = Object(storage.read(STORAGE_KEY));
     const isCurrent = release === version && Array.isArray(oldKeys);
-    for (const [key, edit] of Object.entries(Object(marks))) {
+    const stored = Object.entries(Object(marks));
+    // Another release's times may be out of date, but still give the captions' order.
+    if (!isCurrent) stored.sort(([, one], [, other]) => Object(one).time - Object(other).time || 0);
+    for (const [key, edit] of stored) {
       const { headline, text, isLeftOut, time } = Object(edit);
       const words = { headline: ifString(headline), text: ifString(text) };
       const choice = typeof isLeftOut === 'boolean' ? isLeftOut : undefined;

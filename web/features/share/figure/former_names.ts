@@ -25,8 +25,8 @@ const SENTENCES: [event: string, sentences: string][] = [
   ['end', 'lost-in-all stale-unaware stalled rejected under-min-isr offline'],
 ];
 
-/** The events that the last word of a stored key may stand for. */
+/** The events that the last word of a stored key may stand for, the likeliest first. */
 export function eventsOf(name: string): string[] {
   const former = SENTENCES.filter(([, sentences]) => sentences.split(' ').includes(name));
-  return [name, ...former.map(([event]) => event)];
+  return [...former.map(([event]) => event), name];
 }

@@ -48,9 +48,35 @@ export function matchActs(oldKeys: readonly string[], marks: readonly NamedMark[
   return matches;
 }
 
+/** How well a mark fits a key: best if it is about the key's likeliest event, and a little if it mentions one. */
+function fit(key: string, { events }: NamedMark): number {
+  const wanted = eventsOf(nameOf(key).replace(/-\d+$/, ''));
+  if (events[0] === wanted[0]) return 4;
+  return wanted.includes(events[0] ?? '') ? 2 : Number(events.some((event) => wanted.includes(event)));
+}
+
+/** The pairs of marks and keys that fit best, with both in their order. Of equally good marks, a key gets the first. */
+function align<Mark extends NamedMark>(keys: readonly string[], marks: readonly Mark[]): [Mark, string][] {
+  type Pairing = { score: number; pairs: [Mark, string][] };
+  const none: Pairing = { score: 0, pairs: [] };
+  // For the keys so far, the best pairing with the first `count` marks is `best[count]`.
+  let best = [none, ...marks.map(() => none)];
+  for (const key of keys) {
+    const next = [none];
+    for (const [index, mark] of marks.entries()) {
+      const { score, pairs } = best[index] as Pairing;
+      const paired: Pairing = { score: score + fit(key, mark), pairs: [...pairs, [mark, key]] };
+      const options = [best[index + 1], next[index], paired] as Pairing[];
+      next.push(options.reduce((better, other) => (other.score > better.score ? other : better)));
+    }
+    best = next;
+  }
+  return best.at(-1)?.pairs ?? [];
+}
+
 /**
- * The marks with the keys of the edits that belong to them. An edit goes to the first mark of its act that tells
- * its event. A typed caption without one goes to the act itself, or else behind the act's previous typed caption, and
+ * The marks with the keys of the edits that belong to them. An edit goes to a mark of its act that tells
+ * its event, and captions keep their order. A typed caption without one goes to the act itself, or else behind the act's previous typed caption, and
  * gets a new mark if that place is taken.
  */
 export function placeEdits<Mark extends NamedMark>(found: readonly Mark[], edits: FigureEdits, run: RunOfMarks) {
@@ -68,22 +94,17 @@ export function placeEdits<Mark extends NamedMark>(found: readonly Mark[], edits
     const earlier = typed.slice(0, Math.max(0, typed.indexOf(key)));
     return marksFor(key).findLast((mark) => earlier.includes(keys.get(mark) ?? ''));
   };
-  const hasKey = (key: string) => marks.filter((mark) => mark.key === key);
-  const tellsEvent = (isOwn: boolean) => (key: string) => {
-    // `NAME-2` is the second mark of an event. It follows the caption of the first, if that is typed too.
-    const first = key.replace(/-\d+$/, '');
-    const events = eventsOf(nameOf(edits.isTyped(key) ? first : key));
-    // A mark that only mentions the event is not the one that the writer has left out.
-    const toldBy = (mark: Mark) => (isOwn || !edits.isTyped(key) ? mark.events.slice(0, 1) : mark.events);
-    return events.flatMap((event) => marksFor(key).filter((mark) => toldBy(mark).includes(event)));
-  };
-  for (const fitting of [hasKey, tellsEvent(true), tellsEvent(false)]) {
-    for (const key of [...new Set([...typed, ...edits.keys])].filter((key) => !isPlaced(key))) {
-      const free = fitting(key).filter((mark) => !keys.has(mark));
-      // Where an event occurs twice, the captions keep the order in which they were typed.
-      const mark = free.find(({ position }) => position > (previousOf(key)?.position ?? -1)) ?? free[0];
-      if (mark) keys.set(mark, key);
-    }
+  for (const mark of marks) if (edits.keys.includes(mark.key)) keys.set(mark, mark.key);
+  const freeMarksFor = (key: string) => marksFor(key).filter((mark) => !keys.has(mark));
+  const unplaced = typed.filter((key) => !isPlaced(key));
+  for (const act of new Set(unplaced.map(actOf))) {
+    const ofAct = unplaced.filter((key) => actOf(key) === act);
+    for (const [mark, key] of align(ofAct, freeMarksFor(ofAct[0] as string))) keys.set(mark, key);
+  }
+  // A mark that only mentions an event is not the one that the writer has left out, or has chosen as an end.
+  for (const key of edits.keys.filter((key) => !isPlaced(key) && !edits.isTyped(key))) {
+    const mark = freeMarksFor(key).find(({ events }) => eventsOf(nameOf(key)).includes(events[0] ?? ''));
+    if (mark) keys.set(mark, key);
   }
 
   for (const key of typed.filter((key) => !isPlaced(key) && timeOf(key) >= 0)) {
