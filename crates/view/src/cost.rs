@@ -79,3 +79,39 @@ impl Cost {
         cost
     }
 }
+
+impl Cost {
+    /// What has been added to the cost of an `earlier` position. A maximum that may stem from before is left out, and a
+    /// state that still holds, such as a missing leader, stays.
+    #[must_use]
+    pub fn since(mut self, earlier: &Cost) -> Cost {
+        let reduce = |count: &mut u32, before: u32| *count = count.saturating_sub(before);
+        let (storage, before) = (&mut self.storage, &earlier.storage);
+        reduce(&mut self.tally.states.lost, earlier.tally.states.lost);
+        reduce(&mut self.tally.states.failed, earlier.tally.states.failed);
+        reduce(&mut self.tally.failed_but_stored, earlier.tally.failed_but_stored);
+        reduce(&mut self.writes, earlier.writes);
+        reduce(&mut storage.exposed.records, before.exposed.records);
+        storage.lost_unasked = storage.lost_unasked.saturating_sub(before.lost_unasked).min(self.tally.states.lost);
+        for (now, before) in [
+            (&mut storage.read_then_lost, &before.read_then_lost),
+            (&mut storage.duplicated, &before.duplicated),
+            (&mut storage.reordered, &before.reordered),
+        ] {
+            reduce(&mut now.records, before.records);
+            now.names.retain(|name| !before.names.contains(name));
+        }
+        self.broken_invariant.take_if(|_| earlier.broken_invariant.is_some());
+        self.longest_wait.take_if(|wait| Some(*wait) == earlier.longest_wait);
+        if !earlier.blocked.periods.is_empty() {
+            self.blocked.periods.retain(|period| !earlier.blocked.periods.contains(period));
+            self.blocked.partitions = Default::default();
+        }
+        for (now, before) in
+            [(&mut self.time_offline, earlier.time_offline), (&mut self.time_under_minimum, earlier.time_under_minimum)]
+        {
+            *now = Micros(now.0.saturating_sub(before.0));
+        }
+        self
+    }
+}

@@ -1,5 +1,6 @@
 //! The last mark of an incident, which says what it has cost.
 
+use view::cost::Cost;
 use view::session::SessionView;
 use view::steady::is_sending;
 
@@ -12,25 +13,37 @@ use crate::standing::Standing;
 /// An ending that needs its own mark comes this long (µs) after the last event, unless there is more to wait for.
 const PAUSE_MICROS: i64 = 1_000_000;
 
-fn cost(_view: &mut SessionView, _since: u64) -> Vec<Message> {
-    vec![message!("figure-healthy")]
+const MAX_COST_SENTENCES: usize = 3;
+
+/// What the run has cost up to the view's position, beyond what it had cost `before` the incident.
+fn cost(view: &mut SessionView, before: &Cost) -> Vec<Message> {
+    crate::cost::sentences(&view.cost().since(before)).into_iter().take(MAX_COST_SENTENCES).collect()
 }
 
 /// Ends the `marks` with the run's outcome at the position `until`. `incident` is where that began, if there is one.
 pub fn add(view: &mut SessionView, marks: &mut Vec<TurningPoint>, incident: Option<u64>, until: u64) {
     let Some(last) = marks.last_mut() else { return };
-    let rest = first_at_rest(view, incident, last.at.position, until);
-    view.seek(rest);
+    let mut rest = first_at_rest(view, last.at.position, until, incident.is_some());
     let Some(since) = incident else {
+        view.seek(rest);
         last.at = super::mark_at(view);
         return;
     };
-    let is_merged = rest == last.at.position && (rest == until || last.topic.can_end_incident() && !last.is_troubled);
-    if rest == last.at.position && !is_merged {
-        let later = view.position_at(view.current_place().time + PAUSE_MICROS).position;
-        view.seek(later.clamp(rest + 1, until));
+    let can_merge = last.topic.can_end_incident() && !last.is_troubled;
+    if rest == last.at.position && !can_merge {
+        view.seek(rest);
+        rest = view.position_at(view.current_place().time + PAUSE_MICROS).position.max(rest + 1).min(until);
     }
-    let costs = cost(view, since).into_iter().map(|sentence| Fact::aside(Statement::new(Shared::Cost, sentence)));
+    view.seek(since);
+    let before = view.cost();
+    let [early, sentences] = [rest, until].map(|position| {
+        view.seek(position);
+        cost(view, &before)
+    });
+    // While the cost is still growing, only the end has it.
+    view.seek(if early == sentences { rest } else { until });
+    let is_merged = view.current_place().position == last.at.position;
+    let costs = sentences.into_iter().map(|sentence| Fact::aside(Statement::new(Shared::Cost, sentence)));
     let mut ending = if is_merged {
         marks.pop().expect("it has a last mark")
     } else {
@@ -44,14 +57,15 @@ pub fn add(view: &mut SessionView, marks: &mut Vec<TurningPoint>, incident: Opti
     });
 }
 
-/// The first position from which the cost, the faults and, unless records keep coming, the logs are as at `until`.
-fn first_at_rest(view: &mut SessionView, incident: Option<u64>, from: u64, until: u64) -> u64 {
+/// The first position from which the logs are as at `until`, unless records keep coming. After an incident, that also
+/// goes for whether something is wrong.
+fn first_at_rest(view: &mut SessionView, from: u64, until: u64, is_incident: bool) -> u64 {
     view.seek(until);
     let has_logs = !is_sending(&view.session().history().world().cluster);
     let mut outcome_at = |position| {
         view.seek(position);
         let logs = has_logs.then(|| Standing::of_user_topics(view.session().history().world()));
-        (logs, incident.map(|since| (cost(view, since), super::is_troubled(view))))
+        (logs, is_incident && super::is_troubled(view))
     };
     let outcome = outcome_at(until);
     let (mut before, mut rest) = (from, if outcome_at(from) == outcome { from } else { until });

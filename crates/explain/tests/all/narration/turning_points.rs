@@ -188,7 +188,7 @@ fn faults_of(marks: &[FigureMark], run: &Run) -> Vec<String> {
 
     let totals = marks.iter().flat_map(sentences).filter(|it| it.id.starts_with("cost-lost"));
     let total: i64 = totals.filter_map(|it| number(it, "count")).sum();
-    if total < run.lost.into() || run.first_fault > 0 && !proposed[proposed.len() - 1].events.contains(&"end") {
+    if total != i64::from(run.lost) || run.first_fault > 0 && !proposed[proposed.len() - 1].events.contains(&"end") {
         faults.push(format!("miscounted: {total} of {} lost records", run.lost));
     }
     for (index, mark) in proposed.iter().enumerate() {
