@@ -22,7 +22,11 @@ pub fn write(view: &mut SessionView, anchors: &[Anchor]) -> Option<FigureStory> 
         return None;
     }
     let acts = anchors.iter().filter_map(|anchor| Some(anchor.act.as_ref()?.0.as_str()));
-    let writer = Writer::new(view.session(), Style::Tidy(Producers::used_by(acts))).write(anchors)?;
+    let new_writer = || Writer::new(view.session(), Style::Tidy(Producers::used_by(acts.clone())));
+    // Sessions expire by the cluster's clock, so a quicker set-up would move every election.
+    let mut writer = new_writer();
+    writer.delay = new_writer().time_saved()?;
+    let writer = writer.write(anchors)?;
     let (story, Writer { mut lines, set_up_lines, captions, .. }) = (writer.story(), writer);
     // The same lines as a run of free play, whose acts are narrated in the same way.
     lines.retain(|line| line != "begin" && !line.starts_with("focus "));

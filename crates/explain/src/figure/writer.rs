@@ -139,6 +139,8 @@ pub struct Writer<'a> {
     pub lines: Vec<String>,
     /// How many of `lines` stand for the run's own set-up.
     pub set_up_lines: usize,
+    /// How long the set-up waits before its first record.
+    pub delay: u64,
     /// For each caption, how many lines come before it, and its position in the story's run.
     pub captions: Vec<(usize, Position)>,
 }
@@ -147,7 +149,7 @@ impl<'a> Writer<'a> {
     pub fn new(original: &'a Session, style: Style) -> Self {
         let seed = seed_of(original.executed().iter().map(|it| &it.line.command));
         let (runner, declared) = (Runner::new(seed, TOOLS), Declarations::new(TOOLS));
-        Writer { original, style, runner, declared, lines: Vec::new(), set_up_lines: 0, captions: Vec::new() }
+        Writer { original, style, runner, declared, lines: Vec::new(), set_up_lines: 0, delay: 0, captions: Vec::new() }
     }
 
     /// `None` if the story does not get to one of the anchors.
@@ -180,6 +182,11 @@ impl<'a> Writer<'a> {
         FigureStory { parts, steps: self.runner.history.position() }
     }
 
+    /// By how much the story's set-up is quicker than the run's.
+    pub fn time_saved(mut self) -> Option<u64> {
+        Some(with_two_digits(self.set_up()?.saturating_sub(self.now())))
+    }
+
     /// Returns the time at which the run's own set-up ended.
     fn set_up(&mut self) -> Option<u64> {
         let all = self.original.executed();
@@ -190,6 +197,9 @@ impl<'a> Writer<'a> {
         let mut lines = Vec::from_iter(all.iter().filter(is_needed).map(|it| it.line.text.clone()));
         if let Style::Tidy(producers) = &self.style {
             lines = producers.rewrite_set_up(lines);
+        }
+        if let Some(index) = lines.iter().position(|line| line.starts_with("produce ")).filter(|_| self.delay > 0) {
+            lines.insert(index, format!("run {}", print_duration(self.delay)));
         }
         let declares = |name: &&str| lines.iter().any(|line| line.split(' ').take(2).eq(["producer", name]));
         let has_all_producers = PRODUCERS.iter().all(declares);
@@ -221,7 +231,7 @@ impl<'a> Writer<'a> {
                 && Standing::of(history.world()) == anchor.standing
         };
         let gap = if is_exact { anchor.time.saturating_sub(now) } else { gap };
-        if gap == 0 && has_arrived(&self.runner.history) {
+        if (gap == 0 || !is_exact && gap < MILLISECOND) && has_arrived(&self.runner.history) {
             return Some(());
         }
 

@@ -10,10 +10,11 @@ use super::Brief;
 use super::rules::Action::Remove;
 use super::rules::{Rule, apply};
 use crate::narration::caption::{Caption, Place};
-use crate::narration::claim::{Claim, Detail, Shared, Statement};
+use crate::narration::claim::{Claim, Detail, Mark, Shared, Statement};
 use crate::narration::fact::{Fact, Role};
 
 const MAX_SENTENCES: usize = 2;
+const MAX_ENDING_SENTENCES: usize = 3;
 
 /// The states that a figure's earlier marks have told, and that its reader still takes for true.
 #[derive(Clone, Default, Debug)]
@@ -56,12 +57,18 @@ const RULES: &[Rule] = &[
         when: |fact, context| !is_event(fact) && matches!(context.brief, Brief::Figure(told) if told.has(fact)),
         does: Remove,
     },
+    // A loss needs the room for its cause.
+    Rule { when: |fact, context| !is_event(fact) && !is_cost(fact) && context.has(is_loss), does: Remove },
     // That only some of the writes have recovered isn't worth a mark of its own.
     Rule { when: |fact, context| fact.is_progress && !context.has(is_event), does: Remove },
 ];
 
 fn is_event(fact: &Fact) -> bool {
     fact.role == Role::Outcome
+}
+
+fn is_loss(fact: &Fact) -> bool {
+    is_event(fact) && matches!(fact.says.claim, Claim::Mark(Mark::Lost | Mark::BeingLost) | Claim::Loss(_))
 }
 
 fn is_cost(fact: &Fact) -> bool {
@@ -78,6 +85,7 @@ pub fn compose(mut facts: Vec<Fact>, brief: &Brief<'_>) -> Caption {
     if rest.iter().any(is_cost) {
         text.truncate(1);
         text.extend(says(is_cost));
+        text.truncate(MAX_ENDING_SENTENCES);
     } else {
         // A state that finds no room here gets the next mark, but an event would go untold.
         if let Some(reason) = lead.why.first().filter(|_| text.len() < MAX_SENTENCES) {

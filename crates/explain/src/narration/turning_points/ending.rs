@@ -13,11 +13,9 @@ use crate::standing::Standing;
 /// An ending that needs its own mark comes this long (µs) after the last event, unless there is more to wait for.
 const PAUSE_MICROS: i64 = 1_000_000;
 
-const MAX_COST_SENTENCES: usize = 3;
-
 /// What the run has cost up to the view's position, beyond what it had cost `before` the incident.
 fn cost(view: &mut SessionView, before: &Cost) -> Vec<Message> {
-    crate::cost::sentences(&view.cost().since(before)).into_iter().take(MAX_COST_SENTENCES).collect()
+    crate::cost::sentences(&view.cost().since(before))
 }
 
 /// Ends the `marks` with the run's outcome at the position `until`. `incident` is where that began, if there is one.

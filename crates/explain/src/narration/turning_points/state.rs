@@ -4,6 +4,7 @@
 use replication::base::config::Acks;
 use replication::base::id::TopicPartition;
 use replication::base::set::Set;
+use view::long_wait::LONG_WAIT;
 use view::name;
 use view::problem::Problem;
 use view::problem::ProblemKind::*;
@@ -20,9 +21,13 @@ use crate::narration::outage::clearing::is_switching;
 use crate::narration::outage::with_paused_leader;
 use crate::narration::situation::Situation;
 use crate::narration::streams::partitions_sent_to;
+use crate::narration::tour::run::is_acknowledged;
 use crate::narration::{act, application, group, loss, misplaced, raft, record, stale_leader, traffic, txn};
 use crate::problem::{self, is_internal};
 use crate::standing::user_partitions;
+
+/// An acknowledgement is looked for among so many of a producer's newest batches.
+const RECENT_BATCHES: usize = 64;
 
 /// The partitions, the acks and the traffic at the view's position.
 pub fn set_up(view: &SessionView) -> Vec<Fact> {
@@ -67,7 +72,11 @@ pub fn facts(situation: &Situation<'_>, told: &Told, has_acknowledgements: bool)
     // If a stale leader acknowledges steady sending, the mark of that loss tells of it.
     let is_harmless = situation.steady.is_none_or(|sender| sender.acks == Acks::All);
     let stale_leader = user_partitions.find_map(|(id, _)| stale_leader::after_election(situation, id));
-    let is_stuck = |wait: &Problem| wait.obstacle() == Some(Obstacle::FormerLeader) && !is_switching(situation.world());
+    let is_stuck = |wait: &Problem| {
+        wait.obstacle() == Some(Obstacle::FormerLeader)
+            && !is_switching(situation.world())
+            && !wait.partitions.iter().any(|id| is_bypassed(situation, wait, *id))
+    };
     let others = [
         act::rejection::fact(situation),
         stale_leader.filter(|_| is_harmless).map(Fact::aside),
@@ -100,6 +109,17 @@ fn is_of_single_record(situation: &Situation<'_>, problem: &Problem) -> bool {
     situation.single_record().zip(problem.wait()).is_some_and(|(record, wait)| wait.oldest == record.id)
 }
 
+/// Whether only some earlier writes are stuck at a former leader, while the new one acknowledges the others.
+fn is_bypassed(situation: &Situation<'_>, problem: &Problem, id: TopicPartition) -> bool {
+    let Some(wait) = problem.wait().filter(|wait| wait.obstacle == Obstacle::FormerLeader) else { return false };
+    let batches = &situation.world().truth.senders[&wait.oldest.producer].batches;
+    let mut recent = batches.range(batches.len().saturating_sub(RECENT_BATCHES)..batches.len());
+    recent.any(|batch| {
+        let is_new = batch.result.is_some_and(|result| situation.cluster().now.since(result.at) < LONG_WAIT);
+        batch.partition == Some(id) && is_new && is_acknowledged(&batch)
+    })
+}
+
 /// That writes are waiting, or no longer are.
 fn writes(situation: &Situation<'_>, told: &Told, has_acknowledgements: bool) -> Option<Fact> {
     let (held_up, before) = (held_up(situation), told.waiting_partitions());
@@ -123,7 +143,7 @@ fn held_up(situation: &Situation<'_>) -> Vec<TopicPartition> {
     for problem in situation.problems.open() {
         for &id in problem.partitions.iter().filter(|id| !is_internal(cluster, **id)) {
             let is_held_up = match problem.kind {
-                Stalled | Rejected => !is_of_single_record(situation, problem),
+                Stalled | Rejected => !is_of_single_record(situation, problem) && !is_bypassed(situation, problem, id),
                 _ if acks.is_none() || !sent_to.contains(&id) => false,
                 DeadLeader => true,
                 Offline => acks == Some(Acks::All) || !has_stale_leader(id),

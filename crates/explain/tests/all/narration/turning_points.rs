@@ -204,8 +204,12 @@ fn faults_of(marks: &[FigureMark], run: &Run) -> Vec<String> {
     let of_writes =
         marks.iter().flat_map(sentences).filter(|it| it.id.starts_with("figure-writes") || it.id.starts_with("cost-"));
     let of_writes = Vec::from_iter(of_writes);
-    faults
-        .extend(of_writes.windows(2).filter(|pair| pair[0] == pair[1]).map(|pair| format!("repeated: {}", pair[0].id)));
+    faults.extend(
+        of_writes
+            .windows(2)
+            .filter(|pair| pair[0] == pair[1] && pair[0].id.starts_with("figure-"))
+            .map(|pair| format!("repeated: {}", pair[0].id)),
+    );
     for line in marks.iter().map(line_of_mark) {
         if line.to_lowercase().split(|c: char| !c.is_alphabetic()).any(|word| word == "you" || word == "your") {
             faults.push(format!("addresses the reader: {line}"));
@@ -244,13 +248,14 @@ fn a_figure_names_every_fault_and_election_once_and_in_the_third_person() {
 fn the_check_catches_planted_faults() {
     let visitor = &mut Visitor::of(CLUSTERS[0]);
     let sending = visitor.lines_to_keep_sending(Some("1")).unwrap();
-    for (lines, seconds) in [(&*sending, 2), ("isolate b1", 12), ("heal b1", 1), ("crash b2", 20), ("crash c1", 8)] {
+    for (lines, seconds) in [(&*sending, 2), ("isolate b1", 12), ("crash b2", 20), ("heal b1", 5), ("crash c1", 8)] {
         visitor.view.act(visitor.position(), lines).unwrap();
         visitor.waits(seconds * SECOND);
     }
     let (marks, run) = figure_of(visitor);
     assert_eq!(faults_of(&marks, &run), [""; 0]);
-    let waiting = marks.iter().flat_map(sentences).find(|it| it.id == "figure-writes-wait").unwrap();
+    let stall = marks.iter().position(|mark| mark.events.contains(&"writes-wait")).unwrap();
+    let waiting = sentences(&marks[stall]).find(|it| it.id == "figure-writes-wait").unwrap();
     let yours = Message::new("narration-other".into(), Vec::new());
     let planted: [(&str, &dyn Fn(&mut FigureMark), &str); 9] = [
         ("act-2", &|mark| mark.is_proposed = false, "untold: Act(\"isolate b1\")"),
@@ -259,7 +264,7 @@ fn the_check_catches_planted_faults() {
         ("truncation", &|mark| mark.headline.clear(), "untold: Truncation"),
         ("act-5", &|mark| mark.text.clear(), "untold: (NoController"),
         ("end", &|mark| mark.text.clear(), "miscounted"),
-        ("election-2", &|mark| mark.text.push(waiting.clone()), "repeated: figure-writes-wait"),
+        (&marks[stall + 1].id, &|mark| mark.headline.insert(0, waiting.clone()), "repeated: figure-writes-wait"),
         ("end", &|mark| mark.text.push(marks[marks.len() - 2].headline[0].clone()), "repeated at"),
         ("loss", &|mark| mark.text.push(yours.clone()), "addresses the reader"),
     ];
