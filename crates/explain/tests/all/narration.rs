@@ -4,6 +4,7 @@ mod cases;
 pub mod claims;
 mod completeness;
 mod crash_orders;
+mod examples;
 mod figures;
 mod free_play;
 mod hidden_causes;

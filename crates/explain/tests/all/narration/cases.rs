@@ -17,14 +17,6 @@ fn assert_ends_with(user: &User, sentences: &[&str]) {
 }
 
 #[test]
-fn a_record_on_the_wire_is_never_called_lost() {
-    let mut user = User::new();
-    user.acts("produce orders value=order from=producer-acks-1\nrun 200ms\npower-loss b1", 12);
-    assert!(user.captions.iter().all(|it| !it.contains("is lost")), "{:#?}", user.captions);
-    assert_eq!(user.view.ledger(0).tally.states.lost, 0);
-}
-
-#[test]
 fn a_failed_send_that_is_committed_later_is_not_called_safe() {
     let mut user = User::new();
     user.acts("crash b2\ncrash b3\nproduce orders value=order from=producer\nrun 125s\nstart b2", 5);
@@ -32,37 +24,6 @@ fn a_failed_send_that_is_committed_later_is_not_called_safe() {
     assert!(!user.captions.concat().contains("safe"), "{:#?}", user.captions);
     let board = user.view.board(user.position, &Default::default());
     assert_eq!(board.producers[0].sends.as_ref().unwrap().last().unwrap().mark, Some(RecordMark::Stored));
-}
-
-#[test]
-fn a_leader_that_was_elected_while_it_was_down_is_named() {
-    User::new()
-        .acts("crash b1\nrun 3s\ncrash b2", 7)
-        .assert_last_caption("Broker 2 was elected leader, but it's down too. | orders-0 can't serve reads or writes.");
-}
-
-#[test]
-fn every_partition_with_too_few_replicas_is_counted() {
-    User::of(CLUSTERS[1])
-        .acts("crash b1\ncrash b2", 12)
-        .assert_last_caption("Three partitions have too few in-sync replicas for acks=all writes. |");
-}
-
-#[test]
-fn a_truncation_after_a_heal_is_told() {
-    User::new()
-        .acts("isolate b1\nproduce orders value=order from=producer-acks-1\nrun 15s\nheal all", 10)
-        .assert_last_caption("Broker 1 saw the newer epoch, and truncated record D, which it had acknowledged. |");
-}
-
-#[test]
-fn a_power_loss_says_which_records_went_and_who_still_has_them() {
-    let sentences = [
-        "Broker 2 lost power, which erased its copy of records A to C.",
-        "hadn't reached the disk",
-        "still on another broker",
-    ];
-    assert_ends_with(User::new().acts("power-loss b2", 12), &sentences);
 }
 
 #[test]
@@ -112,15 +73,6 @@ fn a_resumed_leader_gets_few_headlines() {
     }
 }
 
-/// An idle fetch waits for 500 ms at the leader. The first record meets one, and the tour's second comes just too late.
-#[test]
-fn the_captions_say_why_one_record_leaves_at_once_and_another_does_not() {
-    let mut user = User::new();
-    user.acts("run 300ms\nproduce orders value=v", 3);
-    assert!(user.captions.concat().contains("A fetch was already waiting at the leader"), "{:#?}", user.captions);
-    assert_ends_with(user.takes_suggestion("send one with acks=1", 3), &["last fetches returned empty"]);
-}
-
 #[test]
 fn a_record_on_the_wire_is_counted_as_at_risk_and_the_caption_says_of_what() {
     let mut user = User::new();
@@ -131,53 +83,12 @@ fn a_record_on_the_wire_is_counted_as_at_risk_and_the_caption_says_of_what() {
     assert_eq!(user.view.board(user.position, &Default::default()).tally.unwrap().states.at_risk, 1);
 }
 
-/// Broker 1 keeps its copy, because it is down while broker 2 leads.
-#[test]
-fn a_lost_record_that_an_election_brings_back_is_told() {
-    let mut user = User::new();
-    user.takes_suggestion("send one record", 3).takes_suggestion("send one with acks=1", 3).acts("crash b1", 12);
-    user.assert_last_caption("Record E is lost.");
-    user.acts("crash b2 b3", 12).acts("start b1", 3).acts("elect unclean orders-0", 3);
-    assert_ends_with(&user, &["Record E was lost, but it's back because the new leader, broker 1, still had it."]);
-    assert_eq!(user.view.ledger(0).tally.states.lost, 0);
-}
-
-#[test]
-fn a_loss_of_records_with_different_acks_names_neither() {
-    let mut user = User::new();
-    user.acts("isolate b1", 0).sends("0", "0", 1).sends("0", "1", 15);
-    assert_ends_with(&user, &["Two records are lost.", "The producer reported success and will never find out."]);
-}
-
-#[test]
-fn a_loss_that_is_still_growing_has_no_count_and_says_why_it_goes_on() {
-    let mut user = User::new();
-    user.keeps_sending(Some("0"), 2).acts("power-loss b1", 15);
-    user.assert_last_caption("Records are being lost. |");
-    assert_ends_with(&user, &["keeps sending to it until it refreshes its metadata", "which erased its copy of"]);
-}
-
-#[test]
-fn a_paused_leader_is_told_beside_a_dead_one() {
-    let mut user = User::of(CLUSTERS[1]);
-    user.acts("pause b2", 1).acts("lose-disk b3", 1);
-    assert_ends_with(&user, &["orders-2 can't serve reads or writes.", "The leader of orders-1 is paused"]);
-}
-
 #[test]
 fn a_timer_leaves_room_for_the_cause_of_a_loss() {
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("1"), 2).acts("power-loss b1", 1).acts("isolate b2", 14);
     let mut losses = user.captions.iter().filter(|it| it.starts_with("Records are being lost")).peekable();
     assert!(losses.peek().is_some() && losses.all(|it| it.contains("cut off")), "{:#?}", user.captions);
-}
-
-/// Broker 1 is unfenced before it has reported its new disk, and no later event triggers an election.
-#[test]
-fn the_controller_is_not_said_to_wait_for_a_broker_that_is_running() {
-    let mut user = User::new();
-    user.acts("crash b2 b3", 12).acts("lose-disk b1", 12).acts("start b1\nstart b2\nstart b3", 8);
-    assert_ends_with(&user, &["Broker 1, the last known leader, is running again", "next periodic check"]);
 }
 
 #[test]
@@ -191,76 +102,6 @@ fn records_that_come_back_in_several_partitions_are_counted_together() {
     // Broker 3 led two partitions for the 14 s of its isolation, and each got 5 records a second.
     assert!(back > 100, "{back}");
     assert_ends_with(&user, &[&format!("{back} lost records are back")]);
-}
-
-#[test]
-fn nothing_is_called_unwritable_while_a_stale_leader_accepts_writes() {
-    let mut user = User::new();
-    user.keeps_sending(Some("1"), 1).acts("isolate b1", 12).acts("crash b2 b3", 12);
-    assert_ends_with(&user, &["orders-0 has no leader."]);
-}
-
-#[test]
-fn a_stuck_record_keeps_its_reason_beside_two_outages() {
-    let mut user = User::of(CLUSTERS[1]);
-    user.acts("pause c1\ncrash b3", 1).sends("1", "all", 3);
-    assert_ends_with(&user, &["is stuck", "waiting for broker 3, which is down"]);
-}
-
-/// Only broker 1 ever has D, and the new leader rejects each retry until the send times out.
-#[test]
-fn a_failed_send_is_not_called_lost() {
-    User::new()
-        .acts("crash b3\nisolate b1\nproduce orders value=order from=producer\nrun 1s\ncrash b1", 125)
-        .assert_last_caption("A send has failed (delivery.timeout.ms).");
-}
-
-#[test]
-fn an_outage_that_an_election_has_caused_is_not_called_old() {
-    User::new()
-        .acts("crash b2\nrun 1s\nstop b1", 2)
-        .assert_last_caption("Broker 2 was elected leader, but it's down too. | orders-0 can't serve reads or writes.");
-}
-
-#[test]
-fn an_isolated_broker_that_is_started_says_why_it_stays_out() {
-    User::new()
-        .acts("crash b2\nrun 12s\nisolate b2", 1)
-        .assert_last_caption("You isolated broker 2. | A broker that is down stays isolated")
-        .acts("start b2", 5)
-        .assert_last_caption("Broker 2 is running, but not back in the cluster yet. | Broker 2 can't rejoin the cluster while it's cut off");
-}
-
-/// Broker 1 has no replica of orders-4, which is the only partition on both broker 2 and broker 5.
-#[test]
-fn one_partition_with_too_few_replicas_does_not_hide_that_others_are_blocked() {
-    let sentences = ["orders-4 still has too few", "New records in 3 partitions can't be committed right now."];
-    assert_ends_with(User::of(CLUSTERS[2]).acts("crash b2 b5\nrun 12s\nisolate b1", 1), &sentences);
-}
-
-#[test]
-fn a_record_with_acks_0_in_a_former_leaders_socket_is_not_expected_at_the_new_one() {
-    User::new().acts("pause b1", 1).sends("0", "0", 12).assert_last_caption(
-        "Your record was sent to broker 1, which is no longer the leader. | With acks=0, the producer won't resend",
-    );
-}
-
-/// The first attempt uses a connection from before the power loss. The second reaches broker 2, which rejects it.
-#[test]
-fn a_retry_that_a_former_leader_is_about_to_reject_is_not_stuck() {
-    let mut user = User::new();
-    user.acts("stop b1\nrun 5s\npower-loss b2\nrun 12s\npower-loss b3\nrun 12s\nstart b2 b3\nrun 5s\nstart b1", 5);
-    user.sends("0", "all", 8).assert_last_caption("Record D is safe");
-    assert!(!user.captions.concat().contains("stuck"), "{:#?}", user.captions);
-}
-
-/// The set-up sends record B to orders-1 with acks=1, and nothing else to that partition.
-#[test]
-fn a_loss_does_not_blame_the_acks_of_the_set_up() {
-    let mut user = User::of(CLUSTERS[2]);
-    user.acts("power-loss b4 b6 b2", 12);
-    assert!(user.captions.concat().contains("Record B is lost."), "{:#?}", user.captions);
-    assert!(!user.captions.concat().contains("acks=1"), "{:#?}", user.captions);
 }
 
 #[test]
@@ -346,12 +187,4 @@ fn the_callout_of_a_rejection_names_the_leaders_own_minimum() {
     let callout = User::of(story).acts("produce orders A", 2).narration().caption.subject.unwrap().callout.unwrap();
     let wording = serde_json::to_string(&callout.wording).unwrap();
     assert!(wording.contains(r#""needed":3"#), "{wording}");
-}
-
-#[test]
-fn an_isolated_leader_is_not_said_to_have_fetched_its_own_record() {
-    let mut user = User::new();
-    user.acts("isolate b1", 0).sends("0", "all", 70);
-    assert!(user.captions.iter().any(|it| it.starts_with("Record D is safe.")), "{:#?}", user.captions);
-    assert!(user.captions.iter().all(|it| !it.contains("followers have fetched it")), "{:#?}", user.captions);
 }

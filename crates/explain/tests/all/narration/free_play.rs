@@ -134,14 +134,6 @@ fn the_wait_for_a_follower_and_the_shrinking_isr_are_told() {
 }
 
 #[test]
-fn a_committed_record_with_one_copy_is_not_called_safe() {
-    let mut user = User::new();
-    user.acts("config topic orders min.insync.replicas=1", 1).acts("stop b2 b3", 10);
-    user.acts("produce orders value=v from=producer", 3);
-    user.assert_last_caption("Record D is committed, but only one broker has it.");
-}
-
-#[test]
 fn playback_pauses_for_a_suggestion_only_until_a_record_has_been_lost() {
     let mut user = User::new();
     assert!(!User::new().acts("produce orders value=v from=producer-acks-0", 3).suggestion().pauses);
@@ -149,26 +141,6 @@ fn playback_pauses_for_a_suggestion_only_until_a_record_has_been_lost() {
     assert!(user.takes_suggestion("send another at once", 3).suggestion().pauses);
     user.takes_suggestion("crash the leader now", 12).acts("produce orders value=v from=producer-acks-1", 3);
     user.assert_last_caption("Record F is safe.");
-}
-
-#[test]
-fn a_setting_is_told_in_words_with_what_follows_from_it() {
-    let mut user = User::new();
-    user.acts("config topic orders min.insync.replicas=3", 1)
-        .assert_last_caption("You set min.insync.replicas to 3 for orders. | With fewer");
-    user.acts("stop b3", 5).assert_last_caption(
-        "The partition has too few in-sync replicas for acks=all writes. | With fewer than 3 replicas in sync",
-    );
-    user.acts("slow b1-b2 by=2s", 1).assert_last_caption("Messages between broker 1 and broker 2 now take 2 s longer.");
-    user.acts("elect preferred orders-0", 1)
-        .assert_last_caption("The request was rejected. | Error ELECTION_NOT_NEEDED: “");
-}
-
-#[test]
-fn a_command_of_kafka_is_told_like_the_story_command_that_does_the_same() {
-    let mut user = User::new();
-    user.acts("kafka-topics.sh --bootstrap-server localhost:9092 --alter --topic orders --partitions 2", 1);
-    user.assert_last_caption("The topic orders now has 2 partitions.");
 }
 
 #[test]
@@ -182,34 +154,6 @@ fn a_lost_answer_makes_a_duplicate_unless_the_producer_is_idempotent() {
     User::new()
         .acts("lose b1>producer\nproduce orders value=v", 5)
         .assert_last_caption("Record D was resent, but written only once.");
-}
-
-#[test]
-fn healing_is_told_as_healing_although_the_connection_is_slowed_again() {
-    let mut user = User::new();
-    user.acts("cut b3-b1", 1).acts("heal b3-b1\nslow b3-b1 by=180ms", 1);
-    assert!(user.captions[0].starts_with("You reconnected"), "{:#?}", user.captions);
-}
-
-#[test]
-fn a_pattern_is_not_taken_for_the_name_of_a_topic() {
-    let mut user = User::new();
-    user.acts("kafka-topics.sh --bootstrap-server localhost:9092 --alter --topic 'ord.*' --partitions 2", 1);
-    user.assert_last_caption("The topic orders now has 2 partitions.");
-}
-
-#[test]
-fn a_command_of_kafka_that_did_nothing_is_not_told_as_done() {
-    User::new()
-        .acts("kafka-server-start.sh server-1.properties", 1)
-        .assert_last_caption("The tool failed. | It printed: “cannot start b1: it is already running");
-}
-
-#[test]
-fn a_topic_named_none_is_not_taken_for_the_cluster() {
-    let mut user = User::new();
-    user.acts("topic none assignment=1", 1).acts("config topic none min.insync.replicas=1", 1);
-    user.assert_last_caption("You set min.insync.replicas to 1 for none.");
 }
 
 #[test]
@@ -280,14 +224,6 @@ fn a_rack_is_named_as_a_whole_and_a_split_by_its_sides() {
     );
 }
 
-/// KAFKA-13392: the tool gives up if it cannot set the throttle on every broker of the move.
-#[test]
-fn a_throttled_move_away_from_a_dead_broker_is_narrated_as_not_started() {
-    let mut user = User::new();
-    user.acts("crash b3", 12).acts("reassign orders-0 replicas=1,2 throttle=1MB/s as=move", 0);
-    user.assert_last_caption("The reassignment didn't start. | The tool first sets the throttle on every broker involved, and it got no response from broker 3.");
-}
-
 /// Broker 3 leaves an ISR that is then below its minimum, and so becomes an eligible leader replica. Source: KIP-966.
 #[test]
 fn an_election_from_the_elr_is_explained() {
@@ -297,13 +233,6 @@ fn an_election_from_the_elr_is_explained() {
         caption.starts_with("Broker 3 is now the leader") && caption.contains("was still eligible to lead")
     };
     assert!(user.captions.iter().any(is_explained), "{:#?}", user.captions);
-}
-
-#[test]
-fn a_restart_ends_with_the_brokers_return_and_names_the_election() {
-    User::new()
-        .acts("roll b1", 0)
-        .assert_last_caption("Broker 1 is back in sync. | Broker 2 is now the leader, in epoch 1.");
 }
 
 #[test]

@@ -142,13 +142,6 @@ fn the_fix_that_why_names_elects_a_leader() {
 }
 
 #[test]
-fn no_retry_is_promised_with_acks_0() {
-    let mut user = User::new();
-    user.acts("crash b1", 0).sends("0", "0", 12);
-    assert!(user.captions.iter().all(|caption| !caption.contains("retr")), "{:#?}", user.captions);
-}
-
-#[test]
 fn one_press_undoes_each_fault_and_leaves_the_usual_delays() {
     for (fault, command, words) in [
         ("isolate b2", "reconnect", "reconnect broker 2"),
@@ -387,16 +380,6 @@ fn sentences_mark_a_clients_name_and_give_no_name_to_a_record_on_a_tape() {
 }
 
 #[test]
-fn a_follower_that_cannot_fetch_is_told_with_acks_1_too() {
-    let mut user = User::of(CLUSTERS[1]);
-    // Broker 2 leads orders-1 and broker 3 orders-2, and each follows the other.
-    user.keeps_sending(Some("1"), 1).acts("cut b2-b3", 5).assert_last_caption(
-        "You cut the network between broker 2 and broker 3. New records in 2 partitions can't be committed \
-         until the ISR shrinks. |",
-    );
-}
-
-#[test]
 fn why_starts_with_every_fault_that_writes_are_waiting_for() {
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("all"), 1).acts("slow-disk b2 by=3s", 4).acts("cut b1-b2", 4).acts("pause b1", 3);
@@ -568,14 +551,6 @@ fn cost_of_a_caption_in_a_long_run() {
         costs.sort();
         println!("minute {minute}: median {:?}, longest {:?}", costs[100], costs[199]);
     }
-}
-
-#[test]
-fn an_eligible_replica_that_is_about_to_return_takes_the_blame_off_the_others() {
-    let mut user = User::new();
-    user.acts("pause b3", 10).acts("isolate b2", 10).acts("crash b1", 10).acts("heal b2", 30);
-    assert!(user.captions.iter().all(|it| !it.contains("because broker 1 is down")), "{:#?}", user.captions);
-    assert!(user.captions.iter().any(|it| it.contains("Broker 2 is now the leader")), "{:#?}", user.captions);
 }
 
 #[test]

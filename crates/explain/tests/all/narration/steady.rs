@@ -104,17 +104,6 @@ fn a_menu_lists_one_producer_and_cutting_its_link_stops_the_writes_whatever_acks
     assert!(log_end(user.acts(line_of("heal"), 2)) > before);
 }
 
-/// Broker 4 leads orders-1 and the group's `__consumer_offsets-0`, and follows orders-2 and orders-5.
-#[test]
-fn an_internal_partition_is_not_counted_among_those_with_waiting_writes() {
-    let mut user = User::of(CLUSTERS[2]);
-    user.takes_suggestion("keep sending with acks=all", 4).acts("crash b4", 4);
-    user.assert_last_caption(
-        "You crashed the leader of orders-1. Two partitions (one of them internal) can't serve reads or writes. | Writes to \
-         2 partitions are waiting for a follower that can't fetch.",
-    );
-}
-
 #[test]
 fn the_text_explains_acks_only_if_it_bears_on_the_headline() {
     let last_caption =
@@ -383,13 +372,6 @@ fn a_stream_that_reaches_its_limit_says_so_and_can_be_started_again() {
     assert_eq!(english(&user.narration().caption.headline), "The producer has stopped sending.");
     assert_eq!(sending(user.requests(&at_rate("1", 5), 1)), Some(("1".into(), 5)));
     assert_eq!(ended_at(user.keeps_sending(None, 1)), None);
-}
-
-#[test]
-fn a_second_crash_does_not_make_the_first_one_unnoticed_again() {
-    let mut user = User::of(CLUSTERS[1]);
-    user.keeps_sending(Some("all"), 2).acts("crash b1", 12).acts("crash b2", 3);
-    user.assert_last_caption("You crashed broker 2. Two partitions can't serve reads or writes. |");
 }
 
 /// Broker 1 left the ISR while it was large enough, so it is not in the ELR. Source: PartitionChangeBuilder.

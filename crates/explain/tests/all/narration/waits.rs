@@ -82,15 +82,6 @@ fn a_send_that_times_out_is_reported_whatever_the_last_act_was() {
 }
 
 #[test]
-fn a_timeout_does_not_push_a_crash_out_of_the_caption() {
-    let mut user = User::new();
-    user.acts("crash b2 b3", 0).sends("0", "all", 115).acts("crash b1", 6);
-    user.assert_last_caption(
-        "You crashed the leader. A send has failed (delivery.timeout.ms). | orders-0 can't serve reads or writes.",
-    );
-}
-
-#[test]
 fn playback_is_told_when_a_consumer_will_stop_waiting_for_a_broker_without_power() {
     let wait = User::new().acts("power-loss b1", 15).narration().wait.unwrap();
     // Its last fetch was sent within a second of the power loss.
@@ -166,24 +157,4 @@ fn the_wait_of_another_producer_is_not_told_as_that_of_the_users_record() {
     let (first, later) = user.captions.split_first().unwrap();
     assert!(first.contains("Other writes to orders-0 are being rejected"), "{first}");
     assert!(later.iter().all(|it| !it.contains("rejected")), "{later:#?}");
-}
-
-#[test]
-fn the_cap_on_the_minimum_isr_does_not_take_the_place_of_a_cause() {
-    let mut user = User::new();
-    user.acts("config topic orders min.insync.replicas=3\nreassign plan orders-0=1,2", 2);
-    user.acts("pause b1", 0).sends("0", "all", 15);
-    user.assert_last_caption(
-        "Your record is stuck in a request to broker 1, which isn't the leader. | The writes are held up because broker 1 \
-        is paused. The partition has too few in-sync replicas for acks=all writes.",
-    );
-}
-
-#[test]
-fn a_producer_that_knows_only_fenced_brokers_is_named_as_the_reason() {
-    let mut user = User::new();
-    // A metadata response leaves out the brokers that are fenced.
-    user.acts("crash b2 b3", 12).keeps_sending(Some("1"), 1).acts("reset producer-acks-1-b1", 2);
-    user.acts("pause b1", 12).acts("start b2 b3\nrun 12s\nelect unclean orders-0", 3);
-    assert_told(&user, "has only broker 1 in its metadata");
 }
