@@ -182,17 +182,13 @@ key: string,
  */
 headline: Array<Sentence>, text: Array<Sentence>, 
 /**
- * As a key has them: the names of the headline's sentences, and then those of all that the page says there.
+ * The events that its caption tells of. Its key ends with the first.
  */
-names: [Array<string>, Array<string>], 
+events: Array<string>, 
 /**
- * A fault is in force, or another problem is open.
+ * It belongs to the figure that is proposed for the position on screen.
  */
-isTroubled: boolean, 
-/**
- * It is no turning point, and only offered as the place for a caption that a writer has typed.
- */
-isSpare: boolean, };
+isProposed: boolean, };
 
 export type FigureStory = { 
 /**
