@@ -7,7 +7,7 @@ use replication::base::id::TopicPartition;
 use replication::base::sort::sort_by_key;
 
 use super::Brief;
-use super::rules::Action::Remove;
+use super::rules::Action::{Change, Remove};
 use super::rules::{Rule, apply};
 use crate::narration::caption::{Caption, Place};
 use crate::narration::claim::{Claim, Detail, Mark, Shared, Statement};
@@ -56,6 +56,15 @@ const RULES: &[Rule] = &[
     Rule {
         when: |fact, context| !is_event(fact) && matches!(context.brief, Brief::Figure(told) if told.has(fact)),
         does: Remove,
+    },
+    // Without an event, a record that moves on is still held up for the reason that the last mark gave.
+    Rule {
+        when: |fact, _| !is_event(fact),
+        does: Change(|fact, context| {
+            if let Brief::Figure(told) = context.brief {
+                fact.retain_text(|claim| told.0.iter().all(|(_, known, _)| *known != claim));
+            }
+        }),
     },
     // A loss needs the room for its cause.
     Rule { when: |fact, context| !is_event(fact) && !is_cost(fact) && context.has(is_loss), does: Remove },
