@@ -49,7 +49,7 @@ export function matchActs(oldKeys: readonly string[], marks: readonly NamedMark[
 }
 
 /** How well a mark fits a key: best if it is about the key's likeliest event, and a little if it mentions one. */
-function fit(key: string, { events }: NamedMark): number {
+function fitness(key: string, { events }: NamedMark): number {
   const wanted = eventsOf(nameOf(key).replace(/-\d+$/, ''));
   if (events[0] === wanted[0]) return 4;
   return wanted.includes(events[0] ?? '') ? 2 : Number(events.some((event) => wanted.includes(event)));
@@ -65,7 +65,7 @@ function align<Mark extends NamedMark>(keys: readonly string[], marks: readonly 
     const next = [none];
     for (const [index, mark] of marks.entries()) {
       const { score, pairs } = best[index] as Pairing;
-      const paired: Pairing = { score: score + fit(key, mark), pairs: [...pairs, [mark, key]] };
+      const paired: Pairing = { score: score + fitness(key, mark), pairs: [...pairs, [mark, key]] };
       const options = [best[index + 1], next[index], paired] as Pairing[];
       next.push(options.reduce((better, other) => (other.score > better.score ? other : better)));
     }
