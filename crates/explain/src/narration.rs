@@ -50,7 +50,7 @@ use view::problem::ProblemKind;
 use view::session::SessionView;
 use view::timeline::subjects::Subjects;
 
-pub use self::caption::{Caption, Sentence};
+pub use self::caption::{Caption, Sentence, Statement};
 use self::claim::{Claim, Loss, StaleLeader};
 use self::compose::{Brief, Focus, Forecast, compose};
 use self::fact::{Fact, Role};

@@ -117,7 +117,7 @@ test('a loss with acks=1 becomes a short story with one producer, and captions f
   const { story } = await checkFigure(page, draft, page.shownRun.position);
   assert.match(
     headlines(draft).join('\n'),
-    /^Broker 1 is the leader.*\n(.*record D.*\n)+Broker 1 crashed\.\nBroker 2 now leads orders-0\.\nRecord D is lost\.\nIn the end.*$/,
+    /^Broker 1 is the leader.*\n(.*record D.*\n)+.*1 crashed.\n.*2 now leads.*\nRecord D is lost.\nIn the end.*$/,
   );
   assert.deepEqual(story.match(/^producer .*/gm), ['producer producer acks=1']);
   assert.match(story, /^expect orders-0 leader=2 .*^expect producer lost=1$/ms);

@@ -9,7 +9,8 @@ use view::board::{BacklogView, Bottleneck, BottleneckKind, Outlook, PartitionVie
 use view::event::consequence::{Kind, Reason};
 use view::process::as_broker;
 
-use super::claim::{Detail, Statement};
+use super::caption::Statement;
+use super::claim::Detail;
 use super::fact::{Fact, Role, grouped};
 use super::placement;
 use super::situation::{Situation, broker_of};

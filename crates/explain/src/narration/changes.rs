@@ -10,8 +10,8 @@ use view::name;
 use view::problem::ProblemKind;
 use view::problem::loss::Loss;
 
-use super::caption::Caption;
-use super::claim::{Shared, Statement};
+use super::caption::{Caption, Statement};
+use super::claim::Shared;
 use super::fact::{Fact, grouped};
 use super::situation::{Audience, Situation};
 use super::{act, application, misplaced};

@@ -6,13 +6,11 @@
 use replication::base::id::TopicPartition;
 use view::problem::ProblemKind;
 
-pub use super::caption::Statement;
-
 /// Builds a `Statement` as `message!` builds a `Message`: `say!(Partition::Elected, broker, epoch = leader_epoch.0)`.
 macro_rules! say {
     ($group:ident :: $name:ident $($args:tt)*) => {{
         let claim = $crate::narration::claim::$group::$name;
-        $crate::narration::claim::Statement::new(claim, message!(@with claim.id() $($args)*))
+        $crate::narration::Statement::new(claim, message!(@with claim.id() $($args)*))
     }};
 }
 

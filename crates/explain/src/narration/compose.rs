@@ -34,8 +34,7 @@ pub(super) use self::outages::explains_missing_leader;
 pub use self::playing::Playback;
 pub(super) use self::playing::is_lesson;
 use self::text::{MAX_SENTENCES, Text};
-use super::caption::Caption;
-use super::claim::Statement;
+use super::caption::{Caption, Statement};
 use super::fact::{Fact, Role, Takeaway};
 
 /// What the stage shows and highlights for a caption.

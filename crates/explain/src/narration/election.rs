@@ -15,7 +15,8 @@ use view::event::consequence::{Kind, Reason};
 use view::problem::ProblemKind;
 use view::record::state::SendState;
 
-use super::claim::{Partition, Statement};
+use super::caption::Statement;
+use super::claim::Partition;
 use super::fact::Fact;
 use super::situation::{Situation, broker_of};
 use super::{lesson, stale_leader};

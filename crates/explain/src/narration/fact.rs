@@ -4,7 +4,8 @@ use replication::base::id::TopicPartition;
 use scenario::language::sign::Sign;
 use view::timeline::subjects::Subjects;
 
-use super::claim::{Claim, Statement, Trait};
+use super::caption::Statement;
+use super::claim::{Claim, Trait};
 use super::outage::Outage;
 
 /// The most important first. A caption must state every `Harm`, `Outage` and `Secondary`.

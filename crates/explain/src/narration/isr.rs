@@ -12,7 +12,8 @@ use view::problem::fault::{Fault, FaultKind};
 use view::problem::health::why_not_fetching;
 use view::problem::{Problem, ProblemKind};
 
-use super::claim::{Detail, Statement};
+use super::caption::Statement;
+use super::claim::Detail;
 use super::fact::Fact;
 use super::situation::Situation;
 use crate::problem::is_internal;

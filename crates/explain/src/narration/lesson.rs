@@ -13,7 +13,8 @@ use view::event::consequence::{Kind, Reason};
 use view::long_wait::LONG_WAIT;
 use view::record::state::{SendState, Storage};
 
-use super::claim::{Detail, Record, Shared, Statement};
+use super::caption::Statement;
+use super::claim::{Detail, Record, Shared};
 use super::fact::{Fact, Takeaway};
 use super::isr;
 use super::sent_record::SentRecord;

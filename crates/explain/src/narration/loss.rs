@@ -18,7 +18,8 @@ use view::name;
 use view::problem::loss::{self, Loss};
 use view::problem::{Problem, ProblemKind};
 
-use super::claim::{Claim, Shared, Statement};
+use super::caption::Statement;
+use super::claim::{Claim, Shared};
 use super::fact::{Fact, Role, Takeaway};
 use super::situation::Situation;
 use super::turning_points::partitions;

@@ -8,7 +8,7 @@ use view::ledger::misplaced::{Misplaced, is_numbered};
 use view::name;
 use view::record::state::SendState;
 
-use super::claim::Statement;
+use super::caption::Statement;
 use super::fact::{Fact, Role, grouped};
 use super::situation::Situation;
 

@@ -8,7 +8,8 @@ use scenario::runner::ExecutedLine;
 use view::problem::ProblemKind;
 use view::record::state::{SendState, Storage};
 
-use super::claim::{Record, Statement, Trait};
+use super::caption::Statement;
+use super::claim::{Record, Trait};
 use super::fact::Fact;
 use super::situation::Situation;
 use crate::message::acks_of;

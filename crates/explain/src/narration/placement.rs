@@ -10,7 +10,7 @@ use view::board::PartitionView;
 use view::name;
 use view::why::read::shared_rack;
 
-use super::claim::Statement;
+use super::caption::Statement;
 use super::situation::Situation;
 
 /// A sentence that counts the partitions whose only replica is on one of these brokers, if there are any.

@@ -7,7 +7,8 @@ use view::board::{MetadataChange, ProcessState, QuorumView};
 use view::event::consequence::{Kind, Reason};
 use view::name;
 
-use super::claim::{Detail, Statement};
+use super::caption::Statement;
+use super::claim::Detail;
 use super::fact::{Fact, Role};
 use super::situation::Situation;
 use crate::process_kind::ProcessKind;

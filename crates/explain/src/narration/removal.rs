@@ -12,7 +12,8 @@ use view::event::consequence::Kind;
 use view::name;
 use view::record::name::Names;
 
-use super::claim::{Restart, Statement};
+use super::caption::Statement;
+use super::claim::Restart;
 use super::fact::{Fact, Role, Takeaway};
 use super::situation::Situation;
 use crate::problem::{is_internal, with_whole_racks};

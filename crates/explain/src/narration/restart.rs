@@ -10,7 +10,8 @@ use view::problem::fault::FaultKind;
 use view::problem::health::is_unregistered;
 use view::why::read::waits_for_old_session;
 
-use super::claim::{Partition, Record, Restart, Statement};
+use super::caption::Statement;
+use super::claim::{Partition, Record, Restart};
 use super::fact::{Fact, Gist};
 use super::situation::{Situation, broker_of};
 use super::{capacity, election, isr, lesson, removal};

@@ -10,7 +10,7 @@ use simulation::ledger::Fate;
 use view::board::ProcessState;
 use view::problem::loss::Loss;
 
-use super::claim::Statement;
+use super::caption::Statement;
 use super::fact::{Fact, Role, Takeaway};
 use super::removal::{self, Removed};
 use super::situation::Situation;

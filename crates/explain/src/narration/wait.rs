@@ -23,7 +23,8 @@ use view::problem::{Problem, ProblemKind};
 use view::session::SessionView;
 use view::time::Clock;
 
-use super::claim::{Shared, Statement};
+use super::caption::Statement;
+use super::claim::Shared;
 use super::compose::{Forecast, Playback};
 use super::fact::Fact;
 use super::sent_record::SentRecord;

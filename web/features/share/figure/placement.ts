@@ -76,8 +76,8 @@ function align<Mark extends NamedMark>(keys: readonly string[], marks: readonly 
 
 /**
  * The marks with the keys of the edits that belong to them. An edit goes to a mark of its act that tells
- * its event, and captions keep their order. A typed caption without one goes to the act itself, or else behind the act's previous typed caption, and
- * gets a new mark if that place is taken.
+ * its event, and captions keep their order. A typed caption without one goes to the act itself, or else behind the
+ * act's previous typed caption, and gets a new mark if that place is taken.
  */
 export function placeEdits<Mark extends NamedMark>(found: readonly Mark[], edits: FigureEdits, run: RunOfMarks) {
   const oldActs = matchActs(edits.oldKeys, found);

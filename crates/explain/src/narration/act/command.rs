@@ -18,7 +18,8 @@ use view::problem::fault::Fault;
 
 use crate::event::act::{configured_settings, device, link, on_directory};
 use crate::message::{acks_arg, acks_of};
-use crate::narration::claim::{Shared, Statement};
+use crate::narration::caption::Statement;
+use crate::narration::claim::Shared;
 use crate::narration::fact::Fact;
 use crate::narration::situation::Situation;
 use crate::narration::{placement, rack};

@@ -10,7 +10,7 @@ use simulation::act::{Operation, StepInput};
 use view::event::consequence::Kind;
 use view::name;
 
-use crate::narration::claim::Statement;
+use crate::narration::caption::Statement;
 use crate::narration::fact::Fact;
 use crate::narration::narrated_acts::last_operation;
 use crate::narration::situation::Situation;

@@ -13,7 +13,8 @@ use view::name;
 
 use crate::amount;
 use crate::event::act::altered_settings;
-use crate::narration::claim::{Claim, Placement, Statement};
+use crate::narration::caption::Statement;
+use crate::narration::claim::{Claim, Placement};
 use crate::narration::fact::Fact;
 use crate::narration::situation::Situation;
 use crate::narration::{placement, rack};

@@ -3,7 +3,8 @@
 
 use view::problem::{ProblemKind, add_new};
 
-use crate::narration::claim::{Application, Claim, Detail, Misplacement, Partition, Removal, Statement, Traffic};
+use crate::narration::caption::Statement;
+use crate::narration::claim::{Application, Claim, Detail, Misplacement, Partition, Removal, Traffic};
 use crate::{Message, problem};
 
 /// The sentence itself if it is short already.

@@ -9,8 +9,8 @@ use replication::base::sort::sort_by_key;
 use super::Brief;
 use super::rules::Action::{Change, Remove};
 use super::rules::{Rule, apply};
-use crate::narration::caption::{Caption, Place};
-use crate::narration::claim::{Claim, Detail, Mark, Shared, Statement};
+use crate::narration::caption::{Caption, Place, Statement};
+use crate::narration::claim::{Claim, Detail, Mark, Shared};
 use crate::narration::fact::{Fact, Role};
 
 const MAX_SENTENCES: usize = 2;

@@ -4,8 +4,8 @@
 use replication::base::sort::sort_by_key;
 
 use super::{Forecast, Headline};
-use crate::narration::caption::{Place, can_list};
-use crate::narration::claim::{Partition, Statement, Trait};
+use crate::narration::caption::{Place, Statement, can_list};
+use crate::narration::claim::{Partition, Trait};
 use crate::narration::fact::{Fact, Role};
 
 /// The text has this many sentences, if there is that much to say.

@@ -17,7 +17,8 @@ use view::problem::health::is_unregistered;
 use view::problem::wait::Obstacle;
 
 use super::{names_pause, with_paused_leader};
-use crate::narration::claim::{Act, Claim, Detail, Shared, Statement};
+use crate::narration::caption::Statement;
+use crate::narration::claim::{Act, Claim, Detail, Shared};
 use crate::narration::fact::{Fact, Gist, Role, Takeaway};
 use crate::narration::situation::Situation;
 use crate::narration::{election, isr, placement, rack, streams, wait};

@@ -16,7 +16,8 @@ use simulation::cluster::Cluster;
 
 use super::obstacle;
 use crate::message::acks_of;
-use crate::narration::claim::{Shared, Statement};
+use crate::narration::caption::Statement;
+use crate::narration::claim::Shared;
 use crate::narration::fact::Fact;
 use crate::narration::sent_record::{LATE_AFTER, SentRecord};
 use crate::narration::situation::Situation;

@@ -6,7 +6,8 @@ use view::steady::is_sending;
 
 use super::{Topic, TurningPoint, state};
 use crate::Message;
-use crate::narration::claim::{Shared, Statement};
+use crate::narration::caption::Statement;
+use crate::narration::claim::Shared;
 use crate::narration::fact::Fact;
 use crate::standing::Standing;
 

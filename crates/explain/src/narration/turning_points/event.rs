@@ -12,7 +12,8 @@ use view::timeline::act::{command_name, resolve};
 
 use crate::event::act::{describe, link};
 use crate::message::acks_of;
-use crate::narration::claim::{Shared, Statement};
+use crate::narration::caption::Statement;
+use crate::narration::claim::Shared;
 use crate::narration::fact::{Fact, grouped};
 use crate::narration::situation::{Situation, broker_of};
 use crate::narration::tour::run::is_acknowledged;

@@ -14,7 +14,8 @@ use view::steady::live_sender;
 
 use super::event::partitions;
 use crate::message::acks_of;
-use crate::narration::claim::{Claim, Detail, Partition, Record, Statement};
+use crate::narration::caption::Statement;
+use crate::narration::claim::{Claim, Detail, Partition, Record};
 use crate::narration::compose::Told;
 use crate::narration::fact::{Fact, Role};
 use crate::narration::outage::clearing::is_switching;

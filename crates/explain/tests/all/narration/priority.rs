@@ -1,7 +1,8 @@
 //! What gives way to what in a caption, on facts that have nothing but a role and a claim.
 
 use explain::Message;
-use explain::narration::claim::{Act, Claim, Loss, Partition, Quorum, Record, Removal, Rule, Statement, Traffic, Wait};
+use explain::narration::Statement;
+use explain::narration::claim::{Act, Claim, Loss, Partition, Quorum, Record, Removal, Rule, Traffic, Wait};
 use explain::narration::compose::{Brief, Forecast, compose};
 use explain::narration::fact::{Fact, Role};
 use view::problem::ProblemKind::{Offline, Stalled};
