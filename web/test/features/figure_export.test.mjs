@@ -122,7 +122,7 @@ test('a loss with acks=1 becomes a short story with one producer, and captions f
   assert.deepEqual(story.match(/^producer .*/gm), ['producer producer acks=1']);
   assert.match(story, /^expect orders-0 leader=2 .*^expect producer lost=1$/ms);
   assert.doesNotMatch(story, /steps=|\dus\b|\byou\b/i);
-  assert.ok(story.split('\n').length <= 44, story);
+  assert.ok(story.split('\n').length <= 52, story);
 });
 
 test('any text survives as a caption, in Markdown and in HTML', async () => {

@@ -30,7 +30,6 @@ use view::problem::add_new;
 use view::timeline::subjects::Subjects;
 
 pub use self::mark::Told;
-pub(super) use self::outages::explains_missing_leader;
 pub use self::playing::Playback;
 pub(super) use self::playing::is_lesson;
 use self::text::{MAX_SENTENCES, Text};

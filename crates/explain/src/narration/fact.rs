@@ -6,7 +6,7 @@ use view::timeline::subjects::Subjects;
 
 use super::caption::Statement;
 use super::claim::{Claim, Trait};
-use super::outage::Outage;
+use super::open_problem::Outage;
 
 /// The most important first. A caption must state every `Harm`, `Outage` and `Secondary`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

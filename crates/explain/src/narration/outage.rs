@@ -14,33 +14,10 @@ use view::problem::wait::Obstacle;
 use self::clearing::is_clearing;
 use self::wording::{predates_act, whose_wait};
 use super::application;
-use super::compose::explains_missing_leader;
 use super::fact::{Fact, Role, grouped};
+use super::open_problem::{Outage, explains_missing_leader, names_pause};
 use super::situation::Situation;
 use crate::problem;
-
-/// What the rules have to know about an open problem.
-#[derive(Clone, Debug)]
-pub struct Outage {
-    pub problem: Problem,
-    /// With the other waits that its sentence counts.
-    pub merged: Option<Problem>,
-    /// Its obstacle is gone, and only a backlog remains.
-    pub is_clearing: bool,
-    /// A leader or an ISR has changed since the act.
-    pub follows_change: bool,
-    /// The user's record has waited longest.
-    pub is_users_wait: bool,
-    /// It affects no partition but that of the user's record.
-    pub is_in_records_partition: bool,
-    /// It is a halt since the act, which has its own fact.
-    pub is_among_harms: bool,
-    /// An ISR that was too small before the act would read as the cause of failed sends that it can't have failed.
-    pub would_take_blame: bool,
-    /// Since before the act, too few replicas are in sync, or that keeps another producer waiting.
-    pub is_reminder: bool,
-    pub predates_previous_act: bool,
-}
 
 impl Outage {
     fn of(situation: &Situation<'_>, problem: &Problem) -> Outage {
@@ -132,11 +109,6 @@ pub fn with_paused_leader(situation: &Situation<'_>) -> Vec<TopicPartition> {
     let is_paused = |id: BrokerId| situation.broker_state(id.0) == ProcessState::Paused;
     let all = situation.user_partitions().into_iter();
     all.filter(|(_, it)| it.leader.is_some_and(is_paused)).map(|(id, _)| id).collect()
-}
-
-/// Whether a problem's sentence stands for the pause of this partition's leader.
-pub fn names_pause(problem: &Problem, id: TopicPartition) -> bool {
-    (problem.kind == Blocked || problem.obstacle() == Some(Obstacle::Leader)) && problem.partitions.contains(&id)
 }
 
 /// Whether the act's confirmation would hide a problem that the act doesn't explain.

@@ -22,7 +22,6 @@ use view::problem::loss::Loss;
 use view::session::SessionView;
 use view::timeline::incidental::is_incidental;
 
-pub(super) use self::event::partitions;
 pub use self::topic::Topic;
 use self::visit::Visit;
 use super::caption::Caption;

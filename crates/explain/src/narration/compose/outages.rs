@@ -9,7 +9,7 @@ use super::rules::Action::{Become, Change, Remove};
 use super::rules::{Context, Rule};
 use crate::narration::claim::{Claim, Partition, Quorum, Record, Restart, Traffic, Trait};
 use crate::narration::fact::{Fact, Role};
-use crate::narration::outage::{Outage, names_pause};
+use crate::narration::open_problem::{Outage, explains_missing_leader, names_pause};
 use crate::problem;
 
 pub const RULES: &[Rule] = &[
@@ -121,11 +121,6 @@ fn is_implied(fact: &Fact, context: &Context<'_>) -> bool {
         DeadFollower => !graver.partitions.is_empty(),
         _ => false,
     })
-}
-
-/// Whether the `graver` problem says that none of the other's partitions has a working leader.
-pub fn explains_missing_leader(graver: &Problem, other: &Problem) -> bool {
-    matches!(graver.kind, Offline | DeadLeader) && other.partitions.iter().all(|id| graver.partitions.contains(id))
 }
 
 /// One sentence counts all paused leaders, and is needless if the outages name that cause.

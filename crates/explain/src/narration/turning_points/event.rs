@@ -1,6 +1,6 @@
 //! The fact of each event that a mark can tell: by name, in the third person, and with at most one reason.
 
-use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::id::{BrokerId, NodeId};
 use replication::base::set::Set;
 use replication::message::Purpose;
 use scenario::language::command::Command;
@@ -15,20 +15,12 @@ use crate::message::acks_of;
 use crate::narration::caption::Statement;
 use crate::narration::claim::Shared;
 use crate::narration::fact::{Fact, grouped};
+use crate::narration::phrase::{MAX_NAMED, partitions};
 use crate::narration::situation::{Situation, broker_of};
 use crate::narration::tour::run::is_acknowledged;
 use crate::narration::{changes, isr, removal};
 use crate::problem::listed;
-use crate::{Arg, Message, ToArg};
-
-/// More partitions than this are counted.
-const MAX_NAMED: usize = 3;
-
-/// A phrase for some partitions.
-pub fn partitions(situation: &Situation<'_>, all: &[TopicPartition]) -> Message {
-    let names = Vec::from_iter(all.iter().take(MAX_NAMED).map(|id| situation.partition_name(*id)));
-    message!("figure-partitions", names, count = all.len(), is_counted = all.len() > MAX_NAMED)
-}
+use crate::{Arg, ToArg};
 
 pub fn of_act(situation: &Situation<'_>) -> Fact {
     let line = &situation.act.line;

@@ -12,7 +12,6 @@ use view::problem::wait::Obstacle;
 use view::session::SessionView;
 use view::steady::live_sender;
 
-use super::event::partitions;
 use crate::message::acks_of;
 use crate::narration::caption::Statement;
 use crate::narration::claim::{Claim, Detail, Partition, Record};
@@ -20,6 +19,7 @@ use crate::narration::compose::Told;
 use crate::narration::fact::{Fact, Role};
 use crate::narration::outage::clearing::is_switching;
 use crate::narration::outage::with_paused_leader;
+use crate::narration::phrase::partitions;
 use crate::narration::situation::Situation;
 use crate::narration::streams::partitions_sent_to;
 use crate::narration::tour::run::is_acknowledged;
