@@ -28,6 +28,8 @@ const PLAIN_STAGE_WIDTH = 1120;
 const FULL_STAGE_WIDTH = 1232;
 /** In px: a column of text. */
 const FIGURE_WIDTH = 740;
+/** In px. Beside more tapes than this, a column of text has no room for a broker's state. */
+const MANY_TAPES = { count: 4, width: 900 };
 
 export const measureForExport: Measure = (text, fontSize, bold = false) => measureText(text, fontSize, { bold });
 
@@ -45,7 +47,8 @@ const COMPOSERS = { cluster: overviewComposer, tape: tapeComposer, partition: lo
 const composerOf = ({ picture = 'partition' }: Frame) => COMPOSERS[picture];
 
 export function stageWidth(frame: Frame): number {
-  if (frame.isFigure) return FIGURE_WIDTH;
+  const hasManyTapes = frame.picture === 'tape' && planOf(frame).partitions.length > MANY_TAPES.count;
+  if (frame.isFigure) return hasManyTapes ? MANY_TAPES.width : FIGURE_WIDTH;
   const isFull = frame.picture === 'cluster' || needsExtension(frame.board) || planOf(frame).partitions.length > 1;
   return isFull ? FULL_STAGE_WIDTH : PLAIN_STAGE_WIDTH;
 }
