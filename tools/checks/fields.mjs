@@ -1,23 +1,45 @@
 // @ts-check
-// The engine sends the page only what the page reads. This finds a generated field whose name occurs nowhere else. It
-// can't tell two fields of the same name apart.
+// The engine sends the page only what the page reads. This finds a generated field whose name occurs nowhere in the
+// product's code. Tests, comments and the manual don't count. It can't tell two fields of the same name apart.
 
+import { parseSync } from 'vite';
 import { files, read, report } from './files.mjs';
 
-/** A label's key can select a field, the course writes requests, and the manual documents `plan --json`. */
-const READERS = ['web/', 'extras/site/', 'tools/build/', 'messages/en/page/', 'crates/scenario/course.json', 'docs/'];
+/** A label's key can select a field, and the course writes requests. */
+const READERS = ['web/', 'extras/site/', 'tools/build/', 'messages/en/page/', 'crates/scenario/course.json'];
+const NOT_THE_PRODUCT = /^web\/(test|types)\//;
 /** The page hands these back to the engine unread. */
 const RETURNED = ['fixedValues'];
+/** Only users' scripts read these fields of `plan --json`, so its reference must describe them. */
+const PLAN_JSON = ['interrupts'];
+/** The verdict of `judgeRemedy`, which the page never asks for. The runbooks' tests do. */
+const VERDICT = ['worse', 'lostInternal', 'stranded', 'isQuorumWeaker'];
+/** The page gets these although only tests read them. Don't add to this list. */
+const READ_BY_TESTS = ['holder', 'readBy', 'sentTo', 'undeletedKeys'];
 
-const sources = files(...READERS).filter((file) => /\.(ts|mjs|ftl|md)$|course\.json$/.test(file));
-const texts = sources.filter((file) => !file.startsWith('web/types/')).map(read);
-const names = new Set([...RETURNED, ...texts.flatMap((text) => text.match(/\w+/g) ?? [])]);
+/** @param {string} file */
+function withoutComments(file) {
+  const text = read(file);
+  if (file.endsWith('.json')) return text;
+  if (file.endsWith('.ftl')) return text.replace(/^#.*/gm, '');
+  const { comments } = parseSync(file, text);
+  const starts = [0, ...comments.map(({ end }) => end)];
+  return starts.map((start, index) => text.slice(start, comments[index]?.start)).join(' ');
+}
+
+/** @param {string} text */
+const wordsIn = (text) => text.match(/\w+/g) ?? [];
+
+const sources = files(...READERS).filter((file) => /\.(ts|mjs|ftl)$|course\.json$/.test(file));
+const code = sources.filter((file) => !NOT_THE_PRODUCT.test(file)).map(withoutComments);
+const documented = wordsIn(read('docs/reference/your-cluster-reference.md'));
+const exempt = [RETURNED, VERDICT, READ_BY_TESTS, PLAN_JSON.filter((field) => documented.includes(field))];
+const names = new Set([...exempt.flat(), ...code.flatMap(wordsIn)]);
 
 report(
   ['view', 'explain', 'plan'].flatMap((module) => {
     const file = `web/types/${module}.ts`;
-    const code = read(file).replace(/\/\*.*?\*\/|\/\/.*?$/gms, '');
-    const unread = [...new Set(code.match(/\w+(?=\??: )/g))].filter((field) => !names.has(field));
+    const unread = [...new Set(withoutComments(file).match(/\w+(?=\??: )/g))].filter((field) => !names.has(field));
     return unread.map((field) => `${file}: nothing reads ${field}; delete it, or mark it #[serde(skip)]`);
   }),
 );
