@@ -126,8 +126,11 @@ pub fn knows_no_broker(World { cluster, .. }: &World, problem: &Problem) -> Opti
     let known = producer.client().metadata.snapshot();
     let (client, brokers) = (name::node(cluster, client), name::numbers(&known.nodes));
     let is_down = known.nodes.iter().all(|broker| cluster.node(NodeId::Broker(*broker)).is_none());
-    (!known.is_bootstrap && known.nodes.iter().all(|broker| !image.is_active(*broker)))
-        .then(|| message!("problem-knows-only", client, brokers, is_down))
+    // Its bootstrap servers are no help either if they are all down, and the cluster has moved to other brokers.
+    let has_moved = is_down && !brokers.is_empty() && image.brokers.values().any(|broker| broker.is_active());
+    ((!known.is_bootstrap || wait.obstacle == Obstacle::Metadata && has_moved)
+        && known.nodes.iter().all(|broker| !image.is_active(*broker)))
+    .then(|| message!("problem-knows-only", client, brokers, is_down))
 }
 
 /// Why a producer's retry went to a former leader.
