@@ -94,7 +94,8 @@ pub fn check(name: &str, text: &str) {
 
 pub fn line_of_mark(mark: &FigureMark) -> String {
     let caption = format!("{} | {}", english(&mark.headline), english(&mark.text));
-    format!("{:5.1} s  {}\n", mark.time as f64 / 1e6, caption.trim_end())
+    let tenths = (mark.time + 50_000) / 100_000;
+    format!("{:3}.{} s  {}\n", tenths / 10, tenths % 10, caption.trim_end())
 }
 
 #[test]

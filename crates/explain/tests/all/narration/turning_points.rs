@@ -257,7 +257,8 @@ fn the_check_catches_planted_faults() {
     let stall = marks.iter().position(|mark| mark.events.contains(&"writes-wait")).unwrap();
     let waiting = sentences(&marks[stall]).find(|it| it.id == "figure-writes-wait").unwrap();
     let yours = Message::new("narration-other".into(), Vec::new());
-    let planted: [(&str, &dyn Fn(&mut FigureMark), &str); 9] = [
+    type Plant<'a> = &'a dyn Fn(&mut FigureMark);
+    let planted: [(&str, Plant<'_>, &str); 9] = [
         ("act-2", &|mark| mark.is_proposed = false, "untold: Act(\"isolate b1\")"),
         ("election", &|mark| mark.is_proposed = false, "untold: Election"),
         ("election", &|mark| mark.headline = vec![marks[0].text[0].clone()], "untold: Election"),
