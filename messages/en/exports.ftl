@@ -93,7 +93,10 @@ figure-pause = { SUBJECT($nodes) }{ $racks } { COUNT($nodes) ->
     [1] is
    *[other] are
 } paused.
-figure-lose-disk = { SUBJECT($nodes) }{ $racks } went down with a lost disk.
+figure-lose-disk = { SUBJECT($nodes) }{ $racks } went down and lost { COUNT($nodes) ->
+    [1] its disk.
+   *[other] their disks.
+}
 figure-power-loss = { SUBJECT($nodes) }{ $racks } lost power.
 figure-isolate = A network fault cut { NODE($nodes) }{ $racks } off from the rest of the cluster.
 figure-cut = The network was cut { $link }.
@@ -130,13 +133,13 @@ figure-elected-many = { COUNT($brokers) ->
     [1] Broker { $brokers } has taken over as the leader of { $count } partitions.
    *[other] Brokers { AND($brokers) } have taken over as the leaders of { $count } partitions.
 }
-figure-elected-in-vain = But { broker-list } { COUNT($brokers) ->
+figure-elected-in-vain = { figure-brokers } { COUNT($brokers) ->
     [1] is
    *[other] are
 } { $is_paused ->
-    [true] paused.
-   *[false] down.
-}
+    [true] paused
+   *[false] down
+} and can't take writes.
 figure-preferred = The controller moved leadership back to the preferred replica.
 figure-eligible = A replica that was still eligible to lead became available.
 figure-offline = { $partitions } { $count ->
@@ -162,8 +165,8 @@ figure-departure = { $why ->
    *[other] { "" }
 }
 figure-truncated-lost = { COUNT($brokers) ->
-    [1] Broker { $brokers } truncated the lost records from its log.
-   *[other] Brokers { AND($brokers) } truncated the lost records from their logs.
+    [1] Broker { $brokers } truncated its copy of the lost data.
+   *[other] Brokers { AND($brokers) } truncated their copies of the lost data.
 }
 
 figure-writes-wait = { $are_fewer ->
@@ -180,9 +183,12 @@ figure-lost = { $records } { $is_more ->
     [true] more{ " " }
    *[false] { "" }
 }{ figure-acknowledged }{ $records ->
-    [one] record in { $partitions } is
-   *[other] records in { $partitions } are
-} lost.
+    [one] record is
+   *[other] records are
+} lost{ $is_more ->
+    [true] ,
+   *[false] { "" }
+} in { $partitions }.
 figure-being-lost = { $acks ->
     [0] Records
    *[other] Acknowledged records

@@ -109,7 +109,7 @@ figure-stop = Apagado controlado: { NODE($nodes) }{ $racks }.
 figure-started = Nuevo arranque: { NODE($nodes) }{ $racks }.
 # en: 88999fbe
 figure-pause = En pausa: { NODE($nodes) }{ $racks }.
-# en: af2d9b05
+# en: 03ab5ee2
 figure-lose-disk = Caída con pérdida del disco: { NODE($nodes) }{ $racks }.
 # en: 8d749080
 figure-power-loss = Corte de luz: { NODE($nodes) }{ $racks }.
@@ -148,15 +148,15 @@ figure-elected-many = { COUNT($brokers) ->
     [1] El broker { $brokers } lidera ahora { $count } particiones más.
    *[other] Los brokers { AND($brokers) } lideran ahora { $count } particiones más.
 }
-# en: f1469d24
-figure-elected-in-vain = Pero { broker-list } { COUNT($brokers) ->
+# en: 2974e893
+figure-elected-in-vain = { figure-brokers } { COUNT($brokers) ->
     [1] está { $is_paused ->
-        [true] en pausa.
-       *[false] caído.
+        [true] en pausa y no puede aceptar escrituras.
+       *[false] caído y no puede aceptar escrituras.
     }
    *[other] están { $is_paused ->
-        [true] en pausa.
-       *[false] caídos.
+        [true] en pausa y no pueden aceptar escrituras.
+       *[false] caídos y no pueden aceptar escrituras.
     }
 }
 # en: 486a2b3a
@@ -194,10 +194,10 @@ figure-departure = { $why ->
     } { DURATION($limit) } sin ponerse al día.
    *[other] { "" }
 }
-# en: 19664f8e
+# en: 996f0d6b
 figure-truncated-lost = { COUNT($brokers) ->
-    [1] El broker { $brokers } truncó de su log los registros perdidos.
-   *[other] Los brokers { AND($brokers) } truncaron de sus logs los registros perdidos.
+    [1] El broker { $brokers } truncó su copia de los datos perdidos.
+   *[other] Los brokers { AND($brokers) } truncaron sus copias de los datos perdidos.
 }
 # en: a9234060
 figure-writes-wait = { $are_fewer ->
@@ -211,7 +211,7 @@ figure-acknowledged = { $acks ->
     [0] { "" }
    *[other] { " " }con ack
 }
-# en: af6c6aa0
+# en: 7a0d7414
 figure-lost = { $records ->
     [one] Se ha perdido { $records } registro
    *[other] Se han perdido { $records } registros

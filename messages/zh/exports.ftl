@@ -96,7 +96,7 @@ figure-stop = { SUBJECT($nodes) }{ $racks }开始受控关闭。
 figure-started = { SUBJECT($nodes) }{ $racks }重新启动了。
 # en: 88999fbe
 figure-pause = { SUBJECT($nodes) }{ $racks }暂停了。
-# en: af2d9b05
+# en: 03ab5ee2
 figure-lose-disk = { SUBJECT($nodes) }{ $racks }丢失了磁盘并宕机。
 # en: 8d749080
 figure-power-loss = { SUBJECT($nodes) }{ $racks }断电了。
@@ -125,10 +125,10 @@ figure-elected-many = { COUNT($brokers) ->
     [0] { $count } 个分区有了新的 Leader。
    *[other] Broker { AND($brokers) } 接任了 { $count } 个分区的 Leader。
 }
-# en: f1469d24
-figure-elected-in-vain = 但 { broker-list } { $is_paused ->
-    [true] 已暂停。
-   *[false] 已宕机。
+# en: 2974e893
+figure-elected-in-vain = { figure-brokers } { $is_paused ->
+    [true] 已暂停，无法接受写入。
+   *[false] 已宕机，无法接受写入。
 }
 # en: 486a2b3a
 figure-preferred = 控制器把 Leader 交还给了首选副本。
@@ -147,8 +147,8 @@ figure-departure = { $why ->
     [lagged] { figure-brokers } 已有 { DURATION($limit) }没有追上。
    *[other] { "" }
 }
-# en: 19664f8e
-figure-truncated-lost = Broker { AND($brokers) } 从日志中截断了丢失的记录。
+# en: 996f0d6b
+figure-truncated-lost = Broker { AND($brokers) } 截断了已丢失数据在本地日志中的部分。
 # en: a9234060
 figure-writes-wait = { $are_fewer ->
     [true] 只有对 { $partitions } 的写入仍在等待。
@@ -161,7 +161,7 @@ figure-acknowledged = { $acks ->
     [0] { "" }
    *[other] 已确认的
 }
-# en: af6c6aa0
+# en: 7a0d7414
 figure-lost = { $partitions } 中{ $is_more ->
     [true] 又
    *[false] { "" }
