@@ -27,13 +27,13 @@ function withoutComments(file) {
   return starts.map((start, index) => text.slice(start, comments[index]?.start)).join(' ');
 }
 
-/** @param {string} text */
+/** @type {(text: string) => string[]} */
 const wordsIn = (text) => text.match(/\w+/g) ?? [];
 
 const sources = files(...READERS).filter((file) => /\.(ts|mjs|ftl)$|course\.json$/.test(file));
 const code = sources.filter((file) => !NOT_THE_PRODUCT.test(file)).map(withoutComments);
-const documented = wordsIn(read('docs/reference/your-cluster-reference.md'));
-const exempt = [RETURNED, VERDICT, READ_BY_TESTS, PLAN_JSON.filter((field) => documented.includes(field))];
+const documented = new Set(wordsIn(read('docs/reference/your-cluster-reference.md')));
+const exempt = [RETURNED, VERDICT, READ_BY_TESTS, PLAN_JSON.filter((field) => documented.has(field))];
 const names = new Set([...exempt.flat(), ...code.flatMap(wordsIn)]);
 
 report(
