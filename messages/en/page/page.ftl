@@ -73,7 +73,7 @@ backToRun = Back to your run
 # For a fix that is too long for the button. `theFix` spells it out below the caption.
 tryFix = Try: the suggested fix
 theFix = Suggested fix: { $steps }.
-applyFix = Apply this fix
+goAhead = Go ahead
 watch = Watch what happens…
 # In the place of *Try*, once an embed's tour has ended.
 yourTurn = Now it's your turn

@@ -117,8 +117,8 @@ backToRun = Volver a tu ejecución
 tryFix = Prueba: la solución sugerida
 # en: a47a8f13
 theFix = Solución sugerida: { $steps }.
-# en: 4dbfaf32
-applyFix = Aplicar esta solución
+# en: fff8bc35
+goAhead = Adelante
 # en: ba4d2f91
 acksChosen = El próximo registro se envía con acks={ $acks }.
 # en: c1c5861f

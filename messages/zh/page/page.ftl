@@ -114,8 +114,8 @@ backToRun = 回到你的运行
 tryFix = 试试：建议的修复方法
 # en: a47a8f13
 theFix = 建议的修复方法：{ $steps }。
-# en: 4dbfaf32
-applyFix = 应用这个修复方法
+# en: fff8bc35
+goAhead = 继续
 # en: ba4d2f91
 acksChosen = 下一条记录将以 acks={ $acks } 发送。
 # en: c1c5861f

@@ -218,7 +218,7 @@ function fixPopover(state: StateWithRun, details: string, send: Send): TemplateR
     <div id="fix" class="changes" popover>
       <p>${details}</p>
       <button type="button" class="primary" popovertarget="fix"
-        @click=${() => send({ kind: 'next' })}>${pageLabels(state.words).applyFix}</button>
+        @click=${() => send({ kind: 'next' })}>${pageLabels(state.words).goAhead}</button>
     </div>`;
 }
 

@@ -63,6 +63,10 @@ for (const [device, options, use] of [
       await press('Keep sending', 'switch');
       await playUntil(page, page.getByRole('button', { name: 'Try: crash a leader' }));
       await press('Try: crash a leader');
+      if (options.hasTouch) {
+        assert.ok(await page.locator('#fix').getByText('this can lose records').isVisible());
+        await press('Go ahead');
+      }
       await see(/(is|are) lost\./);
       // Try picks the leader that is next to have a record at risk, which depends on the frame in which it is offered.
       const [, crashed] = (await of(page, 'text')).match(/^crash b(\d)$/m);

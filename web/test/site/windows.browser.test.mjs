@@ -212,7 +212,7 @@ test('on a phone, a long fix leaves Send and acks in sight, and is shown before 
     await control(page, 'Try: the suggested fix').tap();
     assert.ok(await isInViewport(page.locator('#fix')));
     assert.ok(await page.locator('.caption-words').getByText('no leader').filter({ visible: true }).count());
-    await control(page, 'Apply this fix').tap();
+    await control(page, 'Go ahead').tap();
     await playUntil(page, page.locator('[data-broker="2"]:not([data-state=down])'));
     assert.ok(await page.locator('#fix').isHidden());
   }));
