@@ -166,7 +166,7 @@ test('under steady traffic, the event log opens with the whole incident', () =>
     await crashBroker(page, 3);
     await playFor(page, 500);
     await share(page, 'Event log');
-    assert.match(await content(page).inputValue(), /leader has crashed.*Broker 2 is now the leader.*Broker 3/s);
+    assert.match(await content(page).inputValue(), /Broker 1 crashed.*Broker 2 now leads.*Broker 3 crashed/s);
   }));
 
 test("a GIF's range shows the time that is in force, whatever was typed", () =>
