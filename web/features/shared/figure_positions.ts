@@ -47,3 +47,13 @@ export function figurePositions(frames: FigureFrames, timeline: TimelinePart, li
   const later = moments.filter((_, index) => (moments[index - (index % 4)] ?? 0) >= first.position);
   return [begin.position, ...storyPositions(frames, { ...timeline, begin: first, moments: later }, limit)];
 }
+
+/**
+ * A figure's recording may also be played with other controls, which start at `begin`. It therefore has the time before
+ * the first caption too, unless that exceeds the limit. The engine then takes over from such a recording.
+ */
+export function recordedPositions(frames: FigureFrames, timeline: TimelinePart): number[] {
+  const shown = figurePositions(frames, timeline);
+  const all = new Set([...storyPositions(frames, timeline, Number.POSITIVE_INFINITY), ...shown]);
+  return all.size > RECORDING_LIMITS.positions ? shown : [...all].sort((a, b) => a - b);
+}
