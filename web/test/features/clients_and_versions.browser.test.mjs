@@ -17,7 +17,7 @@ test('the search takes the client from its code, and the version from its form',
   await page.waitForURL(/acks=1&.*client=librdkafka/);
   await page.getByText('Client and version').click();
   await control(page, '3.6').click();
-  await page.getByText('The cluster runs Kafka 3.6, in KRaft mode.').waitFor({ state: 'attached' });
+  await page.getByText('The search assumes Kafka 3.6, with the librdkafka producer.').waitFor({ state: 'attached' });
   await page.waitForURL(/acks=1&.*client=librdkafka&kafka=3\.6/);
   await page.close();
   assert.deepEqual(problems, []);

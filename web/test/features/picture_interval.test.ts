@@ -67,7 +67,7 @@ describe('a storyboard', () => {
     const texts = textsOf(
       parseXml(renderPicture(englishWords, captureStoryboard(englishWords, camera, wholeRun(camera)), 'light').svg),
     );
-    expect(texts).toContain('Broker 2 is now the leader, in epoch 1.');
+    expect(texts).toContain('Broker 2 now leads orders-0.');
     expect(new Set(texts.filter((text) => text.startsWith('producer')))).toEqual(new Set(['producer']));
   });
 });

@@ -105,7 +105,6 @@ test('beside the stage a long answer is shown from its top, folded between its s
   const inspector = page.getByRole('region', { name: /^Record \S+ \(offset 3\) in orders\.placed-0$/ });
   await inspector.getByRole('button', { name: 'What result did the producer get?' }).click();
   const why = page.getByRole('region', { name: /^Why doesn't the producer have a result for record B/ });
-  await unfoldSteps(why);
   // Both wait at the same root; what lies before it is there for who opens it.
   for (const broker of [2, 3])
     await why.getByText(new RegExp(`Broker ${broker} last fetched .* at offset 2`)).waitFor();

@@ -382,7 +382,7 @@ test('picture draws a comparison, with both outcomes', () => {
   const words = ['picture', 'acks_1_record_is_lost_when_its_leader_dies', '--out', 'x.svg', '--what-if'];
   assert.equal(command(cwd, ...words, 'acks=all').stderr, '');
   const svg = readFileSync(join(cwd, 'x.svg'), 'utf8');
-  assert.match(svg, /m1 was lost.*No records were lost/s);
+  assert.match(svg, /1 acknowledged record was lost.*The slowest write waited/s);
   const { status, stderr } = command(cwd, ...words, 'ack=all');
   assert.deepEqual([status, stderr.includes('acks=all')], [2, true]);
 });

@@ -59,7 +59,7 @@ it('a caption calls a client by the name on its card', async () => {
 
 it.each([
   ['read_committed_stops_at_the_last_stable_offset', 'open', 'order-service', '2 open'],
-  ['response_lost_record_kept', 'retried', 'once', '1 twice'],
+  ['response_lost_record_kept', 'retried', 'once', '1 failed 1 twice'],
 ])("%s, %s: a count of other producers' records says so", async (name, at, node, count) => {
   const { laptop } = await stepOf(name, at);
   expect(textOf(cardOf(laptop.scene, node))).toContain(`all producers · ${count}`);
