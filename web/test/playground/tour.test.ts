@@ -172,6 +172,19 @@ it.each([
   expect(suggested(page)).toBe(next);
 });
 
+it('lesson 5 offers the lower minimum beside the timeout, and still after the repair', async () => {
+  const page = await openFreePlay();
+  const question = 'What if min.insync.replicas=1?';
+  for (let presses = 0; presses < 9; presses++) await pressTry(page);
+  expect(page.text('.caption-links')).not.toContain(question);
+  await pressTry(page);
+  expect(page.headline).toContain('was rejected');
+  expect(page.text('.caption-links')).toContain('Wait for the timeout');
+  expect(page.text('.caption-links')).toContain(question);
+  await pressTry(page);
+  expect(page.text('.caption-links')).toContain(question);
+});
+
 it('a truncation in the middle of a suggested fix is shown and told', async () => {
   const page = await openFreePlay();
   await page.send({ kind: 'free-play', cluster: 2 }, { kind: 'keep-sending', isOn: true });

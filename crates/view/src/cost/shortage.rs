@@ -1,7 +1,9 @@
 //! When partitions had no leader or too few in-sync replicas, according to the metadata.
 
+use std::ops::RangeInclusive;
+
 use replication::base::config::Acks;
-use replication::base::id::TopicPartition;
+use replication::base::id::{NodeId, TopicPartition};
 use replication::base::time::SimTime;
 use replication::log::metadata_record::PartitionRegistration;
 use simulation::history::History;
@@ -17,6 +19,8 @@ pub(super) struct Shortage {
     pub period: Period,
     /// The size of the ISR. `None` without a leader.
     pub isr: Option<usize>,
+    /// The positions at which the partition had this leader and this ISR.
+    positions: RangeInclusive<u64>,
 }
 
 pub(super) fn user_partitions(world: &World) -> impl Iterator<Item = (TopicPartition, &PartitionRegistration)> {
@@ -34,11 +38,12 @@ pub(super) fn of_partition(history: &History, id: TopicPartition, begin: SimTime
     let points = &lane.leaders[..lane.leaders.partition_point(|point| point.position <= history.position())];
     for (index, point) in points.iter().enumerate() {
         let (mut from, end) = (point.at.max(begin), points.get(index + 1).map_or(now, |next| next.at));
+        let positions = point.position..=points.get(index + 1).map_or(history.position(), |next| next.position);
         // The minimum can change while the leader and the ISR stay the same.
         for &(minimum, until) in truth.earlier_min_isrs.iter().chain([&(truth.min_isr, now)]) {
             let (to, isr) = (until.min(end), point.leader.map(|_| point.isr.len()));
             if from < to && isr.is_none_or(|size| size < minimum as usize) {
-                all.push(Shortage { period: Period { from, to }, isr });
+                all.push(Shortage { period: Period { from, to }, isr, positions: positions.clone() });
             }
             from = from.max(to);
         }
@@ -46,7 +51,7 @@ pub(super) fn of_partition(history: &History, id: TopicPartition, begin: SimTime
     all
 }
 
-/// The size of the smallest ISR that has held up a write with acks=all, by being below `min.insync.replicas`.
+/// The size of the smallest ISR that has rejected or held up a write with acks=all, by being below `min.insync.replicas`.
 pub(crate) fn isr_that_blocked_writes(history: &History, problems: &Problems, waits: &mut LongWaits) -> Option<usize> {
     let world = history.world();
     let mut shortages =
@@ -56,6 +61,14 @@ pub(crate) fn isr_that_blocked_writes(history: &History, problems: &Problems, wa
     let past = waits.since(world, 0).into_iter().filter(|it| acks_of(&world.cluster, it.producer) == Some(Acks::All));
     let present = problems.open().filter(|it| it.obstacle() == Some(Obstacle::TooFewReplicas));
     let waits = Vec::from_iter(past.map(|it| (it.from, it.to)).chain(present.map(|it| (it.since, world.cluster.now))));
-    shortages.retain(|it| waits.iter().any(|(from, to)| *from < it.period.to && it.period.from < *to));
+    let has_held_up = |it: &Shortage| waits.iter().any(|(from, to)| *from < it.period.to && it.period.from < *to);
+    // A rejection counts however soon the retry succeeds.
+    let has_rejected = |Shortage { positions, .. }: &Shortage| {
+        let producers = world.truth.senders.keys().filter(|id| acks_of(&world.cluster, **id) == Some(Acks::All));
+        let mut newest =
+            producers.filter_map(|id| history.track().last_rejection(NodeId::Client(*id), *positions.end()));
+        newest.any(|position| positions.contains(&position))
+    };
+    shortages.retain(|it| has_held_up(it) || has_rejected(it));
     shortages.iter().filter_map(|it| it.isr).min()
 }
