@@ -31,16 +31,15 @@ fn assert_reports(file: &str, wanted: &[usize]) {
 fn the_manuals_table_separates_predictions_from_corrected_cases() {
     let Trials { random, single_faults, new_stories, replays, .. } = trials();
     let (pairs, (predicted, corrected)) = (Tally::of(&*PAIRS), single_faults.predicted_and_corrected(&STEADY));
-    let outages = Tally::of(&*OUTAGES);
+    let [outages, handovers, librdkafka] = [&OUTAGES, &HANDOVERS, &LIBRDKAFKA].map(|it| Tally::of(&**it));
     let mut wanted = vec![
         [vec![random.score().same_ending, random.count], vec![]],
         [vec![outages.agreeing, outages.cases], vec![]],
+        [vec![handovers.agreeing, handovers.cases], vec![]],
+        [vec![librdkafka.agreeing, librdkafka.cases], vec![]],
         [vec![pairs.agreeing, pairs.cases], vec![]],
         [vec![predicted.agreeing, predicted.cases], vec![corrected.agreeing]],
     ];
-    // A trial has a row once Kafka has run it.
-    let recent = [Tally::of(&*HANDOVERS), Tally::of(&*LIBRDKAFKA)].into_iter().filter(|it| it.cases > 0);
-    wanted.splice(2..2, recent.map(|it| [vec![it.agreeing, it.cases], vec![]]));
     wanted.extend([new_stories, replays].map(|it| [vec![it.matched.len(), it.tried()], vec![it.differed.len()]]));
 
     let manual = read("../../../docs/trust.md");
@@ -61,9 +60,7 @@ fn the_manual_says_how_much_each_trial_under_traffic_shows() {
     assert_reports("docs/trust.md", &[single_faults.cases, single_faults.with_loss, single_faults.with_duplicate]);
     assert_reports("docs/trust.md", &acks_all_loss::losses_and_runs());
     let handovers = Tally::of(&*HANDOVERS);
-    if handovers.cases > 0 {
-        assert_reports("docs/trust.md", &[handovers.with_loss_in_range, handovers.with_loss]);
-    }
+    assert_reports("docs/trust.md", &[handovers.with_loss_in_range, handovers.with_loss]);
 }
 
 #[test]
@@ -72,6 +69,8 @@ fn the_readme_has_the_figures_of_its_points() {
     assert_reports("README.md", &[outages.agreeing, outages.cases]);
     assert_reports("README.md", &[random.score().same_ending, random.count]);
     assert_reports("README.md", &[pairs.agreeing, pairs.cases, pairs.with_loss, pairs.with_duplicate]);
+    let handovers = Tally::of(&*HANDOVERS);
+    assert_reports("README.md", &[handovers.agreeing, handovers.cases]);
     assert_reports("README.md", &acks_all_loss::losses_and_runs());
 }
 
