@@ -139,11 +139,7 @@ dir: string | null, movingTo: string | null,
 /**
  * The failed directory that keeps it offline.
  */
-failedDir: string | null, isCompacted: boolean, 
-/**
- * The first few deleted keys of which it still has a value, because it never got their tombstones.
- */
-undeletedKeys: Array<string>, };
+failedDir: string | null, isCompacted: boolean, };
 
 export type CompactionView = { 
 /**
@@ -290,12 +286,6 @@ export type TransactionView = {
  * The producer's own state. None while it is down.
  */
 state: 'initializing' | 'ready' | 'in-transaction' | 'committing' | 'aborting' | 'abortable-error' | 'fatal-error' | null, };
-
-export type HolderView = { producerId: number, node: string | null, 
-/**
- * No coordinator will ever end it.
- */
-hanging: boolean, };
 
 export type RecordNature = "open" | "committed" | "aborted" | "commit-marker" | "abort-marker";
 
@@ -476,10 +466,6 @@ leadersKnowledge?: LeadersKnowledge,
  */
 caughtUpAt: number | null, 
 /**
- * On a leader: the open transaction that holds back its last stable offset.
- */
-holder?: HolderView, 
-/**
  * The first few records that the last truncation removed. Present until the next append, if the partition is open.
  */
 cut?: Array<LostRecordView>, };
@@ -532,7 +518,7 @@ act: number, result: SendResult,
 /**
  * Kafka's name of the error, if the send failed.
  */
-error: string | null, sentTo?: number, };
+error: string | null, };
 
 export type RawClientView = { node: string, 
 /**

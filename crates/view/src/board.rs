@@ -410,8 +410,7 @@ pub struct ReplicaView {
     #[serde(skip)]
     pub diverging_epoch: Option<i32>,
     /// On a leader: the open transaction that holds back its last stable offset.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub holder: Option<HolderView>,
     /// The first few records that the last truncation removed. Present until the next append, if the partition is open.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -50,7 +50,6 @@ fn declarations() -> String {
         GroupView,
         MemberView,
         TransactionView,
-        HolderView,
         RecordNature,
         ProcessState,
         BrokerView,

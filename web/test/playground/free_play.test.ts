@@ -260,16 +260,20 @@ it('along the suggestions, the choice of acks, the arrow and the caption agree w
       expect([acks, board.tally?.states.lost !== 0], where).toEqual(['1', true]);
     if (/[Nn]othing (is|was) lost\./.test(where)) expect(board.tally?.states.lost, where).toBe(0);
     // With racks the stage is the whole cluster, which has the arrow of one partition only.
-    const isQueued = newest.sentTo === undefined && !board.freePlay?.isSendingSteadily;
+    const isQueued = board.producers.every(({ inFlight }) => inFlight === 0) && !board.freePlay?.isSendingSteadily;
     if (newest.result !== 'waiting' || isQueued || board.racks !== undefined) return;
     const sender = stagePlan(frameOf(store.state, run)).cards.find(({ sendsTo }) => sendsTo !== undefined);
     const loss = sender?.notes.find(({ chips }) => chips?.some(({ look }) => look === 'lost'));
     if (loss !== undefined && acks === 'all') expect(loss.wordings[0], where).toMatch(/lost with acks=1/);
     const leader = board.partitions[0]?.leader;
+    const isForLeader =
+      board.messages.some(({ api, to }) => api === 'Produce' && to === `b${leader}`) ||
+      board.partitions[0]?.replicas.some(
+        ({ broker, records }) => broker === leader && records.some(({ name }) => name === newest.name),
+      );
     if (board.freePlay?.isSendingSteadily) expect(frameOf(store.state, run).picture, where).toBe('tape');
     // After an election, the producer tries the old leader first.
-    else if (newest.sentTo === leader && !/retr|thinks|rejected/.test(where))
-      expect(sender?.brokers, where).toEqual([leader]);
+    else if (isForLeader && !/retr|thinks|rejected/.test(where)) expect(sender?.brokers, where).toEqual([leader]);
     arrowsChecked.add(`${board.freePlay?.isSendingSteadily ? 'steady' : 'single'} ${acks}`);
   };
   // The route itself is tested in crates/explain/tests/all/tour.rs.

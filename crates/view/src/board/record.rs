@@ -77,8 +77,7 @@ pub struct SentRecordView {
     /// The partition and the broker of its latest attempt.
     #[serde(skip)]
     pub partition: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
+    #[serde(skip)]
     pub sent_to: Option<i32>,
     /// Kafka's name of the error in the latest response, while the record is not acknowledged.
     #[serde(skip)]

@@ -25,6 +25,7 @@ pub struct ReplicaStorage {
     pub failed_dir: Option<String>,
     pub is_compacted: bool,
     /// The first few deleted keys of which it still has a value, because it never got their tombstones.
+    #[serde(skip)]
     pub undeleted_keys: Vec<String>,
 }
 

@@ -38,9 +38,7 @@ pub struct CoordinatorTxnView {
 }
 
 /// The oldest undecided transaction in a log. The last stable offset stays at its first record.
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Debug)]
 pub struct HolderView {
     pub producer_id: i64,
     pub node: Option<String>,

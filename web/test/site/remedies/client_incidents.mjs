@@ -453,8 +453,8 @@ export const CLIENT_INCIDENTS = {
       );
       c.do('run until pay acknowledged=1', 'crash pay');
       c.withSecondFault(() => {});
-      const isStable = () =>
-        c.partition().replicas.every(({ role, holder }) => role !== 'leader' || holder === undefined);
+      const isStable = () => c.records.every(({ transaction }) => transaction !== 'open');
+      assert.ok(!isStable(), 'The transaction is open.');
       return {
         values: { 'transactional-id': 'pay-1' },
         byHand: { 'wait-for-transaction'() {} },
@@ -639,7 +639,7 @@ export const CLIENT_INCIDENTS = {
       c.start(leader);
       c.do('run 2s', 'elect preferred payments-0', 'run 1s');
       const byHand = { 'delete-key-again': () => writePrices(c, 'tea tombstone=true') };
-      const isCured = () => c.partition().replicas.every(({ storage }) => !storage?.undeletedKeys.length);
+      const isCured = () => !c.hasNote('layers.undeleted');
       assert.ok(!isCured(), 'The deleted key is back.');
       return { values: { milliseconds: 604_800_000 }, byHand, isCured };
     },

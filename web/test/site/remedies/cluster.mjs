@@ -181,6 +181,12 @@ export class Cluster {
     return this.session.ledgerAt(this.position, 10_000).ledger.rows;
   }
 
+  /** Whether the stage draws a label on a log of `payments-0`. @param {string} id */
+  hasNote(id) {
+    const { stage } = this.session.board(this.position, { ...VIEWPORT, records: 20, openPartitions: ['payments-0'] });
+    return JSON.stringify(stage).includes(`"${id}"`);
+  }
+
   /** @param {string} name */
   partition(name = 'payments-0') {
     return /** @type {PartitionView} */ (this.board.partitions.find((partition) => partition.name === name));
