@@ -20,6 +20,7 @@ compare-label-rule = { $state ->
 # The headline has one such sentence for each run that is worse than the other in some way.
 compare-with = { $setting }, { $what }.
 compare-with-label = With { $label }
+compare-with-mixed-acks = With mixed acks
 compare-with-values = With { AND($values) }
 compare-with-copies = With replication factor { AND($values) }
 compare-with-rule = { $state ->

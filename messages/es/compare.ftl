@@ -91,6 +91,8 @@ compare-act-steady = Empezó el envío continuo a { $topic }, con acks={ $acks }
 compare-with = { $setting }, { $what }.
 # en: cdc227d9
 compare-with-label = Con { $label }
+# en: eb0d56ab
+compare-with-mixed-acks = Con distintos acks
 # en: af6347a3
 compare-with-values = Con { AND($values) }
 # en: 8ba0f4bf

@@ -85,6 +85,8 @@ compare-act-steady = 开始以 acks={ $acks } 持续向 { $topic } 发送。
 compare-with = { $setting }，{ $what }。
 # en: cdc227d9
 compare-with-label = 使用 { $label } 时
+# en: eb0d56ab
+compare-with-mixed-acks = 混用不同的 acks 时
 # en: af6347a3
 compare-with-values = 设为 { AND($values) } 时
 # en: 8ba0f4bf

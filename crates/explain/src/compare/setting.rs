@@ -127,6 +127,7 @@ impl Setting {
                 message!("compare-with-values", values)
             }
             Setting::Copies => message!("compare-with-copies", values),
+            Setting::Acks if values.len() > 1 => message!("compare-with-mixed-acks"),
             _ => message!("compare-with-label", label = self.label(values)),
         }
     }
