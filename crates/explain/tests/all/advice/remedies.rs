@@ -65,7 +65,10 @@ fn a_producers_backlog_is_named_but_never_outweighs_a_stored_record() {
     assert!(said.contains("5 records that are still waiting to be delivered will be reported as sent"), "{said}");
     assert_eq!(tried(&mut view), None);
 
-    let Action::Line { line } = fix(&mut view, &WORST).unwrap().suggestion.unwrap().action else { panic!("{said}") };
+    let button = fix(&mut view, &WORST).unwrap().suggestion.unwrap();
+    let label = ENGLISH.format(&button.words);
+    assert!(label.ends_with(", losing 5 acknowledged records"), "{label}");
+    let Action::Line { line } = button.action else { panic!("{said}") };
     view.act(view.current_place().position, &format!("{line}\nrun 30s")).unwrap();
     let lost = view.ledger(usize::MAX).rows.into_iter().filter(|row| row.fate == Fate::Lost).map(|row| row.n);
     assert_eq!(Vec::from_iter(lost), [6, 5, 4, 3, 2]);
