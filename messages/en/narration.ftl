@@ -838,10 +838,17 @@ narration-tour-end-text = With acks=all, a record is acknowledged only once ever
 narration-tour-recap = { $is_whole_tour ->
     [true] In all, you
    *[false] In this cluster, you
-} { $crashes ->
-    [0] lost
-    [1] crashed one broker and lost
-   *[other] crashed a broker { $crashes } times and lost
+} { $blocked ->
+    [0] { $crashes ->
+        [0] lost
+        [1] crashed one broker and lost
+       *[other] crashed a broker { $crashes } times and lost
+    }
+   *[other] { $crashes ->
+        [0] blocked
+        [1] crashed one broker, blocked
+       *[other] crashed a broker { $crashes } times, blocked
+    } writes for { DURATION($blocked) } and lost
 } { $records ->
     [0] no records.
    *[other] { $with_all ->

@@ -833,14 +833,21 @@ narration-lesson-one-new-leader = Cada partición tiene un líder, y solo { $par
 narration-tour-end = El broker { $broker } vuelve a liderar { $name }. Fin de la última lección.
 # en: 28c372dd
 narration-tour-end-text = Con acks=all, un registro solo recibe el ack cuando lo tienen todas las réplicas sincronizadas.
-# en: e3efb0d0
+# en: 361561a1
 narration-tour-recap = { $is_whole_tour ->
     [true] En total,
    *[false] En este clúster,
-} { $crashes ->
-    [0] { "" }
-    [1] tumbaste un broker y{ " " }
-   *[other] tumbaste un broker { $crashes } veces y{ " " }
+} { $blocked ->
+    [0] { $crashes ->
+        [0] { "" }
+        [1] tumbaste un broker y{ " " }
+       *[other] tumbaste un broker { $crashes } veces y{ " " }
+    }
+   *[other] { $crashes ->
+        [0] bloqueaste
+        [1] tumbaste un broker, bloqueaste
+       *[other] tumbaste un broker { $crashes } veces, bloqueaste
+    } las escrituras { DURATION($blocked) } y{ " " }
 }{ $records ->
     [0] no perdiste ningún registro.
    *[other] { $with_all ->

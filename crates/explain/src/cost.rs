@@ -1,7 +1,7 @@
 //! Puts the account of what a run has cost into words. `view::cost` keeps it.
 
 use replication::base::time::Micros;
-use view::cost::{Affected, Cost};
+use view::cost::{Affected, Blocked, Cost};
 use view::long_wait::LONG_WAIT;
 
 use crate::{Message, records};
@@ -49,14 +49,21 @@ fn of_records(harm: &str, Affected { records: count, names }: &Affected) -> Opti
 }
 
 fn blocked(Cost { blocked, offline, .. }: &Cost) -> Option<Message> {
-    let (count, of) = (blocked.partitions.len(), blocked.written_partitions);
-    let writes = message!("cost-writes", count, of, is_part = (1..of).contains(&count));
-    match blocked.periods.len() {
-        0 => None,
+    blocked.periods.first()?;
+    if blocked.is_ongoing {
         // That the partition has no leader says it all.
-        _ if blocked.is_ongoing => offline.is_empty().then(|| message!("cost-still-blocked", writes)),
-        periods => Some(message!("cost-blocked", writes, time = about(blocked.time()), periods)),
+        return offline.is_empty().then(|| message!("cost-still-blocked", writes = writes(blocked)));
     }
+    Some(was_blocked(blocked, blocked.time()))
+}
+
+pub(crate) fn was_blocked(blocked: &Blocked, time: Micros) -> Message {
+    message!("cost-blocked", writes = writes(blocked), time = about(time), periods = blocked.periods.len())
+}
+
+fn writes(blocked: &Blocked) -> Message {
+    let (count, of) = (blocked.partitions.len(), blocked.written_partitions);
+    message!("cost-writes", count, of, is_part = (1..of).contains(&count))
 }
 
 /// That nothing has gone wrong, and what may have come close to it.

@@ -16,7 +16,7 @@ use crate::board::Tally;
 use crate::board::tally::TallyIndex;
 use crate::name;
 use crate::waits::WaitReader;
-pub use crate::waits::{BLOCKED_AFTER, Blocked, LongestWait, Period};
+pub use crate::waits::{BLOCKED_AFTER, Blocked, LongestWait, Outages, Period};
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct Cost {
@@ -78,9 +78,7 @@ impl Cost {
         }
         cost
     }
-}
 
-impl Cost {
     /// What has been added to the cost of an `earlier` position. A maximum that may stem from before is left out, and a
     /// state that still holds, such as a missing leader, stays.
     #[must_use]

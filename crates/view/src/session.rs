@@ -39,7 +39,7 @@ use crate::board::tally::TallyIndex;
 use crate::board::tape::{add_stalls, add_tapes};
 use crate::board::viewport::Viewport;
 use crate::board::{Board, Tally};
-use crate::cost::{Cost, isr_that_blocked_writes};
+use crate::cost::{Cost, Outages, isr_that_blocked_writes};
 use crate::event::consequence::{self, Consequence};
 use crate::event::message_trace::{Filter, MessageTrace, trace_messages};
 use crate::event::read::{events, violation_event};
@@ -419,6 +419,11 @@ impl SessionView {
     /// The counts of `cost`, which are quick to read.
     pub fn tally(&mut self) -> Tally {
         self.tally_index.tally(self.session.history())
+    }
+
+    /// The blocked periods of `cost` that are over, which are quick to read too.
+    pub fn outages(&mut self) -> Outages {
+        self.waits_on_timeline.outages(self.session.history().world(), self.clock.begin)
     }
 
     /// What is wrong at the current position.

@@ -52,6 +52,31 @@ impl Blocked {
     }
 }
 
+/// The times in which writes were blocked, as far as they are over.
+#[derive(Clone, Debug, Default)]
+pub struct Outages {
+    all: Vec<(Period, Option<TopicPartition>)>,
+    written_partitions: usize,
+}
+
+impl Outages {
+    /// Those that have ended after a time.
+    pub fn since(&self, time: SimTime) -> Blocked {
+        let mut blocked = Blocked { written_partitions: self.written_partitions, ..Blocked::default() };
+        for &(period, partition) in self.all.iter().filter(|(period, _)| period.to > time) {
+            blocked.periods.push(period);
+            blocked.partitions.extend(partition);
+        }
+        sort_by_key(&mut blocked.periods, |period| period.from);
+        blocked.periods.dedup_by(|later, earlier| {
+            let overlaps = later.from <= earlier.to;
+            earlier.to = if overlaps { earlier.to.max(later.to) } else { earlier.to };
+            overlaps
+        });
+        blocked
+    }
+}
+
 /// From `send()` to the result, or until now.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LongestWait {
@@ -110,6 +135,8 @@ struct Sends {
 /// The sends of one producer to one partition.
 #[derive(Clone, Debug, Default)]
 struct Lane {
+    /// The step of its first result.
+    since: Position,
     acknowledged_at: SimTime,
     /// The newest, and all earlier ones in which writes were blocked.
     gaps: Vec<Gap>,
@@ -121,6 +148,8 @@ struct Gap {
     period: Period,
     has_several_records: bool,
     end: End,
+    /// The step from which it can't grow any more.
+    over_at: Option<Position>,
 }
 
 impl WaitReader {
@@ -152,6 +181,15 @@ impl WaitReader {
         let mut all = self.ended.clone();
         waiting.iter().for_each(|send| all.add(send));
         Waits { writes: all.writes, longest: all.longest, blocked: all.blocked(world) }
+    }
+
+    /// An outage that is over never changes, so this needn't start again for an earlier position.
+    pub fn outages(&mut self, world: &World, begin: SimTime) -> Outages {
+        let position = world.cluster.steps;
+        if position > self.position {
+            self.read(world, begin);
+        }
+        self.ended.outages(position, |gap| gap.over_at.is_some_and(|step| step <= position))
     }
 }
 
@@ -221,28 +259,29 @@ impl Sends {
             self.longest = Some(LongestWait { time, is_over, has_failed });
         }
         self.partitions.insert(send.id.producer, send.partition);
-        self.lanes.entry((send.id.producer, send.partition)).or_default().add(send);
+        let new = || Lane { since: send.step, ..Lane::default() };
+        self.lanes.entry((send.id.producer, send.partition)).or_insert_with(new).add(send);
+    }
+
+    fn outages(&self, position: Position, is_wanted: impl Fn(&Gap) -> bool) -> Outages {
+        let (mut all, mut written) = (Vec::new(), Set::new());
+        for (&(_, partition), lane) in self.lanes.iter().filter(|(_, lane)| lane.since <= position) {
+            written.extend(partition);
+            let blocked = lane.gaps.iter().filter(|gap| gap.is_blocked() && is_wanted(gap));
+            all.extend(blocked.map(|gap| (gap.period, partition)));
+        }
+        Outages { all, written_partitions: written.len() }
     }
 
     fn blocked(&self, world: &World) -> Blocked {
-        let written = Set::from_iter(self.lanes.keys().filter_map(|(_, partition)| *partition));
-        let mut blocked = Blocked { written_partitions: written.len(), ..Blocked::default() };
-        for (&(producer, partition), lane) in &self.lanes {
-            for gap in lane.gaps.iter().filter(|gap| gap.is_blocked()) {
-                blocked.periods.push(gap.period);
-                blocked.partitions.extend(partition);
+        let is_ongoing = self.lanes.iter().any(|(&(producer, partition), lane)| {
+            lane.gaps.iter().filter(|gap| gap.is_blocked()).any(|gap| {
                 let has_given_up = gap.end == End::Failed && lane.acknowledged_at < gap.period.to;
-                blocked.is_ongoing |= gap.end == End::StillWaiting
-                    || has_given_up && partition.is_some_and(|id| is_unwritable(world, producer, id));
-            }
-        }
-        sort_by_key(&mut blocked.periods, |period| period.from);
-        blocked.periods.dedup_by(|later, earlier| {
-            let overlaps = later.from <= earlier.to;
-            earlier.to = if overlaps { earlier.to.max(later.to) } else { earlier.to };
-            overlaps
+                gap.end == End::StillWaiting
+                    || has_given_up && partition.is_some_and(|id| is_unwritable(world, producer, id))
+            })
         });
-        blocked
+        Blocked { is_ongoing, ..self.outages(world.cluster.steps, |_| true).since(SimTime::ZERO) }
     }
 }
 
@@ -256,17 +295,21 @@ fn is_unwritable(world: &World, producer: ClientId, id: TopicPartition) -> bool 
 }
 
 impl Lane {
-    fn add(&mut self, &Send { period: Period { from: sent_at, to }, end, next_oldest, .. }: &Send) {
+    fn add(&mut self, &Send { period: Period { from: sent_at, to }, end, step, next_oldest, .. }: &Send) {
+        let over_at = (end == End::Acknowledged).then_some(step);
         let other = next_oldest.filter(|at| *at < to);
         let oldest = sent_at.min(other.unwrap_or(sent_at));
         match self.gaps.last_mut() {
             Some(gap) if gap.end != End::Acknowledged && oldest <= gap.period.to + BLOCKED_AFTER => {
-                *gap = Gap { period: Period { to, ..gap.period }, has_several_records: true, end };
+                *gap = Gap { period: Period { to, ..gap.period }, has_several_records: true, end, over_at };
             }
             _ => {
                 self.gaps.pop_if(|gap| !gap.is_blocked());
+                if let Some(earlier) = self.gaps.last_mut() {
+                    earlier.over_at.get_or_insert(step);
+                }
                 let period = Period { from: oldest.max(self.acknowledged_at), to };
-                self.gaps.push(Gap { period, has_several_records: other.is_some(), end });
+                self.gaps.push(Gap { period, has_several_records: other.is_some(), end, over_at });
             }
         }
         if end == End::Acknowledged {

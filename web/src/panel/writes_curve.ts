@@ -1,5 +1,5 @@
 // The curve above the timeline's rail: how many writes were answered in each second of steady sending. An outage is a
-// dent, and the rail names the longest wait in it. An x is a share of the rail's width, from 0 to 1.
+// dent, and the rail names its length. An x is a share of the rail's width, from 0 to 1.
 
 import { html, type TemplateResult } from 'lit/html.js';
 import type { SteadySending } from '../../types/view';

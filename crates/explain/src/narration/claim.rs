@@ -105,6 +105,7 @@ pub enum Shared {
     Faults,
     Cause,
     Cost,
+    Blocked,
     KnowsNoBroker,
     StaleMetadata,
     RetriesFormerLeader,

@@ -143,6 +143,6 @@ pub fn end_of_tour(situation: &Situation<'_>) -> Option<Fact> {
     let (broker, name) = (broker_of(election)?, situation.partition_name(election.partition?));
     let says = say!(Experiment::TourEnd, broker, name);
     let why = vec![say!(Rule::TourEndText), says.clone()];
-    let takeaway = Some(Takeaway { headline: Statement::new(Shared::TourRecap, tour.recap()), why });
+    let takeaway = Some(Takeaway { headline: Statement::new(Shared::TourRecap, tour.recap(&situation.outages)), why });
     Some(Fact { takeaway, is_answer: true, ..Fact::outcome(says) }.in_partition(&name))
 }

@@ -21,6 +21,7 @@ use simulation::world::World;
 use view::awaited::{Awaited, TimerKind};
 use view::board::viewport::Viewport;
 use view::board::{Board, PartitionView, ProcessState};
+use view::cost::Outages;
 use view::event::consequence::{Consequence, Kind, misplaced_since};
 use view::ledger::misplaced::Misplaced;
 use view::long_wait::WaitPeriod;
@@ -78,6 +79,8 @@ pub struct Situation<'a> {
     pub lost: Arc<[Arc<Loss>]>,
     /// The long waits that have ended since the act.
     pub long_waits: Vec<WaitPeriod>,
+    /// Those of the whole run so far.
+    pub outages: Outages,
     /// The batches that have become duplicated or overtaken since the act.
     pub misplaced: Vec<Misplaced>,
     /// The last record of the last act that produced.
@@ -116,8 +119,8 @@ impl<'a> Situation<'a> {
         let steady = view::steady::live_sender(session);
         let before_act = act.from.position;
         let mut consequences = view.consequences(before_act);
-        let (problems, lost, long_waits) =
-            (view.problems(), view.lost_since(before_act), view.long_waits_since(before_act));
+        let (problems, lost, long_waits, outages) =
+            (view.problems(), view.lost_since(before_act), view.long_waits_since(before_act), view.outages());
         sort_by_key(&mut consequences, |one| (one.kind, one.position, one.partition));
 
         let cluster = &view.session().history().world().cluster;
@@ -144,6 +147,7 @@ impl<'a> Situation<'a> {
             problems,
             lost,
             long_waits,
+            outages,
             record,
             board,
             steady,

@@ -46,8 +46,8 @@ pub fn suggest(view: &mut SessionView) -> Option<Suggestion> {
     // Only an urgent suggestion pauses playback.
     let step = with_tour(view, |tour| tour.next_step()).map(|step| Suggestion { pauses: false, ..step });
     step.or_else(|| until_ready(|| poll_fix(view))).or_else(|| commit_transaction(view)).or_else(|| {
-        let is_calm = view.problems().open().next().is_none();
-        is_calm.then(|| with_tour(view, |tour| tour.way_out()))
+        let (is_calm, outages) = (view.problems().open().next().is_none(), view.outages());
+        is_calm.then(|| with_tour(view, |tour| tour.way_out(&outages)))
     })
 }
 
@@ -65,7 +65,7 @@ fn poll_fix(view: &mut SessionView) -> Poll<Option<Suggestion>> {
     advice::next(view).map(|next| Some(advice::suggestion(view.session().history().world(), &next?.1)))
 }
 
-pub fn with_tour<T>(view: &mut SessionView, read: fn(&Tour<'_>) -> T) -> T {
+pub fn with_tour<T>(view: &mut SessionView, read: impl FnOnce(&Tour<'_>) -> T) -> T {
     let problems = view.problems();
     let record = SentRecord::last_of(view, narrated_acts(view.session(), Audience::Page));
     read(&Tour::of(view.session(), &problems, record.as_ref()))

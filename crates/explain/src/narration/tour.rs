@@ -16,6 +16,7 @@ use scenario::free_play::is_free_play;
 use scenario::language::command::Command;
 use scenario::runner::ExecutedLine;
 use scenario::session::Session;
+use view::cost::Outages;
 use view::problem::Problems;
 use view::problem::fault::Fault;
 
@@ -25,6 +26,7 @@ use self::run::Run;
 use self::trial::Trial;
 use super::sent_record::SentRecord;
 use crate::Message;
+use crate::problem::in_seconds;
 use crate::suggestion::{Action, Suggestion, TourStep};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -131,10 +133,10 @@ impl<'a> Tour<'a> {
     }
 
     /// Where to go once the run has nothing more to show.
-    pub fn way_out(&self) -> Suggestion {
+    pub fn way_out(&self, outages: &Outages) -> Suggestion {
         match Part::ahead_of(&self.run).last() {
             Some(Part::Traffic) => Suggestion {
-                recap: Some(self.recap()),
+                recap: Some(self.recap(outages)),
                 ..Suggestion::new(message!("narration-try-partitions"), Action::Cluster { index: 1 })
             },
             Some(Part::Partitions) => Suggestion::new(message!("narration-try-essay"), Action::Essay),
@@ -153,7 +155,7 @@ impl<'a> Tour<'a> {
 
     /// Sums up what the user has done in this run. The page adds the numbers of the run before it, and then
     /// sets `is_whole_tour`.
-    pub fn recap(&self) -> Message {
+    pub fn recap(&self, outages: &Outages) -> Message {
         let since = self.run.taken_over_at();
         let crashes = self.run.crashes_since(since);
         let losses = self.run.problems.losses.iter().filter(|loss| loss.first_at >= since);
@@ -162,7 +164,9 @@ impl<'a> Tour<'a> {
         let is_send_with_all =
             |act: &&ExecutedLine| matches!(&act.line.command, Command::Produce(it) if it.config.acks == Acks::All);
         let sends_with_all = self.run.acts().filter(is_send_with_all).count();
-        message!("narration-tour-recap", crashes, records, with_all, sends_with_all, is_whole_tour = false)
+        let blocked = outages.since(since).time().0;
+        let blocked = if blocked == 0 { 0 } else { in_seconds(blocked) };
+        message!("narration-tour-recap", crashes, blocked, records, with_all, sends_with_all, is_whole_tour = false)
     }
 
     /// The step, and the story lines that it stands for.

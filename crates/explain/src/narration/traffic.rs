@@ -3,6 +3,7 @@
 use replication::base::config::Acks;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
+use replication::base::time::{Micros, SimTime};
 use replication::broker::lifecycle::BrokerState;
 use replication::message::Purpose;
 use replication::node::Node;
@@ -12,11 +13,13 @@ use view::board::isr_exit::sends_heartbeats;
 use view::problem::ProblemKind;
 use view::timeline::act::new_topic;
 
-use super::claim::Traffic;
+use super::caption::Statement;
+use super::claim::{Shared, Traffic};
 use super::fact::{Fact, Role, Takeaway};
 use super::situation::Situation;
 use super::streams::partitions_sent_to;
 use super::{lesson, outage, placement};
+use crate::cost;
 use crate::message::acks_of;
 use crate::problem::in_seconds;
 
@@ -116,8 +119,14 @@ pub fn one_copy(situation: &Situation<'_>) -> Option<Fact> {
     Some(Fact::new(role, say!(Traffic::OneCopy, count, internal = 0, partition)).because([why]))
 }
 
-/// How long writes have waited, once they no longer do. It is rounded like the labels on the timeline.
+/// How long writes were blocked, or else have waited, once they no longer do. It is rounded like the timeline's labels.
 pub fn longest_wait(situation: &Situation<'_>) -> Option<Fact> {
+    situation.steady.filter(|_| !situation.do_writes_wait())?;
+    let blocked = situation.outages.since(SimTime(situation.act.from.time));
+    if !blocked.periods.is_empty() {
+        let time = Micros(in_seconds(blocked.time().0));
+        return Some(Fact::aside(Statement::new(Shared::Blocked, cost::was_blocked(&blocked, time))));
+    }
     let wait = situation.long_waits.iter().map(|period| in_seconds(period.longest.0)).max()?;
-    (situation.steady.is_some() && !situation.do_writes_wait()).then(|| Fact::aside(say!(Traffic::Waited, wait)))
+    Some(Fact::aside(say!(Traffic::Waited, wait)))
 }

@@ -97,6 +97,16 @@ fn the_tour_has_single_records_then_traffic_then_partitions() {
     assert!(repaired.all(|caption| !caption.contains("being rejected")), "{pressed:#?}");
 }
 
+#[test]
+fn the_recap_has_the_time_that_the_account_found_writes_blocked() {
+    let mut visitor = Visitor::of(CLUSTERS[1]);
+    visitor.does(&visitor.lines_to_keep_sending(Some("all")).unwrap());
+    assert_eq!([(); 3].map(|()| visitor.follows()), ["fail-over", "rejoin", "elect-preferred"]);
+    let seconds = (visitor.view.cost().blocked.time().0 + 500_000) / 1_000_000;
+    let recap = format!("you crashed one broker, blocked writes for {seconds} s and lost no records.");
+    assert!(seconds > 5 && visitor.captions.iter().any(|it| it.contains(&recap)), "{recap} {:#?}", visitor.captions);
+}
+
 /// The waits are about a session (9 s) and a lag check (30 to 45 s), and the imbalance check comes every 300 s.
 #[test]
 fn each_press_ends_on_its_lesson() {

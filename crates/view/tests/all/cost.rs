@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use replication::base::id::RecordId;
+use replication::base::time::SimTime;
 use simulation::ledger::Ledger;
 use view::board::RecordStates;
 use view::board::viewport::Viewport;
@@ -179,6 +180,12 @@ fn check(view: &mut SessionView, copies: &Copies, position: u64, context: &str) 
         rows.iter().filter(|row| row.sent_at >= 0).map(|row| result_of(row).map_or(now, |it| it.0) - row.sent_at);
     assert_eq!(cost.longest_wait.map(|it| it.time.0 as i64), waits.max(), "{context}");
     assert_eq!(cost.blocked.time().0 as i64, recount_blocked_time(rows, now), "{context}");
+    // A reader that has been further gives the same outages as one that stops here.
+    let outages = view.outages().since(SimTime::ZERO);
+    let mut fresh = view.clone();
+    fresh.undo_to(position);
+    assert_eq!(outages, fresh.outages().since(SimTime::ZERO), "{context}");
+    assert!(outages.time() <= cost.blocked.time(), "{context}");
     let exposure = (cost.storage.exposed.records, cost.storage.exposed.longest.0 as i64, cost.storage.alone);
     assert_eq!(exposure, recount_exposure(rows, copies, position, now), "{context}");
     cost
@@ -231,4 +238,42 @@ fn the_account_agrees_with_a_plain_recount() {
         check_run_until(&mut view, &text, &format!("seed {seed}"));
     }
     assert_eq!(seen, [true; 7], "the runs must have every kind of cost");
+}
+
+/// Source: the producer `steadyall` of extras/conformance/lab/outages, on Kafka 4.3.1. The lab's cuts close the
+/// connections, which `reset` does here. After a silent cut, the followers would also wait for TCP's next retransmission.
+#[test]
+fn writes_are_blocked_for_as_long_as_the_longest_wait_on_kafka() {
+    const TOLERANCE_MS: u64 = 2_200;
+    const RESET: &str = "reset b2-b1\nreset b3-b1\nrun 1ms";
+    let (cut, heal) = (format!("{RESET}\ncut b1-b2\ncut b1-b3"), format!("heal all\n{RESET}"));
+    let cost = |fault: &str, seconds: u64, repair: &str| {
+        let mut view = SessionView::open(&format!(
+            "cluster brokers=3\ntopic orders assignment=1,2,3 min.insync.replicas=2\nproducer steady acks=all\n\
+             produce orders warm-up from=steady\nsettle\nbegin\nproduce orders k{{n}} rate=15 count={} from=steady\n\
+             run 3s\n{fault}\nrun {seconds}s\n{repair}\nrun 20s",
+            (seconds + 13) * 15
+        ))
+        .unwrap();
+        view.seek(view.session().history().end());
+        let cost = view.cost();
+        println!("{fault:?} for {seconds} s: blocked for {:?}", cost.blocked.time());
+        [cost.blocked.time().0 / 1000, cost.longest_wait.unwrap().time.0 / 1000]
+    };
+    for (fault, seconds, repair, on_kafka) in [
+        ("crash b1", 45, "start b1", 9_172),
+        ("isolate b1", 45, "heal all", 30_253),
+        ("pause b1", 45, "resume b1", 30_467),
+        (&cut, 45, &heal, 45_391),
+        (&cut, 90, &heal, 90_733),
+    ] {
+        let [blocked, _] = cost(fault, seconds, repair);
+        assert!(blocked.abs_diff(on_kafka) <= TOLERANCE_MS, "{fault}: {blocked} ms, but {on_kafka} ms on Kafka");
+    }
+    // `delivery.timeout.ms` ends each wait, but not the outage.
+    let [blocked, longest] = cost(&cut, 150, &heal);
+    assert!(
+        blocked.abs_diff(150_000) <= TOLERANCE_MS && longest.abs_diff(120_006) <= TOLERANCE_MS,
+        "{blocked} {longest}"
+    );
 }

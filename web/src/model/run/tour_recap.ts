@@ -9,7 +9,7 @@ export function withEarlierRun(narration: Narration | null, earlier: Sentence | 
     if (typeof sentence === 'string' || sentence.args?.is_whole_tour === undefined) return sentence;
     const sums = Object.entries(sentence.args ?? {}).map(([name, value]) => [
       name,
-      Number(value) + Number(earlier.args?.[name]),
+      Number(value) + Number(earlier.args?.[name] ?? 0),
     ]);
     return { ...sentence, args: { ...Object.fromEntries(sums), is_whole_tour: true } };
   };

@@ -202,11 +202,8 @@ fn the_caption_has_the_figures_of_the_stage_and_the_time_line() {
     user.keeps_sending(Some("all"), 2).acts("crash rack=b", 18);
     let partitions = user.board().partitions.iter().filter(|partition| partition.under_replicated).count();
     let outage = user.view.timeline(0).steady.unwrap().outages[0];
-    let longest = user.view.cost().longest_wait.unwrap().time.0 as i64;
-    // The outage begins with the last acknowledgement, when the slowest write was already on its way.
-    assert!((longest - 1_000_000..=longest).contains(&(outage.to - outage.from)), "{outage:?}");
-    let seconds = (longest + 500_000) / 1_000_000;
-    let text = format!("| Nothing was lost. Writes waited up to {seconds} s.");
+    let seconds = (outage.to - outage.from + 500_000) / 1_000_000;
+    let text = format!("| Nothing was lost. Writes were blocked for {seconds} s.");
     assert!(partitions == 7 && user.captions.last().unwrap().ends_with(&text), "{text} {:#?}", user.captions);
     // The stage draws the six partitions of `orders`, but not the one of `__consumer_offsets`.
     let why = user.asks(&WORST);

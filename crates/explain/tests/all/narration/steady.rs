@@ -26,7 +26,7 @@ fn the_same_crash_is_told_with_acks_all_and_with_acks_1() {
          second to 3 partitions. With acks=all, the producer waits for every in-sync replica.",
     ]);
     user.takes_suggestion("crash broker 1", 25).assert_last_caption(
-        "Broker 2 is now the leader of orders-0, in epoch 1. | Nothing was lost. Writes waited up to",
+        "Broker 2 is now the leader of orders-0, in epoch 1. | Nothing was lost. Writes were blocked for",
     );
     assert_eq!(
         user.captions[0],

@@ -206,16 +206,34 @@ impl Checker<'_> {
                     })
             }
             Shared::Cost => false,
+            Shared::Blocked => {
+                let (time, writes) = (nested(message, "time")[0], nested(message, "writes")[0]);
+                self.may_have_blocked(number(time, "micros")?, number(message, "periods")?)?
+                    && number(writes, "count")? <= number(writes, "of")?
+            }
             Shared::TourRecap => {
                 let crashes =
                     self.world.truth.ends.iter().filter(|it| it.end == End::Crashed && it.node.broker().is_some());
                 let with_all = self.ledger.rows.iter().filter(|row| row.fate == Fate::Lost && row.acks == "all");
-                ["crashes", "records", "with_all"].map(|name| number(message, name))
-                    == [crashes.count(), self.ledger.tally.states.lost as usize, with_all.count()]
-                        .map(|it| Some(it as i64))
+                let counts = [crashes.count(), self.ledger.tally.states.lost as usize, with_all.count()];
+                let blocked = number(message, "blocked")?;
+                ["crashes", "records", "with_all"].map(|name| number(message, name)) == counts.map(|it| Some(it as i64))
+                    && (blocked == 0 || self.may_have_blocked(blocked, 1)?)
             }
         };
         Some(holds && self.has_faults_of(message))
+    }
+
+    /// The account's own test recounts the periods. Here they only have to fit the writes that were held up.
+    fn may_have_blocked(&self, micros: i64, periods: i64) -> Option<bool> {
+        use ProducerResult::*;
+        let held_up = Vec::from_iter(self.ledger.rows.iter().filter_map(|row| match row.result {
+            Failed { at, .. } | TimedOut { at, .. } => Some((row, at)),
+            Acknowledged { at, .. } | Unasked { at, .. } => (at - row.sent_at > 2_000_000).then_some((row, at)),
+            _ => None,
+        }));
+        let span = held_up.iter().map(|(_, at)| at).max()? - held_up.iter().map(|(row, _)| row.sent_at).min()?;
+        Some((5_000_000 * periods..=span + 5_500_000).contains(&micros))
     }
 
     /// Whether a broker that has its power back ends a client's wait before the request times out.
