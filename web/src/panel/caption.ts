@@ -53,8 +53,8 @@ export function caption(state: StateWithRun, { isMinimal, isFullPage, hasSite }:
   // Free play's first caption is a `say` line too, but the page's own.
   const isAuthors = shown === null || (shownRun.caption?.id ?? 'free-play') !== 'free-play';
   const changes = shownRun.narration?.changes ?? [];
-  const question = offersWhatIf ? readyQuestion(state) : null;
   const offers = (place: Place) => {
+    const question = offersWhatIf ? readyQuestion(state, place) : null;
     const secondary = secondaryButton(state, send, place);
     // Too few replicas keep the timeout on offer for minutes, so that must not hide the question about them.
     const isAsked = question && (secondary === null || question.time === 'clearest');
@@ -88,13 +88,15 @@ export function caption(state: StateWithRun, { isMinimal, isFullPage, hasSite }:
 }
 
 /** The comparison that a loss or blocked writes in free play call for. */
-function readyQuestion({ words, shownRun }: StateWithRun): Question | null {
+function readyQuestion({ words, shownRun }: StateWithRun, place: Place): Question | null {
   const labels = pageLabels(words);
   if (hasLostWithWeakAcks(shownRun) && acksInUse(shownRun.board) !== 'all')
     return { label: labels.whatIfAcksAll, change: 'acks=all', time: 'fault' };
   const minimum = shownRun.board.freePlay?.lowerMinimum;
   const change = `min.insync.replicas=${minimum}`;
-  return minimum ? { label: labels.whatIfChange({ change }), change, time: 'clearest' } : null;
+  // After the text, it has to share a line with another offer.
+  const label = labels.whatIfChange({ change: place === 'after-text' ? `min ISR=${minimum}` : change });
+  return minimum ? { label, change, time: 'clearest' } : null;
 }
 
 const whatIfButton = ({ label, ...whatIf }: Question, send: Send, place: Place) =>

@@ -75,12 +75,12 @@ const beginnings = (text: string, end: RegExp) =>
 
 /**
  * A room that grows with its words never cuts them. Otherwise the reason goes first, then whole sentences, and last the
- * end of the first one. A headline that leaves a single line has no room for a second offer.
+ * end of the first one.
  */
 function fitIntoRoom(lines: HTMLElement, room: HTMLElement, text: string, shortText: string): void {
   const [short, more] = lines.querySelectorAll<HTMLElement>('.caption-short, .caption-more');
   if (!short || !more) return;
-  const fitsAs = (form: 'whole' | 'short' | 'cut' | 'bare', text = '') => {
+  const fitsAs = (form: 'whole' | 'short' | 'cut', text = '') => {
     lines.dataset.fit = form;
     short.textContent = text;
     more.hidden = form === 'whole';
@@ -90,8 +90,7 @@ function fitIntoRoom(lines: HTMLElement, room: HTMLElement, text: string, shortT
   const kept = shortText || text;
   const sentences = [kept, ...beginnings(kept, SENTENCE_END)];
   if (sentences.some((start) => fitsAs('short', start))) return;
-  if (beginnings(sentences.at(-1) ?? '', WORD_END).some((start) => fitsAs('cut', start))) return;
-  if (!fitsAs('short')) fitsAs('bare');
+  if (!beginnings(sentences.at(-1) ?? '', WORD_END).some((start) => fitsAs('cut', start))) fitsAs('short');
 }
 
 /** A tap on words that are cut short opens them over the stage. They stay there even if the run goes on. */

@@ -123,7 +123,8 @@ for (const [name, device] of Object.entries({ laptop, phone }))
     await entry(page, /^Stop/).click();
     const stageTop = async () => (await page.locator('.board').boundingBox())?.y;
     const top = await stageTop();
-    const [wait, question] = [control(page, 'Wait for the timeout'), control(page, 'What if min.insync.replicas=1?')];
+    const wait = control(page, 'Wait for the timeout');
+    const question = control(page, /^What if min(\.insync\.replicas| ISR)=1\?$/);
     await playFor(page, 12_000);
     assert.deepEqual([await isInViewport(wait), await isInViewport(question), await stageTop()], [true, true, top]);
     await question.click();
