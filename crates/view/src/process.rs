@@ -1,7 +1,8 @@
 //! The state of a process, and what a broker's process holds.
 
-use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
 use replication::broker::Broker;
+use replication::client::producer::Producer;
 use replication::client::producer::batch::ProducerBatch;
 use replication::node::Node;
 use replication::partition::Partition;
@@ -60,6 +61,14 @@ pub fn process_end(end: End) -> ProcessEnd {
 pub fn as_broker(slot: &Slot) -> Option<&Broker> {
     match slot.node()? {
         Node::Broker(broker) => Some(broker),
+        _ => None,
+    }
+}
+
+/// A producer's process, if it is up.
+pub fn producer(cluster: &Cluster, client: ClientId) -> Option<&Producer> {
+    match cluster.node(NodeId::Client(client))? {
+        Node::Producer(producer) => Some(producer),
         _ => None,
     }
 }

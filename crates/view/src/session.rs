@@ -39,7 +39,7 @@ use crate::board::tally::TallyIndex;
 use crate::board::tape::{add_stalls, add_tapes};
 use crate::board::viewport::Viewport;
 use crate::board::{Board, Tally};
-use crate::cost::{Cost, Outages, isr_that_blocked_writes};
+use crate::cost::{Blocked, Cost, Outages, isr_that_blocked_writes};
 use crate::event::consequence::{self, Consequence};
 use crate::event::message_trace::{Filter, MessageTrace, trace_messages};
 use crate::event::read::{events, violation_event};
@@ -414,6 +414,11 @@ impl SessionView {
     /// What the run has cost up to the current position. It takes as long as the ledger.
     pub fn cost(&mut self) -> Cost {
         Cost::read(&self.session, &mut self.tally_index, &mut self.waits)
+    }
+
+    /// The blocked periods of `cost`, which are quicker to read.
+    pub fn blocked(&mut self) -> Blocked {
+        self.waits.read(self.session.history().world(), self.clock.begin).blocked
     }
 
     /// The counts of `cost`, which are quick to read.

@@ -42,6 +42,8 @@ pub struct Blocked {
     /// Some writes have not resumed.
     pub is_ongoing: bool,
     pub partitions: Set<TopicPartition>,
+    /// The periods before their union. One in which writes are still waiting ends at the greatest time.
+    pub by_partition: Vec<(TopicPartition, Period)>,
     /// How many partitions have been written to, blocked or not.
     pub written_partitions: usize,
 }
@@ -281,7 +283,14 @@ impl Sends {
                     || has_given_up && partition.is_some_and(|id| is_unwritable(world, producer, id))
             })
         });
-        Blocked { is_ongoing, ..self.outages(world.cluster.steps, |_| true).since(SimTime::ZERO) }
+        let mut by_partition = Vec::new();
+        for (&(_, partition), lane) in &self.lanes {
+            for gap in lane.gaps.iter().filter(|gap| gap.is_blocked()) {
+                let to = if gap.end == End::StillWaiting { SimTime(u64::MAX) } else { gap.period.to };
+                by_partition.extend(partition.map(|id| (id, Period { to, ..gap.period })));
+            }
+        }
+        Blocked { is_ongoing, by_partition, ..self.outages(world.cluster.steps, |_| true).since(SimTime::ZERO) }
     }
 }
 
