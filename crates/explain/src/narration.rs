@@ -70,12 +70,13 @@ pub use crate::suggestion::{Action, Suggestion, TourStep};
 const BRIEF_MICROS: i64 = 10_000;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Narration {
     /// What a pause shows.
     pub caption: Caption,
     /// What playback shows instead, if that is another.
-    #[serde(rename = "whilePlaying", skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub while_playing: Option<Caption>,
     #[cfg_attr(feature = "typescript", ts(type = "import('./view').Subjects"))]
@@ -90,28 +91,26 @@ pub struct Narration {
     /// A suggestion that cannot wait until the cluster is at rest.
     pub urgent: Option<Suggestion>,
     /// The number of the tour's lesson that the run is in. It is absent off the tour.
-    #[serde(rename = "tourLesson", skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub tour_lesson: Option<u32>,
     /// Playback should hurry, because the user has seen the like before.
-    #[serde(rename = "isQuick")]
     pub is_quick: bool,
     /// Playback should hurry, because records queue behind an earlier request.
-    #[serde(rename = "isQueueing")]
     pub is_queueing: bool,
     /// It says that records are being lost, without a count, and so stays true while the tally rises.
-    #[serde(rename = "isLossOngoing", skip_serializing_if = "std::ops::Not::not")]
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_loss_ongoing: bool,
     /// A lesson depends on it, so playback gives it its full reading time even during steady sending.
-    #[serde(rename = "isLesson", skip_serializing_if = "std::ops::Not::not")]
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_lesson: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub wait: Option<NarratedWait>,
     /// It is about a healthy send, so playback doesn't stop for it.
-    #[serde(rename = "isRoutine", skip_serializing_if = "std::ops::Not::not")]
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_routine: bool,
 }

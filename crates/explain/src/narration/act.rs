@@ -13,7 +13,7 @@ use view::event::consequence::Kind;
 use view::problem::ProblemKind;
 
 use super::claim::{Act, Claim, Removal};
-use super::fact::{Fact, Gist, Role};
+use super::fact::{Fact, Wording, Role};
 use super::situation::Situation;
 use super::{outage, rack};
 
@@ -66,7 +66,7 @@ fn speaks_for_act(situation: &Situation<'_>, harm: &Fact) -> bool {
 fn done(situation: &Situation<'_>, mut fact: Fact) -> Fact {
     if fact.says.claim == Act::Stop.into() {
         let says = say!(Act::AskedToStop, nodes = rack::targets(situation, /* starts_sentence */ false));
-        fact.gist = Some(Gist { says, why: fact.why.clone() });
+        fact.gist = Some(Wording { says, why: fact.why.clone() });
     }
     fact.subjects.processes.clone_from(&situation.processes);
     Fact { is_act: true, ..fact }

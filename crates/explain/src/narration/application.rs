@@ -102,7 +102,7 @@ pub fn failure(situation: &Situation<'_>, has_other_harm: bool) -> Option<Fact> 
     if is_single && is_reported() {
         return None;
     }
-    let is_crowded = has_other_harm && situation.problems.open().any(|it| it.kind.harms_writes());
+    let is_crowded = has_other_harm && situation.has_outage();
     if !is_crowded && txn::outcome(situation).is_some_and(|it| it.is(Trait::Setback)) {
         return None;
     }

@@ -34,7 +34,7 @@ pub use self::playing::Playback;
 pub(super) use self::playing::is_lesson;
 use self::text::{MAX_SENTENCES, Text};
 use super::caption::{Caption, Statement};
-use super::fact::{Fact, Role, Takeaway};
+use super::fact::{Fact, Role, Wording};
 
 /// What the stage shows and highlights for a caption.
 #[derive(Default, Debug)]
@@ -84,7 +84,7 @@ struct Headline {
     act: Option<Fact>,
     lead: Fact,
     /// The lead's, which takes the place of both.
-    takeaway: Option<Takeaway>,
+    takeaway: Option<Wording>,
 }
 
 impl Headline {
@@ -93,7 +93,7 @@ impl Headline {
     }
 
     fn sentences(&self) -> Vec<&Statement> {
-        self.takeaway.as_ref().map_or_else(|| self.facts().map(|it| &it.says).collect(), |it| vec![&it.headline])
+        self.takeaway.as_ref().map_or_else(|| self.facts().map(|it| &it.says).collect(), |it| vec![&it.says])
     }
 
     /// The most important first.
@@ -108,7 +108,7 @@ impl Headline {
 
     /// Whether a harm's lesson leaves it to its first reason to state the harm.
     fn hides_harm(&self) -> bool {
-        self.lead.role == Role::Harm && self.takeaway.as_ref().is_some_and(|it| it.headline != self.lead.says)
+        self.lead.role == Role::Harm && self.takeaway.as_ref().is_some_and(|it| it.says != self.lead.says)
     }
 }
 

@@ -50,8 +50,11 @@ pub struct Fact {
     pub why: Vec<Statement>,
     /// Kafka's rule behind it. This is a whole text, of one or two sentences, for when there is nothing else to say.
     pub rule: Option<Statement>,
-    pub takeaway: Option<Takeaway>,
-    pub gist: Option<Gist>,
+    /// For when no other fact is required. People skip the text, so the headline then says what the fact shows. If that
+    /// doesn't state a harm, the first reason must.
+    pub takeaway: Option<Wording>,
+    /// For playback, if the fact's own sentences would soon change: briefer, and in words that stay true.
+    pub gist: Option<Wording>,
     /// It is an outcome on the way to another, so playback goes on confirming the act.
     pub is_halfway: bool,
     /// Another fact with this claim would add nothing, and is left out.
@@ -67,17 +70,9 @@ pub struct Fact {
     pub paused_partition: Option<TopicPartition>,
 }
 
-/// How to tell a fact if no other is required. People skip the text, so the headline then says what the fact shows.
+/// Another way to tell a fact.
 #[derive(Clone, Debug)]
-pub struct Takeaway {
-    pub headline: Statement,
-    /// If the fact is a harm that the headline doesn't state, the first of these must.
-    pub why: Vec<Statement>,
-}
-
-/// How playback tells a fact whose own sentences would soon change: more briefly, and in words that stay true.
-#[derive(Clone, Debug)]
-pub struct Gist {
+pub struct Wording {
     pub says: Statement,
     pub why: Vec<Statement>,
 }
@@ -182,7 +177,7 @@ impl Fact {
 
     /// Lets each of its sentences remember the partition that the fact is about.
     pub fn name_partition_in_sentences(&mut self) {
-        let of_takeaway = self.takeaway.iter_mut().flat_map(|it| it.why.iter_mut().chain([&mut it.headline]));
+        let of_takeaway = self.takeaway.iter_mut().flat_map(|it| it.why.iter_mut().chain([&mut it.says]));
         for statement in self.why.iter_mut().chain([&mut self.says]).chain(&mut self.rule).chain(of_takeaway) {
             statement.partition.clone_from(&self.partition);
         }

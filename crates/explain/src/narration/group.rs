@@ -24,11 +24,9 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
         Some((group, group.members.iter().find(|member| situation.processes.contains(&member.node))?))
     })?;
     let (name, node) = (&group.name, &member.node);
-    // `signs` are the details of the picture to highlight, such as the group's committed offsets.
-    let fact_of = |headline, text, signs: &[_]| Some(Fact::with_text(headline, text).with_signs(signs));
     let Some(coordinator) = group.coordinator else {
         let text = say!(Group::NoCoordinatorText, stored_in = group.stored_in);
-        let mut fact = fact_of(say!(Group::NoCoordinator, name), text, &[])?;
+        let mut fact = Fact::with_text(say!(Group::NoCoordinator, name), text);
         fact.subjects.topics.push(OFFSETS_TOPIC.into());
         return Some(fact);
     };
@@ -43,17 +41,17 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
     let is_member =
         cluster.group(name)?.members.iter().any(|it| it.id.client == client && cluster.group_member(it.id).is_some());
     // `listed`: the coordinator counts the consumer as a member.
-    if let Some(silence) = silence.filter(|_| member.listed) {
-        fact_of(say!(Group::SilentMember, node, silence), say!(Group::SilentMemberText, silence), &[])
+    Some(if let Some(silence) = silence.filter(|_| member.listed) {
+        Fact::with_text(say!(Group::SilentMember, node, silence), say!(Group::SilentMemberText, silence))
     } else if group.state.is_some_and(|state| !matches!(state, "Stable" | "Empty")) {
-        fact_of(say!(Group::Rebalance, name), say!(Group::RebalanceText, protocol = group.protocol), &[])
+        Fact::with_text(say!(Group::Rebalance, name), say!(Group::RebalanceText, protocol = group.protocol))
     } else if !is_member {
         let text = say!(Group::NoMemberText, coordinator);
-        fact_of(say!(Group::NoMember, node, name, joins), text, &[SavedOffsets])
+        Fact::with_text(say!(Group::NoMember, node, name, joins), text).with_signs(&[SavedOffsets])
     } else if member.owns.is_empty() {
-        fact_of(say!(Group::SpareMember, node), say!(Group::SpareMemberText), &[])
+        Fact::with_text(say!(Group::SpareMember, node), say!(Group::SpareMemberText))
     } else {
         let headline = say!(Group::MemberReads, node, name, owns = member.owns, many = member.owns.len() > 3);
-        fact_of(headline, say!(Group::MemberReadsText), &[SavedOffsets])
-    }
+        Fact::with_text(headline, say!(Group::MemberReadsText)).with_signs(&[SavedOffsets])
+    })
 }

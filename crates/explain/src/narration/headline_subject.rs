@@ -80,13 +80,8 @@ fn of_statement(situation: &Situation<'_>, statement: &Sentence) -> Option<Headl
         Claim::Removal(Removal::Truncated) | Claim::StaleLeader(StaleLeader::TruncatedLost) => {
             let removals = situation.world().truth.losses.iter().rev();
             let since_act = removals.take_while(|it| it.step > situation.act.from.position);
-            (
-                since_act
-                    .flat_map(|it| it.batches.iter().flat_map(|it| it.records.iter()))
-                    .map(|it| it.id)
-                    .find(as_named),
-                None,
-            )
+            let records = since_act.flat_map(|it| &it.batches).flat_map(|batch| batch.records.iter());
+            (records.map(|record| record.id).find(as_named), None)
         }
         Claim::Loss(Loss::Restored) | Claim::Misplacement(_) | Claim::Application(_) => {
             name?;

@@ -46,10 +46,9 @@ pub fn newest_change(situation: &Situation<'_>) -> Option<Fact> {
                 1 => say!(Partition::LeftIsr, partition, brokers),
                 partitions => say!(Partition::LeftIsrs, partitions, brokers),
             };
-            let has_outage = situation.problems.open().any(|it| it.kind.harms_writes());
-            let why = lagged(situation).map(|it| it.says).into_iter();
             Fact::outcome(says.with(Detail::Followers(brokers)))
-                .because(why.chain((!has_outage).then(|| say!(Partition::WritingGoesOn))))
+                .because(lagged(situation).map(|it| it.says))
+.because((!situation.has_outage()).then(|| say!(Partition::WritingGoesOn)))
         }
         _ if is_whole => {
             Fact { rule: Some(say!(Partition::AnyCouldLead)), ..Fact::outcome(say!(Partition::AllInSync)) }

@@ -15,7 +15,7 @@ use view::record::state::{SendState, Storage};
 
 use super::caption::Statement;
 use super::claim::{Detail, Record, Shared};
-use super::fact::{Fact, Takeaway};
+use super::fact::{Fact, Wording};
 use super::isr;
 use super::sent_record::SentRecord;
 use super::situation::{Situation, broker_of};
@@ -31,7 +31,7 @@ fn experiment<'a>(situation: &'a Situation<'_>) -> Option<(&'a SentRecord, &'a P
 }
 
 /// For the fact that the user's record is safe: that it has waited for a follower, or else that all have fetched it.
-pub fn of_safe_record(situation: &Situation<'_>, safe: &Fact) -> Option<Takeaway> {
+pub fn of_safe_record(situation: &Situation<'_>, safe: &Fact) -> Option<Wording> {
     let (record, partition, id) = experiment(situation)?;
     let (committed_at, step) = record.batch.as_ref()?.committed?;
     let wait = committed_at.since(situation.world().truth.record(record.id)?.0.sent_at);
@@ -41,8 +41,8 @@ pub fn of_safe_record(situation: &Situation<'_>, safe: &Fact) -> Option<Takeaway
     if wait > LONG_WAIT && !brokers.is_empty() {
         let waited = say!(Experiment::Waited, name = record.name, wait = in_seconds(wait.0), brokers);
         let headline = say!(Partition::LeftIsr, partition = situation.name_if_needed(&partition.name), brokers);
-        return Some(Takeaway {
-            headline: headline.with(Detail::Followers(brokers)),
+        return Some(Wording {
+            says: headline.with(Detail::Followers(brokers)),
             why: vec![isr::lagged(situation)?.says, waited],
         });
     }
@@ -52,7 +52,7 @@ pub fn of_safe_record(situation: &Situation<'_>, safe: &Fact) -> Option<Takeaway
             && situation.since(Kind::Elected, id).next().is_none();
     let fetched = say!(Experiment::Fetched, followers = partition.assigned.len() - 1);
     let why = [fetched].into_iter().chain(safe.why.clone()).collect();
-    have_all_fetched.then(|| Takeaway { headline: safe.says.clone(), why })
+    have_all_fetched.then(|| Wording { says: safe.says.clone(), why })
 }
 
 /// For an election in one partition: what became of the user's record, or else that the others weren't affected.
@@ -62,7 +62,7 @@ pub fn of_election(
     elected: &Statement,
     others_keep_leaders: Option<&Statement>,
     starts_lower: Option<&Statement>,
-) -> Option<Takeaway> {
+) -> Option<Wording> {
     let record = experiment(situation).filter(|(.., own)| *own == id).map(|(record, ..)| record);
     let retry = |record: &SentRecord| {
         let wait =
@@ -70,19 +70,19 @@ pub fn of_election(
         let (name, acks, is_contrast) = (&record.name, acks_of(record.acks), situation.problems.loss().is_some());
         let retried = say!(Experiment::RetriedWhy, broker = situation.cluster().registration(id)?.leader?.0);
         let result = starts_lower.cloned().unwrap_or_else(|| say!(Record::SafeAfterRetry, name, wait));
-        Some(Takeaway { headline: say!(Experiment::NothingLostNow, acks, is_contrast), why: vec![retried, result] })
+        Some(Wording { says: say!(Experiment::NothingLostNow, acks, is_contrast), why: vec![retried, result] })
     };
     record.and_then(|record| survival(situation, record, elected).or_else(|| retry(record))).or_else(|| {
         let mut others = situation.user_partitions().into_iter().filter(|(other, _)| *other != id);
         let is_first = situation.has_lessons() && others.all(|(_, it)| it.leader.as_ref() == it.replicas.first());
         let why = vec![others_keep_leaders.filter(|_| is_first)?.clone(), elected.clone()];
         let partition = situation.partition_name(id);
-        Some(Takeaway { headline: say!(Experiment::OneNewLeader, partition), why })
+        Some(Wording { says: say!(Experiment::OneNewLeader, partition), why })
     })
 }
 
 /// The leader failed before it had committed a record that didn't wait for the followers, but the next one has it.
-fn survival(situation: &Situation<'_>, record: &SentRecord, elected: &Statement) -> Option<Takeaway> {
+fn survival(situation: &Situation<'_>, record: &SentRecord, elected: &Statement) -> Option<Wording> {
     let append = appends(record.batch.as_ref()?).next_back().filter(|it| it.step <= situation.act.from.position)?;
     let has_survived = matches!(situation.command(), Command::Crash(_) | Command::PowerLoss(_))
         && situation.names_broker(append.broker.0)
@@ -90,7 +90,7 @@ fn survival(situation: &Situation<'_>, record: &SentRecord, elected: &Statement)
         && record.was_open_at_act(situation)
         && matches!(record.state, SendState::Acknowledged(Storage::Committed | Storage::Uncommitted { .. }));
     let why = vec![say!(Experiment::SurvivedWhy, broker = append.broker.0), elected.clone()];
-    has_survived.then(|| Takeaway { headline: say!(Experiment::Survived, name = record.name), why })
+    has_survived.then(|| Wording { says: say!(Experiment::Survived, name = record.name), why })
 }
 
 /// Followers have brought the ISR back to its minimum size, and the record that had to wait for them is safe.
@@ -124,13 +124,13 @@ pub fn price_of_acks(situation: &Situation<'_>) -> Option<Statement> {
 
 /// For a broker that is back in sync, but leads nothing.
 /// Source: ReplicationControlManager.maybeBalancePartitionLeaders.
-pub fn no_leadership(situation: &Situation<'_>, back_in_sync: &Statement) -> Option<Takeaway> {
+pub fn no_leadership(situation: &Situation<'_>, back_in_sync: &Statement) -> Option<Wording> {
     let cluster = situation.cluster();
     let active = if cluster.quorum.is_some() { cluster.working_controller() } else { cluster.controllers().next() };
     let config = cluster.slot(NodeId::Controller(active?))?.config.controller();
     let interval = config.leader_imbalance_check_interval.saturating_mul(1_000_000); // From s to µs.
-    (config.auto_leader_rebalance && situation.has_lessons() && situation.has_controller()).then(|| Takeaway {
-        headline: back_in_sync.clone(),
+    (config.auto_leader_rebalance && situation.has_lessons() && situation.has_controller()).then(|| Wording {
+        says: back_in_sync.clone(),
         why: vec![say!(Experiment::LeadsLater, interval), say!(Rule::LeadsLaterText)],
     })
 }
@@ -143,6 +143,6 @@ pub fn end_of_tour(situation: &Situation<'_>) -> Option<Fact> {
     let (broker, name) = (broker_of(election)?, situation.partition_name(election.partition?));
     let says = say!(Experiment::TourEnd, broker, name);
     let why = vec![say!(Rule::TourEndText), says.clone()];
-    let takeaway = Some(Takeaway { headline: Statement::new(Shared::TourRecap, tour.recap(&situation.outages)), why });
+    let takeaway = Some(Wording { says: Statement::new(Shared::TourRecap, tour.recap(&situation.outages)), why });
     Some(Fact { takeaway, is_answer: true, ..Fact::outcome(says) }.in_partition(&name))
 }

@@ -20,7 +20,7 @@ use view::problem::{Problem, ProblemKind};
 
 use super::caption::Statement;
 use super::claim::{Claim, Shared};
-use super::fact::{Fact, Role, Takeaway};
+use super::fact::{Fact, Role, Wording};
 use super::phrase::partitions;
 use super::situation::Situation;
 use super::{election, removal, stale_leader};
@@ -82,7 +82,7 @@ pub fn lost(situation: &Situation<'_>) -> Option<Fact> {
     let takeaway = takeaway.map(|unaware| {
         let is_ongoing = is_ongoing(situation, newest);
         let of_stale_leader = is_ongoing.then(|| stale_leader::of_ongoing_loss(situation, newest, &unaware)).flatten();
-        of_stale_leader.unwrap_or_else(|| Takeaway { headline: says.clone(), why: vec![why[0].clone(), unaware] })
+        of_stale_leader.unwrap_or_else(|| Wording { says: says.clone(), why: vec![why[0].clone(), unaware] })
     });
     Some(Fact { why, takeaway, partition: name, ..Fact::new(Role::Harm, says) }.because(unaware))
 }

@@ -23,15 +23,12 @@ pub fn statements(situation: &Situation<'_>) -> Vec<Statement> {
     duplicates.chain(late).collect()
 }
 
-/// The first partition's duplicates. A busy cluster's caption has no room for single records.
+/// The first partition's duplicates.
 pub fn duplicates(situation: &Situation<'_>) -> Option<Fact> {
     // The user's record has a sentence of its own, which a failure takes.
     let is_reported =
         situation.just_sent().is_some_and(|it| it.copies_at_leader > 1 && !matches!(it.state, SendState::Failed(_)));
-    let all = by_partition(situation, Misplaced::is_duplicated)
-        .into_iter()
-        .next()
-        .filter(|_| !is_reported && !situation.has_tape())?;
+    let all = first_partition(situation, Misplaced::is_duplicated).filter(|_| !is_reported)?;
     let (producer, is_idempotent) = producer_of(situation, all[0]);
     let fact = Fact::new(Role::Harm, duplicated(situation, &all)).because([why_duplicated(&producer, is_idempotent)]);
     Some(Fact { partition: summary(situation, &all).0, ..fact })
@@ -39,7 +36,7 @@ pub fn duplicates(situation: &Situation<'_>) -> Option<Fact> {
 
 /// The first partition's overtaken records.
 pub fn overtaking(situation: &Situation<'_>) -> Option<Fact> {
-    let all = by_partition(situation, is_overtaken).into_iter().next().filter(|_| !situation.has_tape())?;
+    let all = first_partition(situation, is_overtaken)?;
     let why = match producer_of(situation, all[0]) {
         (producer, true) => say!(Misplacement::SequenceNotChecked, producer),
         (producer, false) => say!(Misplacement::OvertakenWhy, producer),
@@ -73,11 +70,8 @@ pub fn overtaking_by_other_producer(situation: &Situation<'_>) -> Option<Fact> {
     let partition = situation.partition_name(overtaken.partition?);
     let (name, later) = (situation.name_of(overtaken.first), situation.name_of(later.first));
     let says = say!(Misplacement::OvertakenByOther, name, later, partition = situation.name_if_needed(&partition));
-    Some(
-        Fact::new(Role::Harm, says.naming(Some(&name)))
-            .because([say!(Misplacement::OvertakenByOtherWhy)])
-            .in_partition(&partition),
-    )
+    let fact = Fact::new(Role::Harm, says.naming(Some(&name))).because([say!(Misplacement::OvertakenByOtherWhy)]);
+    Some(fact.in_partition(&partition))
 }
 
 /// Why the leader accepted a batch again.
@@ -97,6 +91,11 @@ fn by_partition<'a>(situation: &'a Situation<'_>, is_wanted: fn(&Misplaced) -> b
     let exists = |id| situation.cluster().registration(id).is_some();
     let wanted = situation.misplaced.iter().filter(|it| is_wanted(it) && it.batch.partition.is_some_and(exists));
     grouped(wanted.map(|it| (it.batch.partition, it))).into_iter().map(|(_, all)| all).collect()
+}
+
+/// A busy cluster's caption has no room for single records.
+fn first_partition<'a>(situation: &'a Situation<'_>, is_wanted: fn(&Misplaced) -> bool) -> Option<Vec<&'a Misplaced>> {
+    if situation.has_tape() { None } else { by_partition(situation, is_wanted).into_iter().next() }
 }
 
 /// The partition, the name of the first record, and the number of records.

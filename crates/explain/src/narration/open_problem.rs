@@ -19,10 +19,9 @@ pub struct Outage {
     pub is_users_wait: bool,
     /// It affects no partition but that of the user's record.
     pub is_in_records_partition: bool,
-    /// It is a halt since the act, which has its own fact.
-    pub is_among_harms: bool,
-    /// An ISR that was too small before the act would read as the cause of failed sends that it can't have failed.
-    pub would_take_blame: bool,
+    /// It is a halt since the act, which has its own fact. Or it is an ISR that was too small before the act, and would
+    /// read as the cause of failed sends that it can't have failed.
+    pub is_withheld: bool,
     /// Since before the act, too few replicas are in sync, or that keeps another producer waiting.
     pub is_reminder: bool,
     pub predates_previous_act: bool,

@@ -38,10 +38,8 @@ impl Outage {
             is_users_wait: record.zip(problem.wait()).is_some_and(|(record, wait)| wait.oldest == record.id),
             is_in_records_partition: (problem.partitions.iter())
                 .all(|id| Some(situation.partition_name(*id)) == records_partition),
-            is_among_harms: problem.kind == Halted && problem.since.0 >= situation.act.from.time,
-            would_take_blame: is_reminder
-                && problem.kind == UnderMinIsr
-                && application::have_only_weak_sends_failed(situation),
+            is_withheld: problem.kind == Halted && problem.since.0 >= situation.act.from.time
+                || problem.kind == UnderMinIsr && is_reminder && application::have_only_weak_sends_failed(situation),
             is_reminder,
             predates_previous_act: previous_act.is_some_and(|act| act.from.time > began.0),
         }

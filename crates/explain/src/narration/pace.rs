@@ -44,11 +44,9 @@ pub fn under_way(situation: &Situation<'_>, station: &Fact) -> Option<Fact> {
         return None;
     }
     let is_acknowledged = record.acks == Acks::Leader && record.state.is_acknowledged();
-    let fact = Fact::outcome(say!(Record::UnderWay, name = record.name, is_acknowledged));
-    Some(
-        Fact { partition: station.partition.clone(), ..fact }
-            .because([say!(Record::WaitsFor, acks = acks_of(record.acks))]),
-    )
+    let (name, acks) = (&record.name, acks_of(record.acks));
+    let fact = Fact::outcome(say!(Record::UnderWay, name, is_acknowledged)).because([say!(Record::WaitsFor, acks)]);
+    Some(Fact { partition: station.partition.clone(), ..fact })
 }
 
 /// Explains the label on the fetches that follow the user's first send.

@@ -66,12 +66,10 @@ pub fn cause(situation: &Situation<'_>, id: TopicPartition) -> Option<Statement>
 pub fn capped_minimum(situation: &Situation<'_>, view: &PartitionView) -> Option<Statement> {
     let configured = configured_minimum(situation, view)?;
     let (partition, replicas) = (&view.name, view.assigned.len());
-    match view.effective_min_insync_replicas < configured {
-        true => Some(say!(Placement::MinIsrCapped, partition, configured, replicas)),
-        false => {
-            (configured > replicas as i32).then(|| say!(Placement::MinIsrOutOfReach, partition, configured, replicas))
-        }
+    if view.effective_min_insync_replicas < configured {
+        return Some(say!(Placement::MinIsrCapped, partition, configured, replicas));
     }
+    (configured > replicas as i32).then(|| say!(Placement::MinIsrOutOfReach, partition, configured, replicas))
 }
 
 /// The topic's `min.insync.replicas` in the controller's metadata.

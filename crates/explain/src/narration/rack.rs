@@ -34,9 +34,8 @@ pub fn with_racks(situation: &Situation<'_>, processes: &[String], starts_senten
         let members = Vec::from_iter(rack.brokers.iter().map(|id| BrokerId(*id).to_string()));
         if members.iter().all(|member| others.contains(member)) {
             others.retain(|process| !members.contains(process));
-            all.push(
-                message!("narration-rack", rack = rack.name, capital = starts_sentence && all.is_empty()).to_arg(),
-            );
+            let capital = starts_sentence && all.is_empty();
+            all.push(message!("narration-rack", rack = rack.name, capital).to_arg());
         }
     }
     all.extend(others.iter().map(ToArg::to_arg));
@@ -55,11 +54,9 @@ pub fn split(situation: &Situation<'_>, sides: &[Vec<NodeName>; 2]) -> Fact {
     let mut fact = Fact::with_text(headline, say!(Rule::SplitText)).with_signs(&[Controller]);
     if let Some(controller) = situation.board.controllers.iter().find(|controller| controller.active) {
         let far_side = if sides[0].contains(&controller.node) { &sides[1] } else { &sides[0] };
-        let is_cut_off = |node: &&String| far_side.contains(node);
-        let is_controller_on_a_side = sides.iter().any(|side| side.contains(&controller.node));
-        let brokers =
-            situation.board.brokers.iter().filter(|broker| is_controller_on_a_side && is_cut_off(&&broker.node));
-        let brokers = Vec::from_iter(brokers.map(|broker| broker.id));
+        let is_on_a_side = sides.iter().any(|side| side.contains(&controller.node));
+        let cut_off = situation.board.brokers.iter().filter(|broker| is_on_a_side && far_side.contains(&broker.node));
+        let brokers = Vec::from_iter(cut_off.map(|broker| broker.id));
         fact.why.push(say!(Placement::SplitController, node = controller.node, brokers));
     }
     fact

@@ -31,23 +31,17 @@ const SLOW_DISK_MICROS: i64 = 500_000;
 /// readable after a failure.
 pub fn harm(situation: &Situation<'_>) -> Option<Fact> {
     let record = situation.single_record()?;
-    let (name, is_just_sent) = (&record.name, situation.just_sent().is_some());
+    let (name, is_just_sent, is_yours) = (&record.name, situation.just_sent().is_some(), situation.is_readers_own());
     let fact = match (record.state, record.result()) {
         (Failed(Storage::Committed), _) => return None,
         (Failed(storage), Some(ProducerResult::Failed(error))) if is_just_sent => {
             let failed =
                 situation.world().truth.causes.failed_sends.iter().rfind(|it| it.first.producer == record.id.producer);
+            let gave_up = say!(Record::GaveUp, is_yours);
             let (says, why) = match failed.and_then(wait::expired_setting) {
-                Some(setting) => {
-                    (say!(Record::GaveUp, is_yours = situation.is_readers_own()), say!(Record::GaveUpAfter, setting))
-                }
-                None if error.is_timeout() => {
-                    (say!(Record::GaveUp, is_yours = situation.is_readers_own()), say!(Rule::GaveUpWhy))
-                }
-                None => (
-                    say!(Record::SendFailed, is_yours = situation.is_readers_own()),
-                    say!(Record::FailedWith, error = send_error(error)),
-                ),
+                Some(setting) => (gave_up, say!(Record::GaveUpAfter, setting)),
+                None if error.is_timeout() => (gave_up, say!(Rule::GaveUpWhy)),
+                None => (say!(Record::SendFailed, is_yours), say!(Record::FailedWith, error = send_error(error))),
             };
             Fact::new(Role::Harm, says)
                 .because(storage.is_stored().then(|| say!(Record::FailedButStored, name)))
@@ -85,16 +79,11 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
             }
         }
         _ if !has_leader(situation, record, partition) => {
-            Fact::outcome(say!(Record::NoLeaderForRecord, is_yours = situation.is_readers_own())).because(
-                if has_result {
-                    Some(say!(Record::SentOnce, acks))
-                } else {
-                    let setting = send_limit(situation.cluster(), record.id);
-                    let keeps_trying = !situation.has_timer() && record.is_in_producer(situation.cluster());
-                    wait::full_buffer(situation, record.id.producer)
-                        .or_else(|| keeps_trying.then(|| say!(Record::KeepsTrying, setting)))
-                },
-            )
+            let keeps_trying = (!situation.has_timer() && record.is_in_producer(situation.cluster()))
+                .then(|| say!(Record::KeepsTrying, setting = send_limit(situation.cluster(), record.id)));
+            let next = wait::full_buffer(situation, record.id.producer).or(keeps_trying);
+            Fact::outcome(say!(Record::NoLeaderForRecord, is_yours = situation.is_readers_own()))
+                .because(if has_result { Some(say!(Record::SentOnce, acks)) } else { next })
         }
         (Pending(_), Some(partition)) if record.is_rejected(situation, partition) => {
             Fact::outcome(say!(Record::Refused, name, partition = situation.name_if_needed(&partition.name)))

@@ -14,7 +14,7 @@ use view::record::name::Names;
 
 use super::caption::Statement;
 use super::claim::Restart;
-use super::fact::{Fact, Role, Takeaway};
+use super::fact::{Fact, Role, Wording};
 use super::situation::Situation;
 use crate::problem::{is_internal, with_whole_racks};
 
@@ -84,9 +84,9 @@ pub fn truncation(situation: &Situation<'_>) -> Option<Fact> {
     let takeaway = if records.is_some() && situation.is_in_sync(brokers[0]) {
         let had_to = say!(Removal::HadToTruncate, broker, name, is_named, records, is_resent, internal);
         let why = [had_to].into_iter().chain(why.last().cloned()).collect();
-        Takeaway { headline: say!(Restart::BackInSync, broker), why }
+        Wording { says: say!(Restart::BackInSync, broker), why }
     } else {
-        Takeaway { headline: says, why: vec![why[0].clone(), say!(Rule::CatchesUp)] }
+        Wording { says, why: vec![why[0].clone(), say!(Rule::CatchesUp)] }
     };
     Some(Fact { why, takeaway: Some(takeaway), covers: Some(Restart::BackAsFollower.into()), ..fact })
 }

@@ -12,7 +12,7 @@ use view::why::read::waits_for_old_session;
 
 use super::caption::Statement;
 use super::claim::{Partition, Record, Restart};
-use super::fact::{Fact, Gist};
+use super::fact::{Fact, Wording};
 use super::situation::{Situation, broker_of};
 use super::{capacity, election, isr, lesson, removal};
 use crate::problem::with_whole_racks;
@@ -31,7 +31,7 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
     }
     let &id = all.iter().find(|id| !situation.is_in_sync(**id)).or(all.first())?;
     let (broker, is_alone) = (id.0, all.len() == 1);
-    let gist = |says: &Statement, why| Gist { says: whole_return(situation, id, back).unwrap_or(says.clone()), why };
+    let gist = |says: &Statement, why| Wording { says: whole_return(situation, id, back).unwrap_or(says.clone()), why };
     if is_starting(situation, id) {
         let why = say!(Restart::Registers, broker, is_cut_off = false, has_old_session = false);
         let says = if is_alone { say!(Restart::Back, broker) } else { back() };

@@ -7,7 +7,6 @@ use replication::base::time::Micros;
 use replication::client::network::connection_to;
 use replication::client::producer::RecordState;
 use replication::message::application::Command as ClientCommand;
-use replication::node::Node;
 use scenario::language::command::Command;
 use scenario::language::value::LinksName;
 use simulation::act::Operation;
@@ -15,7 +14,7 @@ use simulation::cluster::Cluster;
 use simulation::ground_truth::{BatchTruth, Outcome as ProducerResult, appends};
 use simulation::ledger::{self, Fate, Ledger};
 use simulation::network::{Content, Link};
-use view::name;
+use view::{name, process};
 use view::record::name::Names;
 use view::record::state::{SendState, Storage};
 use view::session::SessionView;
@@ -98,6 +97,7 @@ impl SentRecord {
             cluster.partition_named(topic, index)
         };
         let partition = batch.as_ref().and_then(|batch| batch.partition).or_else(expected_partition);
+        let last_append = batch.as_ref().and_then(|batch| appends(batch).next_back());
         Some(SentRecord {
             id,
             name: Names::new(history).of(id),
@@ -110,8 +110,8 @@ impl SentRecord {
             },
             topic: topic.to_string(),
             partition: partition.map(|id| name::partition(cluster.metadata(), id)),
-            offset: batch.as_ref().and_then(|batch| offset_of(batch, record.index_in_batch)),
-            holders: batch.as_ref().map_or_else(Vec::new, |batch| holders(&ledger, batch)),
+            offset: last_append.map(|append| append.base_offset.0 + i64::from(record.index_in_batch)),
+            holders: batch.iter().flat_map(|batch| ledger.holders(batch)).map(|(broker, ..)| broker.0).collect(),
             copies_at_leader: batch.as_ref().map_or(0, |batch| ledger.appends_at_leader(batch).count()),
             is_resent: batch.as_ref().is_some_and(|batch| batch.attempts > 1 && batch.repeated_appends.is_empty())
                 && is_answer_lost,
@@ -123,7 +123,7 @@ impl SentRecord {
     /// The broker that has rejected it because it no longer leads, or else that its producer wrongly takes for the leader.
     pub fn former_leader(&self, cluster: &Cluster) -> Option<i32> {
         let id = name::find_partition(cluster.metadata()?, self.partition.as_ref()?)?;
-        let Node::Producer(producer) = cluster.node(NodeId::Client(self.id.producer))? else { return None };
+        let producer = process::producer(cluster, self.id.producer)?;
         let former = match self.batch.as_ref().and_then(|batch| batch.error_response) {
             Some(response) => (response.error == ErrorCode::NotLeaderOrFollower).then_some(response.broker)?,
             None => producer.client().metadata.snapshot().leader(id)?,
@@ -164,8 +164,7 @@ impl SentRecord {
     }
 
     fn state_in_producer(&self, cluster: &Cluster) -> Option<RecordState> {
-        let Node::Producer(producer) = cluster.node(NodeId::Client(self.id.producer))? else { return None };
-        producer.record_state(self.id)
+        process::producer(cluster, self.id.producer)?.record_state(self.id)
     }
 
     /// For a committed record: whether the response to the request that wrote it can no longer reach its producer.
@@ -181,14 +180,4 @@ impl SentRecord {
     pub fn is_retried_without_answer(&self) -> bool {
         self.batch.as_ref().is_some_and(|it| it.attempts > 1 && it.result.is_none() && it.error_response.is_none())
     }
-}
-
-/// The brokers that have the batch on disk.
-fn holders(ledger: &Ledger<'_>, batch: &BatchTruth) -> Vec<i32> {
-    ledger.holders(batch).map(|(broker, ..)| broker.0).collect()
-}
-
-/// Where a leader last appended the record at this index of the batch.
-fn offset_of(batch: &BatchTruth, index: u32) -> Option<i64> {
-    appends(batch).next_back().map(|place| place.base_offset.0 + i64::from(index))
 }

@@ -117,10 +117,9 @@ impl<'a> Situation<'a> {
         let processes = view::timeline::act::processes(act, session.history());
         let record = SentRecord::last_of(view, acts);
         let steady = view::steady::live_sender(session);
-        let before_act = act.from.position;
-        let mut consequences = view.consequences(before_act);
-        let (problems, lost, long_waits, outages) =
-            (view.problems(), view.lost_since(before_act), view.long_waits_since(before_act), view.outages());
+        let since = act.from.position;
+        let (mut consequences, outages) = (view.consequences(since), view.outages());
+        let (problems, lost, long_waits) = (view.problems(), view.lost_since(since), view.long_waits_since(since));
         sort_by_key(&mut consequences, |one| (one.kind, one.position, one.partition));
 
         let cluster = &view.session().history().world().cluster;
@@ -128,20 +127,17 @@ impl<'a> Situation<'a> {
         open.extend(record.as_ref().and_then(|record| record.partition.clone()));
         let bare = Viewport { records: 0, routine_messages: false, max_fields: 0, ..Viewport::default() };
         let board = view.board(position, &Viewport { open_partitions: open, ..bare });
-        // The acts are read again, because the calls above borrowed `view` mutably.
+        // The session is read again, because the calls above borrowed `view` mutably.
         let session = view.session();
-        let acts = narrated_acts(session, audience);
-        let act = &session.executed()[index];
-        let misplaced = misplaced_since(session.history(), act.from.position);
         Situation {
-            misplaced,
-            since: before_act,
+            misplaced: misplaced_since(session.history(), since),
+            since,
             session,
             audience,
             ledger: Ledger::new(session.history().world(), session.history().track()),
             awaited: None,
-            act,
-            acts,
+            act: &session.executed()[index],
+            acts: narrated_acts(session, audience),
             processes,
             consequences,
             problems,
@@ -245,6 +241,11 @@ impl<'a> Situation<'a> {
         let is_named = |id: &NodeId| self.processes.contains(&name::node(self.cluster(), *id));
         let is_hit = |id: &NodeId| is_named(id) || self.cluster().colocated_node(*id).as_ref().is_some_and(is_named);
         fault.since.0 >= self.act.from.time && fault.nodes.iter().any(is_hit)
+    }
+
+    /// Whether any problem keeps records from being written or committed.
+    pub fn has_outage(&self) -> bool {
+        self.problems.open().any(|it| it.kind.harms_writes())
     }
 
     pub fn do_writes_wait(&self) -> bool {

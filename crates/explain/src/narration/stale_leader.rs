@@ -2,19 +2,17 @@
 //! and with acks=1 acknowledges them. Once it is reconnected, it has to give way to the newer epoch.
 
 use replication::base::config::Acks;
-use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
-use replication::message::Purpose;
-use replication::node::Node;
+use replication::base::id::{BrokerId, TopicPartition};
 use simulation::ground_truth::{BatchTruth, LossCause};
 use simulation::ledger::Fate;
 use view::board::ProcessState;
 use view::problem::loss::Loss;
 
 use super::caption::Statement;
-use super::fact::{Fact, Role, Takeaway};
+use super::fact::{Fact, Role, Wording};
 use super::removal::{self, Removed};
 use super::situation::Situation;
-use super::tour::run::is_acknowledged;
+use super::streams::writes_to;
 use crate::message::acks_of;
 
 /// The running broker that still takes itself for the partition's leader, and can't find out that it isn't.
@@ -49,31 +47,23 @@ pub fn behind_loss(situation: &Situation<'_>, loss: &Loss) -> Option<BrokerId> {
     unaware_leader(situation, loss.partition?).filter(|broker| loss.broker() == Some(*broker))
 }
 
-/// Why a producer still writes to a replaced leader. `None` if it doesn't.
-fn still_reached(
-    situation: &Situation<'_>,
-    client: ClientId,
-    broker: BrokerId,
-    id: TopicPartition,
-) -> Option<Statement> {
-    let (cluster, node) = (situation.cluster(), NodeId::Client(client));
-    let Node::Producer(producer) = cluster.node(node)? else { return None };
-    let is_reached = situation.steady?.producer == client
-        && producer.client().metadata.snapshot().leader(id) == Some(broker)
-        && cluster.can_talk(node, NodeId::Broker(broker), Purpose::Client);
+/// Why the producer of a loss still writes to a replaced leader. `None` if it doesn't.
+fn still_reached(situation: &Situation<'_>, loss: &Loss, broker: BrokerId) -> Option<Statement> {
+    let (cluster, client) = (situation.cluster(), loss.producer);
+    let is_reached = situation.steady?.producer == client && writes_to(cluster, client, broker, loss.partition?);
     is_reached.then(|| say!(StaleLeader::StillReached, broker = broker.0))
 }
 
 /// For a loss that steady sending is still feeding. `unaware` says that the producer will never find out.
-pub fn of_ongoing_loss(situation: &Situation<'_>, newest: &Loss, unaware: &Statement) -> Option<Takeaway> {
+pub fn of_ongoing_loss(situation: &Situation<'_>, newest: &Loss, unaware: &Statement) -> Option<Wording> {
     let (broker, acks) = only_loser(situation.lost.iter().map(|it| &**it))?;
     let (id, name) = (newest.partition?, situation.partition_name(newest.partition?));
     let has_one_partition = situation.lost.iter().all(|it| it.partition == Some(id));
     let partition = situation.name_if_needed(&name).filter(|_| has_one_partition);
-    let (headline, why) = match situation.cluster().leading(broker, id) {
+    let (says, why) = match situation.cluster().leading(broker, id) {
         Some(_) if situation.broker_state(broker.0) == ProcessState::Fenced => {
             let losing = say!(StaleLeader::GoesOnLosing, acks = acks_of(acks));
-            let why = still_reached(situation, newest.producer, broker, id).unwrap_or_else(|| unaware.clone());
+            let why = still_reached(situation, newest, broker).unwrap_or_else(|| unaware.clone());
             (say!(StaleLeader::Unaware, broker = broker.0, partition), vec![losing, why])
         }
         None if situation.ledger.holders(&newest.newest).any(|(holder, ..)| holder == broker) => {
@@ -83,7 +73,7 @@ pub fn of_ongoing_loss(situation: &Situation<'_>, newest: &Loss, unaware: &State
         }
         _ => return None,
     };
-    Some(Takeaway { headline, why })
+    Some(Wording { says, why })
 }
 
 /// That such a leader has truncated what it had acknowledged. This also tells of the last records that it lost since the
@@ -97,7 +87,7 @@ pub fn gave_way(situation: &Situation<'_>) -> Option<Fact> {
     let is_lost_for_lack_of_followers = |it: BatchTruth| {
         (it.acks, it.append.map(|append| append.broker)) == (Some(acks), Some(broker))
             && it.committed.is_none()
-            && is_acknowledged(&it)
+            && situation.ledger.is_acknowledged(&it)
             && situation.ledger.fate(&it) == Fate::Lost
     };
     let is_truncated = |loss: &Loss| situation.ledger.removals(&loss.newest).iter().any(|it| it.broker == broker);
@@ -108,7 +98,7 @@ pub fn gave_way(situation: &Situation<'_>) -> Option<Fact> {
     let (is_named, acks) = (name.is_some(), acks_of(acks));
     let says = say!(StaleLeader::TruncatedLost, broker = broker.0, records, name, is_named, acks).naming(name.as_ref());
     let why = vec![say!(Loss::LostWithoutWaiting, broker = broker.0, records)];
-    let takeaway = Some(Takeaway { headline: says.clone(), why: why.clone() });
+    let takeaway = Some(Wording { says: says.clone(), why: why.clone() });
     let fact = Fact { why, takeaway, ..Fact::new(Role::Harm, says) };
     applies.then(|| fact.in_partition(&situation.partition_name(all[0].partition)))
 }

@@ -1,8 +1,10 @@
 //! Where steady sending goes.
 
 use replication::base::config::Acks;
-use replication::base::id::TopicPartition;
+use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
+use replication::message::Purpose;
 use scenario::language::command::Command;
+use simulation::cluster::Cluster;
 
 use super::situation::Situation;
 
@@ -24,4 +26,10 @@ pub fn partitions_sent_to(situation: &Situation<'_>) -> Vec<TopicPartition> {
     );
     let all = situation.user_partitions().into_iter().map(|(id, _)| id);
     all.filter(|id| streams.contains(&(id.topic, None)) || streams.contains(&(id.topic, Some(id.partition)))).collect()
+}
+
+/// Whether a producer takes this broker for a partition's leader, and can reach it.
+pub fn writes_to(cluster: &Cluster, client: ClientId, broker: BrokerId, id: TopicPartition) -> bool {
+    view::process::producer(cluster, client).is_some_and(|it| it.client().metadata.snapshot().leader(id) == Some(broker))
+        && cluster.can_talk(NodeId::Client(client), NodeId::Broker(broker), Purpose::Client)
 }

@@ -6,7 +6,6 @@ use replication::base::offset::Offset;
 use replication::base::time::{Micros, SimTime};
 use replication::broker::lifecycle::BrokerState;
 use replication::message::Purpose;
-use replication::node::Node;
 use scenario::language::command::Command;
 use simulation::cluster::Cluster;
 use view::board::isr_exit::sends_heartbeats;
@@ -15,9 +14,9 @@ use view::timeline::act::new_topic;
 
 use super::caption::Statement;
 use super::claim::{Shared, Traffic};
-use super::fact::{Fact, Role, Takeaway};
+use super::fact::{Fact, Role, Wording};
 use super::situation::Situation;
-use super::streams::partitions_sent_to;
+use super::streams::{partitions_sent_to, writes_to};
 use super::{lesson, outage, placement};
 use crate::cost;
 use crate::message::acks_of;
@@ -29,11 +28,11 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
     let sender = situation.steady?;
     let acks = acks_of(sender.acks);
     let gives_way = outage::outlasts_act(situation);
-    if gives_way || situation.problems.open().any(|it| it.kind.harms_writes()) {
+    if gives_way || situation.has_outage() {
         let role = if gives_way { Role::Aside } else { Role::Outcome };
         return Some(Fact { is_act: true, ..Fact::new(role, say!(Traffic::Acks, acks)) });
     }
-    let Some(Node::Producer(producer)) = situation.cluster().node(NodeId::Client(sender.producer)) else { return None };
+    let producer = view::process::producer(situation.cluster(), sender.producer)?;
     // The producer hasn't asked about the topic since these partitions were added to it.
     let (known, all) = (producer.client().metadata.snapshot(), partitions_sent_to(situation));
     let unknown = all.iter().filter(|id| (1..=id.partition).contains(&known.partition_count(id.topic))).count();
@@ -47,10 +46,10 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
     let takeaway = match same_press.find_map(|act| new_topic(&act.line.command)) {
         Some(topic) => {
             let done = situation.cluster().partition_named(&topic, 0).is_some();
-            Some(Takeaway { headline: say!(Act::Topic, topic, done), why: vec![says.clone()] })
+            Some(Wording { says: say!(Act::Topic, topic, done), why: vec![says.clone()] })
         }
         None => lesson::price_of_acks(situation)
-            .map(|it| Takeaway { headline: it, why: [says.clone()].into_iter().chain(why.clone()).collect() }),
+            .map(|it| Wording { says: it, why: [says.clone()].into_iter().chain(why.clone()).collect() }),
     };
     Some(Fact { why, takeaway, ..Fact::outcome(says) })
 }
@@ -60,7 +59,6 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
 pub fn unprotected(situation: &Situation<'_>) -> Option<Fact> {
     let sender = situation.steady.filter(|it| it.acks != Acks::All)?;
     let (cluster, short) = (situation.cluster(), situation.problems.of_kind(ProblemKind::UnderMinIsr)?);
-    let Node::Producer(producer) = cluster.node(NodeId::Client(sender.producer))? else { return None };
     // What a broker has at the last offset of the leader's log.
     let last_record = |id, leader, broker| {
         let last = Offset(cluster.log(leader, id)?.log_end_offset().0 - 1);
@@ -68,8 +66,7 @@ pub fn unprotected(situation: &Situation<'_>) -> Option<Fact> {
     };
     let accepting_leader = |id: TopicPartition| {
         let (leader, _) = cluster.acting_leader(id).filter(|(leader, _)| !is_about_to_resign(cluster, *leader))?;
-        let is_reached = producer.client().metadata.snapshot().leader(id) == Some(leader)
-            && cluster.can_talk(NodeId::Client(sender.producer), NodeId::Broker(leader), Purpose::Client);
+        let is_reached = writes_to(cluster, sender.producer, leader, id);
         (is_reached && last_record(id, leader, leader)?.producer == sender.producer).then_some((id, leader))
     };
     let sent_to = partitions_sent_to(situation).into_iter().filter(|id| short.partitions.contains(id));
@@ -110,8 +107,7 @@ pub fn one_copy(situation: &Situation<'_>) -> Option<Fact> {
     all.retain(|id| is_alone(*id) && !is_stopped(*id));
     let (count, partition) = (all.len(), situation.partition_name(*all.first()?));
     let one_replica = placement::one_replica(situation, &all);
-    let has_outage = situation.problems.open().any(|it| it.kind.harms_writes());
-    let role = if has_outage { Role::Aside } else { Role::Secondary };
+    let role = if situation.has_outage() { Role::Aside } else { Role::Secondary };
     if sender.acks != Acks::All {
         return Some(Fact::new(role, one_replica?));
     }

@@ -1,8 +1,6 @@
 //! A transaction's state after an act (of a user or a story) on its producer.
 
-use replication::base::id::NodeId;
 use replication::message::txn::TxnCall;
-use replication::node::Node;
 use scenario::language::command::Command;
 use scenario::language::txn::TxnCommand;
 use simulation::txn;
@@ -79,11 +77,8 @@ pub fn outcome(situation: &Situation<'_>) -> Option<Fact> {
 /// Whether the coordinator has raised the producer's epoch without its knowing, which ends its transaction.
 fn is_superseded(situation: &Situation<'_>, node: &str, transaction: &TransactionView) -> bool {
     let cluster = situation.cluster();
-    let Some(Node::Producer(producer)) = cluster.client_named(node).and_then(|id| cluster.node(NodeId::Client(id)))
-    else {
-        return false;
-    };
-    let own = producer.transactions().and_then(|transactions| transactions.producer());
+    let producer = cluster.client_named(node).and_then(|client| view::process::producer(cluster, client));
+    let own = producer.and_then(|producer| producer.transactions()?.producer());
     own.zip(transaction.coordinated.as_ref())
         .is_some_and(|(own, stored)| stored.producer_id == own.id && stored.producer_epoch > i32::from(own.epoch))
 }

@@ -10,6 +10,7 @@ use scenario::language::txn::TxnCommand;
 use scenario::language::value::LinksName;
 use simulation::act::DirectoryAct;
 use simulation::cluster::Cluster;
+use simulation::ground_truth::BatchTruth;
 use simulation::ledger::Fate;
 use simulation::txn;
 use view::awaited::TimerKind;
@@ -41,7 +42,7 @@ pub fn fact(situation: &Situation<'_>) -> Fact {
 fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
     // `nodes` lists every process. `targets`, for headlines, has "rack a" in place of the brokers of a named rack.
     let (nodes, targets) = (&situation.processes, rack::targets(situation, /* starts_sentence */ false));
-    let capitalised_targets = || rack::targets(situation, /* starts_sentence */ true);
+    let subject = rack::targets(situation, /* starts_sentence */ true);
     let kinds = Vec::from_iter(situation.processes.iter().map(|node| ProcessKind::of(node)));
     let is_broker = kinds.iter().any(|kind| matches!(kind, ProcessKind::Broker));
     let is_client = kinds.iter().all(|kind| matches!(kind, ProcessKind::Client));
@@ -53,17 +54,11 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Fact> {
         Command::Roll { .. } => (say!(Act::Roll, nodes = targets), say!(Rule::RollText, nodes), &[]),
         Command::Pause(_) => (say!(Act::Pause, nodes = targets), say!(Rule::PauseText, nodes), &[Controller]),
         Command::Resume(_) => (say!(Act::Resume, nodes = targets), say!(Rule::ResumeText, nodes), &[]),
-        Command::PowerLoss(_) => (
-            say!(Act::PowerLoss, nodes = capitalised_targets()),
-            match had_ended_before(situation) {
-                true => say!(Rule::PowerLossWhenDownText),
-                false => say!(Rule::PowerLossText),
-            },
-            &[Disks],
-        ),
-        Command::LoseDisk(_) => {
-            (say!(Act::LoseDisk, nodes = capitalised_targets()), say!(Rule::LoseDiskText, nodes), &[])
+        Command::PowerLoss(_) if had_ended_before(situation) => {
+            (say!(Act::PowerLoss, nodes = subject), say!(Rule::PowerLossWhenDownText), &[Disks])
         }
+        Command::PowerLoss(_) => (say!(Act::PowerLoss, nodes = subject), say!(Rule::PowerLossText), &[Disks]),
+        Command::LoseDisk(_) => (say!(Act::LoseDisk, nodes = subject), say!(Rule::LoseDiskText, nodes), &[]),
         Command::Isolate(_) => (say!(Act::Isolate, nodes = targets), of_isolation(situation), &[Controller]),
         Command::SlowDisk { per_append: by, .. } => {
             (say!(Act::SlowDisk, nodes = targets, by), say!(Rule::SlowText, by), &[])
@@ -139,11 +134,8 @@ fn has_dropped_records(situation: &Situation<'_>, name: &str) -> Option<bool> {
     let newest = (0..truth.senders.get(&producer)?.records.len() as u32).rev().take(SEARCHED_RECORDS);
     let all = newest.filter_map(|n| truth.record(RecordId { producer, n }));
     let mut own = all.take_while(|(record, _)| Some(record.sent_at) > earlier_end);
-    Some(
-        own.any(|(_, batch)| {
-            batch.is_none_or(|it| it.result.is_none() && situation.ledger.fate(&it) == Fate::NotStored)
-        }),
-    )
+    let is_dropped = |batch: &BatchTruth| batch.result.is_none() && situation.ledger.fate(batch) == Fate::NotStored;
+    Some(own.any(|(_, batch)| batch.as_deref().is_none_or(is_dropped)))
 }
 
 /// Whether the act ends a delay, but another fault may still keep a replica from catching up.

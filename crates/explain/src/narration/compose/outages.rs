@@ -60,12 +60,7 @@ fn is_known(fact: &Fact, context: &Context<'_>) -> bool {
     if !context.has_harm() && context.outcome().is_some_and(|outcome| is_about(outcome, fact, outage)) {
         return true;
     }
-    if outage.is_clearing {
-        return false;
-    }
-    outage.is_among_harms
-        || outage.would_take_blame
-        || context.outcome().is_some_and(|outcome| is_old_news(outcome, outage))
+    !outage.is_clearing && (outage.is_withheld || context.outcome().is_some_and(|it| is_old_news(it, outage)))
 }
 
 /// Whether the outcome is about this outage already.

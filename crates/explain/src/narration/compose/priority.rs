@@ -7,7 +7,7 @@ use super::rules::Action::{Become, Change, Remove};
 use super::rules::{Context, Rule};
 use super::{Forecast, Headline, MAX_SENTENCES};
 use crate::narration::claim::{Claim, Record, Traffic, Trait};
-use crate::narration::fact::{Fact, Role, Takeaway};
+use crate::narration::fact::{Fact, Role, Wording};
 
 /// How many facts can have a sentence each: one in the headline, and the others in the text.
 const MAX_FACTS: usize = 1 + MAX_SENTENCES;
@@ -125,7 +125,7 @@ fn is_watched(outcome: &Fact) -> bool {
 }
 
 /// A takeaway is told only if no trouble needs the reader's attention. A harm's takeaway bears a secondary one.
-fn take_takeaway(lead: &mut Fact, rest: &[Fact]) -> Option<Takeaway> {
+fn take_takeaway(lead: &mut Fact, rest: &[Fact]) -> Option<Wording> {
     let rivals = if lead.role == Role::Harm { Role::Outage } else { Role::Secondary };
     lead.takeaway.take().filter(|_| !rest.iter().any(|fact| fact.is_required() && fact.role <= rivals))
 }

@@ -19,7 +19,7 @@ use view::problem::wait::Obstacle;
 use super::{names_pause, with_paused_leader};
 use crate::narration::caption::Statement;
 use crate::narration::claim::{Act, Claim, Detail, Shared};
-use crate::narration::fact::{Fact, Gist, Role, Takeaway};
+use crate::narration::fact::{Fact, Role, Wording};
 use crate::narration::situation::Situation;
 use crate::narration::{election, isr, placement, rack, streams, wait};
 use crate::problem;
@@ -57,8 +57,8 @@ pub fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>
     let faults = (outcome.is_none() && !has_own_cause)
         .then(|| problem::causes(world, &faults_behind(situation, problem)))
         .flatten();
-    let takeaway = faults.map(|it| Takeaway {
-        headline: says.clone(),
+    let takeaway = faults.map(|it| Wording {
+        says: says.clone(),
         why: [Statement::new(Shared::Faults, it)].into_iter().chain(why.clone()).collect(),
     });
     let is_explained = !problem.causes.is_empty() && problem.causes.iter().all(|it| situation.has_caused(it));
@@ -79,7 +79,7 @@ pub fn fact(situation: &Situation<'_>, problem: &Problem, outcome: Option<&Fact>
     };
     let gives_way =
         is_old || matches!(problem.kind, DeadFollower | Blocked) || problem.obstacle() == Some(Obstacle::Follower);
-    let gist = gist(situation, problem, has_harm).map(|says| Gist { says, why: why.clone() });
+    let gist = gist(situation, problem, has_harm).map(|says| Wording { says, why: why.clone() });
     Fact { why, takeaway, gist, waits, gives_way, partition: name, ..Fact::new(Role::Outage, says) }.with_signs(signs)
 }
 
@@ -125,17 +125,14 @@ fn gist(situation: &Situation<'_>, problem: &Problem, has_harm: bool) -> Option<
         && (has_harm || !matches!(situation.command(), Command::Pause(_)) || !situation.consequences.is_empty());
     // After a heal, what the writes wait for changes as TCP gets each connection going again.
     let is_healing = problem.causes.is_empty() && situation.cluster().last_retransmission().is_some();
+    let is_old_stall = problem.kind == Stalled && predates_act(situation, problem);
     let adverb = match awaited.effect {
         _ if hides_pause || !matches!(problem.kind, Blocked | Stalled) => return None,
         Effect::Partitions(_) if waits_for_member => {
             Some(if wait::are_all_blocked(situation) { "now" } else { "some" })
         }
-        Effect::Acknowledged
-            if problem.kind == Stalled && awaited.timer.is_none() && predates_act(situation, problem) =>
-        {
-            None
-        }
-        _ if problem.kind == Stalled && is_healing && predates_act(situation, problem) => None,
+        Effect::Acknowledged if is_old_stall && awaited.timer.is_none() => None,
+        _ if is_old_stall && is_healing => None,
         _ => return None,
     };
     Some(say!(Traffic::StillWaiting, adverb = whose_wait(situation, problem).or(adverb)))

@@ -13,6 +13,7 @@ use replication::node::Node;
 use scenario::free_play::is_free_play;
 use scenario::language::sign::Sign::Producer;
 use simulation::cluster::Cluster;
+use view::process;
 
 use super::obstacle;
 use crate::message::acks_of;
@@ -37,6 +38,7 @@ struct Request {
 /// It is on its way only while nothing is known to stop it.
 pub fn fact(situation: &Situation<'_>, record: &SentRecord, leader: Option<i32>) -> Fact {
     let (is_late, producer) = (record.is_late(situation), NodeId::Client(record.id.producer));
+    let is_yours = situation.is_readers_own();
     let own_wait = situation.problems.open().find(|it| it.kind.is_wait() && it.processes.contains(&producer));
     let stranded = own_wait.and_then(|it| wait::stranded_producer(situation, it));
     let cause =
@@ -56,17 +58,13 @@ pub fn fact(situation: &Situation<'_>, record: &SentRecord, leader: Option<i32>)
     }
     if let Some(Request { broker, is_late, response, limit }) = former {
         if response.is_some() || !is_late && responds(situation, record, broker) {
-            return Fact::outcome(say!(Record::SentAstray, broker, is_yours = situation.is_readers_own()));
+            return Fact::outcome(say!(Record::SentAstray, broker, is_yours));
         }
         // The sentences about a timer and about a silent broker have the timeout too.
         let has_limit = situation.has_timer() || stranded.as_ref().is_some_and(|it| it.claim == Shared::Silence.into());
         let why = stranded.into_iter().chain((!has_limit).then_some(limit)).chain(cause);
-        return Fact {
-            waits: true,
-            ..Fact::outcome(say!(Record::AtFormerLeader, broker, is_yours = situation.is_readers_own()))
-        }
-        .because(why)
-        .with_signs(&[Producer]);
+        let fact = Fact::outcome(say!(Record::AtFormerLeader, broker, is_yours)).because(why);
+        return Fact { waits: true, ..fact }.with_signs(&[Producer]);
     }
     // With acks=0, the producer is done with the request, so the record will never be sent to the new leader.
     if record.state.is_acknowledged()
@@ -74,16 +72,16 @@ pub fn fact(situation: &Situation<'_>, record: &SentRecord, leader: Option<i32>)
         && leader.is_some_and(|leader| leader != broker)
     {
         let why = say!(Record::SentOnce, acks = acks_of(record.acks));
-        return Fact::outcome(say!(Record::SentAstray, broker, is_yours = situation.is_readers_own())).because([why]);
+        return Fact::outcome(say!(Record::SentAstray, broker, is_yours)).because([why]);
     }
     let blocked = leader.and_then(|leader| obstacle_to(situation, record, leader));
     let is_behind = is_behind_held_up_batch(situation, record) == Some(true);
     let says = if is_late || blocked.is_some() || is_behind {
-        say!(Record::NotWrittenYet, is_yours = situation.is_readers_own())
+        say!(Record::NotWrittenYet, is_yours)
     } else if lacks_leader(situation.cluster(), record) {
         say!(Record::LooksForLeader)
     } else {
-        say!(Record::SetsOut, is_yours = situation.is_readers_own())
+        say!(Record::SetsOut, is_yours)
     };
     let rejection = record.batch.as_ref().and_then(|batch| batch.error_response).map(|it| match it.error {
         error if error.is_invalid_metadata() => say!(Record::TurnedAway),
@@ -124,12 +122,12 @@ fn is_behind_held_up_batch(situation: &Situation<'_>, record: &SentRecord) -> Op
         }
         _ => false,
     };
-    Some(follows_retry || awaits_response && situation.problems.open().any(|it| it.kind.harms_writes()))
+    Some(follows_retry || awaits_response && situation.has_outage())
 }
 
 /// Whether the record is in its producer, which doesn't know yet where to send it.
 fn lacks_leader(cluster: &Cluster, record: &SentRecord) -> bool {
-    let Some(Node::Producer(producer)) = cluster.node(NodeId::Client(record.id.producer)) else { return false };
+    let Some(producer) = process::producer(cluster, record.id.producer) else { return false };
     match producer.record_state(record.id) {
         Some(RecordState::NotCalledYet | RecordState::WaitsForMetadata { .. }) => true,
         Some(RecordState::Queued { partition, .. }) => {
