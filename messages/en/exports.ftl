@@ -111,14 +111,20 @@ figure-roles = { COUNT($brokers) ->
         [true] It
        *[false] Broker { $brokers }
     } { $is_leader ->
-        [true] leads { $partitions }.
+        [true] leads { $partitions }{ $follows_elsewhere ->
+            [true] , and is an in-sync follower elsewhere.
+           *[false] { "." }
+        }
        *[false] is a follower, and still in the ISR.
     }
    *[other] { $is_all ->
         [true] They
        *[false] Brokers { AND($brokers) }
     } { $is_leader ->
-        [true] lead { $partitions }.
+        [true] lead { $partitions }{ $follows_elsewhere ->
+            [true] , and are in-sync followers elsewhere.
+           *[false] { "." }
+        }
        *[false] are followers, and still in the ISR.
     }
 }
@@ -168,10 +174,18 @@ figure-truncated-lost = { COUNT($brokers) ->
     [1] Broker { $brokers } truncated its copy of the lost data.
    *[other] Brokers { AND($brokers) } truncated their copies of the lost data.
 }
+figure-truncated-as-follower = { COUNT($brokers) ->
+    [1] As a follower, broker { $brokers } had fetched more than the new leader had.
+   *[other] As followers, brokers { AND($brokers) } had fetched more than the new leader had.
+}
 
 figure-writes-wait = { $are_fewer ->
     [true] Only writes to { $partitions } are still waiting.
    *[false] Writes to { $partitions } are waiting.
+}
+figure-writes-await-switch = { $are_fewer ->
+    [true] Only writes to { $partitions } are still waiting for the producer to switch to the new leader.
+   *[false] Writes to { $partitions } are waiting for the producer to switch to the new leader.
 }
 figure-writes-resume = Writes are succeeding again.
 # With acks=0, nothing is acknowledged.

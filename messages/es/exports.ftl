@@ -124,14 +124,19 @@ figure-cannot-fetch = { COUNT($brokers) ->
     [1] El broker { $brokers } no puede hacer fetch de su líder, pero sigue en el ISR.
    *[other] Los brokers { AND($brokers) } no pueden hacer fetch por ese enlace, pero siguen en el ISR.
 }
-# en: 362583ab
 figure-roles = { COUNT($brokers) ->
     [1] El broker { $brokers } { $is_leader ->
-        [true] lidera { $partitions }.
+        [true] lidera { $partitions }{ $follows_elsewhere ->
+            [true] , y sigue en el ISR de otras particiones.
+           *[false] { "." }
+        }
        *[false] es seguidor y sigue en el ISR.
     }
    *[other] Los brokers { AND($brokers) } { $is_leader ->
-        [true] lideran { $partitions }.
+        [true] lideran { $partitions }{ $follows_elsewhere ->
+            [true] , y siguen en el ISR de otras particiones.
+           *[false] { "." }
+        }
        *[false] son seguidores y siguen en el ISR.
     }
 }
@@ -199,10 +204,18 @@ figure-truncated-lost = { COUNT($brokers) ->
     [1] El broker { $brokers } truncó su copia de los datos perdidos.
    *[other] Los brokers { AND($brokers) } truncaron sus copias de los datos perdidos.
 }
+figure-truncated-as-follower = { COUNT($brokers) ->
+    [1] Como seguidor, el broker { $brokers } había replicado más de lo que tenía el nuevo líder.
+   *[other] Como seguidores, los brokers { AND($brokers) } habían replicado más de lo que tenía el nuevo líder.
+}
 # en: a9234060
 figure-writes-wait = { $are_fewer ->
     [true] Solo siguen esperando las escrituras en { $partitions }.
    *[false] Las escrituras en { $partitions } están esperando.
+}
+figure-writes-await-switch = { $are_fewer ->
+    [true] Solo las escrituras en { $partitions } siguen esperando a que el productor cambie al nuevo líder.
+   *[false] Las escrituras en { $partitions } esperan a que el productor cambie al nuevo líder.
 }
 # en: fe57c97d
 figure-writes-resume = Las escrituras vuelven a completarse.

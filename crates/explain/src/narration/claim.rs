@@ -453,7 +453,9 @@ claims! {
         Start = "figure-started",
         StillFaulty = "figure-still-faulty",
         Stop = "figure-stop",
+        TruncatedAsFollower = "figure-truncated-as-follower",
         TruncatedLost = "figure-truncated-lost",
+        WritesAwaitSwitch = "figure-writes-await-switch",
         WritesResume = "figure-writes-resume",
         WritesWait = "figure-writes-wait",
     }

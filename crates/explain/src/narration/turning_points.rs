@@ -17,6 +17,7 @@ use replication::base::id::{BrokerId, NodeId};
 use scenario::language::command::Command;
 use scenario::runner::Mark;
 use scenario::session::Session;
+use view::cost::Blocked;
 use view::long_wait::LONG_WAIT;
 use view::problem::loss::Loss;
 use view::session::SessionView;
@@ -127,14 +128,14 @@ pub fn stretches(session: &Session, end: u64) -> Vec<Stretch> {
 pub fn turning_points(view: &mut SessionView, stretches: &[Stretch], now: u64) -> Vec<TurningPoint> {
     let (Some(first), Some(last)) = (stretches.first(), stretches.last()) else { return Vec::new() };
     view.seek(last.until);
-    let waits = view.long_waits_since(first.from.position);
+    let blocked = view.blocked();
+    let times = visit::times_of_waits(&view.long_waits_since(first.from.position), &blocked);
     let (mut all, mut incident, mut rest) = (Vec::<TurningPoint>::new(), None, stretches);
     while let Some(opening) = rest.first() {
         let length = rest.windows(2).take_while(|pair| !is_calm_before(view, &pair[0], &pair[1])).count() + 1;
-        let (mut reader, mut points) =
-            (Reader { losses_since: opening.from.position, ..Reader::default() }, Vec::new());
+        let (mut reader, mut points) = (Reader::new(&blocked, opening.from), Vec::new());
         for stretch in &rest[..length] {
-            for visit in visit::visits(view, stretch, &waits) {
+            for visit in visit::visits(view, stretch, &times) {
                 points.extend(reader.tell(view, stretch, visit));
             }
         }
@@ -167,8 +168,9 @@ fn is_calm_before(view: &mut SessionView, previous: &Stretch, next: &Stretch) ->
 }
 
 /// What the reader of a figure knows so far.
-#[derive(Default)]
-struct Reader {
+struct Reader<'a> {
+    /// The account of the whole run.
+    blocked: &'a Blocked,
     told: Told,
     /// The position up to which they know of every loss.
     losses_since: u64,
@@ -178,15 +180,18 @@ struct Reader {
     acknowledged: u32,
 }
 
-impl Reader {
+impl Reader<'_> {
+    fn new(blocked: &Blocked, from: Mark) -> Reader<'_> {
+        Reader { blocked, told: Told::default(), losses_since: from.position, losers: Vec::new(), acknowledged: 0 }
+    }
+
     /// `None` if there is nothing new.
     fn tell(&mut self, view: &mut SessionView, stretch: &Stretch, visit: Visit) -> Option<TurningPoint> {
         view.seek(visit.position);
         let lost = view.lost_since(self.losses_since);
         let mut situation = Situation::read(view, Audience::Figure)?;
-        let acknowledged = situation.world().truth.senders.values().map(|sender| sender.acknowledged).sum();
         situation.lost = Arc::default();
-        let states = state::facts(&situation, &self.told, acknowledged > self.acknowledged);
+        let (states, acknowledged) = (state::facts(&situation, self), state::acknowledged(&situation));
 
         let mut events = Vec::new();
         if visit.is_act {

@@ -10,7 +10,7 @@ use super::Brief;
 use super::rules::Action::{Change, Remove};
 use super::rules::{Rule, apply};
 use crate::narration::caption::{Caption, Place, Statement};
-use crate::narration::claim::{Claim, Detail, Mark, Shared, Trait};
+use crate::narration::claim::{Claim, Detail, Mark, Shared};
 use crate::narration::fact::{Fact, Role};
 
 const MAX_SENTENCES: usize = 2;
@@ -33,11 +33,8 @@ impl Told {
     /// Notes which of a mark's `facts` its caption has told. After an event, a lesser state that has ended may be told
     /// again. Between events, it might only be flickering.
     pub fn add(&mut self, facts: &[Fact], caption: &Caption) {
-        // Why writes are waiting is told once for as long as they do.
-        let is_waiting = !self.waiting_partitions().is_empty();
-        let lasts = |role: Role, claim: Claim| role < Role::Secondary || is_waiting && claim.is(Trait::Stall);
         if facts.iter().any(is_event) {
-            self.0.retain(|(role, claim, _)| lasts(*role, *claim) || facts.iter().any(|it| it.says.claim == *claim));
+            self.0.retain(|(role, claim, _)| *role < Role::Secondary || facts.iter().any(|it| it.says.claim == *claim));
         }
         for state in facts.iter().filter(|fact| !is_event(fact) && caption.claims(fact.says.claim)) {
             // What the writes are doing replaces what they did before.
@@ -103,7 +100,11 @@ pub fn compose(mut facts: Vec<Fact>, brief: &Brief<'_>) -> Caption {
         if let Some(reason) = lead.why.first().filter(|_| text.len() < MAX_SENTENCES) {
             text.insert(0, reason);
         }
-        text.extend(says(|fact| !is_event(fact)));
+        for state in rest.iter().filter(|fact| !is_event(fact)) {
+            text.push(&state.says);
+            // An event without a reason, such as a change of acks, doesn't explain why writes wait.
+            text.extend(state.why.first().filter(|_| state.role == Role::Outage));
+        }
         text.truncate(MAX_SENTENCES);
     }
     if text.is_empty() {

@@ -1,10 +1,11 @@
 //! The fact of each event that a mark can tell: by name, in the third person, and with at most one reason.
 
+use replication::base::config::Acks;
 use replication::base::id::{BrokerId, NodeId};
 use replication::base::set::Set;
 use replication::message::Purpose;
 use scenario::language::command::Command;
-use simulation::ground_truth::LossCause;
+use simulation::ground_truth::{LossCause, appends};
 use simulation::ledger::Fate;
 use view::event::consequence::{Consequence, Kind, Reason};
 use view::name;
@@ -16,11 +17,11 @@ use crate::narration::caption::Statement;
 use crate::narration::claim::Shared;
 use crate::narration::fact::{Fact, grouped};
 use crate::narration::phrase::{MAX_NAMED, partitions};
+use crate::narration::removal::{self, Removed};
 use crate::narration::situation::{Situation, broker_of};
-use crate::narration::tour::run::is_acknowledged;
-use crate::narration::{changes, isr, removal};
+use crate::narration::{changes, isr};
 use crate::problem::listed;
-use crate::{Arg, ToArg};
+use crate::ToArg;
 
 pub fn of_act(situation: &Situation<'_>) -> Fact {
     let line = &situation.act.line;
@@ -69,8 +70,11 @@ fn roles(situation: &Situation<'_>, hit: &[String]) -> Option<Statement> {
     if brokers.is_empty() {
         return None;
     }
+    // With acks=all, that is why the writes to the other partitions wait too.
+    let follows_elsewhere = situation.steady.is_some_and(|sender| sender.acks == Acks::All)
+        && all.iter().any(|(id, it)| !led.contains(id) && it.isr.iter().any(|member| brokers.contains(member)));
     let (is_all, brokers) = (brokers.len() == hit.len(), name::numbers(&brokers));
-    Some(say!(Mark::Roles, brokers, is_all, is_leader, partitions = partitions(situation, &led)))
+    Some(say!(Mark::Roles, brokers, is_all, is_leader, follows_elsewhere, partitions = partitions(situation, &led)))
 }
 
 /// The in-sync followers that a cut between these processes has parted from their leader.
@@ -143,32 +147,35 @@ fn election(situation: &Situation<'_>, why: Option<Statement>) -> Vec<Fact> {
     let says = match listed(won.iter().enumerate().map(clause).collect()) {
         None => return Vec::new(),
         Some(leaders) if count <= MAX_NAMED => say!(Mark::Elected, leaders),
-        Some(_) => say!(
-            Mark::ElectedMany,
-            count,
-            brokers = if won.len() <= MAX_NAMED { brokers.to_arg() } else { Arg::List(Vec::new()) }
-        ),
+        Some(_) => say!(Mark::ElectedMany, count, brokers = if won.len() <= MAX_NAMED { &brokers[..] } else { &[] }),
     };
     let mut facts = vec![Fact::outcome(says).because(why)];
     let is_paused = |id: &i32| situation.cluster().slot(NodeId::Broker(BrokerId(*id))).is_some_and(|slot| slot.paused);
     let unable = Vec::from_iter(brokers.into_iter().filter(|id| situation.is_down(*id) || is_paused(id)));
     if !unable.is_empty() {
-        facts.push(Fact::outcome(say!(
-            Mark::ElectedInVain,
-            brokers = unable,
-            is_paused = unable.iter().all(is_paused)
-        )));
+        let is_paused = unable.iter().all(is_paused);
+        facts.push(Fact::outcome(say!(Mark::ElectedInVain, brokers = unable, is_paused)));
     }
     facts
 }
 
-/// Lost records have had their mark, so their truncation must not read as a further loss.
+/// Lost records have had their mark, so their truncation must not read as a further loss. A reader expects it of the
+/// broker that accepted them, but not of one that had only fetched them.
 fn truncation(situation: &Situation<'_>) -> Option<Fact> {
-    let removed = removal::removed(situation, |cause| cause == LossCause::Truncation)?;
-    let batches = removed.all.iter().flat_map(|removal| &removal.batches);
-    let mut truths = batches.filter_map(|batch| removal::truth_of(situation, batch));
-    if truths.any(|batch| is_acknowledged(&batch) && situation.ledger.fate(&batch) == Fate::Lost) {
-        return Some(Fact::outcome(say!(Mark::TruncatedLost, brokers = name::numbers(&removed.brokers))));
+    let Removed { all, brokers, .. } = removal::removed(situation, |cause| cause == LossCause::Truncation)?;
+    let (mut followers, mut has_lost) = (brokers.clone(), false);
+    for removal in all {
+        for batch in removal.batches.iter().filter_map(|batch| removal::truth_of(situation, batch)) {
+            has_lost |= situation.ledger.is_acknowledged(&batch) && situation.ledger.fate(&batch) == Fate::Lost;
+            if appends(&batch).any(|append| append.broker == removal.broker) {
+                followers.retain(|broker| *broker != removal.broker);
+            }
+        }
     }
-    Some(Fact::outcome(removal::truncation(situation)?.says))
+    let says = match has_lost {
+        true => say!(Mark::TruncatedLost, brokers = name::numbers(&brokers)),
+        false => removal::truncation(situation)?.says,
+    };
+    let why = (!followers.is_empty()).then(|| say!(Mark::TruncatedAsFollower, brokers = name::numbers(&followers)));
+    Some(Fact::outcome(says).because(why))
 }

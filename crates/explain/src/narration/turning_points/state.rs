@@ -4,31 +4,30 @@
 use replication::base::config::Acks;
 use replication::base::id::TopicPartition;
 use replication::base::set::Set;
-use view::long_wait::LONG_WAIT;
+use replication::base::time::Micros;
+use view::cost::Blocked;
 use view::name;
 use view::problem::Problem;
-use view::problem::ProblemKind::*;
+use view::problem::ProblemKind::{self, Fault, NoController, UnderMinIsr};
 use view::problem::wait::Obstacle;
 use view::session::SessionView;
 use view::steady::live_sender;
 
+use super::Reader;
 use crate::message::acks_of;
 use crate::narration::caption::Statement;
-use crate::narration::claim::{Claim, Detail, Partition, Record};
-use crate::narration::compose::Told;
+use crate::narration::claim::{Claim, Detail, Partition, Record, Shared};
 use crate::narration::fact::{Fact, Role};
 use crate::narration::outage::clearing::is_switching;
 use crate::narration::outage::with_paused_leader;
 use crate::narration::phrase::partitions;
 use crate::narration::situation::Situation;
-use crate::narration::streams::partitions_sent_to;
-use crate::narration::tour::run::is_acknowledged;
-use crate::narration::{act, application, group, loss, misplaced, raft, record, stale_leader, traffic, txn};
-use crate::problem::{self, is_internal};
+use crate::narration::{act, application, group, loss, misplaced, raft, record, stale_leader, traffic, txn, wait};
+use crate::problem;
 use crate::standing::user_partitions;
 
-/// An acknowledgement is looked for among so many of a producer's newest batches.
-const RECENT_BATCHES: usize = 64;
+/// Steady sending has a record for each partition within this time.
+const NEXT_SEND: Micros = Micros(1_000_000);
 
 /// The partitions, the acks and the traffic at the view's position.
 pub fn set_up(view: &SessionView) -> Vec<Fact> {
@@ -56,9 +55,8 @@ pub fn set_up(view: &SessionView) -> Vec<Fact> {
     facts
 }
 
-/// What is true now, the most important first. `has_acknowledgements` says whether a write has succeeded since the
-/// figure last said that writes were waiting.
-pub fn facts(situation: &Situation<'_>, told: &Told, has_acknowledgements: bool) -> Vec<Fact> {
+/// What is true now, the most important first.
+pub fn facts(situation: &Situation<'_>, reader: &Reader<'_>) -> Vec<Fact> {
     let harms = [
         loss::restored(situation),
         record::harm(situation),
@@ -68,22 +66,16 @@ pub fn facts(situation: &Situation<'_>, told: &Told, has_acknowledgements: bool)
         misplaced::overtaking(situation),
     ];
     let mut all = Vec::from_iter(harms.into_iter().flatten());
-    all.extend(writes(situation, told, has_acknowledgements));
+    all.extend(writes(situation, reader));
     let mut user_partitions = situation.user_partitions().into_iter();
     // If a stale leader acknowledges steady sending, the mark of that loss tells of it.
     let is_harmless = situation.steady.is_none_or(|sender| sender.acks == Acks::All);
     let stale_leader = user_partitions.find_map(|(id, _)| stale_leader::after_election(situation, id));
-    let is_stuck = |wait: &Problem| {
-        wait.obstacle() == Some(Obstacle::FormerLeader)
-            && !is_switching(situation.world())
-            && !wait.partitions.iter().any(|id| is_bypassed(situation, wait, *id))
-    };
     let others = [
         act::rejection::fact(situation),
         stale_leader.filter(|_| is_harmless).map(Fact::aside),
-        raft::without_controller(situation).or_else(|| effect(situation, |it| it.kind == NoController)),
-        traffic::unprotected(situation).or_else(|| effect(situation, |it| it.kind == UnderMinIsr)),
-        effect(situation, |it| is_stuck(it) && !is_of_single_record(situation, it)),
+        raft::without_controller(situation).or_else(|| effect(situation, NoController)),
+        traffic::unprotected(situation).or_else(|| effect(situation, UnderMinIsr)),
         txn::outcome(situation),
         group::outcome(situation),
         single_record(situation),
@@ -92,9 +84,9 @@ pub fn facts(situation: &Situation<'_>, told: &Told, has_acknowledgements: bool)
     all
 }
 
-fn effect(situation: &Situation<'_>, is_wanted: impl Fn(&Problem) -> bool) -> Option<Fact> {
-    let found = situation.problems.open().find(|problem| is_wanted(problem))?;
-    Some(Fact::aside(Statement::new(Claim::Problem(found.kind), problem::effect(situation.world(), found))))
+fn effect(situation: &Situation<'_>, kind: ProblemKind) -> Option<Fact> {
+    let sentence = problem::effect(situation.world(), situation.problems.of_kind(kind)?);
+    Some(Fact::aside(Statement::new(Claim::Problem(kind), sentence)))
 }
 
 /// How far the user's record has come. The act's own mark says that it is on its way.
@@ -105,61 +97,47 @@ fn single_record(situation: &Situation<'_>) -> Option<Fact> {
     (!matches!(fact.says.claim, Claim::Record(Record::LooksForLeader | Record::SetsOut))).then_some(fact)
 }
 
-/// Such a wait has the record's own sentences.
-fn is_of_single_record(situation: &Situation<'_>, problem: &Problem) -> bool {
-    situation.single_record().zip(problem.wait()).is_some_and(|(record, wait)| wait.oldest == record.id)
+/// That writes are waiting, and why. Or that they no longer are.
+fn writes(situation: &Situation<'_>, reader: &Reader<'_>) -> Option<Fact> {
+    let before = reader.told.waiting_partitions();
+    let blocked = blocked_partitions(situation, reader.blocked, &before);
+    if blocked.is_empty() {
+        let have_resumed = !before.is_empty() && acknowledged(situation) > reader.acknowledged;
+        return have_resumed.then(|| Fact::new(Role::Outage, say!(Mark::WritesResume)));
+    }
+    let wait_of = |id| situation.problems.open().find(|it| it.kind.is_wait() && it.partitions.contains(id));
+    let is_stuck = !is_switching(situation.world())
+        && blocked.iter().all(|id| wait_of(id).and_then(Problem::obstacle) == Some(Obstacle::FormerLeader));
+    let are_fewer = blocked.len() < before.len() && blocked.iter().all(|id| before.contains(id));
+    let partitions = partitions(situation, &blocked);
+    let says = match is_stuck {
+        true => say!(Mark::WritesAwaitSwitch, partitions, are_fewer),
+        false if blocked == before => return None,
+        false => say!(Mark::WritesWait, partitions, are_fewer),
+    };
+    let why = blocked.iter().filter(|id| is_stuck || !before.contains(id)).find_map(wait_of).and_then(|wait| {
+        wait::stranded_producer(situation, wait)
+            .or_else(|| Some(Statement::new(Shared::Cause, problem::cause(situation.world(), wait)?)))
+    });
+    let fact = Fact::new(Role::Outage, says.with(Detail::Partitions(blocked))).because(why);
+    Some(Fact { is_progress: are_fewer && !is_stuck, ..fact })
 }
 
-/// Whether only some earlier writes are stuck at a former leader, while the new one acknowledges the others.
-fn is_bypassed(situation: &Situation<'_>, problem: &Problem, id: TopicPartition) -> bool {
-    let Some(wait) = problem.wait().filter(|wait| wait.obstacle == Obstacle::FormerLeader) else { return false };
-    let batches = &situation.world().truth.senders[&wait.oldest.producer].batches;
-    let mut recent = batches.range(batches.len().saturating_sub(RECENT_BATCHES)..batches.len());
-    recent.any(|batch| {
-        let is_new = batch.result.is_some_and(|result| situation.cluster().now.since(result.at) < LONG_WAIT);
-        batch.partition == Some(id) && is_new && is_acknowledged(&batch)
-    })
+/// How many records have been acknowledged so far.
+pub fn acknowledged(situation: &Situation<'_>) -> u32 {
+    situation.world().truth.senders.values().map(|sender| sender.acknowledged).sum()
 }
 
-/// That writes are waiting, or no longer are.
-fn writes(situation: &Situation<'_>, told: &Told, has_acknowledgements: bool) -> Option<Fact> {
-    let (held_up, before) = (held_up(situation), told.waiting_partitions());
-    if held_up.is_empty() {
-        let resumed = Fact::new(Role::Outage, say!(Mark::WritesResume));
-        return (!before.is_empty() && has_acknowledgements).then_some(resumed);
-    }
-    let are_fewer = held_up.iter().all(|id| before.contains(id));
-    let says = say!(Mark::WritesWait, partitions = partitions(situation, &held_up), are_fewer);
-    Some(Fact { is_progress: are_fewer, ..Fact::new(Role::Outage, says.with(Detail::Partitions(held_up))) })
-}
-
-/// The partitions whose writes have waited long, and those in which steady sending can't succeed now.
-fn held_up(situation: &Situation<'_>) -> Vec<TopicPartition> {
-    let (cluster, mut all) = (situation.cluster(), Set::new());
-    // With acks=0, the producer may go on sending into the void.
-    let acks = situation.steady.map(|sender| sender.acks).filter(|acks| *acks != Acks::None);
-    let sent_to = partitions_sent_to(situation);
-    // A leader that hasn't heard of its removal goes on acknowledging by itself.
-    let has_stale_leader = |id| cluster.brokers().any(|(broker, _)| cluster.leading(broker, id).is_some());
-    for problem in situation.problems.open() {
-        for &id in problem.partitions.iter().filter(|id| !is_internal(cluster, **id)) {
-            let is_held_up = match problem.kind {
-                Stalled | Rejected => !is_of_single_record(situation, problem) && !is_bypassed(situation, problem, id),
-                _ if acks.is_none() || !sent_to.contains(&id) => false,
-                DeadLeader => true,
-                Offline => acks == Some(Acks::All) || !has_stale_leader(id),
-                DeadFollower | Blocked | UnderMinIsr => acks == Some(Acks::All),
-                _ => false,
-            };
-            if is_held_up {
-                all.insert(id);
-            }
-        }
-    }
-    if acks.is_some() {
-        all.extend(with_paused_leader(situation).into_iter().filter(|id| sent_to.contains(id)));
-    }
-    Vec::from_iter(all)
+/// Those that the account counts as blocked, so that the marks agree with the ending. The account's periods begin with a
+/// send or an acknowledgement, which is a little before or after their cause. So a new one counts once it has a cause.
+fn blocked_partitions(situation: &Situation<'_>, blocked: &Blocked, before: &[TopicPartition]) -> Vec<TopicPartition> {
+    let needs_followers = situation.steady.is_some_and(|sender| sender.acks == Acks::All);
+    let causes = situation.problems.open().filter(|it| it.kind.is_outage() || needs_followers && it.kind.harms_writes());
+    let mut with_cause = Set::from_iter(causes.flat_map(|problem| &problem.partitions).chain(before).copied());
+    with_cause.extend(with_paused_leader(situation));
+    let now = situation.cluster().now;
+    let current = blocked.by_partition.iter().filter(|(_, period)| period.from <= now + NEXT_SEND && now < period.to);
+    Vec::from_iter(Set::from_iter(current.map(|(id, _)| *id).filter(|id| with_cause.contains(id))))
 }
 
 /// How the cluster stands at the view's position, for an ending that has no event.

@@ -8,6 +8,7 @@ use replication::base::time::SimTime;
 use scenario::language::command::Command;
 use simulation::ground_truth::LossCause;
 use simulation::observe::MomentKind;
+use view::cost::Blocked;
 use view::event::consequence::{Consequence, Kind, Reason};
 use view::long_wait::{LONG_WAIT, WaitPeriod};
 use view::session::SessionView;
@@ -44,9 +45,15 @@ pub struct Visit {
 /// A change, and its time.
 type Timed = (u64, Consequence);
 
+/// When writes have come to count as waiting, and when they have got their result.
+pub fn times_of_waits(waits: &[WaitPeriod], blocked: &Blocked) -> Vec<u64> {
+    let periods = waits.iter().map(|it| (it.from, it.to)).chain(blocked.periods.iter().map(|it| (it.from, it.to)));
+    periods.flat_map(|(from, to)| [from.0 + AFTERMATH, to.0]).collect()
+}
+
 /// In order, beginning with the act. What happens while the act's line runs is told at its end, because a story can't
 /// say anything before.
-pub fn visits(view: &mut SessionView, stretch: &Stretch, waits: &[WaitPeriod]) -> Vec<Visit> {
+pub fn visits(view: &mut SessionView, stretch: &Stretch, times_of_waits: &[u64]) -> Vec<Visit> {
     view.seek(stretch.until);
     let last_time = view.session().history().world().cluster.now.0;
     let mut all = vec![Visit { position: stretch.to.position, is_act: true, events: Vec::new() }];
@@ -62,9 +69,7 @@ pub fn visits(view: &mut SessionView, stretch: &Stretch, waits: &[WaitPeriod]) -
         let changes = event.into_iter().map(|(_, change)| change).collect();
         all.push(Visit { position, is_act: false, events: vec![changes] });
     }
-    for wait in waits {
-        times.extend([wait.from.0 + AFTERMATH, wait.to.0, wait.to.0 + AFTERMATH]);
-    }
+    times.extend(times_of_waits);
     times.retain(|time| (stretch.to.time + 1..=last_time).contains(time));
     sort_by_key(&mut times, |time| *time);
     let mut positions = other_moments(view, stretch);
