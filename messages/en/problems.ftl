@@ -79,8 +79,8 @@ problem-no-internal-topic = { $topic } can't be created because { $setting } is 
 }.
 problem-reassignment-waits = The reassignment of { $partition } is waiting for { broker-list }.
 problem-minimum-raised = Adding replicas to { $partition } raised its effective min.insync.replicas from { $before } to
-    { $now }, because Kafka caps that at the number of replicas. Lower it to { $before }, or raise the reassignment's
-    throttle if it has one.
+    { $now }, because Kafka caps that at the number of replicas. Its ISR stays below the minimum until more replicas catch
+    up, or the minimum is lowered.
 problem-stuck-reassignment = The reassignment of { problem-partitions } can never finish because { broker-list }
     { COUNT($brokers) ->
     [1] is

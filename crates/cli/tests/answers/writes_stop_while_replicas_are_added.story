@@ -1,7 +1,7 @@
 # Source: Partition.effectiveMinIsr, which caps the minimum at the number of assigned replicas.
 # ask: why shop
 # must: raised its effective min\.insync\.replicas from 1 to 2
-# must: Lower it to 1
+# must: or the minimum is lowered
 cluster brokers=3
 topic orders assignment=1 min.insync.replicas=2
 producer shop
