@@ -150,11 +150,13 @@ pub struct SentId {
 /// The narration at the session's current position. `None` while there is no act to tell of.
 pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> {
     let awaited = if audience == Audience::Page { wait::read(view) } else { None };
-    let situation = &Situation { awaited, ..Situation::read(view, audience)? };
-    Some(narration_of(situation, news(situation)))
+    let mut situation = Situation::read(view, audience)?;
+    situation.awaited = awaited;
+    Some(narration_of(&situation))
 }
 
-fn narration_of(situation: &Situation<'_>, mut news: Vec<Fact>) -> Narration {
+fn narration_of(situation: &Situation<'_>) -> Narration {
+    let mut news = news(situation);
     let urgent = suggestion::urgent(situation);
     let is_fresh = situation.is_act_being_read() || urgent.as_ref().is_some_and(|it| it.pauses);
     news.iter_mut().for_each(|it| it.is_fresh = is_fresh);

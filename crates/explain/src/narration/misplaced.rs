@@ -89,7 +89,7 @@ fn is_overtaken(misplaced: &Misplaced) -> bool {
 /// The wanted batches, in one list for each partition. An isolated leader can still have those of a deleted one.
 fn by_partition<'a>(situation: &'a Situation<'_>, is_wanted: fn(&Misplaced) -> bool) -> Vec<Vec<&'a Misplaced>> {
     let exists = |id| situation.cluster().registration(id).is_some();
-    let wanted = situation.misplaced.iter().filter(|it| is_wanted(it) && it.batch.partition.is_some_and(exists));
+    let wanted = situation.misplaced().iter().filter(|it| is_wanted(it) && it.batch.partition.is_some_and(exists));
     grouped(wanted.map(|it| (it.batch.partition, it))).into_iter().map(|(_, all)| all).collect()
 }
 

@@ -3,6 +3,7 @@
 //! An act is something that a user or a story does to the cluster, and a position is the number of steps so far. The
 //! board is the view of the cluster from which the page draws its picture.
 
+use std::cell::OnceCell;
 use std::sync::Arc;
 
 use replication::base::coordinator::is_internal_topic;
@@ -75,14 +76,12 @@ pub struct Situation<'a> {
     pub consequences: Vec<Consequence>,
     /// What is wrong now, whatever the act.
     pub problems: Arc<Problems>,
-    /// The records that have been lost since the act, the oldest loss first.
+    /// The records that have been lost since the act, the oldest loss first. Empty for a figure, which counts from its
+    /// last mark of a loss.
     pub lost: Arc<[Arc<Loss>]>,
     /// The long waits that have ended since the act.
     pub long_waits: Vec<WaitPeriod>,
-    /// Those of the whole run so far.
-    pub outages: Outages,
-    /// The batches that have become duplicated or overtaken since the act.
-    pub misplaced: Vec<Misplaced>,
+    misplaced: OnceCell<Vec<Misplaced>>,
     /// The last record of the last act that produced.
     pub record: Option<SentRecord>,
     /// The board, without records and routine messages. Of a large cluster it has only the partitions that the act
@@ -119,7 +118,8 @@ impl<'a> Situation<'a> {
         let steady = view::steady::live_sender(session);
         let since = act.from.position;
         let (mut consequences, outages) = (view.consequences(since), view.outages());
-        let (problems, lost, long_waits) = (view.problems(), view.lost_since(since), view.long_waits_since(since));
+        let (problems, long_waits) = (view.problems(), view.long_waits_since(since));
+        let lost = if audience == Audience::Figure { Arc::default() } else { view.lost_since(since) };
         sort_by_key(&mut consequences, |one| (one.kind, one.position, one.partition));
 
         let cluster = &view.session().history().world().cluster;
@@ -130,7 +130,7 @@ impl<'a> Situation<'a> {
         // The session is read again, because the calls above borrowed `view` mutably.
         let session = view.session();
         Situation {
-            misplaced: misplaced_since(session.history(), since),
+            misplaced: OnceCell::new(),
             since,
             session,
             audience,
@@ -211,6 +211,11 @@ impl<'a> Situation<'a> {
     /// The consequences of one kind in a partition since the act, in order.
     pub fn since(&self, kind: Kind, partition: TopicPartition) -> impl Iterator<Item = &Consequence> {
         self.consequences.iter().filter(move |one| one.kind == kind && one.partition == Some(partition))
+    }
+
+    /// The batches that have become duplicated or overtaken since the act.
+    pub fn misplaced(&self) -> &[Misplaced] {
+        self.misplaced.get_or_init(|| misplaced_since(self.session.history(), self.act.from.position))
     }
 
     /// The last record that the user sent, unless it is part of a stream.

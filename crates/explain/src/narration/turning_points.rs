@@ -172,6 +172,8 @@ struct Reader<'a> {
     /// The account of the whole run.
     blocked: &'a Blocked,
     told: Told,
+    /// That of the last visit.
+    position: Option<u64>,
     /// The position up to which they know of every loss.
     losses_since: u64,
     /// They know that these brokers lose whatever they are given, until they have recovered.
@@ -182,15 +184,18 @@ struct Reader<'a> {
 
 impl Reader<'_> {
     fn new(blocked: &Blocked, from: Mark) -> Reader<'_> {
-        Reader { blocked, told: Told::default(), losses_since: from.position, losers: Vec::new(), acknowledged: 0 }
+        let (told, position, losers, acknowledged) = Default::default();
+        Reader { blocked, told, position, losses_since: from.position, losers, acknowledged }
     }
 
     /// `None` if there is nothing new.
     fn tell(&mut self, view: &mut SessionView, stretch: &Stretch, visit: Visit) -> Option<TurningPoint> {
-        view.seek(visit.position);
+        let position = visit.seek(view);
+        if self.position.replace(position) == Some(position) && !visit.is_act {
+            return None;
+        }
         let lost = view.lost_since(self.losses_since);
         let mut situation = Situation::read(view, Audience::Figure)?;
-        situation.lost = Arc::default();
         let (states, acknowledged) = (state::facts(&situation, self), state::acknowledged(&situation));
 
         let mut events = Vec::new();
@@ -204,7 +209,10 @@ impl Reader<'_> {
         }
         // A loss waits for a mark of its own, which has room for its cause.
         if events.is_empty() {
-            self.losses_since = visit.position;
+            // Reading the losses of another position replays the run, so that moves only if they have changed.
+            if !lost.is_empty() || states.iter().any(|fact| fact.says.claim == claim::Loss::Restored.into()) {
+                self.losses_since = position;
+            }
             events.extend(self.new_losses(&situation, &lost).into_iter().map(|fact| (Topic::Loss, fact)));
         }
 

@@ -152,14 +152,16 @@ impl Reader {
     /// The consequences after a position, up to the current one, in no particular order.
     pub fn since(&mut self, history: &mut History, after: Position) -> Vec<Consequence> {
         let positions = notable_steps(history, after);
-        self.steps.retain(|position, _| positions.contains(position));
+        // A figure reads an act's consequences at their end first, and then walks through them.
+        let now = history.position();
+        self.steps.retain(|position, _| *position > now || positions.contains(position));
         let unread = Vec::from_iter(positions.iter().copied().filter(|position| !self.steps.contains_key(position)));
         history.steps_at(&unread, &mut |observed, world| {
             self.steps.insert(observed.step.number, of_step(&observed, world));
         });
         let world = history.world();
         let mut all = Vec::new();
-        for consequences in self.steps.values() {
+        for (_, consequences) in self.steps.range(..=now) {
             all.extend_from_slice(consequences);
         }
         for loss in world.truth.losses.iter().rev().take_while(|loss| loss.step > after) {

@@ -36,10 +36,28 @@ const STATION_WEIGHT: u8 = 5;
 
 #[derive(Default)]
 pub struct Visit {
-    pub position: u64,
+    /// Sorts the visits.
+    time: u64,
+    /// `None` for the last position at its time. Finding that replays the run, so it waits until the visit is due.
+    position: Option<u64>,
     pub is_act: bool,
     /// The events that end here, the most important first. Each has changes of one kind.
     pub events: Vec<Vec<Consequence>>,
+}
+
+impl Visit {
+    fn at(time: u64, position: Option<u64>) -> Visit {
+        Visit { time, position, ..Visit::default() }
+    }
+
+    /// Returns the position.
+    pub fn seek(&self, view: &mut SessionView) -> u64 {
+        match self.position {
+            Some(position) => view.seek(position),
+            None => _ = view.position_at(view.clock().time(SimTime(self.time))),
+        }
+        view.current_place().position
+    }
 }
 
 /// A change, and its time.
@@ -56,7 +74,7 @@ pub fn times_of_waits(waits: &[WaitPeriod], blocked: &Blocked) -> Vec<u64> {
 pub fn visits(view: &mut SessionView, stretch: &Stretch, times_of_waits: &[u64]) -> Vec<Visit> {
     view.seek(stretch.until);
     let last_time = view.session().history().world().cluster.now.0;
-    let mut all = vec![Visit { position: stretch.to.position, is_act: true, events: Vec::new() }];
+    let mut all = vec![Visit { is_act: true, ..Visit::at(stretch.to.time, Some(stretch.to.position)) }];
     let mut times = vec![stretch.to.time + ROUND_TRIP, stretch.to.time + AFTERMATH];
     for event in events(view, stretch) {
         let (time, Consequence { position, kind, .. }) = event[event.len() - 1];
@@ -67,19 +85,18 @@ pub fn visits(view: &mut SessionView, stretch: &Stretch, times_of_waits: &[u64])
             _ => {}
         }
         let changes = event.into_iter().map(|(_, change)| change).collect();
-        all.push(Visit { position, is_act: false, events: vec![changes] });
+        let visit = Visit::at(time.max(stretch.to.time), Some(position.max(stretch.to.position)));
+        all.push(Visit { events: vec![changes], ..visit });
     }
     times.extend(times_of_waits);
-    times.retain(|time| (stretch.to.time + 1..=last_time).contains(time));
-    sort_by_key(&mut times, |time| *time);
-    let mut positions = other_moments(view, stretch);
-    positions.extend(times.into_iter().map(|time| view.position_at(view.clock().time(SimTime(time))).position));
-    all.extend(positions.into_iter().chain([stretch.until]).map(|position| Visit { position, ..Visit::default() }));
+    times.retain(|time| (stretch.to.time + 1..last_time).contains(time));
+    all.extend(times.into_iter().map(|time| Visit::at(time, None)));
+    all.extend(other_moments(view, stretch));
+    all.push(Visit::at(last_time, Some(stretch.until)));
 
-    all.iter_mut().for_each(|visit| visit.position = visit.position.clamp(stretch.to.position, stretch.until));
-    sort_by_key(&mut all, |visit| visit.position);
+    sort_by_key(&mut all, |visit| (visit.time, visit.position.unwrap_or(u64::MAX)));
     all.dedup_by(|later, earlier| {
-        let is_same = later.position == earlier.position;
+        let is_same = later.position.is_some() && later.position == earlier.position;
         if is_same {
             earlier.events.append(&mut later.events);
         }
@@ -90,25 +107,26 @@ pub fn visits(view: &mut SessionView, stretch: &Stretch, times_of_waits: &[u64])
 }
 
 /// The stations of a single send, and the moments of groups, transactions and the quorum.
-fn other_moments(view: &SessionView, stretch: &Stretch) -> Vec<u64> {
+fn other_moments(view: &SessionView, stretch: &Stretch) -> Vec<Visit> {
     let session = view.session();
     let is_send = matches!(session.executed()[stretch.line].line.command, Command::Produce(_));
     let has_stations = is_send && live_sender(session).is_none();
-    let (mut stations, mut changes) = (Vec::new(), Vec::<(u64, u64)>::new());
+    let (mut stations, mut changes) = (Vec::new(), Vec::<(u64, Visit)>::new());
     let moments = session.history().track().moments_from(stretch.to.position + 1);
     for moment in moments.take_while(|moment| moment.position <= stretch.until) {
+        let visit = Visit::at(moment.at.0, Some(moment.position));
         if is_record_traffic(moment.kind) {
             if has_stations && moment.kind.weight() >= STATION_WEIGHT && stations.len() < MAX_STATIONS {
-                stations.push(moment.position);
+                stations.push(visit);
             }
         } else if moment.kind.weight() >= CHANGE_WEIGHT && !leads_up_to_event(moment.kind) {
             // The last moment of a burst stands for it.
             let burst = changes.pop_if(|(began, _)| moment.at.0 - *began <= BURST);
-            changes.push((burst.map_or(moment.at.0, |(began, _)| began), moment.position));
+            changes.push((burst.map_or(moment.at.0, |(began, _)| began), visit));
         }
     }
     drop_middle(&mut changes);
-    stations.into_iter().chain(changes.into_iter().map(|(_, position)| position)).collect()
+    stations.into_iter().chain(changes.into_iter().map(|(_, visit)| visit)).collect()
 }
 
 fn leads_up_to_event(kind: MomentKind) -> bool {
