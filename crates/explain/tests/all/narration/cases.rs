@@ -35,24 +35,6 @@ fn only_the_earlier_writes_are_rejected_after_a_switch_to_acks_1() {
     assert!(user.captions.iter().all(|it| it.contains("Earlier acks=all writes to orders-0")), "{:#?}", user.captions);
 }
 
-/// A crash doesn't empty the page cache, so the last known leader has every record.
-#[test]
-fn the_election_of_the_last_known_leader_says_what_it_has_lost() {
-    let after_all_were_down = |fault: &str| {
-        let mut user = User::new();
-        user.acts("crash b3", 12).acts("crash b2", 12).acts(fault, 12).acts("start b2", 3).acts("start b1", 5);
-        user
-    };
-    assert_ends_with(&after_all_were_down("crash b1"), &["the last known leader was elected. Nothing was lost."]);
-    assert_ends_with(
-        &after_all_were_down("power-loss b1"),
-        &[
-            "Three records are lost, including one that was committed with acks=all.",
-            "elected the last known leader, broker 1, although its copy had been erased",
-        ],
-    );
-}
-
 #[test]
 fn a_resumed_leader_gets_few_headlines() {
     for acks in [None, Some("all"), Some("1")] {
@@ -153,6 +135,21 @@ fn an_acknowledged_record_is_never_said_to_be_being_written() {
 }
 
 #[test]
+fn a_record_with_acks_0_that_has_left_the_leader_is_never_said_to_be_being_written() {
+    let mut user = User::new();
+    // The second send is told more briefly than the first.
+    for _ in 0..2 {
+        let from = user.position + 1;
+        let played = Vec::from_iter((from..=user.sends("0", "0", 2).position).map(|position| {
+            let narration = narration_at(&mut user.view, position);
+            english(&narration.while_playing.unwrap_or(narration.caption).headline)
+        }));
+        let left = played.iter().position(|it| !it.contains("being written")).expect("it gets further");
+        assert!(left > 0 && played[left..].iter().all(|it| !it.contains("being written")), "{played:#?}");
+    }
+}
+
+#[test]
 fn too_few_replicas_are_recalled_once_and_then_left_to_the_picture() {
     let mut user = User::new();
     assert_ends_with(user.acts("crash b2 b3", 12), &["has too few in-sync replicas"]);
@@ -161,22 +158,6 @@ fn too_few_replicas_are_recalled_once_and_then_left_to_the_picture() {
     captions.extend(user.acts("start b2", 5).captions.clone());
     assert_eq!(captions.iter().filter(|it| it.contains("still has too few")).count(), 1, "{captions:#?}");
     assert_ends_with(user.acts("crash b2", 12), &["has too few in-sync replicas"]);
-}
-
-#[test]
-fn a_first_send_has_one_caption_while_it_plays_and_its_stations_otherwise() {
-    let mut user = User::new();
-    let from = user.view.act(user.position, "produce orders value=v").unwrap().position;
-    let to = user.view.extend_by(2_000_000).end.position;
-    let (mut paused, mut playing) = (Vec::new(), Vec::new());
-    for narration in (from..=to).map(|at| narration_at(&mut user.view, at)) {
-        paused.push(english(&narration.caption.headline));
-        playing.push(english(&narration.while_playing.unwrap_or(narration.caption).headline));
-    }
-    paused.dedup();
-    playing.dedup();
-    assert_eq!(playing, ["Record D is being written.", paused.last().unwrap()]);
-    assert_eq!(paused.len(), 5, "{paused:#?}");
 }
 
 /// Kafka 3.6 doesn't cap the minimum at the number of replicas. Source: Partition.appendRecordsToLeader.

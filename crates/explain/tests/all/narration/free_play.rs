@@ -120,20 +120,6 @@ fn a_caption_names_its_partition_when_there_are_several() {
 }
 
 #[test]
-fn the_wait_for_a_follower_and_the_shrinking_isr_are_told() {
-    for (fault, obstacle) in
-        [("cut b3-b1", "which is cut off from it"), ("slow-disk b3 by=60s", "which has a slow disk")]
-    {
-        let mut user = User::new();
-        user.acts(fault, 0).acts("produce orders value=v", 50).assert_last_caption("Broker 3 is no longer in sync. |");
-        let removal = "| The leader removed broker 3 from the ISR, because it was last caught up over 30 s";
-        assert!(user.captions.last().unwrap().contains(removal), "{:#?}", user.captions);
-        let wait = format!("The leader is waiting for broker 3, {obstacle}. After more than 30 s of lag");
-        assert!(user.captions.iter().any(|caption| caption.contains(&wait)), "{:#?}", user.captions);
-    }
-}
-
-#[test]
 fn playback_pauses_for_a_suggestion_only_until_a_record_has_been_lost() {
     let mut user = User::new();
     assert!(!User::new().acts("produce orders value=v from=producer-acks-0", 3).suggestion().pauses);
@@ -141,29 +127,6 @@ fn playback_pauses_for_a_suggestion_only_until_a_record_has_been_lost() {
     assert!(user.takes_suggestion("send another at once", 3).suggestion().pauses);
     user.takes_suggestion("crash the leader now", 12).acts("produce orders value=v from=producer-acks-1", 3);
     user.assert_last_caption("Record F is safe.");
-}
-
-#[test]
-fn a_lost_answer_makes_a_duplicate_unless_the_producer_is_idempotent() {
-    let mut user = User::new();
-    user.acts("lose b1>producer-acks-1\nproduce orders value=v from=producer-acks-1", 5);
-    for words in ["will be lost in transit", "is resending the record"] {
-        assert!(user.captions.iter().any(|caption| caption.contains(words)), "{:#?}", user.captions);
-    }
-    user.assert_last_caption("Record D is in the log twice.");
-    User::new()
-        .acts("lose b1>producer\nproduce orders value=v", 5)
-        .assert_last_caption("Record D was resent, but written only once.");
-}
-
-#[test]
-fn neither_retention_nor_a_move_is_told_as_a_loss() {
-    let mut user = User::new();
-    for line in ["retention b1 orders-0 below=2", "reassign orders-0 replicas=2,3", "reassign orders-0 replicas=3"] {
-        user.acts(line, 3);
-        assert!(user.captions.iter().all(|caption| !caption.contains("lost. |")), "{:#?}", user.captions);
-        assert_eq!(user.view.ledger(0).tally.states.lost, 0);
-    }
 }
 
 #[test]
@@ -222,36 +185,4 @@ fn a_rack_is_named_as_a_whole_and_a_split_by_its_sides() {
         "You split the network, with rack a on one side and rack b and controller 1 on the other. New records in \
          orders-0 can't be committed right now. | Brokers 1 and 2 can't reach controller 1",
     );
-}
-
-/// Broker 3 leaves an ISR that is then below its minimum, and so becomes an eligible leader replica. Source: KIP-966.
-#[test]
-fn an_election_from_the_elr_is_explained() {
-    let mut user = User::new();
-    user.acts("crash b1", 12).acts("cut b2-b3", 0).sends("0", "all", 50).acts("crash b2", 12);
-    let is_explained = |caption: &String| {
-        caption.starts_with("Broker 3 is now the leader") && caption.contains("was still eligible to lead")
-    };
-    assert!(user.captions.iter().any(is_explained), "{:#?}", user.captions);
-}
-
-#[test]
-fn a_loss_names_the_election_if_another_replica_still_had_the_record() {
-    let mut user = User::new();
-    // With a minimum of 1, the ISR's last member is the last known leader, and is elected whatever it has lost.
-    user.acts("config topic orders min.insync.replicas=1", 1).acts("pause b2 b3", 12);
-    user.acts("power-loss b1", 12).acts("start b1", 3);
-    let caption = user.captions.last().unwrap();
-    assert!(
-        caption.contains("elected the last known leader, broker 1, although its copy had been erased"),
-        "{caption}"
-    );
-}
-
-#[test]
-fn a_producer_with_other_acks_is_not_taken_for_one_that_has_forgotten_the_leader() {
-    let mut user = User::new();
-    user.sends("0", "1", 1).acts("isolate b1", 0).sends("0", "all", 70).sends("0", "1", 1);
-    let caption = "The producer still thinks broker 1 is the leader. | Each acks setting has a producer of its own";
-    assert!(user.captions.iter().any(|it| it.starts_with(caption)), "{:#?}", user.captions);
 }

@@ -504,52 +504,6 @@ fn the_list_is_the_same_however_one_got_to_a_position() {
     }
 }
 
-/// Prints *Why?* at random moments of busy runs, for a reader to rate: `HIGHWATER_SEEDS=100..120`.
-#[test]
-#[ignore = "it prints answers, and checks nothing"]
-fn answers_at_random_moments() {
-    for seed in super::random_acts::seeds_or(20) {
-        let mut run = BusyRun::new(seed);
-        for _ in 0..3 {
-            run.act_at_random();
-            let millis = 500 + run.dice.index_below(14_000) as u64;
-            run.wait(1000 * millis);
-        }
-        let mut user = User { view: run.view, position: run.position, captions: Vec::new() };
-        let (narration, tally) = (user.narration(), user.board().tally);
-        println!("\n{seed}: {}\n  {tally:?}", run.lines.join("; "));
-        println!("  caption: {} | {}", english(&narration.caption.headline), english(&narration.caption.text));
-        if user.board().problems.is_empty() {
-            println!("  nothing is wrong");
-            continue;
-        }
-        println!("  why: {}", user.presses_why());
-        let answer = ask(&mut user.view, &Question::Problem { about: Concern::Records, node: None });
-        println!("  further: {}", english(&answer.summary[1..]));
-    }
-}
-
-/// Prints what a caption costs while a broker is down and records were lost, early and late in a long run.
-#[test]
-#[ignore = "it measures time, and checks nothing"]
-#[allow(clippy::disallowed_types)]
-fn cost_of_a_caption_in_a_long_run() {
-    let mut user = User::of(CLUSTERS[1]);
-    user.keeps_sending(Some("1"), 1).acts("isolate b1", 12).acts("heal b1", 3).acts("crash b2", 1);
-    for minute in [5, 50] {
-        while user.view.extend_by(5_000_000).end.time < minute * 60_000_000 {}
-        let end = user.view.extend_by(1_000_000).end.position;
-        let mut costs = Vec::from_iter((end - 200..end).map(|position| {
-            user.view.seek(position);
-            let start = std::time::Instant::now();
-            super::narration_at(&mut user.view, position);
-            start.elapsed()
-        }));
-        costs.sort();
-        println!("minute {minute}: median {:?}, longest {:?}", costs[100], costs[199]);
-    }
-}
-
 #[test]
 fn only_the_partitions_below_the_minimum_are_counted_as_rejecting_writes() {
     let mut user = User::of(CLUSTERS[2]);

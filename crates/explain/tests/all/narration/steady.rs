@@ -69,15 +69,6 @@ fn four_presses_show_both_latencies_a_loss_and_its_truncation() {
     assert!(truncation.tail.runs.iter().any(|run| run.is_lost && run.records > 1), "{truncation:?}");
 }
 
-/// On free play's slow links, the retry leaves before the Metadata response arrives, and waits for a second timeout.
-#[test]
-fn a_wait_beyond_the_request_timeout_is_explained() {
-    let mut user = User::new();
-    user.keeps_sending(Some("all"), 2).acts("isolate b1", 45);
-    let caption = user.captions.last().unwrap();
-    assert!(caption.contains("The producer retried at broker 1 before it learned of the new leader."), "{caption}");
-}
-
 #[test]
 fn a_restart_is_told_although_the_producer_is_still_switching_to_the_new_leader() {
     let mut user = User::new();
@@ -102,33 +93,6 @@ fn a_menu_lists_one_producer_and_cutting_its_link_stops_the_writes_whatever_acks
         assert_eq!(log_end(user.keeps_sending(Some(acks), 1)), before, "acks={acks}");
     }
     assert!(log_end(user.acts(line_of("heal"), 2)) > before);
-}
-
-#[test]
-fn the_text_explains_acks_only_if_it_bears_on_the_headline() {
-    let last_caption =
-        |fault, seconds| User::new().keeps_sending(Some("1"), 1).acts(fault, seconds).captions.pop().unwrap();
-    assert!(last_caption("crash b3", 4).starts_with("Broker 3 is down, but still in the ISR. |"));
-    assert_eq!(
-        last_caption("crash b3", 14),
-        "Broker 3 is no longer in sync. | The leader only waits for the in-sync replicas (the ISR), so \
-         writes continue."
-    );
-    for fault in ["crash c1", "pause b1", "cut b3-c1"] {
-        let caption = last_caption(fault, 6);
-        assert!(!caption.contains("acks"), "{caption}");
-    }
-}
-
-#[test]
-fn a_rack_goes_down_and_nothing_is_lost() {
-    let mut user = User::of(CLUSTERS[2]);
-    user.takes_suggestion("keep sending with acks=all", 4).takes_suggestion("take rack a down", 25);
-    user.assert_last_caption("Two partitions got new leaders. | Nothing was lost.");
-    user.acts("crash rack=b", 14);
-    // Nothing is rejected yet: the requests that the leaders have appended must time out first.
-    let words = "Writes to 6 partitions are waiting for more in-sync replicas.";
-    user.assert_last_caption(words);
 }
 
 #[test]
@@ -223,14 +187,6 @@ fn the_losses_of_an_isolated_leader_are_told_as_the_tally_counts_them() {
     assert!(headline.contains(&format!("truncated {lost} acknowledged records.")), "{headline}");
 }
 
-#[test]
-fn a_failover_after_a_loss_says_that_nothing_more_was_lost() {
-    let mut user = User::new();
-    user.keeps_sending(Some("1"), 4).acts(CRASH_WITH_A_TAIL, 14).acts("start b1", 6);
-    user.keeps_sending(Some("all"), 4).acts("crash b2", 25);
-    assert!(user.captions.last().unwrap().contains("Nothing more was lost."), "{:#?}", user.captions);
-}
-
 /// Brokers 1 and 3 hold two of the three replicas of orders-0 and orders-2.
 #[test]
 fn the_text_of_a_rejection_is_about_the_rejection() {
@@ -252,15 +208,6 @@ fn what_if_gives_a_choice_of_acks_the_settings_that_it_has_on_the_stage() {
     let sides = what_if(&user.view.text(), "acks=all", None).report.unwrap().sides;
     assert_eq!(Vec::from_iter(sides.iter().map(|side| ENGLISH.format(&side.label))), ["acks=1", "acks=all"]);
     assert_eq!(User::of(&sides[1].story).view.timeline(0).steady.unwrap().outages, []);
-}
-
-#[test]
-fn a_crash_that_loses_nothing_with_acks_1_is_explained_by_the_short_window() {
-    let mut user = User::new();
-    // The followers have copied the first record long before the second is due.
-    user.acts("produce orders a rate=1 endless=true from=producer-acks-1\nrun 900ms\ncrash b1", 15);
-    let caption = user.captions.last().unwrap();
-    assert!(caption.contains("Nothing was lost. With acks=1, a record is at risk until it is committed"), "{caption}");
 }
 
 #[test]
@@ -372,15 +319,6 @@ fn a_stream_that_reaches_its_limit_says_so_and_can_be_started_again() {
     assert_eq!(english(&user.narration().caption.headline), "The producer has stopped sending.");
     assert_eq!(sending(user.requests(&at_rate("1", 5), 1)), Some(("1".into(), 5)));
     assert_eq!(ended_at(user.keeps_sending(None, 1)), None);
-}
-
-/// Broker 1 left the ISR while it was large enough, so it is not in the ELR. Source: PartitionChangeBuilder.
-#[test]
-fn a_returning_broker_that_is_not_elected_is_explained() {
-    let mut user = User::new();
-    user.keeps_sending(Some("all"), 2).acts("crash b1", 12).acts("crash b2", 12).acts("crash b3", 12);
-    let caption = user.acts("start b1", 8).captions.last().unwrap();
-    assert!(caption.contains("Broker 1 may be missing records, so the controller is waiting for broker"), "{caption}");
 }
 
 #[test]

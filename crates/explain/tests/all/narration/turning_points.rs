@@ -12,7 +12,7 @@ use simulation::ground_truth::LossCause;
 use view::board::ProblemKind;
 use view::name;
 
-use super::claims::number;
+use super::claims::{is_set, number};
 use super::english;
 use super::menus::Dice;
 use super::random_acts::seeds_or;
@@ -125,7 +125,7 @@ fn walk(visitor: &mut Visitor) -> Run {
         (time, Vec::from_iter(view.problems().outages().map(|it| it.kind)))
     }));
     use ProblemKind::*;
-    for kind in [Offline, NoController, Rejected, Stalled] {
+    for kind in [Offline, DeadLeader, NoController, Rejected, Stalled] {
         let periods = readings.split(|(_, kinds)| !kinds.contains(&kind)).filter(|it| it.len() >= LASTING_READINGS);
         run.outages.extend(periods.map(|period| (kind, period[0].0, period[period.len() - 1].0)));
     }
@@ -160,8 +160,13 @@ fn tells_of(event: &Event, sentence: &Message) -> bool {
 fn is_outage_told(marks: &[FigureMark], (kind, from, to): (ProblemKind, i64, i64)) -> bool {
     let (ids, end): (&[&str], _) = match kind {
         ProblemKind::Offline => (&["figure-offline"], ""),
+        ProblemKind::DeadLeader => {
+            let says_it_leads = |it: &Message| it.id == "figure-elected-in-vain" || is_set(it, "is_leader");
+            let mut prompt = marks.iter().filter(|mark| (mark.time - from).abs() <= PROMPTLY);
+            return prompt.any(|mark| sentences(mark).any(says_it_leads));
+        }
         ProblemKind::NoController => (&["problem-no-controller", "narration-only-controller-down"], ""),
-        _ => (&["figure-writes-wait"], "figure-writes-resume"),
+        _ => (&["figure-writes-wait", "figure-writes-await-switch"], "figure-writes-resume"),
     };
     let is_of_record = |mark: &FigureMark| !end.is_empty() && mark.events.iter().any(|it| it.starts_with("record-"));
     let earlier = marks.iter().rev().filter(|mark| mark.time <= to + PROMPTLY);
@@ -258,10 +263,11 @@ fn the_check_catches_planted_faults() {
     let waiting = sentences(&marks[stall]).find(|it| it.id == "figure-writes-wait").unwrap();
     let yours = Message::new("narration-other".into(), Vec::new());
     type Plant<'a> = &'a dyn Fn(&mut FigureMark);
-    let planted: [(&str, Plant<'_>, &str); 9] = [
+    let planted: [(&str, Plant<'_>, &str); 10] = [
         ("act-2", &|mark| mark.is_proposed = false, "untold: Act(\"isolate b1\")"),
         ("election", &|mark| mark.is_proposed = false, "untold: Election"),
         ("election", &|mark| mark.headline = vec![marks[0].text[0].clone()], "untold: Election"),
+        ("act-3", &|mark| mark.text.clear(), "untold: (DeadLeader"),
         ("truncation", &|mark| mark.headline.clear(), "untold: Truncation"),
         ("act-5", &|mark| mark.text.clear(), "untold: (NoController"),
         ("end", &|mark| mark.text.clear(), "miscounted"),

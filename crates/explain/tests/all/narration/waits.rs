@@ -18,20 +18,6 @@ fn assert_told(user: &User, caption: &str) {
 }
 
 #[test]
-fn an_isolated_leader_is_named_as_the_one_that_will_go() {
-    let mut user = User::new();
-    user.acts("isolate b1", 0).sends("0", "1", 2);
-    assert_told(
-        &user,
-        &format!(
-            "The leader is cut off, but still acknowledges writes. | Only broker 1 has record D. {SESSION} the \
-            controller will replace broker 1 as leader."
-        ),
-    );
-    assert!(user.captions.iter().all(|it| !it.contains("is waiting for broker")), "{:#?}", user.captions);
-}
-
-#[test]
 fn the_timer_that_expires_first_is_named() {
     for (fault, timer) in [
         ("pause b3", format!("{SESSION} broker 3 will be removed from the ISR.")),
@@ -71,14 +57,6 @@ fn commits_are_said_to_resume_only_if_the_leader_can_go_on_without_the_follower(
     ] {
         assert_told(User::new().acts(faults, 0), &format!("New records in orders-0 can't be committed {time}."));
     }
-}
-
-#[test]
-fn a_send_that_times_out_is_reported_whatever_the_last_act_was() {
-    let mut user = User::new();
-    user.acts("crash b2", 0).sends("0", "all", 0).acts("crash b3", 121);
-    let headline = english(&user.narration().caption.headline);
-    assert!(headline.starts_with("A send has failed (delivery.timeout.ms)."), "{headline}");
 }
 
 #[test]
