@@ -2,7 +2,7 @@
 
 import { recordSweep } from '../features/figures/sweep/record';
 import { recordVerbs } from '../features/figures/verbs/record';
-import { figureViewport, recordedPositions, storyPositions } from '../features/shared/figure_positions';
+import { figureViewport, recordedPositions } from '../features/shared/figure_positions';
 import { atOnce } from '../features/shared/sliced_work';
 import { packed } from '../record/packed.mjs';
 import { explainedFrame, packedVerbs, recording } from '../record/recording.mjs';
@@ -31,8 +31,8 @@ export function recordingOf(engine: Engine, text: string, { isFigure }: { isFigu
     const recorded = atOnce(recordVerbs(engine, source));
     const verbs = recorded ? packedVerbs(recorded) : undefined;
     // Such a figure shows only the boards of its sweep or its verbs.
-    const ofFigure = sweep || verbs ? () => [session.timeline(0).begin.position] : recordedPositions;
-    const reel = recording(session, isFigure ? ofFigure : storyPositions, frameAt);
+    const onlyBegin = () => [session.timeline(0).begin.position];
+    const reel = recording(session, isFigure && (sweep || verbs) ? onlyBegin : recordedPositions, frameAt);
     return { engine: engine.engineVersion(), source, sweep, verbs, kinds: engine.momentKinds(), ...reel };
   } finally {
     session.free();

@@ -26,7 +26,7 @@ export const showsHeartbeats = ({ layers }: Board): boolean => layers?.includes(
 type FigureFrames = Pick<Frames, 'positionAt' | 'board'>;
 
 /** The positions of a whole story. Throws a `RangeError` if the run is too long. */
-export function storyPositions(frames: FigureFrames, timeline: TimelinePart, limit?: number): number[] {
+function storyPositions(frames: FigureFrames, timeline: TimelinePart, limit?: number): number[] {
   const isDense = showsHeartbeats(frames.board(timeline.begin.position, emptyViewport));
   return positionsWithinLimits(frames, timeline, isDense ? DENSE_WAIT_SAMPLES : undefined, limit);
 }
@@ -49,11 +49,14 @@ export function figurePositions(frames: FigureFrames, timeline: TimelinePart, li
 }
 
 /**
- * A figure's recording may also be played with other controls, which start at `begin`. It therefore has the time before
- * the first caption too, unless that exceeds the limit. The engine then takes over from such a recording.
+ * A recording may be played with controls that start at `begin`. It therefore has the time before the first caption too,
+ * unless that exceeds the limit. The engine then takes over from such a recording.
  */
 export function recordedPositions(frames: FigureFrames, timeline: TimelinePart): number[] {
-  const shown = figurePositions(frames, timeline);
-  const all = new Set([...storyPositions(frames, timeline, Number.POSITIVE_INFINITY), ...shown]);
-  return all.size > RECORDING_LIMITS.positions ? shown : [...all].sort((a, b) => a - b);
+  try {
+    return storyPositions(frames, timeline);
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    return figurePositions(frames, timeline);
+  }
 }
