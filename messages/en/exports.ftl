@@ -187,6 +187,10 @@ figure-writes-await-switch = { $are_fewer ->
     [true] Only writes to { $partitions } are still waiting for the producer to switch to the new leader.
    *[false] Writes to { $partitions } are waiting for the producer to switch to the new leader.
 }
+figure-awaits-former-leader = { COUNT($brokers) ->
+    [1] It has yet to give up on broker { $brokers }, a former leader.
+   *[other] It has yet to give up on brokers { AND($brokers) }, the former leaders.
+}
 figure-writes-resume = Writes are succeeding again.
 # With acks=0, nothing is acknowledged.
 figure-acknowledged = { $acks ->

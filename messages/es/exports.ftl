@@ -217,6 +217,10 @@ figure-writes-await-switch = { $are_fewer ->
     [true] Solo las escrituras en { $partitions } siguen esperando a que el productor cambie al nuevo líder.
    *[false] Las escrituras en { $partitions } esperan a que el productor cambie al nuevo líder.
 }
+figure-awaits-former-leader = { COUNT($brokers) ->
+    [1] Sigue esperando al broker { $brokers }, un líder anterior.
+   *[other] Sigue esperando a los brokers { AND($brokers) }, los líderes anteriores.
+}
 # en: fe57c97d
 figure-writes-resume = Las escrituras vuelven a completarse.
 # en: d10ff7f6

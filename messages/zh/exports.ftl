@@ -161,6 +161,7 @@ figure-writes-await-switch = { $are_fewer ->
     [true] 只有对 { $partitions } 的写入仍在等待生产者切换到新 Leader。
    *[false] 对 { $partitions } 的写入在等待生产者切换到新 Leader。
 }
+figure-awaits-former-leader = 它仍在等待原 Leader Broker { AND($brokers) }。
 # en: fe57c97d
 figure-writes-resume = 写入已恢复。
 # en: d10ff7f6

@@ -423,6 +423,7 @@ claims! {
     }
     /// What only the marks of a figure say.
     Mark {
+        AwaitsFormerLeader = "figure-awaits-former-leader",
         BeingLost = "figure-being-lost",
         CannotFetch = "figure-cannot-fetch",
         Cluster = "figure-cluster",

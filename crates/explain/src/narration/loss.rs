@@ -117,7 +117,7 @@ pub fn for_figure(situation: &Situation<'_>, all: &[Arc<Loss>]) -> Vec<Fact> {
 
 /// Whether a loss is ongoing, and not just the few records that were under way when a leader stepped down.
 pub fn will_go_on(situation: &Situation<'_>, loss: &Loss) -> bool {
-    let is_unreceived = matches!(loss.explanation.cause, Cause::NeverAppended { .. });
+    let is_unreceived = matches!(loss.explanation.cause, Cause::NeverAppended { .. }) && loss.records > 1;
     is_ongoing(situation, loss) && (is_unreceived || stale_leader::behind_loss(situation, loss).is_some())
 }
 

@@ -68,8 +68,6 @@ const RULES: &[Rule] = &[
     },
     // A loss needs the room for its cause.
     Rule { when: |fact, context| !is_event(fact) && !is_cost(fact) && context.has(is_loss), does: Remove },
-    // That only some of the writes have recovered isn't worth a mark of its own.
-    Rule { when: |fact, context| fact.is_progress && !context.has(is_event), does: Remove },
 ];
 
 fn is_event(fact: &Fact) -> bool {

@@ -41,7 +41,10 @@ pub fn add(view: &mut SessionView, marks: &mut Vec<TurningPoint>, incident: Opti
     });
     // While the cost is still growing, only the end has it.
     view.seek(if early == sentences { rest } else { until });
-    let is_merged = view.current_place().position == last.at.position;
+    // The last event may have come a moment before the cluster was at rest.
+    let (at, is_calm) = (super::mark_at(view), !super::is_troubled(view));
+    let is_prompt = is_calm && last.topic.can_end_incident() && at.time - last.at.time < PAUSE_MICROS as u64;
+    let is_merged = at.position == last.at.position || is_prompt;
     let costs = sentences.into_iter().map(|sentence| Fact::aside(Statement::new(Shared::Cost, sentence)));
     let mut ending = if is_merged {
         marks.pop().expect("it has a last mark")

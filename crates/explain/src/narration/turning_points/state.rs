@@ -2,10 +2,11 @@
 //! figure tells each of them when it changes.
 
 use replication::base::config::Acks;
-use replication::base::id::TopicPartition;
+use replication::base::id::{BrokerId, TopicPartition};
 use replication::base::set::Set;
 use replication::base::time::Micros;
-use view::cost::Blocked;
+use view::cost::{BLOCKED_AFTER, Blocked, Period};
+use view::long_wait::LONG_WAIT;
 use view::name;
 use view::problem::Problem;
 use view::problem::ProblemKind::{self, Fault, NoController, UnderMinIsr};
@@ -22,7 +23,7 @@ use crate::narration::outage::clearing::is_switching;
 use crate::narration::outage::with_paused_leader;
 use crate::narration::phrase::partitions;
 use crate::narration::situation::Situation;
-use crate::narration::{act, application, group, loss, misplaced, raft, record, stale_leader, traffic, txn, wait};
+use crate::narration::{act, application, group, loss, misplaced, raft, record, stale_leader, traffic, txn};
 use crate::problem;
 use crate::standing::user_partitions;
 
@@ -100,27 +101,39 @@ fn single_record(situation: &Situation<'_>) -> Option<Fact> {
 /// That writes are waiting, and why. Or that they no longer are.
 fn writes(situation: &Situation<'_>, reader: &Reader<'_>) -> Option<Fact> {
     let before = reader.told.waiting_partitions();
-    let blocked = blocked_partitions(situation, reader.blocked, &before);
+    let (blocked, do_all_last) = blocked_partitions(situation, reader.blocked);
     if blocked.is_empty() {
         let have_resumed = !before.is_empty() && acknowledged(situation) > reader.acknowledged;
         return have_resumed.then(|| Fact::new(Role::Outage, say!(Mark::WritesResume)));
     }
     let wait_of = |id| situation.problems.open().find(|it| it.kind.is_wait() && it.partitions.contains(id));
-    let is_stuck = !is_switching(situation.world())
-        && blocked.iter().all(|id| wait_of(id).and_then(Problem::obstacle) == Some(Obstacle::FormerLeader));
-    let are_fewer = blocked.len() < before.len() && blocked.iter().all(|id| before.contains(id));
-    let partitions = partitions(situation, &blocked);
-    let says = match is_stuck {
-        true => say!(Mark::WritesAwaitSwitch, partitions, are_fewer),
-        false if blocked == before => return None,
-        false => say!(Mark::WritesWait, partitions, are_fewer),
+    let is_stuck = blocked.iter().all(|id| wait_of(id).and_then(Problem::obstacle) == Some(Obstacle::FormerLeader));
+    let is_lasting = do_all_last && !is_switching(situation.world());
+    let (partitions, new) = (partitions(situation, &blocked), blocked.iter().find(|id| !before.contains(id)));
+    let are_fewer = new.is_none() && blocked.len() < before.len();
+    let wait = wait_of(new.unwrap_or(&blocked[0]));
+    let (says, why) = if is_stuck && is_lasting {
+        (say!(Mark::WritesAwaitSwitch, partitions, are_fewer), former_leaders(situation, wait?, &blocked))
+    } else if new.is_some() || are_fewer && is_lasting {
+        let cause = wait.and_then(|wait| problem::cause(situation.world(), wait));
+        (say!(Mark::WritesWait, partitions, are_fewer), cause.map(|it| Statement::new(Shared::Cause, it)))
+    } else {
+        return None;
     };
-    let why = blocked.iter().filter(|id| is_stuck || !before.contains(id)).find_map(wait_of).and_then(|wait| {
-        wait::stranded_producer(situation, wait)
-            .or_else(|| Some(Statement::new(Shared::Cause, problem::cause(situation.world(), wait)?)))
-    });
-    let fact = Fact::new(Role::Outage, says.with(Detail::Partitions(blocked))).because(why);
-    Some(Fact { is_progress: are_fewer && !is_stuck, ..fact })
+    Some(Fact::new(Role::Outage, says.with(Detail::Partitions(blocked.clone()))).because(why))
+}
+
+/// The former leaders that have a request of the waiting producer, or that it still takes for the leaders.
+fn former_leaders(situation: &Situation<'_>, wait: &Problem, blocked: &[TopicPartition]) -> Option<Statement> {
+    let cluster = situation.cluster();
+    let producer = view::process::producer(cluster, wait.wait()?.oldest.producer)?;
+    let sent = producer.in_flight().flat_map(|(to, _, batches)| batches.iter().map(move |it| (it.partition, to)));
+    let known = blocked.iter().filter_map(|id| Some((*id, producer.client().metadata.snapshot().leader(*id)?)));
+    let is_former = |(id, broker): &(TopicPartition, BrokerId)| {
+        blocked.contains(id) && cluster.registration(*id).is_some_and(|it| it.leader != Some(*broker))
+    };
+    let brokers = Set::from_iter(sent.chain(known).filter(is_former).map(|(_, broker)| broker));
+    (!brokers.is_empty()).then(|| say!(Mark::AwaitsFormerLeader, brokers = name::numbers(&brokers)))
 }
 
 /// How many records have been acknowledged so far.
@@ -128,16 +141,18 @@ pub fn acknowledged(situation: &Situation<'_>) -> u32 {
     situation.world().truth.senders.values().map(|sender| sender.acknowledged).sum()
 }
 
-/// Those that the account counts as blocked, so that the marks agree with the ending. The account's periods begin with a
-/// send or an acknowledgement, which is a little before or after their cause. So a new one counts once it has a cause.
-fn blocked_partitions(situation: &Situation<'_>, blocked: &Blocked, before: &[TopicPartition]) -> Vec<TopicPartition> {
+/// Those that the account counts as blocked, so that the marks agree with the ending, and whether all will stay so for
+/// long. A period begins with a send or an acknowledgement, a little before or after its cause, so a new one needs that.
+fn blocked_partitions(situation: &Situation<'_>, blocked: &Blocked) -> (Vec<TopicPartition>, bool) {
     let needs_followers = situation.steady.is_some_and(|sender| sender.acks == Acks::All);
     let causes = situation.problems.open().filter(|it| it.kind.is_outage() || needs_followers && it.kind.harms_writes());
-    let mut with_cause = Set::from_iter(causes.flat_map(|problem| &problem.partitions).chain(before).copied());
-    with_cause.extend(with_paused_leader(situation));
+    let with_cause = Set::from_iter(causes.flat_map(|it| it.partitions.clone()).chain(with_paused_leader(situation)));
     let now = situation.cluster().now;
-    let current = blocked.by_partition.iter().filter(|(_, period)| period.from <= now + NEXT_SEND && now < period.to);
-    Vec::from_iter(Set::from_iter(current.map(|(id, _)| *id).filter(|id| with_cause.contains(id))))
+    let current = blocked.by_partition.iter().filter(|(id, Period { from, to })| {
+        now < *to && (*from + LONG_WAIT <= now || *from <= now + NEXT_SEND && with_cause.contains(id))
+    });
+    let do_all_last = current.clone().all(|(_, period)| period.to > now + BLOCKED_AFTER);
+    (Vec::from_iter(Set::from_iter(current.map(|(id, _)| *id))), do_all_last)
 }
 
 /// How the cluster stands at the view's position, for an ending that has no event.

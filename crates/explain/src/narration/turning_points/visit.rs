@@ -65,8 +65,13 @@ type Timed = (u64, Consequence);
 
 /// When writes have come to count as waiting, and when they have got their result.
 pub fn times_of_waits(waits: &[WaitPeriod], blocked: &Blocked) -> Vec<u64> {
-    let periods = waits.iter().map(|it| (it.from, it.to)).chain(blocked.periods.iter().map(|it| (it.from, it.to)));
-    periods.flat_map(|(from, to)| [from.0 + AFTERMATH, to.0]).collect()
+    let mut all = Vec::from_iter(waits.iter().flat_map(|it| [it.from.0 + AFTERMATH, it.to.0, it.to.0 + AFTERMATH]));
+    all.extend(blocked.periods.iter().flat_map(|it| [it.from.0 + AFTERMATH, it.to.0]));
+    // Partitions that resume while others stay blocked do so within moments of each other.
+    let is_partial = |end: &SimTime| blocked.periods.iter().any(|it| it.from < *end && *end < it.to);
+    let ends = blocked.by_partition.iter().map(|(_, period)| period.to).filter(is_partial);
+    all.extend(ends.map(|end| end.0.next_multiple_of(ROUND_OF_FETCHES)));
+    all
 }
 
 /// In order, beginning with the act. What happens while the act's line runs is told at its end, because a story can't
