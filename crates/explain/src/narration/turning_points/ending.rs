@@ -28,8 +28,10 @@ pub fn add(view: &mut SessionView, marks: &mut Vec<TurningPoint>, incident: Opti
         last.at = super::mark_at(view);
         return;
     };
-    let can_merge = last.topic.can_end_incident() && !last.is_troubled;
-    if rest == last.at.position && !can_merge {
+    // The page computes ahead of the position on screen, where the incident may have got its ending already.
+    let is_ended = last.caption.claims(Shared::Cost);
+    let can_merge = last.topic.can_end_incident() && !is_ended;
+    if rest == last.at.position && (!can_merge || last.is_troubled) {
         view.seek(rest);
         rest = view.position_at(view.current_place().time + PAUSE_MICROS).position.max(rest + 1).min(until);
     }
@@ -39,11 +41,14 @@ pub fn add(view: &mut SessionView, marks: &mut Vec<TurningPoint>, incident: Opti
         view.seek(position);
         cost(view, &before)
     });
+    if is_ended && early == sentences {
+        return;
+    }
     // While the cost is still growing, only the end has it.
     view.seek(if early == sentences { rest } else { until });
     // The last event may have come a moment before the cluster was at rest.
     let (at, is_calm) = (super::mark_at(view), !super::is_troubled(view));
-    let is_prompt = is_calm && last.topic.can_end_incident() && at.time - last.at.time < PAUSE_MICROS as u64;
+    let is_prompt = is_calm && can_merge && at.time - last.at.time < PAUSE_MICROS as u64;
     let is_merged = at.position == last.at.position || is_prompt;
     let costs = sentences.into_iter().map(|sentence| Fact::aside(Statement::new(Shared::Cost, sentence)));
     let mut ending = if is_merged {

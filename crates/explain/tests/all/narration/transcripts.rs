@@ -191,9 +191,12 @@ fn figures_of_several_faults() {
         let visitor = &mut Visitor::of(CLUSTERS[*cluster]);
         steps.iter().for_each(|step| perform(visitor, *step));
         let end = visitor.position();
-        let all = marks(&mut visitor.view, 0, end, end);
-        write!(transcript.0, "\n== {title}\n").unwrap();
-        transcript.0.extend(all.iter().filter(|mark| mark.is_proposed).map(line_of_mark));
+        let ahead = visitor.view.extend_by(2 * SECOND).end.position;
+        let [figure, with_future] = [end, ahead].map(|last| {
+            String::from_iter(marks(&mut visitor.view, 0, end, last).iter().filter(|it| it.is_proposed).map(line_of_mark))
+        });
+        assert_eq!(figure, with_future, "the page has computed ahead of the position on screen");
+        write!(transcript.0, "\n== {title}\n{figure}").unwrap();
     }
     transcript.check("figures_of_several_faults");
 }
