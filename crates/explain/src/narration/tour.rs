@@ -163,7 +163,9 @@ impl<'a> Tour<'a> {
         let with_all: u32 = losses.filter(|it| it.newest.acks == Some(Acks::All)).map(|it| it.records).sum();
         let is_send_with_all =
             |act: &&ExecutedLine| matches!(&act.line.command, Command::Produce(it) if it.config.acks == Acks::All);
-        let sends_with_all = self.run.acts().filter(is_send_with_all).count();
+        // The set-up's records aren't the user's.
+        let own = self.run.acts().filter(|act| act.from.position >= self.run.session.begin().position);
+        let sends_with_all = own.filter(is_send_with_all).count();
         let blocked = outages.since(since).time().0;
         let blocked = if blocked == 0 { 0 } else { in_seconds(blocked) };
         message!("narration-tour-recap", crashes, blocked, records, with_all, sends_with_all, is_whole_tour = false)
