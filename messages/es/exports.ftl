@@ -124,6 +124,7 @@ figure-cannot-fetch = { COUNT($brokers) ->
     [1] El broker { $brokers } no puede hacer fetch de su líder, pero sigue en el ISR.
    *[other] Los brokers { AND($brokers) } no pueden hacer fetch por ese enlace, pero siguen en el ISR.
 }
+# en: 706371d7
 figure-roles = { COUNT($brokers) ->
     [1] El broker { $brokers } { $is_leader ->
         [true] lidera { $partitions }{ $follows_elsewhere ->
@@ -204,6 +205,7 @@ figure-truncated-lost = { COUNT($brokers) ->
     [1] El broker { $brokers } truncó su copia de los datos perdidos.
    *[other] Los brokers { AND($brokers) } truncaron sus copias de los datos perdidos.
 }
+# en: 93af478e
 figure-truncated-as-follower = { COUNT($brokers) ->
     [1] Como seguidor, el broker { $brokers } había replicado más de lo que tenía el nuevo líder.
    *[other] Como seguidores, los brokers { AND($brokers) } habían replicado más de lo que tenía el nuevo líder.
@@ -213,10 +215,12 @@ figure-writes-wait = { $are_fewer ->
     [true] Solo siguen esperando las escrituras en { $partitions }.
    *[false] Las escrituras en { $partitions } están esperando.
 }
+# en: 4366965e
 figure-writes-await-switch = { $are_fewer ->
     [true] Solo las escrituras en { $partitions } siguen esperando a que el productor cambie al nuevo líder.
    *[false] Las escrituras en { $partitions } esperan a que el productor cambie al nuevo líder.
 }
+# en: b9da7119
 figure-awaits-former-leader = { COUNT($brokers) ->
     [1] Sigue esperando al broker { $brokers }, un líder anterior.
    *[other] Sigue esperando a los brokers { AND($brokers) }, los líderes anteriores.

@@ -143,6 +143,7 @@ problem-knows-only = { SUBJECT($client) } solo conoce { broker-list }{ $is_down 
 }, así que no puede preguntar a otro broker por el nuevo líder.
 # en: 41da496e
 problem-reassignment-waits = La reasignación de { $partition } está esperando: falta { broker-list } en el ISR.
+# en: 503a637f
 problem-minimum-raised = Añadir réplicas a { $partition } subió su min.insync.replicas efectivo de { $before } a { $now }, porque Kafka lo limita al número de réplicas. Su ISR seguirá por debajo del mínimo hasta que más réplicas se pongan al día o se baje el mínimo.
 # en: ab4768ae
 problem-silent-acks-0 = El broker { $broker } se quedó sin luz sin cerrar sus conexiones, así que { NODE($client) } sigue enviándole registros hasta que actualice sus metadatos ({ $setting }).

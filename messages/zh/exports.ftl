@@ -108,6 +108,7 @@ figure-cut = { $link }的网络被切断了。
 figure-heal = { $link }的网络恢复了。
 # en: cbff77c6
 figure-cannot-fetch = Broker { AND($brokers) } 无法从 Leader 拉取，但仍在 ISR 中。
+# en: 706371d7
 figure-roles = Broker { AND($brokers) } { $is_leader ->
     [true] 是 { $partitions } 的 Leader{ $follows_elsewhere ->
         [true] ，并且仍在其他分区的 ISR 中。
@@ -151,16 +152,19 @@ figure-departure = { $why ->
 }
 # en: 996f0d6b
 figure-truncated-lost = Broker { AND($brokers) } 截断了已丢失数据在本地日志中的部分。
+# en: 93af478e
 figure-truncated-as-follower = Broker { AND($brokers) } 作为 Follower 拉取到的数据比新 Leader 拥有的更多。
 # en: a9234060
 figure-writes-wait = { $are_fewer ->
     [true] 只有对 { $partitions } 的写入仍在等待。
    *[false] 对 { $partitions } 的写入正在等待。
 }
+# en: 4366965e
 figure-writes-await-switch = { $are_fewer ->
     [true] 只有对 { $partitions } 的写入仍在等待生产者切换到新 Leader。
    *[false] 对 { $partitions } 的写入在等待生产者切换到新 Leader。
 }
+# en: b9da7119
 figure-awaits-former-leader = 它仍在等待原 Leader Broker { AND($brokers) }。
 # en: fe57c97d
 figure-writes-resume = 写入已恢复。

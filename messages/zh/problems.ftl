@@ -138,6 +138,7 @@ problem-knows-only = { SUBJECT($client) } 只知道 { broker-list }{ $is_down ->
 }，因此无法向其他 Broker 询问新的 Leader。
 # en: 41da496e
 problem-reassignment-waits = { $partition } 的重新分配正在等待 { broker-list }。
+# en: 503a637f
 problem-minimum-raised = 给 { $partition } 添加副本后，实际生效的 min.insync.replicas 从 { $before } 升到了 { $now }，因为 Kafka 以副本数为它的上限。在更多副本追上或调低该最小值之前，ISR 会一直低于最小值。
 # en: ab4768ae
 problem-silent-acks-0 = Broker { $broker } 断电时没有关闭连接，因此 { NODE($client) } 会继续向它发送，直到刷新元数据（{ $setting }）。

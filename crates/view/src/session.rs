@@ -418,7 +418,7 @@ impl SessionView {
 
     /// The blocked periods of `cost`, which are quicker to read.
     pub fn blocked(&mut self) -> Blocked {
-        self.waits.read(self.session.history().world(), self.clock.begin).blocked
+        self.waits_on_timeline.read(self.session.history().world(), self.clock.begin).blocked
     }
 
     /// The counts of `cost`, which are quick to read.

@@ -13,7 +13,7 @@ use view::event::consequence::Kind;
 use view::problem::ProblemKind;
 
 use super::claim::{Act, Claim, Removal};
-use super::fact::{Fact, Wording, Role};
+use super::fact::{Fact, Role, Wording};
 use super::situation::Situation;
 use super::{outage, rack};
 

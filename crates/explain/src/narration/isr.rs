@@ -48,7 +48,7 @@ pub fn newest_change(situation: &Situation<'_>) -> Option<Fact> {
             };
             Fact::outcome(says.with(Detail::Followers(brokers)))
                 .because(lagged(situation).map(|it| it.says))
-.because((!situation.has_outage()).then(|| say!(Partition::WritingGoesOn)))
+                .because((!situation.has_outage()).then(|| say!(Partition::WritingGoesOn)))
         }
         _ if is_whole => {
             Fact { rule: Some(say!(Partition::AnyCouldLead)), ..Fact::outcome(say!(Partition::AllInSync)) }

@@ -14,10 +14,10 @@ use simulation::cluster::Cluster;
 use simulation::ground_truth::{BatchTruth, Outcome as ProducerResult, appends};
 use simulation::ledger::{self, Fate, Ledger};
 use simulation::network::{Content, Link};
-use view::{name, process};
 use view::record::name::Names;
 use view::record::state::{SendState, Storage};
 use view::session::SessionView;
+use view::{name, process};
 
 use super::narrated_acts::{NarratedActs, last_operation};
 use crate::departure::Departure;

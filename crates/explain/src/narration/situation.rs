@@ -81,6 +81,8 @@ pub struct Situation<'a> {
     pub lost: Arc<[Arc<Loss>]>,
     /// The long waits that have ended since the act.
     pub long_waits: Vec<WaitPeriod>,
+    /// Those of the whole run so far.
+    pub outages: Outages,
     misplaced: OnceCell<Vec<Misplaced>>,
     /// The last record of the last act that produced.
     pub record: Option<SentRecord>,

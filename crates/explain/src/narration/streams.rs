@@ -30,6 +30,7 @@ pub fn partitions_sent_to(situation: &Situation<'_>) -> Vec<TopicPartition> {
 
 /// Whether a producer takes this broker for a partition's leader, and can reach it.
 pub fn writes_to(cluster: &Cluster, client: ClientId, broker: BrokerId, id: TopicPartition) -> bool {
-    view::process::producer(cluster, client).is_some_and(|it| it.client().metadata.snapshot().leader(id) == Some(broker))
+    view::process::producer(cluster, client)
+        .is_some_and(|it| it.client().metadata.snapshot().leader(id) == Some(broker))
         && cluster.can_talk(NodeId::Client(client), NodeId::Broker(broker), Purpose::Client)
 }

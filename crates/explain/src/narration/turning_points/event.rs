@@ -11,6 +11,7 @@ use view::event::consequence::{Consequence, Kind, Reason};
 use view::name;
 use view::timeline::act::{command_name, resolve};
 
+use crate::ToArg;
 use crate::event::act::{describe, link};
 use crate::message::acks_of;
 use crate::narration::caption::Statement;
@@ -21,7 +22,6 @@ use crate::narration::removal::{self, Removed};
 use crate::narration::situation::{Situation, broker_of};
 use crate::narration::{changes, isr};
 use crate::problem::listed;
-use crate::ToArg;
 
 pub fn of_act(situation: &Situation<'_>) -> Fact {
     let line = &situation.act.line;

@@ -145,7 +145,8 @@ pub fn acknowledged(situation: &Situation<'_>) -> u32 {
 /// long. A period begins with a send or an acknowledgement, a little before or after its cause, so a new one needs that.
 fn blocked_partitions(situation: &Situation<'_>, blocked: &Blocked) -> (Vec<TopicPartition>, bool) {
     let needs_followers = situation.steady.is_some_and(|sender| sender.acks == Acks::All);
-    let causes = situation.problems.open().filter(|it| it.kind.is_outage() || needs_followers && it.kind.harms_writes());
+    let causes =
+        situation.problems.open().filter(|it| it.kind.is_outage() || needs_followers && it.kind.harms_writes());
     let with_cause = Set::from_iter(causes.flat_map(|it| it.partitions.clone()).chain(with_paused_leader(situation)));
     let now = situation.cluster().now;
     let current = blocked.by_partition.iter().filter(|(id, Period { from, to })| {

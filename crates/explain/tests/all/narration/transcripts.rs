@@ -193,7 +193,9 @@ fn figures_of_several_faults() {
         let end = visitor.position();
         let ahead = visitor.view.extend_by(2 * SECOND).end.position;
         let [figure, with_future] = [end, ahead].map(|last| {
-            String::from_iter(marks(&mut visitor.view, 0, end, last).iter().filter(|it| it.is_proposed).map(line_of_mark))
+            String::from_iter(
+                marks(&mut visitor.view, 0, end, last).iter().filter(|it| it.is_proposed).map(line_of_mark),
+            )
         });
         assert_eq!(figure, with_future, "the page has computed ahead of the position on screen");
         write!(transcript.0, "\n== {title}\n{figure}").unwrap();

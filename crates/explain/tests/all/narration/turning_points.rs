@@ -253,7 +253,8 @@ fn a_figure_names_every_fault_and_election_once_and_in_the_third_person() {
 fn the_check_catches_planted_faults() {
     let visitor = &mut Visitor::of(CLUSTERS[0]);
     let sending = visitor.lines_to_keep_sending(Some("1")).unwrap();
-    for (lines, seconds) in [(&*sending, 2), ("isolate b1", 12), ("crash b2", 20), ("heal b1", 5), ("crash c1", 8)] {
+    let faults = [("isolate b1", 12), ("crash b2", 20), ("heal b1", 5), ("crash c1", 8), ("crash b3", 8)];
+    for (lines, seconds) in [(&*sending, 2)].into_iter().chain(faults) {
         visitor.view.act(visitor.position(), lines).unwrap();
         visitor.waits(seconds * SECOND);
     }
