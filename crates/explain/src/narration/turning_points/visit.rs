@@ -94,7 +94,8 @@ pub fn visits(view: &mut SessionView, stretch: &Stretch, times_of_waits: &[u64])
         all.push(Visit { events: vec![changes], ..visit });
     }
     times.extend(times_of_waits);
-    times.retain(|time| (stretch.to.time + 1..last_time).contains(time));
+    // Right after the act, a loss would be told in pieces.
+    times.retain(|time| (stretch.to.time + ROUND_TRIP..last_time).contains(time));
     all.extend(times.into_iter().map(|time| Visit::at(time, None)));
     all.extend(other_moments(view, stretch));
     all.push(Visit::at(last_time, Some(stretch.until)));
