@@ -49,8 +49,8 @@ export function figurePositions(frames: FigureFrames, timeline: TimelinePart, li
 }
 
 /**
- * A recording may be played with controls that start at `begin`. It therefore has the time before the first caption too,
- * unless that exceeds the limit. The engine then takes over from such a recording.
+ * A recording may be played with controls that start at `begin`. It therefore has the time before the first caption
+ * too, unless that exceeds the limit. The engine then takes over from such a recording.
  */
 export function recordedPositions(frames: FigureFrames, timeline: TimelinePart): number[] {
   try {
