@@ -18,19 +18,14 @@ pub(crate) const JAVA_REQUEST_TIMEOUT_MS: i32 = 30_000;
 /// Source: ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION_FOR_IDEMPOTENCE.
 pub(crate) const MAX_IN_FLIGHT_FOR_IDEMPOTENCE: i32 = 5;
 
-/// Each is `None` if the text leaves it at its default. Of several values, the lowest counts.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Delivery {
-    pub retries: Option<Limit>,
-    /// In milliseconds. librdkafka also calls it `message.timeout.ms`.
-    pub timeout: Option<Limit>,
-    pub request_timeout: Option<Limit>,
-    /// The highest request timeout, which can be the one that outlasts the delivery timeout.
+    /// The retries, the waits in milliseconds and the requests in flight that the text sets, by the Java client's names.
+    pub limits: BTreeMap<&'static str, Limit>,
+    /// The highest request timeout, which can be the one that outlasts the delivery timeout. `limits` has the lowest.
     pub longest_request_timeout: Option<Limit>,
     /// The producer has no delivery timeout.
     pub is_unlimited: bool,
-    /// Its other waits, and its limit on requests in flight. Of several values for one of these, the highest counts.
-    pub others: BTreeMap<&'static str, Limit>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -44,19 +39,16 @@ pub struct Limit {
 impl Delivery {
     /// The line that switches the retries off.
     pub fn without_retries(&self) -> Option<usize> {
-        self.retries.as_ref().filter(|retries| retries.value == 0).map(|retries| retries.line)
+        self.limits.get(RETRIES).filter(|retries| retries.value == 0).map(|retries| retries.line)
     }
 
     /// The line that allows more requests in flight than an idempotent producer can have.
     pub fn too_many_in_flight(&self) -> Option<usize> {
-        let limit = self.others.get(MAX_IN_FLIGHT)?;
+        let limit = self.limits.get(MAX_IN_FLIGHT)?;
         (limit.value > MAX_IN_FLIGHT_FOR_IDEMPOTENCE).then_some(limit.line)
     }
 
-    pub fn limits(&self) -> impl Iterator<Item = (&'static str, &Limit)> {
-        let all =
-            [(RETRIES, &self.retries), (DELIVERY_TIMEOUT, &self.timeout), (REQUEST_TIMEOUT, &self.request_timeout)];
-        let others = self.others.iter().map(|(setting, limit)| (*setting, limit));
-        all.into_iter().filter_map(|(setting, limit)| Some((setting, limit.as_ref()?))).chain(others)
+    pub fn value(&self, setting: &str) -> Option<i32> {
+        self.limits.get(setting).map(|limit| limit.value)
     }
 }

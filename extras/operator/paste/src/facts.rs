@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::basis::{Fact, Statement, Volatility};
 use crate::clients::Library;
-use crate::delivery::Delivery;
+use crate::delivery::{DELIVERY_TIMEOUT, Delivery};
 use crate::files::Files;
 use crate::group::{Group, PartitionName};
 use crate::incident::Incident;
@@ -514,7 +514,7 @@ impl Facts {
         let has_settings =
             [Fact::Acks, Fact::Idempotence].iter().any(|it| self.mentions(*it) || self.weakest.contains_key(it));
         // Other clients have retries and a request timeout too, but those matter only if there are no retries.
-        let has_limit = self.delivery.timeout.is_some() || self.delivery.without_retries().is_some();
+        let has_limit = self.delivery.value(DELIVERY_TIMEOUT).is_some() || self.delivery.without_retries().is_some();
         has_settings || has_limit || !self.libraries.is_empty() || self.producer_created.is_some()
     }
 

@@ -2,7 +2,7 @@
 //! chooses. A framework's own order of keys stays with its reader, which reports only the keys that reach a producer.
 
 use crate::basis::{Fact, Statement};
-use crate::delivery::{DELIVERY_TIMEOUT, Limit, MAX_IN_FLIGHT, REQUEST_TIMEOUT, RETRIES};
+use crate::delivery::{DELIVERY_TIMEOUT, Limit, MAX_IN_FLIGHT, REQUEST_TIMEOUT};
 use crate::facts::{Facts, MIN_ISR, Quorum, Source, TRANSACTION_SETTINGS, Weakest, Winner};
 use crate::words::commas;
 
@@ -189,24 +189,12 @@ impl Facts {
 
     /// For a producer's retries and waits, by the Java client's names.
     pub(crate) fn set_limit(&mut self, setting: &'static str, limit: Limit) {
-        let replaces = |setting, known: Option<&Limit>| is_weaker(setting, limit.value, known.map(|it| it.value));
-        let delivery = &mut self.delivery;
-        if setting == REQUEST_TIMEOUT
-            && replaces("longest.request.timeout.ms", delivery.longest_request_timeout.as_ref())
-        {
-            delivery.longest_request_timeout = Some(limit.clone());
+        let longest = self.delivery.longest_request_timeout.as_ref().map(|it| it.value);
+        if setting == REQUEST_TIMEOUT && is_weaker("longest.request.timeout.ms", limit.value, longest) {
+            self.delivery.longest_request_timeout = Some(limit.clone());
         }
-        let known = match setting {
-            RETRIES => &mut delivery.retries,
-            REQUEST_TIMEOUT => &mut delivery.request_timeout,
-            DELIVERY_TIMEOUT => &mut delivery.timeout,
-            _ if replaces(setting, delivery.others.get(setting)) => {
-                return drop(delivery.others.insert(setting, limit));
-            }
-            _ => return,
-        };
-        if replaces(setting, known.as_ref()) {
-            *known = Some(limit);
+        if is_weaker(setting, limit.value, self.delivery.value(setting)) {
+            self.delivery.limits.insert(setting, limit);
         }
     }
 }

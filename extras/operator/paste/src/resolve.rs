@@ -59,7 +59,7 @@ pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
     let mut settings = facts.settings.clone();
     // These only shape the example topics, which are made up for a text that lists no partitions.
     settings.retain(|name, _| name != "default.replication.factor" && name != "num.partitions");
-    settings.retain(|name, _| facts.delivery.limits().all(|(_, limit)| limit.name != *name));
+    settings.retain(|name, _| facts.delivery.limits.values().all(|limit| limit.name != *name));
     let refused = facts.symptoms.iter().filter(|(_, symptom)| *symptom == Symptom::Rejecting);
     let throttled = facts.brokers.iter().filter(|(_, broker)| !broker.throttles.is_empty());
     let is_old = facts.tools.are_before_4_2 || facts.uses_zookeeper || facts.version == Version::Before3_7;

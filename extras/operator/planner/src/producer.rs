@@ -15,7 +15,7 @@ pub(crate) fn producer_settings(layout: &Layout) -> Settings {
     let is_given = |fact| !layout.is_default(fact) && layout.origin(fact) != Some(Origin::Unknown);
     let (acks, idempotence) = (layout.value(Fact::Acks), layout.value(Fact::Idempotence));
     let mut settings =
-        Settings::from_iter(layout.delivery.limits().map(|(name, limit)| (name.into(), limit.value.to_string())));
+        Settings::from_iter(layout.delivery.limits.iter().map(|(&name, limit)| (name.into(), limit.value.to_string())));
     // It decides only whether the producer starts, which the paste's notes say.
     settings.remove(MAX_IN_FLIGHT);
     if layout.delivery.is_unlimited {

@@ -86,7 +86,7 @@ pub(crate) fn lines_of_settings(facts: &Facts, topic: &str) -> BTreeMap<String, 
     let of_brokers = facts.sources.iter().map(|(name, (_, line))| (name, line));
     let in_text = of_brokers.chain(facts.topics.get(topic).into_iter().flat_map(|topic| &topic.setting_lines));
     let in_text = in_text.map(|(name, line)| (of_topic(name).unwrap_or(name).into(), (name.clone(), *line)));
-    in_text.chain(facts.delivery.limits().map(|(name, it)| (name.into(), (it.name.clone(), it.line)))).collect()
+    in_text.chain(facts.delivery.limits.iter().map(|(&name, it)| (name.into(), (it.name.clone(), it.line)))).collect()
 }
 
 pub(crate) fn may_reject_records(max_message_bytes: &str) -> bool {

@@ -125,11 +125,11 @@ fn is_main(setting: &str) -> bool {
 impl Reader {
     /// Decides which of a producer's limits without a fixed number rule out an all-clear.
     pub(super) fn end_open_limits(&mut self, limits: Vec<OpenLimit>) {
-        let delivery = &self.facts.delivery;
+        let (timeout, retries) = (self.facts.delivery.value(DELIVERY_TIMEOUT), self.facts.delivery.value(RETRIES));
         // With the client's own delivery timeout and retries, a variable would have to raise a wait to over a minute.
-        let is_shortened = delivery.timeout.as_ref().is_some_and(|it| i64::from(it.value) < JAVA_DELIVERY_TIMEOUT_MS);
-        let has_few_retries = delivery.retries.as_ref().is_some_and(|it| it.value < i32::MAX);
-        if delivery.timeout.is_none() {
+        let is_shortened = timeout.is_some_and(|it| i64::from(it) < JAVA_DELIVERY_TIMEOUT_MS);
+        let has_few_retries = retries.is_some_and(|it| it < i32::MAX);
+        if timeout.is_none() {
             self.facts.open_limits.extend(self.facts.unseen_timeout.map(|line| (line, DELIVERY_TIMEOUT)));
         }
         for OpenLimit { line, setting, has_default } in limits {

@@ -43,7 +43,10 @@ impl Reader {
             (2 * i64::from(request) <= timeout, timeout, -request)
         });
         let (delivery, (timeout, request)) = (&mut self.facts.delivery, worst.unwrap_or_default());
-        (delivery.timeout, delivery.request_timeout) = (timeout.cloned(), request.cloned());
+        for (setting, limit) in [(DELIVERY_TIMEOUT, timeout), (REQUEST_TIMEOUT, request)] {
+            delivery.limits.remove(setting);
+            delivery.limits.extend(limit.map(|limit| (setting, limit.clone())));
+        }
         delivery.longest_request_timeout = request.cloned();
     }
 }

@@ -4,7 +4,8 @@ use super::Resolver;
 use crate::basis::{Basis, Fact, Origin};
 use crate::clients::{CONNECT, JAVA, JAVA_2, JAVA_3_0, KAFKA_GO_NEW_WRITER, KAFKA_PYTHON, LIBRDKAFKA, Library};
 use crate::delivery::{
-    Delivery, JAVA_DELIVERY_TIMEOUT_MS, JAVA_REQUEST_TIMEOUT_MS, LINGER, MAX_IN_FLIGHT, MAX_IN_FLIGHT_FOR_IDEMPOTENCE,
+    DELIVERY_TIMEOUT, JAVA_DELIVERY_TIMEOUT_MS, JAVA_REQUEST_TIMEOUT_MS, LINGER, MAX_IN_FLIGHT,
+    MAX_IN_FLIGHT_FOR_IDEMPOTENCE, REQUEST_TIMEOUT, RETRIES,
 };
 use crate::layout::NoteKind::{Assumed, Conflict, NotUnderstood};
 use crate::layout::{About, Gap};
@@ -81,39 +82,33 @@ impl Resolver<'_> {
         if !self.facts.has_producer() {
             return;
         }
-        let (mut given, is_java) = (self.facts.delivery.clone(), library.family == JAVA);
+        let (mut delivery, is_java) = (self.facts.delivery.clone(), library.family == JAVA);
         let default_linger = if self.is_before_4(library) { 0 } else { JAVA_LINGER_MS };
-        let linger = given.others.get(LINGER).map_or(default_linger, |limit| limit.value);
+        let linger = delivery.value(LINGER).unwrap_or(default_linger);
+        let timeout = delivery.value(DELIVERY_TIMEOUT);
         // A send of the Java client can linger, wait for twice its request's timeout, and need a second for the retry.
         let longest_send = |request_timeout: i32| i64::from(linger) + 2 * i64::from(request_timeout) + 1_000;
-        let deadline = given.timeout.as_ref().map_or(JAVA_DELIVERY_TIMEOUT_MS, |limit| limit.value.into());
-        let too_long = given.longest_request_timeout.take().filter(|it| is_java && longest_send(it.value) > deadline);
-        given.request_timeout = too_long.or(given.request_timeout);
+        let deadline = timeout.map_or(JAVA_DELIVERY_TIMEOUT_MS, i64::from);
+        let too_long =
+            delivery.longest_request_timeout.take().filter(|it| is_java && longest_send(it.value) > deadline);
+        delivery.limits.extend(too_long.map(|limit| (REQUEST_TIMEOUT, limit)));
         // Another library may have no delivery timeout for its request timeout to conflict with.
-        let has_timeout = is_java || library.name == LIBRDKAFKA || given.timeout.is_some();
+        let has_timeout = is_java || library.name == LIBRDKAFKA || timeout.is_some();
         let is_usable = |milliseconds| has_timeout && (1..=MAX_REQUEST_TIMEOUT_MS).contains(&milliseconds);
-        if let Some(limit) = given.request_timeout.as_ref().filter(|it| library.is_simulated() && !is_usable(it.value))
+        if delivery.value(REQUEST_TIMEOUT).is_some_and(|it| !is_usable(it))
+            && let Some(limit) = delivery.limits.remove(REQUEST_TIMEOUT)
+            && library.is_simulated()
         {
-            let expected = format!("1 to {MAX_REQUEST_TIMEOUT_MS}");
+            let (line, most) = (self.facts.files.number(limit.line), MAX_REQUEST_TIMEOUT_MS);
             self.layout.gaps.insert(Gap::UnreadableRows);
-            self.layout.note(
-                NotUnderstood,
-                format!(
-                    "line {}: request.timeout.ms is simulated only from {expected}",
-                    self.facts.files.number(limit.line)
-                ),
-            );
+            self.layout
+                .note(NotUnderstood, format!("line {line}: {REQUEST_TIMEOUT} is simulated only from 1 to {most}"));
         }
-        let delivery = Delivery {
-            // For librdkafka, a timeout of 0 means none. Source for Connect: Worker.baseProducerConfigs.
-            is_unlimited: given.timeout.as_ref().map_or(library.name == CONNECT, |it| !is_java && it.value == 0),
-            timeout: given.timeout.filter(|timeout| is_java || timeout.value > 0),
-            request_timeout: given.request_timeout.filter(|it| is_usable(it.value)),
-            ..given
-        };
-        let request_timeout = delivery.request_timeout.as_ref().map_or(JAVA_REQUEST_TIMEOUT_MS, |limit| limit.value);
-        let shortest = request_timeout.saturating_add(linger);
-        let too_short = delivery.timeout.as_ref().filter(|timeout| is_java && timeout.value < shortest);
+        // For librdkafka, a timeout of 0 means none. Source for Connect: Worker.baseProducerConfigs.
+        delivery.is_unlimited = timeout.map_or(library.name == CONNECT, |it| !is_java && it == 0);
+        delivery.limits.retain(|setting, _| *setting != DELIVERY_TIMEOUT || !delivery.is_unlimited);
+        let shortest = delivery.value(REQUEST_TIMEOUT).unwrap_or(JAVA_REQUEST_TIMEOUT_MS).saturating_add(linger);
+        let too_short = delivery.limits.get(DELIVERY_TIMEOUT).filter(|timeout| is_java && timeout.value < shortest);
         let is_idempotent = idempotence.is_some_and(|basis| basis.value == "true");
         // Since 4.0, Java's producer no longer gives up its default for the sake of more requests in flight.
         let insists = is_java && library.is_idempotent && idempotence.is_none() && !self.is_before_4(library);
@@ -186,7 +181,7 @@ impl Resolver<'_> {
                  idempotence, so its own retries and timeouts may fail sends sooner.";
         }
         // Source: KafkaProducer.DEFAULT_CONFIG in 2.0.2.
-        if library.name == KAFKA_PYTHON && self.layout.delivery.retries.is_none() {
+        if library.name == KAFKA_PYTHON && self.layout.delivery.value(RETRIES).is_none() {
             note += " Its older releases don't retry unless you set retries.";
         }
         let about = if matches!(library.name, JAVA | LIBRDKAFKA) { About::Other } else { About::SubstituteClient };

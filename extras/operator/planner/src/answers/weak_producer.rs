@@ -71,7 +71,7 @@ impl Planner {
                 WeakSpot::new(Severity::Acks, problem, change.instruction())
             }
             RETRIES => {
-                let limit = if change.edits.is_empty() { layout.delivery.retries.as_ref() } else { None };
+                let limit = if change.edits.is_empty() { layout.delivery.limits.get(RETRIES) } else { None };
                 let place =
                     limit.map_or(String::new(), |limit| format!(" See line {}.", layout.files.number(limit.line)));
                 WeakSpot::new(Severity::FailsSends, Weakness::NoRetries.describe(), change.instruction() + &place)

@@ -4,7 +4,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use paste::basis::{Basis, Fact, Origin};
-use paste::delivery::{DELIVERY_TIMEOUT, REQUEST_TIMEOUT, RETRIES};
 use paste::facts::{ACKS, Facts};
 use paste::layout::{Layout, Topic};
 use serde::Deserialize;
@@ -34,21 +33,13 @@ impl Proposal {
 
     /// The producer's idempotence follows from these values, so they change before the paste is resolved.
     pub(super) fn apply_to_producer(&self, facts: &mut Facts, chosen: &mut BTreeMap<Fact, String>) {
-        let limit = match self.name.as_str() {
-            ACKS => {
-                chosen.insert(Fact::Acks, self.value.clone());
-                if let Some(stated) = facts.statements.get_mut(&Fact::Acks) {
-                    stated.truncate(1);
-                    stated[0].value.clone_from(&self.value);
-                }
-                None
+        if self.name == ACKS {
+            chosen.insert(Fact::Acks, self.value.clone());
+            if let Some(stated) = facts.statements.get_mut(&Fact::Acks) {
+                stated.truncate(1);
+                stated[0].value.clone_from(&self.value);
             }
-            RETRIES => facts.delivery.retries.as_mut(),
-            DELIVERY_TIMEOUT => facts.delivery.timeout.as_mut(),
-            REQUEST_TIMEOUT => facts.delivery.request_timeout.as_mut(),
-            _ => None,
-        };
-        if let (Some(limit), Ok(value)) = (limit, self.value.parse()) {
+        } else if let (Some(limit), Ok(value)) = (facts.delivery.limits.get_mut(&*self.name), self.value.parse()) {
             limit.value = value;
         }
     }

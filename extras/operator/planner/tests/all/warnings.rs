@@ -68,16 +68,16 @@ fn without_retries_a_clean_restart_fails_a_send() {
 fn retries_and_timeouts_are_read_in_any_notation_but_only_for_the_producer() {
     let limits = |lines: &str| {
         let delivery = paste::read(lines).unwrap().delivery;
-        Vec::from_iter(delivery.limits().map(|(name, limit)| format!("{name}={}", limit.value))).join(" ")
+        Vec::from_iter(delivery.limits.iter().map(|(name, limit)| format!("{name}={}", limit.value))).join(" ")
     };
     for (lines, expected) in [
         ("retries = 0", "retries=0"),
-        ("message.send.max.retries=0\nmessage.timeout.ms=5000", "retries=0 delivery.timeout.ms=5000"),
+        ("message.send.max.retries=0\nmessage.timeout.ms=5000", "delivery.timeout.ms=5000 retries=0"),
         ("spring:\n  kafka:\n    producer:\n      retries: 0", "retries=0"),
         ("spring.kafka.producer.properties.delivery.timeout.ms=${TIMEOUT:4000}", "delivery.timeout.ms=4000"),
         ("props.put(ProducerConfig.RETRIES_CONFIG, \"0\");", "retries=0"),
         ("props.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 5_000);", "delivery.timeout.ms=5000"),
-        ("KafkaProducer(retries=2, request_timeout_ms=900)", "retries=2 request.timeout.ms=900"),
+        ("KafkaProducer(retries=2, request_timeout_ms=900)", "request.timeout.ms=900 retries=2"),
         ("config.Producer.Retry.Max = 0", "retries=0"),
         ("KAFKA_PRODUCER_RETRIES=0", "retries=0"),
         ("client, err := kgo.NewClient(kgo.RecordRetries(0))", "retries=0"),
@@ -182,7 +182,7 @@ fn the_limits_of_brokers_and_other_clients_are_not_the_producer_s() {
         "consumerProps.put(\"request.timeout.ms\", 305000);",
         "kind: Kafka\nspec:\n  kafka:\n    config:\n      request.timeout.ms: 300000",
     ] {
-        assert_eq!(read(lines).limits().count(), 1, "{lines}");
+        assert_eq!(read(lines).limits.len(), 1, "{lines}");
     }
     for lines in [
         "INFO StreamsConfig values:\n\tretries = 5\nINFO ProducerConfig values:\n\tretries = 0",
@@ -196,7 +196,7 @@ fn the_limits_of_brokers_and_other_clients_are_not_the_producer_s() {
     ] {
         assert!(read(lines).without_retries().is_some(), "{lines}");
     }
-    assert!(read("# Brokers\nbootstrap.servers=k:9092\nrequest.timeout.ms=5000").request_timeout.is_some());
+    assert!(read("# Brokers\nbootstrap.servers=k:9092\nrequest.timeout.ms=5000").value("request.timeout.ms").is_some());
 }
 
 /// KafkaProducer.DEFAULT_CONFIG of kafka-python 2.0.2 has no retries.
