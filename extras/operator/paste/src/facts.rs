@@ -123,10 +123,10 @@ pub struct Facts {
     pub repeated_settings: BTreeMap<String, Winner>,
     /// Partitions that a reassignment plan names twice, or for which it has no replicas or one broker twice.
     pub invalid_targets: BTreeSet<String>,
-    /// The lowest replication throttle among the brokers' settings, in bytes per second.
-    pub configured_throttle: Option<u64>,
-    /// The last throttle that a `kafka-reassign-partitions` command sets.
-    pub command_throttle: Option<u64>,
+    /// The replication throttle in bytes per second, with its source.
+    pub throttle: Option<(Source, u64)>,
+    /// A `kafka-reassign-partitions` command sets one.
+    pub has_throttle_command: bool,
     /// The sums of the BytesInPerSec metrics by topic. The key `None` has those for all topics.
     pub write_rates: BTreeMap<Option<String>, u64>,
     pub tools: Tools,
@@ -294,6 +294,8 @@ pub const FROM_A_FILE: &str = "file";
 /// Where a setting comes from, by rising precedence. Source: DynamicBrokerConfig.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub enum Source {
+    /// The option of a pasted command, which may not have taken effect.
+    Command,
     #[default]
     Static,
     DynamicDefault,
@@ -480,10 +482,6 @@ impl Facts {
     /// The command whose output is being read.
     pub(crate) fn open_command(&mut self) -> Option<&mut Command> {
         self.commands.last_mut().filter(|command| !command.has_ended)
-    }
-
-    pub(crate) fn note_volatile_logs(&mut self, volatility: Volatility, line: usize) {
-        self.volatile_logs = self.volatile_logs.into_iter().chain([(volatility, line)]).min();
     }
 
     /// The least safe of the `statements` about a fact.

@@ -1,17 +1,22 @@
 //! Which of several values for one setting counts. Readers only report a key, a value and its source, and `replaces`
 //! chooses. A framework's own order of keys stays with its reader, which reports only the keys that reach a producer.
 
-use crate::basis::{Fact, Statement};
-use crate::delivery::{DELIVERY_TIMEOUT, Limit, MAX_IN_FLIGHT, REQUEST_TIMEOUT};
+use crate::basis::{Fact, Statement, Volatility};
+use crate::delivery::{
+    DELIVERY_TIMEOUT, JAVA_DELIVERY_TIMEOUT_MS, JAVA_REQUEST_TIMEOUT_MS, Limit, MAX_IN_FLIGHT, REQUEST_TIMEOUT,
+};
 use crate::facts::{Facts, MIN_ISR, Quorum, Source, TRANSACTION_SETTINGS, Weakest, Winner};
 use crate::words::commas;
 
 /// The value of a producer that lacks the key. Its library isn't known yet, so this may be weak or safe.
 const DEFAULT: &str = "";
+/// The key of one producer's delivery timeout and request timeout, whose value is such as `120000/30000`.
+const TIMEOUTS: &str = "timeouts";
+const THROTTLED_RATE: &str = ".replication.throttled.rate";
 
-#[derive(Clone, Copy, Default)]
-struct Report<'a> {
-    value: &'a str,
+#[derive(Default)]
+struct Report {
+    value: String,
     source: Source,
     /// It is from a file, and Kafka hasn't printed it.
     is_written: bool,
@@ -19,19 +24,19 @@ struct Report<'a> {
     about: Option<i64>,
 }
 
-impl<'a> Report<'a> {
-    fn of(value: &'a str) -> Report<'a> {
-        Report { value, ..Report::default() }
+impl Report {
+    fn of(value: impl ToString) -> Report {
+        Report { value: value.to_string(), ..Report::default() }
     }
 
-    fn winner_against(self, known: Report<'_>) -> Winner {
+    fn winner_against(&self, known: &Report) -> Winner {
         if self.about.is_some() && self.about == known.about { Winner::Last } else { Winner::LessSafe }
     }
 
     /// A source of higher precedence wins, and so does newer output about the same thing. Otherwise the weaker value
     /// does, and of equal ones a printed one.
-    fn replaces(self, known: Report<'_>, setting: &str) -> bool {
-        let rank = |it: Report<'_>| (safety(setting, it.value), it.is_written);
+    fn replaces(&self, known: &Report, setting: &str) -> bool {
+        let rank = |it: &Report| (safety(setting, &it.value), it.is_written);
         match self.source == known.source {
             true => self.winner_against(known) == Winner::Last || rank(self) <= rank(known),
             false => self.source > known.source,
@@ -40,14 +45,18 @@ impl<'a> Report<'a> {
 }
 
 /// The choice among values from equal sources, such as the nodes of a cluster. Of equal values it is the first.
-pub(crate) fn weakest<T>(setting: &str, all: impl IntoIterator<Item = T>, value: impl Fn(&T) -> &str) -> Option<T> {
-    let stays = |known: &T, new: &T| Report::of(value(known)).replaces(Report::of(value(new)), setting);
-    all.into_iter().reduce(|known, new| if stays(&known, &new) { known } else { new })
+pub(crate) fn weakest<T>(setting: &str, all: impl IntoIterator<Item = T>, value: impl Fn(&T) -> String) -> Option<T> {
+    all.into_iter().reduce(|known, new| if is_weaker(setting, value(&new), Some(value(&known))) { new } else { known })
 }
 
 /// A sort key for the values of a setting or a fact: the lower, the less safe. An invalid value comes first.
-fn safety(setting: &str, value: &str) -> (i64, String) {
+fn safety(setting: &str, value: &str) -> ([i64; 3], String) {
     let value = value.to_ascii_lowercase();
+    if let (TIMEOUTS, Some((delivery, request))) = (setting, value.split_once('/')) {
+        let [delivery, request] = [delivery, request].map(|it| it.parse::<i64>().unwrap_or_default());
+        // A producer is worst off if it has no time for a second request.
+        return ([(2 * request <= delivery).into(), delivery, -request], value);
+    }
     let fact = [Fact::Acks, Fact::Idempotence, Fact::Storage].into_iter().find(|fact| fact.key() == setting);
     let rank = match (value.parse::<i64>(), fact) {
         (_, Some(fact)) if value == DEFAULT => 2 * fact.safety(&fact.safe_value()) as i64 - 1,
@@ -64,15 +73,15 @@ fn safety(setting: &str, value: &str) -> (i64, String) {
         (Ok(number), _) => number,
         _ => ["true", "false"].iter().position(|switch| *switch == value).map_or(i64::MIN, |at| at as i64),
     };
-    (rank, value)
+    ([rank, 0, 0], value)
 }
 
 fn is_weaker(setting: &str, new: impl ToString, known: Option<impl ToString>) -> bool {
-    known.is_none_or(|known| !Report::of(&known.to_string()).replaces(Report::of(&new.to_string()), setting))
+    known.is_none_or(|known| !Report::of(known).replaces(&Report::of(new), setting))
 }
 
 impl Facts {
-    fn in_line<'a>(&self, value: &'a str, line: usize) -> Report<'a> {
+    fn in_line(&self, value: &str, line: usize) -> Report {
         Report { is_written: self.file_lines.contains(&line), ..Report::of(value) }
     }
 
@@ -82,7 +91,7 @@ impl Facts {
         const MAX_VALUES: usize = 16;
         let mut all = self.statements.remove(&fact).unwrap_or_default();
         let new = self.in_line(&value, line);
-        let place = all.partition_point(|it| self.in_line(&it.value, it.line).replaces(new, fact.key()));
+        let place = all.partition_point(|it| self.in_line(&it.value, it.line).replaces(&new, fact.key()));
         if all[..place].iter().all(|it| it.value != value) {
             all.retain(|it| it.value != value);
             all.insert(place, Statement { value, line });
@@ -110,10 +119,10 @@ impl Facts {
             };
             let (new, known) = (report(&value, Some(&line)), report(old, topic.setting_lines.get(&setting)));
             if fact.is_some() && !old.eq_ignore_ascii_case(&value) {
-                let winner = if new.source == known.source { new.winner_against(known) } else { Winner::Output };
+                let winner = if new.source == known.source { new.winner_against(&known) } else { Winner::Output };
                 self.repeated_settings.insert(format!("{setting} of {name}"), winner);
             }
-            if !new.replaces(known, &setting) {
+            if !new.replaces(&known, &setting) {
                 return;
             }
         }
@@ -136,12 +145,11 @@ impl Facts {
         counts
     }
 
-    /// For a setting of the brokers. A throttle goes into `configured_throttle` instead.
+    /// For a setting of the brokers.
     pub(crate) fn set_default(&mut self, source: Source, name: String, value: String, line: usize) {
-        if name.ends_with(".replication.throttled.rate") {
-            // Kafka's default, the largest long, is above what `rate::parse` accepts, and so counts as no throttle.
-            self.configured_throttle = self.configured_throttle.into_iter().chain(crate::rate::parse(&value)).min();
-            return;
+        // Each broker and each direction has its own throttle, so none outranks another.
+        if name.ends_with(THROTTLED_RATE) {
+            return self.set_throttle(Source::Static, &value);
         }
         if let (MIN_ISR, Ok(min_isr @ 1..)) = (name.as_str(), value.parse::<u16>()) {
             self.default_min_isr.entry(source).or_default().insert(min_isr.into());
@@ -161,14 +169,32 @@ impl Facts {
             // Of `min.insync.replicas`, each value is tried.
             if source == known_source && fact.is_some_and(|it| it != Fact::MinIsr) && !old.eq_ignore_ascii_case(&value)
             {
-                self.repeated_settings.insert(name.clone(), new.winner_against(known));
+                self.repeated_settings.insert(name.clone(), new.winner_against(&known));
             }
-            if !new.replaces(known, &name) {
+            if !new.replaces(&known, &name) {
                 return;
             }
         }
         self.sources.insert(name.clone(), (source, line));
         self.settings.insert(name, value);
+    }
+
+    /// For the replication throttle. Each command replaces the one before it.
+    pub(crate) fn set_throttle(&mut self, source: Source, written: &str) {
+        // Kafka's default, the largest long, is above what `rate::parse` accepts, and so counts as no throttle.
+        let Some(rate) = crate::rate::parse(written) else { return };
+        let report =
+            |(source, rate)| Report { source, about: (source == Source::Command).then_some(0), ..Report::of(rate) };
+        self.has_throttle_command |= source == Source::Command;
+        if self.throttle.is_none_or(|known| report((source, rate)).replaces(&report(known), THROTTLED_RATE)) {
+            self.throttle = Some((source, rate));
+        }
+    }
+
+    pub(crate) fn set_volatility(&mut self, volatility: Volatility, line: usize) {
+        if is_weaker("log.dirs", volatility as u8, self.volatile_logs.map(|(known, _)| known as u8)) {
+            self.volatile_logs = Some((volatility, line));
+        }
     }
 
     pub(crate) fn set_for_internal_topic(&mut self, setting: &'static str, value: usize) {
@@ -184,6 +210,20 @@ impl Facts {
             self.quorums.insert(0, new);
         } else if is_weaker(Fact::Controllers.key(), commas(&new.voters), Some(commas(&self.quorums[0].voters))) {
             self.quorums[0] = new;
+        }
+    }
+
+    /// For the delivery timeout and the request timeout of each producer, which are judged together. They replace the
+    /// values of `set_limit`, which may be those of different producers.
+    pub(crate) fn set_timeouts<'a>(&mut self, producers: impl Iterator<Item = [Option<&'a Limit>; 2]>) {
+        let pair = weakest(TIMEOUTS, producers, |[delivery, request]| {
+            let delivery = delivery.map_or(JAVA_DELIVERY_TIMEOUT_MS, |it| it.value.into());
+            format!("{delivery}/{}", request.map_or(JAVA_REQUEST_TIMEOUT_MS, |it| it.value))
+        });
+        self.delivery.longest_request_timeout = None;
+        for (setting, limit) in [DELIVERY_TIMEOUT, REQUEST_TIMEOUT].into_iter().zip(pair.unwrap_or_default()) {
+            self.delivery.limits.remove(setting);
+            limit.into_iter().for_each(|limit| self.set_limit(setting, limit.clone()));
         }
     }
 

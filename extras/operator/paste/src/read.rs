@@ -97,7 +97,7 @@ use std::rc::Rc;
 
 use crate::basis::Fact;
 use crate::delivery::Limit;
-use crate::facts::{Facts, Form, Row};
+use crate::facts::{Facts, Form, Row, Source};
 use crate::files::{self, Files};
 use crate::group::PartitionName;
 use crate::limits;
@@ -479,7 +479,7 @@ impl Reader {
             return true;
         }
         if let Some(rate) = text.strip_prefix("The inter-broker throttle limit was set to ") {
-            self.facts.command_throttle = crate::rate::parse(rate);
+            self.facts.set_throttle(Source::Command, rate);
             return true;
         }
         const WITHOUT_FACTS: [&str; 10] = [

@@ -227,7 +227,7 @@ impl Resolver<'_> {
             BTreeMap::from_iter(lists.map(|(name, list)| (name.clone(), list.split(',').map(String::from).collect())));
         // A pasted command may have set a throttle after the settings were listed.
         let shows_settings = self.facts.topics.get(name).is_some_and(|topic| topic.configs_line.is_some());
-        let is_unthrottled = shows_settings && self.facts.command_throttle.is_none();
+        let is_unthrottled = shows_settings && !self.facts.has_throttle_command;
         let has_throttled_replicas =
             (!throttled_replicas.is_empty()).then_some(true).or(is_unthrottled.then_some(false));
         self.layout.topics.push(Topic {

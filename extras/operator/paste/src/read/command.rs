@@ -1,7 +1,7 @@
 //! Pasted command lines. They tell how the user calls Kafka's tools, and what the output after them covers.
 
 use super::{Filter, Reader, settings};
-use crate::facts::Command;
+use crate::facts::{Command, Source};
 use crate::shell::Word;
 
 /// Stand in for values that cannot be copied. Unlike `localhost:9092`, they cannot reach another cluster.
@@ -41,7 +41,7 @@ impl Reader {
             self.facts.tools.lack_suffix = found.get(1).is_none() && !text.contains(".sh ");
         }
         if let Some(found) = regex!(r"--throttle[ =]+(\d+)").captures(text) {
-            self.facts.command_throttle = crate::rate::parse(&found[1]);
+            self.facts.set_throttle(Source::Command, &found[1]);
         }
         let topic = regex!(r"(?:--topic| -t|topic describe|describe topic|get partitions)[ =]+(\w[\w.-]*)");
         self.topic = topic.captures(text).map(|found| found[1].into());

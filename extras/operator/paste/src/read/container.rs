@@ -248,11 +248,11 @@ impl Reader {
             let reason =
                 "this volume does not hold all of the broker's logs, which are lost when its container is replaced.";
             self.no_effect(Fact::Storage, reason.into());
-            self.facts.note_volatile_logs(Volatility::MissedVolume, mount.line);
+            self.facts.set_volatility(Volatility::MissedVolume, mount.line);
         } else if self.facts.is_diff {
             self.doubt_storage(container.node.line, "a diff that shows no volume");
         } else if container.node.any_of(&["extends", "volumesfrom"]).is_none() {
-            self.facts.note_volatile_logs(Volatility::NoVolume, container.node.line);
+            self.facts.set_volatility(Volatility::NoVolume, container.node.line);
         }
     }
 
@@ -277,7 +277,7 @@ impl Reader {
 
     fn logs_on_volume(&mut self, mount: &Mount<'_>) {
         if log_directory::is_temporary(&with_defaults(mount.source)) {
-            self.facts.note_volatile_logs(Volatility::TemporaryFolder, mount.line);
+            self.facts.set_volatility(Volatility::TemporaryFolder, mount.line);
         } else if log_directory::is_doubtful_host_path(mount.source) {
             let cause = "the input doesn't show that this volume is on a lasting disk of the host.";
             self.facts.cannot_see([Fact::Storage], mount.line, cause);

@@ -117,7 +117,7 @@ impl Reader {
         for (path, line, is_single) in temporary {
             let is_on_volume = (1..=path.len()).any(|folders| mounted.contains(&path[..folders]));
             if !(is_on_volume || is_single && files_with_log_dirs.contains(&self.facts.files.index(line))) {
-                self.facts.note_volatile_logs(Volatility::TemporaryFolder, line);
+                self.facts.set_volatility(Volatility::TemporaryFolder, line);
             }
         }
     }

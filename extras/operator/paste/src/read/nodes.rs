@@ -143,7 +143,7 @@ fn compare_peers(facts: &mut Facts, fact: Fact, default: &str, peers: &[&NodeSet
             None => Held { node: name, value: fallback.clone()?, line: *line, is_set: false },
         })
     }));
-    let Some(weakest) = precedence::weakest(setting, &held, |it| &it.value) else { return };
+    let Some(weakest) = precedence::weakest(setting, &held, |it| it.value.clone()) else { return };
     let is_safe =
         if fact == Fact::MinIsr { fact.safety(&weakest.value) >= SAFE_MIN_ISR } else { fact.is_safe(&weakest.value) };
     let is_overridden = facts.sources.get(setting).is_some_and(|(known, _)| *known > source);

@@ -5,13 +5,14 @@ use std::collections::BTreeMap;
 
 use super::Reader;
 use super::profile::Profiles;
-use crate::delivery::{DELIVERY_TIMEOUT, JAVA_DELIVERY_TIMEOUT_MS, JAVA_REQUEST_TIMEOUT_MS, REQUEST_TIMEOUT};
+use crate::delivery::{DELIVERY_TIMEOUT, REQUEST_TIMEOUT};
 
+const TIMEOUTS: [&str; 2] = [DELIVERY_TIMEOUT, REQUEST_TIMEOUT];
 /// With more, the lowest delivery timeout is compared with the highest request timeout.
 const MAX_PRODUCERS: usize = 10_000;
 
 impl Reader {
-    /// Keeps the timeouts of the producer that is worst off.
+    /// Reports the timeouts that are in force for each producer.
     pub(super) fn pair_timeouts(&mut self, profiles: &Profiles) {
         let keys = &self.producer_keys;
         // By setting, channel and profile. `None` stands for all.
@@ -35,18 +36,6 @@ impl Reader {
             places.into_iter().find_map(|(channel, profile)| given.get(&(setting, channel, profile)).copied())
         };
         let producers = channels.iter().flat_map(|channel| names.iter().map(move |name| (*channel, *name)));
-        let pairs =
-            producers.map(|(it, name)| (in_force(DELIVERY_TIMEOUT, it, name), in_force(REQUEST_TIMEOUT, it, name)));
-        let worst = pairs.min_by_key(|(timeout, request)| {
-            let timeout = timeout.map_or(JAVA_DELIVERY_TIMEOUT_MS, |it| it.value.into());
-            let request = request.map_or(JAVA_REQUEST_TIMEOUT_MS, |it| it.value);
-            (2 * i64::from(request) <= timeout, timeout, -request)
-        });
-        let (delivery, (timeout, request)) = (&mut self.facts.delivery, worst.unwrap_or_default());
-        for (setting, limit) in [(DELIVERY_TIMEOUT, timeout), (REQUEST_TIMEOUT, request)] {
-            delivery.limits.remove(setting);
-            delivery.limits.extend(limit.map(|limit| (setting, limit.clone())));
-        }
-        delivery.longest_request_timeout = request.cloned();
+        self.facts.set_timeouts(producers.map(|(channel, name)| TIMEOUTS.map(|it| in_force(it, channel, name))));
     }
 }

@@ -245,7 +245,7 @@ impl Reader {
     /// Only a controller's lack of a lasting volume counts. Having one says nothing about the brokers' disks.
     fn note_controller_storage(&mut self, spec: &Node) {
         for sign in signs_of_ephemeral_storage(spec) {
-            self.facts.note_volatile_logs(Volatility::NoVolume, sign.line);
+            self.facts.set_volatility(Volatility::NoVolume, sign.line);
         }
     }
 

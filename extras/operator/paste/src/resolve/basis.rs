@@ -128,7 +128,7 @@ impl Resolver<'_> {
     /// The less safe of what the text states and what the user has chosen.
     pub(super) fn given(&self, fact: Fact) -> Option<Basis> {
         let stated = self.facts.stated(fact).map(|stated| self.stated_or_confirmed(fact, &stated.value, stated.line));
-        weakest(fact.key(), stated.into_iter().chain(self.chosen_basis(fact)), |basis| &basis.value)
+        weakest(fact.key(), stated.into_iter().chain(self.chosen_basis(fact)), |basis| basis.value.clone())
     }
 
     pub(super) fn broker_default(&self, fact: Fact) -> Option<Basis> {
@@ -163,7 +163,7 @@ impl Resolver<'_> {
         let stated =
             self.stated_for_examples(fact).map(|stated| self.stated_or_confirmed(fact, &stated.value, stated.line));
         let all = self.broker_default(fact).into_iter().chain(stated).chain(self.chosen_basis(fact));
-        weakest(fact.key(), all, |basis| &basis.value)
+        weakest(fact.key(), all, |basis| basis.value.clone())
     }
 
     fn basis_of_topic(&self, fact: Fact, topic: &Topic, default_unclean: Option<&Basis>) -> Basis {
@@ -204,7 +204,7 @@ impl Resolver<'_> {
                 let header = if self.facts.listing.is_story { header.or(minimum_line) } else { header };
                 let defaults =
                     header.map(|line| self.in_line(fact, false, line)).into_iter().chain(default_unclean.cloned());
-                let default = weakest(fact.key(), defaults, |basis| &basis.value);
+                let default = weakest(fact.key(), defaults, |basis| basis.value.clone());
                 own.or(default).unwrap_or(Basis::supplied(fact, false, Origin::Assumed))
             }
         }
