@@ -36,34 +36,32 @@ pub(crate) const KAFKA_GO_NEW_WRITER: &str = "kafka-go-new-writer";
 pub(crate) const KAFKA_PYTHON: &str = "kafka-python";
 pub(crate) const SPRING_CLOUD_STREAM: &str = "spring-cloud-stream";
 
+/// What its wrappers and its older versions have too, unless they say otherwise. Source: ProducerConfig in 4.3.
+const JAVA_CLIENT: Library = Library {
+    name: JAVA,
+    title: "the Java client",
+    family: JAVA,
+    acks: "all",
+    is_idempotent: true,
+    marks: &[],
+    constants: &[],
+};
+
 pub static LIBRARIES: [Library; 15] = [
     // Source: KafkaBinderConfigurationProperties.requiredAcks. It sets only acks, and leaves idempotence to Java's producer.
     // `read/producer_keys.rs` knows this and the next by their channels.
     Library {
         name: SPRING_CLOUD_STREAM,
         title: "Spring Cloud Stream's Kafka binder before 5.0.2",
-        family: JAVA,
         acks: "1",
-        is_idempotent: true,
-        marks: &[],
-        constants: &[],
+        ..JAVA_CLIENT
     },
     // Source: the outgoing attributes of the connector smallrye-kafka, which Quarkus uses.
-    Library {
-        name: SMALLRYE,
-        title: "SmallRye Reactive Messaging",
-        family: JAVA,
-        acks: "1",
-        is_idempotent: true,
-        marks: &[],
-        constants: &[],
-    },
+    Library { name: SMALLRYE, title: "SmallRye Reactive Messaging", acks: "1", ..JAVA_CLIENT },
     // Source: Worker.baseProducerConfigs.
     Library {
         name: CONNECT,
         title: "Kafka Connect",
-        family: JAVA,
-        acks: "all",
         is_idempotent: false,
         marks: &[
             &["config.storage.topic"],
@@ -72,35 +70,14 @@ pub static LIBRARIES: [Library; 15] = [
             &["producer.override."],
             &["kind: KafkaConnect", "spec.config.producer."],
         ],
-        constants: &[],
+        ..JAVA_CLIENT
     },
     // Source: the notable changes of Kafka 3.0.0; KIP-679. `read/client.rs` knows this and the next by their version.
-    Library {
-        name: JAVA_2,
-        title: "the Java client before 3.0",
-        family: JAVA,
-        acks: "1",
-        is_idempotent: false,
-        marks: &[],
-        constants: &[],
-    },
+    Library { name: JAVA_2, title: "the Java client before 3.0", acks: "1", is_idempotent: false, ..JAVA_CLIENT },
     // Source: ProducerConfig.idempotenceEnabled in 3.0.0; KAFKA-13598.
+    Library { name: JAVA_3_0, title: "the Java client 3.0.0 or 3.1.0", is_idempotent: false, ..JAVA_CLIENT },
+    // Spring Boot's KafkaProperties.Producer sets neither acks nor idempotence unless it is given.
     Library {
-        name: JAVA_3_0,
-        title: "the Java client 3.0.0 or 3.1.0",
-        family: JAVA,
-        acks: "all",
-        is_idempotent: false,
-        marks: &[],
-        constants: &[],
-    },
-    // Source: ProducerConfig in 4.3. Spring Boot's KafkaProperties.Producer sets neither value unless it is given.
-    Library {
-        name: JAVA,
-        title: "the Java client",
-        family: JAVA,
-        acks: "all",
-        is_idempotent: true,
         marks: &[
             &["org.apache.kafka.clients.producer"],
             &["org.apache.kafka.common.serialization", "Serializer"],
@@ -115,7 +92,7 @@ pub static LIBRARIES: [Library; 15] = [
             &["SPRING_KAFKA_BOOTSTRAP"],
             &["kafka-console-producer"],
         ],
-        constants: &[],
+        ..JAVA_CLIENT
     },
     // Source: CONFIGURATION.md of librdkafka; the enum Acks of Confluent.Kafka. The wrappers for Python, Go, .NET,
     // Node, Rust and Ruby keep its defaults. `read/client.rs` also knows it by the names of its settings.

@@ -171,21 +171,9 @@ pub enum Gap {
 }
 
 impl Gap {
-    /// Whether something is wrong with what the text has, as opposed to something that it lacks.
+    /// Whether something is wrong with what the text has, as opposed to something that it lacks. Such gaps come first.
     pub fn is_flaw(self) -> bool {
-        use Gap::*;
-        matches!(
-            self,
-            SecondCluster
-                | Terraform
-                | Merge
-                | ControllerTimeout
-                | UnreadablePlan
-                | UnreadableRows
-                | Contradiction
-                | Errors
-                | OpenLimits
-        )
+        self <= Gap::OpenLimits
     }
 }
 
@@ -454,6 +442,10 @@ impl Layout {
     /// Adds a note after the others of its kind.
     pub fn note(&mut self, kind: NoteKind, text: impl Into<String>) {
         self.note_about(About::Other, kind, text);
+    }
+
+    pub(crate) fn note_line(&mut self, kind: NoteKind, line: usize, text: impl std::fmt::Display) {
+        self.note(kind, format!("line {}: {text}", self.files.number(line)));
     }
 
     pub fn note_about(&mut self, about: About, kind: NoteKind, text: impl Into<String>) {

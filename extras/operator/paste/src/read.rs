@@ -111,6 +111,7 @@ pub(crate) const UNNAMED_TOPIC: &str = "unnamed";
 /// How the lines of kafka-topics --describe begin.
 const DESCRIBE_START: &str = "Topic: ";
 
+#[derive(Default)]
 struct Line {
     /// Its number in the pasted text, from 1.
     number: usize,

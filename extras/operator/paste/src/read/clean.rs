@@ -2,7 +2,6 @@
 //! line prefixes.
 
 use super::mention::Mention;
-use super::owner::Owner;
 use super::{Line, values};
 
 /// Pairs of what is written and what it means. They are applied in this order, so that doubly escaped text such as
@@ -91,15 +90,11 @@ fn add_lines(lines: &mut Vec<Line>, file: usize, text: &str) {
                 text: text.into(),
                 escaped_text: escaped_parts.as_mut().map(|parts| without_prefixes(parts.next().unwrap_or("")).0.into()),
                 commented,
-                is_remark: false,
                 indent,
                 is_indented_with_tab: part.chars().take_while(|c| c.is_whitespace()).any(|c| c == '\t'),
                 is_continued: !commented && text.ends_with('\\') && ends_with_odd_backslashes(pasted),
                 has_spread: has_spread(pasted),
-                is_in_document: false,
-                ends_block: false,
-                unjoined_length: None,
-                owner: Owner::Any,
+                ..Line::default()
             });
         }
     }

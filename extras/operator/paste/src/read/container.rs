@@ -117,8 +117,8 @@ impl<'a> Container<'a> {
     fn line_to_use(&self, volume: &Mount<'_>, directories: &[String]) -> Option<String> {
         let (Some(image), [_]) = (self.image, directories) else { return None };
         // Kafka doesn't start in a directory that has anything but logs, so only the image's own for them will do.
-        let target = image.declared_volume().unwrap_or(image.default_log_dir(/* has_variables */ true));
-        let is_usable = image::holds(volume.path, target, image.declared_volume());
+        let target = image.declared_volume.unwrap_or(image.default_log_dir(/* has_variables */ true));
+        let is_usable = image::holds(volume.path, target, image.declared_volume);
         let keeps_settings = !self.variables.is_empty() || !image.drops_defaults_for_variables();
         if is_usable && keeps_settings { Some(self.notation()?.line("log.dirs", target)) } else { None }
     }
@@ -316,7 +316,7 @@ impl Reader {
         self.workload_notations.push(if needs_all_settings { None } else { container.notation() });
         self.facts.deployment.versions.extend(image::kafka_version(&image_name));
         let (image, dirs) = (container.image, container.log_dirs(mounts, &sources, &self.shown));
-        let declared = if is_pod { None } else { image.and_then(Image::declared_volume) };
+        let declared = if is_pod { None } else { image.and_then(|image| image.declared_volume) };
         let lasting = || mounts.iter().filter(|mount| mount.lasts == Some(true));
         let mut is_on_volumes = !dirs.is_empty();
         let mut is_ephemeral = false;

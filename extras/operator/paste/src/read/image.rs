@@ -12,7 +12,7 @@ pub(super) struct Image {
     log_dir: &'static str,
     log_dir_without_variables: &'static str,
     /// Docker gives this path an anonymous volume, which hides any that is mounted further up.
-    declared_volume: Option<&'static str>,
+    pub declared_volume: Option<&'static str>,
     /// Where it looks for a `server.properties` that the user has mounted.
     pub properties_files: &'static [&'static str],
     /// With such a file, it ignores the variables. Otherwise they override the file.
@@ -21,6 +21,18 @@ pub(super) struct Image {
 
 const DATA: &str = "/var/lib/kafka/data";
 const COMBINED_LOGS: &str = "/tmp/kraft-combined-logs";
+
+/// Its images write their whole file from a template. Source: the script configure in confluentinc/kafka-images.
+const CONFLUENT: Image = Image {
+    names: &["cp-kafka", "cp-server"],
+    prefix: "KAFKA_",
+    aliases: &[],
+    log_dir: DATA,
+    log_dir_without_variables: DATA,
+    declared_volume: Some(DATA),
+    properties_files: &[],
+    prefers_its_file: false,
+};
 
 static IMAGES: [Image; 4] = [
     // Source: KafkaDockerWrapper.prepareServerConfigs; ServerLogConfigs.LOG_DIR_DEFAULT; docker/server.properties.
@@ -38,26 +50,12 @@ static IMAGES: [Image; 4] = [
         ],
         prefers_its_file: false,
     },
-    // These two write their whole file from a template. Source: the script configure in confluentinc/kafka-images.
-    Image {
-        names: &["cp-kafka", "cp-server"],
-        prefix: "KAFKA_",
-        aliases: &[],
-        log_dir: DATA,
-        log_dir_without_variables: DATA,
-        declared_volume: Some(DATA),
-        properties_files: &[],
-        prefers_its_file: false,
-    },
+    CONFLUENT,
     Image {
         names: &["confluent-local"],
-        prefix: "KAFKA_",
-        aliases: &[],
         log_dir: COMBINED_LOGS,
         log_dir_without_variables: COMBINED_LOGS,
-        declared_volume: Some(DATA),
-        properties_files: &[],
-        prefers_its_file: false,
+        ..CONFLUENT
     },
     // Source: kafka_create_alias_environment_variables and kafka_initialize in libkafka.sh.
     Image {
@@ -153,9 +151,5 @@ impl Image {
 
     pub fn default_log_dir(&self, has_variables: bool) -> &'static str {
         if has_variables { self.log_dir } else { self.log_dir_without_variables }
-    }
-
-    pub fn declared_volume(&self) -> Option<&'static str> {
-        self.declared_volume
     }
 }

@@ -211,13 +211,8 @@ impl Reader {
                 let own_name = name.trim_start_matches("KAFKA_").trim_start_matches("CFG_").replace('_', ".");
                 let is_own_name = mention.fact.setting().is_some_and(|own| own_name.eq_ignore_ascii_case(own));
                 let brokers = Scope::default();
-                self.take(
-                    mention,
-                    name,
-                    written,
-                    if is_own_name { scope.or(is_variable.then_some(&brokers)) } else { None },
-                    line,
-                );
+                let owner = scope.or(is_variable.then_some(&brokers)).filter(|_| is_own_name);
+                self.take(mention, name, written, owner, line);
             } else {
                 continue;
             }

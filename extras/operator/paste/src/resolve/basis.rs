@@ -20,12 +20,9 @@ const QUOTED_MENTIONS: usize = 3;
 impl Resolver<'_> {
     pub(super) fn decide_basis(&mut self) {
         let unclean = self.default_unclean_election();
-        self.layout.settings.extend(
-            unclean
-                .iter()
-                .filter(|basis| basis.value == "true")
-                .map(|basis| (UNCLEAN_ELECTION.into(), basis.value.clone())),
-        );
+        if unclean.as_ref().is_some_and(|basis| basis.value == "true") {
+            self.layout.settings.insert(UNCLEAN_ELECTION.into(), "true".into());
+        }
         // The user's value for unclean election replaces a file's word that it is off for a topic.
         for topic in &mut self.layout.topics {
             let line = self.facts.topics.get(&topic.name).and_then(|topic| topic.lines.get(&Fact::UncleanElection));
@@ -37,11 +34,7 @@ impl Resolver<'_> {
         for fact in Fact::OF_TOPICS {
             self.decide_topic_fact(fact, unclean.as_ref());
         }
-        let is_in_a_file = |fact: &Fact| {
-            fact.setting()
-                .and_then(|name| self.facts.sources.get(name))
-                .is_some_and(|(source, _)| *source == Source::Static)
-        };
+        let is_in_a_file = |fact: &Fact| matches!(self.facts.sources.get(fact.key()), Some((Source::Static, _)));
         self.layout.defaults =
             Fact::OF_TOPICS.into_iter().filter(is_in_a_file).filter_map(|fact| self.broker_default(fact)).collect();
         if self.layout.describes == Describes::Settings {
@@ -95,7 +88,7 @@ impl Resolver<'_> {
         }
     }
 
-    fn chosen_basis(&self, fact: Fact) -> Option<Basis> {
+    pub(super) fn chosen_basis(&self, fact: Fact) -> Option<Basis> {
         self.chosen.get(&fact).map(|value| Basis::supplied(fact, value, Origin::Chosen))
     }
 
@@ -194,11 +187,8 @@ impl Resolver<'_> {
                     .zip(own_line)
                     .map(|(value, line)| self.stated_or_confirmed(fact, value.to_lowercase(), line));
                 // A header has every setting that is not Kafka's default. Through ZooKeeper it had only the topic's.
-                let header = if self.facts.version == Version::Before3_7 {
-                    None
-                } else {
-                    facts.and_then(|facts| facts.configs_line)
-                };
+                let header =
+                    facts.and_then(|facts| facts.configs_line).filter(|_| self.facts.version != Version::Before3_7);
                 // So has a story's `given topic`, the line with its minimum.
                 let minimum_line = facts.and_then(|facts| facts.lines.get(&Fact::MinIsr).copied());
                 let header = if self.facts.listing.is_story { header.or(minimum_line) } else { header };
@@ -242,10 +232,8 @@ impl Resolver<'_> {
         let unexplained =
             self.unsafe_values_elsewhere(fact).find(|(value, _)| !all.iter().any(|basis| basis.value == *value));
         if let Some((value, line)) = &unexplained {
-            let line = self.facts.files.number(*line);
-            let text =
-                format!("line {line}: sets {} to {value}, but none of the listed topics has that value.", fact.name());
-            self.layout.note(NotUnderstood, text);
+            let text = format!("sets {} to {value}, but none of the listed topics has that value.", fact.name());
+            self.layout.note_line(NotUnderstood, *line, text);
         }
         if let line @ Some(_) = self.open_line(fact).or(unexplained.map(|(_, line)| line)) {
             (row.origin, row.line) = (Origin::Unknown, line);
@@ -351,9 +339,8 @@ impl Resolver<'_> {
                         .into(),
                 ),
             };
-            let line = self.facts.files.number(line.to_owned());
             let advice = "Set it on every broker and controller.";
-            self.layout.note(kind, format!("line {line}: {name} is set only on the brokers. {consequence} {advice}"));
+            self.layout.note_line(kind, line, format!("{name} is set only on the brokers. {consequence} {advice}"));
             self.layout.has_copies_on_brokers_only |= fact == Fact::Copies;
         }
     }
@@ -365,9 +352,9 @@ impl Resolver<'_> {
             let mentions = self.facts.unsettled.range((fact, 0)..=(fact, usize::MAX));
             let quoted = mentions.filter(|((_, line), _)| is_unknown || self.facts.unreadable.contains(line));
             for ((_, line), key) in quoted.take(QUOTED_MENTIONS) {
-                let (line, name, expected) = (self.facts.files.number(*line), fact.name(), fact.expected());
-                let text = format!("line {line}: {key} doesn't give a clear value for {name}; expected {expected}");
-                self.layout.note(NotUnderstood, text);
+                let text =
+                    format!("{key} doesn't give a clear value for {}; expected {}", fact.name(), fact.expected());
+                self.layout.note_line(NotUnderstood, *line, text);
             }
         }
     }

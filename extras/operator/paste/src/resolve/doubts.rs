@@ -22,11 +22,10 @@ impl Resolver<'_> {
             self.remark(Conflict, setting, text);
         }
         if let Some((line, command)) = self.facts.merge {
-            let line = self.facts.files.number(line);
             let text = "this is merged with another definition, which Highwater doesn't do";
             self.layout.gaps.insert(Gap::Merge);
             self.layout.merging_command = command;
-            self.layout.note(NotUnderstood, format!("line {line}: {text}. Paste the output of `{command}` instead."));
+            self.layout.note_line(NotUnderstood, line, format!("{text}. Paste the output of `{command}` instead."));
         }
         self.compare_lists_of_brokers();
         self.compare_reported_isrs();

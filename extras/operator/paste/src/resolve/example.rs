@@ -109,12 +109,11 @@ impl<'a> Resolver<'a> {
                 .filter(applies)
                 .map(|stated| self.stated_or_confirmed(fact, &stated.value, stated.line))
         };
-        let chosen = || self.chosen.get(&fact).map(|value| Basis::supplied(fact, value, Origin::Chosen));
         // Kafka's default.replication.factor is 1.
         let has_default = (facts.deployment.configures_brokers || facts.settings.contains_key("num.partitions"))
             && facts.keeps_default(fact);
         let assumed = Basis::supplied(fact, if has_default { 1 } else { SAFE_COPIES }, Origin::Assumed);
-        self.broker_default(fact).or_else(stated).or_else(chosen).unwrap_or(assumed)
+        self.broker_default(fact).or_else(stated).or(self.chosen_basis(fact)).unwrap_or(assumed)
     }
 
     fn described_brokers(&self) -> usize {

@@ -33,21 +33,11 @@ impl Resolver<'_> {
         let is_idempotent = library.is_idempotent || is_loaded(Fact::Idempotence);
         let mut acks =
             self.given(Fact::Acks).or(implied).unwrap_or(Basis::supplied(Fact::Acks, default_acks, Origin::Assumed));
-        if library.name == KAFKA_GO_NEW_WRITER && acks.line.is_some() && acks.value == "0" {
-            let line = acks.line.unwrap_or_default();
-            self.layout.note(
-                NotUnderstood,
-                format!(
-                    "line {}: kafka-go's NewWriter turns acks=0 into acks=all, but its Writer does not.",
-                    self.facts.files.number(line)
-                ),
-            );
-            acks = self
-                .chosen
-                .get(&Fact::Acks)
-                .map_or(Basis { value: "all".into(), origin: Origin::Unknown, ..acks }, |value| {
-                    Basis::supplied(Fact::Acks, value, Origin::Chosen)
-                });
+        if let (KAFKA_GO_NEW_WRITER, Some(line), "0") = (library.name, acks.line, acks.value.as_str()) {
+            let doubt = "kafka-go's NewWriter turns acks=0 into acks=all, but its Writer does not.";
+            self.layout.note_line(NotUnderstood, line, doubt);
+            let unknown = Basis { value: "all".into(), origin: Origin::Unknown, ..acks };
+            acks = self.chosen_basis(Fact::Acks).unwrap_or(unknown);
         }
         let has_several = self.facts.statements.get(&Fact::Acks).is_some_and(|values| values.len() > 1);
         if has_several && !self.facts.weakest.contains_key(&Fact::Acks) {
@@ -58,11 +48,8 @@ impl Resolver<'_> {
         // Nor is Java's without retries or, before 4.0, with too many requests in flight.
         // Source: ProducerConfig.postProcessAndValidateIdempotenceConfigs.
         let in_flight = if self.is_before_4(library) { self.facts.delivery.too_many_in_flight() } else { None };
-        let line = if is_idempotent && library.family == JAVA {
-            self.facts.delivery.without_retries().or(in_flight)
-        } else {
-            None
-        };
+        let line =
+            self.facts.delivery.without_retries().or(in_flight).filter(|_| is_idempotent && library.family == JAVA);
         let default_idempotence =
             Basis { line, ..Basis::supplied(Fact::Idempotence, is_idempotent && line.is_none(), Origin::Assumed) };
         self.decide_delivery(library, idempotence.as_ref());
@@ -99,10 +86,9 @@ impl Resolver<'_> {
             && let Some(limit) = delivery.limits.remove(REQUEST_TIMEOUT)
             && library.is_simulated()
         {
-            let (line, most) = (self.facts.files.number(limit.line), MAX_REQUEST_TIMEOUT_MS);
+            let text = format!("{REQUEST_TIMEOUT} is simulated only from 1 to {MAX_REQUEST_TIMEOUT_MS}");
             self.layout.gaps.insert(Gap::UnreadableRows);
-            self.layout
-                .note(NotUnderstood, format!("line {line}: {REQUEST_TIMEOUT} is simulated only from 1 to {most}"));
+            self.layout.note_line(NotUnderstood, limit.line, text);
         }
         // For librdkafka, a timeout of 0 means none. Source for Connect: Worker.baseProducerConfigs.
         delivery.is_unlimited = timeout.map_or(library.name == CONNECT, |it| !is_java && it == 0);
@@ -113,31 +99,24 @@ impl Resolver<'_> {
         // Since 4.0, Java's producer no longer gives up its default for the sake of more requests in flight.
         let insists = is_java && library.is_idempotent && idempotence.is_none() && !self.is_before_4(library);
         let needs_few_in_flight = library.is_simulated() && (is_idempotent || insists);
-        let too_many_in_flight = if needs_few_in_flight { delivery.too_many_in_flight() } else { None };
-        let without_retries = if is_idempotent { delivery.without_retries() } else { None };
-        let number = |line| self.facts.files.number(line);
-        let conflicts = [
-            too_many_in_flight.map(number).map(|line| {
-                let who = if insists { "since 4.0, the Java client" } else { "an idempotent producer" };
-                format!(
-                    "line {line}: {who} doesn't start with more than {MAX_IN_FLIGHT_FOR_IDEMPOTENCE} requests in flight. \
-                     Set {MAX_IN_FLIGHT}={MAX_IN_FLIGHT_FOR_IDEMPOTENCE}."
-                )
-            }),
-            too_short.map(|timeout| {
-                format!(
-                    "line {}: the Java client doesn't start with a delivery timeout below request.timeout.ms plus \
-                     linger.ms, which is {shortest}.",
-                    number(timeout.line)
-                )
-            }),
-            without_retries
-                .map(number)
-                .map(|line| format!("line {line}: an idempotent producer doesn't start with retries=0.")),
-        ];
-        for conflict in conflicts.into_iter().flatten() {
+        let mut conflict = |line, text: &str| {
             self.layout.gaps.insert(Gap::Contradiction);
-            self.layout.note(Conflict, conflict);
+            self.layout.note_line(Conflict, line, text);
+        };
+        if let Some(line) = delivery.too_many_in_flight().filter(|_| needs_few_in_flight) {
+            let who = if insists { "since 4.0, the Java client" } else { "an idempotent producer" };
+            let most = MAX_IN_FLIGHT_FOR_IDEMPOTENCE;
+            conflict(
+                line,
+                &format!("{who} doesn't start with more than {most} requests in flight. Set {MAX_IN_FLIGHT}={most}."),
+            );
+        }
+        if let Some(timeout) = too_short {
+            let limit = format!("request.timeout.ms plus linger.ms, which is {shortest}");
+            conflict(timeout.line, &format!("the Java client doesn't start with a delivery timeout below {limit}."));
+        }
+        if let Some(line) = delivery.without_retries().filter(|_| is_idempotent) {
+            conflict(line, "an idempotent producer doesn't start with retries=0.");
         }
         self.layout.delivery = delivery;
     }
@@ -145,8 +124,8 @@ impl Resolver<'_> {
     /// A producer of an unknown library may have any default for acks, and so may the second of two libraries.
     fn client(&mut self) -> Basis {
         let (facts, fact) = (self.facts, Fact::Client);
-        if let Some(name) = self.chosen.get(&fact) {
-            return Basis::supplied(fact, name, Origin::Chosen);
+        if let Some(chosen) = self.chosen_basis(fact) {
+            return chosen;
         }
         let assumed = Basis::supplied(fact, fact.safe_value(), Origin::Assumed);
         let has_acks = facts.mentions(Fact::Acks) || self.chosen.contains_key(&Fact::Acks);
@@ -161,7 +140,7 @@ impl Resolver<'_> {
                 None => return assumed,
             },
         };
-        self.layout.note(NotUnderstood, format!("line {}: {doubt}", self.facts.files.number(line)));
+        self.layout.note_line(NotUnderstood, line, doubt);
         Basis { origin: Origin::Unknown, line: Some(line), ..assumed }
     }
 

@@ -16,7 +16,7 @@ impl Resolver<'_> {
         let open = self.facts.unseen.iter().filter(|(fact, _)| is_open(fact));
         self.layout.unseen = open.map(|(fact, unseen)| (*fact, *unseen)).collect();
         for Unseen { line, cause } in BTreeSet::from_iter(self.layout.unseen.values().copied()) {
-            self.layout.note(NotUnderstood, format!("line {}: {cause}", self.facts.files.number(line)));
+            self.layout.note_line(NotUnderstood, line, cause);
         }
         self.decide_open_limits();
     }
@@ -27,8 +27,7 @@ impl Resolver<'_> {
             if let Entry::Vacant(entry) = self.layout.open_limits.entry(setting) {
                 entry.insert(*line);
                 self.layout.gaps.insert(Gap::OpenLimits);
-                let line = self.facts.files.number(*line);
-                self.layout.note(NotUnderstood, format!("line {line}: this doesn't show the value of {setting}."));
+                self.layout.note_line(NotUnderstood, *line, format!("this doesn't show the value of {setting}."));
             }
         }
     }
