@@ -65,16 +65,16 @@ pub fn run(args: &Args) -> ExitCode {
             return ExitCode::from(ERROR);
         }
     };
-    report.warnings.iter().chain(&report.notes).for_each(|note| eprintln!("{note}"));
+    report.reading.warnings.iter().chain(&report.reading.notes).for_each(|note| eprintln!("{note}"));
     if let LossOutcome::Lost { story, .. } = &report.outcome {
-        report.facts.iter().for_each(|basis| eprintln!("  | {basis}"));
+        report.reading.facts.iter().for_each(|basis| eprintln!("  | {basis}"));
         out!("{story}");
         print_verdict(&report);
         return ExitCode::FAILURE;
     }
     print_what_was_tried(args, &report);
     print_verdict(&report);
-    let objection = if args.strict { strict_objection(&report.facts) } else { None };
+    let objection = if args.strict { strict_objection(&report.reading.facts) } else { None };
     objection.iter().for_each(|objection| eprintln!("{objection}"));
     let is_unknown = is_in_doubt(&report) || !report.has_injected_fault || objection.is_some();
     if is_unknown { ExitCode::from(UNKNOWN) } else { ExitCode::SUCCESS }
@@ -140,7 +140,7 @@ impl Verdict {
         let has_weakness = report.recommendations.iter().any(|one| !one.weaknesses.is_empty());
         match () {
             () if has_weakness || report.spoiled_by.is_some() => Verdict::Change,
-            () if !report.other_weak_spots.is_empty() => Verdict::OtherWeakSpot,
+            () if !report.reading.other_weak_spots.is_empty() => Verdict::OtherWeakSpot,
             () if report.may_approve => Verdict::Keep,
             () => Verdict::Unknown,
         }
@@ -166,7 +166,9 @@ fn print_verdict(report: &LossReport) {
     let with_limit = |verdict: &str| limit.as_ref().map_or(verdict.into(), |limit| format!("{verdict} {limit}"));
     match Verdict::of(report) {
         Verdict::Change if report.is_advice_guessed => {
-            if report.other_weak_spots.is_empty() && (report.is_inconclusive || !report.doubts.is_empty()) {
+            if report.reading.other_weak_spots.is_empty()
+                && (report.is_inconclusive || !report.reading.doubts.is_empty())
+            {
                 eprintln!("Unknown. {}", doubts(report));
             }
             eprint!(
@@ -187,28 +189,28 @@ fn print_verdict(report: &LossReport) {
         Verdict::Unknown => {
             eprintln!("Unknown. {} The story assumes safe values where the input leaves them open.", doubts(report))
         }
-        Verdict::Keep if report.rests_on != RestsOn::File => eprintln!("{}", with_limit(advice.trim_end())),
+        Verdict::Keep if report.reading.rests_on() != RestsOn::File => eprintln!("{}", with_limit(advice.trim_end())),
         Verdict::Keep => {
             let verdict = format!("These settings look right, but they are not confirmed. {WHY_CONFIRM}");
             eprintln!("{}\n{CHECKED}", with_limit(&verdict));
-            for hint in &report.confirmations {
+            for hint in &report.reading.confirmations {
                 eprintln!("  - {}", hint.text);
                 hint.command.lines().for_each(|line| eprintln!("      {line}"));
             }
         }
     }
-    report.other_weak_spots.iter().for_each(|spot| eprintln!("Weak spot: {spot}"));
+    report.reading.other_weak_spots.iter().for_each(|spot| eprintln!("Weak spot: {spot}"));
     if let Some(incident) = report.spoiled_by {
         eprintln!("The four main settings are right, but another one fails this incident: {}", incident.title());
         report.spoilers.iter().for_each(|spoiler| eprintln!("  - {spoiler}"));
     }
-    if !advice.is_empty() && !report.condition.is_empty() {
-        eprintln!("This advice applies if {}.", report.condition);
+    if let Some(condition) = report.reading.condition().filter(|_| !advice.is_empty()) {
+        eprintln!("This advice applies if {condition}.");
     }
 }
 
 fn doubts(report: &LossReport) -> String {
-    match &report.doubts[..] {
+    match &report.reading.doubts[..] {
         [] => "The lines listed above could change the answer.".into(),
         doubts => doubts.join(" "),
     }
@@ -224,13 +226,13 @@ fn print_what_was_tried(args: &Args, report: &LossReport) {
     let kinds = FaultKind::ALL.into_iter().filter(|kind| args.allow.contains(kind)).map(FaultKind::command);
     let faults = if args.faults == 1 { "1 fault".into() } else { format!("{} faults", args.faults) };
     let scope = format!("with up to {faults} ({})", Vec::from_iter(kinds).join(", "));
-    match &report.condition[..] {
+    match report.reading.condition() {
         _ if !report.has_injected_fault => outln!("Unknown. The search {scope} could not inject any fault."),
         _ if is_in_doubt(report) => outln!("Unknown. The search {scope} found nothing. {}", doubts(report)),
-        "" => outln!("No loss was found {scope}. This is not a proof."),
-        condition => outln!("No loss was found {scope}, if {condition}. This is not a proof."),
+        None => outln!("No loss was found {scope}. This is not a proof."),
+        Some(condition) => outln!("No loss was found {scope}, if {condition}. This is not a proof."),
     }
-    report.facts.iter().for_each(|basis| outln!("  | {basis}"));
+    report.reading.facts.iter().for_each(|basis| outln!("  | {basis}"));
     outln!("Tried {} runs, which reached {} distinct states, for:", report.runs, report.states);
     for (index, case) in report.cases.iter().enumerate() {
         outln!("  {case}");

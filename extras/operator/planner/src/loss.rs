@@ -25,19 +25,18 @@ use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
-use paste::basis::{Basis, Fact, RestsOn};
+use paste::basis::Fact;
 use serde::{Deserialize, Serialize};
 
-use crate::answer::Hint;
 use crate::answers::weak_spot_of_racks;
 use decision::{Comparison, Spoiler};
 use incident::Incident;
 use proposal::Proposal;
-use reading::Reading;
 use recommendation::{Recommendation, recommendations};
 use story::{Occasion, WrittenRun};
 use trial::{Move, Signature, Trial};
 
+pub use reading::Reading;
 pub use start::MAX_COPIES;
 pub use story::{Progress, RecordState};
 
@@ -172,41 +171,20 @@ pub enum LossOutcome {
 #[serde(rename_all = "camelCase")]
 pub struct LossReport {
     pub cases: Vec<LossCase>,
-    /// What was assumed or left out when the text was read.
     #[serde(skip)]
-    pub notes: Vec<String>,
-    /// The lines of a paste that were not understood or do not fit, to be shown above the result.
-    #[serde(skip)]
-    pub warnings: Vec<String>,
-    /// The facts of a paste that decide the result.
-    #[serde(skip)]
-    pub facts: Vec<Basis>,
-    /// A clause that follows "if", and points to those that were assumed. Empty if none was.
-    #[serde(skip)]
-    pub condition: String,
-    #[serde(skip)]
-    pub rests_on: RestsOn,
-    /// How to confirm, on the running system, the values that only a file shows.
-    #[serde(skip)]
-    pub confirmations: Vec<Hint>,
+    pub reading: Reading,
     /// The settings have no weakness, and yet this incident ends worse than with the recommended ones.
     #[serde(skip)]
     pub spoiled_by: Option<Incident>,
     /// The settings that each cause that by themselves.
     #[serde(skip)]
     pub spoilers: Vec<Spoiler>,
-    /// What one failure can stop besides the producer's writes, such as consumer groups.
-    #[serde(skip)]
-    pub other_weak_spots: Vec<String>,
-    /// Sentences that name the lines which keep safe settings from being approved.
-    #[serde(skip)]
-    pub doubts: Vec<String>,
     /// Every weakness in the `recommendations` rests on a value that the input lacks, and that had to be guessed.
     #[serde(skip)]
     pub is_advice_guessed: bool,
     /// A warning may change the result, so that finding no loss says nothing about the user's settings.
     pub is_inconclusive: bool,
-    /// Settings without a weakness may be approved. Each of the `doubts` prevents that, even if it can't change
+    /// Settings without a weakness may be approved. Each of the reading's `doubts` prevents that, even if it can't change
     /// the result of the search.
     #[serde(skip)]
     pub may_approve: bool,
@@ -340,16 +318,9 @@ impl LossSearch {
         let progress = LossOutcome::Searching { faults, done: total - self.fault_moves.len(), total };
         Ok(LossReport {
             cases: self.starts.iter().map(|start| start.case.summary.clone()).collect(),
-            notes: self.reading.notes.clone(),
-            warnings: self.reading.warnings.clone(),
-            facts: self.reading.facts.clone(),
-            condition: self.reading.condition(),
-            rests_on: self.reading.rests_on(),
-            confirmations: self.reading.confirmations.clone(),
+            reading: self.reading.clone(),
             spoiled_by: self.spoiled_by,
             spoilers: self.spoilers.clone(),
-            other_weak_spots: self.reading.other_weak_spots.clone(),
-            doubts: self.reading.doubts.clone(),
             is_advice_guessed: self.weaknesses().next().is_some()
                 && !self.weaknesses().any(|it| self.reading.shows(it)),
             is_inconclusive: self.reading.is_inconclusive,

@@ -49,7 +49,7 @@ pub(super) const MAIN_SETTINGS: [(Fact, &str); 4] = [
     (Fact::Acks, "acks"),
 ];
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Configuration {
     pub topic: String,
     pub replicas: Vec<i32>,
@@ -128,16 +128,9 @@ impl Configuration {
                 combined_controllers: voters.clone(),
                 rules_off: cluster.rules.off().collect(),
                 producers: senders.clone(),
-                retries_each_connection: false,
                 probes: probes.clone(),
                 is_pasted,
-                uses_zookeeper: false,
-                alike_topics: Vec::new(),
-                subjects: Rc::default(),
-                form: Form::default(),
-                setting_lines: BTreeMap::new(),
-                files: Rc::default(),
-                earlier_records: &[],
+                ..Configuration::default()
             };
             Some((configuration, partition.partition))
         }))
@@ -190,18 +183,14 @@ impl Configuration {
             topic_settings: topic.settings.clone(),
             cluster_settings: layout.settings.clone(),
             combined_controllers: voters.clone(),
-            rules_off: Vec::new(),
             producers: vec![(DEFAULT_PRODUCER.into(), settings.clone())],
             retries_each_connection: layout.library().retry_budget().is_some(),
             probes: probes.clone(),
             is_pasted: true,
             uses_zookeeper: layout.uses_zookeeper,
-            alike_topics: Vec::new(),
-            subjects: Rc::default(),
             form: Form::of(&layout, topic.definition),
-            setting_lines: BTreeMap::new(),
             files: files.clone(),
-            earlier_records: &[],
+            ..Configuration::default()
         };
         let mut all =
             distinct(partitions.map(|(topic, partition)| (configuration(topic, partition), partition.number)));
@@ -219,22 +208,9 @@ impl Configuration {
         let mut configuration = Configuration {
             topic: "orders".into(),
             replicas: (1..).take(SAFE_COPIES).collect(),
-            racks: Rc::default(),
-            topic_settings: Settings::new(),
-            cluster_settings: Settings::new(),
-            combined_controllers: Vec::new(),
-            rules_off: Vec::new(),
             producers: vec![default_producer(None, None)],
-            retries_each_connection: false,
-            probes: Rc::default(),
-            is_pasted: false,
-            uses_zookeeper: false,
-            alike_topics: Vec::new(),
             subjects: ["orders".into()].into(),
-            form: Form::default(),
-            setting_lines: BTreeMap::new(),
-            files: Rc::default(),
-            earlier_records: &[],
+            ..Configuration::default()
         };
         let (mut missing, mut findings) = (Vec::from(MAIN_SETTINGS), "");
         for line in text.lines() {

@@ -49,7 +49,7 @@ pub struct Decision {
     pub is_strimzi: bool,
     /// The producer's library, if another stood in for it.
     pub unsimulated_client: Option<&'static str>,
-    // As in `LossReport`.
+    // As in `LossReport` and its `Reading`.
     pub spoilers: Vec<Spoiler>,
     pub rests_on: RestsOn,
     pub confirmations: Vec<Hint>,

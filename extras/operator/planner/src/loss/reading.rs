@@ -17,10 +17,13 @@ use crate::settings::ZOOKEEPER_CAVEAT;
 use crate::{basis, confirmation};
 
 /// How the text was read. `LossReport` and `Decision` describe the other fields.
-#[derive(Debug, Default)]
-pub(super) struct Reading {
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Reading {
+    /// What was assumed or left out.
     pub notes: Vec<String>,
+    /// The lines of a paste that were not understood or do not fit, to be shown above the result.
     pub warnings: Vec<String>,
+    /// The facts of a paste that decide the result.
     pub facts: Vec<Basis>,
     pub is_inconclusive: bool,
     /// Something is wrong with the text, and no supplied fact makes up for that.
@@ -36,11 +39,14 @@ pub(super) struct Reading {
     pub volatility: Option<Volatility>,
     pub stray_logs: Option<StrayLogs>,
     pub is_strimzi: bool,
-    pub rests_on: RestsOn,
+    rests_on: RestsOn,
+    /// How to confirm, on the running system, the values that only a file shows.
     pub confirmations: Vec<Hint>,
+    /// What one failure can stop besides the producer's writes, such as consumer groups.
     pub other_weak_spots: Vec<String>,
     /// Further ones, which are worth telling only in place of an all-clear.
     pub remaining_weak_spots: Vec<String>,
+    /// Sentences that name the lines which keep safe settings from being approved.
     pub doubts: Vec<String>,
     pub unsimulated_client: Option<&'static str>,
     /// The sender of a link had to change a setting that the link may lack.
@@ -49,7 +55,7 @@ pub(super) struct Reading {
 }
 
 impl Reading {
-    pub fn take_layout(&mut self, layout: &Layout, request: &LossRequest) {
+    pub(super) fn take_layout(&mut self, layout: &Layout, request: &LossRequest) {
         self.facts = basis::table(layout, &DECIDING_FACTS);
         // Kafka's default is a fair assumption for a broker's file that leaves a setting out. These have no such ground.
         let is_guess = |basis: &&Basis| match (basis.fact, layout.describes) {
@@ -111,7 +117,7 @@ impl Reading {
         self.warnings.extend(basis::request_for_limits(layout));
     }
 
-    pub fn remark_on_producer(&mut self, Case { configuration, shortfall, .. }: &Case) {
+    pub(super) fn remark_on_producer(&mut self, Case { configuration, shortfall, .. }: &Case) {
         let Some((form, (_, settings))) = configuration.as_ref().map(|it| (&it.form, &it.producers[0])) else { return };
         let timeout = short_timeout(settings, form.library, *shortfall);
         self.has_short_timeout |= timeout.is_some();
@@ -120,7 +126,7 @@ impl Reading {
     }
 
     /// Takes what the story of `highwater import` says about the paste behind it. Any other story says nothing.
-    pub fn take_imported_story(&mut self, story: &str, request: &LossRequest) -> Result<(), String> {
+    pub(super) fn take_imported_story(&mut self, story: &str, request: &LossRequest) -> Result<(), String> {
         let is_marker = |line: &str| line.trim_start_matches(['#', ' ']).starts_with(FROM_THE_PASTE);
         if !story.lines().any(is_marker) {
             return Ok(());
@@ -134,7 +140,7 @@ impl Reading {
     }
 
     /// For a run of such a story. Its settings may have changed since, but opening a paste on the stage confirms nothing.
-    pub fn take_doubts_of_import(&mut self, story: &str, request: &LossRequest) -> Result<(), String> {
+    pub(super) fn take_doubts_of_import(&mut self, story: &str, request: &LossRequest) -> Result<(), String> {
         let mut import = Reading::default();
         import.take_imported_story(story, request)?;
         (self.assumed, self.has_flaw, self.volatility) = (import.assumed, import.has_flaw, import.volatility);
@@ -145,7 +151,7 @@ impl Reading {
 
     /// Takes a word that a link has for what its sender was told. The link can't have the cause, which names the sender's
     /// topics and lines.
-    pub fn take_finding_of_sender(&mut self, finding: &str) {
+    pub(super) fn take_finding_of_sender(&mut self, finding: &str) {
         let lacked = "This link has only the main settings, so ask its sender for the details.";
         match finding {
             "change" => self.is_spoiled_for_sender = true,
@@ -158,7 +164,7 @@ impl Reading {
     }
 
     /// Whether the weakness rests on no guessed value.
-    pub fn shows(&self, weakness: Weakness) -> bool {
+    pub(super) fn shows(&self, weakness: Weakness) -> bool {
         !self.guessed.iter().any(|fact| weakness.depends_on(*fact))
     }
 
@@ -166,8 +172,9 @@ impl Reading {
         if self.rests_on == RestsOn::File || self.assumed.is_empty() { self.rests_on } else { RestsOn::Assumptions }
     }
 
-    pub fn condition(&self) -> String {
-        basis::condition(&self.facts).unwrap_or_default().into()
+    /// A clause that follows "if", and points to the facts that were assumed.
+    pub fn condition(&self) -> Option<&'static str> {
+        basis::condition(&self.facts)
     }
 }
 

@@ -40,7 +40,7 @@ fn the_search_for_a_loss_keeps_the_producer() {
     }
     for report in searches(&healthy()) {
         assert_eq!((is_lost(&report), report.is_inconclusive), (false, false));
-        assert_eq!(report.condition, "the assumptions in the table hold");
+        assert_eq!(report.reading.condition(), Some("the assumptions in the table hold"));
     }
     for open in ["acks=${ACKS}", "java.lang.OutOfMemoryError: Java heap space"] {
         assert!(searches(&(healthy() + open)).iter().all(|report| report.is_inconclusive), "{open}");
@@ -294,7 +294,9 @@ fn a_line_that_is_not_understood_is_a_condition() {
     let options = json!({"restart": ["1"], "acks": "all", "storage": "persistent", "offsets-copies": "3",
         "transaction-log": "3/2", "voters": "separate"});
     crate::pastes::Printed::of(with_options(&text, options)).says(&["Yes, if", "lines not understood", "assumed"]);
-    assert!(searches(&text).iter().all(|report| report.facts.iter().any(|basis| basis.fact == Fact::UnreadLines)));
+    assert!(
+        searches(&text).iter().all(|report| report.reading.facts.iter().any(|basis| basis.fact == Fact::UnreadLines))
+    );
 }
 
 #[test]

@@ -173,7 +173,7 @@ fn a_minimum_on_a_producer_has_no_effect() {
         plan(text, "weak-spots")
             .says(&["No effect: line", "It is a topic or broker setting."])
             .omits(&["two replicas"]);
-        let facts = find_loss(text).facts;
+        let facts = find_loss(text).reading.facts;
         assert!(facts.iter().any(|basis| basis.fact == Fact::MinIsr && basis.value == "1" && basis.is_default()));
     }
 }

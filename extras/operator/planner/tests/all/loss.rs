@@ -279,10 +279,10 @@ fn a_setting_that_is_not_understood_makes_the_search_inconclusive() {
         ("unclean.leader.election.enable=true\nunclean.leader.election.enable=false", "set twice"),
     ] {
         let report = report(line);
-        assert!(report.is_inconclusive && report.warnings.concat().contains(warning), "{line}: {report:?}");
+        assert!(report.is_inconclusive && report.reading.warnings.concat().contains(warning), "{line}: {report:?}");
     }
     let harmless = report("ACKS=all\nlinger.ms=5\n$ cat producer.properties");
-    assert_eq!((harmless.is_inconclusive, harmless.warnings), (false, Vec::new()));
+    assert_eq!((harmless.is_inconclusive, harmless.reading.warnings), (false, Vec::new()));
     assert!(rejection("ack=1", LossSource::Paste).contains("did you mean acks?"));
 }
 
@@ -313,7 +313,7 @@ fn what_cannot_be_searched_is_rejected_with_its_cause() {
 fn the_names_of_librdkafka_select_that_client() {
     let searched = |text: &str| {
         let report = search(&format!("min.insync.replicas=2\n{text}"), request(LossSource::Paste, 0, &[]));
-        assert_eq!(report.warnings, [""; 0], "{text}");
+        assert_eq!(report.reading.warnings, [""; 0], "{text}");
         report.cases[0].settings.join(" ")
     };
     for text in [
@@ -347,6 +347,6 @@ fn kafka_3_9_loses_a_record_with_one_lost_disk_and_4_3_does_not() {
     let LossOutcome::Lost { story, .. } = search(settings, on("3.9")).outcome else { panic!("a record is lost") };
     assert!(story.starts_with("# These settings survive 2 faults. No setting survives every run with 3"), "{story}");
     assert!(story.contains("differently with Kafka 4.3's eligible leader replicas."), "{story}");
-    let notes = search(settings, LossRequest { faults: 0, ..on("3.9") }).notes;
+    let notes = search(settings, LossRequest { faults: 0, ..on("3.9") }).reading.notes;
     assert!(notes.contains(&"The search assumes Kafka 3.9, with the librdkafka producer.".into()), "{notes:?}");
 }

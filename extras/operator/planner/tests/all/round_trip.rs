@@ -228,7 +228,9 @@ fn faults_of(text: &str, advice: &Recommendation) -> Option<Vec<String>> {
         let remaining = remaining.filter(|name| offered.iter().any(|(offered, ..)| offered == name));
         faults.extend(remaining.map(|name| format!("{name} is still weak in\n{edited}")));
     }
-    for warning in after.warnings.iter().filter(|it| it.starts_with("No effect") || it.starts_with("Not understood")) {
+    for warning in
+        after.reading.warnings.iter().filter(|it| it.starts_with("No effect") || it.starts_with("Not understood"))
+    {
         let numbers =
             warning.split(':').nth(1).unwrap().split([' ', ',']).filter_map(|word| word.parse::<usize>().ok());
         let is_about_new_line = numbers.into_iter().any(|number| file.0[number - 1].0.is_none());
@@ -297,7 +299,7 @@ fn after_one_round(text: &str) -> Option<String> {
     let of_topics = report.recommendations.iter().map(|advice| {
         (Vec::from_iter(edits(advice).into_iter().map(|(_, place, edit)| (place, edit))), &advice.topics[..])
     });
-    let others = report.other_weak_spots.iter().map(|spot| {
+    let others = report.reading.other_weak_spots.iter().map(|spot| {
         let place = if spot.starts_with("The producer") { Place::Producer } else { Place::BrokerDefaults };
         (Vec::from_iter(edits_in(spot).into_iter().map(|edit| (place, edit))), &[][..])
     });

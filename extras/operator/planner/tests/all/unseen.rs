@@ -39,11 +39,11 @@ pub fn verdict(text: &str) -> Option<Outcome> {
     let outcome = Planner::new(text, &Default::default()).ok()?.answer(&Question::WeakSpots).ok()?.outcome;
     let report = LossSearch::new(text, request(LossSource::Paste, 0, &[Crash])).ok()?.advance(0).ok()?;
     // A producer's file says nothing about the topic, which the search then gives Kafka's default of 1.
-    let is_of_producer = report.facts.iter().any(|it| it.fact == Fact::MinIsr && it.is_default());
+    let is_of_producer = report.reading.facts.iter().any(|it| it.fact == Fact::MinIsr && it.is_default());
     let mut changes = report.recommendations.iter().flat_map(|it| &it.changes);
     let has_weak_spot = changes.any(|it| !is_of_producer || it.name != "min.insync.replicas")
         || report.recommendations.iter().any(|it| it.volatility.is_some())
-        || !report.other_weak_spots.is_empty();
+        || !report.reading.other_weak_spots.is_empty();
     match outcome {
         Outcome::Ok => assert!(report.may_approve && !has_weak_spot, "{text}\n{report:#?}"),
         Outcome::Unknown => assert!(!report.may_approve || has_weak_spot, "{text}\n{report:#?}"),

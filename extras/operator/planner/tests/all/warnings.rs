@@ -136,7 +136,7 @@ fn the_delivery_timeout_has_to_cover_the_linger_time() {
         ("delivery.timeout.ms=40000\nlinger.ms=10001", false),
         ("delivery.timeout.ms=40000\nlinger.ms=10000", true),
     ] {
-        let warnings = report(&format!("{SAFE}{lines}")).warnings;
+        let warnings = report(&format!("{SAFE}{lines}")).reading.warnings;
         assert_eq!(warnings.iter().all(|warning| !warning.contains("doesn't start")), starts, "{lines}");
     }
 }
@@ -206,7 +206,7 @@ fn another_library_is_not_left_to_its_default_retries() {
         |arguments: &str| format!("{SAFE}p = KafkaProducer(bootstrap_servers='k:9092', acks='all'{arguments})");
     assert_eq!(lines_to_change(&python(", retries=0")), ["retries=1000"]);
     plan(&python(", retries=0"), "weak-spots").says(&["Set retries=1000"]).omits(&["Remove"]);
-    assert!(report(&python("")).notes.iter().any(|note| note.contains("unless you set retries")));
+    assert!(report(&python("")).reading.notes.iter().any(|note| note.contains("unless you set retries")));
     assert_eq!(weaknesses(&python(", retries=1000, request_timeout_ms=300000")), []);
 }
 
@@ -418,7 +418,8 @@ fn a_producer_ignores_the_settings_of_a_topic() {
             .into(),
     ] {
         let report = report(&text);
-        let ignored = report.warnings.iter().filter(|warning| warning.contains("producers and consumers ignore"));
+        let ignored =
+            report.reading.warnings.iter().filter(|warning| warning.contains("producers and consumers ignore"));
         assert_eq!((ignored.count(), report.is_inconclusive), (3, true), "{text}");
         plan(&text, "weak-spots").exits(3).says(&["has no effect", "--copies"]);
     }
