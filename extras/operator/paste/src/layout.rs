@@ -409,6 +409,10 @@ impl Layout {
         self.quorum.voters.contains(&id) && self.broker(id).is_none()
     }
 
+    pub fn separate_controllers(&self) -> impl Iterator<Item = i32> {
+        self.quorum.voters.iter().copied().filter(|id| self.broker(*id).is_none())
+    }
+
     pub fn has_topic(&self, name: &str) -> bool {
         self.topics.binary_search_by(|topic| topic.name.as_str().cmp(name)).is_ok()
     }

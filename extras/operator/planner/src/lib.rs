@@ -82,6 +82,14 @@ pub fn import(text: &str) -> Result<String, String> {
     Ok(excerpt.setup() + &excerpt.pasted_plan())
 }
 
+/// In ascending order, each once.
+fn sorted_set<T: Ord>(items: impl IntoIterator<Item = T>) -> Vec<T> {
+    let mut all = Vec::from_iter(items);
+    all.sort_unstable();
+    all.dedup();
+    all
+}
+
 fn nothing_found(layout: &Layout) -> String {
     let found = "No brokers or partitions were found in the input.".to_string();
     layout.notes.iter().fold(found, |text, note| format!("{text}\n{note}"))
@@ -143,8 +151,8 @@ impl Planner {
             let faults = faults.filter(|fault| !is_down || *fault != Fault::Crash);
             questions.extend(faults.map(|fault| Question::WhatIf { target: target.clone(), fault }));
         }
-        let controllers = self.layout.quorum.voters.iter().filter(|id| self.layout.is_separate_controller(**id));
-        questions.extend(controllers.map(|id| Question::WhatIf { target: Target::Broker(*id), fault: Fault::Stop }));
+        let controllers = self.layout.separate_controllers();
+        questions.extend(controllers.map(|id| Question::WhatIf { target: Target::Broker(id), fault: Fault::Stop }));
         questions.push(Question::RollingRestart);
         questions
     }
@@ -231,10 +239,7 @@ impl Planner {
     }
 
     fn racks(&self) -> Vec<String> {
-        let mut racks: Vec<_> = self.layout.brokers.iter().filter_map(|broker| broker.rack.clone()).collect();
-        racks.sort();
-        racks.dedup();
-        racks
+        sorted_set(self.layout.brokers.iter().filter_map(|broker| broker.rack.clone()))
     }
 
     fn rack_of(&self, id: i32) -> Option<&str> {
@@ -243,17 +248,14 @@ impl Planner {
 
     /// The ids of the brokers and controllers that a target names, in ascending order.
     fn members(&self, target: &Target) -> Vec<i32> {
-        let mut ids = match target {
+        match target {
             Target::Broker(id) => vec![*id],
-            Target::Brokers(ids) => ids.clone(),
+            Target::Brokers(ids) => sorted_set(ids.clone()),
             Target::Rack(rack) => {
                 let ids = self.layout.brokers.iter().map(|broker| broker.id);
                 ids.filter(|id| self.rack_of(*id) == Some(rack)).collect()
             }
-        };
-        ids.sort_unstable();
-        ids.dedup();
-        ids
+        }
     }
 
     /// The `members` of a target. Fails if the input shows that the cluster lacks one.

@@ -22,7 +22,7 @@ use crate::answer::{Answer, Fault, Hint, Outcome, Question, Step, Target, Tone};
 use crate::model::cluster::Cluster;
 use crate::model::interpretation::{Interpretation, MissingFact};
 use crate::story::{Excerpt, Scene};
-use crate::{InterpretedCluster, Planner, basis};
+use crate::{InterpretedCluster, Planner, basis, sorted_set};
 
 /// The answer for one interpretation. The steps of its `answer` follow those of its plan.
 #[derive(Clone)]
@@ -205,8 +205,7 @@ impl Planner {
             Outcome::Ok if basis::condition(&answer.facts).is_some() => {
                 format!("{}, under the answer's assumptions.", likely.answer.verdict.trim_end_matches('.'))
             }
-            Outcome::Ok => likely.answer.verdict.clone(),
-            Outcome::Harmful => likely.answer.verdict.clone(),
+            Outcome::Ok | Outcome::Harmful => likely.answer.verdict.clone(),
         };
         let worded = |scene: &Scene| match scene {
             Scene::Verdict => Scene::say("answer", &verdict, &self.layout.files.without_names(&likely.answer.reason)),
@@ -216,9 +215,8 @@ impl Planner {
     }
 
     /// The step that asks the user to paste the output of these commands. `None` if there are none.
-    fn lookup_step(&self, mut commands: Vec<String>) -> Option<Step> {
-        commands.sort();
-        commands.dedup();
+    fn lookup_step(&self, commands: Vec<String>) -> Option<Step> {
+        let commands = sorted_set(commands);
         let these = if commands.len() == 1 { "this command" } else { "these commands" };
         let step = Step::lookup(format!("Add the output of {these} to your input."), commands.join("\n"));
         (!commands.is_empty()).then_some(step)

@@ -7,6 +7,7 @@ use replication::message::admin::ElectionType;
 use crate::answer::StepKind;
 use crate::model::cluster::{Cluster, Status};
 use crate::model::sample::{Event, State, StopKind};
+use crate::sorted_set;
 
 /// One thing that the planner can advise an operator to do. An `i32` is the id of a broker or controller.
 /// Partitions are indexes into `Layout::partitions`, and topics are indexes into `Layout::topics`.
@@ -80,10 +81,7 @@ impl Move {
 
     /// The target brokers of the moves, sorted and without duplicates.
     pub(crate) fn brokers(moves: &[Move]) -> Vec<i32> {
-        let mut brokers = Vec::from_iter(moves.iter().flat_map(|planned| planned.target.iter().copied()));
-        brokers.sort_unstable();
-        brokers.dedup();
-        brokers
+        sorted_set(moves.iter().flat_map(|planned| planned.target.iter().copied()))
     }
 }
 

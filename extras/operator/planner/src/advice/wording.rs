@@ -33,10 +33,7 @@ impl Planner {
                     let mut partitions = partitions.clone();
                     // A replica that a move adds is already covered by that move's forecast.
                     partitions.retain(|index| !(moved.contains(index) && self.pasted(*index).adding.contains(broker)));
-                    advice = match is_unthrottled {
-                        true => self.advise_unthrottled_catch_up(*broker, &partitions, replaced.contains(broker))?,
-                        false => self.advise_catch_up(*broker, &partitions, replaced.contains(broker))?,
-                    };
+                    advice = self.advise_catch_up(*broker, &partitions, replaced.contains(broker), is_unthrottled)?;
                 }
                 (Action::RemoveThrottle { follower, partitions, .. }, _) => {
                     advice.forecast = self.describe_held_back(*follower, partitions)?;

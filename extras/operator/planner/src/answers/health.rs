@@ -16,49 +16,48 @@ use crate::model::sample::State;
 use crate::story::Scene;
 use crate::verdict::Draft;
 
+/// How severe a symptom is, the label of its finding, and its verb for this many partitions.
+fn wording(symptom: Symptom, partitions: usize) -> (Tone, &'static str, &'static str) {
+    let (tone, label, one, many) = match symptom {
+        Symptom::Leaderless => (Tone::Bad, "No leader", "is offline", "are offline"),
+        Symptom::NeverLed => (Tone::Bad, "No leader yet", "has no leader yet", "have no leader yet"),
+        Symptom::Rejecting => (Tone::Bad, "Rejecting acks=all", "is rejecting writes", "are rejecting writes"),
+        Symptom::UnderReplicated => (Tone::Warning, "Under-replicated", "is under-replicated", "are under-replicated"),
+    };
+    (tone, label, agree(partitions, one, many))
+}
+
+fn conclude(answer: &mut Answer, symptom: Symptom, partitions: usize, reason: String) {
+    let (tone, _, verb) = wording(symptom, partitions);
+    let opening = if tone == Tone::Bad { "No" } else { "Not quite" };
+    answer.conclude(tone, format!("{opening}: {} {verb}.", count(partitions, "partition")), reason);
+}
+
 impl Planner {
     pub(crate) fn health(&self, cluster: &Cluster) -> Result<Draft<'_>, String> {
         let mut answer = Answer::new("Is the cluster healthy?");
-        // Each problem, the worst first: severity, partitions, label, verb in singular and plural, and consequence.
+        let select = |test: &dyn Fn(&State) -> bool| self.select_undeleted(cluster, test);
+        // The worst first.
         let problems = [
-            (
-                Tone::Bad,
-                self.select_undeleted(cluster, &|state| state.leader.is_none()),
-                "No leader",
-                ["is offline", "are offline"],
-                "can't be read or written",
-            ),
-            (
-                Tone::Bad,
-                self.select_undeleted(cluster, &|state| state.rejects),
-                "Rejecting acks=all",
-                ["is rejecting writes", "are rejecting writes"],
-                "can't accept writes with acks=all (NOT_ENOUGH_REPLICAS)",
-            ),
-            (
-                Tone::Warning,
-                self.select_undeleted(cluster, &|state| state.is_writable() && state.is_under_replicated()),
-                "Under-replicated",
-                ["is under-replicated", "are under-replicated"],
-                "can still be read and written, but not all replicas are in sync",
-            ),
+            (Symptom::Leaderless, select(&|state| state.leader.is_none())),
+            (Symptom::Rejecting, select(&|state| state.rejects)),
+            (Symptom::UnderReplicated, select(&|state| state.is_writable() && state.is_under_replicated())),
         ];
-        match problems.iter().find(|(_, partitions, ..)| !partitions.is_empty()) {
-            Some((tone, partitions, _, [one, many], meaning)) => {
-                let opening = if *tone == Tone::Bad { "No" } else { "Not quite" };
-                let (counted, verb) = (count(partitions.len(), "partition"), agree(partitions.len(), one, many));
-                let reason = format!(
-                    "{} {meaning}, because {}.",
-                    self.list(partitions),
-                    self.describe_cause(cluster, partitions)
-                );
-                answer.conclude(*tone, format!("{opening}: {counted} {verb}."), reason);
+        match problems.iter().find(|(_, partitions)| !partitions.is_empty()) {
+            Some((symptom, partitions)) => {
+                let meaning = match symptom {
+                    Symptom::Leaderless | Symptom::NeverLed => "can't be read or written",
+                    Symptom::Rejecting => "can't accept writes with acks=all (NOT_ENOUGH_REPLICAS)",
+                    Symptom::UnderReplicated => "can still be read and written, but not all replicas are in sync",
+                };
+                let (names, cause) = (self.list(partitions), self.describe_cause(cluster, partitions));
+                conclude(&mut answer, *symptom, partitions.len(), format!("{names} {meaning}, because {cause}."));
                 self.add_other_explanations(&mut answer, cluster, partitions);
                 self.add_catch_up_time(&mut answer, cluster, partitions)?;
             }
             None => answer.conclude(Tone::Good, "Yes.", "Every partition has a leader, and none is under-replicated."),
         }
-        let [(_, leaderless, ..), (_, rejecting, ..), _] = &problems;
+        let [(_, leaderless), (_, rejecting), _] = &problems;
         self.describe_coordinators(leaderless, rejecting).into_iter().for_each(|text| answer.add_sentence(text));
         self.judge_min_isr_above_copies(&mut answer, cluster);
         self.judge_unlisted_partitions(&mut answer);
@@ -75,12 +74,13 @@ impl Planner {
             answer.conclude(Tone::Warning, "Not quite: a voter is far behind.", reason);
         }
         let mut unhealthy = Vec::new();
-        for (tone, partitions, label, ..) in problems {
+        for (symptom, partitions) in problems {
+            let (tone, label, _) = wording(symptom, partitions.len());
             answer.add_finding(tone, label, self.names(&partitions));
             unhealthy.extend(partitions);
         }
         unhealthy.sort_unstable();
-        let not_preferred = self.select_undeleted(cluster, &State::can_elect_preferred);
+        let not_preferred = select(&State::can_elect_preferred);
         answer.add_finding(Tone::Good, "Not led by the preferred replica", self.names(&not_preferred));
 
         let plan = Plan::new(&self.layout, cluster).then(|plan| {
@@ -106,17 +106,7 @@ impl Planner {
     /// Adds the partitions that the paste reports as unhealthy without giving their state. They are not in the model.
     fn judge_unlisted_partitions(&self, answer: &mut Answer) {
         for (symptom, names) in &self.layout.unlisted {
-            let (tone, label, [one, many]) = match symptom {
-                Symptom::Leaderless => (Tone::Bad, "No leader", ["is offline", "are offline"]),
-                Symptom::NeverLed => (Tone::Bad, "No leader yet", ["has no leader yet", "have no leader yet"]),
-                Symptom::Rejecting => {
-                    (Tone::Bad, "Rejecting acks=all", ["is rejecting writes", "are rejecting writes"])
-                }
-                Symptom::UnderReplicated => {
-                    (Tone::Warning, "Under-replicated", ["is under-replicated", "are under-replicated"])
-                }
-            };
-            let verb = agree(names.len(), one, many);
+            let (tone, label, verb) = wording(*symptom, names.len());
             let reason = match symptom {
                 Symptom::NeverLed => format!(
                     "{} {verb}, and the ISR is empty. That is normal in the first few seconds of a new topic. If it \
@@ -126,8 +116,7 @@ impl Planner {
                 _ => format!("The input reports that {} {verb}, but doesn't list the replicas.", list(names)),
             };
             if tone > answer.tone {
-                let opening = if tone == Tone::Bad { "No" } else { "Not quite" };
-                answer.conclude(tone, format!("{opening}: {} {verb}.", count(names.len(), "partition")), reason);
+                conclude(answer, *symptom, names.len(), reason);
             } else {
                 answer.add_sentence(reason);
             }
@@ -166,7 +155,15 @@ impl Planner {
         let lagging = LaggingReplicas::of(cluster, partitions).0;
         for (broker, partitions) in lagging.into_iter().filter(|(broker, _)| cluster.runs(*broker)) {
             let forecast = match self.describe_held_back(broker, &partitions)? {
-                none if none.is_empty() => self.advise_catch_up(broker, &partitions, /* is_empty */ false)?.forecast,
+                none if none.is_empty() => {
+                    self.advise_catch_up(
+                        broker,
+                        &partitions,
+                        /* is_empty */ false,
+                        /* is_unthrottled */ false,
+                    )?
+                    .forecast
+                }
                 held_back => held_back,
             };
             if !forecast.is_empty() {
@@ -224,14 +221,9 @@ impl Planner {
                 (false, false) => "the input comes from such a version",
             };
             let reason = format!("{reason}, and {evidence}. Add replicas, or lower the setting.");
-            let verb = agree(above_replica_count.len(), "is", "are");
             match answer.tone {
                 Tone::Bad => answer.add_sentence(reason),
-                _ => answer.conclude(
-                    Tone::Bad,
-                    format!("No: {} {verb} rejecting writes.", count(above_replica_count.len(), "partition")),
-                    reason,
-                ),
+                _ => conclude(answer, Symptom::Rejecting, above_replica_count.len(), reason),
             }
             answer.add_finding(
                 Tone::Bad,

@@ -72,29 +72,13 @@ impl Planner {
     /// of such a partition is the coordinator of the groups or transactional ids that hash to it.
     /// Source: KafkaApis.getCoordinator.
     pub(super) fn describe_coordinators(&self, leaderless: &[usize], rejecting: &[usize]) -> Vec<String> {
+        let (none, too_few, no_transactions) =
+            ("no leader", "too few in-sync replicas", "can't begin or end a transaction");
         let cases = [
-            (
-                leaderless,
-                OFFSETS_TOPIC,
-                "no leader",
-                "groups",
-                "have no coordinator, so their consumers can't join or commit",
-            ),
-            (
-                rejecting,
-                OFFSETS_TOPIC,
-                "too few in-sync replicas",
-                "groups",
-                "can't commit offsets or finish a rebalance",
-            ),
-            (leaderless, TRANSACTION_STATE_TOPIC, "no leader", "transactional ids", "can't begin or end a transaction"),
-            (
-                rejecting,
-                TRANSACTION_STATE_TOPIC,
-                "too few in-sync replicas",
-                "transactional ids",
-                "can't begin or end a transaction",
-            ),
+            (leaderless, OFFSETS_TOPIC, none, "groups", "have no coordinator, so their consumers can't join or commit"),
+            (rejecting, OFFSETS_TOPIC, too_few, "groups", "can't commit offsets or finish a rebalance"),
+            (leaderless, TRANSACTION_STATE_TOPIC, none, "transactional ids", no_transactions),
+            (rejecting, TRANSACTION_STATE_TOPIC, too_few, "transactional ids", no_transactions),
         ];
         let sentence = |(partitions, topic, problem, clients, harm): (&[usize], &str, &str, &str, &str)| {
             let found = Vec::from_iter(partitions.iter().copied().filter(|index| self.topic_of(*index).name == topic));

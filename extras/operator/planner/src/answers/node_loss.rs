@@ -3,10 +3,10 @@
 
 use paste::words::{agree, count};
 
-use crate::Planner;
 use crate::answer::{Severity, WeakSpot};
 use crate::model::cluster::Cluster;
 use crate::model::sample::StopKind;
+use crate::{Planner, sorted_set};
 
 /// For one or two voters, all of which a majority needs.
 pub(super) fn small_quorum(voters: usize) -> WeakSpot {
@@ -46,8 +46,6 @@ impl Planner {
                 harmed.extend(impact.harmed());
             }
         }
-        harmed.sort_unstable();
-        harmed.dedup();
-        Ok(harmed)
+        Ok(sorted_set(harmed))
     }
 }

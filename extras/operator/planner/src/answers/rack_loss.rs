@@ -1,10 +1,10 @@
 //! Which racks the cluster cannot lose. Each is taken away in a run, on a clone in which every replica has caught up,
 //! so the result is about the placement and not about the present state.
 
-use crate::Planner;
 use crate::advice::Plan;
 use crate::answer::Target;
 use crate::model::cluster::Cluster;
+use crate::{Planner, sorted_set};
 
 #[derive(Default)]
 pub(super) struct RackLosses {
@@ -39,8 +39,6 @@ impl Planner {
             let has_voter = members.iter().any(|id| healed.voters().contains(id));
             losses.ending_the_quorum.extend((impact.loses_quorum && has_voter).then_some(rack));
         }
-        losses.interrupted.sort_unstable();
-        losses.interrupted.dedup();
-        Ok(losses)
+        Ok(RackLosses { interrupted: sorted_set(losses.interrupted), ..losses })
     }
 }

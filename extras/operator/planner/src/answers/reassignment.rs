@@ -3,17 +3,15 @@
 //! Partitions are indexes. A `Draft` is the answer for one of the clusters that the pasted text could describe, and its
 //! scenes show that answer in the playground.
 
-use std::collections::BTreeSet;
-
 use paste::layout::{Gap, Partition};
 use paste::words::{self, agree, commas, list};
 
-use crate::Planner;
 use crate::advice::{Action, LaggingReplicas, Move, Plan, copy_to_new_replicas};
 use crate::answer::{Answer, Tone};
 use crate::model::cluster::Cluster;
 use crate::story::Scene;
 use crate::verdict::Draft;
+use crate::{Planner, sorted_set};
 
 /// Where the pasted reassignment plan, or else the running reassignment, puts a partition.
 fn target(partition: &Partition) -> Option<Vec<i32>> {
@@ -105,9 +103,7 @@ impl Planner {
             self.finish_moves(&mut plan, &moves, &mut blockers)
         })();
 
-        let mut waiting = Vec::from_iter(blockers.0.values().flatten().copied());
-        waiting.sort_unstable();
-        waiting.dedup();
+        let waiting = sorted_set(blockers.0.values().flatten().copied());
         let down = Vec::from_iter(blockers.nodes().into_iter().filter(|id| !cluster.runs(*id)));
         if let Err(rejection) = &finished {
             let rejection = rejection.lines().next().unwrap_or_default();
@@ -203,7 +199,7 @@ impl Planner {
         let further_obstacles = if answer.tone == Tone::Good { String::new() } else { answer.reason.clone() };
         answer.conclude(Tone::Bad, "No, the running move has to be cancelled.", "");
         if !stuck.is_empty() {
-            let brokers = Vec::from_iter(BTreeSet::from_iter(stuck.iter().flat_map(on_both_lists)));
+            let brokers = sorted_set(stuck.iter().flat_map(on_both_lists));
             answer.add_sentence(format!(
                 "The move of {} can never finish, because {} {} both being added and being removed. That happens when \
                  a running move is rolled back with the old replica list.",
@@ -263,10 +259,7 @@ impl Planner {
             plan.heal(&lagging)?;
             lagging.0.into_iter().for_each(|(id, partitions)| blockers.0.entry(id).or_default().extend(partitions));
         }
-        for partitions in blockers.0.values_mut() {
-            partitions.sort_unstable();
-            partitions.dedup();
-        }
+        blockers.0.values_mut().for_each(|partitions| *partitions = sorted_set(std::mem::take(partitions)));
         plan.await_moves(moves.to_vec())
     }
 

@@ -137,7 +137,6 @@ impl Planner {
             let state = cluster.partition(*index).state;
             (SAFE_COPIES..=state.settings.min_isr).contains(&state.staying().count())
         });
-        harmed.sort_unstable();
         self.topics_of(&harmed)
     }
 

@@ -7,12 +7,12 @@ use paste::layout::Describes;
 use paste::words::{self, list};
 
 use super::restart::{ASK_AGAIN, mitigate};
-use crate::Planner;
 use crate::advice::{Action, LaggingReplicas, Plan};
 use crate::answer::{Answer, Fault, Outcome, Target, Tone};
 use crate::model::cluster::Cluster;
 use crate::story::Scene;
 use crate::verdict::Draft;
+use crate::{Planner, sorted_set};
 
 impl Planner {
     pub(crate) fn rolling_restart(&self, cluster: &Cluster) -> Result<Draft<'_>, String> {
@@ -81,8 +81,6 @@ impl Planner {
             in_order += " The controllers are not included, because there are too few of them to keep a majority \
                          during a restart.";
         }
-        awaited.sort_unstable();
-        awaited.dedup();
         if order.is_empty() && self.layout.topics.is_empty() {
             answer.conclude_unknown("The input shows no running broker, and may not list all brokers.");
         } else if order.is_empty() {
@@ -104,7 +102,7 @@ impl Planner {
         } else if !awaited.is_empty() {
             let reason = format!(
                 "{in_order} Where the steps say so, wait for {} to be back in sync first.",
-                words::brokers(&awaited)
+                words::brokers(&sorted_set(awaited))
             );
             answer.conclude(Tone::Good, "Yes, with waits.", reason);
         } else {
@@ -120,8 +118,8 @@ impl Planner {
 
     /// The separate controllers that run, the active one last. Of fewer than three, none can be spared.
     fn controller_restart_order(&self, cluster: &Cluster) -> Vec<i32> {
-        let mut order = self.layout.quorum.voters.clone();
-        order.retain(|id| cluster.voters().len() >= 3 && self.layout.is_separate_controller(*id) && cluster.runs(*id));
+        let mut order = Vec::from_iter(self.layout.separate_controllers());
+        order.retain(|id| cluster.voters().len() >= 3 && cluster.runs(*id));
         order.sort_by_key(|id| cluster.active_controller() == Some(*id));
         order
     }

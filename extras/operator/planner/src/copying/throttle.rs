@@ -90,25 +90,20 @@ impl Planner {
         Ok(advice)
     }
 
-    /// The advice for waiting until a broker has copied these partitions. `is_empty` says that it has a new disk.
+    /// The advice for waiting until a broker has copied these partitions. `is_empty` says that it has a new disk, and
+    /// `is_unthrottled` that a forgotten throttle has been removed.
     pub(crate) fn advise_catch_up(
         &self,
         broker: i32,
         partitions: &[usize],
         is_empty: bool,
+        is_unthrottled: bool,
     ) -> Result<CopyAdvice, String> {
         let transfer = self.transfer_to(broker, partitions, is_empty);
-        self.advise_running(&transfer, Some(broker))
-    }
-
-    /// Like `advise_catch_up`, after a forgotten throttle has been removed.
-    pub(crate) fn advise_unthrottled_catch_up(
-        &self,
-        broker: i32,
-        partitions: &[usize],
-        is_empty: bool,
-    ) -> Result<CopyAdvice, String> {
-        Ok(self.forecast(&self.transfer_to(broker, partitions, is_empty), /* throttle */ None, Some(broker))?.0)
+        match is_unthrottled {
+            true => Ok(self.forecast(&transfer, /* throttle */ None, Some(broker))?.0),
+            false => self.advise_running(&transfer, Some(broker)),
+        }
     }
 
     /// How long the broker would take if a forgotten throttle stayed. Empty if none holds it back in these partitions,

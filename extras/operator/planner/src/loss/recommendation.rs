@@ -21,6 +21,7 @@ use super::LossCase;
 use super::change::{Place, SettingChange};
 use super::reading::Reading;
 use super::trial::{Case, Trial};
+use crate::sorted_set;
 
 /// A reason to change something, the most serious first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
@@ -103,15 +104,10 @@ pub(super) fn recommendations(starts: &[Trial], reading: &Reading) -> Vec<Recomm
     }
     // A topic is not in order as long as one of its producers or partitions needs a change.
     let weak = BTreeSet::from_iter(all.iter().filter(|one| one.severity() > 0).flat_map(|one| one.topics.clone()));
-    for recommendation in &mut all {
-        recommendation.topics.retain(|topic| !recommendation.weaknesses.is_empty() || !weak.contains(topic));
-        recommendation.topics.sort();
-        recommendation.topics.dedup();
-        recommendation.subjects.sort();
-        recommendation.subjects.dedup();
-        if recommendation.weaknesses.is_empty() {
-            recommendation.subjects.clone_from(&recommendation.topics);
-        }
+    for one in &mut all {
+        one.topics =
+            sorted_set(one.topics.drain(..).filter(|topic| !one.weaknesses.is_empty() || !weak.contains(topic)));
+        one.subjects = if one.weaknesses.is_empty() { one.topics.clone() } else { sorted_set(one.subjects.drain(..)) };
     }
     all.retain(|one| !one.topics.is_empty());
     all.sort_by_key(|one| std::cmp::Reverse(one.severity()));

@@ -15,6 +15,7 @@ use super::partition::Partition;
 use super::quorum::Quorum;
 use super::sample::{Event, GivenReplica, PartitionKind, SampleId, Samples, Slot, State, StopKind, TopicSettings};
 use crate::settings::{FLUSH_MESSAGES, allows_unclean_election};
+use crate::sorted_set;
 
 /// The number of records with which the partition of a sample begins.
 const RECORDS_IN_SAMPLE: u8 = 3;
@@ -139,13 +140,7 @@ impl Cluster {
             placement,
             current: kind_of.into_iter().map(|kind| restored[kind as usize]).collect(),
             nodes: existing.map(|id| (id, if down.contains(&id) { Status::Down } else { Status::Running })).collect(),
-            separate_controllers: layout
-                .quorum
-                .voters
-                .iter()
-                .copied()
-                .filter(|id| layout.broker(*id).is_none())
-                .collect(),
+            separate_controllers: layout.separate_controllers().collect(),
             offline: Rc::new(offline),
             quorum: None,
             has_controller: true,
@@ -204,11 +199,7 @@ impl Cluster {
 
     /// The partitions in which one of these brokers has, or once had, a replica.
     fn with_slot_for(&self, brokers: &[i32]) -> Vec<usize> {
-        let mut all =
-            Vec::from_iter(brokers.iter().filter_map(|id| self.placement.partitions.get(id)).flatten().copied());
-        all.sort_unstable();
-        all.dedup();
-        all
+        sorted_set(brokers.iter().filter_map(|id| self.placement.partitions.get(id)).flatten().copied())
     }
 
     /// `None` if there is no such node.
@@ -237,9 +228,7 @@ impl Cluster {
     }
 
     pub fn voters_down(&self) -> Vec<i32> {
-        let mut down = Vec::from_iter(self.voters().iter().copied().filter(|id| !self.runs(*id)));
-        down.sort_unstable();
-        down
+        sorted_set(self.voters().iter().copied().filter(|id| !self.runs(*id)))
     }
 
     pub fn voters_behind(&self) -> &[i32] {

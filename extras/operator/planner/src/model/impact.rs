@@ -3,6 +3,7 @@
 use super::cluster::Cluster;
 use super::sample::StopKind;
 use crate::answer::Tone;
+use crate::sorted_set;
 
 /// Partitions are given by their index, in ascending order.
 #[derive(Clone, Debug, Default)]
@@ -64,17 +65,12 @@ impl Impact {
 
     /// The partitions that stop taking acks=all writes.
     pub fn interrupted(&self) -> Vec<usize> {
-        let mut all = [&self.leaderless[..], &self.rejecting].concat();
-        all.sort_unstable();
-        all
+        sorted_set([&self.leaderless[..], &self.rejecting].concat())
     }
 
     /// The partitions that are interrupted or lose records.
     pub fn harmed(&self) -> Vec<usize> {
-        let mut all = [&self.lost[..], &self.leaderless, &self.rejecting].concat();
-        all.sort_unstable();
-        all.dedup();
-        all
+        sorted_set([&self.lost[..], &self.leaderless, &self.rejecting].concat())
     }
 
     pub fn is_harmless(&self) -> bool {

@@ -24,6 +24,7 @@ use simulation::act::Operation;
 use simulation::restore::{GivenPartition, GivenTopic, phases};
 
 use crate::settings::{FLUSH_MESSAGES, UNCLEAN_ELECTION};
+use crate::sorted_set;
 
 /// Each kind of partition costs runs of the engine. Real clusters have dozens of kinds, whatever their size.
 const MAX_KINDS: usize = 2_000;
@@ -334,11 +335,7 @@ fn settle_and_read_state(engine: &mut EngineRun, known: State) -> Result<Rc<Stat
     let cluster = engine.cluster();
     let image = cluster.metadata().expect("the sample was restored");
     let registration = cluster.registration(partition()).expect("the sample has its partition");
-    let sorted = |brokers: &[BrokerId]| {
-        let mut slots = slots(brokers);
-        slots.sort_unstable();
-        slots
-    };
+    let sorted = |brokers: &[BrokerId]| sorted_set(slots(brokers));
     let end_on = |broker: &BrokerId| cluster.log(*broker, partition()).map_or(0, |log| log.log_end_offset().0);
     let leader = registration.leader.filter(|leader| cluster.node(node(leader.0)).is_some());
     let brokers = (0..known.stopped_by.len() as Slot).map(BrokerId);

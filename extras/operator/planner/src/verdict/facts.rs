@@ -13,6 +13,9 @@ use crate::answers::hazards::zookeeper_doubt;
 use crate::confirmation::{self, WHY_CONFIRM};
 use crate::{Planner, basis};
 
+const OF_A_STOP: [Fact; 10] =
+    [Copies, MinIsr, InSync, UncleanElection, OffsetsCopies, TransactionLog, Controllers, Storage, Client, Acks];
+
 impl Planner {
     /// The table under the answer. `nodes` are those that the question is about.
     pub(super) fn table(&self, question: &Question, nodes: &[i32]) -> Vec<Basis> {
@@ -26,36 +29,14 @@ impl Planner {
             Question::WeakSpots if self.layout.describes == Describes::Producer => {
                 &Vec::from_iter(self.layout.set_in_vain.keys().copied().chain([Client, Acks, Idempotence]))
             }
-            Question::WeakSpots => &[
-                Copies,
-                MinIsr,
-                UncleanElection,
-                OffsetsCopies,
-                TransactionLog,
-                Controllers,
-                Storage,
-                Client,
-                Acks,
-                Idempotence,
-            ],
+            Question::WeakSpots => &Fact::CHOOSABLE,
             Question::WhatIf { target, fault: Fault::Stop | Fault::Crash } if self.is_down(target) => {
                 &[Copies, MinIsr, UncleanElection, Storage]
             }
             Question::WhatIf { fault: Fault::Gone, .. } => {
-                &[Copies, MinIsr, InSync, UncleanElection, OffsetsCopies, TransactionLog, Controllers, Client, Acks]
+                &Vec::from_iter(OF_A_STOP.into_iter().filter(|it| *it != Storage))
             }
-            Question::WhatIf { .. } | Question::RollingRestart => &[
-                Copies,
-                MinIsr,
-                InSync,
-                UncleanElection,
-                OffsetsCopies,
-                TransactionLog,
-                Controllers,
-                Storage,
-                Client,
-                Acks,
-            ],
+            Question::WhatIf { .. } | Question::RollingRestart => &OF_A_STOP,
         };
         basis::table(&self.layout, facts)
     }
