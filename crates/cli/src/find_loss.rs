@@ -5,7 +5,7 @@ use std::process::ExitCode;
 use planner::basis::{Fact, RestsOn, strict_objection};
 use planner::confirmation::WHY_CONFIRM;
 use planner::loss::{FaultKind, LossOutcome, LossReport, LossRequest, LossSearch, LossSource, MAX_FAULTS};
-use planner::report::UNKNOWN;
+use planner::report::{NEEDS_FILES, UNKNOWN};
 use scenario::editing::is_imported;
 
 use crate::facts::FactArgs;
@@ -58,8 +58,8 @@ fn parse_fault_kind(word: &str) -> Result<FaultKind, String> {
 }
 
 pub fn run(args: &Args) -> ExitCode {
-    let report = match search(args) {
-        Ok(report) => report,
+    let (report, text) = match read_story(&args.story, &[]).and_then(|text| Ok((search(args, &text)?, text))) {
+        Ok(found) => found,
         Err(message) => {
             eprintln!("{message}");
             return ExitCode::from(ERROR);
@@ -74,10 +74,23 @@ pub fn run(args: &Args) -> ExitCode {
     }
     print_what_was_tried(args, &report);
     print_verdict(&report);
-    let objection = if args.strict { strict_objection(&report.reading.facts) } else { None };
+    let objection = || strict_objection(&report.reading.facts).or_else(|| objection_without_files(args, &text));
+    let objection = if args.strict { objection() } else { None };
     objection.iter().for_each(|objection| eprintln!("{objection}"));
     let is_unknown = is_in_doubt(&report) || !report.has_injected_fault || objection.is_some();
     if is_unknown { ExitCode::from(UNKNOWN) } else { ExitCode::SUCCESS }
+}
+
+/// A file also supplies what the table lacks, such as `flush.messages`. So Kafka's output has to pass by itself.
+fn objection_without_files(args: &Args, text: &str) -> Option<String> {
+    let printed = planner::without_files(text).filter(|_| !is_story(&args.story, text))?;
+    let reason = match search(args, &printed) {
+        Ok(LossReport { outcome: LossOutcome::Lost { .. }, .. }) => "The search finds a loss.".into(),
+        Ok(report) if is_in_doubt(&report) => doubts(&report),
+        Ok(report) => strict_objection(&report.reading.facts)?,
+        Err(message) => message,
+    };
+    Some(format!("{NEEDS_FILES} {reason}"))
 }
 
 /// Whether the text is meant as a story, even one with mistakes: its first command is `cluster`, or all its lines
@@ -88,14 +101,13 @@ fn is_story(name: &str, text: &str) -> bool {
     first_word == Some("cluster") || planner::is_plain_story(text) || play::parse(name, text).is_ok()
 }
 
-fn search(args: &Args) -> Result<LossReport, String> {
+fn search(args: &Args, text: &str) -> Result<LossReport, String> {
     let name = &args.story;
-    let text = read_story(name, &[])?;
     let mut facts = args.facts.flags().given();
     facts.extend(args.client.clone().map(|client| (Fact::Client, client)));
     let has_choices = !facts.is_empty() || args.kafka.is_some();
-    let source = match is_story(name, &text) {
-        true if has_choices && !is_imported(&text) => {
+    let source = match is_story(name, text) {
+        true if has_choices && !is_imported(text) => {
             return Err(format!(
                 "{name}: a story has its own settings; the fact and version options apply only to configuration and \
                  tool output"
@@ -103,7 +115,7 @@ fn search(args: &Args) -> Result<LossReport, String> {
         }
         true if !has_choices => {
             // Parsed only to report all of the story's errors at once.
-            play::parse(name, &text)?;
+            play::parse(name, text)?;
             LossSource::SetUp
         }
         _ => LossSource::Paste,
@@ -112,7 +124,7 @@ fn search(args: &Args) -> Result<LossReport, String> {
     let (acks, client, proposals) = (None, None, Vec::new());
     let request = LossRequest { source, faults, allow, disk_faults: None, acks, client, kafka, facts, proposals };
     let with_story_name = |error| format!("{name}: {error}");
-    let mut search = LossSearch::new(&text, request).map_err(with_story_name)?;
+    let mut search = LossSearch::new(text, request).map_err(with_story_name)?;
     // The search adds one fault at a time, and the bar counts the ways to add the next. Its length starts at 0 and is
     // set from each report.
     let bar = progress::bar(0, "ways");

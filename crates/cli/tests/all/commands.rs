@@ -297,6 +297,15 @@ fn find_loss_tells_a_loss_from_none_and_from_an_error_by_its_status() {
         let (status, output) = highwater(&Vec::from_iter(arguments.split(' ')), paste.as_bytes());
         assert_eq!(status, Some(expected), "{paste}{options}: {output}");
     }
+    // Flushing each record keeps it through a power loss, but only the file says that the brokers do.
+    let listing = "Topic: a PartitionCount: 1 ReplicationFactor: 1 Configs: min.insync.replicas=1\n\
+                   Topic: a Partition: 0 Leader: 1 Replicas: 1 Isr: 1\n";
+    let flushing = format!("{listing}=== File: server.properties ===\nlog.flush.interval.messages=1\n");
+    for (paste, options, expected) in [(listing, " --strict", 1), (&flushing, "", 0), (&flushing, " --strict", 3)] {
+        let arguments = format!("find-loss - --faults=1 --allow=power-loss --acks=all --storage=persistent{options}");
+        let (status, output) = highwater(&Vec::from_iter(arguments.split(' ')), paste.as_bytes());
+        assert_eq!(status, Some(expected), "{paste}{options}: {output}");
+    }
     let sound = "default.replication.factor=3\nmin.insync.replicas=2\nacks=all\n";
     let (status, output) = highwater(&["find-loss", "-", "--allow=lose-disk"], sound.as_bytes());
     let verdict =

@@ -508,6 +508,10 @@ impl Facts {
         self.statements.contains_key(&fact) || self.unsettled_line(fact).is_some()
     }
 
+    pub(crate) fn has_output(&self) -> bool {
+        self.has_printed_settings || self.forms.iter().any(|form| *form != Form::Settings)
+    }
+
     pub(crate) fn has_producer(&self) -> bool {
         let has_settings =
             [Fact::Acks, Fact::Idempotence].iter().any(|it| self.mentions(*it) || self.weakest.contains_key(it));

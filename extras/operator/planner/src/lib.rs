@@ -26,7 +26,7 @@ mod verdict;
 pub mod view;
 
 pub use paste::files::join as join_files;
-pub use paste::storable;
+pub use paste::{storable, without_files};
 pub use scenario::editing::is_plain_story;
 
 use std::cell::OnceCell;

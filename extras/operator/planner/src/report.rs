@@ -16,6 +16,7 @@ pub const UNUSABLE_INPUT: u8 = 2;
 
 /// The exit status of "Unknown".
 pub const UNKNOWN: u8 = 3;
+pub const NEEDS_FILES: &str = "--strict doesn't accept what only a file shows. Without the files:";
 
 /// Among all answers, one with a longer command is printed without its steps. Asked for by itself, it has them all.
 const MAX_COMMAND_BYTES_AMONG_ALL: usize = 4_000;
@@ -126,12 +127,12 @@ fn parse_targets(values: &[String], planner: &Planner) -> Result<Target, String>
 
 /// A file also supplies what the table lacks, such as racks and versions. So Kafka's output has to pass by itself.
 fn objection_without_files(text: &str, choices: &Choices, question: &Question) -> Option<String> {
-    let planner = paste::without_files(text).and_then(|printed| Planner::new(&printed, choices));
+    let planner = Planner::new(&paste::without_files(text)?, choices);
     let reason = match planner.and_then(|planner| Planner { is_strict: true, ..planner }.answer(question)) {
         Ok(answer) if answer.outcome == Outcome::Ok => basis::strict_objection(&answer.facts)?,
         other => other.map_or_else(|error| error, |answer| answer.to_string()),
     };
-    Some(format!("--strict doesn't accept what only a file shows. Without the files: {}", reason.trim_end()))
+    Some(format!("{NEEDS_FILES} {}", reason.trim_end()))
 }
 
 /// An answer as one of many. It has all of its steps or none, because the rest of a plan can do harm without them.
@@ -220,7 +221,7 @@ impl Request {
                 Outcome::Ok if !self.strict => 0,
                 Outcome::Ok => {
                     objection = basis::strict_objection(&answer.facts);
-                    if objection.is_none() && layout.has_files && layout.has_output {
+                    if objection.is_none() && layout.has_files {
                         objection = objection_without_files(text, &choices, question);
                     }
                     if objection.is_some() { UNKNOWN } else { 0 }

@@ -72,12 +72,13 @@ pub fn storable(input: &str) -> Option<String> {
     (essentials(read(&result).ok()?) == essentials(reader.facts)).then_some(result)
 }
 
-/// The text with a blank line for each line of its configuration files.
-pub fn without_files(input: &str) -> Result<String, String> {
+/// The text with a blank line for each line of its configuration files. `None` unless it has both those and output.
+pub fn without_files(input: &str) -> Option<String> {
     let text = prepared(input);
-    let written = BTreeSet::from_iter(Reader::of(&text)?.written_lines);
+    let reader = Reader::of(&text).ok().filter(|it| it.facts.has_written_settings && it.facts.has_output())?;
+    let written = BTreeSet::from_iter(reader.written_lines);
     let lines = numbered_lines(&text).into_iter().filter(|(number, _)| written.contains(number));
-    Ok(masked(&text, &Vec::from_iter(lines.map(|(_, range)| Mask { range, text: "".into() }))))
+    Some(masked(&text, &Vec::from_iter(lines.map(|(_, range)| Mask { range, text: "".into() }))))
 }
 
 fn prepared(input: &str) -> String {
