@@ -297,6 +297,11 @@ impl Reader {
         let sources = SettingSources::of(container.node, container.image, has_settings, mounts, &self.shown);
         let image_name = with_defaults(container.node.text_at("image"));
         self.begin_node(name, container, &sources);
+        let is_id =
+            |(name, id): &(&str, &str)| name.ends_with("CLUSTER_ID") && !id.is_empty() && !id.contains(['$', '{']);
+        if let Some((_, id)) = environment(container.node).find(is_id) {
+            self.note_trait("cluster ID", vec![id.into()], container.node.line);
+        }
         let of_others = std::mem::take(&mut self.facts.loaded);
         self.note_unseen_sources(container.node, &image_name, &settings, &sources);
         self.note_placeholders(container);

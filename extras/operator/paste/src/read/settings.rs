@@ -182,7 +182,10 @@ impl Reader {
             let placeholder = regex!(r"^(?:\$\{?\w+(?::?\?[^}]*)?\}?|\{\{[^}]*\}\})(?:$|/)");
             self.hides_quorum |= placeholder.is_match(values::beginning(&value));
             if is_in_a_file && !self.is_in_start_up_log && value.contains(':') && !value.contains(['$', '{']) {
-                let servers = values::beginning(&value).split(',').map(|server| server.trim().to_lowercase());
+                // Clusters can share ZooKeeper's servers, each under its own path.
+                let value = values::beginning(&value);
+                let (servers, path) = value.split_once('/').unwrap_or((value, ""));
+                let servers = servers.split(',').map(|server| format!("{}/{path}", server.trim().to_lowercase()));
                 self.note_trait(&name, servers.collect(), self.line);
             }
         }

@@ -120,6 +120,15 @@ fn a_second_cluster_is_unknown_whatever_its_size() {
     assert_unknown(&whole, &sound("compose-confluent"), "another cluster");
     let server = sound("kraft-server");
     assert_unknown(&server, &server.replace("@k", "@other"), "another cluster");
+    let under = |path: &str| {
+        format!(
+            "zookeeper.connect=z1:2181,z2:2181,z3:2181/{path}\nlog.dirs=/data\ndefault.replication.factor=3\nmin.insync.replicas=2"
+        )
+    };
+    assert_unknown(&under("live"), &under("staging"), "another cluster");
+    let set = |name: &str, id: &str| input("statefulset_with_id.yaml").replace("east", name).replace("MkU3", id);
+    weak_spots(&format!("{}---\n{}", set("east", "MkU3"), set("west", "MkU3"))).exits(0);
+    assert_unknown(&set("east", "MkU3"), &set("west", "4L6g"), "another cluster");
 }
 
 #[test]
