@@ -157,8 +157,8 @@ impl Reading {
             "change" => self.is_spoiled_for_sender = true,
             "weak-spot" => self.other_weak_spots.push(format!("The sender's input has another weak spot. {lacked}")),
             "paste" | "file" => self.rests_on = RestsOn::File,
-            // The doubt is about the values that the reader is asked for.
-            "doubt" if self.assumed.is_empty() => {}
+            // The doubt is about the values that the reader is asked for, and only a paste has one.
+            "doubt" if self.assumed.is_empty() => self.rests_on = RestsOn::File,
             _ => self.doubts.push(format!("A line of the sender's input leaves a value open. {lacked}")),
         }
     }

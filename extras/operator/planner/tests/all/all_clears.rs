@@ -172,7 +172,7 @@ fn a_link_passes_on_what_its_sender_was_told() {
     assert_eq!((opened("").verdict, opened("").other_weak_spots.len()), (Verdict::Keep, 0));
     assert_eq!(opened("weak-spot").other_weak_spots.len(), 1);
     assert_eq!(opened("change,weak-spot").verdict, Verdict::Change);
-    assert_eq!(opened("file").rests_on, paste::basis::RestsOn::File);
+    assert_eq!([opened("file").rests_on, opened("doubt").rests_on], [paste::basis::RestsOn::File; 2]);
     // A link that was cut off.
     assert_eq!(opened("weak").verdict, Verdict::Unknown);
 }
