@@ -62,3 +62,8 @@ pub(crate) fn capped_minimum(copies: usize, minimum: usize) -> Option<String> {
         )
     })
 }
+
+/// Advice to add replicas, after the warning of [`capped_minimum`] if it applies.
+pub(crate) fn adding_replicas(copies: usize, minimum: usize, advice: &str) -> String {
+    capped_minimum(copies, minimum).map_or_else(|| advice.into(), |warning| format!("{warning} {advice}"))
+}

@@ -9,6 +9,7 @@ use replication::base::coordinator::{OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC};
 use super::internal_topics::{self, SizedTopic};
 use crate::Planner;
 use crate::answer::{Answer, Fault, Outcome, Severity, Tone, WeakSpot};
+use crate::instruction::adding_replicas;
 use crate::model::cluster::Cluster;
 
 pub(crate) struct Hazard {
@@ -50,7 +51,7 @@ pub(crate) fn zookeeper_doubt(layout: &Layout) -> Option<&'static str> {
 
 fn offsets_hazard(layout: &Layout) -> Option<Hazard> {
     let topic = SizedTopic::offsets(layout)?;
-    let copies = topic.copies;
+    let SizedTopic { copies, minimum, .. } = topic;
     let harm = if copies == 1 { "have no coordinator" } else { "be unable to commit" };
     (!topic.has_spare_replica()).then(|| Hazard {
         headline: format!("consumer groups would {harm}"),
@@ -60,9 +61,12 @@ fn offsets_hazard(layout: &Layout) -> Option<Hazard> {
         ),
         remedy: match layout.describes {
             Describes::Settings => topic.change(layout),
-            _ => "__consumer_offsets needs more replicas than its min.insync.replicas. Once it has them, add its \
-                  kafka-topics --describe output to your input."
-                .into(),
+            _ => adding_replicas(
+                copies,
+                minimum,
+                "__consumer_offsets needs more replicas than its min.insync.replicas. Once it has them, add its \
+                 kafka-topics --describe output to your input.",
+            ),
         },
     })
 }
@@ -80,9 +84,12 @@ fn transaction_hazard(layout: &Layout) -> Option<Hazard> {
         ),
         remedy: match layout.describes {
             Describes::Settings => topic.change(layout),
-            _ => "Give the transaction log more replicas than its minimum ISR size, or mark it as unused \
-                  (--transaction-log unused)."
-                .into(),
+            _ => adding_replicas(
+                copies,
+                minimum,
+                "Give the transaction log more replicas than its minimum ISR size, or mark it as unused \
+                 (--transaction-log unused).",
+            ),
         },
     })
 }

@@ -9,7 +9,7 @@ use paste::notation::{Definition, EditPosition};
 use paste::words::count;
 
 use crate::answer::{Severity, WeakSpot};
-use crate::instruction::{capped_minimum, for_brokers, in_positions, unknown_key};
+use crate::instruction::{adding_replicas, capped_minimum, for_brokers, in_positions, unknown_key};
 use crate::settings::allows_unclean_election;
 
 const IF_UNUSED: &str = "If no client uses transactions, mark the log as unused instead (--transaction-log unused).";
@@ -178,6 +178,7 @@ pub(super) fn listed_weak_spots(layout: &Layout) -> impl Iterator<Item = WeakSpo
             () => return None,
         };
         let change = format!("Like any other topic, it needs three replicas, {MIN_ISR}=2 and no unclean elections.");
+        let change = adding_replicas(copies, topic.min_isr.min(SAFE_COPIES), &change);
         Some(WeakSpot::new(Severity::StopsClients, format!("{} {problem}.", topic.name), change))
     };
     layout.topics.iter().filter(|topic| topic.name.starts_with("__")).filter_map(weak_spot)

@@ -13,7 +13,7 @@ use super::weak_spots::Kind::{self, *};
 use super::weak_spots::choice_for_two_racks;
 use crate::Planner;
 use crate::answer::WeakSpot;
-use crate::instruction::capped_minimum;
+use crate::instruction::{adding_replicas, capped_minimum};
 use crate::loss::change::{Form, REPLICATION_FACTOR};
 use crate::model::cluster::Cluster;
 use crate::settings::UNCLEAN_ELECTION;
@@ -37,8 +37,8 @@ impl Planner {
                 let states = found.iter().map(|index| self.likely().partition(*index).state);
                 let sizes = states.map(|state| (state.staying().count(), state.settings.min_isr));
                 let capped = sizes.filter(|(copies, minimum)| *copies < SAFE_COPIES.min(*minimum)).min();
-                let warning = capped.and_then(|(copies, minimum)| Some(capped_minimum(copies, minimum)? + " "));
-                &(warning.unwrap_or_default() + "Use three replicas on running brokers, with min.insync.replicas=2.")
+                let (copies, minimum) = capped.unwrap_or_default();
+                &adding_replicas(copies, minimum, "Use three replicas on running brokers, with min.insync.replicas=2.")
             }
         };
         kind.weak_spot(&subject, change)

@@ -217,6 +217,9 @@ fn adding_replicas_under_a_capped_minimum_comes_with_a_warning() {
     weak_spots(&input("capped_minimum.txt")).exits(1).says(&warning);
     weak_spots("default.replication.factor=1\nmin.insync.replicas=2").exits(1).says(&warning);
     weak_spots(&edited(&input("capped_minimum.txt"), "replicas=2", "replicas=1")).exits(1).omits(&warning);
+    weak_spots(&format!("{}\noffsets.topic.replication.factor=1\nmin.insync.replicas=2", healthy())).says(&warning);
+    let listing = input("capped_minimum.txt").replace("audit", "__consumer_offsets");
+    assert!(decide(&listing, pasted(&[])).other_weak_spots.concat().contains(warning[0]));
 }
 
 #[test]
