@@ -6,7 +6,7 @@
 
 use super::command::is_command;
 use super::mention::Mention;
-use super::owner::{has, has_producer_settings, is_short, name_of};
+use super::owner::{has, has_producer_settings, is_heading, name_of};
 use super::{Line, Reader, place, settings};
 use crate::basis::Fact;
 use crate::facts::{Facts, MIN_ISR, UNCLEAN_ELECTION, Weakest};
@@ -55,7 +55,7 @@ pub(super) fn extract(lines: &mut [Line], facts: &mut Facts) {
 pub(super) fn begins_file(line: &Line) -> bool {
     let names_owner = || phrases!(any_case ["producer", "broker", "server", "topic", "controller"]).any_in(&line.text);
     match line.commented {
-        true => line.text.contains(".properties") || is_short(&line.text) && !line.text.contains('=') && names_owner(),
+        true => line.text.contains(".properties") || is_heading(&line.text) && names_owner(),
         false => line.ends_block || !line.text.is_empty() && name_of(line).is_none(),
     }
 }
@@ -64,7 +64,7 @@ pub(super) fn begins_file(line: &Line) -> bool {
 fn is_heading_of_client(text: &str) -> bool {
     let names_client = phrases!(any_case ["producer", "client.properties", "consumer.properties"]).any_in(text);
     let names_other = phrases!(any_case ["broker", "server", "topic", "cluster"]).any_in(text);
-    names_client && !names_other && !is_command(text) && (is_short(text) || text.contains(".properties"))
+    names_client && !names_other && !is_command(text) && (is_heading(text) || text.contains(".properties"))
 }
 
 fn belong_to_client(lines: &[Line], is_headed: bool) -> bool {

@@ -34,12 +34,7 @@ impl Reader {
         }
         self.end_row();
         self.scope = settings::Scope::default();
-        self.facts.commands.push(Command { line: self.line, ..Command::default() });
-        self.read_server(text);
-        self.read_command_config(text);
-        if let Some(found) = regex!(r"\bkafka-[a-z-]+(\.sh|\.bat)? (?:.* )?--bootstrap-server").captures(text) {
-            self.facts.tools.lack_suffix = found.get(1).is_none() && !text.contains(".sh ");
-        }
+        self.note_call(text);
         if let Some(found) = regex!(r"--throttle[ =]+(\d+)").captures(text) {
             self.facts.set_throttle(Source::Command, &found[1]);
         }
@@ -47,6 +42,16 @@ impl Reader {
         self.topic = topic.captures(text).map(|found| found[1].into());
         self.listing_options(text);
         true
+    }
+
+    /// How the user calls Kafka's tools.
+    pub(super) fn note_call(&mut self, text: &str) {
+        self.facts.commands.push(Command { line: self.line, ..Command::default() });
+        self.read_server(text);
+        self.read_command_config(text);
+        if let Some(found) = regex!(r"\bkafka-[a-z-]+(\.sh|\.bat)? (?:.* )?--bootstrap-server").captures(text) {
+            self.facts.tools.lack_suffix = found.get(1).is_none() && !text.contains(".sh ");
+        }
     }
 
     fn read_server(&mut self, command: &str) {

@@ -6,8 +6,14 @@
 use super::command::is_command;
 use super::{Line, Reader, owner, settings, table};
 
-/// How Kafka's tools confirm a change. Source: TopicCommand.TopicService.createTopic; ConfigCommand.alterConfig.
-const CONFIRMATIONS: [&str; 3] = ["Created topic ", "WARNING: Due to limitations in metric", "Completed updating "];
+/// How Kafka's tools confirm a change. Source: TopicCommand.TopicService.createTopic; ConfigCommand.alterConfig;
+/// ReassignPartitionsCommand.executeAssignment.
+const CONFIRMATIONS: [&str; 4] = [
+    "Current partition replica assignment",
+    "Created topic ",
+    "WARNING: Due to limitations in metric",
+    "Completed updating ",
+];
 
 /// Marks the comments of one file that are in a document, or that lead up to a setting and follow nothing else. A
 /// comment at the end is one only if the whole file is settings.
@@ -59,7 +65,12 @@ impl Reader {
         }
         if is_root_prompt(line) {
             self.note_manager(text);
-            self.command_line(text);
+            // Only a command that lists something has output below it to describe. Any other may be an example.
+            if phrases!(["--describe", " describe ", " -L", " get partitions "]).any_in(text) {
+                self.command_line(text);
+            } else {
+                self.note_call(text);
+            }
         } else if table::is_header(text) {
             self.table_line(text);
         } else {

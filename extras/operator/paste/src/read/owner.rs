@@ -42,8 +42,11 @@ pub(super) fn has_producer_settings(lines: &[Line]) -> bool {
     has(lines, |name| PRODUCER_SETTINGS.contains(&name))
 }
 
-pub(super) fn is_short(text: &str) -> bool {
-    text.split_whitespace().filter(|word| word.contains(char::is_alphabetic)).nth(4).is_none()
+/// Whether the text has the form of a heading: a few words, and no code or setting that a comment sign has switched off.
+pub(super) fn is_heading(text: &str) -> bool {
+    !regex!(r#"["'{};]|\w\(|[\w\]] ?=[^=]|\w=$|(?:^| )--\w|^[\w./-]*[a-z][._A-Z][\w./-]*: "#)
+        .is_match(values::beginning(text))
+        && text.split_whitespace().filter(|word| word.contains(char::is_alphabetic)).nth(4).is_none()
 }
 
 /// The owner that a heading, a file or a variable is named after.
@@ -66,7 +69,7 @@ fn of_heading(text: &str) -> Option<Owner> {
         Some(class) => Some(if class.ends_with("Producer") { Owner::Any } else { Owner::OtherClient }),
         None if text.contains(".properties") => named_in(text),
         // The comments in a producer's file mention brokers and consumers too.
-        None if is_short(text) => {
+        None if is_heading(text) => {
             named_in(text).filter(|owner| matches!(owner, Owner::Any | Owner::Topic) || is_title(text))
         }
         None => None,

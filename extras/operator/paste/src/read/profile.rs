@@ -125,7 +125,7 @@ fn begins_document(text: &str) -> Option<Vec<String>> {
     if text == "---" {
         return Some(Vec::new());
     }
-    let is_heading = text.contains("application") && !text.contains('=') && super::owner::is_short(text);
+    let is_heading = text.contains("application") && super::owner::is_heading(text);
     let file =
         is_heading.then(|| regex!(r"\bapplication(?:-([\w-]+))?\.(?:ya?ml|properties)\W*$").captures(text))??;
     Some(Vec::from_iter(file.get(1).map(|name| name.as_str().to_string())))

@@ -79,7 +79,7 @@ fn ends_file(line: &Line) -> bool {
         name.is_match(&line.text)
             || owner::named_in(&line.text) == Some(Owner::Topic) && phrases!(any_case["topic"]).any_in(&line.text)
     };
-    line.text == "---" || !line.text.contains('=') && owner::is_short(&line.text) && names_another()
+    line.text == "---" || owner::is_heading(&line.text) && names_another()
 }
 
 /// The entries that identify a process: one for each file, if every file has the same of these keys.
