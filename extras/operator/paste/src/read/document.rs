@@ -213,7 +213,8 @@ fn is_configuration(root: &Node, is_json: bool, has_block: bool) -> bool {
     let is_nested = has_block || root.children().any(|child| !child.is_text());
     // An initialiser or a block of C# is a valid map too, with assignments for keys.
     let is_code = is_json && root.entries().iter().any(|(key, _)| key.text().contains('='));
-    (is_json || is_nested || root.entries().len() > 2) && !is_code && !lists_partitions(root)
+    let is_known = root.entries().len() > 2 || root.get("replicacount").is_some();
+    (is_json || is_nested || is_known) && !is_code && !lists_partitions(root)
 }
 
 fn lists_partitions(node: &Node) -> bool {

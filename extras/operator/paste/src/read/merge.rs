@@ -83,21 +83,23 @@ impl Reader {
     /// For a resource, or for values that may be a chart's. A patch or an override may not show that it `runs_nodes`.
     pub(super) fn note_definition(&mut self, node: &Node, path: &[&str], runs_nodes: bool) {
         let (kind, namespace) = (node.text_at("kind"), node.text_at("metadata.namespace"));
-        if kind.is_empty() && !runs_nodes && node.any_of(&CHART_SECTIONS).is_none() {
-            return;
-        }
         let name = if kind.is_empty() { path.join(".") } else { format!("{kind}/{}", node.text_at("metadata.name")) };
-        let (earlier, is_workload) = self.merges.definitions.entry(name).or_default();
-        *is_workload |= runs_nodes;
-        let may_be_same = |other: &str| other == namespace || other.is_empty() || namespace.is_empty();
-        let repeated = earlier.replace(namespace.into()).filter(|other| may_be_same(other)).map(|_| node.line);
-        // Two files that were pasted in a row have a key twice.
-        let mut keys = BTreeSet::new();
-        let mut sections = node.entries().iter().filter(|(key, _)| CHART_SECTIONS.contains(&&*squeeze(key.text())));
-        let repeated = repeated.or(sections.find(|(key, _)| !keys.insert(key.text())).map(|(key, _)| key.line));
-        if let Some(line) = repeated.filter(|_| *is_workload) {
-            let command = if kind.is_empty() { "helm get values" } else { "kubectl kustomize" };
-            self.facts.merge.get_or_insert((line, command));
+        let is_whole = !kind.is_empty() || runs_nodes || node.any_of(&CHART_SECTIONS).is_some();
+        // An application's values have a count too, so it only overrides that of a chart which has one in the same place.
+        let count = node.get("replicacount").map(|_| format!("{name}.replicaCount"));
+        for name in is_whole.then_some(name).into_iter().chain(count) {
+            let (earlier, is_workload) = self.merges.definitions.entry(name).or_default();
+            *is_workload |= runs_nodes;
+            let may_be_same = |other: &str| other == namespace || other.is_empty() || namespace.is_empty();
+            let repeated = earlier.replace(namespace.into()).filter(|other| may_be_same(other)).map(|_| node.line);
+            // Two files that were pasted in a row have a key twice.
+            let mut keys = BTreeSet::new();
+            let mut sections = node.entries().iter().filter(|(key, _)| CHART_SECTIONS.contains(&&*squeeze(key.text())));
+            let repeated = repeated.or(sections.find(|(key, _)| !keys.insert(key.text())).map(|(key, _)| key.line));
+            if let Some(line) = repeated.filter(|_| *is_workload) {
+                let command = if kind.is_empty() { "helm get values" } else { "kubectl kustomize" };
+                self.facts.merge.get_or_insert((line, command));
+            }
         }
     }
 

@@ -185,8 +185,10 @@ impl Reader {
                 // Clusters can share ZooKeeper's servers, each under its own path.
                 let value = values::beginning(&value);
                 let (servers, path) = value.split_once('/').unwrap_or((value, ""));
-                let servers = servers.split(',').map(|server| format!("{}/{path}", server.trim().to_lowercase()));
-                self.note_trait(&name, servers.collect(), self.line);
+                let addresses = servers.split(',').filter_map(|server| server.trim().rsplit('@').next());
+                let addresses = addresses.map(|address| format!("{}/{path}", address.to_lowercase()));
+                // A static and a dynamic quorum both list controllers.
+                self.note_trait(name.split('.').next().unwrap_or_default(), addresses.collect(), self.line);
             }
         }
         // The list need not have every voter, so it proves nothing.

@@ -101,6 +101,10 @@ fn a_second_definition_is_unknown_whatever_its_counts() {
         assert_unknown(&values, overrides, "helm get values");
     }
     weak_spots(&(values + &input("helm_override-values-prod.yaml"))).exits(3);
+    let counted = "replicaCount: 3\ndefaultReplicationFactor: 3\nminInsyncReplicas: 2\npersistence:\n  enabled: true\n";
+    for overrides in ["replicaCount: 1\n", "resources:\n  limits: {}\nreplicaCount: 5\n"] {
+        assert_unknown(counted, overrides, "helm get values");
+    }
     let set = "kind: StatefulSet\nmetadata:\n  name: kafka\nspec:\n  replicas: 5\n";
     assert_unknown(&sound("statefulset-with-a-script"), set, "kubectl kustomize");
 }
@@ -120,6 +124,8 @@ fn a_second_cluster_is_unknown_whatever_its_size() {
     assert_unknown(&whole, &sound("compose-confluent"), "another cluster");
     let server = sound("kraft-server");
     assert_unknown(&server, &server.replace("@k", "@other"), "another cluster");
+    let dynamic = server.replace("quorum.voters=", "quorum.bootstrap.servers=a:9093,b:9093,c:9093\n# ");
+    assert_unknown(&server, &dynamic, "another cluster");
     let under = |path: &str| {
         format!(
             "zookeeper.connect=z1:2181,z2:2181,z3:2181/{path}\nlog.dirs=/data\ndefault.replication.factor=3\nmin.insync.replicas=2"
