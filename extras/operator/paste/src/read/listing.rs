@@ -71,6 +71,10 @@ impl Reader {
             self.unreadable(self.line, text);
             return true;
         }
+        // No tool prints a topic as properties.
+        if fields.len() == 1 && self.partition.is_none() && super::place::is_property(text) {
+            self.facts.file_lines.insert(self.line);
+        }
         let is_understood = self.listed_fields(&with_colons, &fields);
         if is_understood && has_error_field(text) {
             self.error(text);
@@ -150,6 +154,7 @@ impl Reader {
                 let Some(min_isr) = values::number::<u16>(value) else { return false };
                 let topic = self.facts.topic(self.topic.as_deref().unwrap_or(UNNAMED_TOPIC));
                 topic.settings.insert(MIN_ISR.into(), min_isr.to_string());
+                topic.lines.insert(Fact::MinIsr, self.line);
                 true
             }
             _ => {
@@ -191,7 +196,8 @@ impl Reader {
         }
         // kafka-topics prints no topic headers when it filters, so the filtered output has ended.
         self.filter = None;
-        self.facts.forms.insert(Form::Partitions);
+        let is_written = self.facts.file_lines.contains(&self.line);
+        self.facts.forms.insert(if is_written { Form::Settings } else { Form::Partitions });
         true
     }
 

@@ -238,3 +238,10 @@ fn a_link_from_a_paste_is_not_confirmed() {
     let of_librdkafka = decide(&input("form_drops_paste.properties"), pasted(&[(Fact::Client, "librdkafka")]));
     assert!(of_librdkafka.other_weak_spots.concat().contains("offsets.topic.replication.factor=1"));
 }
+
+#[test]
+fn a_topic_that_is_written_as_properties_is_a_file() {
+    let text = "topic=orders\npartitions=3\nreplicas=3\nmin-isr=2\n";
+    weak_spots(text).exits(0).says(&[NOT_CONFIRMED, "written in line 3", "written in line 4"]);
+    weak_spots(&edited(text, "replicas=3", "replicas=1")).exits(1);
+}
