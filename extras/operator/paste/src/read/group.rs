@@ -195,7 +195,7 @@ pub(super) fn extract(lines: &mut [Line], facts: &mut Facts) {
         for at in 0..run.len() {
             let Line { text, commented, .. } = &run[at];
             // A root shell's command may name the group.
-            let is_read = !commented || text.contains(" --");
+            let is_read = !commented || text.contains(" --describe") || text.contains(" --group");
             if is_read && text.len() <= MAX_ROW_BYTES && text.contains(char::is_alphanumeric) {
                 let taken = reader.read(&run[at..]).unwrap_or(0);
                 run[at..at + taken].iter_mut().for_each(|line| line.text.clear());

@@ -138,7 +138,9 @@ fn has_stem(text: &str) -> bool {
 
 /// Whether a line may decide an answer, and so is never taken for the rest of a secret.
 fn has_facts(text: &str) -> bool {
-    text.contains("artition") || text.contains("(id:") || names(text).any(|(_, name)| Mention::of(name).is_some())
+    phrases!(["artition", "(id:", "transaction.state.log.", "controller.quorum.", "process.roles", "timeout.ms"])
+        .any_in(text)
+        || names(text).any(|(_, name)| Mention::of(name).is_some())
 }
 
 /// The range without the signs at its end that belong to the notation.
