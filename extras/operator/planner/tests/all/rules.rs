@@ -119,14 +119,10 @@ fn a_comment_supplies_nothing(reader: Reader, random: &mut Random) -> Option<Str
     let (start, end) =
         random.pick(&[("# ", ""), ("#", ""), ("  # ", ""), ("// ", ""), ("/* ", " */"), ("<!-- ", " -->")]);
     let with = |comment: &str| format!("{}\n{start}{comment}{end}\n{}", lines[..at].join("\n"), lines[at..].join("\n"));
-    // A comment may say whose settings follow, and a prompt ends the output above it. The rest of it must not matter.
-    let owners = ["producer", "consumer", "admin", "broker", "server", "controller", "topic"];
-    let heading = Vec::from_iter(owners.into_iter().filter(|it| comment.to_lowercase().contains(it))).join(" ");
-    let prompt = ["kafka-", "docker "].iter().any(|it| comment.contains(it)).then_some("kafka-topics.sh --version");
+    // After a backslash, the line is part of a value.
+    let is_continued = lines[..at].last().is_some_and(|line| line.ends_with('\\'));
     let read = |comment: &str| settings_and_topics(&reader(&[&with(comment)]));
-    let found = read(comment);
-    let differs = || ["as agreed", &heading].into_iter().chain(prompt).all(|plain| read(plain) != found);
-    (!has_meaning && differs()).then(|| with(comment))
+    (!has_meaning && !is_continued && read(comment) != read("as agreed")).then(|| with(comment))
 }
 
 #[test]
