@@ -3,7 +3,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isStoryError } from '../../src/engine/engine';
-import { metadataOfChangedStory } from '../../src/model/run/branch';
+import { metadataOfChangedStory } from '../../src/model/run/changed_story';
 import type { RunSource } from '../../src/model/run/run';
 import type { Store } from '../../src/model/store/store';
 import { button, whenChanged } from '../../src/panel/controls';

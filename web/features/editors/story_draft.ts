@@ -1,12 +1,12 @@
 // The text in the story editor, with its errors. What was typed is never discarded: it survives closing its tab and
 // reloading the page.
 
-import { withMarkedActs } from '../../src/model/run/act_marks';
 import type { Store } from '../../src/model/store/store';
 import { readTextFiles } from '../../src/text/file_text';
 import { editorsLabels } from '../../src/text/labels/editors';
 import { withThousandsSeparators } from '../../src/text/quantity';
 import type { StoryError } from '../../types/view';
+import { withMarkedActs } from '../shared/marked_text';
 
 /** Larger files are not read. The engine has its own, lower limit for a story. */
 const MAX_FILE_BYTES = 4 * 1_048_576;

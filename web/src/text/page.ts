@@ -1,13 +1,5 @@
 // Titles of stories.
 
-import { pageLabels } from './labels/page';
-import type { Words } from './words';
-
-export function changedStoryTitle(words: Words, title: string): string {
-  const labels = pageLabels(words);
-  return title === '' ? labels.changedUntitledStory : labels.changedStoryTitle({ title });
-}
-
 /** Restores case and punctuation in a title that the engine derived from a file name. */
 export function storyTitle(title: string): string {
   return title

@@ -13,7 +13,7 @@ import { createServer } from 'vite';
  *   typeof import('../../features/course/progress') & typeof import('../../src/model/saved/saved_work') &
  *   typeof import('../../features/your_cluster/inputs') & typeof import('../../features/course/challenge') &
  *   typeof import('../../features/figures/track') & typeof import('../../src/model/run/run') &
- *   typeof import('../../src/model/run/act_marks') &
+ *   typeof import('../../src/model/run/act_marks') & typeof import('../../features/shared/marked_text') &
  *   typeof import('../../src/engine/reel') & typeof import('./walk_recording') &
  *   typeof import('../../src/model/run/written_acts') & typeof import('../../features/shared/figure_positions') &
  *   typeof import('../../features/share/figure/draft') & typeof import('../../features/share/figure/edits') &
@@ -47,6 +47,7 @@ export async function loadShare() {
       'engine/reel.ts',
       '../test/engine/walk_recording.ts',
       'model/run/act_marks.ts',
+      '../features/shared/marked_text.ts',
       'model/run/written_acts.ts',
       '../features/share/figure/draft.ts',
       '../features/share/figure/edits.ts',

@@ -21,7 +21,7 @@ export interface MomentGroup extends Pick<Moment, 'kind' | 'weight' | 'cues'> {
 }
 
 /** Moments below this weight are not shown, such as an idle fetch or a heartbeat. */
-const MIN_SHOWN_WEIGHT = 3;
+export const MIN_SHOWN_WEIGHT = 3;
 /** Playback does not slow down for a group below this weight, such as a lost connection. */
 export const MIN_STOP_WEIGHT = 4;
 /**
@@ -56,12 +56,6 @@ export function groupMoments(timeline: Timeline, end: Place, openPartition: stri
   const groups = withCaptions(groupSeries(timeline.moments.slice(0, momentCount).filter(isShown)), timeline);
   cache.set(timeline, { key, groups });
   return groups;
-}
-
-/** A quick test that avoids `groupMoments`: false means that no group lies after this position; true, that one may. */
-export function mayShowAfter({ moments, captions }: Timeline, position: number): boolean {
-  const hasMoment = moments.slice(countUpTo(moments, position)).some(({ weight }) => weight >= MIN_SHOWN_WEIGHT);
-  return hasMoment || captions.some((caption) => captionStop(caption).position > position);
 }
 
 export const hasManyPartitions = ({ partitions }: Timeline): boolean => partitions.length > MAX_PARTITIONS_IN_FOCUS;

@@ -6,9 +6,10 @@
 
 import type { NextTimer } from '../../../types/explain';
 import type { Place, ScheduledEvent } from '../../../types/view';
+import { captionStop, type Timeline } from '../../engine/timeline';
 import type { Run } from '../run/run';
 import { MAX_SEARCH_MICROS, type SearchResult } from '../run/search_past_end';
-import { groupMoments, mayShowAfter } from './grouping';
+import { countUpTo, groupMoments, MIN_SHOWN_WEIGHT } from './grouping';
 
 /** Describes why playback stopped at the end of the run, and what is pending there. */
 export interface IdleNotice {
@@ -54,4 +55,10 @@ export function idleNoticeAt(run: Run, { position, time }: Place): IdleNotice {
   const scheduled = run.session.scheduledAt(position);
   const next = run.session.nextTimerAt(position, time);
   return { time, searchedMicros: next === null || run.cannotExtend ? null : MAX_SEARCH_MICROS, scheduled, next };
+}
+
+/** A quick test that avoids `groupMoments`: false means that no group lies after this position; true, that one may. */
+function mayShowAfter({ moments, captions }: Timeline, position: number): boolean {
+  const hasMoment = moments.slice(countUpTo(moments, position)).some(({ weight }) => weight >= MIN_SHOWN_WEIGHT);
+  return hasMoment || captions.some((caption) => captionStop(caption).position > position);
 }

@@ -1,21 +1,12 @@
 // The page narrates the user's acts, and tells a story's own lines with the story's captions. A link keeps the two
 // apart. In the editor, a file or Markdown, a run is one text, so a comment marks where the user's acts begin.
 
-const MARK = '# Played on the stage:';
-const MARK_LINE = /^[ \t]*#[ \t]*played on the stage:?[ \t]*$/im;
+export const MARK_LINE = /^[ \t]*#[ \t]*played on the stage:?[ \t]*$/im;
 /** Free play has one caption, and all that follows it is the user's. Versions up to 0.3.0 wrote no mark. */
 const CAPTION_OF_FREE_PLAY = /^[ \t]*say[ \t]+free-play[ \t].*$/im;
 const CAPTION = /^[ \t]*say[ \t]/im;
 /** Any line but a comment, or one that only lets time pass. */
 const ACT = /^[ \t]*(?!run\b)[^#\s]/im;
-
-/** `text` is a whole run, as `Session.text` writes it. Its last lines are those of `userActsText`. */
-export function withMarkedActs(text: string, userActsText: string): string {
-  // The first line only says when the user began to act.
-  const acts = userActsText.split('\n').slice(1).join('\n');
-  const start = acts === '' || MARK_LINE.test(text) ? -1 : text.lastIndexOf(`\n${acts}\n`);
-  return start < 0 ? text : `${text.slice(0, start)}\n${MARK}${text.slice(start)}`;
-}
 
 /** The story and the user's acts in a text. Null if it has no such acts. */
 export function splitAtActs(text: string): { story: string; acts: string } | null {

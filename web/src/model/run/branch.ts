@@ -4,8 +4,6 @@
 import type { Sentence } from '../../../types/explain';
 import type { ActView, Place } from '../../../types/view';
 import type { Timeline } from '../../engine/timeline';
-import { changedStoryTitle } from '../../text/page';
-import type { Words } from '../../text/words';
 
 /** Describes a story, without its text. */
 export interface StoryMetadata {
@@ -70,13 +68,4 @@ export function lastUserAct({ acts }: Timeline): ActView | undefined {
 export function isWorthKeeping({ acts, captions }: Timeline, { position, time }: Place, furthestShown: Place): boolean {
   const isAhead = (mark: Place) => mark.position > position;
   return acts.some(isAhead) || captions.some(isAhead) || isAhead(furthestShown) || furthestShown.time > time;
-}
-
-/**
- * The metadata of a story after its text was changed. It is a new object, so that `isSameStory` takes it for another
- * story.
- */
-export function metadataOfChangedStory(words: Words, story: StoryMetadata | null): StoryMetadata {
-  if (story !== null && story.name === null) return { ...story };
-  return { name: null, title: changedStoryTitle(words, story?.title ?? ''), summary: story?.summary ?? '' };
 }

@@ -32,9 +32,3 @@ export function viewOf(state: State): Pick<LeftRun, 'layout' | 'choices'> {
     choices: { selected, draft, acksChosenAt, acksAtTakeOver },
   };
 }
-
-/** A paused run of which nothing later than this place has been watched, with the layout and the choices of `state`. */
-export function shownOnlyAt(at: Place, state: State, partition = state.openPartition): LeftRun {
-  const timeline = { visited: at, partition, furthest: at };
-  return { at, movement: null, pausesAtSuggestion: true, timeline, ...viewOf(state) };
-}

@@ -2,7 +2,7 @@
 // Their `view` has the selection, the open partition and the produce form of the run on screen, but not the dock.
 
 import type { Place } from '../../../types/view';
-import { shownOnlyAt } from '../run/left_run';
+import { shownOnlyAt } from '../run/paused_run';
 import { openingTab } from '../store/dock';
 import { initialState } from '../store/state';
 import type { SavedBranch, SavedWork } from './saved_work';
