@@ -71,9 +71,12 @@ cost-wait = { $is_only ->
     [true] waited { $time }.
    *[false] has been waiting for { $time }.
 }
-cost-exposed = { $count ->
-    [one] { $count } acknowledged record was on only one broker for { $time }.
-   *[other] { $count } acknowledged records were on only one broker for up to { $time }.
+cost-exposed = { $count }{ $has_unasked ->
+    [true] { "" }
+   *[false] { " " }acknowledged
+} { $count ->
+    [one] record was on only one broker for { $time }.
+   *[other] records were on only one broker for up to { $time }.
 }
 cost-alone = { $count ->
     [one] { $count } record is on only one broker.

@@ -77,10 +77,16 @@ cost-wait = { $is_only ->
     [true] esperó { $time }.
    *[false] lleva { $time } esperando.
 }
-# en: bb3256bb
-cost-exposed = { $count ->
-    [one] { $count } registro con ack estuvo en un solo broker durante { $time }.
-   *[other] { $count } registros con ack estuvieron en un solo broker durante un máximo de { $time }.
+# en: e9a186c6
+cost-exposed = { $count } { $count ->
+    [one] registro
+   *[other] registros
+}{ $has_unasked ->
+    [true] { "" }
+   *[false] { " " }con ack
+} { $count ->
+    [one] estuvo en un solo broker durante { $time }.
+   *[other] estuvieron en un solo broker durante un máximo de { $time }.
 }
 # en: b3a31f29
 cost-alone = { $count ->

@@ -52,8 +52,11 @@ cost-wait = { $is_only ->
     [true] 等待了 { $time }。
    *[false] 已经等待了 { $time }，仍未完成。
 }
-# en: bb3256bb
-cost-exposed = { $count } 条已确认的记录曾只在一个 Broker 上，最长 { $time }。
+# en: e9a186c6
+cost-exposed = { $count } 条{ $has_unasked ->
+    [true] { "" }
+   *[false] 已确认的
+}记录曾只在一个 Broker 上，最长 { $time }。
 # en: b3a31f29
 cost-alone = { $count } 条记录只在一个 Broker 上。
 # en: 9c9591e7

@@ -1,7 +1,7 @@
 //! Puts the account of what a run has cost into words. `view::cost` keeps it.
 
 use replication::base::time::Micros;
-use view::cost::{Affected, Blocked, Cost};
+use view::cost::{Affected, Blocked, Cost, Exposure};
 use view::long_wait::LONG_WAIT;
 
 use crate::{Message, records};
@@ -35,10 +35,8 @@ pub fn harms(cost: &Cost) -> Vec<Message> {
     all.extend(
         wait.map(|it| message!("cost-wait", time = about(it.time), is_over = it.is_over, is_only = cost.writes == 1)),
     );
-    let exposed = storage.exposed;
-    all.extend(
-        (exposed.records > 0).then(|| message!("cost-exposed", count = exposed.records, time = about(exposed.longest))),
-    );
+    let Exposure { records: count, longest, has_unasked } = storage.exposed;
+    all.extend((count > 0).then(|| message!("cost-exposed", count, time = about(longest), has_unasked)));
     all.extend((storage.alone > 0).then(|| message!("cost-alone", count = storage.alone)));
     all.extend(of_records("unreadable", &storage.unreadable));
     all

@@ -189,3 +189,13 @@ fn why_gives_each_missing_replica_its_own_reason() {
         assert!(cause.contains("broker 3 has a slow disk") && cause.contains(reason), "{cause}");
     }
 }
+
+#[test]
+fn a_record_that_was_sent_with_acks_0_is_not_called_acknowledged() {
+    let said = |acks| {
+        let cost = at_end(&single(STORY, acks, FOLLOWERS_OUT)).cost();
+        Vec::from_iter(explain::cost::sentences(&cost).iter().map(english)).join(" ")
+    };
+    assert!(said("1").starts_with("1 acknowledged record was on only one broker for"), "{}", said("1"));
+    assert!(said("0").starts_with("1 record was on only one broker for"), "{}", said("0"));
+}

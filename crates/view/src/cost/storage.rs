@@ -51,6 +51,8 @@ pub struct Affected {
 pub struct Exposure {
     pub records: u32,
     pub longest: Micros,
+    /// Some were sent with acks=0.
+    pub has_unasked: bool,
 }
 
 impl Storage {
@@ -104,6 +106,7 @@ impl Storage {
                 self.acknowledged_early_by = self.acknowledged_early_by.max(time);
                 if is_acks_all || time > LONG_WAIT {
                     self.exposed.records += batch.records;
+                    self.exposed.has_unasked |= batch.acks == Some(Acks::None);
                     self.exposed.longest = self.exposed.longest.max(time);
                 }
             }
