@@ -76,8 +76,11 @@ impl Tally {
     }
 }
 
-/// A trial in which we predicted what `faults` would cost a producer.
+/// A trial in which we predicted what `faults` would cost a producer. Nothing until one of its stories has run.
 pub(super) fn trial_section(title: &str, faults: &str, results: &[SteadyResult], trial: &TrafficTrial) -> String {
+    if results.is_empty() {
+        return String::new();
+    }
     let Tally { cases, agreeing, with_loss, with_duplicate, with_failed_send, wide, .. } = Tally::of(results);
     let failed = if with_failed_send > 0 { format!(", {with_failed_send} had a failed send") } else { String::new() };
     format!(
