@@ -69,14 +69,14 @@ pub fn facts(situation: &Situation<'_>, reader: &Reader<'_>) -> Vec<Fact> {
     let mut all = Vec::from_iter(harms.into_iter().flatten());
     all.extend(writes(situation, reader));
     let mut user_partitions = situation.user_partitions().into_iter();
-    // If a stale leader acknowledges steady sending, the mark of that loss tells of it.
-    let is_harmless = situation.steady.is_none_or(|sender| sender.acks == Acks::All);
+    // With other acks, a stale leader has the mark of its loss, and too small an ISR would read as why writes wait.
+    let is_acks_all = situation.steady.is_none_or(|sender| sender.acks == Acks::All);
     let stale_leader = user_partitions.find_map(|(id, _)| stale_leader::after_election(situation, id));
     let others = [
         act::rejection::fact(situation),
-        stale_leader.filter(|_| is_harmless).map(Fact::aside),
+        stale_leader.filter(|_| is_acks_all).map(Fact::aside),
         raft::without_controller(situation).or_else(|| effect(situation, NoController)),
-        traffic::unprotected(situation).or_else(|| effect(situation, UnderMinIsr)),
+        traffic::unprotected(situation).or_else(|| effect(situation, UnderMinIsr).filter(|_| is_acks_all)),
         txn::outcome(situation),
         group::outcome(situation),
         single_record(situation),
