@@ -536,11 +536,14 @@ narration-stale-stepped-down = Broker { $broker } has learned of the election, a
 narration-stale-must-truncate = Broker { $broker } has to truncate the lost records before it can rejoin the ISR.
 narration-stale-truncated = Broker { $broker } saw the newer epoch, and truncated { $is_named ->
     [true] record { $name }{ $acks ->
-        [0] { "." }
+        [0] , which is lost.
        *[other] , which it had acknowledged.
     }
    *[false] { $acks ->
-        [0] { n-records }.
+        [0] { $records ->
+            [1] one lost record.
+           *[other] { $records } lost records.
+        }
        *[other] { $records ->
             [1] one acknowledged record.
            *[other] { $records } acknowledged records.

@@ -527,14 +527,17 @@ narration-stale-still-reached = El productor sigue escribiendo en el broker { $b
 narration-stale-stepped-down = { narration-for-partition }El broker { $broker } supo de la elección, y dejó de liderar.
 # en: a8edf1d4
 narration-stale-must-truncate = El broker { $broker } tiene que truncar los registros perdidos antes de volver al ISR.
-# en: 54653fc6
+# en: 3c1a5060
 narration-stale-truncated = El broker { $broker } vio la época nueva, y truncó { $is_named ->
     [true] el registro { $name }{ $acks ->
-        [0] { "." }
+        [0] , que se perdió.
        *[other] , que ya tenía su ack.
     }
    *[false] { $acks ->
-        [0] { n-records }.
+        [0] { $records ->
+            [1] un registro perdido.
+           *[other] { $records } registros perdidos.
+        }
        *[other] { $records ->
             [1] un registro con ack.
            *[other] { $records } registros con ack.

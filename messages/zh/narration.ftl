@@ -463,14 +463,14 @@ narration-stale-still-reached = 生产者还能连上 Broker { $broker }，又�
 narration-stale-stepped-down = { narration-for-partition }Broker { $broker } 得知了选举结果，不再担任 Leader。
 # en: a8edf1d4
 narration-stale-must-truncate = Broker { $broker } 必须先截断丢失的记录，才能重新加入 ISR。
-# en: 54653fc6
+# en: 3c1a5060
 narration-stale-truncated = Broker { $broker } 看到了更新的 epoch，截断了{ $is_named ->
     [true] { $acks ->
-        [0] 记录 { $name }。
+        [0] 已丢失的记录 { $name }。
        *[other] 它已确认的记录 { $name }。
     }
    *[false] { $acks ->
-        [0] { " " }{ $records } 条记录。
+        [0] { " " }{ $records } 条已丢失的记录。
        *[other] { " " }{ $records } 条已确认的记录。
     }
 }

@@ -24,7 +24,7 @@ const TIMEOUT_MILLIS: u64 = 125_000;
 const ONCE_FAILED: [u64; 23] =
     [22, 42, 77, 81, 103, 163, 178, 209, 224, 330, 412, 415, 451, 491, 549, 592, 603, 698, 725, 896, 904, 923, 963];
 /// These found it with the menu's restarts.
-const ONCE_FAILED_IN_BACKGROUND: [u64; 11] = [57, 83, 185, 190, 235, 284, 417, 424, 437, 474, 896];
+const ONCE_FAILED_IN_BACKGROUND: [u64; 13] = [57, 83, 185, 190, 235, 284, 417, 424, 437, 451, 461, 474, 896];
 
 #[derive(Clone, Copy)]
 enum Move {
