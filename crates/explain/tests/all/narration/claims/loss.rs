@@ -170,7 +170,10 @@ impl Checker<'_> {
                     && (!is_set(message, "is_resent") || are_resent())
             }
             NoLoss => are_resent(),
-            GoneForGood => has_names() && rows.iter().all(|row| row.fate == Fate::Lost && !is_held(row)),
+            // A record whose send has failed is gone too, although it isn't called lost.
+            GoneForGood => {
+                has_names() && rows.iter().all(|row| matches!(row.fate, Fate::Lost | Fate::NotStored) && !is_held(row))
+            }
             Wiped => {
                 counts(self.processes(message, "nodes"))
                     && is_set(message, "by_power_loss") == (removals.last()?.reasons == ["power-loss"])

@@ -16,7 +16,7 @@ use view::board::ProblemKind;
 use view::ledger::{Fate, ProducerResult};
 use view::name;
 
-use super::{Checker, broker_of, nested, number, word, words};
+use super::{Checker, broker_of, is_set, nested, number, word, words};
 
 impl Checker<'_> {
     /// Whether a sentence counts the partitions that have something, which `has` is also told whether their ISR is too
@@ -324,6 +324,15 @@ impl Checker<'_> {
             "problem-shutting-down" => {
                 let broker = BrokerId(number(clause, "broker")? as i32);
                 cluster.metadata()?.brokers[&broker].in_controlled_shutdown && !self.is_down(broker)
+            }
+            "problem-catching-up" => {
+                let broker = BrokerId(number(clause, "broker")? as i32);
+                let is_missing = |id| {
+                    let (record, (_, leader)) = (cluster.registration(id)?, cluster.acting_leader(id)?);
+                    let is_behind = cluster.replica(broker, id)?.log_end_offset < leader.high_watermark;
+                    Some(!record.isr.contains(&broker) && is_behind == is_set(clause, "is_behind"))
+                };
+                !self.is_down(broker) && cluster.partitions().into_iter().any(|id| is_missing(id) == Some(true))
             }
             "problem-unregistered" => self.has_restarted(BrokerId(number(clause, "broker")? as i32)),
             "problem-log-recovery" => {
