@@ -81,7 +81,7 @@ pub struct Situation<'a> {
     pub lost: Arc<[Arc<Loss>]>,
     /// The long waits that have ended since the act.
     pub long_waits: Vec<WaitPeriod>,
-    /// Those of the whole run so far.
+    /// Those of the whole run so far. Only steady sending and the tour tell of them, so other runs aren't read for them.
     pub outages: Outages,
     misplaced: OnceCell<Vec<Misplaced>>,
     /// The last record of the last act that produced.
@@ -119,7 +119,8 @@ impl<'a> Situation<'a> {
         let record = SentRecord::last_of(view, acts);
         let steady = view::steady::live_sender(session);
         let since = act.from.position;
-        let (mut consequences, outages) = (view.consequences(since), view.outages());
+        let outages = if steady.is_some() || is_free_play(session) { view.outages() } else { Outages::default() };
+        let mut consequences = view.consequences(since);
         let (problems, long_waits) = (view.problems(), view.long_waits_since(since));
         let lost = if audience == Audience::Figure { Arc::default() } else { view.lost_since(since) };
         sort_by_key(&mut consequences, |one| (one.kind, one.position, one.partition));
