@@ -49,8 +49,8 @@ function modulesWithin() {
       const exports = Object.entries(moduleByFunction).map(([functionName, module]) => {
         const bytes = readFileSync(`${top}web/engine/${module}_bg.wasm`);
         const packed = gzip(bytes, { level: 9 });
-        const response = `new Response(${unpacking(packed)}, { headers: { 'content-type': 'application/wasm' } })`;
-        return `export const ${functionName} = async () => WebAssembly.compileStreaming(${response});`;
+        const buffer = `await new Response(${unpacking(packed)}).arrayBuffer()`;
+        return `export const ${functionName} = async () => WebAssembly.compile(${buffer});`;
       });
       return exports.join('\n');
     },

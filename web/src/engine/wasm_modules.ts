@@ -39,14 +39,13 @@ async function compilePacked(file: string, options: DownloadOptions): Promise<We
   return compile(new xz.XzReadableStream(bytes));
 }
 
-/** Compiles a module while it arrives, whatever content type the server has given it. */
+/**
+ * Compiles a module once all of it has arrived. In Firefox, a page that is left during `compileStreaming` can keep the
+ * site's next pages from compiling theirs.
+ */
 async function compile(bytes: ReadableStream<Uint8Array>): Promise<WebAssembly.Module> {
-  const [body, copy] = bytes.tee();
-  const compiled = WebAssembly.compileStreaming(
-    new Response(body, { headers: { 'content-type': 'application/wasm' } }),
-  );
-  // The compiler would report a failed download in the browser's words, so the download's own error goes first.
-  compiled.catch(() => {});
-  await copy.pipeTo(new WritableStream());
-  return compiled;
+  // A `Response` would report a failed download in the browser's words.
+  const chunks: BlobPart[] = [];
+  await bytes.pipeTo(new WritableStream({ write: (chunk) => void chunks.push(chunk.slice()) }));
+  return WebAssembly.compile(await new Blob(chunks).arrayBuffer());
 }
