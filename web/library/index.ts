@@ -72,11 +72,12 @@ async function compile(wasm: Source, request?: RequestInit): Promise<WebAssembly
   if (files !== undefined && !/^(https?|data|blob):/.test(`${wasm}`))
     return compile(await files.readFile(`${wasm}`.startsWith('file:') ? new URL(wasm) : wasm));
   const response = await fetch(wasm, request);
-  const type = response.headers.get('content-type');
   if (!response.ok) throw new Error(`status ${response.status}`);
   // Some servers answer a request for a missing file with their start page.
-  if (type?.startsWith('text/html')) throw new Error('the server sent a web page instead');
-  return type === 'application/wasm' ? WebAssembly.compileStreaming(response) : compile(await response.arrayBuffer());
+  if (response.headers.get('content-type')?.startsWith('text/html'))
+    throw new Error('the server sent a web page instead');
+  // In Firefox, a page that is left during `compileStreaming` can keep the site's next pages from compiling.
+  return compile(await response.arrayBuffer());
 }
 
 function loadError(wasm: Source, cause: unknown): Error {
