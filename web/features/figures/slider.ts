@@ -8,7 +8,7 @@ import { adoptStyle } from '../../src/render/nodes';
 import type { Frame } from '../../src/scene/frame';
 import { clamp } from '../../src/scene/geometry';
 import { stageLabels } from '../../src/text/labels/stage';
-import { captionAsText } from '../../src/text/playback';
+import { captionAsText } from '../shared/caption_text';
 import type { FigureStage } from '../shared/figure_stage';
 import { slider, sliderStyle } from '../shared/slider';
 import { adjacentValue, frameAt, type Track, trueCaption, valueAt } from './track';

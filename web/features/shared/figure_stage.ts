@@ -9,9 +9,10 @@ import { atWidth, type Frame, isSamePicture } from '../../src/scene/frame';
 import { type Composer, type StageScene, shapesInMotion } from '../../src/scene/parts/composer';
 import { stagePlan } from '../../src/scene/parts/make_plan';
 import type { Extension } from '../../src/scene/parts/plan';
-import { figureFontSize, type StageSize } from '../../src/scene/parts/sizes';
+import type { StageSize } from '../../src/scene/parts/sizes';
 import { logsComposer } from '../../src/scene/stage/scene';
 import { describeStage } from './description';
+import { figureFontSize } from './figure_font';
 
 /** The separately loaded parts of the stage that a figure needs. */
 export interface FigureScripts {

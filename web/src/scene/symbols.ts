@@ -3,7 +3,7 @@
 import type { LinkState } from '../../types/view';
 import type { PathLook } from '../tokens/looks';
 import type { Point } from './geometry';
-import { polygonPath, roundPx } from './route';
+import { roundPx } from './route';
 
 /** The font size in px for which the symbols are given. */
 const DESIGN_SIZE = 16;
@@ -23,16 +23,6 @@ function strokes(lines: readonly number[][], { x, y, angle = 0 }: Point & { angl
     return index % 2 === 1 ? '' : `${index === 0 ? 'M' : 'L'}${place}`;
   };
   return lines.flatMap((line) => line.map(point)).join('');
-}
-
-/** Five points, the first straight up. */
-export function star({ x, y }: Point, radius: number): string {
-  const corners = Array.from({ length: 10 }, (_, index) => {
-    const reach = index % 2 === 0 ? radius : 0.42 * radius;
-    const angle = (index * Math.PI) / 5;
-    return { x: x + reach * Math.sin(angle), y: y - reach * Math.cos(angle) };
-  });
-  return polygonPath(corners);
 }
 
 const CROSS = [

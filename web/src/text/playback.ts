@@ -38,12 +38,6 @@ function processNames(words: Words, processes: readonly string[]): string {
   return words.joinWithAnd(processes.map(words.nodeName));
 }
 
-/** A caption's headline and text as one translated text. */
-export function captionAsText(words: Words, caption: CaptionText): string {
-  const { headline, text } = words.caption(caption);
-  return `${headline} ${text}`;
-}
-
 /** What a caption adds to the one that screen readers heard last: under the same headline, its new sentences. */
 export function captionNews({ headline, text }: CaptionText, heard: CaptionText | null): string {
   if (headline !== heard?.headline) return `${headline} ${text}`;

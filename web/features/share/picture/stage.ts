@@ -8,7 +8,6 @@ import { STRIP_HEIGHT, stripShapes } from '../../../src/scene/overview/strip';
 import { shapesInMotion } from '../../../src/scene/parts/composer';
 import { extensions as resources } from '../../../src/scene/parts/resources';
 import { partitionsOnStage } from '../../../src/scene/parts/selection';
-import { figureFontSize } from '../../../src/scene/parts/sizes';
 import { needsResources } from '../../../src/scene/parts/subjects';
 import { profileOf } from '../../../src/scene/profile';
 import type { Shape } from '../../../src/scene/shape';
@@ -18,6 +17,7 @@ import { composer as tapeComposer } from '../../../src/scene/tape/tape_scene';
 import type { Measure } from '../../../src/scene/typesetting';
 import { boxLooks, type Look, pathLooks } from '../../../src/tokens/looks';
 import { describeStage } from '../../shared/description';
+import { figureFontSize } from '../../shared/figure_font';
 import { Pen, rotation, type ShapeStyle, translation } from './pen';
 import { measureText } from './text';
 

@@ -3,7 +3,6 @@
 
 import { sum } from '../geometry';
 import { modeOf } from '../mode';
-import { FIGURE } from '../profile';
 import type { Measure } from '../typesetting';
 import type { StagePlan } from './plan';
 
@@ -73,10 +72,4 @@ export function largestFontSize({ width, height, fontSize }: Omit<StageSize, 'me
   const excess = hasMuchToShow(plan) ? Math.max(0, magnified - MUCH.fontPx) : 0;
   const largest = Math.max(fontSize, magnified - (1 - MUCH.growth) * excess);
   return Math.max(MIN_FONT_SIZE, Math.floor(Math.min(largest, width / MIN_WIDTH.narrow)));
-}
-
-/** In px. `baseSize` is the stage's usual font size, which follows the user's. */
-export function figureFontSize(width: number, baseSize = MIN_FONT_SIZE): number {
-  const size = width >= FIGURE.minWideWidth * (baseSize + 1) ? baseSize + 1 : baseSize;
-  return Math.max(MIN_FONT_SIZE, Math.floor(Math.min(size, width / MIN_WIDTH.narrow)));
 }

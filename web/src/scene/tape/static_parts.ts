@@ -5,12 +5,12 @@ import type { PartitionView } from '../../../types/view';
 import { boardLabels } from '../../text/labels/board';
 import { overviewLabels } from '../../text/labels/overview';
 import type { Words } from '../../text/words';
-import { bottom, inflate, type Rect, right } from '../geometry';
+import { bottom, inflate, type Point, type Rect, right } from '../geometry';
 import { outlineLook } from '../parts/broker_rows';
 import { SYMBOLS } from '../parts/replica_summary';
 import { isStalled } from '../parts/summary';
+import { polygonPath } from '../route';
 import type { Shape } from '../shape';
-import { star } from '../symbols';
 import { fitsIn, numerals } from '../typesetting';
 import type { Column, TapeLayout } from './layout';
 import { countedLine } from './motion';
@@ -23,6 +23,16 @@ const STAR = { share: 0.36, maxRadius: 0.42 };
 /** Any closer, and the next column's high watermark would read as the word's count. */
 const BEFORE_NEXT_NUMBER = 0.7;
 const TAG_GAP_PX = 3;
+
+/** Five points, the first straight up. */
+function star({ x, y }: Point, radius: number): string {
+  const corners = Array.from({ length: 10 }, (_, index) => {
+    const reach = index % 2 === 0 ? radius : 0.42 * radius;
+    const angle = (index * Math.PI) / 5;
+    return { x: x + reach * Math.sin(angle), y: y - reach * Math.cos(angle) };
+  });
+  return polygonPath(corners);
+}
 
 /** The rows that the line crosses: the producer's, and those of the ISR, so that one sees who holds it back. */
 function rowsInWater({ cells, layout, staleTarget }: PlacedTape): Rect[] {
