@@ -12,8 +12,6 @@ const NOT_THE_PRODUCT = /^web\/(test|types)\//;
 const RETURNED = ['fixedValues'];
 /** Only users' scripts read these fields of `plan --json`, so its reference must describe them. */
 const PLAN_JSON = ['interrupts'];
-/** What the runbooks' tests judge a remedy by: the verdict of `judgeRemedy`, and who has read a record. */
-const VERDICT = ['worse', 'lostInternal', 'stranded', 'isQuorumWeaker', 'readBy'];
 
 /** @param {string} file */
 function withoutComments(file) {
@@ -31,7 +29,7 @@ const wordsIn = (text) => text.match(/\w+/g) ?? [];
 const sources = files(...READERS).filter((file) => /\.(ts|mjs|ftl)$|course\.json$/.test(file));
 const code = sources.filter((file) => !NOT_THE_PRODUCT.test(file)).map(withoutComments);
 const documented = new Set(wordsIn(read('docs/reference/your-cluster-reference.md')));
-const exempt = [RETURNED, VERDICT, PLAN_JSON.filter((field) => documented.has(field))];
+const exempt = [RETURNED, PLAN_JSON.filter((field) => documented.has(field))];
 const names = new Set([...exempt.flat(), ...code.flatMap(wordsIn)]);
 
 report(

@@ -107,10 +107,6 @@ causes: Array<string>, };
 
 export type ProblemKind = "lost" | "offline" | "no-controller" | "dead-leader" | "rejected" | "stalled" | "no-internal-topic" | "halted" | "under-min-isr" | "dead-follower" | "blocked" | "under-replicated" | "stuck-reassignment" | "fault" | "past-loss" | "failed-sends" | "duplicates";
 
-export type RemedyVerdict = { fixed: Array<string>, worse: Array<string>, lost: Array<JudgedRecord>, lostInternal: number, deleted: Array<JudgedRecord>, stranded: Array<JudgedRecord>, halted: Array<string>, isQuorumWeaker: boolean, };
-
-export type JudgedRecord = { partition: string, producer: string, n: number, };
-
 export type ControllerView = { node: string, state: ProcessState, active: boolean, 
 /**
  * The end offset of its metadata log.
@@ -952,7 +948,7 @@ readable: boolean,
 /**
  * Why compaction has removed it from the leader's log, if it has: `replaced`, `expired`, `aborted` or `no-key`.
  */
-cleaned?: string, readBy: Array<string>, 
+cleaned?: string, 
 /**
  * The leader's log has it more than once.
  */

@@ -70,12 +70,18 @@ impl Session {
         }
     }
 
-    /// Takes all that was done between two positions for a remedy, and reports what it has led to once the pending
-    /// elections and timers have played out on a copy of the run.
-    #[wasm_bindgen(js_name = judgeRemedy, unchecked_return_type = "view.RemedyVerdict")]
-    pub fn judge_remedy(&mut self, from: f64, to: f64) -> JsValue {
+    /// For tests. Takes all that was done between two positions for a remedy, and lets the pending elections and timers
+    /// play out on a copy of the run. Returns the records that it has cost, as `producer#n`. Throws if it does harm.
+    #[wasm_bindgen(js_name = judgeRemedy)]
+    pub fn judge_remedy(&mut self, from: f64, to: f64) -> Result<Vec<String>, String> {
         let session = self.at(to).session();
-        to_js(&view::remedy::verdict::since(session, to_u64(from).min(session.history().position())))
+        view::remedy::verdict::since(session, to_u64(from).min(session.history().position()))
+    }
+
+    /// For tests. The consumers that have read the record, for each row of `ledgerAt`.
+    #[wasm_bindgen(js_name = readersAt, unchecked_return_type = "string[][]")]
+    pub fn readers_at(&mut self, position: f64, newest: u32) -> JsValue {
+        to_js(&Vec::from_iter(self.at(position).ledger(newest as usize).rows.into_iter().map(|row| row.read_by)))
     }
 
     /// What became of the `newest` records sent and of those lost or duplicated, with totals and the history of the

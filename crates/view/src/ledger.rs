@@ -75,6 +75,7 @@ pub struct LedgerRow {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub cleaned: Option<&'static str>,
+    #[serde(skip)]
     pub read_by: Vec<String>,
     /// Its removals from logs, oldest first.
     #[serde(skip)]

@@ -22,8 +22,6 @@ fn declarations() -> String {
         Board,
         ProblemView,
         ProblemKind,
-        crate::remedy::verdict::RemedyVerdict,
-        crate::remedy::verdict::JudgedRecord,
         ControllerView,
         QuorumView,
         DiskView,

@@ -44,7 +44,7 @@ export interface Walk extends Without<glue.Walk, 'session'> {
 
 /** One run. */
 export interface Session
-  extends Without<glue.Session, 'traceMessages' | 'judgeRemedy' | 'fork' | 'startAct' | 'finishAct'> {
+  extends Without<glue.Session, 'traceMessages' | 'judgeRemedy' | 'readersAt' | 'fork' | 'startAct' | 'finishAct'> {
   fork(): Session;
   startAct(...act: Parameters<glue.Session['startAct']>): PendingRun;
   finishAct(position: number, act: PendingRun): ReturnType<glue.Session['finishAct']>;

@@ -37,7 +37,6 @@ const onOneBroker: LedgerRow = {
   places: [{ offset: 1, holds: true }],
   copies: [copy(1, 1, { leads: true }), copy(2, null), copy(3, null)],
   readable: false,
-  readBy: [],
   isDuplicated: false,
   transaction: null,
 };

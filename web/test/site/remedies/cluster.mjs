@@ -5,7 +5,8 @@
 import { seeded } from '../../engine/random.mjs';
 import { Terminal } from './terminal.mjs';
 
-/** @import { PartitionView } from '../../../types/view' */
+/** @import { LedgerRow, PartitionView } from '../../../types/view' */
+/** @typedef {LedgerRow & { readBy: string[] }} Row */
 
 /** Something that a remedy must not do. Any other error is a fault of the page's commands, or of this test. */
 export class Harm extends Error {}
@@ -23,6 +24,7 @@ export class Harm extends Error {}
 
 const COMBINED = 'controllers=3 process.roles=broker,controller kraft.version=1';
 const VOTERS = [1, 2, 3];
+const MAX_ROWS = 10_000;
 
 const VIEWPORT = {
   records: 0,
@@ -176,9 +178,21 @@ export class Cluster {
     return this.#board;
   }
 
-  /** @returns {import('../../../types/view').LedgerRow[]} */
+  /** @returns {Row[]} */
   get records() {
-    return this.session.ledgerAt(this.position, 10_000).ledger.rows;
+    const readers = this.session.readersAt(this.position, MAX_ROWS);
+    /** @type {LedgerRow[]} */
+    const rows = this.session.ledgerAt(this.position, MAX_ROWS).ledger.rows;
+    return rows.map((row, index) => ({ ...row, readBy: readers[index] }));
+  }
+
+  /** The records that the steps since a position have cost, as `shop#3`. @param {number} start */
+  lostSince(start) {
+    try {
+      return new Set(this.session.judgeRemedy(start, this.position));
+    } catch (error) {
+      throw typeof error === 'string' ? new Harm(error) : error;
+    }
   }
 
   /** Whether the stage draws a label on a log of `payments-0`. @param {string} id */

@@ -8,7 +8,7 @@ import { bringBack, rowsOf, startOthers } from './steps.mjs';
 
 /** @import { Step, Text } from '../../../../extras/site/outline.mjs' */
 /** @import { Command } from '../../../../extras/site/runbooks/commands.mjs' */
-/** @import { LedgerRow, RemedyVerdict } from '../../../types/view' */
+/** @import { Row } from './cluster.mjs' */
 
 /**
  * @typedef {object} Symptom
@@ -16,8 +16,8 @@ import { bringBack, rowsOf, startOthers } from './steps.mjs';
  * @property {Record<string, unknown>[]} [each] Further values. The remedy is followed once for each entry.
  * @property {Reader['byHand']} [byHand] Steps that are done outside Kafka's tools, such as changing a client.
  * @property {() => unknown} isCured
- * @property {(record: LedgerRow) => boolean} [mayLose] What the page warns of.
- * @property {(record: LedgerRow) => boolean} [mayRepeat] What the page warns of.
+ * @property {(record: Row) => boolean} [mayLose] What the page warns of.
+ * @property {(record: Row) => boolean} [mayRepeat] What the page warns of.
  */
 /** @typedef {ConstructorParameters<typeof Cluster>[2] & { cause: (cluster: Cluster) => Symptom }} Incident */
 
@@ -40,26 +40,19 @@ function restoreAll(reader) {
   bringBack(reader, rowsOf(cluster.type('kafka-topics.sh --describe --unavailable-partitions').output));
 }
 
-/** @param {string} what @param {LedgerRow[]} harmed */
+/** @param {string} what @param {Row[]} harmed */
 function forbid(what, harmed) {
   const partitions = [...new Set(harmed.map(({ partition }) => partition))];
   if (harmed.length > 0) throw new Harm(`${harmed.length} records of ${partitions} are ${what}.`);
 }
 
-/** @type {(cluster: Cluster, start: number, before: LedgerRow[], symptom: Symptom) => void} */
+/** @type {(cluster: Cluster, start: number, before: Row[], symptom: Symptom) => void} */
 function forbidHarmSince(cluster, start, before, { mayLose, mayRepeat }) {
-  /** @type {RemedyVerdict} */
-  const verdict = cluster.session.judgeRemedy(start, cluster.position);
-  const { lost, lostInternal, deleted, stranded, worse, halted, isQuorumWeaker } = verdict;
-  const gone = new Set([...lost, ...deleted, ...stranded].map(idOf));
+  const gone = cluster.lostSince(start);
   forbid(
     'lost',
     before.filter((old) => gone.has(idOf(old)) && !mayLose?.(old)),
   );
-  if (isQuorumWeaker) throw new Harm('The quorum is weaker.');
-  if (halted.length > 0) throw new Harm(`${halted} has halted.`);
-  if (lostInternal > 0) throw new Harm(`${lostInternal} records of internal topics are lost.`);
-  if (worse.length > 0) throw new Harm(`${worse} is less healthy than before.`);
   const reads = new Map(cluster.records.map((record) => [idOf(record), record.readBy.length]));
   forbid(
     'read twice',
