@@ -1306,6 +1306,10 @@ signs: Array<SignName>,
  */
 processes: Array<string>, 
 /**
+ * The processes that its words speak of, by name or by kind, in that text's order. The page brings them into view.
+ */
+mentioned?: Array<string>, 
+/**
  * Internal topics, whose partitions are not shown otherwise.
  */
 topics: Array<string>, terms?: Array<Term>, 

@@ -24,6 +24,10 @@ pub struct Subjects {
     pub signs: Vec<&'static str>,
     /// Highlighted, besides those in the caption's focus.
     pub processes: Vec<String>,
+    /// The processes that its words speak of, by name or by kind, in that text's order. The page brings them into view.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, ts(as = "Option<Vec<String>>", optional))]
+    pub mentioned: Vec<String>,
     /// Internal topics, whose partitions are not shown otherwise.
     pub topics: Vec<String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -54,6 +58,7 @@ pub fn of_caption(caption: &Caption, keys: &Set<&str>, cluster: &Cluster) -> Sub
         signs => Subjects { signs: signs.iter().map(|sign| sign.name()).collect(), ..Subjects::default() },
     };
     let written = format!("{} {}", caption.headline, caption.text);
+    subjects.mentioned = mentioned_in(&written, cluster);
     let names = || written.split(|c| !is_word_character(c) && c != '-').filter(|word| !word.is_empty());
     for (term, is_used) in [
         (Term::Acks, written.contains("acks=")),
@@ -132,25 +137,61 @@ pub fn from_english(headline: &str, text: &str, cluster: &Cluster) -> Subjects {
     }
     let headline = spaced(&headline);
     for (id, slot) in &cluster.slots {
-        let node = name::node(cluster, *id);
-        let called = match (id, &slot.config.process) {
-            (NodeId::Broker(id), _) => format!("broker {}", id.0),
-            (NodeId::Controller(id), _) if cluster.quorum.is_some() => format!("controller {}", id.0),
-            (NodeId::Controller(_), _) => "controller".into(),
-            // A bare "a" would match the English article.
-            (_, ProcessConfig::Consumer(config)) if node == "a" && config.group_id.is_some() => "member a".into(),
-            _ => node.clone(),
-        };
         // Among several producers a headline may name one by its acks.
         let by_acks = matches!(&slot.config.process, ProcessConfig::Producer(config)
             if headline.contains(&format!(" acks {} ", acks(config.acks))));
-        if by_acks || headline.contains(&spaced(&called)) {
-            subjects.processes.push(node);
+        if by_acks || headline.contains(&spaced(&called(*id, &slot.config.process, cluster))) {
+            subjects.processes.push(name::node(cluster, *id));
         }
     }
     let internal = [OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC].into_iter();
     subjects.topics = internal.filter(|topic| written.contains(topic)).map(String::from).collect();
     subjects
+}
+
+/// What a caption calls a process.
+fn called(id: NodeId, config: &ProcessConfig, cluster: &Cluster) -> String {
+    let node = name::node(cluster, id);
+    match (id, config) {
+        (NodeId::Broker(id), _) => format!("broker {}", id.0),
+        (NodeId::Controller(id), _) if cluster.quorum.is_some() => format!("controller {}", id.0),
+        (NodeId::Controller(_), _) => "controller".into(),
+        // A bare "a" would match the English article.
+        (_, ProcessConfig::Consumer(config)) if node == "a" && config.group_id.is_some() => "member a".into(),
+        _ => node,
+    }
+}
+
+fn mentioned_in(written: &str, cluster: &Cluster) -> Vec<String> {
+    let text = with_lists_spelled_out(&written.to_ascii_lowercase());
+    let place = |id: NodeId, config: &ProcessConfig| {
+        let kinds: &[&str] = match config {
+            ProcessConfig::Producer(_) => &[" producer"],
+            ProcessConfig::Consumer(it) if it.group_id.is_some() => &[" consumer", " group", " member"],
+            ProcessConfig::Consumer(_) => &[" consumer"],
+            _ => &[],
+        };
+        let name = spaced(&called(id, config, cluster));
+        text.find(&name).or_else(|| kinds.iter().filter_map(|kind| text.find(kind)).min())
+    };
+    let found = cluster.slots.iter().filter_map(|(id, slot)| Some((place(*id, &slot.config.process)?, *id)));
+    Set::from_iter(found).iter().map(|(_, id)| name::node(cluster, *id)).collect()
+}
+
+/// Like `spaced`, but "brokers 3 and 4" becomes "brokers broker 3 and broker 4". A combined node counts as its broker.
+fn with_lists_spelled_out(text: &str) -> String {
+    let (mut noun, mut spelled) = ("", " ".to_string());
+    for word in words(text) {
+        match word {
+            "brokers" | "node" | "nodes" => noun = "broker ",
+            "controllers" => noun = "controller ",
+            "and" | "or" => {}
+            _ if word.bytes().all(|byte| byte.is_ascii_digit()) => spelled += noun,
+            _ => noun = "",
+        }
+        spelled = spelled + word + " ";
+    }
+    spelled
 }
 
 fn is_word_character(c: char) -> bool {

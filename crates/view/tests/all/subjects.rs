@@ -43,6 +43,19 @@ fn without_signs_the_english_words_choose() {
 }
 
 #[test]
+fn the_words_mention_processes_by_name_in_a_list_or_by_kind() {
+    let mentioned = |cluster: &str, words: &str| {
+        let clients = "consumer a group.id=billing\nconsumer audit";
+        caption(cluster, &format!("{clients}\nsay a {words}\nfocus isr")).subjects.mentioned.join(" ")
+    };
+    assert_eq!(mentioned("", r#""Brokers 3 and 1 have 2 records." "The controller tells Shop.""#), "b3 b1 c1 shop");
+    assert_eq!(mentioned("controllers=3", r#""Controllers 2, 3 elect a controller in epoch 1.""#), "c2 c3");
+    assert_eq!(mentioned("", r#""The producer waits, and so does the group.""#), "shop a");
+    assert_eq!(mentioned("", r#""Audit is ahead of member a.""#), "audit a");
+    assert_eq!(mentioned("", r#""A shopper is on broker 21.""#), "");
+}
+
+#[test]
 fn an_act_has_its_command_and_processes_however_it_was_typed() {
     let acts = timeline(
         "controllers=3",
