@@ -1,7 +1,8 @@
 // Scrolls the playground where its content changes under the reader.
 
 import { offeredWaitEnd } from '../model/playback/waits';
-import { hasOpenedStory, type ShownRun, type State } from '../model/store/state';
+import { hasOpenedStory, type State } from '../model/store/state';
+import { followCaption } from './follow_caption';
 
 /** A request that is a name, such as a chapter's, stands for a page of its own. */
 const pageOf = ({ story, page, whatIf }: State) =>
@@ -49,23 +50,6 @@ function revealOffer(root: ShadowRoot): void {
 
 const hasOffer = ({ shownRun }: State) => shownRun !== null && offeredWaitEnd(shownRun) !== null;
 
-/** Scrolls a short embed to the broker that the caption names, and as far towards *Send* as that allows. */
-function followCaption(root: ShadowRoot, { caption, focus, board }: ShownRun): void {
-  const main = root.querySelector('.playground:not(.full-page) > .main');
-  const nodes = [...focus, ...(caption?.subjects.processes ?? [])];
-  const [id] = nodes.flatMap((node) => board.brokers.find((broker) => broker.node === node)?.id ?? []);
-  const row = main?.querySelector(`[data-broker="${id}"]`);
-  const words = main?.querySelector('.caption');
-  if (!main || !row || !words || main.scrollHeight <= main.clientHeight) return;
-  const room = main.getBoundingClientRect();
-  const top = getComputedStyle(words).position === 'sticky' ? words.getBoundingClientRect().bottom : room.top;
-  const last = main.querySelector('.st-stage:not([data-format=wide]) .st-sender') ?? row;
-  main.scrollTop += Math.min(last.getBoundingClientRect().bottom - room.bottom, row.getBoundingClientRect().top - top);
-}
-
-/** How far below its top the style sheet lets the full page start. */
-const skippedPx = (page: Element | null) => (page ? -Number.parseFloat(getComputedStyle(page).scrollMarginTop) : 0);
-
 /** Calls `draw`. Another story or page starts at its top, and a new caption moves no button from under the pointer. */
 export function drawAndScroll(root: ShadowRoot, before: State, state: State, draw: () => void): void {
   const { shownRun } = state;
@@ -75,6 +59,9 @@ export function drawAndScroll(root: ShadowRoot, before: State, state: State, dra
     before.shownRun !== null && (pageOf(before) !== pageOf(state) || hasOpenedStory(before, state) || hasLeftDock);
   const isNewCaption = before.shownRun?.caption !== shownRun?.caption || before.draft !== state.draft;
   const isNewHeadline = before.shownRun?.caption?.headline !== shownRun?.caption?.headline;
+  const hasChangedHands = before.hasTakenOver !== state.hasTakenOver;
+  const isNewScene = isNewPage || isNewHeadline || hasChangedHands;
+  if (isNewScene || before.sideOpen !== state.sideOpen) followCaption(root, null);
   const page = isNewPage || isNewCaption ? root.querySelector<HTMLElement>('.full-page') : null;
   const caption = page?.querySelector<HTMLElement>('.caption');
   const stage = isNewCaption && !isNewPage ? root.querySelector(STAGE_IN_USE) : null;
@@ -93,11 +80,10 @@ export function drawAndScroll(root: ShadowRoot, before: State, state: State, dra
   if (isNewPage && page) {
     // In an iframe, `scrollIntoView` would also scroll the page around it.
     root.host.scrollTop = 0;
-    scrollBy(0, page.getBoundingClientRect().top + skippedPx(page));
+    scrollBy(0, page.getBoundingClientRect().top);
   }
-  // The stage is drawn after the page.
-  if (shownRun && before.shownRun === null && scrollY === 0)
-    requestAnimationFrame(() => scrollBy(0, skippedPx(root.querySelector('.full-page'))));
-  if (shownRun && ((isNewHeadline && !stage) || before.hasTakenOver !== state.hasTakenOver))
-    requestAnimationFrame(() => followCaption(root, shownRun));
+  // Whoever acts on the full page, or reads its dock, has scrolled to where they want to be.
+  const isLed = isNewPage || hasChangedHands || shownRun?.caption?.id !== undefined || before.shownRun === null;
+  const follows = root.querySelector('.full-page') ? isLed && !state.sideOpen : hasChangedHands || !stage;
+  if (isNewScene && follows) followCaption(root, shownRun);
 }

@@ -29,9 +29,6 @@ import type { DrawPanel, OnDemand } from './on_demand';
 import { definitionPopover } from './terms';
 import { timeBar } from './time_bar';
 
-/** With more brokers than this, a phone's caption gives the room that it reserves to the stage. */
-const FEW_ROWS = 4;
-
 const hasRun = (state: State): state is StateWithRun => state.shownRun !== null;
 
 interface Page {
@@ -65,8 +62,7 @@ export function playground(state: State, send: Send, page: Page) {
       lang=${words.tag} aria-label=${pageLabels(words).playgroundLabel({ story: storyTitle(state.story?.title ?? '') })}
       tabindex="-1" @keydown=${(event: KeyboardEvent) => handleShortcut(event, state, send)}>
       ${hasHeader ? header(state, send, hasSite, page.pages, isFullPage) : nothing}
-      <div class="main" ?data-tapes=${pictureOf(state) === 'tape'} ?data-has-switch=${hasSwitch}
-        ?data-many-rows=${hasSwitch && shownRun.board.brokers.length > FEW_ROWS}>
+      <div class="main" ?data-tapes=${pictureOf(state) === 'tape'} ?data-has-switch=${hasSwitch}>
         ${notices(state, page, send)}
         ${isFullPage ? mapRow(state, send) : nothing}
         ${hasRun(state) && !hidesRun ? caption(state, { isMinimal, isFullPage, hasSite }, send) : nothing}

@@ -18,7 +18,7 @@ async function open(screen, font, query = '') {
 }
 
 /**
- * Asserts that the parts lie between the headline, and the dock below the stage or the time bar.
+ * Asserts that the parts lie between the caption, and the dock below the stage or the time bar.
  * @param {Page} page @param {string} selector
  */
 async function assertInView(page, selector) {
@@ -28,7 +28,7 @@ async function assertInView(page, selector) {
     const root = /** @type {ShadowRoot} */ (parts[0]?.getRootNode());
     const boxOf = (/** @type {string} */ selector) => root.querySelector(selector)?.getBoundingClientRect();
     const dock = boxOf('.side');
-    const top = Math.max(0, boxOf('#headline')?.bottom ?? 0);
+    const top = Math.max(0, boxOf('#headline')?.bottom ?? 0, boxOf('.caption')?.bottom ?? 0);
     const bottom = Math.min(innerHeight, boxOf('.time-bar')?.top ?? 0, dock?.left === 0 ? dock.top : innerHeight);
     const boxes = parts.map((part) => part.getBoundingClientRect());
     return boxes
@@ -66,6 +66,21 @@ for (const font of /** @type {const} */ (['DejaVu', 'Noto'])) {
     }
   });
 
+  test(`${font}: a phone scrolls to whatever else a caption speaks of, and keeps the caption`, async () => {
+    for (const [story, at, parts = ''] of [
+      ['the_life_of_a_batch', 'crash', '[data-kind=controller], [data-broker="1"], .st-isr'],
+      ['acks_1_record_is_lost_when_its_leader_dies', 'reused', '[data-client=reporting], .board [data-broker]'],
+      ['a_group_reads_again_what_it_could_not_commit', 'committed', '[data-kind=group]'],
+      ['two_data_centres_lose_their_link', 'split', '[data-broker="3"], [data-broker="4"]'],
+      ['metrics_follow_an_outage', 'offline', '[data-kind=metrics], [data-broker="1"]'],
+    ]) {
+      const page = await open(phone, font, `?story=${story}&at=${at}`);
+      for (const part of parts.split(', ')) await assertInView(page, part);
+      assert.ok(Number((await page.locator('#headline').boundingBox())?.y) >= 0, story);
+      await page.close();
+    }
+  });
+
   test(`${font}: a phone shows Send together with three racks`, async () => {
     const page = await open(phone, font);
     await control(page, '3 racks').tap();
@@ -73,7 +88,7 @@ for (const font of /** @type {const} */ (['DejaVu', 'Noto'])) {
     await assertInView(page, '.st-send, .st-tally, .board [data-broker]');
   });
 
-  test(`${font}: a laptop shows the tally beside the ledger, and below five brokers`, async () => {
+  test(`${font}: a laptop shows the tally beside the ledger, and below four or five brokers`, async () => {
     const page = await open(laptop, font);
     await openTool(page, 'Ledger');
     for (let presses = 0; presses < 6; presses++) {
@@ -84,8 +99,27 @@ for (const font of /** @type {const} */ (['DejaVu', 'Noto'])) {
     await page.close();
     const copies = await open(laptop, font, '?story=more_copies_survive_more_and_cost_more&at=two-down');
     await assertInView(copies, '.st-legend-entry, .board [data-broker]');
+    const sites = await open(laptop, font, '?story=two_data_centres_lose_their_link&at=split');
+    await sites.locator('.st-voter').first().waitFor();
+    await assertInView(sites, '.board [data-broker]');
   });
 }
+
+test('a phone returns to the top of the stage for the next step, and never scrolls a notice away', async () => {
+  const page = await open(phone, 'DejaVu', '?story=two_data_centres_lose_their_link&at=split');
+  await assertInView(page, '[data-broker="4"]');
+  await page.keyboard.press('ArrowRight');
+  await playFor(page, 60_000);
+  await assertInView(page, '.st-voter[data-controller=c1]');
+  const broken = await open(
+    phone,
+    'DejaVu',
+    '?story=without_fencing_by_leader_epoch_a_follower_is_counted_and_then_truncates&at=lost',
+  );
+  await broken.locator('[data-kind=controller]').waitFor();
+  await untilLaidOut(broken);
+  assert.equal(Math.round(Number((await broken.locator('.not-kafka').boundingBox())?.y)), 0);
+});
 
 test('the Spanish subtitle has one line on a phone', async () => {
   const page = await open(phone, 'DejaVu', '?lang=es');

@@ -183,7 +183,8 @@ function cardShape(card: PlacedCard, { frame }: StagePlan, stageLayout: StageLay
   }
   // A group's members have cards of their own.
   const clients = kind === 'producer' || kind === 'consumer' ? nodes.join(' ') : null;
-  const attributes = { role: 'group', 'aria-label': card.title, 'data-kind': kind, 'data-client': clients };
+  const data = { 'data-kind': kind, 'data-client': clients, 'data-nodes': nodes.join(' ') };
+  const attributes = { role: 'group', 'aria-label': card.title, ...data };
   return { part: 'client', key: nodes[0] ?? card.title, rect, children: [...children, ...buttons], attributes };
 }
 

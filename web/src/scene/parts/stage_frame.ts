@@ -17,7 +17,7 @@ import { profileOf } from '../profile';
 import { type CardOptions, cardsBelow, cardsBeside } from './card_areas';
 import type { Card, Room, StagePlan } from './plan';
 import { largestFontSize, MIN_FONT_SIZE, MIN_WIDTH, type RowPlaces, type StageSize, smallFontSize } from './sizes';
-import { captionHighlights } from './subjects';
+import { captionHighlights, processesInCaption } from './subjects';
 
 /** The heights of a picture's parts, in px. Only those of its rows can vary. */
 export interface Body {
@@ -73,7 +73,7 @@ export interface StageHeights {
  */
 const CARD_GROWTH = { divisor: 1.5, max: 3.6, natural: 3 };
 /** From this many rows on, they may exceed a laptop's window. */
-const MANY_ROWS = 5;
+const MANY_ROWS = 4;
 /** What a phone's window leaves to the stage of a story. */
 const PHONE_HEIGHT_PX = 455;
 /** In em, so that a figure with its slider and caption stays within 400 px at the usual font size. */
@@ -83,16 +83,26 @@ const FIGURE_MAX_HEIGHT = { wide: 19, medium: 20.6, narrow: 20.6 };
 export const isHandsOn = ({ frame }: StagePlan): boolean =>
   modeOf(frame).isHandsOn || frame.lesson === 'challenge' || frame.picture === 'tape';
 
-/**
- * Whether a story's own caption is about a client. What it says of the controller shows in the rows, and a narration
- * changes too often to move the rows for it.
- */
-function isAboutClient(plan: StagePlan): boolean {
+/** Whether a story's own caption has such a card. A narration changes too often to move the rows for it. */
+function hasCard(plan: StagePlan, isMeant: (card: Card) => boolean): boolean {
   const { frame, cards } = plan;
-  const isSubject = ({ kind, nodes, isHighlighted }: Card) =>
-    kind !== 'controller' && (isHighlighted || nodes.some((node) => captionHighlights(frame, node)));
-  return frame.caption?.id !== undefined && !isHandsOn(plan) && profileOf(frame).fillsHeight && cards.some(isSubject);
+  return frame.caption?.id !== undefined && !isHandsOn(plan) && profileOf(frame).fillsHeight && cards.some(isMeant);
 }
+
+/** What a caption says of the controller shows in the rows. */
+const isAboutClient = (plan: StagePlan) =>
+  hasCard(
+    plan,
+    ({ kind, nodes, isHighlighted }) =>
+      kind !== 'controller' && (isHighlighted || nodes.some((node) => captionHighlights(plan.frame, node))),
+  );
+
+const mentionsCard = (plan: StagePlan) =>
+  hasCard(
+    plan,
+    ({ kind, nodes, isVoter }) =>
+      kind === 'metrics' || (!isVoter && nodes.some((node) => processesInCaption(plan.frame).includes(node))),
+  );
 
 /** All that follows from the stage's width and font size. */
 function frameAt<Parts extends Body>(
@@ -170,8 +180,10 @@ export function frameHeights(
   const short = frameAt(width, MIN_FONT_SIZE, plan, picture, true);
   const minimum = short.heightWith(short.parts.row.least);
   const { room, cards, parts, heightWith } = inHeight(0);
-  // The cards below only grow once the rows are comfortable.
-  const growth = isHandsOn(plan) ? 0 : cards.lineCount * CARD_GROWTH.natural * CARD_GROWTH.divisor * room.em;
+  // The cards below only grow once the rows are comfortable, and not where both have to be seen together. A client
+  // that the caption is about keeps its growth, and gets it from the rows (`cardsFirst`).
+  const isCompact = isHandsOn(plan) || (mentionsCard(plan) && !isAboutClient(plan));
+  const growth = isCompact ? 0 : cards.lineCount * CARD_GROWTH.natural * CARD_GROWTH.divisor * room.em;
   const row = growth > 0 ? parts.row.comfortable + growth / parts.rowCount : parts.row.natural;
   const large = inHeight(Number.POSITIVE_INFINITY);
   const preferred = Math.max(minimum, large.heightWith(large.parts.row.preferred));

@@ -40,6 +40,13 @@ export const isLayerRequested = (frame: Frame, layer: LayerName & SignName): boo
 export const captionHighlights = ({ caption, focus }: Frame, node: string): boolean =>
   focus.includes(node) || (caption?.subjects.processes.includes(node) ?? false);
 
+/** The processes that the caption highlights, and then those that it only mentions. */
+export const processesInCaption = ({ caption, focus }: Pick<Frame, 'caption' | 'focus'>): string[] => [
+  ...focus,
+  ...(caption?.subjects.processes ?? []),
+  ...(caption?.subjects.mentioned ?? []),
+];
+
 const DETAILS: Record<Detail, (frame: Frame) => boolean> = {
   'free-play': hasFreePlayNotes,
   internals: (frame) => frame.internals,
