@@ -1,6 +1,5 @@
 // Error messages and notices: what went wrong, and what the user can do.
 
-import type { StoryError } from '../../types/view';
 import { pageLabels } from './labels/page';
 import { nearestNames } from './nearest_names';
 import { withThousandsSeparators } from './quantity';
@@ -38,12 +37,6 @@ export interface Correction {
   runs: string;
   text: string;
 }
-
-/** *Keep sending* could not be switched, as at a limit of the run. */
-export const sendingUnchanged = (words: Words, { reason }: StoryError): Problem => ({
-  kind: 'link',
-  text: { ...pageLabels(words).sendingUnchanged({ reason }), recovery: null, isNotice: true },
-});
 
 /** A frame of playback has thrown an error that is not a panic of the engine. */
 export const playbackFailed = (words: Words): Problem => ({

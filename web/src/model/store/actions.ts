@@ -5,8 +5,10 @@
 
 import type { ActionRequest, Place, StoryError } from '../../../types/view';
 import { type EngineHost, isStoryError } from '../../engine/engine';
-import { sendingUnchanged } from '../../text/problem';
+import { pageLabels } from '../../text/labels/page';
+import type { Problem } from '../../text/problem';
 import { brokenLineNotice } from '../../text/stored_lines';
+import type { Words } from '../../text/words';
 import { isLive } from '../playback/free_play';
 import { countUpTo, MIN_STOP_WEIGHT } from '../playback/grouping';
 import { PAUSED } from '../playback/player';
@@ -33,6 +35,12 @@ import type { Intent } from './intent';
 import { select } from './selection';
 import type { ShownRun } from './state';
 import { hostLists, type StoreCore } from './store_part';
+
+/** *Keep sending* could not be switched, as at a limit of the run. */
+const sendingUnchanged = (words: Words, { reason }: StoryError): Problem => ({
+  kind: 'link',
+  text: { ...pageLabels(words).sendingUnchanged({ reason }), recovery: null, isNotice: true },
+});
 
 /**
  * A line that was run on a copy, with the frame in which the user acted and the run as it was then; or its error (null
