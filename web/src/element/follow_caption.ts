@@ -6,20 +6,13 @@ import { processesInCaption } from '../scene/parts/subjects';
 /** The timeline's marks reach this far above the time bar. */
 const TIMELINE_REACH_PX = 8;
 
-/** The rows and cards that the caption speaks of, the most important first. */
-function subjectsIn(stage: Element, run: ShownRun): Element[] {
-  const selectors = processesInCaption(run).map((node) => {
-    const id = run.board.brokers.find((broker) => broker.node === node)?.id;
-    const name = CSS.escape(node);
-    return `[data-broker="${id}"], [data-controller=${name}], [data-nodes~=${name}]`;
-  });
-  // There is a card of metrics only because a caption names them.
-  return [...selectors, '[data-kind=metrics]'].flatMap((selector) => stage.querySelector(selector) ?? []);
-}
+const SENDER = '.st-stage:not([data-format=wide]) .st-sender';
+
+const rowOf = (id?: number) => `[data-broker="${id}"]`;
 
 /**
- * Scrolls as little as it takes to show the stage's top, *Send*, the caption's subjects, and the page's notice.
- * Where those don't fit together, the later ones win. The full page scrolls only below a caption that stays in place.
+ * Scrolls as little as it takes to show the stage's top, what the caption speaks of, and the page's notice. Where those
+ * don't fit together, the later ones win. The full page scrolls only below a caption that stays in place.
  */
 function scrollToSubjects(stage: Element, run: ShownRun): void {
   const main = stage.parentElement;
@@ -28,17 +21,26 @@ function scrollToSubjects(stage: Element, run: ShownRun): void {
   const bar = main.closest('.full-page')?.querySelector('.time-bar')?.getBoundingClientRect();
   const { position, top: offset } = getComputedStyle(caption);
   const isPinned = position === 'sticky';
-  const all = subjectsIn(stage, run);
-  // A narrow embed's caption scrolls away, which is only worth it for its first broker.
-  const subjects = isPinned ? all : all.filter((part) => part.matches('[data-broker]')).slice(0, 1);
-  if (bar ? !isPinned : subjects.length === 0) return;
+  const { brokers } = run.board;
+  const nodes = processesInCaption(run);
+  const rows = nodes.flatMap((name) => brokers.filter(({ node }) => node === name).map(({ id }) => rowOf(id)));
+  if (bar ? !isPinned : rows.length === 0) return;
+  const named = (attribute: string) => nodes.map((node) => `[${attribute}~=${CSS.escape(node)}]`);
+  // There is a card of metrics only because a caption names them.
+  const cards = ['[data-kind=metrics]', ...named('data-nodes')];
+  // A card that is only mentioned must not hide the first log, nor a broker what is highlighted. A narrow embed's
+  // caption scrolls away, which is only worth it for its first broker.
+  const groups = isPinned
+    ? [SENDER, cards, rowOf(brokers[0]?.id), [...rows, ...named('data-controller')], '.look-glow, .st-ring']
+    : [SENDER, rows[0]];
   const room = bar ? { top: 0, bottom: bar.top - TIMELINE_REACH_PX } : main.getBoundingClientRect();
   const top = room.top + (isPinned ? Number.parseFloat(offset) + caption.clientHeight : 0);
   let distance = Math.min(0, (isPinned ? stage : caption).getBoundingClientRect().top - top);
-  const sender = stage.querySelectorAll('.st-stage:not([data-format=wide]) .st-sender');
-  for (const part of [...sender, ...subjects.toReversed()]) {
-    const box = part.getBoundingClientRect();
-    distance = Math.min(box.top - top, Math.max(box.bottom - room.bottom, distance));
+  for (const selectors of groups) {
+    // Unlike a plain list of selectors, that of `:is` may be empty.
+    const boxes = [...stage.querySelectorAll(`:is(${selectors})`)].map((part) => part.getBoundingClientRect());
+    distance = Math.max(distance, ...boxes.map((box) => box.bottom - room.bottom));
+    distance = Math.min(distance, ...boxes.map((box) => box.top - top));
   }
   const notice = main.querySelector('.full-page :is(.trouble, .older-kafka, .not-kafka)');
   (bar ? window : main).scrollBy(0, Math.min(distance, notice?.getBoundingClientRect().top ?? distance));

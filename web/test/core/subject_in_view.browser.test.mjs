@@ -71,7 +71,10 @@ for (const font of /** @type {const} */ (['DejaVu', 'Noto'])) {
       ['the_life_of_a_batch', 'crash', '[data-kind=controller], [data-broker="1"], .st-isr'],
       ['acks_1_record_is_lost_when_its_leader_dies', 'reused', '[data-client=reporting], .board [data-broker]'],
       ['a_group_reads_again_what_it_could_not_commit', 'committed', '[data-kind=group]'],
-      ['two_data_centres_lose_their_link', 'split', '[data-broker="3"], [data-broker="4"]'],
+      ['two_data_centres_lose_their_link', 'east-down', '[data-broker="3"], [data-broker="4"]'],
+      // The highlighted ISR and the first log matter more than a card that the text mentions.
+      ['a_partition_moves_by_adding_before_it_removes', 'moved', '.st-isr, [data-broker="4"]'],
+      ['a_commit_marker_leaves_a_lag_of_1', 'written', '[data-broker="1"]'],
       ['metrics_follow_an_outage', 'offline', '[data-kind=metrics], [data-broker="1"]'],
     ]) {
       const page = await open(phone, font, `?story=${story}&at=${at}`);
@@ -105,11 +108,11 @@ for (const font of /** @type {const} */ (['DejaVu', 'Noto'])) {
   });
 }
 
-test('a phone returns to the top of the stage for the next step, and never scrolls a notice away', async () => {
-  const page = await open(phone, 'DejaVu', '?story=two_data_centres_lose_their_link&at=split');
+test('a phone returns to the top of the stage for another step, and never scrolls a notice away', async () => {
+  const page = await open(phone, 'DejaVu', '?story=two_data_centres_lose_their_link&at=east-down');
   await assertInView(page, '[data-broker="4"]');
-  await page.keyboard.press('ArrowRight');
-  await playFor(page, 60_000);
+  await page.locator('.scrubber').press('Home');
+  await page.getByRole('heading', { name: 'Each of the two sites' }).waitFor();
   await assertInView(page, '.st-voter[data-controller=c1]');
   const broken = await open(
     phone,
