@@ -28,10 +28,10 @@ function scrollToSubjects(stage: Element, run: ShownRun): void {
   const named = (attribute: string) => nodes.map((node) => `[${attribute}~=${CSS.escape(node)}]`);
   // There is a card of metrics only because a caption names them.
   const cards = ['[data-kind=metrics]', ...named('data-nodes')];
-  // A card that is only mentioned must not hide the first log, nor a broker what is highlighted. A narrow embed's
+  // The least important come first, so a card that is only mentioned never hides the first log. A narrow embed's
   // caption scrolls away, which is only worth it for its first broker.
   const groups = isPinned
-    ? [SENDER, cards, rowOf(brokers[0]?.id), [...rows, ...named('data-controller')], '.look-glow, .st-ring']
+    ? [cards, rowOf(brokers[0]?.id), SENDER, [...rows, ...named('data-controller')], '.look-glow, .st-ring']
     : [SENDER, rows[0]];
   const room = bar ? { top: 0, bottom: bar.top - TIMELINE_REACH_PX } : main.getBoundingClientRect();
   const top = room.top + (isPinned ? Number.parseFloat(offset) + caption.clientHeight : 0);
