@@ -97,12 +97,13 @@ const isAboutClient = (plan: StagePlan) =>
       kind !== 'controller' && (isHighlighted || nodes.some((node) => captionHighlights(plan.frame, node))),
   );
 
-const mentionsCard = (plan: StagePlan) =>
-  hasCard(
+function mentionsCard(plan: StagePlan): boolean {
+  const named = processesInCaption(plan.frame);
+  return hasCard(
     plan,
-    ({ kind, nodes, isVoter }) =>
-      kind === 'metrics' || (!isVoter && nodes.some((node) => processesInCaption(plan.frame).includes(node))),
+    ({ kind, nodes, isVoter }) => kind === 'metrics' || (!isVoter && nodes.some((node) => named.includes(node))),
   );
+}
 
 /** All that follows from the stage's width and font size. */
 function frameAt<Parts extends Body>(
@@ -182,7 +183,8 @@ export function frameHeights(
   const { room, cards, parts, heightWith } = inHeight(0);
   // The cards below only grow once the rows are comfortable, and not where both have to be seen together. A client
   // that the caption is about keeps its growth, and gets it from the rows (`cardsFirst`).
-  const isCompact = isHandsOn(plan) || (mentionsCard(plan) && !isAboutClient(plan));
+  const hasClientSubject = isAboutClient(plan);
+  const isCompact = isHandsOn(plan) || (!hasClientSubject && mentionsCard(plan));
   const growth = isCompact ? 0 : cards.lineCount * CARD_GROWTH.natural * CARD_GROWTH.divisor * room.em;
   const row = growth > 0 ? parts.row.comfortable + growth / parts.rowCount : parts.row.natural;
   const large = inHeight(Number.POSITIVE_INFINITY);
@@ -191,7 +193,7 @@ export function frameHeights(
   // Nobody scrolls to something of which nothing shows: the last of many brokers, or a client below the rows that
   // the caption is about. Such a stage asks for no more than the window has, if it can be that short.
   const isWide = room.format === 'wide';
-  const mayHideSubject = isWide ? parts.rowCount >= MANY_ROWS : cards.lineCount > 0 && isAboutClient(plan);
+  const mayHideSubject = isWide ? parts.rowCount >= MANY_ROWS : cards.lineCount > 0 && hasClientSubject;
   const inWindow = Math.max(minimum, isWide ? heightWith(0, cards.beside.natural) : PHONE_HEIGHT_PX);
   return {
     minimum,

@@ -36,16 +36,17 @@ export const isLayerDrawn = ({ board: { layers }, internals }: Frame, layer: Lay
 export const isLayerRequested = (frame: Frame, layer: LayerName & SignName): boolean =>
   frame.board.layers?.includes(layer) || (isCaptionAbout(frame, layer) && isLayerDrawn(frame, 'all'));
 
-/** Whether the caption mentions a process, given by its node name such as `b1`. */
-export const captionHighlights = ({ caption, focus }: Frame, node: string): boolean =>
-  focus.includes(node) || (caption?.subjects.processes.includes(node) ?? false);
+type Captioned = Pick<Frame, 'caption' | 'focus'>;
+
+/** The processes that the caption highlights, by their node names such as `b1`. */
+export const highlightedProcesses = ({ caption, focus }: Captioned): string[] =>
+  focus.concat(caption?.subjects.processes ?? []);
+
+export const captionHighlights = (frame: Frame, node: string): boolean => highlightedProcesses(frame).includes(node);
 
 /** The processes that the caption highlights, and then those that it only mentions. */
-export const processesInCaption = ({ caption, focus }: Pick<Frame, 'caption' | 'focus'>): string[] => [
-  ...focus,
-  ...(caption?.subjects.processes ?? []),
-  ...(caption?.subjects.mentioned ?? []),
-];
+export const processesInCaption = (frame: Captioned): string[] =>
+  highlightedProcesses(frame).concat(frame.caption?.subjects.mentioned ?? []);
 
 const DETAILS: Record<Detail, (frame: Frame) => boolean> = {
   'free-play': hasFreePlayNotes,
