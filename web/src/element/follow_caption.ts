@@ -1,7 +1,7 @@
 // Scrolls to what a new caption speaks of, where the stage is taller than its room: in a short embed, and on a phone.
 
 import type { ShownRun } from '../model/store/state';
-import { processesInCaption } from '../scene/parts/subjects';
+import { highlightedProcesses, processesInCaption } from '../scene/parts/subjects';
 
 /** The timeline's marks reach this far above the time bar. */
 const TIMELINE_REACH_PX = 8;
@@ -22,15 +22,15 @@ function scrollToSubjects(stage: Element, run: ShownRun): void {
   const { position, top: offset } = getComputedStyle(caption);
   const isPinned = position === 'sticky';
   const { brokers } = run.board;
-  const nodes = processesInCaption(run);
+  const nodes = bar ? processesInCaption(run) : highlightedProcesses(run);
   const rows = nodes.flatMap((name) => brokers.filter(({ node }) => node === name).map(({ id }) => rowOf(id)));
   if (bar ? !isPinned : rows.length === 0) return;
   const named = (attribute: string) => nodes.map((node) => `[${attribute}~=${CSS.escape(node)}]`);
   // There is a card of metrics only because a caption names them.
   const cards = ['[data-kind=metrics]', ...named('data-nodes')];
-  // The least important come first, so a card that is only mentioned never hides the first log. A narrow embed's
-  // caption scrolls away, which is only worth it for its first broker.
-  const groups = isPinned
+  // The least important come first, so a card that is only mentioned never hides the first log. An embed moves among
+  // its author's text, so it scrolls only for the first broker that is highlighted.
+  const groups = bar
     ? [cards, rowOf(brokers[0]?.id), SENDER, [...rows, ...named('data-controller')], '.look-glow, .st-ring']
     : [SENDER, rows[0]];
   const room = bar ? { top: 0, bottom: bar.top - TIMELINE_REACH_PX } : main.getBoundingClientRect();

@@ -1,7 +1,7 @@
 // The element fits the column of an article, and a printed page.
 
 import assert from 'node:assert/strict';
-import { playUntil } from '../browser/clock.mjs';
+import { playUntil, untilLaidOut } from '../browser/clock.mjs';
 import { control, headline, laptop, phone } from '../browser/controls.mjs';
 import { openEmbed, openPage, waitForEngine } from '../browser/site.mjs';
 import { site, test } from '../browser/test.mjs';
@@ -37,6 +37,20 @@ test('an embed with a fixed height keeps the client that its caption names', asy
   const [producer] = await boxesOf(page.locator('.st-client[data-kind=producer]'));
   const [room] = await boxesOf(page.locator('.main'));
   assert.ok(producer.bottom <= room.bottom, `${producer.bottom} px of ${room.bottom}`);
+});
+
+test('a short embed scrolls to a broker that its caption highlights, not to one that it only mentions', async () => {
+  const scrolledFor = async (words) => {
+    const story = `cluster brokers=3\ntopic orders assignment=1,2,3\nbegin\nsay start ${words}\nrun 1s`;
+    const script = `<script type="text/x-highwater">${story}</script>`;
+    const body = `<highwater-playground style="height:260px">${script}</highwater-playground>`;
+    const { page } = await openEmbed(site, body, laptop);
+    await page.locator('[data-broker="3"]').waitFor();
+    await untilLaidOut(page);
+    return page.locator('.main').evaluate((main) => main.scrollTop);
+  };
+  assert.ok((await scrolledFor('"Broker 3 follows." "It fetches."')) > 0);
+  assert.equal(await scrolledFor('"Two replicas follow." "Broker 3 is one of them."'), 0);
 });
 
 test('at 200 % zoom, Send and acks are in sight with the broker that the caption names', async () => {
