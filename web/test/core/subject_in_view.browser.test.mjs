@@ -72,6 +72,8 @@ for (const font of /** @type {const} */ (['DejaVu', 'Noto'])) {
       ['acks_1_record_is_lost_when_its_leader_dies', 'reused', '[data-client=reporting], .board [data-broker]'],
       ['a_group_reads_again_what_it_could_not_commit', 'committed', '[data-kind=group]'],
       ['two_data_centres_lose_their_link', 'east-down', '[data-broker="3"], [data-broker="4"]'],
+      ['two_data_centres_lose_their_link', 'split', '.st-voter[data-controller=c3], .board [data-broker]'],
+      ['a_restarted_pod_opens_its_port', 'ready', '.st-isr, [data-broker="3"]'],
       // The highlighted ISR and the first log matter more than a card that the text mentions.
       ['a_partition_moves_by_adding_before_it_removes', 'moved', '.st-isr, [data-broker="4"]'],
       ['a_commit_marker_leaves_a_lag_of_1', 'written', '[data-broker="1"]'],

@@ -183,8 +183,13 @@ function cardShape(card: PlacedCard, { frame }: StagePlan, stageLayout: StageLay
   }
   // A group's members have cards of their own.
   const clients = kind === 'producer' || kind === 'consumer' ? nodes.join(' ') : null;
-  const data = { 'data-kind': kind, 'data-client': clients, 'data-nodes': nodes.join(' ') };
-  const attributes = { role: 'group', 'aria-label': card.title, ...data };
+  const attributes = {
+    role: 'group',
+    'aria-label': card.title,
+    'data-kind': kind,
+    'data-client': clients,
+    'data-nodes': nodes.join(' '),
+  };
   return { part: 'client', key: nodes[0] ?? card.title, rect, children: [...children, ...buttons], attributes };
 }
 

@@ -133,7 +133,7 @@ function frameAt<Parts extends Body>(
   /** The stage's height with rows of this height, and with cards beside them that need `beside`. */
   const heightWith = (row: number, beside = cards.beside.least) =>
     Math.ceil(top + Math.max(beside, parts.rowCount * row + amongRows) + below);
-  return { room, cards, parts, top, withoutRows: top + amongRows + below, heightWith };
+  return { room, cards, parts, top, below, withoutRows: top + amongRows + below, heightWith };
 }
 
 type FrameAtWidth = ReturnType<typeof frameAt>;
@@ -180,7 +180,7 @@ export function frameHeights(
     frameAt(width, largestFontSize({ width, height, fontSize }, plan), plan, picture);
   const short = frameAt(width, MIN_FONT_SIZE, plan, picture, true);
   const minimum = short.heightWith(short.parts.row.least);
-  const { room, cards, parts, heightWith } = inHeight(0);
+  const { room, cards, parts, below, heightWith } = inHeight(0);
   // The cards below only grow once the rows are comfortable, and not where both have to be seen together. A client
   // that the caption is about keeps its growth, and gets it from the rows (`cardsFirst`).
   const hasClientSubject = isAboutClient(plan);
@@ -190,14 +190,14 @@ export function frameHeights(
   const large = inHeight(Number.POSITIVE_INFINITY);
   const preferred = Math.max(minimum, large.heightWith(large.parts.row.preferred));
   const natural = heightWith(row, cards.beside.natural);
-  // Nobody scrolls to something of which nothing shows: the last of many brokers, or a client below the rows that
-  // the caption is about. Such a stage asks for no more than the window has, if it can be that short.
+  // Nobody scrolls to something of which nothing shows: the last broker, or a client below the rows that the caption
+  // is about. The stage asks for no more than lets those end within the window, if it can be that short.
   const isWide = room.format === 'wide';
-  const mayHideSubject = isWide ? parts.rowCount >= MANY_ROWS : cards.lineCount > 0 && hasClientSubject;
-  const inWindow = Math.max(minimum, isWide ? heightWith(0, cards.beside.natural) : PHONE_HEIGHT_PX);
+  const mayHideSubject = isWide ? parts.rowCount >= MANY_ROWS : !isHandsOn(plan);
+  const inWindow = isWide ? heightWith(0, cards.beside.natural) : PHONE_HEIGHT_PX + (hasClientSubject ? 0 : below);
   return {
     minimum,
-    natural: mayHideSubject ? Math.min(natural, inWindow) : natural,
+    natural: mayHideSubject ? clamp(inWindow, minimum, natural) : natural,
     preferred,
     rows: rowsIn(large, preferred),
     format: room.format,
