@@ -30,8 +30,8 @@ const SLOW_TESTS = [
  * the same program as crates/cli.
  */
 const NOT_NATIVE = ['highwater', 'bindings', 'library', 'planner_bindings', 'loss_bindings'];
-/** Cargo.toml optimises these for the integration tests. Optimising their own tests would take minutes. */
-const OPTIMISED = ['replication', 'simulation', 'scenario'];
+/** These are optimised for the integration tests. Optimising their own tests would take minutes. */
+const OPTIMISED = ['replication', 'simulation', 'scenario', 'view'];
 
 /** @param {string} option @param {string[]} values */
 const each = (option, values) => [...new Set(values)].map((value) => `${option} ${value}`).join(' ');
@@ -46,7 +46,9 @@ const playground = crates.filter((crate) => !others.includes(crate));
 const WORKSPACE = `--locked --workspace ${each('--exclude', NOT_NATIVE)}`;
 const playgroundTests = `${WORKSPACE} ${each('--test', tested(playground, 'test'))}`;
 const otherTests = `${WORKSPACE} --features cli/lab ${each('--test', tested(others, 'test'))}`;
-const test = 'cargo test --no-fail-fast';
+const settings = process.env.CI ? ' --config tools/run/build_machine.toml' : '';
+const build = `cargo build${settings}`;
+const test = `cargo test${settings} --no-fail-fast`;
 
 /** @param {string} crate */
 const unoptimised = (crate) => `${test} --locked --lib -p ${crate} --config profile.dev.package.${crate}.opt-level=0`;
@@ -56,23 +58,25 @@ const unoptimised = (crate) => `${test} --locked --lib -p ${crate} --config prof
 const otherLibraries = tested(crates, 'lib').filter((name) => !OPTIMISED.includes(name));
 const FEATURES = 'explain/default,explain/typescript,planner/typescript,cli/lab';
 
+// The unit tests come first. Compiling them takes one core, so the other would be idle if they ran last.
 export const PLAYGROUND_RUST = {
   // A test in Node compares the shipped engine with the command line.
-  compile: `cargo build ${playgroundTests} --bin highwater`,
+  compile: `${build} ${playgroundTests} --bin highwater`,
   tests: {
-    'rust:playground': `${test} ${playgroundTests} --examples -- ${each('--skip', SLOW_TESTS)}`,
     'rust:replication': unoptimised('replication'),
     'rust:library': `${test} --locked --lib -p library`,
+    'rust:playground': `${test} ${playgroundTests} --examples -- ${each('--skip', SLOW_TESTS)}`,
   },
 };
 
 export const OTHER_RUST = {
-  compile: `cargo build ${otherTests} --bin highwater`,
+  compile: `${build} ${otherTests} --bin highwater`,
   tests: {
-    'rust:rest': `${test} ${otherTests}`,
-    'rust:narration': `${test} ${WORKSPACE} --features cli/lab --test all --test fuzz -- ${SLOW_TESTS.join(' ')}`,
     'rust:simulation': unoptimised('simulation'),
     'rust:scenario': unoptimised('scenario'),
+    'rust:view': unoptimised('view'),
     'rust:libraries': `${test} --locked --lib ${each('-p', otherLibraries)} --features ${FEATURES}`,
+    'rust:narration': `${test} ${WORKSPACE} --features cli/lab --test all --test fuzz -- ${SLOW_TESTS.join(' ')}`,
+    'rust:rest': `${test} ${otherTests}`,
   },
 };
