@@ -89,8 +89,8 @@ export const launchOptions = () => ({
  * Chromium takes these separated by commas. With blanks, one flag that V8 does not know would void all that follow it.
  */
 const V8_FLAGS_FOR_TESTS = [
-  // A test's page does not live long enough to repay optimising its code.
-  ...['--liftoff-only', '--no-maglev', '--no-turbofan'],
+  // A test's page does not live long enough to repay the slowest compilers.
+  ...['--liftoff-only', '--no-turbofan'],
   // Collect garbage seldom, and keep compiled scripts for the next page.
   ...['--min-semi-space-size=16', '--initial-old-space-size=256', '--single-threaded-gc'],
   ...['--no-memory-reducer', '--no-flush-bytecode'],
