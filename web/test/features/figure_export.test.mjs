@@ -29,11 +29,14 @@ function newStorage(json = 'null') {
   };
 }
 
-/** Like the dialog's worker, it works on a replay of the run. @param {Page} page @param {Draft} draft */
-async function make(page, draft) {
+/**
+ * Like the dialog's worker, it works on a replay of the run.
+ * @param {Page} page @param {Draft} draft @param {typeof share.respond} respond
+ */
+async function make(page, draft, respond = share.respond) {
   const replay = page.store.read((run) => share.Run.fromSaved(engine, run.story, run.toSaved())) ?? assert.fail();
   const made = await draft.make(
-    async (request) => /** @type {never} */ (share.respond(engine, () => replay.session, request)),
+    async (request) => /** @type {never} */ (respond(engine, () => replay.session, request)),
   );
   replay.free();
   return made;
@@ -271,6 +274,22 @@ const otherDrafts = ['0.7.0', '0.8.0', '0.9.0', '0.10.0', '0.11.0', '0.12.0', '0
   (release) => JSON.parse(readFileSync(`web/test/fixtures/released_figures/${release}.json`, 'utf8')).others,
 );
 
+/**
+ * Plays a figure's story and applies its limits, but records no frames. Those take most of a figure's time, and no
+ * stored caption depends on them.
+ * @type {typeof share.respond}
+ */
+function withoutFrames(_engine, run, request) {
+  if (request.kind !== 'record') return share.respond(engine, run, request);
+  try {
+    share.checkFigureLimits(engine, request.story);
+  } catch (error) {
+    if (error instanceof RangeError) return null;
+    throw error;
+  }
+  return share.respond(engine, run, { ...request, needsFrames: false });
+}
+
 /** An act's line, from a key. @param {string} key */
 const lineOf = (key) => key.replace(/^\S+( \d+)? ?/, '').replace(/ ?\S+$/, '');
 
@@ -278,7 +297,7 @@ test.each(otherDrafts)('released draft %# keeps every caption, each at its own a
   const page = new Page();
   await page.openLink(link.replace('index.html', ''));
   const draft = draftOf(page, newStorage(json));
-  const story = storyOf(page, await make(page, draft));
+  const story = storyOf(page, await make(page, draft, withoutFrames));
   const acts = page.shownRun.timeline.acts.filter(({ isUserAction, isIncidental }) => isUserAction && !isIncidental);
   const shown = draft.marksInRange.map((mark) => {
     const line = acts.findLast(({ position }) => position <= mark.position)?.line ?? '';
@@ -310,7 +329,7 @@ test('the typed captions of 0.14.0 stay at their events', async () => {
     const page = new Page();
     await page.openLink(link.replace('index.html', ''));
     const draft = draftOf(page, newStorage(json));
-    await make(page, draft);
+    await make(page, draft, withoutFrames);
     for (const key of Object.keys(JSON.parse(json).marks)) {
       const [, words] = EVENTS_OF_0_14.find(([names]) => names?.test(key.replace(/.* /, ''))) ?? [];
       const proposed = draft.marks.find((mark) => mark.key === key)?.proposed;
